@@ -3,6 +3,7 @@
 set(ASSAY_PROTOCOL_SOURCES
   bech32m.c
   bech32m.h
+  buffer.c
   cbor.c
   cbor_head.c
   cbor_head.h
@@ -55,6 +56,37 @@ set(ASSAY_PROTOCOL_SOURCES
   proof/proof_write.c
   proof/proof_write.h
   random.c
+  reading/ascii.c
+  reading/ascii.h
+  reading/charset.c
+  reading/charset.h
+  reading/declaration.c
+  reading/declaration.h
+  reading/decoders.c
+  reading/decoders.h
+  reading/document.c
+  reading/document.h
+  reading/elements.c
+  reading/elements.h
+  reading/headers.c
+  reading/headers.h
+  reading/html.c
+  reading/html.h
+  reading/lines.c
+  reading/lines.h
+  reading/mime.c
+  reading/mime.h
+  reading/mime_encodings.c
+  reading/mime_encodings.h
+  reading/open_elements.c
+  reading/open_elements.h
+  reading/reading.c
+  reading/references.c
+  reading/references.h
+  reading/subtitles.c
+  reading/subtitles.h
+  reading/tokenizer.c
+  reading/tokenizer.h
   record/envelope.c
   record/envelope.h
   record/grant.c
@@ -102,6 +134,7 @@ set(ASSAY_PROTOCOL_SOURCES
   text.c
 )
 set(ASSAY_PROTOCOL_HEADERS
+  buffer.h
   bytes.h
   cbor.h
   channel/channel.h
@@ -131,6 +164,7 @@ set(ASSAY_PROTOCOL_HEADERS
   messages/transfer.h
   proof/proof.h
   random.h
+  reading/reading.h
   record/grant.h
   record/links.h
   record/record.h

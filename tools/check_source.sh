@@ -284,8 +284,8 @@ BEGIN {
     fill(is_folder, "protocol store node cli tests", 1)
     # A room includes from those before it, never from those behind it. Only
     # main.c stands above all.
-    build("protocol", ". record kinds messages rules proof channel sync " \
-                      "session gossip")
+    build("protocol", ". record kinds reading messages rules proof channel " \
+                      "sync session gossip")
     build("store", ". captures keys write arrivals teams chain check " \
                    "transfer peers")
     build("cli", "terminal . archive render write web manifest verify commands")

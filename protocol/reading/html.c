@@ -1,0 +1,135 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "html.h"
+
+#include "ascii.h"
+#include "open_elements.h"
+
+struct reader {
+    struct assay_html_tokenizer tokenizer;
+    struct assay_open_elements open;
+    struct assay_buffer data;  /* Of the token, decoded. */
+    struct assay_buffer style; /* Of the tag, decoded. */
+    struct assay_lines *lines;
+    bool is_xml;
+};
+
+static const struct assay_open_element *innermost(const struct reader *reader)
+{
+    return &reader->open.list[reader->open.depth];
+}
+
+/* Removes the white space from style on the way. */
+static bool has_display_none(struct assay_buffer *style)
+{
+    size_t len = 0;
+
+    for (size_t pos = 0; pos < style->len; pos++) {
+        if (!assay_ascii_is_space(style->data[pos])) {
+            style->data[len++] = style->data[pos];
+        }
+    }
+    style->len = len;
+    struct assay_bytes text = assay_buffer_bytes(style);
+    for (size_t pos = 0; pos < len;
+         pos = assay_ascii_until(text, pos, ";/") + 1) {
+        if (assay_ascii_has(text, pos, "display:none")) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool hides(struct reader *reader, const struct assay_html_token *token,
+                  unsigned groups)
+{
+    if ((groups & ASSAY_EL_TEMPLATE) != 0) {
+        return !assay_html_attribute(token, "shadowrootmode", NULL) &&
+               !assay_html_attribute(token, "shadowmode", NULL);
+    }
+    return (groups & ASSAY_EL_UNSEEN) != 0 ||
+           assay_html_attribute(token, "hidden", NULL) ||
+           (assay_html_attribute(token, "style", &reader->style) &&
+            has_display_none(&reader->style));
+}
+
+static bool breaks_line(const struct assay_tag *tag)
+{
+    return (tag->groups & (ASSAY_EL_BLOCK | ASSAY_EL_TABLE_PART)) != 0 ||
+           assay_ascii_is(tag->name, "br");
+}
+
+/* False where the text ends. */
+static bool read_start_tag(struct reader *reader,
+                           const struct assay_html_token *token,
+                           const struct assay_tag *tag,
+                           const struct assay_element *element)
+{
+    if ((tag->groups & ASSAY_EL_PAGE) != 0) {
+        return !hides(reader, token, tag->groups);
+    }
+    if (!reader->is_xml && !assay_open_elements_prepare(&reader->open, tag)) {
+        return true;
+    }
+    bool is_hidden =
+        innermost(reader)->is_hidden || hides(reader, token, tag->groups);
+    bool is_xml = reader->is_xml || innermost(reader)->is_foreign ||
+                  (tag->groups & ASSAY_EL_FOREIGN) != 0;
+    if (!is_hidden && breaks_line(tag)) {
+        assay_lines_break(reader->lines);
+    }
+    if ((tag->groups & ASSAY_EL_VOID) != 0 ||
+        (is_xml && token->is_self_closing)) {
+        return true;
+    }
+    if (!reader->is_xml) {
+        reader->tokenizer.state = element->content;
+        reader->tokenizer.end_tag = element->name;
+    }
+    return assay_open_elements_push(&reader->open, tag, is_hidden);
+}
+
+static struct assay_bytes decode(struct reader *reader,
+                                 const struct assay_html_token *token)
+{
+    reader->data.len = 0;
+    assay_html_decode(token->data, token->mode, &reader->data);
+    return assay_buffer_bytes(&reader->data);
+}
+
+static bool read_token(struct reader *reader,
+                       const struct assay_html_token *token)
+{
+    if (token->type == ASSAY_HTML_TEXT && !innermost(reader)->is_hidden) {
+        assay_lines_add(reader->lines, decode(reader, token));
+    }
+    if (token->type != ASSAY_HTML_START_TAG &&
+        token->type != ASSAY_HTML_END_TAG) {
+        return true;
+    }
+    const struct assay_element *element = assay_element_find(token->data);
+    struct assay_tag tag = {decode(reader, token), element->groups};
+    if (token->type == ASSAY_HTML_START_TAG) {
+        return read_start_tag(reader, token, &tag, element);
+    }
+    if (!assay_open_elements_close(&reader->open, &tag) && breaks_line(&tag)) {
+        assay_lines_break(reader->lines);
+    }
+    return true;
+}
+
+void assay_html_read(struct assay_bytes page, bool is_xml,
+                     struct assay_lines *lines)
+{
+    struct reader reader = {
+        .tokenizer = {.source = page}, .lines = lines, .is_xml = is_xml};
+    struct assay_html_token token;
+
+    do {
+        reader.tokenizer.allows_cdata =
+            is_xml || innermost(&reader)->is_foreign;
+    } while (assay_html_next(&reader.tokenizer, &token) &&
+             read_token(&reader, &token));
+    assay_buffer_clear_for(&reader.open.names, &lines->text);
+    assay_buffer_clear_for(&reader.data, &lines->text);
+    assay_buffer_clear_for(&reader.style, &lines->text);
+}

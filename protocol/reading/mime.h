@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * mime.h - the text of a mail, or of a page saved as a single file (MHTML), by
+ * RECORDS 11.6. Not installed.
+ */
+#ifndef ASSAY_PROTOCOL_READING_MIME_H
+#define ASSAY_PROTOCOL_READING_MIME_H
+
+#include "lines.h"
+
+void assay_mime_read(struct assay_bytes media_type, struct assay_bytes file,
+                     struct assay_lines *lines);
+
+#endif
