@@ -69,6 +69,7 @@ set(ASSAY_CLI_SOURCES
   interrupt.h
   manifest/load.h
   manifest/load_files.c
+  manifest/load_quotes.c
   manifest/load_records.c
   manifest/load_signers.c
   manifest/manifest.c
@@ -80,6 +81,20 @@ set(ASSAY_CLI_SOURCES
   options.h
   output_file.c
   output_file.h
+  quote/advice.c
+  quote/advice.h
+  quote/confined.c
+  quote/confined.h
+  quote/difference.c
+  quote/difference.h
+  quote/fold.c
+  quote/fold.h
+  quote/matches.c
+  quote/matches.h
+  quote/pdf.c
+  quote/pdf.h
+  quote/quote.c
+  quote/quote.h
   render/chain_words.c
   render/chain_words.h
   render/diag.c
@@ -140,6 +155,7 @@ set(ASSAY_CLI_SOURCES
   web/reach.h
   write/draft.c
   write/draft.h
+  write/draft_place.c
   write/draft_text.c
   write/editor.c
   write/editor.h
@@ -162,10 +178,12 @@ if(ASSAY_CLI_SOURCES)
   add_library(assay_cli STATIC ${ASSAY_CLI_SOURCES})
   target_include_directories(assay_cli PUBLIC "${PROJECT_SOURCE_DIR}")
   target_link_libraries(assay_cli
-    PRIVATE assay_options PkgConfig::CURL PkgConfig::ZLIB
+    PRIVATE assay_options PkgConfig::CURL PkgConfig::ZLIB ${ASSAY_UNISTRING}
     PUBLIC assay_store assay_protocol PkgConfig::JANSSON)
   set_source_files_properties(web/fetch.c PROPERTIES
     COMPILE_DEFINITIONS "ASSAY_VERSION=\"${PROJECT_VERSION}\"")
+  set_source_files_properties(quote/confined.c PROPERTIES
+    COMPILE_DEFINITIONS _GNU_SOURCE)
 
   add_executable(assay main.c)
   target_compile_definitions(assay PRIVATE ASSAY_VERSION="${PROJECT_VERSION}")

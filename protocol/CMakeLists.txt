@@ -107,6 +107,7 @@ set(ASSAY_PROTOCOL_SOURCES
   rules/retraction.c
   rules/roots.c
   rules/roots_internal.h
+  rules/sighting.c
   rules/standing.c
   rules/team_name.c
   rules/validity.c
@@ -173,6 +174,7 @@ set(ASSAY_PROTOCOL_HEADERS
   rules/logview.h
   rules/quote.h
   rules/retraction.h
+  rules/sighting.h
   rules/standing.h
   rules/team_name.h
   rules/validity.h

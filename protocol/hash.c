@@ -13,7 +13,9 @@ void assay_hasher_init(struct assay_hasher *hasher)
 
 void assay_hasher_add(struct assay_hasher *hasher, struct assay_bytes bytes)
 {
-    sha256_update(&hasher->state, bytes.len, bytes.data);
+    if (bytes.len > 0) {
+        sha256_update(&hasher->state, bytes.len, bytes.data);
+    }
 }
 
 void assay_hasher_end(struct assay_hasher *hasher,

@@ -7,12 +7,16 @@ set(ASSAY_STORE_SOURCES
   arrivals/waiting.h
   arrivals/writer.c
   arrivals/writer.h
+  captures/cache.c
+  captures/cache.h
   captures/capture_stage.c
   captures/capture_stage.h
   captures/captures.c
   captures/captures_walk.c
   captures/incoming.c
   captures/incoming_folder.c
+  captures/page.c
+  captures/page.h
   chain/arena.c
   chain/arena.h
   chain/chain.c

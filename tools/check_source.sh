@@ -288,7 +288,8 @@ BEGIN {
                       "sync session gossip")
     build("store", ". captures keys write arrivals teams chain check " \
                    "transfer peers")
-    build("cli", "terminal . archive render write web manifest verify commands")
+    build("cli", "terminal . archive render quote write web manifest " \
+                 "verify commands")
     build("node", "config process net ingest captures policy operator " \
                   "peers .")
     fill(is_pure, "inttypes.h limits.h stdalign.h stdbool.h stddef.h", 1)

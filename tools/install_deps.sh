@@ -10,10 +10,11 @@ set -eu
 
 build="gcc libc6-dev cmake ninja-build pkg-config libsodium-dev nettle-dev
     liblmdb-dev libcbor-dev libjansson-dev libuv1-dev libinih-dev
-    libmicrohttpd-dev libcurl4-openssl-dev zlib1g-dev uthash-dev scdoc"
+    libmicrohttpd-dev libcurl4-openssl-dev zlib1g-dev libunistring-dev
+    uthash-dev scdoc"
 test="git binutils clang libclang-rt-dev llvm libcmocka-dev python3
     python3-cbor2 python3-cryptography graphviz util-linux
-    systemd systemd-container zsh"
+    systemd systemd-container zsh poppler-utils"
 lint="git clang clang-format clang-tidy python3"
 packaging="binutils debootstrap dpkg-dev file git lintian util-linux"
 

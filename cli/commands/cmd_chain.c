@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "../context.h"
+#include "../quote/pdf.h"
 #include "../render/render_dot.h"
 #include "../render/render_json.h"
 #include "../render/render_tree.h"
@@ -131,6 +132,7 @@ static enum cli_exit walk(struct cli_context *context,
     if (err == ASSAY_OK && chain->after_unknown != 0) {
         code = say_unknown(chain->after_unknown);
     } else if (err == ASSAY_OK) {
+        cli_pdf_check_chain(context->ledger, chain);
         err = render(args, context->json, chain);
     }
     store_chain_free(chain);

@@ -13,6 +13,8 @@ static const struct cli_option options[] = {
      false},
     {"prefix", "TEXT", "the words just before the quote", false, false},
     {"suffix", "TEXT", "the words just after the quote", false, false},
+    {"in-source", NULL, "quote the page's source, which readers don't see",
+     false, false},
     {"url", "URL", "the web address where it appears", false, false},
     {"speaker", "NAME", "who said it", false, false},
     {"said", "DATE", "when it was said", false, false},
@@ -66,8 +68,9 @@ static enum cli_exit aim(struct cli_statement *statement)
 {
     struct assay_claim *claim = statement->said;
     struct assay_place *place = &claim->places[0];
-    enum cli_exit exit_code = cli_draft_place(
-        statement->context, statement->view, statement->args, place);
+    enum cli_exit exit_code =
+        cli_draft_place(statement->context, statement->view, statement->args,
+                        &statement->quoted, place);
 
     if (exit_code == CLI_DONE && place->has_capture) {
         exit_code = cli_draft_about(&statement->draft, ASSAY_REL_CAPTURE,
@@ -112,9 +115,10 @@ const struct cli_command cli_cmd_claim_add = {
     .positional_min = 0,
     .positional_max = 0,
     .options = options,
-    .details = "A quote must appear exactly once in the saved copy, letter for "
-               "letter. If the same words appear several times, --prefix and "
-               "--suffix say which ones are meant.",
+    .details = "Select the quote on the page and paste it. Spaces, line ends, "
+               "quotation marks, dashes and capitals may differ; the page's "
+               "own words are signed. If they appear several times, --prefix "
+               "and --suffix say which place is meant.",
     .example = "assay claim add --text \"The controls take effect on November "
                "8.\" --url https://example.org/post --speaker \"A. Person\" "
                "--lang en",

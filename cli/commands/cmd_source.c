@@ -12,6 +12,8 @@ static const struct cli_option options[] = {
     {"quote", "TEXT", "the exact words there that matter", false, false},
     {"prefix", "TEXT", "the words just before the quote", false, false},
     {"suffix", "TEXT", "the words just after the quote", false, false},
+    {"in-source", NULL, "quote the page's source, which readers don't see",
+     false, false},
     {"note", "TEXT", "what the evidence says (- reads standard input)", false,
      false},
     {NULL, NULL, NULL, false, false}};
@@ -30,7 +32,8 @@ static enum cli_exit aim(struct cli_statement *statement)
     }
     if (exit_code == CLI_DONE) {
         exit_code = cli_draft_place(statement->context, statement->view,
-                                    statement->args, &source->place);
+                                    statement->args, &statement->quoted,
+                                    &source->place);
     }
     if (exit_code == CLI_DONE && !source->place.has_capture &&
         source->place.url.data == NULL) {
@@ -80,7 +83,7 @@ const struct cli_command cli_cmd_source_add = {
     .positional_min = 1,
     .positional_max = 1,
     .options = options,
-    .details = "A quote must appear exactly once in the saved copy. If you "
+    .details = "Select the quote on the page and paste it. If you "
                "give only a --url, readers see that no copy was saved.",
     .example = "assay source add claim1qqqqqqqq --stance refutes --url "
                "https://example.org/statistics --note \"Table 2\"",

@@ -60,6 +60,10 @@ void cli_load_place(const struct cli_load *load,
 /* Says that Ctrl-C came before anything was signed for good. */
 enum cli_exit cli_load_stopped(void);
 
+/* Settles the quotes from the index-th capture, whose bytes are stored. */
+enum cli_exit cli_load_quotes(struct cli_load *load, size_t index);
+void cli_load_quotes_clear(struct cli_load *load);
+
 /* Stores the bytes of every capture, and looks for every quote of a text. */
 enum cli_exit cli_load_files(struct cli_load *load);
 

@@ -5,7 +5,6 @@
 #include "../write/input.h"
 #include "../write/media_type.h"
 
-#include "protocol/kinds/capture.h"
 #include "store/captures/captures.h"
 
 #include <errno.h>
@@ -126,65 +125,12 @@ static enum cli_exit store_bytes(struct cli_load *load, size_t index)
     return exit_code;
 }
 
-/* Looks for one quote, where it is from this capture. */
-static enum cli_exit check_quote(const struct cli_load *load, size_t index,
-                                 struct assay_bytes bytes,
-                                 const struct cli_manifest_place *from,
-                                 const char *where)
-{
-    struct assay_place place;
-
-    if (from->capture.index != index || from->quote == NULL) {
-        return CLI_DONE;
-    }
-    cli_load_place(load, from, &place);
-    return cli_draft_quote(bytes, &place, where);
-}
-
-static enum cli_exit check_claims(const struct cli_load *load, size_t index,
-                                  struct assay_bytes bytes)
-{
-    char where[96];
-    enum cli_exit exit_code = CLI_DONE;
-
-    for (size_t i = 0; i < load->manifest->claim_count; i++) {
-        const struct cli_manifest_claim *claim = &load->manifest->claims[i];
-
-        for (size_t j = 0; exit_code == CLI_DONE && j < claim->place_count;
-             j++) {
-            (void)snprintf(where, sizeof(where), "claims[%zu].places[%zu]", i,
-                           j);
-            exit_code =
-                check_quote(load, index, bytes, &claim->places[j], where);
-        }
-    }
-    return exit_code;
-}
-
-static enum cli_exit check_sources(const struct cli_load *load, size_t index,
-                                   struct assay_bytes bytes)
-{
-    char where[96];
-    enum cli_exit exit_code = CLI_DONE;
-
-    for (size_t i = 0;
-         exit_code == CLI_DONE && i < load->manifest->source_count; i++) {
-        const struct cli_manifest_source *source = &load->manifest->sources[i];
-
-        (void)snprintf(where, sizeof(where), "claims[%zu].sources[%zu]",
-                       source->claim, source->position);
-        exit_code = check_quote(load, index, bytes, &source->place, where);
-    }
-    return exit_code;
-}
-
 /* Tells the media type where nobody did, and looks for the quotes. */
 static enum cli_exit check_capture(struct cli_load *load, size_t index)
 {
     struct cli_load_capture *found = &load->captures[index];
     const char *file = load->manifest->captures[index].file;
     struct assay_bytes bytes;
-    enum cli_exit exit_code = CLI_DONE;
     enum assay_err err =
         store_captures_get(load->context->ledger, found->sha256, &bytes);
 
@@ -194,17 +140,9 @@ static enum cli_exit check_capture(struct cli_load *load, size_t index)
     if (found->media_type == NULL) {
         found->media_type = cli_media_type(file, bytes);
     }
-    if (assay_capture_is_text(assay_bytes_of(found->media_type))) {
-        exit_code = check_claims(load, index, bytes);
-        if (exit_code == CLI_DONE) {
-            exit_code = check_sources(load, index, bytes);
-        }
-    } else {
-        cli_note("%s: its quotes were not checked, because it is not text",
-                 file);
-    }
     store_captures_release(bytes);
-    return exit_code;
+    enum cli_exit exit_code = cli_load_quotes(load, index);
+    return exit_code == CLI_INTERRUPTED ? cli_load_stopped() : exit_code;
 }
 
 enum cli_exit cli_load_stopped(void)

@@ -16,11 +16,13 @@ void cli_load_place(const struct cli_load *load,
                     const struct cli_manifest_place *from,
                     struct assay_place *place_out)
 {
-    memset(place_out, 0, sizeof(*place_out));
+    *place_out = from->settled;
     place_out->url = assay_bytes_of(from->url);
-    place_out->exact = assay_bytes_of(from->quote);
-    place_out->prefix = assay_bytes_of(from->prefix);
-    place_out->suffix = assay_bytes_of(from->suffix);
+    if (from->words.len == 0) {
+        place_out->exact = assay_bytes_of(from->quote);
+        place_out->prefix = assay_bytes_of(from->prefix);
+        place_out->suffix = assay_bytes_of(from->suffix);
+    }
     if (from->capture.key != NULL) {
         place_out->has_capture = true;
         place_out->capture = load->capture_ids[from->capture.index];

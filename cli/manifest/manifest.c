@@ -36,6 +36,8 @@
          false},                                                               \
         {"quote", CLI_MANIFEST_TEXT, CLI_TEXT_LONG, offsetof(type, at quote),  \
          false},                                                               \
+        {"in_source", CLI_MANIFEST_FLAG, CLI_TEXT_NAME,                        \
+         offsetof(type, at in_source), false},                                 \
         {"prefix", CLI_MANIFEST_TEXT, CLI_TEXT_LONG,                           \
          offsetof(type, at prefix), false},                                    \
     {                                                                          \

@@ -10,6 +10,7 @@
 #ifndef ASSAY_CLI_MANIFEST_MANIFEST_H
 #define ASSAY_CLI_MANIFEST_MANIFEST_H
 
+#include "protocol/buffer.h"
 #include "protocol/err.h"
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/verdict.h"
@@ -43,6 +44,9 @@ struct cli_manifest_place {
     const char *quote;
     const char *prefix;
     const char *suffix;
+    bool in_source;
+    struct assay_place settled; /* The quote to sign, which loading finds; */
+    struct assay_buffer words;  /* it may borrow from these. */
 };
 
 struct cli_manifest_capture {

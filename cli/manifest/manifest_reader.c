@@ -126,6 +126,13 @@ static void read_field(struct cli_manifest_reader *reader, const json_t *value,
     case CLI_MANIFEST_LIST:
         read_list(reader, value, field->form, at);
         break;
+    case CLI_MANIFEST_FLAG:
+        if (!json_is_boolean(value)) {
+            cli_manifest_fail(reader, ASSAY_E_MALFORMED,
+                              "it must be true or false");
+        }
+        *(bool *)at = json_is_true(value);
+        break;
     case CLI_MANIFEST_NESTED:
         break;
     }

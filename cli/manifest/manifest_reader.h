@@ -22,6 +22,7 @@ enum cli_manifest_type {
     CLI_MANIFEST_TEXT,  /* const char *, of a form. */
     CLI_MANIFEST_REF,   /* struct cli_manifest_ref: a key. */
     CLI_MANIFEST_LIST,  /* struct cli_manifest_list of short texts. */
+    CLI_MANIFEST_FLAG,  /* bool. */
     CLI_MANIFEST_NESTED /* An array that somebody else reads. */
 };
 

@@ -78,10 +78,21 @@ const char *cli_standing_sentence(enum assay_standing standing)
     return "unknown";
 }
 
+struct assay_text_quote cli_place_words(const struct assay_place *place)
+{
+    if (place->exact.data == NULL) {
+        return place->text_quote;
+    }
+    return (struct assay_text_quote){.exact = place->exact,
+                                     .prefix = place->prefix,
+                                     .suffix = place->suffix};
+}
+
 bool cli_place_is_quoted(const struct store_place *place)
 {
-    return place->state == STORE_PLACE_FOUND ||
-           place->state == STORE_PLACE_AMBIGUOUS;
+    return place->sight != ASSAY_UNSEEN &&
+           (place->state == STORE_PLACE_FOUND ||
+            place->state == STORE_PLACE_AMBIGUOUS);
 }
 
 bool cli_place_lacks_url(const struct store_place *place)

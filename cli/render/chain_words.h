@@ -30,7 +30,10 @@ void cli_rating_heading(struct cli_term *term,
 /* What all current verdicts on a claim amount to: "the ratings agree". */
 const char *cli_standing_sentence(enum assay_standing standing);
 
-/* Whether the quote of a place was seen in the captured bytes: only then are
+/* The words that a place quotes, in whichever form it has them. */
+struct assay_text_quote cli_place_words(const struct assay_place *place);
+
+/* Whether a reader sees the quote of a place on the page: only then are
  * its words shown as a quote. */
 bool cli_place_is_quoted(const struct store_place *place);
 

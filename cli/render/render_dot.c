@@ -251,9 +251,12 @@ static void label_team(struct label *label, const struct store_item *item)
     }
 }
 
-static const char *place_mark(enum store_place_state state)
+static const char *place_mark(const struct store_place *place)
 {
-    switch (state) {
+    if (place->sight == ASSAY_UNSEEN) {
+        return "quote only in the source";
+    }
+    switch (place->state) {
     case STORE_PLACE_FOUND:
         return "quote found";
     case STORE_PLACE_ABSENT:
@@ -299,7 +302,7 @@ static void write_capture(struct graph *graph, const struct assay_id *from,
     label_state(&label, place->capture);
     label_id(&label, ASSAY_ID_CAPTURE, &place->capture->id);
     write_node(graph, &place->capture->id, &box, &label);
-    write_edge(graph, from, &place->capture->id, place_mark(place->state),
+    write_edge(graph, from, &place->capture->id, place_mark(place),
                place->state == STORE_PLACE_ABSENT ||
                        place->state == STORE_PLACE_BAD_BYTES
                    ? ", color=\"#c92a2a\", fontcolor=\"#c92a2a\""
@@ -312,9 +315,8 @@ static void label_quote(struct label *label, const struct store_place *place)
 {
     bool is_quoted = cli_place_is_quoted(place);
 
-    label_text(label,
-               is_quoted ? "\u201c" : "claimed quote: ", place->place.exact,
-               is_quoted ? "\u201d" : "");
+    label_text(label, is_quoted ? "\u201c" : "claimed quote: ",
+               cli_place_words(&place->place).exact, is_quoted ? "\u201d" : "");
 }
 
 static void label_wording(struct label *label, const struct store_chain *chain)

@@ -78,6 +78,24 @@ static void put_text_quote(struct cli_doc *doc, json_t *object,
     cli_doc_put_hash(doc, object, "text_root", quote->root);
 }
 
+static void put_sight(struct cli_doc *doc, json_t *object,
+                      const struct store_place *place)
+{
+    const char *found_in = NULL;
+
+    if (place->state == STORE_PLACE_FOUND ||
+        place->state == STORE_PLACE_AMBIGUOUS) {
+        found_in = place->sight == ASSAY_UNSEEN ? "source" : "text";
+    } else if (place->pdf.is_found) {
+        found_in = "pdf";
+    }
+    cli_doc_put_text(doc, object, "found_in", assay_bytes_of(found_in));
+    cli_doc_put_text(doc, object, "pdf_reader",
+                     assay_bytes_of(place->pdf.reader[0] != '\0'
+                                        ? place->pdf.reader
+                                        : NULL));
+}
+
 static json_t *place_of(struct cli_doc *doc, const struct store_place *place)
 {
     json_t *object = cli_doc_object(doc);
@@ -90,11 +108,12 @@ static json_t *place_of(struct cli_doc *doc, const struct store_place *place)
     cli_doc_put_text(doc, object, "suffix", place->place.suffix);
     put_text_quote(doc, object, &place->place.text_quote);
     cli_doc_put_word(doc, object, "state", place_name(place->state));
-    if (place->state == STORE_PLACE_FOUND) {
+    if (place->state == STORE_PLACE_FOUND && place->place.exact.data != NULL) {
         cli_doc_put_number(doc, object, "quote_offset", place->quote_offset);
     } else {
         cli_doc_put_null(doc, object, "quote_offset");
     }
+    put_sight(doc, object, place);
     cli_doc_put(doc, object, "archived", archived_of(doc, place));
     return object;
 }

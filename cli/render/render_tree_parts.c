@@ -118,25 +118,25 @@ static void write_capture(struct cli_tree *tree,
 
 static void write_quote(struct cli_tree *tree, const struct store_place *from)
 {
-    const struct assay_place *place = &from->place;
+    struct assay_text_quote quote = cli_place_words(&from->place);
     struct cli_term *term = &tree->term;
 
-    if (place->exact.data == NULL) {
+    if (quote.exact.data == NULL) {
         return;
     }
     if (!cli_place_is_quoted(from)) {
-        cli_tree_says(tree, CLI_PLAIN, "Claimed quote: ", place->exact);
+        cli_tree_says(tree, CLI_PLAIN, "Claimed quote: ", quote.exact);
         return;
     }
-    if (place->prefix.data != NULL) {
+    if (quote.prefix.data != NULL && from->sight == ASSAY_SEEN) {
         cli_put(term, CLI_DIM, "\u2026");
-        cli_put_text(term, CLI_DIM, place->prefix, CLI_TEXT);
+        cli_put_text(term, CLI_DIM, quote.prefix, CLI_TEXT);
     }
     cli_put(term, CLI_PLAIN, "\u201c");
-    cli_put_text(term, CLI_PLAIN, place->exact, CLI_TEXT);
+    cli_put_text(term, CLI_PLAIN, quote.exact, CLI_TEXT);
     cli_put(term, CLI_PLAIN, "\u201d");
-    if (place->suffix.data != NULL) {
-        cli_put_text(term, CLI_DIM, place->suffix, CLI_TEXT);
+    if (quote.suffix.data != NULL && from->sight == ASSAY_SEEN) {
+        cli_put_text(term, CLI_DIM, quote.suffix, CLI_TEXT);
         cli_put(term, CLI_DIM, "\u2026");
     }
     cli_end(term);
@@ -187,16 +187,40 @@ static struct place_words words_of(enum store_place_state state)
     return (struct place_words){CLI_BAD, "\u2717 ", "unknown"};
 }
 
+/* Never a tick: another version of the reader may find other words. */
+static void write_pdf_state(struct cli_term *term,
+                            const struct store_pdf_check *pdf)
+{
+    cli_put(term, CLI_WARN,
+            pdf->problem != NULL || pdf->is_found ? "\u25cb " : "! ");
+    if (pdf->problem != NULL) {
+        cli_put(term, CLI_PLAIN, "quote not checked: ");
+        cli_put(term, CLI_PLAIN, pdf->problem);
+    } else {
+        cli_putf(term, CLI_PLAIN, "quote %s by %s here",
+                 pdf->is_found ? "found" : "NOT FOUND", pdf->reader);
+    }
+    cli_end(term);
+}
+
 static void write_place_state(struct cli_tree *tree,
                               const struct store_place *place)
 {
     struct place_words words = words_of(place->state);
     char number[CLI_NUMBER_MAX];
 
+    if (place->pdf.problem != NULL || place->pdf.reader[0] != '\0') {
+        write_pdf_state(&tree->term, &place->pdf);
+        return;
+    }
+    if (place->sight == ASSAY_UNSEEN) {
+        words = (struct place_words){
+            CLI_WARN, "! ", "only in the page's source, not shown to readers"};
+    }
     cli_put(&tree->term, words.style, words.mark);
     cli_put(&tree->term, words.style == CLI_BAD ? CLI_BAD : CLI_PLAIN,
             words.words);
-    if (place->state == STORE_PLACE_FOUND) {
+    if (place->state == STORE_PLACE_FOUND && place->place.exact.data != NULL) {
         cli_number(place->quote_offset, number);
         cli_putf(&tree->term, CLI_PLAIN, ", at byte %s", number);
     }

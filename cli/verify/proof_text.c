@@ -121,7 +121,7 @@ static void write_place(struct telling *telling,
         url = url.data == NULL ? capture.url : url;
     }
     put_says(term, "Address: ", url);
-    put_says(term, "Claimed quote: ", place->exact);
+    put_says(term, "Claimed quote: ", cli_place_words(place).exact);
 }
 
 static enum assay_err write_source(struct telling *telling,

@@ -9,8 +9,8 @@
 
 #include "signer.h"
 
+#include "protocol/buffer.h"
 #include "protocol/kinds/body.h"
-#include "protocol/rules/quote.h"
 
 /* A record being made. It borrows nothing that it does not copy, and its
  * store part borrows from its own buffer: do not copy the struct. */
@@ -64,18 +64,13 @@ enum cli_exit cli_draft_option(const struct cli_args *args, const char *name,
                                struct assay_bytes *text_out);
 
 /* The place of --url, --capture, --quote, --prefix and --suffix, with its
- * quote checked; all zeros where none was given. */
+ * quote in the page's words; all zeros where none was given. It borrows from
+ * args and from words, which the caller clears. */
 enum cli_exit cli_draft_place(struct cli_context *context,
                               struct store_view *view,
                               const struct cli_args *args,
+                              struct assay_buffer *words,
                               struct assay_place *place_out);
-
-/* Whether what place quotes stands in text, exactly once; where names the
- * place for the message. CLI_REFUSED, said with the nearest text or the number
- * of places. */
-enum cli_exit cli_draft_quote(struct assay_bytes text,
-                              const struct assay_place *place,
-                              const char *where);
 
 /* The records of kind that the values of an option name, added to draft with
  * relation. */

@@ -226,6 +226,7 @@ enum cli_exit cli_statement_make(struct cli_context *context,
         exit_code = make(statement, form);
     }
     cli_signer_clear(&statement->signer);
+    assay_buffer_clear(&statement->quoted);
     free(statement);
     return exit_code;
 }

@@ -17,7 +17,8 @@ struct cli_statement {
     struct store_view *view;  /* While aim runs; NULL after it. */
     struct cli_signer signer; /* Chosen; unlocked after aim. */
     struct cli_draft draft;
-    void *said; /* The command's own. */
+    struct assay_buffer quoted; /* For cli_draft_place. */
+    void *said;                 /* The command's own. */
 };
 
 /* Unlocks the signer's key and reads a text, so that nobody types for nothing:

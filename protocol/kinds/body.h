@@ -56,8 +56,8 @@ struct assay_text_quote {
  *             + 8: text-quote }
  *
  * A capture is also in the record's about (relation capture); a body that
- * names one which is not there is malformed. A place has exact or text_quote,
- * not both.
+ * names one which is not there is malformed. A place has both exact and
+ * text_quote only if their words are the same.
  */
 struct assay_place {
     struct assay_bytes url;

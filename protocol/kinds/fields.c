@@ -216,15 +216,24 @@ static struct assay_text_quote read_text_quote(struct assay_cbor_reader *value)
     return quote;
 }
 
+/* RECORDS 5.3: "Where a place has exact, its text-quote MUST be passed over
+ * unless that has the same exact, prefix and suffix." */
+static bool fits_place(const struct assay_text_quote *quote,
+                       const struct assay_place *place)
+{
+    return place->exact.data == NULL ||
+           (assay_bytes_equal(quote->exact, place->exact) &&
+            assay_bytes_equal(quote->prefix, place->prefix) &&
+            assay_bytes_equal(quote->suffix, place->suffix));
+}
+
 static void read_added_quote(struct assay_cbor_reader *reader,
                              struct assay_place *place)
 {
     struct assay_cbor_reader value = assay_field_added(reader);
     struct assay_text_quote quote = read_text_quote(&value);
 
-    /* RECORDS 5.3: "Where a place has exact, its text-quote MUST be passed
-     * over." */
-    if (assay_field_is_right(&value) && place->exact.data == NULL) {
+    if (assay_field_is_right(&value) && fits_place(&quote, place)) {
         place->text_quote = quote;
     }
 }
@@ -322,8 +331,8 @@ void assay_field_write_text_quote(struct assay_cbor_writer *writer,
 
     struct assay_cbor_reader value = assay_field_written(writer, start);
     (void)read_text_quote(&value);
-    assay_field_require(&value, place->exact.data == NULL,
-                        "a place quotes a page's bytes or its text");
+    assay_field_require(&value, fits_place(quote, place),
+                        "both quotes of a place have the same words");
     assay_field_insist(writer, &value);
 }
 

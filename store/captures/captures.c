@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "captures.h"
 
+#include "cache.h"
 #include "capture_stage.h"
 #include "protocol/key.h"
 
@@ -190,10 +191,15 @@ enum assay_err store_captures_drop(struct store_ledger *ledger,
     int bucket = -1;
     enum assay_err err = open_bucket(ledger, &name, &bucket);
 
+    /* The cache goes first, so that a crash leaves no text without its capture,
+     * and again last, since a reader may have filled it in between. */
+    if (err == ASSAY_OK) {
+        err = store_cache_drop(ledger);
+    }
     if (err == ASSAY_OK) {
         err = unlinkat(bucket, name.file, 0) == 0 ? store_files_sync(bucket)
                                                   : store_files_err(errno);
     }
     store_files_close(bucket);
-    return err;
+    return err == ASSAY_OK ? store_cache_drop(ledger) : err;
 }

@@ -15,7 +15,7 @@
 #include "protocol/kinds/claim.h"
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/team.h"
-#include "protocol/rules/quote.h"
+#include "protocol/rules/sighting.h"
 #include "protocol/rules/standing.h"
 
 enum store_body_state {
@@ -57,11 +57,21 @@ enum store_place_state {
     STORE_PLACE_NO_BYTES,  /* Known, its bytes are not here. */
     STORE_PLACE_NOT_TEXT,  /* Held; quotes cannot be looked for in it. */
     STORE_PLACE_NO_QUOTE,  /* Held, nothing is quoted. */
-    STORE_PLACE_FOUND,     /* The quote stands in the captured bytes. */
+    STORE_PLACE_FOUND,     /* The quote is in the capture. */
     STORE_PLACE_ABSENT,    /* It does not. */
     STORE_PLACE_AMBIGUOUS, /* It stands there more than once. */
     STORE_PLACE_BAD_BYTES, /* The bytes here do not have their hash. */
     STORE_PLACE_UNCHECKED  /* The file is here; nothing looked into it. */
+};
+
+#define STORE_PDF_READER_SIZE 32
+
+/* What a PDF reader made of a quote. The walk leaves zeros: running other
+ * programs is up to its caller. */
+struct store_pdf_check {
+    char reader[STORE_PDF_READER_SIZE]; /* Empty unless it has read the PDF. */
+    bool is_found;
+    const char *problem; /* Static; why it has not. */
 };
 
 /* A place with what was found there. */
@@ -70,9 +80,11 @@ struct store_place {
     bool is_bare; /* Its record's body is gone: nothing but the capture is
                      known of it. */
     enum store_place_state state;
-    uint64_t quote_offset;      /* FOUND: bytes from the capture's start. */
+    uint64_t quote_offset;      /* FOUND: as in struct assay_sighting. */
     struct store_item *capture; /* NULL for a URL alone. */
     struct assay_capture about; /* Where the capture's body is held. */
+    enum assay_sight sight;     /* FOUND and AMBIGUOUS. */
+    struct store_pdf_check pdf; /* NOT_TEXT. */
 };
 
 /* What a list of the chain leaves out behind its page. */

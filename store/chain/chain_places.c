@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "chain_walk.h"
 #include "protocol/check.h"
+#include "protocol/reading/reading.h"
 
 /* A capture that places name: looked up once. */
 struct chain_capture {
@@ -42,70 +43,129 @@ static enum assay_err find_capture(struct store_chain_walk *walk,
 
 void store_chain_places_end(struct store_chain_walk *walk)
 {
-    if (walk->open.is_there && walk->open.err == ASSAY_OK) {
-        store_captures_release(walk->open.bytes);
-    }
-    walk->open.is_there = false;
+    store_page_close(&walk->open.saved);
+    walk->open.capture = NULL;
 }
 
-/* Opens captured bytes, which hashes them; the last ones stay open, as the
- * places of a claim are mostly in one page. */
-static const struct store_chain_bytes *
-open_bytes(struct store_chain_walk *walk, const uint8_t sha256[ASSAY_HASH_SIZE])
+/* Opens a capture, which hashes it. The last one stays open, as the places of a
+ * claim are mostly in one page. */
+static enum assay_err open_page(struct store_chain_walk *walk,
+                                const struct store_place *place)
 {
-    struct store_chain_bytes *open = &walk->open;
-
-    if (open->is_there &&
-        memcmp(open->sha256, sha256, sizeof(open->sha256)) == 0) {
-        return open;
+    if (walk->open.capture != place->capture) {
+        store_chain_places_end(walk);
+        walk->open.capture = place->capture;
+        walk->open.err = store_page_open(walk->captures_of, &place->about,
+                                         &walk->open.saved);
     }
-    store_chain_places_end(walk);
-    memcpy(open->sha256, sha256, sizeof(open->sha256));
-    open->err = store_captures_get(walk->captures_of, sha256, &open->bytes);
-    open->is_there = true;
-    return open;
+    return walk->open.err;
 }
 
-static void look_for_quote(struct store_chain_walk *walk,
-                           const struct store_chain_bytes *open,
-                           struct store_place *place)
+static enum store_place_state state_of(const struct store_place *place,
+                                       enum assay_quote_state state)
 {
-    struct assay_quote_result result;
+    if (state != ASSAY_QUOTE_ABSENT) {
+        return state == ASSAY_QUOTE_FOUND ? STORE_PLACE_FOUND
+                                          : STORE_PLACE_AMBIGUOUS;
+    }
+    /* Older programs signed quotes of mail as typed, without a look at its
+     * bytes. */
+    return place->place.exact.data == NULL ||
+                   assay_capture_is_text(place->about.media_type)
+               ? STORE_PLACE_ABSENT
+               : STORE_PLACE_NOT_TEXT;
+}
 
-    if (place->place.exact.data == NULL) {
+static enum assay_err look_for_quote(struct store_chain_walk *walk,
+                                     struct store_place *place)
+{
+    const struct assay_page *page = &walk->open.saved.page;
+    bool is_of_bytes = place->place.exact.data != NULL;
+    uint64_t rule = place->place.text_quote.rule;
+    struct assay_sighting sighting = {0};
+    enum assay_err err = ASSAY_OK;
+
+    if (!is_of_bytes && rule == 0) {
         place->state = STORE_PLACE_NO_QUOTE;
-        return;
-    }
-    if (!assay_capture_is_text(place->about.media_type)) {
+    } else if (!assay_reading_has_text(page->media_type)) {
         place->state = STORE_PLACE_NOT_TEXT;
-        return;
-    }
-    if (open->bytes.len > walk->search_left) {
+    } else if (page->bytes.len > walk->search_left ||
+               (!is_of_bytes && rule != ASSAY_READING_RULE)) {
         place->state = STORE_PLACE_UNCHECKED;
-        return;
+    } else {
+        walk->search_left -= page->bytes.len;
+        err = assay_sighting_check(page, &place->place, &sighting);
+        place->state = state_of(place, sighting.state);
+        place->sight = sighting.sight;
+        place->quote_offset = sighting.offset;
     }
-    walk->search_left -= open->bytes.len;
-    result = assay_quote_find(open->bytes, &place->place, false);
-    switch (result.state) {
-    case ASSAY_QUOTE_FOUND:
+    return err;
+}
+
+static struct store_cache_slot slot_of(struct store_ledger *ledger,
+                                       const struct store_place *place)
+{
+    const struct assay_text_quote *quote = &place->place.text_quote;
+    const struct assay_bytes question[] = {
+        assay_bytes_of("quote found"),
+        place->about.media_type,
+        place->place.prefix,
+        place->place.exact,
+        place->place.suffix,
+        {(const uint8_t *)&quote->rule, sizeof(quote->rule)},
+        {quote->root, sizeof(quote->root)},
+        quote->prefix,
+        quote->exact,
+        quote->suffix,
+    };
+
+    return store_cache_slot(ledger, place->about.sha256, question,
+                            sizeof(question) / sizeof(question[0]));
+}
+
+/* Whether the quote was found before, in this very file. */
+static bool recall(const struct store_cache_slot *slot,
+                   struct store_place *place)
+{
+    struct assay_buffer kept = {0};
+    uint64_t answer[2];
+    bool is_known = store_cache_get(slot, &kept) && kept.len == sizeof(answer);
+
+    if (is_known) {
+        memcpy(answer, kept.data, sizeof(answer));
         place->state = STORE_PLACE_FOUND;
-        place->quote_offset = result.offset;
-        break;
-    case ASSAY_QUOTE_ABSENT:
-        place->state = STORE_PLACE_ABSENT;
-        break;
-    case ASSAY_QUOTE_AMBIGUOUS:
-        place->state = STORE_PLACE_AMBIGUOUS;
-        break;
+        place->sight = (enum assay_sight)answer[0];
+        place->quote_offset = answer[1];
     }
+    assay_buffer_clear(&kept);
+    return is_known;
+}
+
+static enum assay_err check_quote(struct store_chain_walk *walk,
+                                  struct store_place *place)
+{
+    struct store_cache_slot slot = slot_of(walk->captures_of, place);
+
+    if (recall(&slot, place)) {
+        return ASSAY_OK;
+    }
+    enum assay_err err = open_page(walk, place);
+    if (err == ASSAY_OK) {
+        err = look_for_quote(walk, place);
+    }
+    if (err == ASSAY_OK && place->state == STORE_PLACE_FOUND) {
+        const uint64_t answer[2] = {place->sight, place->quote_offset};
+
+        store_cache_put(&slot, (struct assay_bytes){(const uint8_t *)answer,
+                                                    sizeof(answer)});
+    }
+    return err;
 }
 
 /* What is to be said of the bytes of a known capture. */
 static enum assay_err check_bytes(struct store_chain_walk *walk,
                                   struct store_place *place)
 {
-    const struct store_chain_bytes *open;
-
     if (walk->captures_of == NULL ||
         !store_captures_has(walk->captures_of, place->about.sha256)) {
         place->state = STORE_PLACE_NO_BYTES;
@@ -115,17 +175,13 @@ static enum assay_err check_bytes(struct store_chain_walk *walk,
         place->state = STORE_PLACE_UNCHECKED;
         return ASSAY_OK;
     }
-    open = open_bytes(walk, place->about.sha256);
-    if (open->err == ASSAY_OK) {
-        look_for_quote(walk, open, place);
-        return ASSAY_OK;
+    enum assay_err err = check_quote(walk, place);
+    if (err != ASSAY_E_CORRUPT && err != ASSAY_E_NOT_FOUND) {
+        return err;
     }
-    if (open->err == ASSAY_E_CORRUPT) {
-        place->state = STORE_PLACE_BAD_BYTES;
-        return ASSAY_OK;
-    }
-    place->state = STORE_PLACE_NO_BYTES;
-    return open->err == ASSAY_E_NOT_FOUND ? ASSAY_OK : open->err;
+    place->state =
+        err == ASSAY_E_CORRUPT ? STORE_PLACE_BAD_BYTES : STORE_PLACE_NO_BYTES;
+    return ASSAY_OK;
 }
 
 enum assay_err store_chain_place(struct store_chain_walk *walk,

@@ -13,6 +13,7 @@
 #ifndef ASSAY_STORE_CHAIN_CHAIN_WALK_H
 #define ASSAY_STORE_CHAIN_CHAIN_WALK_H
 
+#include "../captures/page.h"
 #include "chain.h"
 #include "item.h"
 
@@ -34,12 +35,11 @@ struct store_id_list {
     size_t cap;
 };
 
-/* The captured bytes that were looked at last. */
-struct store_chain_bytes {
-    bool is_there;
+/* The capture that was looked at last. */
+struct store_chain_page {
+    const struct store_item *capture; /* NULL: none. */
     enum assay_err err;
-    uint8_t sha256[ASSAY_HASH_SIZE];
-    struct assay_bytes bytes;
+    struct store_page saved;
 };
 
 /* A place where a list goes on. */
@@ -61,7 +61,7 @@ struct store_chain_walk {
     struct store_item_memo *memo;       /* The view's. */
     struct store_id_map captures;       /* struct chain_capture by id. */
     struct store_id_map accepted;       /* By team. */
-    struct store_chain_bytes open;
+    struct store_chain_page open;
     uint64_t search_left; /* Bytes. */
     size_t item_count;
     struct store_id_list missing;

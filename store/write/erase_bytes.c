@@ -9,7 +9,7 @@
  */
 #include <stdlib.h>
 
-#include "../captures/captures.h"
+#include "../captures/cache.h"
 #include "../lists.h"
 #include "../local.h"
 #include "batch_internal.h"
@@ -20,6 +20,12 @@ enum assay_err store_erase_bytes_note(struct store_batch *batch,
 {
     struct assay_capture capture;
 
+    /* The cache tells where in a page a quote was. */
+    if (assay_record_about(&row->record, ASSAY_REL_CAPTURE) != NULL) {
+        enum assay_err err = store_cache_drop(batch->view.ledger);
+
+        (void)err; /* The erasure matters more. */
+    }
     if (row->record.payload.kind != ASSAY_KIND_CAPTURE ||
         assay_capture_read(row->record.body, &capture, NULL) != ASSAY_OK) {
         return ASSAY_OK;

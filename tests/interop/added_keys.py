@@ -94,7 +94,10 @@ def desk_check(value):
 
 def added_to_place(place):
     """What key 8 adds to a place or source."""
-    quote = None if 3 in place else text_quote(place.get(8))
+    quote = text_quote(place.get(8))
+    if quote and 3 in place and any(place.get(key) != place[8].get(key)
+                                    for key in (3, 4, 5)):
+        return {}
     return {"text-quote": quote} if quote else {}
 
 
@@ -182,6 +185,9 @@ def bodies():
         claim = {1: "It is so.", 6: [place, place | {8: quote}]}
         yield f"text-quote of a place: {what}", 17, claim, True
     yield ("text-quote: beside exact", 18, source | {3: "a", 8: QUOTE}, True)
+    same = source | {3: QUOTE[3], 8: QUOTE}
+    yield ("text-quote: beside the same exact", 18, same, True)
+    yield ("text-quote: beside another prefix", 18, same | {4: "a"}, True)
     yield ("text-quote: beside a prefix", 18, source | {4: "a", 8: QUOTE}, False)
     yield ("text-quote: no place", 18, {6: 1, 8: QUOTE}, False)
     for what, check in CHECKS:

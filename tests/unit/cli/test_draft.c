@@ -111,53 +111,6 @@ static void texts_are_as_long_as_their_limit_at_most(void **state)
     assert_non_null(cli_draft_text_wrong(text, CLI_TEXT_NAME));
 }
 
-static enum cli_exit look_for(const char *text, const char *quote,
-                              const char *prefix)
-{
-    const struct assay_place place = {.exact = assay_bytes_of(quote),
-                                      .prefix = assay_bytes_of(prefix)};
-    struct listening listening;
-
-    listen_begin(&listening);
-    enum cli_exit code = cli_draft_quote(assay_bytes_of(text), &place, "HERE");
-    listen_end(&listening, said, sizeof(said));
-    return code;
-}
-
-static void a_quote_stands_in_the_bytes_once(void **state)
-{
-    static const char page[] = "The sea is dry. The sea is wet.";
-    (void)state;
-
-    assert_int_equal(look_for(page, "sea is dry", NULL), CLI_DONE);
-    assert_int_equal(look_for(page, "The sea", "dry. "), CLI_DONE);
-    assert_string_equal(said, "");
-    assert_int_equal(look_for(page, "The sea", NULL), CLI_REFUSED);
-    assert_non_null(strstr(said, "HERE: the quote appears"));
-    assert_non_null(strstr(said, "2 times"));
-    assert_int_equal(look_for(page, "The see is dry", NULL), CLI_REFUSED);
-    assert_non_null(strstr(said, "at byte 0"));
-    assert_non_null(strstr(said, "The sea is dry"));
-}
-
-/* What a page holds is said in a message, and must not be obeyed there. */
-static void the_nearest_text_is_short_and_harmless(void **state)
-{
-    static const char start[] = "The sea \033[2J is dry";
-    static char page[8192];
-    (void)state;
-
-    memset(page, 'y', sizeof(page) - 1);
-    for (size_t i = 0; i < sizeof(start) - 1; i++) {
-        page[i] = start[i];
-    }
-    assert_int_equal(look_for(page, "The sea \033[3J is dry", NULL),
-                     CLI_REFUSED);
-    assert_null(strchr(said, '\033'));
-    assert_non_null(strstr(said, "U+001B"));
-    assert_in_range(strlen(said), 1, 600);
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -166,8 +119,6 @@ int main(void)
         cmocka_unit_test(each_draft_has_a_salt_of_its_own),
         cmocka_unit_test(texts_have_the_form_that_is_asked_for),
         cmocka_unit_test(texts_are_as_long_as_their_limit_at_most),
-        cmocka_unit_test(a_quote_stands_in_the_bytes_once),
-        cmocka_unit_test(the_nearest_text_is_short_and_harmless),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

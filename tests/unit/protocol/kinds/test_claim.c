@@ -137,7 +137,7 @@ static void a_wrong_text_quote_is_not_written(void **state)
     in.places[0].text_quote.exact = long_text(ASSAY_TEXT_MAX + 1);
     assert_int_equal(write_and_read(&in, &out), ASSAY_E_LIMIT);
     in = with_text_quote();
-    in.places[0].exact = assay_bytes_of("so");
+    in.places[0].exact = assay_bytes_of("not so");
     assert_int_equal(write_and_read(&in, &out), ASSAY_E_MALFORMED);
 }
 

@@ -1,0 +1,182 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "advice.h"
+
+#include "../report.h"
+#include "../terminal/term.h"
+#include "difference.h"
+
+#include "protocol/reading/ascii.h"
+#include "protocol/rules/nearest.h"
+
+#include <stdio.h>
+
+/* Bytes that are shown on each side of a place, and of a long quote's ends. */
+#define CONTEXT_LEN 24
+
+/* Prefix, quote and suffix, with a separator between them. */
+static struct assay_bytes join(const struct assay_place *typed,
+                               const char *separator, struct assay_buffer *out)
+{
+    assay_buffer_add(out, typed->prefix);
+    assay_buffer_add(out, assay_bytes_of(separator));
+    assay_buffer_add(out, typed->exact);
+    assay_buffer_add(out, assay_bytes_of(separator));
+    assay_buffer_add(out, typed->suffix);
+    return assay_buffer_bytes(out);
+}
+
+static struct cli_span find_nearest(struct assay_bytes text,
+                                    struct assay_bytes words)
+{
+    size_t offset = 0;
+    size_t len =
+        words.len == 0 ? 0 : assay_nearest_find(text, words, &offset).len;
+
+    return (struct cli_span){offset, offset + len};
+}
+
+static void report_absent(const struct cli_quoter *quoter,
+                          struct assay_bytes words, struct assay_bytes text,
+                          struct cli_span nearest)
+{
+    const char *what = quoter->is_in_source ? "the source of the saved copy"
+                                            : "the saved copy";
+    struct assay_buffer lines = {0};
+
+    if (nearest.end > nearest.begin) {
+        nearest = cli_span_widen(text, nearest, 4 * CONTEXT_LEN);
+        cli_difference_write(
+            words, assay_ascii_slice(text, nearest.begin, nearest.end),
+            quoter->is_in_source, &lines);
+    }
+    if (lines.len == 0) {
+        cli_report("%s: the quote is not in %s, and nothing there is similar. "
+                   "Check that it is the right capture. If scripts fill in the "
+                   "page, save it with: assay capture --browser URL",
+                   quoter->where, what);
+    } else {
+        cli_report("%s: the quote is not in %s. Use the page's words; the "
+                   "closest passage differs in the [marked] ones:\n%.*s",
+                   quoter->where, what, (int)lines.len,
+                   (const char *)lines.data);
+    }
+    assay_buffer_clear(&lines);
+}
+
+static void add_piece(struct assay_buffer *line, struct assay_bytes text,
+                      struct cli_span span, const char *behind)
+{
+    for (size_t pos = span.begin; pos < span.end; pos++) {
+        assay_buffer_add_byte(line,
+                              text.data[pos] == '\n' ? ' ' : text.data[pos]);
+    }
+    assay_buffer_add(line, assay_bytes_of(behind));
+}
+
+static void show_place(size_t number, struct assay_bytes text,
+                       const struct cli_match *match)
+{
+    struct cli_span exact = match->exact;
+    struct cli_span around = cli_span_widen(text, match->whole, CONTEXT_LEN);
+    size_t head_end =
+        cli_span_widen(text, (struct cli_span){exact.begin, exact.begin},
+                       CONTEXT_LEN)
+            .end;
+    struct assay_buffer line = {0};
+
+    add_piece(&line, text, (struct cli_span){around.begin, exact.begin}, "[");
+    if (head_end + CONTEXT_LEN < exact.end) {
+        add_piece(&line, text, (struct cli_span){exact.begin, head_end},
+                  " ...]");
+    } else {
+        add_piece(&line, text, exact, "]");
+    }
+    add_piece(&line, text, (struct cli_span){exact.end, around.end}, "");
+    cli_note("%zu. %.*s", number, (int)line.len,
+             (const char *)assay_buffer_bytes(&line).data);
+    assay_buffer_clear(&line);
+}
+
+/* Asks until the answer is a number up to count; 0 for no answer. */
+static size_t ask(size_t count)
+{
+    char line[256];
+
+    for (;;) {
+        (void)fprintf(stderr,
+                      "Which place do you mean (1-%zu, or Enter to stop)? ",
+                      count);
+        struct assay_bytes answer =
+            assay_ascii_trim(assay_bytes_of(fgets(line, sizeof(line), stdin)));
+        if (answer.len == 0) {
+            return 0;
+        }
+        if (answer.len == 1 && answer.data[0] > '0' &&
+            answer.data[0] <= '0' + count) {
+            return (size_t)answer.data[0] - '0';
+        }
+    }
+}
+
+enum cli_exit cli_advice_not_in_text(const struct cli_quoter *quoter,
+                                     const struct cli_folded *text,
+                                     const struct assay_place *typed)
+{
+    struct assay_buffer words = {0};
+    struct cli_folded folded = {0};
+
+    cli_fold(&folded, join(typed, " ", &words));
+    struct cli_span nearest = find_nearest(assay_buffer_bytes(&text->text),
+                                           assay_buffer_bytes(&folded.text));
+    if (nearest.end > nearest.begin) {
+        nearest = cli_folded_origin(text, nearest);
+    }
+    report_absent(quoter, folded.original, text->original, nearest);
+    cli_folded_clear(&folded);
+    assay_buffer_clear(&words);
+    return CLI_REFUSED;
+}
+
+enum cli_exit cli_advice_not_in_source(const struct cli_quoter *quoter,
+                                       struct assay_bytes bytes,
+                                       const struct assay_place *typed)
+{
+    struct assay_buffer joined = {0};
+    struct assay_bytes words = join(typed, "", &joined);
+
+    report_absent(quoter, words, bytes, find_nearest(bytes, words));
+    assay_buffer_clear(&joined);
+    return CLI_REFUSED;
+}
+
+enum cli_exit cli_advice_choose(const struct cli_quoter *quoter,
+                                struct assay_bytes text,
+                                const struct cli_matches *matches,
+                                size_t *index_out)
+{
+    size_t shown =
+        matches->count < CLI_MATCHES_MAX ? matches->count : CLI_MATCHES_MAX;
+    size_t number = 0;
+
+    cli_report(
+        "%s: the quote appears %zu times in the saved copy%s:", quoter->where,
+        matches->count, shown < matches->count ? ", first here" : "");
+    for (size_t i = 0; i < shown; i++) {
+        show_place(i + 1, text, &matches->list[i]);
+    }
+    if (!quoter->is_manifest && cli_is_terminal(stdin) &&
+        cli_is_terminal(stderr)) {
+        clearerr(stdin); /* The quote may have been typed there. */
+        number = ask(shown);
+    }
+    if (number == 0) {
+        const char *dashes = quoter->is_manifest ? "" : "--";
+
+        cli_note("Choose one by the words before it (%sprefix) or after it "
+                 "(%ssuffix).",
+                 dashes, dashes);
+        return CLI_REFUSED;
+    }
+    *index_out = number - 1;
+    return CLI_DONE;
+}

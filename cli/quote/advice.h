@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * advice.h - what a person is told whose quote is not on the page, or is there
+ * several times.
+ */
+#ifndef ASSAY_CLI_QUOTE_ADVICE_H
+#define ASSAY_CLI_QUOTE_ADVICE_H
+
+#include "../command.h"
+#include "matches.h"
+
+/* Who gave a quote, and how. */
+struct cli_quoter {
+    const char *where; /* Begins each message: "--quote", "claims[2]". */
+    bool is_manifest;  /* Has fields in place of options, and can't be asked. */
+    bool is_in_source; /* Means the page's bytes, not its text. */
+};
+
+/* Reports a quote that is not in a text, or not in a page's bytes, with the
+ * nearest passage. Both return CLI_REFUSED. */
+enum cli_exit cli_advice_not_in_text(const struct cli_quoter *quoter,
+                                     const struct cli_folded *text,
+                                     const struct assay_place *typed);
+enum cli_exit cli_advice_not_in_source(const struct cli_quoter *quoter,
+                                       struct assay_bytes bytes,
+                                       const struct assay_place *typed);
+
+/* Lists the places of a quote, and asks for one on a terminal. CLI_REFUSED if
+ * none was chosen. */
+enum cli_exit cli_advice_choose(const struct cli_quoter *quoter,
+                                struct assay_bytes text,
+                                const struct cli_matches *matches,
+                                size_t *index_out);
+
+#endif

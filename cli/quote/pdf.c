@@ -1,0 +1,155 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "pdf.h"
+
+#include "confined.h"
+#include "matches.h"
+
+#include "protocol/reading/ascii.h"
+#include "protocol/reading/headers.h"
+#include "protocol/reading/reading.h"
+#include "store/captures/cache.h"
+
+#include <stdio.h>
+
+/* For one file. A chain begins no further file after that long. */
+#define TIME_MAX_S 30
+
+static const char *explain(enum assay_err err, struct assay_bytes errors)
+{
+    if (err == ASSAY_E_NOT_FOUND) {
+        return "pdftotext is missing (install the package poppler-utils)";
+    }
+    if (err == ASSAY_E_UNSAFE) {
+        return "this system cannot run pdftotext without network access";
+    }
+    if (err == ASSAY_E_LIMIT) {
+        return "reading the PDF takes too much time or memory";
+    }
+    if (err == ASSAY_E_MALFORMED) {
+        return assay_ascii_find(errors, 0, "password") < errors.len
+                   ? "the PDF needs a password"
+                   : "the PDF is damaged";
+    }
+    return err == ASSAY_OK ? NULL : assay_err_phrase(err);
+}
+
+static const char *finish(enum assay_err err,
+                          struct cli_confined_result *result)
+{
+    const char *problem = explain(err, assay_buffer_bytes(&result->errors));
+
+    assay_buffer_clear(&result->output);
+    assay_buffer_clear(&result->errors);
+    return problem;
+}
+
+/* "pdftotext version 22.12.0" becomes "poppler 22.12". */
+static const char *name_reader(struct cli_pdf *pdf)
+{
+    static const char *const argv[] = {"pdftotext", "-v", NULL};
+    struct cli_confined_result result = {0};
+    enum assay_err err =
+        cli_confined_run(argv, ASSAY_BYTES_NONE, TIME_MAX_S, &result);
+    struct assay_bytes said = assay_buffer_bytes(&result.errors);
+    size_t begin = assay_ascii_until(said, 0, "0123456789");
+    size_t end =
+        assay_ascii_until(said, assay_ascii_until(said, begin, ".") + 1, ".\n");
+
+    if (err == ASSAY_OK) {
+        (void)snprintf(pdf->reader, sizeof(pdf->reader), "poppler %.*s",
+                       (int)(end - begin), (const char *)said.data + begin);
+    }
+    return finish(err == ASSAY_E_MALFORMED ? ASSAY_E_NOT_FOUND : err, &result);
+}
+
+static const char *extract(struct cli_pdf *pdf, struct store_ledger *ledger,
+                           const uint8_t sha256[ASSAY_HASH_SIZE])
+{
+    static const char *const argv[] = {"pdftotext", "-enc", "UTF-8",
+                                       "-",         "-",    NULL};
+    const struct assay_bytes question = assay_bytes_of(pdf->reader);
+    struct store_cache_slot slot =
+        store_cache_slot(ledger, sha256, &question, 1);
+    struct cli_confined_result result = {0};
+    struct assay_bytes bytes = ASSAY_BYTES_NONE;
+
+    if (store_cache_get(&slot, &pdf->text)) {
+        return NULL;
+    }
+    if (store_captures_get(ledger, sha256, &bytes) != ASSAY_OK) {
+        return "the saved copy cannot be read";
+    }
+    enum assay_err err = cli_confined_run(argv, bytes, TIME_MAX_S, &result);
+    store_captures_release(bytes);
+    if (err == ASSAY_OK) {
+        err =
+            assay_reading_text(assay_bytes_of("text/plain;charset=utf-8"),
+                               assay_buffer_bytes(&result.output), &pdf->text);
+    }
+    if (err == ASSAY_OK) {
+        store_cache_put(&slot, assay_buffer_bytes(&pdf->text));
+    }
+    return finish(err, &result);
+}
+
+/* The signer's poppler may have set spaces and line ends otherwise, so the
+ * quote is looked for like a typed one. */
+static void check_place(struct cli_pdf *pdf, struct store_ledger *ledger,
+                        time_t deadline_s, struct store_place *place)
+{
+    struct cli_folded folded = {0};
+    struct cli_matches matches;
+
+    if (place->state != STORE_PLACE_NOT_TEXT ||
+        place->place.exact.data == NULL ||
+        !cli_pdf_is(place->about.media_type)) {
+        return;
+    }
+    place->pdf.problem = time(NULL) > deadline_s
+                             ? "other PDFs took too long; run the command again"
+                             : cli_pdf_read(pdf, ledger, place->about.sha256);
+    if (place->pdf.problem != NULL) {
+        return;
+    }
+    cli_fold(&folded, assay_buffer_bytes(&pdf->text));
+    if (cli_matches_find(&folded, &place->place, &matches) == ASSAY_OK) {
+        memcpy(place->pdf.reader, pdf->reader, sizeof(pdf->reader));
+        place->pdf.is_found = matches.count > 0;
+    } else {
+        place->pdf.problem = assay_err_phrase(ASSAY_E_NOMEM);
+    }
+    cli_folded_clear(&folded);
+}
+
+bool cli_pdf_is(struct assay_bytes media_type)
+{
+    return assay_ascii_is(assay_header_essence(media_type), "application/pdf");
+}
+
+const char *cli_pdf_read(struct cli_pdf *pdf, struct store_ledger *ledger,
+                         const uint8_t sha256[ASSAY_HASH_SIZE])
+{
+    const char *problem = pdf->reader[0] == '\0' ? name_reader(pdf) : NULL;
+
+    assay_buffer_clear(&pdf->text);
+    if (problem == NULL) {
+        problem = extract(pdf, ledger, sha256);
+    }
+    return problem == NULL && pdf->text.len == 0
+               ? "the PDF has no text; it may be a scan"
+               : problem;
+}
+
+void cli_pdf_check_chain(struct store_ledger *ledger, struct store_chain *chain)
+{
+    struct cli_pdf pdf = {0};
+    time_t deadline_s = time(NULL) + TIME_MAX_S;
+
+    for (size_t i = 0; i < chain->place_count; i++) {
+        check_place(&pdf, ledger, deadline_s, &chain->places[i]);
+    }
+    for (size_t i = 0; i < chain->source_count; i++) {
+        check_place(&pdf, ledger, deadline_s, &chain->sources[i].place);
+    }
+    assay_buffer_clear(&pdf.text);
+}

@@ -1,0 +1,255 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "quote.h"
+
+#include "../report.h"
+
+#include "protocol/reading/ascii.h"
+#include "protocol/reading/reading.h"
+
+/* Words around a quote, in bytes, that are added to tell two places apart. */
+#define CONTEXT_LEN_MIN 16
+#define CONTEXT_LEN_MAX 4096
+
+/* A longer quote is not signed in both forms, so that its record has room. */
+#define BOTH_FORMS_LEN_MAX 2048
+
+static bool is_pdf(const struct cli_quotable *page)
+{
+    return page->pdf.text.len > 0;
+}
+
+/* An empty text is left out of a record. */
+static struct assay_bytes piece(struct assay_bytes text, size_t begin,
+                                size_t end)
+{
+    return begin < end ? assay_ascii_slice(text, begin, end) : ASSAY_BYTES_NONE;
+}
+
+static struct assay_text_quote
+quote_at(struct assay_bytes text, struct cli_span whole, struct cli_span exact)
+{
+    return (struct assay_text_quote){
+        .rule = ASSAY_READING_RULE,
+        .prefix = piece(text, whole.begin, exact.begin),
+        .exact = piece(text, exact.begin, exact.end),
+        .suffix = piece(text, exact.end, whole.end),
+    };
+}
+
+/* Adds words around a match until the text has it once. */
+static bool make_unique(struct assay_bytes text, struct cli_match *match)
+{
+    for (size_t more = CONTEXT_LEN_MIN; more <= CONTEXT_LEN_MAX; more *= 2) {
+        struct assay_text_quote quote =
+            quote_at(text, match->whole, match->exact);
+
+        if (assay_sighting_in_text(text, &quote).count == 1) {
+            return true;
+        }
+        match->whole = cli_span_widen(text, match->whole, more);
+    }
+    return false;
+}
+
+/* Replaces the typed words of a place by the page's. */
+static enum cli_exit take_match(const struct cli_quotable *page,
+                                const struct cli_quoter *quoter,
+                                struct cli_match match,
+                                struct assay_place *place,
+                                struct assay_buffer *words)
+{
+    if (!make_unique(page->text.original, &match)) {
+        cli_report("%s: the page repeats this passage with all that is around "
+                   "it. Choose its first or last place.",
+                   quoter->where);
+        return CLI_REFUSED;
+    }
+    size_t begin = match.whole.begin;
+    assay_buffer_add(words, piece(page->text.original, begin, match.whole.end));
+    if (words->has_failed) {
+        return cli_report_err(quoter->where, ASSAY_E_NOMEM, NULL);
+    }
+    struct assay_text_quote quote = quote_at(
+        assay_buffer_bytes(words), (struct cli_span){0, words->len},
+        (struct cli_span){match.exact.begin - begin, match.exact.end - begin});
+    if (quote.exact.len > ASSAY_TEXT_MAX || quote.prefix.len > ASSAY_TEXT_MAX ||
+        quote.suffix.len > ASSAY_TEXT_MAX) {
+        cli_report("%s: on the page, the quote is longer than 16384 bytes. "
+                   "Quote fewer words.",
+                   quoter->where);
+        return CLI_REFUSED;
+    }
+    /* No rule gives the text of a PDF, so its quote is a plain one. */
+    place->exact = is_pdf(page) ? quote.exact : ASSAY_BYTES_NONE;
+    place->prefix = is_pdf(page) ? quote.prefix : ASSAY_BYTES_NONE;
+    place->suffix = is_pdf(page) ? quote.suffix : ASSAY_BYTES_NONE;
+    if (!is_pdf(page)) {
+        memcpy(quote.root, page->saved.page.root, sizeof(quote.root));
+        place->text_quote = quote;
+    }
+    return CLI_DONE;
+}
+
+/* poppler joins a word that is split over two lines; a PDF viewer doesn't. */
+static enum assay_err find_unhyphenated(const struct cli_quotable *page,
+                                        struct assay_place typed,
+                                        struct cli_matches *matches_out)
+{
+    struct assay_buffer joined = {0};
+
+    for (size_t pos = 0; pos < typed.exact.len;) {
+        size_t end = assay_ascii_find(typed.exact, pos, "-\n");
+
+        assay_buffer_add(&joined, piece(typed.exact, pos, end));
+        pos = end + 2;
+    }
+    typed.exact = assay_buffer_bytes(&joined);
+    enum assay_err err =
+        joined.has_failed ? ASSAY_E_NOMEM
+                          : cli_matches_find(&page->text, &typed, matches_out);
+    assay_buffer_clear(&joined);
+    return err;
+}
+
+static enum cli_exit refuse(const struct cli_quotable *page,
+                            const struct cli_quoter *quoter,
+                            const struct assay_place *typed)
+{
+    const char *option =
+        quoter->is_manifest ? "\"in_source\": true" : "--in-source";
+
+    if (is_pdf(page)) {
+        (void)cli_advice_not_in_text(quoter, &page->text, typed);
+        cli_note("If %s misreads the PDF, add %s to sign the quote unchecked.",
+                 page->pdf.reader, option);
+        return CLI_REFUSED;
+    }
+    if (assay_quote_find(page->saved.page.bytes, typed, false).count == 0) {
+        return cli_advice_not_in_text(quoter, &page->text, typed);
+    }
+    cli_report("%s: these words are only in the page's source, such as a "
+               "comment or a script, where readers don't see them. Quote what "
+               "the page shows, or add %s to sign them as words of the source.",
+               quoter->where, option);
+    return CLI_REFUSED;
+}
+
+static enum cli_exit settle_in_text(const struct cli_quotable *page,
+                                    const struct cli_quoter *quoter,
+                                    struct assay_place *place,
+                                    struct assay_buffer *words)
+{
+    struct cli_matches matches;
+    size_t index = 0;
+    enum assay_err err = cli_matches_find(&page->text, place, &matches);
+
+    if (err == ASSAY_OK && matches.count == 0 && is_pdf(page)) {
+        err = find_unhyphenated(page, *place, &matches);
+    }
+    if (err != ASSAY_OK) {
+        return cli_report_err(quoter->where, err, NULL);
+    }
+    if (matches.count == 0) {
+        return refuse(page, quoter, place);
+    }
+    if (matches.count > 1 && cli_advice_choose(quoter, page->text.original,
+                                               &matches, &index) != CLI_DONE) {
+        return CLI_REFUSED;
+    }
+    return take_match(page, quoter, matches.list[index], place, words);
+}
+
+static enum cli_exit settle_in_source(const struct assay_page *page,
+                                      const struct cli_quoter *quoter,
+                                      const struct assay_place *place)
+{
+    size_t count = assay_quote_find(page->bytes, place, false).count;
+
+    if (count == 0) {
+        return cli_advice_not_in_source(quoter, page->bytes, place);
+    }
+    if (count > 1) {
+        cli_report(
+            "%s: the quote appears more than once in the page's source. Add "
+            "the characters before it (prefix) or after it (suffix).",
+            quoter->where);
+        return CLI_REFUSED;
+    }
+    return CLI_DONE;
+}
+
+/* Older programs check only quotes of the bytes. So words that are once in the
+ * bytes, and that a reader sees, are signed as that, too. Returns whether the
+ * quote is settled. */
+static bool settle_verbatim(const struct assay_page *page,
+                            struct assay_place *place)
+{
+    struct assay_text_quote quote = {.rule = ASSAY_READING_RULE,
+                                     .exact = place->exact,
+                                     .prefix = place->prefix,
+                                     .suffix = place->suffix};
+    struct assay_sighting sighting;
+
+    if (!assay_capture_is_text(page->media_type) ||
+        assay_sighting_check(page, place, &sighting) != ASSAY_OK ||
+        sighting.state != ASSAY_QUOTE_FOUND || sighting.sight == ASSAY_UNSEEN) {
+        return false;
+    }
+    size_t count = assay_sighting_in_text(page->text, &quote).count;
+    if (count == 1 && quote.prefix.len + quote.exact.len + quote.suffix.len <=
+                          BOTH_FORMS_LEN_MAX) {
+        memcpy(quote.root, page->root, sizeof(quote.root));
+        place->text_quote = quote;
+    }
+    return count <= 1;
+}
+
+enum cli_exit cli_quotable_open(struct cli_quotable *page,
+                                struct store_ledger *ledger,
+                                const struct assay_capture *capture)
+{
+    enum assay_err err = store_page_open(ledger, capture, &page->saved);
+
+    page->is_open = true;
+    if (err == ASSAY_E_NOT_FOUND) {
+        page->problem = "the saved copy is not here";
+    } else if (err != ASSAY_OK) {
+        return cli_report_err("reading the saved copy", err, NULL);
+    } else if (cli_pdf_is(capture->media_type)) {
+        page->problem = cli_pdf_read(&page->pdf, ledger, capture->sha256);
+        cli_fold(&page->text, assay_buffer_bytes(&page->pdf.text));
+    } else if (assay_reading_has_text(capture->media_type)) {
+        cli_fold(&page->text, page->saved.page.text);
+    } else {
+        page->problem = "the capture is not text";
+    }
+    return CLI_DONE;
+}
+
+void cli_quotable_close(struct cli_quotable *page)
+{
+    store_page_close(&page->saved);
+    assay_buffer_clear(&page->pdf.text);
+    cli_folded_clear(&page->text);
+}
+
+enum cli_exit cli_quote_settle(const struct cli_quotable *page,
+                               const struct cli_quoter *quoter,
+                               struct assay_place *place,
+                               struct assay_buffer *words)
+{
+    if (page->problem != NULL) {
+        cli_note("%s: the quote was not checked, because %s.", quoter->where,
+                 page->problem);
+        return CLI_DONE;
+    }
+    if (quoter->is_in_source) {
+        return is_pdf(page)
+                   ? CLI_DONE
+                   : settle_in_source(&page->saved.page, quoter, place);
+    }
+    if (settle_verbatim(&page->saved.page, place)) {
+        return CLI_DONE;
+    }
+    return settle_in_text(page, quoter, place, words);
+}

@@ -1,0 +1,83 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "sighting.h"
+
+#include "../reading/document.h"
+#include "../reading/reading.h"
+#include "../reading/tokenizer.h"
+
+/* Whether pieces of the source, one after another, are in the text. Tags and
+ * comments stay in them, since they are shown as part of the quote. */
+static bool is_in_text(const struct assay_page *page,
+                       const struct assay_bytes *pieces, size_t count,
+                       struct assay_buffer *scratch)
+{
+    struct assay_lines words = {0};
+    struct assay_lines text = {0};
+
+    scratch->len = 0;
+    for (size_t i = 0; i < count; i++) {
+        assay_html_decode(pieces[i], ASSAY_HTML_DATA, scratch);
+    }
+    assay_lines_add(&words, assay_buffer_bytes(scratch));
+    assay_lines_add(&text, page->text); /* As one line. */
+    struct assay_text_quote quote = {.exact = assay_buffer_bytes(&words.text)};
+    size_t found =
+        assay_sighting_in_text(assay_buffer_bytes(&text.text), &quote).count;
+    assay_buffer_clear_for(&words.text, scratch);
+    assay_buffer_clear_for(&text.text, scratch);
+    return found > 0;
+}
+
+static enum assay_sight sight_of_bytes(const struct assay_page *page,
+                                       const struct assay_place *place,
+                                       struct assay_buffer *scratch)
+{
+    const struct assay_bytes whole[] = {place->prefix, place->exact,
+                                        place->suffix};
+
+    if (assay_format_of(page->media_type) == ASSAY_FORMAT_PLAIN ||
+        is_in_text(page, whole, 3, scratch)) {
+        return ASSAY_SEEN;
+    }
+    return is_in_text(page, &place->exact, 1, scratch)
+               ? ASSAY_SEEN_WITHOUT_CONTEXT
+               : ASSAY_UNSEEN;
+}
+
+struct assay_quote_result
+assay_sighting_in_text(struct assay_bytes text,
+                       const struct assay_text_quote *quote)
+{
+    struct assay_place words = {.exact = quote->exact,
+                                .prefix = quote->prefix,
+                                .suffix = quote->suffix};
+
+    return assay_quote_find(text, &words, false);
+}
+
+enum assay_err assay_sighting_check(const struct assay_page *page,
+                                    const struct assay_place *place,
+                                    struct assay_sighting *sighting_out)
+{
+    const struct assay_text_quote *quote = &place->text_quote;
+    struct assay_quote_result result = {.state = ASSAY_QUOTE_ABSENT};
+    struct assay_buffer scratch = {0};
+    enum assay_sight sight = ASSAY_SEEN;
+
+    if (place->exact.data != NULL) {
+        result = assay_quote_find(page->bytes, place, false);
+        if (result.count > 0) {
+            sight = sight_of_bytes(page, place, &scratch);
+        }
+    } else if (quote->rule == ASSAY_READING_RULE &&
+               memcmp(quote->root, page->root, sizeof(page->root)) == 0) {
+        result = assay_sighting_in_text(page->text, quote);
+    }
+    enum assay_err err = assay_buffer_err(&scratch);
+    if (err == ASSAY_OK) {
+        *sighting_out =
+            (struct assay_sighting){result.state, sight, result.offset};
+    }
+    assay_buffer_clear(&scratch);
+    return err;
+}

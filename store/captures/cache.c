@@ -1,0 +1,206 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "cache.h"
+
+#include "capture_stage.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <sodium.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+enum { FILE_INODE, FILE_SIZE, FILE_CHANGED_S, FILE_CHANGED_NS };
+
+static enum assay_err open_folder(struct store_ledger *ledger, bool make,
+                                  int *folder_out)
+{
+    char path[PATH_MAX];
+    int len =
+        snprintf(path, sizeof(path), "%s/cache", store_ledger_dir(ledger));
+
+    if (len < 0 || (size_t)len >= sizeof(path)) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    if (make) {
+        (void)mkdir(path, 0700);
+    }
+    return store_files_folder(AT_FDCWD, path, false, folder_out);
+}
+
+static bool stat_capture(struct store_ledger *ledger,
+                         const uint8_t sha256[ASSAY_HASH_SIZE],
+                         struct stat *status_out)
+{
+    struct store_capture_name name = store_capture_name(sha256);
+    char path[PATH_MAX];
+    int len = snprintf(path, sizeof(path), "%s/captures/%s/%s",
+                       store_ledger_dir(ledger), name.folder, name.file);
+
+    return len > 0 && (size_t)len < sizeof(path) &&
+           lstat(path, status_out) == 0;
+}
+
+/* An entry is the answer and this hash. */
+static void seal(const struct store_cache_slot *slot, struct assay_bytes answer,
+                 uint8_t seal_out[ASSAY_HASH_SIZE])
+{
+    struct assay_hasher hasher;
+
+    assay_hasher_init(&hasher);
+    assay_hasher_add(&hasher,
+                     (struct assay_bytes){slot->key, sizeof(slot->key)});
+    assay_hasher_add(&hasher, (struct assay_bytes){(const uint8_t *)slot->file,
+                                                   sizeof(slot->file)});
+    assay_hasher_add(&hasher, answer);
+    assay_hasher_end(&hasher, seal_out);
+}
+
+/* File times move in ticks. A capture may have changed unnoticed after an entry
+ * that was written in the same tick. */
+static bool is_later(const struct store_cache_slot *slot,
+                     const struct stat *entry)
+{
+    return (uint64_t)entry->st_ctim.tv_sec != slot->file[FILE_CHANGED_S] ||
+           (uint64_t)entry->st_ctim.tv_nsec != slot->file[FILE_CHANGED_NS];
+}
+
+static bool read_entry(const struct store_cache_slot *slot, int fd, size_t size,
+                       struct assay_buffer *entry)
+{
+    uint8_t expected[ASSAY_HASH_SIZE];
+
+    if (size < sizeof(expected) || size > STORE_CAPTURE_SIZE_MAX) {
+        return false;
+    }
+    *entry = (struct assay_buffer){.data = malloc(size), .cap = size};
+    if (entry->data == NULL ||
+        store_files_read(fd, entry->data, size, &entry->len) != ASSAY_OK ||
+        entry->len != size) {
+        return false;
+    }
+    entry->len -= sizeof(expected);
+    seal(slot, assay_buffer_bytes(entry), expected);
+    return memcmp(entry->data + entry->len, expected, sizeof(expected)) == 0;
+}
+
+struct store_cache_slot store_cache_slot(struct store_ledger *ledger,
+                                         const uint8_t sha256[ASSAY_HASH_SIZE],
+                                         const struct assay_bytes *question,
+                                         size_t count)
+{
+    struct assay_hasher hasher;
+    struct stat status;
+
+    if (!stat_capture(ledger, sha256, &status)) {
+        return (struct store_cache_slot){.ledger = NULL};
+    }
+    struct store_cache_slot slot = {
+        .ledger = ledger,
+        .file = {[FILE_INODE] = status.st_ino,
+                 [FILE_SIZE] = (uint64_t)status.st_size,
+                 [FILE_CHANGED_S] = (uint64_t)status.st_ctim.tv_sec,
+                 [FILE_CHANGED_NS] = (uint64_t)status.st_ctim.tv_nsec},
+        .is_ours = status.st_uid == geteuid(),
+    };
+    memcpy(slot.sha256, sha256, ASSAY_HASH_SIZE);
+    assay_hasher_init(&hasher);
+    assay_hasher_add(&hasher, (struct assay_bytes){sha256, ASSAY_HASH_SIZE});
+    for (size_t i = 0; i < count; i++) {
+        assay_hasher_add(&hasher,
+                         (struct assay_bytes){(const uint8_t *)&question[i].len,
+                                              sizeof(question[i].len)});
+        assay_hasher_add(&hasher, question[i]);
+    }
+    assay_hasher_end(&hasher, slot.key);
+    return slot;
+}
+
+bool store_cache_get(const struct store_cache_slot *slot,
+                     struct assay_buffer *answer_out)
+{
+    char name[STORE_CAPTURE_HEX_LEN + 1];
+    struct assay_buffer entry = {0};
+    struct stat status;
+    int folder = -1;
+    int fd = -1;
+
+    (void)sodium_bin2hex(name, sizeof(name), slot->key, sizeof(slot->key));
+    bool is_kept = slot->ledger != NULL &&
+                   open_folder(slot->ledger, false, &folder) == ASSAY_OK &&
+                   store_files_open(folder, name, &fd, &status) == ASSAY_OK &&
+                   is_later(slot, &status) &&
+                   read_entry(slot, fd, (size_t)status.st_size, &entry);
+    store_files_close(fd);
+    store_files_close(folder);
+    if (is_kept) {
+        *answer_out = entry;
+    } else {
+        assay_buffer_clear(&entry);
+    }
+    return is_kept;
+}
+
+void store_cache_put(const struct store_cache_slot *slot,
+                     struct assay_bytes answer)
+{
+    char name[STORE_CAPTURE_HEX_LEN + 1];
+    uint8_t hash[ASSAY_HASH_SIZE];
+    struct stat status;
+    int folder = -1;
+
+    /* A node could not erase what root has left in its folder. */
+    if (!slot->is_ours ||
+        open_folder(slot->ledger, true, &folder) != ASSAY_OK) {
+        return;
+    }
+    (void)sodium_bin2hex(name, sizeof(name), slot->key, sizeof(slot->key));
+    seal(slot, answer, hash);
+    (void)unlinkat(folder, name, 0);
+    int fd =
+        openat(folder, name, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+    /* If the capture is still here, its erasure will find the new file. */
+    if (fd >= 0 &&
+        (!stat_capture(slot->ledger, slot->sha256, &status) ||
+         store_files_write(fd, answer) != ASSAY_OK ||
+         store_files_write(fd, (struct assay_bytes){hash, sizeof(hash)}) !=
+             ASSAY_OK)) {
+        (void)unlinkat(folder, name, 0);
+    }
+    store_files_close(fd);
+    store_files_close(folder);
+}
+
+enum assay_err store_cache_drop(struct store_ledger *ledger)
+{
+    const struct dirent *entry = NULL;
+    int folder = -1;
+    enum assay_err err = open_folder(ledger, false, &folder);
+
+    if (err != ASSAY_OK) {
+        return err == ASSAY_E_NOT_FOUND || err == ASSAY_E_UNSAFE ? ASSAY_OK
+                                                                 : err;
+    }
+    DIR *list = fdopendir(folder);
+    if (list == NULL) {
+        store_files_close(folder);
+        return ASSAY_E_NOMEM;
+    }
+    bool had_entries = false;
+    while ((entry = readdir(list)) != NULL) {
+        if (strlen(entry->d_name) != STORE_CAPTURE_HEX_LEN) {
+            continue;
+        }
+        had_entries = true;
+        if (unlinkat(folder, entry->d_name, 0) != 0 && errno != ENOENT) {
+            err = store_files_err(errno);
+        }
+    }
+    if (err == ASSAY_OK && had_entries) {
+        err = store_files_sync(folder);
+    }
+    (void)closedir(list);
+    return err;
+}

@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "page.h"
+
+#include "protocol/reading/reading.h"
+
+static enum assay_err make_text(const struct store_cache_slot *slot,
+                                struct store_page *open)
+{
+    uint8_t root[ASSAY_HASH_SIZE];
+    enum assay_err err = assay_reading_text(open->page.media_type,
+                                            open->page.bytes, &open->kept);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    assay_reading_root(assay_buffer_bytes(&open->kept), root);
+    assay_buffer_add(&open->kept, (struct assay_bytes){root, sizeof(root)});
+    if (!open->kept.has_failed) {
+        store_cache_put(slot, assay_buffer_bytes(&open->kept));
+    }
+    return assay_buffer_err(&open->kept);
+}
+
+enum assay_err store_page_open(struct store_ledger *ledger,
+                               const struct assay_capture *capture,
+                               struct store_page *page_out)
+{
+    const struct assay_bytes question[] = {assay_bytes_of("text by rule 1"),
+                                           capture->media_type};
+    struct store_cache_slot slot =
+        store_cache_slot(ledger, capture->sha256, question, 2);
+    struct store_page open = {.page = {.media_type = capture->media_type}};
+    enum assay_err err =
+        store_captures_get(ledger, capture->sha256, &open.page.bytes);
+
+    if (err == ASSAY_OK && assay_reading_has_text(capture->media_type) &&
+        !store_cache_get(&slot, &open.kept)) {
+        err = make_text(&slot, &open);
+    }
+    if (err != ASSAY_OK) {
+        store_page_close(&open);
+        return err;
+    }
+    if (open.kept.len >= ASSAY_HASH_SIZE) {
+        size_t len = open.kept.len - ASSAY_HASH_SIZE;
+
+        open.page.text = (struct assay_bytes){open.kept.data, len};
+        memcpy(open.page.root, open.kept.data + len, ASSAY_HASH_SIZE);
+    }
+    *page_out = open;
+    return ASSAY_OK;
+}
+
+void store_page_close(struct store_page *page)
+{
+    store_captures_release(page->page.bytes);
+    assay_buffer_clear(&page->kept);
+    memset(page, 0, sizeof(*page));
+}

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * page.h - a capture in memory, with the text that a reader sees. Not
+ * installed.
+ */
+#ifndef ASSAY_STORE_CAPTURES_PAGE_H
+#define ASSAY_STORE_CAPTURES_PAGE_H
+
+#include "cache.h"
+#include "protocol/kinds/capture.h"
+#include "protocol/rules/sighting.h"
+
+struct store_page {
+    struct assay_page page;   /* Borrows its media type from the capture. */
+    struct assay_buffer kept; /* The text, then its root. */
+};
+
+/* Reads the bytes, and their text if the media type has one. The errors are
+ * those of store_captures_get. */
+ASSAY_MUST_CHECK
+enum assay_err store_page_open(struct store_ledger *ledger,
+                               const struct assay_capture *capture,
+                               struct store_page *page_out);
+void store_page_close(struct store_page *page);
+
+#endif
