@@ -4,6 +4,9 @@
 #include "ascii.h"
 #include "elements.h"
 
+/* Browsers first look at so many bytes, in scripts and styles, too. */
+#define PRESCAN_LEN 1024
+
 /* The character set behind the first `word=` in a text. */
 static const struct assay_charset *find_behind(struct assay_bytes text,
                                                const char *word)
@@ -41,6 +44,7 @@ static const struct assay_charset *read_meta(const struct assay_html_token *tag,
 }
 
 static const struct assay_charset *find_meta(struct assay_bytes page,
+                                             bool is_prescan,
                                              struct assay_buffer *scratch)
 {
     struct assay_html_tokenizer tokenizer = {.source = page};
@@ -52,7 +56,7 @@ static const struct assay_charset *find_meta(struct assay_bytes page,
             continue;
         }
         const struct assay_element *element = assay_element_find(token.data);
-        tokenizer.state = element->content;
+        tokenizer.state = is_prescan ? ASSAY_HTML_DATA : element->content;
         tokenizer.end_tag = element->name;
         if (assay_ascii_is(token.data, "meta")) {
             charset = read_meta(&token, scratch);
@@ -66,8 +70,13 @@ const struct assay_charset *assay_declaration_find(struct assay_bytes page,
                                                    struct assay_buffer *scratch)
 {
     const struct assay_charset *charset =
-        is_xml ? NULL : find_meta(page, scratch);
+        is_xml
+            ? NULL
+            : find_meta(assay_ascii_slice(page, 0, PRESCAN_LEN), true, scratch);
 
+    if (charset == NULL && !is_xml) {
+        charset = find_meta(page, false, scratch);
+    }
     if (charset == NULL && assay_ascii_has(page, 0, "<?xml")) {
         page.len = assay_ascii_until(page, 0, ">");
         charset = find_behind(page, "encoding");

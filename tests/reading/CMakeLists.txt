@@ -1,0 +1,19 @@
+# SPDX-License-Identifier: Apache-2.0
+# The text of a capture, and quotes of it.
+foreach(program read_text tokenize)
+  add_executable(${program} ${program}.c)
+  target_include_directories(${program} PRIVATE "${PROJECT_SOURCE_DIR}")
+  target_link_libraries(${program} PRIVATE
+    assay_options assay_protocol PkgConfig::JANSSON)
+endforeach()
+
+assay_script_test(NAME reading_rule
+  COMMAND "${ASSAY_PYTHON3}" -B rule.py $<TARGET_FILE:read_text>)
+assay_script_test(NAME reading_html5lib
+  COMMAND "${ASSAY_PYTHON3}" -B html5lib_tests.py $<TARGET_FILE:tokenize>
+    $<TARGET_FILE:read_text> "${PROJECT_SOURCE_DIR}/../shared/data/html5lib")
+set_tests_properties(reading_html5lib PROPERTIES SKIP_RETURN_CODE 77)
+assay_script_test(NAME reading_quotes LABELS slow
+  COMMAND "${ASSAY_PYTHON3}" -B quotes.py)
+assay_test(NAME reading_confined SOURCES test_confined.c LIBS assay_cli)
+assay_test(NAME reading_sighting SOURCES test_sighting.c LIBS assay_protocol)

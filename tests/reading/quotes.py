@@ -1,0 +1,201 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A fact-checker pastes quotes: what is signed, refused, and shown in a chain."""
+import json
+import os
+import pathlib
+import re
+import subprocess
+import sys
+
+sys.path.insert(0, str(pathlib.Path(__file__).parent.parent / "integration"))
+import terminal
+from nodes import ASSAY, check, main, new_ledger, new_team, run
+
+PAGE = """<title>News</title><!-- The mayor has resigned. -->
+<script>var story = "Few cases are open.";</script>
+<p>&ldquo;We&rsquo;ve cut <b>burglaries</b> by 12&nbsp;% in 2021&ndash;23,&rdquo;
+   the o&#xfb03;ce of the bur&shy;go&#x200b;master said at the caf&eacute;.
+<p>Few cases are open. Nobody resigned. It is 10² m\xa0wide.
+<p>Ann said no comment today.<p>Bob said <i>no</i> comment too. §
+<p>市长说<b>犯罪率</b>
+下降了。<p>انخفضت <b>الجريمة</b>&rlm; هذا العام<p>อาชญากรรม&#x200b;<b>ลดลง</b>แล้ว"""
+
+
+class Desk:
+    def __init__(self, folder):
+        self.folder = pathlib.Path(folder)
+        self.ledger = new_ledger(folder, "desk")
+        new_team(self.ledger, "Desk")
+        self.save(PAGE.encode())
+
+    def run(self, *words):
+        return run("--ledger", self.ledger, *words)
+
+    def save(self, data, media_type="text/html"):
+        (self.folder / "page").write_bytes(data)
+        self.capture = self.run("capture", str(self.folder / "page"),
+                                "--media-type", media_type)
+
+    def command(self, quote, *options):
+        return [ASSAY, "--ledger", self.ledger, "claim", "add", "--text", "So.",
+                "--capture", self.capture, "--quote", quote, *options]
+
+    def quote(self, *words, code=0, says=(), **environment):
+        done = subprocess.run(self.command(*words), stdin=subprocess.DEVNULL,
+                              capture_output=True, text=True, check=False,
+                              env=dict(os.environ, **environment))
+        check(done.returncode == code and "\x1b" not in done.stderr
+              and all(part in done.stderr for part in says), done)
+        return done.stdout.strip()
+
+    def places(self, claim):
+        return json.loads(self.run("chain", "--json", claim))["claim"]["places"]
+
+    def expect(self, claim, **members):
+        place = self.places(claim)[0]
+        check(members.items() <= place.items(), (members, place))
+
+    def cache(self):
+        return list(pathlib.Path(self.ledger, "cache").iterdir())
+
+
+def the_pages_own_words_are_signed(folder, _start):
+    desk = Desk(folder)
+    for typed, signed in [
+        (' "WE\'VE cut  burglaries\nby 12 % in 2021-23," the office ',
+         "“We’ve cut burglaries by 12\xa0% in 2021–23,” the oﬃce"),
+        ("burgomaster said at the CAFE\u0301", "bur\xadgo\u200bmaster said at the café"),
+        ("today. Bob", "today.\nBob"),
+        ("犯罪率下降", "犯罪率 下降"),
+        ("الجريمة هذا", "الجريمة\u200f هذا"),
+        ("กรรมลดลง", "กรรม\u200bลดลง"),
+        ("Few cases are open.", "Few cases are open."),
+    ]:
+        claim = desk.quote(typed)
+        desk.expect(claim, text_quote=signed, quote=None, state="found", found_in="text")
+    tree = desk.run("chain", claim)
+    check("“Few cases are open.”" in tree and "✓ quote found" in tree, tree)
+    desk.expect(desk.quote("§"), quote="§", text_quote="§", found_in="text",
+                quote_offset=PAGE.encode().index("§".encode()))
+    longest = " ".join(map(str, range(4000)))[:16383] + "."
+    desk.save(longest.replace(" ", " <i></i>").encode())
+    desk.expect(desk.quote(longest), text_quote=longest, state="found")
+    desk.quote(longest.replace("2500", "x"), code=3, says=["2499 [2500] 2501"])
+
+
+def a_difference_is_refused_and_marked(folder, _start):
+    desk = Desk(folder)
+    desk.quote("cut burglaries by 13 % in", code=3, says=[
+        "You gave:     cut burglaries by [13] % in\n"
+        "The page has: cut burglaries by [12] % in\n"])
+    desk.quote("said at the cafe", code=3, says=["at the [café]"])
+    desk.quote("It is 102 m wide", code=3, says=["[102]"])
+    desk.quote("Few cases are not open. Nobody", code=3, says=["are [not] open"])
+    desk.quote("市长说犯罪率上升了", code=3, says=["[下降]"])
+    desk.quote("Penguins like jazz", code=3, says=["nothing there is similar"])
+    desk.quote("\u2060", code=3)
+    desk.quote("It is 10² m wide", "--in-source", code=3, says=["m[<U+00A0>]wide"])
+    desk.save(b"The sea \x1b[2J is dry")
+    desk.quote("The sea [2J is dry", "--in-source", code=3, says=["U+001B"])
+
+
+def words_of_the_source_get_no_tick(folder, _start):
+    desk = Desk(folder)
+    desk.quote("The mayor has resigned.", code=3, says=["--in-source"])
+    claim = desk.quote("The mayor has resigned.", "--in-source")
+    desk.expect(claim, state="found", found_in="source", text_quote=None)
+    tree = desk.run("chain", claim)
+    check("only in the page's source" in tree and "✓ quote" not in tree, tree)
+    check("quote found" not in desk.run("chain", "--dot", claim), "the graph")
+    tree = desk.run("chain", desk.quote("resigned", "--prefix", "mayor has ", "--in-source"))
+    check("mayor" not in tree, tree)
+
+
+def one_of_two_places_is_chosen(folder, _start):
+    desk = Desk(folder)
+    desk.quote("no comment", code=3, says=[
+        "2 times", "Ann said [no comment]", "Bob said [no comment]", "--prefix"])
+    desk.expect(desk.quote("no comment", "--prefix", "bob said"),
+                text_prefix="Bob said ", state="found")
+    code, seen = terminal.run(desk.command("no comment"), b"7\n2\n")
+    check(code == 0 and seen.count("Which place") == 2, seen)
+    place = desk.places(re.search(r"claim1\w+", seen)[0])[0]
+    check(place["state"] == "found" and place["text_prefix"].endswith("Bob said "), place)
+    check(terminal.run(desk.command("no comment"), b"\n")[0] == 3, "no answer")
+
+
+def a_manifest_quotes_alike(folder, _start):
+    desk = Desk(folder)
+    (desk.folder / "m.json").write_text(json.dumps({
+        "format": "assay-manifest/1",
+        "captures": [{"key": "p", "file": "page", "media_type": "text/html"}],
+        "claims": [{"key": "c", "text": "So.", "places": [
+            {"capture": "p", "quote": "we've cut burglaries"},
+            {"capture": "p", "quote": "The mayor", "in_source": True}]}]}))
+    loaded = desk.run("load", "--json", str(desk.folder / "m.json"))
+    found = [(place["text_quote"], place["found_in"])
+             for place in desk.places(re.search(r"claim1\w+", loaded)[0])]
+    check(found == [("We’ve cut burglaries", "text"), (None, "source")], found)
+
+
+def the_cache_never_changes_an_answer(folder, _start):
+    desk = Desk(folder)
+    claim = desk.quote("cut burglaries")
+    answer = desk.places(claim)
+    check(len(desk.cache()) == 2, "the text and the place are kept")
+    for spoil in (lambda path: path.write_bytes(b"\2" + path.read_bytes()[1:]),
+                  lambda path: path.write_bytes(b""), pathlib.Path.unlink):
+        for path in desk.cache():
+            spoil(path)
+        check(desk.places(claim) == answer and len(desk.cache()) == 2, "made again")
+    saved, = pathlib.Path(desk.ledger).glob("captures/*/*")
+    saved.write_bytes(PAGE.replace("12", "13").encode())
+    desk.expect(claim, state="bad-bytes")
+    saved.write_bytes(PAGE.encode())
+    for erased in (claim, desk.capture):
+        desk.quote("Nobody")
+        desk.run("erase", erased, "--reason", "An order.")
+        check(desk.cache() == [], "an erasure empties the cache")
+
+
+def pdf(*lines, trailer=""):
+    words = "BT /F 12 Tf 14 TL 50 700 Td " + "".join(f"({line}) ' " for line in lines) + "ET"
+    objects = [
+        "<</Type/Catalog/Pages 2 0 R>>", "<</Type/Pages/Kids[3 0 R]/Count 1>>",
+        "<</Type/Page/Parent 2 0 R/MediaBox[0 0 600 800]/Contents 4 0 R/Resources"
+        "<</Font<</F<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>>>>>>>",
+        f"<</Length {len(words)}>>stream\n{words}\nendstream"]
+    text, table = "%PDF-1.4\n", "xref\n0 5\n0000000000 65535 f \n"
+    for number, content in enumerate(objects, 1):
+        table += f"{len(text):010} 00000 n \n"
+        text += f"{number} 0 obj\n{content}\nendobj\n"
+    return (f"{text}{table}trailer\n<</Size 5/Root 1 0 R{trailer}>>\n"
+            f"startxref\n{len(text)}\n%%EOF\n").encode()
+
+
+def a_pdf_is_read_by_poppler(folder, _start):
+    desk = Desk(folder)
+    desk.save(pdf("The permit was gran-", "ted in 2004."), "application/pdf")
+    claim = desk.quote("the permit was gran-\nted")
+    desk.expect(claim, quote="The permit was granted", state="not-text", found_in="pdf")
+    tree = desk.run("chain", claim)
+    check(re.search(r"○ quote found by poppler \d+\.\d+ here", tree), tree)
+    desk.quote("was granted in 2005", code=3, says=["[2004]"])
+    tree = desk.run("chain", desk.quote("in 2005", "--in-source"))
+    check("NOT FOUND by poppler" in tree, tree)
+    desk.quote("permit", says=["poppler-utils"], PATH=folder)
+    lock = (f"/ID[(a)(a)]/Encrypt<</Filter/Standard/V 1/R 2/P -4"
+            f"/O({'o' * 32})/U({'u' * 32})>>")
+    for data, reason in [(pdf("a")[:60], "damaged"), (pdf(), "scan"),
+                         (pdf("a", trailer=lock), "password")]:
+        desk.save(data, "application/pdf")
+        claim = desk.quote("a", says=["not checked", reason])
+        check(reason in desk.run("chain", claim), reason)
+    desk.save(pdf("A huge file.", trailer=" " * 30_000_000), "application/pdf")
+    desk.expect(desk.quote("huge file"), found_in="pdf")
+
+
+main([the_pages_own_words_are_signed, a_difference_is_refused_and_marked,
+      words_of_the_source_get_no_tick, one_of_two_places_is_chosen,
+      a_manifest_quotes_alike, the_cache_never_changes_an_answer,
+      a_pdf_is_read_by_poppler])
