@@ -9,6 +9,8 @@ assay_bench(NAME ledger SOURCES bench_ledger.c generate.c machine.c
 assay_bench(NAME proof SOURCES bench_proof.c machine.c
   LIBS assay_histories assay_store)
 
+assay_bench(NAME quotes SOURCES bench_quotes.c machine.c LIBS assay_store)
+
 assay_bench(NAME gossip SOURCES bench_gossip.c LIBS assay_sim)
 
 add_subdirectory(sync)

@@ -16,6 +16,7 @@ measure()
 measure tests/bench/bench_protocol
 measure tests/bench/bench_ledger cli/assay 10000 100000
 measure tests/bench/bench_proof
+measure python3 ../../tests/bench/bench_quotes.py .
 measure tests/bench/sync/bench_reconcile
 measure tests/bench/bench_gossip 1000
 measure tests/bench/bench_gossip 10000
