@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # The text of a capture, and quotes of it.
+add_executable(read_text read_text.c)
+add_executable(tokenize tokenize.c)
 foreach(program read_text tokenize)
-  add_executable(${program} ${program}.c)
   target_include_directories(${program} PRIVATE "${PROJECT_SOURCE_DIR}")
   target_link_libraries(${program} PRIVATE
     assay_options assay_protocol PkgConfig::JANSSON)
