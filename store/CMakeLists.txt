@@ -53,6 +53,16 @@ set(ASSAY_STORE_SOURCES
   entry.h
   environment.c
   environment.h
+  erased.c
+  erased.h
+  erasure/list.c
+  erasure/list.h
+  erasure/list_backup.c
+  erasure/list_file.c
+  erasure/tidy.c
+  erasure/tidy.h
+  erasure/wipe.c
+  erasure/wipe.h
   errors.c
   files.c
   files.h
@@ -74,6 +84,8 @@ set(ASSAY_STORE_SOURCES
   log.c
   making.c
   making.h
+  page_form.c
+  page_form.h
   pages.c
   pages.h
   peers/blob_view.c
@@ -89,6 +101,8 @@ set(ASSAY_STORE_SOURCES
   teams/follows.c
   teams/trust.c
   transfer/backup.c
+  transfer/belongings.c
+  transfer/belongings.h
   transfer/evidence.c
   transfer/evidence.h
   transfer/export.c
@@ -102,6 +116,7 @@ set(ASSAY_STORE_SOURCES
   transfer/lsn_set.h
   transfer/prove.c
   transfer/prove.h
+  transfer/restore.h
   transfer/sequence.c
   transfer/sequence.h
   view.c
@@ -115,7 +130,11 @@ set(ASSAY_STORE_SOURCES
   write/batch_internal.h
   write/batch_logs.c
   write/erase.c
+  write/erase_aside.c
+  write/erase_aside.h
   write/erase_bytes.c
+  write/erase_list.c
+  write/erase_list.h
   write/erase_wishes.c
   write/place.c
 )

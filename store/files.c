@@ -86,6 +86,22 @@ enum assay_err store_files_folder(int parent, const char *name, bool make,
     return open_folder(parent, name, folder_out);
 }
 
+enum assay_err store_files_list(int parent, const char *name, DIR **list_out)
+{
+    int folder = -1;
+    enum assay_err err = open_folder(parent, name, &folder);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    *list_out = fdopendir(folder);
+    if (*list_out == NULL) {
+        store_files_close(folder);
+        return ASSAY_E_NOMEM;
+    }
+    return ASSAY_OK;
+}
+
 enum assay_err store_files_parent(const char *path, int *folder_out,
                                   const char **name_out)
 {

@@ -12,6 +12,7 @@
 #include "protocol/bytes.h"
 #include "protocol/err.h"
 
+#include <dirent.h>
 #include <sys/stat.h>
 #include <sys/types.h>
 
@@ -43,6 +44,10 @@ enum assay_err store_files_err(int number);
 ASSAY_MUST_CHECK
 enum assay_err store_files_folder(int parent, const char *name, bool make,
                                   int *folder_out);
+
+/* Opens such a folder to read its entries; end it with closedir. */
+ASSAY_MUST_CHECK
+enum assay_err store_files_list(int parent, const char *name, DIR **list_out);
 
 /* Opens the folder that holds path; *name_out is the rest of path, borrowed
  * from it. ASSAY_E_LIMIT (longer than a path can be), ASSAY_E_MALFORMED (it

@@ -75,7 +75,9 @@ enum store_local_tag {
     STORE_LOCAL_TRUST = 1,   /* team id -> since */
     STORE_LOCAL_ERASURE = 2, /* lsn -> time, by, reason */
     STORE_LOCAL_WANTED = 3,  /* id of a body that retractions ask to erase */
-    STORE_LOCAL_DROP = 4     /* hash of captured bytes that may have to go */
+    STORE_LOCAL_DROP = 4,    /* hash of captured bytes that may have to go */
+    STORE_LOCAL_ERASED = 10, /* id -> entry of the list of erasures */
+    STORE_LOCAL_WIPED = 11   /* nothing -> changes of that list: all, wiped */
 };
 
 /* Bytes that a number of a record, or of one in its log, has in indexes and
@@ -101,6 +103,9 @@ struct store_ledger {
     _Atomic(struct store_view *) rested; /* What the last view learnt. */
     const struct store_watch *watch;     /* Lent; NULL where nobody watches. */
     uint64_t lift_count; /* Erasures that the batches of this process lifted. */
+    /* Changes to the list of erasures before env's first batch; until that
+     * batch, UINT64_MAX. */
+    _Atomic(uint64_t) clean_of;
 };
 
 /* Ids that a view remembers: those of a chain, or of a batch's last records.
@@ -177,6 +182,10 @@ enum assay_err store_ledger_open_sized(const char *dir, enum store_mode mode,
 ASSAY_MUST_CHECK
 enum assay_err store_ledger_begin(struct store_ledger *ledger, unsigned flags,
                                   MDB_txn **txn_out);
+
+/* Closes the database and opens it again, with map_lock as above. */
+ASSAY_MUST_CHECK
+enum assay_err store_ledger_reopen(struct store_ledger *ledger);
 
 /* Opens DIR safely: a real folder, the caller's own, not world-writable. */
 ASSAY_MUST_CHECK

@@ -187,6 +187,7 @@ static enum assay_err open_database(struct store_ledger *ledger,
     }
     free(path);
     if (err == ASSAY_OK) {
+        ledger->clean_of = UINT64_MAX;
         err = open_tables(ledger, create);
         if (err != ASSAY_OK) {
             close_database(ledger);
@@ -368,9 +369,7 @@ static enum assay_err resize(struct store_ledger *ledger, uint64_t size)
     return store_err_from_mdb(code);
 }
 
-/* After a commit that failed at its very end, LMDB refuses all work on an
- * environment, while other processes go on. */
-static enum assay_err open_again(struct store_ledger *ledger)
+enum assay_err store_ledger_reopen(struct store_ledger *ledger)
 {
     begin_change(ledger);
     close_database(ledger);
@@ -392,7 +391,9 @@ enum assay_err store_ledger_begin(struct store_ledger *ledger, unsigned flags,
                        : mdb_txn_begin(ledger->env, NULL, flags, txn_out);
 
         if (code == MDB_PANIC) {
-            err = open_again(ledger);
+            /* After a commit that failed at its very end, LMDB refuses all work
+             * on an environment, while other processes go on. */
+            err = store_ledger_reopen(ledger);
         } else if (code == MDB_MAP_RESIZED) {
             err = resize(ledger, 0);
         } else if (code == 0 && is_write && !has_room(ledger, &wanted)) {

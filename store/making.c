@@ -23,8 +23,9 @@
 static bool is_ours(const char *name)
 {
     static const char *const names[] = {
-        ".",  "..",           "aside",    "assayd.lock", "captures",
-        "db", "control.sock", "incoming", "keys",        "node.key"};
+        ".",        "..",   "aside",        "assayd.lock",
+        "captures", "db",   "control.sock", "erasures",
+        "incoming", "keys", "node.key"};
 
     for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
         if (strcmp(name, names[i]) == 0) {

@@ -3,8 +3,6 @@
  * LMDB does not write a page that a transaction took and gave back. So a sound
  * file may end before the last page that LMDB counts, and all pages behind its
  * end are then in the list of free pages. That list is a tree of its own.
- *
- * The structs are those of LMDB's data version 1, in the machine's own form.
  */
 #include "pages.h"
 
@@ -15,50 +13,12 @@
 #include <unistd.h>
 
 #include "internal.h"
+#include "page_form.h"
 
-#define MAGIC 0xBEEFC0DEU
-#define DATA_VERSION 1U
-#define PAGE_SIZE_MIN 256U
 #define DEPTH_MAX 32
-#define PAGE_IS_LEAF 0x02U
-#define VALUE_IS_APART 0x01U /* On pages of its own. */
 
 /* How many numbers of free pages are read at once. */
 #define NUMBERS_MAX 512
-
-struct page_head {
-    size_t number;
-    uint16_t unused;
-    uint16_t flags;
-    uint16_t lower; /* Where the places of the page's nodes end. */
-    uint16_t upper;
-};
-
-struct tree {
-    uint32_t page_size; /* Only in the tree of free pages. */
-    uint16_t flags;
-    uint16_t depth;
-    size_t counts[4];
-    size_t root; /* SIZE_MAX: the tree is empty. */
-};
-
-struct header {
-    uint32_t magic;
-    uint32_t version;
-    void *address;
-    size_t map_size;
-    struct tree free_pages;
-    struct tree main;
-    size_t last_page;
-    size_t commit;
-};
-
-/* What a page has many of: a key follows, and then the value. */
-struct node {
-    uint32_t low;   /* In a branch, the low part of a page's number. */
-    uint16_t flags; /* In a branch, its high part. */
-    uint16_t key_len;
-};
 
 /* A page on the way from the root; at is its offset in the file. */
 struct level {
@@ -79,45 +39,11 @@ struct walk {
     struct level levels[DEPTH_MAX];
 };
 
-static enum assay_err read_at(int fd, void *out, size_t len, size_t at)
-{
-    ssize_t got = pread(fd, out, len, (off_t)at);
-
-    if (got < 0 && errno != EINVAL) {
-        return store_err_from_errno(errno);
-    }
-    return got == (ssize_t)len ? ASSAY_OK : ASSAY_E_CORRUPT;
-}
-
-static bool is_known(const struct header *header)
-{
-    return header->magic == MAGIC && header->version == DATA_VERSION &&
-           header->free_pages.page_size >= PAGE_SIZE_MIN;
-}
-
-/* The header of the last commit. There are two, which take turns. */
-static enum assay_err read_header(int fd, struct header *header_out)
-{
-    const size_t at = sizeof(struct page_head);
-    struct header second;
-    enum assay_err err = read_at(fd, header_out, sizeof(*header_out), at);
-
-    if (err != ASSAY_OK || !is_known(header_out)) {
-        return err;
-    }
-    err = read_at(fd, &second, sizeof(second),
-                  header_out->free_pages.page_size + at);
-    if (err == ASSAY_OK && second.commit > header_out->commit) {
-        *header_out = second;
-    }
-    return err;
-}
-
 static enum assay_err enter_page(struct walk *walk, size_t number)
 {
     const size_t at = number * walk->page_size;
-    struct page_head head;
-    enum assay_err err = read_at(walk->fd, &head, sizeof(head), at);
+    struct store_page_head head;
+    enum assay_err err = store_page_read(walk->fd, &head, sizeof(head), at);
 
     if (err != ASSAY_OK) {
         return err;
@@ -130,7 +56,7 @@ static enum assay_err enter_page(struct walk *walk, size_t number)
     walk->levels[walk->depth++] = (struct level){
         .at = at,
         .count = (head.lower - sizeof(head)) / sizeof(uint16_t),
-        .is_leaf = (head.flags & PAGE_IS_LEAF) != 0,
+        .is_leaf = (head.flags & STORE_PAGE_IS_LEAF) != 0,
     };
     return ASSAY_OK;
 }
@@ -140,13 +66,14 @@ static enum assay_err count_free(struct walk *walk, size_t at)
 {
     size_t numbers[NUMBERS_MAX];
     size_t left = 0;
-    enum assay_err err = read_at(walk->fd, &left, sizeof(left), at);
+    enum assay_err err = store_page_read(walk->fd, &left, sizeof(left), at);
 
     at += sizeof(left);
     while (err == ASSAY_OK && left > 0) {
         const size_t count = left < NUMBERS_MAX ? left : NUMBERS_MAX;
 
-        err = read_at(walk->fd, numbers, count * sizeof(numbers[0]), at);
+        err =
+            store_page_read(walk->fd, numbers, count * sizeof(numbers[0]), at);
         for (size_t i = 0; i < count && err == ASSAY_OK; i++) {
             walk->found += numbers[i] >= walk->end && numbers[i] <= walk->last;
         }
@@ -156,15 +83,15 @@ static enum assay_err count_free(struct walk *walk, size_t at)
     return err;
 }
 
-static enum assay_err visit_value(struct walk *walk, const struct node *node,
-                                  size_t at)
+static enum assay_err visit_value(struct walk *walk,
+                                  const struct store_page_node *node, size_t at)
 {
     size_t number = 0;
     enum assay_err err = ASSAY_OK;
 
-    if ((node->flags & VALUE_IS_APART) != 0) {
-        err = read_at(walk->fd, &number, sizeof(number), at);
-        at = number * walk->page_size + sizeof(struct page_head);
+    if ((node->flags & STORE_VALUE_IS_APART) != 0) {
+        err = store_page_read(walk->fd, &number, sizeof(number), at);
+        at = number * walk->page_size + sizeof(struct store_page_head);
     }
     return err == ASSAY_OK ? count_free(walk, at) : err;
 }
@@ -173,7 +100,7 @@ static enum assay_err visit_value(struct walk *walk, const struct node *node,
 static enum assay_err step(struct walk *walk)
 {
     struct level *level = &walk->levels[walk->depth - 1];
-    struct node node;
+    struct store_page_node node;
     uint16_t place = 0;
     enum assay_err err;
 
@@ -181,12 +108,12 @@ static enum assay_err step(struct walk *walk)
         walk->depth--;
         return ASSAY_OK;
     }
-    err = read_at(walk->fd, &place, sizeof(place),
-                  level->at + sizeof(struct page_head) +
-                      level->next * sizeof(place));
+    err = store_page_read(walk->fd, &place, sizeof(place),
+                          level->at + sizeof(struct store_page_head) +
+                              level->next * sizeof(place));
     level->next++;
     if (err == ASSAY_OK) {
-        err = read_at(walk->fd, &node, sizeof(node), level->at + place);
+        err = store_page_read(walk->fd, &node, sizeof(node), level->at + place);
     }
     if (err != ASSAY_OK) {
         return err;
@@ -199,7 +126,8 @@ static enum assay_err step(struct walk *walk)
 }
 
 /* Whether all pages behind the end of the file are free. */
-static enum assay_err check_end(int fd, const struct header *header, size_t end)
+static enum assay_err check_end(int fd, const struct store_page_header *header,
+                                size_t end)
 {
     struct walk walk = {.fd = fd,
                         .page_size = header->free_pages.page_size,
@@ -221,14 +149,14 @@ static enum assay_err check_end(int fd, const struct header *header, size_t end)
 
 enum assay_err store_pages_check(int fd)
 {
-    struct header header;
-    struct header after;
+    struct store_page_header header;
+    struct store_page_header after;
     struct stat status;
 
     for (;;) {
-        enum assay_err err = read_header(fd, &header);
+        enum assay_err err = store_page_header_read(fd, &header);
 
-        if (err != ASSAY_OK || !is_known(&header)) {
+        if (err != ASSAY_OK || !store_page_header_is_known(&header)) {
             return err;
         }
         if (fstat(fd, &status) != 0) {
@@ -240,7 +168,7 @@ enum assay_err store_pages_check(int fd)
         }
         err = check_end(fd, &header, end);
         /* Where others have written meanwhile, pages may have changed. */
-        if (read_header(fd, &after) == ASSAY_OK &&
+        if (store_page_header_read(fd, &after) == ASSAY_OK &&
             after.commit == header.commit) {
             return err;
         }

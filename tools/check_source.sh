@@ -287,7 +287,7 @@ BEGIN {
     build("protocol", ". record kinds reading messages rules proof channel " \
                       "sync session gossip")
     build("store", ". captures keys write arrivals teams chain check " \
-                   "transfer peers")
+                   "erasure transfer peers")
     build("cli", "terminal . archive render quote write web manifest " \
                  "verify commands")
     build("node", "config process net ingest captures policy operator " \

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "../entry.h"
+#include "../erased.h"
 #include "../index.h"
 #include "../local.h"
 #include "../rows.h"
@@ -27,7 +28,7 @@ struct repairing {
     struct store_ledger *ledger; /* The new one. */
     struct store_batch *batch;
     struct store_meta noted; /* The old counters; zeros where unreadable. */
-    bool takes_drops;        /* Which notes are being copied. */
+    bool takes_late_notes;   /* Which notes are being copied. */
     uint64_t last_lsn;       /* The last that was seen, also of lost records. */
     uint64_t lost;
 };
@@ -82,6 +83,7 @@ static bool is_note(enum store_local_tag tag, struct assay_bytes key,
                     struct assay_bytes value)
 {
     const size_t time_len = 8;
+    struct store_erased entry;
 
     switch (tag) {
     case STORE_LOCAL_TRUST:
@@ -90,6 +92,12 @@ static bool is_note(enum store_local_tag tag, struct assay_bytes key,
         return key.len == time_len && value.len > time_len + ASSAY_ID_SIZE;
     case STORE_LOCAL_DROP:
         return key.len == ASSAY_HASH_SIZE;
+    case STORE_LOCAL_ERASED:
+        return store_erased_parse(value, &entry) == ASSAY_OK &&
+               assay_bytes_equal(
+                   key, (struct assay_bytes){entry.id.hash, ASSAY_ID_SIZE});
+    case STORE_LOCAL_WIPED:
+        return key.len == 0;
     case STORE_LOCAL_WANTED:
     default:
         return false;
@@ -118,7 +126,8 @@ static enum assay_err copy_note(void *context,
                         "read");
         return ASSAY_OK;
     }
-    if ((tag == STORE_LOCAL_DROP) != repair->takes_drops) {
+    if ((tag == STORE_LOCAL_DROP || tag == STORE_LOCAL_ERASED) !=
+        repair->takes_late_notes) {
         return ASSAY_OK;
     }
     err = store_local_get(view, tag, key, &held);
@@ -141,7 +150,7 @@ static enum assay_err copy_notes(struct repairing *repair)
         (is_whole && !store_reader_is_doubtful(repair->reader))) {
         return err;
     }
-    if (!repair->takes_drops) {
+    if (!repair->takes_late_notes) {
         store_check_say(&repair->checking, 0,
                         "the list of trusted teams and erased texts may not be "
                         "complete. See: assay trust list");
@@ -369,7 +378,7 @@ static enum assay_err copy_all(struct repairing *repair)
     restore_last_lsn(repair);
     /* Only a batch that finds such notes follows them. The new database is not
      * beside the saved pages yet. */
-    repair->takes_drops = true;
+    repair->takes_late_notes = true;
     err = copy_notes(repair);
     return err == ASSAY_OK ? commit(repair) : err;
 }

@@ -9,11 +9,14 @@
 #include <unistd.h>
 
 #include "../check/check.h"
+#include "../erasure/tidy.h"
+#include "../erasure/wipe.h"
 #include "../files.h"
 #include "../internal.h"
 #include "../making.h"
 #include "../workers.h"
 #include "protocol/check.h"
+#include "restore.h"
 
 #define PATH_SIZE 4096
 #define COPY_CHUNK 65536
@@ -160,6 +163,11 @@ enum assay_err store_backup(struct store_ledger *ledger, const char *path)
         err = copy_now(ledger, aside.fd);
     }
     if (err == ASSAY_OK) {
+        /* The copy of a damaged ledger is better than none. */
+        err = store_wipe(aside.fd);
+        err = err == ASSAY_E_CORRUPT ? ASSAY_OK : err;
+    }
+    if (err == ASSAY_OK) {
         err = store_aside_place(&aside, folder, name, STORE_ASIDE_NEW);
     }
     store_aside_drop(&aside);
@@ -198,12 +206,35 @@ static enum assay_err copy_back(const char *path, const char *dir,
     return err;
 }
 
-enum assay_err store_restore(const char *path, const char *dir,
-                             const struct store_watch *watch,
-                             struct assay_fault *fault_out)
+/* Erasures keep their own times, so the batches need no clock. */
+static enum assay_err obey_lists(const struct store_making *making,
+                                 const struct store_erasures *given)
+{
+    struct store_erasures kept = {NULL, 0, 0};
+    struct store_ledger *ledger = NULL;
+    enum assay_err err =
+        store_erasures_of_path(&kept, making->folder, STORE_ERASURES_FOLDER);
+
+    if (err == ASSAY_OK || err == ASSAY_E_NOT_FOUND || err == ASSAY_E_CORRUPT) {
+        err = store_ledger_open(making->path, STORE_WRITE, &ledger, NULL);
+    }
+    if (err == ASSAY_OK) {
+        err = store_tidy_take(ledger, given, 0);
+    }
+    if (err == ASSAY_OK) {
+        err = store_tidy_take(ledger, &kept, 0);
+    }
+    store_ledger_close(ledger);
+    store_erasures_clear(&kept);
+    return err;
+}
+
+enum assay_err store_restore_erased(const char *path, const char *dir,
+                                    const struct store_erasures *erasures,
+                                    const struct store_watch *watch,
+                                    struct assay_fault *fault_out)
 {
     struct store_making making;
-    struct store_ledger *ledger = NULL;
     struct stat status;
     enum assay_err err;
 
@@ -216,12 +247,20 @@ enum assay_err store_restore(const char *path, const char *dir,
     }
     err = copy_back(path, making.path, watch);
     if (err == ASSAY_OK) {
-        err = store_ledger_open(making.path, STORE_READ, &ledger, NULL);
+        err = obey_lists(&making, erasures);
     }
-    store_ledger_close(ledger);
     if (err == ASSAY_OK) {
         err = store_making_place(&making);
     }
     store_making_end(&making);
     return err;
+}
+
+enum assay_err store_restore(const char *path, const char *dir,
+                             const struct store_watch *watch,
+                             struct assay_fault *fault_out)
+{
+    const struct store_erasures none = {NULL, 0, 0};
+
+    return store_restore_erased(path, dir, &none, watch, fault_out);
 }

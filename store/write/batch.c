@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "../erased.h"
 #include "../index.h"
 #include "../local.h"
 #include "../rows.h"
@@ -30,14 +31,47 @@ static bool has_notes(struct store_batch *batch, enum store_local_tag tag)
                             &key, &value) == ASSAY_OK;
 }
 
+/* LMDB uses the memory of pages that it has written again, without clearing it.
+ * So a process that once wrote a body would put pieces of it back into a file
+ * that was wiped, unless it opens the database again. */
+static enum assay_err begin_clean(struct store_view *view, bool will_wipe,
+                                  MDB_txn **txn_out)
+{
+    struct store_ledger *ledger = view->ledger;
+    struct store_erased_counts counts;
+    enum assay_err err = store_ledger_begin(ledger, 0, txn_out);
+
+    while (err == ASSAY_OK) {
+        view->txn = *txn_out;
+        err = store_erased_counts_get(view, &counts);
+        if (err != ASSAY_OK) {
+            break;
+        }
+        if (ledger->clean_of >= counts.changed) {
+            ledger->clean_of = counts.changed;
+            break;
+        }
+        if (!will_wipe && ledger->clean_of >= counts.wiped) {
+            break;
+        }
+        mdb_txn_abort(*txn_out);
+        *txn_out = NULL;
+        err = store_ledger_reopen(ledger);
+        if (err == ASSAY_OK) {
+            err = store_ledger_begin(ledger, 0, txn_out);
+        }
+    }
+    return err;
+}
+
 static enum assay_err begin(struct store_ledger *ledger, uint64_t now_s,
-                            struct store_batch *batch)
+                            struct store_batch *batch, bool will_wipe)
 {
     MDB_txn *txn = NULL;
     enum assay_err err = store_batch_logs_new(&batch->logs);
 
     if (err == ASSAY_OK) {
-        err = store_ledger_begin(ledger, 0, &txn);
+        err = begin_clean(&batch->view, will_wipe, &txn);
     }
     if (err == ASSAY_OK) {
         err = store_meta_get(ledger, txn, &batch->meta);
@@ -57,8 +91,8 @@ static enum assay_err begin(struct store_ledger *ledger, uint64_t now_s,
     return ASSAY_OK;
 }
 
-enum assay_err store_batch_begin(struct store_ledger *ledger, uint64_t now_s,
-                                 struct store_batch **batch_out)
+static enum assay_err new_batch(struct store_ledger *ledger, uint64_t now_s,
+                                bool will_wipe, struct store_batch **batch_out)
 {
     struct store_batch *batch;
     enum assay_err err;
@@ -72,13 +106,26 @@ enum assay_err store_batch_begin(struct store_ledger *ledger, uint64_t now_s,
     }
     batch->view.ledger = ledger;
     ASSAY_CHECK(pthread_rwlock_rdlock(&ledger->map_lock) == 0);
-    err = begin(ledger, now_s, batch);
+    err = begin(ledger, now_s, batch, will_wipe);
     if (err != ASSAY_OK) {
         free_batch(batch);
         return err;
     }
     *batch_out = batch;
     return ASSAY_OK;
+}
+
+enum assay_err store_batch_begin(struct store_ledger *ledger, uint64_t now_s,
+                                 struct store_batch **batch_out)
+{
+    return new_batch(ledger, now_s, false, batch_out);
+}
+
+enum assay_err store_batch_begin_wiping(struct store_ledger *ledger,
+                                        uint64_t now_s,
+                                        struct store_batch **batch_out)
+{
+    return new_batch(ledger, now_s, true, batch_out);
 }
 
 struct store_view *store_batch_view(struct store_batch *batch)
@@ -236,8 +283,7 @@ static enum assay_err append(struct store_batch *batch,
     return err == ASSAY_OK ? store_erase_note(batch, row) : err;
 }
 
-/* A record that is held already: perhaps its body was missing. */
-static enum assay_err fill_body(struct store_batch *batch, uint64_t lsn,
+enum assay_err store_batch_fill(struct store_batch *batch, uint64_t lsn,
                                 struct assay_bytes body, bool *has_new_out)
 {
     struct store_row row;
@@ -285,7 +331,7 @@ enum assay_err store_batch_put(struct store_batch *batch,
     }
     err = store_lsn_of(&batch->view, &record->id, &held_lsn);
     if (err == ASSAY_OK) {
-        err = fill_body(batch, held_lsn, record->body, &has_new_body);
+        err = store_batch_fill(batch, held_lsn, record->body, &has_new_body);
         if (err != ASSAY_OK) {
             return err;
         }

@@ -42,6 +42,17 @@ struct store_batch {
     bool has_drops; /* Captured bytes are noted that may have to go. */
 };
 
+/* As store_batch_begin, for the batch that wipes the database file. */
+ASSAY_MUST_CHECK
+enum assay_err store_batch_begin_wiping(struct store_ledger *ledger,
+                                        uint64_t now_s,
+                                        struct store_batch **batch_out);
+
+/* Offers a held record its body, whose hash the caller has checked. */
+ASSAY_MUST_CHECK
+enum assay_err store_batch_fill(struct store_batch *batch, uint64_t lsn,
+                                struct assay_bytes body, bool *has_new_out);
+
 /* Logs: the one of a grant, loaded once and changed in memory. */
 ASSAY_MUST_CHECK
 enum assay_err store_batch_logs_new(struct store_batch_logs **logs_out);
@@ -106,6 +117,22 @@ ASSAY_MUST_CHECK
 enum assay_err store_erase_note(struct store_batch *batch,
                                 const struct store_row *row);
 
+/* Decides anew, when the batch ends, on all that ask to erase a row's body. */
+ASSAY_MUST_CHECK
+enum assay_err store_erase_meet(struct store_batch *batch,
+                                const struct store_row *row);
+
+/* Reads the note on an erased row. ASSAY_E_CORRUPT. */
+ASSAY_MUST_CHECK
+enum assay_err store_erase_note_read(struct assay_bytes value,
+                                     struct store_erasure *erasure_out);
+
+/* Erases the body of a row, or gives an erased row another note. */
+ASSAY_MUST_CHECK
+enum assay_err store_erase_row(struct store_batch *batch,
+                               const struct store_row *row,
+                               const struct store_erasure *erasure);
+
 /* Which retraction took the body of a row away, if one did. */
 ASSAY_MUST_CHECK
 enum assay_err store_erase_find_by(struct store_batch *batch,
@@ -128,6 +155,16 @@ enum assay_err store_erase_doubt(struct store_batch *batch,
 #define STORE_WANTED_KEY_SIZE (ASSAY_ID_SIZE + 8)
 bool store_erase_wanted_key(const struct store_row *row,
                             uint8_t out[STORE_WANTED_KEY_SIZE]);
+
+/* The hash of the bytes that a record names; false if it is no capture, or
+ * lacks its body. */
+bool store_erase_bytes_of(const struct assay_record *record,
+                          uint8_t sha256_out[ASSAY_HASH_SIZE]);
+
+/* Notes that bytes must go, unless a capture that is held names them. */
+ASSAY_MUST_CHECK
+enum assay_err store_erase_bytes_doubt(struct store_batch *batch,
+                                       const uint8_t sha256[ASSAY_HASH_SIZE]);
 
 /* Notes that the bytes which a row's body names may have to go with it; plans
  * what goes when the batch is durable; removes it. */

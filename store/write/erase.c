@@ -7,6 +7,8 @@
 #include "../local.h"
 #include "../rows.h"
 #include "batch_internal.h"
+#include "erase_aside.h"
+#include "erase_list.h"
 #include "protocol/check.h"
 
 /* A note's value: time, 1 or 0, the retraction's id or zeros, the reason. */
@@ -26,9 +28,12 @@ enum assay_err store_view_erasure(struct store_view *view, uint64_t lsn,
     enum assay_err err =
         store_local_get(view, STORE_LOCAL_ERASURE, lsn_key(lsn, key), &value);
 
-    if (err != ASSAY_OK) {
-        return err;
-    }
+    return err == ASSAY_OK ? store_erase_note_read(value, erasure_out) : err;
+}
+
+enum assay_err store_erase_note_read(struct assay_bytes value,
+                                     struct store_erasure *erasure_out)
+{
     if (value.len < NOTE_HEAD) {
         return ASSAY_E_CORRUPT;
     }
@@ -44,9 +49,9 @@ enum assay_err store_view_erasure(struct store_view *view, uint64_t lsn,
 }
 
 static enum assay_err write_note(struct store_batch *batch, uint64_t lsn,
-                                 const struct assay_id *by,
-                                 struct assay_bytes reason)
+                                 const struct store_erasure *erasure)
 {
+    const struct assay_bytes reason = erasure->reason;
     uint8_t key[8];
     uint8_t *value = calloc(1, NOTE_HEAD + reason.len);
     enum assay_err err;
@@ -54,10 +59,10 @@ static enum assay_err write_note(struct store_batch *batch, uint64_t lsn,
     if (value == NULL) {
         return ASSAY_E_NOMEM;
     }
-    store_put_u64(value, batch->now_s);
-    value[8] = by == NULL ? 0 : 1;
-    if (by != NULL) {
-        memcpy(value + 9, by->hash, ASSAY_ID_SIZE);
+    store_put_u64(value, erasure->at_s);
+    if (erasure->has_by) {
+        value[8] = 1;
+        memcpy(value + 9, erasure->by.hash, ASSAY_ID_SIZE);
     }
     if (reason.len > 0) {
         memcpy(value + NOTE_HEAD, reason.data, reason.len);
@@ -114,11 +119,31 @@ enum assay_err store_erase_find_by(struct store_batch *batch,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_E_CORRUPT : err;
 }
 
+enum assay_err store_erase_row(struct store_batch *batch,
+                               const struct store_row *row,
+                               const struct store_erasure *erasure)
+{
+    /* The note comes first: its reason may be lent by the list. */
+    enum assay_err err = write_note(batch, row->lsn, erasure);
+
+    if (err == ASSAY_OK) {
+        err = store_erase_list_add(batch, row, erasure);
+    }
+    if (err != ASSAY_OK || row->is_erased) {
+        return err;
+    }
+    batch->meta.stats.erased++;
+    err = drop_body(batch, row);
+    return err == ASSAY_OK ? store_erased_touch(&batch->view) : err;
+}
+
 enum assay_err store_batch_erase(struct store_batch *batch,
                                  const struct assay_id *id,
                                  const struct assay_id *by,
                                  struct assay_bytes reason)
 {
+    struct store_erasure erasure = {
+        .at_s = batch->now_s, .has_by = by != NULL, .reason = reason};
     struct store_row row;
     struct assay_id eraser;
     bool has_eraser = false;
@@ -130,20 +155,15 @@ enum assay_err store_batch_erase(struct store_batch *batch,
     if (err != ASSAY_OK) {
         return err;
     }
-    if (row.is_erased) {
-        /* The ledger's own decision outlasts that of a retraction. */
-        return has_eraser && by == NULL
-                   ? write_note(batch, row.lsn, NULL, reason)
-                   : ASSAY_E_EXISTS;
+    /* The ledger's own decision outlasts that of a retraction. */
+    if (row.is_erased && (!has_eraser || by != NULL)) {
+        return ASSAY_E_EXISTS;
     }
-    err = drop_body(batch, &row);
-    if (err == ASSAY_OK) {
-        err = write_note(batch, row.lsn, by, reason);
+    if (by != NULL) {
+        erasure.by = *by;
+        err = store_erase_aside_keep(batch, &row);
     }
-    if (err == ASSAY_OK) {
-        batch->meta.stats.erased++;
-    }
-    return err;
+    return err == ASSAY_OK ? store_erase_row(batch, &row, &erasure) : err;
 }
 
 /* RECORDS 5.4: "Once no such retraction is left, the body MUST be taken in

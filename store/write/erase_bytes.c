@@ -15,26 +15,36 @@
 #include "batch_internal.h"
 #include "protocol/kinds/capture.h"
 
-enum assay_err store_erase_bytes_note(struct store_batch *batch,
-                                      const struct store_row *row)
+bool store_erase_bytes_of(const struct assay_record *record,
+                          uint8_t sha256_out[ASSAY_HASH_SIZE])
 {
     struct assay_capture capture;
 
-    /* The cache tells where in a page a quote was. */
-    if (assay_record_about(&row->record, ASSAY_REL_CAPTURE) != NULL) {
-        enum assay_err err = store_cache_drop(batch->view.ledger);
+    if (record->payload.kind != ASSAY_KIND_CAPTURE ||
+        assay_capture_read(record->body, &capture, NULL) != ASSAY_OK) {
+        return false;
+    }
+    memcpy(sha256_out, capture.sha256, ASSAY_HASH_SIZE);
+    return true;
+}
 
-        (void)err; /* The erasure matters more. */
-    }
-    if (row->record.payload.kind != ASSAY_KIND_CAPTURE ||
-        assay_capture_read(row->record.body, &capture, NULL) != ASSAY_OK) {
-        return ASSAY_OK;
-    }
+enum assay_err store_erase_bytes_doubt(struct store_batch *batch,
+                                       const uint8_t sha256[ASSAY_HASH_SIZE])
+{
     batch->has_drops = true;
-    return store_local_put(
-        &batch->view, STORE_LOCAL_DROP,
-        (struct assay_bytes){capture.sha256, sizeof(capture.sha256)},
-        ASSAY_BYTES_NONE);
+    return store_local_put(&batch->view, STORE_LOCAL_DROP,
+                           (struct assay_bytes){sha256, ASSAY_HASH_SIZE},
+                           ASSAY_BYTES_NONE);
+}
+
+enum assay_err store_erase_bytes_note(struct store_batch *batch,
+                                      const struct store_row *row)
+{
+    uint8_t sha256[ASSAY_HASH_SIZE];
+
+    return store_erase_bytes_of(&row->record, sha256)
+               ? store_erase_bytes_doubt(batch, sha256)
+               : ASSAY_OK;
 }
 
 /* Whether a capture that is held, with its body, is of these bytes. */

@@ -4,7 +4,10 @@
 #include <stdlib.h>
 
 #include "../local.h"
+#include "../rows.h"
 #include "batch_internal.h"
+#include "erase_aside.h"
+#include "erase_list.h"
 
 static enum assay_err add_wish(struct store_batch *batch,
                                const struct assay_id *target,
@@ -79,8 +82,8 @@ static enum assay_err add_wanted(struct store_batch *batch,
 
 /* A body that came may be what earlier retractions wait for. They are kept:
  * whether they stand is decided anew each time. */
-static enum assay_err meet_wanted(struct store_batch *batch,
-                                  const struct store_row *row)
+enum assay_err store_erase_meet(struct store_batch *batch,
+                                const struct store_row *row)
 {
     struct wanted wanted = {.by_lsn = 0};
     enum assay_err err = ASSAY_OK;
@@ -131,11 +134,11 @@ enum assay_err store_erase_note(struct store_batch *batch,
     uint8_t key[STORE_WANTED_KEY_SIZE];
     struct assay_id target;
     uint64_t kind = row->record.payload.kind;
-    enum assay_err err = ASSAY_OK;
+    enum assay_err err = store_erase_list_obey(batch, &row->record.id);
 
     batch->has_ending |= kind == ASSAY_KIND_REVOKE || kind == ASSAY_KIND_ROTATE;
-    if (batch->has_wanted) {
-        err = meet_wanted(batch, row);
+    if (err == ASSAY_OK && batch->has_wanted) {
+        err = store_erase_meet(batch, row);
     }
     if (err != ASSAY_OK || !store_erase_wanted_key(row, key)) {
         return err;
@@ -184,22 +187,47 @@ static enum assay_err may_erase(struct store_batch *batch,
     return ASSAY_OK;
 }
 
-/* Lifts an erasure if it was this wish that was followed. */
+static enum assay_err unlist(struct store_batch *batch,
+                             const struct store_erase_wish *wish)
+{
+    struct store_erased entry;
+    enum assay_err err = store_erased_get(&batch->view, &wish->target, &entry);
+
+    if (err != ASSAY_OK || !entry.has_by ||
+        !assay_id_equal(&entry.by, &wish->by)) {
+        return err;
+    }
+    entry.has_by = false;
+    return store_erased_put(&batch->view, &entry);
+}
+
+/* Lifts an erasure if it was this wish that was followed. A retraction that is
+ * not held, as after a restore, is not known to have fallen. */
 static enum assay_err unfollow(struct store_batch *batch,
                                const struct store_erase_wish *wish)
 {
     struct store_row target;
     struct assay_id by;
+    uint64_t by_lsn = 0;
     bool has_by = false;
-    enum assay_err err = store_view_by_id(&batch->view, &wish->target, &target);
+    enum assay_err err = store_lsn_of(&batch->view, &wish->by, &by_lsn);
 
+    if (err == ASSAY_OK) {
+        err = store_view_by_id(&batch->view, &wish->target, &target);
+    }
+    if (err == ASSAY_OK) {
+        err = unlist(batch, wish);
+    }
     if (err == ASSAY_OK) {
         err = store_erase_find_by(batch, &target, &has_by, &by);
     }
     if (err == ASSAY_OK && has_by && assay_id_equal(&by, &wish->by)) {
         err = store_erase_lift(batch, &target);
         if (err == ASSAY_OK) {
-            err = meet_wanted(batch, &target); /* Another one may ask, too. */
+            err = store_erase_meet(batch, &target); /* Another may ask. */
+        }
+        if (err == ASSAY_OK) {
+            err = store_erase_aside_return(batch, &wish->target);
         }
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;

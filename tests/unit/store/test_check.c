@@ -493,8 +493,7 @@ static void a_lost_wish_is_found_and_mended(void **state)
     test_ledger_fill(&test, history, NULL, history_count(history));
     (void)retraction;
     struct digests before = take_digests();
-    size_t count = raw_count(test.ledger, STORE_LOCAL);
-    struct raw_entry entry = raw_get(test.ledger, STORE_LOCAL, count - 1);
+    struct raw_entry entry = raw_get(test.ledger, STORE_LOCAL, 1);
     assert_int_equal(entry.key[0], STORE_LOCAL_WANTED);
     raw_delete(test.ledger, STORE_LOCAL, &entry);
     assert_true(check().problems > 0);

@@ -1,0 +1,214 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "tidy.h"
+
+#include "../captures/incoming.h"
+#include "../write/batch_internal.h"
+#include "../write/erase_aside.h"
+#include "../write/erase_list.h"
+#include "wipe.h"
+
+#include <inttypes.h>
+#include <time.h>
+#include <unistd.h>
+
+/* Entries in one batch: each may change as much as a new record. */
+#define BATCH_ENTRIES 8000
+
+/* Most readers end within milliseconds, and writers wait meanwhile. */
+#define READER_WAIT_NS 10000000
+#define READER_WAITS 25
+
+static enum assay_err end_batch(struct store_batch *batch, enum assay_err err)
+{
+    if (err == ASSAY_OK) {
+        return store_batch_commit(batch);
+    }
+    store_batch_abort(batch);
+    return err;
+}
+
+static enum assay_err take_some(struct store_batch *batch,
+                                const struct store_erasures *list, size_t *at)
+{
+    struct store_erased entry;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; i < BATCH_ENTRIES && err == ASSAY_OK &&
+                       store_erasures_next(list, at, &entry);
+         i++) {
+        err = store_erase_list_take(batch, &entry);
+        if (err == ASSAY_OK && entry.has_page) {
+            err = store_erase_bytes_doubt(batch, entry.page);
+        }
+    }
+    return err;
+}
+
+enum assay_err store_tidy_take(struct store_ledger *ledger,
+                               const struct store_erasures *list,
+                               uint64_t now_s)
+{
+    size_t at = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK && at < list->len) {
+        struct store_batch *batch = NULL;
+
+        err = store_batch_begin(ledger, now_s, &batch);
+        if (err == ASSAY_OK) {
+            err = end_batch(batch, take_some(batch, list, &at));
+        }
+    }
+    return err;
+}
+
+/* Older programs erased without counting. */
+static bool needs_wipe(const struct store_erased_counts *counts,
+                       const struct store_meta *meta)
+{
+    return counts->changed != counts->wiped ||
+           (counts->changed == 0 && meta->stats.erased > 0);
+}
+
+bool store_tidy_is_due(struct store_ledger *ledger, enum store_tidy_mode mode,
+                       uint64_t now_s)
+{
+    struct store_view *view = NULL;
+    struct store_erased_counts counts = {0, 0};
+    struct store_meta meta;
+    bool is_due = false;
+
+    if (store_view_begin(ledger, STORE_NOW, &view) == ASSAY_OK &&
+        store_meta_get(ledger, view->txn, &meta) == ASSAY_OK &&
+        store_erased_counts_get(view, &counts) == ASSAY_OK) {
+        is_due =
+            needs_wipe(&counts, &meta) || store_erase_aside_is_due(view, now_s);
+    }
+    store_view_end(view);
+    if (is_due || mode == STORE_TIDY_DUE) {
+        return is_due;
+    }
+    return counts.changed > 0 ||
+           faccessat(ledger->dir_fd, STORE_ERASURES_FOLDER, F_OK, 0) == 0;
+}
+
+/* A damaged list in the folder must not keep the others from being obeyed. */
+static enum assay_err merge(struct store_ledger *ledger, uint64_t now_s)
+{
+    struct store_erasures list = {NULL, 0, 0};
+    struct store_view *view = NULL;
+    enum assay_err err =
+        store_erasures_of_path(&list, ledger->dir_fd, STORE_ERASURES_FOLDER);
+
+    if (err == ASSAY_OK || err == ASSAY_E_NOT_FOUND || err == ASSAY_E_CORRUPT) {
+        err = store_view_begin(ledger, STORE_NOW, &view);
+    }
+    if (err == ASSAY_OK) {
+        err = store_erasures_of_view(&list, view);
+    }
+    store_view_end(view);
+    if (err == ASSAY_OK) {
+        err = store_tidy_take(ledger, &list, now_s);
+    }
+    store_erasures_clear(&list);
+    return err;
+}
+
+static enum assay_err save(struct store_batch *batch)
+{
+    struct store_erasures list = {NULL, 0, 0};
+    enum assay_err err = store_erasures_of_view(&list, &batch->view);
+
+    if (err == ASSAY_OK) {
+        err = store_erasures_save(&list, batch->view.ledger->dir_fd);
+    }
+    store_erasures_clear(&list);
+    return err;
+}
+
+/* LMDB tells of readers only in lines of text. That of an active reader ends
+ * with the number of the commit that it reads. */
+static int note_reader(const char *line, void *context)
+{
+    uintmax_t *oldest = context;
+    const char *last = strrchr(line, ' ');
+
+    if (last != NULL && last[1] >= '0' && last[1] <= '9') {
+        const uintmax_t commit = strtoumax(last, NULL, 10);
+
+        *oldest = commit < *oldest ? commit : *oldest;
+    }
+    return 0;
+}
+
+/* Waits until all readers read the last commit. During a batch, every new
+ * reader does. */
+static enum assay_err wait_for_readers(struct store_batch *batch)
+{
+    const struct timespec pause = {.tv_nsec = READER_WAIT_NS};
+    const uintmax_t last = mdb_txn_id(batch->view.txn) - 1;
+    MDB_env *env = batch->view.ledger->env;
+
+    for (int i = 0; i < READER_WAITS; i++) {
+        uintmax_t oldest = last;
+        int dead = 0;
+
+        (void)mdb_reader_check(env, &dead);
+        if (mdb_reader_list(env, note_reader, &oldest) == 0 && oldest == last) {
+            return ASSAY_OK;
+        }
+        (void)nanosleep(&pause, NULL);
+    }
+    return ASSAY_E_BUSY;
+}
+
+static enum assay_err wipe(struct store_batch *batch)
+{
+    struct store_erased_counts counts;
+    int fd = -1;
+    enum assay_err err = store_erased_counts_get(&batch->view, &counts);
+
+    if (err != ASSAY_OK || !needs_wipe(&counts, &batch->meta)) {
+        return err;
+    }
+    err = wait_for_readers(batch);
+    if (err == ASSAY_OK) {
+        err = store_err_from_mdb(mdb_env_get_fd(batch->view.ledger->env, &fd));
+    }
+    if (err == ASSAY_OK) {
+        err = store_wipe(fd);
+    }
+    counts.changed += counts.changed == 0 ? 1 : 0;
+    counts.wiped = counts.changed;
+    return err == ASSAY_OK ? store_erased_counts_put(&batch->view, &counts)
+                           : err;
+}
+
+enum assay_err store_tidy(struct store_ledger *ledger,
+                          enum store_tidy_mode mode, uint64_t now_s)
+{
+    struct store_batch *batch = NULL;
+    enum assay_err err;
+
+    if (ledger->mode != STORE_WRITE ||
+        !store_tidy_is_due(ledger, mode, now_s)) {
+        return ASSAY_OK;
+    }
+    err = merge(ledger, now_s);
+    if (err == ASSAY_OK) {
+        err = store_incoming_prune(ledger);
+    }
+    if (err == ASSAY_OK) {
+        err = store_batch_begin_wiping(ledger, now_s, &batch);
+    }
+    if (err == ASSAY_OK) {
+        err = store_erase_aside_sweep(batch);
+    }
+    if (err == ASSAY_OK) {
+        err = save(batch);
+    }
+    if (err == ASSAY_OK) {
+        err = wipe(batch);
+    }
+    return end_batch(batch, err);
+}

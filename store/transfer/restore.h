@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * restore.h - a ledger from a backup that is older than some erasures. Not
+ * installed.
+ */
+#ifndef ASSAY_STORE_TRANSFER_RESTORE_H
+#define ASSAY_STORE_TRANSFER_RESTORE_H
+
+#include "../erasure/list.h"
+
+/* As store_restore, and obeys a list, and those in DIR/erasures, before anybody
+ * can read the new ledger. Tidy it afterwards (erasure/tidy.h). */
+ASSAY_MUST_CHECK
+enum assay_err store_restore_erased(const char *path, const char *dir,
+                                    const struct store_erasures *erasures,
+                                    const struct store_watch *watch,
+                                    struct assay_fault *fault_out);
+
+#endif

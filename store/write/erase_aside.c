@@ -1,0 +1,259 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "erase_aside.h"
+
+#include "../captures/capture_stage.h"
+#include "../keys/keyring.h"
+#include "../rows.h"
+#include "batch_internal.h"
+#include "protocol/key.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <sodium.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#define FOLDER "aside"
+#define BODY ".body"
+#define PAGE ".page"
+#define HEX_LEN ((size_t)2 * ASSAY_ID_SIZE)
+
+/* A file's path in the ledger's folder. */
+struct path {
+    char text[sizeof(FOLDER) + HEX_LEN + sizeof(BODY)];
+};
+
+static struct path path_of(const struct assay_id *id, const char *ending)
+{
+    char hex[HEX_LEN + 1];
+    struct path path;
+
+    (void)sodium_bin2hex(hex, sizeof(hex), id->hash, ASSAY_ID_SIZE);
+    (void)snprintf(path.text, sizeof(path.text), FOLDER "/%s%s", hex, ending);
+    return path;
+}
+
+/* Whether a key in the ledger has signed for the team. Anybody can make a key a
+ * member, so a grant is not enough. */
+static bool is_own(struct store_view *view, const struct assay_id *team)
+{
+    struct store_key_info *keys = NULL;
+    size_t count = 0;
+    bool has_signed = false;
+
+    if (store_keyring_list(view->ledger, &keys, &count) != ASSAY_OK) {
+        return false;
+    }
+    for (size_t i = 0; i < count && !has_signed; i++) {
+        const struct store_log_query query = {team, &keys[i].key};
+        struct store_log log;
+        uint64_t after = 0;
+
+        while (!has_signed &&
+               store_log_next_of(view, &query, &after, &log) == ASSAY_OK) {
+            has_signed = log.record_count > 0;
+        }
+    }
+    free(keys);
+    return has_signed;
+}
+
+static enum assay_err write_file(struct store_ledger *ledger, struct path path,
+                                 struct assay_bytes bytes)
+{
+    struct store_aside file = {.fd = -1};
+    int folder = -1;
+    enum assay_err err =
+        store_files_folder(ledger->dir_fd, FOLDER, true, &folder);
+
+    if (err == ASSAY_OK) {
+        err = store_aside_begin(folder, &file);
+    }
+    if (err == ASSAY_OK) {
+        err = store_files_write(file.fd, bytes);
+    }
+    if (err == ASSAY_OK) {
+        err = store_aside_place(&file, folder, path.text + sizeof(FOLDER),
+                                STORE_ASIDE_REPLACE);
+    }
+    store_aside_drop(&file);
+    store_files_close(folder);
+    return err;
+}
+
+static enum assay_err keep_page(struct store_ledger *ledger,
+                                const struct assay_record *record)
+{
+    uint8_t sha256[ASSAY_HASH_SIZE];
+    struct assay_bytes bytes;
+    enum assay_err err = ASSAY_E_NOT_FOUND;
+
+    if (store_erase_bytes_of(record, sha256)) {
+        err = store_captures_get(ledger, sha256, &bytes);
+    }
+    if (err != ASSAY_OK) {
+        return err == ASSAY_E_NOMEM ? err : ASSAY_OK; /* There is no copy. */
+    }
+    err = write_file(ledger, path_of(&record->id, PAGE), bytes);
+    store_captures_release(bytes);
+    return err;
+}
+
+enum assay_err store_erase_aside_keep(struct store_batch *batch,
+                                      const struct store_row *row)
+{
+    const struct assay_record *record = &row->record;
+    struct store_ledger *ledger = batch->view.ledger;
+    struct store_log log;
+    enum assay_err err =
+        store_log_find(&batch->view, assay_record_log(record), &log);
+
+    if (err != ASSAY_OK || record->body.data == NULL ||
+        !is_own(&batch->view, &log.team)) {
+        return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+    }
+    err = write_file(ledger, path_of(&record->id, BODY), record->body);
+    return err == ASSAY_OK ? keep_page(ledger, record) : err;
+}
+
+static enum assay_err open_file(struct store_ledger *ledger, struct path path,
+                                int *fd_out)
+{
+    struct stat status;
+
+    return store_files_open(ledger->dir_fd, path.text, fd_out, &status);
+}
+
+static enum assay_err return_page(struct store_ledger *ledger,
+                                  const struct assay_id *id)
+{
+    struct store_capture_info info;
+    int fd = -1;
+    enum assay_err err = open_file(ledger, path_of(id, PAGE), &fd);
+
+    if (err == ASSAY_OK) {
+        err = store_captures_put(ledger, fd, STORE_CAPTURE_SIZE_MAX, &info);
+    }
+    store_files_close(fd);
+    return err;
+}
+
+/* ASSAY_E_NOT_FOUND also where the file is not the record's body. */
+static enum assay_err read_body(struct store_ledger *ledger,
+                                const struct assay_record *record,
+                                uint8_t out[ASSAY_RECORD_MAX], size_t *len_out)
+{
+    uint8_t hash[ASSAY_HASH_SIZE];
+    int fd = -1;
+    enum assay_err err = open_file(ledger, path_of(&record->id, BODY), &fd);
+
+    if (err == ASSAY_OK) {
+        err = store_files_read(fd, out, ASSAY_RECORD_MAX, len_out);
+    }
+    store_files_close(fd);
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    assay_hash((struct assay_bytes){out, *len_out}, hash);
+    return memcmp(hash, record->payload.body_hash, sizeof(hash)) == 0
+               ? ASSAY_OK
+               : ASSAY_E_NOT_FOUND;
+}
+
+enum assay_err store_erase_aside_return(struct store_batch *batch,
+                                        const struct assay_id *id)
+{
+    uint8_t body[ASSAY_RECORD_MAX];
+    struct store_row row;
+    size_t len = 0;
+    bool is_new = false;
+    enum assay_err err = store_view_by_id(&batch->view, id, &row);
+
+    if (err == ASSAY_OK) {
+        err = read_body(batch->view.ledger, &row.record, body, &len);
+    }
+    if (err == ASSAY_OK) {
+        err = store_batch_fill(batch, row.lsn, (struct assay_bytes){body, len},
+                               &is_new);
+    }
+    if (err == ASSAY_OK) {
+        err = return_page(batch->view.ledger, id);
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+bool store_erase_aside_has(struct store_ledger *ledger,
+                           const struct assay_id *id)
+{
+    const struct path path = path_of(id, BODY);
+
+    return faccessat(ledger->dir_fd, path.text, F_OK, 0) == 0;
+}
+
+/* A file stays only while a retraction erases its record, and not too long. */
+static bool must_go(struct store_view *view, const char *name, uint64_t now_s)
+{
+    struct store_erasure erasure;
+    struct assay_id id;
+    uint64_t lsn = 0;
+    enum assay_err err;
+
+    if (strlen(name) < HEX_LEN ||
+        sodium_hex2bin(id.hash, sizeof(id.hash), name, HEX_LEN, NULL, NULL,
+                       NULL) != 0) {
+        return store_aside_is_named(name);
+    }
+    err = store_lsn_of(view, &id, &lsn);
+    if (err == ASSAY_OK) {
+        err = store_view_erasure(view, lsn, &erasure);
+    }
+    if (err != ASSAY_OK) {
+        return err == ASSAY_E_NOT_FOUND;
+    }
+    return !erasure.has_by || now_s >= erasure.at_s + STORE_ERASE_ASIDE_S;
+}
+
+static const char *next_due(struct store_view *view, DIR *list, uint64_t now_s)
+{
+    const struct dirent *entry = readdir(list);
+
+    while (entry != NULL && !must_go(view, entry->d_name, now_s)) {
+        entry = readdir(list);
+    }
+    return entry == NULL ? NULL : entry->d_name;
+}
+
+bool store_erase_aside_is_due(struct store_view *view, uint64_t now_s)
+{
+    DIR *list = NULL;
+
+    if (store_files_list(view->ledger->dir_fd, FOLDER, &list) != ASSAY_OK) {
+        return false;
+    }
+    const bool is_due = next_due(view, list, now_s) != NULL;
+    (void)closedir(list);
+    return is_due;
+}
+
+enum assay_err store_erase_aside_sweep(struct store_batch *batch)
+{
+    const char *name = NULL;
+    DIR *list = NULL;
+    enum assay_err err =
+        store_files_list(batch->view.ledger->dir_fd, FOLDER, &list);
+
+    if (err != ASSAY_OK) {
+        return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+    }
+    while ((name = next_due(&batch->view, list, batch->now_s)) != NULL) {
+        if (unlinkat(dirfd(list), name, 0) != 0) {
+            err = store_files_err(errno);
+        }
+    }
+    if (err == ASSAY_OK) {
+        err = store_files_sync(dirfd(list));
+    }
+    (void)closedir(list);
+    return err;
+}
