@@ -130,10 +130,32 @@ set(ASSAY_CLI_SOURCES
   terminal/lines.h
   terminal/progress.c
   terminal/progress.h
+  terminal/spelling.c
+  terminal/spelling.h
   terminal/term.c
   terminal/term.h
   terminal/words.c
   terminal/words.h
+  typed/address.c
+  typed/address.h
+  typed/characters.c
+  typed/characters.h
+  typed/clock.c
+  typed/clock.h
+  typed/date.c
+  typed/date.h
+  typed/date_words.c
+  typed/date_words.h
+  typed/day.c
+  typed/day.h
+  typed/encoding.c
+  typed/encoding.h
+  typed/remark.c
+  typed/remark.h
+  typed/typed.c
+  typed/typed.h
+  values.c
+  values.h
   verify/bodiless.c
   verify/bodiless.h
   verify/proof_text.c
@@ -169,6 +191,8 @@ set(ASSAY_CLI_SOURCES
   write/root_keys.h
   write/signer.c
   write/signer.h
+  write/sniff.c
+  write/sniff.h
   write/statement.c
   write/statement.h
   write/team.c
@@ -179,6 +203,7 @@ if(ASSAY_CLI_SOURCES)
   target_include_directories(assay_cli PUBLIC "${PROJECT_SOURCE_DIR}")
   target_link_libraries(assay_cli
     PRIVATE assay_options PkgConfig::CURL PkgConfig::ZLIB ${ASSAY_UNISTRING}
+      PkgConfig::IDN2
     PUBLIC assay_store assay_protocol PkgConfig::JANSSON)
   set_source_files_properties(web/fetch.c PROPERTIES
     COMPILE_DEFINITIONS "ASSAY_VERSION=\"${PROJECT_VERSION}\"")

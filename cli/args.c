@@ -114,6 +114,12 @@ static const struct cli_option *find_option(const struct cli_command *command,
     return found != NULL ? found : find_in(cli_options_global(), name, len);
 }
 
+const struct cli_option *cli_options_find(const struct cli_command *command,
+                                          const char *name)
+{
+    return find_option(command, name, strlen(name));
+}
+
 static void nearest_in(const struct cli_option *table, const char *name,
                        size_t *best, const char **nearest)
 {

@@ -14,6 +14,7 @@
 #include "store/log.h"
 #include "store/teams/follows.h"
 #include "store/where.h"
+#include "typed/characters.h"
 
 /* How many of several that could be meant are listed. */
 #define CANDIDATES_MAX 10
@@ -202,8 +203,9 @@ enum cli_exit cli_context_team(struct store_view *view, const char *text,
         return cli_context_record(view, text, ASSAY_KIND_FOUND, team_out);
     }
     while ((err = store_list_next(view, &query, &cursor, &row)) == ASSAY_OK) {
-        if (assay_bytes_equal(store_team_name(view, &row.record.id),
-                              assay_bytes_of(text))) {
+        if (assay_bytes_equal(
+                cli_chars_trimmed(store_team_name(view, &row.record.id)),
+                assay_bytes_of(text))) {
             found = row.record.id;
             count++;
         }

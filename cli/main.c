@@ -14,6 +14,7 @@
 #include "options.h"
 #include "protocol/key.h"
 #include "report.h"
+#include "values.h"
 #include "write/input.h"
 
 /* What comes before the command: the global options, and what needs none. */
@@ -23,6 +24,12 @@ static const struct cli_command no_command = {.name = "help",
                                               .arguments = "",
                                               .positional_max = CLI_ARGS_MAX,
                                               .options = own_options};
+
+/* The converted values before and after the name of the command. */
+struct line {
+    struct cli_values global;
+    struct cli_values own;
+};
 
 static void take_options(struct cli_context *context,
                          const struct cli_args *args)
@@ -94,13 +101,18 @@ static enum cli_exit run_command(struct cli_context *context,
     return cli_input_end(args, code);
 }
 
-static enum cli_exit run(struct cli_context *context, int argc, char **argv)
+static enum cli_exit run(struct cli_context *context, struct line *line,
+                         int argc, char **argv)
 {
     int at = find_name(argc, argv);
     struct cli_args args;
 
     if (!cli_args_parse(&no_command, at - 1, argv + 1, &args)) {
         return CLI_USAGE;
+    }
+    enum cli_exit code = cli_values_convert(&line->global, &no_command, &args);
+    if (code != CLI_DONE) {
+        return code;
     }
     take_options(context, &args);
     if (cli_args_has(&args, "version")) {
@@ -123,12 +135,13 @@ static enum cli_exit run(struct cli_context *context, int argc, char **argv)
     if (!cli_args_parse(command, argc - at, argv + at, &args)) {
         return CLI_USAGE;
     }
-    take_options(context, &args);
     if (cli_args_has(&args, "help")) {
         cli_help_print_command(stdout, command);
         return CLI_DONE;
     }
-    return run_command(context, command, &args);
+    code = cli_values_convert(&line->own, command, &args);
+    take_options(context, &args);
+    return code == CLI_DONE ? run_command(context, command, &args) : code;
 }
 
 int main(int argc, char **argv)
@@ -151,7 +164,10 @@ int main(int argc, char **argv)
                    "Install a current libsodium.");
         return CLI_ENVIRONMENT;
     }
-    enum cli_exit code = run(&context, argc, argv);
+    struct line line = {.global.count = 0};
+    enum cli_exit code = run(&context, &line, argc, argv);
+    cli_values_clear(&line.global);
+    cli_values_clear(&line.own);
     store_ledger_close(context.ledger);
     if (code == CLI_DONE) {
         code = cli_report_output();

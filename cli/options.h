@@ -12,6 +12,10 @@
 /* --ledger, --as, --team, --json, --help; ends with a NULL name. */
 const struct cli_option *cli_options_global(void);
 
+/* The option of a command, or the global one, with a name; else NULL. */
+const struct cli_option *cli_options_find(const struct cli_command *command,
+                                          const char *name);
+
 /* How many letters must be changed, added, left out or swapped with the next to
  * make a of b. */
 size_t cli_options_distance(const char *a, const char *b);

@@ -288,7 +288,7 @@ BEGIN {
                       "sync session gossip")
     build("store", ". captures keys write arrivals teams chain check " \
                    "erasure transfer peers")
-    build("cli", "terminal . archive render quote write web manifest " \
+    build("cli", "terminal typed . archive render quote write web manifest " \
                  "verify commands")
     build("node", "config process net ingest captures policy operator " \
                   "peers .")

@@ -22,29 +22,6 @@ static const struct cli_option options[] = {
     {"lang", "TAG", "the language of the text", false, false},
     {NULL, NULL, NULL, false, false}};
 
-static enum cli_exit read_topics(const struct cli_args *args,
-                                 struct assay_text_list *topics)
-{
-    size_t count = cli_args_count(args, "topic");
-
-    if (count > ASSAY_LIST_MAX) {
-        cli_report("--topic can be given at most %d times.", ASSAY_LIST_MAX);
-        return CLI_USAGE;
-    }
-    for (size_t index = 0; index < count; index++) {
-        const char *topic = cli_args_value_at(args, "topic", index);
-        const char *wrong = cli_draft_text_wrong(topic, CLI_TEXT_NAME);
-
-        if (wrong != NULL) {
-            cli_report("--topic is %s", wrong);
-            return CLI_USAGE;
-        }
-        topics->items[index] = assay_bytes_of(topic);
-    }
-    topics->count = count;
-    return CLI_DONE;
-}
-
 static enum cli_exit read_options(const struct cli_args *args,
                                   struct assay_claim *claim)
 {
@@ -58,7 +35,8 @@ static enum cli_exit read_options(const struct cli_args *args,
         exit_code = cli_draft_option(args, "lang", CLI_TEXT_LANG, &claim->lang);
     }
     if (exit_code == CLI_DONE) {
-        exit_code = read_topics(args, &claim->topics);
+        exit_code =
+            cli_draft_list(args, "topic", CLI_TEXT_NAME, &claim->topics);
     }
     return exit_code;
 }

@@ -2,6 +2,7 @@
 #include "../context.h"
 #include "../render/paging.h"
 #include "../report.h"
+#include "../typed/characters.h"
 #include "../write/input.h"
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/verdict.h"
@@ -108,14 +109,22 @@ static enum cli_exit take_filter(const struct cli_context *context,
 }
 
 /* The index that gives the fewest records to look at. */
-static struct store_list_query query_of(const struct filter *filter)
+static struct store_list_query query_of(struct store_view *view,
+                                        const struct filter *filter)
 {
     struct store_list_query query = {
         .list = STORE_LIST_KIND, .kind = filter->kind, .newest_first = true};
 
     if (filter->topic.data != NULL) {
+        struct store_row row;
+        uint64_t cursor = 0;
+
         query.list = STORE_LIST_TOPIC;
         query.text = filter->topic;
+        /* Older programs signed topics with the spaces around them. */
+        if (store_list_next(view, &query, &cursor, &row) == ASSAY_E_NOT_FOUND) {
+            query.text = cli_chars_trimmed(filter->topic);
+        }
     } else if (filter->has_team && filter->kind == ASSAY_KIND_CLAIM) {
         query.list = STORE_LIST_TEAM_CLAIMS;
         query.id = filter->team;
@@ -183,7 +192,7 @@ static enum assay_err matches(struct store_view *view,
 
 static enum assay_err walk(struct cli_page *page, const struct filter *filter)
 {
-    const struct store_list_query query = query_of(filter);
+    const struct store_list_query query = query_of(page->view, filter);
     uint64_t cursor = page->after;
     uint64_t last = 0;
     struct store_row row;

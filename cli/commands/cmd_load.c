@@ -2,6 +2,7 @@
 #include "../manifest/load.h"
 
 #include "../report.h"
+#include "../typed/encoding.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -10,7 +11,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-static const struct cli_option options[] = {{NULL, NULL, NULL, false, false}};
+static const struct cli_option options[] = {
+    {"encoding", "NAME", "the code page of FILE, such as windows-1251", false,
+     false},
+    {NULL, NULL, NULL, false, false}};
 
 static void print_id(const char *key, enum assay_id_type type,
                      const struct assay_id *id)
@@ -169,19 +173,94 @@ static enum cli_exit read_file(const char *path, uint8_t **data_out,
     return CLI_DONE;
 }
 
-static enum cli_exit parse(const char *path, struct cli_manifest **manifest_out)
+static enum cli_exit decode(const char *path, struct assay_bytes bytes,
+                            const struct assay_charset *charset,
+                            char **text_out)
 {
-    struct cli_manifest_fault fault = {"", ""};
+    struct cli_remark remark;
+
+    if (bytes.len > CLI_MANIFEST_MAX) {
+        cli_report("%s is larger than 16 MiB. Split it into several files.",
+                   path);
+        return CLI_REFUSED;
+    }
+    enum assay_err err = cli_encoding_decode(bytes, charset, text_out, &remark);
+    if (err == ASSAY_E_MALFORMED) {
+        cli_report("%s %s Or name its encoding, as in --encoding windows-1251.",
+                   path, remark.words);
+        return CLI_REFUSED;
+    }
+    if (err != ASSAY_OK) {
+        return cli_report_err(path, err, NULL);
+    }
+    if (remark.words[0] != '\0') {
+        cli_note("%s %s For another code page, use --encoding.", path,
+                 remark.words);
+    }
+    return CLI_DONE;
+}
+
+/* The manifest in UTF-8; malloc'ed. */
+static enum cli_exit read_text(const char *path, const struct cli_args *args,
+                               char **text_out)
+{
+    const char *label = cli_args_value(args, "encoding");
+    const struct assay_charset *charset =
+        label == NULL ? NULL : assay_charset_find(assay_bytes_of(label));
     uint8_t *data = NULL;
     size_t len = 0;
+
+    if (label != NULL && charset == NULL) {
+        cli_report("the encoding \"%s\" is unknown. Use a name that browsers "
+                   "know, such as windows-1251, shift_jis or macintosh.",
+                   label);
+        return CLI_USAGE;
+    }
     enum cli_exit exit_code = read_file(path, &data, &len);
+    if (exit_code == CLI_DONE) {
+        exit_code =
+            decode(path, (struct assay_bytes){data, len}, charset, text_out);
+    }
+    free(data);
+    return exit_code;
+}
+
+static void note_assumed(const char *path, const struct cli_manifest *manifest)
+{
+    if (manifest->assumed_count > 0) {
+        cli_note("%s: %s %s", path, manifest->assumed.where,
+                 manifest->assumed.why);
+    }
+    if (manifest->assumed_count > 1) {
+        cli_note("The manifest has %zu such values.", manifest->assumed_count);
+    }
+}
+
+/* Spaces and backslashes can be part of a file's name. */
+static void prefer_exact_names(int folder_fd, struct cli_manifest *manifest)
+{
+    for (size_t i = 0; i < manifest->capture_count; i++) {
+        struct cli_manifest_capture *capture = &manifest->captures[i];
+
+        if (faccessat(folder_fd, capture->file_as_written, F_OK, 0) == 0) {
+            capture->file = capture->file_as_written;
+        }
+    }
+}
+
+static enum cli_exit parse(const char *path, const struct cli_args *args,
+                           struct cli_manifest **manifest_out)
+{
+    struct cli_manifest_fault fault = {"", ""};
+    char *text = NULL;
+    enum cli_exit exit_code = read_text(path, args, &text);
 
     if (exit_code != CLI_DONE) {
         return exit_code;
     }
-    enum assay_err err = cli_manifest_parse((struct assay_bytes){data, len},
-                                            manifest_out, &fault);
-    free(data);
+    enum assay_err err =
+        cli_manifest_parse(assay_bytes_of(text), manifest_out, &fault);
+    free(text);
     if (err == ASSAY_E_NOMEM) {
         return cli_report_err(path, err, NULL);
     }
@@ -197,7 +276,7 @@ static enum cli_exit run(struct cli_context *context,
 {
     struct cli_manifest *manifest = NULL;
     const char *path = cli_args_positional(args, 0);
-    enum cli_exit exit_code = parse(path, &manifest);
+    enum cli_exit exit_code = parse(path, args, &manifest);
 
     if (exit_code != CLI_DONE) {
         return exit_code;
@@ -212,6 +291,8 @@ static enum cli_exit run(struct cli_context *context,
         exit_code = cli_context_open(context, STORE_WRITE);
     }
     if (exit_code == CLI_DONE) {
+        note_assumed(path, manifest);
+        prefer_exact_names(folder_fd, manifest);
         exit_code = load_all(context, folder_fd, manifest);
     }
     if (folder_fd >= 0) {

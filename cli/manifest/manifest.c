@@ -34,15 +34,15 @@
      false},                                                                   \
         {"url", CLI_MANIFEST_TEXT, CLI_TEXT_URL, offsetof(type, at url),       \
          false},                                                               \
-        {"quote", CLI_MANIFEST_TEXT, CLI_TEXT_LONG, offsetof(type, at quote),  \
+        {"quote", CLI_MANIFEST_TEXT, CLI_TEXT_EXACT, offsetof(type, at quote), \
          false},                                                               \
         {"in_source", CLI_MANIFEST_FLAG, CLI_TEXT_NAME,                        \
          offsetof(type, at in_source), false},                                 \
-        {"prefix", CLI_MANIFEST_TEXT, CLI_TEXT_LONG,                           \
+        {"prefix", CLI_MANIFEST_TEXT, CLI_TEXT_EXACT,                          \
          offsetof(type, at prefix), false},                                    \
     {                                                                          \
-        "suffix", CLI_MANIFEST_TEXT, CLI_TEXT_LONG, offsetof(type, at suffix), \
-            false                                                              \
+        "suffix", CLI_MANIFEST_TEXT, CLI_TEXT_EXACT,                           \
+            offsetof(type, at suffix), false                                   \
     }
 
 struct top {
@@ -62,14 +62,16 @@ static const struct cli_manifest_field top_fields[] = {
 
 static const struct cli_manifest_field capture_fields[] = {
     TEXT(struct cli_manifest_capture, key, NAME, false),
-    TEXT(struct cli_manifest_capture, file, LONG, true),
+    TEXT(struct cli_manifest_capture, file, PATH, true),
+    {"file", CLI_MANIFEST_TEXT, CLI_TEXT_EXACT,
+     offsetof(struct cli_manifest_capture, file_as_written), true},
     TEXT(struct cli_manifest_capture, url, URL, false),
     TEXT(struct cli_manifest_capture, media_type, NAME, false),
     TEXT(struct cli_manifest_capture, title, TITLE, false),
     TEXT(struct cli_manifest_capture, author, NAME, false),
     TEXT(struct cli_manifest_capture, published, DATE, false),
     TEXT(struct cli_manifest_capture, captured_at, DATE, false),
-    TEXT(struct cli_manifest_capture, sha256, NAME, false),
+    TEXT(struct cli_manifest_capture, sha256, CHOICE, false),
     END};
 
 static const struct cli_manifest_field claim_fields[] = {
@@ -91,7 +93,7 @@ static const struct cli_manifest_field place_fields[] = {
 static const struct cli_manifest_field source_fields[] = {
     TEXT(struct cli_manifest_source, key, NAME, false),
     TEXT(struct cli_manifest_source, team, NAME, false),
-    {"stance", CLI_MANIFEST_TEXT, CLI_TEXT_NAME,
+    {"stance", CLI_MANIFEST_TEXT, CLI_TEXT_CHOICE,
      offsetof(struct cli_manifest_source, stance_name), true},
     PLACE_FIELDS(struct cli_manifest_source, place.),
     TEXT(struct cli_manifest_source, note, LONG, false),
@@ -100,7 +102,7 @@ static const struct cli_manifest_field source_fields[] = {
 static const struct cli_manifest_field verdict_fields[] = {
     TEXT(struct cli_manifest_verdict, key, NAME, false),
     TEXT(struct cli_manifest_verdict, team, NAME, false),
-    {"rating", CLI_MANIFEST_TEXT, CLI_TEXT_NAME,
+    {"rating", CLI_MANIFEST_TEXT, CLI_TEXT_CHOICE,
      offsetof(struct cli_manifest_verdict, rating_name), true},
     TEXT(struct cli_manifest_verdict, label, NAME, false),
     TEXT(struct cli_manifest_verdict, lang, LANG, false),
@@ -113,7 +115,7 @@ static const struct cli_manifest_field verdict_fields[] = {
 static const struct cli_manifest_field link_fields[] = {
     TEXT(struct cli_manifest_link, team, NAME, false),
     REF(struct cli_manifest_link, from, true),
-    {"relation", CLI_MANIFEST_TEXT, CLI_TEXT_NAME,
+    {"relation", CLI_MANIFEST_TEXT, CLI_TEXT_CHOICE,
      offsetof(struct cli_manifest_link, relation_name), true},
     REF(struct cli_manifest_link, to, true),
     TEXT(struct cli_manifest_link, note, LONG, false),
@@ -350,6 +352,8 @@ enum assay_err cli_manifest_parse(struct assay_bytes json,
     }
     json_t *root = load_json(json, fault_out);
     manifest->root = root;
+    manifest->converted = json_array();
+    reader.manifest = manifest;
     if (root == NULL) {
         reader.err = ASSAY_E_MALFORMED;
     } else {
@@ -397,5 +401,6 @@ void cli_manifest_free(struct cli_manifest *manifest)
     free(manifest->challenges);
     free(manifest->endorsements);
     json_decref(manifest->root);
+    json_decref(manifest->converted);
     free(manifest);
 }

@@ -51,7 +51,8 @@ struct cli_manifest_place {
 
 struct cli_manifest_capture {
     const char *key;
-    const char *file; /* Relative, without ".." or empty parts. */
+    const char *file;            /* Relative, without ".." or empty parts. */
+    const char *file_as_written; /* Relative and without "..", too. */
     const char *url;
     const char *media_type;
     const char *title;
@@ -124,8 +125,17 @@ struct cli_manifest_endorsement {
     const char *note;
 };
 
+/* Where a manifest is wrong, and how. */
+struct cli_manifest_fault {
+    char where[192]; /* "claims[2].places[0].quote", or "line 3, column 9". */
+    char why[288];
+};
+
 struct cli_manifest {
-    void *root; /* The JSON value that owns the texts. */
+    void *root;           /* The JSON value that owns the texts. */
+    void *converted;      /* A JSON array that owns those that were changed. */
+    size_t assumed_count; /* Values that were read with an assumption, */
+    struct cli_manifest_fault assumed; /* and the first of them. */
     const char *team;
     struct cli_manifest_capture *captures;
     size_t capture_count;
@@ -143,16 +153,10 @@ struct cli_manifest {
     size_t endorsement_count;
 };
 
-/* Where a manifest is wrong, and how. */
-struct cli_manifest_fault {
-    char where[192]; /* "claims[2].places[0].quote", or "line 3, column 9". */
-    char why[192];
-};
-
 /*
- * Reads a manifest. Fails with ASSAY_E_MALFORMED or ASSAY_E_LIMIT, with the
- * fault, or ASSAY_E_NOMEM; *manifest_out is untouched then. Free it with
- * cli_manifest_free.
+ * Reads a manifest in UTF-8. Fails with ASSAY_E_MALFORMED or ASSAY_E_LIMIT,
+ * with the fault, or ASSAY_E_NOMEM; *manifest_out is untouched then. Free it
+ * with cli_manifest_free.
  */
 ASSAY_MUST_CHECK
 enum assay_err cli_manifest_parse(struct assay_bytes json,

@@ -1,12 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "manifest_reader.h"
 
+#include "../options.h"
+#include "../typed/characters.h"
+
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 
 /* A name from the file in a path: what is longer is cut. */
 #define NAME_SHOWN_MAX 40
+
+/* Room for any integer of JSON. */
+#define DIGITS_MAX 24
 
 size_t cli_manifest_enter(struct cli_manifest_reader *reader, const char *name,
                           size_t index)
@@ -61,20 +67,85 @@ void cli_manifest_fail_at(struct cli_manifest_reader *reader, const char *name,
     cli_manifest_leave(reader, mark);
 }
 
+/* What exports of spreadsheets have for an empty cell. */
+static bool is_blank(const json_t *value, enum cli_option_form form)
+{
+    struct assay_bytes text = assay_bytes_of(json_string_value(value));
+
+    if (!json_is_string(value)) {
+        return value == NULL || json_is_null(value);
+    }
+    return (form == CLI_TEXT_EXACT ? text : cli_chars_trimmed(text)).len == 0;
+}
+
+/* Exports write the rating "false", a year or a key as JSON's own values. NULL
+ * for what can't be meant as a text of that form. */
+static const char *spell(const json_t *value, enum cli_option_form form,
+                         char digits[DIGITS_MAX])
+{
+    if (json_is_boolean(value) &&
+        (form == CLI_TEXT_CHOICE || form == CLI_TEXT_NAME)) {
+        return json_is_true(value) ? "true" : "false";
+    }
+    if (json_is_integer(value) && form != CLI_TEXT_LONG) {
+        (void)snprintf(digits, DIGITS_MAX, "%" JSON_INTEGER_FORMAT,
+                       json_integer_value(value));
+        return digits;
+    }
+    return json_string_value(value);
+}
+
+/* The converted text of value, in memory that the manifest owns. */
+static const char *keep(struct cli_manifest_reader *reader, const json_t *value,
+                        const char *text)
+{
+    if (json_is_string(value) && strcmp(json_string_value(value), text) == 0) {
+        return json_string_value(value);
+    }
+    json_t *kept = json_string(text);
+    if (json_array_append_new(reader->manifest->converted, kept) != 0) {
+        cli_manifest_fail(reader, ASSAY_E_NOMEM, "out of memory");
+        return NULL;
+    }
+    return json_string_value(kept);
+}
+
+static void note_assumed(struct cli_manifest_reader *reader,
+                         const struct cli_remark *remark)
+{
+    struct cli_manifest_fault *first = &reader->manifest->assumed;
+
+    if (remark->words[0] != '\0' && reader->manifest->assumed_count++ == 0) {
+        (void)snprintf(first->where, sizeof(first->where), "%s", reader->path);
+        (void)snprintf(first->why, sizeof(first->why), "%s", remark->words);
+    }
+}
+
 /* A text of a form; NULL after a failure. */
 static const char *read_text(struct cli_manifest_reader *reader,
                              const json_t *value, enum cli_option_form form)
 {
-    if (!json_is_string(value)) {
+    char digits[DIGITS_MAX];
+    const char *typed = spell(value, form, digits);
+    const char *text = NULL;
+    char *converted = NULL;
+    struct cli_remark remark;
+
+    if (typed == NULL) {
         cli_manifest_fail(reader, ASSAY_E_MALFORMED, "it must be a string");
         return NULL;
     }
-    const char *text = json_string_value(value);
-    const char *wrong = cli_draft_text_wrong(text, form);
-    if (wrong != NULL) {
-        cli_manifest_fail(reader, ASSAY_E_MALFORMED, "it is %s", wrong);
-        return NULL;
+    enum assay_err err = cli_typed_convert(typed, form, &converted, &remark);
+    if (err == ASSAY_E_NOMEM) {
+        cli_manifest_fail(reader, err, "out of memory");
+    } else if (err != ASSAY_OK || !cli_typed_fits(converted, form, &remark)) {
+        cli_manifest_fail(reader, ASSAY_E_MALFORMED, "the value %s",
+                          remark.words);
+    } else {
+        note_assumed(reader, &remark);
+        text = keep(reader, value, converted);
     }
+    free(converted);
     return text;
 }
 
@@ -99,13 +170,14 @@ static void read_list(struct cli_manifest_reader *reader, const json_t *value,
         cli_manifest_fail(reader, ASSAY_E_NOMEM, "out of memory");
         return;
     }
-    list->count = count;
     for (size_t index = 0; index < count; index++) {
         size_t mark = cli_manifest_enter(reader, "", index);
+        const json_t *item = json_array_get(value, index);
 
-        list->items[index].key =
-            read_text(reader, json_array_get(value, index), form);
-        list->items[index].index = CLI_MANIFEST_NONE;
+        if (!is_blank(item, form)) {
+            list->items[list->count++] = (struct cli_manifest_ref){
+                read_text(reader, item, form), CLI_MANIFEST_NONE};
+        }
         cli_manifest_leave(reader, mark);
     }
 }
@@ -149,6 +221,30 @@ find_field(const struct cli_manifest_field *fields, const char *name)
     return NULL;
 }
 
+static void refuse_field(struct cli_manifest_reader *reader,
+                         const struct cli_manifest_field *fields,
+                         const char *name)
+{
+    char typed[NAME_SHOWN_MAX];
+    char why[96] = "there is no such field. Remove it.";
+    size_t best = CLI_NO_SLIP;
+
+    (void)snprintf(typed, sizeof(typed), "%s", name);
+    cli_chars_narrow(typed);
+    cli_chars_lower(typed);
+    for (; fields->name != NULL; fields++) {
+        size_t distance = cli_options_slip(typed, fields->name);
+
+        if (distance < best) {
+            best = distance;
+            (void)snprintf(why, sizeof(why),
+                           "there is no such field. Did you mean \"%s\"?",
+                           fields->name);
+        }
+    }
+    cli_manifest_fail_at(reader, name, why);
+}
+
 /* The values in a table's order: what is reported first does not depend on
  * how the library orders an object. */
 static void read_known(struct cli_manifest_reader *reader, const json_t *object,
@@ -164,10 +260,12 @@ static void read_known(struct cli_manifest_reader *reader, const json_t *object,
                                                  fields->offset))
                 ->index = CLI_MANIFEST_NONE;
         }
-        if (value != NULL) {
+        if (!is_blank(value, fields->form)) {
             read_field(reader, value, fields, entry);
         } else if (fields->is_required) {
-            cli_manifest_fail(reader, ASSAY_E_MALFORMED, "it is missing");
+            cli_manifest_fail(reader, ASSAY_E_MALFORMED,
+                              "the value is %s. This field is required.",
+                              value == NULL ? "missing" : "empty");
         }
         cli_manifest_leave(reader, mark);
     }
@@ -189,7 +287,7 @@ void cli_manifest_object(struct cli_manifest_reader *reader,
         const char *name = json_object_iter_key(at);
 
         if (find_field(fields, name) == NULL) {
-            cli_manifest_fail_at(reader, name, "there is no such field");
+            refuse_field(reader, fields, name);
         }
     }
     read_known(reader, object, fields, entry);
@@ -202,7 +300,7 @@ size_t cli_manifest_array(struct cli_manifest_reader *reader,
     size_t mark = cli_manifest_enter(reader, name, CLI_MANIFEST_NONE);
     size_t count = 0;
 
-    if (array != NULL && !json_is_array(array)) {
+    if (!is_blank(array, CLI_TEXT_NAME) && !json_is_array(array)) {
         cli_manifest_fail(reader, ASSAY_E_MALFORMED, "it must be an array");
     } else if (array != NULL && json_array_size(array) > max) {
         cli_manifest_fail(reader, ASSAY_E_LIMIT,

@@ -6,7 +6,7 @@
 #ifndef ASSAY_CLI_MANIFEST_MANIFEST_READER_H
 #define ASSAY_CLI_MANIFEST_MANIFEST_READER_H
 
-#include "../write/draft.h"
+#include "../typed/typed.h"
 #include "manifest.h"
 
 #include <jansson.h>
@@ -16,6 +16,7 @@ struct cli_manifest_reader {
     size_t path_len;
     enum assay_err err;
     struct cli_manifest_fault *fault;
+    struct cli_manifest *manifest;
 };
 
 enum cli_manifest_type {

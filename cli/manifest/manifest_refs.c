@@ -189,7 +189,7 @@ static void check_captures(struct cli_manifest_reader *reader,
              strspn(capture->sha256, "0123456789abcdef") !=
                  2UL * ASSAY_HASH_SIZE)) {
             cli_manifest_fail_at(reader, "sha256",
-                                 "it must be 64 lower-case hexadecimal digits");
+                                 "it must be 64 hexadecimal digits");
         }
         cli_manifest_leave(reader, mark);
     }

@@ -5,15 +5,25 @@
 
 #include "cells.h"
 
+#include "spelling.h"
+
 #include "protocol/text.h"
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <unictype.h>
+#include <unigbrk.h>
 #include <wchar.h>
 #include <wctype.h>
 
 #define REPLACEMENT 0xfffd
 #define ASCII_END 0x80
+#define JOINER 0x200d
+#define EMOJI_SELECTOR 0xfe0f
+
+/* Columns of one cell: the longest emoji, where a terminal draws its parts one
+ * by one. Less than the narrowest line. */
+#define CLUSTER_WIDTH_MAX 12
 
 /* What we write ourselves to say how things are: the marks, and the lines of
  * the tree (box drawing). */
@@ -80,13 +90,16 @@ static void set_raw(const struct cli_cells *cells, size_t start, int width,
 }
 
 /* Columns of a code point that may be shown as it is; -1 for others. */
-static int width_of(const struct cli_cells *cells, uint32_t code_point)
+static int width_of(const struct cli_cells *cells, size_t start,
+                    uint32_t code_point)
 {
     if (code_point < ASCII_END) {
         return code_point >= 0x20 && code_point != 0x7f ? 1 : -1;
     }
-    if (!cells->is_utf8 || assay_text_is_hidden(code_point) ||
-        (cells->form != CLI_TEXT && is_our_mark(code_point))) {
+    bool can_mislead = assay_text_is_hidden(code_point) ||
+                       (cells->form != CLI_TEXT && is_our_mark(code_point));
+    if (!cells->is_utf8 ||
+        (can_mislead && !cli_spelling_needs(cells->text, start))) {
         return -1;
     }
     return wcwidth((wchar_t)code_point);
@@ -136,17 +149,19 @@ static bool is_of_url(const struct cli_cells *cells, size_t start,
     return code_point < ASCII_END || iswalnum((wint_t)code_point) != 0;
 }
 
-bool cli_cells_next(struct cli_cells *cells, struct cli_cell *cell_out)
+/* The cell of one code point. */
+static bool next_single(struct cli_cells *cells, struct cli_cell *cell_out)
 {
     while (cells->pos < cells->text.len) {
         size_t start = cells->pos;
         uint32_t code_point = assay_text_next(cells->text, &cells->pos);
         size_t len = cells->pos - start;
         bool is_byte = code_point == REPLACEMENT && len == 1;
-        int width = is_byte ? -1 : width_of(cells, code_point);
+        int width = is_byte ? -1 : width_of(cells, start, code_point);
 
         if (width == 0 && cells->has_base) {
-            cells->mark_count++;
+            /* Spelling has a limit of its own for joiners and tags. */
+            cells->mark_count += assay_text_is_hidden(code_point) ? 0U : 1U;
             if (cells->mark_count <= CLI_MARKS_MAX) {
                 set_raw(cells, start, width, cell_out);
                 cell_out->is_url = cells->is_in_url;
@@ -178,6 +193,71 @@ bool cli_cells_next(struct cli_cells *cells, struct cli_cell *cell_out)
         return true;
     }
     return false;
+}
+
+static uint32_t first_of(const struct cli_cell *cell)
+{
+    size_t pos = 0;
+
+    return assay_text_next(
+        (struct assay_bytes){(const uint8_t *)cell->bytes, cell->len}, &pos);
+}
+
+/* Whether readers see next as part of the cell, which ends in last: the
+ * grapheme clusters of UAX #29, and the conjuncts that a virama makes. */
+static bool continues(const struct cli_cell *cell, uint32_t last, uint32_t next)
+{
+    if (uc_is_property_regional_indicator(next)) {
+        return uc_is_property_regional_indicator(last) && cell->width == 1;
+    }
+    return last == JOINER || uc_combining_class(last) == UC_CCC_VR ||
+           !uc_is_grapheme_break(last, next);
+}
+
+/* Adds the next code point to the cell if it belongs there. */
+static bool extend(struct cli_cells *cells, struct cli_cell *cell,
+                   uint32_t *last)
+{
+    struct cli_cells ahead = *cells;
+    struct cli_cell next;
+
+    if (!next_single(&ahead, &next) || !ahead.has_base ||
+        next.is_url != cell->is_url ||
+        cell->len + next.len > sizeof(cell->bytes) ||
+        cell->width + next.width > CLUSTER_WIDTH_MAX ||
+        !continues(cell, *last, first_of(&next))) {
+        return false;
+    }
+    if (first_of(&next) == EMOJI_SELECTOR && cell->width == 1 &&
+        uc_is_property_emoji(*last)) {
+        cell->width++;
+    }
+    memcpy(cell->bytes + cell->len, next.bytes, next.len);
+    cell->len += next.len;
+    cell->width += next.width;
+    *last = first_of(&next);
+    *cells = ahead;
+    return true;
+}
+
+static bool may_extend(const struct cli_cells *cells)
+{
+    return cells->has_base && cells->pos < cells->text.len &&
+           cells->text.data[cells->pos] >= ASCII_END;
+}
+
+bool cli_cells_next(struct cli_cells *cells, struct cli_cell *cell_out)
+{
+    if (!next_single(cells, cell_out)) {
+        return false;
+    }
+    if (may_extend(cells)) {
+        uint32_t last = first_of(cell_out);
+
+        while (extend(cells, cell_out, &last) && may_extend(cells)) {
+        }
+    }
+    return true;
 }
 
 void cli_charset_open(struct cli_charset *charset)

@@ -6,7 +6,12 @@
  * the cursor, turns the direction of writing or is not seen at all comes out
  * as a visible escape such as <U+202E>, between single angle quotes where the
  * output is UTF-8. A base character keeps its first few combining marks; how
- * many more there were is said.
+ * many more there were is said. What a script needs for its spelling is shown
+ * as it is (spelling.h).
+ *
+ * A cell is what readers see as one character, so no line ends inside a
+ * syllable or an emoji. Where terminals differ, its width is the larger one: a
+ * line that is too long would go on at the margin and could pass for ours.
  */
 #ifndef ASSAY_CLI_TERMINAL_CELLS_H
 #define ASSAY_CLI_TERMINAL_CELLS_H
@@ -18,7 +23,7 @@
 /* Marks on one character that are shown: what living scripts stack. */
 #define CLI_MARKS_MAX 4
 
-/* Room for the longest cell, which says how many marks were left out. */
+/* Room for the longest emoji, and to say how many marks were left out. */
 #define CLI_CELL_MAX 64
 
 enum cli_cell_kind {

@@ -7,6 +7,7 @@
 #ifndef ASSAY_CLI_WRITE_DRAFT_H
 #define ASSAY_CLI_WRITE_DRAFT_H
 
+#include "../typed/typed.h"
 #include "signer.h"
 
 #include "protocol/buffer.h"
@@ -43,22 +44,15 @@ enum cli_exit cli_draft_write(struct cli_context *context,
 enum cli_exit cli_draft_view(struct cli_context *context,
                              struct store_view **view_out);
 
-/* Forms of a text. */
-enum cli_option_form {
-    CLI_TEXT_LONG,
-    CLI_TEXT_NAME,
-    CLI_TEXT_TITLE,
-    CLI_TEXT_URL,
-    CLI_TEXT_LANG,
-    CLI_TEXT_DATE
-};
-
-/* Why a text has not that form: a static phrase, or NULL where it has. */
-const char *cli_draft_text_wrong(const char *text, enum cli_option_form form);
+/* All values of an option that may repeat; they borrow from args. CLI_USAGE for
+ * more than a list holds, or one that doesn't fit its form. */
+enum cli_exit cli_draft_list(const struct cli_args *args, const char *name,
+                             enum cli_option_form form,
+                             struct assay_text_list *list);
 
 /* The last value of an option as bytes that borrow from args; no bytes where
  * it was not given. One that takes a TEXT may be read from standard input now
- * (cli_input_value). CLI_USAGE where it has not that form. */
+ * (cli_input_value). CLI_USAGE if it doesn't fit that form. */
 enum cli_exit cli_draft_option(const struct cli_args *args, const char *name,
                                enum cli_option_form form,
                                struct assay_bytes *text_out);

@@ -4,46 +4,37 @@
 #include "../report.h"
 #include "input.h"
 
-#include "protocol/text.h"
-
-static const char *form_wrong(struct assay_bytes text,
-                              enum cli_option_form form)
+static bool fits(const char *name, enum cli_option_form form, const char *value)
 {
-    switch (form) {
-    case CLI_TEXT_LONG:
-        return text.len > ASSAY_TEXT_MAX ? "longer than 16384 bytes" : NULL;
-    case CLI_TEXT_NAME:
-        return text.len > ASSAY_NAME_MAX ? "longer than 256 bytes" : NULL;
-    case CLI_TEXT_TITLE:
-        return text.len > ASSAY_TITLE_MAX ? "longer than 2048 bytes" : NULL;
-    case CLI_TEXT_URL:
-        return assay_text_is_url(text)
-                   ? NULL
-                   : "not an http or https URL of at most 2048 bytes";
-    case CLI_TEXT_LANG:
-        return assay_text_is_lang(text) ? NULL
-                                        : "not a language tag such as \"en\"";
-    case CLI_TEXT_DATE:
-        return assay_text_is_date(text)
-                   ? NULL
-                   : "not a date: YYYY, YYYY-MM, YYYY-MM-DD or "
-                     "YYYY-MM-DDThh:mm:ssZ";
+    struct cli_remark remark;
+
+    if (!cli_typed_fits(value, form, &remark)) {
+        cli_report("--%s %s", name, remark.words);
+        return false;
     }
-    return NULL;
+    return true;
 }
 
-const char *cli_draft_text_wrong(const char *text, enum cli_option_form form)
+enum cli_exit cli_draft_list(const struct cli_args *args, const char *name,
+                             enum cli_option_form form,
+                             struct assay_text_list *list)
 {
-    struct assay_bytes bytes = assay_bytes_of(text);
-    struct assay_fault fault = {0, NULL};
+    const size_t count = cli_args_count(args, name);
 
-    if (bytes.len == 0) {
-        return "empty";
+    if (count > ASSAY_LIST_MAX) {
+        cli_report("--%s can be given at most %d times.", name, ASSAY_LIST_MAX);
+        return CLI_USAGE;
     }
-    if (assay_text_check(bytes, &fault) != ASSAY_OK) {
-        return "not plain text (it has control characters or is not UTF-8)";
+    for (size_t index = 0; index < count; index++) {
+        const char *value = cli_args_value_at(args, name, index);
+
+        if (!fits(name, form, value)) {
+            return CLI_USAGE;
+        }
+        list->items[index] = assay_bytes_of(value);
     }
-    return form_wrong(bytes, form);
+    list->count = count;
+    return CLI_DONE;
 }
 
 enum cli_exit cli_draft_option(const struct cli_args *args, const char *name,
@@ -56,13 +47,8 @@ enum cli_exit cli_draft_option(const struct cli_args *args, const char *name,
     if (exit_code != CLI_DONE) {
         return exit_code;
     }
-    if (value != NULL) {
-        const char *wrong = cli_draft_text_wrong(value, form);
-
-        if (wrong != NULL) {
-            cli_report("--%s is %s", name, wrong);
-            return CLI_USAGE;
-        }
+    if (value != NULL && !fits(name, form, value)) {
+        return CLI_USAGE;
     }
     *text_out = assay_bytes_of(value);
     return CLI_DONE;

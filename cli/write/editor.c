@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "../report.h"
+#include "../values.h"
 #include "input.h"
 #include "protocol/limits.h"
 
@@ -124,19 +125,18 @@ static enum cli_exit read_file(const char *path, const struct task *task,
                                char **text_out)
 {
     FILE *file = fopen(path, "re");
-    char *text = malloc(FILE_MAX + 2);
+    uint8_t *saved = malloc(FILE_MAX + 1);
     enum cli_exit code = CLI_DONE;
     size_t len = 0;
 
-    if (file == NULL || text == NULL) {
+    if (file == NULL || saved == NULL) {
         cli_report("%s cannot be read.", path);
         code = CLI_ENVIRONMENT;
     } else {
-        len = fread(text, 1, FILE_MAX + 1, file);
-        text[len] = '\0';
-        if (len > FILE_MAX || strlen(text) < len) {
-            cli_report("the text for --%s is much longer than %d bytes, or has "
-                       "a zero byte. Nothing was saved.",
+        len = fread(saved, 1, FILE_MAX + 1, file);
+        if (len > FILE_MAX) {
+            cli_report("the text for --%s is much longer than %d bytes. "
+                       "Nothing was saved.",
                        task->option_name, ASSAY_TEXT_MAX);
             code = CLI_REFUSED;
         }
@@ -144,13 +144,15 @@ static enum cli_exit read_file(const char *path, const struct task *task,
     if (file != NULL) {
         (void)fclose(file);
     }
-    if (code != CLI_DONE) {
-        free(text);
-        return code;
+    if (code == CLI_DONE) {
+        code = cli_values_decode(task->option_name,
+                                 (struct assay_bytes){saved, len}, text_out);
     }
-    strip_comments(text, task->mark);
-    *text_out = text;
-    return CLI_DONE;
+    if (code == CLI_DONE) {
+        strip_comments(*text_out, task->mark);
+    }
+    free(saved);
+    return code;
 }
 
 static bool write_task(int fd, const struct task *task)

@@ -1,25 +1,28 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "input.h"
 
-#include <ctype.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "../interrupt.h"
 #include "../report.h"
+#include "../typed/characters.h"
+#include "../typed/date.h"
+#include "../typed/typed.h"
+#include "../values.h"
 #include "editor.h"
 #include "protocol/check.h"
-#include "protocol/text.h"
 #include "store/files.h"
 
 /* What "-" stands for, once it was read. */
 struct cli_standard {
     bool is_read;
-    char text[CLI_TYPED_MAX + 2]; /* "-" until then: args borrows it. */
+    /* "-" until then: args borrows it. Decoding makes up to three bytes of one.
+     */
+    char text[3 * CLI_TYPED_MAX + 2];
 };
 
 static bool takes_text(const struct cli_command *command, const char *name)
@@ -109,6 +112,29 @@ static enum assay_err read_all(char *text, size_t *len_out)
     return err;
 }
 
+/* Replaces the len bytes in text with the value of the option. */
+static enum cli_exit convert_standard(const char *name, char *text, size_t len)
+{
+    char *decoded = NULL;
+    enum cli_exit code = cli_values_decode(
+        name, (struct assay_bytes){(const uint8_t *)text, len}, &decoded);
+
+    if (code != CLI_DONE) {
+        return code;
+    }
+    if (!cli_values_is_exact(name)) {
+        cli_chars_trim(decoded);
+    }
+    len = strlen(decoded);
+    while (len > 0 && decoded[len - 1] == '\n') {
+        len--;
+    }
+    memcpy(text, decoded, len);
+    text[len] = '\0';
+    free(decoded);
+    return CLI_DONE;
+}
+
 static enum cli_exit read_standard(const char *name,
                                    struct cli_standard *standard)
 {
@@ -131,21 +157,13 @@ static enum cli_exit read_standard(const char *name,
     if (err != ASSAY_OK) {
         return cli_report_err("standard input", err, NULL);
     }
-    if (strlen(text) < len) {
-        cli_report("the standard input for --%s has a zero byte, at byte %zu.",
-                   name, strlen(text));
-        return CLI_REFUSED;
-    }
     if (len > CLI_TYPED_MAX) {
         cli_report("the standard input for --%s is longer than %d bytes. A "
                    "text can have at most %d.",
                    name, CLI_TYPED_MAX, ASSAY_TEXT_MAX);
         return CLI_REFUSED;
     }
-    while (len > 0 && strchr("\r\n", text[len - 1]) != NULL) {
-        text[--len] = '\0';
-    }
-    return CLI_DONE;
+    return convert_standard(name, text, len);
 }
 
 enum cli_exit cli_input_value(const struct cli_args *args, const char *name,
@@ -164,21 +182,9 @@ enum cli_exit cli_input_value(const struct cli_args *args, const char *name,
     return code;
 }
 
-static void trim(char *text)
-{
-    size_t from = strspn(text, " \t\r\n");
-    size_t len = strlen(text);
-
-    while (len > from && strchr(" \t\r\n", text[len - 1]) != NULL) {
-        len--;
-    }
-    memmove(text, text + from, len - from);
-    text[len - from] = '\0';
-}
-
 static enum cli_exit check_text(const char *option_name, const char *text)
 {
-    struct assay_fault fault = {0, NULL};
+    struct cli_remark remark;
 
     if (text[0] == '\0') {
         cli_report("--%s is empty. Nothing was saved.", option_name);
@@ -190,9 +196,8 @@ static enum cli_exit check_text(const char *option_name, const char *text)
                    option_name, strlen(text), ASSAY_TEXT_MAX);
         return CLI_REFUSED;
     }
-    if (assay_text_check(assay_bytes_of(text), &fault) != ASSAY_OK) {
-        cli_report("--%s: %s, at byte %zu.", option_name, fault.rule,
-                   fault.offset);
+    if (!cli_typed_fits(text, CLI_TEXT_LONG, &remark)) {
+        cli_report("--%s %s", option_name, remark.words);
         return CLI_REFUSED;
     }
     return CLI_DONE;
@@ -216,7 +221,7 @@ static enum cli_exit shorten(const struct cli_args *args, struct cli_text *text)
             args->standard->text[0] = '\0'; /* The draft has it now. */
         }
         ASSAY_CHECK(edited != NULL);
-        trim(edited);
+        cli_chars_trim(edited);
         is_changed = strcmp(edited, text->value) != 0;
         free(text->value);
         text->value = edited;
@@ -253,7 +258,7 @@ enum cli_exit cli_input_text(const struct cli_args *args, struct cli_text *text)
     }
     if (code == CLI_DONE) {
         ASSAY_CHECK(text->value != NULL);
-        trim(text->value);
+        cli_chars_trim(text->value);
         code = shorten(args, text);
     }
     return code == CLI_DONE ? check_text(text->option, text->value) : code;
@@ -268,47 +273,21 @@ enum cli_exit cli_input_text_end(struct cli_text *text, enum cli_exit code)
     return code;
 }
 
-/* Days from 1970-01-01 to a date of the Gregorian calendar. */
-static int64_t days_of(int64_t year, int64_t month, int64_t day)
-{
-    /* Years begin in March, so that a leap day is a year's last. */
-    int64_t y = month > 2 ? year : year - 1;
-    int64_t m = month > 2 ? month - 3 : month + 9;
-    int64_t era = y / 400;
-    int64_t of_era = y - era * 400;
-    int64_t of_year = (153 * m + 2) / 5 + day - 1;
-
-    return era * 146097 + of_era * 365 + of_era / 4 - of_era / 100 + of_year -
-           719468;
-}
-
-static bool is_number(const char *text)
-{
-    return text[0] != '\0' && strspn(text, "0123456789") == strlen(text);
-}
-
 enum cli_exit cli_input_time(const char *text, uint64_t *time_s_out)
 {
-    unsigned field[6] = {0, 1, 1, 0, 0, 0};
-    size_t len = strlen(text);
+    struct cli_remark remark;
+    char *strict = NULL;
+    enum assay_err err =
+        cli_typed_convert(text, CLI_TEXT_TIME, &strict, &remark);
 
-    if (is_number(text) && len > 4 && len < 13) {
-        *time_s_out = strtoull(text, NULL, 10);
-        return CLI_DONE;
-    }
-    if (!assay_text_is_date(assay_bytes_of(text))) {
-        cli_report("\"%s\" is not a date. Use a form such as 2025-10, "
-                   "2025-10-09, 2025-10-09T08:00:00Z, or Unix seconds.",
-                   text);
+    if (err == ASSAY_E_MALFORMED) {
+        cli_report("\"%s\" %s", text, remark.words);
         return CLI_USAGE;
     }
-    for (size_t i = 0, at = 0; i < 6 && at < len; i++) {
-        field[i] = (unsigned)strtoul(text + at, NULL, 10);
-        at += strspn(text + at, "0123456789") + 1;
+    if (err != ASSAY_OK) {
+        return cli_report_err(text, err, NULL);
     }
-    int64_t seconds = days_of(field[0], field[1], field[2]) * 86400 +
-                      (int64_t)field[3] * 3600 + (int64_t)field[4] * 60 +
-                      (int64_t)field[5];
-    *time_s_out = seconds < 0 ? 0 : (uint64_t)seconds;
+    *time_s_out = cli_date_seconds(strict);
+    free(strict);
     return CLI_DONE;
 }

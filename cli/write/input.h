@@ -26,9 +26,9 @@ enum cli_exit cli_input_end(struct cli_args *args, enum cli_exit code);
 
 /*
  * The value of an option that takes a TEXT; NULL where it was not given. For
- * "-" standard input is read now, up to its end but for line ends there: so ask
+ * "-" standard input is read now, and converted as values.h would: so ask
  * for the value when what the text is about, and who signs it, are looked up.
- * CLI_REFUSED where that is longer than CLI_TYPED_MAX or has a zero byte,
+ * CLI_REFUSED where that is longer than CLI_TYPED_MAX or can't be decoded,
  * CLI_INTERRUPTED where Ctrl-C comes before its end.
  */
 enum cli_exit cli_input_value(const struct cli_args *args, const char *name,
@@ -60,7 +60,7 @@ enum cli_exit cli_input_text(const struct cli_args *args,
  * Returns code. */
 enum cli_exit cli_input_text_end(struct cli_text *text, enum cli_exit code);
 
-/* A time: Unix seconds, a date (its first second in UTC), or RFC 3339. */
+/* A time: Unix seconds, or the first second of a date (typed/date.h). */
 enum cli_exit cli_input_time(const char *text, uint64_t *time_s_out);
 
 /* What a passphrase is for. */

@@ -1,85 +1,184 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "media_type.h"
 
-#include "protocol/text.h"
+#include "../report.h"
+#include "../typed/encoding.h"
+#include "sniff.h"
+
+#include "protocol/reading/ascii.h"
+#include "protocol/reading/declaration.h"
 
 #include <strings.h>
 
-struct extension {
+/* Bytes that are sniffed: room for the header of a mail that went far. */
+#define HEAD_MAX 65536
+
+#define ESCAPE 0x1b
+#define DELETE 0x7f
+
+/* A type, and its spellings with a character set; NULL: it stays bare. */
+struct format {
     const char *extension;
     const char *type;
-    const char *utf8_type; /* Where the bytes are UTF-8; NULL: type. */
+    const char *utf8;
+    const char *utf16le;
+    const char *utf16be;
 };
 
-static const struct extension extensions[] = {
-    {"csv", "text/csv", "text/csv; charset=utf-8"},
-    {"gif", "image/gif", NULL},
-    {"htm", "text/html", "text/html; charset=utf-8"},
-    {"html", "text/html", "text/html; charset=utf-8"},
-    {"jpeg", "image/jpeg", NULL},
-    {"jpg", "image/jpeg", NULL},
-    {"json", "application/json", NULL},
-    {"md", "text/markdown", "text/markdown; charset=utf-8"},
-    {"mp3", "audio/mpeg", NULL},
-    {"mp4", "video/mp4", NULL},
-    {"pdf", "application/pdf", NULL},
-    {"png", "image/png", NULL},
-    {"svg", "image/svg+xml", NULL},
-    {"txt", "text/plain", "text/plain; charset=utf-8"},
-    {"warc", "application/warc", NULL},
-    {"webm", "video/webm", NULL},
-    {"webp", "image/webp", NULL},
-    {"xhtml", "application/xhtml+xml", NULL},
-    {"xml", "application/xml", NULL},
-    {"zip", "application/zip", NULL},
+#define UTF16(type) (type "; charset=utf-16le"), (type "; charset=utf-16be")
+#define TEXT(type) (type), (type "; charset=utf-8"), UTF16(type)
+#define DATA(type) (type), NULL, UTF16(type)
+#define BARE(type) (type), NULL, NULL, NULL
+
+static const struct format formats[] = {
+    {"csv", TEXT("text/csv")},
+    {"eml", BARE("message/rfc822")},
+    {"gif", BARE("image/gif")},
+    {"htm", TEXT("text/html")},
+    {"html", TEXT("text/html")},
+    {"jpeg", BARE("image/jpeg")},
+    {"jpg", BARE("image/jpeg")},
+    {"json", DATA("application/json")},
+    {"md", TEXT("text/markdown")},
+    {"mht", BARE("multipart/related")},
+    {"mhtml", BARE("multipart/related")},
+    {"mp3", BARE("audio/mpeg")},
+    {"mp4", BARE("video/mp4")},
+    {"pdf", BARE("application/pdf")},
+    {"png", BARE("image/png")},
+    {"shtml", TEXT("text/html")},
+    {"srt", DATA("application/x-subrip")},
+    {"svg", DATA("image/svg+xml")},
+    {"tsv", TEXT("text/tab-separated-values")},
+    {"txt", TEXT("text/plain")},
+    {"vtt", TEXT("text/vtt")},
+    {"warc", BARE("application/warc")},
+    {"webm", BARE("video/webm")},
+    {"webp", BARE("image/webp")},
+    {"xht", DATA("application/xhtml+xml")},
+    {"xhtml", DATA("application/xhtml+xml")},
+    {"xml", DATA("application/xml")},
+    {"zip", BARE("application/zip")},
 };
 
-/* Whether bytes are UTF-8 that an editor would show as text: line ends of
- * every system are. */
-static bool is_utf8_text(struct assay_bytes bytes)
-{
-    size_t pos = 0;
+#define FORMAT_COUNT (sizeof(formats) / sizeof(formats[0]))
 
-    while (pos < bytes.len) {
-        size_t from = pos;
-        uint32_t code_point = assay_text_next(bytes, &pos);
-
-        if (code_point == 0xfffdU && pos - from == 1) {
-            return false; /* One byte that is no UTF-8. */
-        }
-        if ((code_point < 0x20U && code_point != '\t' && code_point != '\n' &&
-             code_point != '\r' && code_point != '\f') ||
-            code_point == 0x7fU) {
-            return false;
-        }
-    }
-    return true;
-}
-
-static const struct extension *find_extension(const char *name)
+static const struct format *by_extension(const char *name)
 {
     const char *dot = strrchr(name, '.');
 
-    if (dot == NULL || strchr(dot, '/') != NULL) {
-        return NULL;
-    }
-    for (size_t index = 0; index < sizeof(extensions) / sizeof(extensions[0]);
-         index++) {
-        if (strcasecmp(dot + 1, extensions[index].extension) == 0) {
-            return &extensions[index];
+    for (size_t i = 0; dot != NULL && i < FORMAT_COUNT; i++) {
+        if (strcasecmp(dot + 1, formats[i].extension) == 0) {
+            return &formats[i];
         }
     }
     return NULL;
 }
 
+static const struct format *by_type(const char *type)
+{
+    for (size_t i = 0; i < FORMAT_COUNT; i++) {
+        if (strcmp(type, formats[i].type) == 0) {
+            return &formats[i];
+        }
+    }
+    return NULL;
+}
+
+static bool has_controls(struct assay_bytes text)
+{
+    for (size_t i = 0; i < text.len; i++) {
+        if ((text.data[i] < ' ' && !assay_ascii_is_space(text.data[i])) ||
+            text.data[i] == DELETE) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* NULL if the bytes are not text. */
+static const struct format *by_text(struct assay_bytes bytes)
+{
+    struct assay_buffer buffer = {0};
+
+    (void)assay_charset_decode(cli_encoding_utf16(bytes),
+                               assay_ascii_slice(bytes, 0, HEAD_MAX), &buffer);
+    const struct assay_bytes head = assay_buffer_bytes(&buffer);
+    const char *type = cli_sniff_text(head);
+    const bool is_text = strcmp(type, "text/plain") != 0 || !has_controls(head);
+    assay_buffer_clear(&buffer);
+    return is_text ? by_type(type) : NULL;
+}
+
+/* The name decides between kinds of text, since a page's source can be kept as
+ * a .txt on purpose. But a "report.pdf" is often the page that asked to log in,
+ * and a "page.html" can be MHTML. */
+static const struct format *choose(const char *name, struct assay_bytes bytes)
+{
+    const struct format *named = by_extension(name);
+    const struct format *sniffed = by_text(bytes);
+
+    if (named == NULL || sniffed == NULL) {
+        return named == NULL ? sniffed : named;
+    }
+    if (named->utf16le == NULL) {
+        return sniffed == by_type("text/html") ? sniffed : named;
+    }
+    return strcmp(named->type, "text/html") == 0 &&
+                   sniffed == by_type("multipart/related")
+               ? sniffed
+               : named;
+}
+
+static void note_code_page(const char *name, const struct format *format,
+                           struct assay_bytes bytes)
+{
+    struct assay_buffer scratch = {0};
+    const bool is_declared =
+        strstr(format->type, "html") != NULL &&
+        assay_declaration_find(bytes, format->utf8 == NULL, &scratch) != NULL;
+
+    assay_buffer_clear(&scratch);
+    if (!is_declared && !cli_encoding_is_western(bytes)) {
+        cli_note("The encoding of %s is unclear, so quotes from it may not be "
+                 "found. Capture it with a media type that names the "
+                 "encoding, such as \"%s; charset=windows-1251\".",
+                 name[0] == '\0' ? "the page" : name, format->type);
+    }
+}
+
+static const char *with_charset(const char *name, const struct format *format,
+                                struct assay_bytes bytes)
+{
+    const struct assay_charset *utf16 = cli_encoding_utf16(bytes);
+
+    if (utf16 != NULL) {
+        return strcmp(assay_charset_name(utf16), "utf-16le") == 0
+                   ? format->utf16le
+                   : format->utf16be;
+    }
+    if (!assay_charset_is_utf8(bytes)) {
+        note_code_page(name, format, bytes);
+        return format->type;
+    }
+    /* ISO-2022-JP is valid UTF-8, too, and only its escapes tell it apart. */
+    return format->utf8 == NULL || (bytes.len > 0 && memchr(bytes.data, ESCAPE,
+                                                            bytes.len) != NULL)
+               ? format->type
+               : format->utf8;
+}
+
 const char *cli_media_type(const char *name, struct assay_bytes bytes)
 {
-    const struct extension *found = find_extension(name);
+    const char *binary = cli_sniff_binary(bytes);
 
-    if (found == NULL) {
-        return is_utf8_text(bytes) ? "text/plain; charset=utf-8"
-                                   : "application/octet-stream";
+    if (binary != NULL) {
+        return binary;
     }
-    return found->utf8_type != NULL && is_utf8_text(bytes) ? found->utf8_type
-                                                           : found->type;
+    const struct format *format = choose(name, bytes);
+    if (format == NULL) {
+        return "application/octet-stream";
+    }
+    return format->utf16le == NULL ? format->type
+                                   : with_charset(name, format, bytes);
 }

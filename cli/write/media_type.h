@@ -9,9 +9,9 @@
 
 /*
  * The media type (RFC 6838) of a file: by the extension of its name where that
- * is a common one, else text/plain where the bytes are UTF-8 without control
- * characters, else application/octet-stream. Static. Textual types say that
- * they are UTF-8 where the bytes are.
+ * is a common one and the bytes don't contradict it, else by the first bytes.
+ * Static. Textual types say that they are UTF-8 or UTF-16 where the bytes are.
+ * A note tells the user of text whose code page is unclear.
  */
 const char *cli_media_type(const char *name, struct assay_bytes bytes);
 

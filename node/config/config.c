@@ -2,6 +2,8 @@
 #include "config_internal.h"
 
 #include "protocol/check.h"
+#include "protocol/reading/ascii.h"
+#include "protocol/reading/charset.h"
 #include "protocol/text.h"
 
 #include <errno.h>
@@ -176,9 +178,9 @@ static void check_text(struct reading *reading)
     refuse(reading, "the file is not plain text (%s)", fault.rule);
 }
 
-enum assay_err node_config_read(struct assay_bytes text,
-                                struct node_config *config_out,
-                                struct node_config_fault *fault_out)
+static enum assay_err read_decoded(struct assay_bytes text,
+                                   struct node_config *config_out,
+                                   struct node_config_fault *fault_out)
 {
     struct node_config config;
     struct reading reading = {.text = text, .config = &config};
@@ -209,6 +211,39 @@ enum assay_err node_config_read(struct assay_bytes text,
     }
     *config_out = config;
     return ASSAY_OK;
+}
+
+enum assay_err node_config_read(struct assay_bytes text,
+                                struct node_config *config_out,
+                                struct node_config_fault *fault_out)
+{
+    struct assay_buffer decoded = {0};
+    size_t len = 0;
+
+    (void)assay_charset_decode(assay_charset_find(assay_bytes_of("utf-8")),
+                               text, &decoded);
+    /* No code page is guessed, since a path would name another folder. The
+     * bytes as they are get the message with their line. */
+    if (assay_ascii_find(assay_buffer_bytes(&decoded), 0, "\ufffd") <
+        decoded.len) {
+        decoded.len = 0;
+        assay_buffer_add(&decoded, text);
+    }
+    /* Windows ends a line with CR LF. */
+    for (size_t i = 0; i < decoded.len; i++) {
+        if (decoded.data[i] == '\n' && len > 0 &&
+            decoded.data[len - 1] == '\r') {
+            len--;
+        }
+        decoded.data[len++] = decoded.data[i];
+    }
+    decoded.len = len;
+    enum assay_err err = assay_buffer_err(&decoded);
+    if (err == ASSAY_OK) {
+        err = read_decoded(assay_buffer_bytes(&decoded), config_out, fault_out);
+    }
+    assay_buffer_clear(&decoded);
+    return err;
 }
 
 static enum assay_err err_of_errno(int number)

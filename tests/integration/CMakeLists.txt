@@ -91,7 +91,9 @@ if(TARGET assay)
     LABELS slow)
   set_property(TEST damage APPEND PROPERTY ENVIRONMENT
     "ASSAY_BIN=$<TARGET_FILE:assay>")
-  assay_script_test(NAME demo COMMAND sh demo.sh LABELS slow TIMEOUT 300)
+  assay_script_test(NAME cli_typed
+  COMMAND "${ASSAY_PYTHON3}" cli_typed.py LABELS slow TIMEOUT 300)
+assay_script_test(NAME demo COMMAND sh demo.sh LABELS slow TIMEOUT 300)
   assay_script_test(NAME demo_ends
     COMMAND "${ASSAY_PYTHON3}" demo_ends.py LABELS slow TIMEOUT 900)
   assay_script_test(NAME environment COMMAND sh environment.sh

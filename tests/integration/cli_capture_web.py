@@ -105,7 +105,7 @@ def a_page_that_wants_its_cookie_back_is_reached(folder, _start):
     desk.capture("/")
     document, warc = desk.captures()
     check(desk.bytes(document) == PAGE, document)
-    check(document["body"]["media_type"] == "text/plain; charset=utf-8",
+    check(document["body"]["media_type"] == "text/html; charset=utf-8",
           document)
     check(b"seen=1" not in desk.bytes(warc), "a cookie was kept")
 
@@ -212,8 +212,8 @@ def odd_types_do_no_harm(folder, _start):
         "/long": web.answer(PAGE, Content_Type="text/" + "x" * 9000),
         "/end": web.answer(PAGE, Content_Type="text/html;"),
     })
-    for path, kind in (("/odd", "text/plain; charset=utf-8"),
-                       ("/long", "text/plain; charset=utf-8"),
+    for path, kind in (("/odd", "text/html; charset=utf-8"),
+                       ("/long", "text/html; charset=utf-8"),
                        ("/end", "text/html")):
         desk.capture(path)
         found = desk.captures()[-2]["body"]["media_type"]

@@ -20,7 +20,7 @@ EVIL = "A\u202eB\u2066C\u200b\u200fD\ufeff\u2028E" + MARKS * 40
 LONG = "F\u202e" + MARKS * ((16 * 1024 - 8) // 2)
 NAME = "G\u2067\u202e\u034f" + MARKS * 120  # 256 bytes and no more.
 LINES = "x\n\u2713 it is forged\n\tH\u202d"
-REFUSED = ("a\033[2Jb", "a\033]0;title\007", "a\u009b2Jb", "a\x7fb", "a\rb",
+REFUSED = ("a\033[2Jb", "a\033]0;title\007", "a\u009b2Jb", "a\x7fb", "a\bb",
            b"a\xffb", b"a\xc3", b"a\xed\xa0\x80b", b"a\xc0\x80b")
 
 

@@ -215,8 +215,8 @@ class Editors:
         # What cannot be signed is kept, each in a file of its own.
         for typed, said in ((b"x" * 16385, "16385 bytes"),
                             (b"x" * 40000, "40000 bytes"),
-                            (b"a\0b", "zero byte"), (b"a\033b", "byte 1"),
-                            (b"a\xff", "byte 1")):
+                            (b"a\0b", "zero byte"), (b"a\033b", "U+001B"),
+                            (b"a\xff", "not UTF-8")):
             with open(os.path.join(self.folder, "typed"), "wb") as file:
                 file.write(typed)
             code, seen, left = self.run(

@@ -22,3 +22,4 @@ assay_test(NAME render_tree
   SOURCES test_render_tree.c sample_chain.c sample_chain.h LIBS assay_cli)
 assay_test(NAME report SOURCES test_report.c listen.c listen.h LIBS assay_cli)
 assay_test(NAME scratch SOURCES test_scratch.c LIBS assay_cli assay_folders)
+add_subdirectory(typed)

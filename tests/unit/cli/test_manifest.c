@@ -133,8 +133,8 @@ static void forms_are_checked_with_their_path(void **state)
     assert_refused(MANIFEST(",\"claims\":[{\"text\":\"x\",\"lang\":\"e n\"}]"),
                    "claims[0].lang", "language");
     assert_refused(MANIFEST(",\"claims\":[{\"text\":\"x\",\"topics\":"
-                            "[\"a\",\"\"]}]"),
-                   "claims[0].topics[1]", "empty");
+                            "[\"a\",[]]}]"),
+                   "claims[0].topics[1]", "must be a string");
     assert_refused(MANIFEST(",\"claims\":[{\"text\":\"x\",\"places\":"
                             "[{\"url\":\"ftp://a.example/\"}]}]"),
                    "claims[0].places[0].url", "http");
@@ -163,8 +163,9 @@ static void ratings_stances_and_relations_are_listed(void **state)
 
 static void captured_files_stay_below_the_manifest(void **state)
 {
-    static const char *const outside[] = {"/etc/passwd", "..",   "../a", "a/..",
-                                          "a/../../b",   "a//b", "./a",  "a/"};
+    static const char *const outside[] = {
+        "/etc/passwd", "..",    "../a",    "a/..", "a/../../b", "a//b",
+        "a/./b",       " ../a", "..\\\\a", ".//a", "a/"};
     char json[128];
 
     (void)state;

@@ -184,14 +184,25 @@ static void refuses_a_line_that_is_too_long(void **state)
     node_config_clear(&config);
 }
 
+static void a_file_from_windows_is_read(void **state)
+{
+    struct node_config config;
+    struct node_config_fault fault;
+    (void)state;
+
+    assert_int_equal(
+        read_text("\ufeff[node]\r\nlog = debug\r\n", &config, &fault),
+        ASSAY_OK);
+    assert_int_equal(config.log_level, NODE_LOG_DEBUG);
+    node_config_clear(&config);
+}
+
 static void a_file_without_its_last_line_end_is_whole(void **state)
 {
     struct node_config config;
     struct node_config_fault fault;
     (void)state;
 
-    assert_int_equal(read_text("[node]\r\nlog = debug", &config, &fault),
-                     ASSAY_E_MALFORMED); /* A carriage return is no text. */
     assert_int_equal(read_text("[node]\nlog = debug", &config, &fault),
                      ASSAY_OK);
     assert_int_equal(config.log_level, NODE_LOG_DEBUG);
@@ -318,6 +329,7 @@ int main(void)
         cmocka_unit_test(names_the_first_of_several),
         cmocka_unit_test(refuses_what_is_no_text),
         cmocka_unit_test(refuses_a_line_that_is_too_long),
+        cmocka_unit_test(a_file_from_windows_is_read),
         cmocka_unit_test(a_file_without_its_last_line_end_is_whole),
         cmocka_unit_test(the_sample_holds_the_defaults),
         cmocka_unit_test(a_reload_changes_only_what_may_change),

@@ -1,0 +1,216 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "values.h"
+
+#include "options.h"
+#include "report.h"
+#include "typed/characters.h"
+#include "typed/encoding.h"
+#include "typed/typed.h"
+
+#include "protocol/reading/ascii.h"
+
+#include <langinfo.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+/* Room for the name of an option, or for the word that stands for a value. */
+#define WORD_MAX 96
+
+/* Any other word in capitals is a text. */
+static const struct {
+    const char *words; /* Each between spaces. */
+    enum cli_option_form form;
+} forms[] = {
+    {" URL ", CLI_TEXT_URL},
+    {" LANG TAG ", CLI_TEXT_LANG},
+    {" DATE ", CLI_TEXT_DATE},
+    {" TIME ", CLI_TEXT_TIME},
+    {" RATING RELATION ", CLI_TEXT_CHOICE},
+    {" CAPTURE CLAIM DAYS ID K KEY LSN N NODE NODE@HOST:PORT RECORD SECONDS "
+     "SOURCE VERDICT ",
+     CLI_TEXT_CODE},
+    /* Old claims can have spaces around a topic, so a search needs them. */
+    {" TOPIC ", CLI_TEXT_EXACT},
+};
+
+static enum cli_option_form form_of(const char *called)
+{
+    char wanted[WORD_MAX + sizeof("  ")];
+
+    (void)snprintf(wanted, sizeof(wanted), " %s ", called);
+    for (size_t i = 0; i < sizeof(forms) / sizeof(forms[0]); i++) {
+        if (strstr(forms[i].words, wanted) != NULL) {
+            return forms[i].form;
+        }
+    }
+    return called[0] >= 'a' && called[0] <= 'z' ? CLI_TEXT_CHOICE
+                                                : CLI_TEXT_LONG;
+}
+
+/* A mistyped file name must not be sent to the network, so a dot alone doesn't
+ * make an address here. */
+static bool is_meant_as_address(const char *value)
+{
+    const struct assay_bytes text = cli_chars_trimmed(assay_bytes_of(value));
+    const size_t pos = assay_ascii_at(text, 0) == '<' ? 1 : 0;
+
+    return assay_ascii_has(text, pos, "http://") ||
+           assay_ascii_has(text, pos, "https://") ||
+           assay_ascii_has(text, pos, "www.");
+}
+
+/* Paths stay as they are: any byte can be part of one. */
+static bool is_path(const char *called, const char *value)
+{
+    if (strstr(called, "FILE") == NULL && strstr(called, "DIR") == NULL) {
+        return false;
+    }
+    return strchr(called, '|') == NULL || access(value, F_OK) == 0 ||
+           (strstr(called, "URL") != NULL && !is_meant_as_address(value));
+}
+
+/* The locale's old code page, if bytes can be in that; else NULL. */
+static const struct assay_charset *code_page_of(struct assay_bytes bytes)
+{
+    const char *name = nl_langinfo(CODESET);
+
+    /* The "C" locale says nothing about bytes beyond ASCII. */
+    if (strcmp(name, "UTF-8") == 0 || strcmp(name, "ANSI_X3.4-1968") == 0 ||
+        assay_charset_is_utf8(bytes) || cli_encoding_utf16(bytes) != NULL) {
+        return NULL;
+    }
+    return assay_charset_find(assay_bytes_of(name));
+}
+
+/* NULL if the value is to be taken as it is. */
+static char *decode_by_locale(const char *value)
+{
+    const struct assay_bytes bytes = assay_bytes_of(value);
+    const struct assay_charset *charset = code_page_of(bytes);
+    struct cli_remark unused;
+    char *text = NULL;
+
+    if (charset == NULL ||
+        cli_encoding_decode(bytes, charset, &text, &unused) != ASSAY_OK) {
+        return NULL;
+    }
+    return text;
+}
+
+static enum cli_exit convert(struct cli_values *values, const char *subject,
+                             enum cli_option_form form, const char **value)
+{
+    struct cli_remark remark;
+    char *decoded = decode_by_locale(*value);
+    enum assay_err err =
+        cli_typed_convert(decoded != NULL ? decoded : *value, form,
+                          &values->items[values->count], &remark);
+
+    free(decoded);
+    if (err == ASSAY_E_MALFORMED) {
+        cli_report("%s %s", subject, remark.words);
+        return CLI_USAGE;
+    }
+    if (err != ASSAY_OK) {
+        return cli_report_err(subject, err, NULL);
+    }
+    if (remark.words[0] != '\0') {
+        cli_note("%s %s", subject, remark.words);
+    }
+    const char *converted = values->items[values->count++];
+    /* Only a bare dash stands for standard input. */
+    *value = strcmp(converted, "-") == 0 ? *value : converted;
+    return CLI_DONE;
+}
+
+static enum cli_exit convert_option(struct cli_values *values,
+                                    const struct cli_option *option,
+                                    const char **value)
+{
+    char subject[WORD_MAX];
+
+    if (*value == NULL || is_path(option->value, *value)) {
+        return CLI_DONE;
+    }
+    (void)snprintf(subject, sizeof(subject), "--%s", option->name);
+    return convert(values, subject,
+                   cli_values_is_exact(option->name) ? CLI_TEXT_EXACT
+                                                     : form_of(option->value),
+                   value);
+}
+
+static enum cli_exit convert_positionals(struct cli_values *values,
+                                         const char *usage,
+                                         struct cli_args *args)
+{
+    char called[WORD_MAX] = "";
+    enum cli_exit code = CLI_DONE;
+
+    for (size_t i = 0; code == CLI_DONE && i < args->positional_count; i++) {
+        const char **value = &args->positionals[i];
+
+        usage += strspn(usage, " [].");
+        size_t len = strcspn(usage, " [].");
+        /* The last word of the usage stands for all further arguments. */
+        if (len > 0) {
+            (void)snprintf(called, sizeof(called), "%.*s", (int)len, usage);
+            usage += len;
+        }
+        if (!is_path(called, *value)) {
+            code = convert(values, "the argument",
+                           strstr(called, "URL") != NULL ? CLI_TEXT_URL
+                                                         : form_of(called),
+                           value);
+        }
+    }
+    return code;
+}
+
+enum cli_exit cli_values_convert(struct cli_values *values,
+                                 const struct cli_command *command,
+                                 struct cli_args *args)
+{
+    enum cli_exit code = convert_positionals(values, command->arguments, args);
+
+    for (size_t i = 0; code == CLI_DONE && i < args->option_count; i++) {
+        code = convert_option(values, cli_options_find(command, args->names[i]),
+                              &args->values[i]);
+    }
+    return code;
+}
+
+void cli_values_clear(struct cli_values *values)
+{
+    while (values->count > 0) {
+        free(values->items[--values->count]);
+    }
+}
+
+enum cli_exit cli_values_decode(const char *option_name,
+                                struct assay_bytes bytes, char **text_out)
+{
+    struct cli_remark remark;
+    enum assay_err err =
+        cli_encoding_decode(bytes, code_page_of(bytes), text_out, &remark);
+
+    if (err == ASSAY_E_MALFORMED) {
+        cli_report("the input for --%s %s", option_name, remark.words);
+        return CLI_REFUSED;
+    }
+    if (err != ASSAY_OK) {
+        return cli_report_err("memory", err, NULL);
+    }
+    if (remark.words[0] != '\0') {
+        cli_note("The input for --%s %s", option_name, remark.words);
+    }
+    cli_chars_unify_lines(*text_out);
+    return CLI_DONE;
+}
+
+bool cli_values_is_exact(const char *option_name)
+{
+    return strcmp(option_name, "quote") == 0 ||
+           strcmp(option_name, "prefix") == 0 ||
+           strcmp(option_name, "suffix") == 0;
+}
