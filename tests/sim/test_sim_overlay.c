@@ -54,6 +54,19 @@ static void check_whole(struct gossip_net *net, size_t degree_min)
     overlay_clear(&overlay);
 }
 
+/* Where every node accepts only as many neighbours as it looks for, the last
+ * free places can all belong to nodes that are each other's neighbours already.
+ * Three such nodes lack three neighbours each; no other number lacks more. */
+static void check_filled(struct gossip_net *net)
+{
+    struct overlay overlay;
+
+    overlay_take(net, &overlay);
+    assert_true(overlay.first[overlay.node_count] >=
+                overlay.up_count * ASSAY_ACTIVE_TARGET - 3 * 3);
+    overlay_clear(&overlay);
+}
+
 /* A hundred a second, so that many come in through one that is new itself. */
 static void nodes_that_join_in_a_rush_are_one_overlay(void **state)
 {
@@ -65,7 +78,9 @@ static void nodes_that_join_in_a_rush_are_one_overlay(void **state)
 
             gossip_net_grow(net, 10 * SIM_MS);
             wait(net, 120 * SIM_S);
-            check_whole(net, 3);
+            check_whole(net,
+                        max > ASSAY_ACTIVE_TARGET ? ASSAY_ACTIVE_TARGET : 1);
+            check_filled(net);
             gossip_net_free(net);
         }
     }
