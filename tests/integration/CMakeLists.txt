@@ -100,8 +100,7 @@ assay_script_test(NAME demo COMMAND sh demo.sh LABELS slow TIMEOUT 300)
     LABELS slow TIMEOUT 600)
   # Where nothing can be mounted.
   set_tests_properties(environment PROPERTIES SKIP_RETURN_CODE 77)
-  assay_test(NAME kill SOURCES test_kill.c LIBS assay_store LABELS slow
-    TIMEOUT 600)
+  assay_test(NAME kill SOURCES test_kill.c LIBS assay_store TIMEOUT 600)
   set_property(TEST kill APPEND PROPERTY ENVIRONMENT
     "ASSAY_BIN=$<TARGET_FILE:assay>")
 endif()

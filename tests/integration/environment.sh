@@ -98,6 +98,7 @@ mounted=$scratch/small
 # A full disk: the command fails clearly, and all that was acknowledged stays.
 new_ledger small/ledger
 printf '%s' "$(head -c 9000 /dev/zero | tr '\0' 'x')" >text
+head -c 2000000 /dev/zero >small/other # Leaves room for some dozens.
 : >ids
 status=0
 count=0

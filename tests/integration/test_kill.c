@@ -20,13 +20,14 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "test_size.h"
 #include "testing.h"
 
 #include "protocol/check.h"
 #include "store/ledger.h"
 #include "store/view.h"
 
-#define ROUNDS 200
+#define ROUNDS TEST_SIZE(25, 200)
 #define ROUNDS_A_LEDGER 25
 /* A load acknowledges at its end alone, where a random moment seldom falls: so
  * one of so many rounds has a second load, which is killed just then. */

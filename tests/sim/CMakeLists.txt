@@ -10,13 +10,13 @@ target_link_libraries(assay_sim
   PUBLIC assay_protocol)
 
 if(ASSAY_TESTS)
-  # A sanitizer's thousand nodes take as long as an optimiser's ten thousand.
+  # With sanitizers, a simulation takes several times as long.
   if(ASSAY_SANITIZE OR CMAKE_BUILD_TYPE STREQUAL "Debug")
-    set(ASSAY_SIM_NODES 1000)
+    set(ASSAY_SIM_NODES 200)
     set(ASSAY_SIM_SEEDS 1)
     set(ASSAY_SIM_FAULT_SEEDS 12)
   else()
-    set(ASSAY_SIM_NODES 10000)
+    set(ASSAY_SIM_NODES 1000)
     set(ASSAY_SIM_SEEDS 5)
     set(ASSAY_SIM_FAULT_SEEDS 200)
   endif()
@@ -26,9 +26,15 @@ if(ASSAY_TESTS)
   target_compile_definitions(test_sim_faults PRIVATE
     SIM_FAULTS_SEEDS=${ASSAY_SIM_FAULT_SEEDS})
   assay_test(NAME sim_flood SOURCES test_sim_flood.c LIBS assay_sim
-    LABELS slow TIMEOUT 900)
+    TIMEOUT 300)
   target_compile_definitions(test_sim_flood PRIVATE
     SIM_FLOOD_NODES=${ASSAY_SIM_NODES})
+  if(ASSAY_SIM_NODES EQUAL 1000)
+    assay_test(NAME sim_flood_large SOURCES test_sim_flood.c LIBS assay_sim
+      LABELS slow TIMEOUT 900)
+    target_compile_definitions(test_sim_flood_large PRIVATE
+      SIM_FLOOD_NODES=10000)
+  endif()
   assay_test(NAME sim_network SOURCES test_sim_network.c LIBS assay_sim)
   assay_test(NAME sim_overlay SOURCES test_sim_overlay.c LIBS assay_sim
     TIMEOUT 300)

@@ -2,11 +2,12 @@
 #include "store/chain/chain.h"
 
 #include "test_ledger.h"
+#include "test_size.h"
 #include "testing.h"
 
 #include <stdlib.h>
 
-#define SOURCE_COUNT 100000
+#define SOURCE_COUNT TEST_SIZE(11000, 100000)
 #define BATCH_COUNT 10000
 
 /* Puts a history, whatever its size, in several batches. */
@@ -55,7 +56,7 @@ static size_t count_all(struct store_view *view, const struct assay_id *claim)
     return count;
 }
 
-static void a_claim_with_100000_sources_is_answered_in_pages(void **state)
+static void a_claim_with_many_sources_is_answered_in_pages(void **state)
 {
     struct test_ledger ledger;
     struct history *history = history_new(9);
@@ -81,7 +82,7 @@ static void a_claim_with_100000_sources_is_answered_in_pages(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_claim_with_100000_sources_is_answered_in_pages),
+        cmocka_unit_test(a_claim_with_many_sources_is_answered_in_pages),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
