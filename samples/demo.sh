@@ -501,4 +501,4 @@ What to try next:
 To stop the nodes and delete their ledgers:
   sh $scratch/stop.sh
 END
-running= scratch= # clean_up has nothing to do.
+running='' scratch='' # clean_up has nothing to do.

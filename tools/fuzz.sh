@@ -4,18 +4,21 @@
 # Runs the fuzzers, two at a time.
 #
 #   tools/fuzz.sh SECONDS [NAME]...       no name: every fuzzer
+#   tools/fuzz.sh --seeded [NAME]...      a short run from a fixed seed, for CI
 #
 # Each starts from its seeds in tests/fuzz/corpus/NAME and keeps what it finds
 # in build/fuzz/found/NAME, so that the next run goes on from there. An input
 # that crashes is left in build/fuzz/crashes and makes this script fail; once
 # the bug is mended, the input belongs among the seeds.
+#
+# A seeded run ignores what earlier runs found, and counts inputs, not seconds.
 set -eu
 
-if [ $# -lt 1 ] || ! [ "$1" -gt 0 ] 2>/dev/null; then
-    echo "usage: tools/fuzz.sh SECONDS [NAME]..." >&2
+if [ "${1:-}" != --seeded ] && ! [ "${1:-0}" -gt 0 ] 2>/dev/null; then
+    echo "usage: tools/fuzz.sh SECONDS|--seeded [NAME]..." >&2
     exit 2
 fi
-seconds=$1
+length=$1
 shift
 
 root=$(cd "$(dirname "$0")/.." && pwd)
@@ -41,23 +44,39 @@ if [ $# -eq 0 ]; then
     exit 0
 fi
 
+# The inputs of a seeded run: a few seconds' worth.
+runs_of()
+{
+    case $1 in
+    cbor | id) echo 200000 ;;
+    manifest | record) echo 80000 ;;
+    import | proof | quote | session) echo 20000 ;;
+    *) echo 5000 ;;
+    esac
+}
+
 fuzz_one()
 {
     name=$1
     seeds=tests/fuzz/corpus/$name
-    found=$out/found/$name
     log=$out/$name.log
+    if [ "$length" = --seeded ]; then
+        found=$out/seeded/$name
+        rm -rf "$found"
+        set -- "$found" -seed=1 -reload=0 "-runs=$(runs_of "$name")"
+    else
+        found=$out/found/$name
+        set -- "$found" "-max_total_time=$length"
+    fi
     mkdir -p "$found" "$out/crashes" "$out/home"
 
-    set -- "$found"
     if [ -d "$seeds" ]; then
         set -- "$@" "$seeds"
     fi
     if [ -f "tests/fuzz/$name.dict" ]; then
         set -- "$@" "-dict=tests/fuzz/$name.dict"
     fi
-    if HOME=$out/home "$out/tests/fuzz/fuzz_$name" \
-        -max_total_time="$seconds" -max_len=65536 -timeout=10 \
+    if HOME=$out/home "$out/tests/fuzz/fuzz_$name" -max_len=65536 -timeout=10 \
         -rss_limit_mb=2048 -print_final_stats=1 \
         -artifact_prefix="$out/crashes/$name-" "$@" >"$log" 2>&1 </dev/null
     then

@@ -15,7 +15,8 @@ build="gcc libc6-dev cmake ninja-build pkg-config libsodium-dev nettle-dev
 test="git binutils clang libclang-rt-dev llvm libcmocka-dev python3
     python3-cbor2 python3-cryptography graphviz util-linux
     systemd systemd-container zsh poppler-utils"
-lint="git clang clang-format clang-tidy python3"
+lint="git clang clang-format clang-tidy python3 python3-pyflakes
+    shellcheck"
 packaging="binutils debootstrap dpkg-dev file git lintian util-linux"
 
 # Whoever offers npm, offers node: the distribution's would be in its way.

@@ -343,7 +343,7 @@ expect 0 'two.next-' team found --name 'Two A' --as two
 two_a=$(cat out)
 expect 0 'two.next-' team found --name 'Two B' --as two
 two_b=$(cat out)
-[ "$(ls desk/keys | grep -c '^two.next-')" -eq 2 ] ||
+[ "$(find desk/keys -name 'two.next-*' | wc -l)" -eq 2 ] ||
     fail 'two teams share a next key'
 expect 2 '--team' team rotate --as two
 expect 0 '' key show two

@@ -297,7 +297,7 @@ expect 3 '' verify hostile
 : >empty
 expect 1 'no records' verify ./empty
 size=$(wc -c <proof)
-head -c $((size - 4)) proof >cut
+head -c $((size - 4)) proof >./cut
 expect 1 'incomplete' verify cut
 json 'd["is_cut"] and d["cut_offset"] > 0 and not d["is_good"]' verify cut
 expect 1 '' verify --json cut

@@ -74,6 +74,7 @@ fi
 # The same program with pkg-config, whose flags are words and meant to be split,
 # and with CMake.
 embed=$ASSAY_SOURCE_DIR/tests/package/embed
+# shellcheck disable=SC2046 # The flags are words.
 "$compiler" "$@" "$embed/embed.c" -o "$work/embed" \
     $(pkg-config --cflags --libs assay)
 cmake -S "$embed" -B "$work/build" -D "CMAKE_PREFIX_PATH=$work/moved" \
@@ -87,6 +88,7 @@ done
 # Each installed header finds the others where it now is.
 cd "$work/moved/include/assay"
 find . -name '*.h' | while IFS= read -r header; do
+    # shellcheck disable=SC2046 # The flags are words.
     printf '#include "%s"\ntypedef int alone;\n' "${header#./}" |
         "$compiler" -std=c11 -Wall -Wextra -Werror -fsyntax-only \
             $(pkg-config --cflags assay) -x c -

@@ -53,6 +53,7 @@ embed()
     dpkg-deb -x build/package/libassay-dev_*.deb "$work/dev"
     PKG_CONFIG_PATH=$(dirname "$(find "$work/dev" -name assay.pc)")
     export PKG_CONFIG_PATH
+    # shellcheck disable=SC2046 # The flags are words.
     cc "$here/embed/embed.c" -o "$work/embed" \
         $(pkg-config --cflags --libs assay) &&
         cmake -S "$here/embed" -B "$work/found" \
