@@ -7,10 +7,12 @@ assay_script_test(NAME channel_client
   COMMAND "${ASSAY_PYTHON3}" -B channel_client.py $<TARGET_FILE:channel_peer>
     "${PROJECT_SOURCE_DIR}/tests/vectors/channel/channel.json")
 assay_script_test(NAME noise_npm
-  COMMAND sh noise/run.sh "${CMAKE_CURRENT_BINARY_DIR}/noise" test.js
+  COMMAND "${PROJECT_SOURCE_DIR}/tools/npm_run.sh"
+    "${CMAKE_CURRENT_BINARY_DIR}/noise" noise/test.js
     $<TARGET_FILE:channel_peer>)
 assay_script_test(NAME noise_npm_node
-  COMMAND sh noise/run.sh "${CMAKE_CURRENT_BINARY_DIR}/noise" node_test.js
+  COMMAND "${PROJECT_SOURCE_DIR}/tools/npm_run.sh"
+    "${CMAKE_CURRENT_BINARY_DIR}/noise" noise/node_test.js
     $<TARGET_FILE:assay> $<TARGET_FILE:assayd>
     "${CMAKE_CURRENT_BINARY_DIR}/noise_npm_node")
 set_tests_properties(noise_npm noise_npm_node PROPERTIES

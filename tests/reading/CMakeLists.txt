@@ -13,7 +13,11 @@ assay_script_test(NAME reading_rule
 assay_script_test(NAME reading_html5lib
   COMMAND "${ASSAY_PYTHON3}" -B html5lib_tests.py $<TARGET_FILE:tokenize>
     $<TARGET_FILE:read_text> "${PROJECT_SOURCE_DIR}/../shared/data/html5lib")
-set_tests_properties(reading_html5lib PROPERTIES SKIP_RETURN_CODE 77)
+assay_script_test(NAME reading_js LABELS slow
+  COMMAND "${PROJECT_SOURCE_DIR}/tools/npm_run.sh"
+    "${CMAKE_CURRENT_BINARY_DIR}/js" js/compare.js $<TARGET_FILE:read_text>
+    "${PROJECT_SOURCE_DIR}")
+set_tests_properties(reading_html5lib reading_js PROPERTIES SKIP_RETURN_CODE 77)
 assay_script_test(NAME reading_quotes LABELS slow
   COMMAND "${ASSAY_PYTHON3}" -B quotes.py)
 assay_test(NAME reading_confined SOURCES test_confined.c LIBS assay_cli)

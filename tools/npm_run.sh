@@ -1,19 +1,19 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# Installs what package-lock.json pins into a build folder, then runs a script
-# of this folder there.
+# Installs what the package-lock.json beside a script pins into a build folder,
+# then runs a copy of the script there.
 #
-#   run.sh FOLDER SCRIPT ARGUMENT...
+#   npm_run.sh FOLDER SCRIPT ARGUMENT...
 #
 # Exits 77, which ctest shows as skipped, where node, npm or the registry cannot
 # be reached; with CI=true that is a failure. A package that is not the pinned
 # one always is.
 set -eu
 
-here=$(cd "$(dirname "$0")" && pwd)
+here=$(cd "$(dirname "$2")" && pwd)
 folder=$1
-script=$2
+script=$(basename "$2")
 shift 2
 
 skip()
@@ -22,7 +22,7 @@ skip()
         echo "FAILED: $1, and CI does not skip this test."
         exit 1
     fi
-    echo "Skipped: $1, so nothing was tested against noise-c."
+    echo "Skipped: $1, so $script did not run."
     exit 77
 }
 
