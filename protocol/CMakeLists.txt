@@ -35,6 +35,8 @@ set(ASSAY_PROTOCOL_SOURCES
   kinds/claim.c
   kinds/fields.c
   kinds/fields.h
+  kinds/plan.c
+  kinds/plan.h
   kinds/source.c
   kinds/team.c
   kinds/verdict.c
@@ -99,6 +101,8 @@ set(ASSAY_PROTOCOL_SOURCES
   rules/endorsement.c
   rules/grants.c
   rules/grants_internal.h
+  rules/holding.c
+  rules/names.c
   rules/nearest.c
   rules/nearest.h
   rules/path.c
@@ -171,7 +175,9 @@ set(ASSAY_PROTOCOL_HEADERS
   record/record.h
   rules/ancestry.h
   rules/endorsement.h
+  rules/holding.h
   rules/logview.h
+  rules/names.h
   rules/quote.h
   rules/retraction.h
   rules/sighting.h

@@ -78,6 +78,18 @@ static const struct assay_kind_row rows[] = {
                             .about_one = ON,
                             .about_any = ERASES,
                             .replies_to = ALL_SAID & ~KIND(ASSAY_KIND_RETRACT)},
+    [ASSAY_KIND_PUBLISH] = {.name = "publish", .text = "note"},
+    [ASSAY_KIND_SCHEDULE] = {.name = "schedule",
+                             .text = "note",
+                             .about_one = ON},
+    [ASSAY_KIND_DESK] = {.name = "desk",
+                         .text = "node",
+                         .text_rule = "a desk record must have a node",
+                         .about_one = ON},
+    [ASSAY_KIND_BYLINE] = {.name = "byline",
+                           .text = "name",
+                           .text_rule = "a byline must have a name",
+                           .about_one = ON},
 };
 
 struct relation_word {
@@ -93,6 +105,9 @@ static const struct relation_word relation_words[] = {
     {ASSAY_REL_ERASES, "erases"},
     {ASSAY_REL_RESTS_ON, "rests-on"},
     {ASSAY_REL_BELONGS_TO, "belongs-to"},
+    {ASSAY_REL_HELD_FOR, "held-for"},
+    {ASSAY_REL_RELEASES, "releases"},
+    {ASSAY_REL_RELEASED_BY, "released-by"},
     {ASSAY_REL_SAME_AS, "same-as"},
     {ASSAY_REL_CONTRADICTS, "contradicts"},
     {ASSAY_REL_PART_OF, "part-of"},

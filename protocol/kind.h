@@ -25,19 +25,27 @@ enum assay_kind {
     ASSAY_KIND_LINK = 21,
     ASSAY_KIND_CHALLENGE = 22,
     ASSAY_KIND_CARRY = 23,
-    ASSAY_KIND_RETRACT = 24
+    ASSAY_KIND_RETRACT = 24,
+    /* Who may read what. */
+    ASSAY_KIND_PUBLISH = 25,
+    ASSAY_KIND_SCHEDULE = 26,
+    ASSAY_KIND_DESK = 27,
+    ASSAY_KIND_BYLINE = 28
 };
 
 /* How a record speaks about another one. */
 enum assay_relation {
-    ASSAY_REL_ON = 1,         /* What this record is about. */
-    ASSAY_REL_CAPTURE = 2,    /* The captured bytes that it quotes. */
-    ASSAY_REL_CITES = 3,      /* A source that a verdict or challenge uses. */
-    ASSAY_REL_SUPERSEDES = 4, /* An earlier verdict that it takes back. */
-    ASSAY_REL_ERASES = 5,     /* A retraction asks to drop this body too. */
-    ASSAY_REL_RESTS_ON = 6,   /* Another team's verdict that it relies on. */
-    ASSAY_REL_BELONGS_TO = 7, /* Another capture of the same page. */
-    ASSAY_REL_SAME_AS = 16,   /* The kinds of link; 16 to 31 are theirs. */
+    ASSAY_REL_ON = 1,           /* What this record is about. */
+    ASSAY_REL_CAPTURE = 2,      /* The captured bytes that it quotes. */
+    ASSAY_REL_CITES = 3,        /* A source that a verdict or challenge uses. */
+    ASSAY_REL_SUPERSEDES = 4,   /* An earlier verdict that it takes back. */
+    ASSAY_REL_ERASES = 5,       /* A retraction asks to drop this body too. */
+    ASSAY_REL_RESTS_ON = 6,     /* Another team's verdict that it relies on. */
+    ASSAY_REL_BELONGS_TO = 7,   /* Another capture of the same page. */
+    ASSAY_REL_HELD_FOR = 8,     /* The team in whose desk its words wait. */
+    ASSAY_REL_RELEASES = 9,     /* A waiting record that it publishes. */
+    ASSAY_REL_RELEASED_BY = 10, /* What published a record that it names. */
+    ASSAY_REL_SAME_AS = 16,     /* The kinds of link; 16 to 31 are theirs. */
     ASSAY_REL_CONTRADICTS = 17,
     ASSAY_REL_PART_OF = 18,
     ASSAY_REL_TRANSLATION_OF = 19,

@@ -11,7 +11,8 @@ enum {
     PROFILE_LANGS = 3,
     PROFILE_CONTACT = 4,
     PROFILE_WORDS = 5,
-    PROFILE_SIGNOFFS = 6
+    PROFILE_SIGNOFFS = 6,
+    PROFILE_HOLD = 7
 };
 
 enum { NOTE_TEXT = 1 };
@@ -43,6 +44,15 @@ static void read_words(struct assay_cbor_reader *reader,
     }
 }
 
+static void read_hold(struct assay_cbor_reader *reader,
+                      struct assay_profile *profile)
+{
+    struct assay_cbor_reader value = assay_field_added(reader);
+
+    profile->holds = assay_cbor_read_bool(&value);
+    profile->has_hold = assay_field_is_right(&value);
+}
+
 static void read_field(struct assay_cbor_reader *reader, uint64_t key,
                        struct assay_profile *profile)
 {
@@ -66,6 +76,9 @@ static void read_field(struct assay_cbor_reader *reader, uint64_t key,
         profile->has_signoffs = true;
         profile->signoffs = (uint32_t)assay_field_number(
             reader, ASSAY_SIGNOFFS_MAX, "a team asks for 16 sign-offs at most");
+        break;
+    case PROFILE_HOLD:
+        read_hold(reader, profile);
         break;
     default:
         (void)assay_cbor_skip(reader);
@@ -124,14 +137,14 @@ void assay_profile_write(const struct assay_profile *profile,
                          const uint8_t salt[ASSAY_SALT_SIZE],
                          struct assay_cbor_writer *writer)
 {
-    assay_field_write_begin(writer,
-                            assay_field_given(profile->name) +
-                                assay_field_given(profile->url) +
-                                (profile->langs.count > 0 ? 1U : 0U) +
-                                assay_field_given(profile->contact) +
-                                (count_words(profile) > 0 ? 1U : 0U) +
-                                (profile->has_signoffs ? 1U : 0U),
-                            salt);
+    assay_field_write_begin(
+        writer,
+        assay_field_given(profile->name) + assay_field_given(profile->url) +
+            (profile->langs.count > 0 ? 1U : 0U) +
+            assay_field_given(profile->contact) +
+            (count_words(profile) > 0 ? 1U : 0U) +
+            (profile->has_signoffs ? 1U : 0U) + (profile->has_hold ? 1U : 0U),
+        salt);
     assay_field_write_text(writer, PROFILE_NAME, profile->name);
     assay_field_write_text(writer, PROFILE_URL, profile->url);
     assay_field_write_list(writer, PROFILE_LANGS, &profile->langs);
@@ -140,6 +153,10 @@ void assay_profile_write(const struct assay_profile *profile,
     if (profile->has_signoffs) {
         assay_cbor_write_uint(writer, PROFILE_SIGNOFFS);
         assay_cbor_write_uint(writer, profile->signoffs);
+    }
+    if (profile->has_hold) {
+        assay_cbor_write_uint(writer, PROFILE_HOLD);
+        assay_cbor_write_bool(writer, profile->holds);
     }
 }
 

@@ -13,7 +13,7 @@
  * field where it has one and leaves the others.
  *
  *   { 0: salt, ? 1: name, ? 2: url, ? 3: [* lang], ? 4: contact,
- *     ? 5: { * rating => word }, ? 6: signoffs }
+ *     ? 5: { * rating => word }, ? 6: signoffs, + 7: hold }
  * A found record has a name.
  */
 struct assay_profile {
@@ -25,6 +25,8 @@ struct assay_profile {
         words[ASSAY_RATING_COUNT + 1]; /* By enum assay_rating. */
     bool has_signoffs;
     uint32_t signoffs; /* What the tools put into new members' grants. */
+    bool has_hold;
+    bool holds; /* New checks wait until they are published. */
 };
 
 /* member { 0: salt, 1: name }; revoke, rotate, vouch { 0: salt, ? 1: text }. */

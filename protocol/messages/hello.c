@@ -8,7 +8,7 @@
 #define PING_FIELDS 1
 #define CLOSE_FIELDS 2
 
-enum feature { FEATURE_AGENT = 1, FEATURE_BLOBS = 2 };
+enum feature { FEATURE_AGENT = 1, FEATURE_BLOBS = 2, FEATURE_HOLDS = 3 };
 
 const char *assay_close_name(uint64_t code)
 {
@@ -84,6 +84,9 @@ static void read_features(struct assay_cbor_reader *reader,
             hello->agent = read_line(reader, ASSAY_HELLO_AGENT_MAX);
         } else if (key == FEATURE_BLOBS) {
             hello->serves_blobs = assay_cbor_read_bool(reader);
+        } else if (key == FEATURE_HOLDS &&
+                   assay_cbor_peek(reader) == ASSAY_CBOR_BOOL) {
+            hello->holds_back = assay_cbor_read_bool(reader);
         } else {
             (void)assay_cbor_skip(reader);
         }
@@ -149,13 +152,18 @@ void assay_hello_write(struct assay_cbor_writer *writer,
         writer, (struct assay_bytes){hello->root, sizeof(hello->root)});
     assay_cbor_write_uint(writer, hello->log_count);
     assay_cbor_write_map(writer, (hello->agent.len > 0 ? 1U : 0U) +
-                                     (hello->serves_blobs ? 1U : 0U));
+                                     (hello->serves_blobs ? 1U : 0U) +
+                                     (hello->holds_back ? 1U : 0U));
     if (hello->agent.len > 0) {
         assay_cbor_write_uint(writer, FEATURE_AGENT);
         assay_cbor_write_text(writer, hello->agent);
     }
     if (hello->serves_blobs) {
         assay_cbor_write_uint(writer, FEATURE_BLOBS);
+        assay_cbor_write_bool(writer, true);
+    }
+    if (hello->holds_back) {
+        assay_cbor_write_uint(writer, FEATURE_HOLDS);
         assay_cbor_write_bool(writer, true);
     }
 }

@@ -4,6 +4,7 @@
 #include "../check.h"
 #include "../kinds/team.h"
 #include "../rules/endorsement.h"
+#include "../rules/names.h"
 #include "../rules/retraction.h"
 #include "../rules/team_name.h"
 #include "proof_read.h"
@@ -89,22 +90,6 @@ struct assay_validity *assay_proof_validity(const struct assay_proof *proof)
     return proof->validity;
 }
 
-/* The name in a member record's body; none where it is not there. */
-static struct assay_bytes member_name(const struct assay_proof *proof,
-                                      const struct assay_authority *authority)
-{
-    const struct assay_record *member =
-        assay_proof_set_find(&proof->set, &authority->grant);
-    struct assay_note name;
-
-    if (authority->is_root || member == NULL || member->body.data == NULL ||
-        assay_note_read(ASSAY_KIND_MEMBER, member->body, &name, NULL) !=
-            ASSAY_OK) {
-        return ASSAY_BYTES_NONE;
-    }
-    return name.text;
-}
-
 /* Fills in what follows from who speaks. */
 static enum assay_err judge_speaker(const struct assay_proof *proof,
                                     const struct assay_authority *authority,
@@ -118,7 +103,10 @@ static enum assay_err judge_speaker(const struct assay_proof *proof,
     if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
         return err;
     }
-    item->member_name = member_name(proof, authority);
+    err = assay_names_of(view, proof->validity, authority, &item->member_name);
+    if (err != ASSAY_OK) {
+        return err;
+    }
     err = assay_retraction_find(view, proof->validity, item->record, authority,
                                 &retraction);
     item->is_retracted = err == ASSAY_OK;

@@ -289,6 +289,18 @@ const struct assay_id *assay_record_about(const struct assay_record *record,
     return NULL;
 }
 
+bool assay_record_names(const struct assay_record *record, uint64_t relation,
+                        const struct assay_id *id)
+{
+    for (size_t index = 0; index < record->payload.about_count; index++) {
+        if (record->payload.about[index].relation == relation &&
+            assay_id_equal(&record->payload.about[index].id, id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool assay_record_is_on(const struct assay_record *record,
                         const struct assay_id *id)
 {

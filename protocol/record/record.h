@@ -148,6 +148,10 @@ const struct assay_id *assay_record_log(const struct assay_record *record);
 const struct assay_id *assay_record_about(const struct assay_record *record,
                                           uint64_t relation);
 
+/* Whether about has this id with that relation. */
+bool assay_record_names(const struct assay_record *record, uint64_t relation,
+                        const struct assay_id *id);
+
 /* Whether a record is on the one with this id. */
 bool assay_record_is_on(const struct assay_record *record,
                         const struct assay_id *id);

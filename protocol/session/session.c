@@ -48,6 +48,7 @@ static void set_up(struct assay_session *session,
                                   ASSAY_SYNC_EXCHANGE_PRICE_MS,
                               config->now_ms);
     session->blobs = config->blobs;
+    session->holds_back = config->holds_back;
     assay_session_bucket_init(&session->blob_bucket, config->blob_rate,
                               ASSAY_BLOB_BURST, config->now_ms);
     assay_session_bucket_init(&session->job_bucket, ASSAY_SYNC_JOB_RATE,

@@ -164,6 +164,7 @@ struct assay_session {
     bool is_hello_said;
     bool is_opening_known;
     bool peer_serves_blobs;
+    bool holds_back;
     bool is_pong_due;
     bool is_ping_due;
     bool is_ping_out;

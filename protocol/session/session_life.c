@@ -195,6 +195,7 @@ struct assay_bytes assay_session_say_hello(struct session_call *call,
     hello.agent = (struct assay_bytes){(const uint8_t *)session->agent,
                                        session->agent_len};
     hello.serves_blobs = session->blobs != NULL;
+    hello.holds_back = session->holds_back;
     session->is_hello_said = true;
 
     assay_cbor_writer_init(&writer, buffer, ASSAY_MESSAGE_MAX);

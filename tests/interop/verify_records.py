@@ -42,10 +42,12 @@ KINDS = {
     1: "found", 2: "profile", 3: "member", 4: "revoke", 5: "rotate",
     6: "vouch", 16: "capture", 17: "claim", 18: "source", 19: "verdict",
     20: "endorse", 21: "link", 22: "challenge", 23: "carry", 24: "retract",
+    25: "publish", 26: "schedule", 27: "desk", 28: "byline",
 }
 RELATIONS = {
     1: "on", 2: "capture", 3: "cites", 4: "supersedes", 5: "erases",
     6: "rests-on", 7: "belongs-to",
+    8: "held-for", 9: "releases", 10: "released-by",
     16: "same-as", 17: "contradicts", 18: "part-of", 19: "translation-of",
     20: "repeats", 21: "replaces", 22: "apart",
 }
@@ -416,7 +418,7 @@ class Author:
             )
         if kind == 19:
             return self.verdict()
-        if kind in (3, 22, 24):
+        if kind in (3, 22, 24, 27, 28):
             return {1: self.text()}
         return self.some({1: self.text()})
 
@@ -433,7 +435,7 @@ class Author:
     def about(self, kind, captures):
         on = self.bytes(32)
         about = [[2, capture] for capture in captures]
-        if kind in (6, 18, 19, 20, 21, 22, 23, 24):
+        if kind in (6, 18, 19, 20, 21, 22, 23, 24, 26, 27, 28):
             about.append([1, on])
         if kind in (19, 22):
             about += [[3, each] for each in self.ids(5)]

@@ -8,18 +8,20 @@ static const char *const kinds[] = {
     [1] = "found",      [2] = "profile",  [3] = "member",   [4] = "revoke",
     [5] = "rotate",     [6] = "vouch",    [16] = "capture", [17] = "claim",
     [18] = "source",    [19] = "verdict", [20] = "endorse", [21] = "link",
-    [22] = "challenge", [23] = "carry",   [24] = "retract",
+    [22] = "challenge", [23] = "carry",   [24] = "retract", [25] = "publish",
+    [26] = "schedule",  [27] = "desk",    [28] = "byline",
 };
 
 static const struct {
     uint64_t number;
     const char *name;
 } relations[] = {
-    {1, "on"},           {2, "capture"},  {3, "cites"},
-    {4, "supersedes"},   {5, "erases"},   {16, "same-as"},
-    {17, "contradicts"}, {18, "part-of"}, {19, "translation-of"},
-    {20, "repeats"},     {6, "rests-on"}, {7, "belongs-to"},
-    {21, "replaces"},    {22, "apart"},
+    {1, "on"},           {2, "capture"},      {3, "cites"},
+    {4, "supersedes"},   {5, "erases"},       {16, "same-as"},
+    {17, "contradicts"}, {18, "part-of"},     {19, "translation-of"},
+    {20, "repeats"},     {6, "rests-on"},     {7, "belongs-to"},
+    {21, "replaces"},    {22, "apart"},       {8, "held-for"},
+    {9, "releases"},     {10, "released-by"},
 };
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
@@ -57,7 +59,9 @@ static void every_row_is_whole(void **state)
 
         assert_int_equal(row->text != NULL, row->body == ASSAY_BODY_NOTE);
         assert_int_equal(row->about_one & row->about_any, 0);
-        if (!assay_kind_is_authority(kind)) {
+        /* Records on who may read what are no part of the evidence. */
+        if (!assay_kind_is_authority(kind) &&
+            (kind < ASSAY_KIND_PUBLISH || kind > ASSAY_KIND_BYLINE)) {
             assert_int_equal(row->replies_to != 0, is_on);
         }
         assert_true(row->challenge_word == NULL || is_on);
@@ -96,7 +100,7 @@ static void every_relation_has_its_word_and_its_number(void **state)
 /* Old nodes keep what newer ones say, under this word. */
 static void other_numbers_are_called_unknown(void **state)
 {
-    static const uint64_t numbers[] = {0,  8,          15,        32,
+    static const uint64_t numbers[] = {0,  14,         15,        32,
                                        99, 1ULL << 32, UINT64_MAX};
     (void)state;
 

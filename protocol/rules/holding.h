@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * holding.h - which records wait to be published, and which nodes may
+ * have their words meanwhile (docs/records.md section 12). Errors are the
+ * view's and ASSAY_E_NOMEM.
+ */
+#ifndef ASSAY_PROTOCOL_RULES_HOLDING_H
+#define ASSAY_PROTOCOL_RULES_HOLDING_H
+
+#include "validity.h"
+
+/* Whether a record was written to wait, be it published by now or not. */
+bool assay_holding_is_marked(const struct assay_record *record);
+
+/* Whether publish records count that are signed under a grant. */
+bool assay_holding_may_release(const struct assay_authority *by);
+
+/* Finds a publish record that releases a record; ASSAY_E_NOT_FOUND. */
+ASSAY_MUST_CHECK
+enum assay_err assay_holding_release(const struct assay_log_view *view,
+                                     struct assay_validity *validity,
+                                     const struct assay_record *record,
+                                     struct assay_id *publish_out);
+
+/* Whether a record is marked and not released. */
+ASSAY_MUST_CHECK
+enum assay_err assay_holding_waits(const struct assay_log_view *view,
+                                   struct assay_validity *validity,
+                                   const struct assay_record *record,
+                                   bool *waits_out);
+
+/* A node of a desk. */
+struct assay_desk_node {
+    uint64_t cursor; /* Begin with 0. */
+    struct assay_key key;
+    struct assay_record record; /* The desk record that names the node. */
+    const struct assay_authority *by;
+};
+
+/* Moves to the next node of a team's desk. A node comes once for each record
+ * that names it. ASSAY_E_NOT_FOUND at the end. */
+ASSAY_MUST_CHECK
+enum assay_err assay_desk_next(const struct assay_log_view *view,
+                               struct assay_validity *validity,
+                               const struct assay_id *team,
+                               struct assay_desk_node *node);
+
+/* Whether a node is part of a team's desk. */
+ASSAY_MUST_CHECK
+enum assay_err assay_desk_has_node(const struct assay_log_view *view,
+                                   struct assay_validity *validity,
+                                   const struct assay_id *team,
+                                   const struct assay_key *key, bool *has_out);
+
+/* Reads a whole node1...; false for any other text. */
+bool assay_desk_parse_node(struct assay_bytes text, struct assay_key *key_out);
+
+#endif
