@@ -78,6 +78,8 @@ set(ASSAY_CLI_SOURCES
   manifest/manifest_reader.c
   manifest/manifest_reader.h
   manifest/manifest_refs.c
+  once.c
+  once.h
   options.h
   output_file.c
   output_file.h
@@ -122,6 +124,10 @@ set(ASSAY_CLI_SOURCES
   render/render_tree_parts.c
   render/render_tree_parts.h
   render/render_tree_verdict.c
+  repair/local_node.c
+  repair/local_node.h
+  repair/repair.c
+  repair/repair.h
   report.c
   report.h
   terminal/cells.c

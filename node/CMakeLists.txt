@@ -59,6 +59,8 @@ set(ASSAY_NODE_SOURCES
   options.h
   page.c
   page.h
+  pause.c
+  pause.h
   peers/broadcast.c
   peers/broadcast.h
   peers/captured.c

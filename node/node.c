@@ -48,6 +48,7 @@ static enum node_exit open_ledger(struct node *node)
     if (err != ASSAY_OK) {
         return fail(node, "no ledger was given (use --ledger DIR)", err);
     }
+    node_pause_wait(node->dir);
     err = store_ledger_open(node->dir, STORE_WRITE, &node->ledger, &fault);
     if (err == ASSAY_E_NOT_FOUND) {
         node_say(node->options, node->dir,
@@ -109,6 +110,9 @@ static void on_signal(uv_signal_t *handle, int number)
 {
     struct node *node = handle->data;
 
+    if (number != SIGHUP) {
+        node->pause->is_asked = false;
+    }
     if (node->is_stopping || node->peers == NULL) {
         return;
     }
@@ -149,9 +153,11 @@ static void on_connection(void *context, uv_stream_t *server)
 /* Connections wait until the loop runs. */
 static enum node_exit listen_all(struct node *node)
 {
-    int fds[NODE_LISTENERS_MAX];
+    int *fds = node->pause->sockets;
     struct node_config_fault fault = {0, ""};
-    size_t count = node_notify_sockets(fds, NODE_LISTENERS_MAX);
+    size_t count = node->pause->is_asked
+                       ? node->pause->socket_count
+                       : node_notify_sockets(fds, NODE_LISTENERS_MAX);
     enum assay_err err =
         count > 0
             ? node_listeners_inherit(&node->loop, fds, count, &node->listeners,
@@ -292,7 +298,11 @@ static enum node_exit open_peers(struct node *node)
         .failed = on_failed};
     enum assay_err err = node_peers_new(&config, &node->peers);
 
-    return err == ASSAY_OK ? NODE_EXIT_DONE : fail(node, node->dir, err);
+    if (err != ASSAY_OK) {
+        return fail(node, node->dir, err);
+    }
+    node_pause_end(node->pause, &node->config, node->peers);
+    return NODE_EXIT_DONE;
 }
 
 static enum node_exit open_control(struct node *node)
@@ -468,7 +478,9 @@ void node_stop(struct node *node)
         return;
     }
     node->is_stopping = true;
-    node_notify("STOPPING=1");
+    if (!node->pause->is_asked) {
+        node_notify("STOPPING=1");
+    }
     node_listeners_close(node->listeners);
     node->listeners = NULL;
     if (node->peers != NULL) {
@@ -478,8 +490,9 @@ void node_stop(struct node *node)
     }
 }
 
-enum node_exit node_run(const struct node_options *options,
-                        struct node_config *config)
+/* Runs one node until it ends or pauses. */
+static enum node_exit run(const struct node_options *options,
+                          struct node_config *config, struct node_pause *pause)
 {
     struct node *node = calloc(1, sizeof(*node));
 
@@ -489,8 +502,8 @@ enum node_exit node_run(const struct node_options *options,
         return NODE_EXIT_ENVIRONMENT;
     }
     node->options = options;
-    node->config = *config; /* Its lists are the node's from here on. */
-    memset(config, 0, sizeof(*config));
+    node->pause = pause;
+    node->config = *config;
     node->lock_fd = -1;
     node->started_ms = node_clock_ms();
     node->clock_lead_s = node_clock_lead_s();
@@ -512,10 +525,22 @@ enum node_exit node_run(const struct node_options *options,
         code = node->exit;
     }
     store_node_key_free(node->key);
-    node_unlock(node->lock_fd);
     store_ledger_close(node->ledger);
-    node_config_clear(&node->config);
+    node_unlock(node->lock_fd);
+    *config = node->config; /* It may have been reloaded. */
     free(node->dir);
     free(node);
+    return code;
+}
+
+enum node_exit node_run(const struct node_options *options,
+                        struct node_config *config)
+{
+    struct node_pause pause = {.is_asked = false};
+    enum node_exit code;
+
+    do {
+        code = run(options, config, &pause);
+    } while (code == NODE_EXIT_DONE && pause.is_asked);
     return code;
 }

@@ -4,7 +4,8 @@
  *
  *   starting -- everything is open --> running -- SIGTERM --> stopping --> gone
  *
- * The loop ends when the last handle is closed.
+ * The loop ends when the last handle is closed. After a pause (pause.h), a new
+ * node starts.
  */
 #ifndef ASSAY_NODE_NODE_H
 #define ASSAY_NODE_NODE_H
@@ -13,6 +14,7 @@
 #include "operator/control.h"
 #include "operator/http.h"
 #include "options.h"
+#include "pause.h"
 #include "peers/peers.h"
 #include "store/ledger.h"
 
@@ -25,6 +27,7 @@ struct node {
     bool is_stopping;
     enum node_exit exit;
     const struct node_options *options; /* Borrowed. */
+    struct node_pause *pause;           /* Borrowed. */
     struct node_config config;
     struct node_log log;
     char *dir; /* The ledger's folder. */
@@ -43,7 +46,7 @@ struct node {
     char control_path[NODE_PATH_MAX];
 };
 
-/* Runs a node until it is told to end; takes the configuration. */
+/* Runs a node until it is told to end; a reload replaces the configuration. */
 enum node_exit node_run(const struct node_options *options,
                         struct node_config *config);
 

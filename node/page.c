@@ -46,6 +46,7 @@ static const struct {
     {"ledger-not-writable, ledger-writable",
      "The ledger cannot be written, usually because the disk is full; the node "
      "waits and tries again. Then: it can be written again."},
+    {"pausing", "The node stops for a repair, and starts again after it."},
     {"reload-refused, reload-needs-restart",
      "The changed configuration has an error in this line, so the old settings "
      "stay. Or: this setting changes only with a restart."},

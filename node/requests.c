@@ -125,6 +125,20 @@ static void begin_sync(struct node *node, uint64_t client,
     }
 }
 
+static void begin_pause(struct node *node, uint64_t client)
+{
+    enum assay_err err =
+        node->is_stopping
+            ? ASSAY_E_STOPPED
+            : node_pause_begin(node->pause, node->listeners, node->peers);
+
+    settle(node, client, err, "", "");
+    if (err == ASSAY_OK) {
+        node_log_event(&node->log, NODE_LOG_INFO, "pausing", NULL, NULL);
+        node_stop(node);
+    }
+}
+
 void node_requests_asked(void *context, uint64_t client,
                          const struct assay_control *request)
 {
@@ -146,6 +160,9 @@ void node_requests_asked(void *context, uint64_t client,
         break;
     case ASSAY_CONTROL_SYNC:
         begin_sync(node, client, request->as.address);
+        break;
+    case ASSAY_CONTROL_PAUSE:
+        begin_pause(node, client);
         break;
     default:
         node_control_fail(node->control, client, NODE_EXIT_USAGE,

@@ -38,6 +38,8 @@ set(ASSAY_STORE_SOURCES
   check/check_internal.h
   check/check_records.c
   check/check_records.h
+  check/losses.c
+  check/losses.h
   check/mend.c
   check/mend.h
   check/page_reader.c
@@ -99,6 +101,8 @@ set(ASSAY_STORE_SOURCES
   teams/drop_plan.c
   teams/drop_plan.h
   teams/follows.c
+  teams/lost.c
+  teams/lost.h
   teams/trust.c
   transfer/backup.c
   transfer/belongings.c

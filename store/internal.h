@@ -76,6 +76,7 @@ enum store_local_tag {
     STORE_LOCAL_ERASURE = 2, /* lsn -> time, by, reason */
     STORE_LOCAL_WANTED = 3,  /* id of a body that retractions ask to erase */
     STORE_LOCAL_DROP = 4,    /* hash of captured bytes that may have to go */
+    STORE_LOCAL_LOST = 9, /* grant -> team, records in its log before damage */
     STORE_LOCAL_ERASED = 10, /* id -> entry of the list of erasures */
     STORE_LOCAL_WIPED = 11   /* nothing -> changes of that list: all, wiped */
 };

@@ -289,7 +289,7 @@ BEGIN {
     build("store", ". captures keys write arrivals teams chain check " \
                    "erasure transfer peers")
     build("cli", "terminal typed . archive render quote write web manifest " \
-                 "verify commands")
+                 "verify repair commands")
     build("node", "config process net ingest captures policy operator " \
                   "peers .")
     fill(is_pure, "inttypes.h limits.h stdalign.h stdbool.h stddef.h", 1)

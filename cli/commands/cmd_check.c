@@ -3,9 +3,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "../context.h"
+#include "../client.h"
 #include "../interrupt.h"
 #include "../render/json.h"
+#include "../repair/repair.h"
 #include "../report.h"
 #include "../terminal/progress.h"
 #include "store/check/check.h"
@@ -14,6 +15,7 @@ struct told {
     struct cli_progress progress;
     struct cli_doc doc;
     json_t *problems; /* NULL: said as they come. */
+    uint64_t recovered;
 };
 
 static void say_problem(void *context, uint64_t lsn, const char *sentence)
@@ -73,6 +75,7 @@ static enum cli_exit print_json(const struct store_check_report *report,
     cli_doc_put_number(doc, document, "records", report->records);
     cli_doc_put_number(doc, document, "index_entries", report->index_entries);
     cli_doc_put_number(doc, document, "captures", report->captures);
+    cli_doc_put_number(doc, document, "recovered", told->recovered);
     cli_doc_put(doc, document, "problems", json_incref(told->problems));
     return cli_doc_print(doc, document);
 }
@@ -87,6 +90,10 @@ static enum cli_exit print(const struct store_check_report *report,
         enum cli_exit printed = print_json(report, repaired, told);
 
         return printed == CLI_DONE ? code : printed;
+    }
+    if (told->recovered > 0) {
+        (void)printf("%" PRIu64 " lost record%s fetched and verified\n",
+                     told->recovered, told->recovered == 1 ? "" : "s");
     }
     summarise(report, repaired);
     return code;
@@ -103,6 +110,7 @@ static enum cli_exit check(struct cli_context *context,
     if (code != CLI_DONE) {
         return code;
     }
+    cli_interrupt_catch();
     err = store_check(context->ledger, hooks, &report);
     cli_progress_end(&told->progress);
     if (err == ASSAY_E_STOPPED) {
@@ -121,55 +129,31 @@ static enum cli_exit check(struct cli_context *context,
     return code;
 }
 
-static enum cli_exit report_repair(const char *folder, enum assay_err err,
-                                   const struct assay_fault *fault)
-{
-    if (err == ASSAY_E_STOPPED) {
-        cli_report("interrupted. Nothing was changed. Run the command again.");
-        return CLI_INTERRUPTED;
-    }
-    if (err == ASSAY_E_BUSY) {
-        cli_report("the ledger at %s is in use. Stop its node and all other "
-                   "commands that use it, then run the command again.",
-                   folder);
-    } else if (err == ASSAY_E_CORRUPT) {
-        cli_report("the database at %s cannot be repaired. Nothing was "
-                   "changed. If you have a backup: assay --ledger NEW restore "
-                   "FILE. Without one, create a new ledger and fetch the "
-                   "records from another node: assay sync NODE@HOST:PORT",
-                   folder);
-    } else if (err == ASSAY_E_NOT_FOUND) {
-        cli_report(
-            "there is no ledger at %s. Create one with: assay --ledger %s init",
-            folder, folder);
-    } else {
-        (void)cli_report_err(folder, err, fault);
-    }
-    return CLI_ENVIRONMENT;
-}
-
-/* The ledger is not opened: that could end the program. */
-static enum cli_exit repair(const char *folder,
+static enum cli_exit repair(struct cli_context *context,
+                            const struct cli_args *args,
                             const struct store_check_hooks *hooks,
                             struct told *told)
 {
-    struct assay_fault fault = {0, NULL};
-    struct store_repaired repaired = {.lost = 0};
-    enum assay_err err = store_repair_folder(folder, hooks, &repaired, &fault);
-    enum cli_exit code;
+    struct cli_repaired repaired = {.is_in_place = false};
+    char *folder = cli_context_folder(context);
+    enum cli_exit code =
+        folder == NULL ? CLI_ENVIRONMENT
+                       : cli_repair(context, args, folder, hooks, &repaired);
 
-    cli_progress_end(&told->progress);
-    if (err != ASSAY_OK) {
-        return report_repair(folder, err, &fault);
+    if (repaired.is_in_place) {
+        told->recovered = repaired.recovered;
+        enum cli_exit printed = print(&repaired.report, true, told);
+
+        code = code == CLI_DONE ? printed : code;
+        cli_note("The old database is now %s/%s. Delete it when you no longer "
+                 "need it.",
+                 folder, repaired.old_name);
     }
-    code = print(&repaired.report, true, told);
-    cli_note("The old database is now %s/%s. Delete it when you no longer need "
-             "it.",
-             folder, repaired.old_name);
-    if (repaired.report.problems > 0) {
+    if (repaired.is_in_place && repaired.report.problems > 0) {
         cli_note("To fetch what was lost from a node that has it: assay sync "
                  "NODE@HOST:PORT");
     }
+    free(folder);
     return code;
 }
 
@@ -179,24 +163,26 @@ static enum cli_exit run(struct cli_context *context,
     struct told told = {.problems = NULL};
     struct store_check_hooks hooks = {
         .context = &told, .problem = say_problem, .progress = show_progress};
-    char *folder = cli_context_folder(context);
+    const bool is_repair = cli_args_has(args, "repair");
     enum cli_exit code;
 
-    if (folder == NULL) {
-        return CLI_ENVIRONMENT;
+    if (!is_repair && cli_args_has(args, "from")) {
+        cli_report("--from works only with --repair. See: assay help check");
+        return CLI_USAGE;
     }
-    cli_interrupt_catch();
     cli_progress_begin(&told.progress);
     told.problems = context->json ? cli_doc_list(&told.doc) : NULL;
-    code = cli_args_has(args, "repair") ? repair(folder, &hooks, &told)
-                                        : check(context, &hooks, &told);
+    code = is_repair ? repair(context, args, &hooks, &told)
+                     : check(context, &hooks, &told);
     json_decref(told.problems);
-    free(folder);
     return code;
 }
 
 static const struct cli_option options[] = {
     {"repair", NULL, "copy what is undamaged to a new database", false, false},
+    {"from", "NODE@HOST:PORT",
+     "with --repair: fetch lost records from this node", false, false},
+    CLI_CLIENT_OPTION,
     {0},
 };
 
@@ -208,8 +194,8 @@ const struct cli_command cli_cmd_check = {
     .details =
         "Checks every record's signature, every index entry and every saved "
         "copy. --repair copies every undamaged record to a new database and "
-        "keeps the old one; stop the node first. The exit code is 1 if there "
-        "are problems.",
+        "keeps the old one. A running node pauses meanwhile, and then fetches "
+        "lost records from its peers. The exit code is 1 if problems remain.",
     .example = "assay check",
     .run = run,
 };

@@ -2,17 +2,13 @@
 /* assay sync: bring the ledger in step with a node's. */
 #include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
-#include <unistd.h>
 
 #include "../client.h"
+#include "../once.h"
 #include "../render/json.h"
 #include "../report.h"
 #include "../terminal/term.h"
 #include "../terminal/words.h"
-
-/* How the program of a node is called. */
-#define PROGRAM "assayd"
 
 /* What takes longer is explained to a person. */
 #define PATIENCE_MS 2000
@@ -86,59 +82,6 @@ static enum cli_exit ask_node(struct cli_context *context,
     return code;
 }
 
-/* The program beside our own, where it was installed with it; malloc'ed. */
-static char *program_beside(void)
-{
-    char own[4096];
-    ssize_t len = readlink("/proc/self/exe", own, sizeof(own));
-
-    while (len > 0 && own[len - 1] != '/') {
-        len--;
-    }
-    if (len <= 0 || (size_t)len >= sizeof(own)) {
-        return NULL;
-    }
-    size_t size = (size_t)len + sizeof(PROGRAM);
-    char *path = malloc(size);
-    if (path != NULL) {
-        memcpy(path, own, (size_t)len);
-        memcpy(path + len, PROGRAM, sizeof(PROGRAM));
-    }
-    return path;
-}
-
-/* No node runs: one is started for this alone, in our place. */
-static enum cli_exit run_once(struct cli_context *context, char *address)
-{
-    char *beside = program_beside();
-    char *folder = cli_context_folder(context);
-    char name[] = "assay"; /* Its messages are this command's. */
-    char ledger[] = "--ledger";
-    char log[] = "--log";
-    char level[] = "warn";
-    char once[] = "--sync-once";
-    char json[] = "--json";
-    char *arguments[] = {name,  ledger, folder,  log,
-                         level, once,   address, context->json ? json : NULL,
-                         NULL};
-
-    if (folder == NULL) {
-        free(beside);
-        return CLI_ENVIRONMENT;
-    }
-    (void)fflush(stdout);
-    if (beside != NULL && access(beside, X_OK) == 0) {
-        (void)execv(beside, arguments);
-    }
-    (void)execvp(PROGRAM, arguments);
-    cli_report("no node is running here, and the program %s cannot be started. "
-               "Is it installed?",
-               PROGRAM);
-    free(beside);
-    free(folder);
-    return CLI_ENVIRONMENT;
-}
-
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
@@ -157,13 +100,7 @@ static enum cli_exit run(struct cli_context *context,
     if (address == NULL) {
         return CLI_ENVIRONMENT; /* That no node runs was said. */
     }
-    char *copied = strdup(address);
-    if (copied == NULL) {
-        return cli_report_err(address, ASSAY_E_NOMEM, NULL);
-    }
-    code = run_once(context, copied);
-    free(copied);
-    return code;
+    return cli_once_exec(context, address);
 }
 
 static const struct cli_option options[] = {CLI_CLIENT_OPTION, {0}};

@@ -5,9 +5,11 @@
 #include "protocol/check.h"
 #include "spare.h"
 
+#include <fcntl.h>
 #include <netdb.h>
 #include <netinet/in.h>
 #include <stdlib.h>
+#include <unistd.h>
 
 /* Connections that wait in the kernel until we take them. When it has no room,
  * the other side tries again after a second. */
@@ -250,4 +252,28 @@ node_listeners_at(const struct node_listeners *listeners, size_t index)
 {
     ASSAY_CHECK(index < node_listeners_count(listeners));
     return &listeners->at[index];
+}
+
+enum assay_err node_listeners_copy(const struct node_listeners *listeners,
+                                   int fds_out[NODE_LISTENERS_MAX])
+{
+    size_t count = 0;
+
+    for (size_t i = 0; count < node_listeners_count(listeners); i++) {
+        int fd = -1;
+
+        if (!listeners->items[i].is_bound) {
+            continue;
+        }
+        (void)uv_fileno((const uv_handle_t *)&listeners->items[i].tcp, &fd);
+        fd = fcntl(fd, F_DUPFD_CLOEXEC, 0);
+        if (fd < 0) {
+            while (count > 0) {
+                (void)close(fds_out[--count]);
+            }
+            return ASSAY_E_IO;
+        }
+        fds_out[count++] = fd;
+    }
+    return ASSAY_OK;
 }

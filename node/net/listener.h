@@ -48,6 +48,12 @@ size_t node_listeners_count(const struct node_listeners *listeners);
 const struct node_endpoint *
 node_listeners_at(const struct node_listeners *listeners, size_t index);
 
+/* Duplicates the node_listeners_count sockets, for node_listeners_inherit.
+ * ASSAY_E_IO. */
+ASSAY_MUST_CHECK
+enum assay_err node_listeners_copy(const struct node_listeners *listeners,
+                                   int fds_out[NODE_LISTENERS_MAX]);
+
 /* Closes them; the loop frees them. Accepts NULL. */
 void node_listeners_close(struct node_listeners *listeners);
 

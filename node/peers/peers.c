@@ -207,6 +207,12 @@ enum assay_err node_peers_add(struct node_peers *peers,
     return node_neighbours_add(peers->neighbours, address);
 }
 
+const struct node_address *node_peers_kept_at(struct node_peers *peers,
+                                              size_t index)
+{
+    return node_neighbours_kept_at(peers->neighbours, index);
+}
+
 enum assay_err node_peers_remove(struct node_peers *peers,
                                  const struct assay_key *node)
 {

@@ -49,6 +49,10 @@ ASSAY_MUST_CHECK
 enum assay_err node_peers_add(struct node_peers *peers,
                               const struct node_address *address);
 
+/* The index-th node that was configured or added; NULL behind the last. */
+const struct node_address *node_peers_kept_at(struct node_peers *peers,
+                                              size_t index);
+
 /* Disconnects from a node and stops dialling it, until it is added again or a
  * sync with it is asked for. ASSAY_E_NOT_FOUND: it was neither added nor
  * connected; it is not dialled all the same. */

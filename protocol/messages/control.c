@@ -116,6 +116,7 @@ static size_t read_fields(struct assay_cbor_reader *reader,
     switch (control->type) {
     case ASSAY_CONTROL_ASK_STATUS:
     case ASSAY_CONTROL_ASK_PEERS:
+    case ASSAY_CONTROL_PAUSE:
     case ASSAY_CONTROL_DONE:
         return 0;
     case ASSAY_CONTROL_PEER_ADD:

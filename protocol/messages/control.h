@@ -15,6 +15,8 @@
  *   sync        [5, address]        by [20, ...] while it goes on; without an
  *                                   address with all peers
  *   follow      [6, after LSN]      by [19, ...] for each record, as it comes
+ *   pause       [7]                 by done; the node closes the ledger, and
+ *                                   starts again when its folder db is unlocked
  *   failed      [0, exit code, text]
  *   done        [16]
  *
@@ -52,6 +54,7 @@ enum assay_control_type {
     ASSAY_CONTROL_PEER_REMOVE = 4,
     ASSAY_CONTROL_SYNC = 5,
     ASSAY_CONTROL_FOLLOW = 6,
+    ASSAY_CONTROL_PAUSE = 7,
     ASSAY_CONTROL_DONE = 16,
     ASSAY_CONTROL_STATUS = 17,
     ASSAY_CONTROL_PEER = 18,

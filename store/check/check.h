@@ -33,11 +33,20 @@ enum assay_err store_check(struct store_ledger *ledger,
 
 #define STORE_REPAIR_NAME_MAX 32
 
+/* A record that a repair could not save, or only without its text. */
+struct store_loss {
+    uint64_t lsn;
+    uint64_t id; /* The first eight bytes, big-endian. */
+    bool is_text;
+};
+
 struct store_repaired {
     struct store_check_report report; /* Of the new database. problems counts
                                          what the old one has lost. */
     uint64_t lost;                    /* Records that were not copied. */
     char old_name[STORE_REPAIR_NAME_MAX]; /* Of the old database, in DIR. */
+    struct store_loss *losses; /* Those that are known, by LSN; malloc'ed. */
+    size_t loss_count;
 };
 
 /*

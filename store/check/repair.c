@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Copies what a damaged database still has into a new one. */
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "../entry.h"
@@ -8,8 +9,10 @@
 #include "../index.h"
 #include "../local.h"
 #include "../rows.h"
+#include "../teams/lost.h"
 #include "../write/batch_internal.h"
 #include "check_internal.h"
+#include "losses.h"
 #include "protocol/check.h"
 #include "salvage.h"
 #include "swap.h"
@@ -30,7 +33,7 @@ struct repairing {
     struct store_meta noted; /* The old counters; zeros where unreadable. */
     bool takes_late_notes;   /* Which notes are being copied. */
     uint64_t last_lsn;       /* The last that was seen, also of lost records. */
-    uint64_t lost;
+    struct store_repaired result;
 };
 
 static enum assay_err read_meta(void *context,
@@ -83,6 +86,7 @@ static bool is_note(enum store_local_tag tag, struct assay_bytes key,
                     struct assay_bytes value)
 {
     const size_t time_len = 8;
+    struct store_lost_log lost;
     struct store_erased entry;
 
     switch (tag) {
@@ -90,6 +94,8 @@ static bool is_note(enum store_local_tag tag, struct assay_bytes key,
         return key.len == ASSAY_ID_SIZE && value.len == time_len;
     case STORE_LOCAL_ERASURE:
         return key.len == time_len && value.len > time_len + ASSAY_ID_SIZE;
+    case STORE_LOCAL_LOST:
+        return store_lost_read(key, value, &lost);
     case STORE_LOCAL_DROP:
         return key.len == ASSAY_HASH_SIZE;
     case STORE_LOCAL_ERASED:
@@ -159,10 +165,20 @@ static enum assay_err copy_notes(struct repairing *repair)
                               &visitor, &is_whole);
 }
 
-static void say_lost(struct repairing *repair, const struct store_find *find)
+static enum assay_err note_loss(struct repairing *repair,
+                                const struct store_find *find, bool is_text)
 {
-    repair->lost++;
+    const struct store_loss loss = {find->lsn, find->id, is_text};
+
+    repair->result.lost += is_text ? 0U : 1U;
+    return store_losses_add(&repair->result, &loss);
+}
+
+static enum assay_err say_lost(struct repairing *repair,
+                               const struct store_find *find)
+{
     store_check_say(&repair->checking, find->lsn, "it is lost");
+    return note_loss(repair, find, false);
 }
 
 /* Says why a record that verifies has no place in the new database. */
@@ -174,9 +190,14 @@ static enum assay_err say_left_out(struct repairing *repair,
     struct assay_id lacks;
     char lacks_text[ASSAY_ID_TEXT_MAX];
     char text[ASSAY_ID_TEXT_MAX];
-    enum assay_err err = store_batch_lacks(repair->batch, record, &lacks);
+    enum assay_err err = note_loss(repair, find, false);
 
-    repair->lost++;
+    if (err == ASSAY_OK) {
+        err = store_losses_note_record(&repair->batch->view, record);
+    }
+    if (err == ASSAY_OK) {
+        err = store_batch_lacks(repair->batch, record, &lacks);
+    }
     assay_id_format(assay_id_type_of_kind(record->payload.kind),
                     record->id.hash, text);
     if (err == ASSAY_E_NOT_FOUND) {
@@ -260,10 +281,7 @@ static enum assay_err put_record(struct repairing *repair,
     }
     batch->meta.last_lsn = last_lsn;
     if (err == ASSAY_E_EXISTS) { /* It was put under another number. */
-        if (find->is_listed) {
-            say_lost(repair, find);
-        }
-        return ASSAY_OK;
+        return find->is_listed ? say_lost(repair, find) : ASSAY_OK;
     }
     return is_out_of_place(err) ? say_left_out(repair, find, record, err) : err;
 }
@@ -279,8 +297,7 @@ static enum assay_err copy_record(struct repairing *repair,
         find->lsn - repair->last_lsn > GAP_MAX ||
         find->state == STORE_FIND_LOST ||
         store_salvage_read(&repair->salvage, find, &record) != ASSAY_OK) {
-        say_lost(repair, find);
-        return ASSAY_OK;
+        return say_lost(repair, find);
     }
     err = store_check_has_note(&repair->batch->view, find->lsn, &is_erased);
     if (err != ASSAY_OK) {
@@ -290,8 +307,9 @@ static enum assay_err copy_record(struct repairing *repair,
         record.body = ASSAY_BYTES_NONE;
     } else if (find->state == STORE_FIND_NO_TEXT) {
         store_check_say(&repair->checking, find->lsn, "its text is lost");
+        err = note_loss(repair, find, true);
     }
-    return put_record(repair, find, &record, is_erased);
+    return err == ASSAY_OK ? put_record(repair, find, &record, is_erased) : err;
 }
 
 static bool goes_on(struct repairing *repair, size_t done)
@@ -344,15 +362,17 @@ static void restore_last_lsn(struct repairing *repair)
  * many. */
 static void say_incomplete(struct repairing *repair)
 {
-    const uint64_t held = repair->batch->meta.stats.records + repair->lost;
+    const uint64_t held =
+        repair->batch->meta.stats.records + repair->result.lost;
     const uint64_t noted = repair->noted.stats.records;
 
     if (repair->salvage.is_complete) {
         return;
     }
     if (noted > held && noted <= repair->noted.last_lsn) {
-        repair->lost += noted - held;
-        store_check_say(&repair->checking, 0, "%llu more records are lost",
+        repair->result.lost += noted - held;
+        store_check_say(&repair->checking, 0,
+                        "%llu more records were not found in the old database",
                         (unsigned long long)(noted - held));
     } else {
         store_check_say(&repair->checking, 0,
@@ -380,6 +400,10 @@ static enum assay_err copy_all(struct repairing *repair)
      * beside the saved pages yet. */
     repair->takes_late_notes = true;
     err = copy_notes(repair);
+    if (err == ASSAY_OK &&
+        (repair->result.lost > 0 || !repair->salvage.is_complete)) {
+        err = store_losses_note_logs(&repair->batch->view, repair->reader);
+    }
     return err == ASSAY_OK ? commit(repair) : err;
 }
 
@@ -424,7 +448,6 @@ enum assay_err store_repair_folder(const char *dir,
                                    struct assay_fault *fault_out)
 {
     struct repairing repair = {.checking = {.hooks = hooks}};
-    struct store_repaired repaired = {.lost = 0};
     struct store_swap swap;
     enum assay_err err = store_swap_begin(dir, &swap, fault_out);
 
@@ -435,17 +458,18 @@ enum assay_err store_repair_folder(const char *dir,
         err = store_swap_make(&swap, &repair.ledger, fault_out);
     }
     if (err == ASSAY_OK) {
-        err = build(&repair, &repaired.report);
+        err = build(&repair, &repair.result.report);
     }
     store_ledger_close(repair.ledger);
     store_reader_close(repair.reader);
     if (err == ASSAY_OK) {
-        err = store_swap_place(&swap, repaired.old_name);
+        err = store_swap_place(&swap, repair.result.old_name);
     }
     store_swap_end(&swap);
     if (err == ASSAY_OK) {
-        repaired.lost = repair.lost;
-        *repaired_out = repaired;
+        *repaired_out = repair.result;
+    } else {
+        free(repair.result.losses);
     }
     return err;
 }
@@ -490,6 +514,7 @@ enum assay_err store_repair(struct store_ledger *ledger,
     ASSAY_CHECK(pthread_rwlock_unlock(&ledger->map_lock) == 0);
     if (err == ASSAY_OK) {
         *report_out = repaired.report;
+        free(repaired.losses);
     }
     return err == ASSAY_OK ? reopened : err;
 }

@@ -182,6 +182,10 @@ static int compare_lsns(const void *left, const void *right)
     if (order == 0) {
         order = compare_numbers(a->other_lsn != 0, b->other_lsn != 0);
     }
+    if (order == 0 && a->state == STORE_FIND_LOST) {
+        /* The row is damaged, so the index knows the id better. */
+        order = compare_numbers(b->is_listed, a->is_listed);
+    }
     return order != 0 ? order : compare_copies(a, b);
 }
 

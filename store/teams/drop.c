@@ -7,6 +7,7 @@
 #include "../rows.h"
 #include "../write/batch_internal.h"
 #include "drop_plan.h"
+#include "lost.h"
 
 #include <stdlib.h>
 
@@ -245,6 +246,9 @@ enum assay_err store_batch_drop_team(struct store_batch *batch,
     }
     if (err == ASSAY_OK) {
         err = restore_time(batch);
+    }
+    if (err == ASSAY_OK) {
+        err = store_lost_forget(view, team);
     }
     store_drop_plan_clear(&drop.plan);
     if (err == ASSAY_OK) {

@@ -4,6 +4,7 @@
 #include "../keys/keyring.h"
 #include "../lists.h"
 #include "../log.h"
+#include "lost.h"
 #include "trust.h"
 
 #include <stdlib.h>
@@ -195,6 +196,21 @@ static enum assay_err gather_vouched(struct store_view *view,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
+static enum assay_err gather_lost(struct store_view *view,
+                                  struct gathering *gathering)
+{
+    struct store_lost_log log = {.record_count = 0};
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK) {
+        err = store_lost_next(view, &log);
+        if (err == ASSAY_OK) {
+            err = gather(gathering, &log.team);
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
 /* Hands over what was gathered, or frees it. */
 static enum assay_err finish(struct gathering *gathering, enum assay_err err,
                              struct store_teams *teams_out)
@@ -243,6 +259,9 @@ enum assay_err store_followed_teams(struct store_ledger *ledger,
         if (gathering.count == count) {
             break; /* Nobody new, so nobody who vouches anew. */
         }
+    }
+    if (err == ASSAY_OK) {
+        err = gather_lost(view, &gathering);
     }
     return finish(&gathering, err, teams_out);
 }

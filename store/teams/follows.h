@@ -31,7 +31,7 @@ enum assay_err store_own_teams(struct store_ledger *ledger,
  * these vouch for within steps steps (0: none), by vouches that stand. Where
  * there are too many, those stay that come first in this order, and of a step
  * those who were vouched for first here. Walks all vouches once a step. Errors
- * as above.
+ * as above. Last come the teams of which a repair has lost records.
  */
 ASSAY_MUST_CHECK
 enum assay_err store_followed_teams(struct store_ledger *ledger,

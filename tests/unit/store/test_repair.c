@@ -157,6 +157,7 @@ static bool repair_and_import(size_t at, unsigned bit)
         }
         return false;
     }
+    free(repaired.losses);
     test_ledger_reopen(&test, STORE_WRITE);
     held = test_ledger_count(&test);
     test_ledger_check(&test);

@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "losses.h"
+
+#include <stdlib.h>
+
+#include "../frontier.h"
+#include "../teams/lost.h"
+#include "check_internal.h"
+
+static enum assay_err note_log(void *context,
+                               const struct store_reader_entry *entry)
+{
+    struct store_frontier row;
+    struct store_lost_log log;
+
+    if (entry->value.len < sizeof(row)) {
+        return ASSAY_OK;
+    }
+    memcpy(&row, entry->value.data, sizeof(row));
+    memcpy(log.grant.hash, row.grant, sizeof(row.grant));
+    memcpy(log.team.hash, row.team, sizeof(row.team));
+    log.record_count = row.record_count;
+    return store_lost_note(context, &log);
+}
+
+enum assay_err store_losses_add(struct store_repaired *repaired,
+                                const struct store_loss *loss)
+{
+    const size_t count = repaired->loss_count;
+
+    if ((count & (count + 1)) == 0) { /* Full at 0, 1, 3, 7 ... */
+        struct store_loss *losses =
+            realloc(repaired->losses, (2 * count + 1) * sizeof(*losses));
+
+        if (losses == NULL) {
+            return ASSAY_E_NOMEM;
+        }
+        repaired->losses = losses;
+    }
+    repaired->losses[repaired->loss_count++] = *loss;
+    return ASSAY_OK;
+}
+
+enum assay_err store_losses_note_record(struct store_view *view,
+                                        const struct assay_record *record)
+{
+    /* If the grant is lost, too, it may have been the team's founding record.
+     */
+    struct store_lost_log lost = {.grant = *assay_record_log(record),
+                                  .team = *assay_record_log(record),
+                                  .record_count = record->payload.seq};
+    struct store_log log;
+
+    if (store_log_find(view, &lost.grant, &log) == ASSAY_OK) {
+        lost.team = log.team;
+    }
+    return store_lost_note(view, &lost);
+}
+
+enum assay_err store_losses_note_logs(struct store_view *view,
+                                      struct store_reader *old)
+{
+    const struct store_reader_visitor visitor = {view, note_log};
+    const char *name = store_check_table_name(STORE_FRONTIER);
+    bool is_whole = false;
+    enum assay_err err =
+        store_reader_table(old, STORE_READER_NOW, name, &visitor, &is_whole);
+
+    return err != ASSAY_OK || is_whole
+               ? err
+               : store_reader_table(old, STORE_READER_BEFORE, name, &visitor,
+                                    &is_whole);
+}
+
+bool store_loss_is_back(struct store_view *view, const struct store_loss *loss)
+{
+    struct assay_id_prefix prefix = {.type = ASSAY_ID_RECORD,
+                                     .bit_count = 8 * sizeof(loss->id)};
+    struct assay_id id;
+    struct store_row row;
+    size_t count = 0;
+
+    store_put_u64(prefix.bytes, loss->id);
+    return store_view_by_prefix(view, &prefix, &id, 1, &count) == ASSAY_OK &&
+           count > 0 && store_view_by_id(view, &id, &row) == ASSAY_OK &&
+           (!loss->is_text || row.is_erased || row.record.body.data != NULL);
+}
