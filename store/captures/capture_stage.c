@@ -60,8 +60,8 @@ static enum assay_err hash_file(int fd, uint8_t sha256_out[ASSAY_HASH_SIZE])
     return err;
 }
 
-bool store_capture_is_sound(int folder, const char *file,
-                            const uint8_t sha256[ASSAY_HASH_SIZE])
+enum assay_err store_capture_verify(int folder, const char *file,
+                                    const uint8_t sha256[ASSAY_HASH_SIZE])
 {
     uint8_t hash[ASSAY_HASH_SIZE];
     struct stat status;
@@ -72,7 +72,9 @@ bool store_capture_is_sound(int folder, const char *file,
         err = hash_file(fd, hash);
     }
     store_files_close(fd);
-    return err == ASSAY_OK && memcmp(hash, sha256, sizeof(hash)) == 0;
+    return err == ASSAY_OK && memcmp(hash, sha256, sizeof(hash)) != 0
+               ? ASSAY_E_CORRUPT
+               : err;
 }
 
 enum assay_err store_capture_stage_begin(struct store_ledger *ledger,
@@ -124,7 +126,7 @@ enum assay_err store_capture_stage_keep(struct store_capture_stage *stage,
 
     if (err == ASSAY_OK) {
         info->was_held =
-            store_capture_is_sound(bucket, name.file, info->sha256);
+            store_capture_verify(bucket, name.file, info->sha256) == ASSAY_OK;
         if (!info->was_held) {
             err = store_aside_place(&stage->aside, bucket, name.file,
                                     STORE_ASIDE_REPLACE);

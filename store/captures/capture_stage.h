@@ -48,9 +48,11 @@ enum assay_err store_capture_stage_keep(struct store_capture_stage *stage,
 /* Ends a stage; what was not kept is gone. */
 void store_capture_stage_drop(struct store_capture_stage *stage);
 
-/* Whether the file in a folder holds the bytes of that hash. */
-bool store_capture_is_sound(int folder, const char *file,
-                            const uint8_t sha256[ASSAY_HASH_SIZE]);
+/* Hashes the file in a folder. ASSAY_E_CORRUPT if it has another hash, and the
+ * codes of store_files_open and store_files_read. */
+ASSAY_MUST_CHECK
+enum assay_err store_capture_verify(int folder, const char *file,
+                                    const uint8_t sha256[ASSAY_HASH_SIZE]);
 
 /* A hash is a folder of two characters and a file of the others. */
 #define STORE_CAPTURE_HEX_LEN ((size_t)2 * ASSAY_HASH_SIZE)

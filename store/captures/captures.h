@@ -42,6 +42,16 @@ ASSAY_MUST_CHECK
 enum assay_err store_captures_drop(struct store_ledger *ledger,
                                    const uint8_t sha256[ASSAY_HASH_SIZE]);
 
+/* Calls visit for every file under captures/, until it returns false. state is
+ * ASSAY_OK, ASSAY_E_CORRUPT if name and hash differ, or why it can't be read.
+ */
+ASSAY_MUST_CHECK
+enum assay_err store_captures_verify(struct store_ledger *ledger,
+                                     bool (*visit)(void *context,
+                                                   const char *path,
+                                                   enum assay_err state),
+                                     void *context);
+
 /* Calls visit for every file under captures/; is_sound says whether the bytes
  * hash to its name (left-over partial files count as not sound, and path
  * names them). Stops when visit returns false. */

@@ -14,20 +14,20 @@
 
 /* A walk over the files of captures/. */
 struct walk {
-    bool (*visit)(void *context, const char *path, bool is_sound);
+    bool (*visit)(void *context, const char *path, enum assay_err state);
     void *context;
     char path[WALK_PATH_MAX]; /* Of what is visited. */
     bool has_stopped;
 };
 
 static void visit(struct walk *walk, const char *folder, const char *file,
-                  bool is_sound)
+                  enum assay_err state)
 {
     int len = snprintf(walk->path, sizeof(walk->path), "captures/%s%s%s",
                        folder, folder[0] == '\0' ? "" : "/", file);
 
     ASSAY_CHECK(len > 0 && (size_t)len < sizeof(walk->path));
-    if (!walk->visit(walk->context, walk->path, is_sound)) {
+    if (!walk->visit(walk->context, walk->path, state)) {
         walk->has_stopped = true;
     }
 }
@@ -90,7 +90,7 @@ static enum assay_err walk_bucket(struct walk *walk, int captures,
 
     if (strlen(folder) != STORE_CAPTURE_FOLDER_LEN ||
         store_files_folder(captures, folder, false, &fd) != ASSAY_OK) {
-        visit(walk, "", folder, false);
+        visit(walk, "", folder, ASSAY_E_CORRUPT);
         return ASSAY_OK;
     }
     list = list_folder(fd, &err);
@@ -99,21 +99,21 @@ static enum assay_err walk_bucket(struct walk *walk, int captures,
     }
     while (!walk->has_stopped && (entry = readdir(list)) != NULL) {
         if (!is_dots(entry->d_name)) {
-            visit(
-                walk, folder, entry->d_name,
-                hash_of(folder, entry->d_name, sha256) &&
-                    store_capture_is_sound(dirfd(list), entry->d_name, sha256));
+            visit(walk, folder, entry->d_name,
+                  hash_of(folder, entry->d_name, sha256)
+                      ? store_capture_verify(dirfd(list), entry->d_name, sha256)
+                      : ASSAY_E_CORRUPT);
         }
     }
     (void)closedir(list);
     return ASSAY_OK;
 }
 
-enum assay_err store_captures_walk(struct store_ledger *ledger,
-                                   bool (*visit_file)(void *context,
-                                                      const char *path,
-                                                      bool is_sound),
-                                   void *context)
+enum assay_err store_captures_verify(struct store_ledger *ledger,
+                                     bool (*visit_file)(void *context,
+                                                        const char *path,
+                                                        enum assay_err state),
+                                     void *context)
 {
     struct walk walk = {.visit = visit_file, .context = context};
     const struct dirent *entry = NULL;
@@ -140,4 +140,28 @@ enum assay_err store_captures_walk(struct store_ledger *ledger,
     }
     (void)closedir(list);
     return err;
+}
+
+/* A caller who only asks whether a file is sound. */
+struct plain_walk {
+    bool (*visit)(void *context, const char *path, bool is_sound);
+    void *context;
+};
+
+static bool visit_plain(void *context, const char *path, enum assay_err state)
+{
+    const struct plain_walk *walk = context;
+
+    return walk->visit(walk->context, path, state == ASSAY_OK);
+}
+
+enum assay_err store_captures_walk(struct store_ledger *ledger,
+                                   bool (*visit_file)(void *context,
+                                                      const char *path,
+                                                      bool is_sound),
+                                   void *context)
+{
+    struct plain_walk walk = {visit_file, context};
+
+    return store_captures_verify(ledger, visit_plain, &walk);
 }

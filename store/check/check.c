@@ -352,13 +352,18 @@ static enum assay_err check_counters(struct store_checking *checking)
     return ASSAY_OK;
 }
 
-static bool check_capture(void *context, const char *path, bool is_sound)
+static bool check_capture(void *context, const char *path, enum assay_err state)
 {
     struct store_checking *checking = context;
     const struct store_check_hooks *hooks = checking->hooks;
 
     checking->report.captures++;
-    if (!is_sound) {
+    if (state == ASSAY_E_IO || state == ASSAY_E_ACCESS ||
+        state == ASSAY_E_NOMEM || state == ASSAY_E_BUSY) {
+        checking->unread_err = state;
+        store_check_say(checking, 0, "a saved copy cannot be read (%s): %.150s",
+                        assay_err_phrase(state), path);
+    } else if (state != ASSAY_OK) {
         store_check_say(
             checking, 0,
             "a saved copy does not match the hash in its file name: %.150s",
@@ -409,10 +414,10 @@ enum assay_err store_check(struct store_ledger *ledger,
     }
     store_view_end(checking->view);
     if (err == ASSAY_OK) {
-        err = store_captures_walk(ledger, check_capture, checking);
+        err = store_captures_verify(ledger, check_capture, checking);
     }
-    if (err == ASSAY_OK && checking->has_stopped) {
-        err = ASSAY_E_STOPPED;
+    if (err == ASSAY_OK) {
+        err = checking->has_stopped ? ASSAY_E_STOPPED : checking->unread_err;
     }
     if (err == ASSAY_OK) {
         *report_out = checking->report;

@@ -28,9 +28,10 @@ struct store_checking {
     uint64_t last;       /* The last LSN that is looked at. */
     uint64_t received_s; /* Of the record before. */
     struct store_stats counted;
-    uint64_t unread;  /* Rows that are not a record's bytes. */
-    uint64_t wanted;  /* Bodies that retractions ask to erase. */
-    bool has_stopped; /* While captures were hashed. */
+    uint64_t unread;           /* Rows that are not a record's bytes. */
+    uint64_t wanted;           /* Bodies that retractions ask to erase. */
+    enum assay_err unread_err; /* Why a saved page could not be checked. */
+    bool has_stopped;          /* While captures were hashed. */
 
     /* Entries that records call for, and those of one index. */
     uint8_t sum_key[16];

@@ -164,21 +164,24 @@ static void show_unusable(const char *stem, size_t len,
     }
 }
 
-static void describe(int folder, const char *stem, size_t len,
-                     struct store_key_info *info_out)
+/* Fails only for a reason that is not the file's. */
+static enum assay_err describe(int folder, const char *stem, size_t len,
+                               struct store_key_info *info_out)
 {
     char name[STORE_KEY_NAME_MAX + 1] = {0};
     struct store_keyfile *file = NULL;
 
     show_unusable(stem, len, info_out);
     if (len > STORE_KEY_NAME_MAX) {
-        return;
+        return ASSAY_OK;
     }
     memcpy(name, stem, len);
-    if (load(folder, name, &file) == ASSAY_OK) {
+    enum assay_err err = load(folder, name, &file);
+    if (err == ASSAY_OK) {
         *info_out = file->info;
     }
     store_keyfile_free(file);
+    return err == ASSAY_E_NOMEM || err == ASSAY_E_BUSY ? err : ASSAY_OK;
 }
 
 /* By name; what cannot be used comes last. */
@@ -237,8 +240,8 @@ static enum assay_err list_files(DIR *list, struct key_list *keys)
         }
         err = grow(keys);
         if (err == ASSAY_OK) {
-            describe(dirfd(list), entry->d_name, len - SUFFIX_LEN,
-                     &keys->infos[keys->count]);
+            err = describe(dirfd(list), entry->d_name, len - SUFFIX_LEN,
+                           &keys->infos[keys->count]);
             keys->count++;
         }
     }
