@@ -55,7 +55,7 @@ static size_t file_size(void)
 static void change(MDB_txn *txn, uint64_t number, bool adds)
 {
     MDB_dbi table = test.ledger->tables[STORE_LOCAL];
-    uint8_t bytes[sizeof(number)];
+    uint8_t bytes[sizeof(number)] = {0};
     MDB_val key = store_val(bytes, sizeof(bytes));
 
     store_put_u64(bytes, number);
