@@ -130,6 +130,8 @@ set(ASSAY_CLI_SOURCES
   repair/repair.h
   report.c
   report.h
+  spool.c
+  spool.h
   terminal/cells.c
   terminal/cells.h
   terminal/lines.c
@@ -213,7 +215,7 @@ if(ASSAY_CLI_SOURCES)
     PUBLIC assay_store assay_protocol PkgConfig::JANSSON)
   set_source_files_properties(web/fetch.c PROPERTIES
     COMPILE_DEFINITIONS "ASSAY_VERSION=\"${PROJECT_VERSION}\"")
-  set_source_files_properties(quote/confined.c PROPERTIES
+  set_source_files_properties(output_file.c spool.c quote/confined.c PROPERTIES
     COMPILE_DEFINITIONS _GNU_SOURCE)
 
   add_executable(assay main.c)

@@ -14,6 +14,8 @@
 #include "options.h"
 #include "protocol/key.h"
 #include "report.h"
+#include "spool.h"
+#include "store/guard.h"
 #include "values.h"
 #include "write/input.h"
 
@@ -96,7 +98,13 @@ static enum cli_exit run_command(struct cli_context *context,
     enum cli_exit code = cli_input_begin(command, args);
 
     if (code == CLI_DONE) {
+        struct cli_spool spool;
+
+        cli_spool_begin(&spool, command);
         code = command->run(context, args);
+        store_ledger_close(context->ledger);
+        context->ledger = NULL;
+        code = cli_spool_end(&spool, code);
     }
     return cli_input_end(args, code);
 }
@@ -158,6 +166,7 @@ int main(int argc, char **argv)
     /* Writing to a closed pipe is an error first, so that what is open is
      * closed, and then ends the program as the signal would have. */
     (void)signal(SIGPIPE, SIG_IGN);
+    store_guard_begin("assay");
     if (assay_key_self_test() != ASSAY_OK) {
         cli_report("the signature library (libsodium) on this machine does not "
                    "check signatures as Assay requires. Nothing was done. "
@@ -168,7 +177,6 @@ int main(int argc, char **argv)
     enum cli_exit code = run(&context, &line, argc, argv);
     cli_values_clear(&line.global);
     cli_values_clear(&line.own);
-    store_ledger_close(context.ledger);
     if (code == CLI_DONE) {
         code = cli_report_output();
     }

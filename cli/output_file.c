@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -14,10 +15,9 @@ static enum cli_exit cannot_write(const char *path, const char *why)
     return CLI_ENVIRONMENT;
 }
 
-static enum cli_exit begin_aside(struct cli_output_file *file)
+static enum cli_exit begin_aside(struct cli_output_file *file, const char *path)
 {
-    enum assay_err err =
-        store_files_parent(file->path, &file->folder, &file->name);
+    enum assay_err err = store_files_parent(path, &file->folder, &file->name);
 
     if (err == ASSAY_OK) {
         err = store_aside_begin(file->folder, &file->aside);
@@ -32,6 +32,16 @@ static enum cli_exit begin_aside(struct cli_output_file *file)
                : cannot_write(file->path, assay_err_phrase(err));
 }
 
+/* /dev/stdout is a link, too, but the caller reads the file that it has open.
+ */
+static bool is_standard_output(const struct stat *about)
+{
+    struct stat output;
+
+    return fstat(STDOUT_FILENO, &output) == 0 &&
+           output.st_dev == about->st_dev && output.st_ino == about->st_ino;
+}
+
 enum cli_exit cli_output_file_open(struct cli_output_file *file,
                                    const char *path)
 {
@@ -41,7 +51,12 @@ enum cli_exit cli_output_file_open(struct cli_output_file *file,
     *file = (struct cli_output_file){
         .fd = -1, .path = path, .folder = -1, .aside = {.fd = -1}};
     if (!is_there || S_ISREG(about.st_mode)) {
-        return begin_aside(file);
+        file->is_new = !is_there;
+        return begin_aside(file, path);
+    }
+    if (stat(path, &about) == 0 && S_ISREG(about.st_mode) &&
+        !is_standard_output(&about) && realpath(path, file->target) != NULL) {
+        return begin_aside(file, file->target);
     }
     file->fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
     return file->fd < 0 ? cannot_write(path, strerror(errno)) : CLI_DONE;
@@ -58,6 +73,9 @@ enum cli_exit cli_output_file_finish(struct cli_output_file *file,
         if (err == ASSAY_OK) {
             err = store_aside_place(&file->aside, file->folder, file->name,
                                     STORE_ASIDE_REPLACE);
+        }
+        if (err != ASSAY_OK && file->is_new && file->aside.name[0] == '\0') {
+            (void)unlinkat(file->folder, file->name, 0); /* Not durable. */
         }
         store_aside_drop(&file->aside);
         store_files_close(file->folder);

@@ -4,10 +4,13 @@
  * it was before.
  *
  * It is written aside and put in place at the end. Where the path leads to a
- * device, a pipe or a symbolic link, that stays what it is, and is written to.
+ * device or a pipe, that is written to. A symbolic link stays, and its target
+ * is replaced.
  */
 #ifndef ASSAY_CLI_OUTPUT_FILE_H
 #define ASSAY_CLI_OUTPUT_FILE_H
+
+#include <limits.h>
 
 #include "command.h"
 #include "protocol/err.h"
@@ -19,6 +22,8 @@ struct cli_output_file {
     const char *name;
     int folder; /* -1 where it is written directly. */
     struct store_aside aside;
+    bool is_new;
+    char target[PATH_MAX]; /* Of a symbolic link. */
 };
 
 /* Opens it. What is wrong was said where the answer is not CLI_DONE, and there

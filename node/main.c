@@ -3,6 +3,7 @@
 #include "node.h"
 
 #include "protocol/key.h"
+#include "store/guard.h"
 
 #include <signal.h>
 #include <stdio.h>
@@ -73,6 +74,7 @@ int main(int argc, char **argv)
     if (!node_options_parse(argc, argv, &options)) {
         return NODE_EXIT_USAGE;
     }
+    store_guard_begin(options.program);
     switch (options.task) {
     case NODE_HELP:
         node_options_print_help(stdout);

@@ -71,6 +71,8 @@ set(ASSAY_STORE_SOURCES
   folder.c
   frontier.c
   frontier.h
+  guard.c
+  guard.h
   index.c
   index.h
   internal.h
@@ -113,6 +115,8 @@ set(ASSAY_STORE_SOURCES
   transfer/export_file.c
   transfer/export_file.h
   transfer/export_record.c
+  transfer/fresh.c
+  transfer/fresh.h
   transfer/import.c
   transfer/intake.c
   transfer/intake.h
@@ -181,3 +185,7 @@ install(TARGETS assay_store EXPORT assay
   ARCHIVE DESTINATION "${CMAKE_INSTALL_LIBDIR}" COMPONENT library
   FILE_SET HEADERS DESTINATION "${CMAKE_INSTALL_INCLUDEDIR}/assay"
     COMPONENT library)
+
+# For nftw.
+set_source_files_properties(making.c PROPERTIES
+  COMPILE_DEFINITIONS _XOPEN_SOURCE=700)

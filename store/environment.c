@@ -3,11 +3,14 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <signal.h>
 #include <sys/stat.h>
 #include <unistd.h>
 #ifdef __linux__
 #include <linux/fs.h>
+#include <linux/magic.h>
 #include <sys/ioctl.h>
+#include <sys/vfs.h>
 #endif
 
 #include "files.h"
@@ -32,6 +35,38 @@ static void write_in_place(int fd)
 #else
     (void)fd;
 #endif
+}
+
+static bool is_copied_on_write(int fd)
+{
+#ifdef __linux__
+    struct statfs system;
+    int flags = 0;
+
+    return fstatfs(fd, &system) == 0 && system.f_type == BTRFS_SUPER_MAGIC &&
+           ioctl(fd, FS_IOC_GETFLAGS, &flags) == 0 &&
+           (flags & FS_NOCOW_FL) == 0;
+#else
+    (void)fd;
+    return false;
+#endif
+}
+
+/* Exempts the lock.mdb of an older or copied ledger, if nobody has the ledger
+ * open. The content is put back for a process that waits for LMDB's lock. */
+static enum assay_err exempt_old(int fd)
+{
+    struct flock range = {.l_type = F_WRLCK, .l_whence = SEEK_SET, .l_len = 1};
+    uint8_t content[LOCK_SIZE];
+
+    if (!is_copied_on_write(fd) || fcntl(fd, F_SETLK, &range) != 0 ||
+        pread(fd, content, sizeof(content), 0) != (ssize_t)sizeof(content) ||
+        ftruncate(fd, 0) != 0) {
+        return ASSAY_OK;
+    }
+    write_in_place(fd);
+    return store_files_write(fd,
+                             (struct assay_bytes){content, sizeof(content)});
 }
 
 /* Gives a file all its blocks. One that has them is left alone: a full disk
@@ -67,7 +102,10 @@ static enum assay_err prepare_lock(int folder, enum store_mode mode)
                    ? ASSAY_OK
                    : store_err_from_errno(errno);
     }
-    err = reserve(fd);
+    err = exempt_old(fd);
+    if (err == ASSAY_OK) {
+        err = reserve(fd);
+    }
     store_files_close(fd);
     return err;
 }
@@ -85,6 +123,15 @@ static enum assay_err check_data(int folder)
     return err;
 }
 
+/* LMDB would abort on a page that makes no sense. This treats the page like one
+ * that cannot be read (guard.h). */
+static void on_wrong_page(MDB_env *env, const char *message)
+{
+    (void)env;
+    (void)message;
+    (void)raise(SIGBUS);
+}
+
 static int open_prepared(const char *path, unsigned flags, uint64_t map_size,
                          MDB_env **env_out)
 {
@@ -94,6 +141,7 @@ static int open_prepared(const char *path, unsigned flags, uint64_t map_size,
     if (code != 0) {
         return code;
     }
+    (void)mdb_env_set_assert(env, on_wrong_page);
     code = mdb_env_set_maxdbs(env, STORE_TABLE_COUNT);
     if (code == 0) {
         code = mdb_env_set_maxreaders(env, READERS_MAX);

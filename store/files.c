@@ -368,7 +368,11 @@ enum assay_err store_aside_place(struct store_aside *aside, int folder,
         return err;
     }
     aside->name[0] = '\0';
-    return store_files_sync(folder);
+    err = store_files_sync(folder);
+    if (err != ASSAY_OK && mode == STORE_ASIDE_NEW) {
+        (void)unlinkat(folder, name, 0); /* It would block the next try. */
+    }
+    return err;
 }
 
 void store_aside_drop(struct store_aside *aside)

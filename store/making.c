@@ -4,6 +4,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <ftw.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/file.h>
@@ -19,13 +20,16 @@
  * kill, ended what made it. */
 #define EMPTY_SIZE_MAX 8192
 
+/* Folders within each other in a ledger. */
+#define DEPTH_MAX 4
+
 /* What a ledger may have kept beside its database (docs/store.md). */
 static bool is_ours(const char *name)
 {
     static const char *const names[] = {
         ".",        "..",   "aside",        "assayd.lock",
         "captures", "db",   "control.sock", "erasures",
-        "incoming", "keys", "node.key"};
+        "incoming", "keys", "node.key",     "repairing"};
 
     for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
         if (strcmp(name, names[i]) == 0) {
@@ -59,18 +63,26 @@ static enum assay_err check_free(int folder)
     return is_taken ? ASSAY_E_EXISTS : ASSAY_OK;
 }
 
-static void remove_aside(int folder)
+static int remove_entry(const char *path, const struct stat *status, int type,
+                        struct FTW *place)
 {
-    (void)unlinkat(folder, ASIDE "/db/data.mdb", 0);
-    (void)unlinkat(folder, ASIDE "/db/lock.mdb", 0);
-    (void)unlinkat(folder, ASIDE "/db", AT_REMOVEDIR);
-    (void)unlinkat(folder, ASIDE, AT_REMOVEDIR);
+    (void)status;
+    (void)type;
+    (void)place;
+    (void)remove(path);
+    return 0;
+}
+
+static void remove_aside(const struct store_making *making)
+{
+    (void)nftw(making->path, remove_entry, DEPTH_MAX, FTW_DEPTH | FTW_PHYS);
 }
 
 /* Waits while another process makes a ledger there. Where the file system has
  * no such locks, nobody waits. */
-static enum assay_err begin_aside(int folder)
+static enum assay_err begin_aside(const struct store_making *making)
 {
+    const int folder = making->folder;
     enum assay_err err;
 
     if (flock(folder, LOCK_EX) != 0 && errno == EINTR) {
@@ -80,7 +92,7 @@ static enum assay_err begin_aside(int folder)
     if (err != ASSAY_OK) {
         return err;
     }
-    remove_aside(folder); /* Of a process that was killed. */
+    remove_aside(making); /* Of a process that was killed. */
     return mkdirat(folder, ASIDE, 0700) == 0 &&
                    mkdirat(folder, ASIDE "/db", 0700) == 0
                ? ASSAY_OK
@@ -107,9 +119,14 @@ enum assay_err store_making_begin(const char *dir,
     if (err != ASSAY_OK) {
         return err;
     }
-    err = begin_aside(making.folder);
+    err = begin_aside(&making);
     if (err != ASSAY_OK) {
-        store_making_end(&making);
+        /* Without the lock, what lies aside is another process's. */
+        if (err == ASSAY_E_STOPPED) {
+            store_files_close(making.folder);
+        } else {
+            store_making_end(&making);
+        }
         return err;
     }
     *making_out = making;
@@ -136,13 +153,18 @@ enum assay_err store_making_place(struct store_making *making)
     if (renameat(folder, ASIDE "/db", folder, "db") != 0) {
         return store_err_from_errno(errno);
     }
+    err = store_files_sync(folder);
+    if (err != ASSAY_OK) { /* The ledger would block the next try. */
+        (void)renameat(folder, "db", folder, ASIDE "/db");
+        return err;
+    }
     making->is_new = false;
-    return store_files_sync(folder);
+    return ASSAY_OK;
 }
 
 void store_making_end(struct store_making *making)
 {
-    remove_aside(making->folder);
+    remove_aside(making);
     if (making->is_new) {
         (void)rmdir(making->dir);
     }

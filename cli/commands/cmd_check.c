@@ -10,6 +10,7 @@
 #include "../report.h"
 #include "../terminal/progress.h"
 #include "store/check/check.h"
+#include "store/guard.h"
 
 struct told {
     struct cli_progress progress;
@@ -38,6 +39,7 @@ static void say_problem(void *context, uint64_t lsn, const char *sentence)
     } else {
         (void)printf("%s\n", sentence);
     }
+    (void)fflush(stdout); /* The next page may end the program. */
 }
 
 static bool show_progress(void *context, uint64_t done, uint64_t total)
@@ -104,9 +106,11 @@ static enum cli_exit check(struct cli_context *context,
                            struct told *told)
 {
     struct store_check_report report = {0};
-    enum cli_exit code = cli_context_open(context, STORE_READ);
+    enum cli_exit code;
     enum assay_err err;
 
+    store_guard_widen();
+    code = cli_context_open(context, STORE_READ);
     if (code != CLI_DONE) {
         return code;
     }
@@ -116,6 +120,11 @@ static enum cli_exit check(struct cli_context *context,
     if (err == ASSAY_E_STOPPED) {
         cli_report("interrupted. Nothing was changed. Run the command again.");
         return CLI_INTERRUPTED;
+    }
+    if (err == ASSAY_E_CORRUPT || err == ASSAY_E_NOT_FOUND) {
+        cli_report("the database is too damaged to be checked to its end. To "
+                   "save what is in it: assay check --repair");
+        return CLI_ENVIRONMENT;
     }
     if (err != ASSAY_OK) {
         return cli_report_err(store_ledger_dir(context->ledger), err, NULL);

@@ -2,17 +2,23 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
+#include <limits.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "../context.h"
 #include "../interrupt.h"
 #include "../report.h"
+#include "store/transfer/fresh.h"
 #include "store/transfer/transfer.h"
 
-/* What the hooks are told and need. */
-struct told {
+struct job {
+    const char *path;
+    int fd;
+    uint64_t now_s;
+    struct store_import_report report;
     struct cli_watch watch;
     uint64_t durable; /* Records added by the batches that are durable. */
 };
@@ -20,11 +26,10 @@ struct told {
 static bool show_progress(void *context,
                           const struct store_import_report *so_far)
 {
-    struct told *told = context;
+    struct job *job = context;
 
-    told->durable = so_far->added;
-    cli_progress_show(&told->watch.progress, so_far->records, 0,
-                      "records read");
+    job->durable = so_far->added;
+    cli_progress_show(&job->watch.progress, so_far->records, 0, "records read");
     return !cli_interrupt_has_come();
 }
 
@@ -32,9 +37,9 @@ static void tell_refused(void *context, uint64_t offset,
                          const struct assay_id *id, enum assay_err err,
                          const char *rule)
 {
-    struct told *told = context;
+    struct job *job = context;
 
-    cli_progress_end(&told->watch.progress);
+    cli_progress_end(&job->watch.progress);
     cli_report_refused(NULL, offset, id, err, rule);
 }
 
@@ -71,62 +76,125 @@ static const char *kept_words(uint64_t count)
     return count == 1 ? " record was imported" : " records were imported";
 }
 
-static enum cli_exit import(struct cli_context *context, int fd,
-                            const char *path)
+static enum assay_err read_file(struct store_ledger *ledger, struct job *job)
 {
-    struct told told = {.durable = 0};
     struct store_import_hooks hooks = {
-        .context = &told, .refused = tell_refused, .progress = show_progress};
-    struct store_import_report report = {0};
+        .context = job, .refused = tell_refused, .progress = show_progress};
 
-    cli_watch_begin(&told.watch, NULL);
-    store_ledger_watch(context->ledger, &told.watch.store);
+    cli_watch_begin(&job->watch, NULL);
+    store_ledger_watch(ledger, &job->watch.store);
     enum assay_err err =
-        store_import(context->ledger, fd, 0, context->now_s, &hooks, &report);
-    store_ledger_watch(context->ledger, NULL);
-    cli_watch_end(&told.watch);
+        store_import(ledger, job->fd, 0, job->now_s, &hooks, &job->report);
+    store_ledger_watch(ledger, NULL);
+    cli_watch_end(&job->watch);
+    return err;
+}
+
+static enum cli_exit report_failure(const struct job *job, enum assay_err err)
+{
     if (err == ASSAY_E_STOPPED) {
         cli_report("interrupted. %" PRIu64
                    "%s. Import %s again to get the rest.",
-                   told.durable, kept_words(told.durable), path);
+                   job->durable, kept_words(job->durable), job->path);
         return CLI_INTERRUPTED;
     }
     if (err == ASSAY_E_MALFORMED) {
-        cli_report("%s is not an Assay export file.", path);
+        cli_report("%s is not an Assay export file.", job->path);
         return CLI_REFUSED;
     }
-    if (err == ASSAY_E_PROOF) {
-        return cli_report_err(path, err, NULL);
+    enum cli_exit code = cli_report_err(job->path, err, NULL);
+    if (err != ASSAY_E_PROOF) {
+        cli_note("%" PRIu64 "%s.", job->durable, kept_words(job->durable));
     }
-    if (err != ASSAY_OK) {
-        enum cli_exit code = cli_report_err(path, err, NULL);
+    return code;
+}
 
-        cli_note("%" PRIu64 "%s.", told.durable, kept_words(told.durable));
+static enum cli_exit add_to_ledger(struct cli_context *context, struct job *job)
+{
+    enum cli_exit code = cli_context_open(context, STORE_WRITE);
+
+    if (code != CLI_DONE) {
         return code;
     }
-    return summarise(path, &report);
+    enum assay_err err = read_file(context->ledger, job);
+    return err == ASSAY_OK ? summarise(job->path, &job->report)
+                           : report_failure(job, err);
+}
+
+/* The ledger appears only when the whole file is in it. */
+static enum cli_exit fill_ledger(const char *folder, struct store_fresh *fresh,
+                                 struct job *job)
+{
+    enum assay_err err = read_file(store_fresh_ledger(fresh), job);
+
+    if (err == ASSAY_OK && job->report.is_cut) {
+        cli_report("%s is incomplete, so no ledger was created. Get the file "
+                   "again. To import the part that is there, first run: assay "
+                   "--ledger %s init",
+                   job->path, folder);
+        return CLI_REFUSED;
+    }
+    if (err == ASSAY_OK) {
+        err = store_fresh_place(fresh);
+    }
+    if (err != ASSAY_OK) {
+        job->durable = 0;
+        return report_failure(job, err);
+    }
+    cli_note("Created a new ledger at %s.", folder);
+    return summarise(job->path, &job->report);
+}
+
+static bool lacks_database(const char *folder)
+{
+    char path[PATH_MAX];
+
+    return snprintf(path, sizeof(path), "%s/db", folder) < (int)sizeof(path) &&
+           access(path, F_OK) != 0 && errno == ENOENT;
+}
+
+static enum cli_exit import(struct cli_context *context, struct job *job)
+{
+    struct assay_fault fault = {0, NULL};
+    struct store_fresh *fresh = NULL;
+    char *folder = cli_context_folder(context);
+    enum cli_exit code = CLI_ENVIRONMENT;
+
+    if (folder == NULL) {
+        return code;
+    }
+    enum assay_err err = lacks_database(folder)
+                             ? store_fresh_open(folder, &fresh, &fault)
+                             : ASSAY_E_EXISTS;
+    if (err == ASSAY_OK) {
+        code = fill_ledger(folder, fresh, job);
+    } else if (err == ASSAY_E_EXISTS) {
+        code = add_to_ledger(context, job);
+    } else {
+        (void)cli_report_err(folder, err, &fault);
+    }
+    store_fresh_close(fresh);
+    free(folder);
+    return code;
 }
 
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    const char *path = cli_args_positional(args, 0);
-    enum cli_exit code = cli_context_open(context, STORE_WRITE);
-    int fd = STDIN_FILENO;
+    struct job job = {.path = cli_args_positional(args, 0),
+                      .fd = STDIN_FILENO,
+                      .now_s = context->now_s};
 
-    if (code != CLI_DONE) {
-        return code;
+    if (strcmp(job.path, "-") != 0) {
+        job.fd = open(job.path, O_RDONLY | O_CLOEXEC);
     }
-    if (strcmp(path, "-") != 0) {
-        fd = open(path, O_RDONLY | O_CLOEXEC);
-    }
-    if (fd < 0) {
-        cli_report("%s cannot be opened: %s.", path, strerror(errno));
+    if (job.fd < 0) {
+        cli_report("%s cannot be opened: %s.", job.path, strerror(errno));
         return CLI_ENVIRONMENT;
     }
-    code = import(context, fd, path);
-    if (fd != STDIN_FILENO) {
-        (void)close(fd);
+    enum cli_exit code = import(context, &job);
+    if (job.fd != STDIN_FILENO) {
+        (void)close(job.fd);
     }
     return code;
 }
@@ -142,7 +210,8 @@ const struct cli_command cli_cmd_import = {
     .options = options,
     .details =
         "Every record is checked first. Valid records are added; for each "
-        "refused record, a message gives the reason. - reads standard input.",
+        "refused record, a message gives the reason. - reads standard input. "
+        "If there is no ledger yet, one is created from the file.",
     .example = "assay import claim.assay",
     .run = run,
 };

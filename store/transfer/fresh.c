@@ -1,0 +1,96 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "fresh.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "../captures/capture_stage.h"
+#include "../captures/captures.h"
+#include "../making.h"
+
+struct store_fresh {
+    struct store_making making;
+    struct store_ledger *ledger;
+    enum assay_err err; /* Of moving the saved pages. */
+};
+
+/* One by one, since the folder may have pages of a ledger that was there. path
+ * is captures/BUCKET/FILE. */
+static bool move_page(void *context, const char *path, enum assay_err state)
+{
+    struct store_fresh *fresh = context;
+    const int top = fresh->making.folder;
+    char name[STORE_CAPTURE_FOLDER_LEN + 1] = "";
+    int captures = -1;
+    int bucket = -1;
+    enum assay_err err = state;
+
+    if (err == ASSAY_OK) {
+        memcpy(name, path + strlen("captures/"), STORE_CAPTURE_FOLDER_LEN);
+        err = store_files_folder(top, "captures", true, &captures);
+    }
+    if (err == ASSAY_OK) {
+        err = store_files_folder(captures, name, true, &bucket);
+    }
+    if (err == ASSAY_OK) {
+        err = renameat(fresh->ledger->dir_fd, path, top, path) == 0
+                  ? store_files_sync(bucket)
+                  : store_files_err(errno);
+    }
+    store_files_close(bucket);
+    store_files_close(captures);
+    fresh->err = err;
+    return err == ASSAY_OK;
+}
+
+enum assay_err store_fresh_open(const char *dir, struct store_fresh **fresh_out,
+                                struct assay_fault *fault_out)
+{
+    struct store_fresh *fresh = calloc(1, sizeof(*fresh));
+    enum assay_err err =
+        fresh == NULL ? ASSAY_E_NOMEM
+                      : store_making_begin(dir, &fresh->making, fault_out);
+
+    if (err != ASSAY_OK) {
+        free(fresh);
+        return err;
+    }
+    err = store_ledger_init(fresh->making.path, fault_out);
+    if (err == ASSAY_OK) {
+        err = store_ledger_open(fresh->making.path, STORE_WRITE, &fresh->ledger,
+                                fault_out);
+    }
+    if (err != ASSAY_OK) {
+        store_fresh_close(fresh);
+        return err;
+    }
+    *fresh_out = fresh;
+    return ASSAY_OK;
+}
+
+struct store_ledger *store_fresh_ledger(const struct store_fresh *fresh)
+{
+    return fresh->ledger;
+}
+
+enum assay_err store_fresh_place(struct store_fresh *fresh)
+{
+    enum assay_err err = store_captures_verify(fresh->ledger, move_page, fresh);
+
+    store_ledger_close(fresh->ledger);
+    fresh->ledger = NULL;
+    if (err == ASSAY_OK) {
+        err = fresh->err;
+    }
+    return err == ASSAY_OK ? store_making_place(&fresh->making) : err;
+}
+
+void store_fresh_close(struct store_fresh *fresh)
+{
+    if (fresh != NULL) {
+        store_ledger_close(fresh->ledger);
+        store_making_end(&fresh->making);
+        free(fresh);
+    }
+}
