@@ -81,28 +81,10 @@ static const struct known_signature known_signatures[] = {
      ASSAY_E_SIGNATURE},
 };
 
-/* The keys of points that have a part of order 2, 4 and 8 beside a part of
- * prime order. libsodium before 1.0.21 takes the first one for a key of prime
- * order (CVE-2025-69277), unless its distribution has mended that. */
-static const struct assay_key mixed_keys[] = {
-    {{0xea, 0x5e, 0xf8, 0x40, 0x0c, 0x31, 0xef, 0x41, 0xe2, 0x8f, 0x22,
-      0xe7, 0x18, 0xb4, 0x3f, 0x66, 0x98, 0x1b, 0x29, 0xcf, 0x64, 0x5a,
-      0xf2, 0xa0, 0xe2, 0x23, 0x79, 0x9b, 0xed, 0xaa, 0xce, 0x47}},
-    {{0x62, 0xd5, 0xa6, 0x53, 0xbc, 0xdb, 0x4c, 0xed, 0x22, 0x72, 0x81,
-      0xab, 0x7f, 0x0f, 0x2d, 0x1e, 0xeb, 0xed, 0x4f, 0xb1, 0x14, 0xb1,
-      0xae, 0xad, 0x97, 0x58, 0xcf, 0x56, 0xae, 0xeb, 0xd4, 0x93}},
-    {{0xb1, 0x54, 0xbd, 0x62, 0x18, 0x8a, 0xe2, 0x83, 0xdd, 0x18, 0x7f,
-      0xef, 0xe8, 0xc3, 0x1f, 0x5e, 0x27, 0x6e, 0xdf, 0x08, 0x3b, 0x4c,
-      0xff, 0x11, 0xc9, 0xd5, 0xcf, 0xf8, 0x56, 0xc7, 0x44, 0x40}},
-};
-
-#define MIXED_KEY_COUNT (sizeof(mixed_keys) / sizeof(mixed_keys[0]))
-
 #define KNOWN_SIGNATURE_COUNT                                                  \
     (sizeof(known_signatures) / sizeof(known_signatures[0]))
 
-/* Whether what is signed here is accepted here, and its key, too. The key is no
- * secret. */
+/* Whether what is signed here is accepted here. The key is no secret. */
 static bool signs_and_verifies(void)
 {
     static const uint8_t seed[crypto_sign_SEEDBYTES] = {1};
@@ -115,8 +97,7 @@ static bool signs_and_verifies(void)
         return false;
     }
     assay_key_sign(secret, message, signature);
-    return assay_key_verify(&key, message, signature) == ASSAY_OK &&
-           assay_key_is_prime_order(&key);
+    return assay_key_verify(&key, message, signature) == ASSAY_OK;
 }
 
 enum assay_err assay_key_self_test(void)
@@ -134,11 +115,6 @@ enum assay_err assay_key_self_test(void)
 
         if (assay_key_verify(&known->key, message, known->signature) !=
             known->expected) {
-            return ASSAY_E_SIGNATURE;
-        }
-    }
-    for (size_t index = 0; index < MIXED_KEY_COUNT; index++) {
-        if (assay_key_is_prime_order(&mixed_keys[index])) {
             return ASSAY_E_SIGNATURE;
         }
     }

@@ -18,8 +18,8 @@
 
 /*
  * Signs an honest message and checks it, then refuses a published signature
- * whose R has a small-order part, a non-canonical S, a small-order key, a
- * small-order R, and keys with a part of small order as grants.
+ * whose R has a small-order part, a non-canonical S, a small-order key and a
+ * small-order R.
  * Also initialises libsodium. Returns ASSAY_OK or ASSAY_E_SIGNATURE: the
  * program must then stop.
  */
