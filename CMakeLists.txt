@@ -32,6 +32,10 @@ if(ASSAY_TESTS OR ASSAY_BENCH OR ASSAY_FUZZ)
   add_subdirectory(tests)
 endif()
 
+# Help texts refer to these pages, and the pages to each other.
+install(FILES README.md CONTRIBUTING.md TYPE DOC COMPONENT programs)
+install(DIRECTORY docs TYPE DOC COMPONENT programs)
+
 include(AssayExport)
 if(PROJECT_IS_TOP_LEVEL)
   include(AssayPackage)
