@@ -12,7 +12,7 @@ assay_test(NAME check_records SOURCES test_check_records.c
   LIBS assay_test_ledgers LABELS tsan)
 assay_test(NAME chain SOURCES test_chain.c LIBS assay_test_ledgers)
 assay_test(NAME chain_pages SOURCES test_chain_pages.c LIBS assay_test_ledgers
-  LABELS slow TIMEOUT 900)
+  TIMEOUT 900)
 assay_test(NAME chain_places SOURCES test_chain_places.c
   LIBS assay_test_ledgers)
 assay_test(NAME drop SOURCES test_drop.c LIBS assay_test_ledgers TIMEOUT 120)
