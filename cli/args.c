@@ -266,7 +266,8 @@ bool cli_args_parse(const struct cli_command *command, int argc, char **argv,
             }
         } else if (!options_ended && argv[i][0] == '-' && argv[i][1] != '\0' &&
                    strcmp(argv[i], "-o") != 0) {
-            cli_report("unknown option %s. Options begin with two dashes.",
+            cli_report("unknown option %s. Options begin with two dashes, as "
+                       "in --help.",
                        argv[i]);
             return false;
         } else if (!options_ended && strcmp(argv[i], "-o") == 0) {

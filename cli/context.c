@@ -124,9 +124,10 @@ static enum cli_exit check_kind(struct store_view *view, const char *text,
         return cli_report_err(text, err, NULL);
     }
     if (kind != 0 && row.record.payload.kind != kind) {
-        cli_report("%s is a %s, but a %s is needed here.", text,
+        cli_report("%s is a %s, but a %s is needed here. See: assay %s", text,
                    assay_kind_name(row.record.payload.kind),
-                   kind == ASSAY_KIND_FOUND ? "team" : assay_kind_name(kind));
+                   kind == ASSAY_KIND_FOUND ? "team" : assay_kind_name(kind),
+                   cli_hint_list(kind));
         return CLI_USAGE;
     }
     return CLI_DONE;

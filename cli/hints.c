@@ -42,9 +42,31 @@ static const struct hint other_hints[] = {
     {"captures", "To list captures: assay list captures"},
     {"teams", "To list teams: assay team list"},
     {"keys", "To list keys: assay key list"},
-    {"save archive fetch", "To save a copy of a page: assay capture FILE"},
+    {"save archive fetch", "To save a copy of a page: assay capture URL"},
+    {"add new create",
+     "To add a claim: assay claim add. For other things, see: assay help"},
     {"start serve node daemon", "To run a node: assayd"},
     {"version", "To see the version: assay --version"},
+};
+
+/* Second words that people try in a group of commands. */
+static const struct {
+    const char *groups;
+    struct hint hint;
+} group_hints[] = {
+    {"claim", {"list ls all", "To list claims: assay list claims"}},
+    {"source", {"list ls all", "To list sources: assay list sources"}},
+    {"verdict", {"list ls all", "To list verdicts: assay list verdicts"}},
+    {"claim", {"show", "To show a claim with its verdicts: assay chain CLAIM"}},
+    {"source verdict", {"show", "To show a record: assay show RECORD"}},
+    {"key", {"add create generate", "To create a key: assay key new"}},
+    {"key team",
+     {"delete remove revoke",
+      "To remove a member or a key from your team: assay team revoke KEY"}},
+    {"team", {"create new init", "To create a team: assay team found"}},
+    {"team", {"add invite join", "To add a member: assay team member KEY"}},
+    {"team", {"edit rename", "To change a team: assay team profile"}},
+    {"peer", {"list ls show", "To list peers: assay peers"}},
 };
 
 /* Whether a word is among others that blanks separate. */
@@ -80,47 +102,21 @@ static const char *advice_on_record(const char *word)
                      sizeof(record_hints) / sizeof(record_hints[0]));
 }
 
-/* The kind of record that a group of commands is about; 0: none. */
-static uint64_t kind_of_group(const char *name)
+static const char *advice_in_group(const char *name, const char *sub)
 {
-    static const uint64_t kinds[] = {ASSAY_KIND_CLAIM, ASSAY_KIND_SOURCE,
-                                     ASSAY_KIND_VERDICT};
-
-    for (size_t i = 0; i < sizeof(kinds) / sizeof(kinds[0]); i++) {
-        if (strcmp(name, assay_kind_name(kinds[i])) == 0) {
-            return kinds[i];
+    for (size_t i = 0; i < sizeof(group_hints) / sizeof(group_hints[0]); i++) {
+        if (is_among(name, group_hints[i].groups) &&
+            is_among(sub, group_hints[i].hint.words)) {
+            return group_hints[i].hint.advice;
         }
     }
-    return 0;
+    return is_among(name, "claim source verdict") ? advice_on_record(sub)
+                                                  : NULL;
 }
 
-/* "team" alone, or with a word that no command of the group has. */
-static void report_group(const char *name, const char *sub)
-{
-    const uint64_t kind = kind_of_group(name);
-    const char *advice = NULL;
-
-    if (sub == NULL || sub[0] == '-') {
-        cli_report("\"%s\" needs another word after it. See: assay help %s",
-                   name, name);
-        return;
-    }
-    if (kind != 0 && is_among(sub, "list ls show all")) {
-        cli_report("there is no command \"%s %s\". To list %ss: assay %s", name,
-                   sub, name, cli_hint_list(kind));
-        return;
-    }
-    advice = kind == 0 ? NULL : advice_on_record(sub);
-    if (advice != NULL) {
-        cli_report("there is no command \"%s %s\". %s", name, sub, advice);
-    } else {
-        cli_report("there is no command \"%s %s\". See: assay help %s", name,
-                   sub, name);
-    }
-}
-
-/* The command whose name was probably meant; NULL where none is near. */
-static const char *nearest_command(const char *name)
+/* The word that was probably meant: a command's first word or, with a group,
+ * the second word of one of its commands. NULL where none is near. */
+static const char *nearest_word(const char *group, const char *typed)
 {
     size_t count = 0;
     const struct cli_command *const *all = cli_commands(&count);
@@ -128,19 +124,46 @@ static const char *nearest_command(const char *name)
     size_t best = CLI_NO_SLIP;
 
     for (size_t i = 0; i < count; i++) {
-        size_t distance = cli_options_slip(name, all[i]->name);
+        const char *word = group == NULL ? all[i]->name : all[i]->sub;
 
+        if (word == NULL ||
+            (group != NULL && strcmp(group, all[i]->name) != 0)) {
+            continue;
+        }
+        size_t distance = cli_options_slip(typed, word);
         if (distance < best) {
             best = distance;
-            nearest = all[i]->name;
+            nearest = word;
         }
     }
     return nearest;
 }
 
+/* "team" alone, or with a word that no command of the group has. */
+static void report_group(const char *name, const char *sub)
+{
+    if (sub == NULL || sub[0] == '-') {
+        cli_report("\"%s\" needs another word after it. See: assay help %s",
+                   name, name);
+        return;
+    }
+    const char *advice = advice_in_group(name, sub);
+    const char *nearest = nearest_word(name, sub);
+
+    if (advice != NULL) {
+        cli_report("there is no command \"%s %s\". %s", name, sub, advice);
+    } else if (nearest != NULL) {
+        cli_report("there is no command \"%s %s\". Did you mean \"%s %s\"?",
+                   name, sub, name, nearest);
+    } else {
+        cli_report("there is no command \"%s %s\". See: assay help %s", name,
+                   sub, name);
+    }
+}
+
 enum cli_exit cli_hint_command(const char *name, const char *sub)
 {
-    const char *nearest = nearest_command(name);
+    const char *nearest = nearest_word(NULL, name);
     const char *advice = advice_on_record(name);
 
     if (advice == NULL) {
@@ -196,8 +219,8 @@ static void report_address(const char *url, uint64_t kind)
 {
     if (kind == ASSAY_KIND_CAPTURE) {
         cli_report("%s is a web address, and an id is needed here. To cite the "
-                   "page without a saved copy, use --url. To store a copy that "
-                   "you saved: assay capture FILE --url %s",
+                   "page without a saved copy, use --url. To save the page and "
+                   "get its id: assay capture %s",
                    url, url);
     } else {
         cli_report("%s is a web address, and an id is needed here. To see ids: "

@@ -88,7 +88,7 @@ static enum cli_exit run(struct cli_context *context,
 }
 
 static const struct cli_option options[] = {
-    {"after", "LSN", "start after this record (0: with the first)", false,
+    {"after", "N", "start after record number N (0: with the first)", false,
      false},
     CLI_CLIENT_OPTION,
     {0}};

@@ -130,7 +130,7 @@ static void put_target(struct cli_term *term, struct store_view *view,
     if (store_view_by_id(view, id, &row) != ASSAY_OK) {
         cli_id_short(ASSAY_ID_RECORD, id->hash, 0, text);
         cli_put(term, CLI_PLAIN, text);
-        cli_put(term, CLI_WARN, " (not held here)");
+        cli_put(term, CLI_WARN, " (missing here)");
         return;
     }
     const char *word = word_of(&row.record);

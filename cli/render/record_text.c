@@ -31,7 +31,7 @@ static void put_id_of(struct cli_term *term, struct store_view *view,
         put_id(term, assay_id_type_of_kind(row.record.payload.kind), id->hash);
     } else {
         put_id(term, ASSAY_ID_RECORD, id->hash);
-        cli_put(term, CLI_WARN, " (not held here)");
+        cli_put(term, CLI_WARN, " (missing here)");
     }
 }
 

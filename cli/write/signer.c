@@ -134,7 +134,8 @@ static enum cli_exit judge(const struct search *search, const char *team)
         cli_report(
             "no key here can %s%s%s. To create a team: assay team found --name "
             "NAME. If you belong to a team already, import your key: assay key "
-            "import FILE. To see who can sign: assay team show TEAM",
+            "import FILE. To replace a lost root key: assay team rotate. To "
+            "see who can sign: assay team show TEAM",
             search->needs_root ? "sign with the root key" : "sign",
             team == NULL ? " for a team" : " for ", team == NULL ? "" : team);
         return CLI_REFUSED;

@@ -44,7 +44,7 @@ static const struct node_config_key keys[] = {
      true, AT(allow), 0, 0, NULL},
     {"network", "active-view", NODE_CONFIG_NUMBER, "N", "8",
      "The most neighbours to have besides the peers above (1 to 48). The node "
-     "finds them through other nodes, and remembers the rest as a reserve.",
+     "finds them through other nodes, and remembers the rest as a reserve. If all nodes set 5 or less, a few may find only one neighbour.",
      false, AT(active_view), 1, 48, NULL},
     {"network", "connections", NODE_CONFIG_NUMBER, "N", "256",
      "The most connections at the same time. If there are more, the node first"

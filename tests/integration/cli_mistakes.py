@@ -46,6 +46,9 @@ def a_word_for_another_command_leads_there(folder, start):
             ("claim list", "assay list claims"),
             ("source list", "assay list sources"),
             ("claim delete", "assay retract"),
+            ("claim show", "assay chain"), ("add claim", "assay claim add"),
+            ("team create", "assay team found"), ("peer list", "assay peers"),
+            ("team add", "assay team member"), ("key create", "assay key new"),
             ("help undo", "assay retract")):
         said = desk.message(*words.split())
         check(command in said, f"{words}: {said}")
@@ -54,8 +57,9 @@ def a_word_for_another_command_leads_there(folder, start):
 def a_misspelt_command_is_recognised(folder, start):
     desk = Desk(folder)
     for typed, meant in (("exprot", "export"), ("vrify", "verify"),
-                         ("cliam", "claim"), ("lst", "list")):
-        said = desk.message(typed)
+                         ("cliam", "claim"), ("lst", "list"),
+                         ("team mebmer", "team member")):
+        said = desk.message(*typed.split())
         check(f'Did you mean "{meant}"?' in said, said)
     for typed in ("foo", "xyz", "--foo", "--os"):
         said = desk.message(typed)
@@ -92,6 +96,7 @@ def a_lost_key_is_brought_back(folder, start):
     check("assay key import" in desk.message("key", "show", code=4), "no key")
     desk.message("key", "new", "--name", "new", "--no-passphrase", code=0)
     check("assay key import" in desk.message(*add, code=3), "another key")
+    check("assay team rotate" in desk.message(*add, code=3), "without a copy")
     check("assay key import" in desk.message(*add, "--as", "desk", code=1),
           "a key by name")
 
