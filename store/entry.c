@@ -243,8 +243,11 @@ static int move_back(MDB_cursor *cursor, MDB_val *key, MDB_val *val)
     return code == 0 ? mdb_cursor_get(cursor, key, val, MDB_LAST_DUP) : code;
 }
 
-enum assay_err store_index_seek_back(struct store_view *view,
-                                     struct store_entry *entry)
+typedef int (*move_fn)(MDB_cursor *cursor, MDB_val *key, MDB_val *val);
+
+/* Replaces an entry by the one to which a cursor moves from it. */
+static enum assay_err take_moved(struct store_view *view,
+                                 struct store_entry *entry, move_fn move)
 {
     MDB_val key = store_val(entry->key, entry->key_len);
     MDB_val val = store_val(entry->value, entry->value_len);
@@ -252,7 +255,7 @@ enum assay_err store_index_seek_back(struct store_view *view,
     int code = take_cursor(view, entry->table, &cursor);
 
     if (code == 0) {
-        code = move_back(cursor, &key, &val);
+        code = move(cursor, &key, &val);
     }
     enum assay_err err = store_err_from_mdb(code);
     if (err == ASSAY_OK) {
@@ -260,6 +263,12 @@ enum assay_err store_index_seek_back(struct store_view *view,
     }
     drop_cursor(view, cursor);
     return err;
+}
+
+enum assay_err store_index_seek_back(struct store_view *view,
+                                     struct store_entry *entry)
+{
+    return take_moved(view, entry, move_back);
 }
 
 /* Puts a cursor on the first entry of any key that is not below both. */
@@ -292,20 +301,7 @@ static int move_on(MDB_cursor *cursor, MDB_val *key, MDB_val *val)
 enum assay_err store_index_walk(struct store_view *view,
                                 struct store_entry *entry)
 {
-    MDB_val key = store_val(entry->key, entry->key_len);
-    MDB_val val = store_val(entry->value, entry->value_len);
-    MDB_cursor *cursor = NULL;
-    int code = take_cursor(view, entry->table, &cursor);
-
-    if (code == 0) {
-        code = move_on(cursor, &key, &val);
-    }
-    enum assay_err err = store_err_from_mdb(code);
-    if (err == ASSAY_OK) {
-        err = take(entry, &key, &val);
-    }
-    drop_cursor(view, cursor);
-    return err;
+    return take_moved(view, entry, move_on);
 }
 
 enum assay_err store_index_has(struct store_view *view,

@@ -24,8 +24,10 @@ static size_t add_named(struct assay_id *ids, size_t count,
     return count + 1;
 }
 
-size_t store_index_named(const struct assay_record *record,
-                         struct assay_id *ids_out)
+/* The ids that a record names, each once: about, a revoke's grant, and the
+ * auth of a rotate or profile. ids_out has room for ASSAY_LIST_MAX + 1. */
+static size_t named_ids(const struct assay_record *record,
+                        struct assay_id *ids_out)
 {
     const struct assay_payload *payload = &record->payload;
     size_t count = 0;
@@ -121,7 +123,7 @@ static enum assay_err each_named(struct store_view *view,
                                  void *context)
 {
     struct assay_id ids[ASSAY_LIST_MAX + 1];
-    size_t count = store_index_named(&row->record, ids);
+    size_t count = named_ids(&row->record, ids);
     uint64_t kind = row->record.payload.kind;
     enum assay_err err = ASSAY_OK;
 

@@ -32,9 +32,4 @@ enum assay_err store_index_each_of_body(
     enum assay_err (*visit)(void *context, const struct store_entry *entry),
     void *context);
 
-/* The ids that a record names, each once: about, a revoke's grant, and the
- * auth of a rotate or profile. ids_out has room for ASSAY_LIST_MAX + 1. */
-size_t store_index_named(const struct assay_record *record,
-                         struct assay_id *ids_out);
-
 #endif

@@ -17,9 +17,4 @@
 /* The size of an item where a key is a list; else 0. */
 size_t node_config_item_size(const struct node_config_key *key);
 
-/* Says in the fault's text that a value breaks a rule; ASSAY_E_MALFORMED. */
-ASSAY_MUST_CHECK
-enum assay_err node_config_refuse(struct node_config_fault *fault_out,
-                                  struct assay_bytes value, const char *rule);
-
 #endif

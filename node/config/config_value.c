@@ -13,8 +13,9 @@
 /* Items that a list has room for at first; a power of two. */
 #define LIST_ROOM_MIN 8
 
-enum assay_err node_config_refuse(struct node_config_fault *fault_out,
-                                  struct assay_bytes value, const char *rule)
+/* Says in the fault's text that a value breaks a rule; ASSAY_E_MALFORMED. */
+static enum assay_err refuse(struct node_config_fault *fault_out,
+                             struct assay_bytes value, const char *rule)
 {
     int len = (int)(value.len < SHOWN_MAX ? value.len : SHOWN_MAX);
     const char *shown = value.len == 0 ? "" : (const char *)value.data;
@@ -111,7 +112,7 @@ static enum assay_err set_number(const struct node_config_key *key,
                                                  : read_number(text, &number);
 
     if (!is_read) {
-        return node_config_refuse(
+        return refuse(
             fault_out, text,
             key->kind == NODE_CONFIG_SIZE
                 ? "must be a number of bytes, such as 512K, 64M or 10G"
@@ -123,7 +124,7 @@ static enum assay_err set_number(const struct node_config_key *key,
         (void)snprintf(rule, sizeof(rule),
                        "must be from %" PRIu64 " to %" PRIu64, key->min,
                        key->max);
-        return node_config_refuse(fault_out, text, rule);
+        return refuse(fault_out, text, rule);
     }
     *field = number;
     return ASSAY_OK;
@@ -146,14 +147,14 @@ static enum assay_err set_word(const struct node_config_key *key,
         ASSAY_CHECK(added > 0 && (size_t)added < sizeof(rule) - len);
         len += (size_t)added;
     }
-    return node_config_refuse(fault_out, text, rule);
+    return refuse(fault_out, text, rule);
 }
 
 static enum assay_err set_path(struct assay_bytes text, char *field, size_t cap,
                                struct node_config_fault *fault_out)
 {
     if (text.len >= cap) {
-        return node_config_refuse(fault_out, text, "is too long a path");
+        return refuse(fault_out, text, "is too long a path");
     }
     memset(field, 0, cap);
     if (text.len > 0) {
@@ -186,8 +187,8 @@ static enum assay_err set_accept(struct node_config *config,
         config->vouched_steps = steps;
         return ASSAY_OK;
     }
-    return node_config_refuse(fault_out, text,
-                              "must be trusted, vouched:N (1 to 8) or open");
+    return refuse(fault_out, text,
+                  "must be trusted, vouched:N (1 to 8) or open");
 }
 
 size_t node_config_item_size(const struct node_config_key *key)
@@ -256,9 +257,9 @@ static enum assay_err add_word(struct node_config *config,
     } item;
 
     if (list->count >= NODE_CONFIG_LIST_MAX) {
-        return node_config_refuse(
+        return refuse(
             fault_out, word,
-            "is too much: a list can have at most 10,000 entries");
+            "is one too many: a list can have at most 10,000 entries");
     }
     if (key->kind == NODE_CONFIG_ALLOW && is_word(word, "open")) {
         config->allow_all = true;
@@ -274,7 +275,7 @@ static enum assay_err add_word(struct node_config *config,
         err = node_id_parse(word, &item.key, &fault);
     }
     return err == ASSAY_OK ? append(list, &item, node_config_item_size(key))
-                           : node_config_refuse(fault_out, word, fault.rule);
+                           : refuse(fault_out, word, fault.rule);
 }
 
 static enum assay_err set_list(struct node_config *config,

@@ -37,7 +37,7 @@ bool assay_membership_dial(struct assay_membership_run *run,
 static void fill(struct assay_membership_run *run)
 {
     struct assay_membership *membership = run->membership;
-    size_t have = assay_link_hope_count(membership);
+    size_t have = assay_links_expected(membership);
 
     for (size_t i = 0; i < membership->static_count; i++) {
         const struct assay_static *named = &membership->statics[i];
@@ -115,7 +115,7 @@ static void take_connection(struct assay_membership_run *run,
     link->is_dialled = event->is_dialled;
     link->is_needed = link->is_needed || was_active;
     if (event->is_dialled) {
-        assay_address_is_well(run->membership, &link->address->key);
+        assay_address_worked(run->membership, &link->address->key);
         ask(run, link);
     } else {
         assay_link_move(run, link, ASSAY_LINK_OPEN, ASSAY_ANSWER_MS);
@@ -399,7 +399,7 @@ static uint64_t next_deadline(const struct assay_membership *membership)
     if (rest_ms < next_ms) {
         next_ms = rest_ms;
     }
-    if (assay_link_hope_count(membership) < membership->active_target) {
+    if (assay_links_expected(membership) < membership->active_target) {
         rest_ms = assay_passive_next_ms(membership);
     }
     return rest_ms < next_ms ? rest_ms : next_ms;

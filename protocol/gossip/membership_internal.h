@@ -145,7 +145,7 @@ static inline size_t assay_link_count(const struct assay_membership *membership,
 /* Neighbours, and those who may become some: dials, and requests that are not
  * answered yet. */
 static inline size_t
-assay_link_hope_count(const struct assay_membership *membership)
+assay_links_expected(const struct assay_membership *membership)
 {
     return assay_link_count(membership, ASSAY_LINK_ACTIVE) +
            assay_link_count(membership, ASSAY_LINK_DIALLING) +
@@ -210,8 +210,6 @@ uint64_t assay_membership_tag(const struct assay_membership *membership,
 
 struct assay_static *assay_static_find(struct assay_membership *membership,
                                        const struct assay_key *key);
-struct assay_passive *assay_passive_find(struct assay_membership *membership,
-                                         const struct assay_key *key);
 
 /* Nodes that are not to be dialled. */
 bool assay_address_is_parted(const struct assay_membership *membership,
@@ -246,8 +244,8 @@ void assay_address_rest(struct assay_membership_run *run,
                         const struct assay_peer *address, uint64_t rest_ms);
 void assay_address_failed(struct assay_membership_run *run,
                           const struct assay_peer *address);
-void assay_address_is_well(struct assay_membership *membership,
-                           const struct assay_key *key);
+void assay_address_worked(struct assay_membership *membership,
+                          const struct assay_key *key);
 
 /* Up to count addresses at random, without one key. */
 size_t assay_passive_sample(struct assay_membership *membership,

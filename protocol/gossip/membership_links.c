@@ -51,10 +51,9 @@ static void set_state(struct assay_membership *membership,
     link->state = (uint8_t)state;
 }
 
-/* A place for one more link. Where none is free, the one that came by itself,
- * is nobody's whom the operator has named, and has not said for longest what
- * it wants, is kept in mind no longer, as when its time is over. Else some
- * dozens of strangers who say nothing would keep everybody else away. */
+/* A place for one more link. If none is free, drops the oldest unsolicited link
+ * that hasn't said what it wants, unless the operator named its node. Otherwise
+ * a few dozen silent strangers could lock everyone out. */
 static struct assay_link *take_place(struct assay_membership_run *run)
 {
     struct assay_membership *membership = run->membership;

@@ -33,8 +33,8 @@ struct assay_static *assay_static_find(struct assay_membership *membership,
     return NULL;
 }
 
-struct assay_passive *assay_passive_find(struct assay_membership *membership,
-                                         const struct assay_key *key)
+static struct assay_passive *find_passive(struct assay_membership *membership,
+                                          const struct assay_key *key)
 {
     uint64_t tag = assay_membership_tag(membership, key);
 
@@ -62,7 +62,7 @@ static void remove_at(struct assay_membership *membership, size_t index)
 void assay_passive_remove(struct assay_membership *membership,
                           const struct assay_key *key)
 {
-    const struct assay_passive *passive = assay_passive_find(membership, key);
+    const struct assay_passive *passive = find_passive(membership, key);
 
     if (passive != NULL) {
         remove_at(membership, (size_t)(passive - membership->passive));
@@ -208,7 +208,7 @@ void assay_passive_add(struct assay_membership_run *run,
         (source != 0 && is_forgotten(run, &address->key))) {
         return;
     }
-    passive = assay_passive_find(membership, &address->key);
+    passive = find_passive(membership, &address->key);
     if (passive != NULL) {
         /* Hearsay does not change what is known. */
         if (source == 0) {
@@ -263,7 +263,7 @@ void assay_address_rest(struct assay_membership_run *run,
         return;
     }
     assay_passive_add(run, address, 0, NULL);
-    passive = assay_passive_find(membership, &address->key);
+    passive = find_passive(membership, &address->key);
     if (passive != NULL) {
         passive->rest_until_ms = until_ms;
     }
@@ -312,7 +312,7 @@ void assay_address_failed(struct assay_membership_run *run,
             run->now_ms + rest_after(membership, named->failures);
         return;
     }
-    passive = assay_passive_find(membership, &address->key);
+    passive = find_passive(membership, &address->key);
     if (passive == NULL) {
         return;
     }
@@ -326,11 +326,11 @@ void assay_address_failed(struct assay_membership_run *run,
         run->now_ms + rest_after(membership, passive->failures);
 }
 
-void assay_address_is_well(struct assay_membership *membership,
-                           const struct assay_key *key)
+void assay_address_worked(struct assay_membership *membership,
+                          const struct assay_key *key)
 {
     struct assay_static *named = assay_static_find(membership, key);
-    struct assay_passive *passive = assay_passive_find(membership, key);
+    struct assay_passive *passive = find_passive(membership, key);
 
     if (named != NULL) {
         named->failures = 0;

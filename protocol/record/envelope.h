@@ -34,7 +34,6 @@
 #define ASSAY_PROTECTED_ITEM_SIZE (2 + ASSAY_PROTECTED_SIZE)
 #define ASSAY_PAYLOAD_ITEM_AT                                                  \
     (ASSAY_PROTECTED_ITEM_AT + ASSAY_PROTECTED_ITEM_SIZE + 1)
-#define ASSAY_SIGNATURE_ITEM_SIZE (2 + ASSAY_SIGNATURE_SIZE)
 
 /* Sig_structure adds 20 bytes to parts of an envelope; here with room. */
 #define ASSAY_SIG_STRUCTURE_MAX (ASSAY_RECORD_MAX + 32)

@@ -97,7 +97,6 @@ struct assay_reconcile_slice {
     size_t ask_count;
     size_t ask_room;
     size_t ask_at;                            /* The next to be produced. */
-    uint64_t ask_place;                       /* The smallest that may come. */
     size_t forked[ASSAY_RECONCILE_FORKS_MAX]; /* Logs of part to ask about;
                                                  roots first. */
     size_t forked_count;
