@@ -208,6 +208,9 @@ void cli_difference_write(struct assay_bytes quote, struct assay_bytes passage,
         write_line("You gave:     ", &sides[0],
                    (struct cli_span){0, sides[0].count}, out);
         write_line("\nThe page has: ", &sides[1], best, out);
+        if (table[sides[0].count * (sides[1].count + 1) + best.end] == 0) {
+            assay_buffer_add(out, assay_bytes_of("\nOnly a space differs."));
+        }
     }
     free(table);
     free(sides);

@@ -109,8 +109,8 @@ void cli_fold(struct cli_folded *folded, struct assay_bytes original)
             space = begin;
         } else if (!is_invisible(first)) {
             /* Chinese and Thai lines are wrapped where there is no space. */
-            if (space > 0 && last != 0 &&
-                !(cli_is_unspaced(last) && cli_is_unspaced(first))) {
+            if (space > 0 && last != 0 && !cli_is_unspaced(last) &&
+                !cli_is_unspaced(first)) {
                 add(folded, assay_bytes_of(" "), space);
             }
             pos = cli_letter_end(original, begin);

@@ -66,6 +66,7 @@ def the_pages_own_words_are_signed(folder, _start):
          "“We’ve cut burglaries by 12\xa0% in 2021–23,” the oﬃce"),
         ("burgomaster said at the CAFE\u0301", "bur\xadgo\u200bmaster said at the café"),
         ("today. Bob", "today.\nBob"),
+        ("§市长", "§\n市长"),
         ("犯罪率下降", "犯罪率 下降"),
         ("الجريمة هذا", "الجريمة\u200f هذا"),
         ("กรรมลดลง", "กรรม\u200bลดลง"),
@@ -88,6 +89,7 @@ def a_difference_is_refused_and_marked(folder, _start):
     desk.quote("cut burglaries by 13 % in", code=3, says=[
         "You gave:     cut burglaries by [13] % in\n"
         "The page has: cut burglaries by [12] % in\n"])
+    desk.quote("cut burglaries by 12% in", code=3, says=["Only a space"])
     desk.quote("said at the cafe", code=3, says=["at the [café]"])
     desk.quote("It is 102 m wide", code=3, says=["[102]"])
     desk.quote("Few cases are not open. Nobody", code=3, says=["are [not] open"])
