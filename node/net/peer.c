@@ -103,7 +103,7 @@ void node_peer_wake(struct node_peer *peer)
 enum assay_err node_peer_new(const struct node_peer_config *config,
                              struct node_peer **peer_out)
 {
-    struct node_peer *peer = calloc(1, sizeof(*peer));
+    struct node_peer *peer = malloc(sizeof(*peer));
     uint8_t ephemeral[ASSAY_NOISE_KEY_SIZE];
     struct assay_channel_config channel = {.is_initiator = config->is_dialled,
                                            .own = config->own,
@@ -114,6 +114,7 @@ enum assay_err node_peer_new(const struct node_peer_config *config,
     if (peer == NULL) {
         return ASSAY_E_NOMEM;
     }
+    memset(peer, 0, offsetof(struct node_peer, in));
     node_random(ephemeral, sizeof(ephemeral));
     err = assay_channel_new(&channel, &peer->channel);
     sodium_memzero(ephemeral, sizeof(ephemeral));

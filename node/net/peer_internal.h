@@ -41,10 +41,11 @@ struct node_peer {
     size_t in_pos; /* What lies before was taken. */
     size_t in_len;
     size_t out_len;
-    uint8_t in[NODE_PEER_BUFFER];
-    uint8_t out[NODE_PEER_BUFFER];
     uint8_t *space; /* For a message, in or out; borrowed. */
     struct assay_session_events events;
+    /* Last and not cleared, so that they take no memory until they are used. */
+    uint8_t in[NODE_PEER_BUFFER];
+    uint8_t out[NODE_PEER_BUFFER];
 };
 
 /* --- peer_in.c */
