@@ -109,17 +109,21 @@ static struct tree get_tree(const uint8_t *at)
                          get_u64(at + TREE_ROOT_AT)};
 }
 
+/* A failing disk may deliver a page at a later try. */
+#define RETRIES_MAX 2
+
 /* False where the file ends before, or the disk cannot read it. */
 static bool read_at(const struct store_reader *reader, uint64_t at,
                     uint8_t *out, size_t len)
 {
     size_t done = 0;
+    int retries = 0;
 
     while (done < len) {
         ssize_t got =
             pread(reader->fd, out + done, len - done, (off_t)(at + done));
 
-        if (got < 0 && errno == EINTR) {
+        if (got < 0 && (errno == EINTR || retries++ < RETRIES_MAX)) {
             continue;
         }
         if (got <= 0) {

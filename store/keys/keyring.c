@@ -164,7 +164,7 @@ static void show_unusable(const char *stem, size_t len,
     }
 }
 
-/* Fails only for a reason that is not the file's. */
+/* Fails only if the machine does: the key may be a good one. */
 static enum assay_err describe(int folder, const char *stem, size_t len,
                                struct store_key_info *info_out)
 {
@@ -181,7 +181,9 @@ static enum assay_err describe(int folder, const char *stem, size_t len,
         *info_out = file->info;
     }
     store_keyfile_free(file);
-    return err == ASSAY_E_NOMEM || err == ASSAY_E_BUSY ? err : ASSAY_OK;
+    return err == ASSAY_E_NOMEM || err == ASSAY_E_BUSY || err == ASSAY_E_IO
+               ? err
+               : ASSAY_OK;
 }
 
 /* By name; what cannot be used comes last. */
