@@ -12,7 +12,7 @@ build="gcc libc6-dev cmake ninja-build pkg-config libsodium-dev nettle-dev
     liblmdb-dev libcbor-dev libjansson-dev libuv1-dev libinih-dev
     libmicrohttpd-dev libcurl4-openssl-dev zlib1g-dev libunistring-dev
     libidn2-dev uthash-dev scdoc"
-test="git binutils clang libclang-rt-dev llvm libcmocka-dev python3
+test="git make binutils clang libclang-rt-dev llvm libcmocka-dev python3
     python3-cbor2 python3-cryptography graphviz util-linux
     systemd systemd-container zsh poppler-utils"
 lint="git clang clang-format clang-tidy python3 python3-pyflakes
