@@ -16,6 +16,11 @@ target_compile_definitions(assay_options INTERFACE _POSIX_C_SOURCE=200809L)
 target_compile_options(assay_options INTERFACE
   "-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=")
 
+# Nobody replaces our functions at run time. Without this promise, gcc inlines no
+# public function in position-independent code.
+target_compile_options(assay_options INTERFACE
+  "$<$<NOT:$<CONFIG:Debug>>:-fno-semantic-interposition>")
+
 include(AssayWarnings)
 include(AssayHardening)
 include(AssaySanitizers)

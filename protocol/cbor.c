@@ -83,24 +83,6 @@ void assay_cbor_reader_init_at(struct assay_cbor_reader *reader,
     };
 }
 
-void assay_cbor_fail(struct assay_cbor_reader *reader, enum assay_err err,
-                     const char *rule)
-{
-    assay_cbor_fail_at(reader, reader->pos, err, rule);
-}
-
-void assay_cbor_fail_at(struct assay_cbor_reader *reader, size_t offset,
-                        enum assay_err err, const char *rule)
-{
-    ASSAY_CHECK(err != ASSAY_OK);
-    ASSAY_CHECK(offset <= reader->input.len);
-    if (reader->err == ASSAY_OK) {
-        reader->err = err;
-        reader->fault.offset = reader->base + offset;
-        reader->fault.rule = rule;
-    }
-}
-
 enum assay_err assay_cbor_reader_finish(struct assay_cbor_reader *reader,
                                         struct assay_fault *fault_out)
 {
@@ -114,14 +96,6 @@ enum assay_err assay_cbor_reader_finish(struct assay_cbor_reader *reader,
         *fault_out = reader->fault;
     }
     return reader->err;
-}
-
-enum assay_cbor_type assay_cbor_peek(const struct assay_cbor_reader *reader)
-{
-    if (reader->err != ASSAY_OK || assay_cbor_left(reader) == 0) {
-        return ASSAY_CBOR_NOTHING;
-    }
-    return assay_cbor_initial_type(reader->input.data[reader->pos]);
 }
 
 uint64_t assay_cbor_read_uint(struct assay_cbor_reader *reader)

@@ -222,7 +222,8 @@ static size_t shortest_head(uint64_t value)
     return value <= UINT32_MAX ? 1 + sizeof(uint32_t) : HEAD_SIZE_MAX;
 }
 
-enum assay_cbor_type assay_cbor_initial_type(uint8_t initial)
+/* The type that an initial byte announces. */
+static enum assay_cbor_type initial_type(uint8_t initial)
 {
     static const enum assay_cbor_type majors[] = {
         ASSAY_CBOR_UINT,  ASSAY_CBOR_NEGINT, ASSAY_CBOR_BYTES, ASSAY_CBOR_TEXT,
@@ -238,6 +239,32 @@ enum assay_cbor_type assay_cbor_initial_type(uint8_t initial)
         return info == INFO_NULL ? ASSAY_CBOR_NULL : ASSAY_CBOR_OTHER;
     }
     return info >= INFO_RESERVED ? ASSAY_CBOR_OTHER : majors[major];
+}
+
+enum assay_cbor_type assay_cbor_peek(const struct assay_cbor_reader *reader)
+{
+    if (reader->err != ASSAY_OK || assay_cbor_left(reader) == 0) {
+        return ASSAY_CBOR_NOTHING;
+    }
+    return initial_type(reader->input.data[reader->pos]);
+}
+
+void assay_cbor_fail(struct assay_cbor_reader *reader, enum assay_err err,
+                     const char *rule)
+{
+    assay_cbor_fail_at(reader, reader->pos, err, rule);
+}
+
+void assay_cbor_fail_at(struct assay_cbor_reader *reader, size_t offset,
+                        enum assay_err err, const char *rule)
+{
+    ASSAY_CHECK(err != ASSAY_OK);
+    ASSAY_CHECK(offset <= reader->input.len);
+    if (reader->err == ASSAY_OK) {
+        reader->err = err;
+        reader->fault.offset = reader->base + offset;
+        reader->fault.rule = rule;
+    }
 }
 
 /* Reads the argument of a head, which has the form of a plain number's, with
@@ -265,7 +292,13 @@ static size_t read_argument(const struct assay_cbor_reader *reader,
 static size_t decode(const struct assay_cbor_reader *reader,
                      struct assay_cbor_head *head)
 {
-    if (reader->input.data[reader->pos] >> MAJOR_SHIFT == MAJOR_TAG) {
+    uint8_t initial = reader->input.data[reader->pos];
+
+    if (initial <= ARGUMENT_IN_INITIAL) {
+        on_uint(head, initial); /* The most frequent item: the keys of maps. */
+        return 1;
+    }
+    if (initial >> MAJOR_SHIFT == MAJOR_TAG) {
         size_t size = read_argument(reader, head);
 
         head->type = ASSAY_CBOR_TAG;

@@ -23,9 +23,6 @@ static inline size_t assay_cbor_left(const struct assay_cbor_reader *reader)
     return reader->input.len - reader->pos;
 }
 
-/* The type that an initial byte announces. */
-enum assay_cbor_type assay_cbor_initial_type(uint8_t initial);
-
 /*
  * Reads a head of any type but ASSAY_CBOR_OTHER, and passes over the bytes of
  * a string. On failure the position stays and the reader has failed. A string
