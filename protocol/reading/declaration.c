@@ -69,6 +69,14 @@ const struct assay_charset *assay_declaration_find(struct assay_bytes page,
                                                    bool is_xml,
                                                    struct assay_buffer *scratch)
 {
+    int first = assay_ascii_at(page, 0);
+    int second = assay_ascii_at(page, 1);
+
+    /* Chromium saves a UTF-16 page in MHTML without a byte-order mark. */
+    if ((first == '<' && second == 0) || (first == 0 && second == '<')) {
+        return assay_charset_find(
+            assay_bytes_of(first == 0 ? "utf-16be" : "utf-16le"));
+    }
     const struct assay_charset *charset =
         is_xml
             ? NULL

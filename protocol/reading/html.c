@@ -47,6 +47,8 @@ static bool hides(struct reader *reader, const struct assay_html_token *token,
                !assay_html_attribute(token, "shadowmode", NULL);
     }
     return (groups & ASSAY_EL_UNSEEN) != 0 ||
+           (assay_ascii_is(token->data, "dialog") &&
+            !assay_html_attribute(token, "open", NULL)) ||
            assay_html_attribute(token, "hidden", NULL) ||
            (assay_html_attribute(token, "style", &reader->style) &&
             has_display_none(&reader->style));
@@ -55,7 +57,7 @@ static bool hides(struct reader *reader, const struct assay_html_token *token,
 static bool breaks_line(const struct assay_tag *tag)
 {
     return (tag->groups & (ASSAY_EL_BLOCK | ASSAY_EL_TABLE_PART)) != 0 ||
-           assay_ascii_is(tag->name, "br");
+           assay_ascii_is(tag->name, "br") || assay_ascii_is(tag->name, "text");
 }
 
 /* False where the text ends. */

@@ -49,13 +49,17 @@ function scan(bytes, setsState) {
 }
 
 function declared(bytes, format) {
+  if (format !== "html" && format !== "xhtml") {
+    return null;
+  }
+  if (bytes.startsWith("<\0") || bytes.startsWith("\0<")) {
+    return bytes[0] === "<" ? "utf-16le" : "utf-16be";
+  }
   let found = null;
   if (format === "html") {
     found = scan(bytes.slice(0, 1024), false) ?? scan(bytes, true);
   }
-  if (format === "html" || format === "xhtml") {
-    found ??= extract(/^<\?xml[^>]*/i.exec(bytes)?.[0] ?? "", "encoding");
-  }
+  found ??= extract(/^<\?xml[^>]*/i.exec(bytes)?.[0] ?? "", "encoding");
   return MEANT[found] ?? found;
 }
 

@@ -25,7 +25,7 @@ const ATTRIBUTES = [
 const FAMILIES = [
   ...ELEMENTS,
   ...["a b span p div button", "li ul ol dd dt dl address", "table tr td template",
-    "h1 h2 h6 p", `html body head option ${"x".repeat(70)}a ${"x".repeat(70)}b`,
+    "h1 h2 h6 dialog text", `html body head option ${"x".repeat(70)}a ${"x".repeat(70)}b`,
   ].map(words),
 ];
 
@@ -147,7 +147,8 @@ function damaged(bytes) {
     bytes.slice(0, at),
     bytes.slice(0, at) + maybe(anyByte()) + bytes.slice(at + 1),
     pick(["\xef\xbb\xbf", "\xfe\xff", "\xff\xfe"]) + bytes,
-    "\xff\xfe" + bytes.replace(/./gs, "$&\0"),
+    bytes.replace(/./gs, "\0$&"),
+    maybe("\xff\xfe") + bytes.replace(/./gs, "$&\0"),
   ]);
 }
 

@@ -7,14 +7,15 @@ import { attribute, newTokenizer, stateAfter } from "./tokenizer.js";
 const VOID = words(`area base basefont bgsound br col embed frame head hr image
   img input keygen link meta param source track wbr`);
 const UNSEEN = words(`annotation annotation-xml audio canvas datalist desc iframe
-  metadata noembed noframes noscript rp script select style textarea title video`);
+  metadata meter noembed noframes noscript progress rp script select style textarea
+  title video`);
 const BLOCK = words(`address article aside blockquote center dd details dialog dir
   div dl dt fieldset figcaption figure footer form h1 h2 h3 h4 h5 h6 header hgroup
   hr legend li listing main menu nav ol p plaintext pre search section summary
   table ul xmp`);
 const TABLE_PART = words("caption colgroup tbody td tfoot th thead tr");
 const SCOPE = words("applet button caption marquee object table td template th");
-const BREAKING = [...BLOCK, ...TABLE_PART, "br"];
+const BREAKING = [...BLOCK, ...TABLE_PART, "br", "text"];
 const HEADING = words("h1 h2 h3 h4 h5 h6");
 const RUBY = words("rb rp rt");
 const FOREIGN = words("svg math");
@@ -33,6 +34,7 @@ function hides(tag) {
   const style = words(attribute(tag, "style") ?? "").join("");
   return (
     UNSEEN.includes(tag.tagName) ||
+    (tag.tagName === "dialog" && !has("open")) ||
     has("hidden") ||
     /(^|[;/])display:none/i.test(style)
   );
