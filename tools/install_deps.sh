@@ -14,7 +14,7 @@ build="gcc libc6-dev cmake ninja-build pkg-config libsodium-dev nettle-dev
     libidn2-dev uthash-dev scdoc"
 test="git make binutils clang libclang-rt-dev llvm libcmocka-dev python3
     python3-cbor2 python3-cryptography graphviz util-linux
-    systemd systemd-container zsh poppler-utils"
+    systemd systemd-container zsh poppler-utils chromium"
 lint="git clang clang-format clang-tidy python3 python3-pyflakes
     shellcheck"
 packaging="binutils debootstrap dpkg-dev file git lintian util-linux"
