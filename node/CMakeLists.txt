@@ -73,6 +73,8 @@ set(ASSAY_NODE_SOURCES
   peers/peers.c
   peers/peers.h
   peers/peers_internal.h
+  peers/publishing.c
+  peers/publishing.h
   peers/records.c
   peers/records.h
   peers/status.c

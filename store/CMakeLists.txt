@@ -49,6 +49,11 @@ set(ASSAY_STORE_SOURCES
   check/salvage.h
   check/swap.c
   check/swap.h
+  desk/gate.c
+  desk/schedule.c
+  desk/schedule.h
+  desk/stage.c
+  desk/stage.h
   endings.c
   endings.h
   entry.c
@@ -109,6 +114,8 @@ set(ASSAY_STORE_SOURCES
   transfer/backup.c
   transfer/belongings.c
   transfer/belongings.h
+  transfer/bundle.c
+  transfer/bundle.h
   transfer/evidence.c
   transfer/evidence.h
   transfer/export.c
@@ -151,6 +158,7 @@ set(ASSAY_STORE_HEADERS
   captures/incoming.h
   chain/chain.h
   check/check.h
+  desk/gate.h
   keys/keyring.h
   keys/node_key.h
   ledger.h

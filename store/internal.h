@@ -14,8 +14,11 @@
 #include "log.h"
 #include "view.h"
 
-/* The format that this program writes. A larger one is refused. */
-#define STORE_FORMAT 1
+/* A new ledger has the first format. It gets the second with the first body
+ * that was written to wait, since older programs would give that body to
+ * anybody. A larger one is refused. */
+#define STORE_FORMAT_FIRST 1
+#define STORE_FORMAT 2
 
 /* The tables, in one LMDB environment. */
 enum store_table {
@@ -122,9 +125,7 @@ struct store_ledger {
 struct store_known_id {
     struct assay_id id;
     uint64_t lsn;
-    /* In a batch, where rows move and references come, neither is kept. */
-    struct assay_bytes body; /* Where has_body says so. */
-    bool has_body;
+    /* It is not kept in a batch, where references come. */
     uint16_t namers; /* STORE_NAMERS_*, or a kind's byte. */
 };
 

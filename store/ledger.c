@@ -102,7 +102,7 @@ static enum assay_err open_table(struct store_ledger *ledger, MDB_txn *txn,
 static enum assay_err open_meta(struct store_ledger *ledger, MDB_txn *txn,
                                 bool create)
 {
-    struct store_meta meta = {.format = STORE_FORMAT};
+    struct store_meta meta = {.format = STORE_FORMAT_FIRST};
     enum assay_err err = open_table(ledger, txn, STORE_META, create);
 
     if (err != ASSAY_OK) {

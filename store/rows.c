@@ -226,25 +226,3 @@ enum assay_err store_lsn_of(struct store_view *view, const struct assay_id *id,
     }
     return err;
 }
-
-enum assay_err store_body_of(struct store_view *view, const struct assay_id *id,
-                             struct assay_bytes *body_out)
-{
-    const struct store_known_id *known = store_known(view, id);
-    struct store_raw_row raw;
-    uint64_t lsn = 0;
-    enum assay_err err;
-
-    if (known != NULL && known->has_body) {
-        *body_out = known->body;
-        return ASSAY_OK;
-    }
-    err = store_lsn_of(view, id, &lsn);
-    if (err == ASSAY_OK) {
-        err = store_row_get(view, lsn, &raw);
-    }
-    if (err == ASSAY_OK) {
-        *body_out = raw.body;
-    }
-    return err;
-}

@@ -58,12 +58,6 @@ ASSAY_MUST_CHECK
 enum assay_err store_lsn_of(struct store_view *view, const struct assay_id *id,
                             uint64_t *lsn_out);
 
-/* The body of a record as it is stored, which was judged before; no bytes where
- * none is held. ASSAY_E_NOT_FOUND. */
-ASSAY_MUST_CHECK
-enum assay_err store_body_of(struct store_view *view, const struct assay_id *id,
-                             struct assay_bytes *body_out);
-
 /* What the view remembers of an id, to read and to add to; NULL where that is
  * nothing. Lent until the next look-up. */
 struct store_known_id *store_known(struct store_view *view,

@@ -8,19 +8,14 @@
 #include "protocol/check.h"
 #include "rows.h"
 
-/* What a row tells: its record's LSN, and where nothing moves, that record's
- * body; whose log it is in, which it says twice, by the grant's id and LSN. */
+/* What a row tells: its record's LSN, and where nothing moves, whose log it is
+ * in, which it says twice, by the grant's id and LSN. */
 static void note_row(struct store_view *view, const struct store_row *row)
 {
-    struct store_known_id *known;
-
     store_lsn_note(view, &row->record.id, row->lsn);
     if (view->is_batch || view->is_doubted) {
         return;
     }
-    known = store_known(view, &row->record.id);
-    known->body = row->record.body;
-    known->has_body = true;
     if (!assay_kind_is_root(row->record.payload.kind)) {
         store_lsn_note(view, &row->record.payload.auth, row->log_lsn);
     }

@@ -286,7 +286,7 @@ BEGIN {
     # main.c stands above all.
     build("protocol", ". record kinds reading messages rules proof channel " \
                       "sync session gossip")
-    build("store", ". captures keys write arrivals teams chain check " \
+    build("store", ". captures keys write arrivals teams chain desk check " \
                    "erasure transfer peers")
     build("cli", "terminal typed . archive render quote write web manifest " \
                  "verify repair commands")

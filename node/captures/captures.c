@@ -120,6 +120,11 @@ static void begin_look(struct node_captures *captures)
     if (captures->is_full_look) {
         captures->full_ms = node_clock_ms();
     }
+    if (captures->late_lsn != 0 &&
+        captures->late_lsn <= captures->look.after_lsn[NODE_LOOK_CAPTURES]) {
+        captures->look.after_lsn[NODE_LOOK_CAPTURES] = captures->late_lsn - 1;
+    }
+    captures->late_lsn = 0;
     captures->look.cited_only = captures->keep == NODE_CAPTURES_CITED;
     captures->look.size_max = captures->size_max;
     captures->is_looking = true;
@@ -255,6 +260,14 @@ void node_captures_news(struct node_captures *captures)
 {
     captures->has_more = true;
     captures->has_news = captures->is_looking;
+}
+
+void node_captures_late(struct node_captures *captures, uint64_t lsn)
+{
+    if (captures->late_lsn == 0 || lsn < captures->late_lsn) {
+        captures->late_lsn = lsn;
+    }
+    node_captures_news(captures);
 }
 
 void node_captures_peer_open(struct node_captures *captures)

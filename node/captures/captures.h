@@ -93,6 +93,9 @@ void node_captures_configure(struct node_captures *captures,
 /* There are new records. */
 void node_captures_news(struct node_captures *captures);
 
+/* The body of the capture with this LSN has come after its envelope. */
+void node_captures_late(struct node_captures *captures, uint64_t lsn);
+
 /* A peer can be asked; it no longer can. */
 void node_captures_peer_open(struct node_captures *captures);
 void node_captures_peer_gone(struct node_captures *captures, uint32_t peer);

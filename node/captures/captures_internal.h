@@ -82,6 +82,7 @@ struct node_captures {
     bool is_full_look; /* The step under way begins with all captures. */
     bool has_more;     /* There is more to look at. */
     bool has_news;     /* New records came during the look. */
+    uint64_t late_lsn; /* The next step goes back to this capture; or 0. */
     uint64_t full_ms;  /* When the last full look began; 0: never. */
     uint64_t used;     /* What the full look found. */
 

@@ -32,6 +32,7 @@ static void send_have(struct node_broadcast *broadcast, struct node_link *link,
     if (store_sync_view_begin(broadcast->ledger, &view) != ASSAY_OK) {
         return;
     }
+    store_sync_view_for(view, &link->pages.audience);
     for (size_t i = 0; i < count; i++) {
         if (assay_session_shares(session, store_sync_view_of(view), &ids[i])) {
             ids[kept++] = ids[i];

@@ -30,10 +30,16 @@ static enum assay_err ask(void *context, uint32_t peer,
                           const uint8_t sha256[ASSAY_HASH_SIZE],
                           uint64_t offset)
 {
+    const struct node_peers *peers = context;
+    const struct node_link *link = node_links_by_number(peers->links, peer);
     struct assay_session *session = session_of(context, peer);
 
-    return session == NULL ? ASSAY_E_NOT_FOUND
-                           : assay_session_fetch_blob(session, sha256, offset);
+    /* The hash would tell others which page the desk is checking. */
+    return session == NULL ||
+                   !store_gate_shows_page(link->pages.ledger,
+                                          &link->pages.audience, sha256)
+               ? ASSAY_E_NOT_FOUND
+               : assay_session_fetch_blob(session, sha256, offset);
 }
 
 static void cancel(void *context, uint32_t peer,

@@ -27,6 +27,7 @@
 struct own_link {
     struct node_link shown;
     struct node_links *links;
+    struct assay_blob_view blobs;
     struct own_link *next;
     struct own_link *next_due; /* NULL: it has nothing to do. */
     struct node_dial *dial;    /* While dialling. */
@@ -39,7 +40,6 @@ struct node_links {
     struct store_sync_view *view; /* Lent to the peer that is awake. */
     struct node_costs *costs;
     struct node_resolver *resolver;
-    struct assay_blob_view blobs;
     uint8_t nonce[ASSAY_HELLO_NONCE_SIZE];
     struct assay_follows follows;
     bool is_paused;
@@ -124,11 +124,14 @@ static void charge(void *context, uint64_t spent_us)
 
 static const struct assay_sync_view *view_begin(void *context)
 {
-    struct node_links *links = ((const struct own_link *)context)->links;
+    const struct own_link *link = context;
+    struct node_links *links = link->links;
 
-    return store_sync_view_begin(links->given->ledger, &links->view) == ASSAY_OK
-               ? store_sync_view_of(links->view)
-               : NULL;
+    if (store_sync_view_begin(links->given->ledger, &links->view) != ASSAY_OK) {
+        return NULL;
+    }
+    store_sync_view_for(links->view, &link->shown.pages.audience);
+    return store_sync_view_of(links->view);
 }
 
 static void view_end(void *context)
@@ -150,7 +153,8 @@ static void on_opened(void *context, struct assay_session_config *config)
     config->time_s = node_clock_wall_s();
     config->agent = assay_bytes_of(AGENT);
     config->follows = links->follows;
-    config->blobs = &links->blobs;
+    config->blobs = &link->blobs;
+    config->holds_back = true;
     config->blob_rate = links->given->config->captures_rate;
     set_state(link, NODE_LINK_GREETING);
 }
@@ -211,6 +215,8 @@ static struct own_link *add_link(struct node_links *links,
     link->links = links;
     link->shown.number = links->last_number;
     link->shown.purpose = purpose;
+    link->shown.pages.ledger = links->given->ledger;
+    link->blobs = store_blob_view_shown(&link->shown.pages);
     link->next = links->first;
     links->first = link;
     return link;
@@ -327,6 +333,11 @@ static void on_hello(struct own_link *link, const struct assay_hello *hello)
 
     (void)snprintf(link->shown.agent, sizeof(link->shown.agent), "%.*s", len,
                    len == 0 ? "" : (const char *)hello->agent.data);
+    /* PROTOCOL 5.6: "A side MUST take a peer for part of a desk only if the
+     * channel has proved a key of that desk and the peer's hello has
+     * feature 3." */
+    link->shown.pages.audience = (struct store_audience){
+        .has_node = hello->holds_back, .node = link->shown.address.node};
     node_link_log(&link->shown, NODE_LOG_INFO, "peer-open", NULL);
     set_state(link, NODE_LINK_OPEN);
 }
@@ -454,7 +465,6 @@ enum assay_err node_links_new(const struct node_given *given,
     }
     links->given = given;
     links->costs = costs;
-    links->blobs = store_blob_view(given->ledger);
     node_random(links->nonce, sizeof(links->nonce));
     assay_session_bucket_init(&links->lines, STRANGERS_LINES_RATE,
                               STRANGERS_LINES, node_clock_ms());

@@ -20,6 +20,7 @@
 #include "../process/log.h"
 #include "store/keys/node_key.h"
 #include "store/ledger.h"
+#include "store/peers/blob_view.h"
 
 /* Dials at a time. Strangers choose which nodes membership dials, under names
  * that may hang. So membership gets half of the places, and the others are for
@@ -70,6 +71,7 @@ struct node_link {
     struct node_address address;  /* As it was dialled, or as it is seen. */
     const struct assay_key *node; /* In address; NULL: not known yet. */
     bool is_in_step; /* Nothing differed when frontiers were last compared. */
+    struct store_shown_pages pages; /* Its audience is for records, too. */
     char agent[ASSAY_HELLO_AGENT_MAX + 1];
     char why[NODE_PEER_WHY_MAX]; /* Why it is over. */
 

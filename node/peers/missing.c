@@ -20,6 +20,7 @@ bool node_is_missing(struct store_ledger *ledger, const struct assay_id *id)
     if (store_sync_view_begin(ledger, &view) == ASSAY_OK) {
         const struct assay_sync_view *face = store_sync_view_of(view);
 
+        store_sync_view_for(view, &(struct store_audience){.is_inside = true});
         is_missing = face->find(face->context, id, &item) != ASSAY_OK ||
                      (item.body.data == NULL && !item.is_erased);
         store_sync_view_end(view);
@@ -73,24 +74,35 @@ static bool next_named(const struct node_policy *policy,
 
 /* PROTOCOL 5.1: "A body that is null is one that the sender does not hold;
  * others may." */
-static void fetch_bodies(struct store_view *view, struct assay_session *session,
-                         uint64_t *bodiless)
+static void fetch_bodies(struct store_view *view,
+                         const struct node_given *given,
+                         struct assay_session *session, uint64_t *bodiless)
 {
     static const struct store_list_query query = {.list = STORE_LIST_BODILESS};
+    const struct store_audience own = {.has_node = true,
+                                       .node = given->key->pair.key};
     struct store_row row;
+    size_t asked = 0;
 
-    for (size_t i = 0; i < BODIES_MAX; i++) {
+    for (size_t i = 0; i < LOOK_MAX && asked < BODIES_MAX; i++) {
+        bool may_have = false;
+
         if (store_list_next(view, &query, bodiless, &row) != ASSAY_OK) {
             *bodiless = 0; /* Begin again next time. */
             return;
         }
+        if (store_gate_shows(view, &own, &row.record, &may_have) != ASSAY_OK ||
+            !may_have) {
+            continue; /* It waits in another desk. */
+        }
         if (assay_session_fetch(session, &row.record.id) != ASSAY_OK) {
             return;
         }
+        asked++;
     }
 }
 
-void node_missing_fetch(struct store_ledger *ledger,
+void node_missing_fetch(const struct node_given *given,
                         const struct node_policy *policy,
                         struct node_link *link,
                         struct node_missing_place *place)
@@ -100,7 +112,7 @@ void node_missing_fetch(struct store_ledger *ledger,
     size_t looks = LOOK_MAX;
 
     if (session == NULL ||
-        store_view_begin(ledger, STORE_NOW, &view) != ASSAY_OK) {
+        store_view_begin(given->ledger, STORE_NOW, &view) != ASSAY_OK) {
         return;
     }
     for (size_t i = 0;
@@ -108,6 +120,6 @@ void node_missing_fetch(struct store_ledger *ledger,
          assay_session_fetch(session, &place->named) == ASSAY_OK;
          i++) {
     }
-    fetch_bodies(view, session, &place->bodiless);
+    fetch_bodies(view, given, session, &place->bodiless);
     store_view_end(view);
 }

@@ -20,7 +20,7 @@ struct node_missing_place {
 };
 
 /* Asks a peer that is in step for the next ones. */
-void node_missing_fetch(struct store_ledger *ledger,
+void node_missing_fetch(const struct node_given *given,
                         const struct node_policy *policy,
                         struct node_link *link,
                         struct node_missing_place *place);

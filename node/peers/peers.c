@@ -72,6 +72,9 @@ static void tell(const struct node_peers *peers)
     if (news.failed != ASSAY_OK) {
         peers->with.failed(peers->with.context, news.failed);
     }
+    if (news.capture_lsn != 0) {
+        node_captures_late(peers->captures, news.capture_lsn);
+    }
     if (news.has_grown) {
         node_captures_news(peers->captures);
         peers->with.news(peers->with.context);

@@ -6,6 +6,7 @@
 #include "../process/clock.h"
 #include "broadcast.h"
 #include "missing.h"
+#include "publishing.h"
 
 #include <stdlib.h>
 
@@ -24,8 +25,9 @@ struct source {
 
 /* The batch whose records are being settled. */
 struct batch {
-    size_t announced; /* Its records that neighbours may not have. */
-    uint64_t source;  /* The peer that sent all of these; 0: several did. */
+    size_t announced;     /* Its records that neighbours may not have. */
+    uint64_t source;      /* The peer that sent all of these; 0: several did. */
+    uint64_t body_source; /* A peer that sent a body on request; or 0. */
 };
 
 struct node_records {
@@ -35,6 +37,7 @@ struct node_records {
     struct node_policy *policy;
     struct node_follow *follow;
     struct node_broadcast *broadcast;
+    struct node_publishing publishing;
     struct batch batch;
     struct node_records_news news;
     bool has_stopped;
@@ -166,6 +169,35 @@ static void announce(struct node_records *records,
     }
 }
 
+/* A body has come after its envelope. */
+static void note_late_body(struct node_records *records,
+                           const struct store_arrival *arrival,
+                           const struct assay_record *record)
+{
+    uint64_t *oldest = &records->news.capture_lsn;
+
+    if (record->payload.kind == ASSAY_KIND_CAPTURE &&
+        (*oldest == 0 || arrival->lsn < *oldest)) {
+        *oldest = arrival->lsn;
+    }
+    if (arrival->is_named) {
+        records->batch.body_source = arrival->source;
+    }
+}
+
+/* A peer that had some of the missing bodies is asked for the next ones. */
+static void fetch_more(const struct node_records *records)
+{
+    struct node_link *link =
+        node_links_by_number(records->links, records->batch.body_source);
+    struct source *source = link == NULL ? NULL : link->data;
+
+    if (source != NULL && source->missing.bodiless != 0) {
+        node_missing_fetch(records->given, records->policy, link,
+                           &source->missing);
+    }
+}
+
 static void on_settled(void *context, const struct store_arrival *arrival,
                        const struct assay_record *record, bool is_waiter)
 {
@@ -180,6 +212,15 @@ static void on_settled(void *context, const struct store_arrival *arrival,
     if (link != NULL) {
         tell_link(records, link, arrival, record, is_waiter);
     }
+    if (is_held && arrival->has_new_body) {
+        note_late_body(records, arrival, record);
+    }
+    if (is_new) {
+        node_publishing_note(&records->publishing, record);
+    }
+    if (is_new && records->batch.announced <= ANNOUNCE_MAX) {
+        node_publishing_send(&records->publishing, record, arrival->source);
+    }
     if (arrival->cookie == ASSAY_ORIGIN_GOSSIP && !is_waiter &&
         arrival->has_id) {
         (void)node_broadcast_tell(records->broadcast, ASSAY_BROADCAST_CHECKED,
@@ -187,7 +228,9 @@ static void on_settled(void *context, const struct store_arrival *arrival,
     } else if (is_new) {
         announce(records, arrival);
     }
-    if (is_new && link != NULL && records->batch.announced <= ANNOUNCE_MAX) {
+    if (is_new && link != NULL &&
+        (records->batch.announced <= ANNOUNCE_MAX ||
+         record->payload.kind == ASSAY_KIND_PUBLISH)) {
         /* After a large batch, the next comparison asks for all of them. */
         fetch_named(records, link, record);
     }
@@ -214,6 +257,7 @@ static void on_rested(void *context, uint64_t first_lsn, uint64_t last_lsn)
     if (records->batch.announced > ANNOUNCE_MAX) {
         node_links_compare(records->links, records->batch.source);
     }
+    fetch_more(records);
     records->batch = (struct batch){.announced = 0};
     records->news.has_grown |= first_lsn != 0;
     look_for_room(records);
@@ -260,7 +304,10 @@ static void on_foreign(void *context, struct store_view *view,
         if (store_view_by_lsn(view, lsn, &row) != ASSAY_OK) {
             continue;
         }
-        if (row.record.body.data != NULL) {
+        node_publishing_note(&records->publishing, &row.record);
+        node_publishing_send(&records->publishing, &row.record, 0);
+        if (row.record.body.data != NULL &&
+            !node_publishing_is_released(view, &row.record)) {
             (void)node_broadcast_tell(records->broadcast,
                                       ASSAY_BROADCAST_PUBLISH, 0,
                                       &row.record.id, true);
@@ -268,6 +315,7 @@ static void on_foreign(void *context, struct store_view *view,
         is_refresh_due |= changes_teams(&row.record);
     }
     if (are_many) {
+        records->publishing.due_s = 0;
         node_links_compare(records->links, 0);
     }
     if (is_refresh_due) {
@@ -381,7 +429,7 @@ void node_records_said(struct node_records *records, struct node_link *link,
     } else if (said->type == ASSAY_SESSION_LACKED) {
         node_missing_ask_next(records->links, link, said->ids, said->id_count);
     } else if (said->type == ASSAY_SESSION_SYNCED) {
-        node_missing_fetch(records->given->ledger, records->policy, link,
+        node_missing_fetch(records->given, records->policy, link,
                            &source->missing);
     } else if (said->type != ASSAY_SESSION_PASS) {
         return;
@@ -487,7 +535,8 @@ enum assay_err node_records_new(const struct node_given *given,
     if (records == NULL) {
         return ASSAY_E_NOMEM;
     }
-    *records = (struct node_records){.given = given, .links = links};
+    *records = (struct node_records){
+        .given = given, .links = links, .publishing = {given, links, 0}};
     err = open_policy(records);
     if (err == ASSAY_OK) {
         err = open_all(records);
@@ -523,7 +572,10 @@ struct node_records_news node_records_take_news(struct node_records *records)
 
 uint64_t node_records_work(struct node_records *records)
 {
-    return node_broadcast_work(records->broadcast);
+    uint64_t hour_ms = node_publishing_work(&records->publishing);
+    uint64_t broadcast_ms = node_broadcast_work(records->broadcast);
+
+    return hour_ms < broadcast_ms ? hour_ms : broadcast_ms;
 }
 
 void node_records_count(const struct node_records *records,

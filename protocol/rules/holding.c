@@ -9,6 +9,11 @@ bool assay_holding_is_marked(const struct assay_record *record)
     return assay_record_about(record, ASSAY_REL_HELD_FOR) != NULL;
 }
 
+bool assay_holding_is_relation(uint64_t relation)
+{
+    return relation == ASSAY_REL_HELD_FOR || relation == ASSAY_REL_RELEASED_BY;
+}
+
 bool assay_holding_may_release(const struct assay_authority *by)
 {
     return by->role == ASSAY_ROLE_EDITOR || by->signoffs == 0;

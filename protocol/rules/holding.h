@@ -12,6 +12,9 @@
 /* Whether a record was written to wait, be it published by now or not. */
 bool assay_holding_is_marked(const struct assay_record *record);
 
+/* Whether a relation says who may read a record, not what it speaks about. */
+bool assay_holding_is_relation(uint64_t relation);
+
 /* Whether publish records count that are signed under a grant. */
 bool assay_holding_may_release(const struct assay_authority *by);
 

@@ -49,6 +49,7 @@ struct store_item {
     struct assay_id retracted_by;
     struct assay_bytes retract_reason; /* None where its body is gone. */
     uint64_t retracted_s;              /* The retraction's own time. */
+    bool is_waiting; /* Not published: its words are for its desk alone. */
 };
 
 enum store_place_state {

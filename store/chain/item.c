@@ -6,6 +6,8 @@
 #include "../rows.h"
 #include "protocol/check.h"
 #include "protocol/kinds/body.h"
+#include "protocol/rules/holding.h"
+#include "protocol/rules/names.h"
 #include "protocol/rules/retraction.h"
 #include "protocol/rules/team_name.h"
 
@@ -109,6 +111,10 @@ static enum assay_err fill_state(struct store_view *view,
     if (err == ASSAY_OK) {
         err = fill_retraction(view, validity, item);
     }
+    if (err == ASSAY_OK) {
+        err = assay_holding_waits(store_view_logs(view), validity, &row->record,
+                                  &item->is_waiting);
+    }
     return err;
 }
 
@@ -132,7 +138,7 @@ static enum assay_err find_speaker(struct store_view *view,
                                    struct speaker *speaker)
 {
     struct store_log log;
-    struct assay_bytes body;
+    struct assay_validity *validity = NULL;
     enum assay_err err = store_log_find(view, &authority->grant, &log);
 
     if (err == ASSAY_OK) {
@@ -140,14 +146,10 @@ static enum assay_err find_speaker(struct store_view *view,
     } else if (err != ASSAY_E_NOT_FOUND) {
         return err;
     }
-    if (authority->is_root) {
-        return ASSAY_OK;
-    }
-    err = store_body_of(view, &authority->grant, &body);
-    if (err == ASSAY_OK) {
-        speaker->member_name = note_of(ASSAY_KIND_MEMBER, body);
-    }
-    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+    err = store_view_validity(view, &validity);
+    return err == ASSAY_OK ? assay_names_of(store_view_logs(view), validity,
+                                            authority, &speaker->member_name)
+                           : err;
 }
 
 static void set_speaker(struct store_item *item, const struct speaker *speaker)

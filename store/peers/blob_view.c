@@ -68,6 +68,34 @@ static enum assay_err read_part(void *context,
     return err;
 }
 
+static enum assay_err get_shown_size(void *context,
+                                     const uint8_t sha256[ASSAY_HASH_SIZE],
+                                     uint64_t *size_out)
+{
+    const struct store_shown_pages *pages = context;
+
+    return store_gate_shows_page(pages->ledger, &pages->audience, sha256)
+               ? get_size(pages->ledger, sha256, size_out)
+               : ASSAY_E_NOT_FOUND;
+}
+
+static enum assay_err read_shown_part(void *context,
+                                      const uint8_t sha256[ASSAY_HASH_SIZE],
+                                      uint64_t offset, uint8_t *out, size_t len)
+{
+    const struct store_shown_pages *pages = context;
+
+    return store_gate_shows_page(pages->ledger, &pages->audience, sha256)
+               ? read_part(pages->ledger, sha256, offset, out, len)
+               : ASSAY_E_NOT_FOUND;
+}
+
+struct assay_blob_view store_blob_view_shown(struct store_shown_pages *pages)
+{
+    return (struct assay_blob_view){
+        .context = pages, .size = get_shown_size, .read = read_shown_part};
+}
+
 struct assay_blob_view store_blob_view(struct store_ledger *ledger)
 {
     return (struct assay_blob_view){

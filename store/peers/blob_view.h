@@ -8,10 +8,21 @@
 #ifndef ASSAY_STORE_PEERS_BLOB_VIEW_H
 #define ASSAY_STORE_PEERS_BLOB_VIEW_H
 
+#include "../desk/gate.h"
 #include "../ledger.h"
 #include "protocol/session/blobview.h"
 
-/* What sessions are given. It lends the ledger, and is of any thread. */
+/* The pages of a ledger that one peer may have. */
+struct store_shown_pages {
+    struct store_ledger *ledger;
+    struct store_audience audience;
+};
+
+/* What sessions are given. It borrows pages, whose audience may change. */
+struct assay_blob_view store_blob_view_shown(struct store_shown_pages *pages);
+
+/* All pages, also those that are not published. It lends the ledger, and is of
+ * any thread. */
 struct assay_blob_view store_blob_view(struct store_ledger *ledger);
 
 #endif

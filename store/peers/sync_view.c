@@ -22,6 +22,7 @@ struct known {
 struct store_sync_view {
     struct store_view *view;
     struct assay_sync_view face;
+    struct store_audience audience;
     struct known known[KNOWN_MAX]; /* By the number modulo KNOWN_MAX. */
 };
 
@@ -157,9 +158,15 @@ static enum assay_err is_part(struct store_sync_view *sync,
     return ASSAY_OK;
 }
 
-static void show_row(const struct store_row *row, bool is_part,
-                     struct assay_sync_item *item_out)
+static enum assay_err show_row(struct store_sync_view *sync,
+                               struct store_row *row, bool is_part,
+                               struct assay_sync_item *item_out)
 {
+    enum assay_err err = store_gate_row(sync->view, &sync->audience, row);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
     *item_out = (struct assay_sync_item){
         .lsn = row->lsn,
         .id = row->record.id,
@@ -169,6 +176,7 @@ static void show_row(const struct store_row *row, bool is_part,
         .body = row->record.body,
         .is_erased = row->is_erased,
     };
+    return ASSAY_OK;
 }
 
 static enum assay_err next_in_log(void *context, uint64_t log_number,
@@ -197,14 +205,12 @@ static enum assay_err next_in_log(void *context, uint64_t log_number,
             return err;
         }
         if (is_shown) {
-            show_row(&row, true, item_out);
-            return ASSAY_OK;
+            return show_row(sync, &row, true, item_out);
         }
     }
 }
 
-static enum assay_err show(struct store_sync_view *sync,
-                           const struct store_row *row,
+static enum assay_err show(struct store_sync_view *sync, struct store_row *row,
                            struct assay_sync_item *item_out)
 {
     struct known known;
@@ -215,7 +221,7 @@ static enum assay_err show(struct store_sync_view *sync,
         err = is_part(sync, row, &known, &is_shown);
     }
     if (err == ASSAY_OK) {
-        show_row(row, is_shown, item_out);
+        err = show_row(sync, row, is_shown, item_out);
     }
     return err;
 }
@@ -261,6 +267,12 @@ enum assay_err store_sync_view_begin(struct store_ledger *ledger,
                                           next_in_log, next_row, find};
     *view_out = sync;
     return ASSAY_OK;
+}
+
+void store_sync_view_for(struct store_sync_view *view,
+                         const struct store_audience *audience)
+{
+    view->audience = *audience;
 }
 
 const struct assay_sync_view *

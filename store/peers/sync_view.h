@@ -11,6 +11,7 @@
 #ifndef ASSAY_STORE_PEERS_SYNC_VIEW_H
 #define ASSAY_STORE_PEERS_SYNC_VIEW_H
 
+#include "../desk/gate.h"
 #include "../ledger.h"
 #include "protocol/sync/syncview.h"
 
@@ -22,6 +23,10 @@ struct store_sync_view;
 ASSAY_MUST_CHECK
 enum assay_err store_sync_view_begin(struct store_ledger *ledger,
                                      struct store_sync_view **view_out);
+
+/* Sets who is looking. A new view is anybody's, and has no body that waits. */
+void store_sync_view_for(struct store_sync_view *view,
+                         const struct store_audience *audience);
 
 /* What the machines of protocol/ are given; lives until the view ends. Its
  * errors are ASSAY_E_CORRUPT, ASSAY_E_IO and ASSAY_E_NOMEM. */

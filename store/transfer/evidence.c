@@ -3,6 +3,8 @@
 
 #include "../refs.h"
 #include "protocol/kind_row.h"
+#include "protocol/rules/holding.h"
+#include "protocol/rules/names.h"
 
 /* Adds the records of one kind that name id. */
 static enum assay_err add_naming(struct store_view *view,
@@ -30,6 +32,9 @@ static enum assay_err add_named(struct store_view *view,
     struct store_row row;
 
     for (size_t index = 0; index < payload->about_count; index++) {
+        if (assay_holding_is_relation(payload->about[index].relation)) {
+            continue;
+        }
         enum assay_err err =
             store_view_by_id(view, &payload->about[index].id, &row);
 
@@ -82,4 +87,55 @@ enum assay_err store_evidence_gather(struct store_view *view,
         err = look_at(view, evidence->list[at], at == 0, evidence);
     }
     return err;
+}
+
+enum assay_err store_evidence_byline(struct store_view *view,
+                                     const struct assay_id *grant,
+                                     struct store_lsn_set *evidence)
+{
+    const struct assay_authority *member = NULL;
+    struct assay_validity *validity = NULL;
+    struct assay_record byline;
+    struct store_row row;
+    enum assay_err err = store_view_validity(view, &validity);
+
+    if (err == ASSAY_OK) {
+        err = assay_validity_authority(validity, grant, &member);
+    }
+    if (err == ASSAY_OK) {
+        err = member == NULL ? ASSAY_E_NOT_FOUND
+                             : assay_names_byline(store_view_logs(view),
+                                                  validity, member, &byline);
+    }
+    if (err == ASSAY_OK) {
+        err = store_view_by_id(view, &byline.id, &row);
+    }
+    if (err == ASSAY_OK) {
+        err = store_lsn_set_add(evidence, row.lsn);
+    }
+    return err == ASSAY_E_NOT_FOUND || err == ASSAY_E_AUTH ? ASSAY_OK : err;
+}
+
+enum assay_err store_evidence_release(struct store_view *view,
+                                      const struct assay_record *record,
+                                      struct store_lsn_set *evidence)
+{
+    struct assay_validity *validity = NULL;
+    struct assay_id publish;
+    struct store_row row;
+    enum assay_err err = assay_holding_is_marked(record)
+                             ? store_view_validity(view, &validity)
+                             : ASSAY_E_NOT_FOUND;
+
+    if (err == ASSAY_OK) {
+        err = assay_holding_release(store_view_logs(view), validity, record,
+                                    &publish);
+    }
+    if (err == ASSAY_OK) {
+        err = store_view_by_id(view, &publish, &row);
+    }
+    if (err == ASSAY_OK) {
+        err = store_lsn_set_add(evidence, row.lsn);
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }

@@ -19,4 +19,16 @@ enum assay_err store_evidence_gather(struct store_view *view,
                                      const struct assay_id *id,
                                      struct store_lsn_set *evidence);
 
+/* Adds the byline of a grant's member, if there is one. */
+ASSAY_MUST_CHECK
+enum assay_err store_evidence_byline(struct store_view *view,
+                                     const struct assay_id *grant,
+                                     struct store_lsn_set *evidence);
+
+/* Adds the publish record that released a record, if there is one. */
+ASSAY_MUST_CHECK
+enum assay_err store_evidence_release(struct store_view *view,
+                                      const struct assay_record *record,
+                                      struct store_lsn_set *evidence);
+
 #endif

@@ -26,7 +26,7 @@ static enum assay_err write_all_bytes(struct store_export *export)
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
-enum assay_err store_export_all(struct store_view *view, int fd,
+static enum assay_err write_all(struct store_view *view, bool is_inside, int fd,
                                 struct store_ledger *captures_of,
                                 uint64_t *count_out)
 {
@@ -34,6 +34,7 @@ enum assay_err store_export_all(struct store_view *view, int fd,
     uint64_t last = store_view_last_lsn(view);
     enum assay_err err = store_export_begin(&export, view, fd, captures_of);
 
+    export.audience.is_inside = is_inside;
     for (uint64_t lsn = 1; err == ASSAY_OK && lsn <= last; lsn++) {
         err = store_export_lsn(&export, lsn);
         if (err == ASSAY_E_NOT_FOUND) {
@@ -54,4 +55,18 @@ enum assay_err store_export_all(struct store_view *view, int fd,
         *count_out = export.count;
     }
     return err;
+}
+
+enum assay_err store_export_all(struct store_view *view, int fd,
+                                struct store_ledger *captures_of,
+                                uint64_t *count_out)
+{
+    return write_all(view, false, fd, captures_of, count_out);
+}
+
+enum assay_err store_export_inside(struct store_view *view, int fd,
+                                   struct store_ledger *captures_of,
+                                   uint64_t *count_out)
+{
+    return write_all(view, true, fd, captures_of, count_out);
 }

@@ -87,6 +87,9 @@ enum assay_err store_export_lsn(struct store_export *export, uint64_t lsn)
     struct store_row row;
     enum assay_err err = store_view_by_lsn(export->view, lsn, &row);
 
+    if (err == ASSAY_OK) {
+        err = store_gate_row(export->view, &export->audience, &row);
+    }
     return err == ASSAY_OK
                ? write_record(export, row.record.envelope, row.record.body)
                : err;
@@ -117,7 +120,11 @@ static enum assay_err is_first(struct store_export *export, uint64_t lsn,
     memcpy(query.id.hash, sha256, ASSAY_HASH_SIZE);
     do {
         err = store_list_next(export->view, &query, &cursor, &row);
-    } while (err == ASSAY_OK && cursor < lsn && !is_chosen(context, cursor));
+        if (err == ASSAY_OK) {
+            err = store_gate_row(export->view, &export->audience, &row);
+        }
+    } while (err == ASSAY_OK && cursor < lsn &&
+             (row.record.body.data == NULL || !is_chosen(context, cursor)));
     if (err == ASSAY_OK && cursor != lsn) {
         return ASSAY_E_NOT_FOUND;
     }
@@ -159,6 +166,9 @@ enum assay_err store_export_bytes(struct store_export *export, uint64_t lsn,
 
     if (err == ASSAY_OK) {
         err = store_view_by_lsn(export->view, lsn, &row);
+    }
+    if (err == ASSAY_OK) {
+        err = store_gate_row(export->view, &export->audience, &row);
     }
     if (err != ASSAY_OK || export->captures_of == NULL ||
         row.record.payload.kind != ASSAY_KIND_CAPTURE ||

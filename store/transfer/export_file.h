@@ -6,6 +6,7 @@
 #ifndef ASSAY_STORE_TRANSFER_EXPORT_FILE_H
 #define ASSAY_STORE_TRANSFER_EXPORT_FILE_H
 
+#include "../desk/gate.h"
 #include "../lists.h"
 #include "transfer.h"
 
@@ -14,6 +15,7 @@ struct store_export {
     int fd;
     struct store_ledger *captures_of; /* NULL: without captured bytes. */
     uint64_t count;                   /* Records written. */
+    struct store_audience audience;   /* Anybody, unless the caller sets it. */
     uint8_t *buffer;
     size_t len;
 };

@@ -23,6 +23,27 @@ struct selection {
     struct store_lsn_set wanted;   /* What is written. */
 };
 
+/* Adds what published the evidence, and the names that its authors chose. */
+static enum assay_err gather_releases(struct selection *selection)
+{
+    struct store_lsn_set *evidence = &selection->evidence;
+    struct store_row row;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t at = 0; err == ASSAY_OK && at < evidence->count; at++) {
+        err = store_view_by_lsn(selection->view, evidence->list[at], &row);
+        if (err == ASSAY_OK) {
+            err =
+                store_evidence_release(selection->view, &row.record, evidence);
+        }
+        if (err == ASSAY_OK) {
+            err = store_evidence_byline(
+                selection->view, assay_record_log(&row.record), evidence);
+        }
+    }
+    return err;
+}
+
 /*
  * Adds the logs that evidence is in, and those in which their grants were made:
  * a grant may stand where it does not belong, and whether it fell there is part
@@ -257,6 +278,9 @@ static enum assay_err select_all(struct selection *selection,
 
     if (err == ASSAY_OK) {
         err = store_evidence_gather(selection->view, id, &selection->evidence);
+    }
+    if (err == ASSAY_OK) {
+        err = gather_releases(selection);
     }
     if (err == ASSAY_OK) {
         err = gather_logs(selection);

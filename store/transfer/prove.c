@@ -6,6 +6,7 @@
  */
 #include "prove.h"
 
+#include "../desk/gate.h"
 #include "../internal.h"
 #include "../refs.h"
 #include "evidence.h"
@@ -102,6 +103,9 @@ static enum assay_err add_authority(struct maker *maker, uint64_t lsn)
     if (err == ASSAY_OK && record->payload.kind == ASSAY_KIND_MEMBER) {
         err = add_endings(maker, &record->id);
     }
+    if (err == ASSAY_OK && record->payload.kind == ASSAY_KIND_MEMBER) {
+        err = store_evidence_byline(maker->view, &record->id, &maker->records);
+    }
     if (err == ASSAY_OK && assay_kind_is_root(record->payload.kind)) {
         err = add_rotations(maker, &record->id);
     }
@@ -133,6 +137,9 @@ static enum assay_err write_records(struct maker *maker)
 
     for (size_t at = 0; err == ASSAY_OK && at < maker->records.count; at++) {
         err = store_view_by_lsn(maker->view, maker->records.list[at], &row);
+        if (err == ASSAY_OK) {
+            err = store_gate_row(maker->view, STORE_ANYBODY, &row);
+        }
         if (err == ASSAY_OK) {
             assay_proof_write_record(&maker->writer, &row.record);
         }

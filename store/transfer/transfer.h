@@ -58,11 +58,18 @@ enum assay_err store_import(struct store_ledger *ledger, int fd,
                             const struct store_import_hooks *hooks,
                             struct store_import_report *report_out);
 
-/* Writes a whole ledger in LSN order, with captured bytes if asked. */
+/* Writes a whole ledger in LSN order, with captured bytes if asked. Words and
+ * bytes that wait to be published are left out, as by store_export_record. */
 ASSAY_MUST_CHECK
 enum assay_err store_export_all(struct store_view *view, int fd,
                                 struct store_ledger *captures_of,
                                 uint64_t *count_out);
+
+/* The same with all that waits: a file that has to stay in the desk. */
+ASSAY_MUST_CHECK
+enum assay_err store_export_inside(struct store_view *view, int fd,
+                                   struct store_ledger *captures_of,
+                                   uint64_t *count_out);
 
 /*
  * Writes the proof of one record: everything in its evidence chain (for a

@@ -8,6 +8,7 @@
 #include "batch_internal.h"
 #include "erase_aside.h"
 #include "erase_list.h"
+#include "protocol/rules/names.h"
 
 static enum assay_err add_wish(struct store_batch *batch,
                                const struct assay_id *target,
@@ -182,8 +183,8 @@ static enum assay_err may_erase(struct store_batch *batch,
     }
     *may_out = by_result.state == ASSAY_STANDS &&
                target_result.authority != NULL &&
-               assay_validity_may_retract(by_result.authority, &target.record,
-                                          target_result.authority);
+               assay_may_erase(by_result.authority, &target.record,
+                               target_result.authority);
     return ASSAY_OK;
 }
 

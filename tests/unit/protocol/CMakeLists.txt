@@ -27,6 +27,8 @@ assay_test(NAME frontier SOURCES test_frontier.c LIBS assay_protocol)
 assay_test(NAME golden SOURCES test_golden.c LIBS assay_samples)
 assay_test(NAME grant SOURCES test_grant.c LIBS assay_samples)
 assay_test(NAME hash SOURCES test_hash.c LIBS assay_vectors)
+assay_test(NAME holding SOURCES test_holding.c desk.c desk.h
+  LIBS assay_histories)
 assay_test(NAME id SOURCES test_id.c LIBS assay_protocol)
 assay_test(NAME id_table SOURCES test_id_table.c LIBS assay_protocol)
 assay_test(NAME key SOURCES test_key.c LIBS assay_vectors)

@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * publishing.h - what a node does when words stop waiting: it keeps the set
+ * hours, and sends released words to its neighbours.
+ */
+#ifndef ASSAY_NODE_PEERS_PUBLISHING_H
+#define ASSAY_NODE_PEERS_PUBLISHING_H
+
+#include "links.h"
+
+struct node_publishing {
+    const struct node_given *given;
+    struct node_links *links;
+    uint64_t due_s; /* Unix time of the next look at schedules; 0: now. */
+};
+
+/* Notes a record or body that is new in the ledger. */
+void node_publishing_note(struct node_publishing *publishing,
+                          const struct assay_record *record);
+
+/* If a record is a publish record, sends what it releases to the neighbours,
+ * oldest first, so that an approval follows the words. Call it before the
+ * record is passed on. source is the number of the link that brought it, or 0.
+ */
+void node_publishing_send(const struct node_publishing *publishing,
+                          const struct assay_record *publish, uint64_t source);
+
+/* Whether a record is sent with its publish record, and not by itself. */
+bool node_publishing_is_released(struct store_view *view,
+                                 const struct assay_record *record);
+
+/* Publishes what is due. Returns when to call again, by node_clock_ms. No view
+ * may be open. */
+uint64_t node_publishing_work(struct node_publishing *publishing);
+
+#endif

@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * gate.h - the one place that decides which words may leave a ledger. All
+ * that sends records or saved pages, or writes them to a file for others, asks
+ * here. Errors are the view's and ASSAY_E_NOMEM; send nothing after one.
+ */
+#ifndef ASSAY_STORE_DESK_GATE_H
+#define ASSAY_STORE_DESK_GATE_H
+
+#include "../view.h"
+
+/* Who gets the words. Zeros stand for anybody. */
+struct store_audience {
+    bool is_inside; /* The user has asked for what is not published, too. */
+    bool has_node;  /* A node that has proved its key and holds words back. */
+    struct assay_key node;
+};
+
+#define STORE_ANYBODY (&(const struct store_audience){.is_inside = false})
+
+/* Whether the audience may have a record's body. */
+ASSAY_MUST_CHECK
+enum assay_err store_gate_shows(struct store_view *view,
+                                const struct store_audience *audience,
+                                const struct assay_record *record,
+                                bool *shows_out);
+
+/* Takes the body out of a row unless the audience may have it. */
+ASSAY_MUST_CHECK
+enum assay_err store_gate_row(struct store_view *view,
+                              const struct store_audience *audience,
+                              struct store_row *row);
+
+/* Whether the audience may have a saved page, or hear its hash. False on any
+ * error, and for a page that no capture names. */
+bool store_gate_shows_page(struct store_ledger *ledger,
+                           const struct store_audience *audience,
+                           const uint8_t sha256[ASSAY_HASH_SIZE]);
+
+#endif

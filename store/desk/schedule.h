@@ -1,0 +1,57 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * schedule.h - publishing at a set hour (docs/records.md section 12.3).
+ * Not installed.
+ */
+#ifndef ASSAY_STORE_DESK_SCHEDULE_H
+#define ASSAY_STORE_DESK_SCHEDULE_H
+
+#include "../view.h"
+
+enum store_schedule_state {
+    STORE_SCHEDULE_OVER, /* Carried out, cancelled, or without a plan. */
+    STORE_SCHEDULE_SET,
+    STORE_SCHEDULE_STOPPED /* A record that it would publish was dropped. */
+};
+
+struct store_schedule {
+    struct assay_id id;
+    enum store_schedule_state state;
+    uint64_t at_s;
+    uint64_t lsn;
+};
+
+/* The state of a schedule record. The view's errors; ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err store_schedule_of(struct store_view *view,
+                                 const struct store_row *row,
+                                 struct store_schedule *schedule_out);
+
+/* Finds a schedule on a record that is not over and is by the team of member;
+ * ASSAY_E_NOT_FOUND. */
+ASSAY_MUST_CHECK
+enum assay_err store_schedule_find(struct store_view *view,
+                                   const struct assay_id *on,
+                                   const struct assay_authority *member,
+                                   struct store_schedule *schedule_out);
+
+/* Whether a schedule would publish a record; false on any error. */
+bool store_schedule_releases(struct store_view *view,
+                             const struct store_schedule *schedule,
+                             const struct assay_id *id);
+
+/* Finds the next schedule that is set, after *cursor_lsn (begin with 0);
+ * ASSAY_E_NOT_FOUND. */
+ASSAY_MUST_CHECK
+enum assay_err store_schedule_next(struct store_ledger *ledger,
+                                   uint64_t *cursor_lsn,
+                                   struct store_schedule *schedule_out);
+
+/* Stores the records of a schedule, all or none. ASSAY_E_NOT_FOUND if it is not
+ * set or not due; else the errors of a record's check and of a batch. This
+ * thread must have no view open. */
+ASSAY_MUST_CHECK
+enum assay_err store_schedule_keep(struct store_ledger *ledger,
+                                   const struct assay_id *id, uint64_t now_s);
+
+#endif

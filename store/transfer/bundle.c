@@ -1,0 +1,139 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "bundle.h"
+
+#include "../desk/stage.h"
+#include "../refs.h"
+
+struct gathering {
+    struct store_view *view;
+    const struct assay_id *team;
+    struct store_lsn_set *bundle;
+};
+
+/* Adds a record if it has that kind and is the team's to publish. */
+static enum assay_err add(const struct gathering *gathering,
+                          const struct assay_id *id, uint64_t kind)
+{
+    struct store_stage stage;
+    struct store_row row;
+    enum assay_err err = store_stage_find(gathering->view, id, &row, &stage);
+
+    if (err == ASSAY_OK && row.record.payload.kind == kind && stage.waits &&
+        !stage.is_dropped &&
+        assay_id_equal(&stage.author->team, gathering->team)) {
+        err = store_lsn_set_add(gathering->bundle, row.lsn);
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+/* Whether all that a link names is public, but for one claim. */
+static bool leads_outside(struct store_view *view,
+                          const struct assay_payload *link,
+                          const struct assay_id *claim)
+{
+    struct store_stage stage;
+    struct store_row row;
+
+    for (size_t i = 0; i < link->about_count; i++) {
+        const struct assay_id *id = &link->about[i].id;
+
+        if (!assay_id_equal(id, claim) &&
+            (store_stage_find(view, id, &row, &stage) != ASSAY_OK ||
+             stage.waits)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static bool goes_with(struct store_view *view,
+                      const struct assay_record *record,
+                      const struct assay_id *id)
+{
+    switch (record->payload.kind) {
+    case ASSAY_KIND_LINK:
+        return leads_outside(view, &record->payload, id);
+    case ASSAY_KIND_CAPTURE:
+        return assay_record_names(record, ASSAY_REL_BELONGS_TO, id);
+    default:
+        return assay_record_is_on(record, id);
+    }
+}
+
+/* Adds the records of a kind that name id and go with it. */
+static enum assay_err add_naming(const struct gathering *gathering,
+                                 const struct assay_id *id, uint64_t kind)
+{
+    struct store_row row;
+    uint64_t cursor = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK) {
+        err = store_refs_next(gathering->view, id, kind, &cursor, &row);
+        if (err == ASSAY_OK && goes_with(gathering->view, &row.record, id)) {
+            err = add(gathering, &row.record.id, kind);
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+static enum assay_err add_claim(const struct gathering *gathering,
+                                const struct assay_id *claim)
+{
+    enum assay_err err = add(gathering, claim, ASSAY_KIND_CLAIM);
+
+    if (err == ASSAY_OK) {
+        err = add_naming(gathering, claim, ASSAY_KIND_SOURCE);
+    }
+    return err == ASSAY_OK ? add_naming(gathering, claim, ASSAY_KIND_LINK)
+                           : err;
+}
+
+/* Adds what a record of the bundle cites and quotes, and its parts. */
+static enum assay_err add_parts(const struct gathering *gathering,
+                                const struct assay_record *record)
+{
+    enum assay_err err = ASSAY_OK;
+
+    if (record->payload.kind == ASSAY_KIND_CAPTURE) {
+        err = add_naming(gathering, &record->id, ASSAY_KIND_CAPTURE);
+    } else if (record->payload.kind == ASSAY_KIND_VERDICT) {
+        err = add_naming(gathering, &record->id, ASSAY_KIND_ENDORSE);
+    }
+    for (size_t i = 0; err == ASSAY_OK && i < record->payload.about_count;
+         i++) {
+        const struct assay_about *about = &record->payload.about[i];
+
+        if (about->relation == ASSAY_REL_CAPTURE) {
+            err = add(gathering, &about->id, ASSAY_KIND_CAPTURE);
+        } else if (about->relation == ASSAY_REL_CITES) {
+            err = add(gathering, &about->id, ASSAY_KIND_SOURCE);
+        }
+    }
+    return err;
+}
+
+enum assay_err store_bundle_gather(struct store_view *view,
+                                   const struct assay_id *team,
+                                   const struct assay_record *subject,
+                                   struct store_lsn_set *bundle)
+{
+    const struct gathering gathering = {view, team, bundle};
+    const struct assay_id *on = assay_record_about(subject, ASSAY_REL_ON);
+    const uint64_t kind = subject->payload.kind;
+    struct store_row row;
+    enum assay_err err = kind == ASSAY_KIND_CLAIM
+                             ? add_claim(&gathering, &subject->id)
+                             : add(&gathering, &subject->id, kind);
+
+    if (err == ASSAY_OK && kind == ASSAY_KIND_VERDICT && on != NULL) {
+        err = add_claim(&gathering, on);
+    }
+    for (size_t at = 0; err == ASSAY_OK && at < bundle->count; at++) {
+        err = store_view_by_lsn(view, bundle->list[at], &row);
+        if (err == ASSAY_OK) {
+            err = add_parts(&gathering, &row.record);
+        }
+    }
+    return err;
+}

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * bundle.h - the waiting records that are published together. Not installed.
+ */
+#ifndef ASSAY_STORE_TRANSFER_BUNDLE_H
+#define ASSAY_STORE_TRANSFER_BUNDLE_H
+
+#include "../view.h"
+#include "lsn_set.h"
+
+/*
+ * Adds what a team publishes with a record, as far as it is the team's own,
+ * waits and is not dropped:
+ *
+ *   any record  itself, what it cites and quotes, and the parts of those pages
+ *   a claim     also its sources, and its links to published claims
+ *   a verdict   also its approvals, and all that goes with its claim
+ *
+ * Never another verdict or another claim. The view's errors; ASSAY_E_NOMEM.
+ */
+ASSAY_MUST_CHECK
+enum assay_err store_bundle_gather(struct store_view *view,
+                                   const struct assay_id *team,
+                                   const struct assay_record *subject,
+                                   struct store_lsn_set *bundle);
+
+#endif
