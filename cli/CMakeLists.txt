@@ -26,6 +26,7 @@ set(ASSAY_CLI_SOURCES
   commands/cmd_check.c
   commands/cmd_claim.c
   commands/cmd_completion.c
+  commands/cmd_desk.c
   commands/cmd_endorse.c
   commands/cmd_erase.c
   commands/cmd_export.c
@@ -38,9 +39,11 @@ set(ASSAY_CLI_SOURCES
   commands/cmd_list.c
   commands/cmd_load.c
   commands/cmd_log.c
+  commands/cmd_name.c
   commands/cmd_peer.c
   commands/cmd_peers.c
   commands/cmd_prove.c
+  commands/cmd_publish.c
   commands/cmd_restore.c
   commands/cmd_retract.c
   commands/cmd_show.c
@@ -124,6 +127,8 @@ set(ASSAY_CLI_SOURCES
   render/render_tree_parts.c
   render/render_tree_parts.h
   render/render_tree_verdict.c
+  render/waiting.c
+  render/waiting.h
   repair/local_node.c
   repair/local_node.h
   repair/repair.c
@@ -189,12 +194,16 @@ set(ASSAY_CLI_SOURCES
   write/draft_text.c
   write/editor.c
   write/editor.h
+  write/holding.c
+  write/holding.h
   write/input.c
   write/input.h
   write/media_type.c
   write/media_type.h
   write/passphrase.c
   write/profile.c
+  write/publication.c
+  write/publication.h
   write/root_keys.c
   write/root_keys.h
   write/signer.c
@@ -203,8 +212,12 @@ set(ASSAY_CLI_SOURCES
   write/sniff.h
   write/statement.c
   write/statement.h
+  write/taking_back.c
+  write/taking_back.h
   write/team.c
   write/team.h
+  write/team_profile.c
+  write/team_profile.h
 )
 if(ASSAY_CLI_SOURCES)
   add_library(assay_cli STATIC ${ASSAY_CLI_SOURCES})

@@ -49,6 +49,9 @@ const struct cli_command *const *cli_commands(size_t *count_out);
     X(check) \
     X(claim_add) \
     X(completion) \
+    X(desk_add) \
+    X(desk_list) \
+    X(desk_remove) \
     X(endorse) \
     X(erase) \
     X(export) \
@@ -66,10 +69,13 @@ const struct cli_command *const *cli_commands(size_t *count_out);
     X(list) \
     X(load) \
     X(log) \
+    X(name_remove) \
+    X(name_set) \
     X(peer_add) \
     X(peer_remove) \
     X(peers) \
     X(prove) \
+    X(publish) \
     X(restore) \
     X(retract) \
     X(show) \

@@ -11,6 +11,17 @@
 #include "store/ledger.h"
 #include "store/view.h"
 
+/* What a command was asked to publish, and who can read what it wrote. */
+struct cli_publishing {
+    bool is_asked;         /* --publish or --at */
+    uint64_t at_s;         /* --at, or 0. */
+    struct assay_id check; /* What a schedule is on: as a rule, a claim. */
+    size_t held_count;
+    size_t released_count;
+    bool has_public; /* A part of a check was public at once. */
+    bool is_warned;  /* The ledger's owner knows that records stay public. */
+};
+
 struct cli_context {
     const char *ledger_option;   /* --ledger, or NULL. */
     const char *as_option;       /* --as, or NULL: the key that signs. */
@@ -18,6 +29,7 @@ struct cli_context {
     bool json;                   /* --json */
     struct store_ledger *ledger; /* Opened by cli_context_open; main closes. */
     uint64_t now_s;              /* Unix time when the command began. */
+    struct cli_publishing publishing;
 };
 
 /* The folder of the ledger: --ledger, $ASSAY_LEDGER, $XDG_DATA_HOME/assay or

@@ -27,7 +27,7 @@ static const struct hint record_hints[] = {
     {"delete remove rm del",
      "To withdraw a record of your team: assay retract RECORD. To remove a "
      "record's text from this ledger: assay erase RECORD"},
-    {"publish share send push",
+    {"share send push",
      "To approve a colleague's verdict for publication: assay endorse VERDICT. "
      "To send records to another node: assay sync NODE@HOST:PORT"},
     {"search find", "To find a claim: assay list claims --topic TOPIC"},

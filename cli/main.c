@@ -17,6 +17,7 @@
 #include "spool.h"
 #include "store/guard.h"
 #include "values.h"
+#include "write/holding.h"
 #include "write/input.h"
 
 /* What comes before the command: the global options, and what needs none. */
@@ -105,6 +106,9 @@ static enum cli_exit run_command(struct cli_context *context,
         store_ledger_close(context->ledger);
         context->ledger = NULL;
         code = cli_spool_end(&spool, code);
+    }
+    if (code == CLI_DONE) {
+        cli_holding_tell(context);
     }
     return cli_input_end(args, code);
 }

@@ -1,9 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../report.h"
+#include "../write/publication.h"
 #include "../write/statement.h"
 
 static const struct cli_option options[] = {
     {"note", "TEXT", "a note for readers", false, false},
+    {"at", "TIME", "with the last sign-off: publish at this time", false,
+     false},
     {NULL, NULL, NULL, false, false}};
 
 /* A sign-off is another person's of the same team. */
@@ -63,8 +66,10 @@ static enum cli_exit run(struct cli_context *context,
                                                    .is_once = true,
                                                    .option = "note",
                                                    .aim = aim};
+    enum cli_exit code = cli_publication_options(context, args);
 
-    return cli_statement_make(context, args, &form, NULL);
+    return code == CLI_DONE ? cli_statement_make(context, args, &form, NULL)
+                            : code;
 }
 
 const struct cli_command cli_cmd_endorse = {
@@ -76,6 +81,8 @@ const struct cli_command cli_cmd_endorse = {
     .positional_max = 1,
     .options = options,
     .details = "An editor's approval is a sign-off. The verdict is published "
-               "once it has as many sign-offs as your team requires.",
+               "once it has as many sign-offs as your team requires. Its "
+               "claim, sources, saved pages and the notes of its approvals go "
+               "out with it. See: assay help publish",
     .example = "assay endorse verdict1qqqqqqqq --as editor",
     .run = run};

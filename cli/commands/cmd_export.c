@@ -7,6 +7,8 @@
 #include "../output_file.h"
 #include "../report.h"
 #include "../terminal/words.h"
+#include "../write/holding.h"
+#include "store/teams/follows.h"
 #include "store/transfer/transfer.h"
 
 static bool is_claim(struct store_view *view, const struct assay_id *id)
@@ -33,11 +35,29 @@ static void tell_size(const char *path, uint64_t count, off_t size,
     }
 }
 
+/* Desks that pass files around have to ask for their drafts. */
+static void tell_left_out(struct cli_context *context, struct store_view *view)
+{
+    struct store_teams own = {.count = 0};
+    bool holds = false;
+    enum assay_err err = store_own_teams(context->ledger, view, &own);
+
+    for (size_t i = 0; err == ASSAY_OK && !holds && i < own.count; i++) {
+        err = cli_holding_of_team(view, &own.ids[i], &holds);
+    }
+    store_teams_clear(&own);
+    if (holds) {
+        cli_note("The file has no drafts. For a colleague, add --unpublished.");
+    }
+}
+
 static enum cli_exit write_file(struct cli_context *context,
                                 struct store_view *view,
                                 const struct assay_id *id, bool has_captures,
-                                const char *path)
+                                const struct cli_args *args)
 {
+    const char *path = cli_args_value(args, "output");
+    const bool is_inside = cli_args_has(args, "unpublished");
     struct cli_output_file file;
     struct cli_watch watch;
     struct store_ledger *captures = has_captures ? context->ledger : NULL;
@@ -51,7 +71,8 @@ static enum cli_exit write_file(struct cli_context *context,
     }
     cli_watch_begin(&watch, "records exported");
     store_ledger_watch(context->ledger, &watch.store);
-    err = id == NULL ? store_export_all(view, file.fd, captures, &count)
+    err = id == NULL ? (is_inside ? store_export_inside : store_export_all)(
+                           view, file.fd, captures, &count)
                      : store_export_record(view, id, file.fd, captures, &count);
     store_ledger_watch(context->ledger, NULL);
     cli_watch_end(&watch);
@@ -62,6 +83,12 @@ static enum cli_exit write_file(struct cli_context *context,
                    path);
     } else if (code == CLI_DONE) {
         tell_size(path, count, about.st_size, is_claim(view, id));
+    }
+    if (code == CLI_DONE && is_inside) {
+        cli_note(
+            "The file has drafts and members' names. Keep it in the desk.");
+    } else if (code == CLI_DONE && id == NULL) {
+        tell_left_out(context, view);
     }
     return code;
 }
@@ -91,13 +118,17 @@ static enum cli_exit run(struct cli_context *context,
                    "pages are included unless you add --no-captures.");
         return CLI_USAGE;
     }
+    if (!is_all && cli_args_has(args, "unpublished")) {
+        cli_report("--unpublished works only with --all.");
+        return CLI_USAGE;
+    }
     code = cli_context_view(context, STORE_NOW, &view);
     if (code == CLI_DONE && !is_all) {
-        code = cli_context_record(view, text, 0, &id);
+        code = cli_holding_find_public(view, text, &id);
     }
     if (code == CLI_DONE) {
-        code = write_file(context, view, is_all ? NULL : &id, has_captures,
-                          cli_args_value(args, "output"));
+        code =
+            write_file(context, view, is_all ? NULL : &id, has_captures, args);
     }
     store_view_end(view);
     return code;
@@ -108,6 +139,8 @@ static const struct cli_option options[] = {
      false},
     {"all", NULL, "the whole ledger", false, false},
     {"captures", NULL, "with --all: include saved pages", false, false},
+    {"unpublished", NULL, "with --all: include drafts and members' names",
+     false, false},
     {"no-captures", NULL, "with a RECORD: leave out saved pages", false, false},
     {0},
 };

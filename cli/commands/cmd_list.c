@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../context.h"
 #include "../render/paging.h"
+#include "../render/waiting.h"
 #include "../report.h"
 #include "../typed/characters.h"
 #include "../write/input.h"
@@ -39,7 +40,7 @@ static uint64_t kind_of(const char *noun)
         }
     }
     cli_report("there is no list of \"%s\". Choose claims, verdicts, sources, "
-               "captures or teams.",
+               "captures, teams or waiting.",
                noun);
     return 0;
 }
@@ -216,6 +217,35 @@ static enum assay_err walk(struct cli_page *page, const struct filter *filter)
     return err;
 }
 
+static enum cli_exit list_waiting(const struct cli_context *context,
+                                  const struct cli_args *args,
+                                  struct store_view *view)
+{
+    const char *team_text = context->team_option;
+    struct assay_id team;
+    struct cli_page page;
+
+    for (const struct cli_option *option = cli_cmd_list.options;
+         option->name != NULL; option++) {
+        if (cli_args_has(args, option->name)) {
+            cli_report("--%s doesn't work with the list of what is waiting.",
+                       option->name);
+            return CLI_USAGE;
+        }
+    }
+    enum cli_exit code =
+        team_text == NULL ? CLI_DONE : cli_context_team(view, team_text, &team);
+    if (code == CLI_DONE) {
+        code = cli_page_begin(&page, view, args, context->json);
+    }
+    if (code == CLI_DONE) {
+        code = cli_page_end(
+            &page, cli_waiting_list(&page, team_text == NULL ? NULL : &team),
+            "assay-waiting/1");
+    }
+    return code;
+}
+
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
@@ -224,6 +254,12 @@ static enum cli_exit run(struct cli_context *context,
     struct store_view *view = NULL;
     enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
 
+    if (code == CLI_DONE &&
+        strcmp(cli_args_positional(args, 0), "waiting") == 0) {
+        code = list_waiting(context, args, view);
+        store_view_end(view);
+        return code;
+    }
     if (code == CLI_DONE) {
         code = take_filter(context, args, view, &filter);
     }
@@ -253,7 +289,7 @@ static const struct cli_option options[] = {
 const struct cli_command cli_cmd_list = {
     .name = "list",
     .summary = "List claims, verdicts, sources, captures or teams.",
-    .arguments = "claims|verdicts|sources|captures|teams",
+    .arguments = "claims|verdicts|sources|captures|teams|waiting",
     .positional_min = 1,
     .positional_max = 1,
     .options = options,
@@ -262,7 +298,9 @@ const struct cli_command cli_cmd_list = {
         "records. --since and --until compare the dates in the records. TIME "
         "is a date such as 2025-10-09 (midnight UTC), a time such as "
         "2025-10-09T08:00:00Z, or seconds since 1970.\n\nWithdrawn and invalid "
-        "records are listed too, and marked.",
+        "records are listed too, and marked.\n\n\"assay list waiting\" shows "
+        "the checks that are not published yet, for whom they wait, and since "
+        "when.",
     .example = "assay list verdicts --rating false --since 2025-10-01",
     .run = run,
 };

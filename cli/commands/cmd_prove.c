@@ -3,6 +3,7 @@
 #include "../output_file.h"
 #include "../report.h"
 #include "../terminal/words.h"
+#include "../write/holding.h"
 #include "store/transfer/prove.h"
 
 /* Says what to do where a proof cannot be made. */
@@ -56,7 +57,7 @@ static enum cli_exit run(struct cli_context *context,
     enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
 
     if (code == CLI_DONE) {
-        code = cli_context_record(view, text, 0, &id);
+        code = cli_holding_find_public(view, text, &id);
     }
     if (code == CLI_DONE) {
         err = store_prove(view, &id, &proof);

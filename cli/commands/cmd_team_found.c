@@ -60,6 +60,10 @@ static const struct cli_option options[] = {
     {"url", "URL", "the team's web page", false, false},
     {"contact", "TEXT", "how to reach the team", false, false},
     {"lang", "LANG", "a language the team works in (repeatable)", false, true},
+    {"hold", "yes|no",
+     "keep checks in the desk until they are published (default: if verdicts "
+     "need sign-offs)",
+     false, false},
     {"signoffs", "K", "sign-offs that a new member's verdicts need", false,
      false},
     CLI_ROOT_KEYS_OPTION,

@@ -135,6 +135,10 @@ static enum cli_exit run(struct cli_context *context,
     }
     if (code == CLI_DONE) {
         draft.grant = &grant;
+        if (!cli_args_has(args, "public-name")) {
+            draft.about[draft.about_count++] =
+                (struct assay_about){ASSAY_REL_HELD_FOR, signer.team};
+        }
         code = cli_team_write_note(context, &signer, &draft,
                                    cli_args_value(args, "name"));
     }
@@ -143,7 +147,9 @@ static enum cli_exit run(struct cli_context *context,
 }
 
 static const struct cli_option options[] = {
-    {"name", "NAME", "the member's name", true, false},
+    {"name", "NAME", "the member's name, which only the desk sees", true,
+     false},
+    {"public-name", NULL, "show the name to everybody", false, false},
     {"role", "checker|editor|archivist", "the member's role", true, false},
     {"signoffs", "K",
      "sign-offs that the member's verdicts need (default: as in the team's "
@@ -165,7 +171,8 @@ const struct cli_command cli_cmd_team_member = {
         "or the name of a key in this ledger. The team's root key must sign. "
         "The command prints the id of the membership.\n\nOn another computer, "
         "the new member then runs \"assay trust add\" with the team's id, and "
-        "can sign as soon as the team's records are there.",
+        "can sign as soon as the team's records are there. To get drafts and "
+        "names as well, the member runs: assay desk add",
     .example = "assay team member ben --name \"Ben Ito\" --role editor",
     .run = run,
 };

@@ -42,8 +42,8 @@ static bool take_words(const struct cli_args *args,
 /* Whether anything is said: the options that all commands have do not count. */
 static bool is_change(const struct cli_args *args)
 {
-    static const char *const fields[] = {"name", "url",  "contact",
-                                         "lang", "word", "signoffs"};
+    static const char *const fields[] = {"name", "url",  "contact", "lang",
+                                         "word", "hold", "signoffs"};
 
     for (size_t i = 0; i < sizeof(fields) / sizeof(fields[0]); i++) {
         if (cli_args_has(args, fields[i])) {
@@ -51,7 +51,7 @@ static bool is_change(const struct cli_args *args)
         }
     }
     cli_report("nothing to change. Use --name, --url, --contact, --lang, "
-               "--word or --signoffs.");
+               "--word, --hold or --signoffs.");
     return false;
 }
 
@@ -89,6 +89,10 @@ static const struct cli_option options[] = {
     {"lang", "LANG", "a language the team works in (repeatable)", false, true},
     {"word", "RATING=WORD", "your own word for a rating (repeatable)", false,
      true},
+    {"hold", "yes|no",
+     "keep checks in the desk until they are published (default: if verdicts "
+     "need sign-offs)",
+     false, false},
     {"signoffs", "K", "sign-offs that a new member's verdicts need", false,
      false},
     {0},

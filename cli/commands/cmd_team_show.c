@@ -7,6 +7,7 @@
 #include "../terminal/term.h"
 #include "../terminal/words.h"
 #include "../write/team.h"
+#include "protocol/rules/names.h"
 #include "store/log.h"
 #include "store/teams/trust.h"
 
@@ -166,6 +167,13 @@ static void put_portrait(struct cli_term *term, const struct portrait *portrait)
     put_field(term, "page", profile->url);
     put_field(term, "contact", profile->contact);
     put_lists(term, profile);
+    if (profile->has_hold) {
+        cli_put(term, CLI_PLAIN,
+                profile->holds
+                    ? "checks stay in the desk until they are published"
+                    : "checks are public as they are written");
+        cli_end(term);
+    }
     if (profile->has_signoffs) {
         cli_putf(term, CLI_PLAIN, "new members' verdicts need %u sign-off%s",
                  (unsigned)profile->signoffs,
@@ -223,22 +231,6 @@ static void put_seat(struct cli_term *term, const struct seat *seat,
     cli_node_end(term);
 }
 
-static struct assay_bytes member_name(struct store_view *view,
-                                      const struct assay_id *grant)
-{
-    struct assay_note note;
-    struct store_row row;
-
-    if (store_view_by_id(view, grant, &row) != ASSAY_OK ||
-        row.record.payload.kind != ASSAY_KIND_MEMBER ||
-        row.record.body.data == NULL ||
-        assay_note_read(ASSAY_KIND_MEMBER, row.record.body, &note, NULL) !=
-            ASSAY_OK) {
-        return ASSAY_BYTES_NONE;
-    }
-    return note.text;
-}
-
 /* The next grant of the team, as it was received. ASSAY_E_NOT_FOUND. */
 static enum assay_err next_seat(struct store_view *view,
                                 const struct assay_id *team, uint64_t *after,
@@ -256,8 +248,8 @@ static enum assay_err next_seat(struct store_view *view,
         err = assay_validity_authority(validity, &log->grant, &seat->authority);
         if (err == ASSAY_OK && seat->authority != NULL) {
             seat->log = log;
-            seat->name = member_name(view, &log->grant);
-            return ASSAY_OK;
+            return assay_names_of(store_view_logs(view), validity,
+                                  seat->authority, &seat->name);
         }
     }
     return err;

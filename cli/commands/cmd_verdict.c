@@ -2,6 +2,7 @@
 #include "../choices.h"
 #include "../report.h"
 #include "../terminal/words.h"
+#include "../write/publication.h"
 #include "../write/statement.h"
 
 #include "protocol/kinds/verdict.h"
@@ -14,6 +15,10 @@ static const struct cli_option options[] = {
      "the reasons (- reads standard input; without it, an editor opens)", false,
      false},
     {"label", "TEXT", "your team's own word for the rating", false, false},
+    {"publish", NULL, "if no sign-off is needed: publish at once", false,
+     false},
+    {"at", "TIME", "if no sign-off is needed: publish at this time", false,
+     false},
     {"cite", "SOURCE", "a source for the verdict (repeatable)", false, true},
     {"supersedes", "VERDICT",
      "an earlier verdict of your team that this one replaces", false, true},
@@ -183,7 +188,11 @@ static enum cli_exit run(struct cli_context *context,
     enum cli_exit exit_code;
 
     memset(&verdict, 0, sizeof(verdict));
+    context->publishing.is_asked = cli_args_has(args, "publish");
     exit_code = read_options(args, &verdict);
+    if (exit_code == CLI_DONE) {
+        exit_code = cli_publication_options(context, args);
+    }
     return exit_code == CLI_DONE
                ? cli_statement_make(context, args, &form, &verdict)
                : exit_code;

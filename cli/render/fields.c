@@ -8,6 +8,7 @@
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/team.h"
 #include "protocol/kinds/verdict.h"
+#include "protocol/rules/holding.h"
 
 #include <stdlib.h>
 
@@ -251,7 +252,13 @@ static enum assay_err read_note(const struct assay_record *record,
     enum assay_err err =
         assay_note_read(record->payload.kind, record->body, &note, NULL);
 
-    if (err == ASSAY_OK) {
+    if (err == ASSAY_OK && record->payload.kind == ASSAY_KIND_DESK) {
+        struct assay_key node = {{0}};
+        bool is_node = assay_desk_parse_node(note.text, &node);
+
+        add_id(&in, name, ASSAY_ID_NODE, node.bytes);
+        last_added(&in)->is_absent = !is_node;
+    } else if (err == ASSAY_OK) {
         add_text(&in, name, note.text);
     }
     return err;

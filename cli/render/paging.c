@@ -38,7 +38,9 @@ enum cli_exit cli_page_begin(struct cli_page *page, struct store_view *view,
 {
     const struct cli_look look = cli_look_of(stdout);
 
-    *page = (struct cli_page){.view = view, .limit = CLI_PAGE_DEFAULT};
+    *page = (struct cli_page){.view = view,
+                              .limit = CLI_PAGE_DEFAULT,
+                              .if_empty = "No matching records."};
     if (!cli_paging_number(args, "limit", 1, CLI_PAGE_MAX, &page->limit) ||
         !cli_paging_number(args, "after", 0, UINT64_MAX - 1, &page->after)) {
         return CLI_USAGE;
@@ -117,7 +119,7 @@ enum cli_exit cli_page_end(struct cli_page *page, enum assay_err err,
         return code;
     }
     if (is_for_people) {
-        cli_note("No matching records.");
+        cli_note("%s", page->if_empty);
     }
     return CLI_NO;
 }

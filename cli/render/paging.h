@@ -20,6 +20,7 @@ struct cli_page {
     uint64_t after; /* LSN where the page before ended; 0 for the first. */
     uint64_t next;  /* Out: what the next page is after; 0 at the end. */
     uint64_t count; /* Records written. */
+    const char *if_empty; /* What to say without records. */
     struct cli_doc doc;
     json_t *list; /* Where records go as JSON; NULL: text. */
     struct cli_term term;

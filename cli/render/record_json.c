@@ -111,6 +111,7 @@ static json_t *state_of(struct cli_doc *doc, const struct store_item *item)
     cli_doc_put(doc, state, "erasure", erasure_of(doc, item));
     cli_doc_put_bool(doc, state, "is_log_forked", item->is_log_forked);
     cli_doc_put_bool(doc, state, "is_dated_ahead", item->is_dated_ahead);
+    cli_doc_put_bool(doc, state, "is_waiting", item->is_waiting);
     return state;
 }
 

@@ -151,6 +151,9 @@ static void put_link(struct cli_term *term, const struct assay_payload *payload)
     for (size_t i = 0; i < payload->about_count; i++) {
         const struct assay_about *about = &payload->about[i];
 
+        if (i > 0 && !assay_relation_is_link(about->relation)) {
+            continue;
+        }
         cli_id_short(ASSAY_ID_CLAIM, about->id.hash, 0, text);
         cli_putf(term, CLI_PLAIN, " %s%s%s",
                  i == 0 ? "" : assay_relation_name(about->relation),
@@ -159,7 +162,7 @@ static void put_link(struct cli_term *term, const struct assay_payload *payload)
 }
 
 /* The first line: which record, what kind of thing it says, and of what. */
-static void put_subject(struct cli_term *term, struct store_view *view,
+void cli_record_subject(struct cli_term *term, struct store_view *view,
                         const struct store_item *item)
 {
     const struct assay_record *record = &item->row->record;
@@ -211,7 +214,7 @@ void cli_record_lines(struct cli_term *term, struct store_view *view,
     struct assay_grant grant;
     char when[CLI_TIME_MAX];
 
-    put_subject(term, view, item);
+    cli_record_subject(term, view, item);
     cli_node_begin(term, true);
     put_team(term, item);
     cli_dot(term);

@@ -19,4 +19,8 @@ enum assay_err cli_record_text(struct cli_term *term, struct store_view *view,
 void cli_record_lines(struct cli_term *term, struct store_view *view,
                       const struct store_item *item);
 
+/* The first line of such an entry: which record, and what it says. */
+void cli_record_subject(struct cli_term *term, struct store_view *view,
+                        const struct store_item *item);
+
 #endif

@@ -80,8 +80,8 @@ static void put_speaker(struct cli_term *term, const struct store_item *item,
         cli_put_text(term, CLI_PLAIN, item->member_name, CLI_LINE);
         cli_putf(term, CLI_PLAIN, " (%s)", assay_role_name(authority->role));
     } else {
-        cli_putf(term, CLI_PLAIN,
-                 " by a member whose name is missing here (%s)",
+        cli_putf(term, CLI_PLAIN, " by %s %s",
+                 authority->role == ASSAY_ROLE_CHECKER ? "a" : "an",
                  assay_role_name(authority->role));
     }
 }
@@ -152,6 +152,15 @@ static void put_erasure(struct cli_term *term, const struct store_item *item,
 static void put_body(struct cli_term *term, const struct store_item *item,
                      size_t id_chars)
 {
+    if (item->is_waiting && item->body != STORE_BODY_ERASED) {
+        put_marked(term, CLI_WARN, "\u25cb ",
+                   item->row->record.payload.kind == ASSAY_KIND_MEMBER
+                       ? "only its desk sees the name"
+                       : "not published: only its desk can read it");
+        if (item->body == STORE_BODY_MISSING) {
+            return;
+        }
+    }
     switch (item->body) {
     case STORE_BODY_HELD:
         break;

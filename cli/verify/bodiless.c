@@ -8,7 +8,8 @@
 static void count(struct cli_bodiless *bodiless, uint64_t kind,
                   enum assay_validity_state state, bool is_retracted)
 {
-    bodiless->records++;
+    /* Members go by their role as a rule; nothing is missing then. */
+    bodiless->records += kind == ASSAY_KIND_MEMBER ? 0U : 1U;
     bodiless->verdicts +=
         kind == ASSAY_KIND_VERDICT && state == ASSAY_STANDS && !is_retracted
             ? 1U

@@ -1,8 +1,23 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "profile.h"
 
+#include "../report.h"
 #include "draft.h"
 #include "team.h"
+
+static enum cli_exit take_hold(const struct cli_args *args,
+                               struct assay_profile *profile)
+{
+    const char *text = cli_args_value(args, "hold");
+
+    profile->has_hold = text != NULL;
+    profile->holds = text != NULL && strcmp(text, "yes") == 0;
+    if (text != NULL && !profile->holds && strcmp(text, "no") != 0) {
+        cli_report("--hold must be yes or no, not: %s", text);
+        return CLI_USAGE;
+    }
+    return CLI_DONE;
+}
 
 enum cli_exit cli_profile_options(const struct cli_args *args,
                                   struct assay_profile *profile)
@@ -19,6 +34,9 @@ enum cli_exit cli_profile_options(const struct cli_args *args,
     }
     if (code == CLI_DONE) {
         code = cli_draft_list(args, "lang", CLI_TEXT_LANG, &profile->langs);
+    }
+    if (code == CLI_DONE) {
+        code = take_hold(args, profile);
     }
     if (code == CLI_DONE &&
         !cli_team_signoffs(args, &profile->has_signoffs, &profile->signoffs)) {

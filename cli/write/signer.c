@@ -7,8 +7,10 @@
 #include <string.h>
 
 #include "../report.h"
+#include "holding.h"
 #include "input.h"
 #include "protocol/check.h"
+#include "publication.h"
 #include "store/chain/chain.h"
 #include "store/log.h"
 #include "store/teams/follows.h"
@@ -223,6 +225,20 @@ static enum cli_exit find(struct cli_context *context, const char *team,
     return code;
 }
 
+static enum cli_exit find_holding(struct cli_context *context,
+                                  struct cli_signer *signer)
+{
+    struct store_view *view = NULL;
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
+    enum assay_err err = ASSAY_OK;
+
+    if (code == CLI_DONE) {
+        err = cli_holding_of_team(view, &signer->team, &signer->does_team_hold);
+    }
+    store_view_end(view);
+    return err == ASSAY_OK ? code : cli_report_err("the team", err, NULL);
+}
+
 static enum cli_exit choose(struct cli_context *context, const char *team,
                             const char *key, bool needs_root,
                             struct cli_signer *signer_out)
@@ -240,7 +256,9 @@ static enum cli_exit choose(struct cli_context *context, const char *team,
             .team = search.best.authority.team,
             .role = search.best.authority.role,
             .is_root = search.best.authority.is_root,
+            .signoffs = search.best.authority.signoffs,
         };
+        code = find_holding(context, signer_out);
     }
     return code;
 }
@@ -325,10 +343,15 @@ enum cli_exit cli_signer_put(struct cli_context *context,
     ASSAY_CHECK(signer->secret != NULL);
     draft->grant_id = signer->grant;
     draft->time_s = context->now_s;
+    enum cli_exit code =
+        cli_holding_mark(context, store_batch_view(batch), signer, draft);
+    if (code != CLI_DONE) {
+        return code;
+    }
     enum assay_err err =
         store_author_write(batch, draft, signer->secret->bytes, id_out, &fault);
     return err == ASSAY_OK
-               ? CLI_DONE
+               ? cli_publication_follow(context, batch, signer, id_out)
                : cli_report_err(assay_kind_name((uint64_t)draft->kind), err,
                                 &fault);
 }
@@ -347,17 +370,20 @@ enum cli_exit cli_signer_write(struct cli_context *context,
     if (err != ASSAY_OK) {
         return cli_report_err(store_ledger_dir(context->ledger), err, NULL);
     }
+    uint64_t lsn = store_view_last_lsn(store_batch_view(batch));
     enum cli_exit code = cli_signer_put(context, batch, signer, draft, &id);
     if (code != CLI_DONE) {
         store_batch_abort(batch);
         return code;
     }
-    err = store_batch_commit(batch);
-    if (err != ASSAY_OK) {
-        return cli_report_err(store_ledger_dir(context->ledger), err, NULL);
+    code = cli_publication_commit(context, batch, signer, lsn, &id);
+    if (code != CLI_DONE) {
+        return code;
     }
-    assay_id_format(assay_id_type_of_kind((uint64_t)draft->kind), id.hash,
-                    text);
+    assay_id_format(context->publishing.at_s != 0
+                        ? ASSAY_ID_RECORD
+                        : assay_id_type_of_kind((uint64_t)draft->kind),
+                    id.hash, text);
     (void)printf("%s\n", text);
     if (id_out != NULL) {
         *id_out = id;

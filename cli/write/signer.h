@@ -16,6 +16,8 @@ struct cli_signer {
     struct assay_id team;
     enum assay_role role;
     bool is_root;
+    uint32_t signoffs;           /* That its verdicts need. */
+    bool does_team_hold;         /* New checks wait until they are published. */
     struct store_secret *secret; /* NULL until it is unlocked. */
 };
 
@@ -57,7 +59,8 @@ enum cli_exit cli_signer_write(struct cli_context *context,
                                struct store_draft *draft,
                                struct assay_id *id_out);
 
-/* The same inside a batch that the caller commits; prints nothing. */
+/* The same inside a batch that the caller commits; prints no id. Both mark what
+ * has to wait, and publish a check at its last sign-off. */
 enum cli_exit cli_signer_put(struct cli_context *context,
                              struct store_batch *batch,
                              const struct cli_signer *signer,

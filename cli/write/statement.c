@@ -7,6 +7,7 @@
 #include "input.h"
 
 #include "protocol/kinds/team.h"
+#include "protocol/rules/holding.h"
 #include "store/refs.h"
 
 #include <stdlib.h>
@@ -41,8 +42,12 @@ static enum cli_exit tell_state(struct store_view *view,
 static bool is_about_same(const struct assay_record *record,
                           const struct store_draft *draft)
 {
-    bool is_same = record->payload.about_count == draft->about_count;
+    size_t count = 0;
 
+    for (size_t i = 0; i < record->payload.about_count; i++) {
+        count += !assay_holding_is_relation(record->payload.about[i].relation);
+    }
+    bool is_same = count == draft->about_count;
     for (size_t i = 0; is_same && i < draft->about_count; i++) {
         const struct assay_id *id =
             assay_record_about(record, draft->about[i].relation);

@@ -8,32 +8,12 @@
 #include "../args.h"
 #include "../context.h"
 #include "draft.h"
-#include "protocol/kinds/team.h"
+#include "team_profile.h"
 
 /* Reads --signoffs; *is_given_out says whether it was given. False: it is no
  * number that a grant may hold, and that was said. */
 bool cli_team_signoffs(const struct cli_args *args, bool *is_given_out,
                        uint32_t *signoffs_out);
-
-/*
- * What a team says of itself now: the founding record with every standing
- * profile after it laid over it, along its chain of roots. Texts borrow from
- * the view. ASSAY_E_NOT_FOUND where the founding record is not held; ASSAY_OK
- * with empty fields where bodies are not.
- */
-ASSAY_MUST_CHECK
-enum assay_err cli_team_profile(struct store_view *view,
-                                const struct assay_id *team,
-                                struct assay_profile *profile_out);
-
-/*
- * The roots of a team from the founding record to the one in force, each by
- * its grant: malloc'ed.
- */
-ASSAY_MUST_CHECK
-enum assay_err cli_team_roots(struct store_view *view,
-                              const struct assay_id *team,
-                              struct assay_id **roots_out, size_t *count_out);
 
 /* Begins a draft whose body is a profile, and checks that. Not CLI_DONE: what
  * is wrong with it was said. */

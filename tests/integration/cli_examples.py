@@ -100,6 +100,11 @@ BEFORE = {
     "key new": "rm .local/share/assay/keys/ann.key",
     "key import": "assay key export ann -o stick/next.key && "
                   "rm .local/share/assay/keys/ann.key",
+    "desk list": "assay desk add",
+    "desk remove": "assay desk add",
+    "name remove": "assay team member ann --name 'Ben Ito' --role editor",
+    "publish": "assay team profile --hold yes && assay source add {claim1} "
+               "--stance context --url https://c.example/",
     "restore": "mv copy ledger.mdb",
     "trust list": "assay trust add {team1}",
     "trust remove": "assay trust add {team1}",
@@ -162,16 +167,21 @@ def every_object_is_as_documented(folder, start):
     ids = furnish(folder)
     for key in ("ben", "editor"):
         shell(folder, f"mv drawer/{key}.key .local/share/assay/keys/")
+    shell(folder, "assay name set Benny --as ben")
     for line in ('team profile --name "Harbor" --lang en --word false=Wrong',
                  'team vouch "Inland Desk"', "carry {record1}",
                  "endorse {verdict1}", "link {claim1} repeats {claim1p}",
                  "retract {claim1p} --reason Twice. --erase",
+                 "desk add", "team profile --hold yes",
+                 "verdict add {claim1} --rating true --rationale A. --publish",
+                 "verdict add {claim1} --rating true --rationale B. --at 2999-01-01",
                  "team revoke ben --nothing-good", "trust add {team1}",
                  "team rotate --no-passphrase"):
         shell(folder, f"assay {line.format(**ids)} --as ann")
     for record in json("log")["records"]:
         json("show " + record["id"])
     json("list claims")
+    json("list waiting")
     json("log ann")
     json("chain " + ids["claim1"])
     json("verify " + ids["claim1"])

@@ -254,7 +254,7 @@ says 'verdicts need 1 sign-off'
 # What a team says of itself: what is not given stays.
 expect 2 'nothing to change' team profile --as ann
 expect 2 'mostly-false' team profile --word nonsense
-expect 2 '--url is not' team profile --url 'not a url'
+expect 2 '--url has a space' team profile --url 'not a url'
 expect 2 '--lang is not' team profile --lang 12345678901
 expect 0 '' team profile --url https://harbor.example/ --lang en --lang nl \
     --word false='Pants on fire' --signoffs 2

@@ -41,7 +41,7 @@ def a_word_for_another_command_leads_there(folder, start):
     for words, command in (
             ("edit", "assay verdict add"), ("edit", "assay retract"),
             ("undo", "assay retract"), ("delete", "assay erase"),
-            ("publish", "assay endorse"), ("publish", "assay sync"),
+            ("share", "assay endorse"), ("share", "assay sync"),
             ("search", "assay list claims"),
             ("claim list", "assay list claims"),
             ("source list", "assay list sources"),

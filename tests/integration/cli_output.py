@@ -23,7 +23,7 @@ class Desk:
         self.team = self.assay("team", "found", "--name", "Harbor Desk",
                                "--as", "ann")
         self.assay("team", "member", "ben", "--name", "Ben", "--role",
-                   "editor", "--as", "ann")
+                   "editor", "--as", "ann", "--public-name")
         self.claim = self.assay("claim", "add", "--text",
                                 "The sea is dry. " + "So dry. " * 40, "--url",
                                 "https://a.example/", "--as", "ann")

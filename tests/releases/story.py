@@ -22,7 +22,7 @@ class Desk:
     def add_member(self, key, role):
         new.run("--ledger", self.ledger, "key", "new", "--name", key)
         self.write(self.root, "team", "member", key, "--name", key.title(),
-                   "--role", role)
+                   "--role", role, "--public-name")
 
     def judge(self, key, claim, rating, *words):
         return self.write(key, "verdict", "add", claim, "--rating", rating,
@@ -77,7 +77,7 @@ def the_released_program_takes_a_story(folder, _start):
     harbor.add_member("ben", "checker")
     harbor.add_member("cyd", "editor")
     harbor.write("harbor", "team", "profile", "--signoffs", "1", "--word",
-                 "false=Untrue")
+                 "false=Untrue", "--hold", "no")
     claim, verdict = publish(folder, harbor)
     answer(coast, claim, verdict)
     valley.write("valley", "team", "vouch", harbor.team)

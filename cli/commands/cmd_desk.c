@@ -1,0 +1,291 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "../render/paging.h"
+#include "../render/render_tree.h"
+#include "../report.h"
+#include "../write/statement.h"
+#include "../write/taking_back.h"
+#include "protocol/kinds/team.h"
+#include "protocol/rules/holding.h"
+#include "store/keys/node_key.h"
+
+#include <stdlib.h>
+
+/* This ledger's node, whose key is made now if no node has run here. */
+static enum cli_exit find_own_node(struct cli_context *context,
+                                   struct assay_key *key_out)
+{
+    struct store_node_key *made = NULL;
+    struct store_key_info info;
+    enum assay_err err = store_node_key_find(context->ledger, &info);
+
+    if (err == ASSAY_OK) {
+        *key_out = info.key;
+    } else if (err == ASSAY_E_NOT_FOUND) {
+        err = store_node_key_open(context->ledger, ASSAY_BYTES_NONE,
+                                  context->now_s, &made);
+    }
+    if (made != NULL) {
+        *key_out = made->pair.key;
+    }
+    store_node_key_free(made);
+    return err == ASSAY_OK ? CLI_DONE : cli_report_err("node.key", err, NULL);
+}
+
+/* Reads NODE or NODE@HOST:PORT; NULL means this ledger's node. */
+static enum cli_exit take_node(struct cli_context *context, const char *text,
+                               struct assay_key *key_out)
+{
+    if (text == NULL) {
+        return find_own_node(context, key_out);
+    }
+    if (!assay_desk_parse_node(
+            (struct assay_bytes){(const uint8_t *)text, strcspn(text, "@")},
+            key_out)) {
+        cli_report("\"%s\" is not the whole id of a node. To see it, run this "
+                   "where that node runs: assay status",
+                   text);
+        return CLI_USAGE;
+    }
+    return CLI_DONE;
+}
+
+static enum assay_err next_node(struct store_view *view,
+                                const struct assay_id *team,
+                                struct assay_desk_node *node)
+{
+    struct assay_validity *validity = NULL;
+    enum assay_err err = store_view_validity(view, &validity);
+
+    return err == ASSAY_OK
+               ? assay_desk_next(store_view_logs(view), validity, team, node)
+               : err;
+}
+
+static enum cli_exit aim(struct cli_statement *statement)
+{
+    const struct cli_signer *signer = &statement->signer;
+    struct assay_desk_node node = {.cursor = 0};
+    enum cli_exit code =
+        take_node(statement->context, cli_args_positional(statement->args, 0),
+                  statement->said);
+
+    while (code == CLI_DONE &&
+           next_node(statement->view, &signer->team, &node) == ASSAY_OK) {
+        if (assay_key_equal(&node.key, statement->said) &&
+            assay_id_equal(&node.by->grant, &signer->grant)) {
+            cli_report(
+                "you have added this node already. See: assay desk list");
+            code = CLI_NO;
+        }
+    }
+    return code == CLI_DONE
+               ? cli_draft_about(&statement->draft, ASSAY_REL_ON, &signer->team)
+               : code;
+}
+
+static void write_body(struct cli_statement *statement, const char *text)
+{
+    const struct assay_key *key = statement->said;
+    char node[ASSAY_ID_TEXT_MAX];
+
+    (void)text;
+    assay_id_format(ASSAY_ID_NODE, key->bytes, node);
+    assay_note_write(&(struct assay_note){assay_bytes_of(node)},
+                     statement->draft.salt, &statement->draft.writer);
+}
+
+static enum cli_exit run_add(struct cli_context *context,
+                             const struct cli_args *args)
+{
+    static const struct cli_statement_form form = {
+        .kind = ASSAY_KIND_DESK, .option = "", .aim = aim, .write = write_body};
+    struct assay_key key;
+
+    return cli_statement_make(context, args, &form, &key);
+}
+
+/* Finds the records that put a node into the desk. */
+static enum cli_exit find_naming(struct store_view *view,
+                                 const struct cli_signer *signer,
+                                 const struct assay_key *key,
+                                 struct cli_taking_back *taking)
+{
+    const struct assay_authority *by = NULL;
+    struct assay_desk_node node = {.cursor = 0};
+    enum assay_err err = ASSAY_OK;
+    enum cli_exit code = cli_draft_signer(view, signer, &by);
+
+    if (code != CLI_DONE) {
+        return code;
+    }
+    while (err == ASSAY_OK) {
+        err = next_node(view, &signer->team, &node);
+        if (err != ASSAY_OK || !assay_key_equal(&node.key, key)) {
+            continue;
+        }
+        if (!assay_validity_may_retract(by, &node.record, node.by)) {
+            cli_report(
+                "a colleague added this node. Ask an editor to remove it.");
+            return CLI_REFUSED;
+        }
+        err = cli_taking_back_add(taking, &node.record.id);
+    }
+    if (err != ASSAY_E_NOT_FOUND) {
+        return cli_report_err("the desk", err, NULL);
+    }
+    if (taking->count == 0) {
+        cli_report("this node is not part of the desk. See: assay desk list");
+        return CLI_NO;
+    }
+    return CLI_DONE;
+}
+
+static enum cli_exit run_remove(struct cli_context *context,
+                                const struct cli_args *args)
+{
+    struct cli_taking_back taking = {.reason = "The node has left the desk."};
+    struct cli_signer signer = {.secret = NULL};
+    struct store_view *view = NULL;
+    struct assay_key key;
+    enum cli_exit code = cli_signer_choose(context, false, &signer);
+
+    if (code == CLI_DONE) {
+        code = take_node(context, cli_args_positional(args, 0), &key);
+    }
+    if (code == CLI_DONE) {
+        code = cli_context_view(context, STORE_NOW, &view);
+    }
+    if (code == CLI_DONE) {
+        code = find_naming(view, &signer, &key, &taking);
+    }
+    store_view_end(view);
+    if (code == CLI_DONE) {
+        code = cli_taking_back_write(context, &signer, &taking);
+    }
+    cli_signer_clear(&signer);
+    return code;
+}
+
+/* Adds a node to the list: its id, and below it who added the node. */
+static enum assay_err put_node(struct cli_page *page,
+                               const struct assay_desk_node *node,
+                               const struct assay_key *own)
+{
+    char id[ASSAY_ID_TEXT_MAX];
+    struct store_item item;
+    struct store_row row;
+    enum assay_err err = store_view_by_id(page->view, &node->record.id, &row);
+
+    if (err == ASSAY_OK && page->list != NULL) {
+        return cli_page_add(page, &row);
+    }
+    if (err == ASSAY_OK) {
+        err = store_item_fill(page->view, &row, true, &item);
+    }
+    if (err == ASSAY_OK) {
+        page->count++;
+        assay_id_format(ASSAY_ID_NODE, node->key.bytes, id);
+        cli_putf(&page->term, CLI_BOLD, "%s%s", id,
+                 assay_key_equal(&node->key, own) ? " (this ledger)" : "");
+        cli_end(&page->term);
+        cli_node_begin(&page->term, true);
+        cli_render_state(&page->term, &item, 0);
+        cli_node_end(&page->term);
+    }
+    return err;
+}
+
+static enum assay_err put_desks(struct cli_page *page,
+                                struct store_ledger *ledger,
+                                const struct assay_id *teams, size_t count)
+{
+    struct store_key_info own;
+    enum assay_err err = ASSAY_E_NOT_FOUND;
+
+    if (store_node_key_find(ledger, &own) != ASSAY_OK) {
+        memset(&own, 0, sizeof(own));
+    }
+    for (size_t i = 0; i < count && err == ASSAY_E_NOT_FOUND; i++) {
+        struct assay_desk_node node = {.cursor = 0};
+
+        do {
+            err = next_node(page->view, &teams[i], &node);
+            err = err == ASSAY_OK ? put_node(page, &node, &own.key) : err;
+        } while (err == ASSAY_OK);
+    }
+    return err;
+}
+
+static enum cli_exit run_list(struct cli_context *context,
+                              const struct cli_args *args)
+{
+    struct store_view *view = NULL;
+    struct assay_id *own = NULL;
+    struct assay_id team;
+    struct cli_page page;
+    size_t count = 1;
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
+
+    if (code == CLI_DONE) {
+        code = context->team_option != NULL
+                   ? cli_context_team(view, context->team_option, &team)
+                   : cli_context_own_teams(context, view, &own, &count);
+    }
+    if (code == CLI_DONE) {
+        code = cli_page_begin(&page, view, args, context->json);
+    }
+    if (code == CLI_DONE) {
+        page.if_empty = "The desk has no nodes, so drafts stay in the ledger "
+                        "where they are written. See: assay help desk add";
+        code = cli_page_end(
+            &page,
+            put_desks(&page, context->ledger, own != NULL ? own : &team, count),
+            "assay-list/1");
+    }
+    free(own);
+    store_view_end(view);
+    return code;
+}
+
+static const struct cli_option options[] = {{0}};
+
+const struct cli_command cli_cmd_desk_add = {
+    .name = "desk",
+    .sub = "add",
+    .summary = "Give a node access to your team's unpublished checks.",
+    .arguments = "[NODE]",
+    .positional_max = 1,
+    .options = options,
+    .details = "Without NODE, the command adds this ledger. Each member runs "
+               "it once, and somebody adds the team's server by its node1... "
+               "id. Drafts and members' names travel only between nodes of the "
+               "desk, so these have to connect to each other directly.\n\nA "
+               "node leaves the desk when the member who added it is revoked.",
+    .example = "assay desk add",
+    .run = run_add,
+};
+
+const struct cli_command cli_cmd_desk_list = {
+    .name = "desk",
+    .sub = "list",
+    .summary = "List the nodes that can read unpublished checks.",
+    .arguments = "",
+    .options = options,
+    .details = "The list is for your own teams, or for --team TEAM.",
+    .example = "assay desk list",
+    .run = run_list,
+};
+
+const struct cli_command cli_cmd_desk_remove = {
+    .name = "desk",
+    .sub = "remove",
+    .summary = "Stop sending unpublished checks to a node.",
+    .arguments = "[NODE]",
+    .positional_max = 1,
+    .options = options,
+    .details = "Without NODE, the command removes this ledger. The node keeps "
+               "the drafts that it has. An editor can remove any node, other "
+               "members only those that they added.",
+    .example = "assay desk remove",
+    .run = run_remove,
+};

@@ -1,0 +1,155 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "../report.h"
+#include "../write/publication.h"
+#include "../write/team.h"
+#include "store/desk/stage.h"
+#include "store/refs.h"
+
+/* A claim stands for its check: *id becomes the team's waiting verdict on it,
+ * if there is one. */
+static enum cli_exit prefer_verdict(struct store_view *view,
+                                    const struct assay_id *team,
+                                    struct assay_id *id)
+{
+    const struct assay_id claim = *id;
+    struct store_stage stage;
+    struct store_row row;
+    uint64_t cursor = 0;
+    size_t count = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK) {
+        err = store_refs_next(view, &claim, ASSAY_KIND_VERDICT, &cursor, &row);
+        if (err == ASSAY_OK) {
+            err = store_stage_of(view, &row, &stage);
+        }
+        if (err == ASSAY_OK && stage.waits && !stage.is_dropped &&
+            assay_record_is_on(&row.record, &claim) &&
+            assay_id_equal(&stage.author->team, team)) {
+            *id = row.record.id;
+            count++;
+        }
+    }
+    if (err != ASSAY_E_NOT_FOUND) {
+        return cli_report_err("reading the verdicts", err, NULL);
+    }
+    if (count > 1) {
+        cli_report("%zu verdicts on this claim are waiting. Name the one to "
+                   "publish. See: assay list waiting",
+                   count);
+        return CLI_USAGE;
+    }
+    return CLI_DONE;
+}
+
+static enum cli_exit find_subject(struct store_view *view, const char *text,
+                                  const struct assay_id *team,
+                                  struct assay_id *id_out)
+{
+    const struct assay_authority *author = NULL;
+    struct store_row row;
+    enum cli_exit code = cli_context_record(view, text, 0, id_out);
+
+    if (code == CLI_DONE) {
+        code = cli_draft_target(view, id_out, &row, &author);
+    }
+    if (code != CLI_DONE) {
+        return code;
+    }
+    if (row.record.payload.kind == ASSAY_KIND_MEMBER) {
+        cli_report("%s is a membership. Members choose a public name "
+                   "themselves: assay name set NAME",
+                   text);
+        return CLI_REFUSED;
+    }
+    if (row.record.payload.kind == ASSAY_KIND_SCHEDULE) {
+        cli_report("%s is a schedule. To publish its check earlier, cancel it "
+                   "first: assay retract %s",
+                   text, text);
+        return CLI_REFUSED;
+    }
+    return prefer_verdict(view, team, id_out);
+}
+
+static enum cli_exit publish(struct cli_context *context,
+                             const struct cli_signer *signer,
+                             const struct assay_id *subject)
+{
+    struct store_batch *batch = NULL;
+    struct assay_id id;
+    enum assay_err err =
+        store_batch_begin(context->ledger, context->now_s, &batch);
+
+    if (err != ASSAY_OK) {
+        return cli_report_err(store_ledger_dir(context->ledger), err, NULL);
+    }
+    uint64_t lsn = store_view_last_lsn(store_batch_view(batch));
+    enum cli_exit code =
+        cli_publication_put(context, batch, signer, subject, &id);
+    if (code != CLI_DONE) {
+        store_batch_abort(batch);
+        return code;
+    }
+    code = cli_publication_commit(context, batch, signer, lsn, &id);
+    if (code == CLI_DONE) {
+        cli_team_print_id(ASSAY_KIND_PUBLISH, &id);
+    }
+    return code;
+}
+
+static enum cli_exit run(struct cli_context *context,
+                         const struct cli_args *args)
+{
+    struct cli_signer signer = {.secret = NULL};
+    struct store_view *view = NULL;
+    struct assay_id subject;
+    enum cli_exit code = cli_publication_options(context, args);
+
+    if (code == CLI_DONE) {
+        code = cli_signer_choose(context, false, &signer);
+    }
+    if (code == CLI_DONE) {
+        code = cli_context_view(context, STORE_NOW, &view);
+    }
+    if (code == CLI_DONE) {
+        code = find_subject(view, cli_args_positional(args, 0), &signer.team,
+                            &subject);
+    }
+    store_view_end(view);
+    if (code == CLI_DONE) {
+        code = cli_signer_unlock(context, &signer);
+    }
+    if (code == CLI_DONE) {
+        code = publish(context, &signer, &subject);
+    }
+    cli_signer_clear(&signer);
+    return code;
+}
+
+static const struct cli_option options[] = {
+    {"at", "TIME", "publish at this time, such as 2035-10-09T06:00:00Z", false,
+     false},
+    {0},
+};
+
+const struct cli_command cli_cmd_publish = {
+    .name = "publish",
+    .summary = "Publish a check that waits in your desk.",
+    .arguments = "RECORD",
+    .positional_min = 1,
+    .positional_max = 1,
+    .options = options,
+    .details =
+        "If your team's verdicts need a sign-off, its claims, sources, saved "
+        "pages and verdicts stay in the desk until the last sign-off publishes "
+        "them. Other teams publish as they write, unless they run \"assay team "
+        "profile --hold yes\". The desk is your ledger and the nodes in "
+        "\"assay desk list\".\n\nThis command publishes what needs no further "
+        "sign-off. A claim or verdict goes out with its sources, saved pages "
+        "and approvals. Withdrawn and replaced drafts stay in the desk. "
+        "Publishing can't be undone.\n\nWith --at, the command prints the id "
+        "of a schedule; \"assay retract\" cancels it. A node of the desk has "
+        "to run at that hour.",
+    .example = "assay publish claim1qqqqqqqq",
+    .run = run,
+};

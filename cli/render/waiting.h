@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * waiting.h - the list of what waits in the desk: for whom, and since when.
+ */
+#ifndef ASSAY_CLI_RENDER_WAITING_H
+#define ASSAY_CLI_RENDER_WAITING_H
+
+#include "paging.h"
+
+/* Writes an entry for each waiting check whose words are in this ledger. team
+ * may be NULL: of any team. The view's errors; ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err cli_waiting_list(struct cli_page *page,
+                                const struct assay_id *team);
+
+#endif

@@ -1,0 +1,9 @@
+# SPDX-License-Identifier: Apache-2.0
+# What waits in a desk stays there, and what is published reaches everybody.
+assay_script_test(NAME publishing_commands
+  COMMAND "${ASSAY_PYTHON3}" -B commands.py)
+assay_script_test(NAME publishing_kills
+  COMMAND "${ASSAY_PYTHON3}" -B kills.py)
+assay_released_test(NAME publishing_network
+  COMMAND env "ASSAY_SET_CLOCK=$<TARGET_FILE:assay_set_clock>"
+    "${ASSAY_PYTHON3}" -B network.py)

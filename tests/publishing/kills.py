@@ -1,0 +1,50 @@
+# SPDX-License-Identifier: Apache-2.0
+"""kill -9 during a publish leaves all of a check waiting, or all of it public.
+
+Usage: kills.py [ROUNDS]"""
+
+import os
+import shutil
+import subprocess
+import sys
+import time
+
+from desk import Desk, check, found_in, new
+
+ROUNDS = int(sys.argv[1]) if len(sys.argv) > 1 else 8
+
+
+def a_killed_signoff_publishes_all_or_nothing(folder, _start):
+    desk = Desk(folder)
+    # More than one publish record can name.
+    verdict, words = desk.load_check(70)
+    before = shutil.copytree(desk.path, folder + "/before")
+    database = desk.path + "/db/data.mdb"
+    command = [new.ASSAY, "--ledger", desk.path, "--as", "cyd", "endorse",
+               verdict]
+    count = desk.ask("stats")["records"]
+    began = time.monotonic()
+    desk.by("cyd", "endorse", verdict)
+    whole = time.monotonic() - began
+    published = 0
+    for number in range(ROUNDS):
+        shutil.rmtree(desk.path)
+        shutil.copytree(before, desk.path)
+        written = os.stat(database).st_mtime_ns
+        # Every other kill waits for the first write instead of a time.
+        moment = time.monotonic() + (new.PATIENCE_S if number % 2 else
+                                     whole * (number + 1) / ROUNDS)
+        with subprocess.Popen(command, stdout=subprocess.DEVNULL,
+                              stderr=subprocess.DEVNULL) as process:
+            while (process.poll() is None and time.monotonic() < moment and
+                   os.stat(database).st_mtime_ns == written):
+                pass
+            process.kill()
+        state = found_in(desk.export(), words), desk.ask("stats")["records"]
+        check(state in ((set(), count), (words, count + 3)), state)
+        published += bool(state[0])
+    print(f"{published} of {ROUNDS} were published")
+
+
+if __name__ == "__main__":
+    new.main([a_killed_signoff_publishes_all_or_nothing])
