@@ -4,7 +4,8 @@
  * make and to check, in short and in long logs, whole and cut by a revocation.
  *
  * A claim of an editor's log has 10 sources, 4 verdicts of 3 teams and texts of
- * 500 characters; then that log goes on.
+ * 500 characters; then that log goes on. The test proof_size runs this program,
+ * which fails if a proof is too large.
  *
  * Usage: bench_proof [RECORDS...]   default 30 300000
  */
@@ -22,6 +23,7 @@
 #include "protocol/proof/proof.h"
 #include "store/transfer/prove.h"
 #include "store/write/author.h"
+#include "test_size.h"
 
 #define TEAMS 3
 #define SOURCES 10
@@ -29,6 +31,10 @@
 #define RUNS 101
 #define BATCH 10000
 #define NOW_S 1700000000
+
+/* The most bytes of the proof, and what a revocation may add. */
+#define WHOLE_MAX 60000
+#define CUT_MAX 10000
 
 struct desk {
     size_t root;
@@ -263,7 +269,8 @@ static uint64_t check(const struct store_proof *file)
     return bench_machine_now_ns() - from;
 }
 
-static void measure(struct bench *bench, uint64_t records, const char *what)
+/* Returns the size of the proof. */
+static size_t measure(struct bench *bench, uint64_t records, const char *what)
 {
     uint64_t made[RUNS];
     uint64_t checked[RUNS];
@@ -279,7 +286,9 @@ static void measure(struct bench *bench, uint64_t records, const char *what)
            records, what, proof.len, proof.record_count, proof.step_count,
            (double)bench_machine_percentile(made, RUNS, 50) / 1e6,
            (double)bench_machine_percentile(checked, RUNS, 50) / 1e6);
+    size_t len = proof.len;
     store_proof_clear(&proof);
+    return len;
 }
 
 static void run(uint64_t records)
@@ -293,13 +302,15 @@ static void run(uint64_t records)
     check_ok(store_ledger_open(bench.dir, STORE_WRITE, &bench.ledger, NULL),
              "open");
     fill(&bench, records);
-    measure(&bench, records, "whole");
+    size_t whole_len = measure(&bench, records, "whole");
     cut(&bench);
-    measure(&bench, records, "revoked");
+    size_t cut_len = measure(&bench, records, "revoked");
     store_ledger_close(bench.ledger);
     history_free(bench.history);
     (void)snprintf(command, sizeof(command), "rm -rf -- %s", bench.dir);
     ASSAY_CHECK(system(command) == 0); /* NOLINT(cert-env33-c): own folder. */
+    ASSAY_CHECK(whole_len <= WHOLE_MAX);
+    ASSAY_CHECK(cut_len <= whole_len + CUT_MAX);
 }
 
 int main(int argc, char **argv)
@@ -309,7 +320,7 @@ int main(int argc, char **argv)
            "records", "hashes", "make, ms", "check, ms");
     if (argc < 2) {
         run(30);
-        run(300000);
+        run(TEST_SIZE(3000, 300000));
     }
     for (int i = 1; i < argc; i++) {
         run(strtoull(argv[i], NULL, 10));

@@ -41,6 +41,9 @@ assay_test(NAME ledger SOURCES test_ledger.c
 assay_test(NAME making SOURCES test_making.c
   LIBS assay_children assay_test_ledgers)
 assay_test(NAME node_key SOURCES test_node_key.c LIBS assay_store assay_folders)
+assay_test(NAME proof_size
+  SOURCES ../../bench/bench_proof.c ../../bench/machine.c
+  LIBS assay_histories assay_store TIMEOUT 600)
 assay_test(NAME proof_tampered SOURCES test_proof_tampered.c
   LIBS assay_test_ledgers)
 assay_test(NAME pages SOURCES test_pages.c LIBS assay_test_ledgers)
