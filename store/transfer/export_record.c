@@ -44,35 +44,9 @@ static enum assay_err gather_releases(struct selection *selection)
     return err;
 }
 
-/*
- * Adds the logs that evidence is in, and those in which their grants were made:
- * a grant may stand where it does not belong, and whether it fell there is part
- * of the answer.
- */
-static enum assay_err gather_logs(struct selection *selection)
-{
-    const struct store_lsn_set *evidence = &selection->evidence;
-    struct store_lsn_set *logs = &selection->logs;
-    struct store_row row;
-    enum assay_err err = ASSAY_OK;
-
-    for (size_t at = 0; err == ASSAY_OK && at < evidence->count; at++) {
-        err = store_view_by_lsn(selection->view, evidence->list[at], &row);
-        if (err == ASSAY_OK) {
-            err = store_lsn_set_add(logs, row.log_lsn);
-        }
-    }
-    for (size_t at = 0; err == ASSAY_OK && at < logs->count; at++) {
-        err = store_view_by_lsn(selection->view, logs->list[at], &row);
-        if (err == ASSAY_OK) {
-            err = store_lsn_set_add(logs, row.log_lsn);
-        }
-    }
-    return err;
-}
-
 /* Wants a record of a member's log up to which a revocation lets it stand:
- * without it the rules could not see what lies behind. */
+ * without it the rules could not see what lies behind. The record may be
+ * of any log, which must then be judged, too. */
 static enum assay_err want_last_good(struct selection *selection,
                                      const struct assay_record *revoke)
 {
@@ -84,15 +58,14 @@ static enum assay_err want_last_good(struct selection *selection,
     if (err != ASSAY_OK) {
         return ASSAY_E_CORRUPT; /* It was read when it was stored. */
     }
-    err = store_view_by_id(selection->view, &grant.target, &row);
-    if (err != ASSAY_OK || !store_lsn_set_has(&selection->logs, row.lsn)) {
-        return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
-    }
     for (size_t index = 0; err == ASSAY_OK && index < grant.last_count;
          index++) {
         err = store_view_by_id(selection->view, &grant.last[index], &row);
         if (err == ASSAY_OK) {
             err = store_lsn_set_add(&selection->wanted, row.lsn);
+        }
+        if (err == ASSAY_OK) {
+            err = store_lsn_set_add(&selection->logs, row.log_lsn);
         } else if (err == ASSAY_E_NOT_FOUND) {
             err = ASSAY_OK;
         }
@@ -137,22 +110,52 @@ static enum assay_err want_root(struct selection *selection, uint64_t lsn)
         if (err == ASSAY_OK) {
             err = store_lsn_set_add(&selection->wanted, row.lsn);
         }
-        if (err == ASSAY_OK && row.record.payload.kind == ASSAY_KIND_REVOKE) {
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+/* Wants what the roots of a log's own team name as last good in it. */
+static enum assay_err want_ends(struct selection *selection,
+                                const struct store_log *log)
+{
+    struct store_row row;
+    struct store_log by;
+    uint64_t cursor = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK) {
+        err = store_refs_next(selection->view, &log->grant, ASSAY_KIND_REVOKE,
+                              &cursor, &row);
+        if (err == ASSAY_OK) {
+            err = store_log_find(selection->view, assay_record_log(&row.record),
+                                 &by);
+        }
+        if (err == ASSAY_OK && by.is_root &&
+            assay_id_equal(&by.team, &log->team)) {
             err = want_last_good(selection, &row.record);
         }
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
-/* Adds the founding record of the team that speaks in a log. */
-static enum assay_err add_team(struct selection *selection, uint64_t log_lsn)
+/* Adds what decides on a log: its ends, its team's founding record, and the log
+ * in which its grant was made, since a grant may stand where it does not
+ * belong. */
+static enum assay_err add_authority(struct selection *selection,
+                                    uint64_t log_lsn)
 {
     struct store_row row;
     struct store_log log;
     enum assay_err err = store_view_by_lsn(selection->view, log_lsn, &row);
 
     if (err == ASSAY_OK) {
+        err = store_lsn_set_add(&selection->logs, row.log_lsn);
+    }
+    if (err == ASSAY_OK) {
         err = store_log_find(selection->view, &row.record.id, &log);
+    }
+    if (err == ASSAY_OK) {
+        err = want_ends(selection, &log);
     }
     if (err == ASSAY_OK) {
         err = store_view_by_id(selection->view, &log.team, &row);
@@ -161,14 +164,23 @@ static enum assay_err add_team(struct selection *selection, uint64_t log_lsn)
                            : err;
 }
 
-static enum assay_err gather_roots(struct selection *selection)
+/* The sets of logs and roots grow while they are walked. */
+static enum assay_err gather_authority(struct selection *selection)
 {
-    const struct store_lsn_set *logs = &selection->logs;
+    const struct store_lsn_set *evidence = &selection->evidence;
     const struct store_lsn_set *roots = &selection->roots;
+    struct store_lsn_set *logs = &selection->logs;
+    struct store_row row;
     enum assay_err err = ASSAY_OK;
 
+    for (size_t at = 0; err == ASSAY_OK && at < evidence->count; at++) {
+        err = store_view_by_lsn(selection->view, evidence->list[at], &row);
+        if (err == ASSAY_OK) {
+            err = store_lsn_set_add(logs, row.log_lsn);
+        }
+    }
     for (size_t at = 0; err == ASSAY_OK && at < logs->count; at++) {
-        err = add_team(selection, logs->list[at]);
+        err = add_authority(selection, logs->list[at]);
     }
     for (size_t at = 0; err == ASSAY_OK && at < roots->count; at++) {
         err = want_root(selection, roots->list[at]);
@@ -283,10 +295,7 @@ static enum assay_err select_all(struct selection *selection,
         err = gather_releases(selection);
     }
     if (err == ASSAY_OK) {
-        err = gather_logs(selection);
-    }
-    if (err == ASSAY_OK) {
-        err = gather_roots(selection);
+        err = gather_authority(selection);
     }
     return err == ASSAY_OK ? gather_bases(selection) : err;
 }

@@ -298,6 +298,27 @@ static void an_output_that_fails_is_told(void **state)
     history_free(history);
 }
 
+/* A revocation may name any record as last good. */
+static void a_record_of_another_team_comes_with_what_cut_it(void **state)
+{
+    struct history *history = history_new(1);
+    const size_t other = history_found(history);
+    const size_t fallen = history_claim(history, other);
+    const size_t root = history_found(history);
+    const size_t editor = history_member(history, root, ASSAY_ROLE_EDITOR, 0);
+    const size_t claim = history_claim(history, editor);
+    uint64_t count = 0;
+    (void)state;
+
+    (void)history_rotate(history, other, &other, 1);
+    (void)history_revoke(history, root, editor, &fallen, 1);
+    test_ledger_fill(&from, history, NULL, history_count(history));
+    assert_int_equal(export_to_file(&history_item(history, claim)->id, &count),
+                     ASSAY_OK);
+    assert_int_equal(import_file(&to).added, history_count(history));
+    history_free(history);
+}
+
 #define PROMISE(name)                                                          \
     cmocka_unit_test_setup_teardown(name, make_ledgers, remove_ledgers)
 
@@ -308,6 +329,7 @@ int main(void)
         PROMISE(an_empty_ledger_is_an_empty_file),
         PROMISE(a_proof_is_judged_like_the_whole),
         PROMISE(a_proof_holds_what_bears_on_the_claim),
+        PROMISE(a_record_of_another_team_comes_with_what_cut_it),
         PROMISE(a_proof_says_whose_it_is),
         PROMISE(a_proof_of_nothing_is_refused),
         PROMISE(an_output_that_fails_is_told),
