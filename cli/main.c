@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* assay - the command line of the ledger. */
+#include <jansson.h>
 #include <locale.h>
 #include <signal.h>
 #include <stdio.h>
@@ -156,6 +157,18 @@ static enum cli_exit run(struct cli_context *context, struct line *line,
     return code == CLI_DONE ? run_command(context, command, &args) : code;
 }
 
+/* Jansson's parser takes a lack of memory for wrong input, or goes on without
+ * the character that it could not store. Ending here loses nothing. */
+static void *allocate_for_json(size_t size)
+{
+    void *memory = malloc(size);
+
+    if (memory == NULL) {
+        _Exit((int)cli_report_err("JSON", ASSAY_E_NOMEM, NULL));
+    }
+    return memory;
+}
+
 int main(int argc, char **argv)
 {
     time_t now = time(NULL);
@@ -170,6 +183,7 @@ int main(int argc, char **argv)
     /* Writing to a closed pipe is an error first, so that what is open is
      * closed, and then ends the program as the signal would have. */
     (void)signal(SIGPIPE, SIG_IGN);
+    json_set_alloc_funcs(allocate_for_json, free);
     store_guard_begin("assay");
     if (assay_key_self_test() != ASSAY_OK) {
         cli_report("the signature library (libsodium) on this machine does not "

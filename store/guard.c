@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "guard.h"
 
+#include <errno.h>
 #include <signal.h>
 #include <string.h>
 #include <unistd.h>
@@ -11,13 +12,10 @@
 /* NOLINTNEXTLINE(cppcoreguidelines-avoid-non-const-global-variables) */
 static const char *name = "assay";
 
-static void on_signal(int number)
+static void end_with(const char *message)
 {
-    const char *const parts[] = {
-        name, ": the ledger's database is damaged, or its disk is failing or "
-              "full.\nCheck the disk, then run: assay check --repair\n"};
+    const char *const parts[] = {name, ": ", message};
 
-    (void)number;
     for (size_t i = 0; i < sizeof(parts) / sizeof(parts[0]); i++) {
         if (write(STDERR_FILENO, parts[i], strlen(parts[i])) < 0) {
             break;
@@ -26,9 +24,26 @@ static void on_signal(int number)
     _exit(EXIT_ENVIRONMENT);
 }
 
-static void catch_signal(int number)
+static void on_damage(int number)
 {
-    struct sigaction action = {.sa_handler = on_signal};
+    (void)number;
+    end_with("the ledger's database is damaged, or its disk is failing or "
+             "full.\nCheck the disk, then run: assay check --repair\n");
+}
+
+/* libuv aborts when it gets no memory. Any other abort takes its course. */
+static void on_abort(int number)
+{
+    if (errno == ENOMEM) {
+        end_with("out of memory. Nothing that was saved is lost.\n");
+    }
+    (void)signal(number, SIG_DFL);
+    (void)raise(number);
+}
+
+static void catch_signal(int number, void (*handler)(int number))
+{
+    struct sigaction action = {.sa_handler = handler};
 
     (void)sigemptyset(&action.sa_mask);
     (void)sigaction(number, &action, NULL);
@@ -37,12 +52,13 @@ static void catch_signal(int number)
 void store_guard_begin(const char *program)
 {
     name = program;
-    catch_signal(SIGBUS);
+    catch_signal(SIGBUS, on_damage);
+    catch_signal(SIGABRT, on_abort);
 }
 
 void store_guard_widen(void)
 {
-    catch_signal(SIGSEGV);
-    catch_signal(SIGFPE);
-    catch_signal(SIGABRT);
+    catch_signal(SIGSEGV, on_damage);
+    catch_signal(SIGFPE, on_damage);
+    catch_signal(SIGABRT, on_damage);
 }

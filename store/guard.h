@@ -10,7 +10,8 @@
 #ifndef ASSAY_STORE_GUARD_H
 #define ASSAY_STORE_GUARD_H
 
-/* Catches SIGBUS. The program's name is borrowed for good. */
+/* Catches SIGBUS, and an abort for lack of memory. The program's name is
+ * borrowed for good. */
 void store_guard_begin(const char *program);
 
 /* Also catches what wrong lengths and flags in a page make LMDB do. That would

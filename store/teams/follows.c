@@ -84,14 +84,20 @@ static enum assay_err gather(struct gathering *gathering,
     return ASSAY_OK;
 }
 
-static bool is_in_force(struct store_view *view, const struct assay_id *grant)
+static enum assay_err gather_if_in_force(struct store_view *view,
+                                         const struct store_log *log,
+                                         struct gathering *gathering)
 {
     struct assay_validity *validity = NULL;
     const struct assay_authority *authority = NULL;
+    enum assay_err err = store_view_validity(view, &validity);
 
-    return store_view_validity(view, &validity) == ASSAY_OK &&
-           assay_validity_authority(validity, grant, &authority) == ASSAY_OK &&
-           authority != NULL && authority->is_in_force;
+    if (err == ASSAY_OK) {
+        err = assay_validity_authority(validity, &log->grant, &authority);
+    }
+    return err == ASSAY_OK && authority != NULL && authority->is_in_force
+               ? gather(gathering, &log->team)
+               : err;
 }
 
 /* The teams that one key speaks for. Anybody can make any key a member of his
@@ -108,9 +114,8 @@ static enum assay_err gather_of_key(struct store_view *view,
 
     while (err == ASSAY_OK) {
         err = store_log_next_of(view, &query, &after, &log);
-        if (err == ASSAY_OK && log.head_count > 0 &&
-            is_in_force(view, &log.grant)) {
-            err = gather(gathering, &log.team);
+        if (err == ASSAY_OK && log.head_count > 0) {
+            err = gather_if_in_force(view, &log, gathering);
         }
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
