@@ -149,7 +149,8 @@ def a_mixed_line_is_as_fast(folder, start):
                 f"four nodes to the other end: median {usual:.1f} ms through "
                 f"released nodes, {now:.1f} ms through released and new ones")
         print(said)
-        new.check(now < SLOWER_MAX * usual, said)
+        # On a busy machine, usual can be zero. An announcement takes 500 ms.
+        new.check(now < max(SLOWER_MAX * usual, 250), said)
     released.end()
     mixed.end()
 
