@@ -31,6 +31,8 @@ set(ASSAY_STORE_SOURCES
   chain/id_map.h
   chain/item.c
   chain/item.h
+  chain/picture.c
+  chain/picture.h
   check/check.c
   check/check_frontier.c
   check/check_indexes.c

@@ -115,6 +115,8 @@ static json_t *place_of(struct cli_doc *doc, const struct store_place *place)
     }
     put_sight(doc, object, place);
     cli_doc_put(doc, object, "archived", archived_of(doc, place));
+    cli_doc_put_id(doc, object, "picture", ASSAY_ID_CAPTURE,
+                   place->has_picture ? place->picture.hash : NULL);
     return object;
 }
 

@@ -239,6 +239,12 @@ static bool is_in_trouble(const struct store_item *item)
 void cli_tree_place(struct cli_tree *tree, const struct store_place *place)
 {
     write_capture(tree, place);
+    if (place->has_picture) {
+        cli_put(&tree->term, CLI_PLAIN, "picture: ");
+        cli_put_glued(&tree->term, CLI_PLAIN, "assay capture --open ");
+        cli_tree_named(tree, ASSAY_ID_CAPTURE, &place->picture);
+        cli_end(&tree->term);
+    }
     write_quote(tree, place);
     write_place_state(tree, place);
     if (cli_place_lacks_url(place)) {

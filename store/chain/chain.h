@@ -86,6 +86,8 @@ struct store_place {
     struct assay_capture about; /* Where the capture's body is held. */
     enum assay_sight sight;     /* FOUND and AMBIGUOUS. */
     struct store_pdf_check pdf; /* NOT_TEXT. */
+    bool has_picture;        /* The capture's team has a picture of the page. */
+    struct assay_id picture; /* Its capture. */
 };
 
 /* What a list of the chain leaves out behind its page. */

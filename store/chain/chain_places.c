@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "chain_walk.h"
+#include "picture.h"
 #include "protocol/check.h"
 #include "protocol/reading/reading.h"
 
@@ -8,6 +9,8 @@ struct chain_capture {
     struct store_item item;
     struct assay_capture about;
     bool is_known; /* Held, and its body says what the bytes are. */
+    bool has_picture;
+    struct assay_id picture;
 };
 
 static enum assay_err find_capture(struct store_chain_walk *walk,
@@ -34,6 +37,11 @@ static enum assay_err find_capture(struct store_chain_walk *walk,
                                  &capture->about, NULL);
         ASSAY_CHECK(err == ASSAY_OK);
         capture->is_known = true;
+        err = store_picture_find(walk->view, &capture->item, &capture->picture);
+        capture->has_picture = err == ASSAY_OK;
+    }
+    if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
+        return err;
     }
     store_id_map_put(&walk->captures, walk->scratch, &capture->item.id,
                      capture);
@@ -202,6 +210,8 @@ enum assay_err store_chain_place(struct store_chain_walk *walk,
         }
         result.capture = &capture->item;
         result.about = capture->about;
+        result.has_picture = capture->has_picture;
+        result.picture = capture->picture;
         result.state =
             capture->item.is_held ? STORE_PLACE_NO_BYTES : STORE_PLACE_UNKNOWN;
         if (capture->is_known) {

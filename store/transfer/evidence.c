@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "evidence.h"
 
+#include "../chain/picture.h"
 #include "../refs.h"
 #include "protocol/kind_row.h"
 #include "protocol/rules/holding.h"
@@ -48,6 +49,28 @@ static enum assay_err add_named(struct store_view *view,
     return ASSAY_OK;
 }
 
+/* Adds the picture that the chain names beside a captured page. */
+static enum assay_err add_picture(struct store_view *view,
+                                  struct store_row *page,
+                                  struct store_lsn_set *evidence)
+{
+    struct store_item item;
+    struct store_row row;
+    struct assay_id picture;
+    enum assay_err err = store_item_fill(view, page, false, &item);
+
+    if (err == ASSAY_OK) {
+        err = store_picture_find(view, &item, &picture);
+    }
+    if (err == ASSAY_OK) {
+        err = store_view_by_id(view, &picture, &row);
+    }
+    if (err == ASSAY_OK) {
+        err = store_lsn_set_add(evidence, row.lsn);
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
 static enum assay_err look_at(struct store_view *view, uint64_t lsn,
                               bool is_asked, struct store_lsn_set *evidence)
 {
@@ -60,6 +83,9 @@ static enum assay_err look_at(struct store_view *view, uint64_t lsn,
         (is_asked || row.record.payload.kind != ASSAY_KIND_CLAIM)) {
         on = row.record.payload.kind;
         err = add_named(view, &row.record.payload, evidence);
+    }
+    if (err == ASSAY_OK && on == ASSAY_KIND_CAPTURE) {
+        err = add_picture(view, &row, evidence);
     }
     if (err != ASSAY_OK) {
         return err;

@@ -18,6 +18,7 @@ struct desk {
     struct test_ledger ledger;
     struct history *history;
     size_t root;
+    size_t other_root; /* Of another team. */
     struct assay_id capture;
     struct store_view *view;
     struct store_chain *chain;
@@ -42,7 +43,9 @@ static struct assay_id author(struct desk *desk, struct store_draft *draft,
     return id;
 }
 
-static struct assay_id write_capture(struct desk *desk, const char *media_type)
+/* A capture that belongs to another, unless owner is NULL. */
+static struct assay_id write_part(struct desk *desk, const char *media_type,
+                                  const struct assay_id *owner)
 {
     static const uint8_t salt[ASSAY_SALT_SIZE] = {1};
     uint8_t buffer[1024];
@@ -53,10 +56,19 @@ static struct assay_id write_capture(struct desk *desk, const char *media_type)
         .size = sizeof(page) - 1,
     };
 
+    if (owner != NULL) {
+        draft.about[draft.about_count++] =
+            (struct assay_about){ASSAY_REL_BELONGS_TO, *owner};
+    }
     assay_hash(assay_bytes_of(page), capture.sha256);
     assay_cbor_writer_init(&writer, buffer, sizeof(buffer));
     assay_capture_write(&capture, salt, &writer);
     return author(desk, &draft, &writer);
+}
+
+static struct assay_id write_capture(struct desk *desk, const char *media_type)
+{
+    return write_part(desk, media_type, NULL);
 }
 
 /* A claim that stands in a capture; quote may be NULL. */
@@ -129,7 +141,8 @@ static int open_desk(void **state)
     test_ledger_make(&desk->ledger);
     desk->history = history_new(3);
     desk->root = history_found(desk->history);
-    test_ledger_fill(&desk->ledger, desk->history, NULL, 1);
+    desk->other_root = history_found(desk->history);
+    test_ledger_fill(&desk->ledger, desk->history, NULL, 2);
     desk->capture = write_capture(desk, "text/plain");
     *state = desk;
     return 0;
@@ -290,6 +303,24 @@ static void an_erased_source_keeps_its_page(void **state)
                                &desk->capture));
 }
 
+static void only_the_own_team_adds_a_picture(void **state)
+{
+    struct desk *desk = *state;
+    struct desk other = *desk;
+    struct assay_id claim = write_claim(desk, &desk->capture, NULL);
+
+    other.root = desk->other_root;
+    (void)write_part(&other, "image/png", &desk->capture);
+    (void)write_part(desk, "application/warc", &desk->capture);
+    assert_false(look(desk, &claim, false)->has_picture);
+
+    end_walk(desk);
+    struct assay_id picture = write_part(desk, "image/png", &desk->capture);
+    const struct store_place *place = look(desk, &claim, false);
+    assert_true(place->has_picture);
+    assert_true(assay_id_equal(&place->picture, &picture));
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, open_desk, close_desk)
 
 int main(void)
@@ -299,6 +330,7 @@ int main(void)
         TEST(nothing_is_said_of_bytes_that_were_not_looked_at),
         TEST(a_picture_holds_no_quotes),
         TEST(a_capture_that_is_not_held_is_missing),
+        TEST(only_the_own_team_adds_a_picture),
         TEST(changed_bytes_are_called_wrong),
         TEST(an_erased_claim_keeps_its_page),
         TEST(an_erased_source_keeps_its_page),
