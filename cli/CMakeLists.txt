@@ -4,12 +4,30 @@
 set(ASSAY_CLI_SOURCES
   archive/buffer.c
   archive/buffer.h
+  archive/catalog.c
+  archive/catalog.h
+  archive/decoder.c
+  archive/decoder.h
+  archive/digest.c
+  archive/digest.h
   archive/exchange.c
   archive/exchange.h
+  archive/intake.c
+  archive/intake.h
+  archive/span.c
+  archive/span.h
   archive/unpack.c
   archive/unpack.h
+  archive/wacz.c
+  archive/wacz.h
+  archive/warc_gzip.c
+  archive/warc_gzip.h
+  archive/warc_read.c
+  archive/warc_read.h
   archive/warc_write.c
   archive/warc_write.h
+  archive/zip.c
+  archive/zip.h
   args.c
   args.h
   choices.c
@@ -70,6 +88,8 @@ set(ASSAY_CLI_SOURCES
   hints.h
   interrupt.c
   interrupt.h
+  library.c
+  library.h
   manifest/load.h
   manifest/load_files.c
   manifest/load_quotes.c
@@ -137,6 +157,8 @@ set(ASSAY_CLI_SOURCES
   report.h
   spool.c
   spool.h
+  temporary.c
+  temporary.h
   terminal/cells.c
   terminal/cells.h
   terminal/lines.c
@@ -180,14 +202,32 @@ set(ASSAY_CLI_SOURCES
   verify/verify_proof.c
   verify/verify_proof.h
   verify/verify_record.c
+  web/archived.c
+  web/archived.h
+  web/archived_page.c
+  web/archived_page.h
+  web/browser.c
+  web/browser.h
+  web/chromium.c
+  web/chromium.h
+  web/devtools.c
+  web/devtools.h
   web/fetch.c
   web/fetch.h
   web/keep.c
   web/keep.h
+  web/libcurl.c
+  web/libcurl.h
   web/page.c
   web/page.h
+  web/proxy.c
+  web/proxy.h
   web/reach.c
   web/reach.h
+  web/tab.c
+  web/tab.h
+  web/viewer.c
+  web/viewer.h
   write/draft.c
   write/draft.h
   write/draft_place.c
@@ -222,8 +262,10 @@ set(ASSAY_CLI_SOURCES
 if(ASSAY_CLI_SOURCES)
   add_library(assay_cli STATIC ${ASSAY_CLI_SOURCES})
   target_include_directories(assay_cli PUBLIC "${PROJECT_SOURCE_DIR}")
+  target_include_directories(assay_cli SYSTEM PRIVATE ${ON_DEMAND_INCLUDE_DIRS})
   target_link_libraries(assay_cli
-    PRIVATE assay_options PkgConfig::CURL PkgConfig::ZLIB ${ASSAY_UNISTRING}
+    PRIVATE assay_options PkgConfig::NETTLE Threads::Threads ${CMAKE_DL_LIBS}
+      ${ASSAY_UNISTRING}
       PkgConfig::IDN2
     PUBLIC assay_store assay_protocol PkgConfig::JANSSON)
   set_source_files_properties(web/fetch.c PROPERTIES

@@ -25,7 +25,12 @@ set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_NAME assay)
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SECTION net)
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SHLIBDEPS ON)
-set(CPACK_DEBIAN_PROGRAMS_PACKAGE_DEPENDS adduser)
+# dpkg-shlibdeps doesn't see the libraries that are loaded on demand.
+set(CPACK_DEBIAN_PROGRAMS_PACKAGE_DEPENDS
+  "adduser, libbrotli1, libcurl4 (>= 7.87), libzstd1, zlib1g")
+set(CPACK_DEBIAN_PROGRAMS_PACKAGE_RECOMMENDS ca-certificates)
+set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SUGGESTS
+  "chromium, poppler-utils, xdg-utils")
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_CONTROL_EXTRA
   "${debian}/conffiles;${debian}/postinst;${debian}/prerm;${debian}/postrm")
 set(CPACK_COMPONENT_PROGRAMS_DESCRIPTION

@@ -198,8 +198,9 @@ function check_system(path,    to)
     if (path == "microhttpd.h" && FILENAME != "node/operator/http.c") {
         offence("only node/operator/http.c includes <microhttpd.h>")
     }
-    if (path ~ /^nettle\// && FILENAME !~ /^protocol\/hash\.[ch]$/) {
-        offence("only protocol/hash.c includes nettle")
+    if (path ~ /^nettle\// && FILENAME !~ /^protocol\/hash\.[ch]$/ &&
+        FILENAME != "cli/archive/digest.c") {
+        offence("only protocol/hash.c and cli/archive/digest.c include nettle")
     }
     if (path == "curl/curl.h" && FILENAME !~ /^cli\/web\//) {
         offence("only cli/web/ includes <curl/curl.h>")

@@ -1,7 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "exchange.h"
 
-#include <strings.h>
+#include "protocol/limits.h"
+#include "protocol/reading/ascii.h"
+#include "protocol/reading/headers.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+
+/* Sums of such numbers still fit into 64 bits. */
+#define DIGITS_MAX 18
 
 /* Fields that are not kept. The transfer coding is taken off the body. */
 static const char *const dropped[] = {
@@ -29,37 +37,145 @@ static struct assay_bytes next_line(struct assay_bytes head, size_t *pos)
     return (struct assay_bytes){from, len};
 }
 
-static bool is_blank(uint8_t byte)
-{
-    return byte == ' ' || byte == '\t' || byte == '\r' || byte == '\n';
-}
-
-static struct assay_bytes trim(struct assay_bytes text)
-{
-    while (text.len > 0 && is_blank(text.data[0])) {
-        text.data++;
-        text.len--;
-    }
-    while (text.len > 0 && is_blank(text.data[text.len - 1])) {
-        text.len--;
-    }
-    return text;
-}
-
 /* Whether a line is the field of that name. */
 static bool is_field(struct assay_bytes line, const char *name)
 {
     size_t len = strlen(name);
 
-    if (line.len <= len ||
-        strncasecmp((const char *)line.data, name, len) != 0) {
+    if (!assay_ascii_has(line, 0, name)) {
         return false;
     }
     /* Some servers put a blank before the colon. */
-    while (len < line.len && is_blank(line.data[len])) {
+    while (len < line.len && assay_ascii_is_space(line.data[len])) {
         len++;
     }
     return len < line.len && line.data[len] == ':';
+}
+
+bool cli_http_is(struct assay_bytes value, const char *word)
+{
+    return assay_ascii_is(assay_header_essence(value), word);
+}
+
+bool cli_http_is_html(struct assay_bytes type)
+{
+    return cli_http_is(type, "text/html") ||
+           cli_http_is(type, "application/xhtml+xml");
+}
+
+enum assay_err cli_http_url(struct assay_bytes url, bool keeps_fragment,
+                            struct cli_buffer *url_out)
+{
+    static const char digits[] = "0123456789ABCDEF";
+    uint8_t text[ASSAY_URL_MAX + 4];
+    size_t len = 0;
+
+    for (size_t pos = 0; pos < url.len && len <= ASSAY_URL_MAX; pos++) {
+        uint8_t byte = url.data[pos];
+
+        if (byte == '#' && !keeps_fragment) {
+            break;
+        }
+        if (byte > ' ' && byte < 0x7f && strchr("\"<>\\^`{|}", byte) == NULL) {
+            text[len++] = byte;
+        } else {
+            text[len++] = '%';
+            text[len++] = (uint8_t)digits[byte >> 4U];
+            text[len++] = (uint8_t)digits[byte & 15U];
+        }
+    }
+    text[len] = 0;
+    url_out->len = 0;
+    enum assay_err err = cli_buffer_add(
+        url_out, (struct assay_bytes){text, len + 1}, ASSAY_URL_MAX + 1);
+    url_out->len = err == ASSAY_OK ? len : 0;
+    return err;
+}
+
+static bool is_line_end(struct assay_bytes line)
+{
+    return assay_ascii_has(line, 0, "\r\n") || assay_ascii_has(line, 0, "\n");
+}
+
+size_t cli_http_head_len(struct assay_bytes message)
+{
+    size_t pos = 0;
+
+    if (message.len > CLI_HTTP_HEAD_MAX) {
+        message.len = CLI_HTTP_HEAD_MAX;
+    }
+    while (pos < message.len) {
+        if (is_line_end(next_line(message, &pos))) {
+            return pos;
+        }
+    }
+    return 0;
+}
+
+static bool read_chunk_size(struct assay_bytes line, uint64_t *size_out)
+{
+    char digits[17] = "";
+    size_t len = 0;
+
+    for (;
+         len < line.len && len + 1 < sizeof(digits) && isxdigit(line.data[len]);
+         len++) {
+        digits[len] = (char)line.data[len];
+    }
+    struct assay_bytes rest =
+        assay_ascii_trim((struct assay_bytes){line.data + len, line.len - len});
+    *size_out = strtoull(digits, NULL, 16);
+    return len > 0 && len < line.len && (rest.len == 0 || rest.data[0] == ';');
+}
+
+enum assay_err cli_http_unchunk(struct assay_bytes body, struct cli_buffer *out)
+{
+    enum assay_err broken = ASSAY_E_MALFORMED;
+    uint64_t size = 0;
+    size_t pos = 0;
+
+    while (pos < body.len && read_chunk_size(next_line(body, &pos), &size)) {
+        if (size == 0) {
+            return ASSAY_OK;
+        }
+        broken = ASSAY_E_TRUNCATED;
+        if (size >= body.len - pos) {
+            break;
+        }
+        enum assay_err err = cli_buffer_add(
+            out, (struct assay_bytes){body.data + pos, (size_t)size}, SIZE_MAX);
+        if (err != ASSAY_OK) {
+            return err;
+        }
+        pos += (size_t)size;
+        if (!is_line_end(next_line(body, &pos))) {
+            break;
+        }
+    }
+    return broken;
+}
+
+bool cli_http_number(struct assay_bytes value, uint64_t *number_out)
+{
+    uint64_t number = 0;
+
+    if (value.len == 0 || value.len > DIGITS_MAX) {
+        return false;
+    }
+    for (size_t pos = 0; pos < value.len; pos++) {
+        if (!isdigit(value.data[pos])) {
+            return false;
+        }
+        number = number * 10 + (unsigned)(value.data[pos] - '0');
+    }
+    *number_out = number;
+    return true;
+}
+
+bool cli_http_is_whole(unsigned status)
+{
+    /* 204 and 205 have no document, and 206 has only a part. */
+    return status >= 200 && status <= 203;
 }
 
 unsigned cli_http_status(struct assay_bytes head)
@@ -93,7 +209,7 @@ struct assay_bytes cli_http_field(struct assay_bytes head, const char *name)
             const uint8_t *colon = memchr(line.data, ':', line.len);
             size_t skipped = (size_t)(colon - line.data) + 1;
 
-            return trim(
+            return assay_ascii_trim(
                 (struct assay_bytes){line.data + skipped, line.len - skipped});
         }
     }

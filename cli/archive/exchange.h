@@ -16,7 +16,7 @@
 
 /* Zeros are an empty one. End it with cli_exchange_clear. */
 struct cli_exchange {
-    struct cli_buffer url;            /* Without a fragment. */
+    struct cli_buffer url;            /* From cli_http_url. */
     uint64_t time_s;                  /* When the answer came; Unix time. */
     char server[CLI_HTTP_SERVER_MAX]; /* Its address; "" where not known. */
     struct cli_buffer request;        /* Its head; empty where not known. */
@@ -25,6 +25,36 @@ struct cli_exchange {
 };
 
 void cli_exchange_clear(struct cli_exchange *exchange);
+
+/* Reads a decimal number of at most 18 digits. */
+bool cli_http_number(struct assay_bytes value, uint64_t *number_out);
+
+/* Whether a field's value is that word, apart from capitals and parameters. */
+bool cli_http_is(struct assay_bytes value, const char *word);
+
+/* Whether a media type is that of HTML or XHTML. */
+bool cli_http_is_html(struct assay_bytes type);
+
+/* Replaces url_out by an address with percent encoding for what no address may
+ * hold. A zero follows its bytes. ASSAY_E_LIMIT beyond ASSAY_URL_MAX,
+ * ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err cli_http_url(struct assay_bytes url, bool keeps_fragment,
+                            struct cli_buffer *url_out);
+
+/* The length of a message's head with its empty line; 0 if no head ends within
+ * CLI_HTTP_HEAD_MAX bytes. */
+size_t cli_http_head_len(struct assay_bytes message);
+
+/* Adds the data of a chunked body to out. ASSAY_E_MALFORMED if the body does
+ * not begin with a chunk, ASSAY_E_TRUNCATED if it breaks off later,
+ * ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err cli_http_unchunk(struct assay_bytes body,
+                                struct cli_buffer *out);
+
+/* Whether a status says that the body is the whole document. */
+bool cli_http_is_whole(unsigned status);
 
 /* The status of an answer's head, such as 200; 0 where it has none. */
 unsigned cli_http_status(struct assay_bytes head);

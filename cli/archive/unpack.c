@@ -1,17 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "unpack.h"
 
-#include <strings.h>
+#include "decoder.h"
 
-#define ZLIB_CONST /* It only reads what it is given. */
-#include <zlib.h>
+#include "protocol/reading/ascii.h"
 
-/* Unpacked so much at a time. */
-#define CHUNK_SIZE ((size_t)64 * 1024)
-
-/* zlib's names for formats: its own with either header, or deflate alone. */
-#define WINDOW_ANY_HEADER (MAX_WBITS + 32)
-#define WINDOW_NO_HEADER (-MAX_WBITS)
+/* Deflate's number in the header of zlib. */
+#define METHOD_DEFLATE 8
 
 /* Where unpacked bytes go, and how many more may. */
 struct outlet {
@@ -20,8 +15,10 @@ struct outlet {
     uint64_t left;
 };
 
-static enum assay_err put_some(struct outlet *outlet, struct assay_bytes bytes)
+static enum assay_err put_some(void *context, struct assay_bytes bytes)
 {
+    struct outlet *outlet = context;
+
     if (bytes.len > outlet->left) {
         return ASSAY_E_LIMIT;
     }
@@ -29,81 +26,34 @@ static enum assay_err put_some(struct outlet *outlet, struct assay_bytes bytes)
     return bytes.len == 0 ? ASSAY_OK : outlet->put(outlet->context, bytes);
 }
 
-static enum assay_err inflate_err(int code)
-{
-    switch (code) {
-    case Z_OK:
-    case Z_STREAM_END:
-        return ASSAY_OK;
-    case Z_BUF_ERROR:
-        return ASSAY_E_TRUNCATED;
-    case Z_MEM_ERROR:
-        return ASSAY_E_NOMEM;
-    default:
-        return ASSAY_E_MALFORMED;
-    }
-}
-
-/* Another packed piece may follow the first: RFC 1952 section 2.2. Anything
- * else behind the end is passed over, as browsers do. */
-static bool has_member(const z_stream *stream)
-{
-    return stream->avail_in >= 2 && stream->next_in[0] == 0x1f &&
-           stream->next_in[1] == 0x8b;
-}
-
-static enum assay_err unpack_all(z_stream *stream, struct outlet *outlet)
-{
-    uint8_t chunk[CHUNK_SIZE];
-    enum assay_err err = ASSAY_OK;
-    int code = Z_OK;
-
-    while (err == ASSAY_OK && code != Z_STREAM_END) {
-        stream->next_out = chunk;
-        stream->avail_out = sizeof(chunk);
-        code = inflate(stream, Z_NO_FLUSH);
-        err = inflate_err(code);
-        if (err == ASSAY_OK) {
-            err = put_some(
-                outlet,
-                (struct assay_bytes){chunk, sizeof(chunk) - stream->avail_out});
-        }
-        if (code == Z_STREAM_END && has_member(stream)) {
-            code = inflateReset(stream);
-        }
-    }
-    return err;
-}
-
-static enum assay_err unpack(struct assay_bytes body, int window,
+static enum assay_err unpack(struct assay_bytes body, enum cli_coding coding,
                              struct outlet *outlet)
 {
-    z_stream stream;
+    struct cli_decoder *decoder = NULL;
+    enum assay_err err = cli_decoder_new(coding, &decoder);
 
-    memset(&stream, 0, sizeof(stream));
-    stream.next_in = body.data;
-    stream.avail_in = (uInt)body.len;
-    if (inflateInit2(&stream, window) != Z_OK) {
-        return ASSAY_E_NOMEM;
+    while (err == ASSAY_OK) {
+        err = cli_decoder_run(decoder, &body, put_some, outlet);
+        /* Another member may follow: RFC 1952 section 2.2. Anything else behind
+         * the end is passed over, as browsers do. */
+        if (coding != CLI_CODING_GZIP ||
+            !assay_ascii_has(body, 0, "\x1f\x8b")) {
+            break;
+        }
+        cli_decoder_reset(decoder);
     }
-    enum assay_err err = unpack_all(&stream, outlet);
-    (void)inflateEnd(&stream);
+    cli_decoder_free(decoder);
     return err;
 }
 
 /* Some servers send "deflate" without the header of zlib (RFC 1950). */
-static int deflate_window(struct assay_bytes body)
+static enum cli_coding deflate_coding(struct assay_bytes body)
 {
-    bool has_header = body.len >= 2 && (body.data[0] & 0x0fU) == Z_DEFLATED &&
+    bool has_header = body.len >= 2 &&
+                      (body.data[0] & 0x0fU) == METHOD_DEFLATE &&
                       (body.data[0] * 256U + body.data[1]) % 31 == 0;
 
-    return has_header ? WINDOW_ANY_HEADER : WINDOW_NO_HEADER;
-}
-
-static bool is_coding(struct assay_bytes coding, const char *name)
-{
-    return coding.len == strlen(name) &&
-           strncasecmp((const char *)coding.data, name, coding.len) == 0;
+    return has_header ? CLI_CODING_GZIP : CLI_CODING_DEFLATE;
 }
 
 enum assay_err cli_unpack(const struct cli_exchange *exchange, uint64_t max,
@@ -114,17 +64,20 @@ enum assay_err cli_unpack(const struct cli_exchange *exchange, uint64_t max,
     struct assay_bytes coding =
         cli_http_field(cli_buffer_bytes(&exchange->head), "content-encoding");
 
-    if (coding.len == 0 || body.len == 0 || is_coding(coding, "identity")) {
+    if (coding.len == 0 || body.len == 0 || cli_http_is(coding, "identity")) {
         return put_some(&outlet, body);
     }
-    if (body.len > UINT32_MAX) {
-        return ASSAY_E_LIMIT;
+    if (cli_http_is(coding, "gzip") || cli_http_is(coding, "x-gzip")) {
+        return unpack(body, CLI_CODING_GZIP, &outlet);
     }
-    if (is_coding(coding, "gzip") || is_coding(coding, "x-gzip")) {
-        return unpack(body, WINDOW_ANY_HEADER, &outlet);
+    if (cli_http_is(coding, "deflate")) {
+        return unpack(body, deflate_coding(body), &outlet);
     }
-    if (is_coding(coding, "deflate")) {
-        return unpack(body, deflate_window(body), &outlet);
+    if (cli_http_is(coding, "br")) {
+        return unpack(body, CLI_CODING_BROTLI, &outlet);
+    }
+    if (cli_http_is(coding, "zstd")) {
+        return unpack(body, CLI_CODING_ZSTD, &outlet);
     }
     return ASSAY_E_VERSION;
 }

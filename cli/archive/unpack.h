@@ -11,7 +11,7 @@
 
 /*
  * Gives the document to put. ASSAY_E_LIMIT beyond max bytes, ASSAY_E_VERSION
- * for a coding other than gzip and deflate, ASSAY_E_TRUNCATED and
+ * for a coding other than gzip, deflate, br and zstd, ASSAY_E_TRUNCATED and
  * ASSAY_E_MALFORMED for a damaged body, ASSAY_E_NOMEM, and what put returns.
  */
 ASSAY_MUST_CHECK

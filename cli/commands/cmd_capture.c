@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../interrupt.h"
 #include "../report.h"
+#include "../web/archived.h"
 #include "../web/page.h"
+#include "../web/viewer.h"
 #include "../write/draft.h"
 #include "../write/input.h"
 #include "../write/media_type.h"
@@ -27,7 +29,96 @@ static const struct cli_option options[] = {
      "fetch from this computer and private networks, too", false, false},
     {"timeout", "SECONDS", "how long fetching may take (default: 60)", false,
      false},
+    {"browser", NULL, "run the page in Chromium, and save a picture, too",
+     false, false},
+    {"warc", "FILE", "save the pages in a WARC file", false, false},
+    {"wacz", "FILE", "save the pages in a WACZ file", false, false},
+    {"all", NULL, "save every file and copy in the archive", false, false},
+    {"open", "ID", "show the file of a capture", false, false},
     {NULL, NULL, NULL, false, false}};
+
+/* What the command works on. */
+enum job {
+    JOB_FILE = 1,
+    JOB_FETCH = 2,
+    JOB_BROWSER = 4,
+    JOB_ARCHIVE = 8,
+    JOB_ARCHIVED_PAGE = 16,
+    JOB_OPEN = 32,
+    JOBS_WEB = JOB_FETCH | JOB_BROWSER,
+    JOBS_SINGLE = JOB_FILE | JOBS_WEB | JOB_ARCHIVED_PAGE
+};
+
+#define FOR_WEB "needs a web address that begins with https:// or http://"
+#define FOR_SINGLE "describes one page. Choose the page with --url URL"
+
+/* The jobs that each option is for. */
+static const struct {
+    const char *name;
+    unsigned jobs;
+    const char *otherwise;
+} uses[] = {
+    {"url", JOB_FILE | JOB_ARCHIVED_PAGE,
+     "is for a file or an archive. A fetched page has its own address"},
+    {"media-type", JOB_FILE | JOB_FETCH | JOB_ARCHIVED_PAGE,
+     "can't be used with --browser or for a whole archive. Leave it out"},
+    {"title", JOBS_SINGLE, FOR_SINGLE},
+    {"author", JOBS_SINGLE, FOR_SINGLE},
+    {"published", JOBS_SINGLE, FOR_SINGLE},
+    {"captured-at", JOB_FILE,
+     "is for a file. A fetched or archived page has its own time"},
+    {"allow-private", JOBS_WEB, FOR_WEB},
+    {"timeout", JOBS_WEB, FOR_WEB},
+    {"browser", JOBS_WEB, FOR_WEB},
+    {"all", JOB_ARCHIVE | JOB_ARCHIVED_PAGE,
+     "needs --warc FILE or --wacz FILE"},
+};
+
+/* The file, address or id to work on; NULL unless there is exactly one. */
+static const char *find_job(const struct cli_args *args, enum job *job_out)
+{
+    const char *word = cli_args_positional(args, 0);
+    size_t archives =
+        cli_args_count(args, "warc") + cli_args_count(args, "wacz");
+
+    if (args->positional_count + archives + cli_args_count(args, "open") != 1) {
+        cli_report("%s",
+                   archives == 1 && word != NULL
+                       ? "too many arguments. To choose a page of the archive, "
+                         "use --url URL."
+                       : "give one file or web address, or one of --warc, "
+                         "--wacz and --open. See: assay help capture");
+        return NULL;
+    }
+    if (archives == 1) {
+        *job_out = cli_args_has(args, "url") ? JOB_ARCHIVED_PAGE : JOB_ARCHIVE;
+        return cli_args_value(args,
+                              cli_args_has(args, "warc") ? "warc" : "wacz");
+    }
+    if (word == NULL) {
+        *job_out = JOB_OPEN;
+        return cli_args_value(args, "open");
+    }
+    *job_out = JOB_FILE;
+    if (cli_page_is_address(word)) {
+        *job_out = cli_args_has(args, "browser") ? JOB_BROWSER : JOB_FETCH;
+    }
+    return word;
+}
+
+static bool do_options_fit(const struct cli_args *args, enum job job)
+{
+    for (size_t i = 0; i < sizeof(uses) / sizeof(uses[0]); i++) {
+        if (cli_args_has(args, uses[i].name) && (uses[i].jobs & job) == 0) {
+            cli_report("--%s %s.", uses[i].name,
+                       job == JOB_OPEN
+                           ? "can't be used with --open. Leave it out"
+                           : uses[i].otherwise);
+            return false;
+        }
+    }
+    return true;
+}
 
 /* The file to capture; "-" is standard input. */
 static enum cli_exit open_file(const char *path, int *fd_out)
@@ -39,7 +130,16 @@ static enum cli_exit open_file(const char *path, int *fd_out)
         fd = open(path, O_RDONLY | O_CLOEXEC | O_NOCTTY);
     }
     if (fd < 0) {
-        cli_report("%s: %s", path, strerror(errno));
+        const char *why = strerror(errno);
+        const char *slash = strchr(path, '/');
+        /* As in "example.org/page" and "ftp://example.org". */
+        bool is_like_address = slash != NULL && path[0] != '.' &&
+                               path + strcspn(path, ".:") < slash;
+
+        cli_report("%s: %s%s", path, why,
+                   is_like_address
+                       ? ". A web address must begin with https:// or http://."
+                       : "");
         return CLI_ENVIRONMENT;
     }
     if (fstat(fd, &info) == 0 && S_ISDIR(info.st_mode)) {
@@ -138,13 +238,14 @@ static enum cli_exit write_file(struct cli_context *context, const char *path,
     return exit_code;
 }
 
-/* fd -1: path is a web address. */
+/* fd is open unless path is a web address. */
 static enum cli_exit write_capture(struct cli_context *context,
-                                   const struct cli_args *args, int fd,
+                                   const struct cli_args *args, enum job job,
+                                   const char *path, int fd,
                                    struct assay_capture *capture)
 {
-    const char *path = cli_args_positional(args, 0);
     struct cli_signer signer = {.secret = NULL};
+    const struct cli_keeper keeper = {context, args, &signer, capture};
     enum cli_exit exit_code = cli_signer_choose(context, false, &signer);
 
     if (exit_code == CLI_DONE) {
@@ -154,10 +255,12 @@ static enum cli_exit write_capture(struct cli_context *context,
     if (exit_code == CLI_DONE) {
         exit_code = cli_signer_unlock(context, &signer);
     }
-    if (exit_code == CLI_DONE) {
-        exit_code =
-            fd < 0 ? cli_page_capture(context, args, &signer, path, capture)
-                   : write_file(context, path, fd, &signer, capture);
+    if (exit_code == CLI_DONE && job == JOB_FILE) {
+        exit_code = write_file(context, path, fd, &signer, capture);
+    } else if (exit_code == CLI_DONE) {
+        exit_code = (job & JOBS_WEB) != 0
+                        ? cli_page_capture(&keeper, path)
+                        : cli_archived_capture(&keeper, path, fd);
     }
     cli_signer_clear(&signer);
     return exit_code;
@@ -166,23 +269,25 @@ static enum cli_exit write_capture(struct cli_context *context,
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    const char *path = cli_args_positional(args, 0);
-    bool is_address = cli_page_is_address(path);
-    struct assay_capture capture;
+    enum job job = JOB_FILE;
+    const char *path = find_job(args, &job);
+    struct assay_capture capture = {.size = 0};
     int fd = -1;
 
-    memset(&capture, 0, sizeof(capture));
-    enum cli_exit exit_code = cli_page_check(args, is_address ? path : NULL);
-    if (exit_code == CLI_DONE) {
-        exit_code = read_options(args, &capture);
+    if (path == NULL || !do_options_fit(args, job)) {
+        return CLI_USAGE;
     }
-    if (exit_code == CLI_DONE && !is_address) {
+    if (job == JOB_OPEN) {
+        return cli_viewer_open(context, path);
+    }
+    enum cli_exit exit_code = read_options(args, &capture);
+    if (exit_code == CLI_DONE && (job & JOBS_WEB) == 0) {
         exit_code = open_file(path, &fd);
     }
     if (exit_code != CLI_DONE) {
         return exit_code;
     }
-    exit_code = write_capture(context, args, fd, &capture);
+    exit_code = write_capture(context, args, job, path, fd, &capture);
     if (fd > STDIN_FILENO) {
         (void)close(fd);
     }
@@ -193,8 +298,8 @@ const struct cli_command cli_cmd_capture = {
     .name = "capture",
     .sub = NULL,
     .summary = "Save a copy of a page or file as evidence.",
-    .arguments = "FILE|URL",
-    .positional_min = 1,
+    .arguments = "[FILE|URL]",
+    .positional_min = 0,
     .positional_max = 1,
     .options = options,
     .details = "Prints the id of the copy, to cite it with. Saving the same "
@@ -202,6 +307,13 @@ const struct cli_command cli_cmd_capture = {
                "input, and can have at most 64 MiB.\n\n"
                "A page is fetched from its web address, and kept with a WARC "
                "file of the server's answers, headers and redirects. Without "
-               "--allow-private only public addresses are fetched from.",
+               "--allow-private only public addresses are fetched from. "
+               "Use --browser for a page whose text is made by scripts. "
+               "$ASSAY_CHROMIUM can name the browser.\n\n"
+               "--warc and --wacz save every page of a web archive, or the "
+               "page that --url names, and print one id for each. Damaged "
+               "parts are named and skipped.\n\n"
+               "--open prints the path of a temporary copy, and shows the copy "
+               "if there is a desktop.",
     .example = "assay capture page.html --url https://example.org/page",
     .run = run};

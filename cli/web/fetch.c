@@ -4,21 +4,22 @@
 #include "../interrupt.h"
 #include "../report.h"
 #include "../terminal/words.h"
+#include "libcurl.h"
 #include "reach.h"
 
 #include "protocol/check.h"
 #include "protocol/text.h"
 
-#include <arpa/inet.h>
-#include <curl/curl.h>
-#include <netinet/in.h>
-#include <stdio.h>
+#include <stdlib.h>
 #include <time.h>
 
-/* Connecting takes longer only where nobody answers. */
-#define CONNECT_TIMEOUT_MS 30000L
-
 #define AGENT "assay/" ASSAY_VERSION
+
+/* libcurl, and its handle for all requests of a page. */
+struct client {
+    struct cli_curl lib;
+    CURL *curl;
+};
 
 /* One request on its way. */
 struct transfer {
@@ -30,6 +31,7 @@ struct transfer {
     enum assay_err err;               /* Why a hook ended it. */
     char closed[CLI_HTTP_SERVER_MAX]; /* An address that is not public. */
     char why[CURL_ERROR_SIZE];
+    const char *phrase; /* For an error without a why. */
 };
 
 const char *cli_fetch_agent(void)
@@ -51,22 +53,6 @@ void cli_visit_clear(struct cli_visit *visit)
     visit->count = 0;
 }
 
-static void name_address(const struct sockaddr *address,
-                         char out[CLI_HTTP_SERVER_MAX])
-{
-    struct sockaddr_in v4;
-    struct sockaddr_in6 v6;
-
-    out[0] = '\0';
-    if (address->sa_family == AF_INET) {
-        memcpy(&v4, address, sizeof(v4));
-        (void)inet_ntop(AF_INET, &v4.sin_addr, out, CLI_HTTP_SERVER_MAX);
-    } else if (address->sa_family == AF_INET6) {
-        memcpy(&v6, address, sizeof(v6));
-        (void)inet_ntop(AF_INET6, &v6.sin6_addr, out, CLI_HTTP_SERVER_MAX);
-    }
-}
-
 /* libcurl asks for a socket with the address that it is about to connect to. */
 static curl_socket_t open_socket(void *context, curlsocktype purpose,
                                  struct curl_sockaddr *address)
@@ -78,7 +64,8 @@ static curl_socket_t open_socket(void *context, curlsocktype purpose,
     }
     if (!transfer->fetch->allows_private &&
         !cli_reach_is_public(&address->addr)) {
-        name_address(&address->addr, transfer->closed);
+        cli_reach_name(&address->addr, transfer->closed,
+                       sizeof(transfer->closed));
         return CURL_SOCKET_BAD;
     }
     return socket(address->family, address->socktype | SOCK_CLOEXEC,
@@ -155,49 +142,62 @@ static int tell_progress(void *context, curl_off_t total, curl_off_t done,
     return transfer->err != ASSAY_OK;
 }
 
-#define SET(curl, option, value)                                               \
-    ASSAY_CHECK(curl_easy_setopt(curl, option, value) == CURLE_OK)
+#define SET(client, option, value)                                             \
+    ASSAY_CHECK((client)->lib.curl_easy_setopt((client)->curl, option,         \
+                                               value) == CURLE_OK)
 
 /* What is the same for all requests of a page. */
-static void set_rules(CURL *curl)
+static void set_rules(const struct client *client)
 {
-    SET(curl, CURLOPT_PROTOCOLS_STR, "http,https");
-    SET(curl, CURLOPT_HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1);
-    SET(curl, CURLOPT_PROXY, "");
-    SET(curl, CURLOPT_DISALLOW_USERNAME_IN_URL, 1L);
-    SET(curl, CURLOPT_NOSIGNAL, 1L);
-    SET(curl, CURLOPT_CONNECTTIMEOUT_MS, CONNECT_TIMEOUT_MS);
+    SET(client, CURLOPT_PROTOCOLS_STR, "http,https");
+    SET(client, CURLOPT_HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1);
+    SET(client, CURLOPT_PROXY, "");
+    SET(client, CURLOPT_DISALLOW_USERNAME_IN_URL, 1L);
+    SET(client, CURLOPT_NOSIGNAL, 1L);
     /* Some pages redirect to themselves until a cookie comes back. */
-    SET(curl, CURLOPT_COOKIEFILE, "");
-    SET(curl, CURLOPT_USERAGENT, "Mozilla/5.0 (compatible; " AGENT ")");
-    SET(curl, CURLOPT_OPENSOCKETFUNCTION, open_socket);
-    SET(curl, CURLOPT_WRITEFUNCTION, take_body);
-    SET(curl, CURLOPT_HEADERFUNCTION, take_head);
-    SET(curl, CURLOPT_DEBUGFUNCTION, take_request);
-    SET(curl, CURLOPT_XFERINFOFUNCTION, tell_progress);
-    SET(curl, CURLOPT_NOPROGRESS, 0L);
-    SET(curl, CURLOPT_VERBOSE, 1L);
+    SET(client, CURLOPT_COOKIEFILE, "");
+    SET(client, CURLOPT_USERAGENT, "Mozilla/5.0 (compatible; " AGENT ")");
+    SET(client, CURLOPT_OPENSOCKETFUNCTION, open_socket);
+    SET(client, CURLOPT_WRITEFUNCTION, take_body);
+    SET(client, CURLOPT_HEADERFUNCTION, take_head);
+    SET(client, CURLOPT_DEBUGFUNCTION, take_request);
+    SET(client, CURLOPT_XFERINFOFUNCTION, tell_progress);
+    SET(client, CURLOPT_NOPROGRESS, 0L);
+    /* A look-up that hangs must not outlast the time limit. */
+    SET(client, CURLOPT_QUICK_EXIT, 1L);
+    const char *authorities = getenv("SSL_CERT_FILE");
+    if (authorities != NULL && authorities[0] != '\0') {
+        SET(client, CURLOPT_CAINFO, authorities);
+    }
 }
 
-static CURLcode perform(CURL *curl, struct transfer *transfer, const char *url,
-                        long left_ms)
+static CURLcode perform(const struct client *client, struct transfer *transfer,
+                        const char *url, long left_ms)
 {
     const char *server = NULL;
 
-    SET(curl, CURLOPT_URL, url);
-    SET(curl, CURLOPT_TIMEOUT_MS, left_ms);
-    SET(curl, CURLOPT_MAXFILESIZE_LARGE, (curl_off_t)transfer->size_max);
-    SET(curl, CURLOPT_ERRORBUFFER, transfer->why);
-    SET(curl, CURLOPT_OPENSOCKETDATA, transfer);
-    SET(curl, CURLOPT_WRITEDATA, transfer);
-    SET(curl, CURLOPT_HEADERDATA, transfer);
-    SET(curl, CURLOPT_DEBUGDATA, transfer);
-    SET(curl, CURLOPT_XFERINFODATA, transfer);
+    SET(client, CURLOPT_URL, url);
+    SET(client, CURLOPT_CONNECTTIMEOUT_MS, left_ms);
+    SET(client, CURLOPT_TIMEOUT_MS, left_ms);
+    SET(client, CURLOPT_MAXFILESIZE_LARGE, (curl_off_t)transfer->size_max);
+    SET(client, CURLOPT_ERRORBUFFER, transfer->why);
+    SET(client, CURLOPT_OPENSOCKETDATA, transfer);
+    SET(client, CURLOPT_WRITEDATA, transfer);
+    SET(client, CURLOPT_HEADERDATA, transfer);
+    SET(client, CURLOPT_DEBUGDATA, transfer);
+    SET(client, CURLOPT_XFERINFODATA, transfer);
+    SET(client, CURLOPT_VERBOSE, 1L);
     cli_watch_begin(&transfer->watch, "bytes received");
-    CURLcode code = curl_easy_perform(curl);
+    CURLcode code = client->lib.curl_easy_perform(client->curl);
     cli_watch_end(&transfer->watch);
+    /* libcurl also speaks when it closes a connection, after transfer is gone.
+     */
+    SET(client, CURLOPT_VERBOSE, 0L);
+    SET(client, CURLOPT_ERRORBUFFER, (char *)NULL);
+    transfer->phrase = client->lib.curl_easy_strerror(code);
 
-    if (curl_easy_getinfo(curl, CURLINFO_PRIMARY_IP, &server) == CURLE_OK &&
+    if (client->lib.curl_easy_getinfo(client->curl, CURLINFO_PRIMARY_IP,
+                                      &server) == CURLE_OK &&
         server != NULL && strlen(server) < CLI_HTTP_SERVER_MAX) {
         memcpy(transfer->exchange->server, server, strlen(server) + 1);
     }
@@ -221,10 +221,7 @@ static enum cli_exit report(const struct transfer *transfer, CURLcode code,
                             const char *url)
 {
     if (transfer->err == ASSAY_E_STOPPED) {
-        cli_report("interrupted. Nothing of %s was saved. Run the command "
-                   "again.",
-                   url);
-        return CLI_INTERRUPTED;
+        return cli_fetch_report_interrupt(url);
     }
     if (transfer->err == ASSAY_E_LIMIT || code == CURLE_FILESIZE_EXCEEDED) {
         return refuse_size(url);
@@ -233,16 +230,10 @@ static enum cli_exit report(const struct transfer *transfer, CURLcode code,
         return cli_report_err(url, transfer->err, NULL);
     }
     if (code == CURLE_OPERATION_TIMEDOUT) {
-        cli_report("%s took longer than %u s. To wait longer, add --timeout "
-                   "SECONDS.",
-                   url, transfer->fetch->timeout_s);
-        return CLI_ENVIRONMENT;
+        return cli_fetch_report_late(url, transfer->fetch);
     }
     if (transfer->closed[0] != '\0') {
-        cli_report("%s is at %s, an address of this computer or of a private "
-                   "network. To capture it nevertheless, add --allow-private.",
-                   url, transfer->closed);
-        return CLI_REFUSED;
+        return cli_fetch_report_private(url, transfer->closed);
     }
     if (code == CURLE_LOGIN_DENIED) {
         cli_report("the address has a user name in it, and would be signed "
@@ -250,70 +241,39 @@ static enum cli_exit report(const struct transfer *transfer, CURLcode code,
         return CLI_REFUSED;
     }
     cli_report("%s could not be fetched: %s.", url,
-               transfer->why[0] == '\0' ? curl_easy_strerror(code)
-                                        : transfer->why);
+               transfer->why[0] == '\0' ? transfer->phrase : transfer->why);
     return CLI_ENVIRONMENT;
-}
-
-/* Puts an address into the next exchange, without a fragment, which no server
- * is told, and with what no address may hold in percent encoding. */
-static enum assay_err put_url(struct cli_buffer *out, const char *url)
-{
-    static const char digits[] = "0123456789ABCDEF";
-    enum assay_err err = ASSAY_OK;
-
-    for (const char *at = url; err == ASSAY_OK && *at != '\0' && *at != '#';
-         at++) {
-        uint8_t byte = (uint8_t)*at;
-        const uint8_t coded[] = {'%', (uint8_t)digits[byte >> 4U],
-                                 (uint8_t)digits[byte & 15U]};
-        bool is_right = byte > ' ' && byte < 0x7f &&
-                        strchr("\"<>\\^`{|}", (int)byte) == NULL;
-
-        err = cli_buffer_add(out,
-                             is_right ? (struct assay_bytes){&byte, 1}
-                                      : (struct assay_bytes){coded, 3},
-                             ASSAY_URL_MAX);
-    }
-    /* libcurl reads it as a string. */
-    if (err == ASSAY_OK) {
-        err = cli_buffer_add(out, (struct assay_bytes){(const uint8_t *)"", 1},
-                             ASSAY_URL_MAX + 1);
-        out->len -= err == ASSAY_OK ? 1 : 0;
-    }
-    return err;
 }
 
 /* Begins the next exchange of a visit, where its address is one of the web. */
 static enum cli_exit begin_exchange(struct cli_visit *visit, const char *url)
 {
     if (visit->count == CLI_FETCH_REDIRECTS_MAX + 1) {
-        cli_report("%s leads through more than %d redirects. Nothing was "
-                   "saved.",
-                   (const char *)visit->exchanges[0].url.data,
-                   CLI_FETCH_REDIRECTS_MAX);
-        return CLI_REFUSED;
+        return cli_fetch_report_redirects(
+            (const char *)visit->exchanges[0].url.data);
     }
     struct cli_exchange *exchange = &visit->exchanges[visit->count++];
-    enum assay_err err = put_url(&exchange->url, url);
+    enum assay_err err =
+        cli_http_url(assay_bytes_of(url), false, &exchange->url);
 
     if (err == ASSAY_E_NOMEM) {
         return cli_report_err(url, err, NULL);
     }
     if (err != ASSAY_OK ||
         !assay_text_is_url(cli_buffer_bytes(&exchange->url))) {
-        cli_report("%s%s is no address of a web page: it must begin with "
+        cli_report("%s%s is not the address of a web page: it must begin with "
                    "http:// or https:// and have at most %d characters.",
-                   visit->count > 1 ? "a redirect leads astray. " : "", url,
-                   ASSAY_URL_MAX);
+                   visit->count > 1 ? "a redirect can't be followed. " : "",
+                   url, ASSAY_URL_MAX);
         return CLI_REFUSED;
     }
     return CLI_DONE;
 }
 
 /* Goes from answer to answer. */
-static enum cli_exit follow(CURL *curl, const struct cli_fetch *fetch,
-                            const char *url, struct cli_visit *visit)
+static enum cli_exit follow(const struct client *client,
+                            const struct cli_fetch *fetch, const char *url,
+                            struct cli_visit *visit)
 {
     long left_ms = (long)fetch->timeout_s * 1000;
     size_t size_max = CLI_FETCH_SIZE_MAX;
@@ -329,18 +289,20 @@ static enum cli_exit follow(CURL *curl, const struct cli_fetch *fetch,
             return exit_code;
         }
         const char *asked = (const char *)exchange->url.data;
-        CURLcode code = perform(curl, &transfer, asked, left_ms);
+        CURLcode code = perform(client, &transfer, asked, left_ms);
         if (code != CURLE_OK) {
             return report(&transfer, code, asked);
         }
         size_max -= exchange->body.len;
-        (void)curl_easy_getinfo(curl, CURLINFO_TOTAL_TIME_T, &took_us);
+        (void)client->lib.curl_easy_getinfo(client->curl, CURLINFO_TOTAL_TIME_T,
+                                            &took_us);
         left_ms -= (long)(took_us / 1000);
         if (left_ms <= 0) {
             return report(&transfer, CURLE_OPERATION_TIMEDOUT, asked);
         }
         url = NULL;
-        (void)curl_easy_getinfo(curl, CURLINFO_REDIRECT_URL, &url);
+        (void)client->lib.curl_easy_getinfo(client->curl, CURLINFO_REDIRECT_URL,
+                                            &url);
     }
     return CLI_DONE;
 }
@@ -348,33 +310,74 @@ static enum cli_exit follow(CURL *curl, const struct cli_fetch *fetch,
 enum cli_exit cli_fetch_page(const struct cli_fetch *fetch, const char *url,
                              struct cli_visit *visit_out)
 {
-    struct curl_slist *fields = NULL;
-    struct curl_slist *names = NULL;
-    enum cli_exit exit_code = CLI_ENVIRONMENT;
-    CURL *curl = NULL;
+    struct client client;
+    enum cli_exit exit_code;
 
-    if (curl_global_init(CURL_GLOBAL_DEFAULT) != CURLE_OK) {
-        return cli_report_err("starting libcurl", ASSAY_E_NOMEM, NULL);
+    if (!cli_curl_load(&client.lib)) {
+        return CLI_ENVIRONMENT;
     }
-    curl = curl_easy_init();
+    client.curl = client.lib.curl_easy_init();
     /* libcurl is not asked to unpack: the body is kept as it came. */
-    fields = curl_slist_append(NULL, "Accept-Encoding: gzip");
-    if (fetch->resolve != NULL) {
-        names = curl_slist_append(NULL, fetch->resolve);
-    }
-    if (curl == NULL || fields == NULL ||
-        (fetch->resolve != NULL && names == NULL)) {
+    struct curl_slist *fields =
+        client.lib.curl_slist_append(NULL, "Accept-Encoding: gzip");
+    if (client.curl == NULL || fields == NULL) {
         exit_code = cli_report_err("starting libcurl", ASSAY_E_NOMEM, NULL);
-        goto out;
+    } else {
+        set_rules(&client);
+        SET(&client, CURLOPT_HTTPHEADER, fields);
+        exit_code = follow(&client, fetch, url, visit_out);
     }
-    set_rules(curl);
-    SET(curl, CURLOPT_HTTPHEADER, fields);
-    SET(curl, CURLOPT_RESOLVE, names);
-    exit_code = follow(curl, fetch, url, visit_out);
-out:
-    curl_easy_cleanup(curl);
-    curl_slist_free_all(fields);
-    curl_slist_free_all(names);
-    curl_global_cleanup();
+    client.lib.curl_easy_cleanup(client.curl);
+    client.lib.curl_slist_free_all(fields);
     return exit_code;
+}
+
+uint64_t cli_fetch_now_ms(void)
+{
+    struct timespec now;
+
+    (void)clock_gettime(CLOCK_MONOTONIC, &now);
+    return (uint64_t)now.tv_sec * 1000 + (uint64_t)now.tv_nsec / 1000000;
+}
+
+enum cli_exit cli_fetch_report_interrupt(const char *url)
+{
+    cli_report("interrupted. Nothing of %s was saved. Run the command "
+               "again.",
+               url);
+    return CLI_INTERRUPTED;
+}
+
+enum cli_exit cli_fetch_report_late(const char *url,
+                                    const struct cli_fetch *fetch)
+{
+    cli_report("%s took longer than %u s. To wait longer, add --timeout "
+               "SECONDS.",
+               url, fetch->timeout_s);
+    return CLI_ENVIRONMENT;
+}
+
+enum cli_exit cli_fetch_report_private(const char *url, const char *address)
+{
+    cli_report("%s is at %s, an address of this computer or of a private "
+               "network. To capture it anyway, add --allow-private.",
+               url, address);
+    return CLI_REFUSED;
+}
+
+enum cli_exit cli_fetch_report_redirects(const char *url)
+{
+    cli_report("%s leads through more than %d redirects. Nothing was "
+               "saved.",
+               url, CLI_FETCH_REDIRECTS_MAX);
+    return CLI_REFUSED;
+}
+
+enum cli_exit cli_fetch_report_status(const char *url, unsigned status)
+{
+    cli_report(
+        "the server did not send the page: it answered %u for %s. If your "
+        "browser shows the page, save it there and capture the file.",
+        status, url);
+    return CLI_REFUSED;
 }

@@ -13,6 +13,8 @@
 #include "../archive/exchange.h"
 #include "../command.h"
 
+#include "protocol/limits.h"
+
 /* As many as browsers follow. */
 #define CLI_FETCH_REDIRECTS_MAX 20
 
@@ -27,8 +29,7 @@
 struct cli_fetch {
     bool allows_private; /* Addresses that are not public, too. */
     unsigned timeout_s;
-    /* "HOST:PORT:ADDRESS" in place of a look-up; NULL: none. */
-    const char *resolve;
+    uint64_t began_ms; /* By cli_fetch_now_ms. */
 };
 
 /* Every answer, that of the page last. */
@@ -53,5 +54,16 @@ void cli_visit_clear(struct cli_visit *visit);
 
 /* How this program calls itself: "assay/0.1.0". */
 const char *cli_fetch_agent(void);
+
+/* Milliseconds on a clock that never jumps. */
+uint64_t cli_fetch_now_ms(void);
+
+/* Each reports why a page was not saved, and returns the exit code. */
+enum cli_exit cli_fetch_report_interrupt(const char *url);
+enum cli_exit cli_fetch_report_late(const char *url,
+                                    const struct cli_fetch *fetch);
+enum cli_exit cli_fetch_report_private(const char *url, const char *address);
+enum cli_exit cli_fetch_report_redirects(const char *url);
+enum cli_exit cli_fetch_report_status(const char *url, unsigned status);
 
 #endif

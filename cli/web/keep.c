@@ -9,7 +9,8 @@
 #include "../write/media_type.h"
 #include "fetch.h"
 
-#include "protocol/check.h"
+#include "protocol/reading/ascii.h"
+#include "protocol/text.h"
 #include "store/captures/capture_stage.h"
 
 #include <stdio.h>
@@ -18,22 +19,17 @@
 /* A body of a capture that has a media type alone. */
 #define PROBE_SIZE 1024
 
-#define WARC_TYPE "application/warc"
+enum part { PART_DOCUMENT, PART_WARC, PART_PICTURE, PART_COUNT };
 
 /* A page on its way into the ledger. */
 struct keeping {
     struct cli_context *context;
     const struct cli_signer *signer;
-    const struct cli_exchange *exchanges;
-    size_t count;
-    struct assay_capture document;
-    struct assay_capture warc;
+    const struct cli_web_page *page;
+    bool has[PART_COUNT];
+    struct assay_capture captures[PART_COUNT];
+    struct assay_id ids[PART_COUNT];
 };
-
-static const struct cli_exchange *page_of(const struct keeping *keeping)
-{
-    return &keeping->exchanges[keeping->count - 1];
-}
 
 static enum assay_err put_staged(void *context, struct assay_bytes bytes)
 {
@@ -47,7 +43,8 @@ typedef enum assay_err (*write_fn)(const struct keeping *keeping,
 static enum assay_err write_document(const struct keeping *keeping,
                                      struct store_capture_stage *stage)
 {
-    return cli_unpack(page_of(keeping), ASSAY_CAPTURE_MAX, put_staged, stage);
+    return cli_unpack(keeping->page->document, ASSAY_CAPTURE_MAX, put_staged,
+                      stage);
 }
 
 static enum assay_err write_warc(const struct keeping *keeping,
@@ -57,10 +54,17 @@ static enum assay_err write_warc(const struct keeping *keeping,
         .put = put_staged, .context = stage, .time_s = keeping->context->now_s};
     enum assay_err err = cli_warc_write_info(&writer, cli_fetch_agent());
 
-    for (size_t index = 0; err == ASSAY_OK && index < keeping->count; index++) {
-        err = cli_warc_write_exchange(&writer, &keeping->exchanges[index]);
+    for (size_t index = 0;
+         err == ASSAY_OK && index < keeping->page->answer_count; index++) {
+        err = cli_warc_write_exchange(&writer, &keeping->page->answers[index]);
     }
     return err;
+}
+
+static enum assay_err write_picture(const struct keeping *keeping,
+                                    struct store_capture_stage *stage)
+{
+    return store_capture_stage_add(stage, keeping->page->picture);
 }
 
 /* Stores bytes, and notes in capture which they are. */
@@ -110,19 +114,20 @@ static bool is_type(struct assay_bytes type)
 /* What the server says of the document, else what its bytes look like. */
 static enum assay_err find_type(struct keeping *keeping)
 {
-    const struct cli_exchange *page = page_of(keeping);
+    const struct cli_exchange *page = keeping->page->document;
     struct assay_bytes type =
         cli_http_field(cli_buffer_bytes(&page->head), "content-type");
     struct assay_bytes bytes;
 
     if (is_type(type)) {
-        keeping->document.media_type = type;
+        keeping->captures[PART_DOCUMENT].media_type = type;
         return ASSAY_OK;
     }
-    enum assay_err err = store_captures_get(keeping->context->ledger,
-                                            keeping->document.sha256, &bytes);
+    enum assay_err err =
+        store_captures_get(keeping->context->ledger,
+                           keeping->captures[PART_DOCUMENT].sha256, &bytes);
     if (err == ASSAY_OK) {
-        keeping->document.media_type =
+        keeping->captures[PART_DOCUMENT].media_type =
             assay_bytes_of(cli_media_type("", bytes));
         store_captures_release(bytes);
     }
@@ -131,11 +136,8 @@ static enum assay_err find_type(struct keeping *keeping)
 
 static enum cli_exit refuse(const struct keeping *keeping, enum assay_err err)
 {
-    char url[ASSAY_URL_MAX + 1];
-    struct assay_bytes text = cli_buffer_bytes(&page_of(keeping)->url);
+    const char *url = (const char *)keeping->page->document->url.data;
 
-    (void)snprintf(url, sizeof(url), "%.*s", (int)text.len,
-                   (const char *)text.data);
     if (err == ASSAY_E_LIMIT) {
         cli_report("%s is too large: unpacked, a page can have at most %d "
                    "bytes.",
@@ -151,14 +153,18 @@ static enum cli_exit refuse(const struct keeping *keeping, enum assay_err err)
 
 static enum cli_exit store_all(struct keeping *keeping)
 {
-    enum assay_err err =
-        store_bytes(keeping, write_document, &keeping->document);
+    static const write_fn writers[PART_COUNT] = {write_document, write_warc,
+                                                 write_picture};
+    enum assay_err err = ASSAY_OK;
 
-    if (err == ASSAY_OK && keeping->document.media_type.data == NULL) {
-        err = find_type(keeping);
+    for (size_t part = 0; err == ASSAY_OK && part < PART_COUNT; part++) {
+        if (keeping->has[part]) {
+            err = store_bytes(keeping, writers[part], &keeping->captures[part]);
+        }
     }
-    if (err == ASSAY_OK) {
-        err = store_bytes(keeping, write_warc, &keeping->warc);
+    if (err == ASSAY_OK &&
+        keeping->captures[PART_DOCUMENT].media_type.data == NULL) {
+        err = find_type(keeping);
     }
     return err == ASSAY_OK ? CLI_DONE : refuse(keeping, err);
 }
@@ -192,10 +198,8 @@ static enum cli_exit put_capture(const struct keeping *keeping,
     return exit_code;
 }
 
-/* Signs both, or none. */
-static enum cli_exit sign(const struct keeping *keeping,
-                          struct assay_id *document_out,
-                          struct assay_id *warc_out)
+/* Signs all parts, or none. */
+static enum cli_exit sign(struct keeping *keeping)
 {
     struct cli_context *context = keeping->context;
     const char *folder = store_ledger_dir(context->ledger);
@@ -206,11 +210,14 @@ static enum cli_exit sign(const struct keeping *keeping,
     if (err != ASSAY_OK) {
         return cli_report_err(folder, err, NULL);
     }
-    enum cli_exit exit_code =
-        put_capture(keeping, batch, &keeping->document, NULL, document_out);
-    if (exit_code == CLI_DONE) {
-        exit_code =
-            put_capture(keeping, batch, &keeping->warc, document_out, warc_out);
+    enum cli_exit exit_code = CLI_DONE;
+    for (size_t part = 0; exit_code == CLI_DONE && part < PART_COUNT; part++) {
+        if (keeping->has[part]) {
+            exit_code = put_capture(
+                keeping, batch, &keeping->captures[part],
+                part == PART_DOCUMENT ? NULL : &keeping->ids[PART_DOCUMENT],
+                &keeping->ids[part]);
+        }
     }
     if (exit_code != CLI_DONE) {
         store_batch_abort(batch);
@@ -220,65 +227,100 @@ static enum cli_exit sign(const struct keeping *keeping,
     return err == ASSAY_OK ? CLI_DONE : cli_report_err(folder, err, NULL);
 }
 
-/* Tells what was kept: the id of the document alone is for programs. */
-static void tell(const struct keeping *keeping, const struct assay_id *document,
-                 const struct assay_id *warc)
+static void tell_part(const struct keeping *keeping, enum part part,
+                      const char *what)
 {
-    const struct assay_capture *page = &keeping->document;
     char id[ASSAY_ID_TEXT_MAX];
     char size[CLI_SIZE_MAX];
 
-    for (size_t index = 0; index + 1 < keeping->count; index++) {
-        const struct cli_exchange *exchange = &keeping->exchanges[index];
-
-        cli_note("%.*s redirects (%u).", (int)exchange->url.len,
-                 (const char *)exchange->url.data,
-                 cli_http_status(cli_buffer_bytes(&exchange->head)));
+    if (keeping->has[part] && !keeping->page->is_one_of_many) {
+        cli_id_short(ASSAY_ID_CAPTURE, keeping->ids[part].hash, 0, id);
+        cli_size(keeping->captures[part].size, size);
+        cli_note("Saved %s: %s, %s.", what, size, id);
     }
-    cli_size(page->size, size);
-    cli_note("Saved %.*s: %s, %.*s.", (int)page->url.len,
-             (const char *)page->url.data, size, (int)page->media_type.len,
-             (const char *)page->media_type.data);
-    cli_id_short(ASSAY_ID_CAPTURE, warc->hash, 0, id);
-    cli_size(keeping->warc.size, size);
-    cli_note("Saved the server's answers with their headers as a WARC file: "
-             "%s, %s.",
-             size, id);
-    assay_id_format(ASSAY_ID_CAPTURE, document->hash, id);
-    (void)printf("%s\n", id);
-    (void)fflush(stdout);
 }
 
-enum cli_exit cli_keep_page(struct cli_context *context,
-                            const struct cli_signer *signer,
-                            const struct cli_exchange *exchanges, size_t count,
-                            const struct assay_capture *capture)
+/* Tells what was kept: the id of the document alone is for programs. */
+static enum cli_exit tell(const struct keeping *keeping)
 {
-    struct keeping keeping = {.context = context,
-                              .signer = signer,
-                              .exchanges = exchanges,
-                              .count = count,
-                              .document = *capture};
-    struct assay_id document;
-    struct assay_id warc;
+    const struct assay_capture *document = &keeping->captures[PART_DOCUMENT];
+    char id[ASSAY_ID_TEXT_MAX];
+    char size[CLI_SIZE_MAX];
 
-    ASSAY_CHECK(count > 0);
-    const struct cli_exchange *page = page_of(&keeping);
-    keeping.document.url = cli_buffer_bytes(&page->url);
-    keeping.document.tool = assay_bytes_of(cli_fetch_agent());
-    if (!capture->has_captured_at) {
-        keeping.document.has_captured_at = true;
-        keeping.document.captured_at_s = page->time_s;
+    for (size_t index = 0; index + 1 < keeping->page->answer_count; index++) {
+        const struct cli_exchange *answer = &keeping->page->answers[index];
+
+        cli_note("%s redirects (%u).", (const char *)answer->url.data,
+                 cli_http_status(cli_buffer_bytes(&answer->head)));
     }
-    keeping.warc = keeping.document;
-    keeping.warc.media_type = assay_bytes_of(WARC_TYPE);
+    cli_size(document->size, size);
+    cli_note("Saved %s: %s, %.*s.", (const char *)document->url.data, size,
+             (int)document->media_type.len,
+             (const char *)document->media_type.data);
+    tell_part(keeping, PART_WARC, "the server's answers as a WARC file");
+    tell_part(keeping, PART_PICTURE, "a picture of the page");
+    assay_id_format(ASSAY_ID_CAPTURE, keeping->ids[PART_DOCUMENT].hash, id);
+    (void)printf("%s\n", id);
+    return cli_report_output();
+}
 
+static bool is_title(struct assay_bytes title)
+{
+    return title.len > 0 && title.len <= ASSAY_TITLE_MAX &&
+           assay_ascii_until(title, 0, "\t\n") == title.len &&
+           assay_text_check(title, NULL) == ASSAY_OK;
+}
+
+/* Fills in all that the records say but for their bytes. */
+static void describe(struct keeping *keeping, const struct assay_capture *said)
+{
+    const struct cli_web_page *page = keeping->page;
+    struct assay_capture *document = &keeping->captures[PART_DOCUMENT];
+    struct assay_capture *warc = &keeping->captures[PART_WARC];
+    struct assay_capture *picture = &keeping->captures[PART_PICTURE];
+
+    *document = *said;
+    document->url = cli_buffer_bytes(&page->document->url);
+    document->tool = assay_bytes_of(page->tool);
+    if (page->media_type != NULL) {
+        document->media_type = assay_bytes_of(page->media_type);
+    }
+    if (said->title.data == NULL && is_title(page->title)) {
+        document->title = page->title;
+    }
+    document->has_captured_at = true;
+    document->captured_at_s = page->document->time_s;
+    *picture = *document;
+    picture->media_type = assay_bytes_of("image/png");
+    if (page->answer_count > 0) {
+        const struct cli_exchange *last =
+            &page->answers[page->answer_count - 1];
+
+        *warc = *document;
+        warc->media_type = assay_bytes_of("application/warc");
+        warc->url = cli_buffer_bytes(&last->url);
+        warc->captured_at_s = last->time_s;
+        /* A browser's document did not come with these answers. */
+        if (last != page->document) {
+            warc->tool = assay_bytes_of(cli_fetch_agent());
+        }
+    }
+}
+
+enum cli_exit cli_keep_page(const struct cli_keeper *keeper,
+                            const struct cli_web_page *page)
+{
+    struct keeping keeping = {
+        .context = keeper->context,
+        .signer = keeper->signer,
+        .page = page,
+        .has = {true, page->answer_count > 0, page->picture.len > 0},
+    };
+
+    describe(&keeping, keeper->said);
     enum cli_exit exit_code = store_all(&keeping);
     if (exit_code == CLI_DONE) {
-        exit_code = sign(&keeping, &document, &warc);
+        exit_code = sign(&keeping);
     }
-    if (exit_code == CLI_DONE) {
-        tell(&keeping, &document, &warc);
-    }
-    return exit_code;
+    return exit_code == CLI_DONE ? tell(&keeping) : exit_code;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * keep.h - a page as captures that belong together: the document, which is
- * quoted, and a WARC file with every answer on the way to it as it came.
+ * quoted, a WARC file with the server's answers, and a picture.
  */
 #ifndef ASSAY_CLI_WEB_KEEP_H
 #define ASSAY_CLI_WEB_KEEP_H
@@ -11,14 +11,29 @@
 
 #include "protocol/kinds/capture.h"
 
-/*
- * Stores a page, signs it and prints the document's id. The last of the
- * exchanges has the page; those before it redirect there. capture has what a
- * person said of it; what is missing is told from the answer.
+/* What the command line says about the pages to keep. */
+struct cli_keeper {
+    struct cli_context *context;
+    const struct cli_args *args;
+    const struct cli_signer *signer;
+    const struct assay_capture *said; /* Goes before what a page says. */
+};
+
+/* All of it is borrowed. */
+struct cli_web_page {
+    const struct cli_exchange *document;
+    const char *tool;
+    const char *media_type;   /* NULL: by the document's head or bytes. */
+    struct assay_bytes title; /* Left out if no record could hold it. */
+    const struct cli_exchange *answers; /* Redirects, then the last answer. */
+    size_t answer_count;                /* 0: there is no WARC file. */
+    struct assay_bytes picture;         /* PNG, or no bytes. */
+    bool is_one_of_many;                /* It is told in one line. */
+};
+
+/* Stores the parts of a page, signs all or none, and prints the document's id.
  */
-enum cli_exit cli_keep_page(struct cli_context *context,
-                            const struct cli_signer *signer,
-                            const struct cli_exchange *exchanges, size_t count,
-                            const struct assay_capture *capture);
+enum cli_exit cli_keep_page(const struct cli_keeper *keeper,
+                            const struct cli_web_page *page);
 
 #endif

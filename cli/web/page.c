@@ -3,14 +3,64 @@
 
 #include "../render/paging.h"
 #include "../report.h"
-#include "fetch.h"
+#include "browser.h"
+#include "chromium.h"
 
-#include <stdlib.h>
 #include <strings.h>
 
-/* What says that a page was answered. */
-#define STATUS_MIN 200
-#define STATUS_MAX 299
+#define MHTML_TYPE "multipart/related"
+
+/* Error pages are no evidence of what a page says. */
+static enum cli_exit keep_fetched(const struct cli_keeper *keeper,
+                                  const struct cli_visit *visit)
+{
+    const struct cli_web_page page = {
+        .document = cli_visit_page(visit),
+        .tool = cli_fetch_agent(),
+        .answers = visit->exchanges,
+        .answer_count = visit->count,
+    };
+    unsigned status = cli_http_status(cli_buffer_bytes(&page.document->head));
+
+    if (!cli_http_is_whole(status)) {
+        return cli_fetch_report_status((const char *)page.document->url.data,
+                                       status);
+    }
+    return cli_keep_page(keeper, &page);
+}
+
+static enum cli_exit keep_shown(const struct cli_keeper *keeper,
+                                const struct cli_visit *visit,
+                                const char *program,
+                                const struct cli_fetch *fetch, const char *url)
+{
+    struct assay_bytes head = cli_buffer_bytes(&cli_visit_page(visit)->head);
+    struct assay_bytes type = cli_http_field(head, "content-type");
+    /* Some servers give their pages only to browsers. */
+    bool was_sent = cli_http_is_whole(cli_http_status(head));
+    struct cli_shot shot = {.title = ""};
+
+    if (was_sent && type.len > 0 && !cli_http_is_html(type)) {
+        cli_note("This is not an HTML page, so it is saved without Chromium.");
+        return keep_fetched(keeper, visit);
+    }
+    enum cli_exit exit_code = cli_browser_shoot(program, fetch, url, &shot);
+    if (exit_code == CLI_DONE) {
+        const struct cli_web_page page = {
+            .document = &shot.page,
+            .tool = shot.tool,
+            .media_type = MHTML_TYPE,
+            .title = assay_bytes_of(shot.title),
+            .answers = visit->exchanges,
+            .answer_count = was_sent ? visit->count : 0,
+            .picture = cli_buffer_bytes(&shot.picture),
+        };
+
+        exit_code = cli_keep_page(keeper, &page);
+    }
+    cli_shot_clear(&shot);
+    return exit_code;
+}
 
 bool cli_page_is_address(const char *word)
 {
@@ -18,72 +68,31 @@ bool cli_page_is_address(const char *word)
            strncasecmp(word, "https://", strlen("https://")) == 0;
 }
 
-enum cli_exit cli_page_check(const struct cli_args *args, const char *url)
+enum cli_exit cli_page_capture(const struct cli_keeper *keeper, const char *url)
 {
-    static const char *const of_the_web[] = {"allow-private", "timeout"};
-
-    if (url != NULL && cli_args_has(args, "url")) {
-        cli_report("--url is for a file. The address of a page that is fetched "
-                   "is known.");
-        return CLI_USAGE;
-    }
-    for (size_t index = 0;
-         url == NULL && index < sizeof(of_the_web) / sizeof(of_the_web[0]);
-         index++) {
-        if (cli_args_has(args, of_the_web[index])) {
-            cli_report("--%s is for a page that is fetched. Give its address, "
-                       "with https:// or http://.",
-                       of_the_web[index]);
-            return CLI_USAGE;
-        }
-    }
-    return CLI_DONE;
-}
-
-/* Error pages are no evidence of what a page says. */
-static enum cli_exit check_status(const struct cli_visit *visit)
-{
-    const struct cli_exchange *page = cli_visit_page(visit);
-    unsigned status = cli_http_status(cli_buffer_bytes(&page->head));
-
-    if (status >= STATUS_MIN && status <= STATUS_MAX) {
-        return CLI_DONE;
-    }
-    cli_report("the server did not send the page: it answered %u for %s. "
-               "Nothing was saved.",
-               status, (const char *)page->url.data);
-    return CLI_REFUSED;
-}
-
-enum cli_exit cli_page_capture(struct cli_context *context,
-                               const struct cli_args *args,
-                               const struct cli_signer *signer, const char *url,
-                               const struct assay_capture *capture)
-{
+    bool has_browser = cli_args_has(keeper->args, "browser");
     uint64_t timeout_s = CLI_FETCH_TIMEOUT_S;
-    struct cli_visit *visit = NULL;
+    struct cli_visit visit = {.count = 0};
+    char program[PATH_MAX];
 
-    if (!cli_paging_number(args, "timeout", 1, CLI_FETCH_TIMEOUT_MAX_S,
+    if (!cli_paging_number(keeper->args, "timeout", 1, CLI_FETCH_TIMEOUT_MAX_S,
                            &timeout_s)) {
         return CLI_USAGE;
     }
-    visit = calloc(1, sizeof(*visit));
-    if (visit == NULL) {
-        return cli_report_err(url, ASSAY_E_NOMEM, NULL);
+    if (has_browser && !cli_chromium_find(program)) {
+        return CLI_ENVIRONMENT;
     }
     const struct cli_fetch fetch = {
-        .allows_private = cli_args_has(args, "allow-private"),
+        .allows_private = cli_args_has(keeper->args, "allow-private"),
         .timeout_s = (unsigned)timeout_s,
+        .began_ms = cli_fetch_now_ms(),
     };
-    enum cli_exit exit_code = cli_fetch_page(&fetch, url, visit);
+    enum cli_exit exit_code = cli_fetch_page(&fetch, url, &visit);
     if (exit_code == CLI_DONE) {
-        exit_code = check_status(visit);
+        exit_code = has_browser
+                        ? keep_shown(keeper, &visit, program, &fetch, url)
+                        : keep_fetched(keeper, &visit);
     }
-    if (exit_code == CLI_DONE) {
-        exit_code = cli_keep_page(context, signer, visit->exchanges,
-                                  visit->count, capture);
-    }
-    cli_visit_clear(visit);
-    free(visit);
+    cli_visit_clear(&visit);
     return exit_code;
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "reach.h"
 
+#include <arpa/inet.h>
 #include <netinet/in.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -80,4 +81,19 @@ bool cli_reach_is_public(const struct sockaddr *address)
                           sizeof(closed_v6) / sizeof(closed_v6[0]));
     }
     return false;
+}
+
+void cli_reach_name(const struct sockaddr *address, char *out, socklen_t size)
+{
+    struct sockaddr_in v4;
+    struct sockaddr_in6 v6;
+
+    out[0] = '\0';
+    if (address->sa_family == AF_INET) {
+        memcpy(&v4, address, sizeof(v4));
+        (void)inet_ntop(AF_INET, &v4.sin_addr, out, size);
+    } else if (address->sa_family == AF_INET6) {
+        memcpy(&v6, address, sizeof(v6));
+        (void)inet_ntop(AF_INET6, &v6.sin6_addr, out, size);
+    }
 }

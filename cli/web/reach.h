@@ -14,4 +14,7 @@
  * none of IPv6 that stands for one of IPv4. */
 bool cli_reach_is_public(const struct sockaddr *address);
 
+/* Writes an address in numbers, without its port. */
+void cli_reach_name(const struct sockaddr *address, char *out, socklen_t size);
+
 #endif

@@ -1,5 +1,15 @@
 # SPDX-License-Identifier: Apache-2.0
 # Scripts that use the program as people do, in alphabetical order.
+assay_script_test(NAME cli_capture_archives
+  COMMAND "${ASSAY_PYTHON3}" cli_capture_archives.py LABELS slow)
+assay_script_test(NAME cli_capture_browser
+  COMMAND "${ASSAY_PYTHON3}" cli_capture_browser.py LABELS slow)
+assay_script_test(NAME cli_capture_open
+  COMMAND "${ASSAY_PYTHON3}" cli_capture_open.py)
+assay_script_test(NAME cli_capture_reach
+  COMMAND "${ASSAY_PYTHON3}" cli_capture_reach.py)
+set_tests_properties(cli_capture_browser cli_capture_reach
+  PROPERTIES SKIP_RETURN_CODE 77)
 assay_script_test(NAME cli_capture_web
   COMMAND "${ASSAY_PYTHON3}" cli_capture_web.py)
 assay_script_test(NAME cli_colours

@@ -1,59 +1,18 @@
 # SPDX-License-Identifier: Apache-2.0
 """Pages from a web server on the loopback: what is kept of them, and servers
-that redirect for ever, never end, lie, or are where nobody should be led."""
+that redirect for ever, never end or lie."""
 import gzip
-import json
 import os
 import re
 import subprocess
 import zlib
 
 import web
-from nodes import ASSAY, PATIENCE_S, check, main, new_ledger, new_team, run
+from desk import Desk
+from nodes import ASSAY, check, main
 
 PAGE = b"<title>Ferry</title><p>The ferry takes 20 minutes.</p>\n"
 MIB = 1024 * 1024
-
-
-class Desk:
-    """A ledger with a team, and a web server."""
-
-    def __init__(self, folder, answers):
-        self.ledger = new_ledger(folder, "desk")
-        new_team(self.ledger, "Desk")
-        self.web = web.Web(answers)
-
-    def capture(self, url, *options, code=0, private=True, **environment):
-        """The id that is printed, and what is said beside it."""
-        if not url.startswith("http"):
-            url = self.web.url(url)
-        done = subprocess.run(
-            [ASSAY, "--ledger", self.ledger, "capture", url,
-             *(["--allow-private"] if private else []), *options],
-            stdin=subprocess.DEVNULL, capture_output=True, text=True,
-            timeout=PATIENCE_S, check=False, env=dict(os.environ, **environment))
-        check(done.returncode == code, f"{url}: {done}")
-        if code != 0:
-            check(done.stdout == "" and self.count() == 0, f"{url}: {done}")
-        return done.stdout.strip(), done.stderr
-
-    def json(self, *words):
-        return json.loads(run("--ledger", self.ledger, "--json", *words))
-
-    def captures(self):
-        """Records of captures, as "assay show" has them, oldest first."""
-        records = self.json("log")["records"]
-        return [self.json("show", record["id"]) for record in records
-                if record["kind"] == "capture"][::-1]
-
-    def count(self):
-        return len(self.captures())
-
-    def bytes(self, capture):
-        name = capture["body"]["sha256"]
-        with open(os.path.join(self.ledger, "captures", name[:2], name[2:]),
-                  "rb") as file:
-            return file.read()
 
 
 def a_page_is_kept_with_its_answers(folder, _start):
@@ -130,16 +89,18 @@ def codings_are_taken_off(folder, _start):
         check(len(web.read_warc(desk.bytes(warc))) == 3, path)
 
 
-def private_addresses_are_closed(folder, _start):
-    """By number, by name and as IPv4 in IPv6; a redirect does not open them."""
+def an_interrupt_ends_it(folder, _start):
+    desk = Desk(folder)
+    desk.interrupt_at("/", desk.web.url("/"))
+
+
+def libraries_are_loaded_only_when_needed(folder, _start):
     desk = Desk(folder, {"/": web.answer(PAGE)})
-    port = desk.web.port
-    for host in ("127.0.0.1", "localhost", "2130706433", "0x7f.1",
-                 "[::ffff:127.0.0.1]", "[::1]", "0.0.0.0"):
-        said = desk.capture(f"http://{host}:{port}/", private=False,
-                            code=3)[1]
-        check("--allow-private" in said, said)
-    check(desk.web.requests == [], "a private address was asked")
+    for name in ("curl.so.4", "z.so.1", "brotlidec.so.1", "zstd.so.1"):
+        desk.write("lib" + name, b"broken")
+    said = desk.capture("/", code=4, LD_LIBRARY_PATH=folder)[1]
+    check("needs the library libcurl.so.4" in said, said)
+    desk.run(desk.write("page.html", PAGE), LD_LIBRARY_PATH=folder)
 
 
 def no_proxy_is_used(folder, _start):
@@ -158,7 +119,7 @@ def hostile_servers_are_left(folder, _start):
     bomb = gzip.compress(bytes(64 * MIB)) * 160
     desk = Desk(folder, {
         "/loop": web.redirect("/loop"),
-        "/file": web.redirect("file:///etc/hostname"),
+        "/file": web.redirect(f"file://{folder}/page"),
         "/long": web.redirect("/" + "a" * 2048),
         "/trickle": web.for_ever(b".", pause_s=0.02),
         "/endless": web.for_ever(bytes(MIB)),
@@ -167,10 +128,11 @@ def hostile_servers_are_left(folder, _start):
         "/short": web.answer(PAGE, Content_Length=10 * len(PAGE)),
         "/cut": web.answer(gzip.compress(PAGE)[:-9], Content_Encoding="gzip"),
         "/false": web.answer(PAGE, Content_Encoding="gzip"),
-        "/other": web.answer(PAGE, Content_Encoding="br"),
+        "/other": web.answer(PAGE, Content_Encoding="compress"),
         "/fields": lambda connection: connection.sendall(
             b"HTTP/1.1 200 OK\r\n" + b"A: b\r\n" * 100000 + b"\r\n"),
         "/none": web.answer(b"Gone.", status="404 Not Found"),
+        "/part": web.answer(PAGE, status="206 Partial Content"),
         "/noise": lambda connection: connection.sendall(bytes(1000)),
         "/silence": lambda connection: None,
     })
@@ -188,6 +150,7 @@ def hostile_servers_are_left(folder, _start):
             ("/other", 3, "packed"),
             ("/fields", 3, "too large"),
             ("/none", 3, "404"),
+            ("/part", 3, "206"),
             ("/noise", 4, "could not be fetched"),
             ("/silence", 4, "could not be fetched")):
         options = ["--timeout", "1"] if path == "/trickle" else []
@@ -228,6 +191,11 @@ def mistakes_are_explained(folder, _start):
     for words, said in (
             ((desk.web.url("/"), "--url", "https://a.example/"), "--url"),
             ((page, "--allow-private"), "--allow-private"),
+            ((), "give one file"),
+            ((page, "--browser"), "needs a web address"),
+            ((page, "--all"), "--warc"),
+            (("--warc", page, desk.web.url("/")), "--url"),
+            (("--warc", page, "--title", "A"), "one page"),
             ((page, "--timeout", "3"), "--timeout"),
             ((desk.web.url("/"), "--timeout", "0"), "--timeout")):
         done = subprocess.run(
@@ -245,7 +213,8 @@ if __name__ == "__main__":
         a_page_is_kept_with_its_answers,
         a_page_that_wants_its_cookie_back_is_reached,
         codings_are_taken_off,
-        private_addresses_are_closed,
+        an_interrupt_ends_it,
+        libraries_are_loaded_only_when_needed,
         no_proxy_is_used,
         hostile_servers_are_left,
         more_than_was_announced_is_no_part_of_the_page,

@@ -2,8 +2,11 @@
 """A web server on the loopback that answers as a test wants it to, and a reader
 of the WARC files that are made of the answers."""
 import hashlib
+import os
 import select
 import socket
+import ssl
+import subprocess
 import threading
 
 
@@ -11,16 +14,22 @@ class Web:
     """Calls answers[path](connection) for each request; path is without its
     query. What was asked for is in requests."""
 
-    def __init__(self, answers):
+    def __init__(self, answers, host="127.0.0.1", certificate=None):
+        self.host = host
+        self.tls = None
+        if certificate:
+            self.tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+            self.tls.load_cert_chain(certificate, certificate + ".key")
         self.answers = answers
         self.requests = []
-        self.listener = socket.create_server(("127.0.0.1", 0))
+        self.listener = socket.create_server((host, 0))
         self.port = self.listener.getsockname()[1]
         self.thread = threading.Thread(target=self._serve, daemon=True)
         self.thread.start()
 
-    def url(self, path, host="127.0.0.1"):
-        return f"http://{host}:{self.port}{path}"
+    def url(self, path, host=None):
+        scheme = "https" if self.tls else "http"
+        return f"{scheme}://{host or self.host}:{self.port}{path}"
 
     def _serve(self):
         while True:
@@ -28,8 +37,16 @@ class Web:
                 connection = self.listener.accept()[0]
             except OSError:
                 return
-            threading.Thread(target=self._answer, args=(connection,),
+            threading.Thread(target=self._take, args=(connection,),
                              daemon=True).start()
+
+    def _take(self, connection):
+        try:
+            if self.tls:
+                connection = self.tls.wrap_socket(connection, server_side=True)
+            self._answer(connection)
+        except (ConnectionError, ssl.SSLError):
+            pass  # The client has seen enough.
 
     def _answer(self, connection):
         with connection:
@@ -41,13 +58,21 @@ class Web:
                 request += more
             self.requests.append(request.decode("latin-1"))
             path = self.requests[-1].split(" ")[1].split("?")[0]
-            try:
-                self.answers[path](connection)
-            except (BrokenPipeError, ConnectionResetError):
-                pass  # The client has seen enough.
+            self.answers.get(path, answer(status="404 Not Found"))(connection)
 
     def close(self):
         self.listener.close()
+
+
+def make_certificate(folder, name):
+    """The path of a new, self-signed certificate."""
+    path = os.path.join(folder, name + ".pem")
+    subprocess.run(
+        ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt",
+         "ec_paramgen_curve:P-256", "-nodes", "-subj", f"/CN={name}", "-addext",
+         f"subjectAltName=DNS:{name}", "-out", path, "-keyout", path + ".key"],
+        check=True, capture_output=True)
+    return path
 
 
 def answer(body=b"", status="200 OK", **fields):

@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * span.h - a stretch of a file, read at any place through a window of fixed
+ * size. Archives may be larger than memory.
+ */
+#ifndef ASSAY_CLI_ARCHIVE_SPAN_H
+#define ASSAY_CLI_ARCHIVE_SPAN_H
+
+#include "buffer.h"
+
+/* The most that can be asked for at once. */
+#define CLI_WINDOW_WANT_MAX ((size_t)128 * 1024)
+
+struct cli_span {
+    int fd; /* Borrowed. */
+    uint64_t offset;
+    uint64_t len;
+};
+
+/* A part of a span, as far as the span has it. */
+struct cli_span cli_span_part(struct cli_span span, uint64_t pos, uint64_t len);
+
+/* Gives all bytes to put. ASSAY_E_IO, ASSAY_E_STOPPED after Ctrl-C, and what
+ * put returns. */
+ASSAY_MUST_CHECK
+enum assay_err cli_span_pour(struct cli_span span, cli_put_fn put,
+                             void *context);
+
+/* Replaces the bytes in out. Errors as above, and ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err cli_span_load(struct cli_span span, struct cli_buffer *out);
+
+struct cli_window {
+    struct cli_span span;
+    enum assay_err err; /* After the first failure, reads give no bytes. */
+    uint64_t pos;
+    size_t len;
+    uint8_t data[2 * CLI_WINDOW_WANT_MAX];
+};
+
+/* malloc'ed; NULL if memory is short. */
+struct cli_window *cli_window_new(struct cli_span span);
+
+/* The len bytes at pos, or fewer at the end of the span. They are valid until
+ * the next call. */
+struct assay_bytes cli_window_at(struct cli_window *window, uint64_t pos,
+                                 size_t len);
+
+/* The first place from pos on with these bytes; the span's length if none. */
+uint64_t cli_window_find(struct cli_window *window, uint64_t pos,
+                         const char *mark);
+
+#endif
