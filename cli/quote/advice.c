@@ -9,6 +9,8 @@
 #include "protocol/rules/nearest.h"
 
 #include <stdio.h>
+#include <unictype.h>
+#include <unistr.h>
 
 /* Bytes that are shown on each side of a place, and of a long quote's ends. */
 #define CONTEXT_LEN 24
@@ -73,7 +75,7 @@ static void add_piece(struct assay_buffer *line, struct assay_bytes text,
     assay_buffer_add(line, assay_bytes_of(behind));
 }
 
-static void show_place(size_t number, struct assay_bytes text,
+static void show_place(const char *label, struct assay_bytes text,
                        const struct cli_match *match)
 {
     struct cli_span exact = match->exact;
@@ -92,9 +94,37 @@ static void show_place(size_t number, struct assay_bytes text,
         add_piece(&line, text, exact, "]");
     }
     add_piece(&line, text, (struct cli_span){exact.end, around.end}, "");
-    cli_note("%zu. %.*s", number, (int)line.len,
+    cli_note("%s %.*s", label, (int)line.len,
              (const char *)assay_buffer_bytes(&line).data);
     assay_buffer_clear(&line);
+}
+
+static bool is_digit_at(struct assay_bytes text, size_t pos)
+{
+    return pos < text.len && uc_is_digit(text.data[pos]);
+}
+
+/* Whether a digit is at pos, or a point or comma between digits. */
+static bool is_in_number(struct assay_bytes text, size_t pos)
+{
+    return is_digit_at(text, pos) ||
+           (pos > 0 && (text.data[pos] == '.' || text.data[pos] == ',') &&
+            is_digit_at(text, pos - 1) && is_digit_at(text, pos + 1));
+}
+
+static bool is_cut_at(struct assay_bytes text, size_t pos)
+{
+    ucs4_t before = 0;
+    ucs4_t after = 0;
+
+    if (pos == 0 || pos >= text.len) {
+        return false;
+    }
+    (void)u8_prev(&before, text.data + pos, text.data);
+    (void)u8_mbtouc(&after, text.data + pos, text.len - pos);
+    return (is_in_number(text, pos - 1) && is_in_number(text, pos)) ||
+           (uc_is_lower(before) && uc_is_lower(after)) ||
+           (uc_is_upper(before) && uc_is_property_cased(after));
 }
 
 /* Asks until the answer is a number up to count; 0 for no answer. */
@@ -118,20 +148,44 @@ static size_t ask(size_t count)
     }
 }
 
+/* The passage around a span, with the words joined that line ends split, so
+ * that they aren't marked as different. */
+static struct assay_bytes mend_words(struct assay_bytes text,
+                                     struct cli_span span,
+                                     struct assay_buffer *out)
+{
+    span = cli_span_widen(text, span, 4 * CONTEXT_LEN);
+    for (size_t pos = span.begin; pos < span.end; pos++) {
+        if (assay_ascii_has(text, pos, "-\n") && !is_digit_at(text, pos + 2)) {
+            pos++;
+        } else {
+            assay_buffer_add_byte(out, text.data[pos]);
+        }
+    }
+    return assay_buffer_bytes(out);
+}
+
 enum cli_exit cli_advice_not_in_text(const struct cli_quoter *quoter,
                                      const struct cli_folded *text,
                                      const struct assay_place *typed)
 {
+    struct assay_bytes page = text->original;
+    struct assay_buffer mended = {0};
     struct assay_buffer words = {0};
-    struct cli_folded folded = {0};
+    struct cli_folded folded = {.is_hyphenated = text->is_hyphenated};
 
     cli_fold(&folded, join(typed, " ", &words));
     struct cli_span nearest = find_nearest(assay_buffer_bytes(&text->text),
                                            assay_buffer_bytes(&folded.text));
     if (nearest.end > nearest.begin) {
         nearest = cli_folded_origin(text, nearest);
+        if (text->is_hyphenated) {
+            page = mend_words(page, nearest, &mended);
+            nearest = (struct cli_span){0, page.len};
+        }
     }
-    report_absent(quoter, folded.original, text->original, nearest);
+    report_absent(quoter, folded.original, page, nearest);
+    assay_buffer_clear(&mended);
     cli_folded_clear(&folded);
     assay_buffer_clear(&words);
     return CLI_REFUSED;
@@ -149,6 +203,17 @@ enum cli_exit cli_advice_not_in_source(const struct cli_quoter *quoter,
     return CLI_REFUSED;
 }
 
+void cli_advice_if_cut(const struct cli_quoter *quoter, struct assay_bytes text,
+                       struct cli_span exact)
+{
+    if (is_cut_at(text, exact.begin) || is_cut_at(text, exact.end)) {
+        cli_note("%s: the quote cuts a word or number in two. Check that you "
+                 "meant this.",
+                 quoter->where);
+        show_place("The page has:", text, &(struct cli_match){exact, exact});
+    }
+}
+
 enum cli_exit cli_advice_choose(const struct cli_quoter *quoter,
                                 struct assay_bytes text,
                                 const struct cli_matches *matches,
@@ -162,7 +227,9 @@ enum cli_exit cli_advice_choose(const struct cli_quoter *quoter,
         "%s: the quote appears %zu times in the saved copy%s:", quoter->where,
         matches->count, shown < matches->count ? ", first here" : "");
     for (size_t i = 0; i < shown; i++) {
-        show_place(i + 1, text, &matches->list[i]);
+        const char label[] = {(char)('1' + i), '.', '\0'};
+
+        show_place(label, text, &matches->list[i]);
     }
     if (!quoter->is_manifest && cli_is_terminal(stdin) &&
         cli_is_terminal(stderr)) {

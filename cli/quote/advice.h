@@ -25,6 +25,11 @@ enum cli_exit cli_advice_not_in_source(const struct cli_quoter *quoter,
                                        struct assay_bytes bytes,
                                        const struct assay_place *typed);
 
+/* Warns if a quote begins or ends inside a word or number. It isn't refused:
+ * the text joins words that only a style sheet sets apart. */
+void cli_advice_if_cut(const struct cli_quoter *quoter, struct assay_bytes text,
+                       struct cli_span exact);
+
 /* Lists the places of a quote, and asks for one on a terminal. CLI_REFUSED if
  * none was chosen. */
 enum cli_exit cli_advice_choose(const struct cli_quoter *quoter,

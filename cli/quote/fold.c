@@ -11,17 +11,19 @@
 /* A letter with more accents than fit in here is taken in pieces. */
 #define LETTER_LEN_MAX 64
 
+#define SOFT_HYPHEN 0xad
+
 static const struct {
     uint16_t first;
     uint16_t last;
     char plain[4];
 } look_alikes[] = {
     {'"', '"', "'"},       {'`', '`', "'"},       {0xab, 0xab, "'"},
-    {0xb4, 0xb4, "'"},     {0xbb, 0xbb, "'"},     {0x130, 0x130, "i"},
+    {0xb4, 0xb4, "'"},     {0xbb, 0xbb, "'"},     {0x130, 0x131, "i"},
     {0x2b9, 0x2bc, "'"},   {0x5be, 0x5be, "-"},   {0x5f3, 0x5f4, "'"},
     {0x2010, 0x2015, "-"}, {0x2018, 0x201f, "'"}, {0x2026, 0x2026, "..."},
     {0x2032, 0x2033, "'"}, {0x2039, 0x203a, "'"}, {0x2212, 0x2212, "-"},
-    {0x2e3a, 0x2e3b, "-"},
+    {0x2e3a, 0x2e3b, "-"}, {0xff02, 0xff02, "'"},
 };
 
 static bool is_invisible(uint32_t code_point)
@@ -93,6 +95,35 @@ static size_t origin_of(const struct cli_folded *folded, size_t pos)
     return origin;
 }
 
+static bool is_hyphen(uint32_t code_point)
+{
+    return code_point == '-' || code_point == SOFT_HYPHEN ||
+           (code_point >= 0x2010 && code_point <= 0x2015);
+}
+
+/*
+ * Skips a hyphen at pos, behind the character last, and the spaces after it.
+ * Nothing tells "gran-ted" from "well-known" at a line end, so all hyphens
+ * between letters are left out. Others are added: "10-20" is not "1020".
+ */
+static size_t fold_hyphen(struct cli_folded *folded, uint32_t last, size_t pos)
+{
+    struct assay_bytes text = folded->original;
+    size_t end = pos;
+
+    if (pos == text.len || !uc_is_alnum(last) ||
+        !is_hyphen(assay_text_next(text, &end))) {
+        return pos;
+    }
+    end = assay_ascii_skip_space(text, end);
+    size_t next = end;
+    if (end == text.len || !uc_is_property_alphabetic(last) ||
+        !uc_is_property_alphabetic(assay_text_next(text, &next))) {
+        add(folded, assay_bytes_of("-"), pos);
+    }
+    return end;
+}
+
 void cli_fold(struct cli_folded *folded, struct assay_bytes original)
 {
     uint32_t last = 0;
@@ -115,6 +146,9 @@ void cli_fold(struct cli_folded *folded, struct assay_bytes original)
             }
             pos = cli_letter_end(original, begin);
             add_letter(folded, first, (struct cli_span){begin, pos});
+            if (folded->is_hyphenated) {
+                pos = fold_hyphen(folded, first, pos);
+            }
             last = first;
             space = 0;
         }

@@ -17,6 +17,7 @@ struct cli_folded {
     struct assay_bytes original; /* Borrowed. */
     struct assay_buffer text;
     struct assay_buffer origins; /* A uint32_t for each byte of text. */
+    bool is_hyphenated;          /* Set it if line ends may split words. */
 };
 
 /* Bytes of a text, from begin up to end. */

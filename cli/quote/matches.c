@@ -13,11 +13,13 @@ enum { SPACE_BEFORE = 1, SPACE_AFTER = 2 };
 struct needle {
     struct assay_buffer text;
     struct cli_span exact;
+    bool is_hyphenated;
 };
 
-static void add_folded(struct assay_buffer *out, struct assay_bytes text)
+static void add_folded(struct needle *needle, struct assay_bytes text)
 {
-    struct cli_folded folded = {0};
+    struct assay_buffer *out = &needle->text;
+    struct cli_folded folded = {.is_hyphenated = needle->is_hyphenated};
 
     cli_fold(&folded, text);
     assay_buffer_add(out, assay_buffer_bytes(&folded.text));
@@ -32,15 +34,15 @@ static bool join(struct needle *needle, const struct assay_place *typed,
     struct assay_buffer *text = &needle->text;
 
     text->len = 0;
-    add_folded(text, typed->prefix);
+    add_folded(needle, typed->prefix);
     assay_buffer_add(text,
                      assay_bytes_of((spaces & SPACE_BEFORE) != 0 ? " " : ""));
     needle->exact.begin = text->len;
-    add_folded(text, typed->exact);
+    add_folded(needle, typed->exact);
     needle->exact.end = text->len;
     assay_buffer_add(text,
                      assay_bytes_of((spaces & SPACE_AFTER) != 0 ? " " : ""));
-    add_folded(text, typed->suffix);
+    add_folded(needle, typed->suffix);
     return needle->exact.end > needle->exact.begin &&
            assay_ascii_trim(assay_buffer_bytes(text)).len == text->len;
 }
@@ -108,7 +110,7 @@ enum assay_err cli_matches_find(const struct cli_folded *text,
                                 struct cli_matches *matches_out)
 {
     struct cli_matches matches = {.count = 0};
-    struct needle needle = {0};
+    struct needle needle = {.is_hyphenated = text->is_hyphenated};
     enum assay_err err = assay_buffer_err(&text->text);
 
     for (unsigned spaces = 0;

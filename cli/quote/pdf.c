@@ -7,6 +7,7 @@
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/headers.h"
 #include "protocol/reading/reading.h"
+#include "protocol/rules/quote.h"
 #include "store/captures/cache.h"
 
 #include <stdio.h>
@@ -65,7 +66,9 @@ static const char *name_reader(struct cli_pdf *pdf)
 static const char *extract(struct cli_pdf *pdf, struct store_ledger *ledger,
                            const uint8_t sha256[ASSAY_HASH_SIZE])
 {
-    static const char *const argv[] = {"pdftotext", "-enc", "UTF-8",
+    /* Without -raw, poppler drops hyphens at line ends, even in "10-20", and
+     * may take the words of justified lines for columns. */
+    static const char *const argv[] = {"pdftotext", "-raw", "-enc", "UTF-8",
                                        "-",         "-",    NULL};
     const struct assay_bytes question = assay_bytes_of(pdf->reader);
     struct store_cache_slot slot =
@@ -97,7 +100,7 @@ static const char *extract(struct cli_pdf *pdf, struct store_ledger *ledger,
 static void check_place(struct cli_pdf *pdf, struct store_ledger *ledger,
                         time_t deadline_s, struct store_place *place)
 {
-    struct cli_folded folded = {0};
+    struct cli_folded folded = {.is_hyphenated = true};
     struct cli_matches matches;
 
     if (place->state != STORE_PLACE_NOT_TEXT ||
@@ -114,7 +117,10 @@ static void check_place(struct cli_pdf *pdf, struct store_ledger *ledger,
     cli_fold(&folded, assay_buffer_bytes(&pdf->text));
     if (cli_matches_find(&folded, &place->place, &matches) == ASSAY_OK) {
         memcpy(place->pdf.reader, pdf->reader, sizeof(pdf->reader));
-        place->pdf.is_found = matches.count > 0;
+        /* Folding misses a quote that ends at a hyphen before its suffix. */
+        place->pdf.is_found =
+            matches.count > 0 ||
+            assay_quote_find(folded.original, &place->place, false).count > 0;
     } else {
         place->pdf.problem = assay_err_phrase(ASSAY_E_NOMEM);
     }

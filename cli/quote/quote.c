@@ -79,6 +79,7 @@ static enum cli_exit take_match(const struct cli_quotable *page,
                    quoter->where);
         return CLI_REFUSED;
     }
+    cli_advice_if_cut(quoter, page->text.original, match.exact);
     /* No rule gives the text of a PDF, so its quote is a plain one. */
     place->exact = is_pdf(page) ? quote.exact : ASSAY_BYTES_NONE;
     place->prefix = is_pdf(page) ? quote.prefix : ASSAY_BYTES_NONE;
@@ -88,27 +89,6 @@ static enum cli_exit take_match(const struct cli_quotable *page,
         place->text_quote = quote;
     }
     return CLI_DONE;
-}
-
-/* poppler joins a word that is split over two lines; a PDF viewer doesn't. */
-static enum assay_err find_unhyphenated(const struct cli_quotable *page,
-                                        struct assay_place typed,
-                                        struct cli_matches *matches_out)
-{
-    struct assay_buffer joined = {0};
-
-    for (size_t pos = 0; pos < typed.exact.len;) {
-        size_t end = assay_ascii_find(typed.exact, pos, "-\n");
-
-        assay_buffer_add(&joined, piece(typed.exact, pos, end));
-        pos = end + 2;
-    }
-    typed.exact = assay_buffer_bytes(&joined);
-    enum assay_err err =
-        joined.has_failed ? ASSAY_E_NOMEM
-                          : cli_matches_find(&page->text, &typed, matches_out);
-    assay_buffer_clear(&joined);
-    return err;
 }
 
 static enum cli_exit refuse(const struct cli_quotable *page,
@@ -131,6 +111,8 @@ static enum cli_exit refuse(const struct cli_quotable *page,
                "comment or a script, where readers don't see them. Quote what "
                "the page shows, or add %s to sign them as words of the source.",
                quoter->where, option);
+    cli_note("If a script shows them, save the page with: assay capture "
+             "--browser URL");
     return CLI_REFUSED;
 }
 
@@ -143,9 +125,6 @@ static enum cli_exit settle_in_text(const struct cli_quotable *page,
     size_t index = 0;
     enum assay_err err = cli_matches_find(&page->text, place, &matches);
 
-    if (err == ASSAY_OK && matches.count == 0 && is_pdf(page)) {
-        err = find_unhyphenated(page, *place, &matches);
-    }
     if (err != ASSAY_OK) {
         return cli_report_err(quoter->where, err, NULL);
     }
@@ -182,6 +161,7 @@ static enum cli_exit settle_in_source(const struct assay_page *page,
  * bytes, and that a reader sees, are signed as that, too. Returns whether the
  * quote is settled. */
 static bool settle_verbatim(const struct assay_page *page,
+                            const struct cli_quoter *quoter,
                             struct assay_place *place)
 {
     struct assay_text_quote quote = {.rule = ASSAY_READING_RULE,
@@ -195,13 +175,20 @@ static bool settle_verbatim(const struct assay_page *page,
         sighting.state != ASSAY_QUOTE_FOUND || sighting.sight == ASSAY_UNSEEN) {
         return false;
     }
-    size_t count = assay_sighting_in_text(page->text, &quote).count;
-    if (count == 1 && quote.prefix.len + quote.exact.len + quote.suffix.len <=
-                          BOTH_FORMS_LEN_MAX) {
+    struct assay_quote_result found =
+        assay_sighting_in_text(page->text, &quote);
+    if (found.count != 1) {
+        return found.count == 0;
+    }
+    cli_advice_if_cut(
+        quoter, page->text,
+        (struct cli_span){found.offset, found.offset + quote.exact.len});
+    if (quote.prefix.len + quote.exact.len + quote.suffix.len <=
+        BOTH_FORMS_LEN_MAX) {
         memcpy(quote.root, page->root, sizeof(quote.root));
         place->text_quote = quote;
     }
-    return count <= 1;
+    return true;
 }
 
 enum cli_exit cli_quotable_open(struct cli_quotable *page,
@@ -217,6 +204,7 @@ enum cli_exit cli_quotable_open(struct cli_quotable *page,
         return cli_report_err("reading the saved copy", err, NULL);
     } else if (cli_pdf_is(capture->media_type)) {
         page->problem = cli_pdf_read(&page->pdf, ledger, capture->sha256);
+        page->text.is_hyphenated = true;
         cli_fold(&page->text, assay_buffer_bytes(&page->pdf.text));
     } else if (assay_reading_has_text(capture->media_type)) {
         cli_fold(&page->text, page->saved.page.text);
@@ -248,7 +236,7 @@ enum cli_exit cli_quote_settle(const struct cli_quotable *page,
                    ? CLI_DONE
                    : settle_in_source(&page->saved.page, quoter, place);
     }
-    if (settle_verbatim(&page->saved.page, place)) {
+    if (settle_verbatim(&page->saved.page, quoter, place)) {
         return CLI_DONE;
     }
     return settle_in_text(page, quoter, place, words);

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """A fact-checker pastes quotes: what is signed, refused, and shown in a chain."""
+import base64
 import json
 import os
 import pathlib
@@ -8,6 +9,7 @@ import subprocess
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).parent.parent / "integration"))
+import chromium
 import terminal
 from nodes import ASSAY, check, main, new_ledger, new_team, run
 
@@ -160,6 +162,52 @@ def the_cache_never_changes_an_answer(folder, _start):
         check(desk.cache() == [], "an erasure empties the cache")
 
 
+def a_cut_word_or_number_gets_a_warning(folder, _start):
+    desk = Desk(folder)
+    desk.save(b"<p>It cost 25 million, an illegal sum of 1.7 billion.")
+    desk.quote("5 million", says=["cuts a word", "cost 2[5 million]"])
+    desk.quote("LEGAL sum", says=["il[legal sum]"])
+    desk.quote("of 1", "--prefix", "sum ", says=["[of 1].7"])
+    whole = subprocess.run(desk.command("25 million"), capture_output=True, check=True)
+    check(b"cuts" not in whole.stderr, whole)
+
+
+# One line, because Chromium damages the line ends of UTF-16 when it saves MHTML.
+SCRIPTED = """<!doctype html><meta charset=%s><title>Secret</title><!-- Secret -->
+<h1 lang=tr style="text-transform:uppercase">Işık kapalı</h1>
+<p>“We’ve cut <b>burglaries</b> by 12&nbsp;%% at the café,” she said.<p id=late></p>
+<svg><text y=20>30</text><text y=40>40</text></svg>
+<table><tr><td>North<td>7<tr><td>South<td>8</table>
+<p>Some 10-<br>20 saw the well-<br>known permit gran-<br>ted.<dialog>Secret</dialog>
+<script>late.textContent = "A script " + "wrote this."</script>""".replace("\n", "")
+
+SELECT_EACH = """[...document.querySelectorAll("h1, p, svg, table")].map(element => {
+    getSelection().selectAllChildren(element);
+    return String(getSelection());
+})"""
+
+
+def what_chromium_saved_is_quoted_as_selected(folder, _start):
+    desk = Desk(folder)
+    with chromium.tab(desk.folder / "profile") as tab:
+        for charset in ("utf-8", "windows-1252", "utf-16"):
+            page, saved = (desk.folder / (charset + end) for end in (".html", ".mhtml"))
+            page.write_bytes((SCRIPTED % charset).encode(charset, "xmlcharrefreplace"))
+            tab.open(page)
+            saved.write_bytes(tab.call("Page.captureSnapshot")["data"].encode())
+            desk.capture = desk.run("capture", str(saved))
+            selected = "\n".join(tab.evaluate(SELECT_EACH))
+            check("A script wrote" in selected, selected)
+            desk.expect(desk.quote(selected), state="found", found_in="text")
+            desk.quote("Secret", code=3, says=["only in the page's source"])
+        desk.save(base64.b64decode(tab.call("Page.printToPDF")["data"]), "application/pdf")
+    signed = "10-\n20 saw the well-\nknown permit gran-\nted"
+    for typed in (signed.replace("\n", " "), "10-20 saw the well-known permit granted"):
+        desk.expect(desk.quote(typed), quote=signed, found_in="pdf")
+    desk.expect(desk.quote("the well", "--suffix", "known"), found_in="pdf")
+    desk.quote("Some 1020 saw", code=3)
+
+
 def pdf(*lines, trailer=""):
     words = "BT /F 12 Tf 14 TL 50 700 Td " + "".join(f"({line}) ' " for line in lines) + "ET"
     objects = [
@@ -179,7 +227,7 @@ def a_pdf_is_read_by_poppler(folder, _start):
     desk = Desk(folder)
     desk.save(pdf("The permit was gran-", "ted in 2004."), "application/pdf")
     claim = desk.quote("the permit was gran-\nted")
-    desk.expect(claim, quote="The permit was granted", state="not-text", found_in="pdf")
+    desk.expect(claim, quote="The permit was gran-\nted", state="not-text", found_in="pdf")
     tree = desk.run("chain", claim)
     check(re.search(r"○ quote found by poppler \d+\.\d+ here", tree), tree)
     desk.quote("was granted in 2005", code=3, says=["[2004]"])
@@ -200,4 +248,5 @@ def a_pdf_is_read_by_poppler(folder, _start):
 main([the_pages_own_words_are_signed, a_difference_is_refused_and_marked,
       words_of_the_source_get_no_tick, one_of_two_places_is_chosen,
       a_manifest_quotes_alike, the_cache_never_changes_an_answer,
+      a_cut_word_or_number_gets_a_warning, what_chromium_saved_is_quoted_as_selected,
       a_pdf_is_read_by_poppler])
