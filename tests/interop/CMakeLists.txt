@@ -41,3 +41,10 @@ target_link_libraries(make_proofs
   PRIVATE assay_options assay_test_ledgers PkgConfig::JANSSON)
 assay_script_test(NAME verify_proofs
   COMMAND "${ASSAY_PYTHON3}" -B verify_proofs.py $<TARGET_FILE:make_proofs>)
+
+# The linter for the implementations in JavaScript, here and in tests/reading.
+assay_script_test(NAME eslint LABELS slow
+  COMMAND "${PROJECT_SOURCE_DIR}/tools/npm_run.sh"
+    "${PROJECT_BINARY_DIR}/eslint" tools/eslint/lint.js tests tools)
+set_tests_properties(eslint PROPERTIES
+  SKIP_RETURN_CODE 77 WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
