@@ -10,16 +10,19 @@ from nodes import check, main, new_ledger, run
 
 
 def the_chain_names_the_picture(folder, _start):
+    """The picture is published and exported with its page."""
     desk = Desk(folder)
+    here = ("--ledger", desk.ledger)
+    run(*here, "team", "profile", "--hold", "yes")
     page = desk.run("--warc", desk.write(
         "a.warc", response("/", b"Ferry") + screenshot("/")))[0]
-    here = ("--ledger", desk.ledger)
     claim = run(*here, "claim", "add", "--text", "A.", "--capture", page).strip()
     picture = re.search(r"assay capture --open (\w+)", run(*here, "chain", claim))[1]
     check(pathlib.Path(desk.run("--open", picture)[0]).read_bytes() == PNG, picture)
 
     there = ("--ledger", new_ledger(folder, "reader"))
     export = os.path.join(folder, "claim.assay")
+    run(*here, "publish", claim)
     run(*here, "export", claim, "-o", export)
     run(*there, "import", export)
     check(picture in run(*there, "chain", claim), "the export has no picture")
