@@ -9,7 +9,6 @@
 #define EXIT_ENVIRONMENT 4
 
 /* A signal handler has no context. */
-/* NOLINTNEXTLINE(cppcoreguidelines-avoid-non-const-global-variables) */
 static const char *name = "assay";
 
 static void end_with(const char *message)

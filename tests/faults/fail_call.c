@@ -19,8 +19,6 @@
 #include <sys/uio.h>
 #include <unistd.h>
 
-/* NOLINTBEGIN: the state is the process's, and the functions are the system's.
- */
 static const char *failing;
 static const char *how;
 static long nth;
@@ -28,7 +26,9 @@ static atomic_long count;
 
 __attribute__((constructor)) static void begin(void)
 {
-    nth = strtol(getenv("FAIL_N"), NULL, 10);
+    const char *number = getenv("FAIL_N");
+
+    nth = number == NULL ? 0 : strtol(number, NULL, 10);
     how = getenv("FAIL_HOW");
     failing = getenv("FAIL_CALL");
 }
@@ -67,6 +67,8 @@ static bool fails(const char *kind, int fd)
 }
 
 /* clang-format off */
+/* NOLINTBEGIN(bugprone-macro-*,readability-inconsistent-*): the macro takes
+ * declarations, and the system's names of parameters are reserved. */
 #define WRAP(kind, fd, error, failed, type, name, parameters, arguments)       \
     type name parameters                                                       \
     {                                                                          \
@@ -105,5 +107,5 @@ WRAP("malloc", -1, ENOMEM, NULL, void *, calloc,
      (size_t items, size_t size), (items, size))
 WRAP("malloc", -1, ENOMEM, NULL, void *, realloc,
      (void *old, size_t size), (old, size))
+/* NOLINTEND(bugprone-macro-*,readability-inconsistent-*) */
 /* clang-format on */
-/* NOLINTEND */
