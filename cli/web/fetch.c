@@ -216,6 +216,16 @@ static enum cli_exit refuse_size(const char *url)
     return CLI_REFUSED;
 }
 
+static bool is_too_large(CURLcode code)
+{
+#if CURL_AT_LEAST_VERSION(8, 6, 0)
+    if (code == CURLE_TOO_LARGE) { /* Its own limit on headers. */
+        return true;
+    }
+#endif
+    return code == CURLE_FILESIZE_EXCEEDED;
+}
+
 /* Says why a transfer failed. */
 static enum cli_exit report(const struct transfer *transfer, CURLcode code,
                             const char *url)
@@ -223,7 +233,7 @@ static enum cli_exit report(const struct transfer *transfer, CURLcode code,
     if (transfer->err == ASSAY_E_STOPPED) {
         return cli_fetch_report_interrupt(url);
     }
-    if (transfer->err == ASSAY_E_LIMIT || code == CURLE_FILESIZE_EXCEEDED) {
+    if (transfer->err == ASSAY_E_LIMIT || is_too_large(code)) {
         return refuse_size(url);
     }
     if (transfer->err != ASSAY_OK) {
