@@ -269,6 +269,19 @@ static bool is_fetching(const struct node_link *link, uint64_t now_ms)
            (stats.fetch_count > 0 || stats.request_count > 0);
 }
 
+/* Until when the peer may still be fetching from this node; 0: it is done. */
+static uint64_t serving_until_ms(const struct node_link *link, uint64_t now_ms)
+{
+    struct assay_session_stats stats;
+
+    node_peer_stats(link->peer, &stats);
+    uint64_t until_ms =
+        (stats.job_count > 0 ? now_ms : stats.busy_ms) + NODE_QUIET_MS;
+    return stats.records_out > 0 && now_ms < until_ms && now_ms < link->sync_ms
+               ? until_ms
+               : 0;
+}
+
 uint64_t node_waits_work(struct node_waits *waits, bool are_captures_idle)
 {
     uint64_t now_ms = node_clock_ms();
@@ -292,7 +305,10 @@ uint64_t node_waits_work(struct node_waits *waits, bool are_captures_idle)
         if (!is_leaving(link)) {
             continue;
         }
-        if (are_captures_idle && !is_fetching(link, now_ms)) {
+        uint64_t until_ms = serving_until_ms(link, now_ms);
+        if (until_ms != 0) {
+            due_ms = until_ms < due_ms ? until_ms : due_ms;
+        } else if (are_captures_idle && !is_fetching(link, now_ms)) {
             node_link_close(link, ASSAY_CLOSE_DONE, "in step");
         } else if (now_ms < link->sync_ms && link->sync_ms < due_ms) {
             due_ms = link->sync_ms;

@@ -20,6 +20,10 @@
 /* How long a connection stays after its sync to fetch what records name. */
 #define NODE_LEAVE_MS 30000
 
+/* How long a peer that got records may be silent before the connection ends. It
+ * asks for their saved pages and bodies only when it has stored them. */
+#define NODE_QUIET_MS 300
+
 struct node_waits; /* Opaque. */
 
 /* How a sync with one node ended. */
