@@ -70,6 +70,22 @@ bool assay_plan_read(const struct assay_record *schedule,
     return true;
 }
 
+bool assay_plan_has(const struct assay_record *schedule,
+                    const struct assay_id *id)
+{
+    struct assay_plan plan = {.count = 0};
+    struct assay_id planned;
+
+    (void)assay_plan_read(schedule, &plan);
+    for (size_t i = 0; i < plan.count; i++) {
+        if (assay_record_id(plan.items[i].envelope, &planned) == ASSAY_OK &&
+            assay_id_equal(&planned, id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void assay_plan_write(const struct assay_plan *plan,
                       const uint8_t salt[ASSAY_SALT_SIZE],
                       struct assay_cbor_writer *writer)

@@ -28,6 +28,10 @@ struct assay_plan {
 bool assay_plan_read(const struct assay_record *schedule,
                      struct assay_plan *plan_out);
 
+/* Whether the plan of a schedule has the record with this id. */
+bool assay_plan_has(const struct assay_record *schedule,
+                    const struct assay_id *id);
+
 /* Writes a schedule's body. */
 void assay_plan_write(const struct assay_plan *plan,
                       const uint8_t salt[ASSAY_SALT_SIZE],

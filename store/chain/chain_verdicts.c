@@ -275,7 +275,7 @@ static enum assay_err fill_verdict(struct store_chain_walk *walk,
         ASSAY_CHECK(err == ASSAY_OK);
     }
     verdict->is_accepted = finding->is_accepted;
-    verdict->is_published = finding->is_published;
+    verdict->is_published = finding->is_published && !verdict->item.is_waiting;
     verdict->is_current = finding->is_current;
     verdict->is_superseded = finding->is_superseded;
     verdict->signoffs_needed = seen->signoffs_needed;

@@ -5,11 +5,13 @@
 
 #include "../index.h"
 #include "../local.h"
+#include "../refs.h"
 #include "../rows.h"
 #include "batch_internal.h"
 #include "erase_aside.h"
 #include "erase_list.h"
 #include "protocol/check.h"
+#include "protocol/kinds/plan.h"
 
 /* A note's value: time, 1 or 0, the retraction's id or zeros, the reason. */
 #define NOTE_HEAD (8 + 1 + ASSAY_ID_SIZE)
@@ -137,6 +139,29 @@ enum assay_err store_erase_row(struct store_batch *batch,
     return err == ASSAY_OK ? store_erased_touch(&batch->view) : err;
 }
 
+/* A record that was published at a set hour has a copy in its schedule. */
+static enum assay_err erase_schedule(struct store_batch *batch,
+                                     const struct store_row *row,
+                                     struct store_erasure erasure)
+{
+    const struct assay_id *team =
+        assay_record_about(&row->record, ASSAY_REL_HELD_FOR);
+    struct store_row schedule;
+    uint64_t cursor = 0;
+    enum assay_err err = team == NULL ? ASSAY_E_NOT_FOUND : ASSAY_OK;
+
+    erasure.reason = assay_bytes_of("It had a copy of an erased text.");
+    while (err == ASSAY_OK) {
+        err = store_refs_next(&batch->view, team, ASSAY_KIND_SCHEDULE, &cursor,
+                              &schedule);
+        if (err == ASSAY_OK && schedule.log_lsn == row->log_lsn &&
+            assay_plan_has(&schedule.record, &row->record.id)) {
+            return store_erase_row(batch, &schedule, &erasure);
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
 enum assay_err store_batch_erase(struct store_batch *batch,
                                  const struct assay_id *id,
                                  const struct assay_id *by,
@@ -163,7 +188,10 @@ enum assay_err store_batch_erase(struct store_batch *batch,
         erasure.by = *by;
         err = store_erase_aside_keep(batch, &row);
     }
-    return err == ASSAY_OK ? store_erase_row(batch, &row, &erasure) : err;
+    if (err == ASSAY_OK) {
+        err = store_erase_row(batch, &row, &erasure);
+    }
+    return err == ASSAY_OK ? erase_schedule(batch, &row, erasure) : err;
 }
 
 /* RECORDS 5.4: "Once no such retraction is left, the body MUST be taken in

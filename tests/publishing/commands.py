@@ -89,6 +89,7 @@ def a_team_without_signoffs_chooses(folder, _start):
     verdict = ledger.run(*judge, "held-verdict")
     words = {"at-once", "held-claim", "held-verdict", "correction"}
     check(found_in(ledger.export(), words) == {"at-once"}, "before")
+    check(not ledger.ask("chain", claim)["verdicts"][0]["is_published"], "JSON")
     publish = ledger.run("publish", claim)
     ledger.refuses("public already", "ann", "publish", claim)
     ledger.refuses("can't be undone", "ann", "retract", publish, "--reason", "x")

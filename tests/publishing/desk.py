@@ -100,8 +100,8 @@ class Ledger:
         self.run(*(words or ("export", "--all", "--captures")), "-o", file)
         return file
 
-    def start(self, start, *peers, **more):
-        self.node = start(self.path, "--log=debug", "--allow=open",
+    def start(self, start, *peers, allow="open", **more):
+        self.node = start(self.path, "--log=debug", f"--allow={allow}",
                           *(f"--peer={peer.node.address()}" for peer in peers),
                           program=[self.version.ASSAYD], **more)
         self.node.ready()

@@ -171,6 +171,36 @@ def a_set_hour_is_kept(folder, start):
     desk.run("check")
 
 
+def the_server_keeps_the_hour_for_a_closed_laptop(folder, start):
+    """The far node hears of the check only through the near one."""
+    desk = Desk(folder)
+    server, near, far = map(desk.reader, ("server", "near", "far"))
+    clock = Clock(folder)
+    server.start(start, env=clock.env)
+    near.start(start, server)
+    far.start(start, near, allow=near.node.id)
+    desk.by("cyd", "desk", "add")
+    desk.by("harbor", "desk", "add", server.node.id)
+    one = Check(desk, "first")
+    desk.by("cyd", "endorse", one.verdict, "--note", "cyd-remark", "--at",
+            str(int(time.time()) + 3600))
+    desk.start(start, server, allow=server.node.id)
+    words = one.words | {"cyd-remark"}
+    server.gets(words)
+    desk.node.end()
+    near.run("sync", server.node.address())
+    far.run("sync", near.node.address())
+    check(not near.has(words) and not far.has(words), "out before the hour")
+    clock.shift(3600)
+    print(f"two hops away {far.gets(words):.2f} s after the hour")
+
+    (verdict,) = server.ask("chain", one.claim)["verdicts"]
+    server.run("erase", verdict["endorsements"][0]["record"]["id"], "--reason",
+               "A court order.")
+    check(not found_in(server.export("export", "--all", "--unpublished"),
+                       {"cyd-remark"}), "the schedule keeps an erased text")
+
+
 def a_name_is_taken_out_of_a_released_ledger(folder, start):
     desk = Desk(folder, (), old)
     claim = desk.claim("The bridge is safe.")
@@ -210,6 +240,7 @@ if __name__ == "__main__":
         drafts_reach_the_desk_and_stay_there,
         a_large_check_arrives_whole,
         a_set_hour_is_kept,
+        the_server_keeps_the_hour_for_a_closed_laptop,
         a_name_is_taken_out_of_a_released_ledger,
         published_words_travel_beyond_followers,
     ])
