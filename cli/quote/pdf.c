@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "pdf.h"
 
+#include "../interrupt.h"
 #include "confined.h"
 #include "matches.h"
 
@@ -14,6 +15,10 @@
 
 /* For one file. A chain begins no further file after that long. */
 #define TIME_MAX_S 30
+
+/* Is cached in place of a text, which has no control characters, so that one
+ * such file doesn't delay every chain that names it. */
+#define OVER_LIMIT "\a"
 
 static const char *explain(enum assay_err err, struct assay_bytes errors)
 {
@@ -77,7 +82,9 @@ static const char *extract(struct cli_pdf *pdf, struct store_ledger *ledger,
     struct assay_bytes bytes = ASSAY_BYTES_NONE;
 
     if (store_cache_get(&slot, &pdf->text)) {
-        return NULL;
+        return assay_ascii_is(assay_buffer_bytes(&pdf->text), OVER_LIMIT)
+                   ? explain(ASSAY_E_LIMIT, ASSAY_BYTES_NONE)
+                   : NULL;
     }
     if (store_captures_get(ledger, sha256, &bytes) != ASSAY_OK) {
         return "the saved copy cannot be read";
@@ -91,6 +98,8 @@ static const char *extract(struct cli_pdf *pdf, struct store_ledger *ledger,
     }
     if (err == ASSAY_OK) {
         store_cache_put(&slot, assay_buffer_bytes(&pdf->text));
+    } else if (err == ASSAY_E_LIMIT && !cli_interrupt_has_come()) {
+        store_cache_put(&slot, assay_bytes_of(OVER_LIMIT));
     }
     return finish(err, &result);
 }

@@ -241,6 +241,12 @@ def a_pdf_is_read_by_poppler(folder, _start):
         desk.save(data, "application/pdf")
         claim = desk.quote("a", says=["not checked", reason])
         check(reason in desk.run("chain", claim), reason)
+    late = desk.folder / "pdftotext"
+    late.write_text('#!/bin/sh\n[ "$1" = -v ] && exec /usr/bin/pdftotext -v\nkill -ALRM $$')
+    late.chmod(0o700)
+    desk.save(pdf("Too slow."), "application/pdf")
+    claim = desk.quote("slow", says=["too much time"], PATH=folder)
+    check("too much time" in desk.run("chain", claim), "it is not tried again")
     desk.save(pdf("A huge file.", trailer=" " * 30_000_000), "application/pdf")
     desk.expect(desk.quote("huge file"), found_in="pdf")
 
