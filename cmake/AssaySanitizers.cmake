@@ -15,13 +15,6 @@ if(ASSAY_SANITIZE)
   target_link_options(assay_options INTERFACE ${assay_sanitize_flags})
 endif()
 
-# Tests start assay thousands of times. With gcc's two runtimes linked in, as
-# clang does anyway, each start and its search for leaks takes less time.
-if(ASSAY_SANITIZE MATCHES "address" AND CMAKE_C_COMPILER_ID STREQUAL "GNU")
-  target_link_options(assay_options INTERFACE
-    "$<$<STREQUAL:$<TARGET_PROPERTY:NAME>,assay>:-static-libasan;-static-libubsan>")
-endif()
-
 # Everything reports its coverage to the fuzzer; the fuzzers alone bring its
 # main function (tests/fuzz/CMakeLists.txt).
 if(ASSAY_FUZZ)
