@@ -27,9 +27,9 @@
 static bool is_ours(const char *name)
 {
     static const char *const names[] = {
-        ".",        "..",   "aside",        "assayd.lock",
-        "captures", "db",   "control.sock", "erasures",
-        "incoming", "keys", "node.key",     "repairing"};
+        ".",        "..",           "aside",    "assayd.lock", "captures",
+        "db",       "control.sock", "erasures", "incoming",    "keys",
+        "node.key", "repairing",    "cache",    "told-public"};
 
     for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
         if (strcmp(name, names[i]) == 0) {
