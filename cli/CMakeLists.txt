@@ -47,6 +47,7 @@ set(ASSAY_CLI_SOURCES
   commands/cmd_desk.c
   commands/cmd_endorse.c
   commands/cmd_erase.c
+  commands/cmd_erasures.c
   commands/cmd_export.c
   commands/cmd_follow.c
   commands/cmd_help.c
@@ -79,9 +80,12 @@ set(ASSAY_CLI_SOURCES
   commands/cmd_team_vouch.c
   commands/cmd_trust.c
   commands/cmd_verdict.c
+  commands/cmd_verdict_review.c
   commands/cmd_verify.c
   context.c
   context.h
+  erasing.c
+  erasing.h
   help.c
   help.h
   hints.c
@@ -254,6 +258,8 @@ set(ASSAY_CLI_SOURCES
   write/statement.h
   write/taking_back.c
   write/taking_back.h
+  write/targets.c
+  write/targets.h
   write/team.c
   write/team.h
   write/team_profile.c

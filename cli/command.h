@@ -54,6 +54,9 @@ const struct cli_command *const *cli_commands(size_t *count_out);
     X(desk_remove) \
     X(endorse) \
     X(erase) \
+    X(erasures_export) \
+    X(erasures_import) \
+    X(erasures_list) \
     X(export) \
     X(follow) \
     X(help) \
@@ -95,6 +98,7 @@ const struct cli_command *const *cli_commands(size_t *count_out);
     X(trust_list) \
     X(trust_remove) \
     X(verdict_add) \
+    X(verdict_review) \
     X(verify)
 /* clang-format on */
 

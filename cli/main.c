@@ -9,6 +9,7 @@
 #include <time.h>
 
 #include "context.h"
+#include "erasing.h"
 #include "help.h"
 #include "hints.h"
 #include "interrupt.h"
@@ -104,6 +105,9 @@ static enum cli_exit run_command(struct cli_context *context,
 
         cli_spool_begin(&spool, command);
         code = command->run(context, args);
+        if (code != CLI_INTERRUPTED && code != CLI_ENVIRONMENT) {
+            cli_erasing_finish(context);
+        }
         store_ledger_close(context->ledger);
         context->ledger = NULL;
         code = cli_spool_end(&spool, code);

@@ -25,6 +25,8 @@ set(ASSAY_NODE_SOURCES
   ingest/ingest.h
   ingest/ingest_internal.h
   ingest/ingest_tell.c
+  ingest/tidy.c
+  ingest/tidy.h
   net/costs.c
   net/costs.h
   net/dial.c

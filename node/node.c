@@ -433,15 +433,23 @@ static enum node_exit begin_sweeping(struct node *node)
     return NODE_EXIT_DONE;
 }
 
+static enum node_exit begin_tidying(struct node *node)
+{
+    node_tidy_start(&node->tidy, &node->loop, node->ledger, &node->log);
+    return NODE_EXIT_DONE;
+}
+
 typedef enum node_exit (*step_fn)(struct node *node);
 
 static enum node_exit start(struct node *node)
 {
-    static const step_fn all[] = {
-        open_ledger,  open_key,     watch_signals,  listen_all, open_peers,
-        open_control, open_metrics, begin_sweeping, say_ready,  NULL};
-    static const step_fn once[] = {open_ledger, open_key,   watch_signals,
-                                   open_peers,  begin_once, NULL};
+    static const step_fn all[] = {open_ledger,   open_key,     watch_signals,
+                                  begin_tidying, listen_all,   open_peers,
+                                  open_control,  open_metrics, begin_sweeping,
+                                  say_ready,     NULL};
+    static const step_fn once[] = {open_ledger,   open_key,   watch_signals,
+                                   begin_tidying, open_peers, begin_once,
+                                   NULL};
     const step_fn *step = node->options->task == NODE_SYNC_ONCE ? once : all;
     enum node_exit code = NODE_EXIT_DONE;
 
@@ -467,6 +475,7 @@ static void on_peers_stopped(void *context)
             uv_close((uv_handle_t *)&node->signals[i], NULL);
         }
     }
+    node_tidy_stop(&node->tidy);
     if (node->sweep.loop != NULL) {
         uv_close((uv_handle_t *)&node->sweep, NULL);
     }
@@ -520,6 +529,7 @@ static enum node_exit run(const struct node_options *options,
     }
     ASSAY_CHECK(uv_run(&node->loop, UV_RUN_DEFAULT) == 0);
     ASSAY_CHECK(uv_loop_close(&node->loop) == 0);
+    node_tidy_finish(&node->tidy);
     if (code == NODE_EXIT_DONE) {
         node_log_event(&node->log, NODE_LOG_INFO, "stopped", NULL, NULL);
         code = node->exit;

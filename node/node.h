@@ -10,6 +10,7 @@
 #ifndef ASSAY_NODE_NODE_H
 #define ASSAY_NODE_NODE_H
 
+#include "ingest/tidy.h"
 #include "net/listener.h"
 #include "operator/control.h"
 #include "operator/http.h"
@@ -39,6 +40,7 @@ struct node {
     int64_t clock_lead_s; /* When it was last checked. */
     uv_signal_t signals[NODE_SIGNAL_COUNT];
     uv_timer_t sweep;
+    struct node_tidy tidy;
     struct node_listeners *listeners;
     struct node_peers *peers;
     struct node_control *control;

@@ -109,6 +109,7 @@ set(ASSAY_PROTOCOL_SOURCES
   rules/path.h
   rules/quote.c
   rules/retraction.c
+  rules/review.c
   rules/roots.c
   rules/roots_internal.h
   rules/sighting.c
@@ -180,6 +181,7 @@ set(ASSAY_PROTOCOL_HEADERS
   rules/names.h
   rules/quote.h
   rules/retraction.h
+  rules/review.h
   rules/sighting.h
   rules/standing.h
   rules/team_name.h

@@ -45,6 +45,7 @@ enum assay_relation {
     ASSAY_REL_HELD_FOR = 8,     /* The team in whose desk its words wait. */
     ASSAY_REL_RELEASES = 9,     /* A waiting record that it publishes. */
     ASSAY_REL_RELEASED_BY = 10, /* What published a record that it names. */
+    ASSAY_REL_REVIEWS = 12,     /* The verdict that it puts under review. */
     ASSAY_REL_SAME_AS = 16,     /* The kinds of link; 16 to 31 are theirs. */
     ASSAY_REL_CONTRADICTS = 17,
     ASSAY_REL_PART_OF = 18,

@@ -58,7 +58,7 @@ const struct cli_command cli_cmd_backup = {
     .options = options,
     .details = "You can do this while the node and other commands are running. "
                "An existing file is not overwritten. Saved pages, keys and "
-               "erased texts are not in the copy.",
+               "erased texts are not in the copy. The list of erasures is.",
     .example = "assay backup ledger.mdb",
     .run = run,
 };

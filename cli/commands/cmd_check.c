@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "../client.h"
+#include "../erasing.h"
 #include "../interrupt.h"
 #include "../render/json.h"
 #include "../repair/repair.h"
@@ -134,6 +135,9 @@ static enum cli_exit check(struct cli_context *context,
         cli_note("To copy all undamaged records to a new database: assay check "
                  "--repair. To restore a damaged copy of a page, capture the "
                  "page again.");
+    }
+    if (report.problems == 0) {
+        cli_erasing_enforce(context);
     }
     return code;
 }

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+#include "../erasing.h"
 #include "../report.h"
 #include "../write/draft.h"
-#include "../write/editor.h"
 #include "../write/input.h"
+#include "../write/targets.h"
 
-#include "protocol/kinds/capture.h"
 #include "store/captures/captures.h"
-#include "store/write/batch.h"
+#include "store/write/erase_list.h"
 
 #include <stdlib.h>
 
@@ -14,125 +14,136 @@ static const struct cli_option options[] = {
     {"reason", "TEXT",
      "the reason (- reads standard input; without it, an editor opens)", false,
      false},
+    {"all", NULL, "also the records that belong to it", false, false},
+    {"undo", NULL, "lift your erasure, so that the text can come back", false,
+     false},
     {NULL, NULL, NULL, false, false}};
 
-/* What is to be erased, and the bytes that go with it. */
-struct target {
-    struct assay_id id;
-    bool is_erased; /* By this ledger's own decision. */
-    bool has_bytes;
-    uint8_t sha256[ASSAY_HASH_SIZE];
-};
-
-static enum cli_exit find_target(struct cli_context *context, const char *text,
-                                 struct target *target)
+static bool applies(const void *args, struct store_view *view,
+                    const struct store_item *item)
 {
-    struct store_view *view = NULL;
-    struct store_row row;
-    struct store_erasure erasure;
-    struct assay_capture capture;
-    enum cli_exit exit_code = cli_draft_view(context, &view);
+    const bool is_erased =
+        item->body == STORE_BODY_ERASED && !item->erasure.has_by;
 
-    if (exit_code != CLI_DONE) {
-        return exit_code;
-    }
-    exit_code = cli_context_record(view, text, 0, &target->id);
-    if (exit_code == CLI_DONE) {
-        enum assay_err err = store_view_by_id(view, &target->id, &row);
-
-        if (err != ASSAY_OK) {
-            exit_code = cli_report_err(text, err, NULL);
-        } else {
-            target->is_erased =
-                row.is_erased &&
-                store_view_erasure(view, row.lsn, &erasure) == ASSAY_OK &&
-                !erasure.has_by;
-            target->has_bytes =
-                row.record.payload.kind == ASSAY_KIND_CAPTURE &&
-                row.record.body.data != NULL &&
-                assay_capture_read(row.record.body, &capture, NULL) == ASSAY_OK;
-        }
-    }
-    if (exit_code == CLI_DONE && target->has_bytes) {
-        memcpy(target->sha256, capture.sha256, sizeof(target->sha256));
-    }
-    store_view_end(view);
-    return exit_code;
+    (void)view;
+    return is_erased == cli_args_has(args, "undo");
 }
 
-static enum assay_err erase(struct cli_context *context,
-                            const struct target *target, const char *reason)
+static enum cli_exit find_targets(struct cli_context *context,
+                                  const struct cli_args *args,
+                                  struct cli_targets *targets)
+{
+    const char *text = cli_args_positional(args, 0);
+    struct store_view *view = NULL;
+    enum cli_exit code = cli_draft_view(context, &view);
+
+    if (code == CLI_DONE) {
+        code = cli_context_record(view, text, 0, &targets->named);
+    }
+    if (code == CLI_DONE) {
+        code = cli_targets_find(targets, view,
+                                cli_args_has(args, "all")
+                                    ? STORE_BELONGINGS_ALL
+                                    : STORE_BELONGINGS_COPIES);
+    }
+    store_view_end(view);
+    if (code != CLI_DONE || targets->count > 0) {
+        return code;
+    }
+    if (cli_args_has(args, "undo")) {
+        cli_report("%s was not erased with assay erase, so there is nothing to "
+                   "undo. See: assay erasures list",
+                   text);
+    } else {
+        cli_report("the text of %s was already erased.", text);
+    }
+    return CLI_NO;
+}
+
+static enum cli_exit change(struct cli_context *context,
+                            const struct cli_targets *targets, bool is_undo,
+                            struct assay_bytes reason)
 {
     struct store_batch *batch = NULL;
     enum assay_err err =
         store_batch_begin(context->ledger, context->now_s, &batch);
 
-    if (err == ASSAY_OK) {
-        err =
-            store_batch_erase(batch, &target->id, NULL, assay_bytes_of(reason));
+    for (size_t i = 0; i < targets->count && err == ASSAY_OK; i++) {
+        err = is_undo
+                  ? store_erase_list_lift(batch, &targets->ids[i], reason)
+                  : store_batch_erase(batch, &targets->ids[i], NULL, reason);
+        err = err == ASSAY_E_EXISTS ? ASSAY_OK : err; /* Done meanwhile. */
     }
     if (err == ASSAY_OK) {
         err = store_batch_commit(batch);
         batch = NULL; /* Commit frees it, also when it fails. */
     }
     store_batch_abort(batch);
-    return err;
+    return err == ASSAY_OK
+               ? CLI_DONE
+               : cli_report_err(store_ledger_dir(context->ledger), err, NULL);
 }
 
 /* Bytes go with the body once that is durable, where they can. */
-static void tell_of_bytes(const struct cli_context *context,
-                          const struct target *target)
+static void tell_of_bytes(struct cli_context *context,
+                          const struct cli_targets *targets)
 {
-    if (target->has_bytes &&
-        store_captures_has(context->ledger, target->sha256)) {
+    struct store_view *view = NULL;
+    struct store_erased entry;
+    bool is_left = false;
+
+    if (cli_context_view(context, STORE_NOW, &view) != CLI_DONE) {
+        return;
+    }
+    for (size_t i = 0; i < targets->count && !is_left; i++) {
+        is_left =
+            store_erased_get(view, &targets->ids[i], &entry) == ASSAY_OK &&
+            entry.has_page && store_captures_has(context->ledger, entry.page);
+    }
+    store_view_end(view);
+    if (is_left) {
         cli_note("The saved copy is still here. Either another capture uses "
                  "it, or the file cannot be deleted now; the next command that "
                  "writes will try again.");
     }
 }
 
-static enum cli_exit say_erased(const char *text)
+static enum cli_exit tell(struct cli_context *context,
+                          struct cli_targets *targets, bool is_undo)
 {
-    cli_report("the text of %s was already erased.", text);
-    return CLI_NO;
-}
-
-static enum cli_exit erase_for(struct cli_context *context,
-                               const struct target *target, const char *text,
-                               const char *reason)
-{
-    enum assay_err err = erase(context, target, reason);
-
-    if (err == ASSAY_E_EXISTS) {
-        return say_erased(text);
+    if (is_undo) {
+        cli_note("The text can come back now, from a file or a node that has "
+                 "it, unless a retraction erases it.");
+        return cli_targets_tell(context, targets, "allow");
     }
-    if (err != ASSAY_OK) {
-        return cli_report_err(text, err, NULL);
-    }
-    tell_of_bytes(context, target);
-    return CLI_DONE;
+    tell_of_bytes(context, targets);
+    cli_erasing_warn(context);
+    return cli_targets_tell(context, targets, "erase");
 }
 
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    struct target target;
-    const char *text = cli_args_positional(args, 0);
-    struct cli_text reason = {.option = "reason",
-                              .hint = "Say why this text must be erased."};
+    const bool is_undo = cli_args_has(args, "undo");
+    struct cli_targets targets = {.applies = applies, .context = args};
+    struct cli_text reason = {
+        .option = "reason",
+        .hint = is_undo ? "Say why this text may come back."
+                        : "Say why this text must be erased."};
+    enum cli_exit code = find_targets(context, args, &targets);
 
-    memset(&target, 0, sizeof(target));
-    enum cli_exit exit_code = find_target(context, text, &target);
-    if (exit_code == CLI_DONE && target.is_erased) {
-        exit_code = say_erased(text);
+    if (code == CLI_DONE) {
+        code = cli_input_text(args, &reason);
     }
-    if (exit_code == CLI_DONE) {
-        exit_code = cli_input_text(args, &reason);
+    if (code == CLI_DONE) {
+        code = change(context, &targets, is_undo, assay_bytes_of(reason.value));
     }
-    if (exit_code == CLI_DONE) {
-        exit_code = erase_for(context, &target, text, reason.value);
+    code = cli_input_text_end(&reason, code);
+    if (code == CLI_DONE) {
+        code = tell(context, &targets, is_undo);
     }
-    return cli_input_text_end(&reason, exit_code);
+    free(targets.ids);
+    return code;
 }
 
 const struct cli_command cli_cmd_erase = {
@@ -143,12 +154,11 @@ const struct cli_command cli_cmd_erase = {
     .positional_min = 1,
     .positional_max = 1,
     .options = options,
-    .details =
-        "For a court order or a privacy request. The signature stays and can "
-        "still be checked, and your reason is kept. The saved copy of a page "
-        "is deleted too, unless another capture uses it. Other ledgers keep "
-        "the text; to ask them to remove it, use assay retract --erase. If a "
-        "retraction removed the text before, it now stays away even if that "
-        "retraction falls.",
+    .details = "For a court order or a privacy request. The signature stays "
+               "and can still be checked, and your reason is kept. The saved "
+               "copies of a page are deleted too, unless another capture uses "
+               "them. The text stays away until you use --undo.\n\nOther "
+               "ledgers keep the text. For your own, see assay erasures; to "
+               "ask all ledgers to remove it, use assay retract --erase.",
     .example = "assay erase claim1qqqqqqqq --reason \"Court order 12/34\"",
     .run = run};

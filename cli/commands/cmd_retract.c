@@ -1,30 +1,45 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+#include "../erasing.h"
 #include "../report.h"
 #include "../terminal/words.h"
 #include "../write/statement.h"
+#include "../write/targets.h"
 #include "protocol/kind_row.h"
-#include "store/log.h"
 #include "store/refs.h"
+#include "store/write/erase_aside.h"
+
+#include <stdio.h>
+#include <stdlib.h>
 
 static const struct cli_option options[] = {
     {"reason", "TEXT",
      "the reason (- reads standard input; without it, an editor opens)", false,
      false},
     {"erase", NULL, "ask all ledgers to remove its text, too", false, false},
+    {"all", NULL, "also withdraw the records that belong to it", false, false},
     {NULL, NULL, NULL, false, false}};
+
+struct withdrawal {
+    struct cli_signer signer;
+    struct assay_authority by;
+    bool erases;
+    bool takes_all;
+    struct cli_targets targets;
+    struct cli_draft draft;
+};
 
 /* Whether the signer's retraction of the record would count. */
 static enum cli_exit check_allowed(struct store_view *view,
-                                   const struct cli_signer *signer,
-                                   const struct assay_id *id)
+                                   struct withdrawal *withdrawal)
 {
+    const struct assay_id *id = &withdrawal->targets.named;
     struct store_row row;
     const struct assay_authority *author = NULL;
     const struct assay_authority *by = NULL;
     enum cli_exit exit_code = cli_draft_target(view, id, &row, &author);
 
     if (exit_code == CLI_DONE) {
-        exit_code = cli_draft_signer(view, signer, &by);
+        exit_code = cli_draft_signer(view, &withdrawal->signer, &by);
     }
     if (exit_code != CLI_DONE) {
         return exit_code;
@@ -40,56 +55,63 @@ static enum cli_exit check_allowed(struct store_view *view,
                    "this record.");
         return CLI_REFUSED;
     }
+    withdrawal->by = *by;
     return CLI_DONE;
 }
 
-/* Whether the team has asked to erase the record before. */
-static enum assay_err has_asked(struct store_view *view,
-                                const struct assay_id *id,
-                                const struct assay_id *team, bool *has_out)
+/* Whether a retraction that counts asks to erase the record. */
+static bool was_asked(struct store_view *view, const struct store_item *target)
 {
     struct store_row row;
+    struct store_item item;
     uint64_t lsn = 0;
-    enum assay_err err = ASSAY_OK;
 
-    *has_out = false;
-    while (err == ASSAY_OK && !*has_out) {
-        struct store_log log;
+    while (store_refs_next(view, &target->id, ASSAY_KIND_RETRACT, &lsn, &row) ==
+           ASSAY_OK) {
+        const struct assay_id *erased =
+            assay_record_about(&row.record, ASSAY_REL_ERASES);
 
-        err = store_refs_next(view, id, ASSAY_KIND_RETRACT, &lsn, &row);
-        if (err == ASSAY_OK) {
-            err = store_log_find(view, assay_record_log(&row.record), &log);
+        if (erased != NULL && assay_id_equal(erased, &target->id) &&
+            store_item_fill(view, &row, false, &item) == ASSAY_OK &&
+            item.validity.state == ASSAY_STANDS &&
+            assay_validity_may_retract(item.validity.authority,
+                                       &target->row->record,
+                                       target->validity.authority)) {
+            return true;
         }
-        *has_out = err == ASSAY_OK && assay_id_equal(&log.team, team) &&
-                   assay_record_about(&row.record, ASSAY_REL_ERASES) != NULL;
     }
-    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+    return false;
 }
 
 /* A retraction is final: a second one says nothing new, unless it asks for the
  * erasure that none did before. */
-static enum cli_exit check_new(struct store_view *view,
-                               const struct assay_id *team,
-                               const struct assay_id *id, bool erases)
+static bool applies(const void *context, struct store_view *view,
+                    const struct store_item *item)
+{
+    const struct withdrawal *withdrawal = context;
+    const struct assay_authority *author = item->validity.authority;
+
+    return author != NULL &&
+           assay_validity_may_retract(&withdrawal->by, &item->row->record,
+                                      author) &&
+           (!item->is_retracted ||
+            (withdrawal->erases && !was_asked(view, item)));
+}
+
+static enum cli_exit say_withdrawn(struct store_view *view,
+                                   const struct assay_id *id)
 {
     struct store_row row;
     struct store_item item;
     char text[ASSAY_ID_TEXT_MAX];
     char by_text[ASSAY_ID_TEXT_MAX];
-    bool has_erased = false;
     enum assay_err err = store_view_by_id(view, id, &row);
 
     if (err == ASSAY_OK) {
         err = store_item_fill(view, &row, false, &item);
     }
-    if (err == ASSAY_OK && erases) {
-        err = has_asked(view, id, team, &has_erased);
-    }
     if (err != ASSAY_OK) {
         return cli_report_err("reading the record", err, NULL);
-    }
-    if (!item.is_retracted || (erases && !has_erased)) {
-        return CLI_DONE;
     }
     cli_item_id(&item, 0, text);
     cli_id_short(ASSAY_ID_RECORD, item.retracted_by.hash, 0, by_text);
@@ -98,39 +120,138 @@ static enum cli_exit check_new(struct store_view *view,
     return CLI_NO;
 }
 
-static enum cli_exit aim(struct cli_statement *statement)
+static enum cli_exit aim(struct cli_context *context, const char *text,
+                         struct withdrawal *withdrawal)
 {
-    const char *text = cli_args_positional(statement->args, 0);
-    struct cli_draft *draft = &statement->draft;
-    struct assay_id id;
-    enum cli_exit exit_code = cli_context_record(statement->view, text, 0, &id);
+    struct cli_targets *targets = &withdrawal->targets;
+    struct store_view *view = NULL;
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
 
-    if (exit_code == CLI_DONE) {
-        exit_code = check_allowed(statement->view, &statement->signer, &id);
+    if (code == CLI_DONE) {
+        code = cli_context_record(view, text, 0, &targets->named);
     }
-    if (exit_code == CLI_DONE) {
-        exit_code = check_new(statement->view, &statement->signer.team, &id,
-                              cli_args_has(statement->args, "erase"));
+    if (code == CLI_DONE) {
+        code = check_allowed(view, withdrawal);
     }
-    if (exit_code == CLI_DONE) {
-        exit_code = cli_draft_about(draft, ASSAY_REL_ON, &id);
+    if (code == CLI_DONE) {
+        code =
+            cli_targets_find(targets, view,
+                             withdrawal->takes_all ? STORE_BELONGINGS_ALL
+                                                   : STORE_BELONGINGS_COPIES);
     }
-    if (exit_code == CLI_DONE && cli_args_has(statement->args, "erase")) {
-        exit_code = cli_draft_about(draft, ASSAY_REL_ERASES, &id);
+    if (code == CLI_DONE && targets->count == 0) {
+        code = say_withdrawn(view, &targets->named);
     }
-    return exit_code;
+    store_view_end(view);
+    return code;
+}
+
+static enum cli_exit draft_one(struct withdrawal *withdrawal,
+                               const struct assay_id *id, const char *reason)
+{
+    const struct assay_note note = {.text = assay_bytes_of(reason)};
+    struct cli_draft *draft = &withdrawal->draft;
+    enum cli_exit code;
+
+    cli_draft_begin(draft, ASSAY_KIND_RETRACT);
+    assay_note_write(&note, draft->salt, &draft->writer);
+    code = cli_draft_about(draft, ASSAY_REL_ON, id);
+    if (code == CLI_DONE && withdrawal->erases) {
+        code = cli_draft_about(draft, ASSAY_REL_ERASES, id);
+    }
+    return code == CLI_DONE ? cli_draft_end(draft) : code;
+}
+
+/* Writes all retractions or none, and prints the id of the first. */
+static enum cli_exit write_all(struct cli_context *context,
+                               struct withdrawal *withdrawal,
+                               const char *reason)
+{
+    const struct cli_targets *targets = &withdrawal->targets;
+    struct store_batch *batch = NULL;
+    char first[ASSAY_ID_TEXT_MAX] = "";
+    struct assay_id id;
+    enum assay_err err =
+        store_batch_begin(context->ledger, context->now_s, &batch);
+
+    for (size_t i = 0; err == ASSAY_OK && i < targets->count; i++) {
+        enum cli_exit code = draft_one(withdrawal, &targets->ids[i], reason);
+
+        if (code == CLI_DONE) {
+            code = cli_signer_put(context, batch, &withdrawal->signer,
+                                  &withdrawal->draft.store, &id);
+        }
+        if (code != CLI_DONE) {
+            store_batch_abort(batch);
+            return code;
+        }
+        if (i == 0) {
+            assay_id_format(ASSAY_ID_RECORD, id.hash, first);
+        }
+    }
+    if (err == ASSAY_OK) {
+        err = store_batch_commit(batch);
+    }
+    if (err != ASSAY_OK) {
+        return cli_report_err(store_ledger_dir(context->ledger), err, NULL);
+    }
+    (void)printf("%s\n", first);
+    (void)fflush(stdout);
+    return CLI_DONE;
+}
+
+static enum cli_exit tell(struct cli_context *context, const char *text,
+                          struct withdrawal *withdrawal)
+{
+    const bool is_aside =
+        store_erase_aside_has(context->ledger, &withdrawal->targets.ids[0]);
+    enum cli_exit code =
+        cli_targets_tell(context, &withdrawal->targets, "withdraw");
+
+    if (withdrawal->takes_all && withdrawal->by.role != ASSAY_ROLE_EDITOR) {
+        cli_note("Only your own records were withdrawn. An editor can withdraw "
+                 "those of your colleagues.");
+    }
+    if (withdrawal->erases) {
+        cli_erasing_warn(context);
+    }
+    if (withdrawal->erases && is_aside) {
+        cli_note("Your team's own ledgers keep the text aside, unseen, for "
+                 "seven days, in case a stolen key erased it. To delete it "
+                 "here now: assay erase %s%s",
+                 text, withdrawal->takes_all ? " --all" : "");
+    }
+    return code;
 }
 
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    static const struct cli_statement_form form = {
-        .kind = ASSAY_KIND_RETRACT,
-        .option = "reason",
-        .hint = "Say why the record is withdrawn.",
-        .aim = aim};
+    const char *text = cli_args_positional(args, 0);
+    struct cli_text reason = {.option = "reason",
+                              .hint = "Say why the record is withdrawn."};
+    struct withdrawal withdrawal = {
+        .erases = cli_args_has(args, "erase"),
+        .takes_all = cli_args_has(args, "all"),
+        .targets = {.applies = applies, .context = &withdrawal}};
+    enum cli_exit code = cli_signer_choose(context, false, &withdrawal.signer);
 
-    return cli_statement_make(context, args, &form, NULL);
+    if (code == CLI_DONE) {
+        code = aim(context, text, &withdrawal);
+    }
+    if (code == CLI_DONE) {
+        code = cli_statement_read(context, &withdrawal.signer, args, &reason);
+    }
+    if (code == CLI_DONE) {
+        code = write_all(context, &withdrawal, reason.value);
+    }
+    code = cli_input_text_end(&reason, code);
+    if (code == CLI_DONE) {
+        code = tell(context, text, &withdrawal);
+    }
+    cli_signer_clear(&withdrawal.signer);
+    free(withdrawal.targets.ids);
+    return code;
 }
 
 const struct cli_command cli_cmd_retract = {
@@ -145,6 +266,9 @@ const struct cli_command cli_cmd_retract = {
         "The record stays, marked as retracted. Its author and the team's "
         "editors can withdraw it. With --erase, its text is removed here, and "
         "other ledgers are asked to do the same. The saved copy of a page is "
-        "deleted, too, unless another capture uses it.",
+        "deleted, too, unless another capture uses it.\n\nThe command lists "
+        "what belongs to the record: your team's verdicts, sign-offs and "
+        "objections on it, and the sources and saved pages that nothing else "
+        "uses. --all withdraws these too.",
     .example = "assay retract claim1qqqqqqqq --reason \"Entered twice.\"",
     .run = run};

@@ -22,6 +22,9 @@ static const struct cli_option options[] = {
     {"cite", "SOURCE", "a source for the verdict (repeatable)", false, true},
     {"supersedes", "VERDICT",
      "an earlier verdict of your team that this one replaces", false, true},
+    {"correction", "TEXT", "with --supersedes: what your team got wrong", false,
+     false},
+    {"update", "TEXT", "with --supersedes: which facts are new", false, false},
     {"review-url", "URL", "the web address of the published article", false,
      false},
     {"lang", "TAG", "the language of the rationale", false, false},
@@ -148,6 +151,38 @@ static enum cli_exit tell_others(const struct cli_statement *statement,
     return CLI_DONE;
 }
 
+/* Why the verdict replaces another, if it does. */
+static enum cli_exit read_change(const struct cli_args *args,
+                                 struct assay_change *change)
+{
+    const bool is_error = cli_args_has(args, "correction");
+    const bool is_update = cli_args_has(args, "update");
+    const bool replaces = cli_args_has(args, "supersedes");
+    const char *option = is_error ? "correction" : "update";
+
+    if (!is_error && !is_update) {
+        if (replaces) {
+            cli_note("Readers are not told why the verdict changed. Next time, "
+                     "add --correction TEXT for your own error, or --update "
+                     "TEXT for new facts.");
+        }
+        return CLI_DONE;
+    }
+    if (is_error && is_update) {
+        cli_report("use either --correction, for your own error, or --update, "
+                   "for new facts.");
+        return CLI_USAGE;
+    }
+    if (!replaces) {
+        cli_report("--%s needs the verdict that you replace. Add --supersedes "
+                   "VERDICT.",
+                   option);
+        return CLI_USAGE;
+    }
+    change->cause = is_error ? ASSAY_CAUSE_ERROR : ASSAY_CAUSE_NEW_FACTS;
+    return cli_draft_option(args, option, CLI_TEXT_LONG, &change->what);
+}
+
 static enum cli_exit aim(struct cli_statement *statement)
 {
     struct assay_verdict *verdict = statement->said;
@@ -156,6 +191,9 @@ static enum cli_exit aim(struct cli_statement *statement)
         read_about(statement->view, statement->args, &statement->signer.team,
                    &statement->draft, &claim);
 
+    if (exit_code == CLI_DONE) {
+        exit_code = read_change(statement->args, &verdict->change);
+    }
     if (exit_code == CLI_DONE) {
         exit_code = tell_others(statement, &claim);
     }
@@ -208,7 +246,8 @@ const struct cli_command cli_cmd_verdict_add = {
     .options = options,
     .details = "Ratings: true, mostly-true, mixed, misleading, mostly-false, "
                "false, unproven, satire, outdated.\n\nTo correct or update a "
-               "verdict, add a new one with --supersedes.",
+               "verdict, add a new one with --supersedes, and say what changed "
+               "with --correction or --update.",
     .example = "assay verdict add claim1qqqqqqqq --rating misleading "
                "--rationale \"The figure is for pilots.\" --cite "
                "source1qqqqqqqq",

@@ -102,3 +102,18 @@ bool cli_place_lacks_url(const struct store_place *place)
     return is_known && !place->is_bare && place->about.url.data == NULL &&
            place->place.url.data == NULL;
 }
+
+void cli_review_mark(struct cli_term *term, const struct assay_review *review)
+{
+    if (review->is_open) {
+        cli_put(term, CLI_PLAIN, " ");
+        cli_put_glued(term, CLI_WARN, "[under review]");
+    }
+}
+
+const char *cli_change_label(const struct assay_change *change)
+{
+    return change->cause == ASSAY_CAUSE_ERROR
+               ? "Correction (the team's error): "
+               : "Update (new facts): ";
+}

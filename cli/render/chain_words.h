@@ -40,4 +40,10 @@ bool cli_place_is_quoted(const struct store_place *place);
 /* Whether it is a captured page of which nobody says where it stood. */
 bool cli_place_lacks_url(const struct store_place *place);
 
+/* Adds "under review" behind a rating, if the verdict is. */
+void cli_review_mark(struct cli_term *term, const struct assay_review *review);
+
+/* What stands before the text of a correction or an update. */
+const char *cli_change_label(const struct assay_change *change);
+
 #endif

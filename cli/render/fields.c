@@ -188,6 +188,9 @@ static enum assay_err read_verdict(const struct assay_record *record,
     add_text(&in, "rationale", verdict.rationale);
     add_text(&in, "review_url", verdict.review_url);
     add_text(&in, "published", verdict.published);
+    add_text(&in, "change_cause",
+             assay_bytes_of(assay_cause_name(verdict.change.cause)));
+    add_text(&in, "change", verdict.change.what);
     return ASSAY_OK;
 }
 

@@ -63,6 +63,20 @@ static json_t *erasure_of(struct cli_doc *doc, const struct store_item *item)
     return object;
 }
 
+static json_t *review_of(struct cli_doc *doc, const struct assay_review *review)
+{
+    json_t *object;
+
+    if (!review->is_open) {
+        return json_null();
+    }
+    object = cli_doc_object(doc);
+    cli_doc_put_id(doc, object, "by", ASSAY_ID_RECORD, review->mark.hash);
+    cli_doc_put_time(doc, object, "at", review->time_s);
+    cli_doc_put_text(doc, object, "reason", review->reason);
+    return object;
+}
+
 /* For programs: stable. */
 static const char *body_name(enum store_body_state state)
 {
@@ -109,6 +123,7 @@ static json_t *state_of(struct cli_doc *doc, const struct store_item *item)
     cli_doc_put_word(doc, state, "malformed_rule", item->malformed_rule);
     cli_doc_put(doc, state, "retraction", retraction_of(doc, item));
     cli_doc_put(doc, state, "erasure", erasure_of(doc, item));
+    cli_doc_put(doc, state, "review", review_of(doc, &item->review));
     cli_doc_put_bool(doc, state, "is_log_forked", item->is_log_forked);
     cli_doc_put_bool(doc, state, "is_dated_ahead", item->is_dated_ahead);
     cli_doc_put_bool(doc, state, "is_waiting", item->is_waiting);

@@ -3,6 +3,7 @@
 #include "record_text.h"
 
 #include "../terminal/words.h"
+#include "chain_words.h"
 #include "fields.h"
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/verdict.h"
@@ -176,6 +177,7 @@ void cli_record_subject(struct cli_term *term, struct store_view *view,
     cli_dot(term);
     cli_put(term, word == NULL ? CLI_PLAIN : CLI_BOLD,
             word == NULL ? assay_kind_name(record->payload.kind) : word);
+    cli_review_mark(term, &item->review);
     if (record->payload.kind == ASSAY_KIND_LINK) {
         put_link(term, &record->payload);
     } else if (target != NULL) {

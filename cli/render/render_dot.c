@@ -443,7 +443,8 @@ static void label_rating(struct label *label,
     } else if (verdict->item.body == STORE_BODY_ERASED) {
         rating = "erased";
     }
-    (void)snprintf(words, sizeof(words), "VERDICT: %s", rating);
+    (void)snprintf(words, sizeof(words), "VERDICT: %s%s", rating,
+                   verdict->item.review.is_open ? " [under review]" : "");
     label_words(label, words);
 }
 
@@ -459,6 +460,8 @@ static void write_verdict(struct graph *graph,
     label_rating(&label, verdict);
     label_text(&label, "", verdict->verdict.label, "");
     label_team(&label, &verdict->item);
+    label_text(&label, cli_change_label(&verdict->verdict.change),
+               verdict->verdict.change.what, "");
     label_text(&label, "", verdict->verdict.rationale, "");
     label_signoffs(&label, verdict);
     if (!verdict->is_accepted) {

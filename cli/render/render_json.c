@@ -209,6 +209,9 @@ static void put_finding(struct cli_doc *doc, json_t *object,
     cli_doc_put_text(doc, object, "rationale", says->rationale);
     cli_doc_put_text(doc, object, "review_url", says->review_url);
     cli_doc_put_text(doc, object, "published", says->published);
+    cli_doc_put_word(doc, object, "change_cause",
+                     assay_cause_name(says->change.cause));
+    cli_doc_put_text(doc, object, "change", says->change.what);
     cli_doc_put_bool(doc, object, "is_current", verdict->is_current);
     cli_doc_put_bool(doc, object, "is_accepted", verdict->is_accepted);
     cli_doc_put_bool(doc, object, "is_published", verdict->is_published);

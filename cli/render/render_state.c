@@ -133,6 +133,16 @@ static void put_retraction(struct cli_term *term, const struct store_item *item,
     put_reason(term, item->retract_reason);
 }
 
+static void put_review(struct cli_term *term, const struct assay_review *review)
+{
+    if (review->is_open) {
+        put_marked(term, CLI_WARN, "! ", "under review since");
+        cli_put(term, CLI_PLAIN, " ");
+        put_time(term, review->time_s);
+        put_reason(term, review->reason);
+    }
+}
+
 static void put_erasure(struct cli_term *term, const struct store_item *item,
                         size_t id_chars)
 {
@@ -200,6 +210,7 @@ void cli_render_faults(struct cli_term *term, const struct store_item *item,
 {
     put_validity(term, item, id_chars);
     put_retraction(term, item, id_chars);
+    put_review(term, &item->review);
     put_body(term, item, id_chars);
     put_forks(term, item);
     cli_end(term);

@@ -129,6 +129,7 @@ static void write_current(struct cli_tree *tree)
         cli_tree_team(tree, CLI_PLAIN, &verdict->item);
         cli_putf(&tree->term, CLI_BOLD, ": %s",
                  assay_rating_name(verdict->verdict.rating));
+        cli_review_mark(&tree->term, &verdict->item.review);
         named++;
     }
     if (chain->standing.current_count > named) {

@@ -363,7 +363,10 @@ static void put_answer(struct cli_tree *tree, const struct store_reply *reply,
     struct cli_term *term = &tree->term;
 
     if (challenge != NULL) {
-        cli_put(term, CLI_WARN, challenge);
+        const bool is_mark = assay_record_about(&reply->item.row->record,
+                                                ASSAY_REL_REVIEWS) != NULL;
+
+        cli_put(term, CLI_WARN, is_mark ? "Review requested" : challenge);
         cli_put(term, CLI_PLAIN, " by ");
         cli_tree_team(tree, CLI_BOLD, &reply->item);
         cli_put(term, CLI_PLAIN,

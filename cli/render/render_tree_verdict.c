@@ -89,11 +89,14 @@ void cli_tree_verdict(struct cli_tree *tree,
 
     cli_node_begin(term, is_last);
     put_rating(tree, verdict);
+    cli_review_mark(term, &verdict->item.review);
     cli_dot(term);
     cli_tree_team(tree, CLI_BOLD, &verdict->item);
     cli_dot(term);
     cli_tree_id(tree, &verdict->item);
     cli_end(term);
+    cli_tree_says(tree, CLI_PLAIN, cli_change_label(&verdict->verdict.change),
+                  verdict->verdict.change.what);
     cli_tree_says(tree, CLI_PLAIN, "Why: ", verdict->verdict.rationale);
     if (verdict->verdict.review_url.data != NULL) {
         cli_put(term, CLI_PLAIN, "Review: ");

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "../erasing.h"
 #include "../interrupt.h"
 #include "../report.h"
 #include "local_node.h"
@@ -215,6 +216,9 @@ enum cli_exit cli_repair(struct cli_context *context,
         code = copy(&repair);
     }
     repaired_out->is_in_place = code == CLI_DONE;
+    if (code == CLI_DONE) {
+        cli_erasing_enforce(context);
+    }
     if (cli_local_node_resume(&repair.node) != CLI_DONE && code == CLI_DONE) {
         code = CLI_ENVIRONMENT;
     }

@@ -212,9 +212,12 @@ static enum assay_err write_verdict(struct telling *telling,
     } else {
         cli_rating_heading(term, &verdict->verdict);
     }
+    cli_review_mark(term, &verdict->item.review);
     cli_dot(term);
     put_team(term, CLI_BOLD, &verdict->item);
     cli_end(term);
+    put_says(term, cli_change_label(&verdict->verdict.change),
+             verdict->verdict.change.what);
     put_says(term, "Why: ", verdict->verdict.rationale);
     put_says(term, "Review: ", verdict->verdict.review_url);
     write_status(term, verdict);
@@ -239,7 +242,10 @@ static enum assay_err write_objection(struct telling *telling,
         return err;
     }
     cli_node_begin(term, is_last);
-    cli_put(term, CLI_WARN, "An objection");
+    cli_put(term, CLI_WARN,
+            assay_record_about(record, ASSAY_REL_REVIEWS) != NULL
+                ? "Review requested"
+                : "An objection");
     cli_put(term, CLI_PLAIN, " by ");
     put_team(term, CLI_BOLD, &item);
     cli_end(term);

@@ -166,6 +166,7 @@ static void write_standing(struct cli_term *term,
         if (verdict->is_current) {
             cli_node_begin(term, i + 1 == chain->standing.current_count);
             cli_put(term, CLI_BOLD, assay_rating_name(verdict->verdict.rating));
+            cli_review_mark(term, &verdict->item.review);
             cli_put(term, CLI_PLAIN, " by ");
             cli_put_text(term, CLI_PLAIN, verdict->item.team_name, CLI_LINE);
             cli_end(term);
@@ -199,6 +200,8 @@ static void add_standing(struct output *output, const struct store_chain *chain)
         cli_doc_put_id(doc, entry, "team", ASSAY_ID_TEAM,
                        verdict->item.validity.authority->team.hash);
         cli_doc_put_text(doc, entry, "team_name", verdict->item.team_name);
+        cli_doc_put_bool(doc, entry, "is_under_review",
+                         verdict->item.review.is_open);
         cli_doc_add(doc, verdicts, entry);
     }
     cli_doc_put(doc, object, "verdicts", verdicts);

@@ -116,6 +116,8 @@ static json_t *verdict_of(struct cli_doc *doc,
     cli_doc_put_id(doc, object, "team", ASSAY_ID_TEAM,
                    verdict->finding.team.hash);
     cli_doc_put_text(doc, object, "team_name", verdict->item.team_name);
+    cli_doc_put_bool(doc, object, "is_under_review",
+                     verdict->item.review.is_open);
     return object;
 }
 

@@ -9,8 +9,11 @@ enum {
     VERDICT_LANG = 3,
     VERDICT_RATIONALE = 4,
     VERDICT_REVIEW_URL = 5,
-    VERDICT_PUBLISHED = 6
+    VERDICT_PUBLISHED = 6,
+    VERDICT_CHANGE = 7
 };
+
+enum { CHANGE_CAUSE = 1, CHANGE_WHAT = 2 };
 
 /* RECORDS 6.2: "A rating MUST be 1 (true), 2 (mostly-true), 3 (mixed), 4
  * (misleading), 5 (mostly-false), 6 (false), 7 (unproven), 8 (satire) or 9
@@ -57,6 +60,49 @@ enum assay_rating assay_rating_by_name(struct assay_bytes name)
     return (enum assay_rating)0;
 }
 
+const char *assay_cause_name(enum assay_cause cause)
+{
+    if (cause == ASSAY_CAUSE_NONE) {
+        return NULL;
+    }
+    return cause == ASSAY_CAUSE_ERROR ? "error" : "new-facts";
+}
+
+static struct assay_change parse_change(struct assay_cbor_reader *value)
+{
+    struct assay_change change = {ASSAY_CAUSE_NONE, ASSAY_BYTES_NONE};
+    struct assay_cbor_map map = assay_cbor_read_map(value, ASSAY_RECORD_MAX);
+    uint64_t key = 0;
+
+    while (assay_cbor_next_key(value, &map, &key)) {
+        if (key == CHANGE_CAUSE) {
+            /* RECORDS 6.2: "A cause MUST be 1 (the team's own error) or 2 (new
+             * facts)." */
+            change.cause = (enum assay_cause)assay_field_number(
+                value, ASSAY_CAUSE_NEW_FACTS, "a cause is 1 or 2");
+        } else if (key == CHANGE_WHAT) {
+            change.what = assay_field_text(value, ASSAY_TEXT_MAX);
+        } else {
+            (void)assay_cbor_skip(value);
+        }
+    }
+    assay_field_require(
+        value, change.cause != ASSAY_CAUSE_NONE && change.what.data != NULL,
+        "a change has a cause and a text");
+    return change;
+}
+
+static void read_change(struct assay_cbor_reader *reader,
+                        struct assay_verdict *verdict)
+{
+    struct assay_cbor_reader value = assay_field_added(reader);
+    struct assay_change change = parse_change(&value);
+
+    if (assay_field_is_right(&value)) {
+        verdict->change = change;
+    }
+}
+
 static void read_published(struct assay_cbor_reader *reader,
                            struct assay_verdict *verdict)
 {
@@ -89,6 +135,9 @@ static void read_field(struct assay_cbor_reader *reader, uint64_t key,
         break;
     case VERDICT_PUBLISHED:
         read_published(reader, verdict);
+        break;
+    case VERDICT_CHANGE:
+        read_change(reader, verdict);
         break;
     default:
         (void)assay_cbor_skip(reader);
@@ -137,6 +186,24 @@ static void write_published(struct assay_cbor_writer *writer,
     assay_field_insist(writer, &value);
 }
 
+static void write_change(struct assay_cbor_writer *writer,
+                         const struct assay_change *change)
+{
+    if (change->what.data == NULL) {
+        return;
+    }
+    assay_cbor_write_uint(writer, VERDICT_CHANGE);
+    size_t start = writer->len;
+    assay_cbor_write_map(writer, 2);
+    assay_cbor_write_uint(writer, CHANGE_CAUSE);
+    assay_cbor_write_uint(writer, change->cause);
+    assay_field_write_text(writer, CHANGE_WHAT, change->what);
+
+    struct assay_cbor_reader value = assay_field_written(writer, start);
+    (void)parse_change(&value);
+    assay_field_insist(writer, &value);
+}
+
 void assay_verdict_write(const struct assay_verdict *verdict,
                          const uint8_t salt[ASSAY_SALT_SIZE],
                          struct assay_cbor_writer *writer)
@@ -146,7 +213,8 @@ void assay_verdict_write(const struct assay_verdict *verdict,
                                 assay_field_given(verdict->lang) +
                                 assay_field_given(verdict->rationale) +
                                 assay_field_given(verdict->review_url) +
-                                assay_field_given(verdict->published),
+                                assay_field_given(verdict->published) +
+                                assay_field_given(verdict->change.what),
                             salt);
     assay_cbor_write_uint(writer, VERDICT_RATING);
     assay_cbor_write_uint(writer, (uint64_t)verdict->rating);
@@ -155,4 +223,5 @@ void assay_verdict_write(const struct assay_verdict *verdict,
     assay_field_write_text(writer, VERDICT_RATIONALE, verdict->rationale);
     assay_field_write_text(writer, VERDICT_REVIEW_URL, verdict->review_url);
     write_published(writer, verdict->published);
+    write_change(writer, &verdict->change);
 }

@@ -3,7 +3,7 @@
  * verdict.h - a team's finding on a claim.
  *
  *   { 0: salt, 1: rating, ? 2: label, ? 3: lang, 4: rationale, ? 5: url,
- *     + 6: published }
+ *     + 6: published, + 7: { 1: cause, 2: what } }
  *
  * about: one on (the claim), any cites and supersedes.
  */
@@ -25,6 +25,18 @@ enum assay_rating {
 };
 #define ASSAY_RATING_COUNT 9
 
+/* Why a verdict replaces an earlier one. */
+enum assay_cause {
+    ASSAY_CAUSE_NONE = 0,
+    ASSAY_CAUSE_ERROR = 1,    /* The team's own: a correction. */
+    ASSAY_CAUSE_NEW_FACTS = 2 /* An update. */
+};
+
+struct assay_change {
+    enum assay_cause cause;
+    struct assay_bytes what; /* What was wrong, or what is new. */
+};
+
 struct assay_verdict {
     enum assay_rating rating;
     struct assay_bytes label; /* The team's own word for the rating. */
@@ -32,6 +44,7 @@ struct assay_verdict {
     struct assay_bytes rationale;
     struct assay_bytes review_url; /* The published article. */
     struct assay_bytes published;  /* When it was; a date as text.h has it. */
+    struct assay_change change;
 };
 
 /* Whether a number is one of the ratings above. */
@@ -46,6 +59,9 @@ const char *assay_rating_name(enum assay_rating rating);
 
 /* The rating with that name; 0 if there is none. */
 enum assay_rating assay_rating_by_name(struct assay_bytes name);
+
+/* "error" or "new-facts"; NULL for none. */
+const char *assay_cause_name(enum assay_cause cause);
 
 ASSAY_MUST_CHECK
 enum assay_err assay_verdict_read(struct assay_bytes body,

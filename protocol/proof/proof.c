@@ -110,7 +110,10 @@ static enum assay_err judge_speaker(const struct assay_proof *proof,
     err = assay_retraction_find(view, proof->validity, item->record, authority,
                                 &retraction);
     item->is_retracted = err == ASSAY_OK;
-    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+    return err == ASSAY_E_NOT_FOUND
+               ? assay_review_find(view, proof->validity, item->record,
+                                   authority, &item->review)
+               : err;
 }
 
 enum assay_err assay_proof_judge(const struct assay_proof *proof,
@@ -133,39 +136,6 @@ enum assay_err assay_proof_judge(const struct assay_proof *proof,
     return err;
 }
 
-/* Lists the endorsements of a verdict; the caller frees the list. */
-static enum assay_err list_signoffs(const struct assay_proof *proof,
-                                    const struct assay_proof_item *verdict,
-                                    struct assay_signoff **signoffs_out,
-                                    size_t *count_out)
-{
-    const struct assay_log_view *view = &proof->set.view;
-    struct assay_signoff *signoffs =
-        calloc(proof->set.record_count, sizeof(*signoffs));
-    struct assay_record endorsement;
-    uint64_t cursor = 0;
-    size_t count = 0;
-    enum assay_err err = signoffs == NULL ? ASSAY_E_NOMEM : ASSAY_OK;
-
-    while (err == ASSAY_OK) {
-        err = view->next_naming(view->context, &verdict->record->id,
-                                ASSAY_KIND_ENDORSE, &cursor, &endorsement);
-        if (err == ASSAY_OK &&
-            assay_record_is_on(&endorsement, &verdict->record->id)) {
-            err = assay_endorsement_judge(view, proof->validity, &endorsement,
-                                          verdict->validity.authority,
-                                          &signoffs[count++]);
-        }
-    }
-    if (err != ASSAY_E_NOT_FOUND) {
-        free(signoffs);
-        return err;
-    }
-    *signoffs_out = signoffs;
-    *count_out = count;
-    return ASSAY_OK;
-}
-
 /* Fills in what the standing needs to know of a verdict. */
 static enum assay_err find(const struct assay_proof *proof,
                            struct assay_proof_verdict *verdict)
@@ -173,8 +143,6 @@ static enum assay_err find(const struct assay_proof *proof,
     const struct assay_proof_item *item = &verdict->item;
     const struct assay_authority *authority = item->validity.authority;
     struct assay_finding *finding = &verdict->finding;
-    struct assay_signoff *signoffs = NULL;
-    size_t count = 0;
     enum assay_err err;
 
     *finding = (struct assay_finding){
@@ -191,13 +159,10 @@ static enum assay_err find(const struct assay_proof *proof,
         return ASSAY_OK;
     }
     finding->team = authority->team;
-    err = list_signoffs(proof, item, &signoffs, &count);
-    if (err == ASSAY_OK) {
-        verdict->signoff_count =
-            assay_standing_signoffs(authority, signoffs, count);
-        finding->is_published = verdict->signoff_count >= authority->signoffs;
-    }
-    free(signoffs);
+    err =
+        assay_endorsement_count(&proof->set.view, proof->validity, &finding->id,
+                                authority, &verdict->signoff_count);
+    finding->is_published = verdict->signoff_count >= authority->signoffs;
     return err;
 }
 

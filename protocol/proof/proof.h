@@ -11,6 +11,7 @@
 #define ASSAY_PROTOCOL_PROOF_PROOF_H
 
 #include "../kinds/verdict.h"
+#include "../rules/review.h"
 #include "../rules/standing.h"
 
 struct assay_proof; /* Opaque: its records and what the rules say of them. */
@@ -23,6 +24,7 @@ struct assay_proof_item {
     struct assay_bytes member_name; /* Likewise; a root has none. */
     bool is_malformed;              /* Its body breaks its kind's rules. */
     bool is_retracted;
+    struct assay_review review; /* Of a verdict. */
 };
 
 struct assay_proof_verdict {

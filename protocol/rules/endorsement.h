@@ -19,4 +19,12 @@ enum assay_err assay_endorsement_judge(const struct assay_log_view *view,
                                        const struct assay_authority *author,
                                        struct assay_signoff *signoff_out);
 
+/* How many sign-offs a verdict has. Errors as above. */
+ASSAY_MUST_CHECK
+enum assay_err assay_endorsement_count(const struct assay_log_view *view,
+                                       struct assay_validity *validity,
+                                       const struct assay_id *verdict,
+                                       const struct assay_authority *author,
+                                       size_t *count_out);
+
 #endif

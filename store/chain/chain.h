@@ -15,6 +15,7 @@
 #include "protocol/kinds/claim.h"
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/team.h"
+#include "protocol/rules/review.h"
 #include "protocol/rules/sighting.h"
 #include "protocol/rules/standing.h"
 
@@ -49,6 +50,7 @@ struct store_item {
     struct assay_id retracted_by;
     struct assay_bytes retract_reason; /* None where its body is gone. */
     uint64_t retracted_s;              /* The retraction's own time. */
+    struct assay_review review;        /* Of a verdict. */
     bool is_waiting; /* Not published: its words are for its desk alone. */
 };
 

@@ -111,6 +111,11 @@ static enum assay_err fill_state(struct store_view *view,
     if (err == ASSAY_OK) {
         err = fill_retraction(view, validity, item);
     }
+    if (err == ASSAY_OK && item->validity.authority != NULL &&
+        !item->is_retracted) {
+        err = assay_review_find(store_view_logs(view), validity, &row->record,
+                                item->validity.authority, &item->review);
+    }
     if (err == ASSAY_OK) {
         err = assay_holding_waits(store_view_logs(view), validity, &row->record,
                                   &item->is_waiting);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "../captures/captures.h"
+#include "../erased.h"
 #include "../frontier.h"
 #include "../local.h"
 #include "../rows.h"
@@ -312,6 +313,21 @@ static enum assay_err check_wishes(struct store_checking *checking)
     return ASSAY_OK;
 }
 
+static enum assay_err check_erasures(struct store_checking *checking)
+{
+    struct store_erased entry = {.order = STORE_ORDER_NONE};
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK) {
+        err = store_erased_next(checking->view, &entry);
+    }
+    if (err == ASSAY_E_CORRUPT) {
+        store_check_say(checking, 0, "the list of erasures is damaged");
+        return ASSAY_OK;
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
 static void check_number(struct store_checking *checking, const char *name,
                          uint64_t held, uint64_t counted)
 {
@@ -384,6 +400,9 @@ static enum assay_err check_database(struct store_checking *checking)
     }
     if (err == ASSAY_OK) {
         err = check_wishes(checking);
+    }
+    if (err == ASSAY_OK) {
+        err = check_erasures(checking);
     }
     if (err == ASSAY_OK) {
         err = store_check_indexes_end(checking);

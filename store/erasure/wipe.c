@@ -190,7 +190,8 @@ static enum assay_err see_content(struct wiping *wiping,
     const size_t count = (head->lower - HEAD) / sizeof(uint16_t);
     const size_t unused = (size_t)head->upper - head->lower;
     const bool is_packed = (head->flags & STORE_PAGE_IS_PACKED) != 0;
-    const size_t from = is_packed ? HEAD + count * head->key_len : head->lower;
+    const size_t from =
+        HEAD + count * (is_packed ? head->key_len : sizeof(uint16_t));
     size_t used = from;
     enum assay_err err = ASSAY_OK;
 

@@ -37,18 +37,6 @@ static enum assay_err next_namer(struct store_view *view,
     return err;
 }
 
-static bool names(const struct assay_record *record,
-                  enum assay_relation relation, const struct assay_id *id)
-{
-    for (size_t i = 0; i < record->payload.about_count; i++) {
-        if (record->payload.about[i].relation == relation &&
-            assay_id_equal(&record->payload.about[i].id, id)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* Whether a record that stays, of any team, cites or quotes this one. */
 static enum assay_err is_used(const struct gathering *gathering,
                               const struct assay_id *id, bool *is_out)
@@ -62,8 +50,8 @@ static enum assay_err is_used(const struct gathering *gathering,
     while (err == ASSAY_OK && !*is_out) {
         err = next_namer(gathering->view, id, &namers);
         if (err == ASSAY_OK && !store_lsn_set_has(gathering->set, namers.lsn) &&
-            (names(record, ASSAY_REL_CITES, id) ||
-             names(record, ASSAY_REL_CAPTURE, id))) {
+            (assay_record_names(record, ASSAY_REL_CITES, id) ||
+             assay_record_names(record, ASSAY_REL_CAPTURE, id))) {
             err = store_item_fill(gathering->view, &namers.row, false, &item);
             *is_out = err == ASSAY_OK && !item.is_retracted &&
                       item.validity.state == ASSAY_STANDS;
@@ -103,10 +91,12 @@ static enum assay_err add_namers(const struct gathering *gathering,
 
     while (err == ASSAY_OK) {
         if (kind == ASSAY_KIND_CAPTURE && namers.kind == ASSAY_KIND_CAPTURE &&
-            names(&namers.row.record, ASSAY_REL_BELONGS_TO, &record->id)) {
+            assay_record_names(&namers.row.record, ASSAY_REL_BELONGS_TO,
+                               &record->id)) {
             err = add_own(gathering, &namers.row);
         } else if (gathering->which == STORE_BELONGINGS_ALL &&
-                   assay_kind_replies_to(namers.kind, kind) &&
+                   (assay_kind_replies_to(namers.kind, kind) ||
+                    namers.kind == ASSAY_KIND_SCHEDULE) &&
                    assay_record_is_on(&namers.row.record, &record->id)) {
             err = add_unused(gathering, &namers.row);
         }

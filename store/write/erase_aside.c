@@ -2,10 +2,11 @@
 #include "erase_aside.h"
 
 #include "../captures/capture_stage.h"
-#include "../keys/keyring.h"
+#include "../keys/node_key.h"
 #include "../rows.h"
 #include "batch_internal.h"
 #include "protocol/key.h"
+#include "protocol/rules/holding.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -36,7 +37,7 @@ static struct path path_of(const struct assay_id *id, const char *ending)
 
 /* Whether a key in the ledger has signed for the team. Anybody can make a key a
  * member, so a grant is not enough. */
-static bool is_own(struct store_view *view, const struct assay_id *team)
+static bool is_member(struct store_view *view, const struct assay_id *team)
 {
     struct store_key_info *keys = NULL;
     size_t count = 0;
@@ -57,6 +58,20 @@ static bool is_own(struct store_view *view, const struct assay_id *team)
     }
     free(keys);
     return has_signed;
+}
+
+/* Whether the team has named this ledger's node as its own. */
+static bool is_desk_node(struct store_view *view, const struct assay_id *team)
+{
+    struct assay_validity *validity = NULL;
+    struct store_key_info node;
+    bool is_named = false;
+
+    return store_node_key_find(view->ledger, &node) == ASSAY_OK &&
+           store_view_validity(view, &validity) == ASSAY_OK &&
+           assay_desk_has_node(store_view_logs(view), validity, team, &node.key,
+                               &is_named) == ASSAY_OK &&
+           is_named;
 }
 
 static enum assay_err write_file(struct store_ledger *ledger, struct path path,
@@ -110,7 +125,8 @@ enum assay_err store_erase_aside_keep(struct store_batch *batch,
         store_log_find(&batch->view, assay_record_log(record), &log);
 
     if (err != ASSAY_OK || record->body.data == NULL ||
-        !is_own(&batch->view, &log.team)) {
+        (!is_member(&batch->view, &log.team) &&
+         !is_desk_node(&batch->view, &log.team))) {
         return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
     }
     err = write_file(ledger, path_of(&record->id, BODY), record->body);

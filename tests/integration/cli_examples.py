@@ -97,6 +97,7 @@ def furnish(home):
 
 # What must be done first, by the command.
 BEFORE = {
+    "erasures import": "assay erasures export erasures.list",
     "key new": "rm .local/share/assay/keys/ann.key",
     "key import": "assay key export ann -o stick/next.key && "
                   "rm .local/share/assay/keys/ann.key",
@@ -181,6 +182,7 @@ def every_object_is_as_documented(folder, start):
     for record in json("log")["records"]:
         json("show " + record["id"])
     json("list claims")
+    json("erasures list")
     json("list waiting")
     json("log ann")
     json("chain " + ids["claim1"])

@@ -92,6 +92,20 @@ def desk_check(value):
     return said
 
 
+def added_to_verdict(body):
+    change = parts(
+        body.get(7),
+        {1: "cause", 2: "what"},
+        {1: lambda cause: is_number(cause, 1, 2),
+         2: lambda text: is_text(text, TEXT_MAX)},
+    )
+    added = {"published": body[6]} if is_date(body.get(6)) else {}
+    if change:
+        added["change-cause"] = ("error", "new-facts")[change["cause"] - 1]
+        added["change"] = change["what"]
+    return added
+
+
 def added_to_place(place):
     """What key 8 adds to a place or source."""
     quote = text_quote(place.get(8))
@@ -113,8 +127,8 @@ def added_to_body(kind, body):
     if kind == 18:
         check = desk_check(body.get(9))
         return added_to_place(body) | ({"check": check} if check else {})
-    if kind == 19 and is_date(body.get(6)):
-        return {"published": body[6]}
+    if kind == 19:
+        return added_to_verdict(body)
     return {}
 
 
@@ -154,6 +168,12 @@ QUOTES = (
     ("a part with a name", QUOTE | {"a": 1}), ("a text", "went bankrupt"),
     ("an empty map", {}),
 )
+CHANGES = (
+    ("an error", {1: 1, 2: "We misread."}), ("new facts", {1: 2, 2: "A study."}),
+    ("an unknown part", {1: 1, 2: "a", 3: []}), ("cause 0", {1: 0, 2: "a"}),
+    ("cause 3", {1: 3, 2: "a"}), ("no cause", {2: "a"}), ("no text", {1: 1}),
+    ("an empty text", {1: 1, 2: ""}), ("a text", "We misread."),
+)
 CHECKS = (
     ("a check", CHECK), ("all parts", CHECK | {3: "2025-10", 4: 6}),
     ("an unknown part", CHECK | {5: {1: None}}),
@@ -177,6 +197,8 @@ def bodies():
         yield f"published: {what}", 19, verdict | {6: date}, True
     yield "published: 9 lists in each other", 19, verdict | {6: [DEEP]}, False
     yield "published: a control character", 19, verdict | {6: "\x07"}, False
+    for what, change in CHANGES:
+        yield f"change: {what}", 19, verdict | {7: change}, True
     for what, title, whole in TITLES:
         short = {} if title is None else {7: title}
         yield f"whole-title: {what}", 16, capture | short | {10: whole}, True

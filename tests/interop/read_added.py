@@ -57,7 +57,9 @@ def members_of(kind, says):
     if kind == "capture":
         return {"title": says.get("title")}
     if kind == "verdict":
-        return {"published": says.get("published")}
+        return {"published": says.get("published"),
+                "change_cause": says.get("change-cause"),
+                "change": says.get("change")}
     if kind == "claim":
         return {"places": [place_members(place) for place in says["places"]]}
     check_of = says.get("check", {})

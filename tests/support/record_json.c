@@ -204,6 +204,9 @@ static void set_verdict(json_t *object, struct assay_bytes body)
     set_text(object, "rationale", verdict.rationale);
     set_text(object, "review-url", verdict.review_url);
     set_text(object, "published", verdict.published);
+    set_text(object, "change-cause",
+             assay_bytes_of(assay_cause_name(verdict.change.cause)));
+    set_text(object, "change", verdict.change.what);
 }
 
 static void set_note(json_t *object, uint64_t kind, struct assay_bytes body)

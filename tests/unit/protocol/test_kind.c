@@ -16,12 +16,12 @@ static const struct {
     uint64_t number;
     const char *name;
 } relations[] = {
-    {1, "on"},           {2, "capture"},      {3, "cites"},
-    {4, "supersedes"},   {5, "erases"},       {16, "same-as"},
-    {17, "contradicts"}, {18, "part-of"},     {19, "translation-of"},
-    {20, "repeats"},     {6, "rests-on"},     {7, "belongs-to"},
-    {21, "replaces"},    {22, "apart"},       {8, "held-for"},
-    {9, "releases"},     {10, "released-by"},
+    {1, "on"},           {2, "capture"},  {3, "cites"},
+    {4, "supersedes"},   {5, "erases"},   {16, "same-as"},
+    {17, "contradicts"}, {18, "part-of"}, {19, "translation-of"},
+    {20, "repeats"},     {6, "rests-on"}, {7, "belongs-to"},
+    {21, "replaces"},    {22, "apart"},   {12, "reviews"},
+    {8, "held-for"},     {9, "releases"}, {10, "released-by"},
 };
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))

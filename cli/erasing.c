@@ -1,0 +1,110 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "erasing.h"
+
+#include "report.h"
+
+#include <dirent.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#define OLD_DATABASE "damaged-"
+
+static void tidy(struct cli_context *context, enum store_tidy_mode mode)
+{
+    enum assay_err err = store_tidy(context->ledger, mode, context->now_s);
+
+    if (err == ASSAY_E_BUSY) {
+        cli_note("Erased text is no longer shown or sent, but it is still on "
+                 "the disk, because another program is reading the ledger. "
+                 "When that program has ended, run: assay check");
+    } else if (err != ASSAY_OK) {
+        cli_note("Erased text may still be on the disk (%s). To try again: "
+                 "assay check",
+                 assay_err_phrase(err));
+    }
+}
+
+void cli_erasing_finish(struct cli_context *context)
+{
+    if (context->ledger != NULL) {
+        tidy(context, STORE_TIDY_DUE);
+    }
+}
+
+static void close_ledger(struct cli_context *context)
+{
+    store_ledger_close(context->ledger);
+    context->ledger = NULL;
+}
+
+void cli_erasing_enforce(struct cli_context *context)
+{
+    if (cli_context_open(context, STORE_READ) == CLI_DONE &&
+        store_tidy_is_due(context->ledger, STORE_TIDY_ALL, context->now_s)) {
+        char *folder = cli_context_folder(context);
+
+        close_ledger(context);
+        /* A ledger on read-only media stays as it is. */
+        if (folder != NULL &&
+            store_ledger_open(folder, STORE_WRITE, &context->ledger, NULL) ==
+                ASSAY_OK) {
+            tidy(context, STORE_TIDY_ALL);
+        }
+        free(folder);
+    }
+    close_ledger(context);
+}
+
+enum cli_exit cli_erasing_read(const char *path, struct store_erasures *list)
+{
+    char inner[PATH_MAX];
+    const int len =
+        snprintf(inner, sizeof(inner), "%s/" STORE_ERASURES_FOLDER, path);
+    const bool is_ledger = len < (int)sizeof(inner) && access(inner, F_OK) == 0;
+    enum assay_err err =
+        store_erasures_of_path(list, AT_FDCWD, is_ledger ? inner : path);
+
+    if (err == ASSAY_OK) {
+        return CLI_DONE;
+    }
+    if (err == ASSAY_E_NOT_FOUND) {
+        cli_report("there is no list of erasures at %s. Nothing was changed.",
+                   path);
+    } else if (err == ASSAY_E_CORRUPT) {
+        cli_report("%s is damaged, or is neither a backup nor a list of "
+                   "erasures. Nothing was changed.",
+                   path);
+    } else if (err == ASSAY_E_UNSAFE) {
+        cli_report(
+            "%s is a link, a pipe or a device. Give the file's own path.",
+            path);
+    } else {
+        (void)cli_report_err(path, err, NULL);
+    }
+    return CLI_ENVIRONMENT;
+}
+
+void cli_erasing_warn(const struct cli_context *context)
+{
+    const struct dirent *entry = NULL;
+    char path[PATH_MAX];
+    DIR *folder = NULL;
+
+    (void)snprintf(path, sizeof(path), "%s/db",
+                   store_ledger_dir(context->ledger));
+    folder = opendir(path);
+    if (folder == NULL) {
+        return;
+    }
+    while ((entry = readdir(folder)) != NULL) {
+        if (strncmp(entry->d_name, OLD_DATABASE, strlen(OLD_DATABASE)) == 0) {
+            cli_note("A repair left an old database that may still have the "
+                     "text. Delete this file: %s/%s",
+                     path, entry->d_name);
+        }
+    }
+    (void)closedir(folder);
+}

@@ -1,0 +1,150 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "review.h"
+
+#include "../kinds/team.h"
+#include "endorsement.h"
+#include "retraction.h"
+
+struct search {
+    const struct assay_log_view *view;
+    struct assay_validity *validity;
+    const struct assay_record *verdict;
+    const struct assay_id *team;
+    uint64_t cursor;
+    struct assay_record found;
+    const struct assay_authority *by; /* Who speaks in what was found. */
+};
+
+/* Sets by if the record that was found is the team's, stands and is not
+ * retracted. */
+static enum assay_err judge(struct search *search)
+{
+    struct assay_validity_result result;
+    struct assay_record retraction;
+    enum assay_err err =
+        assay_validity_of(search->validity, &search->found, &result);
+
+    if (err != ASSAY_OK || result.state != ASSAY_STANDS ||
+        !assay_id_equal(&result.authority->team, search->team)) {
+        return err;
+    }
+    err = assay_retraction_find(search->view, search->validity, &search->found,
+                                result.authority, &retraction);
+    if (err == ASSAY_E_NOT_FOUND) {
+        search->by = result.authority;
+        return ASSAY_OK;
+    }
+    return err;
+}
+
+/* Finds the next such record that has a relation to the verdict. */
+static enum assay_err find_next(struct search *search, enum assay_kind kind,
+                                enum assay_relation relation)
+{
+    const struct assay_log_view *view = search->view;
+    const struct assay_id *id = &search->verdict->id;
+    enum assay_err err = ASSAY_OK;
+
+    search->by = NULL;
+    while (err == ASSAY_OK && search->by == NULL) {
+        err = view->next_naming(view->context, id, kind, &search->cursor,
+                                &search->found);
+        if (err == ASSAY_OK &&
+            assay_record_names(&search->found, relation, id)) {
+            err = judge(search);
+        }
+    }
+    return err;
+}
+
+static void add_mark(struct assay_review *review,
+                     const struct assay_record *mark)
+{
+    struct assay_note note;
+
+    review->mark_count++;
+    if (review->is_open &&
+        memcmp(mark->id.hash, review->mark.hash, ASSAY_ID_SIZE) > 0) {
+        return;
+    }
+    review->is_open = true;
+    review->mark = mark->id;
+    review->time_s = mark->payload.time_s;
+    review->reason = ASSAY_BYTES_NONE;
+    if (mark->body.data != NULL &&
+        assay_note_read(mark->payload.kind, mark->body, &note, NULL) ==
+            ASSAY_OK) {
+        review->reason = note.text;
+    }
+}
+
+/* RECORDS 9.5: "A mark MUST count only where it stands, is not retracted, and
+ * its author is an editor of the verdict's team." */
+static enum assay_err find_mark(struct search *search,
+                                struct assay_review *review)
+{
+    const struct assay_record *mark = &search->found;
+    enum assay_err err = ASSAY_OK;
+
+    search->cursor = 0;
+    while (err == ASSAY_OK) {
+        err = find_next(search, ASSAY_KIND_CHALLENGE, ASSAY_REL_REVIEWS);
+        if (err == ASSAY_OK && search->by->role == ASSAY_ROLE_EDITOR &&
+            assay_record_is_on(mark, &search->verdict->id)) {
+            add_mark(review, mark);
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+/* RECORDS 9.5: "A verdict MUST be shown as under review while a mark counts,
+ * unless the verdict is retracted or superseded." */
+static enum assay_err end_if_superseded(struct search *search,
+                                        struct assay_review *review)
+{
+    const struct assay_id *claim =
+        assay_record_about(search->verdict, ASSAY_REL_ON);
+    enum assay_err err = ASSAY_OK;
+
+    search->cursor = 0;
+    while (err == ASSAY_OK && claim != NULL && review->is_open) {
+        size_t count = 0;
+
+        err = find_next(search, ASSAY_KIND_VERDICT, ASSAY_REL_SUPERSEDES);
+        if (err != ASSAY_OK || !assay_record_is_on(&search->found, claim)) {
+            continue;
+        }
+        err = assay_endorsement_count(search->view, search->validity,
+                                      &search->found.id, search->by, &count);
+        if (count >= search->by->signoffs) {
+            *review = (struct assay_review){.is_open = false};
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+enum assay_err assay_review_find(const struct assay_log_view *view,
+                                 struct assay_validity *validity,
+                                 const struct assay_record *record,
+                                 const struct assay_authority *of,
+                                 struct assay_review *review_out)
+{
+    struct assay_review review = {.is_open = false};
+    enum assay_err err = ASSAY_OK;
+
+    if (record->payload.kind == ASSAY_KIND_VERDICT) {
+        struct search search = {.view = view,
+                                .validity = validity,
+                                .verdict = record,
+                                .team = &of->team};
+
+        err = find_mark(&search, &review);
+        if (err == ASSAY_OK) {
+            err = end_if_superseded(&search, &review);
+        }
+    }
+    if (err == ASSAY_OK) {
+        *review_out = review;
+    }
+    return err;
+}

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * review.h - whether a team is checking one of its verdicts again.
+ */
+#ifndef ASSAY_PROTOCOL_RULES_REVIEW_H
+#define ASSAY_PROTOCOL_RULES_REVIEW_H
+
+#include "validity.h"
+
+struct assay_review {
+    bool is_open;
+    size_t mark_count;
+    struct assay_id mark; /* Of several marks, the one with the smallest id. */
+    uint64_t time_s;
+    struct assay_bytes reason; /* Lent by the view; none without a body. */
+};
+
+/*
+ * The review of a record that is spoken under of and not retracted; zeros where
+ * it is no verdict under review. Errors are the view's and ASSAY_E_NOMEM.
+ */
+ASSAY_MUST_CHECK
+enum assay_err assay_review_find(const struct assay_log_view *view,
+                                 struct assay_validity *validity,
+                                 const struct assay_record *record,
+                                 const struct assay_authority *of,
+                                 struct assay_review *review_out);
+
+#endif

@@ -1,0 +1,25 @@
+# SPDX-License-Identifier: Apache-2.0
+"""What the released program erased is listed and wiped, too."""
+
+from desk import Desk, Ledger, check, new, old
+
+
+def its_erasures_last(folder, _):
+    desk = Desk(folder, version=old).add_check()
+    desk("backup", f"{folder}/older.mdb")
+    for record in (desk.capture, desk.claim, desk.source):
+        desk("erase", record, "--reason", "Order 12/34")
+    desk.sign("retract", desk.verdict, "--erase", "--reason", "Private")
+    desk("backup", f"{folder}/newer.mdb")
+    restored = Ledger(folder, "restored")
+    restored("restore", f"{folder}/older.mdb", "--erasures",
+             f"{folder}/newer.mdb")
+    restored.expect_clean()
+    check(desk.traces() == {"db"}, "the released program left nothing to wipe")
+    Ledger(folder, "desk")("check")
+    desk.expect_clean()
+    old.add_claim(desk.path, "The released program goes on.")
+    desk("check")
+
+
+new.main([its_erasures_last])
