@@ -3,6 +3,8 @@
 
 #include "manifest_internal.h"
 
+#include "protocol/reading/ascii.h"
+
 #include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -318,6 +320,40 @@ static void read_top(struct cli_manifest_reader *reader, const json_t *root,
     }
 }
 
+/* The usual mistakes in plain words; else what the parser says. */
+static const char *explain(struct assay_bytes json, const json_error_t *error)
+{
+    const size_t last = error->position > 0 ? (size_t)error->position - 1 : 0;
+    const int byte = assay_ascii_at(json, last);
+    const struct assay_bytes before =
+        assay_ascii_trim(assay_ascii_slice(json, 0, last));
+
+    if (assay_ascii_trim(json).len == 0) {
+        return "the file is empty.";
+    }
+    if (json_error_code(error) == json_error_null_character) {
+        return "a text has the character \\u0000. Remove it.";
+    }
+    if (strstr(error->text, "invalid escape") != NULL) {
+        return "a backslash stands alone. Write it twice, or use / in a path.";
+    }
+    if (strstr(error->text, "near '/'") != NULL) {
+        return "JSON has no comments. Remove the comment.";
+    }
+    if (strstr(error->text, "near '\u201c'") != NULL) {
+        return "a quotation mark is curly. Use straight ones around texts.";
+    }
+    if ((byte == '}' || byte == ']') && before.len > 0 &&
+        before.data[before.len - 1] == ',') {
+        return "a comma follows the last entry. Remove the comma.";
+    }
+    if (strstr(error->text, "'[' or '{' expected") != NULL) {
+        return "a manifest begins with {. Remove what comes before, or export "
+               "the file as JSON.";
+    }
+    return error->text;
+}
+
 static json_t *load_json(struct assay_bytes json,
                          struct cli_manifest_fault *fault)
 {
@@ -329,7 +365,7 @@ static json_t *load_json(struct assay_bytes json,
         (void)snprintf(fault->where, sizeof(fault->where), "line %d, column %d",
                        error.line, error.column);
         (void)snprintf(fault->why, sizeof(fault->why), "it is not JSON: %s",
-                       error.text);
+                       explain(json, &error));
     }
     return root;
 }

@@ -69,14 +69,21 @@ static bool take_mark(char **at, const char *marks)
 
 static enum half take_half(char **at)
 {
-    if (take_word(at, "am") || take_word(at, "a.m.") ||
-        take_word(at, "a. m.")) {
-        return HALF_AM;
+    /* Before and after noon in turn; the last are Greek and Arabic. */
+    static const char *const words[] = {"am",     "pm",    "a.m.", "p.m.",
+                                        "a. m.",  "p. m.", "π.μ.", "μ.μ.",
+                                        "\u0635", "\u0645"};
+
+    for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++) {
+        char *end = *at;
+
+        /* The Arabic letter begins names of months, too. */
+        if (take_word(&end, words[i]) && (uint8_t)*end < 0x80) {
+            *at = end;
+            return i % 2 == 0 ? HALF_AM : HALF_PM;
+        }
     }
-    return take_word(at, "pm") || take_word(at, "p.m.") ||
-                   take_word(at, "p. m.")
-               ? HALF_PM
-               : HALF_NONE;
+    return HALF_NONE;
 }
 
 /* What Japanese and Chinese write after the hour. */
@@ -100,6 +107,13 @@ static bool begins_clock(char *at)
 static char *find_clock(char *text)
 {
     for (char *at = text; *at != '\0'; at++) {
+        char *hour = at;
+
+        /* Where "15.30" is a time, a word announces it. */
+        if (take_word(&hour, "kl.") || take_word(&hour, "pukul")) {
+            hour += strspn(hour, " ");
+            return is_digit(*hour) ? hour : NULL;
+        }
         /* After a sign, "01:00" is an offset. */
         if (is_digit(*at) &&
             (at == text || strchr(DIGITS "+-.:", at[-1]) == NULL) &&

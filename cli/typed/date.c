@@ -4,10 +4,9 @@
 #include "clock.h"
 #include "day.h"
 
-#include "protocol/text.h"
-
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <time.h>
 #include <unicase.h>
 
@@ -155,10 +154,6 @@ bool cli_date_read(const char *text, char date_out[CLI_DATE_MAX],
 {
     const size_t len = number_len(text);
 
-    if (assay_text_is_date(assay_bytes_of(text))) {
-        memcpy(date_out, text, strlen(text) + 1);
-        return true;
-    }
     /* 2025100908 is more likely a day and an hour than a second of 2034. */
     if ((len == SECONDS_LEN || len == MILLISECONDS_LEN) && text[0] == '1') {
         write_time(strtoll(text, NULL, 10) / (len == SECONDS_LEN ? 1 : 1000),

@@ -93,7 +93,8 @@ static const char weekdays[] =
 
 static const char fillers[] =
     " t at on of the st nd rd th de del a la las às à le er º alle ore um den"
-    " om kl o r v u pukul pada г года в р року о στις في को 年 月 日 년 월 일 ";
+    " om kl o r v u pukul pada г года в р року о στις في کو"
+    " को बजे এ 年 月 日 년 월 일 ";
 /* clang-format on */
 
 static bool has_word(const char *list, struct assay_bytes word, bool may_be_cut)

@@ -88,8 +88,10 @@ static size_t word_len(struct assay_bytes text)
 
 static bool is_separator(uint32_t code_point)
 {
-    /* The middle dot, the Arabic comma and the bullet. */
+    /* The middle dot, the Arabic comma, the bullet, and the Devanagari sign of
+     * an abbreviation. */
     return code_point == 0xb7 || code_point == 0x60c || code_point == 0x2022 ||
+           code_point == 0x970 ||
            (code_point < 0x80 &&
             strchr(" ,./-_|()[]", (int)code_point) != NULL);
 }

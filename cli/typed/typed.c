@@ -29,6 +29,28 @@ static bool convert_lang(char *tag, struct cli_remark *remark)
                                   "language, such as en, hi or pt-BR.");
 }
 
+static void convert_choice(char *word)
+{
+    cli_chars_narrow(word);
+    cli_chars_lower(word);
+    cli_chars_replace(word, " _", '-');
+}
+
+static void convert_pair(char *pair)
+{
+    char *name = strchr(pair, '=');
+
+    if (name == NULL) {
+        return;
+    }
+    *name++ = '\0';
+    convert_choice(pair);
+    cli_chars_trim(name);
+    size_t len = strlen(pair);
+    pair[len] = '=';
+    memmove(pair + len + 1, name, strlen(name) + 1);
+}
+
 static void convert_path(char *path)
 {
     cli_chars_trim(path);
@@ -58,6 +80,11 @@ static bool convert(char *text, enum cli_option_form form,
         return convert_lang(text, remark);
     case CLI_TEXT_DATE:
     case CLI_TEXT_TIME:
+        /* Only the strict form in ASCII is Gregorian whatever its year. */
+        cli_chars_trim(text);
+        if (assay_text_is_date(assay_bytes_of(text))) {
+            break;
+        }
         cli_chars_narrow(text);
         return (form == CLI_TEXT_TIME && cli_date_is_seconds(text)) ||
                cli_date_read(text, grown, remark);
@@ -65,9 +92,10 @@ static bool convert(char *text, enum cli_option_form form,
         cli_chars_narrow(text);
         break;
     case CLI_TEXT_CHOICE:
-        cli_chars_narrow(text);
-        cli_chars_lower(text);
-        cli_chars_replace(text, " _", '-');
+        convert_choice(text);
+        break;
+    case CLI_TEXT_PAIR:
+        convert_pair(text);
         break;
     case CLI_TEXT_PATH:
         convert_path(text);

@@ -22,6 +22,7 @@ enum cli_option_form {
     CLI_TEXT_TIME,   /* A date, or any number of Unix seconds. */
     CLI_TEXT_CODE,   /* An id, a number, the address of a node. */
     CLI_TEXT_CHOICE, /* One of our words, or a hash: capitals don't count. */
+    CLI_TEXT_PAIR,   /* A choice, "=" and a name. */
     CLI_TEXT_PATH    /* A relative path, as any system writes it. */
 };
 

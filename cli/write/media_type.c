@@ -85,10 +85,12 @@ static const struct format *by_type(const char *type)
     return NULL;
 }
 
+/* Logs of terminals have escapes, and are text. */
 static bool has_controls(struct assay_bytes text)
 {
     for (size_t i = 0; i < text.len; i++) {
-        if ((text.data[i] < ' ' && !assay_ascii_is_space(text.data[i])) ||
+        if ((text.data[i] < ' ' && text.data[i] != ESCAPE &&
+             !assay_ascii_is_space(text.data[i])) ||
             text.data[i] == DELETE) {
             return true;
         }

@@ -51,9 +51,12 @@ static void check_file(struct assay_bytes bytes)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t data_len)
 {
-    char *text = strndup(data_len == 0 ? "" : (const char *)data, data_len);
+    char *text = calloc(data_len + 1, 1);
 
     ASSAY_CHECK(text != NULL);
+    if (data_len > 0) {
+        memcpy(text, data, data_len);
+    }
     check_form(text, CLI_TEXT_DATE, assay_text_is_date);
     check_form(text, CLI_TEXT_URL, assay_text_is_url);
     check_form(text, CLI_TEXT_LANG, assay_text_is_lang);

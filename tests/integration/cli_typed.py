@@ -59,6 +59,8 @@ def options_are_converted():
                 "--rationale", "No.", "--review-url", "bücher.example/ä "),
           rating="mostly-false",
           review_url="https://xn--bcher-kva.example/%C3%A4")
+    profile = assay("team", "profile", "--word", "Mostly False = Hardly ")
+    assert '"Hardly"' in assay("--json", "show", profile)
     assert "One." in assay("list", "Claims", "--topic", "tax ", "--limit", "１",
                            "--since", "4 March 2004")
     _, said = run("list", "claims", "--since", "3/4/2024", code=2)

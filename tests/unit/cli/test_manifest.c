@@ -94,7 +94,13 @@ static void what_is_not_json_is_refused_with_its_line(void **state)
 {
     (void)state;
     assert_refused("{\n\"format\"\n:", "line 3, column 1", "not JSON");
-    assert_refused("", "line 1, column 0", "not JSON");
+    assert_refused("", "line 1, column 0", "not JSON: the file is empty");
+    assert_refused("[1,\n]", "line 2, column 1", "Remove the comma");
+    assert_refused("// Ours", "line 1, column 1", "no comments");
+    assert_refused("{\u201c", "line 1, column 2", "curly");
+    assert_refused("[\"a\\p", "line 1, column 5", "backslash");
+    assert_refused("[\"\\u0000\"]", "line 1, column 9", "Remove it");
+    assert_refused("text;said", "line 1, column 4", "begins with {");
     assert_refused("[]", "the manifest", "must be an object");
     assert_refused(MANIFEST(",\"team\":\"a\",\"team\":\"b\""),
                    "line 1, column 46", "not JSON: duplicate");

@@ -32,6 +32,7 @@ static void without_an_ending_the_bytes_say_it(void **state)
     assert_type("-", "Line.\r\n\tAnother.\f", "text/plain; charset=utf-8");
     assert_type("folder.txt/page", "A \xef\xbf\xbd as such.",
                 "text/plain; charset=utf-8");
+    assert_type("log", "\033[1mBold", "text/plain");
     assert_type("page", "\x01", "application/octet-stream");
     assert_type("page", "\x7f", "application/octet-stream");
     assert_type("page", "caf\xe9", "text/plain");

@@ -89,6 +89,8 @@ static void a_time_is_turned_into_utc(void **state)
         "5.3.2024, 0.30 Uhr MEZ",
         "5 mars 2024 à 00h30 (CET)",
         "2024年3月5日 8時30分 JST",
+        "5 Maret 2024 pukul 06.30 WIB",
+        "4 مارس 2024 11:30 م GMT",
         "1709595000",
         "1709595000123"};
     (void)state;
@@ -133,7 +135,8 @@ static void each_wrong_date_has_its_reason(void **state)
         {"2023-02-29", "February 2023 has no day 29"},
         {"2024-03-00", "no day 0"},
         {"2024-13-01", "no month 13"},
-        {"۱۴۰۲/۱۲/۱۴", "another calendar"},
+        {"۱۴۰۲-۱۲-۱۴", "another calendar"},
+        {"4.3.2567", "another calendar"},
         {"4 listopada 2024", "October in one language and November"},
         {"2024-03-04 25:00", "time of day"},
         {"2024-03-04 13:00 am", "time of day"},
