@@ -43,6 +43,10 @@ static const struct {
     {"clock-jumped", "The machine's clock was set forward or back by this many "
                      "seconds. Records are marked with the new time, but never "
                      "with an earlier time than the record before."},
+    {"erasure-unfinished", "Erased text is no longer sent, but is still on the "
+                           "disk. The node tries again."},
+    {"published, publish-failed", "A check was published at its set hour, or "
+                                  "that failed and is tried again."},
     {"ledger-not-writable, ledger-writable",
      "The ledger cannot be written, usually because the disk is full; the node "
      "waits and tries again. Then: it can be written again."},
