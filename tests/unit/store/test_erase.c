@@ -284,7 +284,7 @@ static void who_may_not_retract_may_not_erase(void **state)
     size_t rival = history_member(history, team, ASSAY_ROLE_EDITOR, 0);
     size_t by_colleague = history_retract(history, other, claim, true);
     size_t by_rival = history_retract(history, rival, claim, true);
-    size_t of_member = history_retract(history, root, editor, true);
+    size_t of_member = history_retract(history, other, editor, true);
     (void)state;
 
     put_team();
