@@ -118,6 +118,7 @@ def members_go_by_role_until_they_choose_a_name(folder, _start):
     desk.by("ben", "name", "remove")
     reader.run("import", desk.export())
     check(reader.name_on(claim) is None is desk.name_on(claim), "a name stays")
+    check(not reader.has(names), "a name is still on the disk")
     check(reader.ask("show", claim)["state"]["stands"], "the claim fell")
     desk.run("check")
 

@@ -12,6 +12,7 @@
 
 #include "memview.h"
 #include "oracle.h"
+#include "protocol/rules/names.h"
 #include "reading.h"
 #include "store/chain/chain.h"
 #include "store/log.h"
@@ -230,8 +231,7 @@ static bool may_erase(struct assay_validity *validity,
     assert_int_equal(assay_validity_of(validity, &target->record, &of),
                      ASSAY_OK);
     return by.state == ASSAY_STANDS && of.authority != NULL &&
-           assay_validity_may_retract(by.authority, &target->record,
-                                      of.authority);
+           assay_may_erase(by.authority, &target->record, of.authority);
 }
 
 /* What standing retractions ask to erase has no body, whenever they came to
