@@ -78,7 +78,7 @@ static enum assay_err check_claim(const struct assay_record *record,
                                   struct assay_fault *fault_out)
 {
     struct assay_claim claim;
-    enum assay_err err = assay_claim_read(record->body, &claim, fault_out);
+    enum assay_err err = assay_claim_read_into(record->body, &claim, fault_out);
 
     for (size_t index = 0; err == ASSAY_OK && index < claim.place_count;
          index++) {

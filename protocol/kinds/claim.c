@@ -61,6 +61,7 @@ static void read_places(struct assay_cbor_reader *reader,
 {
     claim->place_count = assay_cbor_read_array(reader, ASSAY_LIST_MAX);
     for (size_t index = 0; index < claim->place_count; index++) {
+        claim->places[index] = (struct assay_place){0};
         read_place(reader, &claim->places[index]);
     }
 }
@@ -93,24 +94,33 @@ static void read_field(struct assay_cbor_reader *reader, uint64_t key,
     }
 }
 
-enum assay_err assay_claim_read(struct assay_bytes body,
-                                struct assay_claim *out,
-                                struct assay_fault *fault_out)
+enum assay_err assay_claim_read_into(struct assay_bytes body,
+                                     struct assay_claim *claim,
+                                     struct assay_fault *fault_out)
 {
-    struct assay_claim claim;
     struct assay_cbor_reader reader;
     struct assay_cbor_map map;
     uint64_t key = 0;
 
-    memset(&claim, 0, sizeof(claim));
+    memset(claim, 0, offsetof(struct assay_claim, topics));
+    claim->topics.count = 0;
+    claim->place_count = 0;
     assay_field_begin(&reader, &map, body);
     while (assay_cbor_next_key(&reader, &map, &key)) {
-        read_field(&reader, key, &claim);
+        read_field(&reader, key, claim);
     }
-    assay_field_require(&reader, claim.text.data != NULL,
+    assay_field_require(&reader, claim->text.data != NULL,
                         "a claim must have a text");
+    return assay_cbor_reader_finish(&reader, fault_out);
+}
 
-    enum assay_err err = assay_cbor_reader_finish(&reader, fault_out);
+enum assay_err assay_claim_read(struct assay_bytes body,
+                                struct assay_claim *out,
+                                struct assay_fault *fault_out)
+{
+    struct assay_claim claim = {0};
+    enum assay_err err = assay_claim_read_into(body, &claim, fault_out);
+
     if (err == ASSAY_OK) {
         *out = claim;
     }

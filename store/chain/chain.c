@@ -268,7 +268,7 @@ static enum assay_err take_claim(struct store_chain_walk *walk)
     if (!store_chain_can_read(&chain->item, ASSAY_KIND_CLAIM)) {
         return take_named_places(walk);
     }
-    err = assay_claim_read(walk->row.record.body, &chain->claim, NULL);
+    err = assay_claim_read_into(walk->row.record.body, &chain->claim, NULL);
     ASSAY_CHECK(err == ASSAY_OK);
     chain->places = store_arena_alloc_array(
         walk->arena, chain->claim.place_count, sizeof(*chain->places));

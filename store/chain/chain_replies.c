@@ -172,23 +172,16 @@ static bool is_link_of(const struct assay_record *record,
            (assay_record_is_on(record, id) || assay_id_equal(&joint->id, id));
 }
 
-static struct assay_bytes claim_text(struct store_chain_walk *walk,
-                                     const struct store_item *item)
+static struct assay_bytes claim_text(const struct store_item *item)
 {
-    struct assay_claim *claim;
-    struct assay_bytes text = ASSAY_BYTES_NONE;
-    struct store_arena_mark mark = store_arena_mark(walk->scratch);
+    struct assay_claim claim;
 
-    if (!store_chain_can_read(item, ASSAY_KIND_CLAIM)) {
+    if (!store_chain_can_read(item, ASSAY_KIND_CLAIM) ||
+        assay_claim_read_into(item->row->record.body, &claim, NULL) !=
+            ASSAY_OK) {
         return ASSAY_BYTES_NONE;
     }
-    claim = store_arena_alloc(walk->scratch, sizeof(*claim));
-    if (claim != NULL &&
-        assay_claim_read(item->row->record.body, claim, NULL) == ASSAY_OK) {
-        text = claim->text;
-    }
-    store_arena_release(walk->scratch, mark);
-    return text;
+    return claim.text;
 }
 
 static enum assay_err fill_link(struct store_chain_walk *walk,
@@ -210,7 +203,7 @@ static enum assay_err fill_link(struct store_chain_walk *walk,
     }
     err = store_chain_keep_named(walk, other, &link->other);
     if (err == ASSAY_OK) {
-        link->other_text = claim_text(walk, &link->other);
+        link->other_text = claim_text(&link->other);
     }
     return err;
 }
