@@ -45,7 +45,10 @@ void node_once_print(struct node *node, const struct node_sync_result *result)
                      " new records received, %" PRIu64 " sent.\n",
                      id, progress->records_in, progress->records_out);
     } else {
-        node_say(node->options, node->options->sync_peer, result->why);
+        char why[NODE_SYNC_WHY_MAX];
+
+        node_say(node->options, node->options->sync_peer,
+                 node_sync_why(result, why));
     }
     (void)fflush(stdout);
     if (result->why == NULL) {

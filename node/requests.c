@@ -188,9 +188,11 @@ void node_requests_synced(void *context, const struct node_sync_result *result)
     if (result->is_last && result->are_all_synced) {
         node_control_done(node->control, result->client);
     } else if (result->is_last) {
-        node_control_fail(
-            node->control, result->client,
-            result->is_unreached ? NODE_EXIT_ENVIRONMENT : NODE_EXIT_NO,
-            result->why != NULL ? result->why : "not all peers are in step");
+        char why[NODE_SYNC_WHY_MAX];
+
+        node_control_fail(node->control, result->client,
+                          result->is_unreached ? NODE_EXIT_ENVIRONMENT
+                                               : NODE_EXIT_NO,
+                          node_sync_why(result, why));
     }
 }

@@ -3,6 +3,7 @@
 
 #include "../process/clock.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 enum wait_state { FREE, WAITING, ENDED };
@@ -338,4 +339,19 @@ enum assay_err node_waits_new(const struct node_given *given,
 void node_waits_free(struct node_waits *waits)
 {
     free(waits);
+}
+
+const char *node_sync_why(const struct node_sync_result *result,
+                          char out[NODE_SYNC_WHY_MAX])
+{
+    if (result->why == NULL) {
+        return "not all peers are in step";
+    }
+    if (!result->is_unreached) {
+        return result->why;
+    }
+    (void)snprintf(out, NODE_SYNC_WHY_MAX,
+                   "%s. Check the host and port, and that assayd runs there",
+                   result->why);
+    return out;
 }

@@ -36,6 +36,12 @@ struct node_sync_result {
     struct assay_control_progress progress;
 };
 
+/* What went wrong, and what to do, for the person who waits. The result is out
+ * or borrows from result. */
+#define NODE_SYNC_WHY_MAX 512
+const char *node_sync_why(const struct node_sync_result *result,
+                          char out[NODE_SYNC_WHY_MAX]);
+
 /* All that is given outlives it. ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err node_waits_new(const struct node_given *given,

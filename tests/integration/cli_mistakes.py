@@ -106,7 +106,10 @@ def a_refused_node_knows_whom_to_ask(folder, start):
     other = start(new_ledger(folder, "other"))
     said = desk.message("sync", other.address(), code=1)
     check(re.search("Ask its operator to allow node1[a-z0-9]{58}", said), said)
+    address = other.address()
     other.end()
+    said = desk.message("sync", address, code=4)
+    check("connection refused. Check the host and port" in said, said)
 
 
 if __name__ == "__main__":
