@@ -51,13 +51,13 @@ static void write_signer(struct cli_term *term,
     put_team(term, CLI_PLAIN, item);
     if (authority != NULL && authority->is_root) {
         cli_put(term, CLI_PLAIN, " with its root key");
+    } else if (authority != NULL && item->member_name.data == NULL) {
+        cli_putf(term, CLI_PLAIN, " by %s %s",
+                 authority->role == ASSAY_ROLE_CHECKER ? "a" : "an",
+                 assay_role_name(authority->role));
     } else if (authority != NULL) {
         cli_put(term, CLI_PLAIN, " by ");
-        cli_put_text(term, CLI_PLAIN,
-                     item->member_name.data != NULL
-                         ? item->member_name
-                         : assay_bytes_of("a member"),
-                     CLI_LINE);
+        cli_put_text(term, CLI_PLAIN, item->member_name, CLI_LINE);
         cli_putf(term, CLI_PLAIN, ", %s", assay_role_name(authority->role));
     }
     cli_time_words(item->record->payload.time_s, time);
