@@ -5,26 +5,13 @@
 #ifndef ASSAY_CLI_ARCHIVE_BUFFER_H
 #define ASSAY_CLI_ARCHIVE_BUFFER_H
 
-#include "protocol/bytes.h"
-#include "protocol/err.h"
-
-/* Zeros are an empty one. End it with cli_buffer_clear. */
-struct cli_buffer {
-    uint8_t *data; /* NULL while nothing was added. */
-    size_t len;
-    size_t cap;
-};
+#include "protocol/buffer.h"
 
 /* Adds bytes at the end. ASSAY_E_LIMIT where more than max would be there, and
  * ASSAY_E_NOMEM; nothing is added then. */
 ASSAY_MUST_CHECK
-enum assay_err cli_buffer_add(struct cli_buffer *buffer,
+enum assay_err cli_buffer_add(struct assay_buffer *buffer,
                               struct assay_bytes bytes, size_t max);
-
-/* What is there; borrowed until the next change. */
-struct assay_bytes cli_buffer_bytes(const struct cli_buffer *buffer);
-
-void cli_buffer_clear(struct cli_buffer *buffer);
 
 /* Where bytes go that are made one after another. */
 typedef enum assay_err (*cli_put_fn)(void *context, struct assay_bytes bytes);

@@ -30,14 +30,14 @@ static struct assay_bytes without_urn(struct assay_bytes url)
 static bool make_key(struct assay_bytes text,
                      uint8_t key_out[CLI_CATALOG_KEY_SIZE])
 {
-    struct cli_buffer buffer = {NULL, 0, 0};
+    struct assay_buffer buffer = {0};
     struct assay_hasher hasher;
     uint8_t hash[ASSAY_HASH_SIZE];
     bool is_url = cli_http_url(text, false, &buffer) == ASSAY_OK &&
-                  assay_text_is_url(cli_buffer_bytes(&buffer));
+                  assay_text_is_url(assay_buffer_bytes(&buffer));
 
     if (is_url) {
-        struct assay_bytes url = cli_buffer_bytes(&buffer);
+        struct assay_bytes url = assay_buffer_bytes(&buffer);
         size_t path = assay_ascii_until(url, strlen("https://"), "/?");
 
         for (size_t pos = 0; pos < path; pos++) {
@@ -52,7 +52,7 @@ static bool make_key(struct assay_bytes text,
         assay_hasher_end(&hasher, hash);
         memcpy(key_out, hash, CLI_CATALOG_KEY_SIZE);
     }
-    cli_buffer_clear(&buffer);
+    assay_buffer_clear(&buffer);
     return is_url;
 }
 
@@ -253,14 +253,14 @@ static enum assay_err load_message(const struct cli_entry *entry,
 }
 
 static enum assay_err load_record(struct cli_span span,
-                                  struct cli_buffer *bytes,
+                                  struct assay_buffer *bytes,
                                   struct cli_warc_record *record_out)
 {
     enum assay_err err =
         span.len == 0 ? ASSAY_E_NOT_FOUND : cli_span_load(span, bytes);
 
     if (err == ASSAY_OK) {
-        cli_warc_split(cli_buffer_bytes(bytes), record_out);
+        cli_warc_split(assay_buffer_bytes(bytes), record_out);
     }
     return err;
 }
@@ -360,7 +360,7 @@ struct assay_bytes cli_catalog_title(const struct cli_catalog *catalog,
 enum assay_err cli_catalog_load(const struct cli_entry *entry,
                                 struct cli_exchange *exchange)
 {
-    struct cli_buffer bytes = {NULL, 0, 0};
+    struct assay_buffer bytes = {0};
     struct cli_warc_record record;
     enum assay_err err = load_record(entry->record, &bytes, &record);
 
@@ -383,6 +383,6 @@ enum assay_err cli_catalog_load(const struct cli_entry *entry,
     if (err == ASSAY_OK) {
         err = load_message(entry, &record, exchange);
     }
-    cli_buffer_clear(&bytes);
+    assay_buffer_clear(&bytes);
     return err;
 }

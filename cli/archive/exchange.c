@@ -19,10 +19,10 @@ static const char *const dropped[] = {
 
 void cli_exchange_clear(struct cli_exchange *exchange)
 {
-    cli_buffer_clear(&exchange->url);
-    cli_buffer_clear(&exchange->request);
-    cli_buffer_clear(&exchange->head);
-    cli_buffer_clear(&exchange->body);
+    assay_buffer_clear(&exchange->url);
+    assay_buffer_clear(&exchange->request);
+    assay_buffer_clear(&exchange->head);
+    assay_buffer_clear(&exchange->body);
     memset(exchange, 0, sizeof(*exchange));
 }
 
@@ -64,7 +64,7 @@ bool cli_http_is_html(struct assay_bytes type)
 }
 
 enum assay_err cli_http_url(struct assay_bytes url, bool keeps_fragment,
-                            struct cli_buffer *url_out)
+                            struct assay_buffer *url_out)
 {
     static const char digits[] = "0123456789ABCDEF";
     uint8_t text[ASSAY_URL_MAX + 4];
@@ -128,7 +128,8 @@ static bool read_chunk_size(struct assay_bytes line, uint64_t *size_out)
     return len > 0 && len < line.len && (rest.len == 0 || rest.data[0] == ';');
 }
 
-enum assay_err cli_http_unchunk(struct assay_bytes body, struct cli_buffer *out)
+enum assay_err cli_http_unchunk(struct assay_bytes body,
+                                struct assay_buffer *out)
 {
     enum assay_err broken = ASSAY_E_MALFORMED;
     uint64_t size = 0;
@@ -227,9 +228,9 @@ static bool is_dropped(struct assay_bytes line)
     return false;
 }
 
-void cli_http_clean(struct cli_buffer *head)
+void cli_http_clean(struct assay_buffer *head)
 {
-    struct assay_bytes lines = cli_buffer_bytes(head);
+    struct assay_bytes lines = assay_buffer_bytes(head);
     size_t pos = 0;
     size_t kept = 0;
     bool is_out = false;

@@ -16,12 +16,12 @@
 
 /* Zeros are an empty one. End it with cli_exchange_clear. */
 struct cli_exchange {
-    struct cli_buffer url;            /* From cli_http_url. */
+    struct assay_buffer url;          /* From cli_http_url. */
     uint64_t time_s;                  /* When the answer came; Unix time. */
     char server[CLI_HTTP_SERVER_MAX]; /* Its address; "" where not known. */
-    struct cli_buffer request;        /* Its head; empty where not known. */
-    struct cli_buffer head;           /* The answer's, up to the empty line. */
-    struct cli_buffer body;           /* Without a transfer coding. */
+    struct assay_buffer request;      /* Its head; empty where not known. */
+    struct assay_buffer head;         /* The answer's, up to the empty line. */
+    struct assay_buffer body;         /* Without a transfer coding. */
 };
 
 void cli_exchange_clear(struct cli_exchange *exchange);
@@ -40,7 +40,7 @@ bool cli_http_is_html(struct assay_bytes type);
  * ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err cli_http_url(struct assay_bytes url, bool keeps_fragment,
-                            struct cli_buffer *url_out);
+                            struct assay_buffer *url_out);
 
 /* The length of a message's head with its empty line; 0 if no head ends within
  * CLI_HTTP_HEAD_MAX bytes. */
@@ -51,7 +51,7 @@ size_t cli_http_head_len(struct assay_bytes message);
  * ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err cli_http_unchunk(struct assay_bytes body,
-                                struct cli_buffer *out);
+                                struct assay_buffer *out);
 
 /* Whether a status says that the body is the whole document. */
 bool cli_http_is_whole(unsigned status);
@@ -65,6 +65,6 @@ struct assay_bytes cli_http_field(struct assay_bytes head, const char *name);
 
 /* Takes out of a head what could open somebody's account, cookies and
  * authorization, and the transfer coding, which the body no longer has. */
-void cli_http_clean(struct cli_buffer *head);
+void cli_http_clean(struct assay_buffer *head);
 
 #endif

@@ -59,7 +59,7 @@ enum assay_err cli_span_pour(struct cli_span span, cli_put_fn put,
     return err;
 }
 
-enum assay_err cli_span_load(struct cli_span span, struct cli_buffer *out)
+enum assay_err cli_span_load(struct cli_span span, struct assay_buffer *out)
 {
     out->len = 0;
     return span.len == 0 ? ASSAY_OK : cli_span_pour(span, put_in_buffer, out);

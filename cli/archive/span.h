@@ -28,7 +28,7 @@ enum assay_err cli_span_pour(struct cli_span span, cli_put_fn put,
 
 /* Replaces the bytes in out. Errors as above, and ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
-enum assay_err cli_span_load(struct cli_span span, struct cli_buffer *out);
+enum assay_err cli_span_load(struct cli_span span, struct assay_buffer *out);
 
 struct cli_window {
     struct cli_span span;

@@ -60,9 +60,9 @@ enum assay_err cli_unpack(const struct cli_exchange *exchange, uint64_t max,
                           cli_put_fn put, void *context)
 {
     struct outlet outlet = {.put = put, .context = context, .left = max};
-    struct assay_bytes body = cli_buffer_bytes(&exchange->body);
+    struct assay_bytes body = assay_buffer_bytes(&exchange->body);
     struct assay_bytes coding =
-        cli_http_field(cli_buffer_bytes(&exchange->head), "content-encoding");
+        cli_http_field(assay_buffer_bytes(&exchange->head), "content-encoding");
 
     if (coding.len == 0 || body.len == 0 || cli_http_is(coding, "identity")) {
         return put_some(&outlet, body);

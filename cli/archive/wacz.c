@@ -56,14 +56,14 @@ static enum assay_err check_hash(const json_t *resource, struct cli_span span)
 /* *json_out is NULL if the bytes are too many or no JSON. */
 static enum assay_err parse(struct cli_span span, json_t **json_out)
 {
-    struct cli_buffer text = {NULL, 0, 0};
+    struct assay_buffer text = {0};
     enum assay_err err =
         span.len > CLI_WACZ_JSON_MAX ? ASSAY_OK : cli_span_load(span, &text);
 
     *json_out = err == ASSAY_OK
                     ? json_loadb((const char *)text.data, text.len, 0, NULL)
                     : NULL;
-    cli_buffer_clear(&text);
+    assay_buffer_clear(&text);
     return err;
 }
 

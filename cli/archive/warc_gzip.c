@@ -78,7 +78,7 @@ static enum assay_err find_member(struct gunzip *gunzip)
 static enum assay_err name_member(struct cli_intake *intake, uint64_t start,
                                   uint64_t kept, const char *why)
 {
-    struct cli_buffer head = {NULL, 0, 0};
+    struct assay_buffer head = {0};
     char part[64];
     enum assay_err err =
         cli_span_load(cli_span_part(intake->spool, kept, PROBE_SIZE), &head);
@@ -88,9 +88,9 @@ static enum assay_err name_member(struct cli_intake *intake, uint64_t start,
     if (err == ASSAY_OK) {
         err = cli_intake_damage(
             intake, part,
-            cli_http_field(cli_buffer_bytes(&head), "warc-target-uri"), why);
+            cli_http_field(assay_buffer_bytes(&head), "warc-target-uri"), why);
     }
-    cli_buffer_clear(&head);
+    assay_buffer_clear(&head);
     return err;
 }
 

@@ -20,10 +20,10 @@ struct walk {
     cli_warc_visit_fn visit;
     void *context;
     uint64_t pos;
-    uint64_t count;          /* Records so far. */
-    uint64_t claimed_end;    /* How far damaged records claim to reach. */
-    struct cli_buffer large; /* A record that the window can't hold. */
-    struct cli_buffer payload;
+    uint64_t count;            /* Records so far. */
+    uint64_t claimed_end;      /* How far damaged records claim to reach. */
+    struct assay_buffer large; /* A record that the window can't hold. */
+    struct assay_buffer payload;
 };
 
 static struct assay_bytes url_of(struct assay_bytes fields)
@@ -94,7 +94,7 @@ static enum assay_err check_digests(struct walk *walk, struct assay_bytes block,
     walk->payload.len = 0;
     enum assay_err err = cli_warc_payload(record, &walk->payload);
     if (err != ASSAY_OK ||
-        !cli_digest_matches(&digest, cli_buffer_bytes(&walk->payload))) {
+        !cli_digest_matches(&digest, assay_buffer_bytes(&walk->payload))) {
         record->damage = "it does not match its payload digest";
     }
     return err == ASSAY_E_NOMEM ? err : ASSAY_OK;
@@ -115,7 +115,7 @@ static enum assay_err take_record(struct walk *walk, uint64_t pos, size_t len)
         err = walk->file->err;
     } else {
         err = cli_span_load(record.span, &walk->large);
-        bytes = cli_buffer_bytes(&walk->large);
+        bytes = assay_buffer_bytes(&walk->large);
     }
     if (err == ASSAY_OK) {
         cli_warc_split(bytes, &record);
@@ -211,8 +211,8 @@ enum assay_err cli_warc_read(struct cli_intake *intake, struct cli_span file,
     if (err == ASSAY_OK) {
         err = walk.file == NULL ? ASSAY_E_NOMEM : walk_records(&walk);
     }
-    cli_buffer_clear(&walk.large);
-    cli_buffer_clear(&walk.payload);
+    assay_buffer_clear(&walk.large);
+    assay_buffer_clear(&walk.payload);
     free(walk.file);
     return err;
 }
@@ -237,7 +237,7 @@ void cli_warc_split(struct assay_bytes bytes, struct cli_warc_record *record)
 }
 
 enum assay_err cli_warc_payload(const struct cli_warc_record *record,
-                                struct cli_buffer *out)
+                                struct assay_buffer *out)
 {
     enum assay_err err = ASSAY_E_MALFORMED;
 

@@ -41,6 +41,6 @@ void cli_warc_split(struct assay_bytes bytes, struct cli_warc_record *record);
  * ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err cli_warc_payload(const struct cli_warc_record *record,
-                                struct cli_buffer *out);
+                                struct assay_buffer *out);
 
 #endif

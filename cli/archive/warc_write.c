@@ -159,7 +159,7 @@ static void begin_exchange(const struct cli_warc_writer *writer,
 enum assay_err cli_warc_write_exchange(struct cli_warc_writer *writer,
                                        const struct cli_exchange *exchange)
 {
-    const struct assay_bytes body = cli_buffer_bytes(&exchange->body);
+    const struct assay_bytes body = assay_buffer_bytes(&exchange->body);
     struct fields fields;
     char answer_id[CLI_WARC_ID_SIZE];
     char request_id[CLI_WARC_ID_SIZE];
@@ -167,14 +167,14 @@ enum assay_err cli_warc_write_exchange(struct cli_warc_writer *writer,
     make_id(answer_id);
     begin_exchange(writer, exchange, &fields, "response", answer_id);
     add_digest(&fields, "WARC-Payload-Digest", &body, 1);
-    enum assay_err err =
-        write_record(writer, &fields, cli_buffer_bytes(&exchange->head), body);
+    enum assay_err err = write_record(
+        writer, &fields, assay_buffer_bytes(&exchange->head), body);
     if (err != ASSAY_OK || exchange->request.len == 0) {
         return err;
     }
     make_id(request_id);
     begin_exchange(writer, exchange, &fields, "request", request_id);
     add_field(&fields, "WARC-Concurrent-To: %s", answer_id);
-    return write_record(writer, &fields, cli_buffer_bytes(&exchange->request),
+    return write_record(writer, &fields, assay_buffer_bytes(&exchange->request),
                         ASSAY_BYTES_NONE);
 }

@@ -155,11 +155,11 @@ static enum assay_err find_data(struct cli_span file,
                                 const struct cli_zip_member *member,
                                 struct cli_span *span_out)
 {
-    struct cli_buffer buffer = {NULL, 0, 0};
+    struct assay_buffer buffer = {0};
     struct cli_span rest = cli_span_part(file, member->offset, UINT64_MAX);
     enum assay_err err =
         cli_span_load(cli_span_part(rest, 0, LOCAL_SIZE), &buffer);
-    struct assay_bytes header = cli_buffer_bytes(&buffer);
+    struct assay_bytes header = assay_buffer_bytes(&buffer);
 
     *span_out = cli_span_part(
         rest, LOCAL_SIZE + number_at(header, 26, 2) + number_at(header, 28, 2),
@@ -168,7 +168,7 @@ static enum assay_err find_data(struct cli_span file,
                             span_out->len != member->packed_len)) {
         err = ASSAY_E_MALFORMED;
     }
-    cli_buffer_clear(&buffer);
+    assay_buffer_clear(&buffer);
     return err;
 }
 

@@ -144,7 +144,7 @@ static enum cli_exit follow(struct cli_archived *archived,
                             const struct cli_entry *entry, char **url)
 {
     struct cli_visit *visit = &archived->visit;
-    struct cli_buffer link = {NULL, 0, 0};
+    struct assay_buffer link = {0};
     struct cli_curl lib;
     char *next = NULL;
 
@@ -160,11 +160,11 @@ static enum cli_exit follow(struct cli_archived *archived,
         return cli_archived_report(archived, err);
     }
     if (cli_http_url(
-            cli_http_field(cli_buffer_bytes(&redirect->head), "location"),
+            cli_http_field(assay_buffer_bytes(&redirect->head), "location"),
             false, &link) == ASSAY_OK) {
         next = cli_curl_resolve(&lib, *url, (const char *)link.data);
     }
-    cli_buffer_clear(&link);
+    assay_buffer_clear(&link);
     if (next == NULL) {
         return report_missing(archived, *url);
     }

@@ -67,7 +67,7 @@ static enum assay_err skip(struct cli_intake *intake,
     for (size_t i = 0; i < sizeof(reasons) / sizeof(reasons[0]); i++) {
         if (reasons[i].err == err && intake->refusal == NULL) {
             return cli_intake_damage(intake, "a document",
-                                     cli_buffer_bytes(&document->url),
+                                     assay_buffer_bytes(&document->url),
                                      reasons[i].why);
         }
     }
@@ -104,7 +104,7 @@ static enum assay_err find_kept(const struct cli_keeper *keeper,
                                 struct assay_id *id_out)
 {
     const struct store_list_query query = {
-        .list = STORE_LIST_URL, .text = cli_buffer_bytes(&document->url)};
+        .list = STORE_LIST_URL, .text = assay_buffer_bytes(&document->url)};
     struct store_view *view = NULL;
     struct store_row row;
     struct store_item item;
@@ -155,7 +155,7 @@ static void tell_doubts(const struct cli_entry *entry,
                         const struct cli_exchange *document)
 {
     const char *url = (const char *)document->url.data;
-    struct assay_bytes head = cli_buffer_bytes(&document->head);
+    struct assay_bytes head = assay_buffer_bytes(&document->head);
     uint64_t announced = 0;
 
     if (!entry->is_checked) {
@@ -178,7 +178,8 @@ static size_t count_answers(const struct cli_visit *visit)
 {
     size_t size = 0;
 
-    if (cli_http_status(cli_buffer_bytes(&cli_visit_page(visit)->head)) == 0) {
+    if (cli_http_status(assay_buffer_bytes(&cli_visit_page(visit)->head)) ==
+        0) {
         return 0;
     }
     for (size_t i = 0; i < visit->count; i++) {
@@ -204,7 +205,7 @@ static enum cli_exit keep_new(struct cli_archived *archived,
         .title = cli_catalog_title(catalog, entry),
         .answers = visit->exchanges + visit->count - answer_count,
         .answer_count = answer_count,
-        .picture = cli_buffer_bytes(&picture.body),
+        .picture = assay_buffer_bytes(&picture.body),
         .is_one_of_many = archived->takes_many,
     };
 

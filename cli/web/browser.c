@@ -65,7 +65,7 @@ static void load(struct cli_tab *tab, const char *url, uint64_t patience_ms)
 }
 
 static void add(struct cli_tab *tab, struct assay_bytes bytes,
-                struct cli_buffer *out)
+                struct assay_buffer *out)
 {
     enum assay_err err = bytes.len == 0
                              ? ASSAY_E_TRUNCATED
@@ -95,7 +95,7 @@ static void take_page(struct cli_tab *tab, struct cli_shot *shot)
     shot->page.time_s = (uint64_t)time(NULL);
     if (cli_http_url(assay_bytes_of(tab->page.url), true, &shot->page.url) !=
             ASSAY_OK ||
-        !assay_text_is_url(cli_buffer_bytes(&shot->page.url))) {
+        !assay_text_is_url(assay_buffer_bytes(&shot->page.url))) {
         cli_tab_fail(
             tab, CLI_TAB_ERROR,
             "the page leads to an address that is too long or not on the web");
@@ -221,5 +221,5 @@ enum cli_exit cli_browser_shoot(const char *program,
 void cli_shot_clear(struct cli_shot *shot)
 {
     cli_exchange_clear(&shot->page);
-    cli_buffer_clear(&shot->picture);
+    assay_buffer_clear(&shot->picture);
 }

@@ -12,8 +12,8 @@
 
 /* Zeros are an empty one. */
 struct cli_shot {
-    struct cli_exchange page;  /* Its address, time, and MHTML as the body. */
-    struct cli_buffer picture; /* PNG. */
+    struct cli_exchange page;    /* Its address, time, and MHTML as the body. */
+    struct assay_buffer picture; /* PNG. */
     char title[ASSAY_TITLE_MAX + 2]; /* One that was cut off is too long. */
     char tool[ASSAY_NAME_MAX + 1];
 };

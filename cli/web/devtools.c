@@ -70,7 +70,7 @@ enum assay_err cli_devtools_send(struct cli_devtools *devtools,
 
 enum assay_err cli_devtools_receive(struct cli_devtools *devtools)
 {
-    struct cli_buffer *input = &devtools->input;
+    struct assay_buffer *input = &devtools->input;
     uint8_t piece[PIECE_SIZE];
     ssize_t got = recv(devtools->fd, piece, sizeof(piece), MSG_DONTWAIT);
 
@@ -89,7 +89,7 @@ enum assay_err cli_devtools_receive(struct cli_devtools *devtools)
 
 json_t *cli_devtools_next(struct cli_devtools *devtools)
 {
-    const struct cli_buffer *input = &devtools->input;
+    const struct assay_buffer *input = &devtools->input;
     json_t *message = NULL;
 
     while (message == NULL && devtools->searched_len < input->len) {

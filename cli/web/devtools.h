@@ -18,7 +18,7 @@ struct cli_devtools {
     int fd;
     char session[64]; /* The tab that commands go to; "": the browser. */
     int last_id;      /* Of the last command. */
-    struct cli_buffer input;
+    struct assay_buffer input;
     size_t taken_len;    /* Of input: messages that were handed out, */
     size_t searched_len; /* and how far no further end was found. */
 };

@@ -73,7 +73,7 @@ static curl_socket_t open_socket(void *context, curlsocktype purpose,
 }
 
 /* Adds what libcurl gives; returns how much was taken, as libcurl wants it. */
-static size_t take(struct transfer *transfer, struct cli_buffer *buffer,
+static size_t take(struct transfer *transfer, struct assay_buffer *buffer,
                    struct assay_bytes bytes, size_t max)
 {
     enum assay_err err = cli_buffer_add(buffer, bytes, max);
@@ -99,7 +99,7 @@ static size_t take_body(char *data, size_t size, size_t count, void *context)
 static size_t take_head(char *data, size_t size, size_t count, void *context)
 {
     struct transfer *transfer = context;
-    struct cli_buffer *head = &transfer->exchange->head;
+    struct assay_buffer *head = &transfer->exchange->head;
     struct assay_bytes line = {(const uint8_t *)data, size * count};
 
     if (transfer->has_body) {
@@ -116,7 +116,7 @@ static int take_request(CURL *curl, curl_infotype type, char *data, size_t len,
                         void *context)
 {
     struct transfer *transfer = context;
-    struct cli_buffer *request = &transfer->exchange->request;
+    struct assay_buffer *request = &transfer->exchange->request;
 
     (void)curl;
     if (type == CURLINFO_HEADER_OUT) {
@@ -270,7 +270,7 @@ static enum cli_exit begin_exchange(struct cli_visit *visit, const char *url)
         return cli_report_err(url, err, NULL);
     }
     if (err != ASSAY_OK ||
-        !assay_text_is_url(cli_buffer_bytes(&exchange->url))) {
+        !assay_text_is_url(assay_buffer_bytes(&exchange->url))) {
         cli_report("%s%s is not the address of a web page: it must begin with "
                    "http:// or https:// and have at most %d characters.",
                    visit->count > 1 ? "a redirect can't be followed. " : "",

@@ -116,7 +116,7 @@ static enum assay_err find_type(struct keeping *keeping)
 {
     const struct cli_exchange *page = keeping->page->document;
     struct assay_bytes type =
-        cli_http_field(cli_buffer_bytes(&page->head), "content-type");
+        cli_http_field(assay_buffer_bytes(&page->head), "content-type");
     struct assay_bytes bytes;
 
     if (is_type(type)) {
@@ -251,7 +251,7 @@ static enum cli_exit tell(const struct keeping *keeping)
         const struct cli_exchange *answer = &keeping->page->answers[index];
 
         cli_note("%s redirects (%u).", (const char *)answer->url.data,
-                 cli_http_status(cli_buffer_bytes(&answer->head)));
+                 cli_http_status(assay_buffer_bytes(&answer->head)));
     }
     cli_size(document->size, size);
     cli_note("Saved %s: %s, %.*s.", (const char *)document->url.data, size,
@@ -280,7 +280,7 @@ static void describe(struct keeping *keeping, const struct assay_capture *said)
     struct assay_capture *picture = &keeping->captures[PART_PICTURE];
 
     *document = *said;
-    document->url = cli_buffer_bytes(&page->document->url);
+    document->url = assay_buffer_bytes(&page->document->url);
     document->tool = assay_bytes_of(page->tool);
     if (page->media_type != NULL) {
         document->media_type = assay_bytes_of(page->media_type);
@@ -298,7 +298,7 @@ static void describe(struct keeping *keeping, const struct assay_capture *said)
 
         *warc = *document;
         warc->media_type = assay_bytes_of("application/warc");
-        warc->url = cli_buffer_bytes(&last->url);
+        warc->url = assay_buffer_bytes(&last->url);
         warc->captured_at_s = last->time_s;
         /* A browser's document did not come with these answers. */
         if (last != page->document) {

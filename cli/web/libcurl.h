@@ -17,10 +17,17 @@
     X(curl_easy_cleanup)                                                       \
     X(curl_easy_getinfo)                                                       \
     X(curl_easy_init)                                                          \
-    X(curl_easy_perform) X(curl_easy_setopt) X(curl_easy_strerror)             \
-        X(curl_free) X(curl_global_init) X(curl_slist_append)                  \
-            X(curl_slist_free_all) X(curl_url) X(curl_url_cleanup)             \
-                X(curl_url_get) X(curl_url_set)
+    X(curl_easy_perform)                                                       \
+    X(curl_easy_setopt)                                                        \
+    X(curl_easy_strerror)                                                      \
+    X(curl_free)                                                               \
+    X(curl_global_init)                                                        \
+    X(curl_slist_append)                                                       \
+    X(curl_slist_free_all)                                                     \
+    X(curl_url)                                                                \
+    X(curl_url_cleanup)                                                        \
+    X(curl_url_get)                                                            \
+    X(curl_url_set)
 
 struct cli_curl {
     CLI_CURL_MAP(CLI_LIBRARY_MEMBER)

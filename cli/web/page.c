@@ -20,7 +20,7 @@ static enum cli_exit keep_fetched(const struct cli_keeper *keeper,
         .answers = visit->exchanges,
         .answer_count = visit->count,
     };
-    unsigned status = cli_http_status(cli_buffer_bytes(&page.document->head));
+    unsigned status = cli_http_status(assay_buffer_bytes(&page.document->head));
 
     if (!cli_http_is_whole(status)) {
         return cli_fetch_report_status((const char *)page.document->url.data,
@@ -34,7 +34,7 @@ static enum cli_exit keep_shown(const struct cli_keeper *keeper,
                                 const char *program,
                                 const struct cli_fetch *fetch, const char *url)
 {
-    struct assay_bytes head = cli_buffer_bytes(&cli_visit_page(visit)->head);
+    struct assay_bytes head = assay_buffer_bytes(&cli_visit_page(visit)->head);
     struct assay_bytes type = cli_http_field(head, "content-type");
     /* Some servers give their pages only to browsers. */
     bool was_sent = cli_http_is_whole(cli_http_status(head));
@@ -53,7 +53,7 @@ static enum cli_exit keep_shown(const struct cli_keeper *keeper,
             .title = assay_bytes_of(shot.title),
             .answers = visit->exchanges,
             .answer_count = was_sent ? visit->count : 0,
-            .picture = cli_buffer_bytes(&shot.picture),
+            .picture = assay_buffer_bytes(&shot.picture),
         };
 
         exit_code = cli_keep_page(keeper, &page);

@@ -208,7 +208,7 @@ void cli_tab_close(struct cli_tab *tab)
 {
     cli_chromium_close(&tab->chromium);
     cli_proxy_close(&tab->proxy);
-    cli_buffer_clear(&tab->devtools.input);
+    assay_buffer_clear(&tab->devtools.input);
     json_decref(tab->answer);
     tab->answer = NULL;
 }

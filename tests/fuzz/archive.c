@@ -30,7 +30,7 @@ static void check_entry(const struct cli_catalog *catalog,
     struct cli_warc_writer writer = {.put = discard};
     size_t count = 0;
     enum assay_err err = cli_catalog_load(entry, &exchange);
-    struct assay_bytes url = cli_buffer_bytes(&exchange.url);
+    struct assay_bytes url = assay_buffer_bytes(&exchange.url);
     const struct cli_entry *found = cli_catalog_find(catalog, url, &count);
 
     ASSAY_CHECK(err == ASSAY_OK || err == ASSAY_E_NOT_FOUND ||

@@ -69,16 +69,16 @@ static void what_opens_an_account_is_taken_out(void **state)
                                "Proxy-Authorization: f\r\n"
                                "Transfer-Encoding: chunked\r\n"
                                "Cookies: yes\r\n\r\n";
-    struct cli_buffer buffer = {NULL, 0, 0};
+    struct assay_buffer buffer = {0};
     (void)state;
 
     assert_int_equal(
         cli_buffer_add(&buffer, assay_bytes_of(head), CLI_HTTP_HEAD_MAX),
         ASSAY_OK);
     cli_http_clean(&buffer);
-    assert_text(cli_buffer_bytes(&buffer),
+    assert_text(assay_buffer_bytes(&buffer),
                 "HTTP/1.1 200 OK\r\nX: 1\r\n 2\r\nCookies: yes\r\n\r\n");
-    cli_buffer_clear(&buffer);
+    assay_buffer_clear(&buffer);
     cli_http_clean(&buffer);
     assert_int_equal(buffer.len, 0);
 }
@@ -86,15 +86,15 @@ static void what_opens_an_account_is_taken_out(void **state)
 static void a_buffer_has_a_limit(void **state)
 {
     const struct assay_bytes bytes = assay_bytes_of("12345");
-    struct cli_buffer buffer = {NULL, 0, 0};
+    struct assay_buffer buffer = {0};
     (void)state;
 
     assert_int_equal(cli_buffer_add(&buffer, bytes, 4), ASSAY_E_LIMIT);
     assert_int_equal(cli_buffer_add(&buffer, bytes, 9), ASSAY_OK);
     assert_int_equal(cli_buffer_add(&buffer, bytes, 9), ASSAY_E_LIMIT);
     assert_int_equal(cli_buffer_add(&buffer, bytes, 10), ASSAY_OK);
-    assert_text(cli_buffer_bytes(&buffer), "1234512345");
-    cli_buffer_clear(&buffer);
+    assert_text(assay_buffer_bytes(&buffer), "1234512345");
+    assay_buffer_clear(&buffer);
 }
 
 int main(void)
