@@ -24,8 +24,8 @@ assay_test(NAME failed_commit SOURCES test_failed_commit.c
 assay_test(NAME follows SOURCES test_follows.c LIBS assay_test_ledgers)
 assay_test(NAME growth SOURCES test_growth.c
   LIBS assay_children assay_test_ledgers)
-assay_test(NAME histories SOURCES test_histories.c LIBS assay_test_ledgers
-  LABELS slow TIMEOUT 240)
+assay_test(NAME histories SOURCES test_histories.c json_answer.c json_answer.h
+  LIBS assay_test_ledgers assay_cli LABELS slow TIMEOUT 240)
 assay_test(NAME import SOURCES test_import.c LIBS assay_test_ledgers TIMEOUT 240
   LABELS tsan)
 assay_test(NAME incoming SOURCES test_incoming.c LIBS assay_test_ledgers)

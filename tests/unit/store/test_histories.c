@@ -10,6 +10,7 @@
  */
 #include "testing.h"
 
+#include "json_answer.h"
 #include "memview.h"
 #include "oracle.h"
 #include "protocol/rules/names.h"
@@ -410,40 +411,7 @@ static void fill_partly(struct test_ledger *test, struct history *history,
     }
 }
 
-static uint64_t part_of(const struct assay_id *id)
-{
-    uint64_t part = 0;
-
-    memcpy(&part, id->hash, sizeof(part));
-    return part;
-}
-
-/* What a chain says beyond a reading: which endorsements count, and what took
- * verdicts back, whatever the order in which they are listed. */
-static uint64_t sum_chain(struct store_view *view, const struct assay_id *id)
-{
-    const struct store_chain_options options = {.page_max = 4096};
-    struct store_chain *chain = NULL;
-    uint64_t sum = 0;
-
-    assert_int_equal(store_chain_walk(view, NULL, id, &options, &chain),
-                     ASSAY_OK);
-    for (size_t i = 0; i < chain->verdict_count; i++) {
-        const struct store_chain_verdict *verdict = &chain->verdicts[i];
-        const struct store_replies *replies = &verdict->endorsements;
-
-        sum += part_of(&verdict->superseded_by) * 3;
-        sum += part_of(&verdict->item.retracted_by) * 5;
-        for (size_t j = 0; j < replies->count; j++) {
-            sum += replies->list[j].counts ? part_of(&replies->list[j].item.id)
-                                           : 0;
-        }
-    }
-    store_chain_free(chain);
-    return sum;
-}
-
-/* Teams have the same names, and chains name the same records. */
+/* Each record and chain has the same JSON in both. */
 static void expect_same_words(uint64_t seed, const struct history *history,
                               struct test_ledger *a, struct test_ledger *b)
 {
@@ -455,20 +423,15 @@ static void expect_same_words(uint64_t seed, const struct history *history,
                      ASSAY_OK);
     for (size_t i = 0; i < history_count(history); i++) {
         const struct history_item *item = history_item(history, i);
-        struct store_row row;
+        char *first = json_answer(views[0], &item->id);
+        char *second = json_answer(views[1], &item->id);
 
-        if (store_view_by_id(views[0], &item->id, &row) != ASSAY_OK) {
-            continue;
+        if (strcmp(first, second) != 0) {
+            printf("%s\n%s\n", first, second);
+            fail_at(seed, history, i, "the first line above", "the second");
         }
-        if (item->kind == ASSAY_KIND_FOUND &&
-            !assay_bytes_equal(store_team_name(views[0], &item->id),
-                               store_team_name(views[1], &item->id))) {
-            fail_at(seed, history, i, "a name", "another name");
-        }
-        if (item->kind == ASSAY_KIND_CLAIM &&
-            sum_chain(views[0], &item->id) != sum_chain(views[1], &item->id)) {
-            fail_at(seed, history, i, "a chain", "another chain");
-        }
+        free(first);
+        free(second);
     }
     store_view_end(views[1]);
     store_view_end(views[0]);
@@ -547,7 +510,7 @@ static void answers_do_not_depend_on_order_or_batches(void **state)
 static void ledgers_that_exchange_agree(void **state)
 {
     (void)state;
-    run(try_exchange, 10);
+    run(try_exchange, 30);
 }
 
 /* A member's log with more forks than it may have heads, among other records.
