@@ -8,7 +8,10 @@
 #include <stdlib.h>
 
 #define PAGE_DEFAULT 50
-#define ARENA_BLOCK (64 * 1024)
+
+/* A usual chain fits into one block. With several, glibc grows and trims its
+ * heap for every chain. */
+#define ARENA_BLOCK (256 * 1024)
 #define SCRATCH_BLOCK (8 * 1024)
 #define ID_LIST_FIRST 16
 
