@@ -22,6 +22,7 @@ include(AssayDependencies)
 
 add_subdirectory(protocol)
 add_subdirectory(store)
+add_subdirectory(web)
 add_subdirectory(cli)
 add_subdirectory(node)
 

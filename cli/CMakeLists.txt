@@ -128,23 +128,17 @@ set(ASSAY_CLI_SOURCES
   render/chain_words.h
   render/diag.c
   render/diag.h
-  render/fields.c
-  render/fields.h
   render/json.c
   render/json.h
   render/logs.c
   render/logs.h
   render/paging.c
   render/paging.h
-  render/record_json.c
-  render/record_json.h
   render/record_lines.c
   render/record_text.c
   render/record_text.h
   render/render_dot.c
   render/render_dot.h
-  render/render_json.c
-  render/render_json.h
   render/render_state.c
   render/render_tree.c
   render/render_tree.h
@@ -173,8 +167,6 @@ set(ASSAY_CLI_SOURCES
   terminal/spelling.h
   terminal/term.c
   terminal/term.h
-  terminal/words.c
-  terminal/words.h
   typed/address.c
   typed/address.h
   typed/characters.c
@@ -270,10 +262,10 @@ if(ASSAY_CLI_SOURCES)
   target_include_directories(assay_cli PUBLIC "${PROJECT_SOURCE_DIR}")
   target_include_directories(assay_cli SYSTEM PRIVATE ${ON_DEMAND_INCLUDE_DIRS})
   target_link_libraries(assay_cli
-    PRIVATE assay_options PkgConfig::NETTLE Threads::Threads ${CMAKE_DL_LIBS}
+    PRIVATE assay_options PkgConfig::NETTLE Threads::Threads
       ${ASSAY_UNISTRING}
       PkgConfig::IDN2
-    PUBLIC assay_store assay_protocol PkgConfig::JANSSON)
+    PUBLIC assay_web)
   set_source_files_properties(web/fetch.c PROPERTIES
     COMPILE_DEFINITIONS "ASSAY_VERSION=\"${PROJECT_VERSION}\"")
   set_source_files_properties(output_file.c spool.c quote/confined.c PROPERTIES

@@ -4,33 +4,15 @@
 #include "report.h"
 
 #include <dlfcn.h>
-#include <string.h>
-
-static bool refuse(const char *file)
-{
-    cli_report("this command needs the library %s. Install it and try again. "
-               "The system says: %s",
-               file, dlerror());
-    return false;
-}
 
 bool cli_library_load(const char *file, const char *const *names,
                       void *functions_out)
 {
-    void *library = dlopen(file, RTLD_NOW | RTLD_LOCAL);
-
-    if (library == NULL) {
-        return refuse(file);
+    if (store_library_load(file, names, functions_out)) {
+        return true;
     }
-    for (size_t index = 0; names[index] != NULL; index++) {
-        void *function = dlsym(library, names[index]);
-
-        if (function == NULL) {
-            return refuse(file);
-        }
-        /* POSIX gives pointers to functions and to data the same form. */
-        memcpy((char *)functions_out + index * sizeof(function), &function,
-               sizeof(function));
-    }
-    return true;
+    cli_report("this command needs the library %s. Install it and try again. "
+               "The system says: %s",
+               file, dlerror());
+    return false;
 }

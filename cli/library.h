@@ -1,23 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * library.h - shared libraries that are loaded when a command needs them.
- * Linking them would slow the start of every command.
- *
- * cmake/AssayPackage.cmake must name the package of each such library.
+ * library.h - loads a shared library for a command.
  */
 #ifndef ASSAY_CLI_LIBRARY_H
 #define ASSAY_CLI_LIBRARY_H
 
-#include <stdbool.h>
-#include <stddef.h>
+#include "store/library.h"
 
-/* For a list of functions, as an X macro: the members of a struct that points
- * to them, and their names. */
-#define CLI_LIBRARY_MEMBER(name) __typeof__(name) *(name);
-#define CLI_LIBRARY_NAME(name) #name,
-
-/* Loads a library for the rest of the process, and fills a struct with the
- * functions in names, which ends with NULL. Reports why it returns false. */
+/* As store_library_load, and reports why it returns false. */
 bool cli_library_load(const char *file, const char *const *names,
                       void *functions_out);
 

@@ -112,7 +112,7 @@ target_compile_definitions(assay_node PRIVATE
   ASSAY_VERSION="${PROJECT_VERSION}")
 target_link_libraries(assay_node
   PRIVATE assay_options PkgConfig::INIH PkgConfig::MICROHTTPD
-  PUBLIC assay_store assay_protocol PkgConfig::UV)
+  PUBLIC assay_web PkgConfig::UV)
 
 add_executable(assayd main.c)
 target_compile_definitions(assayd PRIVATE ASSAY_VERSION="${PROJECT_VERSION}")

@@ -89,6 +89,8 @@ set(ASSAY_STORE_SOURCES
   keys/keyring.c
   keys/node_key.c
   ledger.c
+  library.c
+  library.h
   lists.c
   local.c
   local.h

@@ -128,9 +128,12 @@ function may_include(from, to)
         return 1
     }
     if (to == "protocol") {
-        return from == "store" || from == "cli" || from == "node"
+        return 1
     }
     if (to == "store") {
+        return from == "web" || from == "cli" || from == "node"
+    }
+    if (to == "web") {
         return from == "cli" || from == "node"
     }
     return 0
@@ -282,17 +285,18 @@ function fill(set, words, why,    list, count, i)
 }
 
 BEGIN {
-    fill(is_folder, "protocol store node cli tests", 1)
+    fill(is_folder, "protocol store web node cli tests", 1)
     # A room includes from those before it, never from those behind it. Only
     # main.c stands above all.
     build("protocol", ". record kinds reading messages rules proof channel " \
                       "sync session gossip")
-    build("store", ". captures keys write arrivals teams chain desk check " \
-                   "erasure transfer peers")
+    build("store", ". captures keys write arrivals teams chain desk search " \
+                   "similar check erasure transfer peers")
+    build("web", ". json formats room html api pages desk site")
     build("cli", "terminal typed . archive render quote write web manifest " \
-                 "verify repair commands")
+                 "checks verify repair commands")
     build("node", "config process net ingest captures policy operator " \
-                  "peers .")
+                  "http peers .")
     fill(is_pure, "inttypes.h limits.h stdalign.h stdbool.h stddef.h", 1)
     fill(is_pure, "stdint.h stdlib.h string.h sodium.h", 1)
     fill(is_pure, "cbor.h cbor/encoding.h cbor/streaming.h uthash.h", 1)
@@ -387,7 +391,8 @@ check_c()
 check_listed()
 {
     grep -e '^protocol/.*\.c$' -e '^store/.*\.c$' -e '^cli/.*\.c$' \
-        -e '^node/.*\.c$' -e '^tests/.*\.c$' -e '^tests/integration/.*\.sh$' \
+        -e '^web/.*\.c$' -e '^node/.*\.c$' \
+        -e '^tests/.*\.c$' -e '^tests/integration/.*\.sh$' \
         "$work/ours" >"$work/built" || true
     {
         grep -e '^CMakeLists\.txt$' -e '/CMakeLists\.txt$' "$work/ours"

@@ -12,11 +12,11 @@ build="gcc libc6-dev cmake ninja-build pkg-config libsodium-dev nettle-dev
     liblmdb-dev libcbor-dev libjansson-dev libuv1-dev libinih-dev
     libmicrohttpd-dev libcurl4-openssl-dev zlib1g-dev libunistring-dev
     libidn2-dev uthash-dev scdoc
-    libbrotli-dev libzstd-dev"
+    libbrotli-dev libzstd-dev libsqlite3-dev libstemmer-dev"
 test="git make binutils clang libclang-rt-dev llvm libcmocka-dev python3
     python3-cbor2 python3-cryptography graphviz util-linux
     systemd systemd-container zsh poppler-utils chromium
-    chromium iproute2 libnss3-tools openssl wget"
+    iproute2 libnss3-tools openssl wget"
 lint="git clang clang-format clang-tidy python3 python3-pyflakes
     shellcheck"
 packaging="binutils debootstrap dpkg-dev file git lintian util-linux"

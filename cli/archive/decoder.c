@@ -27,13 +27,13 @@
 
 struct cli_decoder {
     struct {
-        ZLIB_MAP(CLI_LIBRARY_MEMBER)
+        ZLIB_MAP(STORE_LIBRARY_MEMBER)
     } zlib;
     struct {
-        BROTLI_MAP(CLI_LIBRARY_MEMBER)
+        BROTLI_MAP(STORE_LIBRARY_MEMBER)
     } brotli;
     struct {
-        ZSTD_MAP(CLI_LIBRARY_MEMBER)
+        ZSTD_MAP(STORE_LIBRARY_MEMBER)
     } zstd;
     z_stream zlib_state;
     BrotliDecoderState *brotli_state;
@@ -107,7 +107,7 @@ static enum assay_err step_zstd(struct cli_decoder *decoder,
 
 static enum assay_err begin_zlib(struct cli_decoder *decoder, int window)
 {
-    static const char *const names[] = {ZLIB_MAP(CLI_LIBRARY_NAME) NULL};
+    static const char *const names[] = {ZLIB_MAP(STORE_LIBRARY_NAME) NULL};
 
     if (!cli_library_load("libz.so.1", names, &decoder->zlib)) {
         return ASSAY_E_IO;
@@ -120,7 +120,7 @@ static enum assay_err begin_zlib(struct cli_decoder *decoder, int window)
 
 static enum assay_err begin_brotli(struct cli_decoder *decoder)
 {
-    static const char *const names[] = {BROTLI_MAP(CLI_LIBRARY_NAME) NULL};
+    static const char *const names[] = {BROTLI_MAP(STORE_LIBRARY_NAME) NULL};
 
     if (!cli_library_load("libbrotlidec.so.1", names, &decoder->brotli)) {
         return ASSAY_E_IO;
@@ -133,7 +133,7 @@ static enum assay_err begin_brotli(struct cli_decoder *decoder)
 
 static enum assay_err begin_zstd(struct cli_decoder *decoder)
 {
-    static const char *const names[] = {ZSTD_MAP(CLI_LIBRARY_NAME) NULL};
+    static const char *const names[] = {ZSTD_MAP(STORE_LIBRARY_NAME) NULL};
 
     if (!cli_library_load("libzstd.so.1", names, &decoder->zstd)) {
         return ASSAY_E_IO;

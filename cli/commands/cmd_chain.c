@@ -6,12 +6,12 @@
 #include "../context.h"
 #include "../quote/pdf.h"
 #include "../render/render_dot.h"
-#include "../render/render_json.h"
 #include "../render/render_tree.h"
 #include "../report.h"
-#include "../terminal/words.h"
 #include "../write/input.h"
 #include "store/chain/chain.h"
+#include "web/json/chain.h"
+#include "web/words.h"
 
 /* Entries of a list that one page may have: memory stays bounded. */
 #define PAGE_MAX 1000
@@ -62,7 +62,7 @@ static enum assay_err render(const struct cli_args *args, bool is_json,
     struct cli_tree_options tree = {.look = cli_look_of(stdout)};
 
     if (is_json) {
-        return cli_render_json(chain, stdout);
+        return web_chain_write(chain, stdout);
     }
     if (cli_args_has(args, "dot")) {
         return cli_render_dot(chain, stdout);
@@ -103,11 +103,11 @@ static enum cli_exit find_claim(struct cli_context *context, const char *text,
 static enum cli_exit say_not_yet(const struct store_view *view,
                                  const char *text, uint64_t received_s)
 {
-    char asked[CLI_TIME_MAX];
-    char received[CLI_TIME_MAX];
+    char asked[WEB_TIME_MAX];
+    char received[WEB_TIME_MAX];
 
-    cli_time_words(store_view_as_of(view), asked);
-    cli_time_words(received_s, received);
+    web_time_words(store_view_as_of(view), asked);
+    web_time_words(received_s, received);
     cli_report("this ledger did not have %s on %s yet. It received it on %s.",
                text, asked, received);
     return CLI_NO;

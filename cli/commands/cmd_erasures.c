@@ -5,8 +5,8 @@
 #include "../render/json.h"
 #include "../report.h"
 #include "../terminal/term.h"
-#include "../terminal/words.h"
 #include "store/write/erase_aside.h"
+#include "web/words.h"
 
 #include <inttypes.h>
 
@@ -49,9 +49,9 @@ static void look_up(struct cli_context *context, struct store_view *view,
 
 static void put_time(struct cli_term *term, const char *label, uint64_t time_s)
 {
-    char words[CLI_TIME_MAX];
+    char words[WEB_TIME_MAX];
 
-    cli_time_words(time_s, words);
+    web_time_words(time_s, words);
     cli_dot(term);
     cli_put(term, CLI_PLAIN, label);
     cli_put_glued(term, CLI_PLAIN, words);
@@ -66,12 +66,12 @@ static void write_entry(struct cli_term *term, const struct shown *shown)
     const struct store_erased *entry = &shown->entry;
     char id[ASSAY_ID_TEXT_MAX];
 
-    cli_id_short(shown->type, entry->id.hash, 0, id);
+    web_id_short(shown->type, entry->id.hash, 0, id);
     cli_put(term, CLI_BOLD, id);
     cli_put(term, CLI_PLAIN, shown->is_held ? "" : " (not held here)");
     put_time(term, labels[entry->order], entry->at_s);
     if (entry->has_by) {
-        cli_id_short(ASSAY_ID_RECORD, entry->by.hash, 0, id);
+        web_id_short(ASSAY_ID_RECORD, entry->by.hash, 0, id);
         cli_dot(term);
         cli_putf(term, CLI_PLAIN, "retracted by %s", id);
     }
@@ -85,24 +85,24 @@ static void write_entry(struct cli_term *term, const struct shown *shown)
     cli_node_end(term);
 }
 
-static json_t *entry_of(struct cli_doc *doc, const struct shown *shown)
+static json_t *entry_of(struct web_doc *doc, const struct shown *shown)
 {
     static const char *const orders[] = {
         [STORE_ORDER_ERASE] = "erase", [STORE_ORDER_LIFT] = "undo"};
     const struct store_erased *entry = &shown->entry;
-    json_t *object = cli_doc_object(doc);
+    json_t *object = web_doc_object(doc);
 
-    cli_doc_put_id(doc, object, "id", shown->type, entry->id.hash);
-    cli_doc_put_bool(doc, object, "is_held", shown->is_held);
-    cli_doc_put_word(doc, object, "order", orders[entry->order]);
-    cli_doc_put_id(doc, object, "by", ASSAY_ID_RECORD,
+    web_doc_put_id(doc, object, "id", shown->type, entry->id.hash);
+    web_doc_put_bool(doc, object, "is_held", shown->is_held);
+    web_doc_put_word(doc, object, "order", orders[entry->order]);
+    web_doc_put_id(doc, object, "by", ASSAY_ID_RECORD,
                    entry->has_by ? entry->by.hash : NULL);
-    cli_doc_put_time(doc, object, "at", entry->at_s);
-    cli_doc_put_text(doc, object, "reason", entry->reason);
+    web_doc_put_time(doc, object, "at", entry->at_s);
+    web_doc_put_text(doc, object, "reason", entry->reason);
     if (shown->aside_until_s > 0) {
-        cli_doc_put_time(doc, object, "aside_until", shown->aside_until_s);
+        web_doc_put_time(doc, object, "aside_until", shown->aside_until_s);
     } else {
-        cli_doc_put_null(doc, object, "aside_until");
+        web_doc_put_null(doc, object, "aside_until");
     }
     return object;
 }
@@ -111,16 +111,16 @@ static enum cli_exit print_json(struct cli_context *context,
                                 struct store_view *view,
                                 const struct store_erasures *list)
 {
-    struct cli_doc doc = {false};
-    json_t *document = cli_doc_begin(&doc, "assay-erasures/1");
-    json_t *entries = cli_doc_list(&doc);
+    struct web_doc doc = {false};
+    json_t *document = web_doc_begin(&doc, "assay-erasures/1");
+    json_t *entries = web_doc_list(&doc);
     struct shown shown;
 
     for (size_t at = 0; store_erasures_next(list, &at, &shown.entry);) {
         look_up(context, view, &shown);
-        cli_doc_add(&doc, entries, entry_of(&doc, &shown));
+        web_doc_add(&doc, entries, entry_of(&doc, &shown));
     }
-    cli_doc_put(&doc, document, "erasures", entries);
+    web_doc_put(&doc, document, "erasures", entries);
     return cli_doc_print(&doc, document);
 }
 

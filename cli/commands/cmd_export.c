@@ -6,10 +6,10 @@
 #include "../interrupt.h"
 #include "../output_file.h"
 #include "../report.h"
-#include "../terminal/words.h"
 #include "../write/holding.h"
 #include "store/teams/follows.h"
 #include "store/transfer/transfer.h"
+#include "web/words.h"
 
 static bool is_claim(struct store_view *view, const struct assay_id *id)
 {
@@ -23,9 +23,9 @@ static bool is_claim(struct store_view *view, const struct assay_id *id)
 static void tell_size(const char *path, uint64_t count, off_t size,
                       bool is_claim)
 {
-    char words[CLI_SIZE_MAX];
+    char words[WEB_SIZE_MAX];
 
-    cli_size((uint64_t)size, words);
+    web_size((uint64_t)size, words);
     cli_note("%" PRIu64
              " record%s in %s (%s). To check the file: assay verify %s",
              count, count == 1 ? " is" : "s are", path, words, path);

@@ -2,9 +2,9 @@
 #include "../context.h"
 #include "../output_file.h"
 #include "../report.h"
-#include "../terminal/words.h"
 #include "../write/holding.h"
 #include "store/transfer/prove.h"
+#include "web/words.h"
 
 /* Says what to do where a proof cannot be made. */
 static enum cli_exit report(const char *text, enum assay_err err)
@@ -28,7 +28,7 @@ static enum cli_exit write_proof(const struct store_proof *proof,
                                  const char *path)
 {
     struct cli_output_file file;
-    char size[CLI_SIZE_MAX];
+    char size[WEB_SIZE_MAX];
     enum cli_exit code = cli_output_file_open(&file, path);
 
     if (code != CLI_DONE) {
@@ -38,7 +38,7 @@ static enum cli_exit write_proof(const struct store_proof *proof,
         &file, store_files_write(
                    file.fd, (struct assay_bytes){proof->bytes, proof->len}));
     if (code == CLI_DONE) {
-        cli_size(proof->len, size);
+        web_size(proof->len, size);
         cli_note("The proof is in %s (%s). Anyone can check it with: assay "
                  "verify %s",
                  path, size, path);

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../erasing.h"
 #include "../report.h"
-#include "../terminal/words.h"
 #include "../write/statement.h"
 #include "../write/targets.h"
 #include "protocol/kind_row.h"
 #include "store/refs.h"
 #include "store/write/erase_aside.h"
+#include "web/words.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -113,8 +113,8 @@ static enum cli_exit say_withdrawn(struct store_view *view,
     if (err != ASSAY_OK) {
         return cli_report_err("reading the record", err, NULL);
     }
-    cli_item_id(&item, 0, text);
-    cli_id_short(ASSAY_ID_RECORD, item.retracted_by.hash, 0, by_text);
+    web_item_id(&item, 0, text);
+    web_id_short(ASSAY_ID_RECORD, item.retracted_by.hash, 0, by_text);
     cli_report("%s was already withdrawn, by %s. Nothing was saved.", text,
                by_text);
     return CLI_NO;

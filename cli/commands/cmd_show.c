@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../context.h"
 #include "../render/diag.h"
-#include "../render/record_json.h"
+#include "../render/json.h"
 #include "../render/record_text.h"
 #include "../report.h"
+#include "web/json/record.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -47,10 +48,10 @@ static enum assay_err write_text(struct store_view *view,
 static enum cli_exit write_json(struct store_view *view,
                                 const struct store_item *item)
 {
-    struct cli_doc doc = {false};
-    json_t *document = cli_doc_begin(&doc, "assay-record/1");
+    struct web_doc doc = {false};
+    json_t *document = web_doc_begin(&doc, "assay-record/1");
 
-    cli_record_put_whole(&doc, document, view, item);
+    web_record_put_whole(&doc, document, view, item);
     return cli_doc_print(&doc, document);
 }
 

@@ -35,7 +35,7 @@ struct teams {
     struct store_view *view;
     struct assay_id *own;
     size_t own_count;
-    struct cli_doc *doc;
+    struct web_doc *doc;
     json_t *list;
     size_t count;
 };
@@ -50,12 +50,12 @@ static void add_team(struct teams *teams, const struct assay_id *team)
 
     teams->count++;
     if (teams->doc != NULL) {
-        json_t *object = cli_doc_object(teams->doc);
+        json_t *object = web_doc_object(teams->doc);
 
-        cli_doc_put_id(teams->doc, object, "id", ASSAY_ID_TEAM, team->hash);
-        cli_doc_put_text(teams->doc, object, "name", name);
-        cli_doc_put_word(teams->doc, object, "counts_as", counted);
-        cli_doc_add(teams->doc, teams->list, object);
+        web_doc_put_id(teams->doc, object, "id", ASSAY_ID_TEAM, team->hash);
+        web_doc_put_text(teams->doc, object, "name", name);
+        web_doc_put_word(teams->doc, object, "counts_as", counted);
+        web_doc_add(teams->doc, teams->list, object);
         return;
     }
     assay_id_format(ASSAY_ID_TEAM, team->hash, text);
@@ -90,14 +90,14 @@ static enum cli_exit list_teams(struct cli_context *context,
 static enum cli_exit print_json(struct cli_context *context,
                                 struct teams *teams)
 {
-    struct cli_doc doc = {false};
-    json_t *document = cli_doc_begin(&doc, "assay-teams/1");
+    struct web_doc doc = {false};
+    json_t *document = web_doc_begin(&doc, "assay-teams/1");
     enum cli_exit code;
 
     teams->doc = &doc;
-    teams->list = cli_doc_list(&doc);
+    teams->list = web_doc_list(&doc);
     code = list_teams(context, teams);
-    cli_doc_put(&doc, document, "teams", teams->list);
+    web_doc_put(&doc, document, "teams", teams->list);
     if (code != CLI_DONE) {
         json_decref(document);
         return code;

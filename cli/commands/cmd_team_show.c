@@ -5,11 +5,11 @@
 #include "../render/json.h"
 #include "../report.h"
 #include "../terminal/term.h"
-#include "../terminal/words.h"
 #include "../write/team.h"
 #include "protocol/rules/names.h"
 #include "store/log.h"
 #include "store/teams/trust.h"
+#include "web/words.h"
 
 /* What is shown of a team before its members. */
 struct portrait {
@@ -29,7 +29,7 @@ struct seat {
 
 struct output {
     struct cli_term *term; /* NULL for JSON. */
-    struct cli_doc *doc;
+    struct web_doc *doc;
     json_t *grants;
 };
 
@@ -50,58 +50,58 @@ static const char *words_of(const struct assay_authority *authority)
     return authority->is_ended ? "ended" : "in force";
 }
 
-static void add_grant(struct cli_doc *doc, json_t *grants,
+static void add_grant(struct web_doc *doc, json_t *grants,
                       const struct seat *seat)
 {
     const struct assay_authority *authority = seat->authority;
     bool is_first = assay_id_equal(&authority->grant, &authority->team);
-    json_t *object = cli_doc_object(doc);
+    json_t *object = web_doc_object(doc);
 
-    cli_doc_put_id(doc, object, "grant",
+    web_doc_put_id(doc, object, "grant",
                    is_first ? ASSAY_ID_TEAM : ASSAY_ID_RECORD,
                    authority->grant.hash);
-    cli_doc_put_id(doc, object, "key", ASSAY_ID_KEY, authority->key.bytes);
-    cli_doc_put_text(doc, object, "name", seat->name);
-    cli_doc_put_word(doc, object, "role", assay_role_name(authority->role));
-    cli_doc_put_bool(doc, object, "is_root", authority->is_root);
-    cli_doc_put_number(doc, object, "signoffs", authority->signoffs);
-    cli_doc_put_word(doc, object, "state", state_of(authority));
-    cli_doc_put_number(doc, object, "record_count", seat->log->record_count);
-    cli_doc_put_bool(doc, object, "is_log_forked", seat->log->head_count > 1);
-    cli_doc_add(doc, grants, object);
+    web_doc_put_id(doc, object, "key", ASSAY_ID_KEY, authority->key.bytes);
+    web_doc_put_text(doc, object, "name", seat->name);
+    web_doc_put_word(doc, object, "role", assay_role_name(authority->role));
+    web_doc_put_bool(doc, object, "is_root", authority->is_root);
+    web_doc_put_number(doc, object, "signoffs", authority->signoffs);
+    web_doc_put_word(doc, object, "state", state_of(authority));
+    web_doc_put_number(doc, object, "record_count", seat->log->record_count);
+    web_doc_put_bool(doc, object, "is_log_forked", seat->log->head_count > 1);
+    web_doc_add(doc, grants, object);
 }
 
-static void put_profile(struct cli_doc *doc, json_t *document,
+static void put_profile(struct web_doc *doc, json_t *document,
                         const struct assay_profile *profile)
 {
-    json_t *langs = cli_doc_list(doc);
-    json_t *words = cli_doc_list(doc);
+    json_t *langs = web_doc_list(doc);
+    json_t *words = web_doc_list(doc);
 
-    cli_doc_put_text(doc, document, "name", profile->name);
-    cli_doc_put_text(doc, document, "url", profile->url);
-    cli_doc_put_text(doc, document, "contact", profile->contact);
+    web_doc_put_text(doc, document, "name", profile->name);
+    web_doc_put_text(doc, document, "url", profile->url);
+    web_doc_put_text(doc, document, "contact", profile->contact);
     if (profile->has_signoffs) {
-        cli_doc_put_number(doc, document, "signoffs", profile->signoffs);
+        web_doc_put_number(doc, document, "signoffs", profile->signoffs);
     } else {
-        cli_doc_put_null(doc, document, "signoffs");
+        web_doc_put_null(doc, document, "signoffs");
     }
     for (size_t i = 0; i < profile->langs.count; i++) {
-        cli_doc_add_text(doc, langs, profile->langs.items[i]);
+        web_doc_add_text(doc, langs, profile->langs.items[i]);
     }
-    cli_doc_put(doc, document, "langs", langs);
+    web_doc_put(doc, document, "langs", langs);
     for (int i = 1; i <= ASSAY_RATING_COUNT; i++) {
         json_t *word;
 
         if (profile->words[i].data == NULL) {
             continue;
         }
-        word = cli_doc_object(doc);
-        cli_doc_put_word(doc, word, "rating",
+        word = web_doc_object(doc);
+        web_doc_put_word(doc, word, "rating",
                          assay_rating_name((enum assay_rating)i));
-        cli_doc_put_text(doc, word, "word", profile->words[i]);
-        cli_doc_add(doc, words, word);
+        web_doc_put_text(doc, word, "word", profile->words[i]);
+        web_doc_add(doc, words, word);
     }
-    cli_doc_put(doc, document, "words", words);
+    web_doc_put(doc, document, "words", words);
 }
 
 /* One labelled paragraph; nothing where the text is not known. */
@@ -338,21 +338,21 @@ static enum cli_exit paint(struct cli_context *context, struct store_view *view,
 static enum cli_exit print_json(struct store_view *view,
                                 const struct portrait *portrait)
 {
-    struct cli_doc doc = {false};
-    json_t *document = cli_doc_begin(&doc, "assay-team/1");
-    const struct output output = {.doc = &doc, .grants = cli_doc_list(&doc)};
+    struct web_doc doc = {false};
+    json_t *document = web_doc_begin(&doc, "assay-team/1");
+    const struct output output = {.doc = &doc, .grants = web_doc_list(&doc)};
     enum assay_err err = show_seats(view, &portrait->team, &output);
 
-    cli_doc_put_id(&doc, document, "id", ASSAY_ID_TEAM, portrait->team.hash);
+    web_doc_put_id(&doc, document, "id", ASSAY_ID_TEAM, portrait->team.hash);
     put_profile(&doc, document, &portrait->profile);
-    cli_doc_put_word(&doc, document, "counts_as", portrait->counts_as);
-    cli_doc_put_id(&doc, document, "root_key", ASSAY_ID_KEY,
+    web_doc_put_word(&doc, document, "counts_as", portrait->counts_as);
+    web_doc_put_id(&doc, document, "root_key", ASSAY_ID_KEY,
                    portrait->root->key.bytes);
-    cli_doc_put_number(&doc, document, "rotation_count",
+    web_doc_put_number(&doc, document, "rotation_count",
                        portrait->rotation_count);
-    cli_doc_put_bool(&doc, document, "has_root_fork",
+    web_doc_put_bool(&doc, document, "has_root_fork",
                      portrait->root->has_root_fork);
-    cli_doc_put(&doc, document, "grants", output.grants);
+    web_doc_put(&doc, document, "grants", output.grants);
     if (err != ASSAY_OK) {
         json_decref(document);
         return cli_report_err("the team", err, NULL);

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../choices.h"
 #include "../report.h"
-#include "../terminal/words.h"
 #include "../write/publication.h"
 #include "../write/statement.h"
+#include "web/words.h"
 
 #include "protocol/kinds/verdict.h"
 #include "store/chain/chain.h"
@@ -140,7 +140,7 @@ static enum cli_exit tell_others(const struct cli_statement *statement,
         if (chain->verdicts[i].is_current &&
             assay_id_equal(&item->validity.authority->team, team) &&
             !supersedes(&statement->draft.store, &item->id)) {
-            cli_item_id(item, 0, text);
+            web_item_id(item, 0, text);
             cli_note("Your team has another current verdict on this claim: %s. "
                      "If the new one replaces it, use --supersedes; otherwise "
                      "withdraw it with assay retract.",

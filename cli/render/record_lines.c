@@ -2,12 +2,12 @@
 /* A record as one entry of a list: what a person looks for, in two lines. */
 #include "record_text.h"
 
-#include "../terminal/words.h"
 #include "chain_words.h"
-#include "fields.h"
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/verdict.h"
 #include "render_tree.h"
+#include "web/json/fields.h"
+#include "web/words.h"
 
 /* Columns of a team's name, so that the time and a reason fit beside it. */
 #define TEAM_WIDTH 24
@@ -118,7 +118,7 @@ static struct assay_bytes subject_of(struct store_view *view,
             return ASSAY_BYTES_NONE;
         }
     }
-    return cli_fields_gist(&row->record);
+    return web_fields_gist(&row->record);
 }
 
 /* Adds another record's short id, its rating or stance, and what it says. */
@@ -129,13 +129,13 @@ static void put_target(struct cli_term *term, struct store_view *view,
     struct store_row row;
 
     if (store_view_by_id(view, id, &row) != ASSAY_OK) {
-        cli_id_short(ASSAY_ID_RECORD, id->hash, 0, text);
+        web_id_short(ASSAY_ID_RECORD, id->hash, 0, text);
         cli_put(term, CLI_PLAIN, text);
         cli_put(term, CLI_WARN, " (missing here)");
         return;
     }
     const char *word = word_of(&row.record);
-    cli_id_short(assay_id_type_of_kind(row.record.payload.kind), id->hash, 0,
+    web_id_short(assay_id_type_of_kind(row.record.payload.kind), id->hash, 0,
                  text);
     cli_put(term, CLI_PLAIN, text);
     if (word != NULL) {
@@ -155,7 +155,7 @@ static void put_link(struct cli_term *term, const struct assay_payload *payload)
         if (i > 0 && !assay_relation_is_link(about->relation)) {
             continue;
         }
-        cli_id_short(ASSAY_ID_CLAIM, about->id.hash, 0, text);
+        web_id_short(ASSAY_ID_CLAIM, about->id.hash, 0, text);
         cli_putf(term, CLI_PLAIN, " %s%s%s",
                  i == 0 ? "" : assay_relation_name(about->relation),
                  i == 0 ? "" : " ", text);
@@ -172,7 +172,7 @@ void cli_record_subject(struct cli_term *term, struct store_view *view,
     const struct assay_id *target = target_of(record, &grant);
     char id[ASSAY_ID_TEXT_MAX];
 
-    cli_item_id(item, 0, id);
+    web_item_id(item, 0, id);
     cli_put(term, CLI_BOLD, id);
     cli_dot(term);
     cli_put(term, word == NULL ? CLI_PLAIN : CLI_BOLD,
@@ -184,7 +184,7 @@ void cli_record_subject(struct cli_term *term, struct store_view *view,
         cli_put(term, CLI_PLAIN, " ");
         put_target(term, view, target);
     } else {
-        put_said(term, ": ", cli_fields_gist(record));
+        put_said(term, ": ", web_fields_gist(record));
     }
     cli_end(term);
 }
@@ -204,7 +204,7 @@ static void put_team(struct cli_term *term, const struct store_item *item)
         cli_put(term, CLI_PLAIN,
                 shown.len < item->team_name.len ? "\u2026" : "");
     } else {
-        cli_id_short(ASSAY_ID_TEAM, authority->team.hash, 0, id);
+        web_id_short(ASSAY_ID_TEAM, authority->team.hash, 0, id);
         cli_put(term, CLI_PLAIN, id);
     }
 }
@@ -214,16 +214,16 @@ void cli_record_lines(struct cli_term *term, struct store_view *view,
 {
     const struct assay_record *record = &item->row->record;
     struct assay_grant grant;
-    char when[CLI_TIME_MAX];
+    char when[WEB_TIME_MAX];
 
     cli_record_subject(term, view, item);
     cli_node_begin(term, true);
     put_team(term, item);
     cli_dot(term);
-    cli_time_words(record->payload.time_s, when);
+    web_time_words(record->payload.time_s, when);
     cli_put_glued(term, CLI_PLAIN, when);
     if (target_of(record, &grant) != NULL) {
-        struct assay_bytes reason = cli_fields_gist(record);
+        struct assay_bytes reason = web_fields_gist(record);
 
         if (reason.data != NULL) {
             cli_dot(term);

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "record_text.h"
 
-#include "../terminal/words.h"
-#include "fields.h"
 #include "render_tree.h"
+#include "web/json/fields.h"
+#include "web/words.h"
 
 #include <inttypes.h>
 #include <sodium/utils.h>
@@ -37,9 +37,9 @@ static void put_id_of(struct cli_term *term, struct store_view *view,
 
 static void put_time(struct cli_term *term, uint64_t time_s)
 {
-    char text[CLI_TIME_MAX];
+    char text[WEB_TIME_MAX];
 
-    cli_time_words(time_s, text);
+    web_time_words(time_s, text);
     cli_put(term, CLI_PLAIN, text);
 }
 
@@ -52,45 +52,45 @@ static void put_label(struct cli_term *term, const char *name)
     cli_put(term, CLI_DIM, ": ");
 }
 
-static void put_value(struct cli_term *term, const struct cli_field *field)
+static void put_value(struct cli_term *term, const struct web_field *field)
 {
     char hex[2 * ASSAY_HASH_SIZE + 1];
 
     switch (field->type) {
-    case CLI_FIELD_TEXT:
+    case WEB_FIELD_TEXT:
         cli_put_text(term, CLI_PLAIN, field->text, CLI_PROSE);
         break;
-    case CLI_FIELD_WORD:
+    case WEB_FIELD_WORD:
         cli_put(term, CLI_BOLD, field->word);
         break;
-    case CLI_FIELD_NUMBER:
+    case WEB_FIELD_NUMBER:
         cli_putf(term, CLI_PLAIN, "%" PRIu64, field->number);
         break;
-    case CLI_FIELD_TIME:
+    case WEB_FIELD_TIME:
         put_time(term, field->number);
         break;
-    case CLI_FIELD_HASH:
+    case WEB_FIELD_HASH:
         cli_put(
             term, CLI_PLAIN,
             sodium_bin2hex(hex, sizeof(hex), field->bytes, ASSAY_HASH_SIZE));
         break;
-    case CLI_FIELD_ID:
+    case WEB_FIELD_ID:
         put_id(term, field->id_type, field->bytes);
         break;
-    case CLI_FIELD_LIST:
-    case CLI_FIELD_IDS:
+    case WEB_FIELD_LIST:
+    case WEB_FIELD_IDS:
         break;
     }
 }
 
 /* Whether there is something to show; a list shows its entries. */
-static bool is_shown(const struct cli_field *field)
+static bool is_shown(const struct web_field *field)
 {
-    return !field->is_absent && field->type != CLI_FIELD_LIST &&
-           field->type != CLI_FIELD_IDS;
+    return !field->is_absent && field->type != WEB_FIELD_LIST &&
+           field->type != WEB_FIELD_IDS;
 }
 
-static size_t count_shown(const struct cli_fields *fields)
+static size_t count_shown(const struct web_fields *fields)
 {
     size_t count = 0;
 
@@ -101,12 +101,12 @@ static size_t count_shown(const struct cli_fields *fields)
 }
 
 /* A node a field, so that no line of a text can pass for one of ours. */
-static void write_fields(struct cli_term *term, const struct cli_fields *fields)
+static void write_fields(struct cli_term *term, const struct web_fields *fields)
 {
     size_t left = count_shown(fields);
 
     for (size_t i = 0; i < fields->count; i++) {
-        const struct cli_field *field = &fields->items[i];
+        const struct web_field *field = &fields->items[i];
 
         if (!is_shown(field)) {
             continue;
@@ -128,12 +128,12 @@ static void write_fields(struct cli_term *term, const struct cli_fields *fields)
 static enum assay_err write_said(struct cli_term *term,
                                  const struct assay_record *record)
 {
-    struct cli_fields *fields = malloc(sizeof(*fields));
+    struct web_fields *fields = malloc(sizeof(*fields));
 
     if (fields == NULL) {
         return ASSAY_E_NOMEM;
     }
-    if (cli_fields_of_grant(record, fields) == ASSAY_OK &&
+    if (web_fields_of_grant(record, fields) == ASSAY_OK &&
         count_shown(fields) > 0) {
         cli_gap_line(term);
         cli_put(term, CLI_BOLD, "Rights granted or ended");
@@ -141,7 +141,7 @@ static enum assay_err write_said(struct cli_term *term,
         write_fields(term, fields);
     }
     if (record->body.data != NULL &&
-        cli_fields_of_body(record, fields) == ASSAY_OK &&
+        web_fields_of_body(record, fields) == ASSAY_OK &&
         count_shown(fields) > 0) {
         cli_gap_line(term);
         cli_put(term, CLI_BOLD, "Content");

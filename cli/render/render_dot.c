@@ -2,9 +2,9 @@
 #include "render_dot.h"
 
 #include "../terminal/term.h"
-#include "../terminal/words.h"
 #include "chain_words.h"
 #include "render_tree.h"
+#include "web/words.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -103,7 +103,7 @@ static void label_id(struct label *label, enum assay_id_type type,
 {
     char text[ASSAY_ID_TEXT_MAX];
 
-    cli_id_short(type, id->hash, 0, text);
+    web_id_short(type, id->hash, 0, text);
     label_words(label, text);
 }
 
@@ -379,7 +379,7 @@ static void write_cite(struct graph *graph, const struct store_item *cite)
             return;
         }
     }
-    cli_item_id(cite, 0, id);
+    web_item_id(cite, 0, id);
     label_begin(&label);
     label_words(&label, "CITED");
     label_team(&label, cite);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "render_tree.h"
 
-#include "../terminal/words.h"
+#include "web/words.h"
 
 static bool is_set(const struct assay_id *id)
 {
@@ -15,15 +15,15 @@ static void put_id(struct cli_term *term, enum assay_id_type type,
 {
     char text[ASSAY_ID_TEXT_MAX];
 
-    cli_id_short(type, id->hash, id_chars, text);
+    web_id_short(type, id->hash, id_chars, text);
     cli_put(term, CLI_PLAIN, text);
 }
 
 static void put_time(struct cli_term *term, uint64_t time_s)
 {
-    char text[CLI_TIME_MAX];
+    char text[WEB_TIME_MAX];
 
-    cli_time_words(time_s, text);
+    web_time_words(time_s, text);
     cli_put_glued(term, CLI_PLAIN, text);
 }
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "render_tree.h"
 
-#include "../terminal/words.h"
 #include "chain_words.h"
 #include "render_tree_parts.h"
+#include "web/words.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -86,12 +86,12 @@ static void write_claim(struct cli_tree *tree)
 {
     const struct store_chain *chain = tree->chain;
     struct cli_term *term = &tree->term;
-    char time[CLI_TIME_MAX];
+    char time[WEB_TIME_MAX];
 
     cli_put(term, CLI_BOLD, "CLAIM ");
     cli_tree_id(tree, &chain->item);
     if (chain->as_of_s != STORE_NOW) {
-        cli_time_words(chain->as_of_s, time);
+        web_time_words(chain->as_of_s, time);
         cli_dot(term);
         cli_put(term, CLI_WARN, "as known here on ");
         cli_put_glued(term, CLI_WARN, time);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "render_tree_parts.h"
 
-#include "../terminal/words.h"
 #include "chain_words.h"
+#include "web/words.h"
 
 #include <inttypes.h>
 

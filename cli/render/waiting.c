@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "waiting.h"
 
-#include "../terminal/words.h"
 #include "protocol/rules/names.h"
-#include "record_json.h"
 #include "record_text.h"
 #include "store/desk/schedule.h"
 #include "store/desk/stage.h"
@@ -11,6 +9,8 @@
 #include "store/log.h"
 #include "store/refs.h"
 #include "store/transfer/bundle.h"
+#include "web/json/record.h"
+#include "web/words.h"
 
 /* Editors that an entry names. */
 #define EDITORS_MAX 32
@@ -126,37 +126,37 @@ static const char *reason_of(const struct entry *entry)
 static void put_json(struct cli_page *page, const struct entry *entry)
 {
     const bool is_scheduled = entry->schedule.state != STORE_SCHEDULE_OVER;
-    struct cli_doc *doc = &page->doc;
-    json_t *record = cli_doc_object(doc);
-    json_t *editors = cli_doc_list(doc);
+    struct web_doc *doc = &page->doc;
+    json_t *record = web_doc_object(doc);
+    json_t *editors = web_doc_list(doc);
 
-    cli_record_put_whole(doc, record, page->view, &entry->item);
-    cli_doc_put_word(doc, record, "waits_for", reason_of(entry));
-    cli_doc_put_number(doc, record, "record_count", entry->record_count);
-    cli_doc_put_number(doc, record, "signoffs_lacking",
+    web_record_put_whole(doc, record, page->view, &entry->item);
+    web_doc_put_word(doc, record, "waits_for", reason_of(entry));
+    web_doc_put_number(doc, record, "record_count", entry->record_count);
+    web_doc_put_number(doc, record, "signoffs_lacking",
                        entry->approvals.lacking);
     for (size_t i = 0; i < entry->editor_count; i++) {
-        cli_doc_add_text(doc, editors, entry->editors[i]);
+        web_doc_add_text(doc, editors, entry->editors[i]);
     }
-    cli_doc_put(doc, record, "editors", editors);
-    cli_doc_put_id(doc, record, "schedule", ASSAY_ID_RECORD,
+    web_doc_put(doc, record, "editors", editors);
+    web_doc_put_id(doc, record, "schedule", ASSAY_ID_RECORD,
                    is_scheduled ? entry->schedule.id.hash : NULL);
     if (is_scheduled) {
-        cli_doc_put_time(doc, record, "publish_at", entry->schedule.at_s);
+        web_doc_put_time(doc, record, "publish_at", entry->schedule.at_s);
     } else {
-        cli_doc_put_null(doc, record, "publish_at");
+        web_doc_put_null(doc, record, "publish_at");
     }
-    cli_doc_add(doc, page->list, record);
+    web_doc_add(doc, page->list, record);
 }
 
 static void put_schedule(struct cli_term *term,
                          const struct store_schedule *schedule)
 {
-    char when[CLI_TIME_MAX];
+    char when[WEB_TIME_MAX];
     char id[ASSAY_ID_TEXT_MAX];
 
-    cli_time_words(schedule->at_s, when);
-    cli_id_short(ASSAY_ID_RECORD, schedule->id.hash, 0, id);
+    web_time_words(schedule->at_s, when);
+    web_id_short(ASSAY_ID_RECORD, schedule->id.hash, 0, id);
     if (schedule->state == STORE_SCHEDULE_SET) {
         cli_putf(term, CLI_PLAIN, "waits for its hour, %s, and a running node",
                  when);
@@ -173,7 +173,7 @@ static void put_reason(struct cli_term *term, const struct entry *entry)
     const size_t lacking = entry->approvals.lacking;
     char id[ASSAY_ID_TEXT_MAX];
 
-    cli_item_id(&entry->item, 0, id);
+    web_item_id(&entry->item, 0, id);
     if (entry->schedule.state != STORE_SCHEDULE_OVER) {
         put_schedule(term, &entry->schedule);
     } else if (lacking > 0) {
@@ -196,9 +196,9 @@ static void put_reason(struct cli_term *term, const struct entry *entry)
 static void put_text(struct cli_page *page, const struct entry *entry)
 {
     struct cli_term *term = &page->term;
-    char since[CLI_TIME_MAX];
+    char since[WEB_TIME_MAX];
 
-    cli_time_words(entry->item.row->record.payload.time_s, since);
+    web_time_words(entry->item.row->record.payload.time_s, since);
     cli_record_subject(term, page->view, &entry->item);
     cli_node_begin(term, true);
     cli_putf(term, CLI_PLAIN, "since %s", since);

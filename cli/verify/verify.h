@@ -8,9 +8,9 @@
 #define ASSAY_CLI_VERIFY_VERIFY_H
 
 #include "../context.h"
-#include "../render/json.h"
 #include "../terminal/term.h"
 #include "store/transfer/transfer.h"
+#include "web/json/doc.h"
 
 /* Faults that are told one by one as JSON; all are counted. */
 #define CLI_VERIFY_FAULTS_MAX 1000
@@ -29,15 +29,15 @@ void cli_verify_mark(struct cli_term *term, enum cli_step step);
 void cli_verify_count(struct cli_term *term, enum cli_step step, uint64_t count,
                       const char *one, const char *many);
 
-/* Adds an id; chars as cli_id_short takes them. */
+/* Adds an id; chars as web_id_short takes them. */
 void cli_verify_id(struct cli_term *term, enum assay_id_type type,
                    const uint8_t *bytes, size_t chars);
 
 /* Of a file: adds a fault; puts what it is ("proof", "record", "ledger") and
  * what became of its records. */
-void cli_verify_add_fault(struct cli_doc *doc, json_t *faults, uint64_t offset,
+void cli_verify_add_fault(struct web_doc *doc, json_t *faults, uint64_t offset,
                           const struct assay_id *id, const char *sentence);
-void cli_verify_put_report(struct cli_doc *doc, json_t *document,
+void cli_verify_put_report(struct web_doc *doc, json_t *document,
                            const char *kind,
                            const struct store_import_report *report);
 

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../interrupt.h"
 #include "../render/chain_words.h"
+#include "../render/json.h"
 #include "../render/record_text.h"
-#include "../render/render_json.h"
 #include "../report.h"
-#include "../terminal/words.h"
 #include "bodiless.h"
 #include "scratch.h"
 #include "store/chain/chain.h"
@@ -12,6 +11,8 @@
 #include "store/transfer/transfer.h"
 #include "verify.h"
 #include "verify_proof.h"
+#include "web/json/chain.h"
+#include "web/words.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -29,22 +30,22 @@
 struct output {
     struct cli_watch watch;
     struct cli_term term;
-    struct cli_doc doc;
+    struct web_doc doc;
     json_t *document; /* NULL: for people. */
     json_t *faults;   /* Lent by the document, as claims is. */
     json_t *claims;
 };
 
-void cli_verify_add_fault(struct cli_doc *doc, json_t *faults, uint64_t offset,
+void cli_verify_add_fault(struct web_doc *doc, json_t *faults, uint64_t offset,
                           const struct assay_id *id, const char *sentence)
 {
-    json_t *fault = cli_doc_object(doc);
+    json_t *fault = web_doc_object(doc);
 
-    cli_doc_put_id(doc, fault, "id", ASSAY_ID_RECORD,
+    web_doc_put_id(doc, fault, "id", ASSAY_ID_RECORD,
                    id == NULL ? NULL : id->hash);
-    cli_doc_put_number(doc, fault, "offset", offset);
-    cli_doc_put_word(doc, fault, "sentence", sentence);
-    cli_doc_add(doc, faults, fault);
+    web_doc_put_number(doc, fault, "offset", offset);
+    web_doc_put_word(doc, fault, "sentence", sentence);
+    web_doc_add(doc, faults, fault);
 }
 
 static bool go_on(void *context, const struct store_import_report *so_far)
@@ -111,22 +112,22 @@ static void write_report(struct cli_term *term,
     }
 }
 
-void cli_verify_put_report(struct cli_doc *doc, json_t *document,
+void cli_verify_put_report(struct web_doc *doc, json_t *document,
                            const char *kind,
                            const struct store_import_report *report)
 {
-    cli_doc_put_word(doc, document, "kind", kind);
-    cli_doc_put_bool(doc, document, "is_good", is_good(report));
-    cli_doc_put_number(doc, document, "records", report->records);
-    cli_doc_put_number(doc, document, "verified", report->added);
-    cli_doc_put_number(doc, document, "refused", report->refused);
-    cli_doc_put_number(doc, document, "early", report->early);
-    cli_doc_put_number(doc, document, "captures", report->captures);
-    cli_doc_put_bool(doc, document, "is_cut", report->is_cut);
+    web_doc_put_word(doc, document, "kind", kind);
+    web_doc_put_bool(doc, document, "is_good", is_good(report));
+    web_doc_put_number(doc, document, "records", report->records);
+    web_doc_put_number(doc, document, "verified", report->added);
+    web_doc_put_number(doc, document, "refused", report->refused);
+    web_doc_put_number(doc, document, "early", report->early);
+    web_doc_put_number(doc, document, "captures", report->captures);
+    web_doc_put_bool(doc, document, "is_cut", report->is_cut);
     if (report->is_cut) {
-        cli_doc_put_number(doc, document, "cut_offset", report->cut_offset);
+        web_doc_put_number(doc, document, "cut_offset", report->cut_offset);
     } else {
-        cli_doc_put_null(doc, document, "cut_offset");
+        web_doc_put_null(doc, document, "cut_offset");
     }
 }
 
@@ -177,14 +178,14 @@ static void write_standing(struct cli_term *term,
 
 static void add_standing(struct output *output, const struct store_chain *chain)
 {
-    struct cli_doc *doc = &output->doc;
-    json_t *object = cli_doc_object(doc);
-    json_t *verdicts = cli_doc_list(doc);
+    struct web_doc *doc = &output->doc;
+    json_t *object = web_doc_object(doc);
+    json_t *verdicts = web_doc_list(doc);
 
-    cli_doc_put_id(doc, object, "id", ASSAY_ID_CLAIM, chain->item.id.hash);
-    cli_doc_put_text(doc, object, "text", chain->claim.text);
-    cli_doc_put(doc, object, "standing",
-                cli_render_json_standing(doc, &chain->standing));
+    web_doc_put_id(doc, object, "id", ASSAY_ID_CLAIM, chain->item.id.hash);
+    web_doc_put_text(doc, object, "text", chain->claim.text);
+    web_doc_put(doc, object, "standing",
+                web_standing_json(doc, &chain->standing));
     for (size_t i = 0; i < chain->verdict_count; i++) {
         const struct store_chain_verdict *verdict = &chain->verdicts[i];
         json_t *entry;
@@ -192,20 +193,20 @@ static void add_standing(struct output *output, const struct store_chain *chain)
         if (!verdict->is_current) {
             continue;
         }
-        entry = cli_doc_object(doc);
-        cli_doc_put_id(doc, entry, "id", ASSAY_ID_VERDICT,
+        entry = web_doc_object(doc);
+        web_doc_put_id(doc, entry, "id", ASSAY_ID_VERDICT,
                        verdict->item.id.hash);
-        cli_doc_put_word(doc, entry, "rating",
+        web_doc_put_word(doc, entry, "rating",
                          assay_rating_name(verdict->verdict.rating));
-        cli_doc_put_id(doc, entry, "team", ASSAY_ID_TEAM,
+        web_doc_put_id(doc, entry, "team", ASSAY_ID_TEAM,
                        verdict->item.validity.authority->team.hash);
-        cli_doc_put_text(doc, entry, "team_name", verdict->item.team_name);
-        cli_doc_put_bool(doc, entry, "is_under_review",
+        web_doc_put_text(doc, entry, "team_name", verdict->item.team_name);
+        web_doc_put_bool(doc, entry, "is_under_review",
                          verdict->item.review.is_open);
-        cli_doc_add(doc, verdicts, entry);
+        web_doc_add(doc, verdicts, entry);
     }
-    cli_doc_put(doc, object, "verdicts", verdicts);
-    cli_doc_add(doc, output->claims, object);
+    web_doc_put(doc, object, "verdicts", verdicts);
+    web_doc_add(doc, output->claims, object);
 }
 
 static enum assay_err tell_claim(struct output *output,
@@ -231,7 +232,7 @@ static void put_proved(struct output *output, enum assay_id_type type,
                        const struct assay_id *proved)
 {
     if (output->document != NULL) {
-        cli_doc_put_id(&output->doc, output->document, "proof_of", type,
+        web_doc_put_id(&output->doc, output->document, "proof_of", type,
                        proved == NULL ? NULL : proved->hash);
     }
 }
@@ -396,7 +397,7 @@ static enum assay_err put_answer(struct output *output,
                           report->is_proof ? "record" : "ledger", report);
     cli_bodiless_put(&output->doc, output->document, &bodiless);
     err = tell_standings(output, ledger, report, &has_more);
-    cli_doc_put_bool(&output->doc, output->document, "has_more_claims",
+    web_doc_put_bool(&output->doc, output->document, "has_more_claims",
                      has_more);
     return err;
 }
@@ -465,15 +466,15 @@ static enum cli_exit read_apart(struct output *output, int fd, const char *path,
 static enum cli_exit verify_as_json(int fd, const char *path, uint64_t now_s)
 {
     struct output output = {.document = NULL};
-    struct cli_doc *doc = &output.doc;
+    struct web_doc *doc = &output.doc;
     enum cli_exit printed;
     enum cli_exit code;
 
-    output.document = cli_doc_begin(doc, "assay-verify-file/1");
-    output.faults = cli_doc_list(doc);
-    output.claims = cli_doc_list(doc);
-    cli_doc_put(doc, output.document, "faults", output.faults);
-    cli_doc_put(doc, output.document, "claims", output.claims);
+    output.document = web_doc_begin(doc, "assay-verify-file/1");
+    output.faults = web_doc_list(doc);
+    output.claims = web_doc_list(doc);
+    web_doc_put(doc, output.document, "faults", output.faults);
+    web_doc_put(doc, output.document, "claims", output.claims);
     code = doc->has_failed ? cli_report_err(path, ASSAY_E_NOMEM, NULL)
                            : read_apart(&output, fd, path, now_s);
     if (code != CLI_DONE && code != CLI_NO) {

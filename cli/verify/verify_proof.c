@@ -7,13 +7,14 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "../render/fields.h"
-#include "../render/render_json.h"
+#include "../render/json.h"
 #include "../report.h"
-#include "../terminal/words.h"
 #include "bodiless.h"
 #include "store/transfer/transfer.h"
 #include "verify.h"
+#include "web/json/chain.h"
+#include "web/json/fields.h"
+#include "web/words.h"
 
 /* ["assay-records", 2 */
 static const char head[] = "\x82\x6d"
@@ -55,9 +56,9 @@ static enum assay_err read_file(int fd, uint8_t **bytes_out, size_t *len_out)
 static void write_counts(struct cli_term *term, const struct assay_proof *proof,
                          const struct cli_bodiless *bodiless)
 {
-    char number[CLI_NUMBER_MAX];
+    char number[WEB_NUMBER_MAX];
 
-    cli_number(assay_proof_record_count(proof), number);
+    web_number(assay_proof_record_count(proof), number);
     cli_put(term, CLI_GOOD, "\u2713 ");
     cli_putf(term, CLI_PLAIN,
              "This is the proof of one claim. All %s records in it are signed "
@@ -73,7 +74,7 @@ static void write_limits(struct cli_term *term, const struct assay_proof *proof)
 {
     char id[ASSAY_ID_TEXT_MAX];
 
-    cli_id_short(ASSAY_ID_CLAIM, assay_proof_claim(proof)->id.hash, 0, id);
+    web_id_short(ASSAY_ID_CLAIM, assay_proof_claim(proof)->id.hash, 0, id);
     cli_gap_line(term);
     cli_put(term, CLI_WARN, "\u25cb ");
     cli_putf(term, CLI_PLAIN,
@@ -104,49 +105,48 @@ static enum cli_exit tell_people(const struct assay_proof *proof)
                            : cli_report_err("the proof", err, NULL);
 }
 
-static json_t *verdict_of(struct cli_doc *doc,
+static json_t *verdict_of(struct web_doc *doc,
                           const struct assay_proof_verdict *verdict)
 {
-    json_t *object = cli_doc_object(doc);
+    json_t *object = web_doc_object(doc);
 
-    cli_doc_put_id(doc, object, "id", ASSAY_ID_VERDICT,
+    web_doc_put_id(doc, object, "id", ASSAY_ID_VERDICT,
                    verdict->finding.id.hash);
-    cli_doc_put_word(doc, object, "rating",
+    web_doc_put_word(doc, object, "rating",
                      assay_rating_name(verdict->finding.rating));
-    cli_doc_put_id(doc, object, "team", ASSAY_ID_TEAM,
+    web_doc_put_id(doc, object, "team", ASSAY_ID_TEAM,
                    verdict->finding.team.hash);
-    cli_doc_put_text(doc, object, "team_name", verdict->item.team_name);
-    cli_doc_put_bool(doc, object, "is_under_review",
+    web_doc_put_text(doc, object, "team_name", verdict->item.team_name);
+    web_doc_put_bool(doc, object, "is_under_review",
                      verdict->item.review.is_open);
     return object;
 }
 
 /* The claim as a file of records gives it, too. */
-static enum assay_err add_claim(struct cli_doc *doc, json_t *claims,
+static enum assay_err add_claim(struct web_doc *doc, json_t *claims,
                                 const struct assay_proof *proof)
 {
     const struct assay_record *record = assay_proof_claim(proof);
     struct assay_proof_verdict *verdicts = NULL;
     struct assay_standing_result standing;
     size_t count = 0;
-    json_t *object = cli_doc_object(doc);
-    json_t *list = cli_doc_list(doc);
+    json_t *object = web_doc_object(doc);
+    json_t *list = web_doc_list(doc);
     enum assay_err err =
         assay_proof_verdicts(proof, &verdicts, &count, &standing);
 
     if (err == ASSAY_OK) {
-        cli_doc_put_id(doc, object, "id", ASSAY_ID_CLAIM, record->id.hash);
-        cli_doc_put_text(doc, object, "text", cli_fields_gist(record));
-        cli_doc_put(doc, object, "standing",
-                    cli_render_json_standing(doc, &standing));
+        web_doc_put_id(doc, object, "id", ASSAY_ID_CLAIM, record->id.hash);
+        web_doc_put_text(doc, object, "text", web_fields_gist(record));
+        web_doc_put(doc, object, "standing", web_standing_json(doc, &standing));
     }
     for (size_t i = 0; i < count; i++) {
         if (verdicts[i].finding.is_current) {
-            cli_doc_add(doc, list, verdict_of(doc, &verdicts[i]));
+            web_doc_add(doc, list, verdict_of(doc, &verdicts[i]));
         }
     }
-    cli_doc_put(doc, object, "verdicts", list);
-    cli_doc_add(doc, claims, object);
+    web_doc_put(doc, object, "verdicts", list);
+    web_doc_add(doc, claims, object);
     free(verdicts);
     return err;
 }
@@ -156,10 +156,10 @@ static enum cli_exit print_json(const struct assay_proof *proof,
                                 const struct assay_fault *fault,
                                 enum assay_err why)
 {
-    struct cli_doc doc = {false};
-    json_t *document = cli_doc_begin(&doc, "assay-verify-file/1");
-    json_t *faults = cli_doc_list(&doc);
-    json_t *claims = cli_doc_list(&doc);
+    struct web_doc doc = {false};
+    json_t *document = web_doc_begin(&doc, "assay-verify-file/1");
+    json_t *faults = web_doc_list(&doc);
+    json_t *claims = web_doc_list(&doc);
     struct store_import_report report = {
         .refused = proof == NULL ? 1 : 0,
         .is_cut = why == ASSAY_E_TRUNCATED,
@@ -168,8 +168,8 @@ static enum cli_exit print_json(const struct assay_proof *proof,
     struct cli_bodiless bodiless = {0, 0};
     enum assay_err err = ASSAY_OK;
 
-    cli_doc_put(&doc, document, "faults", faults);
-    cli_doc_put(&doc, document, "claims", claims);
+    web_doc_put(&doc, document, "faults", faults);
+    web_doc_put(&doc, document, "claims", claims);
     if (proof == NULL) {
         cli_verify_add_fault(&doc, faults, fault->offset, NULL, fault->rule);
     } else {
@@ -186,9 +186,9 @@ static enum cli_exit print_json(const struct assay_proof *proof,
     }
     cli_verify_put_report(&doc, document, "proof", &report);
     cli_bodiless_put(&doc, document, &bodiless);
-    cli_doc_put_id(&doc, document, "proof_of", ASSAY_ID_CLAIM,
+    web_doc_put_id(&doc, document, "proof_of", ASSAY_ID_CLAIM,
                    proof == NULL ? NULL : assay_proof_claim(proof)->id.hash);
-    cli_doc_put_bool(&doc, document, "has_more_claims", false);
+    web_doc_put_bool(&doc, document, "has_more_claims", false);
     return cli_doc_print(&doc, document);
 }
 

@@ -3,9 +3,9 @@
 
 #include "../interrupt.h"
 #include "../report.h"
-#include "../terminal/words.h"
 #include "libcurl.h"
 #include "reach.h"
+#include "web/words.h"
 
 #include "protocol/check.h"
 #include "protocol/text.h"
@@ -209,9 +209,9 @@ static CURLcode perform(const struct client *client, struct transfer *transfer,
 
 static enum cli_exit refuse_size(const char *url)
 {
-    char size[CLI_SIZE_MAX];
+    char size[WEB_SIZE_MAX];
 
-    cli_size(CLI_FETCH_SIZE_MAX, size);
+    web_size(CLI_FETCH_SIZE_MAX, size);
     cli_report("%s is too large: a page can have at most %s.", url, size);
     return CLI_REFUSED;
 }

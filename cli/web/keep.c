@@ -4,10 +4,10 @@
 #include "../archive/unpack.h"
 #include "../archive/warc_write.h"
 #include "../report.h"
-#include "../terminal/words.h"
 #include "../write/draft.h"
 #include "../write/media_type.h"
 #include "fetch.h"
+#include "web/words.h"
 
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
@@ -231,11 +231,11 @@ static void tell_part(const struct keeping *keeping, enum part part,
                       const char *what)
 {
     char id[ASSAY_ID_TEXT_MAX];
-    char size[CLI_SIZE_MAX];
+    char size[WEB_SIZE_MAX];
 
     if (keeping->has[part] && !keeping->page->is_one_of_many) {
-        cli_id_short(ASSAY_ID_CAPTURE, keeping->ids[part].hash, 0, id);
-        cli_size(keeping->captures[part].size, size);
+        web_id_short(ASSAY_ID_CAPTURE, keeping->ids[part].hash, 0, id);
+        web_size(keeping->captures[part].size, size);
         cli_note("Saved %s: %s, %s.", what, size, id);
     }
 }
@@ -245,7 +245,7 @@ static enum cli_exit tell(const struct keeping *keeping)
 {
     const struct assay_capture *document = &keeping->captures[PART_DOCUMENT];
     char id[ASSAY_ID_TEXT_MAX];
-    char size[CLI_SIZE_MAX];
+    char size[WEB_SIZE_MAX];
 
     for (size_t index = 0; index + 1 < keeping->page->answer_count; index++) {
         const struct cli_exchange *answer = &keeping->page->answers[index];
@@ -253,7 +253,7 @@ static enum cli_exit tell(const struct keeping *keeping)
         cli_note("%s redirects (%u).", (const char *)answer->url.data,
                  cli_http_status(assay_buffer_bytes(&answer->head)));
     }
-    cli_size(document->size, size);
+    web_size(document->size, size);
     cli_note("Saved %s: %s, %.*s.", (const char *)document->url.data, size,
              (int)document->media_type.len,
              (const char *)document->media_type.data);

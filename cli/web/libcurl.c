@@ -7,7 +7,7 @@
 
 bool cli_curl_load(struct cli_curl *lib_out)
 {
-    static const char *const names[] = {CLI_CURL_MAP(CLI_LIBRARY_NAME) NULL};
+    static const char *const names[] = {CLI_CURL_MAP(STORE_LIBRARY_NAME) NULL};
 
     if (!cli_library_load("libcurl.so.4", names, lib_out)) {
         return false;

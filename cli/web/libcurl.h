@@ -30,7 +30,7 @@
     X(curl_url_set)
 
 struct cli_curl {
-    CLI_CURL_MAP(CLI_LIBRARY_MEMBER)
+    CLI_CURL_MAP(STORE_LIBRARY_MEMBER)
 };
 
 /* Loads and starts libcurl. Reports why it returns false. */

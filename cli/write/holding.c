@@ -3,11 +3,11 @@
 
 #include "../report.h"
 #include "../terminal/term.h"
-#include "../terminal/words.h"
 #include "protocol/rules/holding.h"
 #include "store/desk/stage.h"
 #include "store/files.h"
 #include "team_profile.h"
+#include "web/words.h"
 
 #include <fcntl.h>
 
@@ -192,10 +192,10 @@ void cli_holding_tell(const struct cli_context *context)
 {
     const struct cli_publishing *publishing = &context->publishing;
     const size_t count = publishing->released_count;
-    char when[CLI_TIME_MAX];
+    char when[WEB_TIME_MAX];
 
     if (publishing->at_s != 0) {
-        cli_time_words(publishing->at_s, when);
+        web_time_words(publishing->at_s, when);
         cli_note("%zu record%s will be published at %s, by any node of your "
                  "desk that runs then. Until then only your desk can read %s. "
                  "See: assay list waiting",

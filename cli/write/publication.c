@@ -2,7 +2,6 @@
 #include "publication.h"
 
 #include "../report.h"
-#include "../terminal/words.h"
 #include "holding.h"
 #include "input.h"
 #include "protocol/kinds/plan.h"
@@ -11,6 +10,7 @@
 #include "store/desk/schedule.h"
 #include "store/desk/stage.h"
 #include "store/transfer/bundle.h"
+#include "web/words.h"
 
 #include <sodium.h>
 
@@ -30,7 +30,7 @@ static enum cli_exit refuse(const struct store_row *row, const char *why)
 {
     char id[ASSAY_ID_TEXT_MAX];
 
-    cli_id_short(assay_id_type_of_kind(row->record.payload.kind),
+    web_id_short(assay_id_type_of_kind(row->record.payload.kind),
                  row->record.id.hash, 0, id);
     cli_report("%s %s", id, why);
     return CLI_REFUSED;
@@ -61,15 +61,15 @@ static enum cli_exit check_unscheduled(struct store_view *view,
                                        const struct assay_authority *author)
 {
     struct store_schedule schedule;
-    char when[CLI_TIME_MAX];
+    char when[WEB_TIME_MAX];
     char id[ASSAY_ID_TEXT_MAX];
     enum assay_err err = store_schedule_find(view, check, author, &schedule);
 
     if (err != ASSAY_OK) {
         return exit_of(err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err);
     }
-    cli_time_words(schedule.at_s, when);
-    cli_id_short(ASSAY_ID_RECORD, schedule.id.hash, 0, id);
+    web_time_words(schedule.at_s, when);
+    web_id_short(ASSAY_ID_RECORD, schedule.id.hash, 0, id);
     cli_report(
         "this check was scheduled for %s. Cancel that first: assay retract %s",
         when, id);
@@ -331,7 +331,7 @@ enum cli_exit cli_publication_options(struct cli_context *context,
                                       const struct cli_args *args)
 {
     const char *at = cli_args_value(args, "at");
-    char now[CLI_TIME_MAX];
+    char now[WEB_TIME_MAX];
 
     if (at == NULL) {
         return CLI_DONE;
@@ -339,7 +339,7 @@ enum cli_exit cli_publication_options(struct cli_context *context,
     context->publishing.is_asked = true;
     enum cli_exit code = cli_input_time(at, &context->publishing.at_s);
     if (code == CLI_DONE && context->publishing.at_s <= context->now_s) {
-        cli_time_words(context->now_s, now);
+        web_time_words(context->now_s, now);
         cli_report("--at %s is in the past; it is %s now. Give a later time, "
                    "or leave out --at.",
                    at, now);

@@ -2,9 +2,9 @@
 #include "statement.h"
 
 #include "../report.h"
-#include "../terminal/words.h"
 #include "editor.h"
 #include "input.h"
+#include "web/words.h"
 
 #include "protocol/kinds/team.h"
 #include "protocol/rules/holding.h"
@@ -28,7 +28,7 @@ static enum cli_exit tell_state(struct store_view *view,
     if (err != ASSAY_OK) {
         return cli_report_err("reading the record", err, NULL);
     }
-    cli_item_id(&item, 0, text);
+    web_item_id(&item, 0, text);
     if (item.is_retracted) {
         cli_note("%s was withdrawn. See: assay show %s", text, text);
     } else if (item.body == STORE_BODY_ERASED) {
@@ -127,7 +127,7 @@ static enum cli_exit check_new(const struct cli_statement *statement,
     if (err != ASSAY_OK) {
         return cli_report_err("reading earlier records", err, NULL);
     }
-    cli_id_short(ASSAY_ID_RECORD, id.hash, 0, text);
+    web_id_short(ASSAY_ID_RECORD, id.hash, 0, text);
     cli_report("%s says this already. Nothing was saved.", text);
     return CLI_NO;
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "cli/render/render_json.h"
+#include "web/json/chain.h"
 
 #include "sample_chain.h"
 #include "testing.h"
@@ -9,7 +9,7 @@
 
 static json_t *parse(const struct store_chain *chain)
 {
-    char *text = sample_text(cli_render_json, chain);
+    char *text = sample_text(web_chain_write, chain);
     json_t *document = json_loads(text, JSON_REJECT_DUPLICATES, NULL);
 
     assert_non_null(document);
@@ -139,7 +139,7 @@ static void hostile_text_is_escaped_and_kept(void **state)
     static const char hostile[] = "\xe2\x80\xae"
                                   "olleh \"quoted\" \\ \xe7\xa8\x80\ttab\n";
     struct sample *sample = sample_new_claim(assay_bytes_of(hostile));
-    char *text = sample_text(cli_render_json, &sample->chain);
+    char *text = sample_text(web_chain_write, &sample->chain);
     json_t *document = parse(&sample->chain);
     (void)state;
 

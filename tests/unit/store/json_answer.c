@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "json_answer.h"
 
-#include "cli/render/record_json.h"
-#include "cli/render/render_json.h"
 #include "testing.h"
+#include "web/json/chain.h"
+#include "web/json/record.h"
 
 static const char *id_at(const json_t *list, size_t index)
 {
@@ -55,7 +55,7 @@ static json_t *chain_of(struct store_view *view, const struct assay_id *id)
     assert_non_null(file);
     assert_int_equal(store_chain_walk(view, NULL, id, &options, &chain),
                      ASSAY_OK);
-    assert_int_equal(cli_render_json(chain, file), ASSAY_OK);
+    assert_int_equal(web_chain_write(chain, file), ASSAY_OK);
     rewind(file);
     json_t *document = json_loadf(file, 0, NULL);
     assert_non_null(document);
@@ -66,14 +66,14 @@ static json_t *chain_of(struct store_view *view, const struct assay_id *id)
 
 char *json_answer(struct store_view *view, const struct assay_id *id)
 {
-    struct cli_doc doc = {false};
+    struct web_doc doc = {false};
     struct store_row row;
     struct store_item item;
     json_t *answer = json_object();
 
     if (store_view_by_id(view, id, &row) == ASSAY_OK) {
         assert_int_equal(store_item_fill(view, &row, false, &item), ASSAY_OK);
-        cli_record_put_whole(&doc, answer, view, &item);
+        web_record_put_whole(&doc, answer, view, &item);
         if (row.record.payload.kind == ASSAY_KIND_CLAIM) {
             json_object_set_new(answer, "chain", chain_of(view, id));
         }

@@ -1,26 +1,26 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * record_json.h - one record as JSON, the same wherever it stands; docs/json.md
+ * record.h - one record as JSON, the same wherever it stands; docs/json.md
  * defines the shape.
  */
-#ifndef ASSAY_CLI_RENDER_RECORD_JSON_H
-#define ASSAY_CLI_RENDER_RECORD_JSON_H
+#ifndef ASSAY_WEB_JSON_RECORD_H
+#define ASSAY_WEB_JSON_RECORD_H
 
-#include "json.h"
+#include "doc.h"
 #include "store/chain/chain.h"
 
 /* A record in brief: what it is, who signed it, and what was found out about
  * it. Its id alone where it is not held. */
-json_t *cli_record_brief(struct cli_doc *doc, const struct store_item *item);
+json_t *web_record_brief(struct web_doc *doc, const struct store_item *item);
 
 /* Puts the members of a whole, held record into object: those of the brief
  * one, what it builds on, and what it says. */
-void cli_record_put_whole(struct cli_doc *doc, json_t *object,
+void web_record_put_whole(struct web_doc *doc, json_t *object,
                           struct store_view *view,
                           const struct store_item *item);
 
 /* Puts the id of a record with the prefix that it has, where it is held. */
-void cli_record_put_id(struct cli_doc *doc, json_t *object, const char *key,
+void web_record_put_id(struct web_doc *doc, json_t *object, const char *key,
                        struct store_view *view, const struct assay_id *id);
 
 #endif

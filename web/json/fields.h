@@ -3,31 +3,31 @@
  * fields.h - what a record's body and grant say, as one flat list, so that
  * each kind is read in one place however it is then shown.
  */
-#ifndef ASSAY_CLI_RENDER_FIELDS_H
-#define ASSAY_CLI_RENDER_FIELDS_H
+#ifndef ASSAY_WEB_JSON_FIELDS_H
+#define ASSAY_WEB_JSON_FIELDS_H
 
 #include "protocol/kinds/body.h"
 #include "store/view.h"
 
 /* A claim with as many topics and places as it may have, and the rest. */
-#define CLI_FIELDS_MAX 1024
+#define WEB_FIELDS_MAX 1024
 
-enum cli_field_type {
-    CLI_FIELD_TEXT, /* Of the record: never shown as it is. */
-    CLI_FIELD_WORD, /* Of our own. */
-    CLI_FIELD_NUMBER,
-    CLI_FIELD_TIME, /* Unix seconds, in number. */
-    CLI_FIELD_HASH, /* 32 bytes, shown in hexadecimal digits. */
-    CLI_FIELD_ID,   /* 32 bytes, shown with the prefix of id_type. */
-    CLI_FIELD_LIST, /* A list begins, called name; its entries follow. */
-    CLI_FIELD_IDS   /* The same, and its entries are ids. */
+enum web_field_type {
+    WEB_FIELD_TEXT, /* Of the record: never shown as it is. */
+    WEB_FIELD_WORD, /* Of our own. */
+    WEB_FIELD_NUMBER,
+    WEB_FIELD_TIME, /* Unix seconds, in number. */
+    WEB_FIELD_HASH, /* 32 bytes, shown in hexadecimal digits. */
+    WEB_FIELD_ID,   /* 32 bytes, shown with the prefix of id_type. */
+    WEB_FIELD_LIST, /* A list begins, called name; its entries follow. */
+    WEB_FIELD_IDS   /* The same, and its entries are ids. */
 };
 
-struct cli_field {
+struct web_field {
     const char *list; /* The list that it is in; NULL for none. */
     size_t index;     /* Which entry of the list. */
     const char *name; /* NULL where the entry is this one value. */
-    enum cli_field_type type;
+    enum web_field_type type;
     bool is_absent; /* Its kind has it, this record does not. */
     struct assay_bytes text;
     const char *word;
@@ -36,8 +36,8 @@ struct cli_field {
     uint8_t bytes[ASSAY_ID_SIZE];
 };
 
-struct cli_fields {
-    struct cli_field items[CLI_FIELDS_MAX];
+struct web_fields {
+    struct web_field items[WEB_FIELDS_MAX];
     size_t count;
 };
 
@@ -49,16 +49,16 @@ struct cli_fields {
  * *fields_out is unspecified then.
  */
 ASSAY_MUST_CHECK
-enum assay_err cli_fields_of_body(const struct assay_record *record,
-                                  struct cli_fields *fields_out);
+enum assay_err web_fields_of_body(const struct assay_record *record,
+                                  struct web_fields *fields_out);
 
 /* The same for the grant; no fields where the kind has none. */
 ASSAY_MUST_CHECK
-enum assay_err cli_fields_of_grant(const struct assay_record *record,
-                                   struct cli_fields *fields_out);
+enum assay_err web_fields_of_grant(const struct assay_record *record,
+                                   struct web_fields *fields_out);
 
 /* What a record says in one line (a claim's text, a verdict's rationale, a
  * name): for lists. None where its body is not held or says nothing. */
-struct assay_bytes cli_fields_gist(const struct assay_record *record);
+struct assay_bytes web_fields_gist(const struct assay_record *record);
 
 #endif

@@ -14,24 +14,24 @@
 
 /* Where the next field goes: in a list, or beside the others. */
 struct place_in {
-    struct cli_fields *fields;
+    struct web_fields *fields;
     const char *list;
     size_t index;
 };
 
-static struct cli_field *add(const struct place_in *in, const char *name,
-                             enum cli_field_type type)
+static struct web_field *add(const struct place_in *in, const char *name,
+                             enum web_field_type type)
 {
-    struct cli_field *field;
+    struct web_field *field;
 
-    ASSAY_CHECK(in->fields->count < CLI_FIELDS_MAX);
+    ASSAY_CHECK(in->fields->count < WEB_FIELDS_MAX);
     field = &in->fields->items[in->fields->count++];
-    *field = (struct cli_field){
+    *field = (struct web_field){
         .list = in->list, .index = in->index, .name = name, .type = type};
     return field;
 }
 
-static struct cli_field *last_added(const struct place_in *in)
+static struct web_field *last_added(const struct place_in *in)
 {
     return &in->fields->items[in->fields->count - 1];
 }
@@ -39,7 +39,7 @@ static struct cli_field *last_added(const struct place_in *in)
 static void add_text(const struct place_in *in, const char *name,
                      struct assay_bytes text)
 {
-    struct cli_field *field = add(in, name, CLI_FIELD_TEXT);
+    struct web_field *field = add(in, name, WEB_FIELD_TEXT);
 
     field->text = text;
     field->is_absent = text.data == NULL;
@@ -48,49 +48,49 @@ static void add_text(const struct place_in *in, const char *name,
 static void add_word(const struct place_in *in, const char *name,
                      const char *word)
 {
-    add(in, name, CLI_FIELD_WORD)->word = word;
+    add(in, name, WEB_FIELD_WORD)->word = word;
 }
 
 static void add_number(const struct place_in *in, const char *name,
                        uint64_t number)
 {
-    add(in, name, CLI_FIELD_NUMBER)->number = number;
+    add(in, name, WEB_FIELD_NUMBER)->number = number;
 }
 
 static void add_hash(const struct place_in *in, const char *name,
                      const uint8_t hash[ASSAY_HASH_SIZE])
 {
-    memcpy(add(in, name, CLI_FIELD_HASH)->bytes, hash, ASSAY_HASH_SIZE);
+    memcpy(add(in, name, WEB_FIELD_HASH)->bytes, hash, ASSAY_HASH_SIZE);
 }
 
 static void add_id(const struct place_in *in, const char *name,
                    enum assay_id_type type, const uint8_t bytes[ASSAY_ID_SIZE])
 {
-    struct cli_field *field = add(in, name, CLI_FIELD_ID);
+    struct web_field *field = add(in, name, WEB_FIELD_ID);
 
     field->id_type = type;
     memcpy(field->bytes, bytes, ASSAY_ID_SIZE);
 }
 
-static void add_list(struct cli_fields *fields, const char *list,
-                     enum cli_field_type type)
+static void add_list(struct web_fields *fields, const char *list,
+                     enum web_field_type type)
 {
     (void)add(&(struct place_in){fields, NULL, 0}, list, type);
 }
 
-static void add_texts(struct cli_fields *fields, const char *list,
+static void add_texts(struct web_fields *fields, const char *list,
                       const struct assay_text_list *texts)
 {
-    add_list(fields, list, CLI_FIELD_LIST);
+    add_list(fields, list, WEB_FIELD_LIST);
     for (size_t i = 0; i < texts->count; i++) {
         add_text(&(struct place_in){fields, list, i}, NULL, texts->items[i]);
     }
 }
 
-static void add_ids(struct cli_fields *fields, const char *list,
+static void add_ids(struct web_fields *fields, const char *list,
                     const struct assay_id *ids, size_t count)
 {
-    add_list(fields, list, CLI_FIELD_IDS);
+    add_list(fields, list, WEB_FIELD_IDS);
     for (size_t i = 0; i < count; i++) {
         add_id(&(struct place_in){fields, list, i}, NULL, ASSAY_ID_RECORD,
                ids[i].hash);
@@ -124,7 +124,7 @@ static void add_place(const struct place_in *in,
 }
 
 static enum assay_err read_claim(const struct assay_record *record,
-                                 struct cli_fields *fields)
+                                 struct web_fields *fields)
 {
     const struct place_in in = {fields, NULL, 0};
     struct assay_claim claim;
@@ -138,7 +138,7 @@ static enum assay_err read_claim(const struct assay_record *record,
     add_text(&in, "speaker", claim.speaker);
     add_text(&in, "said", claim.said);
     add_texts(fields, "topics", &claim.topics);
-    add_list(fields, "places", CLI_FIELD_LIST);
+    add_list(fields, "places", WEB_FIELD_LIST);
     for (size_t i = 0; i < claim.place_count; i++) {
         add_place(&(struct place_in){fields, "places", i}, &claim.places[i]);
     }
@@ -156,7 +156,7 @@ static void add_check(const struct place_in *in,
 }
 
 static enum assay_err read_source(const struct assay_record *record,
-                                  struct cli_fields *fields)
+                                  struct web_fields *fields)
 {
     const struct place_in in = {fields, NULL, 0};
     struct assay_source source;
@@ -173,7 +173,7 @@ static enum assay_err read_source(const struct assay_record *record,
 }
 
 static enum assay_err read_verdict(const struct assay_record *record,
-                                   struct cli_fields *fields)
+                                   struct web_fields *fields)
 {
     const struct place_in in = {fields, NULL, 0};
     struct assay_verdict verdict;
@@ -195,7 +195,7 @@ static enum assay_err read_verdict(const struct assay_record *record,
 }
 
 static enum assay_err read_capture(const struct assay_record *record,
-                                   struct cli_fields *fields)
+                                   struct web_fields *fields)
 {
     const struct place_in in = {fields, NULL, 0};
     struct assay_capture capture;
@@ -211,14 +211,14 @@ static enum assay_err read_capture(const struct assay_record *record,
     add_text(&in, "media_type", capture.media_type);
     add_number(&in, "size", capture.size);
     add_hash(&in, "sha256", capture.sha256);
-    add(&in, "captured_at", CLI_FIELD_TIME)->number = capture.captured_at_s;
+    add(&in, "captured_at", WEB_FIELD_TIME)->number = capture.captured_at_s;
     last_added(&in)->is_absent = !capture.has_captured_at;
     add_text(&in, "tool", capture.tool);
     return ASSAY_OK;
 }
 
 static enum assay_err read_profile(const struct assay_record *record,
-                                   struct cli_fields *fields)
+                                   struct web_fields *fields)
 {
     const struct place_in in = {fields, NULL, 0};
     struct assay_profile profile;
@@ -234,7 +234,7 @@ static enum assay_err read_profile(const struct assay_record *record,
     add_number(&in, "signoffs", profile.signoffs);
     last_added(&in)->is_absent = !profile.has_signoffs;
     add_texts(fields, "langs", &profile.langs);
-    add_list(fields, "words", CLI_FIELD_LIST);
+    add_list(fields, "words", WEB_FIELD_LIST);
     for (size_t i = 1; i <= ASSAY_RATING_COUNT; i++) {
         const struct place_in word = {fields, "words", count};
 
@@ -248,7 +248,7 @@ static enum assay_err read_profile(const struct assay_record *record,
 }
 
 static enum assay_err read_note(const struct assay_record *record,
-                                const char *name, struct cli_fields *fields)
+                                const char *name, struct web_fields *fields)
 {
     const struct place_in in = {fields, NULL, 0};
     struct assay_note note;
@@ -267,8 +267,8 @@ static enum assay_err read_note(const struct assay_record *record,
     return err;
 }
 
-enum assay_err cli_fields_of_body(const struct assay_record *record,
-                                  struct cli_fields *fields_out)
+enum assay_err web_fields_of_body(const struct assay_record *record,
+                                  struct web_fields *fields_out)
 {
     const struct assay_kind_row *row = assay_kind_row(record->payload.kind);
     enum assay_err err = assay_body_check(record, NULL);
@@ -295,7 +295,7 @@ enum assay_err cli_fields_of_body(const struct assay_record *record,
 }
 
 static void add_grant(uint64_t kind, const struct assay_grant *grant,
-                      struct cli_fields *fields)
+                      struct web_fields *fields)
 {
     const struct place_in in = {fields, NULL, 0};
 
@@ -313,8 +313,8 @@ static void add_grant(uint64_t kind, const struct assay_grant *grant,
     add_ids(fields, "last", grant->last, grant->last_count);
 }
 
-enum assay_err cli_fields_of_grant(const struct assay_record *record,
-                                   struct cli_fields *fields_out)
+enum assay_err web_fields_of_grant(const struct assay_record *record,
+                                   struct web_fields *fields_out)
 {
     const uint64_t kind = record->payload.kind;
     struct assay_grant grant;
@@ -336,13 +336,13 @@ static const char *const gists[] = {"text",       "rationale", "title",
                                     "name",       "reason",    "quote",
                                     "text_quote", "note",      "url"};
 
-static struct assay_bytes find_gist(const struct cli_fields *fields)
+static struct assay_bytes find_gist(const struct web_fields *fields)
 {
     for (size_t i = 0; i < sizeof(gists) / sizeof(gists[0]); i++) {
         for (size_t j = 0; j < fields->count; j++) {
-            const struct cli_field *field = &fields->items[j];
+            const struct web_field *field = &fields->items[j];
 
-            if (field->list == NULL && field->type == CLI_FIELD_TEXT &&
+            if (field->list == NULL && field->type == WEB_FIELD_TEXT &&
                 !field->is_absent && strcmp(field->name, gists[i]) == 0) {
                 return field->text;
             }
@@ -351,16 +351,16 @@ static struct assay_bytes find_gist(const struct cli_fields *fields)
     return ASSAY_BYTES_NONE;
 }
 
-struct assay_bytes cli_fields_gist(const struct assay_record *record)
+struct assay_bytes web_fields_gist(const struct assay_record *record)
 {
     struct assay_bytes gist = ASSAY_BYTES_NONE;
-    struct cli_fields *fields;
+    struct web_fields *fields;
 
     if (record->body.data == NULL) {
         return gist;
     }
     fields = malloc(sizeof(*fields));
-    if (fields != NULL && cli_fields_of_body(record, fields) == ASSAY_OK) {
+    if (fields != NULL && web_fields_of_body(record, fields) == ASSAY_OK) {
         gist = find_gist(fields);
     }
     free(fields);

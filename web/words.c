@@ -13,28 +13,28 @@
 /* The last second of the year 9999. */
 #define LAST_TIME_S UINT64_C(253402300799)
 
-void cli_id_short(enum assay_id_type type, const uint8_t *bytes, size_t chars,
+void web_id_short(enum assay_id_type type, const uint8_t *bytes, size_t chars,
                   char *out)
 {
     size_t end = strlen(assay_id_type_name(type)) + 1;
 
     assay_id_format(type, bytes, out);
     if (chars == 0) {
-        chars = CLI_ID_CHARS;
+        chars = WEB_ID_CHARS;
     }
     if (chars < ID_DATA_CHARS) {
         out[end + chars] = '\0';
     }
 }
 
-void cli_item_id(const struct store_item *item, size_t chars, char *out)
+void web_item_id(const struct store_item *item, size_t chars, char *out)
 {
     enum assay_id_type type = ASSAY_ID_RECORD;
 
     if (item->is_held) {
         type = assay_id_type_of_kind(item->row->record.payload.kind);
     }
-    cli_id_short(type, item->id.hash, chars, out);
+    web_id_short(type, item->id.hash, chars, out);
 }
 
 static bool break_down(uint64_t time_s, struct tm *tm)
@@ -48,27 +48,27 @@ static bool break_down(uint64_t time_s, struct tm *tm)
     return gmtime_r(&time, tm) != NULL;
 }
 
-bool cli_time_rfc3339(uint64_t time_s, char *out)
+bool web_time_rfc3339(uint64_t time_s, char *out)
 {
     struct tm tm;
 
     return break_down(time_s, &tm) &&
-           strftime(out, CLI_TIME_MAX, "%Y-%m-%dT%H:%M:%SZ", &tm) > 0;
+           strftime(out, WEB_TIME_MAX, "%Y-%m-%dT%H:%M:%SZ", &tm) > 0;
 }
 
-void cli_time_words(uint64_t time_s, char *out)
+void web_time_words(uint64_t time_s, char *out)
 {
     struct tm tm;
 
     if (!break_down(time_s, &tm) ||
-        strftime(out, CLI_TIME_MAX, "%Y-%m-%d %H:%M UTC", &tm) == 0) {
-        (void)snprintf(out, CLI_TIME_MAX, "@%" PRIu64, time_s);
+        strftime(out, WEB_TIME_MAX, "%Y-%m-%d %H:%M UTC", &tm) == 0) {
+        (void)snprintf(out, WEB_TIME_MAX, "@%" PRIu64, time_s);
     }
 }
 
-void cli_number(uint64_t number, char *out)
+void web_number(uint64_t number, char *out)
 {
-    char digits[CLI_NUMBER_MAX];
+    char digits[WEB_NUMBER_MAX];
     int len = snprintf(digits, sizeof(digits), "%" PRIu64, number);
     size_t at = 0;
 
@@ -81,20 +81,20 @@ void cli_number(uint64_t number, char *out)
     out[at] = '\0';
 }
 
-void cli_size(uint64_t bytes, char *out)
+void web_size(uint64_t bytes, char *out)
 {
-    char number[CLI_NUMBER_MAX];
+    char number[WEB_NUMBER_MAX];
     uint64_t tenths = bytes / 100000; /* Of a megabyte. */
 
     if (bytes < 10000) {
-        cli_number(bytes, number);
-        (void)snprintf(out, CLI_SIZE_MAX, "%s byte%s", number,
+        web_number(bytes, number);
+        (void)snprintf(out, WEB_SIZE_MAX, "%s byte%s", number,
                        bytes == 1 ? "" : "s");
     } else if (tenths < 10) {
-        (void)snprintf(out, CLI_SIZE_MAX, "%" PRIu64 " KB", bytes / 1000);
+        (void)snprintf(out, WEB_SIZE_MAX, "%" PRIu64 " KB", bytes / 1000);
     } else {
-        cli_number(tenths / 10, number);
-        (void)snprintf(out, CLI_SIZE_MAX, "%s.%" PRIu64 " MB", number,
+        web_number(tenths / 10, number);
+        (void)snprintf(out, WEB_SIZE_MAX, "%s.%" PRIu64 " MB", number,
                        tenths % 10);
     }
 }

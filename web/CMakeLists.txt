@@ -1,0 +1,38 @@
+# SPDX-License-Identifier: Apache-2.0
+# What both programs show to readers: JSON, feeds, pages. One line a file, in
+# alphabetical order.
+set(ASSAY_WEB_SOURCES
+  assets.c
+  assets.h
+  exchange.c
+  exchange.h
+  json/chain.c
+  json/chain.h
+  json/doc.c
+  json/doc.h
+  json/fields.c
+  json/fields.h
+  json/record.c
+  json/record.h
+  room/room.h
+  room/visit.h
+  words.c
+  words.h
+)
+
+# The files of assets/ are built in, so that a program needs nothing beside it.
+file(GLOB_RECURSE assets CONFIGURE_DEPENDS assets/*)
+set(embed "${PROJECT_SOURCE_DIR}/cmake/AssayEmbed.cmake")
+add_custom_command(OUTPUT asset_bytes.c
+  COMMAND "${CMAKE_COMMAND}" -D "FOLDER=${CMAKE_CURRENT_SOURCE_DIR}/assets"
+    -D "FILES=${assets}" -D OUTPUT=asset_bytes.c -P "${embed}"
+  DEPENDS ${assets} "${embed}" VERBATIM)
+add_library(assay_assets STATIC asset_bytes.c)
+target_include_directories(assay_assets PRIVATE "${PROJECT_SOURCE_DIR}")
+set_target_properties(assay_assets PROPERTIES
+  EXPORT_COMPILE_COMMANDS OFF C_CLANG_TIDY "")
+
+add_library(assay_web STATIC ${ASSAY_WEB_SOURCES})
+target_link_libraries(assay_web
+  PRIVATE assay_options assay_assets
+  PUBLIC assay_store assay_protocol PkgConfig::JANSSON)

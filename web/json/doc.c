@@ -1,0 +1,227 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "doc.h"
+
+#include "../words.h"
+#include "protocol/check.h"
+#include "protocol/text.h"
+
+#include <sodium.h>
+#include <stdlib.h>
+
+#define INDENT 2
+
+/* Longest name of a member, "_hex" included. */
+#define NAME_MAX_LEN 32
+
+static json_t *checked(struct web_doc *doc, json_t *value)
+{
+    if (value == NULL) {
+        doc->has_failed = true;
+    }
+    return value;
+}
+
+json_t *web_doc_object(struct web_doc *doc)
+{
+    return checked(doc, json_object());
+}
+
+json_t *web_doc_list(struct web_doc *doc)
+{
+    return checked(doc, json_array());
+}
+
+json_t *web_doc_begin(struct web_doc *doc, const char *format)
+{
+    json_t *document = web_doc_object(doc);
+
+    web_doc_put_word(doc, document, "format", format);
+    return document;
+}
+
+void web_doc_put(struct web_doc *doc, json_t *object, const char *key,
+                 json_t *value)
+{
+    if (json_object_set_new(object, key, value) != 0) {
+        doc->has_failed = true;
+    }
+}
+
+void web_doc_add(struct web_doc *doc, json_t *list, json_t *value)
+{
+    if (json_array_append_new(list, value) != 0) {
+        doc->has_failed = true;
+    }
+}
+
+/* A copy in which U+FFFD stands for each byte that is not UTF-8. */
+static json_t *mended(struct assay_bytes text)
+{
+    static const char unknown[] = "\xef\xbf\xbd";
+    char *copy = malloc(text.len * (sizeof(unknown) - 1) + 1);
+    json_t *value = NULL;
+    size_t len = 0;
+    size_t pos = 0;
+
+    if (copy == NULL) {
+        return NULL;
+    }
+    while (pos < text.len) {
+        size_t from = pos;
+        bool is_unknown = assay_text_next(text, &pos) == 0xfffd;
+        size_t part = is_unknown ? sizeof(unknown) - 1 : pos - from;
+
+        memcpy(copy + len,
+               is_unknown ? unknown : (const char *)text.data + from, part);
+        len += part;
+    }
+    value = json_stringn(copy, len);
+    free(copy);
+    return value;
+}
+
+static json_t *text_of(struct assay_bytes text)
+{
+    json_t *value;
+
+    if (text.data == NULL) {
+        return json_null();
+    }
+    value = json_stringn((const char *)text.data, text.len);
+    return value != NULL ? value : mended(text);
+}
+
+void web_doc_put_null(struct web_doc *doc, json_t *object, const char *key)
+{
+    web_doc_put(doc, object, key, json_null());
+}
+
+void web_doc_put_text(struct web_doc *doc, json_t *object, const char *key,
+                      struct assay_bytes text)
+{
+    web_doc_put(doc, object, key, text_of(text));
+}
+
+void web_doc_put_word(struct web_doc *doc, json_t *object, const char *key,
+                      const char *word)
+{
+    web_doc_put_text(doc, object, key, assay_bytes_of(word));
+}
+
+void web_doc_put_bool(struct web_doc *doc, json_t *object, const char *key,
+                      bool value)
+{
+    web_doc_put(doc, object, key, json_boolean(value));
+}
+
+void web_doc_add_text(struct web_doc *doc, json_t *list,
+                      struct assay_bytes text)
+{
+    web_doc_add(doc, list, text_of(text));
+}
+
+void web_doc_put_number(struct web_doc *doc, json_t *object, const char *key,
+                        uint64_t number)
+{
+    web_doc_put(
+        doc, object, key,
+        json_integer(number > INT64_MAX ? INT64_MAX : (json_int_t)number));
+}
+
+static void hex_name(const char *key, char out[NAME_MAX_LEN])
+{
+    int len = snprintf(out, NAME_MAX_LEN, "%s_hex", key);
+
+    ASSAY_CHECK(len > 0 && len < NAME_MAX_LEN);
+}
+
+static json_t *id_text(enum assay_id_type type, const uint8_t *bytes)
+{
+    char text[ASSAY_ID_TEXT_MAX];
+
+    assay_id_format(type, bytes, text);
+    return json_string(text);
+}
+
+static json_t *hex_of(const uint8_t bytes[ASSAY_ID_SIZE])
+{
+    char hex[2 * ASSAY_ID_SIZE + 1];
+
+    return json_string(sodium_bin2hex(hex, sizeof(hex), bytes, ASSAY_ID_SIZE));
+}
+
+void web_doc_put_id(struct web_doc *doc, json_t *object, const char *key,
+                    enum assay_id_type type, const uint8_t *bytes)
+{
+    char key_hex[NAME_MAX_LEN];
+
+    hex_name(key, key_hex);
+    web_doc_put(doc, object, key,
+                bytes == NULL ? json_null() : id_text(type, bytes));
+    web_doc_put(doc, object, key_hex,
+                bytes == NULL ? json_null() : hex_of(bytes));
+}
+
+void web_doc_put_ids(struct web_doc *doc, json_t *object, const char *key)
+{
+    char key_hex[NAME_MAX_LEN];
+
+    hex_name(key, key_hex);
+    web_doc_put(doc, object, key, json_array());
+    web_doc_put(doc, object, key_hex, json_array());
+}
+
+void web_doc_add_id(struct web_doc *doc, json_t *object, const char *key,
+                    enum assay_id_type type, const uint8_t *bytes)
+{
+    char key_hex[NAME_MAX_LEN];
+
+    hex_name(key, key_hex);
+    web_doc_add(doc, json_object_get(object, key), id_text(type, bytes));
+    web_doc_add(doc, json_object_get(object, key_hex), hex_of(bytes));
+}
+
+void web_doc_put_hash(struct web_doc *doc, json_t *object, const char *key,
+                      const uint8_t hash[ASSAY_HASH_SIZE])
+{
+    _Static_assert(ASSAY_HASH_SIZE == ASSAY_ID_SIZE, "an id is a hash");
+
+    web_doc_put(doc, object, key, hex_of(hash));
+}
+
+void web_doc_put_time(struct web_doc *doc, json_t *object, const char *key,
+                      uint64_t time_s)
+{
+    char text[WEB_TIME_MAX];
+
+    if (web_time_rfc3339(time_s, text)) {
+        web_doc_put_word(doc, object, key, text);
+    } else {
+        web_doc_put_number(doc, object, key, time_s);
+    }
+}
+
+static enum assay_err dump(struct web_doc *doc, json_t *document, FILE *out,
+                           size_t flags)
+{
+    enum assay_err err = doc->has_failed ? ASSAY_E_NOMEM : ASSAY_OK;
+
+    if (err == ASSAY_OK &&
+        (json_dumpf(document, out, flags | JSON_ENSURE_ASCII) != 0 ||
+         fputc('\n', out) == EOF)) {
+        err = ASSAY_E_IO;
+    }
+    json_decref(document);
+    return err;
+}
+
+enum assay_err web_doc_write(struct web_doc *doc, json_t *document, FILE *out)
+{
+    return dump(doc, document, out, JSON_INDENT(INDENT));
+}
+
+enum assay_err web_doc_write_line(struct web_doc *doc, json_t *document,
+                                  FILE *out)
+{
+    return dump(doc, document, out, JSON_COMPACT);
+}

@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * room.h - the reading room: the part of a ledger that the public sees.
+ */
+#ifndef ASSAY_WEB_ROOM_ROOM_H
+#define ASSAY_WEB_ROOM_ROOM_H
+
+#include "store/ledger.h"
+
+/* Borrowed and constant while requests are answered, on any thread. */
+struct web_room {
+    struct store_ledger *ledger;
+    const char *title; /* NULL: none was configured. */
+    const char *url;   /* The public address, ending in a slash; or NULL. */
+    bool is_static;    /* Written as files: no queries, no forms. */
+};
+
+#endif

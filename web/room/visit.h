@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * visit.h - one look into the reading room. Every page, feed and answer of the
+ * API reads the ledger through a visit, so that this is the one place that
+ * decides what the public sees. Errors are the view's and ASSAY_E_NOMEM.
+ */
+#ifndef ASSAY_WEB_ROOM_VISIT_H
+#define ASSAY_WEB_ROOM_VISIT_H
+
+#include "room.h"
+#include "store/chain/chain.h"
+
+struct web_choice;
+
+/* For one thread. Must not move between its begin and its end. */
+struct web_visit {
+    const struct web_room *room;
+    /* Gives a record's body only if the public may read it. */
+    struct store_view *view;
+    struct web_choice *choice;
+};
+
+ASSAY_MUST_CHECK
+enum assay_err web_visit_begin(struct web_visit *visit,
+                               const struct web_room *room, uint64_t as_of_s);
+void web_visit_end(struct web_visit *visit);
+
+/* Changes whenever the room may show something else: a key for caches. */
+uint64_t web_visit_version(const struct web_visit *visit);
+
+/* The teams whose verdicts the room shows. */
+const struct assay_id *web_visit_teams(const struct web_visit *visit,
+                                       size_t *count_out);
+bool web_visit_shows_team(const struct web_visit *visit,
+                          const struct assay_id *team);
+
+/* Whether the room shows a record: its team is shown or has been passed on, it
+ * is published, and it is not hidden. Ask before listing a record. */
+bool web_visit_shows(struct web_visit *visit, const struct store_row *row);
+
+/* The chain of a claim, with only what the room shows. ASSAY_E_NOT_FOUND also
+ * if the room does not show the claim. Ignores the teams in the options. */
+ASSAY_MUST_CHECK
+enum assay_err web_visit_chain(struct web_visit *visit,
+                               const struct assay_id *claim,
+                               const struct store_chain_options *options,
+                               struct store_chain **chain_out);
+
+/* Whether the public may have all bytes of a capture. */
+bool web_visit_releases(struct web_visit *visit,
+                        const struct assay_id *capture);
+
+#endif
