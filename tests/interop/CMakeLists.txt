@@ -42,9 +42,12 @@ target_link_libraries(make_proofs
 assay_script_test(NAME verify_proofs
   COMMAND "${ASSAY_PYTHON3}" -B verify_proofs.py $<TARGET_FILE:make_proofs>)
 
-# The linter for the implementations in JavaScript, here and in tests/reading.
+# The linter for all JavaScript, and the types of what browsers run.
 assay_script_test(NAME eslint LABELS slow
   COMMAND "${PROJECT_SOURCE_DIR}/tools/npm_run.sh"
-    "${PROJECT_BINARY_DIR}/eslint" tools/eslint/lint.js tests tools)
-set_tests_properties(eslint PROPERTIES
+    "${PROJECT_BINARY_DIR}/eslint" tools/eslint/lint.js tests tools web)
+assay_script_test(NAME tsc LABELS slow
+  COMMAND "${PROJECT_SOURCE_DIR}/tools/npm_run.sh"
+    "${PROJECT_BINARY_DIR}/eslint" tools/eslint/types.js web/assets)
+set_tests_properties(eslint tsc PROPERTIES RESOURCE_LOCK eslint
   SKIP_RETURN_CODE 77 WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")

@@ -11,10 +11,14 @@ const eslint = new ESLint({
   overrideConfigFile: true,
   overrideConfig: [
     js.configs.recommended,
+    { ignores: ["**/vendor/"] },
+    { rules: { eqeqeq: "error", "prefer-const": "error" } },
+    { ignores: ["web/**"], languageOptions: { globals: globals.node } },
     {
-      languageOptions: { globals: globals.node },
-      rules: { eqeqeq: "error", "prefer-const": "error" },
+      files: ["web/**/*.js", "tests/browser/**/*.js"],
+      languageOptions: { globals: globals.browser },
     },
+    { files: ["web/**/*.js"], rules: { "max-len": ["error", 80] } },
   ],
 });
 const results = await eslint.lintFiles(process.argv.slice(2));

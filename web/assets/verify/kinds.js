@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// The numbers of the record format (records.md, 3.3, 4.1, 6 and 12).
+
+export const KIND = {
+  found: 1,
+  profile: 2,
+  member: 3,
+  revoke: 4,
+  rotate: 5,
+  vouch: 6,
+  capture: 16,
+  claim: 17,
+  source: 18,
+  verdict: 19,
+  endorse: 20,
+  link: 21,
+  challenge: 22,
+  carry: 23,
+  retract: 24,
+  publish: 25,
+  schedule: 26,
+  desk: 27,
+  byline: 28,
+};
+
+export const RELATION = {
+  on: 1,
+  capture: 2,
+  cites: 3,
+  supersedes: 4,
+  erases: 5,
+  restsOn: 6,
+  belongsTo: 7,
+  heldFor: 8,
+  releases: 9,
+  releasedBy: 10,
+  reviews: 12,
+  sameAs: 16,
+  contradicts: 17,
+  partOf: 18,
+  translationOf: 19,
+  repeats: 20,
+  replaces: 21,
+  apart: 22,
+};
+
+// In these lists, the first word has the number 1.
+export const ROLES = ["checker", "editor", "archivist"];
+export const STANCES = ["supports", "refutes", "context"];
+export const RATINGS = [
+  "true", "mostly-true", "mixed", "misleading", "mostly-false", "false",
+  "unproven", "satire", "outdated",
+];
+
+/** @type {Map<number | bigint, string>} */
+const NAMES = new Map(Object.entries(KIND).map(([name, n]) => [n, name]));
+
+/** @param {number | bigint} kind */
+export const kindName = (kind) => NAMES.get(kind) ?? "unknown";
+
+/** @param {number | bigint} kind */
+export const isRootKind = (kind) => kind === KIND.found || kind === KIND.rotate;
+
+/** @param {number | bigint} kind */
+export const isAuthorityKind = (kind) => kind < KIND.capture;
