@@ -25,7 +25,7 @@ sort -u "$work/listed" |
 
 # What others wrote, or what a machine did, is kept as it came.
 grep -v -e '^tests/vectors/' -e '^tests/fuzz/corpus/' -e '^samples/.*/' \
-    -e '^tests/releases/.*/' \
+    -e '^tests/releases/.*/' -e '/vendor/' \
     -e '^LICENSE$' "$work/all" >"$work/ours" || true
 grep '\.[ch]$' "$work/ours" >"$work/c" || true
 grep '\.h$' "$work/ours" >"$work/headers" || true
