@@ -51,6 +51,7 @@ set(ASSAY_CLI_SOURCES
   commands/cmd_export.c
   commands/cmd_follow.c
   commands/cmd_help.c
+  commands/cmd_hide.c
   commands/cmd_import.c
   commands/cmd_init.c
   commands/cmd_key.c
@@ -65,6 +66,10 @@ set(ASSAY_CLI_SOURCES
   commands/cmd_publish.c
   commands/cmd_restore.c
   commands/cmd_retract.c
+  commands/cmd_room.c
+  commands/cmd_room_confirm.c
+  commands/cmd_room_list.c
+  commands/cmd_room_reports.c
   commands/cmd_show.c
   commands/cmd_source.c
   commands/cmd_stats.c
@@ -224,6 +229,8 @@ set(ASSAY_CLI_SOURCES
   web/tab.h
   web/viewer.c
   web/viewer.h
+  write/choosing.c
+  write/choosing.h
   write/draft.c
   write/draft.h
   write/draft_place.c

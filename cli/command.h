@@ -60,6 +60,7 @@ const struct cli_command *const *cli_commands(size_t *count_out);
     X(export) \
     X(follow) \
     X(help) \
+    X(hide) \
     X(import) \
     X(init) \
     X(key_export) \
@@ -81,6 +82,12 @@ const struct cli_command *const *cli_commands(size_t *count_out);
     X(publish) \
     X(restore) \
     X(retract) \
+    X(room_confirm) \
+    X(room_list) \
+    X(room_omit) \
+    X(room_release) \
+    X(room_reports) \
+    X(room_show) \
     X(show) \
     X(source_add) \
     X(stats) \

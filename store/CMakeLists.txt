@@ -108,6 +108,8 @@ set(ASSAY_STORE_SOURCES
   refs.c
   rows.c
   rows.h
+  teams/choices.c
+  teams/choices.h
   teams/drop.c
   teams/drop_plan.c
   teams/drop_plan.h

@@ -81,7 +81,11 @@ enum store_local_tag {
     STORE_LOCAL_DROP = 4,    /* hash of captured bytes that may have to go */
     STORE_LOCAL_LOST = 9, /* grant -> team, records in its log before damage */
     STORE_LOCAL_ERASED = 10, /* id -> entry of the list of erasures */
-    STORE_LOCAL_WIPED = 11   /* nothing -> changes of that list: all, wiped */
+    STORE_LOCAL_WIPED = 11,  /* nothing -> changes of that list: all, wiped */
+    STORE_LOCAL_HIDDEN = 12, /* These four: id -> since, a value (choices.h) */
+    STORE_LOCAL_SHOWN = 13,
+    STORE_LOCAL_RELEASED = 14,
+    STORE_LOCAL_DOMAIN = 15
 };
 
 /* Bytes that a number of a record, or of one in its log, has in indexes and
@@ -145,6 +149,7 @@ struct store_view {
     size_t learnt;    /* Records that the rules have read. */
     bool is_batch;    /* Its transaction is a batch's, which ends it. */
     bool is_doubted;  /* Its rows are being checked, and not believed. */
+    struct store_filter mask; /* With one, its transaction is borrowed. */
     uint64_t as_of_s;
     uint64_t last_lsn;
     struct assay_log_view logs;

@@ -62,6 +62,9 @@ static enum assay_err read_row(struct store_view *view, uint64_t lsn,
     row_out->log_lsn = raw.log_lsn;
     row_out->is_erased = (raw.flags & STORE_ROW_ERASED) != 0;
     note_row(view, row_out);
+    if (raw.body.data != NULL && !store_filter_picks(view->mask, row_out)) {
+        row_out->record.body = ASSAY_BYTES_NONE;
+    }
     return ASSAY_OK;
 }
 
@@ -267,6 +270,28 @@ enum assay_err store_view_begin(struct store_ledger *ledger, uint64_t as_of_s,
     return ASSAY_OK;
 }
 
+enum assay_err store_view_mask(struct store_view *base, uint64_t as_of_s,
+                               struct store_filter mask,
+                               struct store_view **view_out)
+{
+    struct store_view *view = malloc(sizeof(*view));
+
+    ASSAY_CHECK(mask.picks != NULL && !base->is_batch);
+    if (view == NULL) {
+        return ASSAY_E_NOMEM;
+    }
+    store_view_over(view, base->ledger, base->txn, base->last_lsn);
+    view->mask = mask;
+    view->as_of_s = as_of_s;
+    enum assay_err err = as_of_s == STORE_NOW ? ASSAY_OK : find_last_lsn(view);
+    if (err != ASSAY_OK) {
+        free_view(view);
+        return err;
+    }
+    *view_out = view;
+    return ASSAY_OK;
+}
+
 void store_view_end(struct store_view *view)
 {
     struct store_ledger *ledger;
@@ -279,6 +304,10 @@ void store_view_end(struct store_view *view)
     for (size_t i = 0; i < STORE_TABLE_COUNT; i++) {
         mdb_cursor_close(view->cursors[i]);
         view->cursors[i] = NULL;
+    }
+    if (view->mask.picks != NULL) {
+        free_view(view);
+        return;
     }
     mdb_txn_abort(view->txn);
     view->txn = NULL;

@@ -41,6 +41,26 @@ ASSAY_MUST_CHECK
 enum assay_err store_view_begin(struct store_ledger *ledger, uint64_t as_of_s,
                                 struct store_view **view_out);
 
+/* Picks rows. Zeros pick all. */
+struct store_filter {
+    bool (*picks)(void *context, const struct store_row *row);
+    void *context;
+};
+
+static inline bool store_filter_picks(struct store_filter filter,
+                                      const struct store_row *row)
+{
+    return filter.picks == NULL || filter.picks(filter.context, row);
+}
+
+/* Begins a second view of base's state, for the public: it gives only the
+ * bodies that mask picks, and no reasons of erasures. The mask may read base.
+ * End this view before base. ASSAY_E_NOMEM, ASSAY_E_CORRUPT. */
+ASSAY_MUST_CHECK
+enum assay_err store_view_mask(struct store_view *base, uint64_t as_of_s,
+                               struct store_filter mask,
+                               struct store_view **view_out);
+
 /* Ends it; accepts NULL. */
 void store_view_end(struct store_view *view);
 

@@ -14,7 +14,15 @@ set(ASSAY_WEB_SOURCES
   json/fields.h
   json/record.c
   json/record.h
+  room/choice.h
+  room/choice_records.c
+  room/choice_teams.c
+  room/domain.c
+  room/domain.h
+  room/reports.c
+  room/reports.h
   room/room.h
+  room/visit.c
   room/visit.h
   words.c
   words.h

@@ -181,7 +181,8 @@ enum assay_err store_chain_is_accepted(struct store_chain_walk *walk,
             return ASSAY_E_NOMEM;
         }
         *is_accepted = is_own(walk->options, &authority->team) ||
-                       store_trust_has(walk->view, &authority->team);
+                       (!walk->options->ignores_trust &&
+                        store_trust_has(walk->view, &authority->team));
         store_id_map_put(&walk->accepted, walk->scratch, &authority->team,
                          is_accepted);
     }

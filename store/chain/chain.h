@@ -197,6 +197,10 @@ struct store_chain_options {
     /* Teams that count besides the trust list: one's own. */
     const struct assay_id *own_teams;
     size_t own_team_count;
+    bool ignores_trust; /* Only own_teams count. */
+    /* The records that lists have. A verdict that is left out does not count,
+     * but still supersedes; sign-offs and cited sources always stay. */
+    struct store_filter filter;
 };
 
 /*

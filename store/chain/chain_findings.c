@@ -74,6 +74,23 @@ static enum assay_err take_endorsement(struct store_chain_walk *walk,
                                    author, &endorsers->signoffs[index]);
 }
 
+/* Whether the filter drops the endorsement in walk->row. Those of the verdict's
+ * own team stay, since they may be sign-offs. */
+static bool is_left_out(struct store_chain_walk *walk,
+                        const struct assay_authority *author)
+{
+    const struct assay_authority *by = NULL;
+
+    if (store_filter_picks(walk->options->filter, &walk->row)) {
+        return false;
+    }
+    return author == NULL ||
+           assay_validity_authority(walk->memo->validity,
+                                    assay_record_log(&walk->row.record),
+                                    &by) != ASSAY_OK ||
+           !assay_id_equal(&by->team, &author->team);
+}
+
 /* Finds all endorsements of a verdict; scratch memory holds them. */
 static enum assay_err find_endorsers(struct store_chain_walk *walk,
                                      const struct store_item *verdict,
@@ -89,7 +106,8 @@ static enum assay_err find_endorsers(struct store_chain_walk *walk,
         if (err != ASSAY_OK) {
             return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
         }
-        if (!assay_record_is_on(&walk->row.record, &verdict->id)) {
+        if (!assay_record_is_on(&walk->row.record, &verdict->id) ||
+            is_left_out(walk, verdict->validity.authority)) {
             continue;
         }
         if (endorsers->count == endorsers->cap) {
@@ -212,7 +230,9 @@ static enum assay_err see(struct store_chain_walk *walk,
     finding = &findings->list[findings->count];
     seen = &findings->seen[findings->count];
     *seen = (struct store_chain_seen){.lsn = item->row->lsn};
+    seen->is_listed = store_filter_picks(walk->options->filter, item->row);
     err = make_finding(walk, item, finding);
+    finding->is_accepted = finding->is_accepted && seen->is_listed;
     if (err == ASSAY_OK) {
         err = copy_supersedes(walk, &item->row->record.payload, finding);
     }

@@ -25,6 +25,7 @@ struct store_chain_seen {
     struct store_chain_endorsers endorsers; /* Only with item. */
     uint32_t signoffs_needed;
     uint32_t signoffs_count;
+    bool is_listed; /* The filter picks it. */
 };
 
 /* All verdicts on the claim, by LSN. */

@@ -60,7 +60,8 @@ static enum assay_err gather(struct store_chain_walk *walk,
         if (err != ASSAY_OK) {
             return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
         }
-        if (!belongs(&walk->row.record, id)) {
+        if (!belongs(&walk->row.record, id) ||
+            !store_filter_picks(walk->options->filter, &walk->row)) {
             continue;
         }
         if (is_full(walk, id, list)) {

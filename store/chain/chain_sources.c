@@ -89,7 +89,8 @@ static enum assay_err take_page(struct store_chain_walk *walk, uint64_t after,
         if (err != ASSAY_OK) {
             return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
         }
-        if (!assay_record_is_on(&walk->row.record, &walk->claim)) {
+        if (!assay_record_is_on(&walk->row.record, &walk->claim) ||
+            !store_filter_picks(walk->options->filter, &walk->row)) {
             continue;
         }
         if (items->count == walk->page_max) {

@@ -289,12 +289,12 @@ static enum assay_err fill_verdict(struct store_chain_walk *walk,
 /* Where the page begins in the list. */
 static size_t find_first(struct store_chain_walk *walk,
                          const struct store_chain_findings *findings,
-                         const struct rank *ranks)
+                         const struct rank *ranks, size_t count)
 {
     uint64_t after = store_chain_after(walk, &walk->claim, ASSAY_KIND_VERDICT,
                                        assay_record_is_on);
 
-    for (size_t i = 0; after != 0 && i < findings->count; i++) {
+    for (size_t i = 0; after != 0 && i < count; i++) {
         if (findings->seen[ranks[i].index].lsn == after) {
             return i + 1;
         }
@@ -304,11 +304,11 @@ static size_t find_first(struct store_chain_walk *walk,
 
 static enum assay_err fill_page(struct store_chain_walk *walk,
                                 const struct store_chain_findings *findings,
-                                const struct rank *ranks)
+                                const struct rank *ranks, size_t count)
 {
     struct store_chain *chain = walk->chain;
-    size_t first = find_first(walk, findings, ranks);
-    size_t left = findings->count - first;
+    size_t first = find_first(walk, findings, ranks, count);
+    size_t left = count - first;
     size_t room = left < walk->page_max ? left : walk->page_max;
 
     chain->verdicts =
@@ -337,16 +337,19 @@ static enum assay_err rank_and_fill(struct store_chain_walk *walk,
                                     const struct store_chain_findings *findings)
 {
     struct rank *ranks = calloc(findings->count + 1, sizeof(*ranks));
+    size_t count = 0;
     enum assay_err err;
 
     if (ranks == NULL) {
         return ASSAY_E_NOMEM;
     }
     for (size_t i = 0; i < findings->count; i++) {
-        ranks[i] = (struct rank){place_of(&findings->list[i]), i};
+        if (findings->seen[i].is_listed) {
+            ranks[count++] = (struct rank){place_of(&findings->list[i]), i};
+        }
     }
-    qsort(ranks, findings->count, sizeof(*ranks), compare_ranks);
-    err = fill_page(walk, findings, ranks);
+    qsort(ranks, count, sizeof(*ranks), compare_ranks);
+    err = fill_page(walk, findings, ranks, count);
     free(ranks);
     return err;
 }

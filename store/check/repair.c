@@ -102,6 +102,11 @@ static bool is_note(enum store_local_tag tag, struct assay_bytes key,
         return store_erased_parse(value, &entry) == ASSAY_OK &&
                assay_bytes_equal(
                    key, (struct assay_bytes){entry.id.hash, ASSAY_ID_SIZE});
+    case STORE_LOCAL_HIDDEN:
+    case STORE_LOCAL_SHOWN:
+    case STORE_LOCAL_RELEASED:
+    case STORE_LOCAL_DOMAIN:
+        return key.len == ASSAY_ID_SIZE && value.len >= time_len;
     case STORE_LOCAL_WIPED:
         return key.len == 0;
     case STORE_LOCAL_WANTED:

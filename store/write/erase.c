@@ -30,7 +30,13 @@ enum assay_err store_view_erasure(struct store_view *view, uint64_t lsn,
     enum assay_err err =
         store_local_get(view, STORE_LOCAL_ERASURE, lsn_key(lsn, key), &value);
 
-    return err == ASSAY_OK ? store_erase_note_read(value, erasure_out) : err;
+    if (err == ASSAY_OK) {
+        err = store_erase_note_read(value, erasure_out);
+    }
+    if (err == ASSAY_OK && view->mask.picks != NULL) {
+        erasure_out->reason = ASSAY_BYTES_NONE;
+    }
+    return err;
 }
 
 enum assay_err store_erase_note_read(struct assay_bytes value,

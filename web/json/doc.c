@@ -201,6 +201,14 @@ void web_doc_put_time(struct web_doc *doc, json_t *object, const char *key,
     }
 }
 
+struct assay_bytes web_doc_text(const json_t *object, const char *key)
+{
+    const json_t *text = json_object_get(object, key);
+
+    return (struct assay_bytes){(const uint8_t *)json_string_value(text),
+                                json_string_length(text)};
+}
+
 static enum assay_err dump(struct web_doc *doc, json_t *document, FILE *out,
                            size_t flags)
 {

@@ -68,6 +68,9 @@ void web_doc_put_hash(struct web_doc *doc, json_t *object, const char *key,
 void web_doc_put_time(struct web_doc *doc, json_t *object, const char *key,
                       uint64_t time_s);
 
+/* The text under a key, borrowed; none if the member is not a text. */
+struct assay_bytes web_doc_text(const json_t *object, const char *key);
+
 /* Writes a document and a line's end, and frees it. ASSAY_E_NOMEM where
  * building it failed, ASSAY_E_IO. */
 ASSAY_MUST_CHECK

@@ -25,6 +25,11 @@ enum assay_err web_visit_begin(struct web_visit *visit,
                                const struct web_room *room, uint64_t as_of_s);
 void web_visit_end(struct web_visit *visit);
 
+/* The first failure of the visit. The room shows nothing after it, so send an
+ * error instead of the answer. */
+ASSAY_MUST_CHECK
+enum assay_err web_visit_err(const struct web_visit *visit);
+
 /* Changes whenever the room may show something else: a key for caches. */
 uint64_t web_visit_version(const struct web_visit *visit);
 

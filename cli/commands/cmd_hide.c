@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "../report.h"
+#include "../write/choosing.h"
+
+/* Bytes of a reason: a paragraph. */
+#define REASON_MAX 1024
+
+static enum cli_exit run(struct cli_context *context,
+                         const struct cli_args *args)
+{
+    const char *text = cli_args_positional(args, 0);
+    struct assay_bytes reason = assay_bytes_of(cli_args_value(args, "reason"));
+    bool undoes = cli_args_has(args, "undo");
+    struct assay_id id;
+    enum cli_exit code;
+
+    if (reason.len > REASON_MAX) {
+        cli_report("--reason is too long. Keep it to %d bytes.", REASON_MAX);
+        return CLI_REFUSED;
+    }
+    code = cli_choice_find(context, text, 0, &id);
+    if (code != CLI_DONE) {
+        return code;
+    }
+    code =
+        cli_choose(context, STORE_CHOICE_HIDDEN, &id, undoes ? NULL : &reason);
+    if (code == CLI_NO) {
+        cli_report("%s is not hidden. See: assay room list", text);
+    } else if (code == CLI_DONE) {
+        cli_note(
+            "%s If you serve static files, write them again with assay site.",
+            undoes ? "The record is no longer hidden."
+                   : "The record is hidden from readers of this room. Peers "
+                     "still get it.");
+    }
+    return code;
+}
+
+static const struct cli_option options[] = {
+    {"reason", "WORDS", "a note for yourself; readers don't see it", false,
+     false},
+    {"undo", NULL, "show the record again", false, false},
+    {0}};
+
+const struct cli_command cli_cmd_hide = {
+    .name = "hide",
+    .summary = "Take a record or a team out of the reading room.",
+    .arguments = "ID",
+    .positional_min = 1,
+    .positional_max = 1,
+    .options = options,
+    .details = "The record leaves pages, feeds, search, cards, the API and "
+               "static files, "
+               "with everything that is said about it. It stays in the ledger, "
+               "and peers still get it. To delete its text, use assay erase.",
+    .example = "assay hide claim1qqqqqqqq --reason 'names a minor'",
+    .run = run,
+};

@@ -1,0 +1,150 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "../archive/unpack.h"
+#include "../report.h"
+#include "../web/fetch.h"
+#include "../write/choosing.h"
+#include "protocol/reading/ascii.h"
+#include "web/room/domain.h"
+
+#include <stdio.h>
+
+/* Room for a thousand ids. */
+#define FILE_MAX ((size_t)64 * 1024)
+
+struct question {
+    struct assay_id team;
+    char id[ASSAY_ID_TEXT_MAX];
+    char url[ASSAY_URL_MAX + sizeof(WEB_DOMAIN_FILE)];
+    struct assay_bytes origin; /* The beginning of url. */
+};
+
+static enum cli_exit find_site(struct cli_context *context, bool allows_http,
+                               struct question *question)
+{
+    struct store_view *view = NULL;
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
+
+    if (code != CLI_DONE) {
+        return code;
+    }
+    struct assay_bytes origin = web_domain_of(view, &question->team).origin;
+    if (assay_ascii_has(origin, 0, allows_http ? "http" : "https:")) {
+        (void)snprintf(question->url, sizeof(question->url),
+                       "%.*s" WEB_DOMAIN_FILE, (int)origin.len,
+                       (const char *)origin.data);
+        question->origin =
+            (struct assay_bytes){(const uint8_t *)question->url, origin.len};
+        assay_id_format(ASSAY_ID_TEAM, question->team.hash, question->id);
+    } else {
+        cli_report("the team's profile names no https site. The team can add "
+                   "one: assay team profile --url URL");
+        code = CLI_NO;
+    }
+    store_view_end(view);
+    return code;
+}
+
+/* An id is ASCII. Without the other bytes, UTF-16 and byte-order marks read
+ * like a plain file. */
+static enum assay_err put_ascii(void *text, struct assay_bytes bytes)
+{
+    for (size_t index = 0; index < bytes.len; index++) {
+        if (bytes.data[index] != 0 && bytes.data[index] < 0x80) {
+            assay_buffer_add_byte(text, bytes.data[index]);
+        }
+    }
+    return assay_buffer_err(text);
+}
+
+/* A page of HTML does not count: it may show what visitors have posted. */
+static bool names_team(const struct cli_exchange *answer, const char *id)
+{
+    struct assay_bytes head = assay_buffer_bytes(&answer->head);
+    struct assay_buffer text = {0};
+    bool is_named = false;
+
+    if (cli_http_status(head) == 200 &&
+        !cli_http_is_html(cli_http_field(head, "content-type")) &&
+        cli_unpack(answer, FILE_MAX, put_ascii, &text) == ASSAY_OK) {
+        struct assay_bytes rest = assay_buffer_bytes(&text);
+
+        while (rest.len > 0 && !is_named) {
+            is_named =
+                assay_ascii_is(assay_ascii_trim(assay_ascii_line(&rest)), id);
+        }
+    }
+    assay_buffer_clear(&text);
+    return is_named;
+}
+
+static enum cli_exit take_answer(struct cli_context *context,
+                                 const struct question *question,
+                                 const struct cli_exchange *answer)
+{
+    unsigned status = cli_http_status(assay_buffer_bytes(&answer->head));
+    enum cli_exit code;
+
+    if (status >= 500 || status == 429) {
+        cli_report("%s answers with status %u. Try again later.", question->url,
+                   status);
+        return CLI_ENVIRONMENT;
+    }
+    if (names_team(answer, question->id)) {
+        code = cli_choose(context, STORE_CHOICE_DOMAIN, &question->team,
+                          &question->origin);
+        if (code == CLI_DONE) {
+            cli_note("%s confirms the team.", question->url);
+        }
+        return code;
+    }
+    code = cli_choose(context, STORE_CHOICE_DOMAIN, &question->team, NULL);
+    cli_report("%s does not confirm the team. It must be a text file with this "
+               "line: %s",
+               question->url, question->id);
+    return code == CLI_DONE ? CLI_NO : code;
+}
+
+static enum cli_exit run(struct cli_context *context,
+                         const struct cli_args *args)
+{
+    const struct cli_fetch fetch = {cli_args_has(args, "allow-private"),
+                                    CLI_FETCH_TIMEOUT_S, cli_fetch_now_ms()};
+    struct cli_visit visit = {0};
+    struct question question;
+    enum cli_exit code = cli_choice_find(context, cli_args_positional(args, 0),
+                                         ASSAY_KIND_FOUND, &question.team);
+
+    if (code == CLI_DONE) {
+        code = find_site(context, fetch.allows_private, &question);
+    }
+    if (code == CLI_DONE) {
+        code = cli_fetch_page(&fetch, question.url, &visit);
+    }
+    if (code == CLI_DONE) {
+        code = take_answer(context, &question, cli_visit_page(&visit));
+    }
+    cli_visit_clear(&visit);
+    return code;
+}
+
+static const struct cli_option options[] = {
+    {"allow-private", NULL,
+     "accept a site in your own network, also without TLS", false, false},
+    {0}};
+
+const struct cli_command cli_cmd_room_confirm = {
+    .name = "room",
+    .sub = "confirm",
+    .summary = "Check that a team's own web site confirms the team.",
+    .arguments = "TEAM",
+    .positional_min = 1,
+    .positional_max = 1,
+    .options = options,
+    .details = "Anybody can give a team any name. This command "
+               "fetches " WEB_DOMAIN_FILE
+               " from the site in the team's profile. If the file has the "
+               "team's id as a line, readers see the site beside the name. If "
+               "not, an earlier confirmation ends.",
+    .example = "assay room confirm team1qxy...",
+    .run = run,
+};

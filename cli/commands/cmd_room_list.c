@@ -1,0 +1,181 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "../context.h"
+#include "../render/json.h"
+#include "../report.h"
+#include "../terminal/lines.h"
+#include "web/json/record.h"
+#include "web/room/choice.h"
+#include "web/room/domain.h"
+
+static json_t *team_of(struct web_doc *doc, struct web_choice *choice,
+                       const struct assay_id *team)
+{
+    struct web_domain domain = web_domain_of(choice->view, team);
+    unsigned shows = web_choice_of_team(choice, team);
+    json_t *object = web_doc_object(doc);
+
+    web_doc_put_id(doc, object, "id", ASSAY_ID_TEAM, team->hash);
+    web_doc_put_text(doc, object, "name", store_team_name(choice->view, team));
+    web_doc_put_bool(doc, object, "shows_verdicts",
+                     (shows & STORE_SHOWS_VERDICTS) != 0);
+    web_doc_put_bool(doc, object, "shows_objections",
+                     (shows & STORE_SHOWS_OBJECTIONS) != 0);
+    web_doc_put_bool(doc, object, "takes_reports",
+                     (shows & STORE_SHOWS_OURS) != 0);
+    web_doc_put_text(doc, object, "confirmed_by",
+                     domain.confirmed_s > 0 ? domain.host : ASSAY_BYTES_NONE);
+    return object;
+}
+
+static json_t *teams_of(struct web_doc *doc, struct web_choice *choice)
+{
+    struct store_choice entry = {0};
+    json_t *list = web_doc_list(doc);
+    size_t count = 0;
+    const struct assay_id *teams = web_choice_teams(choice, &count);
+
+    for (size_t index = 0; index < count; index++) {
+        web_doc_add(doc, list, team_of(doc, choice, &teams[index]));
+    }
+    while (web_choice_is_ok(
+        choice, store_choice_next(choice->view, STORE_CHOICE_TEAM, &entry))) {
+        if ((web_choice_of_team(choice, &entry.id) & STORE_SHOWS_VERDICTS) ==
+            0) {
+            web_doc_add(doc, list, team_of(doc, choice, &entry.id));
+        }
+    }
+    return list;
+}
+
+static json_t *records_of(struct web_doc *doc, struct web_choice *choice,
+                          enum store_choice_list which)
+{
+    struct store_choice entry = {0};
+    json_t *list = web_doc_list(doc);
+
+    while (web_choice_is_ok(choice,
+                            store_choice_next(choice->view, which, &entry))) {
+        json_t *object = web_doc_object(doc);
+
+        web_record_put_id(doc, object, "id", choice->view, &entry.id);
+        web_doc_put_time(doc, object, "since", entry.since_s);
+        web_doc_put_text(doc, object, "reason",
+                         entry.value.len > 0 ? entry.value : ASSAY_BYTES_NONE);
+        web_doc_add(doc, list, object);
+    }
+    return list;
+}
+
+static void print_team(struct cli_term *term, const json_t *team)
+{
+    static const char *const parts[][2] = {
+        {"shows_verdicts", "verdicts"},
+        {"shows_objections", "objections"},
+        {"takes_reports", "readers' reports"}};
+    struct assay_bytes host = web_doc_text(team, "confirmed_by");
+    bool is_omitted = true;
+
+    cli_put_text(term, CLI_BOLD, web_doc_text(team, "name"), CLI_LINE);
+    for (size_t index = 0; index < sizeof(parts) / sizeof(parts[0]); index++) {
+        if (json_is_true(json_object_get(team, parts[index][0]))) {
+            cli_dot(term);
+            cli_put(term, CLI_PLAIN, parts[index][1]);
+            is_omitted = false;
+        }
+    }
+    cli_dot(term);
+    if (is_omitted) {
+        cli_put(term, CLI_PLAIN, "not shown");
+    } else {
+        cli_put(term, CLI_PLAIN,
+                host.len > 0 ? "confirmed by " : "name not confirmed");
+        cli_put_text(term, CLI_PLAIN, host, CLI_LINE);
+    }
+}
+
+static void print_record(struct cli_term *term, const json_t *record)
+{
+    cli_put(term, CLI_PLAIN, "since ");
+    cli_put_text(term, CLI_PLAIN, web_doc_text(record, "since"), CLI_LINE);
+    cli_dot(term);
+    cli_put_text(term, CLI_PLAIN, web_doc_text(record, "reason"), CLI_LINE);
+}
+
+static void print_list(struct cli_term *term, const char *heading,
+                       const json_t *list,
+                       void (*print)(struct cli_term *, const json_t *))
+{
+    size_t count = json_array_size(list);
+
+    cli_putf(term, CLI_BOLD, "%s%s", heading, count == 0 ? ": none" : "");
+    cli_end(term);
+    for (size_t index = 0; index < count; index++) {
+        const json_t *entry = json_array_get(list, index);
+
+        cli_node_begin(term, index + 1 == count);
+        cli_put_text(term, CLI_DIM, web_doc_text(entry, "id"), CLI_LINE);
+        cli_end(term);
+        print(term, entry);
+        cli_end(term);
+        cli_node_end(term);
+    }
+}
+
+static void print_all(const json_t *document)
+{
+    struct cli_look look = cli_look_of(stdout);
+    struct cli_term term;
+
+    cli_term_open(&term, stdout, &look);
+    print_list(&term, "Teams", json_object_get(document, "teams"), print_team);
+    print_list(&term, "Hidden", json_object_get(document, "hidden"),
+               print_record);
+    print_list(&term, "Released pages", json_object_get(document, "released"),
+               print_record);
+    cli_term_close(&term);
+}
+
+static enum cli_exit run(struct cli_context *context,
+                         const struct cli_args *args)
+{
+    struct web_choice choice = {0};
+    struct web_doc doc = {false};
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &choice.view);
+
+    (void)args;
+    if (code != CLI_DONE) {
+        return code;
+    }
+    choice.ledger = context->ledger;
+    json_t *document = web_doc_begin(&doc, "assay-room/1");
+    web_doc_put(&doc, document, "teams", teams_of(&doc, &choice));
+    web_doc_put(&doc, document, "hidden",
+                records_of(&doc, &choice, STORE_CHOICE_HIDDEN));
+    web_doc_put(&doc, document, "released",
+                records_of(&doc, &choice, STORE_CHOICE_RELEASED));
+    if (choice.err != ASSAY_OK || doc.has_failed) {
+        code =
+            cli_report_err("the reading room",
+                           doc.has_failed ? ASSAY_E_NOMEM : choice.err, NULL);
+    } else if (context->json) {
+        code = cli_doc_print(&doc, json_incref(document));
+    } else {
+        print_all(document);
+    }
+    json_decref(document);
+    store_view_end(choice.view);
+    web_choice_clear(&choice);
+    return code;
+}
+
+static const struct cli_option options[] = {{0}};
+
+const struct cli_command cli_cmd_room_list = {
+    .name = "room",
+    .sub = "list",
+    .summary = "List what the reading room shows and hides.",
+    .arguments = "",
+    .options = options,
+    .example = "assay room list",
+    .run = run,
+};

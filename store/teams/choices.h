@@ -1,0 +1,57 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * choices.h - what the owner of this ledger has chosen for its reading room.
+ * Choices are not records and don't travel. Errors are the view's. Not
+ * installed.
+ */
+#ifndef ASSAY_STORE_TEAMS_CHOICES_H
+#define ASSAY_STORE_TEAMS_CHOICES_H
+
+#include "../write/batch.h"
+
+/* The numbers are the tags in docs/store.md. */
+enum store_choice_list {
+    STORE_CHOICE_HIDDEN = 12,   /* A record; the value is the reason. */
+    STORE_CHOICE_TEAM = 13,     /* One byte of enum store_shows. */
+    STORE_CHOICE_RELEASED = 14, /* A capture; no value. */
+    STORE_CHOICE_DOMAIN = 15    /* A team; the host that confirmed it. */
+};
+
+enum store_shows {
+    STORE_SHOWS_VERDICTS = 1, /* With claims, sources and links. */
+    STORE_SHOWS_OBJECTIONS = 2,
+    STORE_SHOWS_OURS = 4 /* The team reads its readers' reports here. */
+};
+
+struct store_choice {
+    struct assay_id id;
+    uint64_t since_s;
+    struct assay_bytes value; /* The view lends it. */
+};
+
+/* Adds or replaces a choice. */
+ASSAY_MUST_CHECK
+enum assay_err store_choice_put(struct store_batch *batch,
+                                enum store_choice_list list,
+                                const struct assay_id *id,
+                                struct assay_bytes value);
+
+/* ASSAY_E_NOT_FOUND, here and below. */
+ASSAY_MUST_CHECK
+enum assay_err store_choice_remove(struct store_batch *batch,
+                                   enum store_choice_list list,
+                                   const struct assay_id *id);
+
+ASSAY_MUST_CHECK
+enum assay_err store_choice_get(struct store_view *view,
+                                enum store_choice_list list,
+                                const struct assay_id *id,
+                                struct store_choice *choice_out);
+
+/* Steps to the choice with the next id. Begin with zeros. */
+ASSAY_MUST_CHECK
+enum assay_err store_choice_next(struct store_view *view,
+                                 enum store_choice_list list,
+                                 struct store_choice *choice);
+
+#endif

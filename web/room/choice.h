@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * choice.h - decides which records a reading room shows. docs/room.md has the
+ * rules. Pages ask through visit.h.
+ */
+#ifndef ASSAY_WEB_ROOM_CHOICE_H
+#define ASSAY_WEB_ROOM_CHOICE_H
+
+#include "protocol/buffer.h"
+#include "store/teams/choices.h"
+#include "store/teams/follows.h"
+
+/* Set ledger and view, and leave the rest zero. */
+struct web_choice {
+    struct store_ledger *ledger;
+    struct store_view *view; /* With all bodies. */
+    enum assay_err err;      /* The first failure. Nothing is shown after it. */
+    bool has_teams; /* They are read late: a cached answer needs none. */
+    struct store_teams own;
+    struct assay_buffer counted; /* Ids of the teams whose verdicts show. */
+};
+
+void web_choice_clear(struct web_choice *choice);
+
+/* What the room shows of a team, as bits of enum store_shows. */
+unsigned web_choice_of_team(struct web_choice *choice,
+                            const struct assay_id *team);
+
+/* The teams whose verdicts it shows. */
+const struct assay_id *web_choice_teams(struct web_choice *choice,
+                                        size_t *count_out);
+
+/* Whether a list has an entry for the id. */
+bool web_choice_has(struct web_choice *choice, enum store_choice_list list,
+                    const struct assay_id *id);
+
+/* Notes a failure, and returns whether err is ASSAY_OK. ASSAY_E_NOT_FOUND is
+ * not a failure. */
+bool web_choice_is_ok(struct web_choice *choice, enum assay_err err);
+
+/* Whether the room shows a record. */
+bool web_choice_shows(struct web_choice *choice,
+                      const struct assay_record *record);
+
+/* Whether pages may read a record's body: that of a shown record, or a name,
+ * which stands beside a stranger's record that was passed on. */
+bool web_choice_gives_body(struct web_choice *choice,
+                           const struct assay_record *record);
+
+#endif

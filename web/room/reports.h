@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * reports.h - what readers tell a desk about a mistake. A report is a private
+ * file in the ledger's folder, not a record: it never reaches a peer. All
+ * functions work on any thread, and fail as store/files.h does.
+ */
+#ifndef ASSAY_WEB_ROOM_REPORTS_H
+#define ASSAY_WEB_ROOM_REPORTS_H
+
+#include "../json/doc.h"
+#include "visit.h"
+
+/* Bytes: two pages of text, and the longest e-mail address. */
+#define WEB_REPORT_TEXT_MAX 8192
+#define WEB_REPORT_CONTACT_MAX 256
+
+/* Open reports to one team. Anybody can send one, and disks are finite. */
+#define WEB_REPORTS_MAX 1000
+
+struct web_report {
+    struct assay_id team;
+    struct assay_id claim;
+    struct assay_bytes text;
+    struct assay_bytes contact; /* May be none. */
+    uint64_t time_s;
+};
+
+/* Whether the team reads reports on this node. For any other team, a page
+ * gives the team's contact: the operator must not read its mail. */
+bool web_reports_reach(const struct web_visit *visit,
+                       const struct assay_id *team);
+
+/* Keeps a report; one that is sent twice, once. ASSAY_E_AUTH if it would not
+ * reach the team, ASSAY_E_MALFORMED without a text, ASSAY_E_LIMIT if it is too
+ * long, ASSAY_E_BUSY if the team has too many open reports. */
+ASSAY_MUST_CHECK
+enum assay_err web_reports_add(const struct web_visit *visit,
+                               const struct web_report *report);
+
+/* Adds a team's open reports to a list, which stays sorted by time.
+ * docs/json.md has their members. */
+ASSAY_MUST_CHECK
+enum assay_err web_reports_list(struct store_ledger *ledger,
+                                const struct assay_id *team, json_t *list);
+
+/* Deletes the report with this "id". ASSAY_E_NOT_FOUND. */
+ASSAY_MUST_CHECK
+enum assay_err web_reports_close(struct store_ledger *ledger,
+                                 const struct assay_id *team, const char *id);
+
+#endif
