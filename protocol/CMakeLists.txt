@@ -13,6 +13,7 @@ set(ASSAY_PROTOCOL_SOURCES
   channel/noise.c
   channel/noise_cipher.c
   check.c
+  date.c
   err.c
   gossip/broadcast.c
   gossip/membership.c
@@ -98,15 +99,19 @@ set(ASSAY_PROTOCOL_SOURCES
   record/record_seal.c
   rules/ancestry.c
   rules/ancestry_internal.h
+  rules/basis.c
   rules/endorsement.c
   rules/grants.c
   rules/grants_internal.h
   rules/holding.c
+  rules/joining.c
+  rules/joint.c
   rules/names.c
   rules/nearest.c
   rules/nearest.h
   rules/path.c
   rules/path.h
+  rules/profile.c
   rules/quote.c
   rules/retraction.c
   rules/review.c
@@ -146,6 +151,7 @@ set(ASSAY_PROTOCOL_HEADERS
   channel/channel.h
   channel/noise.h
   check.h
+  date.h
   err.h
   gossip/broadcast.h
   gossip/membership.h
@@ -175,10 +181,14 @@ set(ASSAY_PROTOCOL_HEADERS
   record/links.h
   record/record.h
   rules/ancestry.h
+  rules/basis.h
   rules/endorsement.h
   rules/holding.h
+  rules/joining.h
+  rules/joint.h
   rules/logview.h
   rules/names.h
+  rules/profile.h
   rules/quote.h
   rules/retraction.h
   rules/review.h

@@ -3,6 +3,7 @@
 
 #include "clock.h"
 #include "day.h"
+#include "protocol/date.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -28,20 +29,6 @@ enum {
     MILLISECONDS_LEN = 13
 };
 
-/* Days from 1970-01-01 to a date of the Gregorian calendar. */
-static int64_t days_of(int64_t year, int64_t month, int64_t day)
-{
-    /* Years begin in March, so that a leap day is a year's last. */
-    int64_t y = month > 2 ? year : year - 1;
-    int64_t m = month > 2 ? month - 3 : month + 9;
-    int64_t era = y / 400;
-    int64_t of_era = y - era * 400;
-    int64_t of_year = (153 * m + 2) / 5 + day - 1;
-
-    return era * 146097 + of_era * 365 + of_era / 4 - of_era / 100 + of_year -
-           719468;
-}
-
 static void write_time(int64_t time_s, char date_out[CLI_DATE_MAX])
 {
     const time_t moment = (time_t)time_s;
@@ -53,8 +40,8 @@ static void write_time(int64_t time_s, char date_out[CLI_DATE_MAX])
 
 static void write_day(const struct cli_day *day, char date_out[CLI_DATE_MAX])
 {
-    write_time(days_of(day->year, day->month == 0 ? 1 : day->month,
-                       day->day == 0 ? 1 : day->day) *
+    write_time(assay_date_days(day->year, day->month == 0 ? 1 : day->month,
+                               day->day == 0 ? 1 : day->day) *
                    DAY_S,
                date_out);
     date_out[strlen(day->month == 0 ? "YYYY"
@@ -129,7 +116,8 @@ static bool read_written(const char *text, char date_out[CLI_DATE_MAX],
         return cli_remark_set(remark, "has a time but no day. Add the day, or "
                                       "leave the time out.");
     }
-    write_time(days_of(day.year, day.month, day.day) * DAY_S + clock.utc_s,
+    write_time(assay_date_days(day.year, day.month, day.day) * DAY_S +
+                   clock.utc_s,
                date_out);
     if (!clock.has_zone) {
         (void)cli_remark_set(remark, "has no time zone, so it is read as UTC.");
@@ -176,17 +164,7 @@ bool cli_date_is_seconds(const char *text)
 
 uint64_t cli_date_seconds(const char *text)
 {
-    int64_t field[6] = {0, 1, 1, 0, 0, 0};
-    const size_t len = strlen(text);
-
-    if (number_len(text) > strlen("YYYY")) {
-        return strtoull(text, NULL, 10);
-    }
-    for (size_t i = 0, at = 0; i < 6 && at < len; i++) {
-        field[i] = strtol(text + at, NULL, 10);
-        at += strspn(text + at, DIGITS) + 1;
-    }
-    int64_t seconds = days_of(field[0], field[1], field[2]) * DAY_S +
-                      field[3] * 3600 + field[4] * 60 + field[5];
-    return seconds < 0 ? 0 : (uint64_t)seconds;
+    return number_len(text) > strlen("YYYY")
+               ? strtoull(text, NULL, 10)
+               : assay_date_seconds(assay_bytes_of(text));
 }

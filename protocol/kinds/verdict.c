@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "verdict.h"
 
+#include "../date.h"
 #include "fields.h"
 
 enum {
@@ -224,4 +225,17 @@ void assay_verdict_write(const struct assay_verdict *verdict,
     assay_field_write_text(writer, VERDICT_REVIEW_URL, verdict->review_url);
     write_published(writer, verdict->published);
     write_change(writer, &verdict->change);
+}
+
+uint64_t assay_verdict_dated_s(const struct assay_record *record)
+{
+    struct assay_verdict verdict;
+
+    if (record->payload.kind == ASSAY_KIND_VERDICT &&
+        record->body.data != NULL &&
+        assay_verdict_read(record->body, &verdict, NULL) == ASSAY_OK &&
+        verdict.published.data != NULL) {
+        return assay_date_seconds(verdict.published);
+    }
+    return record->payload.time_s;
 }

@@ -71,4 +71,8 @@ void assay_verdict_write(const struct assay_verdict *verdict,
                          const uint8_t salt[ASSAY_SALT_SIZE],
                          struct assay_cbor_writer *writer);
 
+/* The time that lists and filters go by: when a verdict was published, if it
+ * says so. Else, and for other kinds, when the record was signed. */
+uint64_t assay_verdict_dated_s(const struct assay_record *record);
+
 #endif

@@ -97,32 +97,6 @@ static enum assay_err find_mark(struct search *search,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
-/* RECORDS 9.5: "A verdict MUST be shown as under review while a mark counts,
- * unless the verdict is retracted or superseded." */
-static enum assay_err end_if_superseded(struct search *search,
-                                        struct assay_review *review)
-{
-    const struct assay_id *claim =
-        assay_record_about(search->verdict, ASSAY_REL_ON);
-    enum assay_err err = ASSAY_OK;
-
-    search->cursor = 0;
-    while (err == ASSAY_OK && claim != NULL && review->is_open) {
-        size_t count = 0;
-
-        err = find_next(search, ASSAY_KIND_VERDICT, ASSAY_REL_SUPERSEDES);
-        if (err != ASSAY_OK || !assay_record_is_on(&search->found, claim)) {
-            continue;
-        }
-        err = assay_endorsement_count(search->view, search->validity,
-                                      &search->found.id, search->by, &count);
-        if (count >= search->by->signoffs) {
-            *review = (struct assay_review){.is_open = false};
-        }
-    }
-    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
-}
-
 enum assay_err assay_review_find(const struct assay_log_view *view,
                                  struct assay_validity *validity,
                                  const struct assay_record *record,
@@ -130,6 +104,7 @@ enum assay_err assay_review_find(const struct assay_log_view *view,
                                  struct assay_review *review_out)
 {
     struct assay_review review = {.is_open = false};
+    bool is_superseded = false;
     enum assay_err err = ASSAY_OK;
 
     if (record->payload.kind == ASSAY_KIND_VERDICT) {
@@ -139,12 +114,47 @@ enum assay_err assay_review_find(const struct assay_log_view *view,
                                 .team = &of->team};
 
         err = find_mark(&search, &review);
-        if (err == ASSAY_OK) {
-            err = end_if_superseded(&search, &review);
-        }
+    }
+    /* RECORDS 9.5: "A verdict MUST be shown as under review while a mark
+     * counts, unless the verdict is retracted or superseded." */
+    if (err == ASSAY_OK && review.is_open) {
+        err = assay_review_is_superseded(view, validity, record, of,
+                                         &is_superseded);
     }
     if (err == ASSAY_OK) {
-        *review_out = review;
+        *review_out =
+            is_superseded ? (struct assay_review){.is_open = false} : review;
     }
     return err;
+}
+
+enum assay_err assay_review_is_superseded(const struct assay_log_view *view,
+                                          struct assay_validity *validity,
+                                          const struct assay_record *verdict,
+                                          const struct assay_authority *of,
+                                          bool *is_superseded_out)
+{
+    struct search search = {.view = view,
+                            .validity = validity,
+                            .verdict = verdict,
+                            .team = &of->team};
+    const struct assay_id *claim = assay_record_about(verdict, ASSAY_REL_ON);
+    bool is_superseded = false;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK && claim != NULL && !is_superseded) {
+        size_t count = 0;
+
+        err = find_next(&search, ASSAY_KIND_VERDICT, ASSAY_REL_SUPERSEDES);
+        if (err == ASSAY_OK && assay_record_is_on(&search.found, claim)) {
+            err = assay_endorsement_count(view, validity, &search.found.id,
+                                          search.by, &count);
+            is_superseded = count >= search.by->signoffs;
+        }
+    }
+    if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
+        return err;
+    }
+    *is_superseded_out = is_superseded;
+    return ASSAY_OK;
 }

@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * joining.h - which claims are one claim for an asker (docs/records.md,
+ * section 9.6).
+ */
+#ifndef ASSAY_PROTOCOL_RULES_JOINING_H
+#define ASSAY_PROTOCOL_RULES_JOINING_H
+
+#include "validity.h"
+
+/* More desks than check one claim; a larger group is a mistake or an attack.
+ * RECORDS 9.6: "more than 64 claims" */
+#define ASSAY_JOINED_MAX 64
+
+struct assay_asker {
+    const struct assay_log_view *view;
+    struct assay_validity *validity;
+    /* Whether a link that stands and is not retracted counts; NULL: all do. */
+    bool (*accepts)(void *context, const struct assay_record *link,
+                    const struct assay_authority *by);
+    void *context;
+};
+
+struct assay_joined_claim {
+    struct assay_id id;
+    bool is_replaced;
+    struct assay_id replaced_by;
+};
+
+struct assay_joined {
+    /* The claim that was asked for, then the others by id. */
+    struct assay_joined_claim claims[ASSAY_JOINED_MAX];
+    size_t count;
+    bool has_too_many; /* Then only the first is listed. */
+};
+
+/* Finds the claims that are joined to a claim that is held. Time is n log n in
+ * their links. Errors are the view's and ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err assay_joining_find(const struct assay_asker *asker,
+                                  const struct assay_id *claim,
+                                  struct assay_joined *joined_out);
+
+/* The place of a claim in the list; joined->count if it is not there. */
+size_t assay_joining_index(const struct assay_joined *joined,
+                           const struct assay_id *claim);
+
+/* The relation of a link between claim and another one, which is written to
+ * *other_out. 0 unless it has one on and one kind of link, as it should. */
+uint64_t assay_joining_relation(const struct assay_record *link,
+                                const struct assay_id *claim,
+                                struct assay_id *other_out);
+
+#endif

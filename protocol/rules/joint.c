@@ -1,0 +1,153 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "joint.h"
+
+#include <stdlib.h>
+
+_Static_assert(ASSAY_JOINED_MAX <= 64, "a set of claims is one uint64_t");
+
+static int compare_teams(const void *a, const void *b)
+{
+    const struct assay_voice *first = a;
+    const struct assay_voice *second = b;
+
+    return memcmp(first->team.hash, second->team.hash, ASSAY_ID_SIZE);
+}
+
+static int compare_checks(const void *a, const void *b)
+{
+    const struct assay_voice *first = a;
+    const struct assay_voice *second = b;
+    int order = memcmp(first->origin.hash, second->origin.hash, ASSAY_ID_SIZE);
+
+    return order != 0 ? order : (int)first->rating - (int)second->rating;
+}
+
+/* The set of claims that replace one, step by step; empty if they go round. */
+static uint64_t successors_of(const struct assay_joined *joined, size_t index)
+{
+    uint64_t set = 0;
+
+    while (joined != NULL && joined->claims[index].is_replaced) {
+        index = assay_joining_index(joined, &joined->claims[index].replaced_by);
+        if (index == joined->count || (set >> index & 1) != 0) {
+            return 0;
+        }
+        set |= UINT64_C(1) << index;
+    }
+    return set;
+}
+
+static void count_team(struct assay_voice *voices, size_t count,
+                       const struct assay_joined *joined,
+                       struct assay_joint *joint)
+{
+    size_t parts[ASSAY_PART_STALE + 1] = {0};
+    uint64_t judged = 0;
+
+    for (size_t i = 0; i < count; i++) {
+        judged |= UINT64_C(1) << voices[i].claim_index;
+    }
+    for (size_t i = 0; i < count; i++) {
+        if ((successors_of(joined, voices[i].claim_index) & judged) != 0) {
+            voices[i].part = ASSAY_PART_NONE;
+        }
+        parts[voices[i].part]++;
+    }
+    joint->team_count += parts[ASSAY_PART_CHECK] + parts[ASSAY_PART_REPEAT] > 0;
+    joint->repeat_count +=
+        parts[ASSAY_PART_CHECK] == 0 && parts[ASSAY_PART_REPEAT] > 0;
+    joint->stale_count += parts[ASSAY_PART_STALE];
+}
+
+/* RECORDS 9.7: "Verdicts with the same origin and rating MUST count as one
+ * check." */
+static void count_checks(struct assay_voice *voices, size_t count,
+                         struct assay_joint *joint)
+{
+    const struct assay_voice *last = NULL;
+
+    qsort(voices, count, sizeof(*voices), compare_checks);
+    for (size_t i = 0; i < count; i++) {
+        if (voices[i].part == ASSAY_PART_NONE ||
+            voices[i].part == ASSAY_PART_STALE ||
+            (last != NULL && compare_checks(last, &voices[i]) == 0)) {
+            continue;
+        }
+        last = &voices[i];
+        joint->check_count++;
+        joint->ratings[last->rating]++;
+    }
+}
+
+static enum assay_standing standing_of(const struct assay_joint *joint)
+{
+    size_t sides[3] = {0}; /* False, neither, true. */
+
+    if (joint->check_count < 2) {
+        return joint->check_count == 0 ? ASSAY_STANDING_NONE
+                                       : ASSAY_STANDING_SINGLE;
+    }
+    for (int rating = 1; rating <= ASSAY_RATING_COUNT; rating++) {
+        if (joint->ratings[rating] == joint->check_count) {
+            return ASSAY_STANDING_AGREED;
+        }
+        sides[assay_rating_side((enum assay_rating)rating) + 1] +=
+            joint->ratings[rating];
+    }
+    return sides[0] == joint->check_count || sides[2] == joint->check_count
+               ? ASSAY_STANDING_CLOSE
+               : ASSAY_STANDING_CONTESTED;
+}
+
+struct assay_voice assay_joint_voice(const struct assay_finding *finding,
+                                     const struct assay_basis *basis,
+                                     size_t claim_index)
+{
+    struct assay_voice voice = {.id = finding->id,
+                                .team = finding->team,
+                                .origin = finding->team,
+                                .rating = finding->rating,
+                                .part = ASSAY_PART_CHECK,
+                                .claim_index = claim_index};
+
+    if (basis->is_repeat) {
+        voice.origin = basis->origin;
+        voice.part = basis->is_stale ? ASSAY_PART_STALE : ASSAY_PART_REPEAT;
+    }
+    return voice;
+}
+
+struct assay_joint assay_joint_of(struct assay_voice *voices, size_t count,
+                                  const struct assay_joined *joined)
+{
+    struct assay_joint joint = {.standing = ASSAY_STANDING_NONE};
+
+    if (count == 0) {
+        return joint;
+    }
+    qsort(voices, count, sizeof(*voices), compare_teams);
+    for (size_t first = 0, end = 1; end <= count; end++) {
+        if (end == count || compare_teams(&voices[first], &voices[end]) != 0) {
+            count_team(voices + first, end - first, joined, &joint);
+            first = end;
+        }
+    }
+    count_checks(voices, count, &joint);
+    joint.standing = standing_of(&joint);
+    return joint;
+}
+
+const char *assay_part_name(enum assay_part part)
+{
+    switch (part) {
+    case ASSAY_PART_NONE:
+        break;
+    case ASSAY_PART_CHECK:
+        return "check";
+    case ASSAY_PART_REPEAT:
+        return "repeat";
+    case ASSAY_PART_STALE:
+        return "stale";
+    }
+    return NULL;
+}

@@ -1,0 +1,157 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "profile.h"
+
+/* The place of a found or profile record among those of its team. */
+struct place {
+    size_t root; /* Larger for later roots; never 0. */
+    uint64_t seq;
+    struct assay_id id;
+};
+
+/* Where each field comes from. */
+struct origins {
+    struct place name;
+    struct place url;
+    struct place langs;
+    struct place contact;
+    struct place signoffs;
+    struct place hold;
+    struct place words[ASSAY_RATING_COUNT + 1];
+};
+
+struct search {
+    const struct assay_log_view *view;
+    struct assay_validity *validity;
+    size_t root; /* As in a place. */
+    struct origins origins;
+    struct assay_profile profile;
+};
+
+/* RECORDS 6.1: "Profiles follow each other by root log, in the order of
+ * rotations, then by seq, then by id." Moves *origin on if place is behind it.
+ */
+static bool follows(const struct place *place, struct place *origin)
+{
+    bool is_later = memcmp(place->id.hash, origin->id.hash, ASSAY_ID_SIZE) > 0;
+
+    if (place->root != origin->root) {
+        is_later = place->root > origin->root;
+    } else if (place->seq != origin->seq) {
+        is_later = place->seq > origin->seq;
+    }
+    if (is_later) {
+        *origin = *place;
+    }
+    return is_later;
+}
+
+static void lay_text(struct assay_bytes text, const struct place *place,
+                     struct place *origin, struct assay_bytes *field)
+{
+    if (text.data != NULL && follows(place, origin)) {
+        *field = text;
+    }
+}
+
+/* Lays what one record says over what was said before it. */
+static void lay_over(const struct assay_profile *said,
+                     const struct place *place, struct origins *origins,
+                     struct assay_profile *profile)
+{
+    lay_text(said->name, place, &origins->name, &profile->name);
+    lay_text(said->url, place, &origins->url, &profile->url);
+    lay_text(said->contact, place, &origins->contact, &profile->contact);
+    for (size_t i = 0; i <= ASSAY_RATING_COUNT; i++) {
+        lay_text(said->words[i], place, &origins->words[i], &profile->words[i]);
+    }
+    if (said->langs.count > 0 && follows(place, &origins->langs)) {
+        profile->langs = said->langs;
+    }
+    if (said->has_signoffs && follows(place, &origins->signoffs)) {
+        profile->has_signoffs = true;
+        profile->signoffs = said->signoffs;
+    }
+    if (said->has_hold && follows(place, &origins->hold)) {
+        profile->has_hold = true;
+        profile->holds = said->holds;
+    }
+}
+
+static void lay_record(struct search *search, const struct assay_record *record)
+{
+    const struct place place = {search->root, record->payload.seq, record->id};
+    struct assay_profile said;
+
+    if (record->body.data != NULL &&
+        assay_profile_read(record->body, &said, NULL) == ASSAY_OK) {
+        lay_over(&said, &place, &search->origins, &search->profile);
+    }
+}
+
+/* Takes in the standing profiles of one root. */
+static enum assay_err lay_root(struct search *search,
+                               const struct assay_id *root)
+{
+    const struct assay_log_view *view = search->view;
+    struct assay_validity_result result;
+    struct assay_record record;
+    uint64_t cursor = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK) {
+        err = view->next_naming(view->context, root, ASSAY_KIND_PROFILE,
+                                &cursor, &record);
+        if (err != ASSAY_OK || !assay_id_equal(&record.payload.auth, root)) {
+            continue;
+        }
+        err = assay_validity_of(search->validity, &record, &result);
+        if (err == ASSAY_OK && result.state == ASSAY_STANDS) {
+            lay_record(search, &record);
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+/* Goes from a root grant back to the founding record. */
+static enum assay_err lay_roots(struct search *search, struct assay_id grant)
+{
+    struct assay_record root;
+
+    for (search->root = SIZE_MAX;; search->root--) {
+        enum assay_err err = lay_root(search, &grant);
+
+        if (err == ASSAY_OK) {
+            err = search->view->load(search->view->context, &grant, &root);
+        }
+        if (err != ASSAY_OK) {
+            return err;
+        }
+        if (root.payload.kind == ASSAY_KIND_FOUND) {
+            lay_record(search, &root);
+            return ASSAY_OK;
+        }
+        grant = root.payload.auth;
+    }
+}
+
+enum assay_err assay_profile_find(const struct assay_log_view *view,
+                                  struct assay_validity *validity,
+                                  const struct assay_id *team,
+                                  struct assay_profile_now *now_out)
+{
+    struct search search = {.view = view, .validity = validity};
+    struct assay_id grant;
+    enum assay_err err = assay_validity_root(validity, team, &grant);
+
+    if (err == ASSAY_OK) {
+        err = lay_roots(&search, grant);
+    }
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    now_out->profile = search.profile;
+    for (size_t i = 0; i <= ASSAY_RATING_COUNT; i++) {
+        now_out->word_from[i] = search.origins.words[i].id;
+    }
+    return ASSAY_OK;
+}

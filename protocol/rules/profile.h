@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * profile.h - what a team says of itself now.
+ */
+#ifndef ASSAY_PROTOCOL_RULES_PROFILE_H
+#define ASSAY_PROTOCOL_RULES_PROFILE_H
+
+#include "../kinds/team.h"
+#include "validity.h"
+
+struct assay_profile_now {
+    struct assay_profile profile;
+    /* The record that gives each of the profile's words. */
+    struct assay_id word_from[ASSAY_RATING_COUNT + 1];
+};
+
+/*
+ * The founding record with every standing profile laid over it. The view lends
+ * the texts; fields are empty where bodies are not held. Errors are those of
+ * assay_validity_root.
+ */
+ASSAY_MUST_CHECK
+enum assay_err assay_profile_find(const struct assay_log_view *view,
+                                  struct assay_validity *validity,
+                                  const struct assay_id *team,
+                                  struct assay_profile_now *now_out);
+
+#endif
