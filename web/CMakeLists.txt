@@ -6,6 +6,14 @@ set(ASSAY_WEB_SOURCES
   assets.h
   exchange.c
   exchange.h
+  html/html.c
+  html/html.h
+  html/layout.c
+  html/layout.h
+  html/messages.c
+  html/messages.h
+  html/value.c
+  html/value.h
   json/chain.c
   json/chain.h
   json/doc.c

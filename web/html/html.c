@@ -1,0 +1,190 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "html.h"
+
+#include "protocol/check.h"
+#include "value.h"
+
+#include <stdio.h>
+
+#define KEY_SIZE 64
+
+static const char *const PLACEHOLDERS[WEB_VALUE_MESSAGE + 1] = {
+    [WEB_VALUE_TEXT] = "text",    [WEB_VALUE_NAME] = "name",
+    [WEB_VALUE_COUNT] = "count",  [WEB_VALUE_DATE] = "date",
+    [WEB_VALUE_MESSAGE] = "word",
+};
+
+static void write_text(struct web_html *html, struct assay_bytes text)
+{
+    struct web_value value = web_text(text);
+    web_value_write(html, &value);
+}
+
+static const struct web_value *value_named(const struct web_value *values,
+                                           struct assay_bytes name)
+{
+    for (; name.len > 0 && values != NULL && values->type != WEB_VALUE_END;
+         values++) {
+        if (assay_bytes_equal(name,
+                              assay_bytes_of(PLACEHOLDERS[values->type]))) {
+            return values;
+        }
+    }
+    return NULL;
+}
+
+/* Falls back from "key.variant" to "key", and from there to the key itself. */
+static struct assay_bytes pattern_of(const struct web_html *html,
+                                     const struct web_value *message)
+{
+    const struct web_value *count =
+        value_named(message->values, assay_bytes_of("count"));
+    const char *variant =
+        count != NULL && count->number == 1 ? "one" : message->variant;
+    struct assay_bytes pattern = ASSAY_BYTES_NONE;
+    if (variant != NULL) {
+        char key[KEY_SIZE];
+        (void)snprintf(key, sizeof(key), "%.*s.%s", (int)message->bytes.len,
+                       (const char *)message->bytes.data, variant);
+        pattern = web_message_find(&html->language, assay_bytes_of(key));
+    }
+    if (pattern.data == NULL) {
+        pattern = web_message_find(&html->language, message->bytes);
+    }
+    return pattern.data != NULL ? pattern : message->bytes;
+}
+
+static void write_value(struct web_html *html, const struct web_value *value)
+{
+    if (value->type != WEB_VALUE_MESSAGE) {
+        web_value_write(html, value);
+        return;
+    }
+    struct assay_bytes pattern = pattern_of(html, value);
+    while (pattern.len > 0) {
+        struct assay_bytes name;
+        write_text(html, web_pattern_next(&pattern, &name));
+        const struct web_value *inner = value_named(value->values, name);
+        if (inner != NULL && inner->type == WEB_VALUE_MESSAGE) {
+            write_text(html, pattern_of(html, inner));
+        } else if (inner != NULL) {
+            web_value_write(html, inner);
+        }
+    }
+}
+
+static void write_markup(struct web_html *html, struct assay_bytes markup)
+{
+    size_t from = html->out->len;
+    assay_buffer_add(html->out, markup);
+    for (size_t i = from; i < html->out->len; i++) {
+        uint8_t *c = &html->out->data[i];
+        if (*c == '<' || *c == '>') {
+            html->is_in_tag = *c == '<';
+        } else if (*c == '\'' && html->is_in_tag) {
+            *c = '"';
+        }
+    }
+}
+
+static void write_named(struct web_html *html, struct assay_bytes name)
+{
+    if (name.data[0] != '/' && name.data[0] != '~') {
+        write_value(html, &(struct web_value){.type = WEB_VALUE_MESSAGE,
+                                              .bytes = name});
+        return;
+    }
+    write_text(html, assay_bytes_of(html->root));
+    if (name.data[0] == '~') {
+        write_text(html, assay_bytes_of(html->language.folder));
+    }
+}
+
+struct web_value web_text(struct assay_bytes text)
+{
+    return web_excerpt(text, SIZE_MAX);
+}
+
+struct web_value web_string(const char *text)
+{
+    return web_text(assay_bytes_of(text));
+}
+
+struct web_value web_excerpt(struct assay_bytes text, size_t len_max)
+{
+    return (struct web_value){
+        .type = WEB_VALUE_TEXT, .bytes = text, .number = len_max};
+}
+
+struct web_value web_name(struct assay_bytes name)
+{
+    return (struct web_value){.type = WEB_VALUE_NAME, .bytes = name};
+}
+
+struct web_value web_url(struct assay_bytes url)
+{
+    return (struct web_value){.type = WEB_VALUE_URL, .bytes = url};
+}
+
+struct web_value web_query(struct assay_bytes text)
+{
+    return (struct web_value){.type = WEB_VALUE_QUERY, .bytes = text};
+}
+
+struct web_value web_count(uint64_t count)
+{
+    return (struct web_value){.type = WEB_VALUE_COUNT, .number = count};
+}
+
+struct web_value web_digits(uint64_t number)
+{
+    return (struct web_value){.type = WEB_VALUE_DIGITS, .number = number};
+}
+
+struct web_value web_date(struct assay_bytes date)
+{
+    return (struct web_value){.type = WEB_VALUE_DATE, .bytes = date};
+}
+
+struct web_value web_day(uint64_t time_s)
+{
+    return (struct web_value){.type = WEB_VALUE_DATE, .number = time_s};
+}
+
+struct web_value web_id(enum assay_id_type type, const struct assay_id *id)
+{
+    return (struct web_value){.type = WEB_VALUE_ID,
+                              .bytes = {id->hash, sizeof(id->hash)},
+                              .number = type};
+}
+
+struct web_value web_word(const char *key, const char *variant)
+{
+    return (struct web_value){.type = WEB_VALUE_MESSAGE,
+                              .bytes = assay_bytes_of(key),
+                              .variant = variant};
+}
+
+struct web_value web_say(const char *key, const struct web_value *values)
+{
+    return (struct web_value){.type = WEB_VALUE_MESSAGE,
+                              .bytes = assay_bytes_of(key),
+                              .values = values};
+}
+
+void web_html_write(struct web_html *html, const char *markup,
+                    const struct web_value *values)
+{
+    struct assay_bytes pattern = assay_bytes_of(markup);
+    while (pattern.len > 0) {
+        struct assay_bytes name;
+        write_markup(html, web_pattern_next(&pattern, &name));
+        if (name.len > 0) {
+            write_named(html, name);
+        } else if (name.data != NULL) {
+            ASSAY_CHECK(values->type != WEB_VALUE_END);
+            write_value(html, values++);
+        }
+    }
+    ASSAY_CHECK(values->type == WEB_VALUE_END);
+}

@@ -1,0 +1,191 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "layout.h"
+
+/* The path to the root of the room, so that the room works in any folder. */
+static const char *root_of(const struct web_room *room, const char *path)
+{
+    static const char UP[] = "../../../../../../../../";
+    size_t len = 0;
+    for (const char *c = path + 1; *c != '\0'; c++) {
+        len += *c == '/' ? strlen("../") : 0;
+    }
+    if (len >= sizeof(UP)) {
+        return room->url != NULL ? room->url : "/";
+    }
+    return len == 0 ? "./" : &UP[sizeof(UP) - 1 - len];
+}
+
+/* No picture: a preview would show the false post without the finding. */
+static void write_preview(struct web_page *page, const struct web_head *head)
+{
+    struct web_html *html = &page->html;
+    WEB_HTML(html,
+             "<meta property='og:title' content='{}'>\n"
+             "<meta property='og:site_name' content='{}'>\n"
+             "<meta property='og:type' content='website'>\n"
+             "<meta name='twitter:card' content='summary'>\n",
+             head->title, web_room_title(page->room));
+    if (head->description.type != WEB_VALUE_END) {
+        WEB_HTML(html,
+                 "<meta name='description' content='{}'>\n"
+                 "<meta property='og:description' content='{}'>\n",
+                 head->description, head->description);
+    }
+    if (head->is_unlisted) {
+        WEB_HTML(html, "<meta name='robots' content='noindex'>\n");
+    } else if (page->room->url != NULL) {
+        WEB_HTML(html, "<link rel='canonical' href='{}{}{}'>\n",
+                 web_string(page->room->url), web_string(html->language.folder),
+                 web_string(page->path));
+    }
+}
+
+static void write_assets(struct web_page *page, const struct web_head *head)
+{
+    struct web_html *html = &page->html;
+    WEB_HTML(html, "<link rel='stylesheet' href='{/}assets/room.css'>\n"
+                   "<link rel='icon' href='{/}assets/pages/icon.svg'>\n");
+    if (page->is_bare) {
+        return;
+    }
+    WEB_HTML(html, "<script type='module' src='{/}assets/pages/room.js'>"
+                   "</script>\n"
+                   "<link rel='alternate' type='application/atom+xml' "
+                   "title='{room.feed}' href='{/}");
+    if (head->team != NULL) {
+        WEB_HTML(html, "team/{}/", web_id(ASSAY_ID_TEAM, head->team));
+    }
+    WEB_HTML(html, "feed.atom'>\n");
+}
+
+static void write_masthead(struct web_page *page)
+{
+    struct web_html *html = &page->html;
+    if (page->is_bare) {
+        WEB_HTML(html, "<header class='room'><strong>{}</strong></header>\n",
+                 web_room_title(page->room));
+        return;
+    }
+    WEB_HTML(html,
+             "<a class='skip' href='#main'>{room.skip}</a>\n"
+             "<header class='room'>"
+             "<strong><a href='{~}'>{}</a></strong>\n"
+             "<form id='search' role='search' action='{~}search/' "
+             "data-none='{search.none}' data-failed='{search.failed}' "
+             "data-found='{search.found}'",
+             web_room_title(page->room));
+    if (page->room->is_static) {
+        WEB_HTML(html, " data-list='{~}list/'");
+    }
+    WEB_HTML(html,
+             "><input type='search' name='q' value='{}' dir='auto' "
+             "maxlength='800' autocomplete='off' aria-label='{search}' "
+             "placeholder='{search.hint}'>"
+             "<button>{search}</button></form></header>\n",
+             web_string(web_pairs_get(page->request->query, "q")));
+}
+
+static void write_language_link(struct web_page *page,
+                                const struct web_language *language)
+{
+    struct web_html other = page->html;
+    struct web_pairs query = page->request->query;
+    other.language = *language;
+    WEB_HTML(&other, " <a lang='{}' hreflang='{}' href='{~}{}",
+             web_string(language->tag), web_string(language->tag),
+             web_string(page->path));
+    for (size_t i = 0; i < query.count; i++) {
+        WEB_HTML(&other, "{}{}={}", web_string(i == 0 ? "?" : "&"),
+                 web_query(assay_bytes_of(query.list[i].name)),
+                 web_query(assay_bytes_of(query.list[i].value)));
+    }
+    WEB_HTML(&other, "'>{language}</a>");
+}
+
+static void write_footer(struct web_page *page)
+{
+    struct web_language language;
+    WEB_HTML(&page->html, "<footer class='foot small'><p>{room.about}</p>"
+                          "<a href='{~}list/'>{list.all}</a> "
+                          "<a href='{/}feed.atom'>{room.feed}</a>");
+    for (size_t i = 0; web_language_at(i, &language); i++) {
+        if (strcmp(language.tag, page->html.language.tag) != 0) {
+            write_language_link(page, &language);
+        }
+    }
+    WEB_HTML(&page->html, "</footer>\n");
+}
+
+void web_page_init(struct web_page *page, const struct web_room *room,
+                   const struct web_request *request,
+                   struct web_response *response)
+{
+    const char *path = request->path + 1;
+    struct web_language language;
+    *page = (struct web_page){
+        .html = {.out = &response->body, .root = root_of(room, request->path)},
+        .room = room,
+        .request = request,
+        .response = response,
+        .path = path,
+    };
+    for (size_t i = 0; web_language_at(i, &language); i++) {
+        size_t len = strlen(language.folder);
+        if (strncmp(path, language.folder, len) == 0) {
+            page->html.language = language;
+            page->path = path + len;
+        }
+    }
+    response->status = 200;
+    response->media_type = "text/html; charset=utf-8";
+}
+
+void web_page_begin(struct web_page *page, const struct web_head *head)
+{
+    struct web_html *html = &page->html;
+    html->is_text_only = true;
+    WEB_HTML(html,
+             "<!doctype html>\n<html lang='{}'>\n"
+             "<head>\n<meta charset='utf-8'>\n"
+             "<meta name='viewport' content='width=device-width'>\n"
+             "<title>{} | {}</title>\n",
+             web_string(html->language.tag), head->title,
+             web_room_title(page->room));
+    html->is_text_only = false;
+    write_preview(page, head);
+    write_assets(page, head);
+    WEB_HTML(html, "</head>\n<body>\n");
+    write_masthead(page);
+    WEB_HTML(html, "<main id='main'>\n");
+}
+
+void web_page_end(struct web_page *page)
+{
+    WEB_HTML(&page->html, "</main>\n");
+    if (!page->is_bare) {
+        write_footer(page);
+    }
+    WEB_HTML(&page->html, "</body>\n</html>\n");
+}
+
+void web_page_notice(struct web_page *page, unsigned status, const char *key)
+{
+    struct web_head head = {.title = web_word(key, "title"),
+                            .is_unlisted = true};
+    page->response->status = status;
+    page->response->body.len = 0;
+    page->html.is_in_tag = false;
+    page->path = "";
+    web_page_begin(page, &head);
+    WEB_HTML(&page->html,
+             "<h1>{}</h1><p class='said'>{}</p>"
+             "<p class='acts'><a href='{~}'>{room.front}</a></p>",
+             head.title, web_word(key, "text"));
+    web_page_end(page);
+}
+
+struct web_value web_room_title(const struct web_room *room)
+{
+    return room->title != NULL ? web_name(assay_bytes_of(room->title))
+                               : web_word("room.title", NULL);
+}

@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * layout.h - the frame around every page: head, masthead and footer. Call
+ * web_page_init, web_page_begin, write to page->html, then web_page_end.
+ */
+#ifndef ASSAY_WEB_HTML_LAYOUT_H
+#define ASSAY_WEB_HTML_LAYOUT_H
+
+#include "../exchange.h"
+#include "../room/room.h"
+#include "html.h"
+
+struct web_page {
+    struct web_html html;
+    const struct web_room *room;
+    const struct web_request *request;
+    struct web_response *response;
+    const char *path; /* Below the language's folder: "claim/ID/". */
+    bool is_bare;     /* Without search, scripts and links to the room. */
+};
+
+struct web_head {
+    struct web_value title;
+    struct web_value description; /* For link previews; may be zeros. */
+    const struct assay_id *team;  /* Whose feed to offer; NULL: the room's. */
+    bool is_unlisted;             /* Not for search engines. */
+};
+
+/* Takes the language from the path, and sets status 200 and the media type. */
+void web_page_init(struct web_page *page, const struct web_room *room,
+                   const struct web_request *request,
+                   struct web_response *response);
+
+/* Write all up to the content of <main>, and all after it. */
+void web_page_begin(struct web_page *page, const struct web_head *head);
+void web_page_end(struct web_page *page);
+
+/* Replaces the response with a page of the messages KEY.title and KEY.text. */
+void web_page_notice(struct web_page *page, unsigned status, const char *key);
+
+struct web_value web_room_title(const struct web_room *room);
+
+#endif
