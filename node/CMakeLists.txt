@@ -17,8 +17,36 @@ set(ASSAY_NODE_SOURCES
   config/config_value.c
   config/endpoint.c
   config/endpoint.h
+  config/network.c
+  config/network.h
   config/scdoc.c
   config/scdoc.h
+  http/cache.c
+  http/cache.h
+  http/clients.c
+  http/clients.h
+  http/compress.c
+  http/compress.h
+  http/connections.c
+  http/connections.h
+  http/exchange.c
+  http/exchange.h
+  http/front.c
+  http/front.h
+  http/headers.c
+  http/headers.h
+  http/hosts.c
+  http/hosts.h
+  http/reply.c
+  http/reply.h
+  http/request.c
+  http/request.h
+  http/server.c
+  http/server.h
+  http/target.c
+  http/target.h
+  http/workers.c
+  http/workers.h
   ingest/follow.c
   ingest/follow.h
   ingest/ingest.c
@@ -104,6 +132,8 @@ set(ASSAY_NODE_SOURCES
   ready.h
   requests.c
   requests.h
+  room.c
+  room.h
 )
 
 add_library(assay_node STATIC ${ASSAY_NODE_SOURCES})

@@ -103,6 +103,7 @@ static void reload(struct node *node)
     node_files_fit(&node->config, &node->log);
     node->log.level = (enum node_log_level)config.log_level;
     node_peers_configure(node->peers);
+    node_room_configure(node);
     node_log_event(&node->log, NODE_LOG_INFO, "reloaded", NULL, NULL);
 }
 
@@ -377,12 +378,22 @@ static enum node_exit open_metrics(struct node *node)
     return err == ASSAY_OK ? NODE_EXIT_DONE : say_fault(node, &fault, err);
 }
 
+static enum node_exit open_room(struct node *node)
+{
+    struct node_config_fault fault = {0, ""};
+    enum assay_err err = node_room_open(node, &node->pause->http, &fault);
+
+    return err == ASSAY_OK ? NODE_EXIT_DONE : say_fault(node, &fault, err);
+}
+
 static enum node_exit say_ready(struct node *node)
 {
     struct node_ready ready = {.node = node->id,
                                .control = node->control_path,
                                .listeners = node->listeners,
-                               .metrics = node_http_listeners(node->metrics)};
+                               .metrics = node_http_listeners(node->metrics),
+                               .http =
+                                   node_server_listeners(node->room.server)};
     struct node_log_line line;
 
     if (node->options->ready_file != NULL) {
@@ -443,10 +454,10 @@ typedef enum node_exit (*step_fn)(struct node *node);
 
 static enum node_exit start(struct node *node)
 {
-    static const step_fn all[] = {open_ledger,   open_key,     watch_signals,
-                                  begin_tidying, listen_all,   open_peers,
-                                  open_control,  open_metrics, begin_sweeping,
-                                  say_ready,     NULL};
+    static const step_fn all[] = {open_ledger,    open_key,     watch_signals,
+                                  begin_tidying,  listen_all,   open_peers,
+                                  open_control,   open_metrics, open_room,
+                                  begin_sweeping, say_ready,    NULL};
     static const step_fn once[] = {open_ledger,   open_key,   watch_signals,
                                    begin_tidying, open_peers, begin_once,
                                    NULL};
@@ -490,6 +501,7 @@ void node_stop(struct node *node)
     if (!node->pause->is_asked) {
         node_notify("STOPPING=1");
     }
+    node_room_close(node, node->pause->is_asked ? &node->pause->http : NULL);
     node_listeners_close(node->listeners);
     node->listeners = NULL;
     if (node->peers != NULL) {

@@ -17,6 +17,7 @@
 #include "options.h"
 #include "pause.h"
 #include "peers/peers.h"
+#include "room.h"
 #include "store/ledger.h"
 
 enum node_signal { NODE_SIGNAL_TERM, NODE_SIGNAL_INT, NODE_SIGNAL_HUP };
@@ -45,6 +46,7 @@ struct node {
     struct node_peers *peers;
     struct node_control *control;
     struct node_http *metrics; /* NULL: none. */
+    struct node_room room;
     char control_path[NODE_PATH_MAX];
 };
 

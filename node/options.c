@@ -34,6 +34,8 @@ static const struct option options[] = {
      "node", "control", NODE_RUN, false},
     {"metrics", "HOST:PORT", "serve /metrics to Prometheus at this address",
      "metrics", "listen", NODE_RUN, false},
+    {"http", "HOST:PORT", "serve the reading room at this address (repeatable)",
+     "http", "listen", NODE_RUN, false},
     {"log", "LEVEL", "what to log: error, warn, info or debug",
      "node", "log", NODE_RUN, false},
     {"ready-file", "FILE",

@@ -69,5 +69,6 @@ void node_pause_end(struct node_pause *pause, const struct node_config *config,
         err = node_peers_add(peers, &pause->peers[i]);
     }
     (void)err; /* The list was valid, so a peer can only be in it already. */
-    memset(pause, 0, sizeof(*pause));
+    pause->is_asked = false;
+    pause->peer_count = 0;
 }

@@ -9,7 +9,7 @@
 #ifndef ASSAY_NODE_PAUSE_H
 #define ASSAY_NODE_PAUSE_H
 
-#include "net/listener.h"
+#include "http/server.h"
 #include "peers/neighbours.h"
 #include "peers/peers.h"
 
@@ -20,6 +20,7 @@ struct node_pause {
     size_t socket_count;
     struct node_address peers[NODE_KEPT_MAX];
     size_t peer_count;
+    struct node_sockets http;
 };
 
 /* Saves the sockets and the list of peers. ASSAY_E_IO. */

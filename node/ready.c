@@ -44,6 +44,7 @@ enum assay_err node_ready_write(const char *path,
     }
     put_endpoints(file, "listen", ready->listeners);
     put_endpoints(file, "metrics", ready->metrics);
+    put_endpoints(file, "http", ready->http);
     if (ready->control != NULL) {
         (void)fprintf(file, "control=%s\n", ready->control);
     }

@@ -6,6 +6,7 @@
  *   node=node1...
  *   listen=127.0.0.1:41234         one line for each
  *   metrics=127.0.0.1:9117
+ *   http=127.0.0.1:8420
  *   control=/var/lib/assay/control.sock
  *   pid=4711
  */
@@ -19,6 +20,7 @@ struct node_ready {
     const char *control; /* NULL: left out. */
     const struct node_listeners *listeners;
     const struct node_listeners *metrics; /* NULL: left out. */
+    const struct node_listeners *http;    /* NULL: left out. */
 };
 
 /* Writes the file. ASSAY_E_NOT_FOUND (no such folder), ASSAY_E_ACCESS,

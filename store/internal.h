@@ -106,6 +106,8 @@ struct store_ledger {
     MDB_dbi tables[STORE_TABLE_COUNT];
     /* Views and batches hold it for reading, resizing the map for writing. */
     pthread_rwlock_t map_lock;
+    /* Held by a thread while it waits to change the map. */
+    pthread_mutex_t turnstile;
     uint64_t headroom; /* Bytes that the map has free when a batch begins. */
     struct store_endings *endings;       /* What views showed; endings.h. */
     _Atomic(struct store_view *) rested; /* What the last view learnt. */

@@ -207,6 +207,7 @@ void store_ledger_close(struct store_ledger *ledger)
         (void)close(ledger->dir_fd);
     }
     (void)pthread_rwlock_destroy(&ledger->map_lock);
+    (void)pthread_mutex_destroy(&ledger->turnstile);
     store_endings_free(ledger->endings);
     free(ledger->dir);
     free(ledger);
@@ -224,6 +225,7 @@ static enum assay_err new_ledger(const char *dir, enum store_mode mode,
         return ASSAY_E_NOMEM;
     }
     ASSAY_CHECK(pthread_rwlock_init(&ledger->map_lock, NULL) == 0);
+    ASSAY_CHECK(pthread_mutex_init(&ledger->turnstile, NULL) == 0);
     ledger->mode = mode;
     ledger->headroom = headroom;
     ledger->dir_fd = -1;
@@ -348,7 +350,9 @@ static bool has_room(const struct store_ledger *ledger, uint64_t *wanted_out)
 static void begin_change(struct store_ledger *ledger)
 {
     ASSAY_CHECK(pthread_rwlock_unlock(&ledger->map_lock) == 0);
+    ASSAY_CHECK(pthread_mutex_lock(&ledger->turnstile) == 0);
     ASSAY_CHECK(pthread_rwlock_wrlock(&ledger->map_lock) == 0);
+    ASSAY_CHECK(pthread_mutex_unlock(&ledger->turnstile) == 0);
     store_view_forget(ledger);
 }
 
@@ -416,6 +420,12 @@ void store_ledger_sweep(struct store_ledger *ledger)
     ASSAY_CHECK(pthread_rwlock_rdlock(&ledger->map_lock) == 0);
     (void)mdb_reader_check(ledger->env, &dead);
     ASSAY_CHECK(pthread_rwlock_unlock(&ledger->map_lock) == 0);
+}
+
+void store_ledger_yield(struct store_ledger *ledger)
+{
+    ASSAY_CHECK(pthread_mutex_lock(&ledger->turnstile) == 0);
+    ASSAY_CHECK(pthread_mutex_unlock(&ledger->turnstile) == 0);
 }
 
 uint64_t store_ledger_commits(struct store_ledger *ledger)

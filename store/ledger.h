@@ -65,6 +65,11 @@ void store_ledger_close(struct store_ledger *ledger);
  * calls it now and then. */
 void store_ledger_sweep(struct store_ledger *ledger);
 
+/* Waits while another thread needs all views to end, because the map has to
+ * grow. Threads whose views overlap without a break call it between two views.
+ */
+void store_ledger_yield(struct store_ledger *ledger);
+
 /* The folder as it was given; lives as long as the ledger. */
 const char *store_ledger_dir(const struct store_ledger *ledger);
 

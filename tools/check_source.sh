@@ -198,8 +198,9 @@ function check_system(path,    to)
     if (path == "lmdb.h" && folder != "store") {
         offence("only store/ includes <lmdb.h>")
     }
-    if (path == "microhttpd.h" && FILENAME != "node/operator/http.c") {
-        offence("only node/operator/http.c includes <microhttpd.h>")
+    if (path == "microhttpd.h" && FILENAME != "node/operator/http.c" &&
+        FILENAME !~ /^(node\/http|tests\/bench)\//) {
+        offence("only node/operator/http.c and node/http/ include <microhttpd.h>")
     }
     if (path ~ /^nettle\// && FILENAME !~ /^protocol\/hash\.[ch]$/ &&
         FILENAME != "cli/archive/digest.c") {

@@ -22,6 +22,10 @@ set(ASSAY_WEB_SOURCES
   json/fields.h
   json/record.c
   json/record.h
+  problem.c
+  problem.h
+  query.c
+  query.h
   room/choice.h
   room/choice_records.c
   room/choice_teams.c
@@ -32,6 +36,8 @@ set(ASSAY_WEB_SOURCES
   room/room.h
   room/visit.c
   room/visit.h
+  site/answer.c
+  site/answer.h
   words.c
   words.h
 )

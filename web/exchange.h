@@ -35,7 +35,8 @@ enum web_exposure {
     WEB_DATA,     /* Cached briefly; any site may read it. */
     WEB_CARD,     /* Cached briefly; any site may frame it. */
     WEB_DOWNLOAD, /* Cached briefly; a sandboxed attachment. */
-    WEB_PRIVATE   /* Never cached; for this site alone. */
+    WEB_PRIVATE,  /* Never cached; for this site alone. */
+    WEB_ASSET     /* Part of the program; any site may load it. */
 };
 
 #define WEB_LOCATION_SIZE 512

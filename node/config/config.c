@@ -156,11 +156,14 @@ enum assay_err node_config_init(struct node_config *config_out)
 
 void node_config_clear(struct node_config *config)
 {
-    free(config->listen.items);
-    free(config->peers.items);
-    free(config->allow.items);
-    free(config->follow.items);
-    free(config->metrics.items);
+    size_t count = 0;
+    const struct node_config_key *keys = node_config_keys(&count);
+
+    for (size_t i = 0; i < count; i++) {
+        if (node_config_item_size(&keys[i]) > 0) {
+            free(NODE_CONFIG_FIELD(config, &keys[i], struct node_list)->items);
+        }
+    }
     memset(config, 0, sizeof(*config));
 }
 

@@ -11,12 +11,16 @@
 #include <stdio.h>
 
 #include "endpoint.h"
+#include "network.h"
 
 /* The longest path of a file (PATH_MAX of Linux). */
 #define NODE_PATH_MAX 4096
 
 /* The longest path of a Unix socket (sun_path in unix(7)). */
 #define NODE_SOCKET_PATH_MAX 108
+
+/* A title or a URL; more than a line of the file holds. */
+#define NODE_TEXT_MAX 256
 
 /* A larger file is not a configuration. */
 #define NODE_CONFIG_SIZE_MAX ((size_t)1024 * 1024)
@@ -47,9 +51,22 @@ struct node_list {
         void *items;
         struct node_endpoint *endpoints;
         struct node_address *addresses;
+        struct node_network *networks;
         struct assay_key *keys; /* Of nodes, or the hashes of team ids. */
     };
     size_t count;
+};
+
+struct node_config_http {
+    struct node_list listen;
+    char url[NODE_TEXT_MAX]; /* Empty, or it ends in a slash. */
+    char title[NODE_TEXT_MAX];
+    struct node_list hosts; /* Endpoints with port 0. */
+    struct node_list proxies;
+    uint64_t connections_max;
+    uint64_t connections_per_address;
+    uint64_t requests_per_s;
+    uint64_t request_s;
 };
 
 struct node_config {
@@ -78,17 +95,22 @@ struct node_config {
     uint64_t captures_rate; /* Bytes a second to one peer. */
 
     struct node_list metrics;
+    struct node_config_http http;
 };
 
 enum node_config_kind {
     NODE_CONFIG_PATH,
     NODE_CONFIG_SOCKET,
-    NODE_CONFIG_LISTEN, /* A list of endpoints, port 0 allowed. */
-    NODE_CONFIG_PEERS,  /* A list of addresses. */
-    NODE_CONFIG_ALLOW,  /* "open", or a list of node ids. */
-    NODE_CONFIG_ACCEPT, /* trusted, vouched:N or open. */
-    NODE_CONFIG_TEAMS,  /* A list of team ids. */
-    NODE_CONFIG_WORD,   /* One of some words. */
+    NODE_CONFIG_TEXT,
+    NODE_CONFIG_URL,
+    NODE_CONFIG_HOSTS,    /* A list of host names. */
+    NODE_CONFIG_NETWORKS, /* A list of IP addresses and ranges. */
+    NODE_CONFIG_LISTEN,   /* A list of endpoints, port 0 allowed. */
+    NODE_CONFIG_PEERS,    /* A list of addresses. */
+    NODE_CONFIG_ALLOW,    /* "open", or a list of node ids. */
+    NODE_CONFIG_ACCEPT,   /* trusted, vouched:N or open. */
+    NODE_CONFIG_TEAMS,    /* A list of team ids. */
+    NODE_CONFIG_WORD,     /* One of some words. */
     NODE_CONFIG_NUMBER,
     NODE_CONFIG_SIZE /* A number of bytes, with K, M, G or T behind it. */
 };
@@ -164,6 +186,13 @@ void node_config_keep(struct node_config *next, struct node_config *current,
                       void (*refused)(void *context,
                                       const struct node_config_key *key),
                       void *context);
+
+/* Copies the values of a section into a zeroed configuration. Clear it after
+ * ASSAY_E_NOMEM, too. */
+ASSAY_MUST_CHECK
+enum assay_err node_config_copy(struct node_config *to,
+                                const struct node_config *from,
+                                const char *section);
 
 /* The manual page assayd.conf(5), as scdoc(5) reads it. */
 void node_config_print_scdoc(FILE *out);

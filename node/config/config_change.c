@@ -4,6 +4,24 @@
 
 #include "protocol/check.h"
 
+#include <stdlib.h>
+
+/* The room for a key's text; 0 if its value is no text. */
+static size_t text_size(const struct node_config_key *key)
+{
+    switch ((int)key->kind) {
+    case NODE_CONFIG_PATH:
+        return NODE_PATH_MAX;
+    case NODE_CONFIG_SOCKET:
+        return NODE_SOCKET_PATH_MAX;
+    case NODE_CONFIG_TEXT:
+    case NODE_CONFIG_URL:
+        return NODE_TEXT_MAX;
+    default:
+        return 0;
+    }
+}
+
 /* The bytes of a field that hold its value. */
 static struct assay_bytes field_bytes(const struct node_config *config,
                                       const struct node_config_key *key)
@@ -16,7 +34,7 @@ static struct assay_bytes field_bytes(const struct node_config *config,
         ASSAY_CHECK(list->count == 0 || list->items != NULL);
         return (struct assay_bytes){list->items, list->count * item_size};
     }
-    if (key->kind == NODE_CONFIG_PATH || key->kind == NODE_CONFIG_SOCKET) {
+    if (text_size(key) > 0) {
         return assay_bytes_of(field);
     }
     return (struct assay_bytes){field, sizeof(uint64_t)};
@@ -49,11 +67,7 @@ static size_t field_size(const struct node_config_key *key)
     if (node_config_item_size(key) > 0) {
         return sizeof(struct node_list);
     }
-    if (key->kind == NODE_CONFIG_PATH) {
-        return NODE_PATH_MAX;
-    }
-    return key->kind == NODE_CONFIG_SOCKET ? NODE_SOCKET_PATH_MAX
-                                           : sizeof(uint64_t);
+    return text_size(key) > 0 ? text_size(key) : sizeof(uint64_t);
 }
 
 void node_config_keep(struct node_config *next, struct node_config *current,
@@ -80,4 +94,34 @@ void node_config_keep(struct node_config *next, struct node_config *current,
         }
         refused(context, &keys[i]);
     }
+}
+
+enum assay_err node_config_copy(struct node_config *to,
+                                const struct node_config *from,
+                                const char *section)
+{
+    size_t count = 0;
+    const struct node_config_key *keys = node_config_keys(&count);
+
+    for (size_t i = 0; i < count; i++) {
+        const struct assay_bytes value = field_bytes(from, &keys[i]);
+        const size_t item_size = node_config_item_size(&keys[i]);
+        void *field = NODE_CONFIG_FIELD(to, &keys[i], void);
+
+        if (value.len == 0 || strcmp(keys[i].section, section) != 0) {
+            continue;
+        }
+        if (item_size > 0) {
+            struct node_list *list = field;
+
+            list->items = malloc(value.len);
+            list->count = value.len / item_size;
+            field = list->items;
+        }
+        if (field == NULL) {
+            return ASSAY_E_NOMEM;
+        }
+        memcpy(field, value.data, value.len);
+    }
+    return ASSAY_OK;
 }

@@ -98,6 +98,41 @@ static const struct node_config_key keys[] = {
      "The address where Prometheus can fetch /metrics over HTTP. It is not "
      "encrypted, so use a loopback address. If empty, there are no metrics.",
      false, AT(metrics), 0, 0, NULL},
+
+    {"http", "listen", NODE_CONFIG_LISTEN, "HOST:PORT...", "",
+     "Addresses to serve the reading room on, usually 127.0.0.1:8420 behind a "
+     "proxy that adds TLS. If empty, there is no reading room.",
+     false, AT(http.listen), 0, 0, NULL},
+    {"http", "url", NODE_CONFIG_URL, "URL", "",
+     "The room's public address, for feeds, link previews and cards. Default: "
+     "http:// and the host that the client asked for.",
+     true, AT(http.url), 0, 0, NULL},
+    {"http", "title", NODE_CONFIG_TEXT, "TEXT", "",
+     "The room's name, at the top of its pages and feeds.",
+     true, AT(http.title), 0, 0, NULL},
+    {"http", "hosts", NODE_CONFIG_HOSTS, "NAME...", "",
+     "Host names to answer to, besides those in listen and url, localhost and "
+     "the machine's own IP addresses.",
+     true, AT(http.hosts), 0, 0, NULL},
+    {"http", "proxies", NODE_CONFIG_NETWORKS, "ADDRESS[/BITS]...",
+     "127.0.0.1 ::1",
+     "Trusted proxies. The limits for one address do not apply to a proxy, but "
+     "to the client that it names in X-Forwarded-For.",
+     true, AT(http.proxies), 0, 0, NULL},
+    {"http", "connections", NODE_CONFIG_NUMBER, "N", "2048",
+     "The most connections at the same time. A further one replaces the one "
+     "that has been idle longest.",
+     true, AT(http.connections_max), 1, 16384, NULL},
+    {"http", "connections-per-address", NODE_CONFIG_NUMBER, "N", "128",
+     "The most connections from one address (IPv6: from one /64 network).",
+     true, AT(http.connections_per_address), 1, 16384, NULL},
+    {"http", "requests-per-second", NODE_CONFIG_NUMBER, "N", "100",
+     "The most requests from one address, on average over ten seconds.",
+     true, AT(http.requests_per_s), 1, 1000000, NULL},
+    {"http", "request-seconds", NODE_CONFIG_NUMBER, "N", "30",
+     "Seconds that a client has to send a request, and to take the answer. "
+     "Each 8 KB of a body add a second.",
+     true, AT(http.request_s), 1, 3600, NULL},
 };
 /* clang-format on */
 

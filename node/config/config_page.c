@@ -10,6 +10,7 @@ static const char *const sections[][2] = {
     {"policy", "Which records the node keeps and passes on."},
     {"captures", "Saved copies of pages."},
     {"metrics", "Monitoring."},
+    {"http", "The reading room: pages, feeds and an API for the public."},
 };
 
 static void put_key(FILE *out, const struct node_config_key *key)

@@ -3,6 +3,8 @@
 #include "config_internal.h"
 
 #include "protocol/check.h"
+#include "protocol/reading/ascii.h"
+#include "protocol/text.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -163,6 +165,26 @@ static enum assay_err set_path(struct assay_bytes text, char *field, size_t cap,
     return ASSAY_OK;
 }
 
+static enum assay_err set_text(const struct node_config_key *key,
+                               struct assay_bytes text, char *field,
+                               struct node_config_fault *fault_out)
+{
+    const bool is_url = key->kind == NODE_CONFIG_URL && text.len > 0;
+
+    if (text.len >= NODE_TEXT_MAX - 1) {
+        return refuse(fault_out, text, "is too long");
+    }
+    if (is_url && (!assay_text_is_url(text) ||
+                   assay_ascii_until(text, 0, "?#@") < text.len)) {
+        return refuse(fault_out, text,
+                      "must be an address such as https://checks.example.org/");
+    }
+    (void)snprintf(field, NODE_TEXT_MAX, "%.*s%s", (int)text.len,
+                   text.len == 0 ? "" : (const char *)text.data,
+                   is_url && text.data[text.len - 1] != '/' ? "/" : "");
+    return ASSAY_OK;
+}
+
 static enum assay_err set_accept(struct node_config *config,
                                  struct assay_bytes text,
                                  struct node_config_fault *fault_out)
@@ -194,6 +216,9 @@ static enum assay_err set_accept(struct node_config *config,
 size_t node_config_item_size(const struct node_config_key *key)
 {
     switch ((int)key->kind) {
+    case NODE_CONFIG_NETWORKS:
+        return sizeof(struct node_network);
+    case NODE_CONFIG_HOSTS:
     case NODE_CONFIG_LISTEN:
         return sizeof(struct node_endpoint);
     case NODE_CONFIG_PEERS:
@@ -242,6 +267,21 @@ static enum assay_err read_team(struct assay_bytes word,
     return ASSAY_OK;
 }
 
+static enum assay_err read_host(struct assay_bytes word,
+                                struct node_endpoint *endpoint_out,
+                                struct assay_fault *fault_out)
+{
+    char text[NODE_ENDPOINT_TEXT_MAX];
+
+    (void)snprintf(text, sizeof(text), "%.*s:0", (int)word.len,
+                   (const char *)word.data);
+    const enum assay_err err = node_endpoint_parse(assay_bytes_of(text), true,
+                                                   endpoint_out, fault_out);
+
+    fault_out->rule = "must be a host name without a port, such as desk.lan";
+    return err;
+}
+
 static enum assay_err add_word(struct node_config *config,
                                const struct node_config_key *key,
                                struct assay_bytes word,
@@ -253,6 +293,7 @@ static enum assay_err add_word(struct node_config *config,
     union {
         struct node_endpoint endpoint;
         struct node_address address;
+        struct node_network network;
         struct assay_key key;
     } item;
 
@@ -267,6 +308,12 @@ static enum assay_err add_word(struct node_config *config,
     }
     if (key->kind == NODE_CONFIG_LISTEN) {
         err = node_endpoint_parse(word, true, &item.endpoint, &fault);
+    } else if (key->kind == NODE_CONFIG_HOSTS) {
+        err = read_host(word, &item.endpoint, &fault);
+    } else if (key->kind == NODE_CONFIG_NETWORKS) {
+        err = node_network_parse(word, &item.network) ? ASSAY_OK
+                                                      : ASSAY_E_MALFORMED;
+        fault.rule = "must be an IP address, or a range such as 10.0.0.0/8";
     } else if (key->kind == NODE_CONFIG_PEERS) {
         err = node_address_parse(word, &item.address, &fault);
     } else if (key->kind == NODE_CONFIG_TEAMS) {
@@ -320,6 +367,12 @@ enum assay_err node_config_set(struct node_config *config,
     case NODE_CONFIG_SIZE:
         return set_number(key, text, NODE_CONFIG_FIELD(config, key, uint64_t),
                           fault_out);
+    case NODE_CONFIG_TEXT:
+    case NODE_CONFIG_URL:
+        return set_text(key, text, NODE_CONFIG_FIELD(config, key, char),
+                        fault_out);
+    case NODE_CONFIG_HOSTS:
+    case NODE_CONFIG_NETWORKS:
     case NODE_CONFIG_LISTEN:
     case NODE_CONFIG_PEERS:
     case NODE_CONFIG_ALLOW:

@@ -3,6 +3,9 @@
 
 #include <sys/resource.h>
 
+/* Files that the threads of the reading room open. */
+#define HTTP_FILES_OWN 128
+
 /* Raises the limit up to wanted, as far as allowed; returns the limit. */
 static uint64_t raise_limit(uint64_t wanted)
 {
@@ -26,19 +29,34 @@ static uint64_t raise_limit(uint64_t wanted)
                                            : (uint64_t)limit.rlim_cur;
 }
 
-void node_files_fit(struct node_config *config, const struct node_log *log)
+/* How many of the wanted connections fit beside the other files. */
+static uint64_t fit(uint64_t wanted, const struct node_log *log,
+                    uint64_t others, const char *key)
 {
-    uint64_t wanted = config->connections_max + NODE_FILES_OWN;
-    uint64_t files_max = raise_limit(wanted);
+    const uint64_t files_max = raise_limit(wanted + others);
+    const uint64_t left = files_max > others ? files_max - others : 1;
     struct node_log_line line;
 
-    if (files_max >= wanted) {
-        return;
+    if (files_max >= wanted + others) {
+        return wanted;
     }
-    config->connections_max =
-        files_max > NODE_FILES_OWN ? files_max - NODE_FILES_OWN : 1;
     node_log_begin(&line, log, NODE_LOG_WARN, "files-limited");
     node_log_number(&line, "files", files_max);
-    node_log_number(&line, "connections", config->connections_max);
+    node_log_number(&line, key, left);
     node_log_end(&line);
+    return left;
+}
+
+void node_files_fit(struct node_config *config, const struct node_log *log)
+{
+    config->connections_max =
+        fit(config->connections_max, log, NODE_FILES_OWN, "connections");
+}
+
+uint64_t node_files_fit_http(const struct node_config *config,
+                             const struct node_log *log)
+{
+    return fit(config->http.connections_max, log,
+               NODE_FILES_OWN + config->connections_max + HTTP_FILES_OWN,
+               "http-connections");
 }

@@ -18,4 +18,9 @@
  * log. */
 void node_files_fit(struct node_config *config, const struct node_log *log);
 
+/* The same for the connections of the reading room, which get the files that
+ * peers leave. Returns how many connections the room may have. */
+uint64_t node_files_fit_http(const struct node_config *config,
+                             const struct node_log *log);
+
 #endif

@@ -1,0 +1,95 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "compress.h"
+
+#include "store/library.h"
+
+#include <stdlib.h>
+#include <zlib.h>
+#include <zstd.h>
+
+/* Higher levels take twice the time and save a few percent. */
+#define GZIP_LEVEL 4
+#define ZSTD_LEVEL 3
+
+/* zlib's window of 32 KiB, with the frame of gzip. */
+#define GZIP_WINDOW (15 + 16)
+
+#define ZLIB_MAP(X) X(deflateInit2_) X(deflate) X(deflateEnd)
+#define ZSTD_MAP(X) X(ZSTD_compress) X(ZSTD_isError)
+
+struct node_compressors {
+    struct {
+        ZLIB_MAP(STORE_LIBRARY_MEMBER)
+    } zlib;
+    struct {
+        ZSTD_MAP(STORE_LIBRARY_MEMBER)
+    } zstd;
+    bool has_zlib;
+    bool has_zstd;
+};
+
+static bool to_gzip(const struct node_compressors *with,
+                    const struct assay_buffer *body,
+                    struct assay_buffer *packed)
+{
+    z_stream stream = {.next_in = body->data,
+                       .avail_in = (uInt)body->len,
+                       .next_out = packed->data,
+                       .avail_out = (uInt)packed->cap};
+
+    if (!with->has_zlib || stream.avail_in != body->len ||
+        with->zlib.deflateInit2_(&stream, GZIP_LEVEL, Z_DEFLATED, GZIP_WINDOW,
+                                 8, Z_DEFAULT_STRATEGY, ZLIB_VERSION,
+                                 sizeof(stream)) != Z_OK) {
+        return false;
+    }
+    const bool is_done = with->zlib.deflate(&stream, Z_FINISH) == Z_STREAM_END;
+
+    packed->len = stream.total_out;
+    (void)with->zlib.deflateEnd(&stream);
+    return is_done;
+}
+
+static bool to_zstd(const struct node_compressors *with,
+                    const struct assay_buffer *body,
+                    struct assay_buffer *packed)
+{
+    if (!with->has_zstd) {
+        return false;
+    }
+    packed->len = with->zstd.ZSTD_compress(packed->data, packed->cap,
+                                           body->data, body->len, ZSTD_LEVEL);
+    return with->zstd.ZSTD_isError(packed->len) == 0;
+}
+
+struct node_compressors *node_compressors_new(void)
+{
+    static const char *const zlib[] = {ZLIB_MAP(STORE_LIBRARY_NAME) NULL};
+    static const char *const zstd[] = {ZSTD_MAP(STORE_LIBRARY_NAME) NULL};
+    struct node_compressors *loaded = calloc(1, sizeof(*loaded));
+
+    if (loaded != NULL) {
+        loaded->has_zlib = store_library_load("libz.so.1", zlib, &loaded->zlib);
+        loaded->has_zstd =
+            store_library_load("libzstd.so.1", zstd, &loaded->zstd);
+    }
+    return loaded;
+}
+
+bool node_compress(const struct node_compressors *compressors,
+                   enum node_coding coding, struct assay_buffer *body)
+{
+    if (coding == NODE_IDENTITY || body->len == 0) {
+        return false;
+    }
+    struct assay_buffer packed = {.data = malloc(body->len), .cap = body->len};
+
+    if (packed.data == NULL || !(coding == NODE_GZIP ? to_gzip : to_zstd)(
+                                   compressors, body, &packed)) {
+        free(packed.data);
+        return false;
+    }
+    assay_buffer_clear(body);
+    *body = packed;
+    return true;
+}

@@ -1,0 +1,301 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "exchange.h"
+
+#include "../process/clock.h"
+#include "hosts.h"
+#include "web/problem.h"
+#include "web/site/answer.h"
+
+#include <microhttpd.h>
+#include <stdlib.h>
+
+/* With so many bytes on their way in, or out, only small bodies are served. */
+#define IN_FLIGHT_MAX ((size_t)256 << 20)
+#define SMALL_MAX ((size_t)128 << 10)
+
+#define SILENCE_MS 10000
+
+static bool has_room(size_t in_flight, size_t len)
+{
+    return len <= SMALL_MAX || in_flight < IN_FLIGHT_MAX;
+}
+
+static void set_refusal(struct node_exchange *exchange,
+                        struct node_refusal refusal)
+{
+    struct web_response response = {0};
+
+    web_problem(&response, refusal.status, refusal.detail);
+    node_reply_release(exchange->reply);
+    exchange->reply = node_reply_new(&response, NULL, NODE_IDENTITY);
+}
+
+static bool send_reply(struct node_exchange *exchange)
+{
+    struct node_exchanges *all = exchange->all;
+    struct node_reply *reply = exchange->reply;
+
+    if (reply == NULL ||
+        (reply->senders == 0 &&
+         !has_room(all->sending_bytes, reply->response.body.len))) {
+        set_refusal(exchange, node_refusal_busy());
+        reply = exchange->reply;
+    }
+    if (reply == NULL) {
+        return false;
+    }
+    if (reply->senders++ == 0) {
+        all->sending_bytes += reply->response.body.len;
+    }
+    exchange->step = NODE_AT_END;
+    node_connection_enter(&exchange->connection, NODE_CONNECTION_TRANSFER,
+                          node_clock_ms());
+    exchange->connection.body_len = reply->response.body.len;
+    return node_reply_send(reply, exchange->request.web.headers,
+                           exchange->handle);
+}
+
+static bool refuse(struct node_exchange *exchange, struct node_refusal refusal)
+{
+    set_refusal(exchange, refusal);
+    return send_reply(exchange);
+}
+
+static struct node_refusal admit(struct node_exchange *exchange)
+{
+    struct node_exchanges *all = exchange->all;
+    const struct node_request *request = &exchange->request;
+    const struct web_request *web = &request->web;
+    const bool is_write =
+        !node_request_is_get(request) && strcmp(web->method, "OPTIONS") != 0;
+    const char *announced = web_pairs_get(web->headers, "Content-Length");
+    const uint64_t len = announced == NULL ? 0 : strtoull(announced, NULL, 10);
+
+    if (!node_hosts_have(all->site.config, request->host,
+                         exchange->own_end.host)) {
+        return (struct node_refusal){
+            421, "This server does not answer to that host name. Its operator "
+                 "can add the name to hosts in [http]."};
+    }
+    if (is_write && node_hosts_is_cross_site(all->site.config, request->host,
+                                             web->headers)) {
+        return (struct node_refusal){403, "Other sites may only read here."};
+    }
+    if (!node_clients_allow(&all->clients, exchange->job.client,
+                            is_write && !web_is_desk_call(web),
+                            node_clock_us())) {
+        return (struct node_refusal){
+            429,
+            "Your address has sent too many requests. Try again in a minute."};
+    }
+    exchange->body_max = is_write ? web_body_max(web) : 0;
+    if (len > exchange->body_max) {
+        return (struct node_refusal){413,
+                                     "The body is too large for this address."};
+    }
+    return has_room(all->received_bytes, len) ? (struct node_refusal){0, NULL}
+                                              : node_refusal_busy();
+}
+
+static bool take_head(struct node_exchange *exchange, const char *method)
+{
+    struct node_refusal refusal =
+        node_request_read_head(&exchange->request, exchange->handle, method);
+
+    exchange->job.client = exchange->connection.client;
+    if (exchange->job.client == 0) {
+        exchange->job.client = node_clients_forwarded(
+            &exchange->all->clients, exchange->request.web.headers);
+    }
+    if (refusal.status == 0) {
+        refusal = admit(exchange);
+    }
+    if (refusal.status != 0) {
+        return refuse(exchange, refusal);
+    }
+    exchange->step = NODE_AT_BODY;
+    node_connection_enter(&exchange->connection, NODE_CONNECTION_TRANSFER,
+                          node_clock_ms());
+    return true;
+}
+
+/* The library cannot answer in the middle of a body, so too much ends the
+ * connection. */
+static bool take_piece(struct node_exchange *exchange, struct assay_bytes piece)
+{
+    struct assay_buffer *body = &exchange->request.body;
+    const size_t before = body->len;
+
+    if (piece.len > exchange->body_max - before ||
+        !has_room(exchange->all->received_bytes, before + piece.len)) {
+        return false;
+    }
+    assay_buffer_add(body, piece);
+    exchange->all->received_bytes += body->len - before;
+    exchange->connection.body_len = body->len;
+    return true;
+}
+
+static void make_key(struct node_exchange *exchange)
+{
+    const struct node_request *request = &exchange->request;
+    char name[NODE_ENDPOINT_TEXT_MAX + NODE_REQUEST_TARGET_MAX + 4];
+
+    (void)snprintf(name, sizeof(name), "%d %.*s %s", (int)exchange->coding,
+                   (int)request->host.len, (const char *)request->host.data,
+                   request->target);
+    exchange->key =
+        node_cache_key(&exchange->all->cache, assay_bytes_of(name),
+                       web_answer_version(exchange->all->site.room));
+    exchange->has_key = true;
+}
+
+static bool is_cached(struct node_exchange *exchange)
+{
+    if (exchange->has_key) {
+        exchange->reply = node_cache_find(&exchange->all->cache, &exchange->key,
+                                          node_clock_ms());
+    }
+    return exchange->reply != NULL;
+}
+
+static bool take_end(struct node_exchange *exchange)
+{
+    const struct web_request *web = &exchange->request.web;
+    const struct node_refusal refusal =
+        node_request_read_body(&exchange->request);
+    const bool is_reader =
+        node_request_is_get(&exchange->request) && !web_is_desk_call(web);
+
+    if (refusal.status != 0) {
+        return refuse(exchange, refusal);
+    }
+    exchange->coding = web_pairs_get(web->headers, "Range") != NULL
+                           ? NODE_IDENTITY
+                           : node_headers_coding(web_pairs_get(
+                                 web->headers, "Accept-Encoding"));
+    if (is_reader) {
+        make_key(exchange);
+    }
+    if (is_cached(exchange)) {
+        return send_reply(exchange);
+    }
+    exchange->step = NODE_AT_WORK;
+    exchange->job.context = exchange;
+    node_connection_enter(&exchange->connection, NODE_CONNECTION_WORKING,
+                          node_clock_ms());
+    MHD_suspend_connection(exchange->handle);
+    node_workers_queue(
+        &exchange->all->lanes[is_reader ? NODE_LANE_READERS : NODE_LANE_DESK],
+        &exchange->job);
+    return true;
+}
+
+static void log_failure(const struct node_exchange *exchange)
+{
+    struct node_exchanges *all = exchange->all;
+    struct node_log_line line;
+
+    if (node_clock_ms() < all->silent_until_ms) {
+        return;
+    }
+    all->silent_until_ms = node_clock_ms() + SILENCE_MS;
+    node_log_begin(&line, &all->site.log, NODE_LOG_WARN, "http-failed");
+    node_log_text(&line, "path", exchange->request.web.path);
+    node_log_bytes(&line, "answer",
+                   assay_buffer_bytes(&exchange->reply->response.body));
+    node_log_end(&line);
+}
+
+static void finish(struct node_exchange *exchange)
+{
+    if (exchange->reply != NULL && exchange->reply->response.status == 500) {
+        log_failure(exchange);
+    }
+    if (exchange->reply != NULL && exchange->has_key) {
+        node_cache_put(&exchange->all->cache, &exchange->key, exchange->reply,
+                       node_clock_ms());
+    }
+    MHD_resume_connection(exchange->handle);
+}
+
+static bool is_overdue(const struct node_exchange *exchange)
+{
+    return node_clock_ms() - exchange->connection.since_ms >
+           exchange->all->site.config->request_s * 1000;
+}
+
+bool node_exchange_step(struct node_exchange *exchange, const char *method,
+                        struct assay_bytes piece)
+{
+    switch (exchange->step) {
+    case NODE_AT_HEAD:
+        return take_head(exchange, method);
+    case NODE_AT_BODY:
+        return piece.len > 0 ? take_piece(exchange, piece) : take_end(exchange);
+    case NODE_AT_WORK:
+        return send_reply(exchange);
+    case NODE_AT_END:
+        break;
+    }
+    return false;
+}
+
+void node_exchange_work(void *context)
+{
+    struct node_exchange *exchange = context;
+    const struct node_site *site = &exchange->all->site;
+    const struct node_request *request = &exchange->request;
+    struct web_room room = *site->room;
+    struct web_response response = {0};
+    char url[NODE_ENDPOINT_TEXT_MAX + sizeof("http:///")];
+
+    if (room.url == NULL) {
+        (void)snprintf(url, sizeof(url), "http://%.*s/", (int)request->host.len,
+                       (const char *)request->host.data);
+        room.url = url;
+    }
+    store_ledger_yield(room.ledger);
+    site->answer(site->context, &room, &request->web, &response);
+    if (!exchange->has_key && response.status == 200) {
+        response.exposure = WEB_PRIVATE;
+    }
+    exchange->reply =
+        node_reply_new(&response, exchange->all->compressors, exchange->coding);
+}
+
+void node_exchanges_dispatch(struct node_exchanges *all, bool is_stopped)
+{
+    for (size_t i = 0; i < NODE_LANE_COUNT; i++) {
+        struct node_job *job = NULL;
+
+        while ((job = node_workers_collect(&all->lanes[i])) != NULL) {
+            finish(job->context);
+        }
+        while ((job = node_workers_next(&all->lanes[i])) != NULL) {
+            struct node_exchange *exchange = job->context;
+
+            /* Without a reply, the client hears that the server is busy. */
+            if (is_cached(exchange) || is_stopped || is_overdue(exchange)) {
+                MHD_resume_connection(exchange->handle);
+            } else {
+                node_workers_run(&all->lanes[i], job);
+            }
+        }
+    }
+}
+
+void node_exchange_reset(struct node_exchange *exchange)
+{
+    if (exchange->step == NODE_AT_END && --exchange->reply->senders == 0) {
+        exchange->all->sending_bytes -= exchange->reply->response.body.len;
+    }
+    exchange->all->received_bytes -= exchange->request.body.len;
+    node_reply_release(exchange->reply);
+    node_request_clear(&exchange->request);
+    exchange->reply = NULL;
+    exchange->has_key = false;
+    exchange->step = NODE_AT_HEAD;
+    node_connection_enter(&exchange->connection, NODE_CONNECTION_IDLE,
+                          node_clock_ms());
+}

@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * exchange.h - the steps of one request on a connection. For front.c.
+ */
+#ifndef ASSAY_NODE_HTTP_EXCHANGE_H
+#define ASSAY_NODE_HTTP_EXCHANGE_H
+
+#include "cache.h"
+#include "clients.h"
+#include "connections.h"
+#include "front.h"
+#include "request.h"
+#include "workers.h"
+
+/* The desk's requests can take long, so readers have workers of their own. */
+enum node_lane { NODE_LANE_READERS, NODE_LANE_DESK, NODE_LANE_COUNT };
+
+/* What all exchanges share. */
+struct node_exchanges {
+    struct node_site site;
+    struct node_compressors *compressors;
+    struct node_workers lanes[NODE_LANE_COUNT];
+    struct node_cache cache;
+    struct node_clients clients;
+    size_t received_bytes; /* Of the bodies that are in memory. */
+    size_t sending_bytes;
+    uint64_t silent_until_ms; /* Failures don't flood the log. */
+};
+
+enum node_exchange_step {
+    NODE_AT_HEAD,
+    NODE_AT_BODY,
+    NODE_AT_WORK,
+    NODE_AT_END
+};
+
+/* Lives as long as its connection, for one request after the other. */
+struct node_exchange {
+    struct node_exchanges *all;
+    struct MHD_Connection *handle;
+    struct node_connection connection;
+    struct node_endpoint own_end;
+
+    enum node_exchange_step step;
+    struct node_request request;
+    size_t body_max;
+    enum node_coding coding;
+    bool has_key;
+    struct node_cache_key key;
+    struct node_job job;
+    struct node_reply *reply;
+};
+
+/* Goes on with a request: after its head, with a piece of its body, after the
+ * body, and after the work. False: close the connection. */
+bool node_exchange_step(struct node_exchange *exchange, const char *method,
+                        struct assay_bytes piece);
+
+/* A node_work_fn that makes the reply of an exchange. */
+void node_exchange_work(void *context);
+
+/* Collects replies from the workers and gives them new jobs. If they have been
+ * stopped, the jobs that are left are refused. */
+void node_exchanges_dispatch(struct node_exchanges *all, bool is_stopped);
+
+/* Frees what the last request held. */
+void node_exchange_reset(struct node_exchange *exchange);
+
+#endif

@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * front.h - takes each request from libmicrohttpd to its reply.
+ *
+ *   head ─► limits ─► body ─► cache ─► queue ─► a worker ─► reply
+ *
+ * All but the worker's step runs on one thread, so nothing here has a lock.
+ */
+#ifndef ASSAY_NODE_HTTP_FRONT_H
+#define ASSAY_NODE_HTTP_FRONT_H
+
+#include "../process/log.h"
+#include "web/exchange.h"
+#include "web/room/room.h"
+
+#include <uv.h>
+
+/* Answers a request; called on several threads at once. */
+typedef void (*node_answer_fn)(void *context, const struct web_room *room,
+                               const struct web_request *request,
+                               struct web_response *response);
+
+/* What is served. Everything is borrowed, and constant while it is served. */
+struct node_site {
+    const struct node_config_http *config;
+    const struct web_room *room;
+    struct node_log log;
+    node_answer_fn answer;
+    void *context;
+};
+
+struct node_front; /* Opaque. */
+
+/* wake is sent when the front wants to run. NULL: no memory or no threads. */
+struct node_front *node_front_new(const struct node_site *site,
+                                  uv_async_t *wake);
+
+/* A descriptor that is readable when the front wants to run. */
+int node_front_fd(struct node_front *front);
+
+/* Serves a copy of a connection's descriptor. */
+void node_front_add(struct node_front *front, const uv_tcp_t *tcp);
+
+/* Does what can be done without waiting. */
+void node_front_run(struct node_front *front);
+
+/* Enforces deadlines; call it every second. */
+void node_front_sweep(struct node_front *front);
+
+/* Waits for the answers that are being made, and closes all connections.
+ * Accepts NULL. */
+void node_front_free(struct node_front *front);
+
+#endif

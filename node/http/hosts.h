@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * hosts.h - the names that the server answers to. A page of another site could
+ * otherwise reach it under that site's own name (DNS rebinding).
+ */
+#ifndef ASSAY_NODE_HTTP_HOSTS_H
+#define ASSAY_NODE_HTTP_HOSTS_H
+
+#include "../config/config.h"
+#include "web/exchange.h"
+
+/* Whether NAME or NAME:PORT is configured, is the loopback, or is the address
+ * that the client has connected to. */
+bool node_hosts_have(const struct node_config_http *config,
+                     struct assay_bytes host, const char *own_address);
+
+/* Whether a browser sent the request on behalf of another site. */
+bool node_hosts_is_cross_site(const struct node_config_http *config,
+                              struct assay_bytes host,
+                              struct web_pairs headers);
+
+/* What stands between "://" and the path; empty if the text is no URL. */
+struct assay_bytes node_hosts_of_url(const char *url);
+
+#endif

@@ -1,0 +1,92 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "target.h"
+
+#include "protocol/reading/ascii.h"
+#include "protocol/text.h"
+
+static bool is_utf8(struct assay_bytes text)
+{
+    for (size_t pos = 0; pos < text.len;) {
+        const size_t from = pos;
+
+        if (assay_text_next(text, &pos) == 0xfffd && pos - from == 1) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* As in browsers, a percent sign without two digits stands for itself. */
+static bool decode(char *text, char plus)
+{
+    char *to = text;
+
+    for (const char *from = text; *from != '\0'; from++) {
+        const int high = *from == '%' ? assay_ascii_hex(from[1]) : -1;
+        const int low = high < 0 ? -1 : assay_ascii_hex(from[2]);
+
+        if (high == 0 && low == 0) {
+            return false;
+        }
+        if (low >= 0) {
+            *to++ = (char)(high * 16 + low);
+            from += 2;
+        } else {
+            *to++ = (char)(*from == '+' ? plus : *from);
+        }
+    }
+    *to = '\0';
+    return is_utf8(assay_bytes_of(text));
+}
+
+/* Ends the text at a separator, and returns what follows. */
+static char *cut(char *text, const char *separator)
+{
+    char *end = text + strcspn(text, separator);
+
+    if (*end != '\0') {
+        *end++ = '\0';
+    }
+    return end;
+}
+
+bool node_target_path(char *path)
+{
+    const struct assay_bytes encoded = assay_bytes_of(path);
+
+    if (path[0] != '/' || assay_ascii_find(encoded, 0, "%2f") < encoded.len ||
+        !decode(path, '+')) {
+        return false;
+    }
+    for (const char *at = path; *at != '\0'; at++) {
+        if (*at < ' ' || *at > '~' || *at == '\\') {
+            return false;
+        }
+        if (*at == '/' && at[1] != '\0' &&
+            strspn(at + 1, ".") == strcspn(at + 1, "/")) {
+            return false;
+        }
+    }
+    return true;
+}
+
+bool node_target_fields(char *text, struct node_fields *fields_out)
+{
+    fields_out->count = 0;
+    while (*text != '\0') {
+        char *name = text;
+
+        text = cut(name, "&");
+        if (*name == '\0') {
+            continue;
+        }
+        char *value = cut(name, "=");
+
+        if (fields_out->count == NODE_FIELDS_MAX || !decode(name, ' ') ||
+            !decode(value, ' ')) {
+            return false;
+        }
+        fields_out->list[fields_out->count++] = (struct web_pair){name, value};
+    }
+    return true;
+}

@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "workers.h"
+
+#include "protocol/check.h"
+
+static void serve(void *context)
+{
+    struct node_worker *worker = context;
+
+    for (;;) {
+        uv_sem_wait(&worker->start);
+        if (worker->job == NULL || atomic_load(&worker->is_done)) {
+            return; /* A start without a new job. */
+        }
+        worker->all->work(worker->job->context);
+        atomic_store(&worker->is_done, true);
+        (void)uv_async_send(worker->all->done);
+    }
+}
+
+static struct node_worker *free_worker(struct node_workers *all)
+{
+    for (size_t i = 0; i < all->count; i++) {
+        if (all->list[i].job == NULL) {
+            return &all->list[i];
+        }
+    }
+    return NULL;
+}
+
+static size_t count_running(const struct node_workers *all, uint64_t client)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < all->count; i++) {
+        count += all->list[i].job != NULL && all->list[i].job->client == client;
+    }
+    return count;
+}
+
+enum assay_err node_workers_start(struct node_workers *all, size_t count,
+                                  node_work_fn work, uv_async_t *done)
+{
+    all->work = work;
+    all->done = done;
+    TAILQ_INIT(&all->queue);
+    for (; all->count < count && all->count < NODE_WORKERS_MAX; all->count++) {
+        struct node_worker *worker = &all->list[all->count];
+
+        worker->all = all;
+        if (uv_sem_init(&worker->start, 0) != 0) {
+            return ASSAY_E_NOMEM;
+        }
+        if (uv_thread_create(&worker->thread, serve, worker) != 0) {
+            uv_sem_destroy(&worker->start);
+            return ASSAY_E_NOMEM;
+        }
+    }
+    return ASSAY_OK;
+}
+
+void node_workers_queue(struct node_workers *all, struct node_job *job)
+{
+    TAILQ_INSERT_TAIL(&all->queue, job, link);
+}
+
+struct node_job *node_workers_next(struct node_workers *all)
+{
+    struct node_job *best = NULL;
+    size_t fewest = SIZE_MAX;
+
+    if (free_worker(all) == NULL) {
+        return NULL;
+    }
+    for (struct node_job *job = TAILQ_FIRST(&all->queue);
+         job != NULL && fewest > 0; job = TAILQ_NEXT(job, link)) {
+        const size_t count = count_running(all, job->client);
+
+        if (count < fewest) {
+            fewest = count;
+            best = job;
+        }
+    }
+    if (best != NULL) {
+        TAILQ_REMOVE(&all->queue, best, link);
+    }
+    return best;
+}
+
+void node_workers_run(struct node_workers *all, struct node_job *job)
+{
+    struct node_worker *worker = free_worker(all);
+
+    ASSAY_CHECK(worker != NULL);
+    worker->job = job;
+    uv_sem_post(&worker->start);
+}
+
+struct node_job *node_workers_collect(struct node_workers *all)
+{
+    for (size_t i = 0; i < all->count; i++) {
+        struct node_job *job = all->list[i].job;
+
+        if (job != NULL && atomic_exchange(&all->list[i].is_done, false)) {
+            all->list[i].job = NULL;
+            return job;
+        }
+    }
+    return NULL;
+}
+
+void node_workers_stop(struct node_workers *all)
+{
+    for (size_t i = 0; i < all->count; i++) {
+        uv_sem_post(&all->list[i].start);
+        ASSAY_CHECK(uv_thread_join(&all->list[i].thread) == 0);
+        uv_sem_destroy(&all->list[i].start);
+    }
+}

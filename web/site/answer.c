@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "answer.h"
+
+#include "../assets.h"
+#include "../problem.h"
+#include "../query.h"
+#include "../room/visit.h"
+
+#define ASSETS "/assets/"
+
+/* A reader's report, even if each byte is percent-encoded. */
+#define FORM_MAX ((size_t)64 << 10)
+
+/* The desk sends large files in pieces. */
+#define DESK_BODY_MAX ((size_t)768 << 10)
+
+static bool is_below(const struct web_request *request, const char *folder)
+{
+    return strncmp(request->path, folder, strlen(folder)) == 0;
+}
+
+static const char *media_type_of(const char *path)
+{
+    static const struct web_pair types[] = {
+        {".css", "text/css; charset=utf-8"},
+        {".js", "text/javascript; charset=utf-8"},
+        {".json", "application/json"},
+        {".png", "image/png"},
+        {".svg", "image/svg+xml"},
+        {".wasm", "application/wasm"},
+    };
+    const char *dot = strrchr(path, '.');
+    const char *type = web_pairs_get(
+        (struct web_pairs){types, sizeof(types) / sizeof(types[0])},
+        dot == NULL ? "" : dot);
+
+    return type == NULL ? "text/plain; charset=utf-8" : type;
+}
+
+static enum assay_err answer_asset(const struct web_request *request,
+                                   struct web_response *response)
+{
+    const struct web_asset *asset =
+        web_asset_find(request->path + strlen(ASSETS));
+
+    if (asset == NULL) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    response->status = 200;
+    response->media_type = media_type_of(asset->path);
+    response->exposure = WEB_ASSET;
+    assay_buffer_add(&response->body, asset->bytes);
+    return ASSAY_OK;
+}
+
+static enum assay_err answer_visitor(const struct web_room *room,
+                                     const struct web_request *request,
+                                     struct web_response *response)
+{
+    struct web_visit visit;
+    uint64_t as_of_s = STORE_NOW;
+
+    if (!web_query_time(web_pairs_get(request->query, "as_of"), &as_of_s)) {
+        web_problem(response, 400,
+                    "as_of must be a time, such as 2025-10-12 or "
+                    "2025-10-12T14:03:00Z.");
+        return ASSAY_OK;
+    }
+    enum assay_err err = web_visit_begin(&visit, room, as_of_s);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    err = ASSAY_E_NOT_FOUND;
+    if (web_visit_err(&visit) != ASSAY_OK) {
+        err = web_visit_err(&visit);
+    }
+    web_visit_end(&visit);
+    return err;
+}
+
+static bool is_allowed(const struct web_request *request)
+{
+    return strcmp(request->method, "GET") == 0 ||
+           (strcmp(request->method, "POST") == 0 &&
+            !is_below(request, ASSETS) && !is_below(request, "/api/"));
+}
+
+void web_answer(const struct web_room *room, const struct web_request *request,
+                struct web_response *response)
+{
+    enum assay_err err = ASSAY_OK;
+
+    if (strcmp(request->method, "OPTIONS") == 0) {
+        response->status = 204;
+        response->exposure = web_is_desk_call(request) ? WEB_PRIVATE : WEB_DATA;
+    } else if (!is_allowed(request)) {
+        web_problem(response, 405, "This address can only be read.");
+    } else if (is_below(request, ASSETS)) {
+        err = answer_asset(request, response);
+    } else {
+        err = answer_visitor(room, request, response);
+    }
+    if (err == ASSAY_OK) {
+        err = assay_buffer_err(&response->body);
+    }
+    if (err != ASSAY_OK) {
+        web_problem_of(response, err);
+    }
+}
+
+uint64_t web_answer_version(const struct web_room *room)
+{
+    struct web_visit visit;
+    uint64_t version = 0;
+
+    if (web_visit_begin(&visit, room, STORE_NOW) == ASSAY_OK) {
+        version = web_visit_version(&visit);
+        web_visit_end(&visit);
+    }
+    return version;
+}
+
+bool web_is_desk_call(const struct web_request *request)
+{
+    return is_below(request, "/desk/api/");
+}
+
+size_t web_body_max(const struct web_request *request)
+{
+    return web_is_desk_call(request) ? DESK_BODY_MAX : FORM_MAX;
+}

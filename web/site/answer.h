@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * answer.h - everything that the reading room answers, by address.
+ */
+#ifndef ASSAY_WEB_SITE_ANSWER_H
+#define ASSAY_WEB_SITE_ANSWER_H
+
+#include "../exchange.h"
+#include "../room/room.h"
+
+/* Fills a response, with a problem (problem.h) if anything fails. The thread
+ * must hold no view of the ledger. */
+void web_answer(const struct web_room *room, const struct web_request *request,
+                struct web_response *response);
+
+/* The server's one thread for all connections calls the following, so they must
+ * be quick. */
+
+/* Changes whenever the room may show something else: a key for caches. */
+uint64_t web_answer_version(const struct web_room *room);
+
+/* Whether a request goes to the desk's API: never cached, and maybe slow. */
+bool web_is_desk_call(const struct web_request *request);
+
+/* The largest body that a request may have, judged by its head. */
+size_t web_body_max(const struct web_request *request);
+
+#endif
