@@ -261,8 +261,6 @@ set(ASSAY_CLI_SOURCES
   write/targets.h
   write/team.c
   write/team.h
-  write/team_profile.c
-  write/team_profile.h
 )
 if(ASSAY_CLI_SOURCES)
   add_library(assay_cli STATIC ${ASSAY_CLI_SOURCES})

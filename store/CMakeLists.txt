@@ -22,6 +22,7 @@ set(ASSAY_STORE_SOURCES
   chain/chain.c
   chain/chain_findings.c
   chain/chain_findings.h
+  chain/chain_joined.c
   chain/chain_places.c
   chain/chain_replies.c
   chain/chain_sources.c
@@ -116,6 +117,8 @@ set(ASSAY_STORE_SOURCES
   teams/follows.c
   teams/lost.c
   teams/lost.h
+  teams/profile.c
+  teams/profile.h
   teams/trust.c
   transfer/backup.c
   transfer/belongings.c

@@ -78,7 +78,7 @@ static enum assay_err default_signoffs(struct store_view *view,
                                        uint32_t *signoffs)
 {
     struct assay_profile profile;
-    enum assay_err err = cli_team_profile(view, team, &profile);
+    enum assay_err err = store_team_profile(view, team, &profile);
 
     if (err == ASSAY_OK) {
         *signoffs = profile.has_signoffs ? profile.signoffs : 0;

@@ -304,7 +304,8 @@ static enum assay_err find_root(struct store_view *view,
     struct assay_validity *validity = NULL;
     struct assay_id *roots = NULL;
     size_t count = 0;
-    enum assay_err err = cli_team_roots(view, &portrait->team, &roots, &count);
+    enum assay_err err =
+        store_team_roots(view, &portrait->team, &roots, &count);
 
     if (err == ASSAY_OK) {
         err = store_view_validity(view, &validity);
@@ -327,7 +328,7 @@ static enum cli_exit paint(struct cli_context *context, struct store_view *view,
     if (code != CLI_DONE) {
         return code;
     }
-    err = cli_team_profile(view, &portrait->team, &portrait->profile);
+    err = store_team_profile(view, &portrait->team, &portrait->profile);
     if (err == ASSAY_OK) {
         err = find_root(view, portrait);
     }

@@ -6,7 +6,7 @@
 #include "protocol/rules/holding.h"
 #include "store/desk/stage.h"
 #include "store/files.h"
-#include "team_profile.h"
+#include "store/teams/profile.h"
 #include "web/words.h"
 
 #include <fcntl.h>
@@ -85,7 +85,7 @@ enum assay_err cli_holding_of_team(struct store_view *view,
     struct assay_profile profile;
     struct store_log log;
     uint64_t after = 0;
-    enum assay_err err = cli_team_profile(view, team, &profile);
+    enum assay_err err = store_team_profile(view, team, &profile);
 
     if (err != ASSAY_OK) {
         return err;

@@ -8,7 +8,7 @@
 #include "../args.h"
 #include "../context.h"
 #include "draft.h"
-#include "team_profile.h"
+#include "store/teams/profile.h"
 
 /* Reads --signoffs; *is_given_out says whether it was given. False: it is no
  * number that a grant may hold, and that was said. */

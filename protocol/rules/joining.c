@@ -2,6 +2,7 @@
 #include "joining.h"
 
 #include "../buffer.h"
+#include "holding.h"
 #include "retraction.h"
 
 #include <stdlib.h>
@@ -35,17 +36,22 @@ static bool has_id(const struct assay_buffer *ids, const struct assay_id *id)
                                    ASSAY_ID_SIZE, compare_ids) != NULL;
 }
 
-/* Who speaks in a record that stands and is not retracted; else NULL. */
+/* Who speaks in a record that stands and is neither retracted nor another
+ * desk's draft; else NULL. */
 static enum assay_err find_upholder(const struct assay_asker *asker,
                                     const struct assay_record *record,
                                     const struct assay_authority **by_out)
 {
     struct assay_validity_result result;
     struct assay_record retraction;
+    bool waits = false;
     enum assay_err err = assay_validity_of(asker->validity, record, &result);
 
     *by_out = NULL;
-    if (err != ASSAY_OK || result.state != ASSAY_STANDS) {
+    if (err == ASSAY_OK && record->body.data == NULL) {
+        err = assay_holding_waits(asker->view, asker->validity, record, &waits);
+    }
+    if (err != ASSAY_OK || waits || result.state != ASSAY_STANDS) {
         return err;
     }
     err = assay_retraction_find(asker->view, asker->validity, record,

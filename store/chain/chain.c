@@ -163,6 +163,20 @@ static bool is_own(const struct store_chain_options *options,
     return false;
 }
 
+bool store_chain_accepts(const struct store_chain_walk *walk,
+                         const struct assay_id *team)
+{
+    return is_own(walk->options, team) ||
+           (!walk->options->ignores_trust && store_trust_has(walk->view, team));
+}
+
+bool store_chain_picks(struct store_chain_walk *walk, const struct assay_id *id)
+{
+    return walk->options->filter.picks == NULL ||
+           (store_view_by_id(walk->view, id, &walk->named) == ASSAY_OK &&
+            store_filter_picks(walk->options->filter, &walk->named));
+}
+
 enum assay_err store_chain_is_accepted(struct store_chain_walk *walk,
                                        const struct store_item *item,
                                        bool *is_accepted_out)
@@ -180,9 +194,7 @@ enum assay_err store_chain_is_accepted(struct store_chain_walk *walk,
         if (is_accepted == NULL) {
             return ASSAY_E_NOMEM;
         }
-        *is_accepted = is_own(walk->options, &authority->team) ||
-                       (!walk->options->ignores_trust &&
-                        store_trust_has(walk->view, &authority->team));
+        *is_accepted = store_chain_accepts(walk, &authority->team);
         store_id_map_put(&walk->accepted, walk->scratch, &authority->team,
                          is_accepted);
     }
@@ -308,16 +320,10 @@ static enum assay_err take_missing(struct store_chain_walk *walk)
     return ASSAY_OK;
 }
 
-static enum assay_err take_all(struct store_chain_walk *walk)
+enum assay_err store_chain_evidence(struct store_chain_walk *walk)
 {
-    enum assay_err err = store_item_memo_of(walk->view, &walk->memo);
+    enum assay_err err = take_claim(walk);
 
-    if (err == ASSAY_OK) {
-        err = take_cursors(walk);
-    }
-    if (err == ASSAY_OK) {
-        err = take_claim(walk);
-    }
     if (err == ASSAY_OK) {
         err = store_chain_challenges(walk, &walk->claim,
                                      &walk->chain->challenges);
@@ -328,8 +334,24 @@ static enum assay_err take_all(struct store_chain_walk *walk)
     if (err == ASSAY_OK) {
         err = store_chain_sources(walk);
     }
+    return err;
+}
+
+static enum assay_err take_all(struct store_chain_walk *walk)
+{
+    enum assay_err err = store_item_memo_of(walk->view, &walk->memo);
+
+    if (err == ASSAY_OK) {
+        err = take_cursors(walk);
+    }
+    if (err == ASSAY_OK) {
+        err = store_chain_evidence(walk);
+    }
     if (err == ASSAY_OK) {
         err = store_chain_links(walk);
+    }
+    if (err == ASSAY_OK) {
+        err = store_chain_joined(walk);
     }
     if (err == ASSAY_OK) {
         err = take_missing(walk);
@@ -370,6 +392,7 @@ enum assay_err store_chain_walk(struct store_view *view,
     memory->chain.as_of_s = store_view_as_of(view);
     err = take_all(&walk);
     store_chain_places_end(&walk);
+    assay_buffer_clear(&walk.voices);
     store_arena_clear(&scratch);
     if (err == ASSAY_OK) {
         *chain_out = &memory->chain;

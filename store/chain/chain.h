@@ -15,6 +15,7 @@
 #include "protocol/kinds/claim.h"
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/team.h"
+#include "protocol/rules/joint.h"
 #include "protocol/rules/review.h"
 #include "protocol/rules/sighting.h"
 #include "protocol/rules/standing.h"
@@ -52,6 +53,12 @@ struct store_item {
     uint64_t retracted_s;              /* The retraction's own time. */
     struct assay_review review;        /* Of a verdict. */
     bool is_waiting; /* Not published: its words are for its desk alone. */
+
+    /* Of a verdict: */
+    enum assay_rating rating; /* 0 if it can't be read. */
+    struct assay_bytes word;  /* Its label, else its team's word; or none. */
+    struct assay_basis basis;
+    struct assay_bytes basis_team_name;
 };
 
 enum store_place_state {
@@ -140,6 +147,7 @@ struct store_chain_verdict {
     size_t cite_count;
     struct store_replies endorsements; /* Those that count first. */
     struct store_replies challenges;
+    enum assay_part part; /* In the joint standing. */
 };
 
 struct store_chain_link {
@@ -181,6 +189,15 @@ struct store_chain {
 
     uint64_t after_unknown; /* One of the options' after which no list in this
                                page goes on behind; 0: each has its list. */
+
+    /* The chains of the claims that are joined to this one, by id. They have
+     * no links, missing ids or joined claims, and may have shorter pages. */
+    struct store_chain *joined;
+    size_t joined_count;
+    bool has_too_many_joined; /* Then none is listed or counted. */
+    struct assay_joint joint; /* Over this claim and those joined to it. */
+    bool is_replaced;         /* By a better wording. */
+    struct assay_id replaced_by;
 };
 
 struct store_chain_options {
@@ -216,6 +233,13 @@ enum assay_err store_chain_walk(struct store_view *view,
                                 const struct store_chain_options *options,
                                 struct store_chain **chain_out);
 void store_chain_free(struct store_chain *chain);
+
+/* A chain itself for 0, and its joined claims for 1 to joined_count. */
+static inline const struct store_chain *
+store_chain_at(const struct store_chain *chain, size_t index)
+{
+    return index == 0 ? chain : &chain->joined[index - 1];
+}
 
 /* Fills an item for one record alone (show, log, list use it). chain's memory
  * is not needed: row must outlive the item. */

@@ -2,7 +2,6 @@
 #include "chain_findings.h"
 
 #include "../refs.h"
-#include "protocol/check.h"
 #include "protocol/rules/endorsement.h"
 
 #include <stdlib.h>
@@ -170,17 +169,9 @@ static enum assay_err make_finding(struct store_chain_walk *walk,
                                    const struct store_item *item,
                                    struct assay_finding *finding)
 {
-    struct assay_verdict verdict = {.rating = 0};
-
-    if (item->body == STORE_BODY_HELD) {
-        enum assay_err err =
-            assay_verdict_read(item->row->record.body, &verdict, NULL);
-
-        ASSAY_CHECK(err == ASSAY_OK);
-    }
     *finding = (struct assay_finding){
         .id = item->id,
-        .rating = verdict.rating,
+        .rating = item->rating,
         .stands = item->validity.state == ASSAY_STANDS,
         .is_retracted = item->is_retracted,
         .is_erased = item->body != STORE_BODY_HELD,
@@ -233,6 +224,7 @@ static enum assay_err see(struct store_chain_walk *walk,
     seen->is_listed = store_filter_picks(walk->options->filter, item->row);
     err = make_finding(walk, item, finding);
     finding->is_accepted = finding->is_accepted && seen->is_listed;
+    seen->voice = assay_joint_voice(finding, &item->basis, walk->claim_index);
     if (err == ASSAY_OK) {
         err = copy_supersedes(walk, &item->row->record.payload, finding);
     }

@@ -25,7 +25,8 @@ struct store_chain_seen {
     struct store_chain_endorsers endorsers; /* Only with item. */
     uint32_t signoffs_needed;
     uint32_t signoffs_count;
-    bool is_listed; /* The filter picks it. */
+    bool is_listed;           /* The filter picks it. */
+    struct assay_voice voice; /* If it turns out to be current. */
 };
 
 /* All verdicts on the claim, by LSN. */

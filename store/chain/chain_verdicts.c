@@ -277,6 +277,11 @@ static enum assay_err fill_verdict(struct store_chain_walk *walk,
     verdict->is_accepted = finding->is_accepted;
     verdict->is_published = finding->is_published && !verdict->item.is_waiting;
     verdict->is_current = finding->is_current;
+    verdict->part = finding->is_current ? seen->voice.part : ASSAY_PART_NONE;
+    if (verdict->item.basis.state != ASSAY_BASIS_NONE &&
+        !store_chain_picks(walk, &verdict->item.basis.id)) {
+        verdict->item.basis_team_name = ASSAY_BYTES_NONE;
+    }
     verdict->is_superseded = finding->is_superseded;
     verdict->signoffs_needed = seen->signoffs_needed;
     verdict->signoffs_count = seen->signoffs_count;
@@ -354,6 +359,21 @@ static enum assay_err rank_and_fill(struct store_chain_walk *walk,
     return err;
 }
 
+static enum assay_err add_voices(struct store_chain_walk *walk,
+                                 const struct store_chain_findings *findings)
+{
+    for (size_t i = 0; i < findings->count; i++) {
+        const struct assay_voice *voice = &findings->seen[i].voice;
+
+        if (findings->list[i].is_current) {
+            assay_buffer_add(
+                &walk->voices,
+                (struct assay_bytes){(const uint8_t *)voice, sizeof(*voice)});
+        }
+    }
+    return assay_buffer_err(&walk->voices);
+}
+
 enum assay_err store_chain_verdicts(struct store_chain_walk *walk)
 {
     struct store_chain_findings findings = {NULL, NULL, 0, 0};
@@ -362,6 +382,9 @@ enum assay_err store_chain_verdicts(struct store_chain_walk *walk)
     if (err == ASSAY_OK) {
         err = assay_standing_of(findings.list, findings.count,
                                 &walk->chain->standing);
+    }
+    if (err == ASSAY_OK) {
+        err = add_voices(walk, &findings);
     }
     if (err == ASSAY_OK) {
         err = rank_and_fill(walk, &findings);

@@ -8,6 +8,7 @@
  *   chain_verdicts.c  the standing, a page of verdicts
  *   chain_sources.c   a page of sources, and what the verdicts cite
  *   chain_replies.c   challenges and links
+ *   chain_joined.c    which claims are joined; the joint standing
  *   chain_places.c    captures, and quotes looked for in them
  */
 #ifndef ASSAY_STORE_CHAIN_CHAIN_WALK_H
@@ -16,6 +17,7 @@
 #include "../captures/page.h"
 #include "chain.h"
 #include "item.h"
+#include "protocol/buffer.h"
 
 /*
  * Records that one answer holds at most, about: lists inside lists (the
@@ -65,8 +67,10 @@ struct store_chain_walk {
     uint64_t search_left; /* Bytes. */
     size_t item_count;
     struct store_id_list missing;
-    struct store_row row;   /* For the loop that is running. */
-    struct store_row named; /* For what is looked up inside it. */
+    size_t claim_index;         /* Of claim and chain, among the joined. */
+    struct assay_buffer voices; /* struct assay_voice, of all those claims. */
+    struct store_row row;       /* For the loop that is running. */
+    struct store_row named;     /* For what is looked up inside it. */
 };
 
 /* Adds an id; ASSAY_E_NOMEM. */
@@ -113,6 +117,14 @@ bool store_chain_can_read(const struct store_item *item, enum assay_kind kind);
 /* The text of a body that is a salt and a text; none where it can't be read. */
 struct assay_bytes store_chain_note(const struct store_item *item);
 
+/* Whether the asker accepts a team. */
+bool store_chain_accepts(const struct store_chain_walk *walk,
+                         const struct assay_id *team);
+
+/* Whether the filter picks a record; not if that can't be read. */
+bool store_chain_picks(struct store_chain_walk *walk,
+                       const struct assay_id *id);
+
 /* Whether the item's team is one that the asker accepts. */
 ASSAY_MUST_CHECK
 enum assay_err store_chain_is_accepted(struct store_chain_walk *walk,
@@ -144,6 +156,14 @@ ASSAY_MUST_CHECK
 enum assay_err store_chain_sources(struct store_chain_walk *walk);
 ASSAY_MUST_CHECK
 enum assay_err store_chain_links(struct store_chain_walk *walk);
+
+/* Takes the claim at hand, with all its parts but the links. */
+ASSAY_MUST_CHECK
+enum assay_err store_chain_evidence(struct store_chain_walk *walk);
+
+/* Takes the joined claims and the joint standing. Follows the links. */
+ASSAY_MUST_CHECK
+enum assay_err store_chain_joined(struct store_chain_walk *walk);
 
 /* Takes a page of the challenges on a record. */
 ASSAY_MUST_CHECK

@@ -4,6 +4,7 @@
 #include "../log.h"
 #include "../refs.h"
 #include "../rows.h"
+#include "../teams/profile.h"
 #include "protocol/check.h"
 #include "protocol/kinds/body.h"
 #include "protocol/rules/holding.h"
@@ -19,9 +20,15 @@
 /* The first piece of memory for names: those of a usual chain. */
 #define MEMO_BLOCK ((size_t)8 * 1024)
 
+/* What a team calls itself and the ratings. */
+struct team {
+    struct assay_bytes name;
+    struct assay_bytes words[ASSAY_RATING_COUNT + 1];
+};
+
 /* Who speaks under a grant. */
 struct speaker {
-    struct assay_bytes team_name;
+    const struct team *team;
     struct assay_bytes member_name;
     bool is_log_forked;
 };
@@ -82,6 +89,34 @@ static enum assay_err fill_retraction(struct store_view *view,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
+static enum assay_err fill_verdict(struct store_view *view,
+                                   struct assay_validity *validity,
+                                   struct store_item *item)
+{
+    const struct assay_record *record = &item->row->record;
+    const struct assay_authority *of = item->validity.authority;
+    struct assay_verdict verdict;
+    enum assay_err err = ASSAY_OK;
+
+    if (item->body == STORE_BODY_HELD &&
+        assay_verdict_read(record->body, &verdict, NULL) == ASSAY_OK) {
+        item->rating = verdict.rating;
+        item->word = verdict.label;
+    }
+    if (of != NULL && !item->is_retracted) {
+        err = assay_review_find(store_view_logs(view), validity, record, of,
+                                &item->review);
+    }
+    if (err == ASSAY_OK && of != NULL) {
+        err = assay_basis_find(store_view_logs(view), validity, record, of,
+                               &item->basis);
+    }
+    if (item->basis.state > ASSAY_BASIS_UNKNOWN) {
+        item->basis_team_name = store_team_name(view, &item->basis.team);
+    }
+    return err;
+}
+
 /* Everything but the names and the fork. */
 static enum assay_err fill_state(struct store_view *view,
                                  struct assay_validity *validity,
@@ -111,10 +146,8 @@ static enum assay_err fill_state(struct store_view *view,
     if (err == ASSAY_OK) {
         err = fill_retraction(view, validity, item);
     }
-    if (err == ASSAY_OK && item->validity.authority != NULL &&
-        !item->is_retracted) {
-        err = assay_review_find(store_view_logs(view), validity, &row->record,
-                                item->validity.authority, &item->review);
+    if (err == ASSAY_OK && row->record.payload.kind == ASSAY_KIND_VERDICT) {
+        err = fill_verdict(view, validity, item);
     }
     if (err == ASSAY_OK) {
         err = assay_holding_waits(store_view_logs(view), validity, &row->record,
@@ -135,6 +168,19 @@ struct assay_bytes store_team_name(struct store_view *view,
         return ASSAY_BYTES_NONE;
     }
     return name;
+}
+
+static enum assay_err find_team(struct store_view *view,
+                                const struct assay_id *id, struct team *team)
+{
+    struct assay_profile profile;
+    enum assay_err err = store_team_profile(view, id, &profile);
+
+    if (err == ASSAY_OK) {
+        team->name = profile.name;
+        memcpy(team->words, profile.words, sizeof(team->words));
+    }
+    return err == ASSAY_E_NOT_FOUND || err == ASSAY_E_AUTH ? ASSAY_OK : err;
 }
 
 /* A member's name and whether the log is forked. */
@@ -159,7 +205,10 @@ static enum assay_err find_speaker(struct store_view *view,
 
 static void set_speaker(struct store_item *item, const struct speaker *speaker)
 {
-    item->team_name = speaker->team_name;
+    if (item->word.data == NULL) {
+        item->word = speaker->team->words[item->rating];
+    }
+    item->team_name = speaker->team->name;
     item->member_name = speaker->member_name;
     item->is_log_forked = speaker->is_log_forked;
 }
@@ -176,11 +225,13 @@ enum assay_err store_item_fill(struct store_view *view, struct store_row *row,
         err = fill_state(view, validity, row, verify_signature, &item);
     }
     if (err == ASSAY_OK && item.validity.authority != NULL) {
-        struct speaker speaker = {
-            .team_name = store_team_name(view, &item.validity.authority->team),
-        };
+        struct team team = {.name = ASSAY_BYTES_NONE};
+        struct speaker speaker = {.team = &team};
 
-        err = find_speaker(view, item.validity.authority, &speaker);
+        err = find_team(view, &item.validity.authority->team, &team);
+        if (err == ASSAY_OK) {
+            err = find_speaker(view, item.validity.authority, &speaker);
+        }
         set_speaker(&item, &speaker);
     }
     if (err == ASSAY_OK) {
@@ -224,26 +275,21 @@ enum assay_err store_item_memo_of(struct store_view *view,
 }
 
 static enum assay_err recall_team(struct store_item_memo *memo,
-                                  const struct assay_id *team,
-                                  struct assay_bytes *name_out)
+                                  const struct assay_id *id,
+                                  const struct team **team_out)
 {
-    struct assay_bytes *name = store_id_map_get(&memo->teams, team);
-    enum assay_err err = ASSAY_OK;
+    struct team *team = store_id_map_get(&memo->teams, id);
 
-    if (name == NULL) {
-        name = store_arena_alloc(&memo->arena, sizeof(*name));
-        if (name == NULL) {
-            return ASSAY_E_NOMEM;
-        }
-        err = assay_team_name(store_view_logs(memo->view), memo->validity, team,
-                              name, NULL);
-        if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND &&
-            err != ASSAY_E_AUTH) {
+    if (team == NULL) {
+        team = store_arena_alloc(&memo->arena, sizeof(*team));
+        enum assay_err err =
+            team == NULL ? ASSAY_E_NOMEM : find_team(memo->view, id, team);
+        if (err != ASSAY_OK) {
             return err;
         }
-        store_id_map_put(&memo->teams, &memo->arena, team, name);
+        store_id_map_put(&memo->teams, &memo->arena, id, team);
     }
-    *name_out = *name;
+    *team_out = team;
     return ASSAY_OK;
 }
 
@@ -260,7 +306,7 @@ static enum assay_err recall_speaker(struct store_item_memo *memo,
         if (speaker == NULL) {
             return ASSAY_E_NOMEM;
         }
-        err = recall_team(memo, &authority->team, &speaker->team_name);
+        err = recall_team(memo, &authority->team, &speaker->team);
         if (err == ASSAY_OK) {
             err = find_speaker(memo->view, authority, speaker);
         }

@@ -230,6 +230,8 @@ static json_t *verdict_of(struct web_doc *doc,
 
     web_doc_put(doc, object, "record", web_record_brief(doc, &verdict->item));
     put_finding(doc, object, verdict);
+    web_record_put_verdict(doc, object, &verdict->item);
+    web_doc_put_word(doc, object, "joint_part", assay_part_name(verdict->part));
     web_doc_put_ids(doc, object, "cites");
     for (size_t i = 0; i < verdict->cite_count; i++) {
         web_doc_add_id(doc, object, "cites", ASSAY_ID_SOURCE,
@@ -287,30 +289,50 @@ static json_t *link_of(struct web_doc *doc, const struct store_chain_link *link)
     return object;
 }
 
-static void put_lists(struct web_doc *doc, json_t *document,
-                      const struct store_chain *chain)
+/* What a chain has of its own claim and of each joined one. */
+static void put_evidence(struct web_doc *doc, json_t *document,
+                         const struct store_chain *chain)
 {
     json_t *verdicts = web_doc_list(doc);
     json_t *sources = web_doc_list(doc);
-    json_t *links = web_doc_list(doc);
 
+    web_doc_put(doc, document, "claim", claim_of(doc, chain));
+    web_doc_put_id(doc, document, "replaced_by", ASSAY_ID_CLAIM,
+                   chain->is_replaced ? chain->replaced_by.hash : NULL);
+    web_doc_put(doc, document, "standing",
+                web_standing_json(doc, &chain->standing));
     for (size_t i = 0; i < chain->verdict_count; i++) {
         web_doc_add(doc, verdicts, verdict_of(doc, &chain->verdicts[i]));
     }
     for (size_t i = 0; i < chain->source_count; i++) {
         web_doc_add(doc, sources, source_of(doc, &chain->sources[i]));
     }
-    for (size_t i = 0; i < chain->link_count; i++) {
-        web_doc_add(doc, links, link_of(doc, &chain->links[i]));
-    }
     web_doc_put(doc, document, "verdicts", verdicts);
     put_more(doc, document, "verdicts", &chain->verdict_more);
     web_doc_put(doc, document, "sources", sources);
     web_doc_put_number(doc, document, "sources_total", chain->source_total);
     put_more(doc, document, "sources", &chain->source_more);
+    put_replies(doc, document, "challenges", &chain->challenges);
+}
+
+static void put_lists(struct web_doc *doc, json_t *document,
+                      const struct store_chain *chain)
+{
+    json_t *links = web_doc_list(doc);
+    json_t *joined = web_doc_list(doc);
+
+    for (size_t i = 0; i < chain->link_count; i++) {
+        web_doc_add(doc, links, link_of(doc, &chain->links[i]));
+    }
+    for (size_t i = 0; i < chain->joined_count; i++) {
+        json_t *object = web_doc_object(doc);
+
+        put_evidence(doc, object, &chain->joined[i]);
+        web_doc_add(doc, joined, object);
+    }
     web_doc_put(doc, document, "links", links);
     put_more(doc, document, "links", &chain->link_more);
-    put_replies(doc, document, "challenges", &chain->challenges);
+    web_doc_put(doc, document, "joined", joined);
     web_doc_put_ids(doc, document, "missing");
     for (size_t i = 0; i < chain->missing_count; i++) {
         web_doc_add_id(doc, document, "missing", ASSAY_ID_RECORD,
@@ -331,6 +353,27 @@ json_t *web_standing_json(struct web_doc *doc,
     return object;
 }
 
+json_t *web_joint_json(struct web_doc *doc, const struct assay_joint *joint)
+{
+    json_t *object = web_doc_object(doc);
+    json_t *ratings = web_doc_object(doc);
+
+    web_doc_put_word(doc, object, "name", assay_standing_name(joint->standing));
+    web_doc_put_number(doc, object, "check_count", joint->check_count);
+    web_doc_put_number(doc, object, "team_count", joint->team_count);
+    web_doc_put_number(doc, object, "repeat_count", joint->repeat_count);
+    web_doc_put_number(doc, object, "stale_count", joint->stale_count);
+    for (int i = 1; i <= ASSAY_RATING_COUNT; i++) {
+        if (joint->ratings[i] > 0) {
+            web_doc_put_number(doc, ratings,
+                               assay_rating_name((enum assay_rating)i),
+                               joint->ratings[i]);
+        }
+    }
+    web_doc_put(doc, object, "ratings", ratings);
+    return object;
+}
+
 json_t *web_chain_json(struct web_doc *doc, const struct store_chain *chain)
 {
     json_t *document = web_doc_begin(doc, FORMAT);
@@ -340,9 +383,11 @@ json_t *web_chain_json(struct web_doc *doc, const struct store_chain *chain)
     } else {
         web_doc_put_time(doc, document, "as_of", chain->as_of_s);
     }
-    web_doc_put(doc, document, "claim", claim_of(doc, chain));
-    web_doc_put(doc, document, "standing",
-                web_standing_json(doc, &chain->standing));
+    put_evidence(doc, document, chain);
+    web_doc_put(doc, document, "joint_standing",
+                chain->has_too_many_joined
+                    ? json_null()
+                    : web_joint_json(doc, &chain->joint));
     put_lists(doc, document, chain);
     return document;
 }

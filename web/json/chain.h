@@ -20,4 +20,7 @@ json_t *web_chain_json(struct web_doc *doc, const struct store_chain *chain);
 ASSAY_MUST_CHECK
 enum assay_err web_chain_write(const struct store_chain *chain, FILE *out);
 
+/* What the checks of a claim and of those joined to it amount to. */
+json_t *web_joint_json(struct web_doc *doc, const struct assay_joint *joint);
+
 #endif

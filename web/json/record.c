@@ -177,6 +177,34 @@ json_t *web_record_brief(struct web_doc *doc, const struct store_item *item)
     return object;
 }
 
+static json_t *basis_of(struct web_doc *doc, const struct store_item *item)
+{
+    const struct assay_basis *basis = &item->basis;
+    const bool is_held = basis->state != ASSAY_BASIS_UNKNOWN;
+
+    if (basis->state == ASSAY_BASIS_NONE) {
+        return json_null();
+    }
+    json_t *object = web_doc_object(doc);
+    web_doc_put_id(doc, object, "id",
+                   is_held ? ASSAY_ID_VERDICT : ASSAY_ID_RECORD,
+                   basis->id.hash);
+    web_doc_put_id(doc, object, "team", ASSAY_ID_TEAM,
+                   is_held ? basis->team.hash : NULL);
+    web_doc_put_text(doc, object, "team_name", item->basis_team_name);
+    web_doc_put_word(doc, object, "state", assay_basis_name(basis->state));
+    web_doc_put_bool(doc, object, "is_repeat", basis->is_repeat);
+    web_doc_put_bool(doc, object, "is_stale", basis->is_stale);
+    return object;
+}
+
+void web_record_put_verdict(struct web_doc *doc, json_t *object,
+                            const struct store_item *item)
+{
+    web_doc_put_text(doc, object, "word", item->word);
+    web_doc_put(doc, object, "rests_on", basis_of(doc, item));
+}
+
 static enum assay_id_type type_of(struct store_view *view,
                                   const struct assay_id *id)
 {
@@ -327,6 +355,7 @@ void web_record_put_whole(struct web_doc *doc, json_t *object,
     const struct assay_record *record = &item->row->record;
 
     put_brief(doc, object, item);
+    web_record_put_verdict(doc, object, item);
     put_names(doc, object, view, &record->payload);
     web_doc_put_hash(doc, object, "body_hash", record->payload.body_hash);
     web_doc_put(doc, object, "grant",

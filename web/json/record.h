@@ -19,6 +19,10 @@ void web_record_put_whole(struct web_doc *doc, json_t *object,
                           struct store_view *view,
                           const struct store_item *item);
 
+/* Puts word and rests_on, which are null unless the record is a verdict. */
+void web_record_put_verdict(struct web_doc *doc, json_t *object,
+                            const struct store_item *item);
+
 /* Puts the id of a record with the prefix that it has, where it is held. */
 void web_record_put_id(struct web_doc *doc, json_t *object, const char *key,
                        struct store_view *view, const struct assay_id *id);

@@ -1,0 +1,104 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "chain_walk.h"
+
+/* Entries of a list that the joined claims have together, at most. */
+#define JOINED_ENTRIES_MAX 256
+
+static bool accepts(void *context, const struct assay_record *link,
+                    const struct assay_authority *by)
+{
+    struct store_chain_walk *walk = context;
+    const struct assay_id *on = assay_record_about(link, ASSAY_REL_ON);
+    struct assay_id other;
+
+    return store_chain_accepts(walk, &by->team) &&
+           assay_joining_relation(link, on, &other) != 0 &&
+           store_chain_picks(walk, &link->id) && store_chain_picks(walk, on) &&
+           store_chain_picks(walk, &other);
+}
+
+static struct store_chain *chain_at(struct store_chain *first, size_t index)
+{
+    return index == 0 ? first : &first->joined[index - 1];
+}
+
+static enum assay_err take_others(struct store_chain_walk *walk,
+                                  const struct assay_joined *joined)
+{
+    struct store_chain *first = walk->chain;
+    const size_t share = JOINED_ENTRIES_MAX / joined->count;
+    enum assay_err err = ASSAY_OK;
+
+    first->joined_count = joined->count - 1;
+    first->joined = store_arena_alloc_array(walk->arena, first->joined_count,
+                                            sizeof(*first->joined));
+    if (first->joined == NULL) {
+        return ASSAY_E_NOMEM;
+    }
+    walk->page_max = share < walk->page_max ? share : walk->page_max;
+    for (size_t i = 1; err == ASSAY_OK && i < joined->count; i++) {
+        walk->page_max = store_chain_has_room(walk) ? walk->page_max : 1;
+        walk->claim = joined->claims[i].id;
+        walk->claim_index = i;
+        walk->chain = chain_at(first, i);
+        walk->chain->as_of_s = first->as_of_s;
+        err = store_chain_evidence(walk);
+    }
+    walk->chain = first;
+    return err;
+}
+
+static void leave_out(struct store_chain *chain, const struct assay_id *verdict)
+{
+    for (size_t i = 0; i < chain->verdict_count; i++) {
+        if (assay_id_equal(&chain->verdicts[i].item.id, verdict)) {
+            chain->verdicts[i].part = ASSAY_PART_NONE;
+        }
+    }
+}
+
+static void weigh(struct store_chain_walk *walk,
+                  const struct assay_joined *joined)
+{
+    struct assay_voice *voices = (void *)walk->voices.data;
+    const size_t count = walk->voices.len / sizeof(*voices);
+
+    walk->chain->joint = assay_joint_of(voices, count, joined);
+    for (size_t i = 0; i < count; i++) {
+        if (voices[i].part == ASSAY_PART_NONE) {
+            leave_out(chain_at(walk->chain, voices[i].claim_index),
+                      &voices[i].id);
+        }
+    }
+}
+
+enum assay_err store_chain_joined(struct store_chain_walk *walk)
+{
+    const struct assay_asker asker = {store_view_logs(walk->view),
+                                      walk->memo->validity, accepts, walk};
+    struct store_chain *first = walk->chain;
+    struct assay_joined joined;
+
+    /* An empty first page of links: there are none. */
+    if (first->link_count == 0 && walk->options->after_count == 0) {
+        weigh(walk, NULL);
+        return ASSAY_OK;
+    }
+    enum assay_err err = assay_joining_find(&asker, &first->item.id, &joined);
+    if (err == ASSAY_OK) {
+        err = take_others(walk, &joined);
+    }
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    weigh(walk, &joined);
+    first->has_too_many_joined = joined.has_too_many;
+    for (size_t i = 0; i < joined.count; i++) {
+        struct store_chain *chain = chain_at(first, i);
+
+        chain->joint = first->joint;
+        chain->is_replaced = joined.claims[i].is_replaced;
+        chain->replaced_by = joined.claims[i].replaced_by;
+    }
+    return ASSAY_OK;
+}

@@ -1,0 +1,79 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "profile.h"
+
+#include "protocol/rules/profile.h"
+
+#include <stdlib.h>
+
+/* Writes the roots behind the one in force, last first; *count_out is how
+ * many there are. */
+static enum assay_err walk_back(struct store_view *view, struct assay_id root,
+                                struct assay_id *roots, size_t *count_out)
+{
+    struct store_row row;
+    size_t count = 0;
+
+    for (; count <= ASSAY_ROTATIONS_MAX; root = row.record.payload.auth) {
+        enum assay_err err = store_view_by_id(view, &root, &row);
+
+        if (err != ASSAY_OK) {
+            return err;
+        }
+        roots[count++] = root;
+        if (row.record.payload.kind != ASSAY_KIND_ROTATE) {
+            break;
+        }
+    }
+    *count_out = count;
+    return ASSAY_OK;
+}
+
+enum assay_err store_team_roots(struct store_view *view,
+                                const struct assay_id *team,
+                                struct assay_id **roots_out, size_t *count_out)
+{
+    struct assay_validity *validity = NULL;
+    struct assay_id *roots = NULL;
+    struct assay_id root;
+    size_t count = 0;
+    enum assay_err err = store_view_validity(view, &validity);
+
+    if (err == ASSAY_OK) {
+        err = assay_validity_root(validity, team, &root);
+    }
+    if (err == ASSAY_OK) {
+        roots = malloc((ASSAY_ROTATIONS_MAX + 1) * sizeof(*roots));
+        err = roots == NULL ? ASSAY_E_NOMEM
+                            : walk_back(view, root, roots, &count);
+    }
+    if (err != ASSAY_OK) {
+        free(roots);
+        return err;
+    }
+    for (size_t i = 0; i < count / 2; i++) {
+        struct assay_id other = roots[i];
+
+        roots[i] = roots[count - 1 - i];
+        roots[count - 1 - i] = other;
+    }
+    *roots_out = roots;
+    *count_out = count;
+    return ASSAY_OK;
+}
+
+enum assay_err store_team_profile(struct store_view *view,
+                                  const struct assay_id *team,
+                                  struct assay_profile *profile_out)
+{
+    struct assay_validity *validity = NULL;
+    struct assay_profile_now now;
+    enum assay_err err = store_view_validity(view, &validity);
+
+    if (err == ASSAY_OK) {
+        err = assay_profile_find(store_view_logs(view), validity, team, &now);
+    }
+    if (err == ASSAY_OK) {
+        *profile_out = now.profile;
+    }
+    return err;
+}
