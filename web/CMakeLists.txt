@@ -6,6 +6,8 @@ set(ASSAY_WEB_SOURCES
   assets.h
   exchange.c
   exchange.h
+  html/finding.c
+  html/finding.h
   html/html.c
   html/html.h
   html/layout.c

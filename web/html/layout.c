@@ -143,13 +143,9 @@ void web_page_init(struct web_page *page, const struct web_room *room,
 void web_page_begin(struct web_page *page, const struct web_head *head)
 {
     struct web_html *html = &page->html;
+    web_page_doctype(page);
     html->is_text_only = true;
-    WEB_HTML(html,
-             "<!doctype html>\n<html lang='{}'>\n"
-             "<head>\n<meta charset='utf-8'>\n"
-             "<meta name='viewport' content='width=device-width'>\n"
-             "<title>{} | {}</title>\n",
-             web_string(html->language.tag), head->title,
+    WEB_HTML(html, "<title>{} | {}</title>\n", head->title,
              web_room_title(page->room));
     html->is_text_only = false;
     write_preview(page, head);
@@ -182,6 +178,30 @@ void web_page_notice(struct web_page *page, unsigned status, const char *key)
              "<p class='acts'><a href='{~}'>{room.front}</a></p>",
              head.title, web_word(key, "text"));
     web_page_end(page);
+}
+
+bool web_page_is_ok(struct web_page *page, enum assay_err err)
+{
+    if (page->err == ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
+        page->err = err;
+    }
+    return err == ASSAY_OK;
+}
+
+void web_page_doctype(struct web_page *page)
+{
+    WEB_HTML(&page->html,
+             "<!doctype html>\n<html lang='{}'>\n"
+             "<head>\n<meta charset='utf-8'>\n"
+             "<meta name='viewport' content='width=device-width'>\n",
+             web_string(page->html.language.tag));
+    /* A node sends the policy as a header. */
+    if (page->room->is_static) {
+        WEB_HTML(&page->html,
+                 "<meta http-equiv='Content-Security-Policy' content='{}'>\n",
+                 web_string("default-src 'self'; object-src 'none'; "
+                            "base-uri 'none'; form-action 'self'"));
+    }
 }
 
 struct web_value web_room_title(const struct web_room *room)

@@ -7,7 +7,7 @@
 #define ASSAY_WEB_HTML_LAYOUT_H
 
 #include "../exchange.h"
-#include "../room/room.h"
+#include "../room/visit.h"
 #include "html.h"
 
 struct web_page {
@@ -17,6 +17,9 @@ struct web_page {
     struct web_response *response;
     const char *path; /* Below the language's folder: "claim/ID/". */
     bool is_bare;     /* Without search, scripts and links to the room. */
+    struct web_visit *visit; /* Set by the caller, if the page needs one. */
+    size_t passage_count;    /* Saved pages that were read for this page. */
+    enum assay_err err; /* The first failure; the page is then discarded. */
 };
 
 struct web_head {
@@ -37,6 +40,12 @@ void web_page_end(struct web_page *page);
 
 /* Replaces the response with a page of the messages KEY.title and KEY.text. */
 void web_page_notice(struct web_page *page, unsigned status, const char *key);
+
+/* Whether err is ASSAY_OK. Keeps any failure but ASSAY_E_NOT_FOUND. */
+bool web_page_is_ok(struct web_page *page, enum assay_err err);
+
+/* Begins the document; web_page_begin calls it. */
+void web_page_doctype(struct web_page *page);
 
 struct web_value web_room_title(const struct web_room *room);
 

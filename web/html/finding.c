@@ -1,0 +1,106 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "finding.h"
+
+/* More than any preview shows. */
+#define TITLE_LEN_MAX 400
+
+static const char *class_of(const struct web_finding *finding)
+{
+    if (finding->is_withdrawn || finding->standing == ASSAY_STANDING_NONE) {
+        return "open";
+    }
+    if (finding->standing == ASSAY_STANDING_CONTESTED) {
+        return "differ";
+    }
+    if (finding->rating == ASSAY_RATING_MIXED ||
+        finding->rating == ASSAY_RATING_MISLEADING) {
+        return assay_rating_name(finding->rating);
+    }
+    static const char *const SIDES[] = {"false", "open", "true"};
+    return SIDES[assay_rating_side(finding->rating) + 1];
+}
+
+static struct assay_bytes own_word(const struct store_chain *chain)
+{
+    for (size_t i = 0; i < chain->verdict_count; i++) {
+        if (chain->verdicts[i].part == ASSAY_PART_CHECK) {
+            return chain->verdicts[i].item.word;
+        }
+    }
+    return ASSAY_BYTES_NONE;
+}
+
+struct web_finding web_finding_of(const struct store_chain *chain)
+{
+    struct web_finding finding = {
+        .standing = chain->joint.standing,
+        .check_count = chain->joint.check_count,
+        .word = own_word(chain),
+        .is_withdrawn = chain->item.is_retracted,
+    };
+    for (size_t i = 0; i < chain->joined_count && finding.word.len == 0; i++) {
+        finding.word = own_word(&chain->joined[i]);
+    }
+    for (enum assay_rating r = ASSAY_RATING_TRUE; r <= ASSAY_RATING_COUNT;
+         r++) {
+        if (chain->joint.ratings[r] > 0) {
+            finding.rating = finding.rating == 0 ? r : finding.rating;
+            finding.last_rating = r;
+        }
+    }
+    return finding;
+}
+
+void web_finding_words(struct web_html *html, const struct web_finding *finding)
+{
+    const char *rating = assay_rating_name(finding->rating);
+    if (finding->is_withdrawn) {
+        WEB_HTML(html, "{finding.withdrawn}");
+    } else if (finding->standing == ASSAY_STANDING_NONE) {
+        WEB_HTML(html, "{finding.none}");
+    } else if (finding->standing == ASSAY_STANDING_CONTESTED) {
+        WEB_HTML(html, "{finding.contested}");
+    } else if (finding->standing == ASSAY_STANDING_SINGLE) {
+        WEB_HTML(html, "{}",
+                 finding->word.len > 0 ? web_name(finding->word)
+                                       : web_word("rating", rating));
+    } else {
+        WEB_HTML(html, "{}",
+                 WEB_SAY("finding.agreed", web_count(finding->check_count),
+                         web_word("rated", rating)));
+        if (finding->last_rating != finding->rating) {
+            WEB_HTML(
+                html, " {finding.to} {}",
+                web_word("rated", assay_rating_name(finding->last_rating)));
+        }
+    }
+}
+
+void web_finding_badge(struct web_html *html, const struct web_finding *finding)
+{
+    WEB_HTML(html, "<span class='finding {}' lang='{}' dir='auto'>",
+             web_string(class_of(finding)), web_string(html->language.tag));
+    web_finding_words(html, finding);
+    WEB_HTML(html, "</span>");
+}
+
+void web_rating_badge(struct web_html *html, enum assay_rating rating,
+                      struct assay_bytes word)
+{
+    struct web_finding one = {
+        .standing = ASSAY_STANDING_SINGLE, .rating = rating, .word = word};
+    web_finding_badge(html, &one);
+}
+
+void web_finding_title(struct web_html *html, const struct store_chain *chain)
+{
+    struct web_html bare = *html;
+    struct web_finding finding = web_finding_of(chain);
+    bare.is_text_only = true;
+    web_finding_words(&bare, &finding);
+    WEB_HTML(
+        &bare, " – {}",
+        chain->claim.text.len > 0
+            ? WEB_SAY("quoted", web_excerpt(chain->claim.text, TITLE_LEN_MAX))
+            : web_word("text.gone", NULL));
+}

@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * finding.h - what desks found on a claim, in the same words on pages, in
+ * feeds and on cards.
+ */
+#ifndef ASSAY_WEB_HTML_FINDING_H
+#define ASSAY_WEB_HTML_FINDING_H
+
+#include "html.h"
+#include "store/chain/chain.h"
+
+struct web_finding {
+    enum assay_standing standing;
+    size_t check_count;
+    enum assay_rating rating; /* The first of those given; 0 without any. */
+    enum assay_rating last_rating;
+    struct assay_bytes word; /* A single desk's own word; may be none. */
+    bool is_withdrawn;       /* The claim itself. */
+};
+
+/* Over the claim and those joined to it. Borrows from the chain's view. */
+struct web_finding web_finding_of(const struct store_chain *chain);
+
+/* Writes "3 desks: false", "False", "Desks differ", "Not checked yet". */
+void web_finding_words(struct web_html *html,
+                       const struct web_finding *finding);
+
+/* The same in an element that has the finding's colour and sign. */
+void web_finding_badge(struct web_html *html,
+                       const struct web_finding *finding);
+
+/* The badge of one rating, in a desk's own word if there is one. */
+void web_rating_badge(struct web_html *html, enum assay_rating rating,
+                      struct assay_bytes word);
+
+/* Writes the finding and then the claim, without elements: for titles, link
+ * previews and feeds. A long claim is cut. */
+void web_finding_title(struct web_html *html, const struct store_chain *chain);
+
+#endif
