@@ -149,6 +149,7 @@ set(ASSAY_CLI_SOURCES
   render/render_tree.h
   render/render_tree_parts.c
   render/render_tree_parts.h
+  render/render_tree_standing.c
   render/render_tree_verdict.c
   render/waiting.c
   render/waiting.h

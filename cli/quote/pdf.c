@@ -160,11 +160,15 @@ void cli_pdf_check_chain(struct store_ledger *ledger, struct store_chain *chain)
     struct cli_pdf pdf = {0};
     time_t deadline_s = time(NULL) + TIME_MAX_S;
 
-    for (size_t i = 0; i < chain->place_count; i++) {
-        check_place(&pdf, ledger, deadline_s, &chain->places[i]);
-    }
-    for (size_t i = 0; i < chain->source_count; i++) {
-        check_place(&pdf, ledger, deadline_s, &chain->sources[i].place);
+    for (size_t at = 0; at <= chain->joined_count; at++) {
+        const struct store_chain *one = store_chain_at(chain, at);
+
+        for (size_t i = 0; i < one->place_count; i++) {
+            check_place(&pdf, ledger, deadline_s, &one->places[i]);
+        }
+        for (size_t i = 0; i < one->source_count; i++) {
+            check_place(&pdf, ledger, deadline_s, &one->sources[i].place);
+        }
     }
     assay_buffer_clear(&pdf.text);
 }

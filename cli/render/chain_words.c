@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "chain_words.h"
 
+#include "protocol/reading/ascii.h"
 #include "web/words.h"
 
 #include <inttypes.h>
@@ -46,19 +47,99 @@ void cli_heading(const char *name, char *out)
     out[len] = '\0';
 }
 
-void cli_rating_heading(struct cli_term *term,
-                        const struct assay_verdict *verdict)
+void cli_rating_heading(struct cli_term *term, enum assay_rating rating,
+                        struct assay_bytes word)
 {
     static const enum cli_style styles[] = {CLI_BAD, CLI_WARN, CLI_GOOD};
     char heading[CLI_HEADING_MAX];
 
-    cli_heading(assay_rating_name(verdict->rating), heading);
-    cli_put(term, styles[assay_rating_side(verdict->rating) + 1], heading);
-    if (verdict->label.data != NULL) {
+    cli_heading(assay_rating_name(rating), heading);
+    cli_put(term, styles[assay_rating_side(rating) + 1], heading);
+    cli_rating_word(term, rating, word);
+}
+
+void cli_rating_word(struct cli_term *term, enum assay_rating rating,
+                     struct assay_bytes word)
+{
+    if (word.data != NULL && !assay_ascii_is(word, assay_rating_name(rating))) {
         cli_put(term, CLI_PLAIN, " (");
-        cli_put_text(term, CLI_PLAIN, verdict->label, CLI_LINE);
+        cli_put_text(term, CLI_PLAIN, word, CLI_LINE);
         cli_put(term, CLI_PLAIN, ")");
     }
+}
+
+static void put_count(struct cli_term *term, enum cli_style style, size_t count,
+                      const char *noun)
+{
+    static const char *const names[] = {"no",    "one",  "two", "three",
+                                        "four",  "five", "six", "seven",
+                                        "eight", "nine"};
+
+    if (count < sizeof(names) / sizeof(names[0])) {
+        cli_putf(term, style, "%s %s%s", names[count], noun,
+                 count == 1 ? "" : "s");
+    } else {
+        cli_putf(term, style, "%zu %ss", count, noun);
+    }
+}
+
+void cli_joint_words(struct cli_term *term, enum cli_style style,
+                     const struct assay_joint *joint)
+{
+    const char *sentence = cli_standing_sentence(joint->standing);
+
+    if (joint->repeat_count == 0) {
+        cli_put(term, style, sentence);
+        if (joint->check_count > 1) {
+            cli_putf(term, CLI_PLAIN, " (%zu team%s)", joint->team_count,
+                     joint->team_count == 1 ? "" : "s");
+        }
+        return;
+    }
+    if (joint->check_count > 1) {
+        cli_putf(term, style, "%s: ", sentence);
+    }
+    put_count(term, style, joint->check_count, "check");
+    cli_put(term, style, ", repeated by ");
+    put_count(term, style, joint->repeat_count, "desk");
+}
+
+const char *cli_basis_trouble(const struct assay_basis *basis)
+{
+    if (basis->state == ASSAY_BASIS_SUPERSEDED) {
+        return "the verdict that it rests on was corrected or updated";
+    }
+    if (basis->state == ASSAY_BASIS_WITHDRAWN) {
+        return "the verdict that it rests on was withdrawn";
+    }
+    return basis->is_stale
+               ? "the check that it goes back to was replaced or withdrawn"
+               : NULL;
+}
+
+void cli_check_words(struct cli_term *term,
+                     const struct assay_desk_check *check)
+{
+    if (check->desk.data == NULL) {
+        return;
+    }
+    cli_put(term, CLI_PLAIN, "found ");
+    if (check->rating != 0) {
+        cli_put(term, CLI_BOLD, assay_rating_name(check->rating));
+        cli_rating_word(term, check->rating, check->word);
+    } else {
+        cli_put_text(term, CLI_BOLD, check->word, CLI_LINE);
+    }
+    cli_put(term, CLI_PLAIN, " by ");
+    cli_put_text(term, CLI_PLAIN, check->desk, CLI_LINE);
+    if (check->date.data != NULL) {
+        cli_put(term, CLI_PLAIN,
+                check->date.len > strlen("YYYY-MM") ? " on " : " in ");
+        cli_put_text(term, CLI_PLAIN, check->date, CLI_LINE);
+    }
+    cli_dot(term);
+    cli_put(term, CLI_DIM, "reported, not counted");
+    cli_end(term);
 }
 
 const char *cli_standing_sentence(enum assay_standing standing)

@@ -24,8 +24,23 @@ void cli_heading(const char *name, char *out);
 
 /* Adds a verdict's rating as a heading, in capitals and its colour, and the
  * team's own word for it. */
-void cli_rating_heading(struct cli_term *term,
-                        const struct assay_verdict *verdict);
+void cli_rating_heading(struct cli_term *term, enum assay_rating rating,
+                        struct assay_bytes word);
+
+/* Adds a team's own word in parentheses, unless it is the rating's name. */
+void cli_rating_word(struct cli_term *term, enum assay_rating rating,
+                     struct assay_bytes word);
+
+/* Adds what the checks amount to: "one check, repeated by two desks". */
+void cli_joint_words(struct cli_term *term, enum cli_style style,
+                     const struct assay_joint *joint);
+
+/* What has happened to the verdict that one rests on; NULL if nothing has. */
+const char *cli_basis_trouble(const struct assay_basis *basis);
+
+/* Writes a paragraph on what another desk found, if a source is its check. */
+void cli_check_words(struct cli_term *term,
+                     const struct assay_desk_check *check);
 
 /* What all current verdicts on a claim amount to: "the ratings agree". */
 const char *cli_standing_sentence(enum assay_standing standing);

@@ -177,6 +177,7 @@ void cli_record_subject(struct cli_term *term, struct store_view *view,
     cli_dot(term);
     cli_put(term, word == NULL ? CLI_PLAIN : CLI_BOLD,
             word == NULL ? assay_kind_name(record->payload.kind) : word);
+    cli_rating_word(term, item->rating, item->word);
     cli_review_mark(term, &item->review);
     if (record->payload.kind == ASSAY_KIND_LINK) {
         put_link(term, &record->payload);
@@ -209,19 +210,35 @@ static void put_team(struct cli_term *term, const struct store_item *item)
     }
 }
 
+/* The day of publication if a verdict has one, else the time of signing. */
+static void put_date(struct cli_term *term, const struct store_item *item)
+{
+    const struct assay_record *record = &item->row->record;
+    struct assay_verdict verdict;
+    char when[WEB_TIME_MAX];
+
+    if (item->rating != 0 &&
+        assay_verdict_read(record->body, &verdict, NULL) == ASSAY_OK &&
+        verdict.published.data != NULL) {
+        cli_put_glued(term, CLI_PLAIN, "published ");
+        cli_put_text(term, CLI_PLAIN, verdict.published, CLI_LINE);
+    } else {
+        web_time_words(record->payload.time_s, when);
+        cli_put_glued(term, CLI_PLAIN, when);
+    }
+}
+
 void cli_record_lines(struct cli_term *term, struct store_view *view,
                       const struct store_item *item)
 {
     const struct assay_record *record = &item->row->record;
     struct assay_grant grant;
-    char when[WEB_TIME_MAX];
 
     cli_record_subject(term, view, item);
     cli_node_begin(term, true);
     put_team(term, item);
     cli_dot(term);
-    web_time_words(record->payload.time_s, when);
-    cli_put_glued(term, CLI_PLAIN, when);
+    put_date(term, item);
     if (target_of(record, &grant) != NULL) {
         struct assay_bytes reason = web_fields_gist(record);
 

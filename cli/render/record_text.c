@@ -205,6 +205,11 @@ enum assay_err cli_record_text(struct cli_term *term, struct store_view *view,
     put_id(term, assay_id_type_of_kind(record->payload.kind), item->id.hash);
     cli_end(term);
     cli_render_state(term, item, WHOLE);
+    if (item->word.data != NULL) {
+        put_label(term, "in its team's words");
+        cli_put_text(term, CLI_PLAIN, item->word, CLI_LINE);
+        cli_end(term);
+    }
     write_about(term, view, &record->payload);
     write_place(term, view, item->row);
     return write_said(term, record);

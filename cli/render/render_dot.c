@@ -327,21 +327,25 @@ static void label_wording(struct label *label, const struct store_chain *chain)
     }
 }
 
-static void write_claim(struct graph *graph)
+static void write_claim(struct graph *graph, bool is_joined)
 {
     const struct store_chain *chain = graph->chain;
     struct box box = {"box", "#fff3c4", "#8a6d00", is_faint(&chain->item),
                       ASSAY_BYTES_NONE};
-    char overall[64];
     struct label label;
 
     label_begin(&label);
-    label_words(&label, "CLAIM");
+    label_words(&label, is_joined ? "JOINED CLAIM" : "CLAIM");
     label_text(&label, "", chain->claim.text, "");
     label_wording(&label, chain);
-    (void)snprintf(overall, sizeof(overall), "Overall: %s",
-                   cli_standing_sentence(chain->standing.standing));
-    label_words(&label, overall);
+    if (!is_joined && label_is_open(&label)) {
+        cli_put(&label.term, CLI_PLAIN, "Overall: ");
+        cli_joint_words(&label.term, CLI_PLAIN, &chain->joint);
+        cli_end(&label.term);
+    }
+    if (chain->is_replaced) {
+        label_words(&label, "! corrected by its team");
+    }
     label_state(&label, &chain->item);
     label_id(&label, ASSAY_ID_CLAIM, &chain->item.id);
     write_node(graph, &chain->item.id, &box, &label);
@@ -458,11 +462,16 @@ static void write_verdict(struct graph *graph,
 
     label_begin(&label);
     label_rating(&label, verdict);
-    label_text(&label, "", verdict->verdict.label, "");
+    label_text(&label, "", verdict->item.word, "");
     label_team(&label, &verdict->item);
     label_text(&label, cli_change_label(&verdict->verdict.change),
                verdict->verdict.change.what, "");
     label_text(&label, "", verdict->verdict.rationale, "");
+    label_text(&label, "Published: ", verdict->verdict.published, "");
+    label_text(&label, "Rests on: ", verdict->item.basis_team_name, "");
+    if (assay_basis_has_changed(&verdict->item.basis)) {
+        label_words(&label, cli_basis_trouble(&verdict->item.basis));
+    }
     label_signoffs(&label, verdict);
     if (!verdict->is_accepted) {
         label_words(&label, "\u25cb team not counted here");
@@ -511,6 +520,9 @@ static void write_source(struct graph *graph,
 
     label_begin(&label);
     label_words(&label, "SOURCE");
+    if (label_is_open(&label)) {
+        cli_check_words(&label.term, &source->source.check);
+    }
     label_text(&label, "", source->source.note, "");
     label_quote(&label, &source->place);
     label_text(&label, "", source->place.place.url, "");
@@ -538,6 +550,17 @@ static void write_source(struct graph *graph,
     write_challenges(graph, id, &source->challenges);
 }
 
+static bool is_drawn(const struct store_chain *chain,
+                     const struct assay_id *claim)
+{
+    for (size_t i = 0; i <= chain->joined_count; i++) {
+        if (assay_id_equal(&store_chain_at(chain, i)->item.id, claim)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void write_link(struct graph *graph, const struct store_chain_link *link)
 {
     const struct assay_id *claim = &graph->chain->item.id;
@@ -549,7 +572,7 @@ static void write_link(struct graph *graph, const struct store_chain_link *link)
             : ", color=\"#9a9a9a\", style=dashed";
     struct label label;
 
-    if (!assay_id_equal(&link->other.id, claim)) {
+    if (!is_drawn(graph->chain, &link->other.id)) {
         label_begin(&label);
         label_words(&label, "LINKED CLAIM");
         label_text(&label, "", link->other_text, "");
@@ -573,6 +596,10 @@ static bool is_cut_below(const struct store_chain *chain)
     }
     for (size_t i = 0; i < chain->source_count; i++) {
         is_cut = is_cut || chain->sources[i].challenges.more.count > 0;
+    }
+    for (size_t i = 0; i < chain->joined_count; i++) {
+        is_cut = is_cut || chain->joined[i].verdict_more.count > 0 ||
+                 chain->joined[i].source_more.count > 0;
     }
     return is_cut;
 }
@@ -603,6 +630,23 @@ static void write_more(struct graph *graph)
     }
 }
 
+/* Draws the graph's own claim, or one that is joined to it. */
+static void write_evidence(struct graph *graph, const struct store_chain *chain)
+{
+    const struct store_chain *first = graph->chain;
+
+    graph->chain = chain;
+    write_claim(graph, chain != first);
+    for (size_t i = 0; i < chain->source_count; i++) {
+        write_source(graph, &chain->sources[i]);
+    }
+    for (size_t i = 0; i < chain->verdict_count; i++) {
+        write_verdict(graph, &chain->verdicts[i]);
+    }
+    write_challenges(graph, &chain->item.id, &chain->challenges);
+    graph->chain = first;
+}
+
 enum assay_err cli_render_dot(const struct store_chain *chain, FILE *out)
 {
     struct graph graph = {out, chain, false};
@@ -616,14 +660,12 @@ enum assay_err cli_render_dot(const struct store_chain *chain, FILE *out)
                 "margin=\"0.14,0.09\"];\n"
                 "  edge [fontname=\"DejaVu Sans\", fontsize=9];\n",
                 out);
-    write_claim(&graph);
-    for (size_t i = 0; i < chain->source_count; i++) {
-        write_source(&graph, &chain->sources[i]);
+    write_evidence(&graph, chain);
+    for (size_t i = 0; i < chain->joined_count; i++) {
+        write_evidence(&graph, &chain->joined[i]);
+        write_edge(&graph, &chain->joined[i].item.id, &chain->item.id, "joined",
+                   ", style=dotted, dir=none");
     }
-    for (size_t i = 0; i < chain->verdict_count; i++) {
-        write_verdict(&graph, &chain->verdicts[i]);
-    }
-    write_challenges(&graph, &chain->item.id, &chain->challenges);
     for (size_t i = 0; i < chain->link_count; i++) {
         write_link(&graph, &chain->links[i]);
     }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "render_tree.h"
 
+#include "chain_words.h"
 #include "web/words.h"
 
 static bool is_set(const struct assay_id *id)
@@ -211,6 +212,9 @@ void cli_render_faults(struct cli_term *term, const struct store_item *item,
     put_validity(term, item, id_chars);
     put_retraction(term, item, id_chars);
     put_review(term, &item->review);
+    if (assay_basis_has_changed(&item->basis)) {
+        put_marked(term, CLI_WARN, "! ", cli_basis_trouble(&item->basis));
+    }
     put_body(term, item, id_chars);
     put_forks(term, item);
     cli_end(term);

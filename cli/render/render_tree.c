@@ -8,9 +8,6 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-/* Verdicts that the sentence about the standing names. */
-#define NAMED_MAX 6
-
 /* Which verdicts a section lists. */
 enum group { GROUP_CURRENT, GROUP_WAITING, GROUP_OTHERS, GROUP_EARLIER };
 
@@ -100,6 +97,12 @@ static void write_claim(struct cli_tree *tree)
     cli_tree_says(tree, CLI_BOLD, "", chain->claim.text);
     write_saying(tree, &chain->claim);
     cli_render_state(term, &chain->item, tree->id_chars);
+    if (chain->is_replaced) {
+        cli_put(term, CLI_WARN, "! ");
+        cli_put(term, CLI_PLAIN, "its team has corrected this claim: see ");
+        cli_tree_named(tree, ASSAY_ID_CLAIM, &chain->replaced_by);
+        cli_end(term);
+    }
 }
 
 static void write_places(struct cli_tree *tree, const struct section *section)
@@ -111,55 +114,6 @@ static void write_places(struct cli_tree *tree, const struct section *section)
         cli_tree_place(tree, &tree->chain->places[i]);
         cli_node_end(&tree->term);
     }
-}
-
-/* Which team says what. */
-static void write_current(struct cli_tree *tree)
-{
-    const struct store_chain *chain = tree->chain;
-    size_t named = 0;
-
-    for (size_t i = 0; i < chain->verdict_count && named < NAMED_MAX; i++) {
-        const struct store_chain_verdict *verdict = &chain->verdicts[i];
-
-        if (!verdict->is_current) {
-            continue;
-        }
-        cli_dot(&tree->term);
-        cli_tree_team(tree, CLI_PLAIN, &verdict->item);
-        cli_putf(&tree->term, CLI_BOLD, ": %s",
-                 assay_rating_name(verdict->verdict.rating));
-        cli_review_mark(&tree->term, &verdict->item.review);
-        named++;
-    }
-    if (chain->standing.current_count > named) {
-        cli_dot(&tree->term);
-        cli_putf(&tree->term, CLI_PLAIN, "and %zu more",
-                 chain->standing.current_count - named);
-    }
-    cli_end(&tree->term);
-}
-
-static void write_standing(struct cli_tree *tree, bool is_last)
-{
-    const struct assay_standing_result *standing = &tree->chain->standing;
-    struct cli_term *term = &tree->term;
-
-    cli_node_begin(term, is_last);
-    cli_put(term, CLI_BOLD, "Overall: ");
-    cli_put(term, CLI_BOLD, cli_standing_sentence(standing->standing));
-    if (standing->current_count > 1) {
-        cli_putf(term, CLI_PLAIN, " (%zu team%s)", standing->team_count,
-                 standing->team_count == 1 ? "" : "s");
-    }
-    cli_end(term);
-    write_current(tree);
-    if (standing->is_unsettled) {
-        cli_put(term, CLI_WARN, "! ");
-        cli_put(term, CLI_PLAIN, "one team has several current verdicts");
-        cli_end(term);
-    }
-    cli_node_end(term);
 }
 
 static void write_verdicts(struct cli_tree *tree, const struct section *section)
@@ -230,6 +184,12 @@ static void write_links(struct cli_tree *tree, const struct section *section)
             cli_put(&tree->term, CLI_PLAIN, "that claim cannot be read");
             cli_end(&tree->term);
         }
+        if (link->other.is_retracted) {
+            cli_put(&tree->term, CLI_BAD, "\u2717 ");
+            cli_put(&tree->term, CLI_PLAIN, "that claim was retracted");
+            cli_tree_says(tree, CLI_PLAIN, ": ", link->other.retract_reason);
+            cli_end(&tree->term);
+        }
         cli_tree_says(tree, CLI_PLAIN, "Note: ", link->note);
         cli_render_state(&tree->term, &link->item, tree->id_chars);
         cli_node_end(&tree->term);
@@ -246,6 +206,81 @@ static void write_missing(struct cli_tree *tree, const struct section *section)
         cli_tree_named(tree, ASSAY_ID_RECORD, &tree->chain->missing[i]);
     }
     cli_end(&tree->term);
+}
+
+/* What this page leaves out, and how to go on. */
+static void write_pages(struct cli_tree *tree)
+{
+    char words[CLI_MORE_MAX];
+    bool has_more = false;
+
+    for (size_t i = 0; i < CLI_CHAIN_LISTS; i++) {
+        if (cli_chain_more(tree->chain, i, words)) {
+            if (!has_more) {
+                cli_gap_line(&tree->term);
+                has_more = true;
+            }
+            cli_put(&tree->term, CLI_PLAIN, words);
+            cli_end(&tree->term);
+        }
+    }
+}
+
+/* Goes on with the sources and verdicts of this chain. */
+static void turn_to(struct cli_tree *tree, const struct store_chain *chain)
+{
+    tree->chain = chain;
+    memset(tree->is_cited, 0, chain->source_count * sizeof(bool));
+    memset(tree->is_shown, 0, chain->source_count * sizeof(bool));
+    for (size_t i = 0; i < chain->verdict_count; i++) {
+        for (size_t j = 0; j < chain->verdicts[i].cite_count; j++) {
+            size_t index =
+                cli_tree_find_source(chain, &chain->verdicts[i].cites[j]);
+
+            if (index < chain->source_count) {
+                tree->is_cited[index] = true;
+            }
+        }
+    }
+}
+
+static void write_joined_claim(struct cli_tree *tree)
+{
+    const struct store_chain *chain = tree->chain;
+    size_t left =
+        chain->verdict_count + count_uncited(tree) + chain->challenges.count;
+
+    write_claim(tree);
+    for (size_t i = 0; i < chain->place_count; i++) {
+        cli_put(&tree->term, CLI_DIM, "Where: ");
+        cli_tree_where(tree, &chain->places[i]);
+        cli_end(&tree->term);
+    }
+    for (size_t i = 0; i < chain->verdict_count; i++) {
+        tree->term.is_dimmed = group_of(&chain->verdicts[i]) == GROUP_EARLIER;
+        cli_tree_verdict(tree, &chain->verdicts[i], --left == 0);
+    }
+    tree->term.is_dimmed = false;
+    for (size_t i = 0; i < chain->source_count; i++) {
+        if (!tree->is_cited[i]) {
+            cli_tree_source(tree, i, --left == 0);
+        }
+    }
+    write_challenges(tree, NULL);
+    write_pages(tree);
+}
+
+static void write_joined(struct cli_tree *tree, const struct section *section)
+{
+    const struct store_chain *first = tree->chain;
+
+    for (size_t i = 0; i < section->count; i++) {
+        turn_to(tree, &first->joined[i]);
+        cli_node_begin(&tree->term, i + 1 == section->count);
+        write_joined_claim(tree);
+        cli_node_end(&tree->term);
+    }
+    turn_to(tree, first);
 }
 
 static void write_section(struct cli_tree *tree, const struct section *section,
@@ -275,6 +310,8 @@ static void write_sections(struct cli_tree *tree)
          0},
         {"Challenges to the claim itself", chain->challenges.count,
          write_challenges, 0},
+        {"Joined claims, with their verdicts", chain->joined_count,
+         write_joined, 0},
         {"Linked claims", chain->link_count, write_links, 0},
         {"Missing records", chain->missing_count, write_missing, 0},
     };
@@ -287,44 +324,10 @@ static void write_sections(struct cli_tree *tree)
         }
     }
     cli_gap_node(&tree->term);
-    write_standing(tree, last == count);
+    cli_tree_standing(tree, last == count);
     for (size_t i = 0; i < count; i++) {
         if (sections[i].count > 0) {
             write_section(tree, &sections[i], i == last);
-        }
-    }
-}
-
-/* What this page leaves out, and how to go on. */
-static void write_pages(struct cli_tree *tree)
-{
-    char words[CLI_MORE_MAX];
-    bool has_more = false;
-
-    for (size_t i = 0; i < CLI_CHAIN_LISTS; i++) {
-        if (cli_chain_more(tree->chain, i, words)) {
-            if (!has_more) {
-                cli_gap_line(&tree->term);
-                has_more = true;
-            }
-            cli_put(&tree->term, CLI_PLAIN, words);
-            cli_end(&tree->term);
-        }
-    }
-}
-
-static void mark_cited(struct cli_tree *tree)
-{
-    const struct store_chain *chain = tree->chain;
-
-    for (size_t i = 0; i < chain->verdict_count; i++) {
-        for (size_t j = 0; j < chain->verdicts[i].cite_count; j++) {
-            size_t index =
-                cli_tree_find_source(chain, &chain->verdicts[i].cites[j]);
-
-            if (index < chain->source_count) {
-                tree->is_cited[index] = true;
-            }
         }
     }
 }
@@ -335,7 +338,7 @@ static void write_tree(struct cli_tree *tree)
     const struct section places = {"Where it was said", chain->place_count,
                                    write_places, 0};
 
-    mark_cited(tree);
+    turn_to(tree, chain);
     write_claim(tree);
     if (chain->place_count > 0) {
         write_section(tree, &places, false);
@@ -348,15 +351,19 @@ enum assay_err cli_render_tree(const struct store_chain *chain, FILE *out,
                                const struct cli_tree_options *options)
 {
     struct cli_tree *tree = calloc(1, sizeof(*tree));
+    size_t source_count = 0;
     enum assay_err err = ASSAY_E_NOMEM;
 
     if (tree == NULL) {
         return ASSAY_E_NOMEM;
     }
+    for (size_t i = 0; i <= chain->joined_count; i++) {
+        source_count += store_chain_at(chain, i)->source_count;
+    }
     tree->chain = chain;
     tree->id_chars = options->id_chars;
-    tree->is_cited = calloc(chain->source_count + 1, sizeof(bool));
-    tree->is_shown = calloc(chain->source_count + 1, sizeof(bool));
+    tree->is_cited = calloc(source_count + 1, sizeof(bool));
+    tree->is_shown = calloc(source_count + 1, sizeof(bool));
     if (tree->is_cited == NULL || tree->is_shown == NULL) {
         goto out;
     }

@@ -298,6 +298,37 @@ static const char *unread_words(const struct store_item *item)
                                            : "an unreadable source";
 }
 
+/* An imported check's note begins by saying the check again, for older
+ * programs. Returns the note without that paragraph. */
+static struct assay_bytes note_of(const struct assay_source *source)
+{
+    const struct assay_desk_check *check = &source->check;
+    const struct assay_bytes parts[] = {
+        assay_bytes_of("Found \""),
+        check->word,
+        assay_bytes_of("\" by "),
+        check->desk,
+        assay_bytes_of(check->date.len > 0 ? " on " : ""),
+        check->date,
+        assay_bytes_of(".")};
+    const struct assay_bytes note = source->note;
+    size_t at = 0;
+
+    for (size_t i = 0; i < sizeof(parts) / sizeof(parts[0]); i++) {
+        if (parts[i].len > 0 &&
+            (note.len - at < parts[i].len ||
+             memcmp(note.data + at, parts[i].data, parts[i].len) != 0)) {
+            return note;
+        }
+        at += parts[i].len;
+    }
+    while (at < note.len && note.data[at] == '\n') {
+        at++;
+    }
+    return at == note.len ? ASSAY_BYTES_NONE
+                          : (struct assay_bytes){note.data + at, note.len - at};
+}
+
 /* The first line of a source's node, and what it says. */
 static void write_source(struct cli_tree *tree,
                          const struct store_chain_source *source)
@@ -322,9 +353,10 @@ static void write_source(struct cli_tree *tree,
     cli_dot(term);
     cli_tree_id(tree, &source->item);
     cli_end(term);
+    cli_check_words(term, &source->source.check);
     cli_tree_where(tree, &source->place);
     cli_end(term);
-    cli_tree_says(tree, CLI_PLAIN, "Note: ", source->source.note);
+    cli_tree_says(tree, CLI_PLAIN, "Note: ", note_of(&source->source));
     cli_tree_place(tree, &source->place);
 }
 

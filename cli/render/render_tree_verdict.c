@@ -17,7 +17,8 @@ static void put_rating(struct cli_tree *tree,
                     : "A VERDICT THAT CANNOT BE READ");
         return;
     }
-    cli_rating_heading(&tree->term, &verdict->verdict);
+    cli_rating_heading(&tree->term, verdict->verdict.rating,
+                       verdict->item.word);
 }
 
 static void put_signoffs(struct cli_tree *tree,
@@ -57,8 +58,31 @@ static void write_status(struct cli_tree *tree,
         cli_dot(term);
         cli_put(term, CLI_WARN, "\u25cb ");
         cli_put(term, CLI_PLAIN, "not counted here");
+    } else if (verdict->is_current && !cli_tree_counts(verdict)) {
+        cli_dot(term);
+        cli_put(term, CLI_WARN, "\u25cb ");
+        cli_put(term, CLI_PLAIN,
+                verdict->part == ASSAY_PART_STALE
+                    ? "not counted overall"
+                    : "its team has judged the corrected wording");
     }
     cli_end(term);
+}
+
+static void write_basis(struct cli_tree *tree, const struct store_item *item)
+{
+    if (item->basis.state == ASSAY_BASIS_NONE) {
+        return;
+    }
+    cli_put(&tree->term, CLI_DIM, "Rests on: ");
+    cli_tree_named(tree, ASSAY_ID_VERDICT, &item->basis.id);
+    if (item->basis.state == ASSAY_BASIS_UNKNOWN) {
+        cli_put(&tree->term, CLI_WARN, " (missing here)");
+    } else if (item->basis_team_name.data != NULL) {
+        cli_put(&tree->term, CLI_PLAIN, " by ");
+        cli_put_text(&tree->term, CLI_PLAIN, item->basis_team_name, CLI_LINE);
+    }
+    cli_end(&tree->term);
 }
 
 static void write_children(struct cli_tree *tree,
@@ -103,6 +127,8 @@ void cli_tree_verdict(struct cli_tree *tree,
         cli_put_text(term, CLI_PLAIN, verdict->verdict.review_url, CLI_LINE);
         cli_end(term);
     }
+    cli_tree_says(tree, CLI_PLAIN, "Published: ", verdict->verdict.published);
+    write_basis(tree, &verdict->item);
     write_status(tree, verdict);
     cli_render_state(term, &verdict->item, tree->id_chars);
     write_children(tree, verdict);

@@ -18,7 +18,9 @@ struct telling {
     struct cli_term *term;
     const struct assay_proof *proof;
     const struct assay_log_view *view;
-    struct assay_proof_verdict *verdicts;
+    struct assay_joined joined;
+    struct assay_joint joint;
+    struct assay_proof_verdict *verdicts; /* Of the claim at hand. */
     size_t verdict_count;
     struct assay_standing_result standing;
 };
@@ -145,6 +147,7 @@ static enum assay_err write_source(struct telling *telling,
                      ? "refutes the claim"
                      : "supports the claim");
         cli_end(term);
+        cli_check_words(term, &source.check);
         write_place(telling, &source.place);
         put_says(term, "Note: ", source.note);
     } else {
@@ -192,6 +195,14 @@ static void write_status(struct cli_term *term,
                  verdict->signoff_count, authority->signoffs);
         cli_end(term);
     }
+    if (verdict->basis.state != ASSAY_BASIS_NONE) {
+        const char *trouble = cli_basis_trouble(&verdict->basis);
+
+        cli_put(term, CLI_WARN, trouble != NULL ? "! " : "\u25cb ");
+        cli_put(term, CLI_PLAIN,
+                trouble != NULL ? trouble : "rests on another team's verdict");
+        cli_end(term);
+    }
     if (verdict->finding.is_superseded) {
         cli_put(term, CLI_WARN, "\u25cb ");
         cli_put(term, CLI_PLAIN, "replaced by a later verdict of its team");
@@ -210,7 +221,7 @@ static enum assay_err write_verdict(struct telling *telling,
     if (verdict->verdict.rating == 0) {
         cli_put(term, CLI_WARN, "A VERDICT");
     } else {
-        cli_rating_heading(term, &verdict->verdict);
+        cli_rating_heading(term, verdict->verdict.rating, verdict->word);
     }
     cli_review_mark(term, &verdict->item.review);
     cli_dot(term);
@@ -220,6 +231,7 @@ static enum assay_err write_verdict(struct telling *telling,
              verdict->verdict.change.what);
     put_says(term, "Why: ", verdict->verdict.rationale);
     put_says(term, "Review: ", verdict->verdict.review_url);
+    put_says(term, "Published: ", verdict->verdict.published);
     write_status(term, verdict);
     write_trouble(term, &verdict->item);
     write_signer(term, &verdict->item);
@@ -305,10 +317,12 @@ static enum assay_err write_verdicts(struct telling *telling, bool is_current)
     return err;
 }
 
-static enum assay_err write_claim(struct telling *telling)
+static enum assay_err write_claim(struct telling *telling,
+                                  const struct assay_joined_claim *joined)
 {
     struct cli_term *term = telling->term;
-    const struct assay_record *record = assay_proof_claim(telling->proof);
+    const struct assay_record *record =
+        assay_proof_find(telling->proof, &joined->id);
     struct assay_claim *claim = calloc(1, sizeof(*claim));
     struct assay_proof_item item;
     enum assay_err err = ASSAY_E_NOMEM;
@@ -329,24 +343,31 @@ static enum assay_err write_claim(struct telling *telling)
         write_trouble(term, &item);
         write_signer(term, &item);
     }
+    if (joined->is_replaced) {
+        cli_put(term, CLI_WARN, "! ");
+        cli_put(term, CLI_PLAIN, "its team has corrected this claim");
+        cli_end(term);
+    }
     free(claim);
     return err;
 }
 
-static enum assay_err write_all(struct telling *telling)
+static enum assay_err write_evidence(struct telling *telling, size_t index)
 {
     struct cli_term *term = telling->term;
     size_t other_count =
         telling->verdict_count - telling->standing.current_count;
-    enum assay_err err = write_claim(telling);
+    enum assay_err err = write_claim(telling, &telling->joined.claims[index]);
 
     if (err != ASSAY_OK) {
         return err;
     }
-    cli_gap_line(term);
-    cli_put(term, CLI_BOLD, "What desks found: ");
-    cli_put(term, CLI_PLAIN, cli_standing_sentence(telling->standing.standing));
-    cli_end(term);
+    if (index == 0) {
+        cli_gap_line(term);
+        cli_put(term, CLI_BOLD, "What desks found: ");
+        cli_joint_words(term, CLI_PLAIN, &telling->joint);
+        cli_end(term);
+    }
     err = write_verdicts(telling, true);
     if (err == ASSAY_OK && other_count > 0) {
         cli_gap_line(term);
@@ -354,7 +375,7 @@ static enum assay_err write_all(struct telling *telling)
         cli_end(term);
         err = write_verdicts(telling, false);
     }
-    return err == ASSAY_OK ? write_objections(telling) : err;
+    return err;
 }
 
 enum assay_err cli_proof_tell(struct cli_term *term,
@@ -365,12 +386,22 @@ enum assay_err cli_proof_tell(struct cli_term *term,
         .proof = proof,
         .view = assay_proof_view(proof),
     };
-    enum assay_err err = assay_proof_verdicts(
-        proof, &telling.verdicts, &telling.verdict_count, &telling.standing);
+    enum assay_err err =
+        assay_proof_joint(proof, &telling.joined, &telling.joint);
 
-    if (err == ASSAY_OK) {
-        err = write_all(&telling);
+    for (size_t i = 0; err == ASSAY_OK && i < telling.joined.count; i++) {
+        if (i > 0) {
+            cli_gap_line(term);
+            cli_put(term, CLI_BOLD, "Joined to this claim");
+            cli_end(term);
+        }
+        err = assay_proof_verdicts_on(proof, &telling.joined.claims[i].id,
+                                      &telling.verdicts, &telling.verdict_count,
+                                      &telling.standing);
+        if (err == ASSAY_OK) {
+            err = write_evidence(&telling, i);
+            free(telling.verdicts);
+        }
     }
-    free(telling.verdicts);
-    return err;
+    return err == ASSAY_OK ? write_objections(&telling) : err;
 }

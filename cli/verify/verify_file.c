@@ -155,7 +155,11 @@ static void write_standing(struct cli_term *term,
 {
     cli_verify_id(term, ASSAY_ID_CLAIM, chain->item.id.hash, 0);
     cli_put(term, CLI_PLAIN, ": ");
-    cli_put(term, CLI_BOLD, cli_standing_sentence(chain->standing.standing));
+    cli_joint_words(term, CLI_BOLD, &chain->joint);
+    if (chain->joined_count > 0) {
+        cli_putf(term, CLI_PLAIN, ", over %zu joined claims",
+                 chain->joined_count + 1);
+    }
     if (chain->claim.text.data != NULL) {
         cli_put(term, CLI_PLAIN, ". The claim: ");
         cli_put_text(term, CLI_PLAIN, chain->claim.text, CLI_LINE);
@@ -167,6 +171,7 @@ static void write_standing(struct cli_term *term,
         if (verdict->is_current) {
             cli_node_begin(term, i + 1 == chain->standing.current_count);
             cli_put(term, CLI_BOLD, assay_rating_name(verdict->verdict.rating));
+            cli_rating_word(term, verdict->item.rating, verdict->item.word);
             cli_review_mark(term, &verdict->item.review);
             cli_put(term, CLI_PLAIN, " by ");
             cli_put_text(term, CLI_PLAIN, verdict->item.team_name, CLI_LINE);
@@ -186,6 +191,10 @@ static void add_standing(struct output *output, const struct store_chain *chain)
     web_doc_put_text(doc, object, "text", chain->claim.text);
     web_doc_put(doc, object, "standing",
                 web_standing_json(doc, &chain->standing));
+    web_doc_put(doc, object, "joint_standing",
+                chain->has_too_many_joined
+                    ? json_null()
+                    : web_joint_json(doc, &chain->joint));
     for (size_t i = 0; i < chain->verdict_count; i++) {
         const struct store_chain_verdict *verdict = &chain->verdicts[i];
         json_t *entry;
@@ -198,6 +207,7 @@ static void add_standing(struct output *output, const struct store_chain *chain)
                        verdict->item.id.hash);
         web_doc_put_word(doc, entry, "rating",
                          assay_rating_name(verdict->verdict.rating));
+        web_doc_put_text(doc, entry, "word", verdict->item.word);
         web_doc_put_id(doc, entry, "team", ASSAY_ID_TEAM,
                        verdict->item.validity.authority->team.hash);
         web_doc_put_text(doc, entry, "team_name", verdict->item.team_name);

@@ -114,6 +114,7 @@ static json_t *verdict_of(struct web_doc *doc,
                    verdict->finding.id.hash);
     web_doc_put_word(doc, object, "rating",
                      assay_rating_name(verdict->finding.rating));
+    web_doc_put_text(doc, object, "word", verdict->word);
     web_doc_put_id(doc, object, "team", ASSAY_ID_TEAM,
                    verdict->finding.team.hash);
     web_doc_put_text(doc, object, "team_name", verdict->item.team_name);
@@ -129,6 +130,8 @@ static enum assay_err add_claim(struct web_doc *doc, json_t *claims,
     const struct assay_record *record = assay_proof_claim(proof);
     struct assay_proof_verdict *verdicts = NULL;
     struct assay_standing_result standing;
+    struct assay_joined joined;
+    struct assay_joint joint;
     size_t count = 0;
     json_t *object = web_doc_object(doc);
     json_t *list = web_doc_list(doc);
@@ -139,6 +142,12 @@ static enum assay_err add_claim(struct web_doc *doc, json_t *claims,
         web_doc_put_id(doc, object, "id", ASSAY_ID_CLAIM, record->id.hash);
         web_doc_put_text(doc, object, "text", web_fields_gist(record));
         web_doc_put(doc, object, "standing", web_standing_json(doc, &standing));
+        err = assay_proof_joint(proof, &joined, &joint);
+    }
+    if (err == ASSAY_OK) {
+        web_doc_put(doc, object, "joint_standing",
+                    joined.has_too_many ? json_null()
+                                        : web_joint_json(doc, &joint));
     }
     for (size_t i = 0; i < count; i++) {
         if (verdicts[i].finding.is_current) {

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "proof.h"
 
+#include "../buffer.h"
 #include "../check.h"
 #include "../kinds/team.h"
 #include "../rules/endorsement.h"
 #include "../rules/names.h"
+#include "../rules/profile.h"
 #include "../rules/retraction.h"
 #include "../rules/team_name.h"
 #include "proof_read.h"
@@ -166,6 +168,24 @@ static enum assay_err find(const struct assay_proof *proof,
     return err;
 }
 
+static enum assay_err find_word_and_basis(const struct assay_proof *proof,
+                                          const struct assay_authority *of,
+                                          struct assay_proof_verdict *verdict)
+{
+    struct assay_profile_now now;
+    enum assay_err err =
+        assay_profile_find(&proof->set.view, proof->validity, &of->team, &now);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    if (verdict->word.data == NULL) {
+        verdict->word = now.profile.words[verdict->verdict.rating];
+    }
+    return assay_basis_find(&proof->set.view, proof->validity,
+                            verdict->item.record, of, &verdict->basis);
+}
+
 static enum assay_err fill_verdict(const struct assay_proof *proof,
                                    const struct assay_record *record,
                                    struct assay_proof_verdict *verdict)
@@ -176,6 +196,11 @@ static enum assay_err fill_verdict(const struct assay_proof *proof,
         !verdict->item.is_malformed) {
         err = assay_verdict_read(record->body, &verdict->verdict, NULL);
         ASSAY_CHECK(err == ASSAY_OK);
+    }
+    verdict->word = verdict->verdict.label;
+    if (err == ASSAY_OK && verdict->item.validity.authority != NULL) {
+        err = find_word_and_basis(proof, verdict->item.validity.authority,
+                                  verdict);
     }
     return err == ASSAY_OK ? find(proof, verdict) : err;
 }
@@ -205,6 +230,15 @@ enum assay_err assay_proof_verdicts(const struct assay_proof *proof,
                                     size_t *count_out,
                                     struct assay_standing_result *standing_out)
 {
+    return assay_proof_verdicts_on(proof, &proof->claim->id, verdicts_out,
+                                   count_out, standing_out);
+}
+
+enum assay_err assay_proof_verdicts_on(
+    const struct assay_proof *proof, const struct assay_id *claim,
+    struct assay_proof_verdict **verdicts_out, size_t *count_out,
+    struct assay_standing_result *standing_out)
+{
     const struct assay_proof_set *set = &proof->set;
     struct assay_proof_verdict *verdicts =
         calloc(set->record_count, sizeof(*verdicts));
@@ -213,7 +247,7 @@ enum assay_err assay_proof_verdicts(const struct assay_proof *proof,
 
     for (size_t i = 0; err == ASSAY_OK && i < set->record_count; i++) {
         if (set->records[i]->payload.kind == ASSAY_KIND_VERDICT &&
-            assay_record_is_on(set->records[i], &proof->claim->id)) {
+            assay_record_is_on(set->records[i], claim)) {
             err = fill_verdict(proof, set->records[i], &verdicts[count++]);
         }
     }
@@ -227,4 +261,51 @@ enum assay_err assay_proof_verdicts(const struct assay_proof *proof,
     *verdicts_out = verdicts;
     *count_out = count;
     return ASSAY_OK;
+}
+
+static enum assay_err add_voices(const struct assay_proof *proof,
+                                 const struct assay_joined *joined,
+                                 size_t index, struct assay_buffer *voices)
+{
+    struct assay_proof_verdict *verdicts = NULL;
+    struct assay_standing_result standing;
+    size_t count = 0;
+    enum assay_err err = assay_proof_verdicts_on(
+        proof, &joined->claims[index].id, &verdicts, &count, &standing);
+
+    for (size_t i = 0; i < count; i++) {
+        const struct assay_voice voice =
+            assay_joint_voice(&verdicts[i].finding, &verdicts[i].basis, index);
+
+        if (verdicts[i].finding.is_current) {
+            assay_buffer_add(
+                voices,
+                (struct assay_bytes){(const uint8_t *)&voice, sizeof(voice)});
+        }
+    }
+    free(verdicts);
+    return err == ASSAY_OK ? assay_buffer_err(voices) : err;
+}
+
+enum assay_err assay_proof_joint(const struct assay_proof *proof,
+                                 struct assay_joined *joined_out,
+                                 struct assay_joint *joint_out)
+{
+    const struct assay_asker asker = {.view = &proof->set.view,
+                                      .validity = proof->validity};
+    struct assay_buffer voices = {0};
+    struct assay_joined joined;
+    enum assay_err err = assay_joining_find(&asker, &proof->claim->id, &joined);
+
+    for (size_t i = 0; err == ASSAY_OK && i < joined.count; i++) {
+        err = add_voices(proof, &joined, i, &voices);
+    }
+    if (err == ASSAY_OK) {
+        *joined_out = joined;
+        *joint_out =
+            assay_joint_of((void *)voices.data,
+                           voices.len / sizeof(struct assay_voice), &joined);
+    }
+    assay_buffer_clear(&voices);
+    return err;
 }

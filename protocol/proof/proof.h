@@ -11,6 +11,7 @@
 #define ASSAY_PROTOCOL_PROOF_PROOF_H
 
 #include "../kinds/verdict.h"
+#include "../rules/joint.h"
 #include "../rules/review.h"
 #include "../rules/standing.h"
 
@@ -32,6 +33,8 @@ struct assay_proof_verdict {
     struct assay_verdict verdict; /* Zeros where there is no readable body. */
     struct assay_finding finding; /* Of every team, as if it were accepted. */
     size_t signoff_count;         /* Needed: item.validity.authority's. */
+    struct assay_bytes word; /* Its label, else its team's word; or none. */
+    struct assay_basis basis;
 };
 
 /*
@@ -83,5 +86,19 @@ enum assay_err assay_proof_verdicts(const struct assay_proof *proof,
                                     struct assay_proof_verdict **verdicts_out,
                                     size_t *count_out,
                                     struct assay_standing_result *standing_out);
+
+/* The same for another claim in the proof. */
+ASSAY_MUST_CHECK
+enum assay_err assay_proof_verdicts_on(
+    const struct assay_proof *proof, const struct assay_id *claim,
+    struct assay_proof_verdict **verdicts_out, size_t *count_out,
+    struct assay_standing_result *standing_out);
+
+/* The claims that are joined to the proof's claim, and their joint standing, if
+ * every team counts. ASSAY_E_NOMEM is the only error. */
+ASSAY_MUST_CHECK
+enum assay_err assay_proof_joint(const struct assay_proof *proof,
+                                 struct assay_joined *joined_out,
+                                 struct assay_joint *joint_out);
 
 #endif

@@ -42,7 +42,7 @@ static enum assay_err find_state(const struct descent *descent,
     if (err == ASSAY_E_NOT_FOUND) {
         err = assay_review_is_superseded(descent->view, descent->validity,
                                          &descent->verdict, result->authority,
-                                         &is_superseded);
+                                         NULL, &is_superseded);
         *state_out = is_superseded ? ASSAY_BASIS_SUPERSEDED : ASSAY_BASIS_HOLDS;
     }
     return err;

@@ -104,6 +104,7 @@ enum assay_err assay_review_find(const struct assay_log_view *view,
                                  struct assay_review *review_out)
 {
     struct assay_review review = {.is_open = false};
+    const struct assay_id *claim = assay_record_about(record, ASSAY_REL_ON);
     bool is_superseded = false;
     enum assay_err err = ASSAY_OK;
 
@@ -117,8 +118,8 @@ enum assay_err assay_review_find(const struct assay_log_view *view,
     }
     /* RECORDS 9.5: "A verdict MUST be shown as under review while a mark
      * counts, unless the verdict is retracted or superseded." */
-    if (err == ASSAY_OK && review.is_open) {
-        err = assay_review_is_superseded(view, validity, record, of,
+    if (err == ASSAY_OK && review.is_open && claim != NULL) {
+        err = assay_review_is_superseded(view, validity, record, of, claim,
                                          &is_superseded);
     }
     if (err == ASSAY_OK) {
@@ -132,21 +133,22 @@ enum assay_err assay_review_is_superseded(const struct assay_log_view *view,
                                           struct assay_validity *validity,
                                           const struct assay_record *verdict,
                                           const struct assay_authority *of,
+                                          const struct assay_id *claim,
                                           bool *is_superseded_out)
 {
     struct search search = {.view = view,
                             .validity = validity,
                             .verdict = verdict,
                             .team = &of->team};
-    const struct assay_id *claim = assay_record_about(verdict, ASSAY_REL_ON);
     bool is_superseded = false;
     enum assay_err err = ASSAY_OK;
 
-    while (err == ASSAY_OK && claim != NULL && !is_superseded) {
+    while (err == ASSAY_OK && !is_superseded) {
         size_t count = 0;
 
         err = find_next(&search, ASSAY_KIND_VERDICT, ASSAY_REL_SUPERSEDES);
-        if (err == ASSAY_OK && assay_record_is_on(&search.found, claim)) {
+        if (err == ASSAY_OK &&
+            (claim == NULL || assay_record_is_on(&search.found, claim))) {
             err = assay_endorsement_count(view, validity, &search.found.id,
                                           search.by, &count);
             is_superseded = count >= search.by->signoffs;

@@ -26,12 +26,14 @@ enum assay_err assay_review_find(const struct assay_log_view *view,
                                  const struct assay_authority *of,
                                  struct assay_review *review_out);
 
-/* Whether the team has superseded a verdict. Errors as above. */
+/* Whether the team has superseded a verdict by one on this claim; NULL: on any
+ * claim. Errors as above. */
 ASSAY_MUST_CHECK
 enum assay_err assay_review_is_superseded(const struct assay_log_view *view,
                                           struct assay_validity *validity,
                                           const struct assay_record *verdict,
                                           const struct assay_authority *of,
+                                          const struct assay_id *claim,
                                           bool *is_superseded_out);
 
 #endif

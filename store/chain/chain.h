@@ -130,6 +130,9 @@ struct store_chain_source {
     struct store_place place;
     bool is_cited; /* By a current verdict. */
     struct store_replies challenges;
+    /* Another desk's check of this claim that stands, is not retracted, and was
+     * brought in by an accepted team. Not once a verdict has its address. */
+    bool is_check;
 };
 
 struct store_chain_verdict {
@@ -196,6 +199,7 @@ struct store_chain {
     size_t joined_count;
     bool has_too_many_joined; /* Then none is listed or counted. */
     struct assay_joint joint; /* Over this claim and those joined to it. */
+    struct assay_joint alone; /* If it has joined claims: without them. */
     bool is_replaced;         /* By a better wording. */
     struct assay_id replaced_by;
 };

@@ -72,20 +72,46 @@ static void weigh(struct store_chain_walk *walk,
     }
 }
 
-enum assay_err store_chain_joined(struct store_chain_walk *walk)
+/* Whether a current verdict in these pages is the review at an address. */
+static bool is_signed(const struct store_chain *first, struct assay_bytes url)
+{
+    for (size_t at = 0; url.data != NULL && at <= first->joined_count; at++) {
+        const struct store_chain *chain = store_chain_at(first, at);
+
+        for (size_t i = 0; i < chain->verdict_count; i++) {
+            if (chain->verdicts[i].is_current &&
+                assay_bytes_equal(chain->verdicts[i].verdict.review_url, url)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static void drop_signed_checks(struct store_chain *first)
+{
+    for (size_t at = 0; at <= first->joined_count; at++) {
+        struct store_chain *chain = chain_at(first, at);
+
+        for (size_t i = 0; i < chain->source_count; i++) {
+            struct store_chain_source *source = &chain->sources[i];
+
+            source->is_check =
+                source->is_check && !is_signed(first, source->source.place.url);
+        }
+    }
+}
+
+static enum assay_err join(struct store_chain_walk *walk)
 {
     const struct assay_asker asker = {store_view_logs(walk->view),
                                       walk->memo->validity, accepts, walk};
     struct store_chain *first = walk->chain;
     struct assay_joined joined;
-
-    /* An empty first page of links: there are none. */
-    if (first->link_count == 0 && walk->options->after_count == 0) {
-        weigh(walk, NULL);
-        return ASSAY_OK;
-    }
     enum assay_err err = assay_joining_find(&asker, &first->item.id, &joined);
+
     if (err == ASSAY_OK) {
+        first->alone = first->joint;
         err = take_others(walk, &joined);
     }
     if (err != ASSAY_OK) {
@@ -101,4 +127,19 @@ enum assay_err store_chain_joined(struct store_chain_walk *walk)
         chain->replaced_by = joined.claims[i].replaced_by;
     }
     return ASSAY_OK;
+}
+
+enum assay_err store_chain_joined(struct store_chain_walk *walk)
+{
+    enum assay_err err = ASSAY_OK;
+
+    weigh(walk, NULL);
+    /* A later page of links may be empty though there are some. */
+    if (walk->chain->link_count > 0 || walk->options->after_count > 0) {
+        err = join(walk);
+    }
+    if (err == ASSAY_OK) {
+        drop_signed_checks(walk->chain);
+    }
+    return err;
 }

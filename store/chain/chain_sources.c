@@ -181,6 +181,12 @@ static enum assay_err fill_source(struct store_chain_walk *walk,
         return ASSAY_OK;
     }
     err = read_source(walk, source);
+    if (err == ASSAY_OK && source->source.check.desk.data != NULL &&
+        !source->item.is_retracted &&
+        source->item.validity.state == ASSAY_STANDS &&
+        assay_record_is_on(&source->item.row->record, &walk->claim)) {
+        err = store_chain_is_accepted(walk, &source->item, &source->is_check);
+    }
     return err == ASSAY_OK ? store_chain_challenges(walk, &source->item.id,
                                                     &source->challenges)
                            : err;

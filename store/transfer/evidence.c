@@ -5,6 +5,7 @@
 #include "../refs.h"
 #include "protocol/kind_row.h"
 #include "protocol/rules/holding.h"
+#include "protocol/rules/joining.h"
 #include "protocol/rules/names.h"
 
 /* Adds the records of one kind that name id. */
@@ -71,6 +72,60 @@ static enum assay_err add_picture(struct store_view *view,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
+/* Adds what supersedes a verdict: others may rest on it from another claim. */
+static enum assay_err add_superseding(struct store_view *view,
+                                      const struct assay_id *verdict,
+                                      struct store_lsn_set *evidence)
+{
+    struct store_row row;
+    uint64_t cursor = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK) {
+        err = store_refs_next(view, verdict, ASSAY_KIND_VERDICT, &cursor, &row);
+        if (err == ASSAY_OK &&
+            assay_record_names(&row.record, ASSAY_REL_SUPERSEDES, verdict)) {
+            err = store_lsn_set_add(evidence, cursor);
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+static bool is_not_apart(void *context, const struct assay_record *link,
+                         const struct assay_authority *by)
+{
+    (void)context;
+    (void)by;
+    return assay_record_about(link, ASSAY_REL_APART) == NULL;
+}
+
+/* Adds the claims that any reader may see as joined, whichever teams count. */
+static enum assay_err add_joined(struct store_view *view,
+                                 const struct assay_id *claim,
+                                 struct store_lsn_set *evidence)
+{
+    struct assay_asker asker = {.view = store_view_logs(view),
+                                .accepts = is_not_apart};
+    struct assay_joined joined = {.count = 0};
+    struct store_row row;
+    enum assay_err err = store_view_validity(view, &asker.validity);
+
+    if (err == ASSAY_OK) {
+        err = assay_joining_find(&asker, claim, &joined);
+    }
+    if (joined.has_too_many) {
+        asker.accepts = NULL;
+        err = assay_joining_find(&asker, claim, &joined);
+    }
+    for (size_t i = 1; err == ASSAY_OK && i < joined.count; i++) {
+        err = store_view_by_id(view, &joined.claims[i].id, &row);
+        if (err == ASSAY_OK) {
+            err = store_lsn_set_add(evidence, row.lsn);
+        }
+    }
+    return err;
+}
+
 static enum assay_err look_at(struct store_view *view, uint64_t lsn,
                               bool is_asked, struct store_lsn_set *evidence)
 {
@@ -78,7 +133,7 @@ static enum assay_err look_at(struct store_view *view, uint64_t lsn,
     uint64_t on = 0;
     enum assay_err err = store_view_by_lsn(view, lsn, &row);
 
-    /* The evidence of another claim, which a link names, is not this one's. */
+    /* The evidence of another claim, unless joined, is not this one's. */
     if (err == ASSAY_OK &&
         (is_asked || row.record.payload.kind != ASSAY_KIND_CLAIM)) {
         on = row.record.payload.kind;
@@ -86,6 +141,9 @@ static enum assay_err look_at(struct store_view *view, uint64_t lsn,
     }
     if (err == ASSAY_OK && on == ASSAY_KIND_CAPTURE) {
         err = add_picture(view, &row, evidence);
+    }
+    if (err == ASSAY_OK && on == ASSAY_KIND_VERDICT) {
+        err = add_superseding(view, &row.record.id, evidence);
     }
     if (err != ASSAY_OK) {
         return err;
@@ -109,8 +167,12 @@ enum assay_err store_evidence_gather(struct store_view *view,
     if (err == ASSAY_OK) {
         err = store_lsn_set_add(evidence, row.lsn);
     }
+    if (err == ASSAY_OK && row.record.payload.kind == ASSAY_KIND_CLAIM) {
+        err = add_joined(view, id, evidence);
+    }
+    const size_t asked_count = evidence->count;
     for (size_t at = 0; err == ASSAY_OK && at < evidence->count; at++) {
-        err = look_at(view, evidence->list[at], at == 0, evidence);
+        err = look_at(view, evidence->list[at], at < asked_count, evidence);
     }
     return err;
 }

@@ -13,6 +13,7 @@
 #include "protocol/id_table.h"
 #include "protocol/proof/proof_write.h"
 #include "protocol/rules/path.h"
+#include "protocol/rules/profile.h"
 #include "protocol/rules/team_name.h"
 
 #include <stdlib.h>
@@ -73,6 +74,22 @@ static enum assay_err add_name(struct maker *maker, const struct assay_id *team)
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
+/* Adds the records that give a team's words for the ratings. */
+static enum assay_err add_words(struct maker *maker,
+                                const struct assay_id *team)
+{
+    struct assay_profile_now now;
+    enum assay_err err = assay_profile_find(store_view_logs(maker->view),
+                                            maker->validity, team, &now);
+
+    for (size_t i = 1; err == ASSAY_OK && i <= ASSAY_RATING_COUNT; i++) {
+        if (now.profile.words[i].data != NULL) {
+            err = add_id(maker, &now.word_from[i]);
+        }
+    }
+    return err;
+}
+
 /* Adds the records that end a grant. */
 static enum assay_err add_endings(struct maker *maker,
                                   const struct assay_id *grant)
@@ -114,6 +131,9 @@ static enum assay_err add_authority(struct maker *maker, uint64_t lsn)
     }
     if (err == ASSAY_OK && record->payload.kind == ASSAY_KIND_FOUND) {
         err = add_name(maker, &record->id);
+    }
+    if (err == ASSAY_OK && record->payload.kind == ASSAY_KIND_FOUND) {
+        err = add_words(maker, &record->id);
     }
     return err;
 }

@@ -252,6 +252,15 @@ static void make_earlier(struct sample *sample)
     verdicts[7].item.malformed_rule = "a verdict must have a rating";
     verdicts[7].item.signature = STORE_SIGNATURE_BAD;
     sample->chain.verdicts = verdicts;
+    for (size_t i = 0; i < sample->chain.verdict_count; i++) {
+        struct store_chain_verdict *verdict = &sample->chain.verdicts[i];
+
+        verdict->item.word = verdict->verdict.label;
+        verdict->part =
+            verdict->is_current ? ASSAY_PART_CHECK : ASSAY_PART_NONE;
+    }
+    sample->chain.joint = (struct assay_joint){
+        .standing = ASSAY_STANDING_CLOSE, .check_count = 2, .team_count = 2};
     sample->chain.standing = (struct assay_standing_result){
         .standing = ASSAY_STANDING_CLOSE,
         .current_count = 2,
