@@ -6,6 +6,10 @@ set(ASSAY_WEB_SOURCES
   assets.h
   exchange.c
   exchange.h
+  formats/check.c
+  formats/check.h
+  formats/claimreview.c
+  formats/claimreview.h
   html/finding.c
   html/finding.h
   html/html.c
