@@ -60,6 +60,7 @@ set(ASSAY_CLI_SOURCES
   commands/cmd_load.c
   commands/cmd_log.c
   commands/cmd_name.c
+  commands/cmd_open.c
   commands/cmd_peer.c
   commands/cmd_peers.c
   commands/cmd_prove.c
@@ -159,6 +160,8 @@ set(ASSAY_CLI_SOURCES
   repair/repair.h
   report.c
   report.h
+  room_node.c
+  room_node.h
   spool.c
   spool.h
   temporary.c

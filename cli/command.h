@@ -75,6 +75,7 @@ const struct cli_command *const *cli_commands(size_t *count_out);
     X(log) \
     X(name_remove) \
     X(name_set) \
+    X(open) \
     X(peer_add) \
     X(peer_remove) \
     X(peers) \

@@ -35,9 +35,23 @@ static char *program_beside(void)
     return path;
 }
 
-static enum cli_exit exec_node(struct cli_context *context, char *address)
+void cli_assayd_exec(char *const *arguments)
 {
     char *beside = program_beside();
+
+    (void)fflush(stdout);
+    if (beside != NULL && access(beside, X_OK) == 0) {
+        (void)execv(beside, arguments);
+    }
+    (void)execvp(PROGRAM, arguments);
+    cli_report("no node is running here, and the program %s cannot be started. "
+               "Is it installed?",
+               PROGRAM);
+    free(beside);
+}
+
+static enum cli_exit exec_node(struct cli_context *context, char *address)
+{
     char *folder = cli_context_folder(context);
     char name[] = "assay"; /* Its messages are this command's. */
     char ledger[] = "--ledger";
@@ -50,18 +64,9 @@ static enum cli_exit exec_node(struct cli_context *context, char *address)
                          NULL};
 
     if (folder == NULL) {
-        free(beside);
         return CLI_ENVIRONMENT;
     }
-    (void)fflush(stdout);
-    if (beside != NULL && access(beside, X_OK) == 0) {
-        (void)execv(beside, arguments);
-    }
-    (void)execvp(PROGRAM, arguments);
-    cli_report("no node is running here, and the program %s cannot be started. "
-               "Is it installed?",
-               PROGRAM);
-    free(beside);
+    cli_assayd_exec(arguments);
     free(folder);
     return CLI_ENVIRONMENT;
 }

@@ -1,13 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * once.h - runs assayd for a single sync, where no node is running.
+ * once.h - runs assayd where no node is running, mostly for a single sync.
  */
 #ifndef ASSAY_CLI_ONCE_H
 #define ASSAY_CLI_ONCE_H
 
 #include "context.h"
 
-/* Replaces this process by the node. Returns only if that fails; the reason was
+/* Replaces this process by the assayd beside it, or by the one in $PATH.
+ * Returns only if that fails; the reason was said. */
+void cli_assayd_exec(char *const *arguments);
+
+/* The same for one sync. Returns only if that fails; the reason was
  * said. */
 enum cli_exit cli_once_exec(struct cli_context *context, const char *address);
 

@@ -85,8 +85,12 @@ set(ASSAY_NODE_SOURCES
   operator/http.h
   operator/metrics.c
   operator/metrics.h
+  operator/ticket.c
+  operator/ticket.h
   options.c
   options.h
+  overview.c
+  overview.h
   page.c
   page.h
   pause.c
@@ -118,6 +122,8 @@ set(ASSAY_NODE_SOURCES
   policy/policy_sets.h
   process/clock.c
   process/clock.h
+  process/errand.c
+  process/errand.h
   process/files.c
   process/files.h
   process/lock.c

@@ -139,6 +139,34 @@ static void begin_pause(struct node *node, uint64_t client)
     }
 }
 
+static void answer_room(struct node *node, uint64_t client,
+                        struct assay_bytes address)
+{
+    struct assay_control answer = {.type = ASSAY_CONTROL_ROOM,
+                                   .as.room.is_new = node->room.server == NULL};
+    struct node_config_fault fault = {0, ""};
+    char url[NODE_ROOM_URL_SIZE];
+    char ticket[NODE_TICKET_SIZE];
+    const enum assay_err err =
+        node->is_stopping ? ASSAY_E_STOPPED
+                          : node_room_demand(node, address, url, &fault);
+
+    if (err != ASSAY_OK) {
+        char why[sizeof(fault.text) + 64];
+
+        (void)snprintf(why, sizeof(why), "%s. Choose another port: --port N",
+                       fault.text);
+        node_control_fail(node->control, client, NODE_EXIT_ENVIRONMENT,
+                          fault.text[0] != '\0' ? why : assay_err_phrase(err));
+        return;
+    }
+    node_ticket_make(&node->room.ticket_key, node_clock_wall_s(), ticket);
+    answer.as.room.url = assay_bytes_of(url);
+    answer.as.room.ticket = assay_bytes_of(ticket);
+    node_control_answer(node->control, client, &answer);
+    node_control_done(node->control, client);
+}
+
 void node_requests_asked(void *context, uint64_t client,
                          const struct assay_control *request)
 {
@@ -163,6 +191,9 @@ void node_requests_asked(void *context, uint64_t client,
         break;
     case ASSAY_CONTROL_PAUSE:
         begin_pause(node, client);
+        break;
+    case ASSAY_CONTROL_ASK_ROOM:
+        answer_room(node, client, request->as.address);
         break;
     default:
         node_control_fail(node->control, client, NODE_EXIT_USAGE,

@@ -2,17 +2,49 @@
 #include "room.h"
 
 #include "node.h"
+#include "overview.h"
+#include "process/clock.h"
 #include "process/files.h"
+#include "web/problem.h"
 #include "web/site/answer.h"
 
 #define SECTION "http"
 
+struct overview {
+    const struct node *node;
+    struct web_page page;
+};
+
+static void write_overview(void *context)
+{
+    struct overview *overview = context;
+
+    node_overview_write(overview->node, &overview->page);
+}
+
+/* On a worker's thread. */
 static void answer(void *context, const struct web_room *room,
                    const struct web_request *request,
                    struct web_response *response)
 {
-    (void)context;
-    web_answer(room, request, response);
+    const struct node *node = context;
+    struct overview overview = {.node = node};
+
+    web_page_init(&overview.page, room, request, response);
+    if (strcmp(overview.page.path, "operator/") != 0) {
+        *response = (struct web_response){0};
+        web_answer(room, request, response);
+        return;
+    }
+    response->exposure = WEB_PRIVATE;
+    if (!node_ticket_is_good(&node->room.ticket_key,
+                             web_pairs_get(request->query, "ticket"),
+                             request->now_s)) {
+        web_page_notice(&overview.page, 403, "operator.closed");
+    } else if (!node_errands_run(node->room.errands, write_overview,
+                                 &overview)) {
+        web_problem(response, 503, "The node is stopping.");
+    }
 }
 
 static const char *text_or_null(const char *text)
@@ -47,19 +79,17 @@ static bool has_changed(const struct node *node)
     return false;
 }
 
-enum assay_err node_room_open(struct node *node, struct node_sockets *kept,
-                              struct node_config_fault *fault_out)
+/* The address is for a room that has neither sockets nor a configured one. */
+static enum assay_err start(struct node *node, struct node_sockets *kept,
+                            struct assay_bytes address,
+                            struct node_config_fault *fault_out)
 {
     struct node_room *room = &node->room;
     const struct node_site site = {.config = &room->config.http,
                                    .room = &room->web,
                                    .log = node->log,
                                    .answer = answer,
-                                   .context = room};
-
-    if (kept->count == 0 && node->config.http.listen.count == 0) {
-        return ASSAY_OK;
-    }
+                                   .context = node};
     enum assay_err err =
         node_config_copy(&room->config, &node->config, SECTION);
 
@@ -69,14 +99,72 @@ enum assay_err node_room_open(struct node *node, struct node_sockets *kept,
         (struct web_room){.ledger = node->ledger,
                           .title = text_or_null(room->config.http.title),
                           .url = text_or_null(room->config.http.url)};
+    if (err == ASSAY_OK && room->config.http.listen.count == 0) {
+        err =
+            node_config_set(&room->config, node_config_find(SECTION, "listen"),
+                            address, fault_out);
+    }
     if (err == ASSAY_OK) {
-        err = node_server_open(&site, kept, &room->server, fault_out);
+        room->errands = node_errands_new(&node->loop);
+        err = room->errands == NULL
+                  ? ASSAY_E_NOMEM
+                  : node_server_open(&site, kept, &room->server, fault_out);
     }
     if (err != ASSAY_OK) {
         node_room_close(node, NULL);
     }
     log_addresses(node);
     return err;
+}
+
+static enum assay_err find_url(const struct node_room *room,
+                               char url_out[NODE_ROOM_URL_SIZE])
+{
+    const struct node_listeners *listeners =
+        node_server_listeners(room->server);
+    char text[NODE_ENDPOINT_TEXT_MAX];
+
+    if (node_listeners_count(listeners) == 0) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    struct node_endpoint at = *node_listeners_at(listeners, 0);
+
+    if (strcmp(at.host, "0.0.0.0") == 0) {
+        at = (struct node_endpoint){"127.0.0.1", at.port};
+    } else if (strcmp(at.host, "::") == 0) {
+        at = (struct node_endpoint){"::1", at.port};
+    }
+    node_endpoint_format(&at, text);
+    (void)snprintf(url_out, NODE_ROOM_URL_SIZE, "http://%s/", text);
+    return ASSAY_OK;
+}
+
+enum assay_err node_room_open(struct node *node, struct node_sockets *kept,
+                              struct node_config_fault *fault_out)
+{
+    node_random(&node->room.ticket_key, sizeof(node->room.ticket_key));
+    return kept->count == 0 && node->config.http.listen.count == 0
+               ? ASSAY_OK
+               : start(node, kept, ASSAY_BYTES_NONE, fault_out);
+}
+
+enum assay_err node_room_demand(struct node *node, struct assay_bytes address,
+                                char url_out[NODE_ROOM_URL_SIZE],
+                                struct node_config_fault *fault_out)
+{
+    struct node_sockets none = {.count = 0};
+    enum assay_err err = ASSAY_OK;
+
+    if (node->room.server == NULL) {
+        err =
+            start(node, &none,
+                  address.len > 0 ? address : assay_bytes_of("127.0.0.1:8420"),
+                  fault_out);
+    }
+    if (err == ASSAY_E_BUSY && address.len == 0) {
+        err = start(node, &none, assay_bytes_of("127.0.0.1:0"), fault_out);
+    }
+    return err == ASSAY_OK ? find_url(&node->room, url_out) : err;
 }
 
 void node_room_configure(struct node *node)
@@ -88,7 +176,7 @@ void node_room_configure(struct node *node)
         return;
     }
     node_room_close(node, &kept);
-    const enum assay_err err = node_room_open(node, &kept, &fault);
+    const enum assay_err err = start(node, &kept, ASSAY_BYTES_NONE, &fault);
 
     if (err != ASSAY_OK) {
         node_log_event(&node->log, NODE_LOG_ERROR, "http-stopped", "reason",
@@ -98,7 +186,10 @@ void node_room_configure(struct node *node)
 
 void node_room_close(struct node *node, struct node_sockets *kept_out)
 {
+    node_errands_refuse(node->room.errands);
     node_server_close(node->room.server, kept_out);
     node->room.server = NULL;
+    node_errands_close(node->room.errands);
+    node->room.errands = NULL;
     node_config_clear(&node->room.config);
 }

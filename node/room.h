@@ -6,12 +6,18 @@
 #define ASSAY_NODE_ROOM_H
 
 #include "http/server.h"
+#include "operator/ticket.h"
+#include "process/errand.h"
+
+#define NODE_ROOM_URL_SIZE (NODE_ENDPOINT_TEXT_MAX + sizeof("http:///"))
 
 /* Begins as zeros. */
 struct node_room {
     struct node_server *server; /* NULL: the node serves no HTTP. */
     struct node_config config;  /* Only [http]; a reload frees the node's. */
     struct web_room web;
+    struct node_errands *errands;
+    struct node_ticket_key ticket_key;
 };
 
 struct node;
@@ -21,6 +27,13 @@ struct node;
 ASSAY_MUST_CHECK
 enum assay_err node_room_open(struct node *node, struct node_sockets *kept,
                               struct node_config_fault *fault_out);
+
+/* Gives the room's address on this machine. A closed room is opened at
+ * HOST:PORT, or on the loopback if the address is empty. */
+ASSAY_MUST_CHECK
+enum assay_err node_room_demand(struct node *node, struct assay_bytes address,
+                                char url_out[NODE_ROOM_URL_SIZE],
+                                struct node_config_fault *fault_out);
 
 /* Starts the server anew on the same sockets if a key of [http] has changed. */
 void node_room_configure(struct node *node);

@@ -119,6 +119,8 @@ set(ASSAY_STORE_SOURCES
   teams/lost.h
   teams/profile.c
   teams/profile.h
+  teams/seats.c
+  teams/seats.h
   teams/trust.c
   transfer/backup.c
   transfer/belongings.c

@@ -28,6 +28,8 @@ set(ASSAY_WEB_SOURCES
   json/fields.h
   json/record.c
   json/record.h
+  json/team.c
+  json/team.h
   problem.c
   problem.h
   query.c

@@ -9,6 +9,7 @@
 #include "store/chain/chain.h"
 #include "store/lists.h"
 #include "store/teams/trust.h"
+#include "web/json/team.h"
 
 static bool is_own(const struct assay_id *teams, size_t count,
                    const struct assay_id *team)
@@ -50,12 +51,8 @@ static void add_team(struct teams *teams, const struct assay_id *team)
 
     teams->count++;
     if (teams->doc != NULL) {
-        json_t *object = web_doc_object(teams->doc);
-
-        web_doc_put_id(teams->doc, object, "id", ASSAY_ID_TEAM, team->hash);
-        web_doc_put_text(teams->doc, object, "name", name);
-        web_doc_put_word(teams->doc, object, "counts_as", counted);
-        web_doc_add(teams->doc, teams->list, object);
+        web_doc_add(teams->doc, teams->list,
+                    web_team_brief(teams->doc, teams->view, team, counted));
         return;
     }
     assay_id_format(ASSAY_ID_TEAM, team->hash, text);

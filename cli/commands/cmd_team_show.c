@@ -6,9 +6,9 @@
 #include "../report.h"
 #include "../terminal/term.h"
 #include "../write/team.h"
-#include "protocol/rules/names.h"
-#include "store/log.h"
+#include "store/teams/seats.h"
 #include "store/teams/trust.h"
+#include "web/json/team.h"
 #include "web/words.h"
 
 /* What is shown of a team before its members. */
@@ -20,88 +20,12 @@ struct portrait {
     const char *counts_as; /* "own", "trusted" or "other". */
 };
 
-/* One grant of the team: members and roots alike. */
-struct seat {
-    const struct store_log *log;
-    const struct assay_authority *authority;
-    struct assay_bytes name; /* None where its body is gone, or a root's. */
-};
-
-struct output {
-    struct cli_term *term; /* NULL for JSON. */
-    struct web_doc *doc;
-    json_t *grants;
-};
-
-static const char *state_of(const struct assay_authority *authority)
-{
-    if (!authority->is_in_force) {
-        return assay_validity_name(authority->state);
-    }
-    return authority->is_ended ? "ended" : "in-force";
-}
-
-/* The same for people. */
 static const char *words_of(const struct assay_authority *authority)
 {
     if (!authority->is_in_force) {
         return assay_validity_phrase(authority->state);
     }
     return authority->is_ended ? "ended" : "in force";
-}
-
-static void add_grant(struct web_doc *doc, json_t *grants,
-                      const struct seat *seat)
-{
-    const struct assay_authority *authority = seat->authority;
-    bool is_first = assay_id_equal(&authority->grant, &authority->team);
-    json_t *object = web_doc_object(doc);
-
-    web_doc_put_id(doc, object, "grant",
-                   is_first ? ASSAY_ID_TEAM : ASSAY_ID_RECORD,
-                   authority->grant.hash);
-    web_doc_put_id(doc, object, "key", ASSAY_ID_KEY, authority->key.bytes);
-    web_doc_put_text(doc, object, "name", seat->name);
-    web_doc_put_word(doc, object, "role", assay_role_name(authority->role));
-    web_doc_put_bool(doc, object, "is_root", authority->is_root);
-    web_doc_put_number(doc, object, "signoffs", authority->signoffs);
-    web_doc_put_word(doc, object, "state", state_of(authority));
-    web_doc_put_number(doc, object, "record_count", seat->log->record_count);
-    web_doc_put_bool(doc, object, "is_log_forked", seat->log->head_count > 1);
-    web_doc_add(doc, grants, object);
-}
-
-static void put_profile(struct web_doc *doc, json_t *document,
-                        const struct assay_profile *profile)
-{
-    json_t *langs = web_doc_list(doc);
-    json_t *words = web_doc_list(doc);
-
-    web_doc_put_text(doc, document, "name", profile->name);
-    web_doc_put_text(doc, document, "url", profile->url);
-    web_doc_put_text(doc, document, "contact", profile->contact);
-    if (profile->has_signoffs) {
-        web_doc_put_number(doc, document, "signoffs", profile->signoffs);
-    } else {
-        web_doc_put_null(doc, document, "signoffs");
-    }
-    for (size_t i = 0; i < profile->langs.count; i++) {
-        web_doc_add_text(doc, langs, profile->langs.items[i]);
-    }
-    web_doc_put(doc, document, "langs", langs);
-    for (int i = 1; i <= ASSAY_RATING_COUNT; i++) {
-        json_t *word;
-
-        if (profile->words[i].data == NULL) {
-            continue;
-        }
-        word = web_doc_object(doc);
-        web_doc_put_word(doc, word, "rating",
-                         assay_rating_name((enum assay_rating)i));
-        web_doc_put_text(doc, word, "word", profile->words[i]);
-        web_doc_add(doc, words, word);
-    }
-    web_doc_put(doc, document, "words", words);
 }
 
 /* One labelled paragraph; nothing where the text is not known. */
@@ -197,7 +121,7 @@ static void put_portrait(struct cli_term *term, const struct portrait *portrait)
     cli_gap_line(term);
 }
 
-static void put_seat(struct cli_term *term, const struct seat *seat,
+static void put_seat(struct cli_term *term, const struct store_seat *seat,
                      bool is_last)
 {
     const struct assay_authority *authority = seat->authority;
@@ -221,7 +145,7 @@ static void put_seat(struct cli_term *term, const struct seat *seat,
                  (unsigned)authority->signoffs,
                  authority->signoffs == 1 ? "" : "s");
     }
-    if (seat->log->head_count > 1) {
+    if (seat->log.head_count > 1) {
         cli_dot(term);
         cli_put(term, CLI_BAD, "log forked");
     }
@@ -231,50 +155,18 @@ static void put_seat(struct cli_term *term, const struct seat *seat,
     cli_node_end(term);
 }
 
-/* The next grant of the team, as it was received. ASSAY_E_NOT_FOUND. */
-static enum assay_err next_seat(struct store_view *view,
-                                const struct assay_id *team, uint64_t *after,
-                                struct store_log *log, struct seat *seat)
-{
-    const struct store_log_query query = {.team = team};
-    struct assay_validity *validity = NULL;
-    enum assay_err err = store_view_validity(view, &validity);
-
-    while (err == ASSAY_OK) {
-        err = store_log_next_of(view, &query, after, log);
-        if (err != ASSAY_OK) {
-            continue;
-        }
-        err = assay_validity_authority(validity, &log->grant, &seat->authority);
-        if (err == ASSAY_OK && seat->authority != NULL) {
-            seat->log = log;
-            return assay_names_of(store_view_logs(view), validity,
-                                  seat->authority, &seat->name);
-        }
-    }
-    return err;
-}
-
 /* Shows one grant while the next is looked for, to know which is the last. */
 static enum assay_err show_seats(struct store_view *view,
                                  const struct assay_id *team,
-                                 const struct output *output)
+                                 struct cli_term *term)
 {
-    struct store_log logs[2];
-    struct seat seats[2];
+    struct store_seat seats[2];
     uint64_t after = 0;
-    enum assay_err err = next_seat(view, team, &after, &logs[0], &seats[0]);
+    enum assay_err err = store_seats_next(view, team, &after, &seats[0]);
 
     for (size_t i = 0; err == ASSAY_OK; i++) {
-        const struct seat *seat = &seats[i % 2];
-
-        err = next_seat(view, team, &after, &logs[(i + 1) % 2],
-                        &seats[(i + 1) % 2]);
-        if (output->term != NULL) {
-            put_seat(output->term, seat, err != ASSAY_OK);
-        } else {
-            add_grant(output->doc, output->grants, seat);
-        }
+        err = store_seats_next(view, team, &after, &seats[(i + 1) % 2]);
+        put_seat(term, &seats[i % 2], err != ASSAY_OK);
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
@@ -298,27 +190,6 @@ static enum cli_exit find_standing(struct cli_context *context,
     return code;
 }
 
-static enum assay_err find_root(struct store_view *view,
-                                struct portrait *portrait)
-{
-    struct assay_validity *validity = NULL;
-    struct assay_id *roots = NULL;
-    size_t count = 0;
-    enum assay_err err =
-        store_team_roots(view, &portrait->team, &roots, &count);
-
-    if (err == ASSAY_OK) {
-        err = store_view_validity(view, &validity);
-    }
-    if (err == ASSAY_OK) {
-        portrait->rotation_count = count - 1;
-        err = assay_validity_authority(validity, &roots[count - 1],
-                                       &portrait->root);
-    }
-    free(roots);
-    return err == ASSAY_OK && portrait->root == NULL ? ASSAY_E_NOT_FOUND : err;
-}
-
 static enum cli_exit paint(struct cli_context *context, struct store_view *view,
                            const char *text, struct portrait *portrait)
 {
@@ -330,7 +201,8 @@ static enum cli_exit paint(struct cli_context *context, struct store_view *view,
     }
     err = store_team_profile(view, &portrait->team, &portrait->profile);
     if (err == ASSAY_OK) {
-        err = find_root(view, portrait);
+        err = store_seats_root(view, &portrait->team, &portrait->root,
+                               &portrait->rotation_count);
     }
     return err == ASSAY_OK ? find_standing(context, view, portrait)
                            : cli_report_err(text, err, NULL);
@@ -340,25 +212,12 @@ static enum cli_exit print_json(struct store_view *view,
                                 const struct portrait *portrait)
 {
     struct web_doc doc = {false};
-    json_t *document = web_doc_begin(&doc, "assay-team/1");
-    const struct output output = {.doc = &doc, .grants = web_doc_list(&doc)};
-    enum assay_err err = show_seats(view, &portrait->team, &output);
+    json_t *document = NULL;
+    enum assay_err err = web_team_json(&doc, view, &portrait->team,
+                                       portrait->counts_as, &document);
 
-    web_doc_put_id(&doc, document, "id", ASSAY_ID_TEAM, portrait->team.hash);
-    put_profile(&doc, document, &portrait->profile);
-    web_doc_put_word(&doc, document, "counts_as", portrait->counts_as);
-    web_doc_put_id(&doc, document, "root_key", ASSAY_ID_KEY,
-                   portrait->root->key.bytes);
-    web_doc_put_number(&doc, document, "rotation_count",
-                       portrait->rotation_count);
-    web_doc_put_bool(&doc, document, "has_root_fork",
-                     portrait->root->has_root_fork);
-    web_doc_put(&doc, document, "grants", output.grants);
-    if (err != ASSAY_OK) {
-        json_decref(document);
-        return cli_report_err("the team", err, NULL);
-    }
-    return cli_doc_print(&doc, document);
+    return err == ASSAY_OK ? cli_doc_print(&doc, document)
+                           : cli_report_err("the team", err, NULL);
 }
 
 static enum cli_exit print_text(struct store_view *view,
@@ -366,12 +225,11 @@ static enum cli_exit print_text(struct store_view *view,
 {
     struct cli_look look = cli_look_of(stdout);
     struct cli_term term;
-    struct output output = {.term = &term};
     enum assay_err err;
 
     cli_term_open(&term, stdout, &look);
     put_portrait(&term, portrait);
-    err = show_seats(view, &portrait->team, &output);
+    err = show_seats(view, &portrait->team, &term);
     cli_term_close(&term);
     return err == ASSAY_OK ? CLI_DONE : cli_report_err("the team", err, NULL);
 }

@@ -121,6 +121,7 @@ static size_t read_fields(struct assay_cbor_reader *reader,
         return 0;
     case ASSAY_CONTROL_PEER_ADD:
     case ASSAY_CONTROL_SYNC:
+    case ASSAY_CONTROL_ASK_ROOM:
         control->as.address = read_text(reader);
         return 1;
     case ASSAY_CONTROL_PEER_REMOVE:
@@ -145,6 +146,11 @@ static size_t read_fields(struct assay_cbor_reader *reader,
     case ASSAY_CONTROL_PROGRESS:
         read_progress(reader, &control->as.progress);
         return PROGRESS_FIELDS;
+    case ASSAY_CONTROL_ROOM:
+        control->as.room.url = read_text(reader);
+        control->as.room.ticket = read_text(reader);
+        control->as.room.is_new = assay_cbor_read_bool(reader);
+        return 3;
     default:
         assay_cbor_fail(reader, ASSAY_E_VERSION,
                         "the message's type is unknown");
@@ -267,6 +273,7 @@ static void write_message(struct assay_cbor_writer *writer,
     switch (control->type) {
     case ASSAY_CONTROL_PEER_ADD:
     case ASSAY_CONTROL_SYNC:
+    case ASSAY_CONTROL_ASK_ROOM:
         begin(writer, control->type, 1);
         assay_cbor_write_text(writer, control->as.address);
         break;
@@ -298,6 +305,12 @@ static void write_message(struct assay_cbor_writer *writer,
     case ASSAY_CONTROL_PROGRESS:
         begin(writer, control->type, PROGRESS_FIELDS);
         write_progress(writer, &control->as.progress);
+        break;
+    case ASSAY_CONTROL_ROOM:
+        begin(writer, control->type, 3);
+        assay_cbor_write_text(writer, control->as.room.url);
+        assay_cbor_write_text(writer, control->as.room.ticket);
+        assay_cbor_write_bool(writer, control->as.room.is_new);
         break;
     default:
         begin(writer, control->type, 0);

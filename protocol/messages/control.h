@@ -17,6 +17,9 @@
  *   follow      [6, after LSN]      by [19, ...] for each record, as it comes
  *   pause       [7]                 by done; the node closes the ledger, and
  *                                   starts again when its folder db is unlocked
+ *   room        [8, HOST:PORT]      by [21, url, ticket, is new], then done. A
+ *                                   node without HTTP starts to listen there;
+ *                                   without an address, on the loopback
  *   failed      [0, exit code, text]
  *   done        [16]
  *
@@ -55,11 +58,13 @@ enum assay_control_type {
     ASSAY_CONTROL_SYNC = 5,
     ASSAY_CONTROL_FOLLOW = 6,
     ASSAY_CONTROL_PAUSE = 7,
+    ASSAY_CONTROL_ASK_ROOM = 8,
     ASSAY_CONTROL_DONE = 16,
     ASSAY_CONTROL_STATUS = 17,
     ASSAY_CONTROL_PEER = 18,
     ASSAY_CONTROL_RECORD = 19,
-    ASSAY_CONTROL_PROGRESS = 20
+    ASSAY_CONTROL_PROGRESS = 20,
+    ASSAY_CONTROL_ROOM = 21
 };
 
 /* How a connection or an address stands. */
@@ -130,6 +135,12 @@ struct assay_control_failure {
     struct assay_bytes text;
 };
 
+struct assay_control_room {
+    struct assay_bytes url;    /* Of the reading room on this machine. */
+    struct assay_bytes ticket; /* For the operator's page. */
+    bool is_new;               /* This request has opened the room. */
+};
+
 /* A message, whatever its type. Texts borrow. */
 struct assay_control {
     uint64_t type; /* enum assay_control_type */
@@ -139,9 +150,10 @@ struct assay_control {
         struct assay_control_record record;
         struct assay_control_progress progress;
         struct assay_control_failure failure;
-        struct assay_bytes address; /* Of PEER_ADD and SYNC; may be none. */
+        struct assay_bytes address; /* Of PEER_ADD, SYNC and ASK_ROOM. */
         struct assay_key node;      /* Of PEER_REMOVE. */
         uint64_t after_lsn;         /* Of FOLLOW; UINT64_MAX: what comes. */
+        struct assay_control_room room;
     } as;
 };
 

@@ -1,0 +1,102 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* assay open: the reading room in a browser. */
+#include "../report.h"
+#include "../room_node.h"
+#include "web/query.h"
+#include "web/room/visit.h"
+
+#include <stdio.h>
+
+#define PAGE_SIZE 160
+
+static enum cli_exit find_page(const struct cli_context *context,
+                               const char *text, char page_out[PAGE_SIZE])
+{
+    const struct web_room room = {.ledger = context->ledger};
+    struct web_visit visit;
+    struct store_row row;
+    struct assay_id claim = {{0}};
+    char id[ASSAY_ID_TEXT_MAX];
+    const enum assay_err err = web_visit_begin(&visit, &room, STORE_NOW);
+
+    if (err != ASSAY_OK) {
+        return cli_report_err("the ledger", err, NULL);
+    }
+    enum cli_exit code =
+        cli_context_record(visit.view, text, ASSAY_KIND_CLAIM, &claim);
+
+    if (code == CLI_DONE &&
+        (store_view_by_id(visit.view, &claim, &row) != ASSAY_OK ||
+         !web_visit_shows(&visit, &row))) {
+        cli_report(
+            "this claim has no page: it is unpublished, hidden, or from a team "
+            "that the room does not show. To read it here: assay chain %s",
+            text);
+        code = CLI_NO;
+    }
+    web_visit_end(&visit);
+    assay_id_format(ASSAY_ID_CLAIM, claim.hash, id);
+    (void)snprintf(page_out, PAGE_SIZE, "claim/%s/", id);
+    return code;
+}
+
+static enum cli_exit run(struct cli_context *context,
+                         const struct cli_args *args)
+{
+    const struct cli_room_wish wish = {.port = cli_args_value(args, "port")};
+    const char *claim = cli_args_positional(args, 0);
+    struct cli_room_node node;
+    char page[PAGE_SIZE] = "";
+    uint64_t port = 0;
+
+    if (claim != NULL && cli_args_has(args, "operator")) {
+        cli_report("give either a claim or --operator.");
+        return CLI_USAGE;
+    }
+    if (!web_query_number(wish.port, &port) || port > UINT16_MAX) {
+        cli_report("--port must be a number from 0 to 65535.");
+        return CLI_USAGE;
+    }
+    enum cli_exit code = cli_context_open(context, STORE_READ);
+
+    if (code == CLI_DONE && claim != NULL) {
+        code = find_page(context, claim, page);
+    }
+    if (code == CLI_DONE) {
+        code = cli_room_node_start(context, args, &wish, &node);
+    }
+    if (code != CLI_DONE) {
+        return code;
+    }
+    if (cli_args_has(args, "operator")) {
+        (void)snprintf(page, sizeof(page), "operator/?ticket=%s", node.ticket);
+    }
+    cli_room_node_show(&node, page, !cli_args_has(args, "no-browser"));
+    return cli_room_node_wait(&node);
+}
+
+static const struct cli_option options[] = {
+    {"operator", NULL, "show the node's health, size and peers", false, false},
+    {"port", "N", "the port to serve on (default: 8420, or else a free one)",
+     false, false},
+    {"no-browser", NULL, "only print the address", false, false},
+    CLI_CLIENT_OPTION,
+    {0},
+};
+
+const struct cli_command cli_cmd_open = {
+    .name = "open",
+    .summary = "Open the reading room, or a claim's page, in the browser.",
+    .arguments = "[CLAIM]",
+    .positional_min = 0,
+    .positional_max = 1,
+    .options = options,
+    .details =
+        "The pages show what the public would see. If no node is running, the "
+        "command runs one until Ctrl-C, without peers and for this machine "
+        "only. A running node that serves no pages starts to serve them to "
+        "this machine; one that does keeps its port.\n\nThe address of the "
+        "operator's page contains a secret and works for an hour.",
+    .example = "assay open claim1qxyzabcd",
+    .run = run,
+};

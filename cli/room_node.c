@@ -1,0 +1,233 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "room_node.h"
+
+#include "interrupt.h"
+#include "once.h"
+#include "report.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#define START_STEP_MS 10
+#define WAIT_STEP_MS 250
+
+/* Runs in the child, which frees nothing. */
+static void become_node(const char *const *own, const char *const *more)
+{
+    const char *const *lists[] = {own, more};
+    char *arguments[1024] = {NULL};
+    size_t count = 0;
+
+    for (size_t i = 0; i < 2 && lists[i] != NULL; i++) {
+        /* assayd refuses far fewer options than fit here. */
+        for (const char *const *at = lists[i]; *at != NULL && count < 1023;
+             at++) {
+            arguments[count++] = strdup(*at);
+        }
+    }
+    /* The node ends with this command, even if the command is killed. */
+    (void)prctl(PR_SET_PDEATHSIG, SIGTERM);
+    cli_assayd_exec(arguments);
+    _exit(CLI_ENVIRONMENT);
+}
+
+static enum cli_exit spawn(const struct cli_context *context,
+                           const struct cli_args *args,
+                           const struct cli_room_wish *wish,
+                           struct cli_room_node *node)
+{
+    char *folder = cli_context_folder(context);
+    const char *control = cli_args_has(args, "control")
+                              ? cli_args_value(args, "control")
+                              : getenv("ASSAY_CONTROL");
+    const char *const own[] = {"assay",
+                               "--ledger",
+                               folder,
+                               "--log=warn",
+                               "--listen=",
+                               "--control",
+                               control == NULL ? "" : control,
+                               NULL};
+
+    if (folder == NULL) {
+        return CLI_ENVIRONMENT;
+    }
+    cli_interrupt_catch();
+    (void)fflush(stdout);
+    const pid_t child = fork();
+
+    if (child == 0) {
+        become_node(own, wish->options);
+    }
+    free(folder);
+    if (child < 0) {
+        cli_report("assayd cannot be run: %s.", strerror(errno));
+        return CLI_ENVIRONMENT;
+    }
+    node->child = child;
+    return CLI_DONE;
+}
+
+/* Waits a moment. False if the node has ended, or should. */
+static bool goes_on(struct cli_room_node *node, int step_ms,
+                    enum cli_exit *code_out)
+{
+    int status = 0;
+
+    (void)poll(NULL, 0, step_ms);
+    if (cli_interrupt_has_come()) {
+        *code_out = CLI_INTERRUPTED;
+        return false;
+    }
+    if (waitpid(node->child, &status, WNOHANG) == 0) {
+        return true;
+    }
+    /* A node that fails says why. */
+    if (!WIFEXITED(status) || WEXITSTATUS(status) == 0) {
+        cli_report("another program has stopped the node.");
+    }
+    node->child = 0;
+    *code_out = CLI_ENVIRONMENT;
+    return false;
+}
+
+static void copy_text(char *to, size_t size, struct assay_bytes text)
+{
+    (void)snprintf(to, size, "%.*s", (int)text.len,
+                   text.len == 0 ? "" : (const char *)text.data);
+}
+
+static enum cli_exit ask(struct cli_client *client, const char *port,
+                         struct cli_room_node *node)
+{
+    struct assay_control request = {.type = ASSAY_CONTROL_ASK_ROOM};
+    struct assay_control answer = {.type = ASSAY_CONTROL_FAILED};
+    char address[64] = "";
+
+    if (port != NULL) {
+        (void)snprintf(address, sizeof(address), "127.0.0.1:%s", port);
+    }
+    request.as.address = assay_bytes_of(address);
+    enum cli_exit code = cli_client_ask(client, &request);
+
+    while (cli_client_more(client, &answer, &code)) {
+        if (answer.type != ASSAY_CONTROL_ROOM) {
+            continue;
+        }
+        copy_text(node->url, sizeof(node->url), answer.as.room.url);
+        copy_text(node->ticket, sizeof(node->ticket), answer.as.room.ticket);
+        if (answer.as.room.is_new && node->child == 0) {
+            (void)fputs("The running node now serves pages to this machine, "
+                        "until it stops.\n",
+                        stderr);
+        }
+    }
+    return code;
+}
+
+static bool is_set(const char *variable)
+{
+    const char *value = getenv(variable);
+
+    return value != NULL && value[0] != '\0';
+}
+
+/* xdg-open may stay as long as the browser, which Ctrl-C must not close. */
+static void browse(const char *url)
+{
+    const pid_t child = fork();
+
+    if (child == 0) {
+        const int nowhere = open("/dev/null", O_RDWR | O_CLOEXEC);
+        const int errors = fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 0);
+
+        if (setsid() >= 0 && fork() == 0) {
+            for (int fd = 0; fd <= STDERR_FILENO; fd++) {
+                (void)dup2(nowhere, fd);
+            }
+            (void)execlp("xdg-open", "xdg-open", url, (char *)NULL);
+            (void)dup2(errors, STDERR_FILENO);
+            cli_report("xdg-open is missing. Copy the address into a browser.");
+        }
+        _exit(0);
+    }
+    if (child > 0) {
+        (void)waitpid(child, NULL, 0);
+    }
+}
+
+enum cli_exit cli_room_node_start(struct cli_context *context,
+                                  const struct cli_args *args,
+                                  const struct cli_room_wish *wish,
+                                  struct cli_room_node *node_out)
+{
+    struct cli_client *client = NULL;
+    enum cli_exit code = CLI_DONE;
+
+    *node_out = (struct cli_room_node){.child = 0};
+    /* An open ledger could not be repaired while this command waits. */
+    store_ledger_close(context->ledger);
+    context->ledger = NULL;
+    while (code == CLI_DONE &&
+           cli_client_open(context, args, true, &client) != CLI_DONE) {
+        if (node_out->child == 0) {
+            code = spawn(context, args, wish, node_out);
+        } else {
+            (void)goes_on(node_out, START_STEP_MS, &code);
+        }
+    }
+    if (code == CLI_DONE) {
+        code = ask(client, wish->port, node_out);
+    }
+    cli_client_close(client);
+    if (code != CLI_DONE) {
+        cli_room_node_stop(node_out);
+    }
+    return code;
+}
+
+void cli_room_node_show(const struct cli_room_node *node, const char *page,
+                        bool with_browser)
+{
+    char url[sizeof(node->url) * 2];
+
+    (void)snprintf(url, sizeof(url), "%s%s", node->url, page);
+    (void)puts(url);
+    (void)fflush(stdout);
+    if (with_browser &&
+        (is_set("DISPLAY") || is_set("WAYLAND_DISPLAY") || is_set("BROWSER"))) {
+        browse(url);
+    }
+}
+
+enum cli_exit cli_room_node_wait(struct cli_room_node *node)
+{
+    enum cli_exit code = CLI_DONE;
+
+    if (node->child != 0) {
+        (void)fputs(
+            "The pages are served to this machine only. To stop: Ctrl-C\n",
+            stderr);
+        while (goes_on(node, WAIT_STEP_MS, &code)) {
+        }
+    }
+    cli_room_node_stop(node);
+    return code;
+}
+
+void cli_room_node_stop(struct cli_room_node *node)
+{
+    if (node->child != 0) {
+        (void)kill(node->child, SIGTERM);
+        while (waitpid(node->child, NULL, 0) < 0 && errno == EINTR) {
+        }
+        node->child = 0;
+    }
+}
