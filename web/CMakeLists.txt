@@ -39,6 +39,10 @@ set(ASSAY_WEB_SOURCES
   room/choice_teams.c
   room/domain.c
   room/domain.h
+  room/passage.c
+  room/passage.h
+  room/proof.c
+  room/proof.h
   room/reports.c
   room/reports.h
   room/room.h

@@ -209,8 +209,8 @@ static bool read_item(struct assay_cbor_reader *reader,
     struct assay_cbor_reader ahead = *reader;
     struct assay_bytes word;
 
-    (void)assay_cbor_read_array(&ahead, 2);
-    if (assay_cbor_peek(&ahead) == ASSAY_CBOR_BYTES) {
+    if (assay_cbor_read_array(&ahead, 2) == 2 &&
+        assay_cbor_peek(&ahead) == ASSAY_CBOR_BYTES) {
         read_record(reader, set);
         return true;
     }

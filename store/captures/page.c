@@ -57,3 +57,26 @@ void store_page_close(struct store_page *page)
     assay_buffer_clear(&page->kept);
     memset(page, 0, sizeof(*page));
 }
+
+struct store_cache_slot store_page_slot(struct store_ledger *ledger,
+                                        const char *what,
+                                        const struct assay_capture *capture,
+                                        const struct assay_place *place)
+{
+    const struct assay_text_quote *quote = &place->text_quote;
+    const struct assay_bytes question[] = {
+        assay_bytes_of(what),
+        capture->media_type,
+        place->prefix,
+        place->exact,
+        place->suffix,
+        {(const uint8_t *)&quote->rule, sizeof(quote->rule)},
+        {quote->root, sizeof(quote->root)},
+        quote->prefix,
+        quote->exact,
+        quote->suffix,
+    };
+
+    return store_cache_slot(ledger, capture->sha256, question,
+                            sizeof(question) / sizeof(question[0]));
+}

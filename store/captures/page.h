@@ -23,4 +23,10 @@ enum assay_err store_page_open(struct store_ledger *ledger,
                                struct store_page *page_out);
 void store_page_close(struct store_page *page);
 
+/* Where the cache keeps an answer about a quote; what names the question. */
+struct store_cache_slot store_page_slot(struct store_ledger *ledger,
+                                        const char *what,
+                                        const struct assay_capture *capture,
+                                        const struct assay_place *place);
+
 #endif

@@ -110,27 +110,6 @@ static enum assay_err look_for_quote(struct store_chain_walk *walk,
     return err;
 }
 
-static struct store_cache_slot slot_of(struct store_ledger *ledger,
-                                       const struct store_place *place)
-{
-    const struct assay_text_quote *quote = &place->place.text_quote;
-    const struct assay_bytes question[] = {
-        assay_bytes_of("quote found"),
-        place->about.media_type,
-        place->place.prefix,
-        place->place.exact,
-        place->place.suffix,
-        {(const uint8_t *)&quote->rule, sizeof(quote->rule)},
-        {quote->root, sizeof(quote->root)},
-        quote->prefix,
-        quote->exact,
-        quote->suffix,
-    };
-
-    return store_cache_slot(ledger, place->about.sha256, question,
-                            sizeof(question) / sizeof(question[0]));
-}
-
 /* Whether the quote was found before, in this very file. */
 static bool recall(const struct store_cache_slot *slot,
                    struct store_place *place)
@@ -152,7 +131,8 @@ static bool recall(const struct store_cache_slot *slot,
 static enum assay_err check_quote(struct store_chain_walk *walk,
                                   struct store_place *place)
 {
-    struct store_cache_slot slot = slot_of(walk->captures_of, place);
+    struct store_cache_slot slot = store_page_slot(
+        walk->captures_of, "quote found", &place->about, &place->place);
 
     if (recall(&slot, place)) {
         return ASSAY_OK;

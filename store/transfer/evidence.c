@@ -8,28 +8,41 @@
 #include "protocol/rules/joining.h"
 #include "protocol/rules/names.h"
 
+struct gathering {
+    struct store_view *view;
+    struct store_filter filter;
+    struct store_lsn_set *evidence;
+    bool follows_apart;
+};
+
+static enum assay_err add_picked(struct gathering *all,
+                                 const struct store_row *row)
+{
+    return store_filter_picks(all->filter, row)
+               ? store_lsn_set_add(all->evidence, row->lsn)
+               : ASSAY_OK;
+}
+
 /* Adds the records of one kind that name id. */
-static enum assay_err add_naming(struct store_view *view,
-                                 const struct assay_id *id, uint64_t kind,
-                                 struct store_lsn_set *evidence)
+static enum assay_err add_naming(struct gathering *all,
+                                 const struct assay_id *id, uint64_t kind)
 {
     struct store_row row;
     uint64_t cursor = 0;
-    enum assay_err err = store_refs_next(view, id, kind, &cursor, &row);
+    enum assay_err err = store_refs_next(all->view, id, kind, &cursor, &row);
 
     while (err == ASSAY_OK) {
-        err = store_lsn_set_add(evidence, cursor);
+        err = add_picked(all, &row);
         if (err == ASSAY_OK) {
-            err = store_refs_next(view, id, kind, &cursor, &row);
+            err = store_refs_next(all->view, id, kind, &cursor, &row);
         }
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
 /* Adds what a record names, where that is held. */
-static enum assay_err add_named(struct store_view *view,
-                                const struct assay_payload *payload,
-                                struct store_lsn_set *evidence)
+static enum assay_err add_named(struct gathering *all,
+                                const struct assay_payload *payload)
 {
     struct store_row row;
 
@@ -38,10 +51,10 @@ static enum assay_err add_named(struct store_view *view,
             continue;
         }
         enum assay_err err =
-            store_view_by_id(view, &payload->about[index].id, &row);
+            store_view_by_id(all->view, &payload->about[index].id, &row);
 
         if (err == ASSAY_OK) {
-            err = store_lsn_set_add(evidence, row.lsn);
+            err = store_lsn_set_add(all->evidence, row.lsn);
         }
         if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
             return err;
@@ -51,99 +64,102 @@ static enum assay_err add_named(struct store_view *view,
 }
 
 /* Adds the picture that the chain names beside a captured page. */
-static enum assay_err add_picture(struct store_view *view,
-                                  struct store_row *page,
-                                  struct store_lsn_set *evidence)
+static enum assay_err add_picture(struct gathering *all, struct store_row *page)
 {
     struct store_item item;
     struct store_row row;
     struct assay_id picture;
-    enum assay_err err = store_item_fill(view, page, false, &item);
+    enum assay_err err = store_item_fill(all->view, page, false, &item);
 
     if (err == ASSAY_OK) {
-        err = store_picture_find(view, &item, &picture);
+        err = store_picture_find(all->view, &item, &picture);
     }
     if (err == ASSAY_OK) {
-        err = store_view_by_id(view, &picture, &row);
+        err = store_view_by_id(all->view, &picture, &row);
     }
     if (err == ASSAY_OK) {
-        err = store_lsn_set_add(evidence, row.lsn);
+        err = add_picked(all, &row);
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
 /* Adds what supersedes a verdict: others may rest on it from another claim. */
-static enum assay_err add_superseding(struct store_view *view,
-                                      const struct assay_id *verdict,
-                                      struct store_lsn_set *evidence)
+static enum assay_err add_superseding(struct gathering *all,
+                                      const struct assay_id *verdict)
 {
     struct store_row row;
     uint64_t cursor = 0;
     enum assay_err err = ASSAY_OK;
 
     while (err == ASSAY_OK) {
-        err = store_refs_next(view, verdict, ASSAY_KIND_VERDICT, &cursor, &row);
+        err = store_refs_next(all->view, verdict, ASSAY_KIND_VERDICT, &cursor,
+                              &row);
         if (err == ASSAY_OK &&
             assay_record_names(&row.record, ASSAY_REL_SUPERSEDES, verdict)) {
-            err = store_lsn_set_add(evidence, cursor);
+            err = add_picked(all, &row);
         }
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
-static bool is_not_apart(void *context, const struct assay_record *link,
-                         const struct assay_authority *by)
+static bool is_followed(void *context, const struct assay_record *link,
+                        const struct assay_authority *by)
 {
-    (void)context;
+    const struct gathering *all = context;
+    struct store_row row;
+
     (void)by;
-    return assay_record_about(link, ASSAY_REL_APART) == NULL;
+    return (all->follows_apart ||
+            assay_record_about(link, ASSAY_REL_APART) == NULL) &&
+           store_view_by_id(all->view, &link->id, &row) == ASSAY_OK &&
+           store_filter_picks(all->filter, &row);
 }
 
 /* Adds the claims that any reader may see as joined, whichever teams count. */
-static enum assay_err add_joined(struct store_view *view,
-                                 const struct assay_id *claim,
-                                 struct store_lsn_set *evidence)
+static enum assay_err add_joined(struct gathering *all,
+                                 const struct assay_id *claim)
 {
-    struct assay_asker asker = {.view = store_view_logs(view),
-                                .accepts = is_not_apart};
+    struct assay_asker asker = {.view = store_view_logs(all->view),
+                                .accepts = is_followed,
+                                .context = all};
     struct assay_joined joined = {.count = 0};
     struct store_row row;
-    enum assay_err err = store_view_validity(view, &asker.validity);
+    enum assay_err err = store_view_validity(all->view, &asker.validity);
 
     if (err == ASSAY_OK) {
         err = assay_joining_find(&asker, claim, &joined);
     }
     if (joined.has_too_many) {
-        asker.accepts = NULL;
+        all->follows_apart = true;
         err = assay_joining_find(&asker, claim, &joined);
     }
     for (size_t i = 1; err == ASSAY_OK && i < joined.count; i++) {
-        err = store_view_by_id(view, &joined.claims[i].id, &row);
+        err = store_view_by_id(all->view, &joined.claims[i].id, &row);
         if (err == ASSAY_OK) {
-            err = store_lsn_set_add(evidence, row.lsn);
+            err = store_lsn_set_add(all->evidence, row.lsn);
         }
     }
     return err;
 }
 
-static enum assay_err look_at(struct store_view *view, uint64_t lsn,
-                              bool is_asked, struct store_lsn_set *evidence)
+static enum assay_err look_at(struct gathering *all, uint64_t lsn,
+                              bool is_asked)
 {
     struct store_row row;
     uint64_t on = 0;
-    enum assay_err err = store_view_by_lsn(view, lsn, &row);
+    enum assay_err err = store_view_by_lsn(all->view, lsn, &row);
 
     /* The evidence of another claim, unless joined, is not this one's. */
     if (err == ASSAY_OK &&
         (is_asked || row.record.payload.kind != ASSAY_KIND_CLAIM)) {
         on = row.record.payload.kind;
-        err = add_named(view, &row.record.payload, evidence);
+        err = add_named(all, &row.record.payload);
     }
     if (err == ASSAY_OK && on == ASSAY_KIND_CAPTURE) {
-        err = add_picture(view, &row, evidence);
+        err = add_picture(all, &row);
     }
     if (err == ASSAY_OK && on == ASSAY_KIND_VERDICT) {
-        err = add_superseding(view, &row.record.id, evidence);
+        err = add_superseding(all, &row.record.id);
     }
     if (err != ASSAY_OK) {
         return err;
@@ -151,7 +167,7 @@ static enum assay_err look_at(struct store_view *view, uint64_t lsn,
     for (uint64_t kind = assay_kind_next(0); err == ASSAY_OK && kind != 0;
          kind = assay_kind_next(kind)) {
         if (assay_kind_replies_to(kind, on)) {
-            err = add_naming(view, &row.record.id, kind, evidence);
+            err = add_naming(all, &row.record.id, kind);
         }
     }
     return err;
@@ -159,8 +175,10 @@ static enum assay_err look_at(struct store_view *view, uint64_t lsn,
 
 enum assay_err store_evidence_gather(struct store_view *view,
                                      const struct assay_id *id,
+                                     struct store_filter filter,
                                      struct store_lsn_set *evidence)
 {
+    struct gathering all = {view, filter, evidence, false};
     struct store_row row;
     enum assay_err err = store_view_by_id(view, id, &row);
 
@@ -168,11 +186,11 @@ enum assay_err store_evidence_gather(struct store_view *view,
         err = store_lsn_set_add(evidence, row.lsn);
     }
     if (err == ASSAY_OK && row.record.payload.kind == ASSAY_KIND_CLAIM) {
-        err = add_joined(view, id, evidence);
+        err = add_joined(&all, id);
     }
     const size_t asked_count = evidence->count;
     for (size_t at = 0; err == ASSAY_OK && at < evidence->count; at++) {
-        err = look_at(view, evidence->list[at], at < asked_count, evidence);
+        err = look_at(&all, evidence->list[at], at < asked_count);
     }
     return err;
 }

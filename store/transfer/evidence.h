@@ -12,11 +12,13 @@
  * Adds a record and all that bears on it to an empty set, the record first:
  * what it names, what names it, and so on. Of another claim, which is there
  * because something here names it, only what carries or retracts it is added.
+ * A record that the filter leaves out comes only if another one names it.
  * ASSAY_E_NOT_FOUND, the view's errors, ASSAY_E_NOMEM.
  */
 ASSAY_MUST_CHECK
 enum assay_err store_evidence_gather(struct store_view *view,
                                      const struct assay_id *id,
+                                     struct store_filter filter,
                                      struct store_lsn_set *evidence);
 
 /* Adds the byline of a grant's member, if there is one. */

@@ -289,7 +289,9 @@ static enum assay_err select_all(struct selection *selection,
     enum assay_err err = make_sets(selection);
 
     if (err == ASSAY_OK) {
-        err = store_evidence_gather(selection->view, id, &selection->evidence);
+        err =
+            store_evidence_gather(selection->view, id, (struct store_filter){0},
+                                  &selection->evidence);
     }
     if (err == ASSAY_OK) {
         err = gather_releases(selection);

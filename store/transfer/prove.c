@@ -25,6 +25,7 @@ struct shown {
 };
 
 struct maker {
+    const struct store_prove_options *options;
     struct store_view *view;
     struct assay_validity *validity;
     struct store_lsn_set records;
@@ -140,8 +141,8 @@ static enum assay_err add_authority(struct maker *maker, uint64_t lsn)
 
 static enum assay_err gather(struct maker *maker, const struct assay_id *claim)
 {
-    enum assay_err err =
-        store_evidence_gather(maker->view, claim, &maker->records);
+    enum assay_err err = store_evidence_gather(
+        maker->view, claim, maker->options->filter, &maker->records);
 
     for (size_t at = 0; err == ASSAY_OK && at < maker->records.count; at++) {
         err = add_authority(maker, maker->records.list[at]);
@@ -162,6 +163,10 @@ static enum assay_err write_records(struct maker *maker)
         }
         if (err == ASSAY_OK) {
             assay_proof_write_record(&maker->writer, &row.record);
+        }
+        if (err == ASSAY_OK && maker->options->add_items != NULL) {
+            maker->options->add_items(maker->options->filter.context,
+                                      &row.record, &maker->writer.out);
         }
     }
     return err;
@@ -379,7 +384,16 @@ enum assay_err store_prove(struct store_view *view,
                            const struct assay_id *claim,
                            struct store_proof *proof_out)
 {
-    struct maker maker = {.view = view};
+    return store_prove_with(view, claim, &(struct store_prove_options){0},
+                            proof_out);
+}
+
+enum assay_err store_prove_with(struct store_view *view,
+                                const struct assay_id *claim,
+                                const struct store_prove_options *options,
+                                struct store_proof *proof_out)
+{
+    struct maker maker = {.options = options, .view = view};
     struct assay_bytes file = ASSAY_BYTES_NONE;
     uint8_t *bytes = NULL;
     enum assay_err err = check_claim(view, claim);

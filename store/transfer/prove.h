@@ -27,6 +27,22 @@ enum assay_err store_prove(struct store_view *view,
                            const struct assay_id *claim,
                            struct store_proof *proof_out);
 
+struct store_prove_options {
+    /* Picks the evidence. What picked records name or need comes anyway. */
+    struct store_filter filter;
+    /* May write items after a record. Gets the filter's context; may be NULL.
+     */
+    void (*add_items)(void *context, const struct assay_record *record,
+                      struct assay_cbor_writer *out);
+};
+
+/* The same with options. */
+ASSAY_MUST_CHECK
+enum assay_err store_prove_with(struct store_view *view,
+                                const struct assay_id *claim,
+                                const struct store_prove_options *options,
+                                struct store_proof *proof_out);
+
 /* Accepts a zeroed proof. */
 void store_proof_clear(struct store_proof *proof);
 

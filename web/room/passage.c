@@ -1,0 +1,334 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "passage.h"
+
+#include "protocol/reading/ascii.h"
+#include "protocol/reading/lines.h"
+#include "protocol/reading/reading.h"
+#include "protocol/reading/tokenizer.h"
+#include "store/captures/page.h"
+
+/* With fewer bytes beside a quote, the neighbouring line is shown, too. */
+#define SIDE_MIN 60
+
+struct span {
+    size_t begin;
+    size_t end;
+};
+
+/* The cache keeps this, then the text of `kept`, then the path. Spans are of
+ * the page's text. All zeros: there is no passage. */
+struct layout {
+    struct span quote;
+    struct span shown;
+    struct span kept;
+    size_t first_line;
+    size_t line_count; /* 0 if the lines can't be proved. */
+    size_t is_cut_before;
+    size_t is_cut_after;
+};
+
+static size_t count_breaks(struct assay_bytes text, size_t end)
+{
+    size_t count = 0;
+
+    for (size_t at = 0; at < end; at++) {
+        count += text.data[at] == '\n';
+    }
+    return count;
+}
+
+static struct span whole_lines(struct assay_bytes text, struct span span)
+{
+    while (span.begin > 0 && text.data[span.begin - 1] != '\n') {
+        span.begin--;
+    }
+    while (span.end < text.len && text.data[span.end] != '\n') {
+        span.end++;
+    }
+    return span;
+}
+
+/* The lines of a quote, and short neighbours if the quote nearly fills them. */
+static struct span lines_around(struct assay_bytes text, struct span quote)
+{
+    struct span own = whole_lines(text, quote);
+    struct span wider =
+        whole_lines(text, (struct span){own.begin - (own.begin > 0),
+                                        own.end + (own.end < text.len)});
+
+    if (quote.begin - own.begin < SIDE_MIN &&
+        quote.begin - wider.begin <= WEB_PASSAGE_SIDE_MAX) {
+        own.begin = wider.begin;
+    }
+    if (own.end - quote.end < SIDE_MIN &&
+        wider.end - quote.end <= WEB_PASSAGE_SIDE_MAX) {
+        own.end = wider.end;
+    }
+    return own;
+}
+
+/* How good a cut before text[at] is: between sentences, between words, between
+ * characters, or (0) within a character. */
+static int worth_of_cut(struct assay_bytes text, size_t at)
+{
+    if (text.data[at] == ' ') {
+        return strchr(".!?", text.data[at - 1]) != NULL ? 3 : 2;
+    }
+    return (text.data[at] & 0xc0U) != 0x80;
+}
+
+/* The best cut in the outer half of a side; of equal ones the outermost. */
+static size_t best_cut(struct assay_bytes text, size_t outer, bool is_before)
+{
+    size_t best = outer;
+
+    for (size_t step = 1; step < WEB_PASSAGE_SIDE_MAX / 2; step++) {
+        size_t at = is_before ? outer + step : outer - step;
+
+        if (worth_of_cut(text, at) > worth_of_cut(text, best)) {
+            best = at;
+        }
+    }
+    return best + (is_before && text.data[best] == ' ');
+}
+
+static void choose_shown(struct assay_bytes text, struct layout *layout)
+{
+    const struct span quote = layout->quote;
+    struct span shown = lines_around(text, quote);
+
+    if (quote.begin - shown.begin > WEB_PASSAGE_SIDE_MAX) {
+        shown.begin = best_cut(text, quote.begin - WEB_PASSAGE_SIDE_MAX, true);
+        layout->is_cut_before = true;
+    }
+    if (shown.end - quote.end > WEB_PASSAGE_SIDE_MAX) {
+        shown.end = best_cut(text, quote.end + WEB_PASSAGE_SIDE_MAX, false);
+        layout->is_cut_after = true;
+    }
+    layout->shown = shown;
+    layout->kept = shown;
+}
+
+/* Keeps the lines of what is shown, and of the signed prefix and suffix. */
+static void choose_proved(struct assay_bytes text,
+                          const struct assay_text_quote *quote,
+                          struct layout *layout)
+{
+    const struct span shown = layout->shown;
+    size_t begin = layout->quote.begin - quote->prefix.len;
+    size_t end = layout->quote.end + quote->suffix.len;
+    struct span lines = whole_lines(
+        text, (struct span){begin < shown.begin ? begin : shown.begin,
+                            end > shown.end ? end : shown.end});
+
+    if (lines.end - lines.begin <= end - begin + WEB_PASSAGE_EXTRA_MAX) {
+        layout->kept = lines;
+        layout->first_line = count_breaks(text, lines.begin);
+        layout->line_count = count_breaks(text, text.len) + 1;
+    }
+}
+
+/* Takes up to count lines from the start of *rest, and adds their root. */
+static void add_subtree(struct assay_bytes *rest, size_t count,
+                        struct assay_buffer *out)
+{
+    struct assay_bytes lines = *rest;
+    uint8_t root[ASSAY_HASH_SIZE];
+
+    for (; count > 0 && rest->len > 0; count--) {
+        struct assay_bytes line = assay_ascii_line(rest);
+
+        lines.len = (size_t)(line.data - lines.data) + line.len;
+    }
+    assay_reading_root(lines, root);
+    assay_buffer_add(out, (struct assay_bytes){root, sizeof(root)});
+}
+
+/* RECORDS 10.5: "hashes has the root of each largest subtree without any of
+ * these lines, from left to right." */
+static void add_path(struct assay_bytes text, const struct layout *layout,
+                     struct assay_buffer *out)
+{
+    struct assay_bytes rest = text;
+    size_t line = count_breaks(text, layout->kept.end) + 1;
+
+    for (size_t count = SIZE_MAX / 2 + 1; count > 0; count /= 2) {
+        if ((layout->first_line & count) != 0) {
+            add_subtree(&rest, count, out);
+        }
+    }
+    rest = assay_ascii_slice(
+        text, layout->kept.end + (line < layout->line_count), text.len);
+    while (line < layout->line_count) {
+        size_t lowest_bit = line & (~line + 1);
+
+        add_subtree(&rest, lowest_bit, out);
+        line += lowest_bit;
+    }
+}
+
+/* Empty unless the words are in the text exactly once. */
+static struct span find_once(struct assay_bytes text,
+                             const struct assay_text_quote *quote)
+{
+    struct assay_quote_result result = assay_sighting_in_text(text, quote);
+
+    return result.state == ASSAY_QUOTE_FOUND
+               ? (struct span){result.offset, result.offset + quote->exact.len}
+               : (struct span){0, 0};
+}
+
+/* Where the words of a quote of the bytes are in the text. */
+static struct span find_decoded(struct assay_bytes text,
+                                struct assay_bytes exact,
+                                struct assay_buffer *out)
+{
+    struct assay_buffer decoded = {0};
+    struct assay_lines words = {0};
+    struct assay_lines one_line = {0};
+
+    assay_html_decode(exact, ASSAY_HTML_DATA, &decoded);
+    assay_lines_add(&words, assay_buffer_bytes(&decoded));
+    assay_lines_add(&one_line, text);
+    struct assay_text_quote quote = {.exact = assay_buffer_bytes(&words.text)};
+    struct span span = find_once(assay_buffer_bytes(&one_line.text), &quote);
+    assay_buffer_clear_for(&decoded, out);
+    assay_buffer_clear_for(&words.text, out);
+    assay_buffer_clear_for(&one_line.text, out);
+    return span;
+}
+
+static void cut_out(const struct assay_page *page,
+                    const struct assay_place *place, struct assay_buffer *out)
+{
+    const struct assay_text_quote *quote = &place->text_quote;
+    const struct assay_bytes text = page->text;
+    bool has_root = quote->rule == ASSAY_READING_RULE &&
+                    memcmp(quote->root, page->root, sizeof(page->root)) == 0;
+    struct layout layout = {.line_count = 0};
+
+    if (has_root) {
+        layout.quote = find_once(text, quote);
+    } else if (assay_quote_find(page->bytes, place, false).count > 0) {
+        layout.quote = find_decoded(text, place->exact, out);
+    }
+    if (layout.quote.end > 0) {
+        choose_shown(text, &layout);
+    }
+    if (layout.quote.end > 0 && has_root) {
+        choose_proved(text, quote, &layout);
+    }
+    assay_buffer_add(
+        out, (struct assay_bytes){(const uint8_t *)&layout, sizeof(layout)});
+    assay_buffer_add(
+        out, assay_ascii_slice(text, layout.kept.begin, layout.kept.end));
+    if (layout.line_count > 0) {
+        add_path(text, &layout, out);
+    }
+}
+
+/* Reads the whole page only the first time. */
+static enum assay_err load(struct store_ledger *ledger,
+                           const struct assay_capture *capture,
+                           const struct assay_place *place,
+                           struct assay_buffer *kept)
+{
+    struct store_cache_slot slot =
+        store_page_slot(ledger, "passage", capture, place);
+    struct store_page page;
+
+    if (store_cache_get(&slot, kept)) {
+        return ASSAY_OK;
+    }
+    enum assay_err err = store_page_open(ledger, capture, &page);
+    if (err != ASSAY_OK) {
+        return err == ASSAY_E_CORRUPT ? ASSAY_E_NOT_FOUND : err;
+    }
+    cut_out(&page.page, place, kept);
+    store_page_close(&page);
+    if (!kept->has_failed) {
+        store_cache_put(&slot, assay_buffer_bytes(kept));
+    }
+    return assay_buffer_err(kept);
+}
+
+static enum assay_err unpack(struct web_passage *passage)
+{
+    struct assay_bytes all = assay_buffer_bytes(&passage->kept);
+    struct layout at = {.line_count = 0};
+
+    memcpy(&at, all.data, all.len < sizeof(at) ? 0 : sizeof(at));
+    if (at.quote.end == 0) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    struct assay_bytes rest = assay_ascii_slice(all, sizeof(at), all.len);
+    size_t base = at.kept.begin;
+    passage->before =
+        assay_ascii_slice(rest, at.shown.begin - base, at.quote.begin - base);
+    passage->quote =
+        assay_ascii_slice(rest, at.quote.begin - base, at.quote.end - base);
+    passage->after =
+        assay_ascii_slice(rest, at.quote.end - base, at.shown.end - base);
+    passage->is_cut_before = at.is_cut_before != 0;
+    passage->is_cut_after = at.is_cut_after != 0;
+    if (at.line_count > 0) {
+        passage->lines = assay_ascii_slice(rest, 0, at.kept.end - base);
+        passage->path = assay_ascii_slice(rest, at.kept.end - base, rest.len);
+        passage->first_line = at.first_line;
+        passage->line_count = at.line_count;
+    }
+    return ASSAY_OK;
+}
+
+/* The visit has a capture's body only if the room shows the capture. */
+static enum assay_err read_capture(struct web_visit *visit,
+                                   const struct assay_id *id,
+                                   struct assay_capture *capture_out)
+{
+    struct store_row row;
+    enum assay_err err = store_view_by_id(visit->view, id, &row);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    bool has_text =
+        row.record.payload.kind == ASSAY_KIND_CAPTURE &&
+        row.record.body.data != NULL &&
+        assay_capture_read(row.record.body, capture_out, NULL) == ASSAY_OK &&
+        assay_reading_has_text(capture_out->media_type);
+    return has_text ? ASSAY_OK : ASSAY_E_NOT_FOUND;
+}
+
+enum assay_err web_passage_open(struct web_visit *visit,
+                                const struct store_place *place,
+                                struct web_passage *passage_out)
+{
+    const struct assay_place *said = &place->place;
+    struct web_passage passage = {.line_count = 0};
+    struct assay_capture capture;
+    enum assay_err err = ASSAY_E_NOT_FOUND;
+
+    if (said->has_capture &&
+        (said->exact.data != NULL || said->text_quote.rule != 0)) {
+        err = read_capture(visit, &said->capture, &capture);
+    }
+    if (err == ASSAY_OK) {
+        err = load(visit->room->ledger, &capture, said, &passage.kept);
+    }
+    if (err == ASSAY_OK) {
+        passage.page_len = capture.size;
+        err = unpack(&passage);
+    }
+    if (err != ASSAY_OK) {
+        web_passage_close(&passage);
+        return err;
+    }
+    *passage_out = passage;
+    return ASSAY_OK;
+}
+
+void web_passage_close(struct web_passage *passage)
+{
+    assay_buffer_clear(&passage->kept);
+    *passage = (struct web_passage){.line_count = 0};
+}

@@ -1,0 +1,213 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "proof.h"
+
+#include "passage.h"
+#include "protocol/rules/endorsement.h"
+#include "store/transfer/prove.h"
+
+/* Bytes of saved pages that one proof may have to read, 256 MiB. Later quotes
+ * come without a passage. */
+#define READ_MAX (UINT64_C(256) << 20)
+
+struct making {
+    struct web_visit *visit;
+    struct assay_validity *validity;
+    uint64_t read_len;
+    enum assay_err err; /* The first failure within the filter. */
+};
+
+static bool is_ok(struct making *making, enum assay_err err)
+{
+    if (making->err == ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
+        making->err = err;
+    }
+    return err == ASSAY_OK;
+}
+
+static const struct assay_authority *
+author_of(struct making *making, const struct assay_record *record)
+{
+    struct assay_validity_result result;
+
+    return is_ok(making,
+                 assay_validity_of(making->validity, record, &result)) &&
+                   result.state == ASSAY_STANDS
+               ? result.authority
+               : NULL;
+}
+
+/* Whether a record is on a record of its own team. */
+static bool is_on_own(struct making *making, const struct assay_record *record)
+{
+    const struct assay_id *on = assay_record_about(record, ASSAY_REL_ON);
+    const struct assay_authority *by = author_of(making, record);
+    const struct assay_authority *of = NULL;
+    struct store_row row;
+
+    if (on != NULL &&
+        is_ok(making, store_view_by_id(making->visit->view, on, &row))) {
+        of = author_of(making, &row.record);
+    }
+    return by != NULL && of != NULL && assay_id_equal(&by->team, &of->team);
+}
+
+/* Whether a verdict is approved and supersedes one that is shown. */
+static bool takes_back(struct making *making,
+                       const struct assay_record *verdict)
+{
+    struct store_view *view = making->visit->view;
+    const struct assay_authority *by = author_of(making, verdict);
+    const struct assay_payload *payload = &verdict->payload;
+    struct store_row row;
+    size_t count = 0;
+
+    for (size_t i = 0; by != NULL && i < payload->about_count; i++) {
+        if (payload->about[i].relation != ASSAY_REL_SUPERSEDES ||
+            !is_ok(making,
+                   store_view_by_id(view, &payload->about[i].id, &row)) ||
+            !web_visit_shows(making->visit, &row)) {
+            continue;
+        }
+        const struct assay_authority *of = author_of(making, &row.record);
+        if (of != NULL && assay_id_equal(&by->team, &of->team)) {
+            return is_ok(making, assay_endorsement_count(
+                                     store_view_logs(view), making->validity,
+                                     &verdict->id, by, &count)) &&
+                   count >= by->signoffs;
+        }
+    }
+    return false;
+}
+
+/* A record that the room does not show still comes, as an envelope without
+ * words, if it changes how another record counts. */
+static bool belongs(void *context, const struct store_row *row)
+{
+    struct making *making = context;
+
+    if (web_visit_shows(making->visit, row)) {
+        return true;
+    }
+    switch (row->record.payload.kind) {
+    case ASSAY_KIND_ENDORSE:
+    case ASSAY_KIND_RETRACT:
+        return is_on_own(making, &row->record);
+    case ASSAY_KIND_VERDICT:
+        return takes_back(making, &row->record);
+    default:
+        return false;
+    }
+}
+
+static void write_word(struct assay_cbor_writer *out, const char *word)
+{
+    assay_cbor_write_array(out, 2);
+    assay_cbor_write_text(out, assay_bytes_of(word));
+}
+
+static void write_hash(struct assay_cbor_writer *out, const uint8_t *hash)
+{
+    assay_cbor_write_bytes(out, (struct assay_bytes){hash, ASSAY_HASH_SIZE});
+}
+
+/* RECORDS 10.5: "[ "passage", [ id, place, total, first, lines, hashes ] ]" */
+static void add_passage(struct making *making, const struct assay_id *id,
+                        size_t index, const struct assay_place *place,
+                        struct assay_cbor_writer *out)
+{
+    struct web_passage passage;
+
+    /* Passages must not crowd out records. */
+    if (out->len > out->cap / 2 || making->read_len > READ_MAX ||
+        place->text_quote.rule == 0 ||
+        !is_ok(making, web_passage_open(making->visit,
+                                        &(struct store_place){.place = *place},
+                                        &passage))) {
+        return;
+    }
+    making->read_len += passage.page_len;
+    if (passage.lines.data != NULL) {
+        write_word(out, "passage");
+        assay_cbor_write_array(out, 6);
+        write_hash(out, id->hash);
+        assay_cbor_write_uint(out, index);
+        assay_cbor_write_uint(out, passage.line_count);
+        assay_cbor_write_uint(out, passage.first_line);
+        assay_cbor_write_text(out, passage.lines);
+        assay_cbor_write_array(out, passage.path.len / ASSAY_HASH_SIZE);
+        for (size_t at = 0; at < passage.path.len; at += ASSAY_HASH_SIZE) {
+            write_hash(out, passage.path.data + at);
+        }
+    }
+    web_passage_close(&passage);
+}
+
+static void add_passages(struct making *making,
+                         const struct assay_record *record,
+                         struct assay_cbor_writer *out)
+{
+    struct assay_source source;
+    struct assay_claim claim;
+
+    if (record->payload.kind == ASSAY_KIND_SOURCE &&
+        assay_source_read(record->body, &source, NULL) == ASSAY_OK) {
+        add_passage(making, &record->id, 0, &source.place, out);
+    }
+    if (record->payload.kind == ASSAY_KIND_CLAIM &&
+        assay_claim_read(record->body, &claim, NULL) == ASSAY_OK) {
+        for (size_t i = 0; i < claim.place_count; i++) {
+            add_passage(making, &record->id, i, &claim.places[i], out);
+        }
+    }
+}
+
+static void add_items(void *context, const struct assay_record *record,
+                      struct assay_cbor_writer *out)
+{
+    struct making *making = context;
+    uint64_t kind = record->payload.kind;
+
+    if (kind == ASSAY_KIND_FOUND &&
+        !web_visit_shows_team(making->visit, &record->id)) {
+        write_word(out, "uncounted");
+        write_hash(out, record->id.hash);
+    }
+    if (kind == ASSAY_KIND_CAPTURE &&
+        web_visit_releases(making->visit, &record->id)) {
+        write_word(out, "released");
+        write_hash(out, record->id.hash);
+    }
+    if (record->body.data != NULL && !assay_body_is_malformed(record)) {
+        add_passages(making, record, out);
+    }
+}
+
+enum assay_err web_proof_make(struct web_visit *visit,
+                              const struct assay_id *claim,
+                              struct assay_buffer *out)
+{
+    struct making making = {.visit = visit};
+    const struct store_prove_options options = {{belongs, &making}, add_items};
+    struct store_proof proof = {0};
+    struct store_row row;
+    enum assay_err err = store_view_by_id(visit->view, claim, &row);
+
+    if (err == ASSAY_OK) {
+        err = row.record.payload.kind == ASSAY_KIND_CLAIM &&
+                      web_visit_shows(visit, &row)
+                  ? store_view_validity(visit->view, &making.validity)
+                  : ASSAY_E_NOT_FOUND;
+    }
+    if (err == ASSAY_OK) {
+        err = store_prove_with(visit->view, claim, &options, &proof);
+    }
+    if (!is_ok(&making, web_visit_err(visit)) || making.err != ASSAY_OK) {
+        err = making.err;
+    }
+    if (err == ASSAY_OK) {
+        assay_buffer_add(out, (struct assay_bytes){proof.bytes, proof.len});
+        err = assay_buffer_err(out);
+    }
+    store_proof_clear(&proof);
+    return err;
+}

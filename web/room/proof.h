@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * proof.h - the proof of a claim as the public gets it: the records that the
+ * room shows, and the passages around their quotes (RECORDS 10).
+ */
+#ifndef ASSAY_WEB_ROOM_PROOF_H
+#define ASSAY_WEB_ROOM_PROOF_H
+
+#include "protocol/buffer.h"
+#include "visit.h"
+
+#define WEB_PROOF_MEDIA_TYPE "application/cbor-seq"
+
+/* Adds the proof to out. ASSAY_E_NOT_FOUND if the room shows no such claim,
+ * ASSAY_E_LIMIT if the proof is too long; the visit's errors. */
+ASSAY_MUST_CHECK
+enum assay_err web_proof_make(struct web_visit *visit,
+                              const struct assay_id *claim,
+                              struct assay_buffer *out);
+
+#endif
