@@ -112,7 +112,8 @@ BEFORE = {
     "peer remove": "assay peer add {node1}",
     "peers": "assay peer add {node1}",
 }
-NEEDS_NODE = {"follow", "peer add", "peer remove", "peers", "status", "sync"}
+NEEDS_NODE = {"follow", "open", "peer add", "peer remove", "peers", "status",
+              "sync"}
 
 
 def every_example_runs(folder, start):
@@ -140,6 +141,8 @@ def every_example_runs(folder, start):
         line = re.sub(r"ann\.next-\w+", after.removesuffix(".key"), line)
         line = line.replace("/media/stick", "stick")
         before = BEFORE.get(command, "true").format(**ids)
+        if command == "open":
+            line += " --port 0 --no-browser"
         if command == "follow":
             line = first_line(line)
         if command in NEEDS_NODE:
