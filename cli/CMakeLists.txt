@@ -43,6 +43,7 @@ set(ASSAY_CLI_SOURCES
   commands/cmd_challenge.c
   commands/cmd_check.c
   commands/cmd_claim.c
+  commands/cmd_claim_correct.c
   commands/cmd_completion.c
   commands/cmd_desk.c
   commands/cmd_endorse.c
@@ -152,6 +153,8 @@ set(ASSAY_CLI_SOURCES
   render/render_tree_parts.h
   render/render_tree_standing.c
   render/render_tree_verdict.c
+  render/stale.c
+  render/stale.h
   render/waiting.c
   render/waiting.h
   repair/local_node.c

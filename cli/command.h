@@ -48,6 +48,7 @@ const struct cli_command *const *cli_commands(size_t *count_out);
     X(challenge) \
     X(check) \
     X(claim_add) \
+    X(claim_correct) \
     X(completion) \
     X(desk_add) \
     X(desk_list) \

@@ -15,6 +15,7 @@
 #include "interrupt.h"
 #include "options.h"
 #include "protocol/key.h"
+#include "render/stale.h"
 #include "report.h"
 #include "spool.h"
 #include "store/guard.h"
@@ -107,6 +108,9 @@ static enum cli_exit run_command(struct cli_context *context,
         code = command->run(context, args);
         if (code != CLI_INTERRUPTED && code != CLI_ENVIRONMENT) {
             cli_erasing_finish(context);
+        }
+        if (code == CLI_DONE) {
+            cli_stale_tell(context);
         }
         store_ledger_close(context->ledger);
         context->ledger = NULL;

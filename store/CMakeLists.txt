@@ -57,6 +57,8 @@ set(ASSAY_STORE_SOURCES
   desk/schedule.h
   desk/stage.c
   desk/stage.h
+  desk/stale.c
+  desk/stale.h
   endings.c
   endings.h
   entry.c

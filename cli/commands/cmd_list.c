@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../context.h"
 #include "../render/paging.h"
+#include "../render/stale.h"
 #include "../render/waiting.h"
 #include "../report.h"
 #include "../typed/characters.h"
@@ -40,7 +41,7 @@ static uint64_t kind_of(const char *noun)
         }
     }
     cli_report("there is no list of \"%s\". Choose claims, verdicts, sources, "
-               "captures, teams or waiting.",
+               "captures, teams, waiting or stale.",
                noun);
     return 0;
 }
@@ -179,7 +180,10 @@ static enum assay_err matches(struct store_view *view,
                               const struct assay_record *record,
                               bool *matches_out)
 {
-    const uint64_t time_s = record->payload.time_s;
+    const uint64_t time_s =
+        filter->since_s == 0 && filter->until_s == UINT64_MAX
+            ? 0
+            : assay_verdict_dated_s(record);
 
     *matches_out =
         time_s >= filter->since_s && time_s < filter->until_s &&
@@ -246,6 +250,23 @@ static enum cli_exit list_waiting(const struct cli_context *context,
     return code;
 }
 
+static enum cli_exit list_stale(struct cli_context *context,
+                                const struct cli_args *args,
+                                struct store_view *view)
+{
+    for (const struct cli_option *option = cli_cmd_list.options;
+         option->name != NULL; option++) {
+        if (cli_args_has(args, option->name) &&
+            strcmp(option->name, "limit") != 0 &&
+            strcmp(option->name, "after") != 0) {
+            cli_report("--%s doesn't work with the list of stale verdicts.",
+                       option->name);
+            return CLI_USAGE;
+        }
+    }
+    return cli_stale_list(context, args, view);
+}
+
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
@@ -257,6 +278,12 @@ static enum cli_exit run(struct cli_context *context,
     if (code == CLI_DONE &&
         strcmp(cli_args_positional(args, 0), "waiting") == 0) {
         code = list_waiting(context, args, view);
+        store_view_end(view);
+        return code;
+    }
+    if (code == CLI_DONE &&
+        strcmp(cli_args_positional(args, 0), "stale") == 0) {
+        code = list_stale(context, args, view);
         store_view_end(view);
         return code;
     }
@@ -289,18 +316,20 @@ static const struct cli_option options[] = {
 const struct cli_command cli_cmd_list = {
     .name = "list",
     .summary = "List claims, verdicts, sources, captures or teams.",
-    .arguments = "claims|verdicts|sources|captures|teams|waiting",
+    .arguments = "claims|verdicts|sources|captures|teams|waiting|stale",
     .positional_min = 1,
     .positional_max = 1,
     .options = options,
     .details =
         "The newest arrivals come first. --team TEAM shows only that team's "
-        "records. --since and --until compare the dates in the records. TIME "
+        "records. --since and --until compare the day on which a verdict was "
+        "published, or else when a record was signed. TIME "
         "is a date such as 2025-10-09 (midnight UTC), a time such as "
         "2025-10-09T08:00:00Z, or seconds since 1970.\n\nWithdrawn and invalid "
         "records are listed too, and marked.\n\n\"assay list waiting\" shows "
         "the checks that are not published yet, for whom they wait, and since "
-        "when.",
+        "when. \"assay list stale\" shows your verdicts that rest on a check "
+        "which was replaced or withdrawn.",
     .example = "assay list verdicts --rating false --since 2025-10-01",
     .run = run,
 };

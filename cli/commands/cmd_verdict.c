@@ -5,8 +5,21 @@
 #include "../write/statement.h"
 #include "web/words.h"
 
+#include "protocol/date.h"
 #include "protocol/kinds/verdict.h"
 #include "store/chain/chain.h"
+
+/* Somewhere on earth it is tomorrow already. */
+#define AHEAD_MAX_S 86400
+
+/* A team's verdicts on one claim that are looked at. */
+#define VERDICTS_MAX 1000
+
+struct said {
+    struct assay_verdict verdict;
+    size_t replaced_count; /* Earlier verdicts that the signer did not name, */
+    struct assay_id replaced; /* and the first of them. */
+};
 
 static const struct cli_option options[] = {
     {"rating", "RATING", "the rating, such as misleading (see above)", true,
@@ -20,17 +33,24 @@ static const struct cli_option options[] = {
     {"at", "TIME", "if no sign-off is needed: publish at this time", false,
      false},
     {"cite", "SOURCE", "a source for the verdict (repeatable)", false, true},
-    {"supersedes", "VERDICT",
-     "an earlier verdict of your team that this one replaces", false, true},
-    {"correction", "TEXT", "with --supersedes: what your team got wrong", false,
+    {"rests-on", "VERDICT", "another team's verdict that yours relies on",
+     false, false},
+    {"supersedes", "VERDICT", "replace only this earlier verdict of your team",
+     false, true},
+    {"beside", NULL, "keep your team's earlier verdicts on the claim", false,
      false},
-    {"update", "TEXT", "with --supersedes: which facts are new", false, false},
+    {"correction", "TEXT", "what the earlier verdict got wrong", false, false},
+    {"update", "TEXT", "which facts are new since the earlier verdict", false,
+     false},
+    {"published", "DATE", "when the check first appeared, if not today", false,
+     false},
     {"review-url", "URL", "the web address of the published article", false,
      false},
     {"lang", "TAG", "the language of the rationale", false, false},
     {NULL, NULL, NULL, false, false}};
 
 static enum cli_exit read_options(const struct cli_args *args,
+                                  uint64_t public_s,
                                   struct assay_verdict *verdict)
 {
     const char *rating = cli_args_value(args, "rating");
@@ -42,11 +62,26 @@ static enum cli_exit read_options(const struct cli_args *args,
                    rating);
         return CLI_USAGE;
     }
+    if (cli_args_has(args, "beside") && cli_args_has(args, "supersedes")) {
+        cli_report("use either --beside or --supersedes.");
+        return CLI_USAGE;
+    }
     enum cli_exit exit_code = cli_draft_option(args, "review-url", CLI_TEXT_URL,
                                                &verdict->review_url);
     if (exit_code == CLI_DONE) {
         exit_code =
             cli_draft_option(args, "lang", CLI_TEXT_LANG, &verdict->lang);
+    }
+    if (exit_code == CLI_DONE) {
+        exit_code = cli_draft_option(args, "published", CLI_TEXT_DATE,
+                                     &verdict->published);
+    }
+    if (exit_code == CLI_DONE && verdict->published.data != NULL &&
+        assay_date_seconds(verdict->published) > public_s + AHEAD_MAX_S) {
+        cli_report(
+            "--published %s is in the future. To publish later, use --at.",
+            cli_args_value(args, "published"));
+        return CLI_USAGE;
     }
     return exit_code;
 }
@@ -118,46 +153,163 @@ static bool supersedes(const struct store_draft *draft,
     return is_there;
 }
 
-/* Says which verdict of the team will count beside this one: that may be
- * meant, and more often an option was forgotten. */
-static enum cli_exit tell_others(const struct cli_statement *statement,
-                                 const struct assay_id *claim)
+/* Leaves other teams' verdicts out of a chain, so that a page has all of ours.
+ */
+static bool picks_ours(void *context, const struct store_row *row)
 {
-    const struct assay_id *team = &statement->signer.team;
-    const struct store_chain_options chain_options = {.own_teams = team,
-                                                      .own_team_count = 1};
-    struct store_chain *chain = NULL;
+    const struct cli_statement *statement = context;
+    const struct assay_authority *by = NULL;
+    struct assay_validity *validity = NULL;
+
+    if (row->record.payload.kind != ASSAY_KIND_VERDICT) {
+        return row->record.payload.kind != ASSAY_KIND_SOURCE;
+    }
+    return store_view_validity(statement->view, &validity) == ASSAY_OK &&
+           assay_validity_authority(validity, &row->record.payload.auth, &by) ==
+               ASSAY_OK &&
+           by != NULL && assay_id_equal(&by->team, &statement->signer.team);
+}
+
+/* Whether a joined claim is the first one, or an earlier wording of it. */
+static bool leads_to(const struct store_chain *first,
+                     const struct store_chain *claim)
+{
+    for (size_t step = 0;
+         claim != first && claim->is_replaced && step < first->joined_count;
+         step++) {
+        const struct assay_id *next = &claim->replaced_by;
+
+        for (size_t i = 0; i <= first->joined_count; i++) {
+            if (assay_id_equal(&store_chain_at(first, i)->item.id, next)) {
+                claim = store_chain_at(first, i);
+            }
+        }
+    }
+    return claim == first;
+}
+
+/* Replaces an earlier verdict of the team, or says that it stays. */
+static enum cli_exit take_earlier(struct cli_statement *statement,
+                                  const struct store_chain_verdict *earlier,
+                                  bool is_same_claim)
+{
+    const struct store_item *item = &earlier->item;
+    struct said *said = statement->said;
+    char text[ASSAY_ID_TEXT_MAX];
+
+    if (item->validity.state != ASSAY_STANDS || item->is_retracted ||
+        earlier->is_superseded ||
+        (earlier->is_current && earlier->part == ASSAY_PART_NONE &&
+         !is_same_claim) ||
+        supersedes(&statement->draft.store, &item->id)) {
+        return CLI_DONE;
+    }
+    if (is_same_claim && !cli_args_has(statement->args, "supersedes")) {
+        if (said->replaced_count++ == 0) {
+            said->replaced = item->id;
+        }
+        return cli_draft_about(&statement->draft, ASSAY_REL_SUPERSEDES,
+                               &item->id);
+    }
+    if (earlier->is_current) {
+        web_item_id(item, 0, text);
+        cli_note("Your team has another current verdict on %s claim. To "
+                 "withdraw it: assay retract %s",
+                 is_same_claim ? "this" : "a joined", text);
+    }
+    return CLI_DONE;
+}
+
+static enum cli_exit take_all_earlier(struct cli_statement *statement,
+                                      const struct assay_id *claim)
+{
+    const struct store_chain_options asked = {
+        .page_max = VERDICTS_MAX,
+        .own_teams = &statement->signer.team,
+        .own_team_count = 1,
+        .filter = {picks_ours, statement}};
+    struct store_chain *first = NULL;
+    enum cli_exit code = CLI_DONE;
     char text[ASSAY_ID_TEXT_MAX];
     enum assay_err err =
-        store_chain_walk(statement->view, NULL, claim, &chain_options, &chain);
+        store_chain_walk(statement->view, NULL, claim, &asked, &first);
 
     if (err != ASSAY_OK) {
         return cli_report_err("reading the claim's verdicts", err, NULL);
     }
-    for (size_t i = 0; i < chain->verdict_count; i++) {
-        const struct store_item *item = &chain->verdicts[i].item;
+    if (first->is_replaced) {
+        web_id_short(ASSAY_ID_CLAIM, first->replaced_by.hash, 0, text);
+        cli_note("This claim has a corrected wording. See: assay chain %s",
+                 text);
+    }
+    for (size_t at = 0; at <= first->joined_count; at++) {
+        const struct store_chain *chain = store_chain_at(first, at);
+        const bool is_same_claim = leads_to(first, chain);
 
-        if (chain->verdicts[i].is_current &&
-            assay_id_equal(&item->validity.authority->team, team) &&
-            !supersedes(&statement->draft.store, &item->id)) {
-            web_item_id(item, 0, text);
-            cli_note("Your team has another current verdict on this claim: %s. "
-                     "If the new one replaces it, use --supersedes; otherwise "
-                     "withdraw it with assay retract.",
-                     text);
+        for (size_t i = 0; code == CLI_DONE && i < chain->verdict_count; i++) {
+            code = take_earlier(statement, &chain->verdicts[i], is_same_claim);
         }
     }
-    store_chain_free(chain);
-    return CLI_DONE;
+    store_chain_free(first);
+    return code;
+}
+
+/* Why a verdict can't be the basis of ours; NULL if it can. */
+static enum assay_err find_obstacle(const struct cli_statement *statement,
+                                    const struct assay_id *basis,
+                                    const char **why_out)
+{
+    struct assay_validity *validity = NULL;
+    const struct assay_authority us = {.team = statement->signer.team};
+    const struct assay_record trial = {
+        .payload = {.kind = ASSAY_KIND_VERDICT,
+                    .about = {{ASSAY_REL_RESTS_ON, *basis}},
+                    .about_count = 1}};
+    struct assay_basis found;
+    enum assay_err err = store_view_validity(statement->view, &validity);
+
+    if (err == ASSAY_OK) {
+        err = assay_basis_find(store_view_logs(statement->view), validity,
+                               &trial, &us, &found);
+    }
+    if (err == ASSAY_OK && found.state == ASSAY_BASIS_NONE) {
+        *why_out = "is your own team's. Name another team's verdict";
+    } else if (err == ASSAY_OK && assay_basis_has_changed(&found)) {
+        *why_out = "was replaced or withdrawn. Name a current verdict";
+    }
+    return err;
+}
+
+static enum cli_exit read_basis(struct cli_statement *statement)
+{
+    const char *why = NULL;
+    struct assay_id basis;
+    enum cli_exit code = cli_context_record(
+        statement->view, cli_args_value(statement->args, "rests-on"),
+        ASSAY_KIND_VERDICT, &basis);
+
+    if (code != CLI_DONE) {
+        return code;
+    }
+    enum assay_err err = find_obstacle(statement, &basis, &why);
+    if (err != ASSAY_OK) {
+        return cli_report_err("--rests-on", err, NULL);
+    }
+    if (why != NULL) {
+        cli_report("--rests-on: that verdict %s.", why);
+        return CLI_REFUSED;
+    }
+    return cli_draft_about(&statement->draft, ASSAY_REL_RESTS_ON, &basis);
 }
 
 /* Why the verdict replaces another, if it does. */
-static enum cli_exit read_change(const struct cli_args *args,
-                                 struct assay_change *change)
+static enum cli_exit read_change(const struct cli_args *args, struct said *said)
 {
+    struct assay_change *change = &said->verdict.change;
     const bool is_error = cli_args_has(args, "correction");
     const bool is_update = cli_args_has(args, "update");
-    const bool replaces = cli_args_has(args, "supersedes");
+    const bool replaces =
+        said->replaced_count > 0 || cli_args_has(args, "supersedes");
     const char *option = is_error ? "correction" : "update";
 
     if (!is_error && !is_update) {
@@ -174,9 +326,9 @@ static enum cli_exit read_change(const struct cli_args *args,
         return CLI_USAGE;
     }
     if (!replaces) {
-        cli_report("--%s needs the verdict that you replace. Add --supersedes "
-                   "VERDICT.",
-                   option);
+        cli_report("--%s needs an earlier verdict to replace, and this verdict "
+                   "replaces none. Leave out --%s.",
+                   option, cli_args_has(args, "beside") ? "beside" : option);
         return CLI_USAGE;
     }
     change->cause = is_error ? ASSAY_CAUSE_ERROR : ASSAY_CAUSE_NEW_FACTS;
@@ -185,17 +337,21 @@ static enum cli_exit read_change(const struct cli_args *args,
 
 static enum cli_exit aim(struct cli_statement *statement)
 {
-    struct assay_verdict *verdict = statement->said;
+    struct said *said = statement->said;
+    struct assay_verdict *verdict = &said->verdict;
     struct assay_id claim;
     enum cli_exit exit_code =
         read_about(statement->view, statement->args, &statement->signer.team,
                    &statement->draft, &claim);
 
-    if (exit_code == CLI_DONE) {
-        exit_code = read_change(statement->args, &verdict->change);
+    if (exit_code == CLI_DONE && cli_args_has(statement->args, "rests-on")) {
+        exit_code = read_basis(statement);
+    }
+    if (exit_code == CLI_DONE && !cli_args_has(statement->args, "beside")) {
+        exit_code = take_all_earlier(statement, &claim);
     }
     if (exit_code == CLI_DONE) {
-        exit_code = tell_others(statement, &claim);
+        exit_code = read_change(statement->args, said);
     }
     return exit_code == CLI_DONE
                ? cli_draft_option(statement->args, "label", CLI_TEXT_NAME,
@@ -205,7 +361,8 @@ static enum cli_exit aim(struct cli_statement *statement)
 
 static void write_body(struct cli_statement *statement, const char *text)
 {
-    struct assay_verdict *verdict = statement->said;
+    struct said *said = statement->said;
+    struct assay_verdict *verdict = &said->verdict;
 
     verdict->rationale = assay_bytes_of(text);
     assay_verdict_write(verdict, statement->draft.salt,
@@ -222,18 +379,26 @@ static enum cli_exit run(struct cli_context *context,
                 "sources.",
         .aim = aim,
         .write = write_body};
-    struct assay_verdict verdict;
-    enum cli_exit exit_code;
+    struct cli_publishing *publishing = &context->publishing;
+    struct said said = {0};
+    char text[ASSAY_ID_TEXT_MAX];
 
-    memset(&verdict, 0, sizeof(verdict));
-    context->publishing.is_asked = cli_args_has(args, "publish");
-    exit_code = read_options(args, &verdict);
+    publishing->is_asked = cli_args_has(args, "publish");
+    enum cli_exit exit_code = cli_publication_options(context, args);
     if (exit_code == CLI_DONE) {
-        exit_code = cli_publication_options(context, args);
+        exit_code = read_options(
+            args, publishing->at_s != 0 ? publishing->at_s : context->now_s,
+            &said.verdict);
     }
-    return exit_code == CLI_DONE
-               ? cli_statement_make(context, args, &form, &verdict)
-               : exit_code;
+    if (exit_code == CLI_DONE) {
+        exit_code = cli_statement_make(context, args, &form, &said);
+    }
+    if (exit_code == CLI_DONE && said.replaced_count > 0) {
+        web_id_short(ASSAY_ID_VERDICT, said.replaced.hash, 0, text);
+        cli_note("This verdict replaces your team's %s%s.", text,
+                 said.replaced_count > 1 ? " and its other earlier ones" : "");
+    }
+    return exit_code;
 }
 
 const struct cli_command cli_cmd_verdict_add = {
@@ -245,9 +410,12 @@ const struct cli_command cli_cmd_verdict_add = {
     .positional_max = 1,
     .options = options,
     .details = "Ratings: true, mostly-true, mixed, misleading, mostly-false, "
-               "false, unproven, satire, outdated.\n\nTo correct or update a "
-               "verdict, add a new one with --supersedes, and say what changed "
-               "with --correction or --update.",
+               "false, unproven, satire, outdated.\n\nA new verdict replaces "
+               "your team's earlier verdicts and drafts on the claim, unless "
+               "you add --beside. Say what changed with --correction or "
+               "--update.\n\nIf you rely on another team's check, name it with "
+               "--rests-on. The two then count as one check, and you are told "
+               "if that team changes its verdict.",
     .example = "assay verdict add claim1qqqqqqqq --rating misleading "
                "--rationale \"The figure is for pilots.\" --cite "
                "source1qqqqqqqq",

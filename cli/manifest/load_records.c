@@ -145,12 +145,17 @@ static enum cli_exit put_verdict(struct cli_load *load,
                                  struct store_batch *batch, size_t index)
 {
     const struct cli_manifest_verdict *from = &load->manifest->verdicts[index];
+    const bool is_update = from->update != NULL;
     const struct assay_verdict verdict = {
         .rating = from->rating,
         .label = assay_bytes_of(from->label),
         .lang = assay_bytes_of(from->lang),
         .rationale = assay_bytes_of(from->rationale),
-        .review_url = assay_bytes_of(from->review_url)};
+        .review_url = assay_bytes_of(from->review_url),
+        .published = assay_bytes_of(from->published),
+        .change = {
+            is_update ? ASSAY_CAUSE_NEW_FACTS : ASSAY_CAUSE_ERROR,
+            assay_bytes_of(is_update ? from->update : from->correction)}};
     struct cli_draft draft;
 
     cli_draft_begin(&draft, ASSAY_KIND_VERDICT);
@@ -163,6 +168,10 @@ static enum cli_exit put_verdict(struct cli_load *load,
     if (exit_code == CLI_DONE) {
         exit_code = about_list(&draft, ASSAY_REL_SUPERSEDES, &from->supersedes,
                                load->verdict_ids);
+    }
+    if (exit_code == CLI_DONE && from->rests_on.key != NULL) {
+        exit_code = cli_draft_about(&draft, ASSAY_REL_RESTS_ON,
+                                    &load->verdict_ids[from->rests_on.index]);
     }
     if (exit_code != CLI_DONE) {
         return exit_code;

@@ -110,6 +110,12 @@ static const struct cli_manifest_field verdict_fields[] = {
     TEXT(struct cli_manifest_verdict, lang, LANG, false),
     TEXT(struct cli_manifest_verdict, rationale, LONG, true),
     TEXT(struct cli_manifest_verdict, review_url, URL, false),
+    TEXT(struct cli_manifest_verdict, published, DATE, false),
+    TEXT(struct cli_manifest_verdict, correction, LONG, false),
+    TEXT(struct cli_manifest_verdict, update, LONG, false),
+    {"beside", CLI_MANIFEST_FLAG, CLI_TEXT_NAME,
+     offsetof(struct cli_manifest_verdict, beside), false},
+    REF(struct cli_manifest_verdict, rests_on, false),
     LIST(struct cli_manifest_verdict, cites),
     LIST(struct cli_manifest_verdict, supersedes),
     END};

@@ -96,7 +96,12 @@ struct cli_manifest_verdict {
     const char *lang;
     const char *rationale;
     const char *review_url;
-    struct cli_manifest_list cites;      /* Sources. */
+    const char *published;
+    const char *correction;
+    const char *update;
+    bool beside;
+    struct cli_manifest_ref rests_on; /* An earlier verdict of another team. */
+    struct cli_manifest_list cites;   /* Sources. */
     struct cli_manifest_list supersedes; /* Verdicts before this one, of the
                                             same claim and team. */
 };

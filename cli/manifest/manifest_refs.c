@@ -234,6 +234,75 @@ static bool same_team(const struct cli_manifest *manifest, const char *a,
     return a == b || (a != NULL && b != NULL && strcmp(a, b) == 0);
 }
 
+/* Lets a verdict supersede its team's earlier ones on the claim, back to the
+ * last one that did the same. */
+static void supersede_earlier(struct cli_manifest_reader *reader,
+                              struct cli_manifest *manifest, size_t index)
+{
+    struct cli_manifest_verdict *verdict = &manifest->verdicts[index];
+    struct cli_manifest_ref found[ASSAY_LIST_MAX];
+    size_t count = 0;
+
+    for (size_t back = 1; back <= verdict->position && count < ASSAY_LIST_MAX;
+         back++) {
+        const struct cli_manifest_verdict *old = verdict - back;
+
+        if (!same_team(manifest, old->team, verdict->team)) {
+            continue;
+        }
+        found[count++] = (struct cli_manifest_ref){NULL, index - back};
+        if (old->supersedes.count > 0 && old->supersedes.items[0].key == NULL) {
+            break;
+        }
+    }
+    if (count == 0) {
+        return;
+    }
+    free(verdict->supersedes.items);
+    verdict->supersedes.items = malloc(count * sizeof(found[0]));
+    if (verdict->supersedes.items == NULL) {
+        cli_manifest_fail(reader, ASSAY_E_NOMEM, "there is not enough memory");
+        return;
+    }
+    memcpy(verdict->supersedes.items, found, count * sizeof(found[0]));
+    verdict->supersedes.count = count;
+}
+
+static void check_change(struct cli_manifest_reader *reader,
+                         const struct cli_manifest_verdict *verdict)
+{
+    if (verdict->beside && verdict->supersedes.count > 0) {
+        cli_manifest_fail_at(reader, "beside",
+                             "use either beside or supersedes");
+    } else if (verdict->correction != NULL && verdict->update != NULL) {
+        cli_manifest_fail_at(reader, "update",
+                             "use either correction, for your own error, or "
+                             "update, for new facts");
+    } else if ((verdict->correction != NULL || verdict->update != NULL) &&
+               verdict->supersedes.count == 0) {
+        cli_manifest_fail_at(
+            reader, verdict->update != NULL ? "update" : "correction",
+            "the verdict replaces no earlier verdict of its team");
+    }
+}
+
+static void check_basis(struct cli_manifest_reader *reader,
+                        const struct names *names,
+                        struct cli_manifest *manifest, size_t index)
+{
+    struct cli_manifest_verdict *verdict = &manifest->verdicts[index];
+    struct cli_manifest_ref *basis = &verdict->rests_on;
+
+    if (resolve(reader, names, "rests_on", ASSAY_KIND_VERDICT, basis) ==
+            ASSAY_KIND_VERDICT &&
+        (basis->index >= index ||
+         same_team(manifest, manifest->verdicts[basis->index].team,
+                   verdict->team))) {
+        cli_manifest_fail_at(reader, "rests_on",
+                             "it must name an earlier verdict of another team");
+    }
+}
+
 static void check_verdict(struct cli_manifest_reader *reader,
                           const struct names *names,
                           struct cli_manifest *manifest, size_t index)
@@ -253,7 +322,15 @@ static void check_verdict(struct cli_manifest_reader *reader,
     resolve_list(reader, names, "cites", ASSAY_KIND_SOURCE, &verdict->cites);
     resolve_list(reader, names, "supersedes", ASSAY_KIND_VERDICT,
                  &verdict->supersedes);
-    if (verdict->cites.count + verdict->supersedes.count + 1 > ASSAY_LIST_MAX) {
+    if (reader->err == ASSAY_OK && verdict->supersedes.count == 0 &&
+        !verdict->beside) {
+        supersede_earlier(reader, manifest, index);
+    }
+    check_change(reader, verdict);
+    check_basis(reader, names, manifest, index);
+    if (verdict->cites.count + verdict->supersedes.count +
+            (verdict->rests_on.key != NULL ? 2 : 1) >
+        ASSAY_LIST_MAX) {
         cli_manifest_fail(reader, ASSAY_E_LIMIT,
                           "it refers to more than %d records", ASSAY_LIST_MAX);
     }

@@ -3,6 +3,7 @@
 
 #include "../report.h"
 #include "input.h"
+#include "protocol/kinds/team.h"
 
 #include "protocol/kinds/team.h"
 #include "protocol/text.h"
@@ -49,6 +50,19 @@ enum cli_exit cli_draft_end(struct cli_draft *draft)
         return CLI_REFUSED;
     }
     return CLI_DONE;
+}
+
+enum cli_exit cli_draft_link(struct cli_draft *draft, const struct assay_id *on,
+                             enum assay_relation relation,
+                             const struct assay_id *other,
+                             struct assay_bytes note)
+{
+    cli_draft_begin(draft, ASSAY_KIND_LINK);
+    draft->store.about[0] = (struct assay_about){ASSAY_REL_ON, *on};
+    draft->store.about[1] = (struct assay_about){relation, *other};
+    draft->store.about_count = 2;
+    assay_note_write(&(struct assay_note){note}, draft->salt, &draft->writer);
+    return cli_draft_end(draft);
 }
 
 enum cli_exit cli_draft_write(struct cli_context *context,

@@ -35,6 +35,12 @@ enum cli_exit cli_draft_about(struct cli_draft *draft,
  * together are longer than a record. */
 enum cli_exit cli_draft_end(struct cli_draft *draft);
 
+/* Begins and ends the draft of a link; the note may be none. */
+enum cli_exit cli_draft_link(struct cli_draft *draft, const struct assay_id *on,
+                             enum assay_relation relation,
+                             const struct assay_id *other,
+                             struct assay_bytes note);
+
 /* Ends the draft, lets signer sign it, writes it and prints its id. */
 enum cli_exit cli_draft_write(struct cli_context *context,
                               const struct cli_signer *signer,

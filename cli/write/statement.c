@@ -26,7 +26,10 @@ static enum cli_exit tell_state(struct store_view *view,
         err = store_item_fill(view, &row, false, &item);
     }
     if (err != ASSAY_OK) {
-        return cli_report_err("reading the record", err, NULL);
+        /* A corrected claim may keep a capture that is not here. */
+        return err == ASSAY_E_NOT_FOUND
+                   ? CLI_DONE
+                   : cli_report_err("reading the record", err, NULL);
     }
     web_item_id(&item, 0, text);
     if (item.is_retracted) {
@@ -198,6 +201,10 @@ static enum cli_exit make(struct cli_statement *statement,
     struct cli_text text = {.option = form->option, .hint = form->hint};
     enum cli_exit exit_code = aim(statement, form);
 
+    if (exit_code == CLI_DONE && form->save != NULL) {
+        exit_code = cli_signer_unlock(statement->context, &statement->signer);
+        return exit_code == CLI_DONE ? form->save(statement) : exit_code;
+    }
     if (exit_code == CLI_DONE) {
         exit_code = cli_statement_read(statement->context, &statement->signer,
                                        statement->args, &text);

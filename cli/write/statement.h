@@ -45,6 +45,9 @@ struct cli_statement_form {
     /* Writes the body; text may be NULL and borrows until the call returns.
      * NULL: the body is a note of text. */
     void (*write)(struct cli_statement *statement, const char *text);
+    /* In place of option and write, for a command that signs several records:
+     * stores them, with the key unlocked. */
+    enum cli_exit (*save)(struct cli_statement *statement);
 };
 
 /*

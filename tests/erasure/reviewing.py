@@ -60,7 +60,7 @@ def a_review_can_end_without_a_change(folder, _):
     check(desk.state(desk.verdict)["review"] is None, "it is still open")
     add = ("verdict", "add", desk.claim, "--rating", "false", "--rationale",
            "No.", "--update", "He moved.")
-    desk.sign(*add, code=2)
+    desk.sign(*add, "--beside", code=2)
     desk.sign(*add, "--supersedes", desk.verdict, "--correction", "Too", code=2)
     desk.sign(*add, "--supersedes", desk.verdict)
     said = new.document(desk("--json", "chain", desk.claim))["verdicts"][0]

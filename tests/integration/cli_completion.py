@@ -37,7 +37,7 @@ def check_bash(folder, ledger):
     assert completes("team", "ro") == ["rotate"]
     assert completes("--ledger", ledger, "team", "ro") == ["rotate"]
     assert completes("list", "") == ["claims", "verdicts", "sources",
-                                     "captures", "teams", "waiting"]
+                                     "captures", "teams", "waiting", "stale"]
     assert completes("verdict", "add", "x", "--rating", "mo") == [
         "mostly-true", "mostly-false"]
     assert completes("verdict", "add", "x", "--rating", "=", "sat") == [

@@ -174,7 +174,7 @@ def every_object_is_as_documented(folder, start):
     shell(folder, "assay name set Benny --as ben")
     for line in ('team profile --name "Harbor" --lang en --word false=Wrong',
                  'team vouch "Inland Desk"', "carry {record1}",
-                 "endorse {verdict1}", "link {claim1} repeats {claim1p}",
+                 "endorse {verdict1}", "link {claim1} same-as {claim1p}",
                  "retract {claim1p} --reason Twice. --erase",
                  "desk add", "team profile --hold yes",
                  "verdict add {claim1} --rating true --rationale A. --publish",
@@ -218,6 +218,13 @@ def every_object_is_as_documented(folder, start):
     shell(folder, "mkdir -pm 700 .local/share/assay/captures && "
           "touch .local/share/assay/captures/odd")
     json("check", code=1)
+    shell(folder, "assay key new --name ivo --no-passphrase && "
+          "assay team found --name Hill --as ivo")
+    basis = shell(folder, f"assay verdict add {ids['claim1']} --rating true "
+                  "--rationale C. --as ivo")
+    json("show " + shell(
+        folder, f"assay verdict add {ids['claim1']} --rating true --rationale "
+        f"D. --beside --rests-on {basis} --as editor"))
     unseen = set(json_form.read_table(page)) - seen
     nodes.check(unseen <= NOT_SEEN, f"no test has {unseen - NOT_SEEN}")
 

@@ -105,7 +105,8 @@ def each_list_goes_on(desk, claim):
     """A challenge to a verdict on the second page: what the text, the graph
     and the document name leads there."""
     verdicts = [desk.assay("verdict", "add", claim, "--as", "ann", "--rating",
-                           "true", "--rationale", text) for text in "abc"]
+                           "true", "--rationale", text, "--beside")
+                for text in "abc"]
     replies = [desk.assay("challenge", verdicts[2], "--as", "ben", "--reason",
                           text) for text in "def"]
     words = ["chain", claim, "--limit", "2"]

@@ -261,7 +261,7 @@ added source source add "$claim" --stance context --url https://a.example/ \
 expect 0 '' erase "$id" --reason "Court order."
 expect 0 'erased here' verdict add "$claim" --rating true --rationale r \
     --cite "$id" --as bob
-expect 0 'another current verdict' verdict add "$claim" --rating false --rationale r \
+expect 0 'replaces your team' verdict add "$claim" --rating false --rationale r \
     --as bob
 expect 4 'No such file' verify nowhere
 

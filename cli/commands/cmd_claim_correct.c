@@ -1,0 +1,268 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "../report.h"
+#include "../write/publication.h"
+#include "../write/statement.h"
+#include "web/words.h"
+
+#include <stdio.h>
+
+static const struct cli_option options[] = {
+    {"text", "TEXT", "the better wording (- reads standard input)", false,
+     false},
+    {"speaker", "NAME", "who said it", false, false},
+    {"no-speaker", NULL, "name no speaker", false, false},
+    {"said", "DATE", "when it was said", false, false},
+    {"url", "URL", "the web address where it appears", false, false},
+    {"capture", "CAPTURE", "the saved copy of the page it appears in", false,
+     false},
+    {"quote", "TEXT", "the exact words of the claim on that page", false,
+     false},
+    {"prefix", "TEXT", "the words just before the quote", false, false},
+    {"suffix", "TEXT", "the words just after the quote", false, false},
+    {"in-source", NULL, "quote the page's source, which readers don't see",
+     false, false},
+    {"topic", "WORD", "a topic of the claim (repeatable)", false, true},
+    {"lang", "TAG", "the language of the text", false, false},
+    {"note", "TEXT", "tell readers what was wrong", false, false},
+    {"publish", NULL, "if your team keeps drafts: publish at once", false,
+     false},
+    {NULL, NULL, NULL, false, false}};
+
+struct correction {
+    struct assay_id old_id;
+    struct assay_buffer old_body; /* The claim borrows from it. */
+    struct assay_claim claim;
+    struct assay_note note;
+};
+
+static enum cli_exit check_old(const struct cli_statement *statement,
+                               const struct store_chain *old)
+{
+    const struct assay_authority *by = old->item.validity.authority;
+    char id[ASSAY_ID_TEXT_MAX];
+
+    if (by == NULL || !assay_id_equal(&by->team, &statement->signer.team)) {
+        web_item_id(&old->item, 0, id);
+        cli_report(
+            "only the team that entered a claim can correct it. Add your own "
+            "wording with \"assay claim add\", then: assay link NEW same-as %s",
+            id);
+        return CLI_REFUSED;
+    }
+    if (old->is_replaced) {
+        web_id_short(ASSAY_ID_CLAIM, old->replaced_by.hash, 0, id);
+        cli_report(
+            "that claim was already replaced by %s. Correct that one instead.",
+            id);
+        return CLI_REFUSED;
+    }
+    if (old->claim.text.data == NULL &&
+        !cli_args_has(statement->args, "text")) {
+        cli_report("the text of that claim is not here. Give the new wording "
+                   "with --text.");
+        return CLI_REFUSED;
+    }
+    return CLI_DONE;
+}
+
+/* Fills the new claim with what the old one says. */
+static enum cli_exit read_old(const struct cli_statement *statement,
+                              struct correction *correction)
+{
+    const struct store_chain_options asked = {.page_max = 1,
+                                              .own_teams =
+                                                  &statement->signer.team,
+                                              .own_team_count = 1};
+    struct store_chain *old = NULL;
+    enum assay_err err = store_chain_walk(statement->view, NULL,
+                                          &correction->old_id, &asked, &old);
+    enum cli_exit code = err == ASSAY_OK ? check_old(statement, old) : CLI_NO;
+
+    if (code == CLI_DONE && old->claim.text.data != NULL) {
+        assay_buffer_add(&correction->old_body, old->item.row->record.body);
+        err = correction->old_body.has_failed
+                  ? ASSAY_E_NOMEM
+                  : assay_claim_read(assay_buffer_bytes(&correction->old_body),
+                                     &correction->claim, NULL);
+    }
+    store_chain_free(old);
+    return err == ASSAY_OK ? code
+                           : cli_report_err("reading the claim", err, NULL);
+}
+
+static enum cli_exit read_fields(const struct cli_args *args,
+                                 struct correction *correction)
+{
+    struct assay_claim *claim = &correction->claim;
+    const struct {
+        const char *option;
+        enum cli_option_form form;
+        struct assay_bytes *text;
+    } fields[] = {
+        {"text", CLI_TEXT_LONG, &claim->text},
+        {"speaker", CLI_TEXT_NAME, &claim->speaker},
+        {"said", CLI_TEXT_DATE, &claim->said},
+        {"lang", CLI_TEXT_LANG, &claim->lang},
+        {"note", CLI_TEXT_LONG, &correction->note.text},
+    };
+    enum cli_exit code = CLI_DONE;
+
+    if (cli_args_has(args, "no-speaker")) {
+        claim->speaker = ASSAY_BYTES_NONE;
+    }
+    for (size_t i = 0; i < sizeof(fields) / sizeof(fields[0]); i++) {
+        if (code == CLI_DONE && cli_args_has(args, fields[i].option)) {
+            code = cli_draft_option(args, fields[i].option, fields[i].form,
+                                    fields[i].text);
+        }
+    }
+    return code == CLI_DONE && cli_args_has(args, "topic")
+               ? cli_draft_list(args, "topic", CLI_TEXT_NAME, &claim->topics)
+               : code;
+}
+
+static enum cli_exit read_places(struct cli_statement *statement,
+                                 struct assay_claim *claim)
+{
+    struct assay_place place;
+    enum cli_exit code =
+        cli_draft_place(statement->context, statement->view, statement->args,
+                        &statement->quoted, &place);
+
+    if (code == CLI_DONE && (place.has_capture || place.url.data != NULL)) {
+        claim->places[0] = place;
+        claim->place_count = 1;
+    }
+    for (size_t i = 0; code == CLI_DONE && i < claim->place_count; i++) {
+        if (claim->places[i].has_capture) {
+            code = cli_draft_about(&statement->draft, ASSAY_REL_CAPTURE,
+                                   &claim->places[i].capture);
+        }
+    }
+    return code;
+}
+
+/* Whether two bodies have the same fields behind the map's head and the salt.
+ */
+static bool says_same(struct assay_bytes a, struct assay_bytes b)
+{
+    const size_t at = 3 + ASSAY_SALT_SIZE;
+
+    return a.len == b.len && memcmp(a.data + at, b.data + at, a.len - at) == 0;
+}
+
+static enum cli_exit aim(struct cli_statement *statement)
+{
+    struct correction *correction = statement->said;
+    struct cli_draft *draft = &statement->draft;
+    enum cli_exit code = cli_context_record(
+        statement->view, cli_args_positional(statement->args, 0),
+        ASSAY_KIND_CLAIM, &correction->old_id);
+
+    if (code == CLI_DONE) {
+        code = read_old(statement, correction);
+    }
+    if (code == CLI_DONE) {
+        code = read_fields(statement->args, correction);
+    }
+    if (code == CLI_DONE) {
+        code = read_places(statement, &correction->claim);
+    }
+    if (code == CLI_DONE) {
+        assay_claim_write(&correction->claim, draft->salt, &draft->writer);
+        code = cli_draft_end(draft);
+    }
+    if (code == CLI_DONE &&
+        says_same(draft->store.body,
+                  assay_buffer_bytes(&correction->old_body))) {
+        cli_report("the claim would stay the same, so nothing was saved. Give "
+                   "what is new, such as --text, --speaker or --url.");
+        return CLI_USAGE;
+    }
+    return code;
+}
+
+static enum cli_exit put_both(struct cli_statement *statement,
+                              struct store_batch *batch,
+                              struct assay_id *claim_out)
+{
+    const struct correction *correction = statement->said;
+    struct cli_context *context = statement->context;
+    struct cli_draft *draft = &statement->draft;
+    struct assay_id id;
+    enum cli_exit code = cli_signer_put(context, batch, &statement->signer,
+                                        &draft->store, claim_out);
+    const bool waits = context->publishing.held_count > 0;
+
+    if (code == CLI_DONE) {
+        code = cli_draft_link(draft, claim_out, ASSAY_REL_REPLACES,
+                              &correction->old_id, correction->note.text);
+    }
+    if (code == CLI_DONE) {
+        code = cli_signer_put(context, batch, &statement->signer, &draft->store,
+                              &id);
+    }
+    return code == CLI_DONE && waits && cli_args_has(statement->args, "publish")
+               ? cli_publication_put(context, batch, &statement->signer,
+                                     claim_out, &id)
+               : code;
+}
+
+static enum cli_exit save(struct cli_statement *statement)
+{
+    struct cli_context *context = statement->context;
+    struct store_batch *batch = NULL;
+    struct assay_id claim;
+    char text[ASSAY_ID_TEXT_MAX];
+    enum assay_err err =
+        store_batch_begin(context->ledger, context->now_s, &batch);
+
+    if (err == ASSAY_OK) {
+        enum cli_exit code = put_both(statement, batch, &claim);
+
+        if (code != CLI_DONE) {
+            store_batch_abort(batch);
+            return code;
+        }
+        err = store_batch_commit(batch);
+    }
+    if (err != ASSAY_OK) {
+        return cli_report_err(store_ledger_dir(context->ledger), err, NULL);
+    }
+    assay_id_format(ASSAY_ID_CLAIM, claim.hash, text);
+    (void)printf("%s\n", text);
+    return CLI_DONE;
+}
+
+static enum cli_exit run(struct cli_context *context,
+                         const struct cli_args *args)
+{
+    static const struct cli_statement_form form = {
+        .kind = ASSAY_KIND_CLAIM, .aim = aim, .save = save};
+    struct correction correction = {0};
+
+    if (cli_args_has(args, "speaker") && cli_args_has(args, "no-speaker")) {
+        cli_report("use either --speaker or --no-speaker.");
+        return CLI_USAGE;
+    }
+    enum cli_exit code = cli_statement_make(context, args, &form, &correction);
+    assay_buffer_clear(&correction.old_body);
+    return code;
+}
+
+const struct cli_command cli_cmd_claim_correct = {
+    .name = "claim",
+    .sub = "correct",
+    .summary = "Give a claim a better wording, speaker or place.",
+    .arguments = "CLAIM",
+    .positional_min = 1,
+    .positional_max = 1,
+    .options = options,
+    .details = "Adds a claim that takes the old one's place, and prints its "
+               "id. Both stay visible, and the verdicts on either count for "
+               "both. If the meaning changes, add a separate claim "
+               "instead.\n\nWhat you leave out stays as it was. A new place "
+               "replaces all old places, and --topic replaces all old topics.",
+    .example = "assay claim correct claim1qqqqqqqq --speaker \"B. Person\" "
+               "--note \"We named the wrong speaker.\"",
+    .run = run};
