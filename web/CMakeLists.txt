@@ -2,6 +2,17 @@
 # What both programs show to readers: JSON, feeds, pages. One line a file, in
 # alphabetical order.
 set(ASSAY_WEB_SOURCES
+  api/api.c
+  api/api.h
+  api/call.c
+  api/call.h
+  api/captures.c
+  api/changes.c
+  api/claims.c
+  api/records.c
+  api/reviews.c
+  api/routes.h
+  api/teams.c
   assets.c
   assets.h
   exchange.c

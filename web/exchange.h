@@ -40,6 +40,7 @@ enum web_exposure {
 };
 
 #define WEB_LOCATION_SIZE 512
+#define WEB_LINK_SIZE 128
 
 /* Begins as zeros. The caller clears the body. */
 struct web_response {
@@ -47,6 +48,7 @@ struct web_response {
     const char *media_type; /* Static. */
     enum web_exposure exposure;
     char location[WEB_LOCATION_SIZE]; /* Of a redirect. */
+    char link[WEB_LINK_SIZE];         /* A Link header (RFC 8288). */
     struct assay_buffer body;
 };
 

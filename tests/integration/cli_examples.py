@@ -231,6 +231,8 @@ def every_object_is_as_documented(folder, start):
 
 # A kind that a later version may have, and damage within the ledger.
 NOT_SEEN = {"body of unknown", "fault"}
+# Only over HTTP: tests/http/api.py.
+NOT_SEEN |= {"assay-changes/1"}
 
 
 if __name__ == "__main__":

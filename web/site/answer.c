@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "answer.h"
 
+#include "../api/api.h"
 #include "../assets.h"
 #include "../problem.h"
 #include "../query.h"
@@ -71,7 +72,8 @@ static enum assay_err answer_visitor(const struct web_room *room,
     if (err != ASSAY_OK) {
         return err;
     }
-    err = ASSAY_E_NOT_FOUND;
+    err = web_api_has(request->path) ? web_api_answer(&visit, request, response)
+                                     : ASSAY_E_NOT_FOUND;
     if (web_visit_err(&visit) != ASSAY_OK) {
         err = web_visit_err(&visit);
     }
@@ -83,7 +85,7 @@ static bool is_allowed(const struct web_request *request)
 {
     return strcmp(request->method, "GET") == 0 ||
            (strcmp(request->method, "POST") == 0 &&
-            !is_below(request, ASSETS) && !is_below(request, "/api/"));
+            !is_below(request, ASSETS) && !web_api_has(request->path));
 }
 
 void web_answer(const struct web_room *room, const struct web_request *request,

@@ -1,0 +1,121 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The paths of web/api/api.c, with their parameters and answers."""
+
+import schemas
+
+TEXT = {"type": "string"}
+NUMBER = {"type": "integer", "minimum": 0}
+ID = {"type": "string", "pattern": schemas.ID}
+TIME = "2025-10-12, 2025-10-12T14:03:00Z or Unix seconds."
+
+
+def query(name, description, schema=TEXT):
+    return {"name": name, "in": "query", "description": description,
+            "schema": schema}
+
+
+def words(text):
+    return {"type": "string", "enum": text.split()}
+
+
+def having(properties):
+    return {"type": "object", "required": list(properties),
+            "properties": properties}
+
+
+PARAMETERS = {
+    "id": {"name": "id", "in": "path", "required": True, "schema": ID},
+    "q": query("q", 'Words, "a phrase", a prefix*, or a whole post.'),
+    "url": query("url", "A web address: who has checked it?"),
+    "team": query("team", "Wrote the claim, or has a verdict on it.", ID),
+    "topic": query("topic", "One of the claim's topics."),
+    "speaker": query("speaker", "Who made the claim."),
+    "lang": query("lang", "The claim's language; pt also finds pt-BR."),
+    "rating": query("rating", "Of a current verdict; with team, that team's.",
+                    words("true mostly-true mixed misleading mostly-false "
+                          "false unproven satire outdated")),
+    "standing": query("standing", "What the verdicts amount to.",
+                      words("checked none single agreed close contested")),
+    "since": query("since", "Published at or after this time: " + TIME),
+    "until": query("until", "Published before this time: " + TIME),
+    "sort": query("sort", "The order.", words("best newest spread speaker")),
+    "limit": query("limit", "Entries in a page.",
+                   {"type": "integer", "minimum": 1, "maximum": 200}),
+    "cursor": query("after", "The member next of the page before."),
+    "after": query("after", "Where the page before has ended.", NUMBER),
+    "afters": query("after", "A _next member for each list to continue.",
+                    {"type": "array", "items": NUMBER, "maxItems": 8}),
+    "as_of": query("as_of", "Only what the node had by this time: " + TIME),
+}
+
+RESPONSES = {
+    "Problem": {
+        "description": "An error, by RFC 9457.",
+        "content": {"application/problem+json": {"schema": having({
+            "type": TEXT, "title": TEXT, "status": NUMBER, "detail": TEXT})}},
+    },
+}
+
+REVIEW = having({"@type": {"const": "ClaimReview"}, "url": TEXT,
+                 "claimReviewed": TEXT, "author": {"type": "object"},
+                 "reviewRating": having({"alternateName": TEXT})})
+FEED = having({"@type": {"const": "DataFeed"}, "dataFeedElement":
+               schemas.array(having({"item": schemas.array(REVIEW)}))})
+
+# Path, name, summary, parameters, and the answer: a shape of docs/json.md, a
+# schema of JSON-LD, or media types.
+OPERATIONS = [
+    ("claims/{id}/chain.json", "getChain", "A claim with all its evidence",
+     "id limit afters as_of", "assay-chain/1"),
+    ("claims/{id}/proof", "getProof", "A claim's small proof, with passages",
+     "id as_of", ["application/cbor-seq"]),
+    ("verdicts/{id}/claimreview.json", "getClaimReview",
+     "A current verdict as ClaimReview", "id", REVIEW),
+    ("teams.json", "listTeams", "The teams whose verdicts the room shows",
+     "as_of", "assay-teams/1"),
+    ("teams/{id}/team.json", "getTeam", "A team with its past and present keys",
+     "id as_of", "assay-team/1"),
+    ("teams/{id}/keys.json", "listKeyRecords",
+     "The records that granted, rotated and revoked a team's keys",
+     "id limit after as_of", "assay-list/1"),
+    ("teams/{id}/feed.json", "getDataFeed",
+     "A team's verdicts as DataFeed; the header Link names the next page",
+     "id limit after as_of", FEED),
+    ("records/{id}/record.json", "getRecord", "A record of any kind",
+     "id as_of", "assay-record/1"),
+    ("records/{id}/envelope", "getEnvelope", "A record's signed COSE_Sign1",
+     "id", ["application/cose"]),
+    ("records/{id}/body", "getBody", "The body whose hash the envelope has",
+     "id", ["application/cbor"]),
+    ("captures/{id}/bytes", "getCapture", "A saved page that was released",
+     "id", ["application/octet-stream"]),
+    ("captures/{id}/picture", "getPicture", "The picture of a saved page",
+     "id", ["image/png", "image/jpeg", "image/webp", "image/gif"]),
+    ("changes", "listChanges", "The records since an LSN", "limit after as_of",
+     "assay-changes/1"),
+    ("openapi.json", "getDescription", "This description", "",
+     ["application/json"]),
+]
+
+
+def content(answer, types):
+    if isinstance(answer, str):
+        return {"application/json": {"schema": types.refer(answer)}}
+    if isinstance(answer, dict):
+        return {"application/ld+json": {"schema": answer}}
+    return {media_type: {} for media_type in answer}
+
+
+def describe(types):
+    return {
+        path if path.startswith("/") else "/api/v1/" + path: {"get": {
+            "operationId": name,
+            "summary": summary,
+            "parameters": [{"$ref": "#/components/parameters/" + parameter}
+                           for parameter in parameters.split()],
+            "responses": {
+                "200": {"description": "OK", "content": content(answer, types)},
+                "304": {"description": "If-None-Match has the current ETag."},
+                "default": {"$ref": "#/components/responses/Problem"},
+            },
+        }} for path, name, summary, parameters, answer in OPERATIONS}

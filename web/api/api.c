@@ -1,0 +1,101 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "api.h"
+
+#include "../assets.h"
+#include "../problem.h"
+#include "../query.h"
+#include "routes.h"
+
+#define V1 "/api/v1/"
+
+struct route {
+    const char *path; /* "{}" stands for an id. */
+    enum assay_id_type type;
+    enum assay_err (*answer)(struct web_call *call);
+};
+
+static enum assay_err describe(struct web_call *call)
+{
+    return web_call_bytes(call, "application/json",
+                          web_asset_find("api/openapi.json")->bytes);
+}
+
+/* web/assets/api/openapi.json has the same list. */
+static const struct route routes[] = {
+    {V1 "openapi.json", ASSAY_ID_RECORD, describe},
+    {V1 "claims/{}/chain.json", ASSAY_ID_CLAIM, web_api_chain},
+    {V1 "claims/{}/proof", ASSAY_ID_CLAIM, web_api_proof},
+    {V1 "verdicts/{}/claimreview.json", ASSAY_ID_VERDICT, web_api_review},
+    {V1 "teams.json", ASSAY_ID_RECORD, web_api_teams},
+    {V1 "teams/{}/team.json", ASSAY_ID_TEAM, web_api_team},
+    {V1 "teams/{}/keys.json", ASSAY_ID_TEAM, web_api_keys},
+    {V1 "teams/{}/feed.json", ASSAY_ID_TEAM, web_api_datafeed},
+    {V1 "records/{}/record.json", ASSAY_ID_RECORD, web_api_record},
+    {V1 "records/{}/envelope", ASSAY_ID_RECORD, web_api_envelope},
+    {V1 "records/{}/body", ASSAY_ID_RECORD, web_api_body},
+    {V1 "captures/{}/bytes", ASSAY_ID_CAPTURE, web_api_capture},
+    {V1 "captures/{}/picture", ASSAY_ID_CAPTURE, web_api_picture},
+    {V1 "changes", ASSAY_ID_RECORD, web_api_changes},
+};
+
+static bool matches(const struct route *route, const char *path,
+                    struct assay_bytes *id_out)
+{
+    const size_t len = strcspn(route->path, "{");
+
+    *id_out = ASSAY_BYTES_NONE;
+    if (strncmp(path, route->path, len) != 0) {
+        return false;
+    }
+    if (route->path[len] == '\0') {
+        return path[len] == '\0';
+    }
+    *id_out = (struct assay_bytes){(const uint8_t *)path + len,
+                                   strcspn(path + len, "/")};
+    return strcmp(path + len + id_out->len, route->path + len + strlen("{}")) ==
+           0;
+}
+
+static const struct route *find_route(const char *path,
+                                      struct assay_bytes *id_out)
+{
+    for (size_t i = 0; i < sizeof(routes) / sizeof(routes[0]); i++) {
+        if (matches(&routes[i], path, id_out)) {
+            return &routes[i];
+        }
+    }
+    return NULL;
+}
+
+bool web_api_has(const char *path)
+{
+    struct assay_bytes id;
+
+    return strncmp(path, "/api/", strlen("/api/")) == 0 ||
+           find_route(path, &id) != NULL;
+}
+
+enum assay_err web_api_answer(struct web_visit *visit,
+                              const struct web_request *request,
+                              struct web_response *response)
+{
+    struct web_call call = {
+        .visit = visit, .request = request, .response = response};
+    struct assay_bytes id;
+    const struct route *route = find_route(request->path, &id);
+
+    response->status = 200;
+    response->exposure = WEB_DATA;
+    if (route == NULL) {
+        web_problem(response, 404,
+                    "The API has no such path. See: " V1 "openapi.json");
+        return ASSAY_OK;
+    }
+    if (id.data != NULL && !web_query_id(id, route->type, &call.id)) {
+        web_call_refuse(
+            &call, "The id",
+            "must be complete, free of typos and of the right kind");
+        return ASSAY_OK;
+    }
+    return route->answer(&call);
+}

@@ -1,0 +1,100 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Saved pages and their pictures. */
+#include "routes.h"
+
+#include "../problem.h"
+#include "store/refs.h"
+
+/* An answer is made in memory. Nodes fetch no larger file by default. */
+#define CAPTURE_MAX ((uint64_t)64 << 20)
+
+static bool has_at(struct assay_bytes bytes, size_t pos, const char *mark)
+{
+    return bytes.len >= pos + strlen(mark) &&
+           memcmp(bytes.data + pos, mark, strlen(mark)) == 0;
+}
+
+/* By the bytes, whatever the record says. None of these can hold a script. */
+static const char *picture_type(struct assay_bytes bytes)
+{
+    if (has_at(bytes, 0, "\x89PNG\r\n\x1a\n")) {
+        return "image/png";
+    }
+    if (has_at(bytes, 0, "\xff\xd8\xff")) {
+        return "image/jpeg";
+    }
+    if (has_at(bytes, 0, "GIF87a") || has_at(bytes, 0, "GIF89a")) {
+        return "image/gif";
+    }
+    return has_at(bytes, 0, "RIFF") && has_at(bytes, 8, "WEBP") ? "image/webp"
+                                                                : NULL;
+}
+
+/* Whether a capture shows where a claim was made, which readers need to see. */
+static bool shows_claim(struct web_visit *visit,
+                        const struct assay_record *capture)
+{
+    const struct assay_id *page =
+        assay_record_about(capture, ASSAY_REL_BELONGS_TO);
+    struct store_row claim;
+    uint64_t after = 0;
+
+    while (page != NULL && store_refs_next(visit->view, page, ASSAY_KIND_CLAIM,
+                                           &after, &claim) == ASSAY_OK) {
+        if (claim.record.body.data != NULL && web_visit_shows(visit, &claim)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static enum assay_err send_file(struct web_call *call, bool is_picture)
+{
+    struct store_row row;
+    struct assay_capture about;
+    struct assay_bytes bytes;
+    enum assay_err err = web_call_row(call, ASSAY_KIND_CAPTURE, &row);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    if (row.record.body.data == NULL ||
+        assay_capture_read(row.record.body, &about, NULL) != ASSAY_OK) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    if (!web_visit_releases(call->visit, &call->id) &&
+        !(is_picture && shows_claim(call->visit, &row.record))) {
+        web_problem(call->response, 403,
+                    "The desk has not released this saved page. The claim's "
+                    "proof has the quoted passage.");
+        return ASSAY_OK;
+    }
+    if (about.size > CAPTURE_MAX) {
+        web_problem(call->response, 403,
+                    "This file is larger than 64 MiB. Ask the desk for it.");
+        return ASSAY_OK;
+    }
+    err = store_captures_get(call->visit->room->ledger, about.sha256, &bytes);
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    const char *type =
+        is_picture ? picture_type(bytes) : "application/octet-stream";
+
+    call->response->exposure = is_picture ? WEB_DATA : WEB_DOWNLOAD;
+    err = type == NULL || bytes.len != about.size
+              ? ASSAY_E_NOT_FOUND
+              : web_call_bytes(call, type, bytes);
+    store_captures_release(bytes);
+    return err;
+}
+
+enum assay_err web_api_capture(struct web_call *call)
+{
+    return send_file(call, false);
+}
+
+enum assay_err web_api_picture(struct web_call *call)
+{
+    return send_file(call, true);
+}

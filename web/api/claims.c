@@ -1,0 +1,57 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* One claim: its chain and its proof. */
+#include "routes.h"
+
+#include "../json/chain.h"
+#include "../query.h"
+#include "../room/proof.h"
+
+/* A chain has five kinds of lists, nested two deep. */
+#define AFTER_MAX 8
+
+static size_t read_after(struct web_call *call, uint64_t after_out[AFTER_MAX])
+{
+    const struct web_pairs query = call->request->query;
+    size_t count = 0;
+
+    for (size_t i = 0; i < query.count; i++) {
+        if (strcmp(query.list[i].name, "after") == 0 &&
+            (count == AFTER_MAX ||
+             !web_query_number(query.list[i].value, &after_out[count++]))) {
+            web_call_refuse(call, "after",
+                            "must be a number, given at most eight times");
+        }
+    }
+    return count;
+}
+
+enum assay_err web_api_chain(struct web_call *call)
+{
+    uint64_t after[AFTER_MAX] = {0};
+    const struct store_chain_options options = {
+        .page_max = (uint32_t)web_call_limit(call, 50),
+        .after = after,
+        .after_count = read_after(call, after)};
+    struct store_chain *chain = NULL;
+
+    if (call->is_refused) {
+        return ASSAY_OK;
+    }
+    enum assay_err err =
+        web_visit_chain(call->visit, &call->id, &options, &chain);
+
+    if (err == ASSAY_OK && chain->after_unknown != 0) {
+        web_call_refuse(call, "after",
+                        "must be a number from a _next member of this chain");
+    } else if (err == ASSAY_OK) {
+        err = web_call_json(call, web_chain_json(&call->doc, chain), ASSAY_OK);
+    }
+    store_chain_free(chain);
+    return err;
+}
+
+enum assay_err web_api_proof(struct web_call *call)
+{
+    call->response->media_type = WEB_PROOF_MEDIA_TYPE;
+    return web_proof_make(call->visit, &call->id, &call->response->body);
+}

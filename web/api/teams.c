@@ -1,0 +1,103 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Teams and the history of their keys. */
+#include "routes.h"
+
+#include "../json/team.h"
+#include "../room/reports.h"
+#include "store/refs.h"
+#include "store/teams/seats.h"
+
+/* By the room's choice. Whom the operator trusts in private stays private. */
+static const char *counts_as(const struct web_visit *visit,
+                             const struct assay_id *team)
+{
+    if (!web_visit_shows_team(visit, team)) {
+        return "other";
+    }
+    return web_reports_reach(visit, team) ? "own" : "trusted";
+}
+
+/* Adds a grant and its revocations. */
+static enum assay_err add_grant(struct web_call *call, json_t *list,
+                                const struct assay_id *grant)
+{
+    struct store_row row;
+    uint64_t after = 0;
+    enum assay_err err = store_view_by_id(call->visit->view, grant, &row);
+
+    while (err == ASSAY_OK) {
+        if (web_visit_shows(call->visit, &row)) {
+            err = web_call_add_record(call, list, &row);
+        }
+        if (err == ASSAY_OK) {
+            err = store_refs_next(call->visit->view, grant, ASSAY_KIND_REVOKE,
+                                  &after, &row);
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+enum assay_err web_api_teams(struct web_call *call)
+{
+    json_t *document = web_doc_begin(&call->doc, "assay-teams/1");
+    json_t *list = web_doc_list(&call->doc);
+    size_t count = 0;
+    const struct assay_id *teams = web_visit_teams(call->visit, &count);
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < count; i++) {
+        struct store_row row;
+
+        call->id = teams[i];
+        err = web_call_row(call, ASSAY_KIND_FOUND, &row);
+        if (err == ASSAY_OK) {
+            web_doc_add(&call->doc, list,
+                        web_team_brief(&call->doc, call->visit->view, &teams[i],
+                                       counts_as(call->visit, &teams[i])));
+        }
+        err = err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+    }
+    web_doc_put(&call->doc, document, "teams", list);
+    return web_call_json(call, document, err);
+}
+
+enum assay_err web_api_team(struct web_call *call)
+{
+    struct store_row row;
+    json_t *document = NULL;
+    enum assay_err err = web_call_row(call, ASSAY_KIND_FOUND, &row);
+
+    if (err == ASSAY_OK) {
+        err = web_team_json(&call->doc, call->visit->view, &call->id,
+                            counts_as(call->visit, &call->id), &document);
+    }
+    return web_call_json(call, document, err);
+}
+
+enum assay_err web_api_keys(struct web_call *call)
+{
+    const size_t limit = web_call_limit(call, WEB_CALL_LIMIT_MAX);
+    uint64_t after = web_call_number(call, "after");
+    struct store_seat seat;
+    struct store_row row;
+    enum assay_err err = web_call_row(call, ASSAY_KIND_FOUND, &row);
+
+    if (err != ASSAY_OK || call->is_refused) {
+        return err;
+    }
+    json_t *document = web_doc_begin(&call->doc, "assay-list/1");
+    json_t *list = web_doc_list(&call->doc);
+
+    for (size_t count = 0; err == ASSAY_OK && count < limit; count++) {
+        err = store_seats_next(call->visit->view, &call->id, &after, &seat);
+        if (err == ASSAY_OK) {
+            err = add_grant(call, list, &seat.log.grant);
+        }
+    }
+    web_doc_put(&call->doc, document, "records", list);
+    web_doc_put(&call->doc, document, "next",
+                err == ASSAY_OK ? json_integer((json_int_t)after)
+                                : json_null());
+    return web_call_json(call, document,
+                         err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err);
+}
