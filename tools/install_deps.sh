@@ -19,7 +19,7 @@ test="git make binutils clang libclang-rt-dev llvm libcmocka-dev python3
     iproute2 libnss3-tools openssl wget"
 lint="git clang clang-format clang-tidy python3 python3-pyflakes
     shellcheck"
-packaging="binutils debootstrap dpkg-dev file git lintian util-linux"
+packaging="binutils ccache debootstrap dpkg-dev file git lintian util-linux"
 
 # Whoever offers npm, offers node: the distribution's would be in its way.
 if ! command -v npm >/dev/null 2>&1; then
