@@ -73,6 +73,7 @@ set(ASSAY_CLI_SOURCES
   commands/cmd_room_list.c
   commands/cmd_room_reports.c
   commands/cmd_show.c
+  commands/cmd_site.c
   commands/cmd_source.c
   commands/cmd_stats.c
   commands/cmd_status.c

@@ -91,6 +91,7 @@ const struct cli_command *const *cli_commands(size_t *count_out);
     X(room_reports) \
     X(room_show) \
     X(show) \
+    X(site) \
     X(source_add) \
     X(stats) \
     X(status) \

@@ -61,6 +61,12 @@ set(ASSAY_WEB_SOURCES
   room/visit.h
   site/answer.c
   site/answer.h
+  site/crawl.c
+  site/crawl.h
+  site/folder.c
+  site/folder.h
+  site/paths.c
+  site/paths.h
   words.c
   words.h
 )

@@ -11,8 +11,8 @@ import json_form
 import nodes
 
 # Put in for ids, by their prefix. Another letter: another claim.
-ID = re.compile(r"\b(claim1p|claim1|source1|verdict1|record1|team1|node1)"
-                r"[a-z0-9]*(?:\.\.\.)?(@desk\.example\.org:7117)?")
+ID = re.compile(r"\b(claim1p|claim1|source1|verdict1|record1|team1|node1"
+                r"|capture1)[a-z0-9]*(?:\.\.\.)?(@desk\.example\.org:7117)?")
 
 
 def shell(home, line, code=0, **more):
@@ -92,7 +92,7 @@ def furnish(home):
         os.rename(f"{ledger}/keys/{key}.key", f"{home}/drawer/{key}.key")
     return {"claim1": claim, "claim1p": other, "source1": source,
             "verdict1": verdict, "record1": record, "team1": vouched,
-            "team": team}
+            "capture1": capture, "team": team}
 
 
 # What must be done first, by the command.
@@ -112,6 +112,8 @@ BEFORE = {
     "peer remove": "assay peer add {node1}",
     "peers": "assay peer add {node1}",
 }
+# The answer is no: there is no web site, and no reader has written.
+SAYS_NO = {"room confirm", "room reports"}
 NEEDS_NODE = {"follow", "open", "peer add", "peer remove", "peers", "status",
               "sync"}
 
@@ -150,7 +152,8 @@ def every_example_runs(folder, start):
             node.ready()
         passphrase = {"ASSAY_NEW_PASSPHRASE_FILE": file.name} if (
             command == "key passphrase") else {}
-        shell(home, f"{before} && {line}", **passphrase)
+        shell(home, f"{before} && {line}", int(command in SAYS_NO),
+              **passphrase)
         if command in NEEDS_NODE:
             node.end()
         shutil.rmtree(home)
@@ -197,6 +200,9 @@ def every_object_is_as_documented(folder, start):
     json("team list")
     json("trust list")
     json("team show Harbor")
+    shell(folder, "assay hide " + ids["record1"])
+    json("room list")
+    json("room reports", code=1)
     json("stats")
     json("check")
     ledger = os.path.join(folder, ".local/share/assay")
@@ -233,6 +239,8 @@ def every_object_is_as_documented(folder, start):
 NOT_SEEN = {"body of unknown", "fault"}
 # Only over HTTP: tests/http/api.py.
 NOT_SEEN |= {"assay-changes/1"}
+# tests/room/owner.py has this one.
+NOT_SEEN |= {"report"}
 
 
 if __name__ == "__main__":

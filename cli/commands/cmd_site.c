@@ -1,0 +1,123 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "../context.h"
+#include "../interrupt.h"
+#include "../report.h"
+#include "protocol/limits.h"
+#include "web/site/crawl.h"
+#include "web/site/folder.h"
+
+#include <stdio.h>
+
+struct site {
+    struct web_folder folder;
+    struct cli_progress progress;
+};
+
+static enum assay_err put(void *context, const char *path,
+                          struct assay_bytes content)
+{
+    struct site *site = context;
+
+    cli_progress_show(&site->progress,
+                      site->folder.written_count + site->folder.unchanged_count,
+                      0, "files");
+    return cli_interrupt_has_come()
+               ? ASSAY_E_STOPPED
+               : web_folder_put(&site->folder, path, content);
+}
+
+static enum cli_exit report(const char *name, const struct web_folder *folder,
+                            enum assay_err err)
+{
+    if (err == ASSAY_E_EXISTS) {
+        cli_report("%s holds something other than a reading room. Give a new "
+                   "or empty folder.",
+                   name);
+        return CLI_REFUSED;
+    }
+    if (err == ASSAY_E_BUSY) {
+        cli_report(
+            "another assay site is writing to %s. Try again when it has ended.",
+            name);
+        return CLI_ENVIRONMENT;
+    }
+    if (err == ASSAY_E_STOPPED) {
+        cli_report("interrupted: some files in %s are out of date. Run the "
+                   "command again.",
+                   name);
+        return CLI_INTERRUPTED;
+    }
+    if (err != ASSAY_OK) {
+        return cli_report_err(name, err, NULL);
+    }
+    printf("files: %zu written, %zu unchanged, %zu removed\n",
+           folder->written_count, folder->unchanged_count,
+           folder->removed_count);
+    return CLI_DONE;
+}
+
+static enum cli_exit write_site(const struct web_room *room, const char *name,
+                                uint64_t now_s)
+{
+    struct site site;
+    enum assay_err err = web_folder_open(&site.folder, name);
+
+    cli_interrupt_catch();
+    cli_progress_begin(&site.progress);
+    if (err == ASSAY_OK) {
+        err = web_crawl(room, now_s, put, &site);
+    }
+    if (err == ASSAY_OK) {
+        err = web_folder_prune(&site.folder);
+    }
+    cli_progress_end(&site.progress);
+    enum cli_exit code = report(name, &site.folder, err);
+    web_folder_close(&site.folder);
+    return code;
+}
+
+static enum cli_exit run(struct cli_context *context,
+                         const struct cli_args *args)
+{
+    const char *given = cli_args_value(args, "url");
+    char url[ASSAY_URL_MAX + sizeof("/")];
+    struct web_room room = {.title = cli_args_value(args, "title"),
+                            .is_static = true};
+
+    if (given != NULL) {
+        if (strncmp(given, "http", 4) != 0 || strpbrk(given, "?#") != NULL) {
+            cli_report("--url must be the web address of a folder, such as "
+                       "https://desk.example/checks/");
+            return CLI_USAGE;
+        }
+        (void)snprintf(url, sizeof(url), "%s%s", given,
+                       given[strlen(given) - 1] == '/' ? "" : "/");
+        room.url = url;
+    }
+    enum cli_exit code = cli_context_open(context, STORE_READ);
+    room.ledger = context->ledger;
+    return code == CLI_DONE
+               ? write_site(&room, cli_args_positional(args, 0), context->now_s)
+               : code;
+}
+
+static const struct cli_option options[] = {
+    {"url", "URL",
+     "where readers will find the folder; for feeds, cards and link previews",
+     false, false},
+    {"title", "TITLE", "the name at the top of every page", false, false},
+    {0}};
+
+const struct cli_command cli_cmd_site = {
+    .name = "site",
+    .summary = "Write the reading room as static files.",
+    .arguments = "FOLDER",
+    .positional_min = 1,
+    .positional_max = 1,
+    .options = options,
+    .details = "Any web server, object store or CDN can serve the folder. A "
+               "later run writes only the files that have changed, and deletes "
+               "what was hidden or erased. It leaves your own files alone.",
+    .example = "assay site public --url https://checks.example.org/",
+    .run = run,
+};

@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * crawl.h - every file of a reading room. The crawl follows the links from the
+ * front page, so a new kind of page needs no entry here.
+ */
+#ifndef ASSAY_WEB_SITE_CRAWL_H
+#define ASSAY_WEB_SITE_CRAWL_H
+
+#include "../room/room.h"
+
+/* Takes one file. A path that ends in a slash is a page. */
+typedef enum assay_err (*web_crawl_fn)(void *context, const char *path,
+                                       struct assay_bytes content);
+
+/* Stops at the first error of take. ASSAY_E_IO if a page can't be made,
+ * ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err web_crawl(const struct web_room *room, uint64_t now_s,
+                         web_crawl_fn take, void *context);
+
+#endif

@@ -1,0 +1,229 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "folder.h"
+
+#include "protocol/buffer.h"
+#include "protocol/reading/ascii.h"
+#include "store/files.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#define LIST_NAME ".assay-site"
+#define PARTIAL_NAME ".assay-partial"
+#define INDEX_NAME "index.html"
+#define FILE_SIZE (WEB_PATH_SIZE + sizeof(INDEX_NAME))
+
+static enum assay_err checked(int result)
+{
+    return result < 0 ? store_files_err(errno) : ASSAY_OK;
+}
+
+static enum assay_err load(int folder, const char *name,
+                           struct assay_buffer *content)
+{
+    uint8_t piece[16 * 1024];
+    size_t len = sizeof(piece);
+    struct stat info;
+    int fd = -1;
+    enum assay_err err = store_files_open(folder, name, &fd, &info);
+
+    while (err == ASSAY_OK && len == sizeof(piece)) {
+        err = store_files_read(fd, piece, sizeof(piece), &len);
+        assay_buffer_add(
+            content, (struct assay_bytes){piece, err == ASSAY_OK ? len : 0});
+    }
+    store_files_close(fd);
+    return err == ASSAY_OK ? assay_buffer_err(content) : err;
+}
+
+/* Names with a dot in front don't count: the folder may be a git checkout. */
+static enum assay_err check_empty(int folder)
+{
+    DIR *list = NULL;
+    enum assay_err err = store_files_list(folder, ".", &list);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    for (struct dirent *entry = readdir(list); entry != NULL;
+         entry = readdir(list)) {
+        err = entry->d_name[0] == '.' ? err : ASSAY_E_EXISTS;
+    }
+    closedir(list);
+    return err;
+}
+
+static enum assay_err read_list(struct web_folder *folder)
+{
+    struct assay_buffer list = {0};
+    enum assay_err err = load(folder->fd, LIST_NAME, &list);
+    struct assay_bytes rest = assay_buffer_bytes(&list);
+
+    while (err == ASSAY_OK && rest.len > 0) {
+        struct assay_bytes line = assay_ascii_line(&rest);
+        char path[FILE_SIZE];
+
+        (void)snprintf(path, sizeof(path), "%.*s", (int)line.len,
+                       (const char *)line.data);
+        if (web_path_is_plain(path)) {
+            err = web_paths_add(&folder->before, path);
+        }
+    }
+    assay_buffer_clear(&list);
+    return err == ASSAY_E_NOT_FOUND ? check_empty(folder->fd) : err;
+}
+
+enum assay_err web_folder_open(struct web_folder *folder, const char *name)
+{
+    *folder = (struct web_folder){.fd = -1, .list_fd = -1};
+    if (mkdir(name, 0777) != 0 && errno != EEXIST) {
+        return store_files_err(errno);
+    }
+    folder->fd = open(name, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (folder->fd < 0) {
+        return errno == ENOTDIR ? ASSAY_E_EXISTS : store_files_err(errno);
+    }
+    if (flock(folder->fd, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) {
+        return ASSAY_E_BUSY;
+    }
+    enum assay_err err = read_list(folder);
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    folder->list_fd =
+        openat(folder->fd, LIST_NAME,
+               O_WRONLY | O_CREAT | O_APPEND | O_NOFOLLOW | O_CLOEXEC, 0666);
+    return checked(folder->list_fd);
+}
+
+/* Without fsync: the next run mends a file that a power cut has damaged. */
+static enum assay_err replace(int folder, const char *name,
+                              struct assay_bytes content)
+{
+    int fd =
+        openat(folder, PARTIAL_NAME,
+               O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, 0666);
+    enum assay_err err = fd < 0 ? checked(fd) : store_files_write(fd, content);
+
+    store_files_close(fd);
+    if (err == ASSAY_OK) {
+        err = checked(renameat(folder, PARTIAL_NAME, folder, name));
+    }
+    if (err != ASSAY_OK) {
+        unlinkat(folder, PARTIAL_NAME, 0);
+    }
+    return err;
+}
+
+static enum assay_err make_parents(int folder, char *name)
+{
+    enum assay_err err = ASSAY_OK;
+
+    for (char *slash = strchr(name, '/'); err == ASSAY_OK && slash != NULL;
+         slash = strchr(slash + 1, '/')) {
+        *slash = '\0';
+        if (mkdirat(folder, name, 0777) != 0 && errno != EEXIST) {
+            err = store_files_err(errno);
+        }
+        *slash = '/';
+    }
+    return err;
+}
+
+static bool has_content(int folder, const char *name,
+                        struct assay_bytes content)
+{
+    struct assay_buffer held = {0};
+    bool is_same = load(folder, name, &held) == ASSAY_OK &&
+                   assay_bytes_equal(assay_buffer_bytes(&held), content);
+
+    assay_buffer_clear(&held);
+    return is_same;
+}
+
+enum assay_err web_folder_put(struct web_folder *folder, const char *path,
+                              struct assay_bytes content)
+{
+    char file[FILE_SIZE];
+
+    (void)snprintf(file, sizeof(file), "%s%s", path,
+                   path[strlen(path) - 1] == '/' ? INDEX_NAME : "");
+    enum assay_err err = web_paths_add(&folder->now, file);
+    /* The line break comes first, in case the last line was cut. */
+    if (err == ASSAY_OK && !web_paths_have(&folder->before, file)) {
+        err = checked(dprintf(folder->list_fd, "\n%s", file));
+    }
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    if (has_content(folder->fd, file + 1, content)) {
+        folder->unchanged_count++;
+        return ASSAY_OK;
+    }
+    folder->written_count++;
+    err = make_parents(folder->fd, file + 1);
+    return err == ASSAY_OK ? replace(folder->fd, file + 1, content) : err;
+}
+
+/* Removes the folders that become empty, too. */
+static enum assay_err remove_file(int folder, const char *path)
+{
+    char name[FILE_SIZE];
+
+    (void)snprintf(name, sizeof(name), "%s", path + 1);
+    if (unlinkat(folder, name, 0) != 0 && errno != ENOENT && errno != EISDIR) {
+        return store_files_err(errno);
+    }
+    for (char *slash = strrchr(name, '/'); slash != NULL;
+         slash = strrchr(name, '/')) {
+        *slash = '\0';
+        unlinkat(folder, name, AT_REMOVEDIR);
+    }
+    return ASSAY_OK;
+}
+
+static enum assay_err write_list(struct web_folder *folder)
+{
+    struct assay_buffer list = {0};
+    const struct web_path *cursor = NULL;
+    const char *path;
+
+    while ((path = web_paths_next(&folder->now, &cursor)) != NULL) {
+        assay_buffer_add_byte(&list, '\n');
+        assay_buffer_add(&list, assay_bytes_of(path));
+    }
+    enum assay_err err = assay_buffer_err(&list);
+    if (err == ASSAY_OK) {
+        err = replace(folder->fd, LIST_NAME, assay_buffer_bytes(&list));
+    }
+    assay_buffer_clear(&list);
+    return err;
+}
+
+enum assay_err web_folder_prune(struct web_folder *folder)
+{
+    const struct web_path *cursor = NULL;
+    const char *path;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (path = web_paths_next(&folder->before, &cursor)) != NULL) {
+        if (!web_paths_have(&folder->now, path)) {
+            err = remove_file(folder->fd, path);
+            folder->removed_count++;
+        }
+    }
+    return err == ASSAY_OK && folder->removed_count > 0 ? write_list(folder)
+                                                        : err;
+}
+
+void web_folder_close(struct web_folder *folder)
+{
+    store_files_close(folder->list_fd);
+    store_files_close(folder->fd);
+    web_paths_clear(&folder->before);
+    web_paths_clear(&folder->now);
+}
