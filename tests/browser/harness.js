@@ -11,7 +11,7 @@ import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import * as fs from "node:fs";
 import { createRequire } from "node:module";
-import { createServer } from "node:net";
+import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
@@ -24,7 +24,8 @@ export const scratch = fs.mkdtempSync(join(tmpdir(), "assay-"));
 
 const PATIENCE_MS = 60_000;
 const require = createRequire(join(source, "build/browser/"));
-const assay = process.env.ASSAY_BIN ?? join(source, "build/debug/cli/assay");
+export const assay =
+  process.env.ASSAY_BIN ?? join(source, "build/debug/cli/assay");
 const assayd =
   process.env.ASSAYD_BIN ?? join(source, "build/debug/node/assayd");
 const running = new Set();
@@ -73,12 +74,11 @@ export function makeLedger(name) {
   return { folder, run, json: (...all) => JSON.parse(run(...all, "--json")) };
 }
 
-async function freePort() {
-  const server = createServer().listen(0, "127.0.0.1");
+/** Starts a web server, answer(request, response), and returns its address. */
+export async function serve(answer) {
+  const server = createServer(answer).listen(0, "127.0.0.1");
   await once(server, "listening");
-  const { port } = server.address();
-  await once(server.close(), "close");
-  return port;
+  return `http://127.0.0.1:${server.unref().address().port}/`;
 }
 
 /**
@@ -87,10 +87,10 @@ async function freePort() {
  * earlier node's `port` to restart it. Returns url, port, peer and stop().
  */
 export async function startNode(ledger, { config = "", args = [], port } = {}) {
-  port ??= await freePort();
+  const listen = `127.0.0.1:${port ?? 0}`;
   const configFile = `${ledger.folder}.conf`;
   const readyFile = `${ledger.folder}.ready`;
-  fs.writeFileSync(configFile, `[http]\nlisten=127.0.0.1:${port}\n${config}\n`);
+  fs.writeFileSync(configFile, `[http]\nlisten=${listen}\n${config}\n`);
   fs.rmSync(readyFile, { force: true });
   const words = [
     ...["--config", configFile, "--ledger", ledger.folder, "--log", "warn"],
@@ -105,8 +105,8 @@ export async function startNode(ledger, { config = "", args = [], port } = {}) {
   });
   const field = (key) => ready.match(new RegExp(`^${key}\\W+(.*)`, "m"))[1];
   return {
-    url: `http://127.0.0.1:${port}/`,
-    port,
+    url: `http://${field("http")}/`,
+    port: Number(field("http").split(":")[1]),
     peer: `${field("node")}@${field("listen")}`,
     async stop() {
       child.kill("SIGTERM");
