@@ -15,7 +15,7 @@ assay_script_test(NAME reading_html5lib
     $<TARGET_FILE:read_text> "${PROJECT_SOURCE_DIR}/../shared/data/html5lib")
 assay_script_test(NAME reading_js LABELS slow
   COMMAND "${PROJECT_SOURCE_DIR}/tools/npm_run.sh"
-    "${CMAKE_CURRENT_BINARY_DIR}/js" js/compare.js $<TARGET_FILE:read_text>
+    "${CMAKE_CURRENT_BINARY_DIR}/js" js/main.js $<TARGET_FILE:read_text>
     "${PROJECT_SOURCE_DIR}")
 set_tests_properties(reading_html5lib reading_js PROPERTIES SKIP_RETURN_CODE 77)
 assay_script_test(NAME reading_quotes LABELS slow

@@ -18,7 +18,6 @@ const { options, fileNames, errors } = ts.parseJsonConfigFileContent(
       moduleDetection: "force",
       lib: ["es2023", "dom", "dom.iterable"],
       typeRoots: [fileURLToPath(new URL("node_modules/@types", import.meta.url))],
-      types: [],
     },
     include: process.argv.slice(2),
     exclude: ["**/vendor"],
@@ -26,14 +25,25 @@ const { options, fileNames, errors } = ts.parseJsonConfigFileContent(
   ts.sys,
   process.cwd(),
 );
-const program = ts.createProgram(fileNames, options);
-const problems = fileNames
-  .map((name) => program.getSourceFile(name))
-  .flatMap((file) => [
-    ...program.getSyntacticDiagnostics(file),
-    ...program.getSemanticDiagnostics(file),
-  ])
-  .concat(errors, program.getOptionsDiagnostics());
+
+function check(names, types) {
+  const program = ts.createProgram(names, { ...options, types });
+  return names
+    .map((name) => program.getSourceFile(name))
+    .flatMap((file) => [
+      ...program.getSyntacticDiagnostics(file),
+      ...program.getSemanticDiagnostics(file),
+    ])
+    .concat(program.getOptionsDiagnostics());
+}
+
+// Only programs for the command line may use what Node has.
+const isProgram = (name) => ts.sys.readFile(name).startsWith("#!");
+const problems = [
+  ...errors,
+  ...check(fileNames.filter((name) => !isProgram(name)), []),
+  ...check(fileNames.filter(isProgram), ["node"]),
+];
 process.stdout.write(ts.formatDiagnostics(problems, ts.createCompilerHost(options)));
 console.log(`${fileNames.length} files, ${problems.length} problems`);
 process.exitCode = problems.length > 0 ? 1 : 0;

@@ -3,6 +3,7 @@
 
 #include "passage.h"
 #include "protocol/rules/endorsement.h"
+#include "store/refs.h"
 #include "store/transfer/prove.h"
 
 /* Bytes of saved pages that one proof may have to read, 256 MiB. Later quotes
@@ -51,7 +52,23 @@ static bool is_on_own(struct making *making, const struct assay_record *record)
     return by != NULL && of != NULL && assay_id_equal(&by->team, &of->team);
 }
 
-/* Whether a verdict is approved and supersedes one that is shown. */
+/* Whether a verdict is shown, or another one rests on it. */
+static bool matters(struct making *making, const struct store_row *verdict)
+{
+    const struct assay_id *id = &verdict->record.id;
+    struct store_row row;
+    uint64_t cursor = 0;
+
+    while (is_ok(making, store_refs_next(making->visit->view, id,
+                                         ASSAY_KIND_VERDICT, &cursor, &row))) {
+        if (assay_record_names(&row.record, ASSAY_REL_RESTS_ON, id)) {
+            return true;
+        }
+    }
+    return web_visit_shows(making->visit, verdict);
+}
+
+/* Whether a verdict is approved and supersedes one that matters. */
 static bool takes_back(struct making *making,
                        const struct assay_record *verdict)
 {
@@ -65,7 +82,7 @@ static bool takes_back(struct making *making,
         if (payload->about[i].relation != ASSAY_REL_SUPERSEDES ||
             !is_ok(making,
                    store_view_by_id(view, &payload->about[i].id, &row)) ||
-            !web_visit_shows(making->visit, &row)) {
+            !matters(making, &row)) {
             continue;
         }
         const struct assay_authority *of = author_of(making, &row.record);

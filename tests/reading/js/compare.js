@@ -1,17 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-//     node compare.js READ_TEXT SOURCE_FOLDER [FILE...]
-//
-// The C code and reading.js must give the same text and root. COUNT in the
-// environment sets the number of random documents.
+// The C code and @assay/verify must give the same text and root. COUNT in the
+// environment sets the number of random documents. main.js starts this file.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { extname, join } from "node:path";
 
+import { rootOf } from "../../../web/assets/verify/merkle.js";
+import { textOf } from "../../../web/assets/verify/reading/reading.js";
 import { documents } from "./documents.js";
 import { labels, randomBytes, sequences } from "./encodings.js";
-import { rootOf, textOf } from "./reading.js";
 
 const TYPES = {
   ".eml": "message/rfc822",

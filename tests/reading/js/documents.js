@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Random documents of every format, each as [media type, bytes].
-import { ELEMENTS } from "./html.js";
+import { ELEMENTS } from "../../../web/assets/verify/reading/html.js";
 import { anyByte, below, oneIn, pick, upTo } from "./random.js";
-import { words } from "./syntax.js";
+import { words } from "../../../web/assets/verify/reading/syntax.js";
 
 const LABELS = [
   "", " koi8-r ", ...words(`utf-8 UTF8 latin1 koi8-r koi8-r cp1251 sjis gbk

@@ -2,7 +2,7 @@
 //
 // Plain text in every character set, each as [media type, bytes].
 import { anyByte, oneIn, pick, upTo } from "./random.js";
-import { words } from "./syntax.js";
+import { words } from "../../../web/assets/verify/reading/syntax.js";
 
 const MULTI_BYTE = words(`utf-8 utf-16be utf-16le gbk gb18030 big5 euc-jp
   iso-2022-jp shift_jis euc-kr`);

@@ -64,3 +64,6 @@ export const isRootKind = (kind) => kind === KIND.found || kind === KIND.rotate;
 
 /** @param {number | bigint} kind */
 export const isAuthorityKind = (kind) => kind < KIND.capture;
+
+/** @param {number | bigint} relation */
+export const isLink = (relation) => relation >= 16 && relation <= 31;

@@ -1,17 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Section 11.6: mail and MHTML.
-import { normalizeEncoding } from "@exodus/bytes/encoding.js";
-
 import { decode } from "./charset.js";
+import { encodingOf } from "./encodings.js";
 import {
   BREAK, characters, essence, lines, lower, parameter, trim, words,
 } from "./syntax.js";
+
+/** @typedef {(type: string, bytes: string) => string} ReadCapture */
 
 const READABLE = ["text/plain", "text/html", "application/xhtml+xml"];
 const DEPTH_MAX = 16;
 
 class Entity {
+  /** @param {string} bytes */
   constructor(bytes) {
     const gap = [...lines(bytes)].find((line) => line.text === "");
     this.isEmpty = bytes === "";
@@ -23,6 +25,7 @@ class Entity {
     this.isMultipart = this.essence.startsWith("multipart/");
   }
 
+  /** @param {string} name */
   field(name) {
     const form = new RegExp(`^${name}:(.*(?:[\r\n]+[ \t].*)*)`, "im");
     const match = form.exec(this.header);
@@ -30,17 +33,21 @@ class Entity {
   }
 }
 
+/** @param {string} bytes */
 function fromBase64(bytes) {
   const digits = bytes.split("=")[0].replace(/[^A-Za-z0-9+/]/g, "");
-  return Buffer.from(digits, "base64").toString("latin1");
+  return atob(digits.length % 4 === 1 ? digits.slice(0, -1) : digits);
 }
 
+/** @param {string} bytes */
 function fromQuotedPrintable(bytes) {
-  return bytes.replace(/=(?:([0-9a-f]{2})|[ \t]*(?:\r\n|\n|\r|$))/gi, (_, hex) =>
+  const escape = /=(?:([0-9a-f]{2})|[ \t]*(?:\r\n|\n|\r|$))/gi;
+  return bytes.replace(escape, (_, hex) =>
     hex ? String.fromCharCode(parseInt(hex, 16)) : "",
   );
 }
 
+/** @param {Entity} entity */
 function decodedBody(entity) {
   switch (lower(entity.field("Content-Transfer-Encoding") ?? "")) {
     case "base64":
@@ -52,11 +59,14 @@ function decodedBody(entity) {
   }
 }
 
-// Null if the piece is not encoded.
+/**
+ * Null if the piece is not encoded.
+ * @param {string} piece
+ */
 function encodedPiece(piece) {
   const [, label = "", letter, text] =
     /^=\?([^?]*)\?([BQ])\?([^?]*)\?=$/i.exec(piece) ?? [];
-  if (!normalizeEncoding(label)) {
+  if (!encodingOf(label)) {
     return null;
   }
   return lower(letter) === "b"
@@ -64,6 +74,7 @@ function encodedPiece(piece) {
     : decode(fromQuotedPrintable(text.replaceAll("_", "=20")), label);
 }
 
+/** @param {string} subject */
 function readSubject(subject) {
   let given = "";
   let last = null;
@@ -76,6 +87,7 @@ function readSubject(subject) {
   return characters(given) + BREAK;
 }
 
+/** @param {Entity} entity */
 function* partsOf({ type, body }) {
   const mark = `--${parameter(type, "boundary")}`;
   if (mark === "--") {
@@ -84,7 +96,8 @@ function* partsOf({ type, body }) {
   let start = null;
   let end = 0;
   for (const line of lines(body)) {
-    const rest = line.text.startsWith(mark) && trim(line.text.slice(mark.length));
+    const rest =
+      line.text.startsWith(mark) && trim(line.text.slice(mark.length));
     if (rest === "" || rest === "--") {
       if (start !== null) {
         yield new Entity(body.slice(start, end));
@@ -101,6 +114,7 @@ function* partsOf({ type, body }) {
   }
 }
 
+/** @param {Entity} entity */
 function childrenShown(entity) {
   if (entity.essence === "message/rfc822") {
     return [new Entity(entity.body)];
@@ -113,12 +127,19 @@ function childrenShown(entity) {
   }
   if (entity.essence === "multipart/related") {
     const start = parameter(entity.type, "start");
-    const named = start && parts.find((part) => part.field("Content-ID") === start);
+    const named =
+      start && parts.find((part) => part.field("Content-ID") === start);
     return named ? [named] : parts.slice(0, 1);
   }
   return parts;
 }
 
+/**
+ * @param {Entity} entity
+ * @param {number} depth
+ * @param {ReadCapture} readCapture
+ * @returns {string}
+ */
 function readEntity(entity, depth, readCapture) {
   const disposition = essence(entity.field("Content-Disposition") ?? "");
   if (disposition === "attachment" || depth >= DEPTH_MAX) {
@@ -132,6 +153,11 @@ function readEntity(entity, depth, readCapture) {
     .join("");
 }
 
+/**
+ * @param {string} type
+ * @param {string} bytes
+ * @param {ReadCapture} readCapture
+ */
 export function readMime(type, bytes, readCapture) {
   const entity = new Entity(bytes.replace(/^\xef\xbb\xbf/, ""));
   const isMail =

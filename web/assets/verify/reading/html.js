@@ -2,19 +2,22 @@
 //
 // Section 11.4: HTML and XHTML.
 import { BREAK, characters, words } from "./syntax.js";
-import { attribute, newTokenizer, stateAfter } from "./tokenizer.js";
+import { Tokenizer, attribute } from "./tokenizer.js";
+
+/** @import { Tag } from "./tokenizer.js" */
 
 const VOID = words(`area base basefont bgsound br col embed frame head hr image
   img input keygen link meta param source track wbr`);
-const UNSEEN = words(`annotation annotation-xml audio canvas datalist desc iframe
-  metadata meter noembed noframes noscript progress rp script select style textarea
-  title video`);
-const BLOCK = words(`address article aside blockquote center dd details dialog dir
-  div dl dt fieldset figcaption figure footer form h1 h2 h3 h4 h5 h6 header hgroup
-  hr legend li listing main menu nav ol p plaintext pre search section summary
-  table ul xmp`);
+const UNSEEN = words(`annotation annotation-xml audio canvas datalist desc
+  iframe metadata meter noembed noframes noscript progress rp script select
+  style textarea title video`);
+const BLOCK = words(`address article aside blockquote center dd details dialog
+  dir div dl dt fieldset figcaption figure footer form h1 h2 h3 h4 h5 h6 header
+  hgroup hr legend li listing main menu nav ol p plaintext pre search section
+  summary table ul xmp`);
 const TABLE_PART = words("caption colgroup tbody td tfoot th thead tr");
-const SCOPE = words("applet button caption marquee object table td template th");
+const SCOPE = words(`applet button caption marquee object table td template
+  th`);
 const BREAKING = [...BLOCK, ...TABLE_PART, "br", "text"];
 const HEADING = words("h1 h2 h3 h4 h5 h6");
 const RUBY = words("rb rp rt");
@@ -26,20 +29,23 @@ const OPEN_MAX = 512;
 
 export const ELEMENTS = [VOID, UNSEEN, BLOCK, TABLE_PART, SCOPE, RUBY, FOREIGN];
 
+/** @param {Tag} tag */
 function hides(tag) {
-  const has = (name) => attribute(tag, name) !== undefined;
-  if (tag.tagName === "template") {
+  /** @param {string} name */
+  const has = (name) => tag.attributes.has(name);
+  if (tag.name === "template") {
     return !has("shadowrootmode") && !has("shadowmode");
   }
   const style = words(attribute(tag, "style") ?? "").join("");
   return (
-    UNSEEN.includes(tag.tagName) ||
-    (tag.tagName === "dialog" && !has("open")) ||
+    UNSEEN.includes(tag.name) ||
+    (tag.name === "dialog" && !has("open")) ||
     has("hidden") ||
     /(^|[;/])display:none/i.test(style)
   );
 }
 
+/** @param {string} part */
 function parentsOf(part) {
   const isCell = part === "td" || part === "th";
   return [
@@ -50,6 +56,7 @@ function parentsOf(part) {
   ];
 }
 
+/** @param {string} name */
 function limitOfEndTag(name) {
   if (name === "template") {
     return [];
@@ -67,23 +74,17 @@ function limitOfEndTag(name) {
 }
 
 class Page {
+  /** @type {{name: string, hides: boolean}[]} */
   open = [];
   given = "";
 
-  constructor(isXhtml) {
+  /**
+   * @param {string} source
+   * @param {boolean} isXhtml
+   */
+  constructor(source, isXhtml) {
     this.isXhtml = isXhtml;
-    this.tokenizer = newTokenizer({
-      onText: (token) => this.give(characters(token.chars)),
-      onStartTag: (tag) => {
-        this.startTag(tag);
-        this.tokenizer.inForeignNode = this.isForeign;
-      },
-      onEndTag: (tag) => {
-        this.endTag(tag.tagName);
-        this.tokenizer.inForeignNode = this.isForeign;
-      },
-    });
-    this.tokenizer.inForeignNode = isXhtml;
+    this.tokenizer = new Tokenizer(source);
   }
 
   get isHidden() {
@@ -94,24 +95,33 @@ class Page {
     return this.isXhtml || this.innermost(FOREIGN) >= 0;
   }
 
+  /** @param {string[]} names */
   innermost(names) {
     return this.open.findLastIndex(({ name }) => names.includes(name));
   }
 
+  /** @param {string} text */
   give(text) {
     if (!this.isHidden) {
       this.given += text;
     }
   }
 
-  // Returns the element that matched, if any.
+  /**
+   * Returns the element that matched, if any.
+   * @param {string[]} names
+   * @param {string[]} limit
+   */
   close(names, limit) {
     const at = this.innermost(names);
     const isReached = at >= 0 && at >= this.innermost(limit);
     return isReached ? this.open.splice(at)[0] : undefined;
   }
 
-  // Step 2. Returns false if the tag is ignored.
+  /**
+   * Step 2. Returns false if the tag is ignored.
+   * @param {string} name
+   */
   closeBefore(name) {
     if (TABLE_PART.includes(name)) {
       const parent = this.innermost(parentsOf(name));
@@ -132,19 +142,21 @@ class Page {
       this.close([name], limitOfEndTag(name));
     }
     for (const group of [HEADING, RUBY]) {
-      if (group.includes(name) && group.includes(this.open.at(-1)?.name)) {
+      const last = this.open.at(-1)?.name ?? "";
+      if (group.includes(name) && group.includes(last)) {
         this.open.pop();
       }
     }
     return true;
   }
 
+  /** @param {Tag} tag */
   startTag(tag) {
-    const name = tag.tagName;
+    const name = tag.name;
     const element = { name, hides: hides(tag) };
     if (name === "html" || name === "body") {
       if (element.hides) {
-        this.tokenizer.pause();
+        this.tokenizer.stop();
       }
       return;
     }
@@ -155,20 +167,21 @@ class Page {
       this.give(BREAK);
     }
     const maySelfClose = this.isForeign || FOREIGN.includes(name);
-    if (VOID.includes(name) || (tag.selfClosing && maySelfClose)) {
+    if (VOID.includes(name) || (tag.isSelfClosing && maySelfClose)) {
       return;
-    }
-    if (!this.isXhtml) {
-      this.tokenizer.state = stateAfter(tag);
     }
     const isFull = this.open.length >= OPEN_MAX;
     if (isFull && this.isHidden) {
-      this.tokenizer.pause();
+      this.tokenizer.stop();
     } else if (!isFull || element.hides) {
       this.open.push(element);
     }
+    if (!this.isXhtml) {
+      this.give(characters(this.tokenizer.rawTextAfter(tag)));
+    }
   }
 
+  /** @param {string} name */
   endTag(name) {
     const names = HEADING.includes(name) ? HEADING : [name];
     const matched = this.close(names, limitOfEndTag(name));
@@ -178,8 +191,21 @@ class Page {
   }
 }
 
+/**
+ * @param {string} source
+ * @param {boolean} isXhtml
+ */
 export function readHtml(source, isXhtml) {
-  const page = new Page(isXhtml);
-  page.tokenizer.write(source, true);
+  const page = new Page(source, isXhtml);
+  while (!page.tokenizer.isAtEnd) {
+    const token = page.tokenizer.next(page.isForeign);
+    if (typeof token === "string") {
+      page.give(characters(token));
+    } else if (token.isEnd) {
+      page.endTag(token.name);
+    } else {
+      page.startTag(token);
+    }
+  }
   return page.given;
 }

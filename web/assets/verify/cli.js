@@ -1,0 +1,85 @@
+#!/usr/bin/env node
+// SPDX-License-Identifier: Apache-2.0
+//
+// assay-verify: checks a proof on the command line.
+import { readFileSync, statSync } from "node:fs";
+import process from "node:process";
+import { parseArgs } from "node:util";
+
+import { toHex } from "./bytes.js";
+import { sha256 } from "./hash.js";
+import { verify } from "./index.js";
+import { PROOF_MAX } from "./proof.js";
+import { countedVerdicts, harmless } from "./view/words.js";
+
+const USAGE = `Usage: assay-verify [--json] PROOF [SAVED-PAGE...]
+
+Checks the proof of a claim, and its quotes in any saved pages that you name.
+Exits with 0 if nothing is wrong, 1 if the check fails, and 2 on wrong usage.`;
+const PAGE_MAX = 256 * 1024 * 1024;
+
+/** @type {(path: string, max: number) => Uint8Array} */
+function read(path, max) {
+  const stats = statSync(path, { throwIfNoEntry: false });
+  if (!stats?.isFile()) {
+    throw new Error(`There is no file ${path}.`);
+  }
+  if (stats.size > max) {
+    throw new Error(`${path} is larger than ${max / 2 ** 20} MiB.`);
+  }
+  return readFileSync(path);
+}
+
+const oneLine = (text = "(no text)") => harmless(text).replace(/\s+/g, " ");
+
+/** @param {import("./index.js").Report} report */
+function* describe({ ok, problems, chain }) {
+  const file = new URL("view/en.json", import.meta.url);
+  const messages = JSON.parse(readFileSync(file, "utf8"));
+  if (ok && chain) {
+    const claim = chain.records.find(({ id }) => id === chain.claim);
+    const counts = claim?.state === "stands" && !claim.isRetracted;
+    yield `Claim${counts ? "" : " (withdrawn)"}: ${oneLine(claim?.body?.text)}`;
+    yield `Standing: ${chain.joint.standing}`;
+    for (const { body, team } of countedVerdicts(chain)) {
+      yield `  ${body?.rating}: ${oneLine(team?.name)}\n    ${team?.id}`;
+    }
+    yield `All ${chain.records.length} signatures are valid.`;
+  }
+  for (const { code, isFailure, record, rule } of problems) {
+    yield `${isFailure ? "FAILED" : "Open"}: ${messages[`problem.${code}`]}`;
+    yield `  ${record ?? rule}`;
+  }
+}
+
+async function main() {
+  const { values, positionals: [proof, ...paths] } = parseArgs({
+    options: { json: { type: "boolean" }, help: { type: "boolean" } },
+    allowPositionals: true,
+  });
+  if (values.help || !proof) {
+    console.log(USAGE);
+    return values.help ? 0 : 2;
+  }
+  const pages = paths.map((path) => read(path, PAGE_MAX));
+  const hashes = pages.map((page) => toHex(sha256(page)));
+  const report = await verify(read(proof, PROOF_MAX), {
+    loadCapture: async (capture) => pages[hashes.indexOf(capture.sha256)],
+  });
+  /** @type {(key: string, value: unknown) => unknown} */
+  const toJson = (_, value) => (typeof value === "bigint" ? `${value}` : value);
+  console.log(values.json
+    ? JSON.stringify(report, toJson, 2)
+    : [...describe(report)].join("\n"));
+  const signed = report.chain?.captures.map((each) => each.sha256) ?? hashes;
+  const strays = paths.filter((_, i) => !signed.includes(hashes[i]));
+  for (const path of strays) {
+    console.error(`FAILED: ${path} is not a saved page of this proof.`);
+  }
+  return report.ok && strays.length === 0 ? 0 : 1;
+}
+
+process.exitCode = await main().catch((error) => {
+  console.error(`assay-verify: ${error.message} See: assay-verify --help`);
+  return 2;
+});

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// @assay/verify: checks the proof of a claim, in a browser or in Node. The
+// rules are those of docs/records.md; each file names its section.
+import { entriesOf } from "./entries.js";
+import { idOf, parseId } from "./id.js";
+import { problemsOfQuotes, problemsOfRecords } from "./problems.js";
+import { readProof } from "./proof.js";
+import { checkQuotes } from "./quotes.js";
+import { checkRecord } from "./record.js";
+import { Refusal } from "./refusal.js";
+import { Rules } from "./rules/counting.js";
+import { jointOf, standingOf } from "./rules/standing.js";
+
+/** @import { Problem } from "./problems.js" */
+/** @import { Proof } from "./proof.js" */
+/** @import { LoadCapture } from "./quotes.js" */
+/** @import { SignedRecord } from "./record.js" */
+/**
+ * @typedef {object} Options
+ * @property {string} [claim] The whole id that the proof must be about.
+ * @property {LoadCapture} [loadCapture] Gives a saved page, if you have it.
+ * @property {(done: number, total: number) => unknown} [onProgress] Awaited
+ *   before each signature.
+ *
+ * @typedef {Awaited<ReturnType<typeof judge>>["chain"]} Chain
+ *
+ * @typedef {object} Report
+ * @property {boolean} ok No problem is a failure.
+ * @property {Problem[]} problems
+ * @property {Chain} [chain] Absent if the proof is refused as a whole.
+ */
+
+/**
+ * @param {Proof} proof
+ * @param {Options} options
+ */
+async function judge(proof, { loadCapture, onProgress }) {
+  for (const [done, record] of [...proof.records.values()].entries()) {
+    await onProgress?.(done, proof.records.size);
+    checkRecord(record);
+  }
+  const rules = new Rules(proof);
+  const claim = /** @type {SignedRecord} */ (proof.records.get(proof.claim));
+  const { claims, verdicts, ...joint } = jointOf(rules, claim);
+  const joined = claims.map(({ id }) => id);
+  const chain = {
+    claim: idOf(claim),
+    standing: standingOf(rules, claim),
+    joint: { ...joint, claims: claims.map(idOf), verdicts: verdicts.map(idOf) },
+    records: entriesOf(rules),
+    steps: proof.steps.size,
+    ...(await checkQuotes(rules, joined, loadCapture)),
+  };
+  const problems = [
+    ...problemsOfRecords(rules, joined),
+    ...problemsOfQuotes(chain),
+  ];
+  return { ok: !problems.some(({ isFailure }) => isFailure), problems, chain };
+}
+
+/** @type {(problem: Omit<Problem, "isFailure">) => Report} */
+const refused = (problem) => ({
+  ok: false,
+  problems: [{ ...problem, isFailure: true }],
+});
+
+/**
+ * Checks a proof. Whatever the bytes are, the result is a report.
+ * @param {Uint8Array | ArrayBuffer} bytes
+ * @param {Options} [options]
+ * @returns {Promise<Report>}
+ */
+export async function verify(bytes, options = {}) {
+  if (!(bytes instanceof Uint8Array || bytes instanceof ArrayBuffer)) {
+    throw new TypeError("The proof must be a Uint8Array or an ArrayBuffer.");
+  }
+  const wanted = options.claim === undefined ? null : parseId(options.claim);
+  try {
+    const proof = readProof(new Uint8Array(bytes));
+    return wanted && wanted.hex !== proof.claim
+      ? refused({ code: "other-claim" })
+      : await judge(proof, options);
+  } catch (error) {
+    if (!(error instanceof Refusal)) {
+      throw error;
+    }
+    const { code, message, record } = error;
+    return refused({ code, rule: message, record: record && idOf(record) });
+  }
+}

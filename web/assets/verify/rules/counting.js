@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// What counts: retractions, sign-offs and newer verdicts (records.md, 9).
+import { bodyOf } from "../body.js";
+import { indexBy, remembered } from "../collections.js";
+import { KIND, RELATION, isAuthorityKind } from "../kinds.js";
+import { named } from "../payload.js";
+import { extrasOf } from "../proof.js";
+import { asHex } from "../shapes.js";
+import { Authority } from "./authority.js";
+
+/** @import { Proof } from "../proof.js" */
+/** @import { SignedRecord } from "../record.js" */
+
+/** @type {(record: SignedRecord) => string | undefined} */
+export const subjectOf = (record) => named(record, RELATION.on)[0];
+
+/** Answers all questions about the records of one proof. */
+export class Rules extends Authority {
+  #naming;
+
+  /** @param {Proof} proof */
+  constructor(proof) {
+    super(proof);
+    this.uncounted = new Set(extrasOf(proof, "uncounted").map(asHex));
+    this.#naming = indexBy(proof.records.values(), ({ kind, auth, about }) =>
+      [...about, ...(kind === KIND.profile ? [{ id: auth }] : [])].map(
+        ({ id }) => `${kind} ${id}`,
+      ),
+    );
+  }
+
+  bodyOf = remembered(bodyOf);
+
+  /**
+   * The records of a kind that name an id. A profile names its root grant.
+   * @type {(id: string, kind: number) => SignedRecord[]}
+   */
+  naming(id, kind) {
+    return this.#naming(`${kind} ${id}`);
+  }
+
+  /** @type {(id: string, kind: number) => SignedRecord[]} */
+  repliesTo(id, kind) {
+    return this.naming(id, kind).filter((reply) => subjectOf(reply) === id);
+  }
+
+  /** @type {(a: SignedRecord, b: SignedRecord) => boolean} */
+  isSameTeam(a, b) {
+    const team = this.authorOf(a)?.team;
+    return team !== undefined && team === this.authorOf(b)?.team;
+  }
+
+  /**
+   * Whether the room that made the proof counts the record's team (10.5).
+   * @param {SignedRecord} record
+   */
+  isAccepted(record) {
+    return !this.uncounted.has(this.authorOf(record)?.team.id ?? "");
+  }
+
+  /** @type {(record: SignedRecord) => boolean} */
+  isRetracted = remembered((record) => {
+    const person = this.authorOf(record)?.person;
+    const mayBe = !isAuthorityKind(record.kind) && record.kind !== KIND.retract;
+    return mayBe && this.repliesTo(record.id, KIND.retract)
+      .filter((r) => this.stateOf(r) === "stands" && this.isSameTeam(r, record))
+      .map((retraction) => this.authorOf(retraction))
+      .some((by) => by?.role === "editor" || by?.person === person);
+  });
+
+  /** @param {SignedRecord} record */
+  isUpheld(record) {
+    return this.stateOf(record) === "stands" && !this.isRetracted(record);
+  }
+
+  /** @type {(verdict: SignedRecord, kind: number) => SignedRecord[]} */
+  #editorsReplies(verdict, kind) {
+    return this.repliesTo(verdict.id, kind)
+      .filter((reply) => this.authorOf(reply)?.role === "editor")
+      .filter((r) => this.isSameTeam(r, verdict) && this.isUpheld(r));
+  }
+
+  /** @type {(verdict: SignedRecord) => number} */
+  signoffsOf = remembered((verdict) => {
+    const replies = this.#editorsReplies(verdict, KIND.endorse);
+    const persons = new Set(replies.map((r) => this.authorOf(r)?.person));
+    persons.delete(this.authorOf(verdict)?.person);
+    return persons.size;
+  });
+
+  /** @param {SignedRecord} verdict */
+  isPublished(verdict) {
+    const needed = this.authorOf(verdict)?.signoffs ?? Infinity;
+    return this.signoffsOf(verdict) >= needed;
+  }
+
+  /**
+   * The verdicts, on any claim, with which a team takes one back.
+   * @type {(verdict: SignedRecord) => SignedRecord[]}
+   */
+  correctionsOf = remembered((verdict) =>
+    this.naming(verdict.id, KIND.verdict).filter(
+      (newer) =>
+        named(newer, RELATION.supersedes).includes(verdict.id) &&
+        this.isSameTeam(newer, verdict) &&
+        this.isUpheld(newer) &&
+        this.isPublished(newer),
+    ),
+  );
+
+  /** @param {SignedRecord} verdict */
+  isSuperseded(verdict) {
+    const claims = this.correctionsOf(verdict).map(subjectOf);
+    return claims.includes(subjectOf(verdict) ?? "");
+  }
+
+  /**
+   * Whether the words of a record are still with its desk (12.1).
+   * @param {SignedRecord} record
+   */
+  isWaiting(record) {
+    if (record.body || named(record, RELATION.heldFor).length === 0) {
+      return false;
+    }
+    return !this.naming(record.id, KIND.publish)
+      .filter((p) => named(p, RELATION.releases).includes(record.id))
+      .filter((p) => this.stateOf(p) === "stands" && this.isSameTeam(p, record))
+      .map((publish) => this.authorOf(publish))
+      .some((by) => by?.role === "editor" || by?.signoffs === 0);
+  }
+
+  /** @param {SignedRecord} verdict */
+  isCurrent(verdict) {
+    return (
+      this.isAccepted(verdict) &&
+      this.isUpheld(verdict) &&
+      this.isPublished(verdict) &&
+      !this.isSuperseded(verdict) &&
+      this.bodyOf(verdict) !== undefined
+    );
+  }
+
+  /** @param {SignedRecord} verdict */
+  isUnderReview(verdict) {
+    const isMarked = this.#editorsReplies(verdict, KIND.challenge).some(
+      (mark) => named(mark, RELATION.reviews).includes(verdict.id),
+    );
+    const isOver = this.isRetracted(verdict) || this.isSuperseded(verdict);
+    return isMarked && !isOver;
+  }
+}

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// What teams and members are called (records.md, 6.1 and 12.4).
+import { fieldsOf } from "../body.js";
+import { toUtf8 } from "../bytes.js";
+import { byId } from "../collections.js";
+import { KIND, RELATION } from "../kinds.js";
+import { named } from "../payload.js";
+
+/** @import { SignedRecord } from "../record.js" */
+/** @import { Author, Team } from "./authority.js" */
+/** @import { Rules } from "./counting.js" */
+
+/**
+ * The standing records of a kind in a grant's log, the newest last.
+ * @type {(rules: Rules, grant: SignedRecord, kind: number) => SignedRecord[]}
+ */
+const inLog = (rules, { id }, kind) =>
+  rules
+    .naming(id, kind)
+    .filter((each) => each.auth === id && rules.stateOf(each) === "stands")
+    .sort((a, b) => Number(BigInt(a.seq) - BigInt(b.seq)) || byId(a, b));
+
+/**
+ * A team's name, and its own words for ratings.
+ * @param {Rules} rules
+ * @param {Team} team
+ * @returns {{name?: string, words: Record<string, string>}}
+ */
+export function profileOf(rules, { roots }) {
+  const later = roots.flatMap((root) => inLog(rules, root, KIND.profile));
+  const profiles = [roots[0], ...later].map((each) => fieldsOf(each) ?? {});
+  return {
+    name: profiles.findLast((profile) => profile.name)?.name,
+    words: profiles.reduce((all, each) => ({ ...all, ...each.words }), {}),
+  };
+}
+
+/** @type {(rules: Rules, author: Author) => string | undefined} */
+export function memberName(rules, { grant, isRoot }) {
+  const given = isRoot ? undefined : fieldsOf(grant)?.name;
+  if (isRoot || (given && named(grant, RELATION.heldFor).length > 0)) {
+    return given;
+  }
+  const byline = inLog(rules, grant, KIND.byline).at(-1);
+  const chosen = byline && !rules.isRetracted(byline) && fieldsOf(byline)?.name;
+  return chosen && toUtf8(chosen).length <= 256 ? chosen : given;
+}

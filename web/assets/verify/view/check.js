@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Checks a proof and the page around it, and shows the result.
+import { verify } from "../index.js";
+import { comparePage } from "./compare.js";
+import { badge, listSteps, outcomeOf } from "./steps.js";
+import { element } from "./words.js";
+
+/** @import { LoadCapture } from "../quotes.js" */
+/** @import { Difference } from "./compare.js" */
+/** @import { Say } from "./words.js" */
+
+// A long proof lets the browser paint after so many signatures.
+const BATCH = 100;
+
+/**
+ * A failure also shows at the top of the page, and at each changed text.
+ * @type {(say: Say, page: Element, problems: Difference[]) => void}
+ */
+function raiseAlarm(say, page, problems) {
+  const link = element("a", { href: "#check" }, say("result.details"));
+  const attributes = { class: "check-alarm", role: "alert" };
+  page.prepend(element("p", attributes, `${say("result.failed")} `, link));
+  problems.forEach(({ at }) => at?.classList.add("check-wrong"));
+}
+
+/**
+ * @param {HTMLElement} section Gets the result, in place of an earlier one.
+ * @param {{say: Say, proof: Uint8Array, loadCapture?: LoadCapture}} given
+ */
+export async function check(section, { say, proof, loadCapture }) {
+  const page = section.closest("main") ?? document.body;
+  const bar = element("progress", { "aria-label": say("result.busy") });
+  const result = element("div", { class: "check-result" }, bar);
+  page.querySelector(".check-alarm")?.remove();
+  section.querySelector(".check-result")?.remove();
+  section.append(result);
+
+  const { chain, ...report } = await verify(proof, {
+    claim: section.dataset.claim,
+    loadCapture,
+    async onProgress(done, total) {
+      if (done % BATCH === BATCH - 1) {
+        bar.setAttribute("value", String(done / total));
+        await new Promise((resolve) => setTimeout(resolve));
+      }
+    },
+  });
+  const differences = chain ? comparePage(say, chain, page) : [];
+  const problems = [...report.problems, ...differences];
+  const outcome = outcomeOf(problems);
+  const summary = element(
+    "p",
+    { class: "check-summary", tabindex: "-1" },
+    badge(outcome, say(`result.${outcome}`)),
+    ` ${say(`result.${outcome}.text`)}`,
+  );
+  const tool = element("code", {}, "assay verify claim.proof");
+  const limits = element("p", { class: "small" }, say("result.limits"), tool);
+  result.replaceChildren(summary, listSteps(say, problems, chain), limits);
+  result.dataset.outcome = outcome;
+  if (outcome === "failed") {
+    raiseAlarm(say, page, problems);
+  }
+  return { chain, summary };
+}

@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Tells a report as the steps that a reader sees.
+import {
+  countedVerdicts, element, findingWords, harmless, isolated, ratingWord,
+} from "./words.js";
+
+/** @import { Entry } from "../entries.js" */
+/** @import { Chain } from "../index.js" */
+/** @import { Difference } from "./compare.js" */
+/** @import { Say } from "./words.js" */
+/** @typedef {(say: Say, chain: Chain) => (string | Element)[]} Tell */
+
+const LISTED_MAX = 20;
+const SIGNS = { passed: "true", open: "", failed: "false", skipped: "" };
+
+/** @type {(say: Say, entry: Entry) => string} */
+const deskOf = (say, { team }) => isolated(team?.name ?? say("team.unnamed"));
+
+/** @type {(say: Say, key: string, list: unknown[]) => string[]} */
+const ifAny = (say, key, { length: count }) =>
+  count > 0 ? [say(key, { count })] : [];
+
+/** @type {Tell} */
+function tellAuthority(say, { records }) {
+  const ended = records.filter(({ kind }) => /revoke|rotate/.test(kind));
+  const fallen = records.filter((each) => each.team && each.state !== "stands");
+  return [
+    say("did.authority"),
+    ...records.filter(({ kind }) => kind === "found").map((team) =>
+      element("span", {}, deskOf(say, team), element("code", {}, team.id)),
+    ),
+    ...ifAny(say, "did.ended", ended),
+    ...ifAny(say, "did.fallen", fallen),
+  ];
+}
+
+/** @type {Tell} */
+function tellQuotes(say, { quotes, captures }) {
+  /** @type {(list: {state: string}[], wanted: string) => string[]} */
+  const tell = (list, wanted) =>
+    ifAny(say, `did.${wanted}`, list.filter(({ state }) => state === wanted));
+  const counted = quotes.filter(({ counts }) => counts);
+  return [
+    ...(counted.length === 0 ? [say("did.no-quotes")] : []),
+    ...tell(counted, "in-passage"),
+    ...tell(counted, "in-page"),
+    ...tell(captures, "matches"),
+    ...tell(captures, "unchecked"),
+  ];
+}
+
+/** @type {Tell} */
+function tellFinding(say, chain) {
+  const counted = countedVerdicts(chain).map((entry) => {
+    const count = entry.verdict?.signoffs ?? 0;
+    return [
+      `${deskOf(say, entry)}: ${isolated(ratingWord(say, entry))}`,
+      ...(count > 0 ? [say("did.approved", { count })] : []),
+      ...(entry.verdict?.isUnderReview ? [say("did.review")] : []),
+    ].join(" · ");
+  });
+  const verdicts = chain.records.filter(({ verdict }) => verdict);
+  const past = verdicts.filter((v) => v.isRetracted || v.verdict?.isSuperseded);
+  const rest = verdicts.filter((verdict) => !past.includes(verdict));
+  const outside = rest.filter(({ team }) => team?.isCounted === false);
+  return [
+    element("b", {}, isolated(findingWords(say, chain)[0])),
+    ...counted,
+    ...ifAny(say, "did.past", past),
+    ...ifAny(say, "did.wordless", rest.filter(({ body }) => !body)),
+    ...ifAny(say, "did.uncounted", outside),
+  ];
+}
+
+/**
+ * Each step with the problems that belong to it, and what it says of a chain.
+ * @type {[name: string, codes: string[], tell: Tell][]}
+ */
+const STEPS = [
+  ["read", ["malformed", "truncated", "version", "other-claim"],
+    (say, { records }) => ifAny(say, "did.read", records)],
+  ["signatures", ["signature", "key", "body"],
+    (say, { records }) => ifAny(say, "did.signatures", records)],
+  ["authority", ["no-authority", "root-fork", "names-missing"], tellAuthority],
+  ["quotes", ["capture-changed", "passage-changed", "quote-absent",
+    "quote-unseen", "quote-unchecked"], tellQuotes],
+  ["finding", [], tellFinding],
+  ["page", ["headline", "words", "link", "state", "unproved", "unshown"],
+    (say) => [say("did.page")]],
+];
+
+/** @type {(say: Say, problem: Difference) => Element} */
+function tellProblem(say, { code, isFailure, record, signed }) {
+  const kind = isFailure ? "failure" : "gap";
+  const text = element("p", { class: kind }, say(`problem.${code}`));
+  if (signed) {
+    const words = element("q", { dir: "auto" }, harmless(signed));
+    text.append(` ${say("problem.signed")} `, words);
+  }
+  if (record) {
+    text.append(element("code", {}, record));
+  }
+  return text;
+}
+
+/** @param {Difference[]} problems */
+export function outcomeOf(problems) {
+  if (problems.length === 0) {
+    return "passed";
+  }
+  return problems.some(({ isFailure }) => isFailure) ? "failed" : "open";
+}
+
+/** @type {(outcome: keyof SIGNS, text: string) => Element} */
+export const badge = (outcome, text) =>
+  element("span", { class: `finding ${SIGNS[outcome]}` }, text);
+
+/** @type {(say: Say, problems: Difference[], chain?: Chain) => Element} */
+export function listSteps(say, problems, chain) {
+  const list = element("ol", {});
+  let hasStopped = false;
+  for (const [name, codes, tell] of STEPS) {
+    const own = problems
+      .filter(({ code }) => codes.includes(code))
+      .sort((a, b) => Number(b.isFailure) - Number(a.isFailure));
+    const outcome = hasStopped ? "skipped" : outcomeOf(own);
+    const lines = [
+      ...ifAny(say, "problem.more", own.slice(LISTED_MAX)),
+      ...(chain && outcome !== "failed" ? tell(say, chain) : []),
+    ];
+    list.append(element(
+      "li",
+      { "data-step": name, "data-outcome": outcome },
+      element("h3", {}, say(`step.${name}`), " ",
+        badge(outcome, say(`step.${outcome}`))),
+      ...own.slice(0, LISTED_MAX).map((problem) => tellProblem(say, problem)),
+      ...lines.map((line) => element("p", {}, line)),
+    ));
+    hasStopped ||= !chain && own.length > 0;
+  }
+  return list;
+}

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// "Check it yourself" on a claim's page of a reading room.
+import { PROOF_MAX } from "../proof.js";
+import { check } from "./check.js";
+import { download, proofUrl } from "./download.js";
+import { element, speaker } from "./words.js";
+
+/** @import { Capture } from "../quotes.js" */
+
+// Bytes of saved pages that are fetched without asking the reader.
+const UNASKED_MAX = 2_000_000;
+
+/** @param {string} url */
+const fetchJson = async (url) => (await fetch(url)).json();
+
+/** @param {string} href */
+function addStyle(href) {
+  const link = element("link", { rel: "stylesheet", href, id: "check-style" });
+  return document.getElementById(link.id) ?? new Promise((resolve) => {
+    link.onload = link.onerror = resolve;
+    document.head.append(link);
+  });
+}
+
+/**
+ * Where the room has a capture: as the picture on this page, or as a download.
+ * @type {(root: string, capture: Capture) => string | undefined}
+ */
+function captureUrl(root, { id, isReleased }) {
+  const folder = `${root}api/v1/captures/${id}/`;
+  if (document.querySelector(`img[src$="${id}/picture"]`)) {
+    return `${folder}picture`;
+  }
+  return isReleased ? `${folder}bytes` : undefined;
+}
+
+/**
+ * Rejects if the proof cannot be fetched.
+ * @param {HTMLElement} section Has data-claim and data-root.
+ */
+export async function show(section) {
+  const { root = "" } = section.dataset;
+  const { lang } = document.documentElement;
+  const [proof, roomWords, ownWords] = await Promise.all([
+    download(proofUrl(section), PROOF_MAX),
+    fetchJson(`${root}assets/messages/${lang}.json`),
+    fetchJson(`${root}assets/verify/view/${lang}.json`),
+    addStyle(`${root}assets/verify/view/view.css`),
+  ]);
+  if (!proof) {
+    throw new Error("The room no longer shows this claim.");
+  }
+  const say = speaker({ ...roomWords, ...ownWords });
+
+  /** @param {number} allowance */
+  const run = async (allowance) => {
+    let skipped = 0;
+    /** @param {Capture} capture */
+    const loadCapture = async (capture) => {
+      const url = captureUrl(root, capture);
+      if (!url || capture.size > allowance) {
+        skipped += url ? capture.size : 0;
+        return undefined;
+      }
+      allowance -= capture.size;
+      return download(url, capture.size).catch(() => undefined);
+    };
+    const { summary } = await check(section, { say, proof, loadCapture });
+    if (skipped > 0) {
+      const label = say("result.more", { count: Math.ceil(skipped / 1e6) });
+      const button = element("button", {}, label);
+      button.onclick = () => run(Infinity);
+      section.querySelector("[data-step=quotes]")?.append(button);
+    }
+    summary.focus();
+  };
+  await run(UNASKED_MAX);
+}
