@@ -46,6 +46,7 @@ set(ASSAY_CLI_SOURCES
   commands/cmd_claim_correct.c
   commands/cmd_completion.c
   commands/cmd_desk.c
+  commands/cmd_desk_open.c
   commands/cmd_endorse.c
   commands/cmd_erase.c
   commands/cmd_erasures.c

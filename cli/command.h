@@ -51,7 +51,9 @@ const struct cli_command *const *cli_commands(size_t *count_out);
     X(claim_correct) \
     X(completion) \
     X(desk_add) \
+    X(desk_code) \
     X(desk_list) \
+    X(desk_open) \
     X(desk_remove) \
     X(endorse) \
     X(erase) \

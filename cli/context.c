@@ -227,6 +227,19 @@ enum cli_exit cli_context_team(struct store_view *view, const char *text,
     return CLI_DONE;
 }
 
+enum cli_exit cli_context_any_team(struct store_view *view, const char *text,
+                                   struct assay_id *team_out)
+{
+    struct assay_id_prefix prefix;
+
+    if (assay_id_parse(assay_bytes_of(text), &prefix, NULL) == ASSAY_OK &&
+        prefix.type == ASSAY_ID_TEAM && prefix.bit_count == 256) {
+        memcpy(team_out->hash, prefix.bytes, sizeof(team_out->hash));
+        return CLI_DONE;
+    }
+    return cli_context_team(view, text, team_out);
+}
+
 enum cli_exit cli_context_key(struct cli_context *context, const char *text,
                               struct store_key_info *info_out)
 {

@@ -58,6 +58,10 @@ enum cli_exit cli_context_record(struct store_view *view, const char *text,
 enum cli_exit cli_context_team(struct store_view *view, const char *text,
                                struct assay_id *team_out);
 
+/* The same, but a whole id may name a team that is not held yet. */
+enum cli_exit cli_context_any_team(struct store_view *view, const char *text,
+                                   struct assay_id *team_out);
+
 /* The key in the keyring that a name or key1... form means. */
 enum cli_exit cli_context_key(struct cli_context *context, const char *text,
                               struct store_key_info *info_out);

@@ -95,6 +95,14 @@ static bool asks_for_help(int count, char **words)
     return has_help;
 }
 
+/* "assay desk" is short for "assay desk open"; its help lists all commands. */
+static bool is_desk_alone(int count, char **words)
+{
+    return strcmp(words[0], "desk") == 0 &&
+           (count == 1 || words[1][0] == '-') &&
+           !asks_for_help(count - 1, words + 1);
+}
+
 static enum cli_exit run_command(struct cli_context *context,
                                  const struct cli_command *command,
                                  struct cli_args *args)
@@ -146,13 +154,17 @@ static enum cli_exit run(struct cli_context *context, struct line *line,
     }
     const char *sub = at + 1 < argc ? argv[at + 1] : NULL;
     const struct cli_command *command = find_command(argv[at], sub);
+    const int word_count = command != NULL && command->sub != NULL ? 2 : 1;
+    if (is_desk_alone(argc - at, argv + at)) {
+        command = &cli_cmd_desk_open;
+    }
     if (command == NULL) {
         return asks_for_help(argc - at - 1, argv + at + 1) &&
                        cli_help_print_named(stdout, argv[at], NULL) > 0
                    ? CLI_DONE
                    : cli_hint_command(argv[at], sub);
     }
-    at += command->sub == NULL ? 1 : 2;
+    at += word_count;
     if (!cli_args_parse(command, argc - at, argv + at, &args)) {
         return CLI_USAGE;
     }

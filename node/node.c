@@ -102,6 +102,13 @@ static void reload(struct node *node)
     node->config = config;
     node_files_fit(&node->config, &node->log);
     node->log.level = (enum node_log_level)config.log_level;
+    err = node_room_host(node);
+    if (err != ASSAY_OK) {
+        /* A team that was taken out must not go on writing. */
+        node_room_close(node, NULL);
+        node_log_event(&node->log, NODE_LOG_ERROR, "http-stopped", "reason",
+                       assay_err_phrase(err));
+    }
     node_peers_configure(node->peers);
     node_room_configure(node);
     node_log_event(&node->log, NODE_LOG_INFO, "reloaded", NULL, NULL);
@@ -378,6 +385,16 @@ static enum node_exit open_metrics(struct node *node)
     return err == ASSAY_OK ? NODE_EXIT_DONE : say_fault(node, &fault, err);
 }
 
+static enum node_exit host_teams(struct node *node)
+{
+    struct node_config_fault fault = {0,
+                                      "the teams of [http] write can't be "
+                                      "saved in the ledger. See: assay check"};
+    enum assay_err err = node_room_host(node);
+
+    return err == ASSAY_OK ? NODE_EXIT_DONE : say_fault(node, &fault, err);
+}
+
 static enum node_exit open_room(struct node *node)
 {
     struct node_config_fault fault = {0, ""};
@@ -454,10 +471,10 @@ typedef enum node_exit (*step_fn)(struct node *node);
 
 static enum node_exit start(struct node *node)
 {
-    static const step_fn all[] = {open_ledger,    open_key,     watch_signals,
-                                  begin_tidying,  listen_all,   open_peers,
-                                  open_control,   open_metrics, open_room,
-                                  begin_sweeping, say_ready,    NULL};
+    static const step_fn all[] = {
+        open_ledger,    open_key,   watch_signals, begin_tidying, listen_all,
+        host_teams,     open_peers, open_control,  open_metrics,  open_room,
+        begin_sweeping, say_ready,  NULL};
     static const step_fn once[] = {open_ledger,   open_key,   watch_signals,
                                    begin_tidying, open_peers, begin_once,
                                    NULL};

@@ -5,6 +5,8 @@
 #include "overview.h"
 #include "process/clock.h"
 #include "process/files.h"
+#include "store/teams/hosted.h"
+#include "web/desk/desk.h"
 #include "web/problem.h"
 #include "web/site/answer.h"
 
@@ -105,6 +107,9 @@ static enum assay_err start(struct node *node, struct node_sockets *kept,
                             address, fault_out);
     }
     if (err == ASSAY_OK) {
+        err = web_desk_new(node->ledger, &node->key->pair.key, &room->web.desk);
+    }
+    if (err == ASSAY_OK) {
         room->errands = node_errands_new(&node->loop);
         err = room->errands == NULL
                   ? ASSAY_E_NOMEM
@@ -167,6 +172,14 @@ enum assay_err node_room_demand(struct node *node, struct assay_bytes address,
     return err == ASSAY_OK ? find_url(&node->room, url_out) : err;
 }
 
+enum assay_err node_room_host(struct node *node)
+{
+    const struct node_list *teams = &node->config.http.write;
+
+    return store_hosted_configure(node->ledger, teams->keys, teams->count,
+                                  node_clock_wall_s());
+}
+
 void node_room_configure(struct node *node)
 {
     struct node_config_fault fault = {0, ""};
@@ -187,8 +200,11 @@ void node_room_configure(struct node *node)
 void node_room_close(struct node *node, struct node_sockets *kept_out)
 {
     node_errands_refuse(node->room.errands);
+    web_desk_stop(node->room.web.desk);
     node_server_close(node->room.server, kept_out);
     node->room.server = NULL;
+    web_desk_free(node->room.web.desk);
+    node->room.web.desk = NULL;
     node_errands_close(node->room.errands);
     node->room.errands = NULL;
     node_config_clear(&node->room.config);

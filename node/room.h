@@ -35,6 +35,11 @@ enum assay_err node_room_demand(struct node *node, struct assay_bytes address,
                                 char url_out[NODE_ROOM_URL_SIZE],
                                 struct node_config_fault *fault_out);
 
+/* Notes the teams of [http] write in the ledger, where the desk, the room and
+ * the policy look for them. The errors of a batch. */
+ASSAY_MUST_CHECK
+enum assay_err node_room_host(struct node *node);
+
 /* Starts the server anew on the same sockets if a key of [http] has changed. */
 void node_room_configure(struct node *node);
 

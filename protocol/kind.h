@@ -30,7 +30,9 @@ enum assay_kind {
     ASSAY_KIND_PUBLISH = 25,
     ASSAY_KIND_SCHEDULE = 26,
     ASSAY_KIND_DESK = 27,
-    ASSAY_KIND_BYLINE = 28
+    ASSAY_KIND_BYLINE = 28,
+    ASSAY_KIND_NOTE = 30,
+    ASSAY_KIND_DRAFT = 31
 };
 
 /* How a record speaks about another one. */

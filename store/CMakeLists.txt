@@ -17,6 +17,8 @@ set(ASSAY_STORE_SOURCES
   captures/incoming_folder.c
   captures/page.c
   captures/page.h
+  chain/answer.c
+  chain/answer.h
   chain/arena.c
   chain/arena.h
   chain/chain.c
@@ -117,12 +119,16 @@ set(ASSAY_STORE_SOURCES
   teams/drop_plan.c
   teams/drop_plan.h
   teams/follows.c
+  teams/hosted.c
+  teams/hosted.h
   teams/lost.c
   teams/lost.h
   teams/profile.c
   teams/profile.h
   teams/seats.c
   teams/seats.h
+  teams/slips.c
+  teams/slips.h
   teams/trust.c
   transfer/backup.c
   transfer/belongings.c

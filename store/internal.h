@@ -85,7 +85,8 @@ enum store_local_tag {
     STORE_LOCAL_HIDDEN = 12, /* These four: id -> since, a value (choices.h) */
     STORE_LOCAL_SHOWN = 13,
     STORE_LOCAL_RELEASED = 14,
-    STORE_LOCAL_DOMAIN = 15
+    STORE_LOCAL_DOMAIN = 15,
+    STORE_LOCAL_SLIP = 18 /* sort, name -> until, team, text (slips.h) */
 };
 
 /* Bytes that a number of a record, or of one in its log, has in indexes and

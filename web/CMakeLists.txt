@@ -15,6 +15,30 @@ set(ASSAY_WEB_SOURCES
   api/teams.c
   assets.c
   assets.h
+  desk/call.c
+  desk/call.h
+  desk/child.c
+  desk/child.h
+  desk/desk.c
+  desk/desk.h
+  desk/entries.c
+  desk/entries.h
+  desk/joining.c
+  desk/joining.h
+  desk/overview.c
+  desk/overview.h
+  desk/preparing.c
+  desk/preparing.h
+  desk/reading.c
+  desk/reading.h
+  desk/saving.c
+  desk/saving.h
+  desk/seats.c
+  desk/seats.h
+  desk/session.c
+  desk/session.h
+  desk/writing.c
+  desk/writing.h
   exchange.c
   exchange.h
   formats/check.c
@@ -41,6 +65,8 @@ set(ASSAY_WEB_SOURCES
   json/record.h
   json/team.c
   json/team.h
+  json/waiting.c
+  json/waiting.h
   problem.c
   problem.h
   query.c

@@ -35,6 +35,9 @@ static const struct cli_option options[] = {
     {"wacz", "FILE", "save the pages in a WACZ file", false, false},
     {"all", NULL, "save every file and copy in the archive", false, false},
     {"open", "ID", "show the file of a capture", false, false},
+    {"text", "ID", "print the text of a capture, to quote from", false, false},
+    {"unsigned", NULL,
+     "save the files, and leave the signing to another program", false, false},
     {NULL, NULL, NULL, false, false}};
 
 /* What the command works on. */
@@ -72,6 +75,7 @@ static const struct {
     {"browser", JOBS_WEB, FOR_WEB},
     {"all", JOB_ARCHIVE | JOB_ARCHIVED_PAGE,
      "needs --warc FILE or --wacz FILE"},
+    {"unsigned", JOBS_SINGLE | JOB_ARCHIVE, "needs something to save"},
 };
 
 /* The file, address or id to work on; NULL unless there is exactly one. */
@@ -81,13 +85,15 @@ static const char *find_job(const struct cli_args *args, enum job *job_out)
     size_t archives =
         cli_args_count(args, "warc") + cli_args_count(args, "wacz");
 
-    if (args->positional_count + archives + cli_args_count(args, "open") != 1) {
+    if (args->positional_count + archives + cli_args_count(args, "open") +
+            cli_args_count(args, "text") !=
+        1) {
         cli_report("%s",
                    archives == 1 && word != NULL
                        ? "too many arguments. To choose a page of the archive, "
                          "use --url URL."
                        : "give one file or web address, or one of --warc, "
-                         "--wacz and --open. See: assay help capture");
+                         "--wacz, --text and --open. See: assay help capture");
         return NULL;
     }
     if (archives == 1) {
@@ -97,7 +103,8 @@ static const char *find_job(const struct cli_args *args, enum job *job_out)
     }
     if (word == NULL) {
         *job_out = JOB_OPEN;
-        return cli_args_value(args, "open");
+        return cli_args_value(args,
+                              cli_args_has(args, "open") ? "open" : "text");
     }
     *job_out = JOB_FILE;
     if (cli_page_is_address(word)) {
@@ -112,7 +119,7 @@ static bool do_options_fit(const struct cli_args *args, enum job job)
         if (cli_args_has(args, uses[i].name) && (uses[i].jobs & job) == 0) {
             cli_report("--%s %s.", uses[i].name,
                        job == JOB_OPEN
-                           ? "can't be used with --open. Leave it out"
+                           ? "can't be used with --open or --text. Leave it out"
                            : uses[i].otherwise);
             return false;
         }
@@ -230,11 +237,31 @@ static enum cli_exit write_file(struct cli_context *context, const char *path,
     struct cli_draft draft;
     enum cli_exit exit_code = store_bytes(context, fd, path, capture);
 
+    if (exit_code == CLI_DONE && signer->secret == NULL) {
+        return cli_keep_print_unsigned(capture, 1);
+    }
     if (exit_code == CLI_DONE) {
         cli_draft_begin(&draft, ASSAY_KIND_CAPTURE);
         assay_capture_write(capture, draft.salt, &draft.writer);
         exit_code = cli_draft_write(context, signer, &draft);
     }
+    return exit_code;
+}
+
+/* Without a key, only --team can tell which pages were saved before. */
+static enum cli_exit open_unsigned(struct cli_context *context,
+                                   struct assay_id *team_out)
+{
+    struct store_view *view = NULL;
+    enum cli_exit exit_code = cli_context_open(context, STORE_WRITE);
+
+    if (exit_code == CLI_DONE) {
+        exit_code = cli_context_view(context, STORE_NOW, &view);
+    }
+    if (exit_code == CLI_DONE && context->team_option != NULL) {
+        exit_code = cli_context_team(view, context->team_option, team_out);
+    }
+    store_view_end(view);
     return exit_code;
 }
 
@@ -246,13 +273,15 @@ static enum cli_exit write_capture(struct cli_context *context,
 {
     struct cli_signer signer = {.secret = NULL};
     const struct cli_keeper keeper = {context, args, &signer, capture};
-    enum cli_exit exit_code = cli_signer_choose(context, false, &signer);
+    const bool signs = !cli_args_has(args, "unsigned");
+    enum cli_exit exit_code = signs ? cli_signer_choose(context, false, &signer)
+                                    : open_unsigned(context, &signer.team);
 
     if (exit_code == CLI_DONE) {
         exit_code =
             cli_draft_option(args, "title", CLI_TEXT_TITLE, &capture->title);
     }
-    if (exit_code == CLI_DONE) {
+    if (exit_code == CLI_DONE && signs) {
         exit_code = cli_signer_unlock(context, &signer);
     }
     if (exit_code == CLI_DONE && job == JOB_FILE) {
@@ -278,7 +307,8 @@ static enum cli_exit run(struct cli_context *context,
         return CLI_USAGE;
     }
     if (job == JOB_OPEN) {
-        return cli_viewer_open(context, path);
+        return cli_args_has(args, "open") ? cli_viewer_open(context, path)
+                                          : cli_viewer_print(context, path);
     }
     enum cli_exit exit_code = read_options(args, &capture);
     if (exit_code == CLI_DONE && (job & JOBS_WEB) == 0) {
@@ -314,6 +344,9 @@ const struct cli_command cli_cmd_capture = {
                "page that --url names, and print one id for each. Damaged "
                "parts are named and skipped.\n\n"
                "--open prints the path of a temporary copy, and shows the copy "
-               "if there is a desktop.",
+               "if there is a desktop.\n\n"
+               "--unsigned needs no key. For each new page it prints a line "
+               "with the bodies of its captures, as CBOR in hexadecimal. A "
+               "node uses it for members who sign in their browser.",
     .example = "assay capture page.html --url https://example.org/page",
     .run = run};

@@ -8,6 +8,7 @@
 #include "../report.h"
 #include "../write/holding.h"
 #include "store/teams/follows.h"
+#include "store/teams/profile.h"
 #include "store/transfer/transfer.h"
 #include "web/words.h"
 
@@ -43,7 +44,7 @@ static void tell_left_out(struct cli_context *context, struct store_view *view)
     enum assay_err err = store_own_teams(context->ledger, view, &own);
 
     for (size_t i = 0; err == ASSAY_OK && !holds && i < own.count; i++) {
-        err = cli_holding_of_team(view, &own.ids[i], &holds);
+        err = store_team_holds(view, &own.ids[i], &holds);
     }
     store_teams_clear(&own);
     if (holds) {

@@ -68,6 +68,13 @@ static enum cli_exit find_subject(struct store_view *view, const char *text,
                    text, text);
         return CLI_REFUSED;
     }
+    if (row.record.payload.kind == ASSAY_KIND_NOTE ||
+        row.record.payload.kind == ASSAY_KIND_DRAFT) {
+        cli_report("%s is a note for colleagues, which stays in the desk. See: "
+                   "assay list waiting",
+                   text);
+        return CLI_REFUSED;
+    }
     return prefer_verdict(view, team, id_out);
 }
 

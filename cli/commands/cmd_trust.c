@@ -16,18 +16,11 @@
 static enum cli_exit find_team(struct cli_context *context, const char *text,
                                struct assay_id *team_out)
 {
-    struct assay_id_prefix prefix;
     struct store_view *view = NULL;
-    enum cli_exit code;
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
 
-    if (assay_id_parse(assay_bytes_of(text), &prefix, NULL) == ASSAY_OK &&
-        prefix.type == ASSAY_ID_TEAM && prefix.bit_count == 256) {
-        memcpy(team_out->hash, prefix.bytes, sizeof(team_out->hash));
-        return CLI_DONE;
-    }
-    code = cli_context_view(context, STORE_NOW, &view);
     if (code == CLI_DONE) {
-        code = cli_context_team(view, text, team_out);
+        code = cli_context_any_team(view, text, team_out);
     }
     store_view_end(view);
     return code;

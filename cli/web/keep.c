@@ -264,6 +264,19 @@ static enum cli_exit tell(const struct keeping *keeping)
     return cli_report_output();
 }
 
+static enum cli_exit print_parts(const struct keeping *keeping)
+{
+    struct assay_capture captures[PART_COUNT];
+    size_t count = 0;
+
+    for (size_t part = 0; part < PART_COUNT; part++) {
+        if (keeping->has[part]) {
+            captures[count++] = keeping->captures[part];
+        }
+    }
+    return cli_keep_print_unsigned(captures, count);
+}
+
 static bool is_title(struct assay_bytes title)
 {
     return title.len > 0 && title.len <= ASSAY_TITLE_MAX &&
@@ -319,8 +332,31 @@ enum cli_exit cli_keep_page(const struct cli_keeper *keeper,
 
     describe(&keeping, keeper->said);
     enum cli_exit exit_code = store_all(&keeping);
+    if (exit_code == CLI_DONE && keeper->signer->secret == NULL) {
+        return print_parts(&keeping);
+    }
     if (exit_code == CLI_DONE) {
         exit_code = sign(&keeping);
     }
     return exit_code == CLI_DONE ? tell(&keeping) : exit_code;
+}
+
+enum cli_exit cli_keep_print_unsigned(const struct assay_capture *captures,
+                                      size_t count)
+{
+    struct cli_draft draft;
+
+    for (size_t index = 0; index < count; index++) {
+        cli_draft_begin(&draft, ASSAY_KIND_CAPTURE);
+        assay_capture_write(&captures[index], draft.salt, &draft.writer);
+        enum cli_exit exit_code = cli_draft_end(&draft);
+        if (exit_code != CLI_DONE) {
+            return exit_code;
+        }
+        for (size_t at = 0; at < draft.store.body.len; at++) {
+            (void)printf("%02x", draft.store.body.data[at]);
+        }
+        (void)putchar(index + 1 < count ? ' ' : '\n');
+    }
+    return cli_report_output();
 }

@@ -15,7 +15,7 @@
 struct cli_keeper {
     struct cli_context *context;
     const struct cli_args *args;
-    const struct cli_signer *signer;
+    const struct cli_signer *signer;  /* Without a secret, nothing is signed. */
     const struct assay_capture *said; /* Goes before what a page says. */
 };
 
@@ -35,5 +35,9 @@ struct cli_web_page {
  */
 enum cli_exit cli_keep_page(const struct cli_keeper *keeper,
                             const struct cli_web_page *page);
+
+/* Prints the bodies of a page's captures in one line, for another signer. */
+enum cli_exit cli_keep_print_unsigned(const struct assay_capture *captures,
+                                      size_t count);
 
 #endif

@@ -6,6 +6,7 @@
 #include "viewer.h"
 
 #include "../archive/exchange.h"
+#include "../quote/quote.h"
 #include "../report.h"
 #include "../temporary.h"
 
@@ -159,13 +160,11 @@ static enum cli_exit write_copy(struct copy *copy)
     return cli_report_output();
 }
 
-static enum cli_exit make_copy(struct cli_context *context,
-                               struct store_view *view, const char *text,
-                               struct copy *copy)
+static enum cli_exit find_capture(struct store_view *view, const char *text,
+                                  struct assay_capture *capture_out)
 {
     struct assay_id id;
     struct store_row row;
-    struct assay_capture capture;
     enum cli_exit exit_code =
         cli_context_record(view, text, ASSAY_KIND_CAPTURE, &id);
 
@@ -177,13 +176,47 @@ static enum cli_exit make_copy(struct cli_context *context,
         return cli_report_err(text, err, NULL);
     }
     if (row.record.body.data == NULL ||
-        assay_capture_read(row.record.body, &capture, NULL) != ASSAY_OK) {
+        assay_capture_read(row.record.body, capture_out, NULL) != ASSAY_OK) {
         cli_report("this capture was erased, or can't be read here. See: assay "
                    "show %s",
                    text);
         return CLI_NO;
     }
-    err = store_captures_get(context->ledger, capture.sha256, &copy->bytes);
+    return CLI_DONE;
+}
+
+static enum cli_exit print_text(struct store_ledger *ledger,
+                                const struct assay_capture *capture)
+{
+    struct cli_quotable page = {0};
+    enum cli_exit exit_code = cli_quotable_open(&page, ledger, capture);
+
+    if (exit_code == CLI_DONE && page.problem != NULL) {
+        cli_report("there is no text, because %s.", page.problem);
+        exit_code = CLI_NO;
+    }
+    if (exit_code == CLI_DONE && page.text.original.len > 0) {
+        (void)fwrite(page.text.original.data, 1, page.text.original.len,
+                     stdout);
+        (void)putchar('\n');
+        exit_code = cli_report_output();
+    }
+    cli_quotable_close(&page);
+    return exit_code;
+}
+
+static enum cli_exit make_copy(struct cli_context *context,
+                               struct store_view *view, const char *text,
+                               struct copy *copy)
+{
+    struct assay_capture capture = {.size = 0};
+    enum cli_exit exit_code = find_capture(view, text, &capture);
+
+    if (exit_code != CLI_DONE) {
+        return exit_code;
+    }
+    enum assay_err err =
+        store_captures_get(context->ledger, capture.sha256, &copy->bytes);
     if (err == ASSAY_E_NOT_FOUND) {
         cli_report(
             "the file of this capture is not in this ledger. Sync with a node "
@@ -257,5 +290,21 @@ enum cli_exit cli_viewer_open(struct cli_context *context, const char *text)
         exit_code = show(&copy);
     }
     free(copy.folder);
+    return exit_code;
+}
+
+enum cli_exit cli_viewer_print(struct cli_context *context, const char *text)
+{
+    struct assay_capture capture = {.size = 0};
+    struct store_view *view = NULL;
+    enum cli_exit exit_code = cli_context_view(context, STORE_NOW, &view);
+
+    if (exit_code == CLI_DONE) {
+        exit_code = find_capture(view, text, &capture);
+    }
+    if (exit_code == CLI_DONE) {
+        exit_code = print_text(context->ledger, &capture);
+    }
+    store_view_end(view);
     return exit_code;
 }

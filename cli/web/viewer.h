@@ -12,4 +12,7 @@
  * prints its path, and gives it to xdg-open if there is a desktop. */
 enum cli_exit cli_viewer_open(struct cli_context *context, const char *text);
 
+/* Prints the text of the capture with this id, as quotes are found in it. */
+enum cli_exit cli_viewer_print(struct cli_context *context, const char *text);
+
 #endif

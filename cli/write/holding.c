@@ -6,7 +6,6 @@
 #include "protocol/rules/holding.h"
 #include "store/desk/stage.h"
 #include "store/files.h"
-#include "store/teams/profile.h"
 #include "web/words.h"
 
 #include <fcntl.h>
@@ -75,37 +74,6 @@ static enum cli_exit look_at(struct store_view *view,
         name_release(view, &row.record, draft);
     }
     return CLI_DONE;
-}
-
-enum assay_err cli_holding_of_team(struct store_view *view,
-                                   const struct assay_id *team, bool *holds_out)
-{
-    const struct store_log_query query = {.team = team};
-    struct assay_validity *validity = NULL;
-    struct assay_profile profile;
-    struct store_log log;
-    uint64_t after = 0;
-    enum assay_err err = store_team_profile(view, team, &profile);
-
-    if (err != ASSAY_OK) {
-        return err;
-    }
-    bool holds = profile.has_hold ? profile.holds : profile.signoffs > 0;
-    err = store_view_validity(view, &validity);
-    while (err == ASSAY_OK && !profile.has_hold && !holds) {
-        const struct assay_authority *member = NULL;
-
-        err = store_log_next_of(view, &query, &after, &log);
-        if (err == ASSAY_OK && log.signoffs > 0) {
-            err = assay_validity_authority(validity, &log.grant, &member);
-        }
-        holds = member != NULL && member->is_in_force && !member->is_ended;
-    }
-    if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
-        return err;
-    }
-    *holds_out = holds;
-    return ASSAY_OK;
 }
 
 enum cli_exit cli_holding_mark(struct cli_context *context,

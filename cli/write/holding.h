@@ -8,13 +8,6 @@
 
 #include "signer.h"
 
-/* Whether a team's new checks wait: as its profile says, or else if it asks for
- * sign-offs. The view's errors. */
-ASSAY_MUST_CHECK
-enum assay_err cli_holding_of_team(struct store_view *view,
-                                   const struct assay_id *team,
-                                   bool *holds_out);
-
 /* Adds held-for to a draft if it has to wait, and released-by for other teams'
  * records that it names. Refuses a draft whose envelope alone would change what
  * others see. */

@@ -14,6 +14,7 @@
 #include "store/chain/chain.h"
 #include "store/log.h"
 #include "store/teams/follows.h"
+#include "store/teams/profile.h"
 #include "store/teams/trust.h"
 
 /* One grant that could sign. */
@@ -233,7 +234,7 @@ static enum cli_exit find_holding(struct cli_context *context,
     enum assay_err err = ASSAY_OK;
 
     if (code == CLI_DONE) {
-        err = cli_holding_of_team(view, &signer->team, &signer->does_team_hold);
+        err = store_team_holds(view, &signer->team, &signer->does_team_hold);
     }
     store_view_end(view);
     return err == ASSAY_OK ? code : cli_report_err("the team", err, NULL);

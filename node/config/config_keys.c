@@ -110,6 +110,10 @@ static const struct node_config_key keys[] = {
     {"http", "title", NODE_CONFIG_TEXT, "TEXT", "",
      "The room's name, at the top of its pages and feeds.",
      true, AT(http.title), 0, 0, NULL},
+    {"http", "write", NODE_CONFIG_TEAMS, "TEAM...", "",
+     "Teams whose members may work here from their browsers, at /desk/. So may "
+     "teams that were created here (see assay desk code).",
+     true, AT(http.write), 0, 0, NULL},
     {"http", "hosts", NODE_CONFIG_HOSTS, "NAME...", "",
      "Host names to answer to, besides those in listen and url, localhost and "
      "the machine's own IP addresses.",

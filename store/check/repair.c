@@ -107,6 +107,9 @@ static bool is_note(enum store_local_tag tag, struct assay_bytes key,
     case STORE_LOCAL_RELEASED:
     case STORE_LOCAL_DOMAIN:
         return key.len == ASSAY_ID_SIZE && value.len >= time_len;
+    case STORE_LOCAL_SLIP:
+        return key.len == 1 + ASSAY_ID_SIZE &&
+               value.len >= time_len + ASSAY_ID_SIZE;
     case STORE_LOCAL_WIPED:
         return key.len == 0;
     case STORE_LOCAL_WANTED:

@@ -4,6 +4,7 @@
 #include "../keys/keyring.h"
 #include "../lists.h"
 #include "../log.h"
+#include "hosted.h"
 #include "lost.h"
 #include "trust.h"
 
@@ -121,6 +122,21 @@ static enum assay_err gather_of_key(struct store_view *view,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
+static enum assay_err gather_hosted(struct store_view *view,
+                                    struct gathering *gathering)
+{
+    struct assay_id team = {{0}};
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK) {
+        err = store_hosted_next(view, &team);
+        if (err == ASSAY_OK) {
+            err = gather(gathering, &team);
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
 static enum assay_err gather_own(struct store_ledger *ledger,
                                  struct store_view *view,
                                  struct gathering *gathering)
@@ -133,7 +149,7 @@ static enum assay_err gather_own(struct store_ledger *ledger,
         err = gather_of_key(view, &keys[i].key, gathering);
     }
     free(keys);
-    return err;
+    return err == ASSAY_OK ? gather_hosted(view, gathering) : err;
 }
 
 static enum assay_err gather_trusted(struct store_view *view,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "profile.h"
 
+#include "../log.h"
 #include "protocol/rules/profile.h"
 
 #include <stdlib.h>
@@ -76,4 +77,35 @@ enum assay_err store_team_profile(struct store_view *view,
         *profile_out = now.profile;
     }
     return err;
+}
+
+enum assay_err store_team_holds(struct store_view *view,
+                                const struct assay_id *team, bool *holds_out)
+{
+    const struct store_log_query query = {.team = team};
+    struct assay_validity *validity = NULL;
+    struct assay_profile profile;
+    struct store_log log;
+    uint64_t after = 0;
+    enum assay_err err = store_team_profile(view, team, &profile);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    bool holds = profile.has_hold ? profile.holds : profile.signoffs > 0;
+    err = store_view_validity(view, &validity);
+    while (err == ASSAY_OK && !profile.has_hold && !holds) {
+        const struct assay_authority *member = NULL;
+
+        err = store_log_next_of(view, &query, &after, &log);
+        if (err == ASSAY_OK && log.signoffs > 0) {
+            err = assay_validity_authority(validity, &log.grant, &member);
+        }
+        holds = member != NULL && member->is_in_force && !member->is_ended;
+    }
+    if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
+        return err;
+    }
+    *holds_out = holds;
+    return ASSAY_OK;
 }

@@ -28,4 +28,10 @@ enum assay_err store_team_roots(struct store_view *view,
                                 const struct assay_id *team,
                                 struct assay_id **roots_out, size_t *count_out);
 
+/* Whether a team's new checks wait: as its profile says, or else if it asks for
+ * sign-offs. The view's errors. */
+ASSAY_MUST_CHECK
+enum assay_err store_team_holds(struct store_view *view,
+                                const struct assay_id *team, bool *holds_out);
+
 #endif

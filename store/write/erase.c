@@ -168,6 +168,58 @@ static enum assay_err erase_schedule(struct store_batch *batch,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
+/* Erases the notes or drafts that name a record. A retraction reaches only
+ * those of its own team. */
+static enum assay_err erase_naming(struct store_batch *batch,
+                                   const struct assay_id *id,
+                                   enum assay_kind kind,
+                                   const struct store_row *erased,
+                                   const struct store_erasure *erasure)
+{
+    struct assay_id teams[2];
+    struct store_row note;
+    uint64_t cursor = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK) {
+        err = store_refs_next(&batch->view, id, kind, &cursor, &note);
+        if (err == ASSAY_OK) {
+            err = store_batch_team(batch, assay_record_log(&erased->record),
+                                   &teams[0]);
+        }
+        if (err == ASSAY_OK) {
+            err = store_batch_team(batch, assay_record_log(&note.record),
+                                   &teams[1]);
+        }
+        if (err == ASSAY_OK && !note.is_erased &&
+            assay_record_is_on(&note.record, id) &&
+            (!erasure->has_by || assay_id_equal(&teams[0], &teams[1]))) {
+            err = store_erase_row(batch, &note, erasure);
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+/* Notes may repeat a record's words, and the drafts on a claim have those of
+ * its sources and verdicts. */
+static enum assay_err erase_notes(struct store_batch *batch,
+                                  const struct store_row *row,
+                                  struct store_erasure erasure)
+{
+    const struct assay_id *on = assay_record_about(&row->record, ASSAY_REL_ON);
+    const struct assay_id *id = &row->record.id;
+    const uint64_t kind = row->record.payload.kind;
+    const bool is_on_claim =
+        on != NULL && (kind == ASSAY_KIND_SOURCE || kind == ASSAY_KIND_VERDICT);
+
+    erasure.reason = assay_bytes_of("It may have repeated an erased text.");
+    enum assay_err err =
+        erase_naming(batch, id, ASSAY_KIND_NOTE, row, &erasure);
+    return err == ASSAY_OK ? erase_naming(batch, is_on_claim ? on : id,
+                                          ASSAY_KIND_DRAFT, row, &erasure)
+                           : err;
+}
+
 enum assay_err store_batch_erase(struct store_batch *batch,
                                  const struct assay_id *id,
                                  const struct assay_id *by,
@@ -196,6 +248,9 @@ enum assay_err store_batch_erase(struct store_batch *batch,
     }
     if (err == ASSAY_OK) {
         err = store_erase_row(batch, &row, &erasure);
+    }
+    if (err == ASSAY_OK) {
+        err = erase_notes(batch, &row, erasure);
     }
     return err == ASSAY_OK ? erase_schedule(batch, &row, erasure) : err;
 }

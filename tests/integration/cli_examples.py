@@ -115,7 +115,7 @@ BEFORE = {
 # The answer is no: there is no web site, and no reader has written.
 SAYS_NO = {"room confirm", "room reports"}
 NEEDS_NODE = {"follow", "open", "peer add", "peer remove", "peers", "status",
-              "sync"}
+              "sync", "desk open"}
 
 
 def every_example_runs(folder, start):
@@ -143,7 +143,7 @@ def every_example_runs(folder, start):
         line = re.sub(r"ann\.next-\w+", after.removesuffix(".key"), line)
         line = line.replace("/media/stick", "stick")
         before = BEFORE.get(command, "true").format(**ids)
-        if command == "open":
+        if command in ("open", "desk open"):
             line += " --port 0 --no-browser"
         if command == "follow":
             line = first_line(line)

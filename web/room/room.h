@@ -7,12 +7,15 @@
 
 #include "store/ledger.h"
 
+struct web_desk;
+
 /* Borrowed and constant while requests are answered, on any thread. */
 struct web_room {
     struct store_ledger *ledger;
-    const char *title; /* NULL: none was configured. */
-    const char *url;   /* The public address, ending in a slash; or NULL. */
-    bool is_static;    /* Written as files: no queries, no forms. */
+    const char *title;     /* NULL: none was configured. */
+    const char *url;       /* The public address, ending in a slash; or NULL. */
+    bool is_static;        /* Written as files: no queries, no forms. */
+    struct web_desk *desk; /* Only in a node. */
 };
 
 #endif

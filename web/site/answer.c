@@ -3,6 +3,7 @@
 
 #include "../api/api.h"
 #include "../assets.h"
+#include "../desk/desk.h"
 #include "../problem.h"
 #include "../query.h"
 #include "../room/visit.h"
@@ -54,6 +55,27 @@ static enum assay_err answer_asset(const struct web_request *request,
     return ASSAY_OK;
 }
 
+static enum assay_err answer_app(const struct web_request *request,
+                                 struct web_response *response)
+{
+    const struct web_asset *page = web_asset_find("desk/index.html");
+    const bool lacks_slash = strcmp(request->path, "/desk") == 0;
+
+    if (page == NULL ||
+        (!lacks_slash && strcmp(request->path, "/desk/") != 0)) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    response->status = lacks_slash ? 301 : 200;
+    response->media_type = "text/html; charset=utf-8";
+    response->exposure = WEB_PRIVATE;
+    if (lacks_slash) {
+        memcpy(response->location, "desk/", sizeof("desk/"));
+    } else {
+        assay_buffer_add(&response->body, page->bytes);
+    }
+    return ASSAY_OK;
+}
+
 static enum assay_err answer_visitor(const struct web_room *room,
                                      const struct web_request *request,
                                      struct web_response *response)
@@ -100,6 +122,10 @@ void web_answer(const struct web_room *room, const struct web_request *request,
         web_problem(response, 405, "This address can only be read.");
     } else if (is_below(request, ASSETS)) {
         err = answer_asset(request, response);
+    } else if (room->desk != NULL && web_is_desk_call(request)) {
+        web_desk_answer(room->desk, room->url, request, response);
+    } else if (room->desk != NULL && is_below(request, "/desk")) {
+        err = answer_app(request, response);
     } else {
         err = answer_visitor(room, request, response);
     }
@@ -125,7 +151,7 @@ uint64_t web_answer_version(const struct web_room *room)
 
 bool web_is_desk_call(const struct web_request *request)
 {
-    return is_below(request, "/desk/api/");
+    return is_below(request, WEB_DESK_PATH);
 }
 
 size_t web_body_max(const struct web_request *request)

@@ -9,7 +9,8 @@ static const char *const kinds[] = {
     [5] = "rotate",     [6] = "vouch",    [16] = "capture", [17] = "claim",
     [18] = "source",    [19] = "verdict", [20] = "endorse", [21] = "link",
     [22] = "challenge", [23] = "carry",   [24] = "retract", [25] = "publish",
-    [26] = "schedule",  [27] = "desk",    [28] = "byline",
+    [26] = "schedule",  [27] = "desk",    [28] = "byline",  [30] = "note",
+    [31] = "draft",
 };
 
 static const struct {
@@ -61,7 +62,7 @@ static void every_row_is_whole(void **state)
         assert_int_equal(row->about_one & row->about_any, 0);
         /* Records on who may read what are no part of the evidence. */
         if (!assay_kind_is_authority(kind) &&
-            (kind < ASSAY_KIND_PUBLISH || kind > ASSAY_KIND_BYLINE)) {
+            (kind < ASSAY_KIND_PUBLISH || kind > ASSAY_KIND_DRAFT)) {
             assert_int_equal(row->replies_to != 0, is_on);
         }
         assert_true(row->challenge_word == NULL || is_on);

@@ -1,0 +1,291 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* assay desk open, assay desk code: the desk in a browser. */
+#include "../report.h"
+#include "../room_node.h"
+#include "store/teams/follows.h"
+#include "store/teams/hosted.h"
+#include "store/teams/slips.h"
+#include "web/query.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+/* A browser keeps keys by address, so the port must not change by itself. */
+#define PORT "8420"
+
+#define CODE_S (UINT64_C(24) * 3600)
+#define PAGE_SIZE 64
+
+struct opening {
+    struct cli_context *context;
+    const struct cli_args *args;
+    struct store_teams teams; /* To serve from now on. */
+    char code[STORE_SECRET_SIZE];
+};
+
+typedef enum assay_err (*change_fn)(struct store_batch *batch,
+                                    struct opening *opening);
+
+static enum cli_exit change(struct opening *opening, change_fn how)
+{
+    struct cli_context *context = opening->context;
+    struct store_batch *batch = NULL;
+    enum cli_exit code = cli_context_open(context, STORE_WRITE);
+
+    if (code != CLI_DONE) {
+        return code;
+    }
+    enum assay_err err =
+        store_batch_begin(context->ledger, context->now_s, &batch);
+    if (err == ASSAY_OK) {
+        err = how(batch, opening);
+    }
+    if (err == ASSAY_OK) {
+        err = store_batch_commit(batch);
+    } else {
+        store_batch_abort(batch);
+    }
+    return err == ASSAY_OK
+               ? CLI_DONE
+               : cli_report_err(store_ledger_dir(context->ledger), err, NULL);
+}
+
+static enum assay_err issue_code(struct store_batch *batch,
+                                 struct opening *opening)
+{
+    struct store_slip slip = {.sort = STORE_SLIP_CODE,
+                              .until_s = opening->context->now_s + CODE_S};
+
+    return store_slip_issue(batch, &slip, opening->code);
+}
+
+static enum assay_err host(struct store_batch *batch, struct opening *opening)
+{
+    const struct store_teams *teams = &opening->teams;
+    enum assay_err err =
+        teams->count == 0 ? issue_code(batch, opening) : ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < teams->count; i++) {
+        if (!store_hosted_has(store_batch_view(batch), &teams->ids[i])) {
+            err = store_hosted_add(batch, &teams->ids[i]);
+        }
+    }
+    return err;
+}
+
+static enum assay_err replace_peers(struct store_batch *batch,
+                                    struct opening *opening)
+{
+    struct store_slip slip = {.sort = STORE_SLIP_PEER};
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK) {
+        err = store_slip_next(store_batch_view(batch), 0, &slip);
+        err = err == ASSAY_OK ? store_slip_remove(batch, &slip) : err;
+    }
+    err = err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+    for (size_t i = 0;
+         err == ASSAY_OK && i < cli_args_count(opening->args, "peer"); i++) {
+        const struct assay_bytes address =
+            assay_bytes_of(cli_args_value_at(opening->args, "peer", i));
+
+        slip = store_slip_named(STORE_SLIP_PEER, address);
+        slip.text = address;
+        slip.until_s = UINT64_MAX;
+        err = store_slip_put(batch, &slip);
+    }
+    return err;
+}
+
+static enum cli_exit dial(const struct opening *opening,
+                          struct assay_bytes address)
+{
+    const struct assay_control request = {.type = ASSAY_CONTROL_PEER_ADD,
+                                          .as.address = address};
+    struct cli_client *client = NULL;
+    enum cli_exit code =
+        cli_client_open(opening->context, opening->args, false, &client);
+
+    if (code == CLI_DONE) {
+        code = cli_client_order(client, &request);
+    }
+    cli_client_close(client);
+    return code;
+}
+
+/* New addresses are kept only once the node has accepted them. */
+static enum cli_exit connect_peers(struct opening *opening)
+{
+    const size_t count = cli_args_count(opening->args, "peer");
+    struct store_slip slip = {.sort = STORE_SLIP_PEER};
+    struct store_view *view = NULL;
+    enum cli_exit code = CLI_DONE;
+
+    for (size_t i = 0; code == CLI_DONE && i < count; i++) {
+        code =
+            dial(opening,
+                 assay_bytes_of(cli_args_value_at(opening->args, "peer", i)));
+    }
+    if (count > 0 || cli_args_has(opening->args, "forget-peers")) {
+        return code == CLI_DONE ? change(opening, replace_peers) : code;
+    }
+    code = cli_context_view(opening->context, STORE_NOW, &view);
+    while (code == CLI_DONE && store_slip_next(view, 0, &slip) == ASSAY_OK) {
+        code = dial(opening, slip.text);
+    }
+    store_view_end(view);
+    return code;
+}
+
+/* If the ledger can't be made, opening it says why. */
+static enum cli_exit open_or_make(struct cli_context *context)
+{
+    struct assay_fault fault = {0, NULL};
+    char *folder = cli_context_folder(context);
+
+    if (folder == NULL) {
+        return CLI_ENVIRONMENT;
+    }
+    if (store_ledger_init(folder, &fault) == ASSAY_OK) {
+        cli_note("Created a ledger in %s.", folder);
+    }
+    free(folder);
+    return cli_context_open(context, STORE_WRITE);
+}
+
+/* Serves --team, else the ledger's own teams, else lets the browser found one.
+ */
+static enum cli_exit choose_teams(struct opening *opening)
+{
+    struct cli_context *context = opening->context;
+    struct store_view *view = NULL;
+    struct assay_id *own = NULL;
+    struct assay_id team;
+    size_t count = 1;
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
+
+    if (code == CLI_DONE) {
+        code = context->team_option != NULL
+                   ? cli_context_any_team(view, context->team_option, &team)
+                   : cli_context_own_teams(context, view, &own, &count);
+    }
+    store_view_end(view);
+    if (code == CLI_DONE) {
+        opening->teams = (struct store_teams){own != NULL ? own : &team, count};
+        code = change(opening, host);
+        opening->teams = (struct store_teams){NULL, 0};
+    }
+    free(own);
+    return code;
+}
+
+static enum cli_exit serve(struct opening *opening,
+                           const struct cli_room_wish *wish)
+{
+    struct cli_context *context = opening->context;
+    struct cli_room_node node;
+    char page[PAGE_SIZE];
+    enum cli_exit code =
+        cli_room_node_start(context, opening->args, wish, &node);
+
+    if (code != CLI_DONE) {
+        return code;
+    }
+    code = connect_peers(opening);
+    store_ledger_close(context->ledger);
+    context->ledger = NULL;
+    if (code != CLI_DONE) {
+        cli_room_node_stop(&node);
+        return code;
+    }
+    if (node.child == 0 && wish->options != NULL) {
+        cli_note("A node runs already, so --listen is not used.");
+    }
+    (void)snprintf(page, sizeof(page), "desk/%s%s",
+                   opening->code[0] == '\0' ? "" : "#token=", opening->code);
+    cli_room_node_show(&node, page, !cli_args_has(opening->args, "no-browser"));
+    return cli_room_node_wait(&node);
+}
+
+static enum cli_exit run_open(struct cli_context *context,
+                              const struct cli_args *args)
+{
+    const char *const listen[] = {"--listen", cli_args_value(args, "listen"),
+                                  NULL};
+    const struct cli_room_wish wish = {
+        .port =
+            cli_args_has(args, "port") ? cli_args_value(args, "port") : PORT,
+        .options = listen[1] != NULL ? listen : NULL};
+    struct opening opening = {.context = context, .args = args};
+    uint64_t port = 0;
+
+    if (!web_query_number(wish.port, &port) || port > UINT16_MAX) {
+        cli_report("--port must be a number from 0 to 65535.");
+        return CLI_USAGE;
+    }
+    enum cli_exit code = open_or_make(context);
+    if (code == CLI_DONE) {
+        code = choose_teams(&opening);
+    }
+    return code == CLI_DONE ? serve(&opening, &wish) : code;
+}
+
+static enum cli_exit run_code(struct cli_context *context,
+                              const struct cli_args *args)
+{
+    struct opening opening = {.context = context, .args = args};
+    enum cli_exit code = change(&opening, issue_code);
+
+    if (code != CLI_DONE) {
+        return code;
+    }
+    (void)puts(opening.code);
+    cli_note("This code creates one desk, within 24 hours. Enter it at /desk/ "
+             "on this node's web address.");
+    return cli_report_output();
+}
+
+static const struct cli_option open_options[] = {
+    {"peer", "NODE@HOST:PORT",
+     "another node of the desk, remembered for next time (repeatable)", false,
+     true},
+    {"forget-peers", NULL, "forget the remembered nodes", false, false},
+    {"listen", "HOST:PORT",
+     "accept connections from other nodes at this address", false, false},
+    {"port", "N", "the port of the page (default: " PORT ")", false, false},
+    {"no-browser", NULL, "only print the address", false, false},
+    CLI_CLIENT_OPTION,
+    {0},
+};
+
+static const struct cli_option no_options[] = {{0}};
+
+const struct cli_command cli_cmd_desk_open = {
+    .name = "desk",
+    .sub = "open",
+    .summary = "Work in the browser. \"assay desk\" does the same.",
+    .arguments = "",
+    .options = open_options,
+    .details = "The command creates a ledger if there is none, and runs a node "
+               "until Ctrl-C if none is running. The first time, the page lets "
+               "you create your desk. To work for an existing desk, give its "
+               "team's whole id with --team, and its node with --peer.\n\n"
+               "Your key stays in the browser, which keeps it for one address, "
+               "so always use the same port. The ledger serves the desk until: "
+               "assay trust remove TEAM",
+    .example = "assay desk open",
+    .run = run_open,
+};
+
+const struct cli_command cli_cmd_desk_code = {
+    .name = "desk",
+    .sub = "code",
+    .summary = "Print a one-time code that creates a desk on this node.",
+    .arguments = "",
+    .options = no_options,
+    .details = "Whoever has the code can found one team from a browser, within "
+               "24 hours. The node then trusts that team and takes its "
+               "members' records over HTTP, until: assay trust remove TEAM",
+    .example = "assay desk code",
+    .run = run_code,
+};

@@ -1,0 +1,113 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * call.h - one call to the desk: what it says, who makes it, and how it is
+ * refused. A handler fills out, or returns an error; after an error, nothing of
+ * its batch is stored.
+ */
+#ifndef ASSAY_WEB_DESK_CALL_H
+#define ASSAY_WEB_DESK_CALL_H
+
+#include "../json/doc.h"
+#include "desk.h"
+#include "seats.h"
+#include "store/write/batch.h"
+
+#include <stdatomic.h>
+
+struct web_desk {
+    struct store_ledger *ledger;
+    struct assay_key node;
+    uint8_t *secret; /* Seals challenges and sessions; new at each start. */
+    atomic_uint_fast64_t challenge_count;
+    atomic_uint child_count;
+    atomic_bool is_stopping;
+    struct web_seats seats;
+};
+
+/* docs/desk-api.md has their codes. */
+enum web_refusal {
+    WEB_INVALID,
+    WEB_TOO_LONG,
+    WEB_UNKNOWN,
+    WEB_OFF,
+    WEB_BAD_CODE,
+    WEB_BAD_INVITATION,
+    WEB_BAD_LOGIN,
+    WEB_NO_SESSION,
+    WEB_REVOKED,
+    WEB_FORBIDDEN,
+    WEB_STALE,
+    WEB_BUSY,
+    WEB_CAPTURE_FAILED,
+    WEB_FAILED
+};
+
+struct web_desk_call {
+    struct web_desk *desk;
+    const char *url;
+    const struct web_request *request;
+    struct web_response *response;
+    json_t *in;
+    json_t *out;
+    struct web_doc doc;
+    struct assay_authority me; /* Zeros without a session. */
+    struct web_sitter sitter;
+    struct store_batch *batch; /* Only in calls that write. */
+    /* In calls that read, it lacks the drafts and names of other teams. */
+    struct store_view *view;
+    struct store_view *unmasked;
+};
+
+typedef enum assay_err (*web_desk_fn)(struct web_desk_call *call);
+
+/* Makes out a problem of RFC 9457. */
+void web_desk_put_problem(struct web_desk_call *call, enum web_refusal refusal,
+                          const char *detail);
+
+/* The same, with an error to return. */
+static inline enum assay_err web_desk_refuse(struct web_desk_call *call,
+                                             enum web_refusal refusal,
+                                             const char *detail)
+{
+    web_desk_put_problem(call, refusal, detail);
+    return ASSAY_E_ACCESS;
+}
+
+/* Begins and ends the view of a call that reads. Ending twice does no harm. */
+enum assay_err web_desk_begin_view(struct web_desk_call *call);
+void web_desk_end_view(struct web_desk_call *call);
+
+/* Reads the 32 bytes of a whole id or key; ASSAY_E_MALFORMED. */
+enum assay_err web_desk_id(const json_t *text, uint8_t *bytes_out);
+
+/* Finds the record that the call names as "id". */
+enum assay_err web_desk_row(struct web_desk_call *call,
+                            struct store_row *row_out);
+
+/* Decodes base64 into room. No bytes if the text is wrong or too long. */
+struct assay_bytes web_desk_base64(const json_t *text, uint8_t *room,
+                                   size_t room_len);
+
+/* Puts an empty list into an object, and lends it. */
+json_t *web_desk_list(struct web_desk_call *call, json_t *object,
+                      const char *key);
+
+/* Refuses the call if the member's key is over a limit. */
+enum assay_err web_desk_spend(struct web_desk_call *call, enum web_cost cost,
+                              uint64_t amount);
+
+/* Whether the member's team signed a record. */
+bool web_desk_is_ours(const struct web_desk_call *call,
+                      const struct assay_record *record);
+
+/* Who may sign under a grant now; NULL if nobody. Lent until the next write. */
+const struct assay_authority *web_desk_signer(const struct web_desk_call *call,
+                                              const struct assay_id *grant);
+
+/* A walk that has reached its end has not failed. */
+static inline enum assay_err web_desk_walked(enum assay_err err)
+{
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+#endif

@@ -1,0 +1,230 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "desk.h"
+
+#include "entries.h"
+#include "joining.h"
+#include "overview.h"
+#include "preparing.h"
+#include "reading.h"
+#include "saving.h"
+#include "session.h"
+#include "writing.h"
+
+#include <sodium.h>
+#include <stdlib.h>
+
+/* What a call without a session may send: the founding of a team. */
+#define OPEN_BODY_MAX 16384
+
+enum { OPEN = 1, WRITES = 2, RAW = 4 };
+
+static const struct route {
+    const char *name;
+    web_desk_fn answer;
+    unsigned flags; /* OPEN: without a session. RAW: the body is not JSON. */
+} routes[] = {
+    {"bundle", web_desk_bundle, 0},
+    {"bytes", web_desk_bytes, 0},
+    {"chain", web_desk_chain, 0},
+    {"close-report", web_desk_close_report, 0},
+    {"decline", web_desk_decline, WRITES},
+    {"end", web_desk_end, 0},
+    {"fetch", web_desk_fetch, 0},
+    {"found", web_desk_found, OPEN | WRITES},
+    {"grants", web_desk_grants, OPEN},
+    {"hello", web_desk_hello, OPEN},
+    {"invitation", web_desk_invitation, OPEN},
+    {"invite", web_desk_invite, WRITES},
+    {"join", web_desk_join, OPEN | WRITES},
+    {"log", web_desk_log, 0},
+    {"login", web_desk_login, OPEN},
+    {"markup", web_desk_markup, 0},
+    {"notes", web_desk_notes, 0},
+    {"overview", web_desk_overview, 0},
+    {"records", web_desk_records, 0},
+    {"save", web_desk_save, 0},
+    {"text", web_desk_text, 0},
+    {"upload", web_desk_upload, RAW},
+    {"version", web_desk_version, 0},
+    {"write", web_desk_write, WRITES},
+};
+
+static const struct route *find_route(const struct web_request *request)
+{
+    for (size_t i = 0; i < sizeof(routes) / sizeof(routes[0]); i++) {
+        if (strcmp(request->path + strlen(WEB_DESK_PATH), routes[i].name) ==
+            0) {
+            return &routes[i];
+        }
+    }
+    return NULL;
+}
+
+static enum assay_err enter(struct web_desk_call *call,
+                            const struct route *route)
+{
+    const struct assay_bytes body = call->request->body;
+    struct assay_id grant;
+    enum assay_err err = ASSAY_OK;
+
+    if ((route->flags & OPEN) != 0) {
+        err = body.len > OPEN_BODY_MAX ? ASSAY_E_LIMIT : ASSAY_OK;
+    } else if (web_session_read(call->desk, call->request, &grant)) {
+        err = web_session_enter(call, &grant);
+        err = err == ASSAY_OK ? web_desk_spend(call, WEB_COST_CALL, 1) : err;
+    } else {
+        err = web_desk_refuse(call, WEB_NO_SESSION,
+                              "There is no session, or it has ended. Log in.");
+    }
+    if (err != ASSAY_OK || (route->flags & RAW) != 0) {
+        return err;
+    }
+    call->in = json_loadb((const char *)body.data, body.len,
+                          JSON_REJECT_DUPLICATES, NULL);
+    return json_is_object(call->in) ? ASSAY_OK : ASSAY_E_MALFORMED;
+}
+
+static enum assay_err run_in_batch(struct web_desk_call *call,
+                                   web_desk_fn answer)
+{
+    enum assay_err err = store_batch_begin(call->desk->ledger,
+                                           call->request->now_s, &call->batch);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    call->view = store_batch_view(call->batch);
+    call->unmasked = call->view;
+    err = answer(call);
+    if (err != ASSAY_OK || call->doc.has_failed) {
+        store_batch_abort(call->batch);
+        return err;
+    }
+    return store_batch_commit(call->batch);
+}
+
+static enum assay_err run(struct web_desk_call *call)
+{
+    const struct route *route = find_route(call->request);
+
+    /* Another site can't set a header without a preflight, which fails. */
+    if (strcmp(call->request->method, "POST") != 0 ||
+        web_pairs_get(call->request->headers, "Assay-Session") == NULL) {
+        return web_desk_refuse(call, WEB_FORBIDDEN,
+                               "Use POST, with the header Assay-Session.");
+    }
+    if (route == NULL) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    const bool writes = (route->flags & WRITES) != 0;
+    enum assay_err err = web_desk_begin_view(call);
+    if (err == ASSAY_OK) {
+        err = enter(call, route);
+    }
+    if (err == ASSAY_OK && !writes) {
+        err = route->answer(call);
+    }
+    if (err == ASSAY_OK && call->view != NULL) {
+        web_entries_finish(call);
+    }
+    web_desk_end_view(call);
+    return err == ASSAY_OK && writes ? run_in_batch(call, route->answer) : err;
+}
+
+static void explain(struct web_desk_call *call, enum assay_err err)
+{
+    char detail[160];
+
+    if (err == ASSAY_E_NOT_FOUND) {
+        web_desk_put_problem(call, WEB_UNKNOWN,
+                             "This node doesn't have what you asked for.");
+    } else if (err == ASSAY_E_MALFORMED || err == ASSAY_E_AUTH) {
+        web_desk_put_problem(call, WEB_INVALID,
+                             "A part of the request is missing or wrong.");
+    } else if (err == ASSAY_E_LIMIT) {
+        web_desk_put_problem(call, WEB_TOO_LONG,
+                             "This is too large for the node. Send less.");
+    } else if (err == ASSAY_E_BUSY) {
+        web_desk_put_problem(call, WEB_BUSY,
+                             "The node is busy. Try again in a minute.");
+    } else {
+        (void)snprintf(detail, sizeof(detail),
+                       "The node failed: %s. Tell its operator.",
+                       assay_err_phrase(err));
+        web_desk_put_problem(call, WEB_FAILED, detail);
+    }
+}
+
+static int add_text(const char *text, size_t len, void *body)
+{
+    assay_buffer_add(body, (struct assay_bytes){(const uint8_t *)text, len});
+    return 0;
+}
+
+enum assay_err web_desk_new(struct store_ledger *ledger,
+                            const struct assay_key *node,
+                            struct web_desk **desk_out)
+{
+    struct web_desk *desk = calloc(1, sizeof(*desk));
+    uint8_t *secret = sodium_malloc(crypto_auth_KEYBYTES);
+
+    if (desk == NULL || secret == NULL) {
+        sodium_free(secret);
+        free(desk);
+        return ASSAY_E_NOMEM;
+    }
+    crypto_auth_keygen(secret);
+    desk->ledger = ledger;
+    desk->node = *node;
+    desk->secret = secret;
+    web_seats_init(&desk->seats);
+    *desk_out = desk;
+    return ASSAY_OK;
+}
+
+void web_desk_stop(struct web_desk *desk)
+{
+    if (desk != NULL) {
+        desk->is_stopping = true;
+    }
+}
+
+void web_desk_free(struct web_desk *desk)
+{
+    if (desk != NULL) {
+        web_seats_clear(&desk->seats);
+        sodium_free(desk->secret);
+        free(desk);
+    }
+}
+
+void web_desk_answer(struct web_desk *desk, const char *url,
+                     const struct web_request *request,
+                     struct web_response *response)
+{
+    struct web_desk_call call = {
+        .desk = desk,
+        .url = url,
+        .request = request,
+        .response = response,
+        .sitter = {.seats = &desk->seats, .now_s = request->now_s}};
+
+    response->status = 200;
+    response->exposure = WEB_PRIVATE;
+    call.out = web_doc_object(&call.doc);
+    const enum assay_err err = run(&call);
+    if (response->status == 200 && (err != ASSAY_OK || call.doc.has_failed)) {
+        explain(&call, err != ASSAY_OK ? err : ASSAY_E_IO);
+    }
+    if (response->media_type == NULL) {
+        response->media_type = response->status == 200
+                                   ? "application/json"
+                                   : "application/problem+json";
+        if (json_dump_callback(call.out, add_text, &response->body,
+                               JSON_COMPACT) != 0) {
+            response->body.has_failed = true;
+        }
+    }
+    json_decref(call.in);
+    json_decref(call.out);
+}

@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * desk.h - answers members' browsers below /desk/api/ (docs/desk-api.md). The
+ * desk has no member's key and signs nothing.
+ */
+#ifndef ASSAY_WEB_DESK_DESK_H
+#define ASSAY_WEB_DESK_DESK_H
+
+#include "../exchange.h"
+#include "protocol/id.h"
+#include "store/ledger.h"
+
+#define WEB_DESK_PATH "/desk/api/"
+
+struct web_desk;
+
+/* The ledger must outlive the desk. ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err web_desk_new(struct store_ledger *ledger,
+                            const struct assay_key *node,
+                            struct web_desk **desk_out);
+
+/* Ends the fetches that are running, so that their threads return. Both accept
+ * NULL. */
+void web_desk_stop(struct web_desk *desk);
+void web_desk_free(struct web_desk *desk);
+
+/* url is the room's public address. Works on any thread that has no view open,
+ * and may block for a minute. */
+void web_desk_answer(struct web_desk *desk, const char *url,
+                     const struct web_request *request,
+                     struct web_response *response);
+
+#endif

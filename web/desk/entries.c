@@ -1,0 +1,274 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "entries.h"
+
+#include "../json/chain.h"
+#include "../json/waiting.h"
+#include "store/chain/answer.h"
+#include "store/refs.h"
+
+#include <sodium.h>
+
+/* From an answer to its objection, to the verdict, to the claim. */
+#define STEPS_TO_CLAIM 3
+
+/* Notes in one list; older ones are left out. */
+#define NOTES_MAX 200
+
+struct waiting_list {
+    struct web_desk_call *call;
+    const struct assay_id *claim;
+    json_t *list;
+};
+
+static json_t *whole(struct web_desk_call *call, struct store_row *row)
+{
+    struct store_item item;
+
+    if (store_item_fill(call->view, row, false, &item) != ASSAY_OK) {
+        call->doc.has_failed = true;
+        return NULL;
+    }
+    json_t *entry = web_doc_object(&call->doc);
+    web_record_put_whole(&call->doc, entry, call->view, &item);
+    return entry;
+}
+
+/* Moves a row to the claim that it bears on, which may be itself. */
+static bool move_to_claim(struct store_view *view, struct store_row *row)
+{
+    for (int step = 0; row->record.payload.kind != ASSAY_KIND_CLAIM; step++) {
+        const struct assay_id *on =
+            assay_record_about(&row->record, ASSAY_REL_ON);
+
+        if (on == NULL || step == STEPS_TO_CLAIM) {
+            return false;
+        }
+        const struct assay_id id = *on;
+        if (store_view_by_id(view, &id, row) != ASSAY_OK) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static void add_verdicts(struct web_desk_call *call,
+                         const struct store_chain *chain, json_t *list)
+{
+    for (size_t i = 0; i < chain->verdict_count; i++) {
+        if (chain->verdicts[i].is_current) {
+            web_doc_add(&call->doc, list,
+                        web_entry(call, chain->verdicts[i].item.row));
+        }
+    }
+}
+
+/* Moves to the desk's next live record of a kind on a record; begin with an LSN
+ * of 0. */
+static bool next_on(struct web_desk_call *call, const struct assay_id *on,
+                    enum assay_kind kind, struct store_row *row)
+{
+    uint64_t cursor = row->lsn;
+    enum assay_err err;
+
+    do {
+        err = store_refs_next(call->view, on, kind, &cursor, row);
+    } while (err == ASSAY_OK && !(assay_record_is_on(&row->record, on) &&
+                                  web_desk_is_ours(call, &row->record) &&
+                                  web_entry_is_live(call, row)));
+    call->doc.has_failed |= web_desk_walked(err) != ASSAY_OK;
+    return err == ASSAY_OK;
+}
+
+static void add_waiting(void *context, const struct web_waiting *waiting)
+{
+    const struct waiting_list *to = context;
+    struct web_desk_call *call = to->call;
+    struct store_row claim = *waiting->item.row;
+
+    if (to->claim != NULL && !(move_to_claim(call->view, &claim) &&
+                               assay_id_equal(&claim.record.id, to->claim))) {
+        return;
+    }
+    json_t *entry = web_entry(call, waiting->item.row);
+    web_waiting_put(&call->doc, entry, waiting);
+    web_doc_put_bool(&call->doc, entry, "may_approve",
+                     waiting->approvals.lacking > 0 &&
+                         call->me.role == ASSAY_ROLE_EDITOR &&
+                         !assay_validity_same_person(
+                             &call->me, waiting->item.validity.authority) &&
+                         !store_approvals_have(&waiting->approvals, &call->me));
+    web_doc_add(&call->doc, to->list, entry);
+}
+
+static json_t *base64(struct assay_bytes bytes)
+{
+    char text[(ASSAY_RECORD_MAX + 2) / 3 * 4 + 1];
+
+    if (bytes.data == NULL) {
+        return json_null();
+    }
+    return json_string_nocheck(
+        sodium_bin2base64(text, sizeof(text), bytes.data, bytes.len,
+                          sodium_base64_VARIANT_ORIGINAL));
+}
+
+static bool find_row(struct web_desk_call *call, const json_t *record,
+                     struct store_row *row_out)
+{
+    const json_t *lsn = json_object_get(record, "lsn");
+
+    return json_is_integer(lsn) &&
+           store_view_by_lsn(call->view, (uint64_t)json_integer_value(lsn),
+                             row_out) == ASSAY_OK;
+}
+
+static void finish_object(struct web_desk_call *call, json_t *object)
+{
+    struct assay_bytes text;
+    struct store_row answer;
+    struct store_row row;
+
+    if (find_row(call, object, &row)) {
+        json_t *pair = web_desk_list(call, object, "signed");
+
+        web_doc_add(&call->doc, pair, base64(row.record.envelope));
+        web_doc_add(&call->doc, pair, base64(row.record.body));
+    } else if (find_row(call, json_object_get(object, "record"), &row) &&
+               row.record.payload.kind == ASSAY_KIND_CHALLENGE) {
+        web_doc_put(&call->doc, object, "answer",
+                    store_answer_find(call->view, &row.record, &answer,
+                                      &text) == ASSAY_OK
+                        ? web_entry(call, &answer)
+                        : json_null());
+    }
+}
+
+json_t *web_entry(struct web_desk_call *call, struct store_row *row)
+{
+    struct store_row claim = *row;
+    json_t *entry = whole(call, row);
+
+    web_doc_put(&call->doc, entry, "claim",
+                move_to_claim(call->view, &claim) ? whole(call, &claim)
+                                                  : json_null());
+    return entry;
+}
+
+json_t *web_entry_of(struct web_desk_call *call, const struct assay_id *id)
+{
+    struct store_row row;
+    enum assay_err err = store_view_by_id(call->view, id, &row);
+
+    call->doc.has_failed |= web_desk_walked(err) != ASSAY_OK;
+    return err == ASSAY_OK ? web_entry(call, &row) : json_null();
+}
+
+json_t *web_entry_of_chain(struct web_desk_call *call,
+                           const struct store_chain *chain)
+{
+    json_t *entry = web_entry(call, chain->item.row);
+    json_t *verdicts = web_desk_list(call, entry, "verdicts");
+
+    web_doc_put(&call->doc, entry, "standing",
+                web_standing_json(&call->doc, &chain->standing));
+    add_verdicts(call, chain, verdicts);
+    for (size_t i = 0; i < chain->joined_count; i++) {
+        add_verdicts(call, &chain->joined[i], verdicts);
+    }
+    web_entries_add_notes(call, &chain->item.id,
+                          web_desk_list(call, entry, "notes"));
+    return entry;
+}
+
+json_t *web_entry_of_claim(struct web_desk_call *call,
+                           const struct assay_id *claim)
+{
+    const struct store_chain_options options = {.own_teams = &call->me.team,
+                                                .own_team_count = 1};
+    struct store_chain *chain = NULL;
+
+    if (store_chain_walk(call->view, NULL, claim, &options, &chain) !=
+        ASSAY_OK) {
+        call->doc.has_failed = true;
+        return NULL;
+    }
+    json_t *entry = web_entry_of_chain(call, chain);
+    store_chain_free(chain);
+    return entry;
+}
+
+bool web_entry_is_live(struct web_desk_call *call, struct store_row *row)
+{
+    struct store_item item;
+
+    return store_item_fill(call->view, row, false, &item) == ASSAY_OK &&
+           item.validity.state == ASSAY_STANDS && !item.is_retracted &&
+           item.body == STORE_BODY_HELD;
+}
+
+void web_entries_add_notes(struct web_desk_call *call,
+                           const struct assay_id *on, json_t *list)
+{
+    struct store_row row = {.lsn = 0};
+
+    while (next_on(call, on, ASSAY_KIND_NOTE, &row)) {
+        if (json_array_size(list) >= NOTES_MAX) {
+            (void)json_array_remove(list, 0);
+        }
+        web_doc_add(&call->doc, list, whole(call, &row));
+    }
+}
+
+void web_entries_add_draft(struct web_desk_call *call,
+                           const struct assay_id *on, json_t *list)
+{
+    struct store_row newest = {.lsn = 0};
+    struct store_row row = {.lsn = 0};
+    uint64_t newest_s = 0;
+
+    while (next_on(call, on, ASSAY_KIND_DRAFT, &row)) {
+        /* A laptop whose clock is ahead must not win over later drafts. */
+        const uint64_t stated_s = row.record.payload.time_s;
+        const uint64_t time_s =
+            stated_s < row.received_s ? stated_s : row.received_s;
+
+        if (time_s >= newest_s) {
+            newest = row;
+            newest_s = time_s;
+        }
+    }
+    if (newest.lsn != 0) {
+        web_doc_add(&call->doc, list, whole(call, &newest));
+    }
+}
+
+enum assay_err web_entries_put_waiting(struct web_desk_call *call,
+                                       const struct assay_id *claim)
+{
+    struct waiting_list to = {call, claim,
+                              web_desk_list(call, call->out, "waiting")};
+
+    return web_waiting_each(call->view, &call->me.team, add_waiting, &to);
+}
+
+void web_entries_finish(struct web_desk_call *call)
+{
+    json_t *queue = web_doc_list(&call->doc);
+
+    web_doc_add(&call->doc, queue, json_incref(call->out));
+    for (size_t i = 0; i < json_array_size(queue); i++) {
+        json_t *value = json_array_get(queue, i);
+
+        if (json_is_array(value)) {
+            call->doc.has_failed |= json_array_extend(queue, value) != 0;
+        } else if (json_is_object(value)) {
+            finish_object(call, value);
+        }
+        for (void *at = json_object_iter(value); at != NULL;
+             at = json_object_iter_next(value, at)) {
+            web_doc_add(&call->doc, queue,
+                        json_incref(json_object_iter_value(at)));
+        }
+    }
+    json_decref(queue);
+}

@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * entries.h - records as JSON for members. Whatever fails here fails the call's
+ * document.
+ */
+#ifndef ASSAY_WEB_DESK_ENTRIES_H
+#define ASSAY_WEB_DESK_ENTRIES_H
+
+#include "call.h"
+#include "store/chain/chain.h"
+
+/* A whole record, with the claim that it bears on. */
+json_t *web_entry(struct web_desk_call *call, struct store_row *row);
+
+/* The same by id; JSON's null if the record is not held. */
+json_t *web_entry_of(struct web_desk_call *call, const struct assay_id *id);
+
+/* A claim with its standing, its current verdicts and the desk's notes. */
+json_t *web_entry_of_chain(struct web_desk_call *call,
+                           const struct store_chain *chain);
+
+/* The same by the id of a claim that is held. */
+json_t *web_entry_of_claim(struct web_desk_call *call,
+                           const struct assay_id *claim);
+
+/* Whether a record stands, was not withdrawn and can be read. */
+bool web_entry_is_live(struct web_desk_call *call, struct store_row *row);
+
+/* Add to a list the desk's notes on a record, and its newest draft. */
+void web_entries_add_notes(struct web_desk_call *call,
+                           const struct assay_id *on, json_t *list);
+void web_entries_add_draft(struct web_desk_call *call,
+                           const struct assay_id *on, json_t *list);
+
+/* Puts what waits: on one claim, or with NULL on any. */
+enum assay_err web_entries_put_waiting(struct web_desk_call *call,
+                                       const struct assay_id *claim);
+
+/* Gives each record in out its signed bytes, so that the browser need not
+ * believe the JSON, and each challenge its answer. */
+void web_entries_finish(struct web_desk_call *call);
+
+#endif

@@ -1,0 +1,238 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "overview.h"
+
+#include "../json/team.h"
+#include "../room/reports.h"
+#include "entries.h"
+#include "joining.h"
+#include "protocol/rules/holding.h"
+#include "protocol/rules/names.h"
+#include "store/chain/answer.h"
+#include "store/lists.h"
+#include "store/teams/profile.h"
+
+/* Entries of a list. */
+#define LIST_MAX 50
+
+/* How far back the lists look: in each member's log, and among all objections.
+ * The page asks again after every change. */
+#define LOG_RECORDS_MAX 1000
+#define CHALLENGES_MAX 20000
+
+/* The claims that were last worked on, the latest first. */
+struct recent {
+    struct {
+        uint64_t lsn;
+        struct assay_id claim;
+    } list[LIST_MAX + 1];
+    size_t count;
+};
+
+static void touch(struct recent *recent, const struct assay_id *claim,
+                  uint64_t lsn)
+{
+    size_t at = 0;
+
+    while (at < recent->count &&
+           !assay_id_equal(&recent->list[at].claim, claim)) {
+        at++;
+    }
+    if (at < recent->count && recent->list[at].lsn > lsn) {
+        return;
+    }
+    recent->count += at == recent->count && at < LIST_MAX;
+    for (; at > 0 && recent->list[at - 1].lsn < lsn; at--) {
+        recent->list[at] = recent->list[at - 1];
+    }
+    recent->list[at].lsn = lsn;
+    recent->list[at].claim = *claim;
+}
+
+static enum assay_err touch_log(struct store_view *view,
+                                const struct store_log *log,
+                                struct recent *recent)
+{
+    struct store_log_cursor cursor = {0, 0};
+    struct store_row row;
+    enum assay_err err;
+
+    if (log->head_count > 0 && log->heads[0].seq > LOG_RECORDS_MAX) {
+        cursor.seq = log->heads[0].seq - LOG_RECORDS_MAX;
+    }
+    while ((err = store_log_next_row(view, log->log_lsn, &cursor, &row)) ==
+           ASSAY_OK) {
+        const struct assay_id *on =
+            assay_record_about(&row.record, ASSAY_REL_ON);
+        const uint64_t kind = row.record.payload.kind;
+
+        if (kind == ASSAY_KIND_CLAIM) {
+            touch(recent, &row.record.id, row.lsn);
+        } else if (on != NULL &&
+                   (kind == ASSAY_KIND_SOURCE || kind == ASSAY_KIND_VERDICT ||
+                    kind == ASSAY_KIND_NOTE || kind == ASSAY_KIND_DRAFT)) {
+            touch(recent, on, row.lsn);
+        }
+    }
+    return web_desk_walked(err);
+}
+
+static enum assay_err put_claims(struct web_desk_call *call)
+{
+    const struct store_log_query query = {.team = &call->me.team};
+    json_t *list = web_desk_list(call, call->out, "claims");
+    struct recent recent = {.count = 0};
+    struct store_log log;
+    struct store_row row;
+    uint64_t after = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK) {
+        err = store_log_next_of(call->view, &query, &after, &log);
+        err = err == ASSAY_OK ? touch_log(call->view, &log, &recent) : err;
+    }
+    for (size_t i = 0; i < recent.count; i++) {
+        if (store_view_by_id(call->view, &recent.list[i].claim, &row) ==
+                ASSAY_OK &&
+            row.record.payload.kind == ASSAY_KIND_CLAIM &&
+            web_entry_is_live(call, &row)) {
+            web_doc_add(&call->doc, list,
+                        web_entry_of_claim(call, &row.record.id));
+        }
+    }
+    return web_desk_walked(err);
+}
+
+static bool awaits_answer(struct web_desk_call *call,
+                          struct store_row *challenge)
+{
+    const struct assay_id *on =
+        assay_record_about(&challenge->record, ASSAY_REL_ON);
+    struct assay_bytes text;
+    struct store_row row;
+
+    return on != NULL && !web_desk_is_ours(call, &challenge->record) &&
+           store_view_by_id(call->view, on, &row) == ASSAY_OK &&
+           web_desk_is_ours(call, &row.record) &&
+           web_entry_is_live(call, challenge) &&
+           store_answer_find(call->view, &challenge->record, &row, &text) ==
+               ASSAY_E_NOT_FOUND;
+}
+
+static enum assay_err put_objections(struct web_desk_call *call)
+{
+    const struct store_list_query query = {.list = STORE_LIST_KIND,
+                                           .kind = ASSAY_KIND_CHALLENGE,
+                                           .newest_first = true};
+    json_t *list = web_desk_list(call, call->out, "objections");
+    struct store_row row;
+    uint64_t cursor = 0;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < CHALLENGES_MAX &&
+                       json_array_size(list) < LIST_MAX;
+         i++) {
+        err = store_list_next(call->view, &query, &cursor, &row);
+        if (err == ASSAY_OK && awaits_answer(call, &row)) {
+            web_doc_add(&call->doc, list, web_entry(call, &row));
+        }
+    }
+    return web_desk_walked(err);
+}
+
+static enum assay_err put_nodes(struct web_desk_call *call)
+{
+    json_t *list = web_desk_list(call, call->out, "nodes");
+    struct assay_desk_node node = {.cursor = 0};
+    struct assay_validity *validity = NULL;
+    enum assay_err err = store_view_validity(call->view, &validity);
+
+    web_doc_put_id(&call->doc, call->out, "node", ASSAY_ID_NODE,
+                   call->desk->node.bytes);
+    while (err == ASSAY_OK) {
+        err = assay_desk_next(store_view_logs(call->view), validity,
+                              &call->me.team, &node);
+        if (err == ASSAY_OK) {
+            web_doc_add(&call->doc, list, web_entry_of(call, &node.record.id));
+        }
+    }
+    return web_desk_walked(err);
+}
+
+static enum assay_err put_team(struct web_desk_call *call)
+{
+    const struct assay_id *team = &call->me.team;
+    struct assay_bytes name = ASSAY_BYTES_NONE;
+    struct assay_validity *validity = NULL;
+    json_t *document = NULL;
+    bool holds = true;
+    enum assay_err err =
+        web_team_json(&call->doc, call->view, team, "own", &document);
+
+    if (err == ASSAY_OK) {
+        web_doc_put(&call->doc, call->out, "team", document);
+        err = store_team_holds(call->view, team, &holds);
+    }
+    if (err == ASSAY_OK) {
+        err = store_view_validity(call->view, &validity);
+    }
+    if (err == ASSAY_OK) {
+        err = assay_names_of(store_view_logs(call->view), validity, &call->me,
+                             &name);
+    }
+    web_doc_put_bool(&call->doc, call->out, "holds", holds);
+    web_doc_put_text(&call->doc, call->out, "name", name);
+    web_entries_add_notes(call, team, web_desk_list(call, call->out, "notes"));
+    return err;
+}
+
+static enum assay_err put_reports(struct web_desk_call *call)
+{
+    json_t *list = web_desk_list(call, call->out, "reports");
+    struct assay_id claim;
+    enum assay_err err =
+        web_reports_list(call->desk->ledger, &call->me.team, list);
+
+    while (json_array_size(list) > LIST_MAX) {
+        (void)json_array_remove(list, json_array_size(list) - 1);
+    }
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        json_t *report = json_array_get(list, i);
+
+        if (web_desk_id(json_object_get(report, "claim"), claim.hash) ==
+            ASSAY_OK) {
+            web_doc_put(&call->doc, report, "claim",
+                        web_entry_of(call, &claim));
+        }
+    }
+    return err;
+}
+
+enum assay_err web_desk_overview(struct web_desk_call *call)
+{
+    static const web_desk_fn parts[] = {put_team,    put_nodes,
+                                        put_claims,  put_objections,
+                                        put_reports, web_joining_put_requests};
+    enum assay_err err = web_entries_put_waiting(call, NULL);
+
+    for (size_t i = 0; err == ASSAY_OK && i < sizeof(parts) / sizeof(parts[0]);
+         i++) {
+        err = parts[i](call);
+    }
+    return err;
+}
+
+enum assay_err web_desk_version(struct web_desk_call *call)
+{
+    web_doc_put_number(&call->doc, call->out, "version",
+                       store_view_commits(call->unmasked));
+    return ASSAY_OK;
+}
+
+enum assay_err web_desk_close_report(struct web_desk_call *call)
+{
+    const char *id = json_string_value(json_object_get(call->in, "id"));
+
+    return id == NULL ? ASSAY_E_MALFORMED
+                      : web_desk_walked(web_reports_close(call->desk->ledger,
+                                                          &call->me.team, id));
+}

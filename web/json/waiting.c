@@ -1,0 +1,227 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "waiting.h"
+
+#include "protocol/rules/names.h"
+#include "store/lists.h"
+#include "store/log.h"
+#include "store/refs.h"
+#include "store/transfer/bundle.h"
+
+/* What goes out with an earlier entry gets none of its own. */
+static const uint64_t kinds[] = {
+    ASSAY_KIND_VERDICT, ASSAY_KIND_CLAIM,   ASSAY_KIND_CHALLENGE,
+    ASSAY_KIND_SOURCE,  ASSAY_KIND_LINK,    ASSAY_KIND_CARRY,
+    ASSAY_KIND_ENDORSE, ASSAY_KIND_CAPTURE, ASSAY_KIND_SCHEDULE};
+
+struct walk {
+    struct store_view *view;
+    web_waiting_fn visit;
+    void *context;
+};
+
+static enum assay_err find_editors(struct store_view *view,
+                                   struct web_waiting *entry)
+{
+    const struct assay_authority *author = entry->item.validity.authority;
+    const struct store_log_query query = {.team = &author->team};
+    struct assay_validity *validity = NULL;
+    struct store_log log;
+    uint64_t after = 0;
+    enum assay_err err = store_view_validity(view, &validity);
+
+    while (err == ASSAY_OK && entry->editor_count < WEB_EDITORS_MAX) {
+        const struct assay_authority *editor = NULL;
+        struct assay_bytes name = ASSAY_BYTES_NONE;
+
+        err = store_log_next_of(view, &query, &after, &log);
+        if (err == ASSAY_OK && log.role == ASSAY_ROLE_EDITOR) {
+            err = assay_validity_authority(validity, &log.grant, &editor);
+        }
+        if (editor == NULL || !editor->is_in_force || editor->is_ended ||
+            assay_validity_same_person(editor, author) ||
+            store_approvals_have(&entry->approvals, editor)) {
+            continue;
+        }
+        err = assay_names_of(store_view_logs(view), validity, editor, &name);
+        if (name.data == NULL) {
+            name = assay_bytes_of(editor->is_root ? "the root key"
+                                                  : "an unnamed editor");
+        }
+        entry->editors[entry->editor_count++] = name;
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+static enum assay_err find_reason(struct store_view *view,
+                                  struct web_waiting *entry)
+{
+    const struct assay_authority *author = entry->item.validity.authority;
+    const struct assay_record *record = &entry->item.row->record;
+    const struct assay_id *on = assay_record_about(record, ASSAY_REL_ON);
+    enum assay_err err = store_schedule_find(
+        view, on != NULL ? on : &record->id, author, &entry->schedule);
+
+    if (err == ASSAY_OK && record->payload.kind != ASSAY_KIND_SCHEDULE &&
+        !store_schedule_releases(view, &entry->schedule, &record->id)) {
+        entry->schedule.state = STORE_SCHEDULE_OVER; /* It came later. */
+        err = ASSAY_E_NOT_FOUND;
+    }
+    if (err == ASSAY_E_NOT_FOUND &&
+        record->payload.kind == ASSAY_KIND_VERDICT) {
+        err =
+            store_stage_approvals(view, &record->id, author, &entry->approvals);
+    }
+    if (err == ASSAY_OK && entry->approvals.lacking > 0) {
+        err = find_editors(view, entry);
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+/* Counts what goes out with an entry, and notes it as shown. */
+static enum assay_err cover(struct store_view *view, struct web_waiting *entry,
+                            struct store_lsn_set *shown)
+{
+    const bool is_scheduled = entry->schedule.state != STORE_SCHEDULE_OVER;
+    struct store_lsn_set bundle = {.count = 0};
+    struct store_row row;
+    enum assay_err err = store_lsn_set_init(&bundle, store_view_last_lsn(view));
+
+    if (err == ASSAY_OK) {
+        err = store_bundle_gather(view, &entry->item.validity.authority->team,
+                                  &entry->item.row->record, &bundle);
+    }
+    for (size_t i = 0; err == ASSAY_OK && i < bundle.count; i++) {
+        err = store_view_by_lsn(view, bundle.list[i], &row);
+        if (err == ASSAY_OK &&
+            (i == 0 || !is_scheduled ||
+             store_schedule_releases(view, &entry->schedule, &row.record.id))) {
+            entry->record_count++;
+            err = store_lsn_set_add(shown, row.lsn);
+        }
+    }
+    if (err == ASSAY_OK && is_scheduled) {
+        err = store_lsn_set_add(shown, entry->schedule.lsn);
+    }
+    store_lsn_set_clear(&bundle);
+    return err;
+}
+
+static const char *reason_of(const struct web_waiting *entry)
+{
+    if (entry->schedule.state != STORE_SCHEDULE_OVER) {
+        return entry->schedule.state == STORE_SCHEDULE_SET ? "hour" : "stopped";
+    }
+    return entry->approvals.lacking > 0 ? "signoff" : "publish";
+}
+
+/* Whether a record may still go out: nothing does that is on a dropped draft.
+ */
+static bool is_alive(struct store_view *view, const struct store_row *row)
+{
+    const struct assay_id *on = assay_record_about(&row->record, ASSAY_REL_ON);
+    struct store_schedule schedule;
+    struct store_stage stage;
+    struct store_row target;
+
+    if (row->record.payload.kind == ASSAY_KIND_SCHEDULE) {
+        return store_schedule_of(view, row, &schedule) != ASSAY_OK ||
+               schedule.state != STORE_SCHEDULE_OVER;
+    }
+    return on == NULL ||
+           store_stage_find(view, on, &target, &stage) != ASSAY_OK ||
+           !stage.waits || !stage.is_dropped;
+}
+
+static enum assay_err add(const struct walk *walk, struct store_row *row,
+                          struct store_lsn_set *shown)
+{
+    struct web_waiting entry = {.record_count = 0};
+    struct store_stage stage;
+    enum assay_err err = store_stage_of(walk->view, row, &stage);
+
+    if (err != ASSAY_OK || !stage.waits || stage.is_dropped ||
+        !is_alive(walk->view, row)) {
+        return err;
+    }
+    err = store_item_fill(walk->view, row, false, &entry.item);
+    if (err == ASSAY_OK) {
+        err = find_reason(walk->view, &entry);
+    }
+    if (err == ASSAY_OK) {
+        err = cover(walk->view, &entry, shown);
+    }
+    if (err == ASSAY_OK) {
+        walk->visit(walk->context, &entry);
+    }
+    return err;
+}
+
+/* Waiting records name their team, so the index of references has them. */
+static enum assay_err add_team(const struct walk *walk,
+                               const struct assay_id *team,
+                               struct store_lsn_set *shown)
+{
+    struct store_row row;
+    enum assay_err err = ASSAY_E_NOT_FOUND;
+
+    for (size_t i = 0;
+         err == ASSAY_E_NOT_FOUND && i < sizeof(kinds) / sizeof(kinds[0]);
+         i++) {
+        uint64_t lsn = 0;
+
+        do {
+            err = store_refs_next(walk->view, team, kinds[i], &lsn, &row);
+            if (err == ASSAY_OK && row.record.body.data != NULL &&
+                !store_lsn_set_has(shown, lsn)) {
+                err = add(walk, &row, shown);
+            }
+        } while (err == ASSAY_OK);
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+enum assay_err web_waiting_each(struct store_view *view,
+                                const struct assay_id *team,
+                                web_waiting_fn visit, void *context)
+{
+    const struct walk walk = {view, visit, context};
+    const struct store_list_query query = {.list = STORE_LIST_KIND,
+                                           .kind = ASSAY_KIND_FOUND};
+    struct store_lsn_set shown = {.count = 0};
+    struct store_row found;
+    uint64_t cursor = 0;
+    enum assay_err err = store_lsn_set_init(&shown, store_view_last_lsn(view));
+
+    while (err == ASSAY_OK) {
+        err = store_list_next(view, &query, &cursor, &found);
+        if (err == ASSAY_OK &&
+            (team == NULL || assay_id_equal(team, &found.record.id))) {
+            err = add_team(&walk, &found.record.id, &shown);
+        }
+    }
+    store_lsn_set_clear(&shown);
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+void web_waiting_put(struct web_doc *doc, json_t *record,
+                     const struct web_waiting *entry)
+{
+    const bool is_scheduled = entry->schedule.state != STORE_SCHEDULE_OVER;
+    json_t *editors = web_doc_list(doc);
+
+    web_doc_put_word(doc, record, "waits_for", reason_of(entry));
+    web_doc_put_number(doc, record, "record_count", entry->record_count);
+    web_doc_put_number(doc, record, "signoffs_lacking",
+                       entry->approvals.lacking);
+    for (size_t i = 0; i < entry->editor_count; i++) {
+        web_doc_add_text(doc, editors, entry->editors[i]);
+    }
+    web_doc_put(doc, record, "editors", editors);
+    web_doc_put_id(doc, record, "schedule", ASSAY_ID_RECORD,
+                   is_scheduled ? entry->schedule.id.hash : NULL);
+    if (is_scheduled) {
+        web_doc_put_time(doc, record, "publish_at", entry->schedule.at_s);
+    } else {
+        web_doc_put_null(doc, record, "publish_at");
+    }
+}

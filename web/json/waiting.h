@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * waiting.h - what waits in a desk, and for whom.
+ */
+#ifndef ASSAY_WEB_JSON_WAITING_H
+#define ASSAY_WEB_JSON_WAITING_H
+
+#include "record.h"
+#include "store/desk/schedule.h"
+#include "store/desk/stage.h"
+
+/* Editors that an entry names. */
+#define WEB_EDITORS_MAX 32
+
+struct web_waiting {
+    struct store_item item;
+    size_t record_count;
+    struct store_schedule schedule;
+    struct store_approvals approvals;
+    struct assay_bytes editors[WEB_EDITORS_MAX]; /* Who can still sign off. */
+    size_t editor_count;
+};
+
+typedef void (*web_waiting_fn)(void *context, const struct web_waiting *entry);
+
+/* Visits each waiting check whose words the view has. team may be NULL: of any
+ * team. The view's errors; ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err web_waiting_each(struct store_view *view,
+                                const struct assay_id *team,
+                                web_waiting_fn visit, void *context);
+
+/* Puts the members that assay-waiting/1 adds to a whole record. */
+void web_waiting_put(struct web_doc *doc, json_t *record,
+                     const struct web_waiting *entry);
+
+#endif
