@@ -128,6 +128,8 @@ const FORMS = {
   schedule: [NOTE, [on]],
   desk: [oneText("node!"), [on]],
   byline: [oneText("name!"), [on]],
+  note: [oneText("text!"), [on]],
+  draft: [oneText("text!"), [on]],
 };
 
 /**

@@ -22,6 +22,8 @@ export const KIND = {
   schedule: 26,
   desk: 27,
   byline: 28,
+  note: 30,
+  draft: 31,
 };
 
 export const RELATION = {

@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Records before they are signed: the kind, body and about of each (records.md,
+// 6). Ids in about are hexadecimal.
+import { fromHex } from "../../verify/bytes.js";
+import { formatId } from "../../verify/id.js";
+import {
+  KIND, RATINGS, RELATION, ROLES, STANCES,
+} from "../../verify/kinds.js";
+import * as input from "./input.js";
+
+/** @import { Typed } from "./input.js" */
+/** @typedef {Record<number, unknown>} Fields */
+/**
+ * @typedef {object} Draft
+ * @property {number} kind
+ * @property {Fields} body Without the salt.
+ * @property {[number, string][]} about
+ * @property {unknown[]} [grant]
+ */
+/** @typedef {{exact: string, prefix?: string, suffix?: string}} Quote */
+/**
+ * With a root, the quote is of the page's text; else of its bytes.
+ * @typedef {Partial<Quote> & {url?: Typed, capture?: string, root?: string,
+ *   is_in_bytes?: boolean}} Place
+ */
+/**
+ * @typedef {{text: string, lang?: Typed, speaker?: Typed, said?: Typed,
+ *   topics?: string[], places?: Place[]}} Claim
+ * @typedef {{claim: string, stance: string, place: Place, note?: Typed}} Source
+ * @typedef {{claim: string, rating: string, rationale: string, label?: Typed,
+ *   lang?: Typed, url?: Typed, cites?: Ids, supersedes?: Ids, restsOn?: Ids,
+ *   change?: {cause: string, what: string} | null}} Verdict
+ * @typedef {{name?: Typed, url?: Typed, contact?: Typed, signoffs?: number,
+ *   words?: Record<string, string>}} Profile
+ * @typedef {Typed | Typed[]} Ids
+ */
+
+const READING_RULE = 1;
+
+/** @param {Fields} fields */
+export const mapOf = (fields) =>
+  new Map(Object.entries(fields).map(([key, value]) => [Number(key), value]));
+
+/** @type {(relation: number, ids: Ids) => [number, string][]} */
+export const naming = (relation, ids) =>
+  [ids].flat().flatMap((id) => (id ? [[relation, input.hex(id)]] : []));
+
+/** @type {(field: string, typed: Typed) => string} */
+export const words = (field, typed) =>
+  input.required(field, input.text(field, typed));
+
+/** @param {unknown[]} list */
+const unlessEmpty = (list) => (list.length > 0 ? list : undefined);
+
+/** @type {(place: Place) => Fields} */
+function placeFields({ url, capture, root, ...place }) {
+  const address = input.url("url", url);
+  const quote = {
+    3: input.verbatim("quote", place.exact),
+    4: input.verbatim("quote", place.prefix),
+    5: input.verbatim("quote", place.suffix),
+  };
+  input.required("url", capture || address);
+  return {
+    1: address,
+    ...(capture && { 2: fromHex(input.hex(capture)) }),
+    ...((!root || place.is_in_bytes) && quote),
+    ...(root && { 8: mapOf({ 1: READING_RULE, 2: fromHex(root), ...quote }) }),
+  };
+}
+
+/**
+ * A record with one text, on another record.
+ * @type {(kind: number, on: string, text?: string,
+ *   more?: [number, string][]) => Draft}
+ */
+export const reply = (kind, on, text, more = []) => ({
+  kind,
+  body: { 1: text },
+  about: [[RELATION.on, input.hex(on)], ...more],
+});
+
+/** @type {(claim: Claim) => Draft} */
+export function claim({ topics = [], places = [], ...said }) {
+  const names = new Set(topics.map((topic) => input.name("topics", topic)));
+  return {
+    kind: KIND.claim,
+    body: {
+      1: words("text", said.text),
+      2: input.language("lang", said.lang),
+      3: input.name("speaker", said.speaker),
+      4: input.date("said", said.said),
+      5: unlessEmpty([...names].filter(Boolean)),
+      6: unlessEmpty(places.map((place) => mapOf(placeFields(place)))),
+    },
+    about: naming(RELATION.capture, places.map((place) => place.capture)),
+  };
+}
+
+/** @type {(source: Source) => Draft} */
+export const source = (said) => ({
+  kind: KIND.source,
+  body: {
+    ...placeFields(said.place),
+    6: input.choice("stance", said.stance, STANCES),
+    7: input.text("note", said.note),
+  },
+  about: [
+    ...naming(RELATION.on, said.claim),
+    ...naming(RELATION.capture, said.place.capture),
+  ],
+});
+
+/** @type {(verdict: Verdict) => Draft} */
+export const verdict = ({ change, ...said }) => ({
+  kind: KIND.verdict,
+  body: {
+    1: input.choice("rating", said.rating, RATINGS),
+    2: input.name("label", said.label),
+    3: input.language("lang", said.lang),
+    4: words("rationale", said.rationale),
+    5: input.url("url", said.url),
+    ...(change && {
+      7: mapOf({
+        1: input.choice("cause", change.cause, ["error", "new-facts"]),
+        2: words("change", change.what),
+      }),
+    }),
+  },
+  about: [
+    ...naming(RELATION.on, said.claim),
+    ...naming(RELATION.cites, said.cites),
+    ...naming(RELATION.supersedes, said.supersedes),
+    ...naming(RELATION.restsOn, said.restsOn),
+  ],
+});
+
+/** @type {(on: string, relation: string, other: string) => Draft} */
+export function link(on, relation, other) {
+  const number = input.choice("relation", relation, [
+    "same-as", "contradicts", "part-of", "translation-of", "repeats",
+    "replaces", "apart",
+  ]);
+  input.required("other", on === other ? undefined : other);
+  const more = naming(RELATION.sameAs - 1 + number, other);
+  return reply(KIND.link, on, undefined, more);
+}
+
+/** @type {(type: string, on: string, value: unknown) => Draft} */
+export function note(type, on, value) {
+  const kind = type === "draft" ? KIND.draft : KIND.note;
+  return reply(kind, on, words(type, JSON.stringify({ type, value })));
+}
+
+/** @type {(team: string, address: string) => Draft} */
+export function node(team, address) {
+  const id = input.required("node", /^node1\w+/.exec(address.trim())?.[0]);
+  return reply(KIND.desk, team, formatId("node", input.hex(id)));
+}
+
+/** @type {(profile: Profile) => Draft} */
+export function profile(said) {
+  const own = Object.entries(said.words ?? {}).map(([rating, word]) => [
+    input.choice("rating", rating, RATINGS),
+    input.name("words", word),
+  ]);
+  const body = {
+    1: input.name("name", said.name),
+    2: input.url("url", said.url),
+    4: input.name("contact", said.contact),
+    5: unlessEmpty(own) && mapOf(Object.fromEntries(own)),
+    6: said.signoffs === undefined ? undefined : input.signoffs(said.signoffs),
+  };
+  return { kind: KIND.profile, body, about: [] };
+}
+
+/**
+ * @type {(who: {key: string, name: string},
+ *   terms: {role: string, signoffs: number}) => Draft}
+ */
+export const member = ({ key, name }, { role, signoffs }) => ({
+  kind: KIND.member,
+  body: { 1: input.required("name", input.name("name", name)) },
+  about: [],
+  grant: [
+    fromHex(input.hex(key)),
+    input.choice("role", role, ROLES),
+    input.signoffs(signoffs),
+  ],
+});
+
+/** @type {(draft: Draft, team: string) => Draft} */
+export const heldFor = (draft, team) => ({
+  ...draft,
+  about: [...draft.about, ...naming(RELATION.heldFor, team)],
+});

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Decides which new records wait in the desk (records.md, 12.1).
+import { formatId } from "../../verify/id.js";
+import { KIND, RELATION, isAuthorityKind } from "../../verify/kinds.js";
+import { LIST_MAX } from "../../verify/shapes.js";
+import { heldFor, naming } from "./drafts.js";
+import { need } from "./error.js";
+import { hex } from "./input.js";
+import { entriesOf } from "./member.js";
+import { write } from "./turns.js";
+
+/** @import { Draft } from "./drafts.js" */
+/** @import { Json } from "./evidence.js" */
+/** @import { Batch } from "./log.js" */
+/** @import { Member } from "./member.js" */
+
+const PARTS = [KIND.capture, KIND.claim, KIND.source, KIND.verdict];
+const INSIDE = [KIND.member, KIND.note, KIND.draft];
+
+/** @param {Json} entry */
+export const waits = (entry) =>
+  entry.state.is_waiting && !isAuthorityKind(entry.kind_number);
+
+/**
+ * Whether new checks wait. A member who was told so never signs in public.
+ * @param {Batch} batch
+ */
+export const holds = (batch) => batch.holds || batch.member.holds === true;
+
+/**
+ * Adds held-for and released-by to a draft. Also gives a way to the entries
+ * that it names.
+ * @param {Batch} batch
+ * @param {Draft} draft
+ */
+export async function mark(batch, draft, mustWait = false) {
+  const { call, me } = batch.member;
+  const ids = draft.about.map(([, id]) => formatId("record", id));
+  const entries = ids.length > 0 ? await entriesOf(call, ids) : [];
+  const releases = entries
+    .filter((entry) => entry.released_by && entry.speaker?.team !== me.team)
+    .map((entry) => entry.released_by)
+    .slice(0, Math.max(0, LIST_MAX - 1 - ids.length));
+  const about = [...draft.about, ...naming(RELATION.releasedBy, releases)];
+  const isHeld =
+    mustWait ||
+    INSIDE.includes(draft.kind) ||
+    (PARTS.includes(draft.kind) && holds(batch)) ||
+    entries.some(waits);
+  const whole = { ...draft, about };
+  return {
+    draft: isHeld ? heldFor(whole, me.team) : whole,
+    isHeld,
+    /** @param {number} relation */
+    named: (relation) => entries.filter((_, i) => about[i][0] === relation),
+  };
+}
+
+/**
+ * Refuses what readers would ignore (records.md, 9.2 and 9.5).
+ * @type {(member: Member, draft: Draft, on: Json) => void}
+ */
+function checkRight({ me }, { kind, about }, on) {
+  const isOurs = on?.speaker?.team === me.team;
+  const isEditor = isOurs && me.role === "editor";
+  if (kind === KIND.retract) {
+    const isFinal =
+      isAuthorityKind(on.kind_number) ||
+      ["publish", "retract"].includes(on.kind);
+    const isOwn = isOurs && hex(on.key) === hex(me.key);
+    need(!isFinal, "invalid", "This kind of record can't be withdrawn.");
+    need(isEditor || isOwn, "forbidden", "Ask its author or an editor.");
+  }
+  if (about.some(([relation]) => relation === RELATION.reviews)) {
+    need(isEditor, "forbidden", "Only an editor of its desk can do this.");
+  }
+}
+
+/**
+ * Writes one record, and returns its id.
+ * @type {(member: Member, draft: Draft) => Promise<string>}
+ */
+export const say = (member, draft) =>
+  write(member, draft, async (batch) => {
+    const marked = await mark(batch, draft);
+    checkRight(member, draft, marked.named(RELATION.on)[0]);
+    return batch.sign(marked.draft);
+  });

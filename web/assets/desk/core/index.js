@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// The desk's client: docs/desk-api.md describes each function. It uses no DOM.
+import { KIND, RELATION } from "../../verify/kinds.js";
+import * as captures from "./captures.js";
+import * as drafts from "./drafts.js";
+import { say } from "./holding.js";
+import { answerTo, askToJoin, grantsOf } from "./joining.js";
+import { entryOf, readGrant } from "./member.js";
+import { approve, judge, publish } from "./publishing.js";
+import { place } from "./quotes.js";
+import { keyOf } from "./seal.js";
+import { asRoot, found, revoke } from "./team.js";
+import { acceptLoss } from "./turns.js";
+import * as views from "./views.js";
+import { Wire } from "./wire.js";
+
+export { DeskError } from "./error.js";
+
+/** @import { Member, Memory } from "./member.js" */
+/** @import { Ending } from "./team.js" */
+/** @typedef {import("./seal.js").Signer} Signer */
+/** @typedef {ReturnType<typeof connect>} DeskNode */
+/** @typedef {Awaited<ReturnType<DeskNode["login"]>>} Desk */
+
+const { naming, reply, words } = drafts;
+
+/** @param {Member} member */
+const reading = (member) => ({
+  /** @type {() => Promise<number>} */
+  version: async () => (await member.call("version")).version,
+  overview: views.overview.bind(null, member),
+  chain: views.chain.bind(null, member),
+  record: entryOf.bind(null, member.call),
+  similar: views.similar.bind(null, member),
+  matches: views.matches.bind(null, member),
+  notes: views.notes.bind(null, member),
+  signedBy: views.signedBy.bind(null, member),
+  captureText: captures.captureText.bind(null, member),
+  captureBytes: captures.captureBytes.bind(null, member),
+  /** @param {string} id */
+  claimReview: async (id) => (await member.call("markup", { id })).markup,
+});
+
+/** @param {Member} member */
+function writing(member) {
+  /**
+   * @type {<A extends unknown[]>(make: (...said: A) => drafts.Draft) =>
+   *   (...said: A) => Promise<string>}
+   */
+  const saying = (make) => async (...said) => say(member, make(...said));
+  /** @type {(...said: Parameters<typeof reply>) => Promise<string>} */
+  const reasoned = (kind, on, reason, more) =>
+    say(member, reply(kind, on, words("reason", reason), more));
+  return {
+    captureUrl: captures.captureUrl.bind(null, member),
+    captureFile: captures.captureFile.bind(null, member),
+    place: place.bind(null, member),
+    claim: saying(drafts.claim),
+    source: saying(drafts.source),
+    link: saying(drafts.link),
+    note: saying(drafts.note),
+    verdict: judge.bind(null, member),
+    approve: approve.bind(null, member),
+    publish: publish.bind(null, member),
+    /**
+     * @param {string} id
+     * @param {string} reason
+     */
+    retract: async (id, reason, { erase = false } = {}) => {
+      const erases = erase ? naming(RELATION.erases, id) : [];
+      return reasoned(KIND.retract, id, reason, erases);
+    },
+    /** @type {(id: string, why: string, ids?: string[]) => Promise<string>} */
+    challenge: async (id, reason, cites) =>
+      reasoned(KIND.challenge, id, reason, naming(RELATION.cites, cites)),
+    /** @type {(id: string, reason: string) => Promise<string>} */
+    review: async (id, reason) =>
+      reasoned(KIND.challenge, id, reason, naming(RELATION.reviews, id)),
+    /** @type {(id: string, text: string) => Promise<string>} */
+    answer: async (id, text) => reasoned(KIND.carry, id, text),
+  };
+}
+
+/** @param {Member} member */
+const managing = (member) => ({
+  /** @param {string} [node] */
+  addNode: async (node) => {
+    const id = node ?? (await member.call("hello")).node;
+    return say(member, drafts.node(member.me.team, id));
+  },
+  /** @param {{role: string}} terms */
+  invite: ({ role }) => member.call("invite", { role }),
+  readRequest: views.readRequest.bind(null, member),
+  /** @param {{key: string}} request */
+  decline: ({ key }) => member.call("decline", { key }),
+  /** @param {string} id */
+  closeReport: (id) => member.call("close-report", { id }),
+  /**
+   * @param {Signer} root
+   * @param {Parameters<typeof drafts.member>} said
+   */
+  admit: async (root, ...said) =>
+    say(await asRoot(member, root), drafts.member(...said)),
+  /** @type {(root: Signer, key: string, how?: Ending) => Promise<string>} */
+  revoke: async (root, key, how) =>
+    revoke(await asRoot(member, root), key, how),
+  /** @type {(root: Signer, said: drafts.Profile) => Promise<string>} */
+  profile: async (root, said) =>
+    say(await asRoot(member, root), drafts.profile(said)),
+  /** @param {Signer} [root] */
+  acceptLoss: async (root) =>
+    acceptLoss(root ? await asRoot(member, root) : member),
+});
+
+/**
+ * @param {URL | string} url The node's /desk/api/.
+ * @param {{memory?: Memory, send?: typeof fetch}} options
+ */
+export function connect(url, options = {}) {
+  const { memory = localStorage, send = (...all) => fetch(...all) } = options;
+  const wire = new Wire(new URL(url), send);
+  return {
+    hello: () => wire.call("hello"),
+    found: found.bind(null, wire),
+    /** @param {string} secret */
+    invitation: (secret) => wire.call("invitation", { secret }),
+    askToJoin: askToJoin.bind(null, wire),
+    answerTo: answerTo.bind(null, wire),
+    /** @param {Uint8Array} publicKey */
+    grantsOf: (publicKey) => grantsOf(wire, keyOf(publicKey)),
+    /**
+     * @param {Signer} signer
+     * @param {string} grant
+     */
+    async login(signer, grant) {
+      const call = wire.as(signer, grant);
+      const me = await readGrant(call, grant, signer.publicKey);
+      const member = { call, memory, signer, me, seen: new Set() };
+      return { ...reading(member), ...writing(member), ...managing(member) };
+    },
+  };
+}

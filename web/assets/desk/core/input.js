@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Turns what a member typed into the strict values of records. Each function
+// gives undefined for an empty input, and names the field in its errors.
+import { toUtf8 } from "../../verify/bytes.js";
+import * as strict from "../../verify/fields.js";
+import { parseId } from "../../verify/id.js";
+import { unlessRefused } from "../../verify/refusal.js";
+import { DeskError } from "./error.js";
+
+/** @typedef {string | null | undefined} Typed */
+/** @typedef {(field: string, typed: Typed) => string | undefined} Convert */
+
+export const NAME_MAX = 256;
+const TEXT_MAX = 16384;
+const URL_MAX = 2048;
+
+/** @type {<T>(field: string, value: T | undefined) => T} */
+export function required(field, value) {
+  if (value === undefined) {
+    throw new DeskError("invalid", `The ${field} is missing or wrong.`, field);
+  }
+  return value;
+}
+
+/** @type {(field: string, value: Typed, max?: number) => string | undefined} */
+export function verbatim(field, value, max = TEXT_MAX) {
+  if (value && toUtf8(value).length > max) {
+    const message = `The ${field} is longer than ${max} bytes.`;
+    throw new DeskError("too-long", message, field);
+  }
+  return value || undefined;
+}
+
+/** @param {Typed} typed */
+const clean = (typed) =>
+  (typed ?? "")
+    .replace(/\r\n?|[\v\f\x85]/g, "\n")
+    .replace(/(?![\n\t])\p{Cc}/gu, "")
+    .trim();
+
+/** @type {Convert} */
+export const text = (field, typed) => verbatim(field, clean(typed));
+
+/** @type {Convert} */
+export const name = (field, typed) =>
+  verbatim(field, clean(typed).replace(/[\n\t]+/g, " "), NAME_MAX);
+
+/** @type {(read: (value: unknown) => any) => Convert} */
+const checked = (read) => (field, typed) =>
+  clean(typed)
+    ? required(field, unlessRefused(() => read(clean(typed))))
+    : undefined;
+
+export const date = checked(strict.date);
+export const language = checked(strict.language);
+
+/** @param {string} typed */
+function address(typed) {
+  const lacksScheme = /^[^\s/:@]+\.[^\s/:@]+(:\d+)?(\/|$)/.test(typed);
+  try {
+    const parsed = new URL(lacksScheme ? `https://${typed}` : typed);
+    // A password in an address would be published with it.
+    parsed.username = parsed.password = "";
+    return parsed.href.replace(/[ "<>\\^`{|}]/g, encodeURIComponent);
+  } catch {
+    return typed;
+  }
+}
+
+/** @type {Convert} */
+export const url = (field, typed) =>
+  checked(strict.url)(field, verbatim(field, address(clean(typed)), URL_MAX));
+
+/**
+ * The number of a word; the first is 1.
+ * @type {(field: string, word: string, words: string[]) => number}
+ */
+export const choice = (field, word, words) =>
+  required(field, words.indexOf(word) + 1 || undefined);
+
+/** @param {number} count */
+export function signoffs(count) {
+  const fits = Number.isInteger(count) && count >= 0 && count <= 16;
+  return required("signoffs", fits ? count : undefined);
+}
+
+/**
+ * An id or a key in hexadecimal.
+ * @param {string} id
+ */
+export const hex = (id) =>
+  required("id", unlessRefused(() => parseId(id).hex));

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Signs records at the end of a log (records.md, 3.2).
+import { isRootKind } from "../../verify/kinds.js";
+import { expect } from "./error.js";
+import { provenRecordOf } from "./evidence.js";
+import { hex } from "./input.js";
+import { seal } from "./seal.js";
+
+/** @import { Draft } from "./drafts.js" */
+/** @import { Json } from "./evidence.js" */
+/** @import { Member } from "./member.js" */
+/** @import { Sealed } from "./seal.js" */
+/** @import { Call } from "./wire.js" */
+/** @typedef {{id: string, seq: number}} Head */
+/** @typedef {{grant: string, key: string}} Owner */
+
+const PREV_MAX = 8;
+const STRIDE = 8;
+
+/** @param {number} n */
+function reach(n) {
+  let size = 1;
+  while (3 * size + 1 <= n) {
+    size = 3 * size + 1;
+  }
+  if (size === n) {
+    return n - (n - 1) / 3;
+  }
+  for (let rest = n % size; rest > 0; rest %= size) {
+    while (size > rest) {
+      size = (size - 1) / 3;
+    }
+  }
+  return size;
+}
+
+/** @param {number} seq */
+function linksBack(seq) {
+  const n = seq / STRIDE;
+  const steps = Number.isInteger(n) && n >= 2 ? new Set([1, reach(n)]) : [];
+  return [...steps].map((step) => (n - step) * STRIDE);
+}
+
+/**
+ * A record follows only what its own key has signed in the same log.
+ * @type {(entries: Json[], owner: Owner) => Head[]}
+ */
+const ownRecords = (entries, { grant, key }) =>
+  entries.map((entry) => {
+    const record = provenRecordOf(entry);
+    const log = isRootKind(record.kind) ? record.id : record.auth;
+    expect(log === hex(grant) && record.key === hex(key));
+    return { id: entry.id, seq: Number(record.seq) };
+  });
+
+/**
+ * The heads of a log, the largest seq first, and whether its team holds drafts.
+ * @type {(call: Call, owner: Owner) =>
+ *   Promise<{heads: Head[], holds: boolean}>}
+ */
+export async function endOf(call, owner) {
+  const end = await call("end", { id: owner.grant });
+  const heads = ownRecords(end.heads, owner).sort((a, b) => b.seq - a.seq);
+  return { heads, holds: end.holds !== false };
+}
+
+/** Records that are signed one after the other, and sent together. */
+export class Batch {
+  /**
+   * @param {Member} member
+   * @param {{heads: Head[], holds: boolean}} end
+   */
+  constructor(member, { heads, holds }) {
+    this.member = member;
+    this.heads = heads;
+    this.holds = holds;
+    /** @type {Sealed[]} */
+    this.records = [];
+  }
+
+  /** @type {(seq: number) => Promise<Head[]>} */
+  async at(seq) {
+    const { call, me } = this.member;
+    if (seq > (this.heads[0]?.seq ?? 0)) {
+      return this.records.filter((record) => record.seq === seq);
+    }
+    const page = await call("log", { id: me.grant, from: seq, to: seq });
+    return ownRecords(page.records, me).filter((each) => each.seq === seq);
+  }
+
+  /**
+   * Returns the new record's id.
+   * @param {Draft} draft
+   */
+  async sign(draft) {
+    const last = this.records.at(-1);
+    const prev = last ? [last] : [...this.heads];
+    const seq = (prev[0]?.seq ?? 0) + 1;
+    for (const back of linksBack(seq)) {
+      const found = await this.at(back);
+      prev.push(...(found.length === 1 ? found : []));
+    }
+    const record = await seal(this.member.signer, draft, {
+      auth: hex(this.member.me.grant),
+      seq,
+      prev: prev.slice(0, PREV_MAX).map(({ id }) => hex(id)),
+    });
+    this.records.push(record);
+    return record.id;
+  }
+}

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// A member who has logged in: what the reading and writing modules share.
+import { toHex } from "../../verify/bytes.js";
+import { formatId } from "../../verify/id.js";
+import { KIND, isRootKind } from "../../verify/kinds.js";
+import { expect } from "./error.js";
+import { checkEntry, provenRecordOf } from "./evidence.js";
+import { hex } from "./input.js";
+import { keyOf } from "./seal.js";
+
+/** @import { Json } from "./evidence.js" */
+/** @import { Signer } from "./seal.js" */
+/** @import { Call } from "./wire.js" */
+/** @typedef {Pick<Storage, "getItem" | "setItem">} Memory */
+/** @typedef {Awaited<ReturnType<typeof readGrant>>} Grant */
+/**
+ * @typedef {object} Member
+ * @property {Call} call
+ * @property {Memory} memory
+ * @property {Signer} signer
+ * @property {Grant} me
+ * @property {Set<string>} seen What a chain has shown or this client wrote.
+ * @property {boolean} [holds] Whether the last overview said that drafts wait.
+ */
+
+/** @type {(call: Call, ids: string[]) => Promise<Json[]>} */
+export async function entriesOf(call, ids) {
+  const wanted = ids.map(hex);
+  const { records } = await call("records", { ids });
+  return wanted.map((id, i) => {
+    expect(hex(checkEntry(records[i]).id) === id);
+    return records[i];
+  });
+}
+
+/** @type {(call: Call, id: string) => Promise<Json>} */
+export const entryOf = async (call, id) => (await entriesOf(call, [id]))[0];
+
+/**
+ * Reads a key's role and team from the signed records.
+ * @param {Call} call
+ * @param {string} grant
+ * @param {Uint8Array} publicKey
+ */
+export async function readGrant(call, grant, publicKey) {
+  const own = provenRecordOf(await entryOf(call, grant));
+  const isRoot = isRootKind(own.kind);
+  const terms = isRoot
+    ? { key: own.key, role: "editor", signoffs: 0 }
+    : own.grant.member;
+  expect(terms?.key === toHex(publicKey));
+  let above = own;
+  while (above.kind !== KIND.found) {
+    above = provenRecordOf(await entryOf(call, formatId("record", above.auth)));
+  }
+  return {
+    ...terms,
+    grant,
+    key: keyOf(publicKey),
+    team: formatId("team", above.id),
+    is_root: isRoot,
+    may_publish: terms.role === "editor" || terms.signoffs === 0,
+  };
+}

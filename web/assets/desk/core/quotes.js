@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Turns a selection into the quote that is signed (records.md, 5.3). The words
+// are the member's; the page decides only white space and what is around them.
+import { toBinary, toUtf8 } from "../../verify/bytes.js";
+import { rootOf } from "../../verify/merkle.js";
+import { captureBytes, captureText } from "./captures.js";
+import { need } from "./error.js";
+import * as input from "./input.js";
+import { entryOf } from "./member.js";
+
+/** @import { Place, Quote } from "./drafts.js" */
+/** @import { Member } from "./member.js" */
+
+// Characters around a quote that tell two places apart.
+const CONTEXTS = [0, 16, 32, 64, 128, 256, 512, 1024, 2048];
+
+// A longer quote is not signed in both forms, so that its record has room.
+const BOTH_FORMS_MAX = 2048;
+
+const AMBIGUOUS = "The page has these words several times. Select more words.";
+
+/** @type {(text: string, part: string) => boolean} */
+function hasOnce(text, part) {
+  const at = text.indexOf(part);
+  return at >= 0 && !text.includes(part, at + 1);
+}
+
+/** Browsers add and drop white space when they turn a selection into text. */
+const squeezed = (text = "") => text.replace(/\s+/g, "");
+
+/**
+ * Where a text has the character that its squeezed form has at an index.
+ * @type {(text: string, index: number) => number}
+ */
+function unsqueezed(text, index) {
+  let left = index;
+  for (const word of text.matchAll(/\S+/g)) {
+    if (left < word[0].length) {
+      return word.index + left;
+    }
+    left -= word[0].length;
+  }
+  return text.length;
+}
+
+/** @type {(text: string, selection: Quote) => number[]} */
+function locate(text, selection) {
+  const [page, exact] = [squeezed(text), squeezed(selection.exact)];
+  need(page.includes(exact), "quote-absent", "The page lacks these words.");
+  let at = page.indexOf(exact);
+  if (!hasOnce(page, exact)) {
+    const prefix = squeezed(selection.prefix);
+    const whole = prefix + exact + squeezed(selection.suffix);
+    need(hasOnce(page, whole), "quote-ambiguous", AMBIGUOUS);
+    at = page.indexOf(whole) + prefix.length;
+  }
+  return [unsqueezed(text, at), unsqueezed(text, at + exact.length - 1) + 1];
+}
+
+/** @param {Quote} quote */
+const joined = ({ prefix = "", exact, suffix = "" }) => prefix + exact + suffix;
+
+/** @type {(text: string, selection: Quote) => Quote} */
+function settle(text, selection) {
+  const [begin, end] = locate(text, selection);
+  /** @type {(from: number, to: number) => string} Without half characters. */
+  const piece = (from, to) =>
+    text.slice(Math.max(0, from), to).replace(/\p{Cs}/gu, "");
+  const quote = CONTEXTS.map((more) => ({
+    prefix: piece(begin - more, begin),
+    exact: piece(begin, end),
+    suffix: piece(end, end + more),
+  })).find((each) => hasOnce(text, joined(each)));
+  need(quote, "quote-ambiguous", AMBIGUOUS);
+  return quote;
+}
+
+/**
+ * @param {Member} member
+ * @param {string} capture
+ * @param {Partial<Quote> | null} [selection]
+ * @returns {Promise<Place>}
+ */
+export async function place(member, capture, selection) {
+  const exact = input.text("quote", selection?.exact);
+  if (!exact) {
+    return { capture, url: (await entryOf(member.call, capture)).body?.url };
+  }
+  const { lines, url, media_type: type } = await captureText(member, capture);
+  const isTextual = /^text\/|^[^;]*[/+](json|xml)\b/i.test(type);
+  if (lines.length === 0 && !isTextual) {
+    return { capture, url, exact }; // What the member read in a picture.
+  }
+  const text = lines.join("\n");
+  const quote = settle(text, { ...selection, exact });
+  if (/^[^;]*pdf\b/i.test(type)) {
+    return { capture, url, ...quote }; // No rule gives the text of a PDF.
+  }
+  // Older programs check only quotes of the bytes.
+  const bytes = toBinary(toUtf8(joined(quote)));
+  const isInBytes =
+    isTextual &&
+    bytes.length <= BOTH_FORMS_MAX &&
+    hasOnce(toBinary(await captureBytes(member, capture)), bytes);
+  return { capture, url, ...quote, root: rootOf(text), is_in_bytes: isInBytes };
+}

@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// What the root key signs: founding a team, and ending memberships.
+import { fromHex } from "../../verify/bytes.js";
+import { sha256 } from "../../verify/hash.js";
+import { KIND } from "../../verify/kinds.js";
+import * as drafts from "./drafts.js";
+import { expect, need } from "./error.js";
+import { provenRecordOf } from "./evidence.js";
+import * as input from "./input.js";
+import { grantsOf } from "./joining.js";
+import { endOf } from "./log.js";
+import { entryOf, readGrant } from "./member.js";
+import { keyOf, posted, seal } from "./seal.js";
+import { write } from "./turns.js";
+
+/** @import { Grant, Member } from "./member.js" */
+/** @import { Sealed, Signer } from "./seal.js" */
+/** @import { Call, Wire } from "./wire.js" */
+/**
+ * @typedef {drafts.Profile & {code: string, signoffs: number, root: Signer,
+ *   nextRootKey: Uint8Array, founder: Pick<Signer, "publicKey">,
+ *   founderName: string, keepers?: unknown}} Founding
+ * @typedef {{last?: Record<string, string | null>, note?: string}} Ending
+ */
+
+const { hex } = input;
+const NO_AUTH = "0".repeat(64);
+const HOLD = 7; // The key in a profile.
+
+/** @type {(said: Founding, node: string) => Promise<Sealed[]>} */
+async function signFounding(said, node) {
+  const { body } = drafts.profile(said);
+  input.required("name", body[1]);
+  const first = await seal(
+    said.root,
+    {
+      kind: KIND.found,
+      body: { ...body, [HOLD]: true },
+      about: [],
+      grant: [sha256(said.nextRootKey)],
+    },
+    { auth: NO_AUTH, seq: 1, prev: [] },
+  );
+  const team = first.id;
+  const founder = drafts.member(
+    { key: keyOf(said.founder.publicKey), name: said.founderName },
+    { role: "editor", signoffs: said.signoffs },
+  );
+  const keepers = drafts.note("keepers", team, said.keepers);
+  const records = [first];
+  for (const draft of [
+    drafts.heldFor(founder, team),
+    drafts.node(team, node),
+    ...(said.keepers ? [drafts.heldFor(keepers, team)] : []),
+  ]) {
+    const { id, seq } = records[records.length - 1];
+    const position = { auth: hex(team), seq: seq + 1, prev: [hex(id)] };
+    records.push(await seal(said.root, draft, position));
+  }
+  return records;
+}
+
+/**
+ * @type {(wire: Wire, said: Founding) =>
+ *   Promise<{team: string, grant: string}>}
+ */
+export async function found(wire, said) {
+  // After a lost answer, the team is there already.
+  const roots = await grantsOf(wire, keyOf(said.root.publicKey));
+  const own = await grantsOf(wire, keyOf(said.founder.publicKey));
+  const made = own.find(({ team }) => roots.some((one) => one.grant === team));
+  if (made) {
+    return { team: made.team, grant: made.grant };
+  }
+  const records = await signFounding(said, (await wire.call("hello")).node);
+  const code = said.code.trim();
+  await wire.call("found", { code, records: posted(records) });
+  return { team: records[0].id, grant: records[1].id };
+}
+
+/**
+ * The root key as a writer, within a member's session.
+ * @type {(member: Member, root: Signer) => Promise<Member>}
+ */
+export async function asRoot(member, root) {
+  const { team } = member.me;
+  const grants = await grantsOf(member, keyOf(root.publicKey));
+  const inForce = grants.find((one) => one.is_root && one.team === team);
+  need(inForce, "forbidden", "This is not the root key of your desk.");
+  const me = await readGrant(member.call, inForce.grant, root.publicKey);
+  expect(me.is_root && me.team === team);
+  return { ...member, signer: root, me };
+}
+
+/**
+ * @type {(call: Call, owner: Grant, last: string | null | undefined) =>
+ *   Promise<string[]>}
+ */
+async function lastGood(call, owner, last) {
+  if (last) {
+    const { auth } = provenRecordOf(await entryOf(call, last));
+    need(auth === hex(owner.grant), "invalid", "This member didn't sign that.");
+    return [last];
+  }
+  const heads = last === null ? [] : (await endOf(call, owner)).heads;
+  return heads.map(({ id }) => id);
+}
+
+/**
+ * A lost key loses all its grants in one write.
+ * @param {Member} root
+ * @param {string} key
+ * @param {Ending} ending
+ */
+export const revoke = (root, key, { last = {}, note } = {}) =>
+  write(root, ["revoke", key], async (batch) => {
+    const grants = (await grantsOf(root, key)).filter(
+      (one) => !one.is_root && one.team === root.me.team,
+    );
+    need(grants.length > 0, "already", "This key is not a member.");
+    for (const { grant } of grants) {
+      const owner = await readGrant(root.call, grant, fromHex(hex(key)));
+      const chosen = Object.keys(last).find((id) => hex(id) === hex(grant));
+      const good = await lastGood(root.call, owner, chosen && last[chosen]);
+      await batch.sign({
+        kind: KIND.revoke,
+        body: { 1: input.text("note", note) },
+        about: [],
+        grant: [fromHex(hex(grant)), good.map(hex).sort().map(fromHex)],
+      });
+    }
+    return batch.records[0].id;
+  });

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// What members read. Every record passes evidence.js on its way to a screen.
+import { expect, need } from "./error.js";
+import { checkChain, checkEntry } from "./evidence.js";
+import { hex } from "./input.js";
+import { openRequest } from "./joining.js";
+import { now } from "./seal.js";
+
+/** @import { Json } from "./evidence.js" */
+/** @import { Member } from "./member.js" */
+
+const LOG_PAGE = 50;
+
+/** @param {string} text */
+function parseNote(text) {
+  try {
+    return JSON.parse(text) ?? {};
+  } catch {
+    return {};
+  }
+}
+
+/** @type {(entries: Json[]) => Json[]} */
+const notesIn = (entries) =>
+  entries
+    .map(checkEntry)
+    .sort((a, b) => a.lsn - b.lsn)
+    .map(({ id, about, body, time, key, speaker }) => {
+      const { type, value } = parseNote(body.text);
+      const name = speaker.member_name;
+      return { id, type, on: about[0].id, value, time, name, key };
+    })
+    .filter(({ type, value }) => type && !((value?.until ?? NaN) < now()));
+
+/** @type {(entry: Json) => Json} */
+const claimIn = (entry) => ({
+  ...checkEntry(entry),
+  verdicts: entry.verdicts.map(checkEntry),
+  notes: notesIn(entry.notes),
+});
+
+/** @type {(member: Member) => Promise<Json>} */
+export async function overview(member) {
+  const { call, me } = member;
+  const all = await call("overview");
+  /** @type {Record<string, Json[]>} */
+  const { nodes, waiting, objections, requests, claims, reports } = all;
+  expect(all.team.id === me.team);
+  [...nodes, ...waiting, ...objections].forEach(checkEntry);
+  reports.forEach(({ claim }) => claim && checkEntry(claim));
+  member.holds = all.holds !== false;
+  return {
+    ...all,
+    me: { ...me, name: all.name },
+    claims: claims.map(claimIn),
+    others: claims
+      .flatMap((claim) => claim.verdicts)
+      .filter((verdict) => verdict.speaker.team !== me.team)
+      .filter((one, i, list) => list.findIndex((v) => v.id === one.id) === i),
+    notes: notesIn(all.notes),
+    requests: requests.flatMap((one) => openRequest(one, all.team) ?? []),
+  };
+}
+
+/** @type {(member: Member, id: string) => Promise<Json>} */
+export async function chain({ call, seen }, id) {
+  const answer = await call("chain", { id });
+  const shown = checkChain(answer);
+  expect(hex(answer.claim.record.id) === hex(id));
+  answer.joined.forEach(checkChain);
+  answer.waiting.forEach(checkEntry);
+  answer.notes = notesIn(answer.notes);
+  shown.forEach((each) => seen.add(each));
+  return answer;
+}
+
+/** @type {(member: Member, id: string) => Promise<Json[]>} */
+export const notes = async ({ call }, id) =>
+  notesIn((await call("notes", { id })).notes);
+
+/** @type {(member: Member, text: string) => Promise<Json[]>} */
+export const similar = async ({ call }, text) =>
+  (text.trim() ? (await call("similar", { text })).claims.map(claimIn) : []);
+
+/** @type {(member: Member) => Promise<{ours: Json, theirs: Json}[]>} */
+export const matches = async ({ call }) =>
+  (await call("matches")).pairs.map((/** @type {Json} */ pair) => ({
+    ours: claimIn(pair.ours),
+    theirs: claimIn(pair.theirs),
+  }));
+
+/** @type {(member: Member, id: string) => Promise<Json[]>} */
+export async function signedBy({ call }, id) {
+  /** @type {{heads: Json[]}} */
+  const { heads } = await call("end", { id });
+  const to = Math.max(1, ...heads.map(({ seq }) => seq));
+  const from = Math.max(1, to - LOG_PAGE + 1);
+  const { records } = await call("log", { id, from, to });
+  return records.map(checkEntry).reverse();
+}
+
+/**
+ * @param {Member} member
+ * @param {string} text
+ */
+export async function readRequest(member, text) {
+  const request = openRequest(text, (await overview(member)).team);
+  need(request, "invalid", "This is not a whole request to join your desk.");
+  return request;
+}
