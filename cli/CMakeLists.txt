@@ -30,6 +30,8 @@ set(ASSAY_CLI_SOURCES
   archive/zip.h
   args.c
   args.h
+  checks/finding.c
+  checks/finding.h
   choices.c
   choices.h
   client.c
@@ -73,7 +75,9 @@ set(ASSAY_CLI_SOURCES
   commands/cmd_room_confirm.c
   commands/cmd_room_list.c
   commands/cmd_room_reports.c
+  commands/cmd_search.c
   commands/cmd_show.c
+  commands/cmd_similar.c
   commands/cmd_site.c
   commands/cmd_source.c
   commands/cmd_stats.c
@@ -137,6 +141,8 @@ set(ASSAY_CLI_SOURCES
   render/chain_words.h
   render/diag.c
   render/diag.h
+  render/hits.c
+  render/hits.h
   render/json.c
   render/json.h
   render/logs.c

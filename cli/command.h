@@ -92,7 +92,9 @@ const struct cli_command *const *cli_commands(size_t *count_out);
     X(room_release) \
     X(room_reports) \
     X(room_show) \
+    X(search) \
     X(show) \
+    X(similar) \
     X(site) \
     X(source_add) \
     X(stats) \

@@ -2,6 +2,7 @@
 #include "erasing.h"
 
 #include "report.h"
+#include "store/catalog/upkeep.h"
 
 #include <dirent.h>
 #include <fcntl.h>
@@ -15,6 +16,9 @@
 static void tidy(struct cli_context *context, enum store_tidy_mode mode)
 {
     enum assay_err err = store_tidy(context->ledger, mode, context->now_s);
+    const enum assay_err index_err = store_catalog_wipe(context->ledger);
+
+    err = err == ASSAY_OK ? index_err : err;
 
     if (err == ASSAY_E_BUSY) {
         cli_note("Erased text is no longer shown or sent, but it is still on "

@@ -13,8 +13,8 @@
 
 static bool is_listing(const struct cli_command *command)
 {
-    static const char *const words[] = {"chain", "list", "log", "show",
-                                        "verify"};
+    static const char *const words[] = {"chain", "list",    "log",   "search",
+                                        "show",  "similar", "verify"};
     const char *word = command->sub != NULL ? command->sub : command->name;
 
     for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++) {

@@ -27,7 +27,7 @@ static const struct {
     {" DATE ", CLI_TEXT_DATE},
     {" TIME ", CLI_TEXT_TIME},
     {" RATING=WORD ", CLI_TEXT_PAIR},
-    {" RATING RELATION ", CLI_TEXT_CHOICE},
+    {" RATING RELATION STANDING ", CLI_TEXT_CHOICE},
     {" CAPTURE CLAIM DAYS ID K KEY LSN N NODE NODE@HOST:PORT RECORD SECONDS "
      "SOURCE VERDICT ",
      CLI_TEXT_CODE},
@@ -59,6 +59,15 @@ static bool is_meant_as_address(const char *value)
     return assay_ascii_has(text, pos, "http://") ||
            assay_ascii_has(text, pos, "https://") ||
            assay_ascii_has(text, pos, "www.");
+}
+
+/* Where words may stand, an address is one word that begins like one. */
+static bool is_url(const char *called, const char *value)
+{
+    if (strcmp(called, "WORDS") == 0 || strstr(called, "TEXT|") != NULL) {
+        return is_meant_as_address(value) && strpbrk(value, " \n") == NULL;
+    }
+    return strstr(called, "URL") != NULL;
 }
 
 /* Paths stay as they are: any byte can be part of one. */
@@ -159,10 +168,9 @@ static enum cli_exit convert_positionals(struct cli_values *values,
             usage += len;
         }
         if (!is_path(called, *value)) {
-            code = convert(values, "the argument",
-                           strstr(called, "URL") != NULL ? CLI_TEXT_URL
-                                                         : form_of(called),
-                           value);
+            code = convert(
+                values, "the argument",
+                is_url(called, *value) ? CLI_TEXT_URL : form_of(called), value);
         }
     }
     return code;

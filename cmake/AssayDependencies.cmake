@@ -10,6 +10,8 @@ pkg_check_modules(LMDB REQUIRED IMPORTED_TARGET lmdb>=0.9.24)
 pkg_check_modules(JANSSON REQUIRED IMPORTED_TARGET jansson>=2.14)
 # Not linked: store/library.h loads them when a command needs them.
 pkg_check_modules(ON_DEMAND REQUIRED libcurl>=7.87 zlib libbrotlidec libzstd)
+pkg_check_modules(SQLITE REQUIRED sqlite3>=3.40)
+find_path(ASSAY_STEMMER_INCLUDE libstemmer.h REQUIRED)
 pkg_check_modules(IDN2 REQUIRED IMPORTED_TARGET libidn2>=2.3)
 pkg_check_modules(UV REQUIRED IMPORTED_TARGET libuv>=1.44)
 pkg_check_modules(INIH REQUIRED IMPORTED_TARGET inih>=53)

@@ -49,6 +49,8 @@ set(ASSAY_NODE_SOURCES
   http/workers.h
   ingest/follow.c
   ingest/follow.h
+  ingest/indexing.c
+  ingest/indexing.h
   ingest/ingest.c
   ingest/ingest.h
   ingest/ingest_internal.h

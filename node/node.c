@@ -464,6 +464,15 @@ static enum node_exit begin_sweeping(struct node *node)
 static enum node_exit begin_tidying(struct node *node)
 {
     node_tidy_start(&node->tidy, &node->loop, node->ledger, &node->log);
+    node->indexing.ledger = node->ledger;
+    node->indexing.log = &node->log;
+    return NODE_EXIT_DONE;
+}
+
+static enum node_exit begin_indexing(struct node *node)
+{
+    node->indexing.makes_index = node->room.server != NULL;
+    node_indexing_start(&node->indexing, &node->loop);
     return NODE_EXIT_DONE;
 }
 
@@ -472,9 +481,10 @@ typedef enum node_exit (*step_fn)(struct node *node);
 static enum node_exit start(struct node *node)
 {
     static const step_fn all[] = {
-        open_ledger,    open_key,   watch_signals, begin_tidying, listen_all,
-        host_teams,     open_peers, open_control,  open_metrics,  open_room,
-        begin_sweeping, say_ready,  NULL};
+        open_ledger,  open_key,   watch_signals,  begin_tidying,
+        listen_all,   host_teams, open_peers,     open_control,
+        open_metrics, open_room,  begin_sweeping, begin_indexing,
+        say_ready,    NULL};
     static const step_fn once[] = {open_ledger,   open_key,   watch_signals,
                                    begin_tidying, open_peers, begin_once,
                                    NULL};
@@ -504,6 +514,7 @@ static void on_peers_stopped(void *context)
         }
     }
     node_tidy_stop(&node->tidy);
+    node_indexing_stop(&node->indexing);
     if (node->sweep.loop != NULL) {
         uv_close((uv_handle_t *)&node->sweep, NULL);
     }
@@ -559,6 +570,7 @@ static enum node_exit run(const struct node_options *options,
     ASSAY_CHECK(uv_run(&node->loop, UV_RUN_DEFAULT) == 0);
     ASSAY_CHECK(uv_loop_close(&node->loop) == 0);
     node_tidy_finish(&node->tidy);
+    node_indexing_finish(&node->indexing);
     if (code == NODE_EXIT_DONE) {
         node_log_event(&node->log, NODE_LOG_INFO, "stopped", NULL, NULL);
         code = node->exit;

@@ -216,3 +216,62 @@ install(TARGETS assay_store EXPORT assay
 # For nftw.
 set_source_files_properties(making.c PROPERTIES
   COMPILE_DEFINITIONS _XOPEN_SOURCE=700)
+
+# Search is for the two programs. It is a library of its own and not installed,
+# so that users of the store need nothing more to link.
+add_library(assay_search STATIC
+  catalog/catalog.c
+  catalog/catalog.h
+  catalog/claims.c
+  catalog/claims.h
+  catalog/fields.c
+  catalog/fields.h
+  catalog/follow.c
+  catalog/follow.h
+  catalog/listings.c
+  catalog/listings.h
+  catalog/postings.c
+  catalog/postings.h
+  catalog/sql.c
+  catalog/sql.h
+  catalog/texts.c
+  catalog/texts.h
+  catalog/upkeep.c
+  catalog/upkeep.h
+  catalog/wording.c
+  catalog/wording.h
+  search/candidates.c
+  search/candidates.h
+  search/hits.c
+  search/hits.h
+  search/judge.c
+  search/judge.h
+  search/pattern.c
+  search/pattern.h
+  search/search.c
+  search/search.h
+  search/sieve.c
+  search/sieve.h
+  search/snippet.c
+  search/snippet.h
+  similar/difference.c
+  similar/difference.h
+  similar/ranking.c
+  similar/ranking.h
+  similar/similar.c
+  similar/similar.h
+  words/address.c
+  words/address.h
+  words/array.h
+  words/stems.c
+  words/stems.h
+  words/terms.c
+  words/terms.h
+  words/words.c
+  words/words.h
+)
+target_include_directories(assay_search SYSTEM PRIVATE
+  ${SQLITE_INCLUDE_DIRS} ${ASSAY_STEMMER_INCLUDE})
+target_link_libraries(assay_search
+  PRIVATE assay_options ${ASSAY_UNISTRING}
+  PUBLIC assay_store)

@@ -98,6 +98,7 @@ enum store_local_tag {
 #define STORE_KEY_MAX 64
 
 struct store_endings;
+struct store_kept;
 
 struct store_ledger {
     char *dir;
@@ -117,6 +118,8 @@ struct store_ledger {
     /* Changes to the list of erasures before env's first batch; until that
      * batch, UINT64_MAX. */
     _Atomic(uint64_t) clean_of;
+    /* Connections to the search index; of catalog/catalog.c. */
+    _Atomic(struct store_kept *) catalogs;
 };
 
 /* Ids that a view remembers: those of a chain, or of a batch's last records.
@@ -140,7 +143,7 @@ struct store_known_id {
  * is kept for the next one: some 300 bytes for each. */
 #define STORE_LEARNT_MAX 16384
 
-/* What a room above keeps with a view, whose end frees it. */
+/* What a room above keeps with a view or a ledger, whose end frees it. */
 struct store_kept {
     void (*free)(struct store_kept *kept);
 };

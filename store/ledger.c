@@ -201,6 +201,10 @@ void store_ledger_close(struct store_ledger *ledger)
     if (ledger == NULL) {
         return;
     }
+    struct store_kept *catalogs = atomic_load(&ledger->catalogs);
+    if (catalogs != NULL) {
+        catalogs->free(catalogs);
+    }
     store_view_forget(ledger);
     close_database(ledger);
     if (ledger->dir_fd >= 0) {

@@ -291,7 +291,8 @@ BEGIN {
     # main.c stands above all.
     build("protocol", ". record kinds reading messages rules proof channel " \
                       "sync session gossip")
-    build("store", ". captures keys write arrivals teams chain desk search " \
+    build("store", ". captures keys write arrivals teams chain desk words " \
+                   "catalog search " \
                    "similar check erasure transfer peers")
     build("web", ". json formats room html api pages desk site")
     build("cli", "terminal typed . archive render quote write web manifest " \

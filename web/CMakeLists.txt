@@ -61,6 +61,8 @@ set(ASSAY_WEB_SOURCES
   json/doc.h
   json/fields.c
   json/fields.h
+  json/hits.c
+  json/hits.h
   json/record.c
   json/record.h
   json/team.c
@@ -83,6 +85,8 @@ set(ASSAY_WEB_SOURCES
   room/reports.c
   room/reports.h
   room/room.h
+  room/search.c
+  room/search.h
   room/visit.c
   room/visit.h
   site/answer.c
@@ -112,4 +116,4 @@ set_target_properties(assay_assets PROPERTIES
 add_library(assay_web STATIC ${ASSAY_WEB_SOURCES})
 target_link_libraries(assay_web
   PRIVATE assay_options assay_assets
-  PUBLIC assay_store assay_protocol PkgConfig::JANSSON)
+  PUBLIC assay_search assay_store assay_protocol PkgConfig::JANSSON)

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+#include "../checks/finding.h"
 #include "../report.h"
 #include "../write/statement.h"
 
@@ -74,7 +75,8 @@ static enum cli_exit run(struct cli_context *context,
         .option = "text",
         .hint = "Write in one sentence what is claimed.",
         .aim = aim,
-        .write = write_body};
+        .write = write_body,
+        .then = cli_finding_hint};
     struct assay_claim claim;
     enum cli_exit exit_code;
 

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+#include "../checks/finding.h"
 #include "../context.h"
 #include "../render/paging.h"
 #include "../render/stale.h"
@@ -267,8 +268,8 @@ static enum cli_exit list_stale(struct cli_context *context,
     return cli_stale_list(context, args, view);
 }
 
-static enum cli_exit run(struct cli_context *context,
-                         const struct cli_args *args)
+static enum cli_exit list_records(struct cli_context *context,
+                                  const struct cli_args *args)
 {
     struct filter filter = {0};
     struct cli_page page;
@@ -300,8 +301,47 @@ static enum cli_exit run(struct cli_context *context,
     return code;
 }
 
+static enum cli_exit list_sorted(struct cli_context *context,
+                                 const struct cli_args *args)
+{
+    struct cli_finding finding = {.view = NULL};
+    const uint64_t kind = strcmp(cli_args_positional(args, 0), "claims") == 0
+                              ? ASSAY_KIND_CLAIM
+                              : 0;
+
+    if (!fits(args, "sort", kind, ASSAY_KIND_CLAIM) ||
+        !fits(args, "speaker", kind, ASSAY_KIND_CLAIM) ||
+        !fits(args, "stance", kind, ASSAY_KIND_SOURCE)) {
+        return CLI_USAGE;
+    }
+    enum cli_exit code = cli_finding_begin(&finding, context, args);
+    if (finding.query.limit == 0) {
+        finding.query.limit = CLI_PAGE_DEFAULT;
+    }
+    if (code == CLI_DONE) {
+        code = cli_finding_run(&finding, CLI_FIND_MATCHES);
+    }
+    if (code == CLI_DONE) {
+        code = cli_finding_print(&finding, "No matching claims.");
+    }
+    cli_finding_end(&finding);
+    return code;
+}
+
+static enum cli_exit run(struct cli_context *context,
+                         const struct cli_args *args)
+{
+    return cli_args_has(args, "sort") || cli_args_has(args, "speaker")
+               ? list_sorted(context, args)
+               : list_records(context, args);
+}
+
 static const struct cli_option options[] = {
     {"topic", "TOPIC", "only claims with this topic", false, false},
+    {"speaker", "NAME",
+     "only claims by this speaker, shown as by \"assay search\"", false, false},
+    {"sort", "newest|spread|speaker",
+     "sort and show claims as \"assay search\" does", false, false},
     {"rating", "RATING", "only verdicts with this rating", false, false},
     {"stance", "supports|refutes|context", "only sources with this stance",
      false, false},

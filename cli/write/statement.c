@@ -182,6 +182,22 @@ enum cli_exit cli_statement_read(struct cli_context *context,
     return exit_code;
 }
 
+static enum cli_exit store(struct cli_statement *statement,
+                           const struct cli_statement_form *form)
+{
+    struct assay_id id;
+    enum cli_exit exit_code = cli_draft_end(&statement->draft);
+
+    if (exit_code == CLI_DONE) {
+        exit_code = cli_signer_write(statement->context, &statement->signer,
+                                     &statement->draft.store, &id);
+    }
+    if (exit_code == CLI_DONE && form->then != NULL) {
+        form->then(statement->context, &id);
+    }
+    return exit_code;
+}
+
 static void write_body(struct cli_statement *statement,
                        const struct cli_statement_form *form, const char *text)
 {
@@ -211,8 +227,7 @@ static enum cli_exit make(struct cli_statement *statement,
     }
     if (exit_code == CLI_DONE) {
         write_body(statement, form, text.value);
-        exit_code = cli_draft_write(statement->context, &statement->signer,
-                                    &statement->draft);
+        exit_code = store(statement, form);
     }
     return cli_input_text_end(&text, exit_code);
 }

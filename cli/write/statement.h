@@ -48,6 +48,8 @@ struct cli_statement_form {
     /* In place of option and write, for a command that signs several records:
      * stores them, with the key unlocked. */
     enum cli_exit (*save)(struct cli_statement *statement);
+    /* Called when the record of write is stored; may be NULL. */
+    void (*then)(struct cli_context *context, const struct assay_id *id);
 };
 
 /*

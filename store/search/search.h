@@ -10,12 +10,15 @@
 #ifndef ASSAY_STORE_SEARCH_SEARCH_H
 #define ASSAY_STORE_SEARCH_SEARCH_H
 
+#include "../catalog/fields.h"
 #include "../chain/chain.h"
 
 /* Bytes of words or an address: a long post. */
 #define STORE_SEARCH_TEXT_MAX 16384
 /* Words that must all be found; each costs a pass over a list in the index. */
 #define STORE_SEARCH_WORDS_MAX 64
+/* Prefixes among them; each merges many lists. */
+#define STORE_SEARCH_PREFIXES_MAX 4
 /* Hits in a page; each has its chain in memory. */
 #define STORE_SEARCH_LIMIT_MAX 200
 #define STORE_SEARCH_CURSOR_SIZE 40
@@ -64,28 +67,13 @@ struct store_query {
     unsigned standings;       /* STORE_STANDING_BITs; 0: any. */
     uint64_t since_s;
     uint64_t until_s;    /* Not included; 0: no end. */
-    bool with_withdrawn; /* Also retracted, replaced and invalid records. */
+    bool is_corrected;   /* A verdict (of team) was superseded or retracted. */
+    bool is_joined_once; /* Of joined claims, only the first that fits. */
+    bool with_withdrawn; /* Also retracted, superseded and invalid ones. */
     bool with_pages;     /* Also saved pages. Never for the public. */
     enum store_sort sort;
     struct assay_bytes after; /* next of the page before. */
     size_t limit;             /* 0: 20. */
-};
-
-/* Where the words or the address were found. */
-enum store_field {
-    STORE_FIELD_NONE,
-    STORE_FIELD_CLAIM,
-    STORE_FIELD_SPEAKER,
-    STORE_FIELD_TOPIC,
-    STORE_FIELD_QUOTE,
-    STORE_FIELD_LABEL,
-    STORE_FIELD_RATIONALE,
-    STORE_FIELD_NOTE,
-    STORE_FIELD_TITLE,
-    STORE_FIELD_PAGE,
-    STORE_FIELD_APPEARANCE, /* Addresses: where the claim was made, */
-    STORE_FIELD_REVIEW,     /* an article that checks it, */
-    STORE_FIELD_SOURCE      /* other evidence. */
 };
 
 struct store_mark {
@@ -112,7 +100,7 @@ enum store_difference {
 };
 
 struct store_hit {
-    /* Captures are not checked. NULL only for a saved page without a claim. */
+    /* Captures are not checked. NULL for a saved page. */
     struct store_chain *chain;
     struct assay_id record; /* The record that the snippet is from. */
     uint64_t record_kind;
@@ -121,6 +109,10 @@ struct store_hit {
      * else of another desk's check, else of the claim. */
     uint64_t published_s;
     uint32_t spread; /* Its places, and the claims linked as repeating it. */
+
+    /* Only for saved pages: */
+    struct assay_capture page;
+    struct assay_buffer passage; /* Owns the text of the snippet. */
 
     /* Only for similar claims: */
     double likeness;      /* Of the two wordings, from 0 to 1. */
@@ -151,9 +143,6 @@ enum assay_err store_search(struct store_view *view,
                             const struct store_query *query,
                             struct store_hits **hits_out);
 void store_hits_free(struct store_hits *hits);
-
-/* "claim", "rationale" and so on; static, stable. NULL for none. */
-const char *store_field_name(enum store_field field);
 
 /* Reads "best", "newest", "spread" or "speaker". */
 bool store_sort_by_name(struct assay_bytes name, enum store_sort *sort_out);

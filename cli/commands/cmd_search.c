@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "../checks/finding.h"
+#include "../report.h"
+#include "store/catalog/catalog.h"
+
+static const struct cli_option options[] = {
+    CLI_FINDING_OPTIONS,
+    {"corrected", NULL, "only claims with a corrected or retracted verdict",
+     false, false},
+    {"withdrawn", NULL, "also search withdrawn and superseded records", false,
+     false},
+    {"sort", "best|newest|spread|speaker", "the order (default: best)", false,
+     false},
+    {"limit", "N", "hits per page (default: 20)", false, false},
+    {"after", "CURSOR", "show the next page; the last line of a page gives it",
+     false, false},
+    {"reindex", NULL, "make the index again first", false, false},
+    {0},
+};
+
+static enum cli_exit run(struct cli_context *context,
+                         const struct cli_args *args)
+{
+    struct cli_finding finding = {
+        .query.with_pages = true,
+        .query.is_corrected = cli_args_has(args, "corrected"),
+        .query.with_withdrawn = cli_args_has(args, "withdrawn"),
+    };
+    enum cli_exit code = cli_finding_words(&finding, args);
+
+    if (code == CLI_DONE) {
+        code = cli_finding_begin(&finding, context, args);
+    }
+    if (code == CLI_DONE && cli_args_has(args, "reindex")) {
+        const enum assay_err err = store_catalog_delete(context->ledger);
+
+        code = err == ASSAY_OK
+                   ? CLI_DONE
+                   : cli_report_err("deleting the search index", err, NULL);
+    }
+    if (code == CLI_DONE) {
+        code = cli_finding_run(&finding, CLI_FIND_MATCHES);
+    }
+    if (code == CLI_DONE) {
+        code =
+            cli_finding_print(&finding, args->positional_count == 0
+                                            ? "No matching claims."
+                                            : "No matches. For claims in other "
+                                              "words, try: assay similar TEXT");
+    }
+    cli_finding_end(&finding);
+    return code;
+}
+
+const struct cli_command cli_cmd_search = {
+    .name = "search",
+    .summary = "Find claims and saved pages by words or by a web address.",
+    .arguments = "[WORDS...]",
+    .positional_min = 0,
+    .positional_max = CLI_ARGS_MAX,
+    .options = options,
+    .details = "Searches claims, speakers, topics, quotes, rationales, notes "
+               "and saved pages. All words must be in one record. Capitals and "
+               "accents make no difference. "
+               "Write '\"two words\"' for a phrase, 'vacc*' for the beginning "
+               "of a word, and 'bridge -toll' to exclude a word.\n\n"
+               "A web address finds the claims that appeared there, were "
+               "checked there, or have it as a source. Without words, the "
+               "newest checks come first. "
+               "--team TEAM shows only claims that the team wrote or checked. "
+               "Dates are days of publication.\n\n"
+               "--sort spread puts first what was seen in the most places, and "
+               "--sort speaker the speakers with the most claims.",
+    .example = "assay search controls --since 2025-10-01",
+    .run = run,
+};

@@ -1,0 +1,91 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "../checks/finding.h"
+#include "../report.h"
+#include "web/json/fields.h"
+
+static const struct cli_option options[] = {
+    CLI_FINDING_OPTIONS,
+    {"limit", "N", "how many claims to show (default: 5)", false, false},
+    {0},
+};
+
+static bool is_meant_as_id(const struct cli_args *args)
+{
+    const char *text = cli_args_positional(args, 0);
+    struct assay_id_prefix prefix;
+
+    return args->positional_count == 1 && strchr(text, ' ') == NULL &&
+           (strncmp(text, "claim1", strlen("claim1")) == 0 ||
+            assay_id_parse(assay_bytes_of(text), &prefix, NULL) ==
+                ASSAY_OK);
+}
+
+static enum cli_exit take_claim(struct cli_finding *finding, const char *text,
+                                struct assay_id *id_out)
+{
+    struct store_row row;
+    const enum cli_exit code =
+        cli_context_record(finding->view, text, ASSAY_KIND_CLAIM, id_out);
+
+    if (code != CLI_DONE) {
+        return code;
+    }
+    const enum assay_err err = store_view_by_id(finding->view, id_out, &row);
+    if (err != ASSAY_OK) {
+        return cli_report_err("reading the claim", err, NULL);
+    }
+    finding->except = id_out;
+    finding->query.words = web_fields_gist(&row.record);
+    if (finding->query.words.len == 0) {
+        cli_report("the text of this claim is not here. See: assay show %s",
+                   text);
+        return CLI_NO;
+    }
+    return CLI_DONE;
+}
+
+static enum cli_exit run(struct cli_context *context,
+                         const struct cli_args *args)
+{
+    struct cli_finding finding = {.query.is_joined_once = true};
+    struct assay_id claim;
+    enum cli_exit code = cli_finding_words(&finding, args);
+
+    if (code == CLI_DONE) {
+        code = cli_finding_begin(&finding, context, args);
+    }
+    if (code == CLI_DONE && is_meant_as_id(args)) {
+        code = take_claim(&finding, cli_args_positional(args, 0), &claim);
+    }
+    if (code == CLI_DONE) {
+        code = cli_finding_run(&finding, CLI_FIND_SIMILAR);
+    }
+    if (code == CLI_DONE) {
+        code = cli_finding_print(
+            &finding, "No similar claims. Only words are compared, so a check "
+                      "in another language would not be found.");
+    }
+    cli_finding_end(&finding);
+    return code;
+}
+
+const struct cli_command cli_cmd_similar = {
+    .name = "similar",
+    .summary = "Find out whether a claim has been checked before.",
+    .arguments = "TEXT|CLAIM|URL...",
+    .positional_min = 1,
+    .positional_max = CLI_ARGS_MAX,
+    .options = options,
+    .details =
+        "Paste a sentence or a whole post (- reads standard input), or give "
+        "the id of a claim. The five most similar claims are shown, with what "
+        "desks found. "
+        "The first is called likely if it stands well above the rest. If only "
+        "a number, a name or a negation differs, the answer says so.\n\n"
+        "A web address finds the claims that are known for it, or else those "
+        "that are like the title in it. Nothing is fetched.\n\n"
+        "Only words are compared, so the same claim in another language is not "
+        "found.",
+    .example = "assay similar \"Controls will take effect in November\"",
+    .run = run,
+};

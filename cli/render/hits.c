@@ -1,0 +1,225 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "hits.h"
+
+#include "chain_words.h"
+#include "store/similar/similar.h"
+#include "web/words.h"
+
+/* More lines of verdicts would hide the next hit. */
+#define FINDINGS_MAX 4
+#define CLAIM_LEN_MAX 1500
+
+static const char *const field_labels[] = {
+    [STORE_FIELD_SPEAKER] = "Said by: ",
+    [STORE_FIELD_TOPIC] = "Topic: ",
+    [STORE_FIELD_QUOTE] = "Quote: ",
+    [STORE_FIELD_LABEL] = "Rated: ",
+    [STORE_FIELD_RATIONALE] = "Rationale: ",
+    [STORE_FIELD_NOTE] = "Note: ",
+    [STORE_FIELD_TITLE] = "Title: ",
+    [STORE_FIELD_PAGE] = "On the page: ",
+    [STORE_FIELD_APPEARANCE] = "Appeared at: ",
+    [STORE_FIELD_REVIEW] = "Checked at: ",
+    [STORE_FIELD_SOURCE] = "Source: ",
+};
+
+static void put_span(struct cli_term *term, enum cli_style style,
+                     struct assay_bytes text, size_t begin, size_t end)
+{
+    cli_put_text(term, style,
+                 (struct assay_bytes){text.data + begin, end - begin},
+                 CLI_LINE);
+}
+
+static void put_snippet(struct cli_term *term,
+                        const struct store_snippet *snippet)
+{
+    const bool has_colour = term->look.has_colour;
+    size_t pos = 0;
+
+    cli_put(term, CLI_DIM, snippet->is_cut_before ? "... " : "");
+    for (size_t i = 0; i < snippet->mark_count; i++) {
+        const struct store_mark mark = snippet->marks[i];
+
+        put_span(term, CLI_PLAIN, snippet->text, pos, mark.begin);
+        cli_put(term, CLI_PLAIN, has_colour ? "" : "[");
+        put_span(term, CLI_WARN, snippet->text, mark.begin, mark.end);
+        cli_put(term, CLI_PLAIN, has_colour ? "" : "]");
+        pos = mark.end;
+    }
+    put_span(term, CLI_PLAIN, snippet->text, pos, snippet->text.len);
+    cli_put(term, CLI_DIM, snippet->is_cut_after ? " ..." : "");
+}
+
+static void write_field(struct cli_term *term,
+                        const struct store_snippet *snippet)
+{
+    if (field_labels[snippet->field] != NULL && snippet->text.len > 0) {
+        cli_put(term, CLI_DIM, field_labels[snippet->field]);
+        put_snippet(term, snippet);
+        cli_end(term);
+    }
+}
+
+/* Writes a field, unless the hit's snippet shows it. */
+static void write_other(struct cli_term *term, const struct store_hit *hit,
+                        enum store_field field, struct assay_bytes text)
+{
+    if (hit->snippet.field != field) {
+        write_field(term,
+                    &(struct store_snippet){.field = field, .text = text});
+    }
+}
+
+static void put_head(struct cli_term *term, const char *id, uint64_t time_s)
+{
+    char day[WEB_TIME_MAX];
+
+    web_time_words(time_s, day);
+    day[strcspn(day, " ")] = '\0';
+    cli_put(term, CLI_BOLD, id);
+    cli_dot(term);
+    cli_put(term, CLI_PLAIN, day);
+    cli_dot(term);
+}
+
+static void put_state(struct cli_term *term, bool applies, const char *words)
+{
+    if (applies) {
+        cli_dot(term);
+        cli_put(term, CLI_WARN, words);
+    }
+}
+
+static void write_head(struct cli_term *term, const struct store_hit *hit)
+{
+    const struct store_item *item = &hit->chain->item;
+    char id[ASSAY_ID_TEXT_MAX];
+
+    web_item_id(item, 0, id);
+    put_head(term, id, hit->published_s);
+    cli_joint_words(term, CLI_PLAIN, &hit->chain->joint);
+    if (hit->spread > 1) {
+        cli_dot(term);
+        cli_putf(term, CLI_PLAIN, "seen %u times", (unsigned)hit->spread);
+    }
+    put_state(term, item->is_waiting, "not published");
+    put_state(term, item->is_retracted, "withdrawn");
+    put_state(term, hit->chain->is_replaced, "has a better wording");
+    put_state(term, item->validity.state != ASSAY_STANDS,
+              assay_validity_phrase(item->validity.state));
+    cli_end(term);
+}
+
+static void end_with_link(struct cli_term *term, struct assay_bytes url)
+{
+    if (url.len > 0) {
+        cli_dot(term);
+        cli_put_text(term, CLI_DIM, url, CLI_LINE);
+    }
+    cli_end(term);
+}
+
+static void write_findings(struct cli_term *term,
+                           const struct store_chain *chain, size_t *count)
+{
+    for (size_t i = 0; i < chain->verdict_count; i++) {
+        const struct store_chain_verdict *verdict = &chain->verdicts[i];
+
+        if (verdict->part != ASSAY_PART_NONE && (*count)++ < FINDINGS_MAX) {
+            cli_rating_heading(term, verdict->verdict.rating,
+                               verdict->item.word);
+            cli_review_mark(term, &verdict->item.review);
+            cli_dot(term);
+            cli_put_text(term, CLI_PLAIN, verdict->item.team_name, CLI_LINE);
+            put_state(term, verdict->part == ASSAY_PART_STALE, "not counted");
+            end_with_link(term, verdict->verdict.review_url);
+        }
+    }
+    for (size_t i = 0; i < chain->source_count; i++) {
+        if (chain->sources[i].is_check && (*count)++ < FINDINGS_MAX) {
+            cli_check_words(term, &chain->sources[i].source.check);
+            end_with_link(term, chain->sources[i].source.place.url);
+        }
+    }
+}
+
+static void write_likeness(struct cli_term *term, const struct store_hit *hit)
+{
+    const char *lead = "The same sentence, except for a";
+
+    cli_put(term, CLI_GOOD, hit->is_likely ? "Likely the same claim:" : "");
+    for (unsigned bit = STORE_DIFFERS_NUMBER; bit <= STORE_DIFFERS_NEGATION;
+         bit <<= 1) {
+        if ((hit->differences & bit) != 0) {
+            cli_putf(term, CLI_WARN, "%s %s", lead, store_difference_name(bit));
+            lead = " and a";
+        }
+    }
+    cli_put(term, CLI_WARN, hit->differences != 0 ? ":" : "");
+    cli_end(term);
+}
+
+static void write_claim(struct cli_term *term, const struct store_hit *hit)
+{
+    struct store_snippet text = {.text = hit->chain->claim.text};
+
+    if (hit->snippet.field == STORE_FIELD_CLAIM) {
+        text = hit->snippet;
+    }
+    if (text.mark_count == 0 && text.text.len > CLAIM_LEN_MAX) {
+        text.is_cut_after = true;
+        text.text.len = CLAIM_LEN_MAX;
+        while ((text.text.data[text.text.len] & 0xc0) == 0x80) {
+            text.text.len--;
+        }
+    }
+    cli_put(term, CLI_PLAIN, "\u201c");
+    put_snippet(term, &text);
+    cli_put(term, CLI_PLAIN, "\u201d");
+    cli_end(term);
+    write_other(term, hit, STORE_FIELD_SPEAKER, hit->chain->claim.speaker);
+}
+
+static void write_page(struct cli_term *term, const struct store_hit *hit)
+{
+    char id[ASSAY_ID_TEXT_MAX];
+
+    web_id_short(ASSAY_ID_CAPTURE, hit->record.hash, 0, id);
+    put_head(term, id, hit->published_s);
+    cli_put(term, CLI_PLAIN, "saved page");
+    cli_end(term);
+    write_other(term, hit, STORE_FIELD_TITLE, hit->page.title);
+    write_other(term, hit, STORE_FIELD_SOURCE, hit->page.url);
+}
+
+void cli_hits_write(struct cli_term *term, const struct store_hits *hits)
+{
+    for (size_t i = 0; i < hits->count; i++) {
+        if (i > 0) {
+            cli_gap_line(term);
+        }
+        cli_hit_write(term, &hits->list[i]);
+    }
+}
+
+void cli_hit_write(struct cli_term *term, const struct store_hit *hit)
+{
+    size_t count = 0;
+
+    if (hit->chain == NULL) {
+        write_page(term, hit);
+    } else {
+        write_likeness(term, hit);
+        write_head(term, hit);
+        for (size_t i = 0; i <= hit->chain->joined_count; i++) {
+            write_findings(term, store_chain_at(hit->chain, i), &count);
+        }
+        if (count > FINDINGS_MAX) {
+            cli_putf(term, CLI_DIM, "and %zu more", count - FINDINGS_MAX);
+            cli_end(term);
+        }
+        write_claim(term, hit);
+    }
+    write_field(term, &hit->snippet);
+}

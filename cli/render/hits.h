@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * hits.h - hits of a search, for people: what desks found, the claim, and why
+ * it was found.
+ */
+#ifndef ASSAY_CLI_RENDER_HITS_H
+#define ASSAY_CLI_RENDER_HITS_H
+
+#include "../terminal/term.h"
+#include "store/search/search.h"
+
+/* Writes the hits with an empty line between them. */
+void cli_hits_write(struct cli_term *term, const struct store_hits *hits);
+
+void cli_hit_write(struct cli_term *term, const struct store_hit *hit);
+
+#endif

@@ -1,0 +1,100 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "indexing.h"
+
+#include "../process/clock.h"
+#include "protocol/check.h"
+
+/* A search indexes the last few records itself, so this need not be short. */
+#define PAUSE_MS 500
+
+/* Between steps, other writers of the index get their turn. */
+#define STEP_PAUSE_MS 20
+#define FAILURE_PAUSE_MS 10000
+
+/* Any followed team can erase. So the pause after a wipe is this many times as
+ * long as the wipe was. */
+#define WIPE_PAUSE_FACTOR 20
+
+static void log_failure(struct node_indexing *indexing)
+{
+    if (indexing->err != ASSAY_OK && indexing->err != indexing->logged) {
+        node_log_event(indexing->log, NODE_LOG_WARN, "index-failed", "reason",
+                       indexing->err == ASSAY_E_VERSION
+                           ? "SQLite or libstemmer is not installed"
+                           : assay_err_phrase(indexing->err));
+    }
+    indexing->logged = indexing->err;
+}
+
+/* On the pool. */
+static void on_work(uv_work_t *work)
+{
+    struct node_indexing *indexing = work->data;
+    const uint64_t began_ms = node_clock_ms();
+
+    indexing->err = ASSAY_OK;
+    if (began_ms >= indexing->next_wipe_ms) {
+        indexing->err = store_catalog_wipe(indexing->ledger);
+        indexing->next_wipe_ms =
+            began_ms + WIPE_PAUSE_FACTOR * (node_clock_ms() - began_ms);
+    }
+    indexing->follow = (struct store_follow){
+        .mode = STORE_FOLLOW_STEP,
+        .with_pages = true,
+        .page_lsn = indexing->follow.is_behind ? indexing->follow.page_lsn : 0,
+    };
+    if (indexing->err == ASSAY_OK &&
+        (indexing->makes_index || store_catalog_exists(indexing->ledger))) {
+        indexing->err =
+            store_catalog_update(indexing->ledger, &indexing->follow);
+    }
+}
+
+static void on_timer(uv_timer_t *timer);
+
+static void after_work(uv_work_t *work, int status)
+{
+    struct node_indexing *indexing = work->data;
+    const uint64_t pause_ms =
+        indexing->follow.is_behind ? STEP_PAUSE_MS : PAUSE_MS;
+
+    ASSAY_CHECK(status == 0); /* Work is never cancelled. */
+    log_failure(indexing);
+    if (!uv_is_closing((uv_handle_t *)&indexing->timer)) {
+        ASSAY_CHECK(uv_timer_start(&indexing->timer, on_timer,
+                                   indexing->err == ASSAY_OK ? pause_ms
+                                                             : FAILURE_PAUSE_MS,
+                                   0) == 0);
+    }
+}
+
+static void on_timer(uv_timer_t *timer)
+{
+    struct node_indexing *indexing = timer->data;
+
+    ASSAY_CHECK(
+        uv_queue_work(timer->loop, &indexing->work, on_work, after_work) == 0);
+}
+
+void node_indexing_start(struct node_indexing *indexing, uv_loop_t *loop)
+{
+    ASSAY_CHECK(uv_timer_init(loop, &indexing->timer) == 0);
+    indexing->timer.data = indexing;
+    indexing->work.data = indexing;
+    ASSAY_CHECK(uv_timer_start(&indexing->timer, on_timer, 0, 0) == 0);
+}
+
+void node_indexing_stop(struct node_indexing *indexing)
+{
+    if (indexing->timer.data != NULL) {
+        uv_close((uv_handle_t *)&indexing->timer, NULL);
+    }
+}
+
+void node_indexing_finish(struct node_indexing *indexing)
+{
+    if (indexing->ledger != NULL) {
+        indexing->err = store_catalog_wipe(indexing->ledger);
+        log_failure(indexing);
+    }
+}

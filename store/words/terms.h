@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * terms.h - what two texts are compared by: the stems of their words, and
+ * pieces of four letters, which survive typos and words that run together.
+ */
+#ifndef ASSAY_STORE_WORDS_TERMS_H
+#define ASSAY_STORE_WORDS_TERMS_H
+
+#include "stems.h"
+
+/* A term is a hash of this many bits. Its lowest bit is its family. */
+#define STORE_TERM_BITS 40
+#define STORE_TERM_FAMILY(hash) ((size_t)((hash)&1))
+
+enum store_family { STORE_STEMS, STORE_PIECES, STORE_FAMILIES };
+
+struct store_term {
+    uint64_t hash;
+    uint64_t count;
+};
+
+/* Begin with zeros; clear the buffer at the end. */
+struct store_terms {
+    struct assay_buffer buffer;    /* It has failed if memory ran out. */
+    const struct store_term *list; /* By hash. */
+    size_t count;
+    size_t lengths[STORE_FAMILIES]; /* With repetitions. */
+};
+
+/* Replaces the terms with those of the first 300 words of a text. languages has
+ * a bit for each language by whose rules the words are stemmed. */
+void store_terms_of(struct store_terms *terms, struct store_stemmers *stemmers,
+                    uint64_t languages, struct assay_bytes text);
+
+/* How often a term occurs. */
+uint64_t store_terms_count(const struct store_terms *terms, uint64_t hash);
+
+/* Whether a word is one of the commonest English ones, which give no terms. */
+bool store_terms_skip(const struct store_word *word);
+
+#endif

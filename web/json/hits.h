@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * hits.h - a page of hits as JSON, in the shape "assay-hits/1" of docs/json.md.
+ */
+#ifndef ASSAY_WEB_JSON_HITS_H
+#define ASSAY_WEB_JSON_HITS_H
+
+#include "doc.h"
+#include "store/search/search.h"
+
+/* The document; NULL if memory ran out. */
+json_t *web_json_hits(struct store_view *view, const struct store_hits *hits);
+
+#endif
