@@ -69,6 +69,46 @@ set(ASSAY_WEB_SOURCES
   json/team.h
   json/waiting.c
   json/waiting.h
+  pages/answer.c
+  pages/answer.h
+  pages/card.c
+  pages/card.h
+  pages/citations.c
+  pages/citations.h
+  pages/claim.c
+  pages/claim.h
+  pages/front.c
+  pages/front.h
+  pages/history.c
+  pages/history.h
+  pages/hits.c
+  pages/hits.h
+  pages/lists.c
+  pages/lists.h
+  pages/objections.c
+  pages/objections.h
+  pages/parts.c
+  pages/parts.h
+  pages/places.c
+  pages/places.h
+  pages/related.c
+  pages/related.h
+  pages/report.c
+  pages/report.h
+  pages/saved.c
+  pages/saved.h
+  pages/search.c
+  pages/search.h
+  pages/sources.c
+  pages/sources.h
+  pages/team.c
+  pages/team.h
+  pages/tools.c
+  pages/tools.h
+  pages/verdict_walk.c
+  pages/verdict_walk.h
+  pages/verdicts.c
+  pages/verdicts.h
   problem.c
   problem.h
   query.c

@@ -20,14 +20,30 @@ static const char *class_of(const struct web_finding *finding)
     return SIDES[assay_rating_side(finding->rating) + 1];
 }
 
-static struct assay_bytes own_word(const struct store_chain *chain)
+static void add_chain(struct web_finding *finding,
+                      const struct store_chain *chain)
 {
     for (size_t i = 0; i < chain->verdict_count; i++) {
-        if (chain->verdicts[i].part == ASSAY_PART_CHECK) {
-            return chain->verdicts[i].item.word;
+        const struct store_chain_verdict *verdict = &chain->verdicts[i];
+        if (verdict->part == ASSAY_PART_CHECK && finding->word.len == 0) {
+            finding->word = verdict->item.word;
+        }
+        if (verdict->is_accepted && verdict->item.is_retracted) {
+            finding->has_retraction = true;
         }
     }
-    return ASSAY_BYTES_NONE;
+    for (size_t i = 0; i < chain->source_count; i++) {
+        finding->has_other_check |= chain->sources[i].is_check;
+    }
+}
+
+/* Why there is no verdict, as a variant of the message "finding". */
+static const char *why_none(const struct web_finding *finding)
+{
+    if (finding->has_retraction) {
+        return "retracted";
+    }
+    return finding->has_other_check ? "elsewhere" : "none";
 }
 
 struct web_finding web_finding_of(const struct store_chain *chain)
@@ -35,11 +51,10 @@ struct web_finding web_finding_of(const struct store_chain *chain)
     struct web_finding finding = {
         .standing = chain->joint.standing,
         .check_count = chain->joint.check_count,
-        .word = own_word(chain),
         .is_withdrawn = chain->item.is_retracted,
     };
-    for (size_t i = 0; i < chain->joined_count && finding.word.len == 0; i++) {
-        finding.word = own_word(&chain->joined[i]);
+    for (size_t i = 0; i <= chain->joined_count; i++) {
+        add_chain(&finding, store_chain_at(chain, i));
     }
     for (enum assay_rating r = ASSAY_RATING_TRUE; r <= ASSAY_RATING_COUNT;
          r++) {
@@ -57,7 +72,7 @@ void web_finding_words(struct web_html *html, const struct web_finding *finding)
     if (finding->is_withdrawn) {
         WEB_HTML(html, "{finding.withdrawn}");
     } else if (finding->standing == ASSAY_STANDING_NONE) {
-        WEB_HTML(html, "{finding.none}");
+        WEB_HTML(html, "{}", web_word("finding", why_none(finding)));
     } else if (finding->standing == ASSAY_STANDING_CONTESTED) {
         WEB_HTML(html, "{finding.contested}");
     } else if (finding->standing == ASSAY_STANDING_SINGLE) {

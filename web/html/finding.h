@@ -16,6 +16,8 @@ struct web_finding {
     enum assay_rating last_rating;
     struct assay_bytes word; /* A single desk's own word; may be none. */
     bool is_withdrawn;       /* The claim itself. */
+    bool has_retraction;     /* Of a verdict. */
+    bool has_other_check;    /* By a desk that has not signed it. */
 };
 
 /* Over the claim and those joined to it. Borrows from the chain's view. */

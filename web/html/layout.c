@@ -89,16 +89,11 @@ static void write_language_link(struct web_page *page,
                                 const struct web_language *language)
 {
     struct web_html other = page->html;
-    struct web_pairs query = page->request->query;
     other.language = *language;
     WEB_HTML(&other, " <a lang='{}' hreflang='{}' href='{~}{}",
              web_string(language->tag), web_string(language->tag),
              web_string(page->path));
-    for (size_t i = 0; i < query.count; i++) {
-        WEB_HTML(&other, "{}{}={}", web_string(i == 0 ? "?" : "&"),
-                 web_query(assay_bytes_of(query.list[i].name)),
-                 web_query(assay_bytes_of(query.list[i].value)));
-    }
+    web_html_query(&other, page->request->query);
     WEB_HTML(&other, "'>{language}</a>");
 }
 
@@ -208,4 +203,13 @@ struct web_value web_room_title(const struct web_room *room)
 {
     return room->title != NULL ? web_name(assay_bytes_of(room->title))
                                : web_word("room.title", NULL);
+}
+
+void web_html_query(struct web_html *html, struct web_pairs query)
+{
+    for (size_t i = 0; i < query.count; i++) {
+        WEB_HTML(html, "{}{}={}", web_string(i == 0 ? "?" : "&"),
+                 web_query(assay_bytes_of(query.list[i].name)),
+                 web_query(assay_bytes_of(query.list[i].value)));
+    }
 }

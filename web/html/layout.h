@@ -49,4 +49,7 @@ void web_page_doctype(struct web_page *page);
 
 struct web_value web_room_title(const struct web_room *room);
 
+/* Writes "?name=value&...", or nothing for an empty query. */
+void web_html_query(struct web_html *html, struct web_pairs query);
+
 #endif

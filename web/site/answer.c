@@ -4,6 +4,7 @@
 #include "../api/api.h"
 #include "../assets.h"
 #include "../desk/desk.h"
+#include "../pages/answer.h"
 #include "../problem.h"
 #include "../query.h"
 #include "../room/visit.h"
@@ -94,8 +95,9 @@ static enum assay_err answer_visitor(const struct web_room *room,
     if (err != ASSAY_OK) {
         return err;
     }
-    err = web_api_has(request->path) ? web_api_answer(&visit, request, response)
-                                     : ASSAY_E_NOT_FOUND;
+    err = web_api_has(request->path)
+              ? web_api_answer(&visit, request, response)
+              : web_pages_answer(&visit, request, response);
     if (web_visit_err(&visit) != ASSAY_OK) {
         err = web_visit_err(&visit);
     }

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// The card in another site's article, and the room as static files.
+import assert from "node:assert/strict";
+import * as fs from "node:fs";
+import { extname, join } from "node:path";
+
+import { check, newPage, scratch, screenshot, serve } from "../harness.js";
+import { POST_URL, load } from "./newsroom.js";
+
+// Articles have this hash in their script tags.
+const EMBED_1 = "sha256-5g+/9N+XEIY9g6TsYjAanXJj8T6x+sXPFKDz3Te6zjk=";
+const TYPES = {
+  ".html": "text/html",
+  ".css": "text/css",
+  ".js": "text/javascript",
+};
+
+export async function checkCard(browser, { url, ledger, as }) {
+  const page = await newPage(browser);
+  const card = page.frameLocator("script + iframe");
+  const verdicts = [{ key: "old", rating: "true", rationale: "Counted." }];
+  const claims = [{ key: "claim", text: "The town has two piers.", verdicts }];
+  const { claim, old } = load(ledger, { claims });
+
+  await check("both snippets show the card, without cookies", async () => {
+    await page.goto(`${url}claim/${claim}/`);
+    const snippets = await page.locator("#embed .copy").allTextContents();
+    assert.ok(snippets[1].includes(EMBED_1));
+    const article = await serve((request, response) => {
+      response.setHeader("Content-Type", "text/html");
+      response.end(`<main style="width: 36em">${snippets.join("")}</main>`);
+    });
+    await page.clock.install();
+    await page.goto(article);
+    await card.locator("h1 .true").waitFor();
+    await page.frameLocator("iframe[height]").locator("h1 .true").waitFor();
+    await page.locator("script + iframe:not([style*='340px'])").waitFor();
+    await screenshot(page, "article");
+    assert.deepEqual(await page.context().cookies(), []);
+  });
+  await check("an open card follows a correction and a hiding", async () => {
+    await page.clock.pauseAt(Date.now() + 3_600_000);
+    as("Harbor")(
+      ...["verdict", "add", claim, "--rating=false", "--supersedes", old],
+      ...["--rationale=It has three.", "--correction=We missed one."],
+    );
+    await page.clock.runFor(30_000);
+    await card.getByText("Corrected (our error)").waitFor();
+    assert.match(await card.locator("h1").textContent(), /^False/);
+    ledger.run("hide", claim);
+    await page.clock.runFor(30_000);
+    await card.getByText("This check is not available.").waitFor();
+    assert.deepEqual(page.problems, []);
+  });
+  await page.close();
+}
+
+function serveFile(request, response) {
+  const { pathname } = new URL(request.url, "http://127.0.0.1");
+  const file = join(scratch, "www", pathname.replace(/\/$/, "/index.html"));
+  if (!fs.existsSync(file)) return response.writeHead(404).end();
+  response.setHeader("Content-Type", TYPES[extname(file)] ?? "text/plain");
+  response.end(fs.readFileSync(file));
+}
+
+export async function checkStatic(page, { ledger, ids }) {
+  await check("static files have every claim, and a search", async () => {
+    const site = `${await serve(serveFile)}checks/`;
+    const folder = join(scratch, "www/checks");
+    const claims = Array.from({ length: 165 }, (_, i) => ({
+      key: `pier-${i}`,
+      text: `Pier ${i} is closed.`,
+    }));
+    const piers = Object.values(load(ledger, { claims }));
+    fs.mkdirSync(folder, { recursive: true });
+    ledger.run("site", folder, "--url", site);
+    for (const id of [...piers, ids.hindi]) {
+      assert.ok(fs.existsSync(join(folder, "de/claim", id, "index.html")), id);
+    }
+    await page.goto(site);
+    await page.fill("[type=search]", `${POST_URL}?utm_source=chat`);
+    await page.click(".answers a");
+    await page.waitForURL(`${site}claim/${ids.arabic}/`);
+    assert.ok(await page.$("[href='mailto:checks@inland.example']"));
+    await page.fill("[type=search]", "CARGO doubled");
+    await page.keyboard.press("Enter");
+    await page.click("#found a");
+    await page.waitForURL(`${site}claim/${ids.usual}/`);
+  });
+}

@@ -1,0 +1,101 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "testing.h"
+#include "web/html/html.h"
+#include "web/pages/parts.h"
+
+#include <jansson.h>
+
+static void expect(const char *tag, struct web_value value, const char *wanted)
+{
+    struct assay_buffer out = {0};
+    struct web_html html = {.out = &out, .language = web_language_find(tag)};
+
+    WEB_HTML(&html, "{}", value);
+    assay_buffer_add_byte(&out, 0);
+    assert_string_equal((const char *)out.data, wanted);
+    assay_buffer_clear(&out);
+}
+
+static void text_is_escaped(void **state)
+{
+    (void)state;
+    expect("en", web_string("<a b='c'>\"&{}"),
+           "&lt;a b=&#39;c&#39;&gt;&quot;&amp;{}");
+    expect("en", web_string("\x01\xff\xef\xbf\xbf"),
+           "[U+0001]\xef\xbf\xbd[U+FFFF]");
+    expect("en", web_string("x\xe2\x80\x8cy"), "x\xe2\x80\x8cy");
+    expect("en", web_string(NULL), "");
+    expect("en", WEB_SAY("quoted", web_string("<{text}")), "“&lt;{text}”");
+}
+
+static void only_web_addresses_become_links(void **state)
+{
+    (void)state;
+    expect("en", web_url(assay_bytes_of("javascript:alert(1)")), "#");
+    expect("en", web_url(assay_bytes_of("//a.example/")), "#");
+    expect("en", web_url(assay_bytes_of("https://a.example/?a&'")),
+           "https://a.example/?a&amp;&#39;");
+    expect("en", web_query(assay_bytes_of("a&ü \"")), "a%26%C3%BC%20%22");
+    expect("en",
+           web_text(web_url_host(
+               assay_bytes_of("https://a.example@www.b.example/@c"))),
+           "b.example");
+}
+
+static void excerpt_ends_at_a_word_or_a_letter(void **state)
+{
+    (void)state;
+    expect("en", web_excerpt(assay_bytes_of("one two three"), 10), "one two …");
+    expect("en",
+           web_excerpt(assay_bytes_of("一二三四五六七八九十一二三四五"), 40),
+           "一二三 …");
+}
+
+static void dates_and_numbers_follow_the_language(void **state)
+{
+    (void)state;
+    expect("de", web_date(assay_bytes_of("2025-03-09")), "9. März 2025");
+    expect("en", web_date(assay_bytes_of("2025-10")), "October 2025");
+    expect("en", web_date(assay_bytes_of("2025")), "2025");
+    expect("xx", web_day(0), "1 January 1970");
+    expect("en", web_day(ASSAY_NUMBER_MAX), "?");
+    expect("de", WEB_SAY("claim.checks", web_count(1234)), "1.234 Prüfungen");
+    expect("de", WEB_SAY("claim.checks", web_count(1)), "Eine Prüfung");
+}
+
+static void every_message_is_found(void **state)
+{
+    struct web_language language;
+
+    (void)state;
+    for (size_t i = 0; web_language_at(i, &language); i++) {
+        json_t *all = json_loadb((const char *)language.messages.data,
+                                 language.messages.len, 0, NULL);
+
+        assert_non_null(all);
+        for (void *at = json_object_iter(all); at != NULL;
+             at = json_object_iter_next(all, at)) {
+            struct assay_bytes key = assay_bytes_of(json_object_iter_key(at));
+            const char *text = json_string_value(json_object_iter_value(at));
+
+            assert_true(assay_bytes_equal(web_message_find(&language, key),
+                                          assay_bytes_of(text)));
+        }
+        assert_null(web_message_find(&language, assay_bytes_of("a")).data);
+        assert_null(web_message_find(&language, assay_bytes_of("zz")).data);
+        json_decref(all);
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(text_is_escaped),
+        cmocka_unit_test(only_web_addresses_become_links),
+        cmocka_unit_test(excerpt_ends_at_a_word_or_a_letter),
+        cmocka_unit_test(dates_and_numbers_follow_the_language),
+        cmocka_unit_test(every_message_is_found),
+    };
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

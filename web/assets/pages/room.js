@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Adds what a page can do better with JavaScript. Every page works without it.
+import { answerWhileTyping } from "./search.js";
+
+/** @param {HTMLButtonElement} button copies the paragraph before its own */
+function offerCopy(button) {
+  const row = button.parentElement;
+  const text = row?.previousElementSibling;
+  const label = button.textContent;
+  if (!row || !text) return;
+  row.hidden = false;
+  button.addEventListener("blur", () => (button.textContent = label));
+  button.addEventListener("click", async () => {
+    try {
+      await navigator.clipboard.writeText(text.textContent ?? "");
+    } catch {
+      // Without TLS, a browser has no navigator.clipboard.
+      getSelection()?.selectAllChildren(text);
+      if (!document.execCommand("copy")) return;
+    }
+    button.textContent = button.value;
+  });
+}
+
+/** @param {HTMLButtonElement} button */
+function offerShare(button) {
+  const text = document.querySelector("#share .copy")?.textContent ?? "";
+  button.hidden = !("share" in navigator);
+  // The promise fails when the reader cancels.
+  button.onclick = () => navigator.share({ text }).catch(() => {});
+}
+
+/** @param {HTMLElement} section */
+function offerCheck(section) {
+  let hasBegun = false;
+  const check = async () => {
+    if (hasBegun) return;
+    hasBegun = true;
+    try {
+      await (await import("../verify/view/view.js")).show(section);
+    } catch {
+      section.querySelector(".notice")?.removeAttribute("hidden");
+    }
+  };
+  section.querySelector("a")?.addEventListener("click", (event) => {
+    event.preventDefault();
+    check();
+  });
+  const follow = () => location.hash === "#check" && check();
+  addEventListener("hashchange", follow);
+  follow();
+}
+
+for (const address of document.querySelectorAll(".tools .address")) {
+  address.textContent = new URL(address.textContent ?? "", location.href).href;
+}
+for (const button of document.querySelectorAll("button")) {
+  if (button.matches(".copies")) offerCopy(button);
+  if (button.matches(".sends")) offerShare(button);
+}
+const section = document.getElementById("check");
+if (section) offerCheck(section);
+const form = document.forms.namedItem("search");
+if (form) answerWhileTyping(form);

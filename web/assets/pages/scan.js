@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Search in static files: reads the list of all claims, the newest first, until
+// it has enough matches.
+import { loadPage } from "./load.js";
+
+// A text of this many words is a post. It matches a claim if it has this share
+// of the claim's words.
+const POST_WORDS = 6;
+const POST_SHARE = 0.7;
+
+/** @type {Map<string, Document>} */
+const pages = new Map();
+
+/** @param {string | null | undefined} text */
+function wordsOf(text) {
+  const plain = (text ?? "").normalize("NFKD").replace(/[\u0300-\u036f]/g, "");
+  return [...(plain.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? [])];
+}
+
+/**
+ * An address without what varies when it is shared; "" for other text.
+ * @param {string} text
+ */
+function addressOf(text) {
+  if (!/^https?:\/\/\S+$/i.test(text)) return "";
+  return text
+    .replace(/^https?:\/\/(www\.|m\.)?|#.*/gi, "")
+    .replace(/[?&](utm_\w+|fbclid|gclid)=[^&]*/g, "")
+    .replace(/\/$/, "");
+}
+
+/**
+ * @param {string} text
+ * @returns {(entry: Element) => boolean}
+ */
+function matcher(text) {
+  const address = addressOf(text.trim());
+  const words = wordsOf(text);
+  return (entry) => {
+    if (address) {
+      const places = entry.querySelector("[hidden]")?.textContent ?? "";
+      return places.split(" ").some((place) => addressOf(place) === address);
+    }
+    const all = wordsOf(entry.textContent).join(" ");
+    if (words.every((word) => all.includes(word))) return words.length > 0;
+    if (words.length < POST_WORDS) return false;
+    const claim = wordsOf(entry.querySelector("q")?.textContent);
+    const shared = claim.filter((word) => words.includes(word));
+    return shared.length > POST_SHARE * claim.length;
+  };
+}
+
+/**
+ * A list of the matches, or null.
+ * @param {string} url of the list's first page
+ * @param {string} text
+ * @param {number} limit
+ * @param {AbortSignal} [signal]
+ */
+export async function scan(url, text, limit, signal) {
+  const matches = matcher(text);
+  const found = [];
+  while (url && found.length < limit && !signal?.aborted) {
+    const page = pages.get(url) ?? (await loadPage(url, signal));
+    pages.set(url, page);
+    found.push(...[...page.querySelectorAll(".claims > li")].filter(matches));
+    url = page.querySelector("a[rel=next]")?.getAttribute("href") ?? "";
+  }
+  const list = document.createElement("ul");
+  list.className = "claims";
+  list.append(...found.slice(0, limit).map((entry) => entry.cloneNode(true)));
+  return found.length > 0 ? list : null;
+}

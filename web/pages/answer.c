@@ -1,0 +1,197 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "answer.h"
+
+#include "../problem.h"
+#include "card.h"
+#include "claim.h"
+#include "front.h"
+#include "lists.h"
+#include "parts.h"
+#include "protocol/text.h"
+#include "report.h"
+#include "saved.h"
+#include "search.h"
+#include "team.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+/* team/ID/checks/CURSOR/ */
+#define STEPS_MAX 4
+
+/* Entries of each list on a claim's page. A static file has no next page. */
+#define ENTRIES_MAX 100
+#define STATIC_ENTRIES_MAX 4096
+
+struct path {
+    struct assay_bytes steps[STEPS_MAX];
+    size_t count;
+};
+
+/* False if the path has a step that no page has. */
+static bool split(const char *text, struct path *path)
+{
+    while (*text != '\0') {
+        size_t len = strspn(text, "abcdefghijklmnopqrstuvwxyz0123456789"
+                                  "ABCDEFGHIJKLMNOPQRSTUVWXYZ_-");
+        if (len == 0 || len > ASSAY_ID_TEXT_MAX || path->count == STEPS_MAX) {
+            return false;
+        }
+        path->steps[path->count++] =
+            (struct assay_bytes){(const uint8_t *)text, len};
+        text += text[len] == '/' ? len + 1 : len;
+    }
+    return true;
+}
+
+static bool has_step(const struct path *path, size_t index, const char *name)
+{
+    return assay_bytes_equal(path->steps[index], assay_bytes_of(name));
+}
+
+/* Relative links need the slash at the end of a folder. */
+static void add_slash(struct web_page *page, const struct path *path)
+{
+    struct assay_buffer address = {0};
+    struct web_html plain = {.out = &address, .is_unescaped = true};
+    WEB_HTML(&plain, "./{}/", web_text(path->steps[path->count - 1]));
+    size_t path_len = address.len;
+    web_html_query(&plain, page->request->query);
+    if (web_page_is_ok(page, assay_buffer_err(&address))) {
+        page->response->status = 301;
+        memcpy(page->response->location, address.data,
+               address.len < WEB_LOCATION_SIZE ? address.len : path_len);
+    }
+    assay_buffer_clear(&address);
+}
+
+/* A reader who asks for a day means its end. */
+static bool turns_to_day(struct web_page *page)
+{
+    struct assay_bytes day =
+        assay_bytes_of(web_pairs_get(page->request->query, "day"));
+    if (day.len != strlen("2025-10-12") || !assay_text_is_date(day)) {
+        return false;
+    }
+    page->response->status = 302;
+    (void)snprintf(page->response->location, WEB_LOCATION_SIZE,
+                   "./?as_of=%sT23:59:59Z", (const char *)day.data);
+    return true;
+}
+
+static struct store_chain *find_chain(struct web_page *page,
+                                      struct assay_bytes text)
+{
+    const char *cursor = web_pairs_get(page->request->query, "after");
+    uint64_t after = cursor != NULL ? strtoull(cursor, NULL, 10) : 0;
+    const struct store_chain_options options = {
+        .page_max = page->room->is_static ? STATIC_ENTRIES_MAX : ENTRIES_MAX,
+        .after = &after,
+        .after_count = 1,
+    };
+    struct store_chain *chain = NULL;
+    struct assay_id id;
+    if (web_id_read(text, ASSAY_ID_CLAIM, &id)) {
+        web_page_is_ok(page,
+                       web_visit_chain(page->visit, &id, &options, &chain));
+    }
+    return chain;
+}
+
+static bool answer_claim(struct web_page *page, const struct path *path)
+{
+    struct store_chain *chain = find_chain(page, path->steps[1]);
+    bool is_found = true;
+    if (has_step(path, 0, "card")) {
+        web_card_page(page, chain);
+    } else if (chain == NULL) {
+        is_found = false;
+    } else if (path->count == 3) {
+        web_report_page(page, chain);
+    } else if (!turns_to_day(page)) {
+        web_claim_page(page, chain);
+    }
+    store_chain_free(chain);
+    return is_found;
+}
+
+static bool answer_team(struct web_page *page, const struct path *path)
+{
+    struct assay_id team;
+    if (!web_id_read(path->steps[1], ASSAY_ID_TEAM, &team) ||
+        !web_visit_shows_team(page->visit, &team)) {
+        return false;
+    }
+    return path->count == 2
+               ? web_team_page(page, &team)
+               : web_list_page(page, &team, path->steps[2], path->steps[3]);
+}
+
+static bool is_report(const struct path *path)
+{
+    return path->count == 3 && has_step(path, 0, "claim") &&
+           has_step(path, 2, "report");
+}
+
+/* False if there is no such page. */
+static bool route(struct web_page *page, const struct path *path)
+{
+    struct assay_id capture;
+    if (has_step(path, 0, "claim") || has_step(path, 0, "card")) {
+        return (path->count == 2 || is_report(path)) &&
+               answer_claim(page, path);
+    }
+    if (has_step(path, 0, "team")) {
+        return answer_team(page, path);
+    }
+    if (path->count == 2 && has_step(path, 0, "saved")) {
+        return web_id_read(path->steps[1], ASSAY_ID_CAPTURE, &capture) &&
+               web_saved_page(page, &capture);
+    }
+    if (path->count == 0) {
+        web_front_page(page);
+    } else if (path->count == 1 && has_step(path, 0, "search")) {
+        web_search_page(page);
+    } else if (path->count == 1 && has_step(path, 0, "desks")) {
+        web_desks_page(page);
+    } else {
+        return path->count <= 2 &&
+               web_list_page(page, NULL, path->steps[0], path->steps[1]);
+    }
+    return true;
+}
+
+static void answer(struct web_page *page)
+{
+    struct path path = {0};
+    bool is_past = store_view_as_of(page->visit->view) != STORE_NOW;
+    if (!split(page->path, &path)) {
+        web_page_notice(page, 404, "missing");
+    } else if (strcmp(page->request->method, "GET") != 0 && !is_report(&path)) {
+        web_problem(page->response, 405, "This address can only be read.");
+    } else if (path.count > 0 && page->path[strlen(page->path) - 1] != '/') {
+        add_slash(page, &path);
+    } else if (is_past && (path.count != 2 || !has_step(&path, 0, "claim"))) {
+        /* Only a claim's page says that it shows the past. A card must not
+         * pass a corrected verdict off as today's. */
+        page->response->status = 302;
+        (void)snprintf(page->response->location, WEB_LOCATION_SIZE, "./");
+    } else if (!route(page, &path)) {
+        web_page_notice(page, 404, is_past ? "early" : "missing");
+    }
+}
+
+enum assay_err web_pages_answer(struct web_visit *visit,
+                                const struct web_request *request,
+                                struct web_response *response)
+{
+    struct web_page page;
+    web_page_init(&page, visit->room, request, response);
+    page.visit = visit;
+    answer(&page);
+    if (page.err == ASSAY_E_MALFORMED || page.err == ASSAY_E_LIMIT) {
+        web_page_notice(&page, 400, "refused");
+        return ASSAY_OK;
+    }
+    return page.err;
+}

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * card.h - the card that other sites frame.
+ */
+#ifndef ASSAY_WEB_PAGES_CARD_H
+#define ASSAY_WEB_PAGES_CARD_H
+
+#include "../html/layout.h"
+
+/* Without a chain, the card says that the check is gone. */
+void web_card_page(struct web_page *page, const struct store_chain *chain);
+
+#endif

@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * citations.h - the sources that a verdict or an objection cites, as links to
+ * their entries on the same page.
+ */
+#ifndef ASSAY_WEB_PAGES_CITATIONS_H
+#define ASSAY_WEB_PAGES_CITATIONS_H
+
+#include "../html/layout.h"
+
+/* The stances, in the order in which pages list them. */
+#define WEB_STANCE_COUNT 3
+extern const enum assay_stance web_stances[WEB_STANCE_COUNT];
+
+void web_citations_write(struct web_page *page, const struct store_chain *chain,
+                         const struct store_item *citing);
+
+#endif

@@ -1,0 +1,158 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "claim.h"
+
+#include "../html/finding.h"
+#include "../words.h"
+#include "history.h"
+#include "objections.h"
+#include "parts.h"
+#include "places.h"
+#include "related.h"
+#include "sources.h"
+#include "tools.h"
+#include "verdict_walk.h"
+#include "verdicts.h"
+
+/* A longer claim is set in smaller type. */
+#define LARGE_LEN_MAX 130
+#define DESCRIPTION_LEN_MAX 280
+
+static void begin(struct web_page *page, const struct store_chain *chain)
+{
+    struct assay_buffer title = {0};
+    struct web_html plain = {
+        .out = &title, .language = page->html.language, .is_unescaped = true};
+    struct web_verdict_walk walk = {.whole = chain};
+    web_finding_title(&plain, chain);
+    struct web_head head = {
+        .title = web_text(assay_buffer_bytes(&title)),
+        .description = web_word("claim.unchecked", NULL),
+        .is_unlisted = chain->as_of_s != STORE_NOW || chain->item.is_retracted,
+    };
+    if (chain->joint.standing == ASSAY_STANDING_CONTESTED) {
+        head.description = web_word("claim.contested", NULL);
+    } else if (web_verdict_next_current(&walk)) {
+        head.description =
+            web_excerpt(walk.verdict->verdict.rationale, DESCRIPTION_LEN_MAX);
+    }
+    web_page_begin(page, &head);
+    assay_buffer_clear_for(&title, page->html.out);
+}
+
+static void write_notices(struct web_page *page,
+                          const struct store_chain *chain)
+{
+    struct web_html *html = &page->html;
+    const struct store_item *item = &chain->item;
+    if (chain->as_of_s != STORE_NOW) {
+        char time[WEB_TIME_MAX];
+        web_time_words(chain->as_of_s, time);
+        WEB_HTML(html,
+                 "<p class='notice'><b>{}</b> {claim.since} "
+                 "<a href='./'>{claim.today}</a></p>\n",
+                 WEB_SAY("claim.as-of", web_string(time)));
+    }
+    if (item->is_retracted) {
+        WEB_HTML(html, "<p class='notice'><b>{}</b> {}</p>\n",
+                 WEB_SAY("claim.withdrawn", web_item_desk(page, item),
+                         web_day(item->retracted_s)),
+                 web_name(item->retract_reason));
+    }
+    if (item->validity.state != ASSAY_STANDS) {
+        WEB_HTML(html, "<p class='notice'><b>{claim.invalid}</b></p>\n");
+    }
+    if (chain->is_replaced) {
+        WEB_HTML(html,
+                 "<p class='notice'><b>{claim.replaced}</b> "
+                 "<a href='{~}claim/{}/'>{claim.new-wording}</a></p>\n",
+                 web_id(ASSAY_ID_CLAIM, &chain->replaced_by));
+    }
+}
+
+static void write_topics(struct web_page *page,
+                         const struct assay_text_list *topics)
+{
+    WEB_HTML(&page->html, "<p class='kicker'><b>{card.title}</b>");
+    for (size_t i = 0; i < topics->count; i++) {
+        struct assay_bytes topic = topics->items[i];
+        if (page->room->is_static) {
+            WEB_HTML(&page->html, " {}", web_name(topic));
+        } else {
+            WEB_HTML(&page->html, " <a href='{~}search/?topic={}'>{}</a>",
+                     web_query(topic), web_name(topic));
+        }
+    }
+    WEB_HTML(&page->html, "</p>\n");
+}
+
+static void write_headline(struct web_page *page,
+                           const struct store_chain *chain)
+{
+    struct web_html *html = &page->html;
+    const struct assay_claim *claim = &chain->claim;
+    WEB_HTML(html, "<header data-record='{}'>", web_item_address(&chain->item));
+    write_topics(page, &claim->topics);
+    WEB_HTML(html, "<h1 dir='auto' class='{}' data-standing='{}'>",
+             web_string(claim->text.len > LARGE_LEN_MAX ? "long" : ""),
+             web_string(assay_standing_name(chain->standing.standing)));
+    web_part_headline(page, chain, SIZE_MAX);
+    WEB_HTML(html, "</h1>\n<p class='said facts'>");
+    if (claim->speaker.len > 0) {
+        WEB_HTML(html,
+                 "<span>{claim.said-by} "
+                 "<bdi data-field='speaker'>{}</bdi></span> ",
+                 web_text(claim->speaker));
+    }
+    if (claim->said.len > 0) {
+        WEB_HTML(html, "<span>{}</span> ", web_date(claim->said));
+    }
+    if (claim->place_count > 0) {
+        WEB_HTML(html, "<span><a href='#said'>{claim.where}</a></span>");
+    }
+    WEB_HTML(html, "</p></header>\n");
+}
+
+/* Three verdicts fit across the page, two beside its rail. */
+static bool needs_full_width(const struct store_chain *chain)
+{
+    struct web_verdict_walk walk = {.whole = chain};
+    size_t count = 0;
+    while (web_verdict_next_current(&walk)) {
+        count++;
+    }
+    return count == 3 || count > 4;
+}
+
+static void write_evidence(struct web_page *page,
+                           const struct store_chain *chain)
+{
+    struct web_section objections =
+        web_section_begin(page, "claim.objections", NULL);
+    web_objections_write(page, chain, &chain->challenges);
+    web_section_end(page, &objections);
+    web_places_write(page, chain);
+    web_sources_write(page, chain);
+    web_verdicts_write_past(page, chain);
+    web_related_write(page, chain);
+    web_tools_write_check(page, chain);
+}
+
+void web_claim_page(struct web_page *page, const struct store_chain *chain)
+{
+    begin(page, chain);
+    write_notices(page, chain);
+    write_headline(page, chain);
+    if (needs_full_width(chain)) {
+        web_verdicts_write(page, chain);
+        WEB_HTML(&page->html, "<div class='columns'><div>\n");
+    } else {
+        WEB_HTML(&page->html, "<div class='columns'><div>\n");
+        web_verdicts_write(page, chain);
+    }
+    write_evidence(page, chain);
+    WEB_HTML(&page->html, "</div>\n<aside>");
+    web_history_write(page, chain);
+    web_tools_write(page, chain);
+    WEB_HTML(&page->html, "</aside></div>\n");
+    web_page_end(page);
+}

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * claim.h - a claim's page.
+ */
+#ifndef ASSAY_WEB_PAGES_CLAIM_H
+#define ASSAY_WEB_PAGES_CLAIM_H
+
+#include "../html/layout.h"
+
+/* The chain is one of the page's visit. */
+void web_claim_page(struct web_page *page, const struct store_chain *chain);
+
+#endif

@@ -1,0 +1,158 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "history.h"
+
+#include "objections.h"
+#include "parts.h"
+#include "store/chain/answer.h"
+#include "verdict_walk.h"
+
+/* The newest events that fit beside a page. */
+#define EVENTS_MAX 24
+
+struct event {
+    const char *kind; /* A variant of the message "event". */
+    const struct store_item *by;
+    enum assay_rating rating;
+    struct assay_bytes date; /* If the record states one. */
+    uint64_t time_s;
+    uint64_t lsn;
+    uint64_t received_s;
+};
+
+struct history {
+    struct web_page *page;
+    struct event events[EVENTS_MAX + 1]; /* The newest first. */
+    size_t count;
+    size_t total;
+};
+
+static bool is_later(const struct event *a, const struct event *b)
+{
+    return a->time_s != b->time_s ? a->time_s > b->time_s : a->lsn > b->lsn;
+}
+
+static void add(struct history *history, const struct store_row *row,
+                struct event event)
+{
+    size_t at = history->count;
+    event.time_s = assay_verdict_dated_s(&row->record);
+    event.lsn = row->lsn;
+    event.received_s = row->received_s;
+    for (; at > 0 && is_later(&event, &history->events[at - 1]); at--) {
+        history->events[at] = history->events[at - 1];
+    }
+    history->events[at] = event;
+    history->count += history->count < EVENTS_MAX ? 1 : 0;
+    history->total++;
+}
+
+static void add_by_id(struct history *history, const struct assay_id *id,
+                      struct event event)
+{
+    struct web_page *page = history->page;
+    struct store_row row;
+    if (web_page_is_ok(page, store_view_by_id(page->visit->view, id, &row))) {
+        add(history, &row, event);
+    }
+}
+
+static void add_objections(struct history *history, const struct store_item *to,
+                           const struct store_replies *challenges)
+{
+    struct web_page *page = history->page;
+    for (size_t i = 0; i < challenges->count; i++) {
+        const struct store_item *item = &challenges->list[i].item;
+        struct store_row answer;
+        struct assay_bytes text;
+        if (!web_objection_is_shown(&challenges->list[i])) {
+            continue;
+        }
+        add(history, item->row, (struct event){.kind = "objected", .by = item});
+        if (web_page_is_ok(page, store_answer_find(page->visit->view,
+                                                   &item->row->record, &answer,
+                                                   &text))) {
+            add(history, &answer, (struct event){.kind = "answered", .by = to});
+        }
+    }
+}
+
+static void add_verdict(struct history *history,
+                        const struct web_verdict_walk *walk)
+{
+    const struct store_chain_verdict *verdict = walk->verdict;
+    const struct store_item *item = &verdict->item;
+    const char *change = web_verdict_change(walk->chain, verdict);
+    add(history, item->row,
+        (struct event){.kind = change != NULL ? change : "published",
+                       .by = item,
+                       .rating = verdict->verdict.rating,
+                       .date = verdict->verdict.published});
+    if (item->is_retracted) {
+        add_by_id(history, &item->retracted_by,
+                  (struct event){.kind = "retracted", .by = item});
+    }
+    if (item->review.is_open) {
+        add_by_id(history, &item->review.mark,
+                  (struct event){.kind = "review", .by = item});
+    }
+    add_objections(history, item, &verdict->challenges);
+}
+
+static void write_event(struct web_page *page, const struct event *event,
+                        uint64_t first_s)
+{
+    struct web_html *html = &page->html;
+    struct web_value date =
+        event->date.len > 0 ? web_date(event->date) : web_day(event->time_s);
+    struct web_value words =
+        WEB_SAY("event", web_item_desk(page, event->by),
+                web_word("rated", assay_rating_name(event->rating)));
+    words.variant = event->kind;
+    if (page->room->is_static || event->received_s < first_s) {
+        WEB_HTML(html, "<li><small>{}</small>", date);
+    } else {
+        WEB_HTML(html,
+                 "<li><small><a href='?as_of={}' rel='nofollow' "
+                 "title='{history.then}'>{}</a></small>",
+                 web_digits(event->received_s), date);
+    }
+    WEB_HTML(html, " <span>{}</span></li>\n", words);
+}
+
+void web_history_write(struct web_page *page, const struct store_chain *whole)
+{
+    struct web_html *html = &page->html;
+    const struct store_item *claim = &whole->item;
+    struct history history = {.page = page};
+    struct web_verdict_walk walk = {.whole = whole};
+    add(&history, claim->row, (struct event){.kind = "entered", .by = claim});
+    if (claim->is_retracted) {
+        add_by_id(&history, &claim->retracted_by,
+                  (struct event){.kind = "withdrawn", .by = claim});
+    }
+    add_objections(&history, claim, &whole->challenges);
+    while (web_verdict_next(&walk)) {
+        add_verdict(&history, &walk);
+    }
+
+    WEB_HTML(html, "<h2>{history}</h2><ol class='way' reversed>\n");
+    for (size_t i = 0; i < history.count; i++) {
+        write_event(page, &history.events[i], claim->row->received_s);
+    }
+    if (history.total > history.count) {
+        WEB_HTML(
+            html, "<li><small>{}</small></li>",
+            WEB_SAY("more.left", web_count(history.total - history.count)));
+    }
+    if (whole->claim.said.len > 0) {
+        WEB_HTML(html, "<li><small>{}</small> <span>{event.said}</span></li>",
+                 web_date(whole->claim.said));
+    }
+    WEB_HTML(html, "</ol>\n");
+    if (!page->room->is_static) {
+        WEB_HTML(html, "<details><summary>{history.ask}</summary>"
+                       "<form class='acts'><input type='date' name='day' "
+                       "required aria-label='{history.day}'>"
+                       "<button>{show}</button></form></details>\n");
+    }
+}

@@ -1,0 +1,188 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "hits.h"
+
+#include "../html/finding.h"
+#include "../room/search.h"
+#include "parts.h"
+#include "places.h"
+#include "verdict_walk.h"
+
+#define BRIEF_COUNT 4
+#define BRIEF_LEN_MAX 160
+#define FULL_LEN_MAX 500
+#define TEASER_LEN_MAX 320
+#define DESKS_MAX 3
+
+static struct web_value piece(struct assay_bytes text, size_t from, size_t to)
+{
+    return web_text((struct assay_bytes){text.data + from, to - from});
+}
+
+static void write_marked(struct web_html *html,
+                         const struct store_snippet *snippet)
+{
+    size_t at = 0;
+    WEB_HTML(html, "{}", web_string(snippet->is_cut_before ? "… " : ""));
+    for (size_t i = 0; i < snippet->mark_count; i++) {
+        struct store_mark mark = snippet->marks[i];
+        WEB_HTML(html, "{}<mark>{}</mark>",
+                 piece(snippet->text, at, mark.begin),
+                 piece(snippet->text, mark.begin, mark.end));
+        at = mark.end;
+    }
+    WEB_HTML(html, "{}{}", piece(snippet->text, at, snippet->text.len),
+             web_string(snippet->is_cut_after ? " …" : ""));
+}
+
+static void write_headline(struct web_page *page, const struct store_hit *hit,
+                           enum web_hit_form form)
+{
+    struct web_html *html = &page->html;
+    const struct store_chain *chain = hit->chain;
+    WEB_HTML(html, "<a href='{~}claim/{}/' dir='auto'>",
+             web_item_address(&chain->item));
+    if (hit->snippet.field == STORE_FIELD_CLAIM &&
+        hit->snippet.mark_count > 0) {
+        struct web_finding finding = web_finding_of(chain);
+        web_finding_badge(html, &finding);
+        WEB_HTML(html, " <q lang='{}'>", web_text(chain->claim.lang));
+        write_marked(html, &hit->snippet);
+        WEB_HTML(html, "</q>");
+    } else {
+        web_part_headline(page, chain,
+                          form == WEB_HIT_BRIEF ? BRIEF_LEN_MAX : FULL_LEN_MAX);
+    }
+    WEB_HTML(html, "</a>");
+}
+
+static void write_match(struct web_html *html, const struct store_hit *hit)
+{
+    if (hit->snippet.field > STORE_FIELD_CLAIM && hit->snippet.text.len > 0) {
+        WEB_HTML(html, "<p class='small'><b>{}</b> <bdi>",
+                 web_word("field", store_field_name(hit->snippet.field)));
+        write_marked(html, &hit->snippet);
+        WEB_HTML(html, "</bdi></p>");
+    }
+    if (hit->differences != 0) {
+        WEB_HTML(html, "<p class='small absent'>{search.differs}</p>");
+    }
+}
+
+/* One desk's reasons must not speak for desks that contradict it. */
+static void write_teaser(struct web_html *html, const struct store_chain *chain)
+{
+    struct web_verdict_walk walk = {.whole = chain};
+    if (chain->joint.standing == ASSAY_STANDING_CONTESTED) {
+        WEB_HTML(html, "<p>{claim.contested}</p>");
+    } else if (web_verdict_next_current(&walk)) {
+        const struct assay_verdict *verdict = &walk.verdict->verdict;
+        WEB_HTML(html, "<p dir='auto' lang='{}'>{}</p>",
+                 web_text(verdict->lang),
+                 web_excerpt(verdict->rationale, TEASER_LEN_MAX));
+    }
+}
+
+static void write_facts(struct web_page *page, const struct store_hit *hit)
+{
+    struct web_html *html = &page->html;
+    const struct store_chain_verdict *verdicts[DESKS_MAX + 1];
+    size_t count = web_verdict_teams(hit->chain, DESKS_MAX + 1, verdicts);
+    struct web_verdict_walk walk = {.whole = hit->chain};
+    const char *change = NULL;
+    WEB_HTML(html, "<small>");
+    for (size_t i = 0; i < count; i++) {
+        WEB_HTML(html, "{}{}",
+                 i < DESKS_MAX ? web_item_desk(page, &verdicts[i]->item)
+                               : web_string("…"),
+                 web_string(i + 1 < count ? ", " : " · "));
+    }
+    WEB_HTML(html, "{}", web_day(hit->published_s));
+    while (change == NULL && web_verdict_next_current(&walk)) {
+        change = web_verdict_change(walk.chain, walk.verdict);
+    }
+    if (change != NULL) {
+        WEB_HTML(html, " · <b>{}</b>", web_word("change", change));
+    }
+    if (hit->chain->claim.speaker.len > 0) {
+        WEB_HTML(html, " · {claim.said-by} {}",
+                 web_name(hit->chain->claim.speaker));
+    }
+    WEB_HTML(html, "</small>");
+}
+
+/* In static files, the search box reads the lists. */
+static void write_keywords(struct web_html *html,
+                           const struct store_chain *chain)
+{
+    WEB_HTML(html, "<span hidden>");
+    for (size_t i = 0; i < chain->place_count; i++) {
+        WEB_HTML(html, " {}", web_text(web_place_url(&chain->places[i])));
+    }
+    for (size_t i = 0; i < chain->claim.topics.count; i++) {
+        WEB_HTML(html, " {}", web_text(chain->claim.topics.items[i]));
+    }
+    WEB_HTML(html, "</span>");
+}
+
+static void write_hit(struct web_page *page, const struct store_hit *hit,
+                      enum web_hit_form form)
+{
+    if (form == WEB_HIT_LEAD) {
+        WEB_HTML(&page->html, "<li class='lead'>");
+        write_headline(page, hit, form);
+        write_teaser(&page->html, hit->chain);
+    } else {
+        WEB_HTML(&page->html, "<li>");
+        write_headline(page, hit, form);
+    }
+    if (form != WEB_HIT_BRIEF) {
+        write_match(&page->html, hit);
+        write_facts(page, hit);
+    }
+    if (form == WEB_HIT_FULL && page->room->is_static) {
+        write_keywords(&page->html, hit->chain);
+    }
+    WEB_HTML(&page->html, "</li>\n");
+}
+
+struct store_hits *web_hits_find(struct web_page *page,
+                                 const struct store_query *query)
+{
+    struct store_hits *hits = NULL;
+    if (!web_page_is_ok(page, web_visit_search(page->visit, query, &hits))) {
+        return NULL;
+    }
+    if (hits->is_behind) {
+        page->response->exposure = WEB_PRIVATE;
+    }
+    return hits;
+}
+
+void web_hits_write(struct web_page *page, const struct store_hits *hits,
+                    enum web_hit_form first)
+{
+    enum web_hit_form others = first == WEB_HIT_LEAD ? WEB_HIT_FULL : first;
+    if (hits->is_behind && first != WEB_HIT_BRIEF) {
+        WEB_HTML(&page->html, "<p class='notice'>{search.behind}</p>");
+    }
+    WEB_HTML(&page->html, "<ul class='claims'>\n");
+    for (size_t i = 0; i < hits->count; i++) {
+        write_hit(page, &hits->list[i], i == 0 ? first : others);
+    }
+    WEB_HTML(&page->html, "</ul>\n");
+}
+
+bool web_hits_section(struct web_page *page, const char *heading_key,
+                      struct store_query query)
+{
+    query.limit = BRIEF_COUNT;
+    struct store_hits *hits = web_hits_find(page, &query);
+    bool has_more = false;
+    if (hits != NULL && hits->count > 0) {
+        WEB_HTML(&page->html, "<h2>{}</h2>", web_word(heading_key, NULL));
+        web_hits_write(page, hits, WEB_HIT_BRIEF);
+        has_more = hits->next[0] != '\0';
+    }
+    store_hits_free(hits);
+    return has_more;
+}

@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * hits.h - lists of claims.
+ */
+#ifndef ASSAY_WEB_PAGES_HITS_H
+#define ASSAY_WEB_PAGES_HITS_H
+
+#include "../html/layout.h"
+#include "store/search/search.h"
+
+enum web_hit_form {
+    WEB_HIT_BRIEF, /* Finding and claim. */
+    WEB_HIT_FULL,  /* With desks, date and the words that were found. */
+    WEB_HIT_LEAD   /* In large type, with the beginning of a rationale. */
+};
+
+/* Searches the room. The caller frees the hits. NULL after a failure, which
+ * the page keeps. */
+struct store_hits *web_hits_find(struct web_page *page,
+                                 const struct store_query *query);
+
+/* Writes the list; its first entry has the form first. */
+void web_hits_write(struct web_page *page, const struct store_hits *hits,
+                    enum web_hit_form first);
+
+/* A brief list under a heading, or nothing. Returns whether there are more. */
+bool web_hits_section(struct web_page *page, const char *heading_key,
+                      struct store_query query);
+
+#endif

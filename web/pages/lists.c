@@ -1,0 +1,148 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "lists.h"
+
+#include "hits.h"
+#include "parts.h"
+#include "protocol/check.h"
+
+#define FIRST_COUNT 12
+#define PAGE_COUNT 40
+#define STATIC_COUNT_MAX 160
+
+static const struct list {
+    const char *name;
+    const char *heading_key;
+    unsigned standings;
+    bool is_corrected;
+} LISTS[] = {
+    {"list", "list.all", 0, false},
+    {"checks", "list.checks", STORE_STANDINGS_CHECKED, false},
+    {"differ", "list.differ", STORE_STANDING_BIT(ASSAY_STANDING_CONTESTED),
+     false},
+    {"corrections", "list.corrections", 0, true},
+    {"open", "list.open", STORE_STANDING_BIT(ASSAY_STANDING_NONE), false},
+};
+
+static const struct list *find_list(struct assay_bytes name)
+{
+    for (size_t i = 0; i < sizeof(LISTS) / sizeof(LISTS[0]); i++) {
+        if (assay_bytes_equal(name, assay_bytes_of(LISTS[i].name))) {
+            return &LISTS[i];
+        }
+    }
+    return NULL;
+}
+
+static struct store_query query_of(const struct list *list,
+                                   const struct assay_id *team)
+{
+    ASSAY_CHECK(list != NULL);
+    return (struct store_query){
+        .team = team,
+        .standings = list->standings,
+        .is_corrected = list->is_corrected,
+        /* In static files, a page is written only if a list leads to it. */
+        .with_withdrawn = list->standings == 0,
+        .sort = STORE_SORT_NEWEST,
+        .limit = PAGE_COUNT,
+    };
+}
+
+/* A static page ends at the smallest id in a range. With pages of a fixed
+ * length, each new claim would change all files of the list. */
+static size_t static_count(struct web_page *page, struct store_query query)
+{
+    query.limit = STATIC_COUNT_MAX;
+    struct store_hits *hits = web_hits_find(page, &query);
+    size_t last = STATIC_COUNT_MAX - 1;
+    if (hits != NULL && hits->count == STATIC_COUNT_MAX) {
+        for (size_t i = PAGE_COUNT; i < hits->count; i++) {
+            if (memcmp(hits->list[i].chain->item.id.hash,
+                       hits->list[last].chain->item.id.hash,
+                       ASSAY_ID_SIZE) < 0) {
+                last = i;
+            }
+        }
+    }
+    store_hits_free(hits);
+    return last + 1;
+}
+
+static void write_next(struct web_page *page, const struct assay_id *team,
+                       const char *name, const struct store_hits *hits)
+{
+    if (hits->next[0] == '\0') {
+        return;
+    }
+    WEB_HTML(&page->html, "<p class='acts'><a rel='next' href='{~}");
+    if (team != NULL) {
+        WEB_HTML(&page->html, "team/{}/", web_id(ASSAY_ID_TEAM, team));
+    }
+    WEB_HTML(&page->html, "{}/{}/'>{list.older}</a></p>\n", web_string(name),
+             web_string(hits->next));
+}
+
+static void write_list(struct web_page *page, const struct list *list,
+                       const struct store_query *query, enum web_hit_form first)
+{
+    struct store_hits *hits = web_hits_find(page, query);
+    if (hits == NULL) {
+        return;
+    }
+    if (hits->count == 0 && hits->next[0] == '\0' && !hits->is_behind) {
+        WEB_HTML(&page->html, "<p>{list.empty}</p>");
+    }
+    web_hits_write(page, hits, first);
+    write_next(page, query->team, list->name, hits);
+    store_hits_free(hits);
+}
+
+bool web_list_page(struct web_page *page, const struct assay_id *team,
+                   struct assay_bytes name, struct assay_bytes after)
+{
+    const struct list *list = find_list(name);
+    if (list == NULL) {
+        return false;
+    }
+    struct web_head head = {.title = web_word(list->heading_key, NULL),
+                            .team = team};
+    struct store_query query = query_of(list, team);
+    query.after = after;
+    if (page->room->is_static) {
+        query.limit = static_count(page, query);
+    }
+    web_page_begin(page, &head);
+    WEB_HTML(&page->html, "<div class='narrow'>");
+    if (team != NULL) {
+        WEB_HTML(&page->html,
+                 "<p class='kicker'><a href='{~}team/{}/'>{}</a></p>",
+                 web_id(ASSAY_ID_TEAM, team),
+                 web_desk_name(page, store_team_name(page->visit->view, team)));
+    }
+    WEB_HTML(&page->html, "<h1>{}</h1>\n", head.title);
+    write_list(page, list, &query, WEB_HIT_FULL);
+    WEB_HTML(&page->html, "</div>");
+    web_page_end(page);
+    return true;
+}
+
+void web_list_checks(struct web_page *page, const struct assay_id *team)
+{
+    const struct list *list = find_list(assay_bytes_of("checks"));
+    struct store_query query = query_of(list, team);
+    query.limit = FIRST_COUNT;
+    write_list(page, list, &query, team == NULL ? WEB_HIT_LEAD : WEB_HIT_FULL);
+}
+
+void web_list_brief(struct web_page *page, const struct assay_id *team,
+                    const char *name)
+{
+    const struct list *list = find_list(assay_bytes_of(name));
+    struct store_query query = query_of(list, team);
+    if (web_hits_section(page, list->heading_key, query)) {
+        WEB_HTML(&page->html,
+                 "<p><a href='{}/'>{list.more}<span class='unseen'>: "
+                 "{}</span></a></p>\n",
+                 web_string(name), web_word(list->heading_key, NULL));
+    }
+}

@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "objections.h"
+
+#include "citations.h"
+#include "parts.h"
+#include "store/chain/answer.h"
+
+static void write_answer(struct web_page *page,
+                         const struct store_item *objection)
+{
+    struct store_row row;
+    struct assay_bytes text;
+    if (web_page_is_ok(page, store_answer_find(page->visit->view,
+                                               &objection->row->record, &row,
+                                               &text))) {
+        WEB_HTML(&page->html,
+                 "<div class='objection' data-record='{}'>"
+                 "<b>{objection.answer}</b> <small>{}</small>",
+                 web_id(ASSAY_ID_RECORD, &row.record.id),
+                 web_day(row.record.payload.time_s));
+        web_part_prose(page, "note", text);
+        WEB_HTML(&page->html, "</div>");
+    }
+}
+
+bool web_objection_is_shown(const struct store_reply *reply)
+{
+    return web_item_speaks(&reply->item) &&
+           assay_record_about(&reply->item.row->record, ASSAY_REL_REVIEWS) ==
+               NULL;
+}
+
+void web_objections_write(struct web_page *page,
+                          const struct store_chain *chain,
+                          const struct store_replies *challenges)
+{
+    for (size_t i = 0; i < challenges->count; i++) {
+        const struct store_reply *reply = &challenges->list[i];
+        if (!web_objection_is_shown(reply)) {
+            continue;
+        }
+        WEB_HTML(&page->html,
+                 "<div class='objection' data-record='{}'><b>{objection.by} ",
+                 web_item_address(&reply->item));
+        web_part_desk(page, &reply->item);
+        WEB_HTML(&page->html, "</b> <small>{}</small>",
+                 web_day(reply->item.row->record.payload.time_s));
+        web_part_prose(page, "reason", reply->text);
+        web_citations_write(page, chain, &reply->item);
+        write_answer(page, &reply->item);
+        WEB_HTML(&page->html, "</div>\n");
+    }
+    web_part_more(page, chain, &challenges->more);
+}

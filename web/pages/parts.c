@@ -1,0 +1,197 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "parts.h"
+
+#include "../html/finding.h"
+#include "protocol/text.h"
+#include "store/teams/profile.h"
+
+#include <ctype.h>
+
+static bool is_mail_address(struct assay_bytes text)
+{
+    size_t at_count = 0;
+    for (size_t i = 0; i < text.len; i++) {
+        uint8_t c = text.data[i];
+        if (c > 'z' || (isalnum(c) == 0 && strchr("@.+-_", c) == NULL)) {
+            return false;
+        }
+        at_count += c == '@' ? 1 : 0;
+    }
+    return at_count == 1 && text.data[0] != '@';
+}
+
+bool web_item_speaks(const struct store_item *item)
+{
+    return item->is_held && item->validity.state == ASSAY_STANDS &&
+           !item->is_retracted && item->body == STORE_BODY_HELD;
+}
+
+struct web_value web_item_address(const struct store_item *item)
+{
+    return web_id(assay_id_type_of_kind(item->row->record.payload.kind),
+                  &item->id);
+}
+
+struct web_value web_item_desk(struct web_page *page,
+                               const struct store_item *item)
+{
+    return web_desk_name(page, item->team_name);
+}
+
+struct web_value web_desk_name(struct web_page *page, struct assay_bytes name)
+{
+    if (name.len == 0) {
+        name = web_message_find(&page->html.language,
+                                assay_bytes_of("team.unnamed"));
+    }
+    return web_name(name);
+}
+
+void web_part_desk(struct web_page *page, const struct store_item *item)
+{
+    const struct assay_authority *author = item->validity.authority;
+    bool has_page =
+        author != NULL && web_visit_shows_team(page->visit, &author->team);
+    WEB_HTML(&page->html, "<a");
+    if (has_page) {
+        WEB_HTML(&page->html, " href='{~}team/{}/'",
+                 web_id(ASSAY_ID_TEAM, &author->team));
+    }
+    if (item->team_name.len > 0) {
+        WEB_HTML(&page->html, " data-field='team'");
+    }
+    WEB_HTML(&page->html, ">{}</a>", web_item_desk(page, item));
+}
+
+bool web_id_read(struct assay_bytes text, enum assay_id_type type,
+                 struct assay_id *id_out)
+{
+    struct assay_id_prefix prefix;
+    if (text.len == 0 || assay_id_parse(text, &prefix, NULL) != ASSAY_OK ||
+        prefix.type != type || prefix.bit_count != 8 * sizeof(id_out->hash)) {
+        return false;
+    }
+    memcpy(id_out->hash, prefix.bytes, sizeof(id_out->hash));
+    return true;
+}
+
+struct assay_bytes web_url_host(struct assay_bytes url)
+{
+    if (!assay_text_is_url(url)) {
+        return ASSAY_BYTES_NONE;
+    }
+    size_t from = strlen(url.data[4] == ':' ? "http://" : "https://");
+    size_t to = from;
+    for (; to < url.len && strchr("/?#", url.data[to]) == NULL; to++) {
+        /* https://paper.example@other.example/ leads to other.example. */
+        from = url.data[to] == '@' ? to + 1 : from;
+    }
+    if (to - from > 4 && memcmp(url.data + from, "www.", 4) == 0) {
+        from += 4;
+    }
+    return (struct assay_bytes){url.data + from, to - from};
+}
+
+void web_part_headline(struct web_page *page, const struct store_chain *chain,
+                       size_t len_max)
+{
+    struct web_finding finding = web_finding_of(chain);
+    const struct assay_claim *claim = &chain->claim;
+    web_finding_badge(&page->html, &finding);
+    if (claim->text.len == 0) {
+        WEB_HTML(&page->html, " <i>{text.gone}</i>");
+        return;
+    }
+    WEB_HTML(&page->html, " <q lang='{}'", web_text(claim->lang));
+    if (len_max == SIZE_MAX) {
+        WEB_HTML(&page->html, " data-field='text'");
+    }
+    WEB_HTML(&page->html, ">{}</q>", web_excerpt(claim->text, len_max));
+}
+
+void web_part_prose(struct web_page *page, const char *field,
+                    struct assay_bytes text)
+{
+    if (text.len > 0) {
+        WEB_HTML(&page->html,
+                 "<p class='prose' dir='auto' data-field='{}'>{}</p>\n",
+                 web_string(field), web_text(text));
+    }
+}
+
+void web_part_more(struct web_page *page, const struct store_chain *chain,
+                   const struct store_chain_more *more)
+{
+    if (more->count == 0) {
+        return;
+    }
+    if (page->room->is_static || more->next_lsn == 0) {
+        WEB_HTML(&page->html, "<p class='small'>{}</p>",
+                 WEB_SAY("more.left", web_count(more->count)));
+        return;
+    }
+    WEB_HTML(&page->html, "<p class='acts'><a href='{~}claim/{}/?after={}",
+             web_item_address(&chain->item), web_digits(more->next_lsn));
+    if (chain->as_of_s != STORE_NOW) {
+        WEB_HTML(&page->html, "&amp;as_of={}", web_digits(chain->as_of_s));
+    }
+    WEB_HTML(&page->html, "'>{}</a></p>",
+             WEB_SAY("more.show", web_count(more->count)));
+}
+
+void web_part_option(struct web_html *html, struct web_value value,
+                     bool is_chosen, struct web_value label)
+{
+    html->is_text_only = true;
+    WEB_HTML(html, "<option value='{}'{}>{}</option>", value,
+             web_string(is_chosen ? " selected" : ""), label);
+    html->is_text_only = false;
+}
+
+void web_part_contact(struct web_page *page, const struct assay_id *team)
+{
+    struct web_html *html = &page->html;
+    struct assay_profile profile;
+    if (!web_page_is_ok(
+            page, store_team_profile(page->visit->view, team, &profile))) {
+        return;
+    }
+    struct assay_bytes contact =
+        profile.contact.len > 0 ? profile.contact : profile.url;
+    if (contact.len == 0) {
+        WEB_HTML(html, "{team.no-contact}");
+    } else if (assay_text_is_url(contact)) {
+        WEB_HTML(html, "<a href='{}'>{}</a>", web_url(contact),
+                 web_text(contact));
+    } else if (is_mail_address(contact)) {
+        WEB_HTML(html, "<a href='mailto:{}'>{}</a>", web_text(contact),
+                 web_text(contact));
+    } else {
+        WEB_HTML(html, "{}", web_name(contact));
+    }
+}
+
+struct web_section web_section_begin(struct web_page *page,
+                                     const char *heading_key,
+                                     const char *list_class)
+{
+    size_t begin_len = page->html.out->len;
+    WEB_HTML(&page->html, "<h2>{}</h2>\n", web_word(heading_key, NULL));
+    if (list_class != NULL) {
+        WEB_HTML(&page->html, "<ul class='{}'>", web_string(list_class));
+    }
+    return (struct web_section){begin_len, page->html.out->len,
+                                list_class != NULL};
+}
+
+bool web_section_end(struct web_page *page, const struct web_section *section)
+{
+    if (page->html.out->len == section->empty_len) {
+        page->html.out->len = section->begin_len;
+        return false;
+    }
+    if (section->is_list) {
+        WEB_HTML(&page->html, "</ul>\n");
+    }
+    return true;
+}

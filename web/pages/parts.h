@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * parts.h - small pieces that several pages have.
+ */
+#ifndef ASSAY_WEB_PAGES_PARTS_H
+#define ASSAY_WEB_PAGES_PARTS_H
+
+#include "../html/layout.h"
+
+/* Whether a record stands, was not withdrawn and has its words. */
+bool web_item_speaks(const struct store_item *item);
+
+/* The whole id of a record that is held. */
+struct web_value web_item_address(const struct store_item *item);
+
+/* The name of a record's team, or "Unnamed desk". */
+struct web_value web_item_desk(struct web_page *page,
+                               const struct store_item *item);
+struct web_value web_desk_name(struct web_page *page, struct assay_bytes name);
+
+/* The name of a record's team, as a link if the team has a page here. */
+void web_part_desk(struct web_page *page, const struct store_item *item);
+
+/* Reads a whole id of this type. */
+bool web_id_read(struct assay_bytes text, enum assay_id_type type,
+                 struct assay_id *id_out);
+
+/* "example.org" of an address. */
+struct assay_bytes web_url_host(struct assay_bytes url);
+
+/* The claim's sentence in quotation marks, cut at len_max. Its finding always
+ * comes first. The element around both should have dir="auto". */
+void web_part_headline(struct web_page *page, const struct store_chain *chain,
+                       size_t len_max);
+
+/* A paragraph with a record's text, if there is one. "Check it yourself"
+ * compares it with this field of the signed record. */
+void web_part_prose(struct web_page *page, const char *field,
+                    struct assay_bytes text);
+
+/* A link to the rest of a list of the chain, if the list was cut. */
+void web_part_more(struct web_page *page, const struct store_chain *chain,
+                   const struct store_chain_more *more);
+
+void web_part_option(struct web_html *html, struct web_value value,
+                     bool is_chosen, struct web_value label);
+
+/* How to reach a team. */
+void web_part_contact(struct web_page *page, const struct assay_id *team);
+
+/* A heading, and a list unless list_class is NULL. The end takes both back if
+ * nothing was written in between, and returns whether they stay. */
+struct web_section {
+    size_t begin_len;
+    size_t empty_len;
+    bool is_list;
+};
+struct web_section web_section_begin(struct web_page *page,
+                                     const char *heading_key,
+                                     const char *list_class);
+bool web_section_end(struct web_page *page, const struct web_section *section);
+
+#endif

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * places.h - where something was said: the link, the marked quote and the
+ * saved page.
+ */
+#ifndef ASSAY_WEB_PAGES_PLACES_H
+#define ASSAY_WEB_PAGES_PLACES_H
+
+#include "../html/layout.h"
+
+struct assay_bytes web_place_url(const struct store_place *place);
+
+/* The saved page's title, else its address. */
+struct web_value web_place_title(const struct store_place *place);
+
+/* The title, as a link to the original if there is an address. */
+void web_place_link(struct web_page *page, const struct store_place *place);
+
+/* The quote within its passage, and what was saved. */
+void web_place_quote(struct web_page *page, const struct store_place *place);
+
+/* The section "Where it was said". */
+void web_places_write(struct web_page *page, const struct store_chain *chain);
+
+#endif

@@ -1,0 +1,86 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "related.h"
+
+#include "parts.h"
+
+#define TEXT_LEN_MAX 300
+/* Each linked claim costs a chain. Later ones are listed without their words.
+ */
+#define HEADLINES_MAX 20
+
+static void write_headline(struct web_page *page,
+                           const struct store_chain *chain)
+{
+    WEB_HTML(&page->html, "<li><a href='{~}claim/{}/' dir='auto'>",
+             web_item_address(&chain->item));
+    web_part_headline(page, chain, TEXT_LEN_MAX);
+    WEB_HTML(&page->html, "</a>");
+}
+
+/* A joined claim has the finding of the whole. */
+static void write_joined(struct web_page *page, const struct store_chain *whole,
+                         const struct store_chain *joined)
+{
+    struct store_chain shown = *whole;
+    shown.item = joined->item;
+    shown.claim = joined->claim;
+    write_headline(page, &shown);
+    WEB_HTML(&page->html, "<small>{} · {}</small></li>\n",
+             web_word("link.to", joined->is_replaced ? "replaces" : "same-as"),
+             web_item_desk(page, &joined->item));
+}
+
+static bool is_joined(const struct store_chain *whole,
+                      const struct assay_id *id)
+{
+    for (size_t i = 0; i < whole->joined_count; i++) {
+        if (assay_id_equal(&whole->joined[i].item.id, id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void write_link(struct web_page *page,
+                       const struct store_chain_link *link, bool with_headline)
+{
+    const struct store_chain_options options = {.page_max = 1};
+    struct store_chain *other = NULL;
+    if (with_headline &&
+        web_page_is_ok(page, web_visit_chain(page->visit, &link->other.id,
+                                             &options, &other))) {
+        write_headline(page, other);
+    } else {
+        WEB_HTML(&page->html, "<li><a href='{~}claim/{}/'>{link.to}</a>",
+                 web_id(ASSAY_ID_CLAIM, &link->other.id));
+    }
+    WEB_HTML(&page->html, "<small>{} · {}{}{}</small></li>\n",
+             web_word(link->is_outward ? "link.to" : "link.from",
+                      assay_relation_name(link->relation)),
+             web_item_desk(page, &link->item),
+             web_string(link->note.len > 0 ? ": " : ""), web_name(link->note));
+    store_chain_free(other);
+}
+
+void web_related_write(struct web_page *page, const struct store_chain *whole)
+{
+    struct web_section section =
+        web_section_begin(page, "claim.related", "claims minor");
+    size_t count = 0;
+    for (size_t i = 0; i < whole->joined_count; i++) {
+        write_joined(page, whole, &whole->joined[i]);
+    }
+    for (size_t i = 0; i < whole->link_count; i++) {
+        const struct store_chain_link *link = &whole->links[i];
+        if (web_item_speaks(&link->item) && link->other_text.len > 0 &&
+            link->relation != ASSAY_REL_APART &&
+            !is_joined(whole, &link->other.id)) {
+            write_link(page, link, count++ < HEADLINES_MAX);
+        }
+    }
+    web_section_end(page, &section);
+    if (whole->has_too_many_joined) {
+        WEB_HTML(&page->html, "<p class='small'>{claim.too-many}</p>");
+    }
+    web_part_more(page, whole, &whole->link_more);
+}

@@ -1,0 +1,209 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "report.h"
+
+#include "../room/reports.h"
+#include "parts.h"
+#include "verdict_walk.h"
+
+#define DESKS_MAX 32
+#define CLAIM_LEN_MAX 300
+
+/* One record of each desk that has a verdict, and of the claim's own desk. */
+struct desks {
+    const struct store_item *items[DESKS_MAX + 1];
+    size_t count;
+};
+
+static const struct assay_id *team_of(const struct store_item *item)
+{
+    return &item->validity.authority->team;
+}
+
+static bool has_desk(const struct desks *desks, const struct assay_id *team)
+{
+    for (size_t i = 0; i < desks->count; i++) {
+        if (assay_id_equal(team, team_of(desks->items[i]))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static struct desks desks_of(const struct web_page *page,
+                             const struct store_chain *chain)
+{
+    const struct store_chain_verdict *verdicts[DESKS_MAX];
+    struct desks desks = {.count =
+                              web_verdict_teams(chain, DESKS_MAX, verdicts)};
+    for (size_t i = 0; i < desks.count; i++) {
+        desks.items[i] = &verdicts[i]->item;
+    }
+    if (web_visit_shows_team(page->visit, team_of(&chain->item)) &&
+        !has_desk(&desks, team_of(&chain->item))) {
+        desks.items[desks.count++] = &chain->item;
+    }
+    return desks;
+}
+
+static bool is_reached(const struct web_page *page,
+                       const struct store_item *item)
+{
+    return !page->room->is_static &&
+           web_reports_reach(page->visit, team_of(item));
+}
+
+static struct assay_bytes posted(const struct web_page *page, const char *name)
+{
+    return assay_bytes_of(web_pairs_get(page->request->form, name));
+}
+
+static void write_contacts(struct web_page *page, const struct desks *desks)
+{
+    for (size_t i = 0; i < desks->count; i++) {
+        if (!is_reached(page, desks->items[i])) {
+            WEB_HTML(&page->html, "<li><small>{}</small>",
+                     web_item_desk(page, desks->items[i]));
+            web_part_contact(page, team_of(desks->items[i]));
+            WEB_HTML(&page->html, "</li>\n");
+        }
+    }
+}
+
+/* Returns how many desks the form reaches. */
+static size_t write_choices(struct web_page *page, const struct desks *desks)
+{
+    struct assay_id chosen = {{0}};
+    size_t count = 0;
+    (void)web_id_read(posted(page, "team"), ASSAY_ID_TEAM, &chosen);
+    for (size_t i = 0; i < desks->count; i++) {
+        const struct store_item *item = desks->items[i];
+        if (is_reached(page, item)) {
+            web_part_option(&page->html, web_id(ASSAY_ID_TEAM, team_of(item)),
+                            assay_id_equal(&chosen, team_of(item)),
+                            web_item_desk(page, item));
+            count++;
+        }
+    }
+    return count;
+}
+
+static void write_form(struct web_page *page, const struct desks *desks)
+{
+    struct web_html *html = &page->html;
+    size_t begin_len = html->out->len;
+    WEB_HTML(html, "<form method='post' class='fields'>"
+                   "<p class='said'>{report.private}</p>"
+                   "<label>{team}<select name='team'>");
+    if (write_choices(page, desks) == 0) {
+        html->out->len = begin_len;
+        return;
+    }
+    WEB_HTML(html,
+             "</select></label>\n<label>{report.what}"
+             "<textarea name='text' rows='7' dir='auto' required>\n"
+             "{}</textarea></label>\n"
+             "<label>{report.contact}<input name='contact' value='{}' "
+             "maxlength='200' autocomplete='email'></label>\n"
+             "<p class='acts'><button class='primary'>{report.send}"
+             "</button></p></form>\n",
+             web_text(posted(page, "text")), web_text(posted(page, "contact")));
+}
+
+/* A browser ends the lines of a form with CR LF. */
+static enum assay_err keep(const struct web_page *page,
+                           struct web_report report)
+{
+    struct assay_buffer text = {0};
+    for (size_t i = 0; i < report.text.len; i++) {
+        if (report.text.data[i] != '\r') {
+            assay_buffer_add_byte(&text, report.text.data[i]);
+        }
+    }
+    report.text = assay_buffer_bytes(&text);
+    enum assay_err err = assay_buffer_err(&text);
+    if (err == ASSAY_OK) {
+        err = web_reports_add(page->visit, &report);
+    }
+    assay_buffer_clear(&text);
+    return err;
+}
+
+/* Returns the variant of "report.refused", or NULL if the report was kept. */
+static const char *take(struct web_page *page, const struct store_chain *chain,
+                        const struct desks *desks)
+{
+    struct web_report report = {
+        .claim = chain->item.id,
+        .text = posted(page, "text"),
+        .contact = posted(page, "contact"),
+        .time_s = page->request->now_s,
+    };
+    enum assay_err err = ASSAY_E_AUTH;
+    if (web_id_read(posted(page, "team"), ASSAY_ID_TEAM, &report.team) &&
+        has_desk(desks, &report.team)) {
+        err = keep(page, report);
+    }
+    if (err == ASSAY_OK) {
+        return NULL;
+    }
+    page->response->status = 400;
+    if (err == ASSAY_E_AUTH) {
+        return "desk";
+    }
+    if (err == ASSAY_E_MALFORMED || err == ASSAY_E_LIMIT) {
+        return err == ASSAY_E_LIMIT ? "long" : "empty";
+    }
+    page->response->status = 503;
+    return "full";
+}
+
+void web_report_offer(struct web_page *page, const struct store_chain *chain)
+{
+    if (!page->room->is_static) {
+        WEB_HTML(&page->html,
+                 "<p class='acts'><a href='{~}claim/{}/report/' "
+                 "rel='nofollow'>{report.title}</a></p>",
+                 web_item_address(&chain->item));
+        return;
+    }
+    struct desks desks = desks_of(page, chain);
+    WEB_HTML(&page->html,
+             "<details><summary>{report.title}</summary><ul class='rows'>");
+    write_contacts(page, &desks);
+    WEB_HTML(&page->html, "</ul></details>");
+}
+
+void web_report_page(struct web_page *page, const struct store_chain *chain)
+{
+    struct web_html *html = &page->html;
+    struct desks desks = desks_of(page, chain);
+    bool is_posted = strcmp(page->request->method, "POST") == 0;
+    const char *refusal = is_posted ? take(page, chain, &desks) : NULL;
+    bool is_sent = is_posted && refusal == NULL;
+    struct web_head head = {.title =
+                                web_word("report", is_sent ? "sent" : "title"),
+                            .is_unlisted = true};
+    page->response->exposure = WEB_PRIVATE;
+    web_page_begin(page, &head);
+    WEB_HTML(html,
+             "<div class='narrow'><h1>{}</h1>\n"
+             "<ul class='claims minor'><li><a href='../' dir='auto'>",
+             head.title);
+    web_part_headline(page, chain, CLAIM_LEN_MAX);
+    WEB_HTML(html, "</a></li></ul>\n");
+    if (refusal != NULL) {
+        WEB_HTML(html, "<p class='notice' role='alert'><b>{}</b></p>",
+                 web_word("report.refused", refusal));
+    }
+    if (is_sent) {
+        WEB_HTML(html, "<p class='acts'><a href='../'>{report.back}</a></p>");
+    } else {
+        write_form(page, &desks);
+        struct web_section section =
+            web_section_begin(page, "report.direct", "rows");
+        write_contacts(page, &desks);
+        web_section_end(page, &section);
+    }
+    WEB_HTML(html, "</div>");
+    web_page_end(page);
+}

@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "verdict_walk.h"
+
+bool web_verdict_next(struct web_verdict_walk *walk)
+{
+    while (walk->chain_index <= walk->whole->joined_count) {
+        walk->chain = store_chain_at(walk->whole, walk->chain_index);
+        if (walk->index == walk->chain->verdict_count) {
+            walk->chain_index++;
+            walk->index = 0;
+            continue;
+        }
+        walk->verdict = &walk->chain->verdicts[walk->index++];
+        if (walk->verdict->is_published &&
+            walk->verdict->item.validity.state == ASSAY_STANDS) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool web_verdict_next_current(struct web_verdict_walk *walk)
+{
+    while (web_verdict_next(walk)) {
+        if (web_verdict_counts(walk->verdict)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool web_verdict_counts(const struct store_chain_verdict *verdict)
+{
+    return verdict->part == ASSAY_PART_CHECK ||
+           verdict->part == ASSAY_PART_REPEAT;
+}
+
+size_t web_verdict_teams(const struct store_chain *chain, size_t max,
+                         const struct store_chain_verdict **verdicts_out)
+{
+    struct web_verdict_walk walk = {.whole = chain};
+    size_t count = 0;
+    while (count < max && web_verdict_next_current(&walk)) {
+        const struct assay_id *team =
+            &walk.verdict->item.validity.authority->team;
+        size_t i = 0;
+        while (i < count &&
+               !assay_id_equal(
+                   team, &verdicts_out[i]->item.validity.authority->team)) {
+            i++;
+        }
+        if (i == count) {
+            verdicts_out[count++] = walk.verdict;
+        }
+    }
+    return count;
+}
+
+struct web_value web_verdict_date(const struct store_chain_verdict *verdict)
+{
+    return verdict->verdict.published.len > 0
+               ? web_date(verdict->verdict.published)
+               : web_day(verdict->item.row->record.payload.time_s);
+}
+
+const char *web_verdict_change(const struct store_chain *chain,
+                               const struct store_chain_verdict *verdict)
+{
+    const struct assay_record *record = &verdict->item.row->record;
+    if (assay_record_about(record, ASSAY_REL_SUPERSEDES) == NULL) {
+        return NULL;
+    }
+    if (verdict->verdict.change.cause != ASSAY_CAUSE_NONE) {
+        return assay_cause_name(verdict->verdict.change.cause);
+    }
+    /* A replaced draft is no change to readers, and is not in the chain. */
+    for (size_t i = 0; i < chain->verdict_count; i++) {
+        if (assay_record_names(record, ASSAY_REL_SUPERSEDES,
+                               &chain->verdicts[i].item.id)) {
+            return "changed";
+        }
+    }
+    return NULL;
+}

@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * verdict_walk.h - goes through the published verdicts on a claim and on the
+ * claims that are joined to it.
+ */
+#ifndef ASSAY_WEB_PAGES_VERDICT_WALK_H
+#define ASSAY_WEB_PAGES_VERDICT_WALK_H
+
+#include "../html/html.h"
+#include "store/chain/chain.h"
+
+/* Begin with whole and zeros. */
+struct web_verdict_walk {
+    const struct store_chain *whole;
+    const struct store_chain *chain; /* That has the verdict. */
+    const struct store_chain_verdict *verdict;
+    size_t chain_index;
+    size_t index;
+};
+
+/* Step to the next verdict, and to the next one that counts today. */
+bool web_verdict_next(struct web_verdict_walk *walk);
+bool web_verdict_next_current(struct web_verdict_walk *walk);
+
+bool web_verdict_counts(const struct store_chain_verdict *verdict);
+
+/* Writes the first current verdict of each team, max at most; returns how many.
+ */
+size_t web_verdict_teams(const struct store_chain *chain, size_t max,
+                         const struct store_chain_verdict **verdicts_out);
+
+/* The day of publication, else that of signing. */
+struct web_value web_verdict_date(const struct store_chain_verdict *verdict);
+
+/* The variant of a message for a verdict that replaces another: "error",
+ * "new-facts" or "changed". NULL for a first verdict. */
+const char *web_verdict_change(const struct store_chain *chain,
+                               const struct store_chain_verdict *verdict);
+
+#endif

@@ -1,0 +1,239 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "verdicts.h"
+
+#include "../html/finding.h"
+#include "../room/domain.h"
+#include "citations.h"
+#include "objections.h"
+#include "parts.h"
+#include "verdict_walk.h"
+
+#define WORDING_LEN_MAX 240
+
+static void write_rating(struct web_page *page,
+                         const struct store_chain_verdict *verdict)
+{
+    enum assay_rating rating = verdict->verdict.rating;
+    WEB_HTML(&page->html, " <span data-field='rating' data-value='{}'>",
+             web_string(assay_rating_name(rating)));
+    web_rating_badge(&page->html, rating, verdict->item.word);
+    WEB_HTML(&page->html, "</span>");
+}
+
+static void write_approvals(struct web_page *page,
+                            const struct store_chain_verdict *verdict)
+{
+    size_t named_count = 0;
+    if (verdict->signoffs_count == 0) {
+        return;
+    }
+    WEB_HTML(&page->html, " · {}",
+             WEB_SAY("verdict.approved", web_count(verdict->signoffs_count)));
+    for (size_t i = 0; i < verdict->endorsements.count; i++) {
+        const struct store_reply *approval = &verdict->endorsements.list[i];
+        if (approval->counts && approval->item.member_name.len > 0) {
+            WEB_HTML(&page->html, "{}{}",
+                     web_string(named_count++ == 0 ? " (" : ", "),
+                     web_name(approval->item.member_name));
+        }
+    }
+    WEB_HTML(&page->html, "{}", web_string(named_count > 0 ? ")" : ""));
+}
+
+static void write_byline(struct web_page *page,
+                         const struct store_chain_verdict *verdict)
+{
+    struct web_html *html = &page->html;
+    const struct store_item *item = &verdict->item;
+    const struct assay_authority *author = item->validity.authority;
+    struct web_domain domain = web_domain_of(page->visit->view, &author->team);
+    WEB_HTML(html, "<p class='small'>");
+    if (item->word.len > 0) {
+        WEB_HTML(html, "{} · ",
+                 WEB_SAY("verdict.means",
+                         web_word("rated",
+                                  assay_rating_name(verdict->verdict.rating))));
+    }
+    WEB_HTML(html, "{} · {}", web_verdict_date(verdict),
+             item->member_name.len > 0
+                 ? WEB_SAY("verdict.by-name", web_name(item->member_name))
+                 : web_word("verdict.by", assay_role_name(author->role)));
+    write_approvals(page, verdict);
+    if (verdict->verdict.published.len > 0) {
+        WEB_HTML(html, " · {}",
+                 WEB_SAY("verdict.signed",
+                         web_day(item->row->record.payload.time_s)));
+    }
+    if (domain.confirmed_s != 0) {
+        WEB_HTML(html, " · {}",
+                 WEB_SAY("team.confirmed", web_text(domain.host)));
+    }
+    WEB_HTML(html, "</p>\n");
+}
+
+static void write_notice(struct web_page *page, struct web_value heading,
+                         struct assay_bytes text)
+{
+    WEB_HTML(&page->html,
+             "<div class='notice'><b>{}</b>"
+             "<p class='prose' dir='auto'>{}</p></div>\n",
+             heading, web_text(text));
+}
+
+/* Why a verdict does not count, or may soon change. */
+static void write_state(struct web_page *page,
+                        const struct store_chain_verdict *verdict)
+{
+    const struct store_item *item = &verdict->item;
+    if (item->is_retracted) {
+        write_notice(page,
+                     WEB_SAY("verdict.retracted", web_day(item->retracted_s)),
+                     item->retract_reason);
+    } else if (verdict->is_superseded) {
+        WEB_HTML(&page->html,
+                 "<p class='small'><a href='#{}'>{verdict.replaced}</a></p>",
+                 web_id(ASSAY_ID_VERDICT, &verdict->superseded_by));
+    } else if (item->review.is_open) {
+        write_notice(page,
+                     WEB_SAY("verdict.review", web_day(item->review.time_s)),
+                     item->review.reason);
+    } else if (assay_basis_has_changed(&item->basis)) {
+        write_notice(page, web_word("verdict.stale", NULL), ASSAY_BYTES_NONE);
+    } else if (!verdict->is_accepted) {
+        write_notice(page, web_word("verdict.outside", NULL), ASSAY_BYTES_NONE);
+    }
+}
+
+static void write_origin(struct web_page *page,
+                         const struct web_verdict_walk *walk)
+{
+    const struct store_item *item = &walk->verdict->item;
+    const struct assay_claim *claim = &walk->chain->claim;
+    if (item->basis.state != ASSAY_BASIS_NONE) {
+        WEB_HTML(
+            &page->html, "<p class='small'>{}</p>",
+            WEB_SAY(item->basis.is_repeat ? "verdict.repeats" : "verdict.rests",
+                    web_desk_name(page, item->basis_team_name)));
+    }
+    if (walk->chain != walk->whole) {
+        WEB_HTML(&page->html,
+                 "<p class='small'>{verdict.wording} <a href='{~}claim/{}/'>"
+                 "<q dir='auto' lang='{}'>{}</q></a></p>",
+                 web_item_address(&walk->chain->item), web_text(claim->lang),
+                 web_excerpt(claim->text, WORDING_LEN_MAX));
+    }
+}
+
+/* The notes of approvals, and other desks that agree. */
+static void write_endorsements(struct web_page *page,
+                               const struct web_verdict_walk *walk)
+{
+    const struct store_replies *replies = &walk->verdict->endorsements;
+    for (size_t i = 0; i < replies->count; i++) {
+        const struct store_reply *reply = &replies->list[i];
+        if (web_item_speaks(&reply->item) &&
+            (!reply->counts || reply->text.len > 0)) {
+            WEB_HTML(&page->html, "<p class='small'>{} {}</p>",
+                     WEB_SAY(reply->counts ? "verdict.note" : "verdict.agrees",
+                             web_item_desk(page, &reply->item)),
+                     web_name(reply->text));
+        }
+    }
+    web_part_more(page, walk->chain, &replies->more);
+}
+
+static void write_reasons(struct web_page *page,
+                          const struct web_verdict_walk *walk)
+{
+    const struct assay_verdict *verdict = &walk->verdict->verdict;
+    const char *change = web_verdict_change(walk->chain, walk->verdict);
+    WEB_HTML(&page->html,
+             "<p class='prose' dir='auto' lang='{}' "
+             "data-field='rationale'>{}</p>\n",
+             web_text(verdict->lang), web_text(verdict->rationale));
+    if (verdict->review_url.len > 0) {
+        WEB_HTML(&page->html, "<p class='small'><a href='{}'>{}</a></p>",
+                 web_url(verdict->review_url),
+                 WEB_SAY("verdict.article",
+                         web_text(web_url_host(verdict->review_url))));
+    }
+    if (change != NULL) {
+        write_notice(page, web_word("change", change), verdict->change.what);
+    }
+    write_origin(page, walk);
+    write_endorsements(page, walk);
+    web_citations_write(page, walk->chain, &walk->verdict->item);
+}
+
+static void write_verdict(struct web_page *page,
+                          const struct web_verdict_walk *walk)
+{
+    struct web_html *html = &page->html;
+    const struct store_chain_verdict *verdict = walk->verdict;
+    struct web_value id = web_item_address(&verdict->item);
+    bool has_words = verdict->item.body == STORE_BODY_HELD;
+    WEB_HTML(html, "<article id='{}' data-record='{}'", id, id);
+    if (verdict->is_current) {
+        WEB_HTML(html, " data-current");
+    }
+    if (!web_verdict_counts(verdict)) {
+        WEB_HTML(html, " class='past{}'",
+                 web_string(verdict->is_superseded || verdict->item.is_retracted
+                                ? " struck"
+                                : ""));
+    }
+    WEB_HTML(html, "><h3>");
+    web_part_desk(page, &verdict->item);
+    if (has_words) {
+        write_rating(page, verdict);
+    }
+    WEB_HTML(html, "</h3>\n");
+    write_byline(page, verdict);
+    write_state(page, verdict);
+    if (has_words) {
+        write_reasons(page, walk);
+    } else {
+        WEB_HTML(html, "<p><i>{text.gone}</i></p>");
+    }
+    web_objections_write(page, walk->chain, &verdict->challenges);
+    WEB_HTML(html, "</article>\n");
+}
+
+void web_verdicts_write(struct web_page *page, const struct store_chain *whole)
+{
+    struct web_html *html = &page->html;
+    const struct assay_joint *joint = &whole->joint;
+    struct web_verdict_walk walk = {.whole = whole};
+    if (joint->standing == ASSAY_STANDING_NONE) {
+        WEB_HTML(html, "<h2>{claim.found-none}</h2><p>{claim.unchecked}</p>\n");
+    } else if (joint->repeat_count > 0) {
+        WEB_HTML(html, "<h2>{}, {}</h2>\n",
+                 WEB_SAY("claim.checks", web_count(joint->check_count)),
+                 WEB_SAY("claim.repeats", web_count(joint->repeat_count)));
+    } else {
+        WEB_HTML(html, "<h2>{}</h2>\n",
+                 WEB_SAY("claim.found", web_count(joint->team_count)));
+    }
+    WEB_HTML(html, "<div class='verdicts'>");
+    while (web_verdict_next_current(&walk)) {
+        write_verdict(page, &walk);
+    }
+    WEB_HTML(html, "</div>\n");
+    for (size_t i = 0; i <= whole->joined_count; i++) {
+        const struct store_chain *chain = store_chain_at(whole, i);
+        web_part_more(page, chain, &chain->verdict_more);
+    }
+}
+
+void web_verdicts_write_past(struct web_page *page,
+                             const struct store_chain *whole)
+{
+    struct web_verdict_walk walk = {.whole = whole};
+    struct web_section section = web_section_begin(page, "claim.past", NULL);
+    while (web_verdict_next(&walk)) {
+        if (!web_verdict_counts(walk.verdict)) {
+            write_verdict(page, &walk);
+        }
+    }
+    web_section_end(page, &section);
+}
