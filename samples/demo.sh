@@ -7,6 +7,7 @@
 #
 #   demo.sh [--keep] PATH-OF-ASSAY PATH-OF-ASSAYD
 #
+# On a terminal, Harbor's reading room stays open until Ctrl-C.
 # With --keep, the nodes keep running in their folder if all went well.
 set -eu
 
@@ -25,6 +26,11 @@ here=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
 
 newsrooms="harbor coast valley"
 patience_s=60 # For things that usually take less than a second.
+
+is_watched=
+if [ -t 0 ] && [ -t 1 ]; then
+    is_watched=yes
+fi
 
 # No command may ask a question: nobody would see it.
 exec </dev/null
@@ -441,6 +447,14 @@ tell "That needed no ledger and no node. The last one in full:"
 echo
 cat "$scratch/mountain-pass.shown"
 
+show_room()
+{
+    say "Harbor's reading room is open, for browsers on this machine:"
+    room=$(at harbor open --port 0 --no-browser 2>"$scratch/notes") ||
+        fail "the reading room did not open"
+    printf '  %s\n' "$room"
+}
+
 if [ -z "$keep" ]; then
     cat <<'END'
 
@@ -451,10 +465,16 @@ With a ledger of your own:
   assay list claims --topic ai       what there is
   assay chain claim1... --json       the same chain for programs
   assay chain claim1... --dot | dot -Tsvg -o chain.svg
+  assay open                         its pages, in the browser
   assayd                             its node; then as in step 3
   assay help                         every command, each with an example
-The three nodes stop now, and their ledgers are deleted.
 END
+    if [ -n "$is_watched" ]; then
+        show_room
+        echo "Ctrl-C stops the three nodes and deletes their ledgers."
+        wait "$(ready harbor pid)" || fail "a node has ended by itself"
+    fi
+    echo "The three nodes stop now, and their ledgers are deleted."
     exit 0
 fi
 
@@ -480,6 +500,7 @@ $(for name in $newsrooms; do echo "stop $name $(ready "$name" pid)"; done)
 rm -rf -- "$scratch"
 END
 
+show_room
 say "The three nodes keep running, in $scratch:"
 for name in $newsrooms; do
     printf '  %-7s %s, process %s, log in %s.log\n' "$name" \

@@ -4,6 +4,7 @@
 set(ASSAY_WEB_SOURCES
   api/api.c
   api/api.h
+  api/atom.c
   api/call.c
   api/call.h
   api/captures.c
@@ -12,6 +13,7 @@ set(ASSAY_WEB_SOURCES
   api/records.c
   api/reviews.c
   api/routes.h
+  api/search.c
   api/teams.c
   assets.c
   assets.h

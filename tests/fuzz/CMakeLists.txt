@@ -9,6 +9,9 @@ endif()
 assay_fuzzer(NAME cbor SOURCES fuzz_cbor.c LIBS assay_cbor_copy)
 assay_fuzzer(NAME channel SOURCES fuzz_channel.c LIBS assay_channels)
 assay_fuzzer(NAME gossip SOURCES fuzz_gossip.c LIBS assay_protocol)
+assay_fuzzer(NAME http SOURCES fuzz_http.c ../../node/config/network.c
+  ../../node/http/headers.c ../../node/http/hosts.c ../../node/http/target.c
+  LIBS assay_web)
 assay_fuzzer(NAME id SOURCES fuzz_id.c LIBS assay_protocol)
 assay_fuzzer(NAME import SOURCES fuzz_import.c LIBS assay_store)
 assay_fuzzer(NAME manifest SOURCES fuzz_manifest.c LIBS assay_cli)

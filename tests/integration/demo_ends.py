@@ -6,6 +6,7 @@ Nothing here sleeps: a signal is sent once the demonstration says where it is.
 """
 
 import fcntl
+import http.client
 import os
 import re
 import select
@@ -33,7 +34,7 @@ class Demo:
     """A demonstration in a folder for temporary files, and a session of its
     own, so that a signal can go to all of it as from a terminal."""
 
-    def __init__(self, folder, *arguments, program=DEMO):
+    def __init__(self, folder, *arguments, program=DEMO, is_watched=False):
         self.tmp = os.path.join(folder, "tmp")
         os.mkdir(self.tmp)
         environment = dict(os.environ, TMPDIR=self.tmp)
@@ -41,15 +42,17 @@ class Demo:
         self.terminal, stdin = os.openpty()
         self.process = subprocess.Popen(
             [program, *arguments], stdin=stdin,
-            stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True,
+            stdout=stdin if is_watched else subprocess.PIPE,
+            stderr=subprocess.PIPE, text=True,
             env=environment, start_new_session=True,
             preexec_fn=lambda: fcntl.ioctl(0, termios.TIOCSCTTY, 0))
         os.close(stdin)
+        self.out = self.process.stdout or open(self.terminal, encoding="utf-8")
 
     def read_until(self, start):
         """The lines up to one that begins so."""
         lines = []
-        for line in self.process.stdout:
+        for line in self.out:
             lines.append(line)
             if line.startswith(start):
                 return lines
@@ -90,7 +93,7 @@ class Demo:
                 os.kill(pid, signal.SIGKILL)
             except ProcessLookupError:
                 pass
-        self.process.stdout.close()
+        self.out.close()
         self.process.stderr.close()
 
 
@@ -162,6 +165,18 @@ def kept_nodes_go_on_until_they_are_stopped(folder, start):
     subprocess.run(stop.split(), timeout=PATIENCE_S, check=True)
     for pid in nodes:
         wait_for_end(pid)
+    demo.check_gone()
+
+
+def on_a_terminal_the_room_stays_open(folder, start):
+    demo = start(folder, ASSAY, ASSAYD, is_watched=True)
+    said = demo.read_until("Ctrl-C stops")[-2]
+    client = http.client.HTTPConnection(
+        re.search(r"http://(127\.0\.0\.1:\d+)/", said)[1], timeout=PATIENCE_S)
+    client.request("GET", "/api/v1/changes")
+    check(b"Mountain Pass" in client.getresponse().read(), "the room is empty")
+    os.write(demo.terminal, b"\x03")
+    demo.end(128 + signal.SIGINT)
     demo.check_gone()
 
 
@@ -245,6 +260,7 @@ if __name__ == "__main__":
         a_node_that_ends_by_itself_is_told,
         a_node_that_does_not_start_is_told,
         kept_nodes_go_on_until_they_are_stopped,
+        on_a_terminal_the_room_stays_open,
         wrong_options_are_refused,
         a_signal_ends_the_build,
         a_build_that_fails_is_shown,

@@ -69,6 +69,10 @@ assay --ledger /root/desk sync "$node@127.0.0.1:7117"
 systemctl is-active assayd.service
 as_assay show "$team"
 
+# The unit allows what the reading room needs.
+wget --no-proxy --compression=gzip -O- \
+    "$(as_assay open --port 0)api/v1/teams.json" | grep -q "$team"
+
 # A killed one is started again.
 pid=$(systemctl show --property MainPID --value assayd.service)
 kill -KILL "$pid"

@@ -23,6 +23,7 @@ static enum assay_err describe(struct web_call *call)
 /* web/assets/api/openapi.json has the same list. */
 static const struct route routes[] = {
     {V1 "openapi.json", ASSAY_ID_RECORD, describe},
+    {V1 "claims", ASSAY_ID_RECORD, web_api_claims},
     {V1 "claims/{}/chain.json", ASSAY_ID_CLAIM, web_api_chain},
     {V1 "claims/{}/proof", ASSAY_ID_CLAIM, web_api_proof},
     {V1 "verdicts/{}/claimreview.json", ASSAY_ID_VERDICT, web_api_review},
@@ -36,6 +37,8 @@ static const struct route routes[] = {
     {V1 "captures/{}/bytes", ASSAY_ID_CAPTURE, web_api_capture},
     {V1 "captures/{}/picture", ASSAY_ID_CAPTURE, web_api_picture},
     {V1 "changes", ASSAY_ID_RECORD, web_api_changes},
+    {"/feed.atom", ASSAY_ID_RECORD, web_api_feed},
+    {"/team/{}/feed.atom", ASSAY_ID_TEAM, web_api_team_feed},
 };
 
 static bool matches(const struct route *route, const char *path,

@@ -4,6 +4,7 @@
 #include "../json/record.h"
 #include "../problem.h"
 #include "../query.h"
+#include "store/log.h"
 
 /* Somebody will paste an answer into a script element. */
 static int add_escaped(const char *text, size_t len, void *body)
@@ -78,6 +79,18 @@ size_t web_call_limit(struct web_call *call, size_t preset)
     return limit;
 }
 
+bool web_call_shows(struct web_call *call, const struct store_row *row)
+{
+    struct store_log log;
+
+    return web_visit_shows(call->visit, row) ||
+           (row->record.payload.kind == ASSAY_KIND_MEMBER &&
+            row->record.body.data == NULL &&
+            store_log_find(call->visit->view, &row->record.id, &log) ==
+                ASSAY_OK &&
+            web_visit_shows_team(call->visit, &log.team));
+}
+
 enum assay_err web_call_row(struct web_call *call, uint64_t kind,
                             struct store_row *row_out)
 {
@@ -88,7 +101,7 @@ enum assay_err web_call_row(struct web_call *call, uint64_t kind,
         return err;
     }
     return (kind == 0 || row_out->record.payload.kind == kind) &&
-                   web_visit_shows(call->visit, row_out)
+                   web_call_shows(call, row_out)
                ? ASSAY_OK
                : ASSAY_E_NOT_FOUND;
 }

@@ -32,6 +32,10 @@ uint64_t web_call_number(struct web_call *call, const char *name);
 uint64_t web_call_time(struct web_call *call, const char *name);
 size_t web_call_limit(struct web_call *call, size_t preset);
 
+/* As web_visit_shows. A shown team's grants count, too, even where the view
+ * withholds the member's name: no signature can be checked without them. */
+bool web_call_shows(struct web_call *call, const struct store_row *row);
+
 /* The record in the path. ASSAY_E_NOT_FOUND unless the room shows it and it has
  * this kind; 0 stands for any. */
 ASSAY_MUST_CHECK

@@ -79,7 +79,7 @@ enum assay_err web_api_changes(struct web_call *call)
         err = store_view_next(call->visit->view, after, &row);
         after =
             err == ASSAY_OK ? row.lsn : store_view_last_lsn(call->visit->view);
-        if (err == ASSAY_OK && web_visit_shows(call->visit, &row)) {
+        if (err == ASSAY_OK && web_call_shows(call, &row)) {
             add_claims(&changes, &row.record);
             err = web_call_add_record(call, records, &row);
         }

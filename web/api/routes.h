@@ -7,6 +7,9 @@
 
 #include "call.h"
 
+/* search.c */
+enum assay_err web_api_claims(struct web_call *call);
+
 /* claims.c */
 enum assay_err web_api_chain(struct web_call *call);
 enum assay_err web_api_proof(struct web_call *call);
@@ -31,5 +34,9 @@ enum assay_err web_api_picture(struct web_call *call);
 
 /* changes.c */
 enum assay_err web_api_changes(struct web_call *call);
+
+/* atom.c */
+enum assay_err web_api_feed(struct web_call *call);
+enum assay_err web_api_team_feed(struct web_call *call);
 
 #endif

@@ -26,7 +26,7 @@ static enum assay_err add_grant(struct web_call *call, json_t *list,
     enum assay_err err = store_view_by_id(call->visit->view, grant, &row);
 
     while (err == ASSAY_OK) {
-        if (web_visit_shows(call->visit, &row)) {
+        if (web_call_shows(call, &row)) {
             err = web_call_add_record(call, list, &row);
         }
         if (err == ASSAY_OK) {

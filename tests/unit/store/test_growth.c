@@ -11,6 +11,8 @@
 
 #include "protocol/check.h"
 
+#include <poll.h>
+
 #define MIB (UINT64_C(1) << 20)
 
 /* A map that the first records fill, and what one batch here may take. */
@@ -117,6 +119,47 @@ static void a_writer_outgrows_its_map(void **state)
     assert_true(used_size(test.ledger) > 2 * MAP_SIZE);
     assert_true(map_size(test.ledger) >= used_size(test.ledger));
     expect_sound(2 + 10 * (FILLS_MAP / 4));
+}
+
+#define READER_COUNT 8
+
+static atomic_int views_begun;
+static atomic_bool is_written;
+
+static void *read_without_a_break(void *unused)
+{
+    while (!is_written) {
+        struct store_view *view = NULL;
+
+        store_ledger_yield(test.ledger);
+        ASSAY_CHECK(store_view_begin(test.ledger, STORE_NOW, &view) ==
+                    ASSAY_OK);
+        (void)poll(NULL, 0, 1 + views_begun++ % READER_COUNT);
+        store_view_end(view);
+    }
+    return unused;
+}
+
+/* As in a busy HTTP server, some view is always open. */
+static void readers_that_yield_let_the_map_grow(void **state)
+{
+    pthread_t readers[READER_COUNT];
+    (void)state;
+
+    test.ledger = open_sized(STORE_WRITE, MAP_SIZE, HEADROOM);
+    for (size_t i = 0; i < READER_COUNT; i++) {
+        assert_int_equal(
+            pthread_create(&readers[i], NULL, read_without_a_break, NULL), 0);
+    }
+    while (views_begun < READER_COUNT) {
+        (void)poll(NULL, 0, 1);
+    }
+    write_batches(test.ledger, 0, 4, FILLS_MAP / 4);
+    is_written = true;
+    for (size_t i = 0; i < READER_COUNT; i++) {
+        assert_int_equal(pthread_join(readers[i], NULL), 0);
+    }
+    assert_true(map_size(test.ledger) > MAP_SIZE);
 }
 
 /* A batch finds the headroom whatever it is, so that none ends half-way. */
@@ -338,6 +381,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         PROMISE(a_writer_outgrows_its_map),
+        PROMISE(readers_that_yield_let_the_map_grow),
         PROMISE(a_batch_begins_with_its_headroom),
         PROMISE(a_reader_follows_a_map_that_grows),
         PROMISE(a_writer_follows_a_map_that_grows),

@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What the HTTP server reads of a request itself, behind libmicrohttpd. */
+#include "node/http/headers.h"
+#include "node/http/hosts.h"
+#include "node/http/target.h"
+#include "protocol/check.h"
+
+#include <stdlib.h>
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
+
+static void read_headers(const char *text)
+{
+    static const struct node_config_http config = {.url = "https://a.example/"};
+    const struct assay_bytes whole = assay_bytes_of(text);
+    struct assay_bytes part = whole;
+    struct node_network network;
+
+    (void)node_headers_coding(text);
+    (void)node_headers_have_tag(text, assay_bytes_of("\"a\""));
+    (void)node_hosts_of_url(text);
+    if (node_headers_range(text, &part) == 206) {
+        ASSAY_CHECK(part.len > 0 && part.data >= whole.data &&
+                    part.data + part.len <= whole.data + whole.len);
+    }
+    if (node_hosts_have(&config, whole, "192.0.2.1")) {
+        ASSAY_CHECK(strpbrk(text, "/@<\"' ") == NULL);
+    }
+    if (node_network_parse(whole, &network)) {
+        ASSAY_CHECK(node_network_has(&network, network.bytes));
+    }
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+    char *path = strndup(size == 0 ? "" : (const char *)data, size);
+    char *query = path == NULL ? NULL : strdup(path);
+    struct node_fields fields;
+
+    ASSAY_CHECK(query != NULL);
+    read_headers(path);
+    if (node_target_path(path)) {
+        ASSAY_CHECK(strstr(path, "/../") == NULL &&
+                    strstr(path, "//") == NULL &&
+                    strpbrk(path, "\r\n\\") == NULL);
+    }
+    (void)node_target_fields(query, &fields);
+    free(path);
+    free(query);
+    return 0;
+}
