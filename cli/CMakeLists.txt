@@ -175,6 +175,8 @@ set(ASSAY_CLI_SOURCES
   room_node.h
   spool.c
   spool.h
+  static_room.c
+  static_room.h
   temporary.c
   temporary.h
   terminal/cells.c

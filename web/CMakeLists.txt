@@ -47,6 +47,8 @@ set(ASSAY_WEB_SOURCES
   formats/check.h
   formats/claimreview.c
   formats/claimreview.h
+  html/bundle.c
+  html/bundle.h
   html/finding.c
   html/finding.h
   html/html.c
@@ -79,6 +81,8 @@ set(ASSAY_WEB_SOURCES
   pages/citations.h
   pages/claim.c
   pages/claim.h
+  pages/file.c
+  pages/file.h
   pages/front.c
   pages/front.h
   pages/history.c

@@ -2,8 +2,10 @@
 #include "../context.h"
 #include "../output_file.h"
 #include "../report.h"
+#include "../static_room.h"
 #include "../write/holding.h"
 #include "store/transfer/prove.h"
+#include "web/pages/file.h"
 #include "web/words.h"
 
 /* Says what to do where a proof cannot be made. */
@@ -24,21 +26,23 @@ static enum cli_exit report(const char *text, enum assay_err err)
     return cli_report_err(text, err, NULL);
 }
 
-static enum cli_exit write_proof(const struct store_proof *proof,
-                                 const char *path)
+static enum cli_exit write_file(const struct cli_args *args,
+                                struct assay_bytes bytes)
 {
+    const char *path = cli_args_value(args, "output");
     struct cli_output_file file;
     char size[WEB_SIZE_MAX];
     enum cli_exit code = cli_output_file_open(&file, path);
 
-    if (code != CLI_DONE) {
-        return code;
-    }
-    code = cli_output_file_finish(
-        &file, store_files_write(
-                   file.fd, (struct assay_bytes){proof->bytes, proof->len}));
     if (code == CLI_DONE) {
-        web_size(proof->len, size);
+        code = cli_output_file_finish(&file, store_files_write(file.fd, bytes));
+    }
+    web_size(bytes.len, size);
+    if (code == CLI_DONE && cli_args_has(args, "html")) {
+        cli_note("The page is in %s (%s). It checks itself in any browser, "
+                 "also offline.",
+                 path, size);
+    } else if (code == CLI_DONE) {
         cli_note("The proof is in %s (%s). Anyone can check it with: assay "
                  "verify %s",
                  path, size, path);
@@ -46,26 +50,90 @@ static enum cli_exit write_proof(const struct store_proof *proof,
     return code;
 }
 
+static enum cli_exit write_page(struct cli_context *context,
+                                const struct cli_args *args,
+                                const struct assay_id *claim)
+{
+    const char *text = cli_args_positional(args, 0);
+    struct web_language language =
+        web_language_find(cli_args_value(args, "lang"));
+    struct assay_buffer page = {0};
+    struct cli_static_room site;
+    enum cli_exit code = cli_static_room_open(&site, context, args);
+
+    if (code != CLI_DONE) {
+        return code;
+    }
+    enum assay_err err =
+        web_file_make(&site.room, claim, &language, context->now_s, &page);
+    if (err == ASSAY_E_NOT_FOUND) {
+        cli_report("your reading room does not show %s: the claim is hidden, "
+                   "or its team is not shown. See: assay room list",
+                   text);
+        code = CLI_REFUSED;
+    } else {
+        code = err == ASSAY_OK ? write_file(args, assay_buffer_bytes(&page))
+                               : report(text, err);
+    }
+    assay_buffer_clear(&page);
+    return code;
+}
+
+static enum cli_exit check_options(const struct cli_args *args)
+{
+    const char *tag = cli_args_value(args, "lang");
+
+    if (!cli_args_has(args, "html") &&
+        (tag != NULL || cli_args_has(args, "url") ||
+         cli_args_has(args, "title"))) {
+        cli_report("--lang, --title and --url are for a web page. Add --html.");
+        return CLI_USAGE;
+    }
+    if (tag != NULL && strcmp(web_language_find(tag).tag, tag) != 0) {
+        cli_report("there are no pages in the language %s. Use en or de.", tag);
+        return CLI_USAGE;
+    }
+    return CLI_DONE;
+}
+
+static enum assay_err check_claim(struct store_view *view,
+                                  const struct assay_id *id)
+{
+    struct store_row row;
+    enum assay_err err = store_view_by_id(view, id, &row);
+
+    return err == ASSAY_OK && row.record.payload.kind != ASSAY_KIND_CLAIM
+               ? ASSAY_E_AUTH
+               : err;
+}
+
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
     const char *text = cli_args_positional(args, 0);
+    const bool is_html = cli_args_has(args, "html");
     struct store_view *view = NULL;
     struct store_proof proof = {0};
     struct assay_id id;
-    enum assay_err err;
-    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
+    enum cli_exit code = check_options(args);
 
+    if (code == CLI_DONE) {
+        code = cli_context_view(context, STORE_NOW, &view);
+    }
     if (code == CLI_DONE) {
         code = cli_holding_find_public(view, text, &id);
     }
     if (code == CLI_DONE) {
-        err = store_prove(view, &id, &proof);
+        enum assay_err err =
+            is_html ? check_claim(view, &id) : store_prove(view, &id, &proof);
+
         code = err == ASSAY_OK ? CLI_DONE : report(text, err);
     }
     store_view_end(view);
     if (code == CLI_DONE) {
-        code = write_proof(&proof, cli_args_value(args, "output"));
+        code = is_html ? write_page(context, args, &id)
+                       : write_file(args, (struct assay_bytes){proof.bytes,
+                                                               proof.len});
     }
     store_proof_clear(&proof);
     return code;
@@ -73,6 +141,12 @@ static enum cli_exit run(struct cli_context *context,
 
 static const struct cli_option options[] = {
     {"output", "FILE", "the file to write; -o is short for --output", true,
+     false},
+    {"html", NULL, "write a web page that checks itself", false, false},
+    {"url", "URL", "your reading room, where the page asks for news", false,
+     false},
+    {"title", "TITLE", "the name at the top of the page", false, false},
+    {"lang", "TAG", "the language of the page: en (the default) or de", false,
      false},
     {0},
 };
@@ -88,7 +162,10 @@ const struct cli_command cli_cmd_prove = {
         "The file is a proof. It has the claim, its sources, verdicts and "
         "objections, and every signature that is needed to check them. Anyone "
         "can check it without a ledger or a node: assay verify FILE. Saved "
-        "pages are not in it, only their addresses and hashes.\n\nA proof "
+        "pages are not in it, only their addresses and hashes.\n\n"
+        "With --html, the file is the claim's page as your reading room shows "
+        "it, with the proof and the passages around the quotes. It works from "
+        "a disk, without a network.\n\nA proof "
         "cannot be imported. To write a file for import, use: assay export",
     .example = "assay prove claim1qxy... -o claim.proof",
     .run = run,

@@ -2,7 +2,7 @@
 #include "../context.h"
 #include "../interrupt.h"
 #include "../report.h"
-#include "protocol/limits.h"
+#include "../static_room.h"
 #include "web/site/crawl.h"
 #include "web/site/folder.h"
 
@@ -79,25 +79,12 @@ static enum cli_exit write_site(const struct web_room *room, const char *name,
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    const char *given = cli_args_value(args, "url");
-    char url[ASSAY_URL_MAX + sizeof("/")];
-    struct web_room room = {.title = cli_args_value(args, "title"),
-                            .is_static = true};
+    struct cli_static_room site;
+    enum cli_exit code = cli_static_room_open(&site, context, args);
 
-    if (given != NULL) {
-        if (strncmp(given, "http", 4) != 0 || strpbrk(given, "?#") != NULL) {
-            cli_report("--url must be the web address of a folder, such as "
-                       "https://desk.example/checks/");
-            return CLI_USAGE;
-        }
-        (void)snprintf(url, sizeof(url), "%s%s", given,
-                       given[strlen(given) - 1] == '/' ? "" : "/");
-        room.url = url;
-    }
-    enum cli_exit code = cli_context_open(context, STORE_READ);
-    room.ledger = context->ledger;
     return code == CLI_DONE
-               ? write_site(&room, cli_args_positional(args, 0), context->now_s)
+               ? write_site(&site.room, cli_args_positional(args, 0),
+                            context->now_s)
                : code;
 }
 

@@ -9,3 +9,4 @@ assay_script_test(NAME verify_js_agreement LABELS slow
   COMMAND node agreement.js $<TARGET_FILE:make_proofs>
     $<TARGET_FILE:judge_proofs>)
 assay_script_test(NAME verify_js_vectors LABELS slow COMMAND node vectors.js)
+assay_script_test(NAME verify_js_package LABELS slow COMMAND node installing.js)

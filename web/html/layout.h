@@ -17,6 +17,7 @@ struct web_page {
     struct web_response *response;
     const char *path; /* Below the language's folder: "claim/ID/". */
     bool is_bare;     /* Without search, scripts and links to the room. */
+    bool is_file;     /* For a disk: without pictures and tools. */
     struct web_visit *visit; /* Set by the caller, if the page needs one. */
     size_t passage_count;    /* Saved pages that were read for this page. */
     enum assay_err err; /* The first failure; the page is then discarded. */

@@ -134,12 +134,20 @@ static void write_evidence(struct web_page *page,
     web_sources_write(page, chain);
     web_verdicts_write_past(page, chain);
     web_related_write(page, chain);
-    web_tools_write_check(page, chain);
+    if (!page->is_file) {
+        web_tools_write_check(page, chain);
+    }
 }
 
 void web_claim_page(struct web_page *page, const struct store_chain *chain)
 {
     begin(page, chain);
+    web_claim_write(page, chain);
+    web_page_end(page);
+}
+
+void web_claim_write(struct web_page *page, const struct store_chain *chain)
+{
     write_notices(page, chain);
     write_headline(page, chain);
     if (needs_full_width(chain)) {
@@ -152,7 +160,8 @@ void web_claim_page(struct web_page *page, const struct store_chain *chain)
     write_evidence(page, chain);
     WEB_HTML(&page->html, "</div>\n<aside>");
     web_history_write(page, chain);
-    web_tools_write(page, chain);
+    if (!page->is_file) {
+        web_tools_write(page, chain);
+    }
     WEB_HTML(&page->html, "</aside></div>\n");
-    web_page_end(page);
 }

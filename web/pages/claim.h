@@ -10,4 +10,7 @@
 /* The chain is one of the page's visit. */
 void web_claim_page(struct web_page *page, const struct store_chain *chain);
 
+/* Only the content of its <main>. */
+void web_claim_write(struct web_page *page, const struct store_chain *chain);
+
 #endif

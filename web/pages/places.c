@@ -98,7 +98,7 @@ static void write_picture(struct web_page *page,
 {
     struct web_finding finding = web_finding_of(chain);
     const struct assay_id *picture = picture_of(page, place);
-    if (picture == NULL) {
+    if (page->is_file || picture == NULL) {
         return;
     }
     WEB_HTML(&page->html, "<div class='picture'><p>");

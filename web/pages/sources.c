@@ -24,7 +24,9 @@ static void write_source(struct web_page *page, const struct store_chain *chain,
                          const struct store_chain_source *source)
 {
     struct web_value id = web_item_address(&source->item);
-    WEB_HTML(&page->html, "<li id='{}' data-record='{}'><span>{}</span><div>",
+    WEB_HTML(&page->html,
+             "<li id='{}' data-record='{}'>"
+             "<span data-field='stance'>{}</span><div>",
              id, id,
              web_word("stance", assay_stance_name(source->source.stance)));
     web_place_link(page, &source->place);

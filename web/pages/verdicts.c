@@ -158,7 +158,10 @@ static void write_reasons(struct web_page *page,
                          web_text(web_url_host(verdict->review_url))));
     }
     if (change != NULL) {
-        write_notice(page, web_word("change", change), verdict->change.what);
+        WEB_HTML(&page->html, "<div class='notice'><b>{}</b>",
+                 web_word("change", change));
+        web_part_prose(page, "change", verdict->change.what);
+        WEB_HTML(&page->html, "</div>\n");
     }
     write_origin(page, walk);
     write_endorsements(page, walk);

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * file.h - a claim's page as one file that needs nothing beside it: with its
+ * styles, its proof and the verifier (docs/verifier.md).
+ */
+#ifndef ASSAY_WEB_PAGES_FILE_H
+#define ASSAY_WEB_PAGES_FILE_H
+
+#include "../html/messages.h"
+#include "../room/room.h"
+#include "protocol/buffer.h"
+#include "protocol/id.h"
+
+/* Adds the file to out. It links to the room, and asks there for news, if the
+ * room has a url. The errors are those of web_proof_make. */
+ASSAY_MUST_CHECK
+enum assay_err web_file_make(const struct web_room *room,
+                             const struct assay_id *claim,
+                             const struct web_language *language,
+                             uint64_t now_s, struct assay_buffer *out);
+
+#endif
