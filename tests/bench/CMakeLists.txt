@@ -6,6 +6,9 @@ assay_bench(NAME protocol SOURCES bench_protocol.c channel_costs.c machine.c
 assay_bench(NAME ledger SOURCES bench_ledger.c generate.c machine.c
   LIBS assay_store Threads::Threads)
 
+assay_bench(NAME http SOURCES bench_http.c generate.c machine.c
+  LIBS assay_store PkgConfig::MICROHTTPD)
+
 assay_bench(NAME proof SOURCES bench_proof.c machine.c
   LIBS assay_histories assay_store)
 

@@ -17,6 +17,7 @@ measure tests/bench/bench_protocol
 measure tests/bench/bench_ledger cli/assay 10000 100000
 measure tests/bench/bench_proof
 measure python3 ../../tests/bench/bench_quotes.py .
+measure python3 ../../tests/bench/bench_http.py .
 measure tests/bench/sync/bench_reconcile
 measure tests/bench/bench_gossip 1000
 measure tests/bench/bench_gossip 10000

@@ -52,6 +52,7 @@ struct maker {
     FILE *file;
     uint64_t random; /* xorshift64*: the same records for one seed. */
     uint64_t time_s;
+    uint32_t signoffs;
     struct seat seats[TEAMS][SEATS];
     struct open_claim claims[OPEN_CLAIMS];
     size_t claim_count;
@@ -215,7 +216,8 @@ static void add_member(struct maker *maker, unsigned team, unsigned number)
 {
     struct seat *seat = &maker->seats[team][number];
     struct assay_payload payload = {.kind = ASSAY_KIND_MEMBER};
-    struct assay_grant grant = {.role = ASSAY_ROLE_EDITOR, .signoffs = 1};
+    struct assay_grant grant = {.role = ASSAY_ROLE_EDITOR,
+                                .signoffs = maker->signoffs};
     struct assay_note note;
     struct assay_cbor_writer writer;
     uint8_t grant_bytes[64];
@@ -385,8 +387,8 @@ static void write_mark(struct maker *maker, const char *word, uint64_t number)
     write_item(maker, finish_body(&writer));
 }
 
-enum assay_err bench_generate(const char *path, uint64_t count,
-                              struct bench_ledger *ledger_out)
+static enum assay_err generate(uint32_t signoffs, const char *path,
+                               uint64_t count, struct bench_ledger *ledger_out)
 {
     struct maker *maker = calloc(1, sizeof(*maker));
 
@@ -396,6 +398,7 @@ enum assay_err bench_generate(const char *path, uint64_t count,
         free(maker);
         return ASSAY_E_IO;
     }
+    maker->signoffs = signoffs;
     maker->random = 20251009;
     maker->time_s = 1760000000;
     maker->out.typical = calloc(count / TASKS, sizeof(struct assay_id));
@@ -418,4 +421,16 @@ enum assay_err bench_generate(const char *path, uint64_t count,
     }
     free(maker);
     return err;
+}
+
+enum assay_err bench_generate(const char *path, uint64_t count,
+                              struct bench_ledger *ledger_out)
+{
+    return generate(1, path, count, ledger_out);
+}
+
+enum assay_err bench_generate_published(const char *path, uint64_t count,
+                                        struct bench_ledger *ledger_out)
+{
+    return generate(0, path, count, ledger_out);
 }

@@ -28,4 +28,9 @@ ASSAY_MUST_CHECK
 enum assay_err bench_generate(const char *path, uint64_t count,
                               struct bench_ledger *ledger_out);
 
+/* The same, but no verdict needs a sign-off: a reading room shows them all. */
+ASSAY_MUST_CHECK
+enum assay_err bench_generate_published(const char *path, uint64_t count,
+                                        struct bench_ledger *ledger_out);
+
 #endif
