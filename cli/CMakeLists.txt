@@ -32,6 +32,8 @@ set(ASSAY_CLI_SOURCES
   args.h
   checks/finding.c
   checks/finding.h
+  checks/pictured.c
+  checks/pictured.h
   choices.c
   choices.h
   client.c
@@ -63,6 +65,7 @@ set(ASSAY_CLI_SOURCES
   commands/cmd_list.c
   commands/cmd_load.c
   commands/cmd_log.c
+  commands/cmd_matches.c
   commands/cmd_name.c
   commands/cmd_open.c
   commands/cmd_peer.c
@@ -123,6 +126,15 @@ set(ASSAY_CLI_SOURCES
   options.h
   output_file.c
   output_file.h
+  pictures/copies.c
+  pictures/copies.h
+  pictures/decode.c
+  pictures/decode.h
+  pictures/plane.c
+  pictures/plane.h
+  pictures/print.c
+  pictures/print.h
+  pictures/print_likeness.c
   quote/advice.c
   quote/advice.h
   quote/confined.c
@@ -181,6 +193,8 @@ set(ASSAY_CLI_SOURCES
   temporary.h
   terminal/cells.c
   terminal/cells.h
+  terminal/key.c
+  terminal/key.h
   terminal/lines.c
   terminal/lines.h
   terminal/progress.c

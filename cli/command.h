@@ -76,6 +76,7 @@ const struct cli_command *const *cli_commands(size_t *count_out);
     X(list) \
     X(load) \
     X(log) \
+    X(matches) \
     X(name_remove) \
     X(name_set) \
     X(open) \

@@ -77,7 +77,8 @@ static bool is_path(const char *called, const char *value)
         return false;
     }
     return strchr(called, '|') == NULL || access(value, F_OK) == 0 ||
-           (strstr(called, "URL") != NULL && !is_meant_as_address(value));
+           (strstr(called, "URL") != NULL && strstr(called, "TEXT") == NULL &&
+            !is_meant_as_address(value));
 }
 
 /* The locale's old code page, if bytes can be in that; else NULL. */

@@ -256,6 +256,8 @@ add_library(assay_search STATIC
   search/snippet.h
   similar/difference.c
   similar/difference.h
+  similar/matches.c
+  similar/matches.h
   similar/ranking.c
   similar/ranking.h
   similar/similar.c

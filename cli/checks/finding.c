@@ -100,8 +100,8 @@ static enum cli_exit begin_view(struct cli_finding *finding,
     return code;
 }
 
-static enum cli_exit report(const struct cli_finding *finding,
-                            enum assay_err err)
+enum cli_exit cli_finding_report(const struct cli_finding *finding,
+                                 enum assay_err err)
 {
     if (err == ASSAY_E_MALFORMED) {
         cli_report("--after does not fit this search. Copy it from the last "
@@ -137,7 +137,7 @@ static enum cli_exit add_standard_input(struct cli_finding *finding)
     char *text = NULL;
 
     if (len == sizeof(bytes)) {
-        return report(finding, ASSAY_E_LIMIT);
+        return cli_finding_report(finding, ASSAY_E_LIMIT);
     }
     const enum cli_exit code =
         cli_values_decode("text", (struct assay_bytes){bytes, len}, &text);
@@ -263,7 +263,7 @@ enum cli_exit cli_finding_run(struct cli_finding *finding, enum cli_find find)
         return CLI_REFUSED;
     }
     if (err != ASSAY_OK) {
-        return report(finding, err);
+        return cli_finding_report(finding, err);
     }
     return cli_interrupt_has_come() ? CLI_INTERRUPTED : CLI_DONE;
 }

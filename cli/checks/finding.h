@@ -50,6 +50,10 @@ enum cli_exit cli_finding_words(struct cli_finding *finding,
 /* Sets hits. Ctrl-C stops the indexing before it. */
 enum cli_exit cli_finding_run(struct cli_finding *finding, enum cli_find find);
 
+/* Reports why a search has failed. */
+enum cli_exit cli_finding_report(const struct cli_finding *finding,
+                                 enum assay_err err);
+
 /* Prints the hits. CLI_NO, with a note for people, if there are none. */
 enum cli_exit cli_finding_print(const struct cli_finding *finding,
                                 const char *if_empty);

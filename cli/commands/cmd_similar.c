@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../checks/finding.h"
+#include "../checks/pictured.h"
 #include "../report.h"
 #include "web/json/fields.h"
 
@@ -16,8 +17,7 @@ static bool is_meant_as_id(const struct cli_args *args)
 
     return args->positional_count == 1 && strchr(text, ' ') == NULL &&
            (strncmp(text, "claim1", strlen("claim1")) == 0 ||
-            assay_id_parse(assay_bytes_of(text), &prefix, NULL) ==
-                ASSAY_OK);
+            assay_id_parse(assay_bytes_of(text), &prefix, NULL) == ASSAY_OK);
 }
 
 static enum cli_exit take_claim(struct cli_finding *finding, const char *text,
@@ -44,8 +44,8 @@ static enum cli_exit take_claim(struct cli_finding *finding, const char *text,
     return CLI_DONE;
 }
 
-static enum cli_exit run(struct cli_context *context,
-                         const struct cli_args *args)
+static enum cli_exit find_words(struct cli_context *context,
+                                const struct cli_args *args)
 {
     struct cli_finding finding = {.query.is_joined_once = true};
     struct assay_id claim;
@@ -69,10 +69,31 @@ static enum cli_exit run(struct cli_context *context,
     return code;
 }
 
+static enum cli_exit run(struct cli_context *context,
+                         const struct cli_args *args)
+{
+    const char *text = cli_args_positional(args, 0);
+    struct cli_finding finding = {0};
+
+    if (args->positional_count > 1 || !cli_pictured_is_meant(text)) {
+        return find_words(context, args);
+    }
+    enum cli_exit code = cli_finding_begin(&finding, context, args);
+    if (code == CLI_DONE) {
+        code = cli_pictured_find(&finding, text);
+    }
+    if (code == CLI_DONE) {
+        code =
+            cli_finding_print(&finding, "No saved picture is like this one.");
+    }
+    cli_finding_end(&finding);
+    return code;
+}
+
 const struct cli_command cli_cmd_similar = {
     .name = "similar",
     .summary = "Find out whether a claim has been checked before.",
-    .arguments = "TEXT|CLAIM|URL...",
+    .arguments = "TEXT|CLAIM|URL|FILE|CAPTURE...",
     .positional_min = 1,
     .positional_max = CLI_ARGS_MAX,
     .options = options,
@@ -84,6 +105,9 @@ const struct cli_command cli_cmd_similar = {
         "a number, a name or a negation differs, the answer says so.\n\n"
         "A web address finds the claims that are known for it, or else those "
         "that are like the title in it. Nothing is fetched.\n\n"
+        "A picture (JPEG, PNG, GIF or WebP), as a file or a capture, finds the "
+        "claims with a saved copy of it, even if it was cropped, scaled, "
+        "mirrored or compressed again.\n\n"
         "Only words are compared, so the same claim in another language is not "
         "found.",
     .example = "assay similar \"Controls will take effect in November\"",

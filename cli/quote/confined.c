@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "confined.h"
 
+#include "../interrupt.h"
 #include "store/files.h"
 
 #include <errno.h>
@@ -8,6 +9,8 @@
 #include <linux/filter.h>
 #include <linux/seccomp.h>
 #include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
@@ -33,8 +36,24 @@
 #define DENY BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | EPERM)
 #define DENY_IF(test, value)                                                   \
     BPF_JUMP(BPF_JMP | (test) | BPF_K, (value), 0, 1), DENY
+#define ALLOW BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW)
+#define ALLOW_CALL(number)                                                     \
+    BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, (number), 0, 1), ALLOW
+
+#ifdef SYS_mmap2
+#define CALL_MMAP SYS_mmap2
+#else
+#define CALL_MMAP SYS_mmap
+#endif
 
 enum { STREAM_COUNT = 3, EXIT_NOT_CONFINED = 126, EXIT_NOT_FOUND = 127 };
+
+/* A program, or else a function. */
+struct task {
+    const char *const *argv;
+    bool (*work)(void *context);
+    void *context;
+};
 
 /* A filter works for every user and in containers; a network namespace doesn't.
  */
@@ -49,7 +68,7 @@ static bool forbid_network(void)
         DENY_IF(BPF_JEQ, SYS_socket),
         DENY_IF(BPF_JEQ, SYS_io_uring_setup),
         DENY_IF(BPF_JEQ, SYS_ptrace),
-        BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW),
+        ALLOW,
     };
     struct sock_fprog filter = {sizeof(rules) / sizeof(rules[0]), rules};
 
@@ -59,12 +78,64 @@ static bool forbid_network(void)
                0;
 }
 
-static _Noreturn void become(const char *const *argv, const int *streams,
+/* On top of forbid_network, which checks the architecture. */
+static bool forbid_all_but_computing(void)
+{
+    struct sock_filter rules[] = {
+        LOAD(nr),
+        ALLOW_CALL(SYS_write),
+        ALLOW_CALL(SYS_brk),
+        ALLOW_CALL(CALL_MMAP),
+        ALLOW_CALL(SYS_mremap),
+        ALLOW_CALL(SYS_munmap),
+        ALLOW_CALL(SYS_futex),
+        ALLOW_CALL(SYS_rt_sigprocmask),
+        ALLOW_CALL(SYS_sigaltstack),
+        ALLOW_CALL(SYS_exit_group),
+        DENY,
+    };
+    struct sock_fprog filter = {sizeof(rules) / sizeof(rules[0]), rules};
+
+    return prctl(PR_SET_SECCOMP, (unsigned long)SECCOMP_MODE_FILTER, &filter) ==
+           0;
+}
+
+/* Bytes that this process has mapped, the ledger among them; 0: not known. */
+static rlim_t mapped_size(void)
+{
+    char pages[32];
+    FILE *file = fopen("/proc/self/statm", "re");
+    rlim_t size = 0;
+
+    if (file == NULL) {
+        return 0;
+    }
+    if (fgets(pages, sizeof(pages), file) != NULL) {
+        size = (rlim_t)strtoull(pages, NULL, 10) * (rlim_t)getpagesize();
+    }
+    (void)fclose(file);
+    return size;
+}
+
+static int call(const struct task *task)
+{
+    const rlim_t mapped = mapped_size();
+    const rlim_t size_max = mapped + CLI_CONFINED_MEMORY_MAX;
+
+    cli_interrupt_release();
+    (void)setrlimit(RLIMIT_AS, &(struct rlimit){size_max, size_max});
+    if (mapped == 0 || !forbid_all_but_computing()) {
+        return EXIT_NOT_CONFINED;
+    }
+    return task->work(task->context) ? EXIT_SUCCESS : EXIT_FAILURE;
+}
+
+static _Noreturn void become(const struct task *task, const int *streams,
                              unsigned time_max_s)
 {
     char *const *arguments = NULL;
 
-    memcpy(&arguments, &argv, sizeof(arguments)); /* execvp takes no const. */
+    memcpy(&arguments, &task->argv, sizeof(arguments)); /* Without const. */
     for (int fd = 0; fd < STREAM_COUNT; fd++) {
         (void)dup2(streams[fd], fd);
     }
@@ -80,13 +151,16 @@ static _Noreturn void become(const char *const *argv, const int *streams,
     (void)setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
     (void)setrlimit(RLIMIT_FSIZE, &(struct rlimit){CLI_CONFINED_OUTPUT_MAX,
                                                    CLI_CONFINED_OUTPUT_MAX});
+    if (task->work != NULL) {
+        _exit(call(task));
+    }
     (void)setrlimit(RLIMIT_AS, &(struct rlimit){CLI_CONFINED_MEMORY_MAX,
                                                 CLI_CONFINED_MEMORY_MAX});
     (void)execvp(arguments[0], arguments);
     _exit(EXIT_NOT_FOUND);
 }
 
-static enum assay_err run(const char *const *argv, const int *streams,
+static enum assay_err run(const struct task *task, const int *streams,
                           unsigned time_max_s)
 {
     int status = 0;
@@ -96,7 +170,7 @@ static enum assay_err run(const char *const *argv, const int *streams,
         return ASSAY_E_NOMEM;
     }
     if (child == 0) {
-        become(argv, streams, time_max_s);
+        become(task, streams, time_max_s);
     }
     while (waitpid(child, &status, 0) < 0) {
         if (errno != EINTR) {
@@ -130,9 +204,9 @@ static bool read_back(int fd, struct assay_buffer *out)
     return len == 0;
 }
 
-enum assay_err cli_confined_run(const char *const *argv,
-                                struct assay_bytes input, unsigned time_max_s,
-                                struct cli_confined_result *result)
+static enum assay_err confine(const struct task *task, struct assay_bytes input,
+                              unsigned time_max_s,
+                              struct cli_confined_result *result)
 {
     int streams[STREAM_COUNT]; /* In memory, so no words reach the disk. */
     bool is_ready = true;
@@ -144,7 +218,7 @@ enum assay_err cli_confined_run(const char *const *argv,
     }
     if (is_ready && store_files_write(streams[0], input) == ASSAY_OK &&
         lseek(streams[0], 0, SEEK_SET) == 0) {
-        err = run(argv, streams, time_max_s);
+        err = run(task, streams, time_max_s);
         if (!read_back(streams[1], &result->output) ||
             !read_back(streams[2], &result->errors)) {
             err = ASSAY_E_NOMEM;
@@ -154,4 +228,19 @@ enum assay_err cli_confined_run(const char *const *argv,
         store_files_close(streams[i]);
     }
     return err;
+}
+
+enum assay_err cli_confined_run(const char *const *argv,
+                                struct assay_bytes input, unsigned time_max_s,
+                                struct cli_confined_result *result)
+{
+    return confine(&(struct task){.argv = argv}, input, time_max_s, result);
+}
+
+enum assay_err cli_confined_call(bool (*work)(void *context), void *context,
+                                 unsigned time_max_s,
+                                 struct cli_confined_result *result)
+{
+    return confine(&(struct task){.work = work, .context = context},
+                   ASSAY_BYTES_NONE, time_max_s, result);
 }

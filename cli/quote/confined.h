@@ -28,4 +28,11 @@ enum assay_err cli_confined_run(const char *const *argv,
                                 struct assay_bytes input, unsigned time_max_s,
                                 struct cli_confined_result *result);
 
+/* The same for a function, in a copy of this process that can only compute,
+ * allocate memory and write its output. False from work is an error. */
+ASSAY_MUST_CHECK
+enum assay_err cli_confined_call(bool (*work)(void *context), void *context,
+                                 unsigned time_max_s,
+                                 struct cli_confined_result *result);
+
 #endif

@@ -21,6 +21,7 @@ static const char *const field_labels[] = {
     [STORE_FIELD_APPEARANCE] = "Appeared at: ",
     [STORE_FIELD_REVIEW] = "Checked at: ",
     [STORE_FIELD_SOURCE] = "Source: ",
+    [STORE_FIELD_PICTURE] = "Picture: ",
 };
 
 static void put_span(struct cli_term *term, enum cli_style style,
@@ -193,6 +194,19 @@ static void write_page(struct cli_term *term, const struct store_hit *hit)
     write_other(term, hit, STORE_FIELD_SOURCE, hit->page.url);
 }
 
+static void write_picture(struct cli_term *term, const struct store_hit *hit)
+{
+    char id[ASSAY_ID_TEXT_MAX];
+
+    web_id_short(ASSAY_ID_CAPTURE, hit->record.hash, 0, id);
+    cli_putf(term, CLI_DIM,
+             "%s%d%% alike. Compare: ", field_labels[STORE_FIELD_PICTURE],
+             (int)(hit->likeness * 100));
+    cli_put_glued(term, CLI_PLAIN, "assay capture --open ");
+    cli_put(term, CLI_PLAIN, id);
+    cli_end(term);
+}
+
 void cli_hits_write(struct cli_term *term, const struct store_hits *hits)
 {
     for (size_t i = 0; i < hits->count; i++) {
@@ -222,4 +236,7 @@ void cli_hit_write(struct cli_term *term, const struct store_hit *hit)
         write_claim(term, hit);
     }
     write_field(term, &hit->snippet);
+    if (hit->snippet.field == STORE_FIELD_PICTURE) {
+        write_picture(term, hit);
+    }
 }

@@ -227,6 +227,25 @@ enum assay_err assay_joining_find(const struct assay_asker *asker,
     return err;
 }
 
+enum assay_err assay_joining_is_linked(const struct assay_asker *asker,
+                                       const struct assay_id *claim,
+                                       const struct assay_joined *others,
+                                       bool *is_linked_out)
+{
+    struct edge edge = {.cursor = 0};
+    enum assay_err err;
+
+    do {
+        err = next_edge(asker, claim, assay_relation_is_link, &edge);
+    } while (err == ASSAY_OK &&
+             assay_joining_index(others, &edge.other) == others->count);
+    if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
+        return err;
+    }
+    *is_linked_out = err == ASSAY_OK;
+    return ASSAY_OK;
+}
+
 size_t assay_joining_index(const struct assay_joined *joined,
                            const struct assay_id *claim)
 {

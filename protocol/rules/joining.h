@@ -41,6 +41,14 @@ enum assay_err assay_joining_find(const struct assay_asker *asker,
                                   const struct assay_id *claim,
                                   struct assay_joined *joined_out);
 
+/* Whether a link of any kind counts between a claim and one of the others.
+ * Errors as above. */
+ASSAY_MUST_CHECK
+enum assay_err assay_joining_is_linked(const struct assay_asker *asker,
+                                       const struct assay_id *claim,
+                                       const struct assay_joined *others,
+                                       bool *is_linked_out);
+
 /* The place of a claim in the list; joined->count if it is not there. */
 size_t assay_joining_index(const struct assay_joined *joined,
                            const struct assay_id *claim);

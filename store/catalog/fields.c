@@ -148,9 +148,9 @@ enum assay_err store_fields_page(struct store_ledger *ledger,
 const char *store_field_name(enum store_field field)
 {
     static const char *const names[] = {
-        NULL,         "claim",     "speaker", "topic", "quote",
-        "label",      "rationale", "note",    "title", "page",
-        "appearance", "review",    "source"};
+        NULL,         "claim",     "speaker", "topic",  "quote",
+        "label",      "rationale", "note",    "title",  "page",
+        "appearance", "review",    "source",  "picture"};
 
     return names[field];
 }

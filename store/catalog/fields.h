@@ -21,7 +21,8 @@ enum store_field {
     STORE_FIELD_PAGE,
     STORE_FIELD_APPEARANCE, /* Addresses: where the claim was made, */
     STORE_FIELD_REVIEW,     /* an article that checks it, */
-    STORE_FIELD_SOURCE      /* other evidence. */
+    STORE_FIELD_SOURCE,     /* other evidence. */
+    STORE_FIELD_PICTURE /* Only in hits: the record has a copy of a picture. */
 };
 
 #define STORE_FIELD_IS_ADDRESS(field) ((field) >= STORE_FIELD_APPEARANCE)

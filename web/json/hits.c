@@ -139,8 +139,8 @@ static json_t *page_json(struct web_doc *doc,
     return page;
 }
 
-static json_t *hit_json(struct web_doc *doc, struct store_view *view,
-                        const struct store_hit *hit, bool is_similar)
+json_t *web_json_hit(struct web_doc *doc, struct store_view *view,
+                     const struct store_hit *hit, bool is_similar)
 {
     const bool is_claim = hit->chain != NULL;
     json_t *object = web_doc_object(doc);
@@ -180,7 +180,7 @@ json_t *web_json_hits(struct store_view *view, const struct store_hits *hits)
 
     for (size_t i = 0; i < hits->count; i++) {
         web_doc_add(&doc, list,
-                    hit_json(&doc, view, &hits->list[i], hits->is_similar));
+                    web_json_hit(&doc, view, &hits->list[i], hits->is_similar));
     }
     web_doc_put(&doc, document, "hits", list);
     web_doc_put_word(&doc, document, "next",

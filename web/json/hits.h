@@ -8,6 +8,10 @@
 #include "doc.h"
 #include "store/search/search.h"
 
+/* One hit; only a similar one has a likeness. */
+json_t *web_json_hit(struct web_doc *doc, struct store_view *view,
+                     const struct store_hit *hit, bool is_similar);
+
 /* The document; NULL if memory ran out. */
 json_t *web_json_hits(struct store_view *view, const struct store_hits *hits);
 
