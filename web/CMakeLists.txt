@@ -25,6 +25,8 @@ set(ASSAY_WEB_SOURCES
   desk/desk.h
   desk/entries.c
   desk/entries.h
+  desk/finding.c
+  desk/finding.h
   desk/joining.c
   desk/joining.h
   desk/overview.c

@@ -6,6 +6,7 @@
 #include "protocol/messages/gossip.h"
 #include "protocol/rules/holding.h"
 #include "store/desk/schedule.h"
+#include "store/teams/hosted.h"
 
 #include <stdlib.h>
 
@@ -173,4 +174,17 @@ uint64_t node_publishing_work(struct node_publishing *publishing)
     return publishing->due_s == UINT64_MAX
                ? UINT64_MAX
                : (node_clock_ms() / LOOK_MS + 1) * LOOK_MS;
+}
+
+void node_publishing_welcome(const struct node_publishing *publishing,
+                             struct store_view *view,
+                             const struct assay_record *record)
+{
+    const struct assay_id *team =
+        assay_record_about(record, ASSAY_REL_HELD_FOR);
+
+    if (record->payload.kind == ASSAY_KIND_MEMBER && team != NULL &&
+        store_hosted_has(view, team)) {
+        node_links_compare(publishing->links, 0);
+    }
 }

@@ -33,4 +33,10 @@ bool node_publishing_is_released(struct store_view *view,
  * may be open. */
 uint64_t node_publishing_work(struct node_publishing *publishing);
 
+/* For a record that was written here. Gossip can't carry a membership whose
+ * name stays in the desk, and the new member's own node waits for it. */
+void node_publishing_welcome(const struct node_publishing *publishing,
+                             struct store_view *view,
+                             const struct assay_record *record);
+
 #endif

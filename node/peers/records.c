@@ -305,6 +305,7 @@ static void on_foreign(void *context, struct store_view *view,
             continue;
         }
         node_publishing_note(&records->publishing, &row.record);
+        node_publishing_welcome(&records->publishing, view, &row.record);
         node_publishing_send(&records->publishing, &row.record, 0);
         if (row.record.body.data != NULL &&
             !node_publishing_is_released(view, &row.record)) {

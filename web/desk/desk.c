@@ -2,6 +2,7 @@
 #include "desk.h"
 
 #include "entries.h"
+#include "finding.h"
 #include "joining.h"
 #include "overview.h"
 #include "preparing.h"
@@ -43,6 +44,7 @@ static const struct route {
     {"overview", web_desk_overview, 0},
     {"records", web_desk_records, 0},
     {"save", web_desk_save, 0},
+    {"similar", web_desk_similar, 0},
     {"text", web_desk_text, 0},
     {"upload", web_desk_upload, RAW},
     {"version", web_desk_version, 0},

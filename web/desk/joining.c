@@ -88,12 +88,47 @@ static enum assay_err keep_request(struct web_desk_call *call,
     }
     web_doc_put_word(&call->doc, request, "role", assay_role_name(role));
     web_doc_put_time(&call->doc, request, "time", call->request->now_s);
+    web_doc_put_number(&call->doc, request, "after_lsn",
+                       store_view_last_lsn(call->view));
     slip.text.data = (const uint8_t *)text;
     slip.text.len = json_dumpb(request, text, sizeof(text), JSON_COMPACT);
     slip.until_s = call->request->now_s + WEEK_S;
     json_decref(request);
     return slip.text.len == 0 ? ASSAY_E_NOMEM
                               : store_slip_put(call->batch, &slip);
+}
+
+/* Hands over a request as JSON; NULL if the key was admitted since, on another
+ * node or on the command line. */
+static json_t *open_request(struct web_desk_call *call,
+                            const struct store_slip *slip)
+{
+    json_t *request =
+        json_loadb((const char *)slip->text.data, slip->text.len, 0, NULL);
+    uint64_t after =
+        (uint64_t)json_integer_value(json_object_get(request, "after_lsn"));
+    struct assay_key key;
+    const struct store_log_query query = {&slip->team, &key};
+    struct store_log log;
+
+    if (web_desk_id(json_object_get(request, "key"), key.bytes) != ASSAY_OK ||
+        store_log_next_of(call->view, &query, &after, &log) == ASSAY_OK) {
+        json_decref(request);
+        return NULL;
+    }
+    return request;
+}
+
+static bool has_asked(struct web_desk_call *call, struct store_slip slip)
+{
+    json_t *request =
+        store_slip_find(call->view, call->request->now_s, &slip) == ASSAY_OK
+            ? open_request(call, &slip)
+            : NULL;
+    const bool is_open = request != NULL;
+
+    json_decref(request);
+    return is_open;
 }
 
 enum assay_err web_joining_put_requests(struct web_desk_call *call)
@@ -104,10 +139,12 @@ enum assay_err web_joining_put_requests(struct web_desk_call *call)
 
     while ((err = store_slip_next(call->view, call->request->now_s, &slip)) ==
            ASSAY_OK) {
-        if (assay_id_equal(&slip.team, &call->me.team)) {
-            web_doc_add(&call->doc, list,
-                        json_loadb((const char *)slip.text.data, slip.text.len,
-                                   0, NULL));
+        json_t *request = assay_id_equal(&slip.team, &call->me.team)
+                              ? open_request(call, &slip)
+                              : NULL;
+
+        if (request != NULL) {
+            web_doc_add(&call->doc, list, request);
         }
     }
     return web_desk_walked(err);
@@ -174,9 +211,8 @@ enum assay_err web_desk_join(struct web_desk_call *call)
         return ASSAY_E_MALFORMED;
     }
     struct store_slip slip = request_of(&team, &call->sitter.key);
-    err = store_slip_find(call->view, call->request->now_s, &slip);
-    if (err != ASSAY_E_NOT_FOUND) {
-        return err; /* The same key asks again. */
+    if (has_asked(call, slip)) {
+        return ASSAY_OK;
     }
     err = entitle(call, &team, &role);
     return err == ASSAY_OK ? keep_request(call, slip, role) : err;
@@ -206,11 +242,8 @@ enum assay_err web_desk_grants(struct web_desk_call *call)
         return err;
     }
     if (web_desk_id(json_object_get(call->in, "team"), team.hash) == ASSAY_OK) {
-        struct store_slip slip = request_of(&team, &key);
-
         web_doc_put_bool(doc, call->out, "has_asked",
-                         store_slip_find(call->view, call->request->now_s,
-                                         &slip) == ASSAY_OK);
+                         has_asked(call, request_of(&team, &key)));
     }
     while ((err = next_grant(call, &query, &log)) == ASSAY_OK) {
         json_t *grant = web_doc_object(doc);

@@ -112,7 +112,9 @@ export function checkEntry(entry) {
   checkWords(entry.body, record);
   if (entry.claim) {
     checkWords(entry.claim.body, recordOf(entry.claim));
-    expect(entry.kind !== "claim" || entry.claim.id === entry.id);
+    const [on = record.id] = named(record, RELATION.on);
+    const isDirect = ["claim", "source", "verdict"].includes(entry.kind);
+    entry.claim = isDirect && on !== hex(entry.claim.id) ? null : entry.claim;
   }
   return entry;
 }

@@ -69,7 +69,9 @@ export async function chain({ call, seen }, id) {
   const shown = checkChain(answer);
   expect(hex(answer.claim.record.id) === hex(id));
   answer.joined.forEach(checkChain);
-  answer.waiting.forEach(checkEntry);
+  for (const entry of answer.waiting) {
+    expect(checkEntry(entry).claim?.id === answer.claim.record.id);
+  }
   answer.notes = notesIn(answer.notes);
   shown.forEach((each) => seen.add(each));
   return answer;

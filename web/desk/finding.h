@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * finding.h - has this been checked? Claims that are like a text, or like
+ * another desk's claim.
+ */
+#ifndef ASSAY_WEB_DESK_FINDING_H
+#define ASSAY_WEB_DESK_FINDING_H
+
+#include "call.h"
+
+/* The calls of these names. */
+enum assay_err web_desk_similar(struct web_desk_call *call);
+
+#endif
