@@ -121,6 +121,8 @@ set(ASSAY_STORE_SOURCES
   teams/follows.c
   teams/hosted.c
   teams/hosted.h
+  teams/lately.c
+  teams/lately.h
   teams/lost.c
   teams/lost.h
   teams/profile.c

@@ -99,6 +99,7 @@ enum store_local_tag {
 
 struct store_endings;
 struct store_kept;
+struct store_lately;
 
 struct store_ledger {
     char *dir;
@@ -120,6 +121,8 @@ struct store_ledger {
     _Atomic(uint64_t) clean_of;
     /* Connections to the search index; of catalog/catalog.c. */
     _Atomic(struct store_kept *) catalogs;
+    /* One block of memory; of teams/lately.c. */
+    _Atomic(struct store_lately *) own_teams;
 };
 
 /* Ids that a view remembers: those of a chain, or of a batch's last records.

@@ -213,6 +213,7 @@ void store_ledger_close(struct store_ledger *ledger)
     (void)pthread_rwlock_destroy(&ledger->map_lock);
     (void)pthread_mutex_destroy(&ledger->turnstile);
     store_endings_free(ledger->endings);
+    free(ledger->own_teams);
     free(ledger->dir);
     free(ledger);
 }
