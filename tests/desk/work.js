@@ -95,7 +95,7 @@ await check("without sign-offs, a correction can't wait", async () => {
   await inland.ann.publish(id);
   await refuses("already", inland.ann.publish(id));
   const change = { cause: "error", what: "The year." };
-  const better = { ...said, supersedes: [id], change };
+  const better = { ...said, change };
   await refuses("needs-publish", inland.ann.verdict(better));
   await inland.ann.verdict({ ...better, publish: true });
   await until("the correction", async () =>

@@ -14,6 +14,9 @@
 /* Notes in one list; older ones are left out. */
 #define NOTES_MAX 200
 
+/* Waiting checks in one list; later ones show when these are done. */
+#define WAITING_MAX 500
+
 struct waiting_list {
     struct web_desk_call *call;
     const struct assay_id *claim;
@@ -85,6 +88,9 @@ static void add_waiting(void *context, const struct web_waiting *waiting)
     struct web_desk_call *call = to->call;
     struct store_row claim = *waiting->item.row;
 
+    if (json_array_size(to->list) == WAITING_MAX) {
+        return;
+    }
     if (to->claim != NULL && !(move_to_claim(call->view, &claim) &&
                                assay_id_equal(&claim.record.id, to->claim))) {
         return;

@@ -6,7 +6,7 @@
 
 #define MINUTE_S 60
 
-/* Far more than a person needs, but a stolen key fills no disk in an hour. */
+/* Far more than a person needs, and a brake on a stolen key. */
 static const struct {
     uint64_t at_once;
     uint64_t a_minute;

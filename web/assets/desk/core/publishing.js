@@ -85,6 +85,21 @@ async function release(batch, ids, { id, check, at }) {
 }
 
 /**
+ * A team's second verdict on a claim replaces its first.
+ * @type {(member: Member, claim: string) => Promise<string[]>}
+ */
+async function earlierOn(member, claim) {
+  /** @type {{verdicts: Json[]}} */
+  const { verdicts } = await member.call("chain", { id: claim });
+  const ours = verdicts
+    .flatMap((verdict) => (verdict.is_superseded ? [] : verdict.record))
+    .filter(({ state }) => state.stands && !state.retraction && !state.erasure)
+    .filter(({ speaker }) => speaker.team === member.me.team);
+  ours.forEach((record) => checkSeen(member, recordOf(record)));
+  return ours.map(({ id }) => id);
+}
+
+/**
  * @param {Member} member
  * @param {drafts.Verdict & Hour & {publish?: boolean}} said
  */
@@ -92,14 +107,14 @@ export const judge = (member, said) =>
   write(member, ["judge", said], async (batch) => {
     const { call, me } = member;
     const hasHour = typeof said.at === "number";
-    const marked = await mark(batch, drafts.verdict(said), hasHour);
+    const supersedes = said.supersedes ?? (await earlierOn(member, said.claim));
+    const draft = drafts.verdict({ ...said, supersedes });
+    const marked = await mark(batch, draft, hasHour);
     const [claim] = marked.named(RELATION.on);
     const old = marked.named(RELATION.supersedes);
-    /** @param {Json} entry */
-    const isOurs = (entry) =>
-      entry.speaker?.team === me.team && entry.claim?.id === claim.id;
+    const areOurs = old.every((entry) => entry.speaker?.team === me.team);
     need(claim?.kind === "claim", "invalid", "A verdict needs a claim.");
-    need(old.every(isOurs), "invalid", "You can't replace that verdict.");
+    need(areOurs, "forbidden", "You can't replace another desk's verdict.");
     const id = await batch.sign(marked.draft);
     if (!marked.isHeld) {
       return outcome(id, me.signoffs === 0);
