@@ -231,6 +231,9 @@ def every_object_is_as_documented(folder, start):
     json("show " + shell(
         folder, f"assay verdict add {ids['claim1']} --rating true --rationale "
         f"D. --beside --rests-on {basis} --as editor"))
+    shell(folder, "echo Gulls >gulls.txt && assay capture gulls.txt --as ivo")
+    json("search gulls")
+    json("search")
     unseen = set(json_form.read_table(page)) - seen
     nodes.check(unseen <= NOT_SEEN, f"no test has {unseen - NOT_SEEN}")
 
@@ -241,6 +244,8 @@ NOT_SEEN = {"body of unknown", "fault"}
 NOT_SEEN |= {"assay-changes/1"}
 # tests/room/owner.py has this one.
 NOT_SEEN |= {"report"}
+# Only after the import of an archive: tests/search/finding.py.
+NOT_SEEN |= {"found check"}
 
 
 if __name__ == "__main__":
