@@ -1,25 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "domain.h"
 
-#include "protocol/kinds/team.h"
 #include "protocol/reading/ascii.h"
-#include "protocol/rules/team_name.h"
 #include "store/teams/choices.h"
+#include "store/teams/profile.h"
 
 static struct assay_bytes url_of(struct store_view *view,
                                  const struct assay_id *team)
 {
-    struct assay_validity *validity = NULL;
     struct assay_profile profile;
-    struct assay_bytes name;
-    struct assay_id from;
-    struct store_row row;
 
-    if (store_view_validity(view, &validity) != ASSAY_OK ||
-        assay_team_name(store_view_logs(view), validity, team, &name, &from) !=
-            ASSAY_OK ||
-        store_view_by_id(view, &from, &row) != ASSAY_OK ||
-        assay_profile_read(row.record.body, &profile, NULL) != ASSAY_OK) {
+    if (store_team_profile(view, team, &profile) != ASSAY_OK) {
         return ASSAY_BYTES_NONE;
     }
     return profile.url;
