@@ -10,6 +10,7 @@ import { firstLoad } from "./pages/figures.js";
 import { checkHostile, checkLooks } from "./pages/looks.js";
 import { addPost, makeNewsroom } from "./pages/newsroom.js";
 import { checkReading } from "./pages/reading.js";
+import { checkStates } from "./pages/states.js";
 
 const room = makeNewsroom();
 await addPost(room);
@@ -24,6 +25,7 @@ room.url = node.url;
 await checkReading(browser, room);
 await checkLooks(page, room);
 await checkCard(browser, room);
+await checkStates(room);
 await checkHostile(page, room);
 await checkStatic(page, room);
 await check("a claim's page is under 80 KB, a card under 10 KB", async () => {

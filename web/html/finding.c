@@ -77,7 +77,7 @@ void web_finding_words(struct web_html *html, const struct web_finding *finding)
         WEB_HTML(html, "{finding.contested}");
     } else if (finding->standing == ASSAY_STANDING_SINGLE) {
         WEB_HTML(html, "{}",
-                 finding->word.len > 0 ? web_name(finding->word)
+                 finding->word.len > 0 ? web_text(finding->word)
                                        : web_word("rating", rating));
     } else {
         WEB_HTML(html, "{}",
@@ -112,6 +112,10 @@ void web_finding_title(struct web_html *html, const struct store_chain *chain)
     struct web_html bare = *html;
     struct web_finding finding = web_finding_of(chain);
     bare.is_text_only = true;
+    if (chain->as_of_s != STORE_NOW) {
+        WEB_HTML(&bare, "{} ",
+                 WEB_SAY("finding.as-of", web_day(chain->as_of_s)));
+    }
     web_finding_words(&bare, &finding);
     WEB_HTML(
         &bare, " – {}",

@@ -152,7 +152,7 @@ static bool route(struct web_page *page, const struct path *path)
         web_front_page(page);
     } else if (path->count == 1 && has_step(path, 0, "search")) {
         web_search_page(page);
-    } else if (path->count == 1 && has_step(path, 0, "desks")) {
+    } else if (path->count == 1 && has_step(path, 0, "teams")) {
         web_desks_page(page);
     } else {
         return path->count <= 2 &&

@@ -107,7 +107,11 @@ static void write_headline(struct web_page *page,
         WEB_HTML(html, "<span>{}</span> ", web_date(claim->said));
     }
     if (claim->place_count > 0) {
-        WEB_HTML(html, "<span><a href='#said'>{claim.where}</a></span>");
+        WEB_HTML(html, "<span><a href='#said'>{claim.where}</a></span> ");
+    }
+    if (chain->as_of_s == STORE_NOW) {
+        WEB_HTML(html, "<span class='tools'>"
+                       "<a href='#check'>{check.short}</a></span>");
     }
     WEB_HTML(html, "</p></header>\n");
 }

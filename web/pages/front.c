@@ -58,7 +58,7 @@ static void write_desks(struct web_page *page, size_t max)
         write_desk(page, &desks[i]);
     }
     if (count > max) {
-        WEB_HTML(&page->html, "<li><a href='{~}desks/'>{}</a></li>",
+        WEB_HTML(&page->html, "<li><a href='{~}teams/'>{}</a></li>",
                  WEB_SAY("more.show", web_count(count - max)));
     }
     free(desks);

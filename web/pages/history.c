@@ -8,6 +8,7 @@
 
 /* The newest events that fit beside a page. */
 #define EVENTS_MAX 24
+#define DAY_S 86400
 
 struct event {
     const char *kind; /* A variant of the message "event". */
@@ -101,22 +102,35 @@ static void add_verdict(struct history *history,
 static void write_event(struct web_page *page, const struct event *event,
                         uint64_t first_s)
 {
-    struct web_html *html = &page->html;
-    struct web_value date =
-        event->date.len > 0 ? web_date(event->date) : web_day(event->time_s);
     struct web_value words =
         WEB_SAY("event", web_item_desk(page, event->by),
                 web_word("rated", assay_rating_name(event->rating)));
     words.variant = event->kind;
     if (page->room->is_static || event->received_s < first_s) {
-        WEB_HTML(html, "<li><small>{}</small>", date);
+        WEB_HTML(&page->html, "<span>{}</span>\n", words);
     } else {
-        WEB_HTML(html,
-                 "<li><small><a href='?as_of={}' rel='nofollow' "
-                 "title='{history.then}'>{}</a></small>",
-                 web_digits(event->received_s), date);
+        WEB_HTML(&page->html,
+                 "<a href='?as_of={}' rel='nofollow' "
+                 "title='{history.then}'>{}</a>\n",
+                 web_digits(event->received_s), words);
     }
-    WEB_HTML(html, " <span>{}</span></li>\n", words);
+}
+
+static void write_days(const struct history *history, uint64_t first_s)
+{
+    struct web_html *html = &history->page->html;
+    size_t at = 0;
+    while (at < history->count) {
+        const struct event *last = &history->events[at];
+        WEB_HTML(html, "<li><small>{}</small> ",
+                 last->date.len > 0 ? web_date(last->date)
+                                    : web_day(last->time_s));
+        while (at < history->count &&
+               history->events[at].time_s / DAY_S == last->time_s / DAY_S) {
+            write_event(history->page, &history->events[at++], first_s);
+        }
+        WEB_HTML(html, "</li>");
+    }
 }
 
 void web_history_write(struct web_page *page, const struct store_chain *whole)
@@ -136,9 +150,7 @@ void web_history_write(struct web_page *page, const struct store_chain *whole)
     }
 
     WEB_HTML(html, "<h2>{history}</h2><ol class='way' reversed>\n");
-    for (size_t i = 0; i < history.count; i++) {
-        write_event(page, &history.events[i], claim->row->received_s);
-    }
+    write_days(&history, claim->row->received_s);
     if (history.total > history.count) {
         WEB_HTML(
             html, "<li><small>{}</small></li>",

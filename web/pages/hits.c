@@ -7,7 +7,7 @@
 #include "places.h"
 #include "verdict_walk.h"
 
-#define BRIEF_COUNT 4
+#define BRIEF_COUNT 3
 #define BRIEF_LEN_MAX 160
 #define FULL_LEN_MAX 500
 #define TEASER_LEN_MAX 320
@@ -45,7 +45,7 @@ static void write_headline(struct web_page *page, const struct store_hit *hit,
         hit->snippet.mark_count > 0) {
         struct web_finding finding = web_finding_of(chain);
         web_finding_badge(html, &finding);
-        WEB_HTML(html, " <q lang='{}'>", web_text(chain->claim.lang));
+        WEB_HTML(html, "&nbsp;<q lang='{}'>", web_text(chain->claim.lang));
         write_marked(html, &hit->snippet);
         WEB_HTML(html, "</q>");
     } else {

@@ -43,6 +43,7 @@ static struct store_query query_of(const struct list *list,
         .is_corrected = list->is_corrected,
         /* In static files, a page is written only if a list leads to it. */
         .with_withdrawn = list->standings == 0,
+        .is_joined_once = list->standings != 0,
         .sort = STORE_SORT_NEWEST,
         .limit = PAGE_COUNT,
     };

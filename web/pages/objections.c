@@ -23,6 +23,14 @@ static void write_answer(struct web_page *page,
     }
 }
 
+/* Whether it comes from whoever made the claim. */
+static bool is_response(const struct store_chain *chain,
+                        const struct store_reply *reply)
+{
+    return chain->claim.speaker.len > 0 &&
+           assay_bytes_equal(chain->claim.speaker, reply->item.team_name);
+}
+
 bool web_objection_is_shown(const struct store_reply *reply)
 {
     return web_item_speaks(&reply->item) &&
@@ -39,9 +47,10 @@ void web_objections_write(struct web_page *page,
         if (!web_objection_is_shown(reply)) {
             continue;
         }
-        WEB_HTML(&page->html,
-                 "<div class='objection' data-record='{}'><b>{objection.by} ",
-                 web_item_address(&reply->item));
+        WEB_HTML(&page->html, "<div class='objection' data-record='{}'><b>{} ",
+                 web_item_address(&reply->item),
+                 web_word("objection",
+                          is_response(chain, reply) ? "response" : "by"));
         web_part_desk(page, &reply->item);
         WEB_HTML(&page->html, "</b> <small>{}</small>",
                  web_day(reply->item.row->record.payload.time_s));

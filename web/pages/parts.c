@@ -102,7 +102,7 @@ void web_part_headline(struct web_page *page, const struct store_chain *chain,
         WEB_HTML(&page->html, " <i>{text.gone}</i>");
         return;
     }
-    WEB_HTML(&page->html, " <q lang='{}'", web_text(claim->lang));
+    WEB_HTML(&page->html, "&nbsp;<q lang='{}'", web_text(claim->lang));
     if (len_max == SIZE_MAX) {
         WEB_HTML(&page->html, " data-field='text'");
     }

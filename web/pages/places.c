@@ -9,6 +9,7 @@
 /* Each passage reads a saved page. Later quotes are shown without one. */
 #define PASSAGES_MAX 32
 #define TITLE_LEN_MAX 160
+#define ADDRESS_LEN_MAX 48
 
 static struct assay_bytes quote_of(const struct assay_place *place)
 {
@@ -116,11 +117,20 @@ struct assay_bytes web_place_url(const struct store_place *place)
 
 struct web_value web_place_title(const struct store_place *place)
 {
-    struct assay_bytes title = place->about.title.len > 0
-                                   ? place->about.title
-                                   : web_url_host(web_place_url(place));
-    return title.len > 0 ? web_excerpt(title, TITLE_LEN_MAX)
-                         : web_word("saved.title", NULL);
+    struct assay_bytes url = web_place_url(place);
+    struct assay_bytes shown = web_url_host(url);
+    if (place->about.title.len > 0) {
+        return web_excerpt(place->about.title, TITLE_LEN_MAX);
+    }
+    if (shown.len == 0) {
+        return web_word("saved.title", NULL);
+    }
+    /* A short path tells the pages of one site apart. */
+    size_t rest_len = url.len - (size_t)(shown.data - url.data);
+    if (rest_len <= ADDRESS_LEN_MAX && rest_len > shown.len + 1) {
+        shown.len = rest_len;
+    }
+    return web_text(shown);
 }
 
 void web_place_link(struct web_page *page, const struct store_place *place)
@@ -161,6 +171,7 @@ void web_place_quote(struct web_page *page, const struct store_place *place)
 
 void web_places_write(struct web_page *page, const struct store_chain *chain)
 {
+    struct web_finding finding = web_finding_of(chain);
     if (chain->place_count == 0 || chain->item.body != STORE_BODY_HELD) {
         return;
     }
@@ -168,6 +179,10 @@ void web_places_write(struct web_page *page, const struct store_chain *chain)
     for (size_t i = 0; i < chain->place_count; i++) {
         WEB_HTML(&page->html, "<figure data-record='{}'><figcaption>",
                  web_item_address(&chain->item));
+        if (quote_of(&chain->places[i].place).len > 0) {
+            web_finding_badge(&page->html, &finding);
+            WEB_HTML(&page->html, " {claim.said-in} ");
+        }
         web_place_link(page, &chain->places[i]);
         WEB_HTML(&page->html, "</figcaption>\n");
         web_place_quote(page, &chain->places[i]);

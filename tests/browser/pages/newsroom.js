@@ -79,6 +79,10 @@ function usualClaim() {
   };
 }
 
+/** As ledger.run, but this process can answer requests meanwhile. */
+export const runBesideServer = (ledger, ...words) =>
+  promisify(execFile)(assay, ["--ledger", ledger.folder, ...words]);
+
 export function load(ledger, manifest) {
   const head = { format: "assay-manifest/1", team: desk("Harbor") };
   const file = join(scratch, "manifest.json");
@@ -113,10 +117,10 @@ export async function addPost({ ledger, as, ids }) {
   const site = await serve((request, response) => {
     response.setHeader("Content-Type", "text/html").end(POST);
   });
-  const { stdout } = await promisify(execFile)(assay, [
-    ...["--ledger", ledger.folder, "capture", site, "--as=Valley"],
-    ...["--browser", "--allow-private"],
-  ]);
+  const { stdout } = await runBesideServer(
+    ledger,
+    ...["capture", site, "--as=Valley", "--browser", "--allow-private"],
+  );
   const text = "The harbor bridge will close for ten years.";
   ids.post = as("Valley")(
     ...["claim", "add", "--text", text, "--quote", text],
@@ -178,11 +182,10 @@ export function makeNewsroom() {
       ledger.run(...words, "--as", key).match(/\w+1\w{58}/g)?.at(-1);
   const ids = {};
   for (const name of DESKS) {
-    const host = `${name.toLowerCase()}.example`;
     ledger.run("key", "new", "--name", name, "--no-passphrase");
     ids[name] = as(name)(
       ...["team", "found", "--name", desk(name), "--no-passphrase"],
-      ...[`--url=https://${host}/`, `--contact=checks@${host}`],
+      `--contact=checks@${name.toLowerCase()}.example`,
     );
   }
   const sample = join(source, "samples/rare-earths-thread");

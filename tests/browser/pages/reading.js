@@ -85,9 +85,10 @@ async function checkChanges(page, { ledger, as, ids }) {
     await has(page, "h1", /^Verdict retracted/);
     await has(page, ".struck", /Retracted on.*The timetable was old/);
     await screenshot(page, "retracted");
-    await page.click(".way li:has-text('published') a");
+    await page.click(".way a:has-text('published')");
     await page.waitForURL(/as_of/);
     await has(page, "main > .notice, h1", /page as of .* True The ferry/);
+    assert.match(await page.title(), /^As of .*: True/);
     await screenshot(page, "as-of");
     await page.click("text=as of a day");
     await page.fill("[name=day]", "2001-01-01");
