@@ -26,6 +26,7 @@ struct node_clients {
     /* When a slot has its whole allowance again. */
     uint64_t requests_us[NODE_CLIENTS_SLOTS];
     uint64_t forms_us[NODE_CLIENTS_SLOTS];
+    size_t sending_bytes[NODE_CLIENTS_SLOTS]; /* Of replies on their way. */
 };
 
 /* A number for the client at an address. 0 stands for a trusted proxy, which

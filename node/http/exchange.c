@@ -13,11 +13,32 @@
 #define IN_FLIGHT_MAX ((size_t)256 << 20)
 #define SMALL_MAX ((size_t)128 << 10)
 
+/* The same for the replies to one client, which must not use it all up. */
+#define CLIENT_IN_FLIGHT_MAX (IN_FLIGHT_MAX / 8)
+
 #define SILENCE_MS 10000
 
 static bool has_room(size_t in_flight, size_t len)
 {
     return len <= SMALL_MAX || in_flight < IN_FLIGHT_MAX;
+}
+
+static size_t *bytes_to_client(const struct node_exchange *exchange)
+{
+    return &exchange->all->clients
+                .sending_bytes[exchange->job.client % NODE_CLIENTS_SLOTS];
+}
+
+static bool can_send(const struct node_exchange *exchange)
+{
+    const size_t len = exchange->reply->response.body.len;
+
+    if (len > SMALL_MAX && exchange->job.client != 0 &&
+        *bytes_to_client(exchange) >= CLIENT_IN_FLIGHT_MAX) {
+        return false;
+    }
+    return exchange->reply->senders > 0 ||
+           has_room(exchange->all->sending_bytes, len);
 }
 
 static void set_refusal(struct node_exchange *exchange,
@@ -35,9 +56,7 @@ static bool send_reply(struct node_exchange *exchange)
     struct node_exchanges *all = exchange->all;
     struct node_reply *reply = exchange->reply;
 
-    if (reply == NULL ||
-        (reply->senders == 0 &&
-         !has_room(all->sending_bytes, reply->response.body.len))) {
+    if (reply == NULL || !can_send(exchange)) {
         set_refusal(exchange, node_refusal_busy());
         reply = exchange->reply;
     }
@@ -47,6 +66,7 @@ static bool send_reply(struct node_exchange *exchange)
     if (reply->senders++ == 0) {
         all->sending_bytes += reply->response.body.len;
     }
+    *bytes_to_client(exchange) += reply->response.body.len;
     exchange->step = NODE_AT_END;
     node_connection_enter(&exchange->connection, NODE_CONNECTION_TRANSFER,
                           node_clock_ms());
@@ -287,8 +307,12 @@ void node_exchanges_dispatch(struct node_exchanges *all, bool is_stopped)
 
 void node_exchange_reset(struct node_exchange *exchange)
 {
-    if (exchange->step == NODE_AT_END && --exchange->reply->senders == 0) {
-        exchange->all->sending_bytes -= exchange->reply->response.body.len;
+    if (exchange->step == NODE_AT_END) {
+        const size_t len = exchange->reply->response.body.len;
+
+        *bytes_to_client(exchange) -= len;
+        exchange->all->sending_bytes -=
+            --exchange->reply->senders == 0 ? len : 0;
     }
     exchange->all->received_bytes -= exchange->request.body.len;
     node_reply_release(exchange->reply);
