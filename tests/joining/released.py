@@ -19,7 +19,8 @@ def own_standings_are_the_same(folder, _):
     desks.verdict("Harbor", new, "true", "--correction", "Misread.")
     desks("source", "add", new, "--stance", "context", "--capture",
           desks("capture", __file__, by="Harbor"), by="Harbor")
-    check_file(desks.file("export", "--all"))
+    # It calls the new relations "unknown"; their numbers are compared.
+    check_file(desks.file("export", "--all"), {"relation"})
 
 
 main([own_standings_are_the_same])
