@@ -7,6 +7,7 @@
 #include "protocol/kinds/team.h"
 #include "protocol/rules/holding.h"
 #include "store/keys/node_key.h"
+#include "store/teams/slips.h"
 
 #include <stdlib.h>
 
@@ -247,6 +248,36 @@ static enum cli_exit run_list(struct cli_context *context,
     return code;
 }
 
+static enum cli_exit run_code(struct cli_context *context,
+                              const struct cli_args *args)
+{
+    struct store_batch *batch = NULL;
+    char secret[STORE_SECRET_SIZE];
+    enum cli_exit code = cli_context_open(context, STORE_WRITE);
+
+    (void)args;
+    if (code != CLI_DONE) {
+        return code;
+    }
+    enum assay_err err =
+        store_batch_begin(context->ledger, context->now_s, &batch);
+    if (err == ASSAY_OK) {
+        err = store_slip_issue_code(batch, secret);
+    }
+    if (err == ASSAY_OK) {
+        err = store_batch_commit(batch);
+    } else {
+        store_batch_abort(batch);
+    }
+    if (err != ASSAY_OK) {
+        return cli_report_err("saving the code", err, NULL);
+    }
+    (void)puts(secret);
+    cli_note("This code creates one desk, within 24 hours. Enter it at /desk/ "
+             "on this node's web address.");
+    return cli_report_output();
+}
+
 static const struct cli_option options[] = {{0}};
 
 const struct cli_command cli_cmd_desk_add = {
@@ -263,6 +294,19 @@ const struct cli_command cli_cmd_desk_add = {
                "node leaves the desk when the member who added it is revoked.",
     .example = "assay desk add",
     .run = run_add,
+};
+
+const struct cli_command cli_cmd_desk_code = {
+    .name = "desk",
+    .sub = "code",
+    .summary = "Print a one-time code that creates a desk on this node.",
+    .arguments = "",
+    .options = options,
+    .details = "Whoever has the code can found one team from a browser, within "
+               "24 hours. The node then trusts that team and takes its "
+               "members' records over HTTP, until: assay trust remove TEAM",
+    .example = "assay desk code",
+    .run = run_code,
 };
 
 const struct cli_command cli_cmd_desk_list = {

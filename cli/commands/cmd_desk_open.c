@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* assay desk open, assay desk code: the desk in a browser. */
+/* assay desk open: the desk in a browser. */
 #include "../report.h"
 #include "../room_node.h"
 #include "store/teams/follows.h"
@@ -13,7 +13,6 @@
 /* A browser keeps keys by address, so the port must not change by itself. */
 #define PORT "8420"
 
-#define CODE_S (UINT64_C(24) * 3600)
 #define PAGE_SIZE 64
 
 struct opening {
@@ -50,20 +49,12 @@ static enum cli_exit change(struct opening *opening, change_fn how)
                : cli_report_err(store_ledger_dir(context->ledger), err, NULL);
 }
 
-static enum assay_err issue_code(struct store_batch *batch,
-                                 struct opening *opening)
-{
-    struct store_slip slip = {.sort = STORE_SLIP_CODE,
-                              .until_s = opening->context->now_s + CODE_S};
-
-    return store_slip_issue(batch, &slip, opening->code);
-}
-
 static enum assay_err host(struct store_batch *batch, struct opening *opening)
 {
     const struct store_teams *teams = &opening->teams;
-    enum assay_err err =
-        teams->count == 0 ? issue_code(batch, opening) : ASSAY_OK;
+    enum assay_err err = teams->count == 0
+                             ? store_slip_issue_code(batch, opening->code)
+                             : ASSAY_OK;
 
     for (size_t i = 0; err == ASSAY_OK && i < teams->count; i++) {
         if (!store_hosted_has(store_batch_view(batch), &teams->ids[i])) {
@@ -230,22 +221,7 @@ static enum cli_exit run_open(struct cli_context *context,
     return code == CLI_DONE ? serve(&opening, &wish) : code;
 }
 
-static enum cli_exit run_code(struct cli_context *context,
-                              const struct cli_args *args)
-{
-    struct opening opening = {.context = context, .args = args};
-    enum cli_exit code = change(&opening, issue_code);
-
-    if (code != CLI_DONE) {
-        return code;
-    }
-    (void)puts(opening.code);
-    cli_note("This code creates one desk, within 24 hours. Enter it at /desk/ "
-             "on this node's web address.");
-    return cli_report_output();
-}
-
-static const struct cli_option open_options[] = {
+static const struct cli_option options[] = {
     {"peer", "NODE@HOST:PORT",
      "another node of the desk, remembered for next time (repeatable)", false,
      true},
@@ -258,14 +234,12 @@ static const struct cli_option open_options[] = {
     {0},
 };
 
-static const struct cli_option no_options[] = {{0}};
-
 const struct cli_command cli_cmd_desk_open = {
     .name = "desk",
     .sub = "open",
     .summary = "Work in the browser. \"assay desk\" does the same.",
     .arguments = "",
-    .options = open_options,
+    .options = options,
     .details = "The command creates a ledger if there is none, and runs a node "
                "until Ctrl-C if none is running. The first time, the page lets "
                "you create your desk. To work for an existing desk, give its "
@@ -275,17 +249,4 @@ const struct cli_command cli_cmd_desk_open = {
                "assay trust remove TEAM",
     .example = "assay desk open",
     .run = run_open,
-};
-
-const struct cli_command cli_cmd_desk_code = {
-    .name = "desk",
-    .sub = "code",
-    .summary = "Print a one-time code that creates a desk on this node.",
-    .arguments = "",
-    .options = no_options,
-    .details = "Whoever has the code can found one team from a browser, within "
-               "24 hours. The node then trusts that team and takes its "
-               "members' records over HTTP, until: assay trust remove TEAM",
-    .example = "assay desk code",
-    .run = run_code,
 };

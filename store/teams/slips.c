@@ -11,6 +11,8 @@
 #define KEY_SIZE (1 + ASSAY_ID_SIZE)
 #define HEAD_SIZE (8 + ASSAY_ID_SIZE)
 
+#define DAY_S 86400
+
 /* More open invitations than any desk has people. */
 #define TEAM_SLIPS_MAX 256
 
@@ -91,6 +93,15 @@ enum assay_err store_slip_issue(struct store_batch *batch,
     sodium_bin2hex(secret_out, STORE_SECRET_SIZE, bytes, sizeof(bytes));
     assay_hash(assay_bytes_of(secret_out), slip->name.hash);
     return store_slip_put(batch, slip);
+}
+
+enum assay_err store_slip_issue_code(struct store_batch *batch,
+                                     char code_out[STORE_SECRET_SIZE])
+{
+    struct store_slip slip = {.sort = STORE_SLIP_CODE,
+                              .until_s = batch->now_s + DAY_S};
+
+    return store_slip_issue(batch, &slip, code_out);
 }
 
 struct store_slip store_slip_named(enum store_slip_sort sort,

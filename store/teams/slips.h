@@ -43,6 +43,11 @@ enum assay_err store_slip_issue(struct store_batch *batch,
                                 struct store_slip *slip,
                                 char secret_out[STORE_SECRET_SIZE]);
 
+/* The same for a code that founds one team within a day. */
+ASSAY_MUST_CHECK
+enum assay_err store_slip_issue_code(struct store_batch *batch,
+                                     char code_out[STORE_SECRET_SIZE]);
+
 /* A slip with only its sort and the name that a secret gives it. */
 struct store_slip store_slip_named(enum store_slip_sort sort,
                                    struct assay_bytes secret);

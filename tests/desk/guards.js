@@ -100,11 +100,13 @@ await check("another site can do nothing", async () => {
 await check("a desk on the same node sees no drafts and no names", async () => {
   const [file] = await ben.captureFile(new Blob(["A secret file."]));
   await ben.note("remark", work.claim, "A secret remark.");
+  await other.ann.claim({ text: "A secret claim!" });
+  assert.deepEqual(await other.ann.matches(), []);
+  assert.equal((await other.ann.similar("A secret claim.")).length, 1);
   const all = JSON.stringify([
     await other.ann.chain(work.claim),
     await other.ann.signedBy(ben.grant),
     await other.ann.signedBy(team),
-    await other.ann.similar("A secret claim."),
   ]);
   assert.doesNotMatch(all, /secret|"Ben"|stats\.example/);
   assert.equal((await other.ann.record(work.claim)).signed[1], null);

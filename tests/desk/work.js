@@ -147,6 +147,18 @@ await check("a colleague who types the same claim is told", async () => {
   assert.deepEqual([hit.difference, hit.notes[0].name], ["number", "Ben"]);
 });
 
+await check("likely duplicates are asked about once", async () => {
+  const text = "The harbor tunnel cost nine million euros more than planned.";
+  const ours = await ann.claim({ text });
+  const theirs = await inland.ann.claim({ text: `Mayor: ${text}` });
+  await inland.ann.publish(theirs);
+  const pair = await until("a pair", async () => (await ann.matches())[0]);
+  assert.deepEqual([pair.ours.id, pair.theirs.id], [ours, theirs]);
+  await ann.link(ours, "same-as", theirs);
+  assert.deepEqual(await ann.matches(), []);
+  assert.equal((await ann.chain(ours)).joined[0].claim.record.id, theirs);
+});
+
 await check("a reader's report reaches the desk", async () => {
   const body = new URLSearchParams({ team: harbor.team, text: "A typo." });
   const url = `${harbor.node.url}claim/${claim}/report/`;

@@ -40,6 +40,7 @@ static const struct route {
     {"log", web_desk_log, 0},
     {"login", web_desk_login, OPEN},
     {"markup", web_desk_markup, 0},
+    {"matches", web_desk_matches, 0},
     {"notes", web_desk_notes, 0},
     {"overview", web_desk_overview, 0},
     {"records", web_desk_records, 0},

@@ -2,7 +2,12 @@
 #include "finding.h"
 
 #include "entries.h"
-#include "store/similar/similar.h"
+#include "store/lists.h"
+#include "store/similar/matches.h"
+
+/* Claims of one list that are compared, at a few milliseconds each. */
+#define CLAIMS_MAX 100
+#define PAIRS_MAX 20
 
 /* The index has every team's drafts; a hit must not reveal one. */
 static bool is_readable(void *context, const struct store_row *row)
@@ -31,6 +36,63 @@ static json_t *entry_of_hit(struct web_desk_call *call,
     return entry;
 }
 
+static bool concerns_us(const struct web_desk_call *call,
+                        const struct store_chain *chain)
+{
+    bool is_ours = web_desk_is_ours(call, &chain->item.row->record);
+
+    for (size_t i = 0; i < chain->verdict_count && !is_ours; i++) {
+        is_ours = web_desk_is_ours(call, &chain->verdicts[i].item.row->record);
+    }
+    return is_ours;
+}
+
+static enum assay_err add_pair(struct web_desk_call *call,
+                               const struct assay_id *claim, json_t *list)
+{
+    const struct store_asker asker = asker_of(call);
+    struct store_match match;
+    enum assay_err err = store_match_find(call->view, &asker, claim, &match);
+
+    if (err != ASSAY_OK) {
+        return web_desk_walked(err);
+    }
+    const bool is_ours = concerns_us(call, match.claim.chain);
+    if (is_ours || concerns_us(call, match.other->chain)) {
+        json_t *pair = web_doc_object(&call->doc);
+
+        web_doc_put(&call->doc, pair, is_ours ? "ours" : "theirs",
+                    entry_of_hit(call, &match.claim));
+        web_doc_put(&call->doc, pair, is_ours ? "theirs" : "ours",
+                    entry_of_hit(call, match.other));
+        web_doc_add(&call->doc, list, pair);
+    }
+    store_match_clear(&match);
+    return ASSAY_OK;
+}
+
+/* Goes on backwards from a cursor, in all claims or in the team's. */
+static enum assay_err add_pairs(struct web_desk_call *call, enum store_list of,
+                                uint64_t *cursor, json_t *list)
+{
+    const struct store_list_query query = {.list = of,
+                                           .kind = ASSAY_KIND_CLAIM,
+                                           .id = call->me.team,
+                                           .newest_first = true};
+    struct store_row row;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0;
+         err == ASSAY_OK && i < CLAIMS_MAX && json_array_size(list) < PAIRS_MAX;
+         i++) {
+        err = store_list_next(call->view, &query, cursor, &row);
+        if (err == ASSAY_OK && web_entry_is_live(call, &row)) {
+            err = add_pair(call, &row.record.id, list);
+        }
+    }
+    return web_desk_walked(err);
+}
+
 enum assay_err web_desk_similar(struct web_desk_call *call)
 {
     const struct store_query query = {.words = web_doc_text(call->in, "text")};
@@ -48,4 +110,15 @@ enum assay_err web_desk_similar(struct web_desk_call *call)
     }
     store_hits_free(hits);
     return err;
+}
+
+enum assay_err web_desk_matches(struct web_desk_call *call)
+{
+    json_t *list = web_desk_list(call, call->out, "pairs");
+    uint64_t cursor = 0;
+    enum assay_err err = add_pairs(call, STORE_LIST_KIND, &cursor, list);
+
+    return err == ASSAY_OK
+               ? add_pairs(call, STORE_LIST_TEAM_CLAIMS, &cursor, list)
+               : err;
 }

@@ -10,5 +10,6 @@
 
 /* The calls of these names. */
 enum assay_err web_desk_similar(struct web_desk_call *call);
+enum assay_err web_desk_matches(struct web_desk_call *call);
 
 #endif
