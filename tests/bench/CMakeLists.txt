@@ -14,6 +14,8 @@ assay_bench(NAME proof SOURCES bench_proof.c machine.c
 
 assay_bench(NAME quotes SOURCES bench_quotes.c machine.c LIBS assay_store)
 
+assay_bench(NAME search SOURCES bench_search.c machine.c LIBS assay_search)
+
 assay_bench(NAME gossip SOURCES bench_gossip.c LIBS assay_sim)
 
 add_subdirectory(sync)
