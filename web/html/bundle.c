@@ -148,14 +148,20 @@ void web_bundle(const char *path, struct assay_buffer *out)
 {
     struct bundle bundle = {.out = out};
 
-    add(out, "\n\"use strict\";\nconst $loaded = {};\n"
+    add(out, "\nconst $loaded = {};\n"
              "const $load = (path) => ($loaded[path] ?\?= $modules[path]());\n"
              "const $start = () => ");
     add_load(&bundle, path);
     add(out, ";\nconst $modules = {\n");
-    for (size_t i = 0; i < bundle.count; i++) {
+    add_module(&bundle, bundle.modules[0]);
+    struct assay_buffer exports = bundle.exports;
+    bundle.exports = (struct assay_buffer){0};
+    for (size_t i = 1; i < bundle.count; i++) {
         add_module(&bundle, bundle.modules[i]);
     }
-    add(out, "};\n$start();\n");
+    add(out, "};\nexport const {");
+    assay_buffer_add(out, assay_buffer_bytes(&exports));
+    add(out, " } = $start();\n");
+    assay_buffer_clear_for(&exports, out);
     assay_buffer_clear_for(&bundle.exports, out);
 }

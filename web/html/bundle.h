@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * bundle.h - joins built-in ES modules into one script. A page on a disk can't
+ * bundle.h - joins built-in ES modules into one. A page on a disk can't
  * import modules.
  */
 #ifndef ASSAY_WEB_HTML_BUNDLE_H
@@ -9,7 +9,7 @@
 #include "protocol/buffer.h"
 
 /*
- * Adds a script that runs the asset at path, with all that it imports. Import
+ * Adds the module at path, joined with all that it imports. Import
  * and export statements must begin a line and have one of these forms:
  *
  *   import { a, b } from "./x.js";      export { a, b };

@@ -126,7 +126,7 @@ static void write_scripts(struct web_html *html, const struct parts *parts)
     WEB_HTML(html,
              "</script>\n<script type='application/json' id='check-words'>");
     add_asset(html->out, words);
-    WEB_HTML(html, "</script>\n<script>");
+    WEB_HTML(html, "</script>\n<script type='module'>");
     assay_buffer_add(html->out, assay_buffer_bytes(&parts->script));
     WEB_HTML(
         html,

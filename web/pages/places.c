@@ -63,7 +63,8 @@ static void write_saved(struct web_page *page, const struct store_place *place)
     uint64_t saved_s = place->about.has_captured_at
                            ? place->about.captured_at_s
                            : capture->row->record.payload.time_s;
-    WEB_HTML(&page->html, "{}", WEB_SAY("saved.on", web_day(saved_s)));
+    WEB_HTML(&page->html, "<span data-record='{}'>{}</span>",
+             web_item_address(capture), WEB_SAY("saved.on", web_day(saved_s)));
     if (!web_item_speaks(capture)) {
         WEB_HTML(&page->html, " <b>{saved.withdrawn}</b>");
     } else if (has_bytes(place) &&

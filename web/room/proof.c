@@ -189,7 +189,7 @@ static void add_items(void *context, const struct assay_record *record,
         write_word(out, "uncounted");
         write_hash(out, record->id.hash);
     }
-    if (kind == ASSAY_KIND_CAPTURE &&
+    if (kind == ASSAY_KIND_CAPTURE && !making->visit->room->is_static &&
         web_visit_releases(making->visit, &record->id)) {
         write_word(out, "released");
         write_hash(out, record->id.hash);

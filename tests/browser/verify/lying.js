@@ -32,6 +32,7 @@ const lies = (ids) => [
   ["a byte of a passage", "/proof", swap("Dear", "Deer"), "quotes"],
   ["no member record", "/proof", without(ids.member), "authority page"],
   ["no cited source", "/proof", without(ids.y2024), "authority page"],
+  ["no capture", "/proof", without(ids.speech), "authority page"],
   ["no approval", "/proof", without(ids.approval), "page"],
   ["half a proof", "/proof", (bytes) => bytes.subarray(0, 2000), "read"],
   ["another headline", "/", swap("4 desks: false", "4 desks: true"), "page"],
@@ -40,6 +41,7 @@ const lies = (ids) => [
 const REWORDINGS = [
   swap(REASON, "All is well."),
   swap(`>${CLAIM}</q>`, ">The ferry is empty.</q>"),
+  swap('data-field="rationale">Coast', ">Nobody"),
   swap("Dear neighbours", "Dear fools"),
   swap("town.example/speech", "other.example/"),
   (bytes) => Buffer.from(String(bytes).replace(">False<", ">True<")),

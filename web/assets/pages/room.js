@@ -33,21 +33,26 @@ function offerShare(button) {
 
 /** @param {HTMLElement} section */
 function offerCheck(section) {
-  let hasBegun = false;
+  let isBusy = false;
   const check = async () => {
-    if (hasBegun) return;
-    hasBegun = true;
+    if (isBusy) return;
+    isBusy = true;
+    section.querySelector(".notice")?.setAttribute("hidden", "");
     try {
-      await (await import("../verify/view/view.js")).show(section);
+      await (await import("../verify/browser.js")).show(section);
     } catch {
       section.querySelector(".notice")?.removeAttribute("hidden");
     }
+    isBusy = false;
   };
   section.querySelector("a")?.addEventListener("click", (event) => {
     event.preventDefault();
     check();
   });
-  const follow = () => location.hash === "#check" && check();
+  const follow = () =>
+    location.hash === "#check" &&
+    !section.querySelector(".check-result") &&
+    check();
   addEventListener("hashchange", follow);
   follow();
 }

@@ -49,7 +49,6 @@ async function judge(proof, { loadCapture, onProgress }) {
     standing: standingOf(rules, claim),
     joint: { ...joint, claims: claims.map(idOf), verdicts: verdicts.map(idOf) },
     records: entriesOf(rules),
-    steps: proof.steps.size,
     ...(await checkQuotes(rules, joined, loadCapture)),
   };
   const problems = [

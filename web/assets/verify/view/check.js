@@ -33,6 +33,9 @@ export async function check(section, { say, proof, loadCapture }) {
   const bar = element("progress", { "aria-label": say("result.busy") });
   const result = element("div", { class: "check-result" }, bar);
   page.querySelector(".check-alarm")?.remove();
+  for (const marked of page.querySelectorAll(".check-wrong")) {
+    marked.classList.remove("check-wrong");
+  }
   section.querySelector(".check-result")?.remove();
   section.append(result);
 

@@ -98,6 +98,8 @@ function* compareRecords(chain, page) {
       yield { code: "unproved", isFailure: true, record, at };
     } else if (!isShownRightly(entry, at)) {
       yield { code: "state", isFailure: true, record, at };
+    } else if (lacksMarks(entry, at)) {
+      yield { code: "words", isFailure: true, record, at };
     }
   }
   const shown = new Set(all.map(recordAt));
@@ -109,13 +111,25 @@ function* compareRecords(chain, page) {
 }
 
 /**
- * Only claims and verdicts stay on a page once they no longer count.
+ * A page must not escape the comparison by leaving its main words unmarked.
+ * @type {(entry: Entry, at: Element) => boolean}
+ */
+function lacksMarks({ body, verdict }, at) {
+  const needed = [
+    ...(verdict ? ["rating", "rationale"] : []),
+    ...(at.querySelector("h1") ? ["text"] : []),
+  ];
+  return needed.some((f) => body && !at.querySelector(`[data-field=${f}]`));
+}
+
+/**
+ * Only claims, captures and verdicts stay on a page once they no longer count.
  * @type {(entry: Entry, at: Element) => boolean}
  */
 function isShownRightly({ kind, state, isRetracted, verdict }, at) {
   return verdict
     ? verdict.isCurrent === at.hasAttribute("data-current")
-    : kind === "claim" || (state === "stands" && !isRetracted);
+    : /claim|capture/.test(kind) || (state === "stands" && !isRetracted);
 }
 
 /** @type {(chain: Chain, page: Element) => Generator<Difference>} */

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// "Check it yourself" on a claim's page of a reading room.
-import { PROOF_MAX } from "../proof.js";
-import { check } from "./check.js";
-import { download, proofUrl } from "./download.js";
-import { element, speaker } from "./words.js";
+// "Check it yourself" on a claim's page of a reading room. A room serves this
+// file joined with its imports. It lies beside quotes.js, so that the path of
+// the import() there stays right.
+import { PROOF_MAX } from "./proof.js";
+import { check } from "./view/check.js";
+import { download, proofUrl } from "./view/download.js";
+import { element, speaker } from "./view/words.js";
 
-/** @import { Capture } from "../quotes.js" */
+/** @import { Capture } from "./quotes.js" */
 
 // Bytes of saved pages that are fetched without asking the reader.
 const UNASKED_MAX = 2_000_000;
