@@ -2,12 +2,16 @@
 //
 // What a node refuses, and how the client gets over faults.
 import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
 
 import * as drafts from "../../web/assets/desk/core/drafts.js";
 import { hex } from "../../web/assets/desk/core/input.js";
 import { posted, seal, statement } from "../../web/assets/desk/core/seal.js";
 import { Wire } from "../../web/assets/desk/core/wire.js";
+import { encode } from "../../web/assets/verify/cbor-write.js";
 import { check, startNode } from "../browser/harness.js";
+import { drawChain } from "../verify/chains.js";
+import { split } from "../verify/making.js";
 import {
   client, draft, foundAt, founding, hire, logIn, newDesk, newKey, refuses,
   serve,
@@ -205,6 +209,21 @@ await check("a lost request or answer writes once", async () => {
   const id = await flaky.claim({ text: "Once." });
   assert.equal((await ben.record(id)).seq, before + 1);
   assert.equal(await count(), before + 2);
+});
+
+await check("strangers' odd records leave a chain readable", async () => {
+  const length = Number(process.argv[2] ?? 25);
+  const items = Array.from({ length }, () => split(drawChain()).items).flat();
+  const file = `${ledger.folder}.assay`;
+  const all = [["assay-records", 1], ...items, ["end", items.length]];
+  writeFileSync(file, Buffer.concat(all.map(encode)));
+  assert.throws(() => ledger.run("import", file), /no authority/);
+  const { records } = ledger.json("list", "claims", "--limit", "400");
+  assert.ok(records.length > 25);
+  for (const { id, log } of records) {
+    await ann.chain(id);
+    await ann.signedBy(log);
+  }
 });
 
 await check("each key has its own limit", async () => {

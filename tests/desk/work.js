@@ -187,6 +187,28 @@ await check("files and web archives come in", async () => {
   await refuses("capture-failed", ben.captureFile(wacz.slice(0, 99), options));
 });
 
+await check("mail and PDF files can be quoted", async () => {
+  const text = "BT /F 12 Tf 9 50 Td (The fare is two euros.) Tj ET";
+  const files = {
+    "a.eml": "Subject: Fares\r\n\r\nThe fare is two euros.",
+    "a.pdf": `%PDF-1.4
+      1 0 obj <</Type/Catalog/Pages 2 0 R>> endobj
+      2 0 obj <</Type/Pages/Count 1/Kids[3 0 R]>> endobj
+      3 0 obj <</Type/Page/Parent 2 0 R/MediaBox[0 0 300 99]/Contents 4 0 R
+      /Resources<</Font<</F<</Subtype/Type1/BaseFont/Helvetica>>>>>>>> endobj
+      4 0 obj <</Length ${text.length}>> stream\n${text}\nendstream endobj
+      trailer <</Root 1 0 R>>`,
+  };
+  const places = [];
+  for (const [name, content] of Object.entries(files)) {
+    const [id] = await ben.captureFile(new Blob([content]), { name });
+    await refuses("quote-absent", ben.place(id, { exact: "three euros" }));
+    places.push(await ben.place(id, { exact: "two euros" }));
+  }
+  const chain = ledger.json("chain", await ben.claim({ text: "F", places }));
+  assert.deepEqual(chain.claim.places.map((p) => p.found_in), ["text", "pdf"]);
+});
+
 await check("a large check is published whole, with links back", async () => {
   const dee = await hire(harbor, "Dee", "checker", 0);
   const large = await dee.claim({ text: "Many sources." });
@@ -194,6 +216,7 @@ await check("a large check is published whole, with links back", async () => {
     const place = { url: `stats.example/ä|${i}` };
     await dee.source({ claim: large, stance: "context", place });
   }
+  assert.equal((await dee.chain(large)).waiting[0].record_count, 63);
   await dee.publish(large);
   assert.deepEqual((await dee.chain(large)).waiting, []);
   const log = await dee.signedBy(dee.grant);

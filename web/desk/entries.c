@@ -253,8 +253,14 @@ enum assay_err web_entries_put_waiting(struct web_desk_call *call,
 {
     struct waiting_list to = {call, claim,
                               web_desk_list(call, call->out, "waiting")};
+    struct store_row row;
 
-    return web_waiting_each(call->view, &call->me.team, add_waiting, &to);
+    if (claim == NULL) {
+        return web_waiting_each(call->view, &call->me.team, add_waiting, &to);
+    }
+    enum assay_err err = store_view_by_id(call->view, claim, &row);
+    return err == ASSAY_OK ? web_waiting_on(call->view, &row, add_waiting, &to)
+                           : err;
 }
 
 void web_entries_finish(struct web_desk_call *call)

@@ -156,10 +156,17 @@ static enum assay_err add(const struct walk *walk, struct store_row *row,
     return err;
 }
 
-/* Waiting records name their team, so the index of references has them. */
-static enum assay_err add_team(const struct walk *walk,
-                               const struct assay_id *team,
-                               struct store_lsn_set *shown)
+static bool is_new(const struct store_row *row,
+                   const struct store_lsn_set *shown)
+{
+    return row->record.body.data != NULL && !store_lsn_set_has(shown, row->lsn);
+}
+
+/* Adds a team's or a claim's record, and those that name it. All waiting
+ * records name their team. */
+static enum assay_err add_around(const struct walk *walk,
+                                 struct store_row *named,
+                                 struct store_lsn_set *shown)
 {
     struct store_row row;
     enum assay_err err = ASSAY_E_NOT_FOUND;
@@ -169,13 +176,16 @@ static enum assay_err add_team(const struct walk *walk,
          i++) {
         uint64_t lsn = 0;
 
-        do {
-            err = store_refs_next(walk->view, team, kinds[i], &lsn, &row);
-            if (err == ASSAY_OK && row.record.body.data != NULL &&
-                !store_lsn_set_has(shown, lsn)) {
+        err = kinds[i] == named->record.payload.kind && is_new(named, shown)
+                  ? add(walk, named, shown)
+                  : ASSAY_OK;
+        while (err == ASSAY_OK) {
+            err = store_refs_next(walk->view, &named->record.id, kinds[i], &lsn,
+                                  &row);
+            if (err == ASSAY_OK && is_new(&row, shown)) {
                 err = add(walk, &row, shown);
             }
-        } while (err == ASSAY_OK);
+        }
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
@@ -196,11 +206,25 @@ enum assay_err web_waiting_each(struct store_view *view,
         err = store_list_next(view, &query, &cursor, &found);
         if (err == ASSAY_OK &&
             (team == NULL || assay_id_equal(team, &found.record.id))) {
-            err = add_team(&walk, &found.record.id, &shown);
+            err = add_around(&walk, &found, &shown);
         }
     }
     store_lsn_set_clear(&shown);
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+enum assay_err web_waiting_on(struct store_view *view, struct store_row *claim,
+                              web_waiting_fn visit, void *context)
+{
+    const struct walk walk = {view, visit, context};
+    struct store_lsn_set shown = {.count = 0};
+    enum assay_err err = store_lsn_set_init(&shown, store_view_last_lsn(view));
+
+    if (err == ASSAY_OK) {
+        err = add_around(&walk, claim, &shown);
+    }
+    store_lsn_set_clear(&shown);
+    return err;
 }
 
 void web_waiting_put(struct web_doc *doc, json_t *record,

@@ -30,6 +30,12 @@ enum assay_err web_waiting_each(struct store_view *view,
                                 const struct assay_id *team,
                                 web_waiting_fn visit, void *context);
 
+/* The same for a claim and what names it, without reading the desk's other
+ * checks. */
+ASSAY_MUST_CHECK
+enum assay_err web_waiting_on(struct store_view *view, struct store_row *claim,
+                              web_waiting_fn visit, void *context);
+
 /* Puts the members that assay-waiting/1 adds to a whole record. */
 void web_waiting_put(struct web_doc *doc, json_t *record,
                      const struct web_waiting *entry);
