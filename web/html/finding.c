@@ -16,8 +16,8 @@ static const char *class_of(const struct web_finding *finding)
         finding->rating == ASSAY_RATING_MISLEADING) {
         return assay_rating_name(finding->rating);
     }
-    static const char *const SIDES[] = {"false", "open", "true"};
-    return SIDES[assay_rating_side(finding->rating) + 1];
+    static const char *const sides[] = {"false", "open", "true"};
+    return sides[assay_rating_side(finding->rating) + 1];
 }
 
 static void add_chain(struct web_finding *finding,

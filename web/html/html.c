@@ -8,7 +8,7 @@
 
 #define KEY_SIZE 64
 
-static const char *const PLACEHOLDERS[WEB_VALUE_MESSAGE + 1] = {
+static const char *const placeholders[WEB_VALUE_MESSAGE + 1] = {
     [WEB_VALUE_TEXT] = "text",    [WEB_VALUE_NAME] = "name",
     [WEB_VALUE_COUNT] = "count",  [WEB_VALUE_DATE] = "date",
     [WEB_VALUE_MESSAGE] = "word",
@@ -23,10 +23,9 @@ static void write_text(struct web_html *html, struct assay_bytes text)
 static const struct web_value *value_named(const struct web_value *values,
                                            struct assay_bytes name)
 {
-    for (; name.len > 0 && values != NULL && values->type != WEB_VALUE_END;
-         values++) {
-        if (assay_bytes_equal(name,
-                              assay_bytes_of(PLACEHOLDERS[values->type]))) {
+    for (; values != NULL && values->type != WEB_VALUE_END; values++) {
+        const char *own = placeholders[values->type];
+        if (own != NULL && assay_bytes_equal(name, assay_bytes_of(own))) {
             return values;
         }
     }

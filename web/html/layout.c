@@ -4,15 +4,15 @@
 /* The path to the root of the room, so that the room works in any folder. */
 static const char *root_of(const struct web_room *room, const char *path)
 {
-    static const char UP[] = "../../../../../../../../";
+    static const char up[] = "../../../../../../../../";
     size_t len = 0;
     for (const char *c = path + 1; *c != '\0'; c++) {
         len += *c == '/' ? strlen("../") : 0;
     }
-    if (len >= sizeof(UP)) {
+    if (len >= sizeof(up)) {
         return room->url != NULL ? room->url : "/";
     }
-    return len == 0 ? "./" : &UP[sizeof(UP) - 1 - len];
+    return len == 0 ? "./" : &up[sizeof(up) - 1 - len];
 }
 
 /* No picture: a preview would show the false post without the finding. */

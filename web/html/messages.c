@@ -7,7 +7,7 @@ static const struct {
     const char *tag;
     const char *folder;
     const char *asset;
-} LANGUAGES[] = {
+} languages[] = {
     {"en", "", "messages/en.json"},
     {"de", "de/", "messages/de.json"},
 };
@@ -31,13 +31,13 @@ static int compare(struct assay_bytes a, struct assay_bytes b)
 
 bool web_language_at(size_t index, struct web_language *language_out)
 {
-    if (index >= sizeof(LANGUAGES) / sizeof(LANGUAGES[0])) {
+    if (index >= sizeof(languages) / sizeof(languages[0])) {
         return false;
     }
     *language_out = (struct web_language){
-        .tag = LANGUAGES[index].tag,
-        .folder = LANGUAGES[index].folder,
-        .messages = web_asset_find(LANGUAGES[index].asset)->bytes,
+        .tag = languages[index].tag,
+        .folder = languages[index].folder,
+        .messages = web_asset_find(languages[index].asset)->bytes,
     };
     return true;
 }

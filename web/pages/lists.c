@@ -14,7 +14,7 @@ static const struct list {
     const char *heading_key;
     unsigned standings;
     bool is_corrected;
-} LISTS[] = {
+} lists[] = {
     {"list", "list.all", 0, false},
     {"checks", "list.checks", STORE_STANDINGS_CHECKED, false},
     {"differ", "list.differ", STORE_STANDING_BIT(ASSAY_STANDING_CONTESTED),
@@ -25,9 +25,9 @@ static const struct list {
 
 static const struct list *find_list(struct assay_bytes name)
 {
-    for (size_t i = 0; i < sizeof(LISTS) / sizeof(LISTS[0]); i++) {
-        if (assay_bytes_equal(name, assay_bytes_of(LISTS[i].name))) {
-            return &LISTS[i];
+    for (size_t i = 0; i < sizeof(lists) / sizeof(lists[0]); i++) {
+        if (assay_bytes_equal(name, assay_bytes_of(lists[i].name))) {
+            return &lists[i];
         }
     }
     return NULL;

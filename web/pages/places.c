@@ -78,14 +78,14 @@ static void write_saved(struct web_page *page, const struct store_place *place)
 static const struct assay_id *picture_of(struct web_page *page,
                                          const struct store_place *place)
 {
-    static const char *const TYPES[] = {"image/png", "image/jpeg", "image/webp",
+    static const char *const types[] = {"image/png", "image/jpeg", "image/webp",
                                         "image/gif"};
     if (!has_bytes(place)) {
         return NULL;
     }
-    for (size_t i = 0; i < sizeof(TYPES) / sizeof(TYPES[0]); i++) {
+    for (size_t i = 0; i < sizeof(types) / sizeof(types[0]); i++) {
         if (assay_bytes_equal(place->about.media_type,
-                              assay_bytes_of(TYPES[i])) &&
+                              assay_bytes_of(types[i])) &&
             web_visit_releases(page->visit, &place->capture->id)) {
             return &place->capture->id;
         }

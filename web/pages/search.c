@@ -29,7 +29,7 @@ static void write_teams(struct web_page *page, const struct assay_id *chosen)
 static void write_filters(struct web_page *page,
                           const struct store_query *query)
 {
-    static const char *const SORTS[] = {"best", "newest", "spread", "speaker"};
+    static const char *const sorts[] = {"best", "newest", "spread", "speaker"};
     struct web_html *html = &page->html;
     WEB_HTML(html,
              "<form class='filters'>"
@@ -46,24 +46,24 @@ static void write_filters(struct web_page *page,
                         web_word("rating", name));
     }
     WEB_HTML(html, "</select>\n<select name='sort' aria-label='{sort}'>");
-    for (size_t i = 0; i < sizeof(SORTS) / sizeof(SORTS[0]); i++) {
+    for (size_t i = 0; i < sizeof(sorts) / sizeof(sorts[0]); i++) {
         web_part_option(
-            html, web_string(SORTS[i]),
-            assay_bytes_equal(asked(page, "sort"), assay_bytes_of(SORTS[i])),
-            web_word("sort", SORTS[i]));
+            html, web_string(sorts[i]),
+            assay_bytes_equal(asked(page, "sort"), assay_bytes_of(sorts[i])),
+            web_word("sort", sorts[i]));
     }
     WEB_HTML(html, "</select><button>{show}</button></form>\n");
 }
 
 static void write_next(struct web_page *page, const char *cursor)
 {
-    static const char *const KEPT[] = {"q", "topic", "team", "rating", "sort"};
+    static const char *const kept[] = {"q", "topic", "team", "rating", "sort"};
     WEB_HTML(&page->html, "<p class='acts'><a rel='next' href='?after={}",
              web_string(cursor));
-    for (size_t i = 0; i < sizeof(KEPT) / sizeof(KEPT[0]); i++) {
-        if (asked(page, KEPT[i]).len > 0) {
-            WEB_HTML(&page->html, "&amp;{}={}", web_string(KEPT[i]),
-                     web_query(asked(page, KEPT[i])));
+    for (size_t i = 0; i < sizeof(kept) / sizeof(kept[0]); i++) {
+        if (asked(page, kept[i]).len > 0) {
+            WEB_HTML(&page->html, "&amp;{}={}", web_string(kept[i]),
+                     web_query(asked(page, kept[i])));
         }
     }
     WEB_HTML(&page->html, "'>{search.more}</a></p>\n");

@@ -9,7 +9,7 @@ import { check, newPage, scratch, screenshot, serve } from "../harness.js";
 import { POST_URL, load } from "./newsroom.js";
 
 // Articles have this hash in their script tags.
-const EMBED_1 = "sha256-5g+/9N+XEIY9g6TsYjAanXJj8T6x+sXPFKDz3Te6zjk=";
+const EMBED_1 = "sha256-3jRTQlpYrxrC0PBhH9zm+o7leY6Iy1tCnocC41+xkVs=";
 const TYPES = {
   ".html": "text/html",
   ".css": "text/css",

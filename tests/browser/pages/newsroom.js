@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// A ledger with all that pages can show: the sample thread, and invented claims.
+// A ledger with all that pages can show: the sample thread and invented claims.
 import { execFile } from "node:child_process";
 import * as fs from "node:fs";
 import { join } from "node:path";

@@ -6,7 +6,7 @@
   const script = document.currentScript;
   const frame = document.createElement("iframe");
   frame.src = script?.dataset.card ?? "";
-  frame.title = script?.title || "Fact check";
+  frame.title = script?.getAttribute("title") || "Fact check";
   frame.referrerPolicy = "no-referrer";
   frame.style.cssText = "display:block;width:100%;height:340px;border:0";
   addEventListener("message", ({ source, data }) => {
