@@ -197,7 +197,7 @@ await check("mail and PDF files can be quoted", async () => {
       3 0 obj <</Type/Page/Parent 2 0 R/MediaBox[0 0 300 99]/Contents 4 0 R
       /Resources<</Font<</F<</Subtype/Type1/BaseFont/Helvetica>>>>>>>> endobj
       4 0 obj <</Length ${text.length}>> stream\n${text}\nendstream endobj
-      trailer <</Root 1 0 R>>`,
+      trailer <</Root 1 0 R>>`.replace(/^ +/gm, ""),
   };
   const places = [];
   for (const [name, content] of Object.entries(files)) {
