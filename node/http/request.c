@@ -130,10 +130,11 @@ struct node_refusal node_request_read_body(struct node_request *request)
                          "application/x-www-form-urlencoded")) {
         return none;
     }
-    request->decoded_form = strndup((const char *)body.data, body.len);
+    request->decoded_form = calloc(body.len + 1, 1);
     if (request->decoded_form == NULL) {
         return node_refusal_busy();
     }
+    memcpy(request->decoded_form, body.data, body.len);
     if (strlen(request->decoded_form) != body.len ||
         !node_target_fields(request->decoded_form, &request->form)) {
         return bad_fields;
