@@ -55,6 +55,21 @@ export async function checkPublicProof({ page, node, ledger, as, ids }) {
     await page.waitForSelector("text=found again in the whole saved page");
   });
 
+  await check("an echo of an unshown check ends with that check", async () => {
+    const claim = as("Harbor")("claim", "add", "--text=An echo.");
+    const judge = (desk, ...words) =>
+      as(desk)("verdict", "add", claim, "--rationale=So.", ...words);
+    const first = judge("Valley", "--rating=false");
+    judge("Coast", "--rating=false", "--rests-on", first);
+    ledger.run("room", "omit", ids.Valley);
+    const standing = async () =>
+      (await verify(await proofOf(claim))).chain.joint.standing;
+    assert.equal(await standing(), "single");
+    judge("Valley", "--rating=true", "--supersedes", first, "--correction=No.");
+    assert.equal(await standing(), "none");
+    assert.equal(await checkAt(page, `${node.url}claim/${claim}/`), "passed");
+  });
+
   await check("hidden words stay out, and the page still passes", async () => {
     const correction = as("Inland")(
       "verdict", "add", ids.ferry, "--rating=true", "--rationale=Hidden words",
