@@ -2,6 +2,7 @@
 //
 // What a node refuses, and how the client gets over faults.
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 
 import * as drafts from "../../web/assets/desk/core/drafts.js";
@@ -116,6 +117,22 @@ await check("a desk on the same node sees no drafts and no names", async () => {
   assert.equal((await other.ann.record(work.claim)).signed[1], null);
   await refuses("not-found", other.ann.captureBytes(file));
   await refuses("not-found", other.ann.captureText(file));
+});
+
+await check("a picture is found again, but only by its own desk", async () => {
+  const script = `import random, sys; from PIL import Image
+noise = Image.frombytes("L", (24, 18), random.Random(1).randbytes(432))
+noise.resize((480, 360)).save(sys.stdout.buffer, sys.argv[1])`;
+  const save = async (member, format) => {
+    const bytes = execFileSync("/usr/bin/python3", ["-c", script, format]);
+    return (await member.captureFile(new Blob([bytes])))[0];
+  };
+  const places = [{ capture: await save(ben, "PNG") }];
+  const claim = await ben.claim({ text: "Clouds.", places });
+  const found = await ann.similar(await save(ann, "JPEG"));
+  assert.deepEqual(found.map(({ id }) => id), [claim]);
+  assert.deepEqual(await other.ann.similar(await save(other.ann, "JPEG")), []);
+  assert.deepEqual(await ann.similar(await save(ann, "BMP")), []);
 });
 
 await check("wrong records are refused, with all of their call", async () => {

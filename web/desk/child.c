@@ -118,7 +118,7 @@ static enum assay_err tell(struct web_desk_call *call,
 {
     if (!WIFEXITED(child->status)) {
         return web_desk_refuse(call, WEB_CAPTURE_FAILED,
-                               "Saving took too long or was stopped. Try "
+                               "This took too long or was stopped. Try "
                                "again, or use a smaller file.");
     }
     if (WEXITSTATUS(child->status) == EXIT_NO_PROGRAM) {
@@ -134,15 +134,14 @@ static enum assay_err tell(struct web_desk_call *call,
     return put_file(call, "output", child->files[1]);
 }
 
-enum assay_err web_child_capture(struct web_desk_call *call,
-                                 const char *const *words, FILE *input,
-                                 int exit_max)
+enum assay_err web_child_run(struct web_desk_call *call,
+                             const char *const *words, FILE *input,
+                             int exit_max)
 {
     char team[ASSAY_ID_TEXT_MAX];
     struct child child = {
         .argv.given = {PROGRAM, "--ledger",
-                       store_ledger_dir(call->desk->ledger), "--team", team,
-                       "capture"},
+                       store_ledger_dir(call->desk->ledger), "--team", team},
         .files = {input != NULL ? input : tmpfile(), tmpfile(), tmpfile()}};
     enum assay_err err = ASSAY_E_IO;
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * child.h - runs `assay capture` for a member. So the node obeys that command's
+ * child.h - runs `assay` for a member. So the node obeys that program's
  * rules for addresses and sizes, and has no HTTP client and no reader of
- * archives itself.
+ * archives or pictures itself.
  */
 #ifndef ASSAY_WEB_DESK_CHILD_H
 #define ASSAY_WEB_DESK_CHILD_H
@@ -15,8 +15,8 @@
  * "output". Refuses the call if the command's exit code is above exit_max. Ends
  * the call's view first.
  */
-enum assay_err web_child_capture(struct web_desk_call *call,
-                                 const char *const *words, FILE *input,
-                                 int exit_max);
+enum assay_err web_child_run(struct web_desk_call *call,
+                             const char *const *words, FILE *input,
+                             int exit_max);
 
 #endif

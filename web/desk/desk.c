@@ -43,6 +43,7 @@ static const struct route {
     {"matches", web_desk_matches, 0},
     {"notes", web_desk_notes, 0},
     {"overview", web_desk_overview, 0},
+    {"pictured", web_desk_pictured, 0},
     {"records", web_desk_records, 0},
     {"save", web_desk_save, 0},
     {"similar", web_desk_similar, 0},

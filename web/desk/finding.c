@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "finding.h"
 
+#include "child.h"
 #include "entries.h"
 #include "store/lists.h"
 #include "store/similar/matches.h"
@@ -8,6 +9,10 @@
 /* Claims of one list that are compared, at a few milliseconds each. */
 #define CLAIMS_MAX 100
 #define PAIRS_MAX 20
+#define HITS_MAX 5
+
+/* The exit code of `assay similar` for a file that is no picture. */
+#define EXIT_REFUSED 3
 
 /* The index has every team's drafts; a hit must not reveal one. */
 static bool is_readable(void *context, const struct store_row *row)
@@ -93,6 +98,38 @@ static enum assay_err add_pairs(struct web_desk_call *call, enum store_list of,
     return web_desk_walked(err);
 }
 
+/* Whether an object's "id" names a record of this kind that the member may
+ * read. */
+static bool names_readable(struct web_desk_call *call, const json_t *object,
+                           enum assay_kind kind, struct assay_id *id_out)
+{
+    struct store_row row;
+
+    return web_desk_id(json_object_get(object, "id"), id_out->hash) ==
+               ASSAY_OK &&
+           store_view_by_id(call->view, id_out, &row) == ASSAY_OK &&
+           row.record.payload.kind == kind && is_readable(NULL, &row);
+}
+
+/* The command has seen every team's drafts, so only ids are taken from it. */
+static void put_pictured(struct web_desk_call *call, const json_t *hits)
+{
+    json_t *list = web_desk_list(call, call->out, "claims");
+    struct assay_id capture;
+    struct assay_id claim;
+
+    for (size_t i = 0;
+         i < json_array_size(hits) && json_array_size(list) < HITS_MAX; i++) {
+        const json_t *hit = json_array_get(hits, i);
+
+        if (names_readable(call, json_object_get(hit, "match"),
+                           ASSAY_KIND_CAPTURE, &capture) &&
+            names_readable(call, hit, ASSAY_KIND_CLAIM, &claim)) {
+            web_doc_add(&call->doc, list, web_entry_of_claim(call, &claim));
+        }
+    }
+}
+
 enum assay_err web_desk_similar(struct web_desk_call *call)
 {
     const struct store_query query = {.words = web_doc_text(call->in, "text")};
@@ -109,6 +146,32 @@ enum assay_err web_desk_similar(struct web_desk_call *call)
         web_doc_add(&call->doc, list, entry_of_hit(call, &hits->list[i]));
     }
     store_hits_free(hits);
+    return err;
+}
+
+enum assay_err web_desk_pictured(struct web_desk_call *call)
+{
+    char id[ASSAY_ID_TEXT_MAX];
+    const char *const words[] = {"similar", "--json", "--limit=50", id, NULL};
+    struct assay_id capture;
+
+    if (!names_readable(call, call->in, ASSAY_KIND_CAPTURE, &capture)) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    assay_id_format(ASSAY_ID_CAPTURE, capture.hash, id);
+    enum assay_err err = web_child_run(call, words, NULL, EXIT_REFUSED);
+    if (err == ASSAY_OK) {
+        err = web_desk_begin_view(call);
+    }
+    if (err == ASSAY_OK) {
+        const struct assay_bytes output = web_doc_text(call->out, "output");
+        json_t *found =
+            json_loadb((const char *)output.data, output.len, 0, NULL);
+
+        (void)json_object_clear(call->out);
+        put_pictured(call, json_object_get(found, "hits"));
+        json_decref(found);
+    }
     return err;
 }
 

@@ -10,6 +10,7 @@
 
 /* The calls of these names. */
 enum assay_err web_desk_similar(struct web_desk_call *call);
+enum assay_err web_desk_pictured(struct web_desk_call *call);
 enum assay_err web_desk_matches(struct web_desk_call *call);
 
 #endif

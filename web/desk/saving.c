@@ -51,7 +51,8 @@ static enum assay_err find_capture(struct web_desk_call *call,
 enum assay_err web_desk_fetch(struct web_desk_call *call)
 {
     const char *url = json_string_value(json_object_get(call->in, "url"));
-    const char *const words[] = {"--unsigned", "--timeout=45", url, NULL};
+    const char *const words[] = {"capture", "--unsigned", "--timeout=45", url,
+                                 NULL};
 
     /* The command would take any other word for a file or an option. */
     if (url == NULL ||
@@ -63,7 +64,7 @@ enum assay_err web_desk_fetch(struct web_desk_call *call)
             "This is not a web address that begins with https:// or http://.");
     }
     enum assay_err err = web_desk_spend(call, WEB_COST_CAPTURE, 1);
-    return err == ASSAY_OK ? web_child_capture(call, words, NULL, 0) : err;
+    return err == ASSAY_OK ? web_child_run(call, words, NULL, 0) : err;
 }
 
 enum assay_err web_desk_upload(struct web_desk_call *call)
@@ -95,8 +96,8 @@ enum assay_err web_desk_save(struct web_desk_call *call)
 {
     const bool is_archive =
         json_is_true(json_object_get(call->in, "is_archive"));
-    const char *const words[] = {"--unsigned", is_archive ? "--warc=-" : "-",
-                                 NULL};
+    const char *const words[] = {"capture", "--unsigned",
+                                 is_archive ? "--warc=-" : "-", NULL};
     enum assay_err err = web_desk_spend(call, WEB_COST_CAPTURE, 1);
 
     if (err != ASSAY_OK) {
@@ -108,13 +109,13 @@ enum assay_err web_desk_save(struct web_desk_call *call)
         return refuse_gap(call);
     }
     (void)lseek(fileno(upload), 0, SEEK_SET);
-    return web_child_capture(call, words, upload, 0);
+    return web_child_run(call, words, upload, 0);
 }
 
 enum assay_err web_desk_text(struct web_desk_call *call)
 {
     char id[ASSAY_ID_TEXT_MAX];
-    const char *const words[] = {"--text", id, NULL};
+    const char *const words[] = {"capture", "--text", id, NULL};
     struct assay_capture capture;
     struct store_row row;
     enum assay_err err = find_capture(call, &row, &capture);
@@ -124,7 +125,7 @@ enum assay_err web_desk_text(struct web_desk_call *call)
     }
     assay_id_format(ASSAY_ID_CAPTURE, row.record.id.hash, id);
     /* Exit code 1 says that the capture has no text. */
-    return web_child_capture(call, words, NULL, 1);
+    return web_child_run(call, words, NULL, 1);
 }
 
 enum assay_err web_desk_bytes(struct web_desk_call *call)

@@ -82,8 +82,13 @@ export const notes = async ({ call }, id) =>
   notesIn((await call("notes", { id })).notes);
 
 /** @type {(member: Member, text: string) => Promise<Json[]>} */
-export const similar = async ({ call }, text) =>
-  (text.trim() ? (await call("similar", { text })).claims.map(claimIn) : []);
+export async function similar({ call }, text) {
+  if (/^capture1\w{58}$/.test(text)) {
+    return (await call("pictured", { id: text })).claims.map(claimIn);
+  }
+  const found = text.trim() ? (await call("similar", { text })).claims : [];
+  return found.map(claimIn);
+}
 
 /** @type {(member: Member) => Promise<{ours: Json, theirs: Json}[]>} */
 export const matches = async ({ call }) =>
