@@ -38,6 +38,7 @@ export function client(node, send) {
   const memory = {
     getItem: (name) => items.get(name) ?? null,
     setItem: (name, value) => items.set(name, value),
+    removeItem: (name) => items.delete(name),
   };
   return connect(`${node.url}desk/api/`, { memory, send });
 }

@@ -12,7 +12,7 @@ import { keyOf } from "./seal.js";
 /** @import { Json } from "./evidence.js" */
 /** @import { Signer } from "./seal.js" */
 /** @import { Call } from "./wire.js" */
-/** @typedef {Pick<Storage, "getItem" | "setItem">} Memory */
+/** @typedef {Pick<Storage, "getItem" | "setItem" | "removeItem">} Memory */
 /** @typedef {Awaited<ReturnType<typeof readGrant>>} Grant */
 /**
  * @typedef {object} Member

@@ -13,11 +13,9 @@ import { now, posted } from "./seal.js";
 
 /** @import { Head } from "./log.js" */
 /** @import { Member } from "./member.js" */
-/** @typedef {{wish: string, id: string, time: number, result: any}} Unsure */
-/** @typedef {{last?: Head, unsure: Unsure[]}} Known */
+/** @typedef {{id: string, time: number, result: any}} Unsure */
 
 const ATTEMPTS_MAX = 8;
-const UNSURE_MAX = 32;
 const UNSURE_S = 7 * 24 * 3600;
 
 /** @type {Map<string, Promise<unknown>>} */
@@ -37,21 +35,14 @@ export async function inTurn(name, work) {
 /** @param {Member} member */
 const nameOf = ({ me }) => `assay-log-${hex(me.grant)}`;
 
-/** @type {(member: Member) => Known} */
-function recall(member) {
+/** @type {(member: Member, name: string) => any} */
+function recall({ memory }, name) {
   try {
-    /** @type {Known} */
-    const known = JSON.parse(member.memory.getItem(nameOf(member)) ?? "");
-    const unsure = known.unsure.filter(({ time }) => time > now() - UNSURE_S);
-    return { ...known, unsure: unsure.slice(-UNSURE_MAX) };
+    return JSON.parse(memory.getItem(name) ?? "");
   } catch {
-    return { unsure: [] };
+    return undefined;
   }
 }
-
-/** @type {(member: Member, known: Known) => void} */
-const remember = (member, known) =>
-  member.memory.setItem(nameOf(member), JSON.stringify(known));
 
 /** @type {(batch: Batch, last: Head | undefined) => Promise<void>} */
 async function checkEnd(batch, last) {
@@ -71,25 +62,29 @@ async function checkEnd(batch, last) {
  *   build: (batch: Batch) => Promise<T>) => Promise<T>}
  */
 async function attempt(member, wish, build) {
-  const { call, me, seen } = member;
-  const { last, unsure } = recall(member);
-  const others = unsure.filter((each) => each.wish !== wish);
+  const { call, me, memory, seen } = member;
+  // Each wish has its own item. A window may see another's changes late, and
+  // would write back what that one has removed from a common list.
+  const item = `${nameOf(member)}-${wish}`;
   // The end is read first: a lost write that arrives later then causes a 409.
   const batch = new Batch(member, await endOf(call, me));
-  for (const lost of unsure.filter((each) => each.wish === wish)) {
+  /** @type {Unsure[]} */
+  const unsure = recall(member, item) ?? [];
+  for (const lost of unsure.filter(({ time }) => time > now() - UNSURE_S)) {
     if (await entryOf(call, lost.id).catch(ignoring("not-found"))) {
-      remember(member, { last, unsure: others });
+      memory.removeItem(item);
       seen.add(hex(lost.id));
       return lost.result;
     }
   }
-  await checkEnd(batch, last);
+  await checkEnd(batch, recall(member, nameOf(member)));
   const result = await build(batch);
   const { id, seq } = batch.records[batch.records.length - 1];
-  unsure.push({ wish, id, time: now(), result });
-  remember(member, { last, unsure });
+  unsure.push({ id, time: now(), result });
+  memory.setItem(item, JSON.stringify(unsure.slice(-ATTEMPTS_MAX)));
   await call("write", { records: posted(batch.records) });
-  remember(member, { last: { id, seq }, unsure: others });
+  memory.removeItem(item);
+  memory.setItem(nameOf(member), JSON.stringify({ id, seq }));
   batch.records.forEach((record) => seen.add(hex(record.id)));
   return result;
 }
@@ -122,4 +117,4 @@ export function write(member, wish, build) {
  * @param {Member} member
  */
 export const acceptLoss = (member) =>
-  inTurn(nameOf(member), async () => remember(member, { unsure: [] }));
+  inTurn(nameOf(member), async () => member.memory.removeItem(nameOf(member)));
