@@ -30,10 +30,57 @@ set(ASSAY_CLI_SOURCES
   archive/zip.h
   args.c
   args.h
+  checks/cells.c
+  checks/cells.h
+  checks/change.c
+  checks/change.h
+  checks/earlier.c
+  checks/earlier.h
+  checks/entries.c
+  checks/entries.h
+  checks/exporting.c
+  checks/exporting.h
+  checks/files.c
+  checks/files.h
   checks/finding.c
   checks/finding.h
+  checks/identity.c
+  checks/identity.h
+  checks/importing.c
+  checks/importing.h
+  checks/job.c
+  checks/job.h
+  checks/known.c
+  checks/known.h
+  checks/map_file.c
+  checks/map_file.h
+  checks/members.c
+  checks/members.h
+  checks/pen.c
+  checks/pen.h
   checks/pictured.c
   checks/pictured.h
+  checks/plan.c
+  checks/plan.h
+  checks/refusals.c
+  checks/refusals.h
+  checks/release.c
+  checks/release.h
+  checks/repeats.c
+  checks/repeats.h
+  checks/rows_out.c
+  checks/rows_out.h
+  checks/signing.c
+  checks/signing.h
+  checks/summary.c
+  checks/summary.h
+  checks/summary_json.c
+  checks/tally.c
+  checks/tally.h
+  checks/undo.c
+  checks/undo.h
+  checks/whole.c
+  checks/whole.h
   choices.c
   choices.h
   client.c
@@ -59,6 +106,7 @@ set(ASSAY_CLI_SOURCES
   commands/cmd_help.c
   commands/cmd_hide.c
   commands/cmd_import.c
+  commands/cmd_imports.c
   commands/cmd_init.c
   commands/cmd_key.c
   commands/cmd_link.c
@@ -189,6 +237,32 @@ set(ASSAY_CLI_SOURCES
   spool.h
   static_room.c
   static_room.h
+  tables/csv.c
+  tables/csv.h
+  tables/dates.c
+  tables/dates.h
+  tables/dictionary.c
+  tables/dictionary.h
+  tables/file.c
+  tables/file.h
+  tables/lists.c
+  tables/lists.h
+  tables/loose.c
+  tables/loose.h
+  tables/loose_text.c
+  tables/loose_text.h
+  tables/map.c
+  tables/map.h
+  tables/markup.c
+  tables/markup.h
+  tables/microdata.c
+  tables/microdata.h
+  tables/sheet.c
+  tables/sheet.h
+  tables/table.c
+  tables/table.h
+  tables/vocabulary.c
+  tables/vocabulary.h
   temporary.c
   temporary.h
   terminal/cells.c
@@ -304,7 +378,8 @@ if(ASSAY_CLI_SOURCES)
     PUBLIC assay_web)
   set_source_files_properties(web/fetch.c PROPERTIES
     COMPILE_DEFINITIONS "ASSAY_VERSION=\"${PROJECT_VERSION}\"")
-  set_source_files_properties(output_file.c spool.c quote/confined.c PROPERTIES
+  set_source_files_properties(checks/files.c checks/importing.c
+    output_file.c spool.c quote/confined.c PROPERTIES
     COMPILE_DEFINITIONS _GNU_SOURCE)
 
   add_executable(assay main.c)

@@ -65,6 +65,8 @@ const struct cli_command *const *cli_commands(size_t *count_out);
     X(help) \
     X(hide) \
     X(import) \
+    X(imports_list) \
+    X(imports_show) \
     X(init) \
     X(key_export) \
     X(key_import) \

@@ -90,6 +90,7 @@ static const struct assay_kind_row rows[] = {
                            .text = "name",
                            .text_rule = "a byline must have a name",
                            .about_one = ON},
+    [ASSAY_KIND_IMPORT] = {.name = "import", .text = "note", .about_one = ON},
     [ASSAY_KIND_NOTE] = {.name = "note",
                          .text = "text",
                          .text_rule = "a note must have a text",

@@ -31,6 +31,7 @@ enum assay_kind {
     ASSAY_KIND_SCHEDULE = 26,
     ASSAY_KIND_DESK = 27,
     ASSAY_KIND_BYLINE = 28,
+    ASSAY_KIND_IMPORT = 29,
     ASSAY_KIND_NOTE = 30,
     ASSAY_KIND_DRAFT = 31
 };

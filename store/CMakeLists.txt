@@ -55,7 +55,9 @@ set(ASSAY_STORE_SOURCES
   check/swap.c
   check/swap.h
   desk/gate.c
+  desk/imports.c
   desk/schedule.c
+  desk/imports.h
   desk/schedule.h
   desk/stage.c
   desk/stage.h

@@ -86,7 +86,8 @@ enum store_local_tag {
     STORE_LOCAL_SHOWN = 13,
     STORE_LOCAL_RELEASED = 14,
     STORE_LOCAL_DOMAIN = 15,
-    STORE_LOCAL_SLIP = 18 /* sort, name -> until, team, text (slips.h) */
+    STORE_LOCAL_IMPORTED = 16, /* hash -> record, file (desk/imports.h) */
+    STORE_LOCAL_SLIP = 18      /* sort, name -> until, team, text (slips.h) */
 };
 
 /* Bytes that a number of a record, or of one in its log, has in indexes and

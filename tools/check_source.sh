@@ -296,7 +296,7 @@ BEGIN {
                    "similar check erasure transfer peers")
     build("web", ". json formats room html api pages desk site")
     build("cli", "terminal typed . archive render quote write web manifest " \
-                 "pictures checks verify repair commands")
+                 "pictures tables checks verify repair commands")
     build("node", "config process net ingest captures policy operator " \
                   "http peers .")
     fill(is_pure, "inttypes.h limits.h stdalign.h stdbool.h stddef.h", 1)

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+#include "../checks/whole.h"
 #include "../report.h"
 #include "../write/publication.h"
 #include "../write/statement.h"
@@ -59,8 +60,8 @@ static enum cli_exit aim(struct cli_statement *statement)
                : exit_code;
 }
 
-static enum cli_exit run(struct cli_context *context,
-                         const struct cli_args *args)
+static enum cli_exit run_one(struct cli_context *context,
+                             const struct cli_args *args)
 {
     static const struct cli_statement_form form = {.kind = ASSAY_KIND_ENDORSE,
                                                    .is_once = true,
@@ -70,6 +71,12 @@ static enum cli_exit run(struct cli_context *context,
 
     return code == CLI_DONE ? cli_statement_make(context, args, &form, NULL)
                             : code;
+}
+
+static enum cli_exit run(struct cli_context *context,
+                         const struct cli_args *args)
+{
+    return cli_whole_run(context, args, CLI_WHOLE_ENDORSE, run_one);
 }
 
 const struct cli_command cli_cmd_endorse = {
@@ -83,6 +90,7 @@ const struct cli_command cli_cmd_endorse = {
     .details = "An editor's approval is a sign-off. The verdict is published "
                "once it has as many sign-offs as your team requires. Its "
                "claim, sources, saved pages and the notes of its approvals go "
-               "out with it. See: assay help publish",
+               "out with it. See: assay help publish\n\nWith the id of an "
+               "import, the command approves all its verdicts.",
     .example = "assay endorse verdict1qqqqqqqq --as editor",
     .run = run};

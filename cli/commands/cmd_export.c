@@ -2,7 +2,7 @@
 #include <inttypes.h>
 #include <sys/stat.h>
 
-#include "../context.h"
+#include "../checks/exporting.h"
 #include "../interrupt.h"
 #include "../output_file.h"
 #include "../report.h"
@@ -94,8 +94,8 @@ static enum cli_exit write_file(struct cli_context *context,
     return code;
 }
 
-static enum cli_exit run(struct cli_context *context,
-                         const struct cli_args *args)
+static enum cli_exit run_records(struct cli_context *context,
+                                 const struct cli_args *args)
 {
     bool is_all = cli_args_has(args, "all");
     const char *text = cli_args_positional(args, 0);
@@ -136,26 +136,94 @@ static enum cli_exit run(struct cli_context *context,
 }
 
 static const struct cli_option options[] = {
-    {"output", "FILE", "the file to write; -o is short for --output", true,
+    {"output", "FILE", "the file to write; -o is short for --output", false,
      false},
     {"all", NULL, "the whole ledger", false, false},
     {"captures", NULL, "with --all: include saved pages", false, false},
     {"unpublished", NULL, "with --all: include drafts and members' names",
      false, false},
     {"no-captures", NULL, "with a RECORD: leave out saved pages", false, false},
+    {"claimreview", "VERDICT", "the markup of a verdict, as JSON-LD", false,
+     false},
+    {"script", NULL, "with --claimreview: as an element to paste into a page",
+     false, false},
+    {"feed", "TEAM", "a team's verdicts as a DataFeed of ClaimReview", false,
+     false},
+    {"url", "URL",
+     "the page that gets the markup; for --feed, your reading room", false,
+     false},
+    {"csv", NULL, "the checks of your team, or of --team, as a spreadsheet",
+     false, false},
     {0},
 };
 
+/* The option that chooses each format, and those that go with it. */
+static const struct format {
+    const char *name;
+    const char *options[4];
+} formats[] = {
+    {"claimreview", {"claimreview", "script", "url"}},
+    {"feed", {"feed", "url"}},
+    {"csv", {"csv"}},
+    {NULL, {"all", "captures", "unpublished", "no-captures"}},
+};
+
+static bool goes_with(const struct format *format, const char *name)
+{
+    for (size_t i = 0; i < sizeof(format->options) / sizeof(format->options[0]);
+         i++) {
+        if (format->options[i] != NULL &&
+            strcmp(format->options[i], name) == 0) {
+            return true;
+        }
+    }
+    return strcmp(name, "output") == 0;
+}
+
+static enum cli_exit run(struct cli_context *context,
+                         const struct cli_args *args)
+{
+    const struct format *format = formats;
+
+    while (format->name != NULL && !cli_args_has(args, format->name)) {
+        format++;
+    }
+    for (const struct cli_option *at = options; at->name != NULL; at++) {
+        if (cli_args_has(args, at->name) && !goes_with(format, at->name)) {
+            cli_report("--%s doesn't go with %s%s. See: assay help export",
+                       at->name,
+                       format->name != NULL ? "--" : "a file of records",
+                       format->name != NULL ? format->name : "");
+            return CLI_USAGE;
+        }
+    }
+    if (format->name != NULL && args->positional_count > 0) {
+        cli_report("--%s takes no further argument. Name the file with -o, and "
+                   "another team with --team.",
+                   format->name);
+        return CLI_USAGE;
+    }
+    if (format->name == NULL && !cli_args_has(args, "output")) {
+        cli_report("--output FILE is required. See: assay help export");
+        return CLI_USAGE;
+    }
+    return (format->name != NULL ? cli_exporting_run : run_records)(context,
+                                                                    args);
+}
+
 const struct cli_command cli_cmd_export = {
     .name = "export",
-    .summary = "Write a record or the whole ledger to a file for import.",
+    .summary = "Export records, ClaimReview or a spreadsheet of checks.",
     .arguments = "[RECORD]",
     .positional_max = 1,
     .options = options,
     .details = "Another ledger can add the records with \"assay import\". For "
                "a claim, the file has its evidence chain and the full logs of "
                "everyone who signed a part of it, so it can be large. To show "
-               "a claim to readers, use: assay prove",
+               "a claim to readers, use: assay prove\n\n--claimreview, --feed "
+               "and --csv give published, current checks without signatures, "
+               "on standard output unless you add -o. To make the rows "
+               "verdicts of another team, import them with --own.",
     .example = "assay export claim1qxy... -o claim.assay",
     .run = run,
 };

@@ -3,16 +3,21 @@
 #include <fcntl.h>
 #include <inttypes.h>
 #include <limits.h>
+#include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "../context.h"
+#include "../checks/files.h"
+#include "../checks/importing.h"
 #include "../interrupt.h"
 #include "../report.h"
 #include "store/transfer/fresh.h"
 #include "store/transfer/transfer.h"
+
+/* How often Ctrl-C is looked for while a pipe is silent. */
+#define LOOK_MS 100
 
 struct job {
     const char *path;
@@ -178,6 +183,68 @@ static enum cli_exit import(struct cli_context *context, struct job *job)
     return code;
 }
 
+static const struct cli_option options[] = {
+    {"dry-run", NULL, "show what would happen, and import nothing", false,
+     false},
+    {"own", NULL, "the checks are your desk's: sign them as its verdicts",
+     false, false},
+    {"own-site", "SITE", "the same, only for checks on this site", false, true},
+    {"map", "FILE", "keep columns, words and --own in a file that you can edit",
+     false, false},
+    {"column", "FIELD=NAME", "name a column, as in claim=Rumour", false, true},
+    {"word", "RATING=WORD", "say what a word means, as in false=Humbug", false,
+     true},
+    {"dates", "ORDER", "read 3/4/2024 as day-first or month-first", false,
+     false},
+    {"encoding", "NAME", "the file's encoding, such as windows-1251", false,
+     false},
+    {"refused", "FILE", "where refused rows go (default: NAME.refused.csv)",
+     false, false},
+    {"publish", NULL, "publish at once, if your team holds checks back", false,
+     false},
+    {"force", NULL, "also import what was withdrawn or corrected here", false,
+     false},
+    {"quiet", NULL, "print only refusals and errors, for cron", false, false},
+    {0},
+};
+
+/* A file of records would be imported in spite of --dry-run. */
+static enum cli_exit refuse_options(const char *path,
+                                    const struct cli_args *args)
+{
+    for (const struct cli_option *at = options; at->name != NULL; at++) {
+        if (cli_args_has(args, at->name)) {
+            cli_report("--%s doesn't apply to a file of signed records. To "
+                       "check the file without importing it: assay verify %s",
+                       at->name, path);
+            return CLI_USAGE;
+        }
+    }
+    return CLI_DONE;
+}
+
+static enum cli_exit import_by_content(struct cli_context *context,
+                                       const struct cli_args *args,
+                                       struct job *job)
+{
+    struct pollfd input = {.fd = job->fd, .events = POLLIN};
+    bool is_ready = false;
+
+    cli_interrupt_catch();
+    while (!is_ready && !cli_interrupt_has_come()) {
+        is_ready = poll(&input, 1, LOOK_MS) != 0;
+    }
+    if (cli_interrupt_has_come()) {
+        return report_failure(job, ASSAY_E_STOPPED);
+    }
+    if (cli_files_may_have_checks(job->fd)) {
+        cli_interrupt_release();
+        return cli_importing_run(context, args, job->fd);
+    }
+    const enum cli_exit code = refuse_options(job->path, args);
+    return code == CLI_DONE ? import(context, job) : code;
+}
+
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
@@ -192,26 +259,41 @@ static enum cli_exit run(struct cli_context *context,
         cli_report("%s cannot be opened: %s.", job.path, strerror(errno));
         return CLI_ENVIRONMENT;
     }
-    enum cli_exit code = import(context, &job);
+    enum cli_exit code = import_by_content(context, args, &job);
     if (job.fd != STDIN_FILENO) {
         (void)close(job.fd);
     }
     return code;
 }
 
-static const struct cli_option options[] = {{0}};
-
 const struct cli_command cli_cmd_import = {
     .name = "import",
-    .summary = "Add the records from an exported file.",
+    .summary = "Import ClaimReview, a spreadsheet or exported records.",
     .arguments = "FILE",
     .positional_min = 1,
     .positional_max = 1,
     .options = options,
     .details =
-        "Every record is checked first. Valid records are added; for each "
-        "refused record, a message gives the reason. - reads standard input. "
-        "If there is no ledger yet, one is created from the file.",
-    .example = "assay import claim.assay",
+        "FILE is a spreadsheet saved as CSV or TSV, ClaimReview (JSON-LD, a "
+        "DataFeed or a saved web page), an answer of Google's fact-check API, "
+        "or a file from \"assay export\". - reads standard input.\n\n"
+        "Begin with --dry-run, which shows how columns and rating words are "
+        "read. A sheet needs a claim and a rating in each row. Further fields "
+        "are url (of the article), published, desk, speaker, said (when), "
+        "appearances (where), title, rationale, sources, topics and language. "
+        "Ratings are true, mostly-true, mixed, misleading, mostly-false, "
+        "false, unproven, satire and outdated. In place of a field or rating, "
+        "skip leaves a column or rows out.\n\n"
+        "Checks on the site in your team's profile, or all with --own, become "
+        "your verdicts, dated as published. Others become evidence of what "
+        "another desk found.\n\n"
+        "You can import a file again at any time: new checks are added, and "
+        "changed ones replace the old. Refused rows don't stop the rest; the "
+        "exit code is then 3. The command prints the id of the import, which "
+        "\"assay endorse\" approves and \"assay retract\" takes back as a "
+        "whole.\n\n"
+        "Exported records keep their signatures, and each is checked first. If "
+        "there is no ledger yet, one is created from them.",
+    .example = "assay import checks.csv --own --map checks.map --dry-run",
     .run = run,
 };

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+#include "../checks/whole.h"
 #include "../report.h"
 #include "../write/publication.h"
 #include "../write/team.h"
@@ -104,8 +105,8 @@ static enum cli_exit publish(struct cli_context *context,
     return code;
 }
 
-static enum cli_exit run(struct cli_context *context,
-                         const struct cli_args *args)
+static enum cli_exit run_one(struct cli_context *context,
+                             const struct cli_args *args)
 {
     struct cli_signer signer = {.secret = NULL};
     struct store_view *view = NULL;
@@ -139,6 +140,12 @@ static const struct cli_option options[] = {
     {0},
 };
 
+static enum cli_exit run(struct cli_context *context,
+                         const struct cli_args *args)
+{
+    return cli_whole_run(context, args, CLI_WHOLE_PUBLISH, run_one);
+}
+
 const struct cli_command cli_cmd_publish = {
     .name = "publish",
     .summary = "Publish a check that waits in your desk.",
@@ -156,7 +163,8 @@ const struct cli_command cli_cmd_publish = {
         "and approvals. Withdrawn and replaced drafts stay in the desk. "
         "Publishing can't be undone.\n\nWith --at, the command prints the id "
         "of a schedule; \"assay retract\" cancels it. A node of the desk has "
-        "to run at that hour.",
+        "to run at that hour.\n\nWith the id of an import, the command "
+        "publishes all its checks.",
     .example = "assay publish claim1qqqqqqqq",
     .run = run,
 };

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+#include "../checks/whole.h"
 #include "../erasing.h"
 #include "../report.h"
 #include "../write/statement.h"
@@ -224,8 +225,8 @@ static enum cli_exit tell(struct cli_context *context, const char *text,
     return code;
 }
 
-static enum cli_exit run(struct cli_context *context,
-                         const struct cli_args *args)
+static enum cli_exit run_one(struct cli_context *context,
+                             const struct cli_args *args)
 {
     const char *text = cli_args_positional(args, 0);
     struct cli_text reason = {.option = "reason",
@@ -254,6 +255,12 @@ static enum cli_exit run(struct cli_context *context,
     return code;
 }
 
+static enum cli_exit run(struct cli_context *context,
+                         const struct cli_args *args)
+{
+    return cli_whole_run(context, args, CLI_WHOLE_RETRACT, run_one);
+}
+
 const struct cli_command cli_cmd_retract = {
     .name = "retract",
     .sub = NULL,
@@ -269,6 +276,7 @@ const struct cli_command cli_cmd_retract = {
         "deleted, too, unless another capture uses it.\n\nThe command lists "
         "what belongs to the record: your team's verdicts, sign-offs and "
         "objections on it, and the sources and saved pages that nothing else "
-        "uses. --all withdraws these too.",
+        "uses. --all withdraws these too. With the id of an import, the "
+        "command withdraws all its checks.",
     .example = "assay retract claim1qqqqqqqq --reason \"Entered twice.\"",
     .run = run};

@@ -348,6 +348,24 @@ enum cli_exit cli_publication_options(struct cli_context *context,
     return code;
 }
 
+enum cli_exit cli_publication_release(struct cli_context *context,
+                                      struct store_batch *batch,
+                                      const struct cli_signer *signer,
+                                      const struct store_lsn_set *bundle,
+                                      struct assay_id *publish_out)
+{
+    enum cli_exit code = CLI_DONE;
+
+    for (size_t at = 0; code == CLI_DONE && at < bundle->count;
+         at += RELEASES_MAX) {
+        cli_holding_warn(context);
+        code =
+            exit_of(put_part(context, batch, signer, bundle, at, publish_out));
+    }
+    context->publishing.released_count += bundle->count;
+    return code;
+}
+
 enum cli_exit cli_publication_put(struct cli_context *context,
                                   struct store_batch *batch,
                                   const struct cli_signer *signer,
@@ -365,13 +383,10 @@ enum cli_exit cli_publication_put(struct cli_context *context,
             "your work needs a sign-off, so you can't publish. Ask an editor.");
         code = CLI_REFUSED;
     }
-    for (size_t at = 0; code == CLI_DONE && at < bundle.count;
-         at += RELEASES_MAX) {
-        cli_holding_warn(context);
-        code =
-            exit_of(put_part(context, batch, signer, &bundle, at, publish_out));
+    if (code == CLI_DONE) {
+        code = cli_publication_release(context, batch, signer, &bundle,
+                                       publish_out);
     }
-    context->publishing.released_count += bundle.count;
     store_lsn_set_clear(&bundle);
     return code;
 }

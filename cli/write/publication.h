@@ -9,10 +9,18 @@
 
 #include "../args.h"
 #include "signer.h"
+#include "store/transfer/lsn_set.h"
 
 /* Reads --at into the context. */
 enum cli_exit cli_publication_options(struct cli_context *context,
                                       const struct cli_args *args);
+
+/* Publishes exactly these records, which the caller has checked. */
+enum cli_exit cli_publication_release(struct cli_context *context,
+                                      struct store_batch *batch,
+                                      const struct cli_signer *signer,
+                                      const struct store_lsn_set *bundle,
+                                      struct assay_id *publish_out);
 
 /* Publishes a waiting record and what goes with it (store/transfer/bundle.h).
  */

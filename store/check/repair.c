@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "../desk/imports.h"
 #include "../entry.h"
 #include "../erased.h"
 #include "../index.h"
@@ -110,6 +111,9 @@ static bool is_note(enum store_local_tag tag, struct assay_bytes key,
     case STORE_LOCAL_SLIP:
         return key.len == 1 + ASSAY_ID_SIZE &&
                value.len >= time_len + ASSAY_ID_SIZE;
+    case STORE_LOCAL_IMPORTED:
+        return key.len == STORE_MARK_KEY_SIZE &&
+               value.len == sizeof(struct store_mark_value);
     case STORE_LOCAL_WIPED:
         return key.len == 0;
     case STORE_LOCAL_WANTED:

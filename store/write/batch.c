@@ -106,6 +106,7 @@ static enum assay_err new_batch(struct store_ledger *ledger, uint64_t now_s,
         return ASSAY_E_NOMEM;
     }
     batch->view.ledger = ledger;
+    batch->put_max = STORE_BATCH_RECORDS_MAX;
     ASSAY_CHECK(pthread_rwlock_rdlock(&ledger->map_lock) == 0);
     err = begin(ledger, now_s, batch, will_wipe);
     if (err != ASSAY_OK) {
@@ -129,6 +130,11 @@ enum assay_err store_batch_begin_wiping(struct store_ledger *ledger,
     return new_batch(ledger, now_s, true, batch_out);
 }
 
+void store_batch_widen(struct store_batch *batch)
+{
+    batch->put_max = STORE_WIDE_BATCH_RECORDS_MAX;
+}
+
 struct store_view *store_batch_view(struct store_batch *batch)
 {
     /* What the rules remember is of the batch as it was; heads are written so
@@ -136,7 +142,7 @@ struct store_view *store_batch_view(struct store_batch *batch)
     assay_validity_free(batch->view.validity);
     batch->view.validity = NULL;
     if (store_batch_logs_write(batch) != ASSAY_OK) {
-        batch->put_count = STORE_BATCH_RECORDS_MAX;
+        batch->put_count = STORE_WIDE_BATCH_RECORDS_MAX;
     }
     return &batch->view;
 }
@@ -338,7 +344,7 @@ enum assay_err store_batch_put(struct store_batch *batch,
     bool has_new_body = false;
     enum assay_err err;
 
-    if (batch->put_count >= STORE_BATCH_RECORDS_MAX) {
+    if (batch->put_count >= batch->put_max) {
         return ASSAY_E_LIMIT;
     }
     err = store_lsn_of(&batch->view, &record->id, &held_lsn);

@@ -16,6 +16,9 @@
  * beginning one makes sure of in the map. */
 #define STORE_BATCH_RECORDS_MAX 20000
 
+/* As many records of a usual size as that headroom has room for. */
+#define STORE_WIDE_BATCH_RECORDS_MAX 1000000
+
 struct store_batch;
 
 /* Begins; now_s is the receive time of its records (raised to the last one's
@@ -25,6 +28,11 @@ struct store_batch;
 ASSAY_MUST_CHECK
 enum assay_err store_batch_begin(struct store_ledger *ledger, uint64_t now_s,
                                  struct store_batch **batch_out);
+
+/* Raises the batch's limit to STORE_WIDE_BATCH_RECORDS_MAX, for work that has
+ * to be stored whole. Records of more than a gigabyte may end in ASSAY_E_FULL.
+ */
+void store_batch_widen(struct store_batch *batch);
 
 /* What the batch sees, its own records included; ends with the batch. Do not
  * end it yourself. */

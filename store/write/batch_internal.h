@@ -32,6 +32,7 @@ struct store_batch {
     struct store_meta meta;
     uint64_t now_s;
     uint64_t put_count;
+    uint64_t put_max;
     struct store_batch_logs *logs;
     struct store_erase_wish *wishes;
     size_t wish_count;

@@ -82,6 +82,8 @@ def furnish(home):
               encoding="ascii") as file:
         file.write('{"format": "assay-manifest/1", "claims": '
                    '[{"text": "It rains.", "team": "Harbor Desk"}]}')
+    with open(os.path.join(home, "checks.csv"), "w", encoding="ascii") as file:
+        file.write("Claim,Rating,Sources\nIt snows.,False,a phone call\n")
     for path in ("proof.assay", "claim.assay"):
         assay(f"export {claim} -o {path}")
     assay("backup copy")
@@ -98,6 +100,8 @@ def furnish(home):
 # What must be done first, by the command.
 BEFORE = {
     "erasures import": "assay erasures export erasures.list",
+    "imports list": "assay import checks.csv --own",
+    "imports show": "id=$(assay import checks.csv --own | sed -n '$s/.* //p')",
     "key new": "rm .local/share/assay/keys/ann.key",
     "key import": "assay key export ann -o stick/next.key && "
                   "rm .local/share/assay/keys/ann.key",
@@ -145,6 +149,8 @@ def every_example_runs(folder, start):
         before = BEFORE.get(command, "true").format(**ids)
         if command in ("open", "desk open"):
             line += " --port 0 --no-browser"
+        if command == "imports show":
+            line = line.replace(ids["record1"], "$id")
         if command == "follow":
             line = first_line(line)
         if command in NEEDS_NODE:
@@ -185,6 +191,7 @@ def every_object_is_as_documented(folder, start):
                  "team revoke ben --nothing-good", "trust add {team1}",
                  "team rotate --no-passphrase"):
         shell(folder, f"assay {line.format(**ids)} --as ann")
+    json("import checks.csv --own --as ann")
     for record in json("log")["records"]:
         json("show " + record["id"])
     json("list claims")

@@ -42,8 +42,8 @@ KINDS = {
     1: "found", 2: "profile", 3: "member", 4: "revoke", 5: "rotate",
     6: "vouch", 16: "capture", 17: "claim", 18: "source", 19: "verdict",
     20: "endorse", 21: "link", 22: "challenge", 23: "carry", 24: "retract",
-    25: "publish", 26: "schedule", 27: "desk", 28: "byline", 30: "note",
-    31: "draft",
+    25: "publish", 26: "schedule", 27: "desk", 28: "byline", 29: "import",
+    30: "note", 31: "draft",
 }
 RELATIONS = {
     1: "on", 2: "capture", 3: "cites", 4: "supersedes", 5: "erases",
@@ -437,7 +437,7 @@ class Author:
     def about(self, kind, captures):
         on = self.bytes(32)
         about = [[2, capture] for capture in captures]
-        if kind in (6, 18, 19, 20, 21, 22, 23, 24, 26, 27, 28, 30, 31):
+        if kind in (6, 18, 19, 20, 21, 22, 23, 24, 26, 27, 28, 29, 30, 31):
             about.append([1, on])
         if kind in (19, 22):
             about += [[3, each] for each in self.ids(5)]

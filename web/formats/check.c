@@ -63,24 +63,6 @@ static bool read_verdict(struct web_held_check *held)
     return true;
 }
 
-/* The address of a place, or else of the page that was saved there. */
-static struct assay_bytes address_of(struct store_view *view,
-                                     const struct assay_place *place)
-{
-    struct assay_capture capture;
-    struct store_row row;
-
-    if (place->url.data == NULL && place->has_capture &&
-        store_view_by_id(view, &place->capture, &row) == ASSAY_OK &&
-        row.record.payload.kind == ASSAY_KIND_CAPTURE &&
-        store_gate_row(view, STORE_ANYBODY, &row) == ASSAY_OK &&
-        row.record.body.data != NULL &&
-        assay_capture_read(row.record.body, &capture, NULL) == ASSAY_OK) {
-        return capture.url;
-    }
-    return place->url;
-}
-
 static void take_claim(struct store_view *view, struct web_held_check *held)
 {
     struct assay_claim *claim = &held->claim;
@@ -94,7 +76,8 @@ static void take_claim(struct store_view *view, struct web_held_check *held)
         (struct web_check_texts){claim->topics.items, claim->topics.count};
     check->appearances.items = held->appearances;
     for (size_t i = 0; i < claim->place_count; i++) {
-        const struct assay_bytes url = address_of(view, &claim->places[i]);
+        const struct assay_bytes url =
+            web_check_address(view, &claim->places[i]);
 
         if (url.data != NULL) {
             held->appearances[check->appearances.count++] = url;
@@ -186,9 +169,9 @@ static enum assay_err add_source(struct store_view *view, struct store_row *row,
         (source.check.desk.data != NULL && !is_cited)) {
         return err;
     }
-    const struct web_check_source found = {address_of(view, &source.place),
-                                           source.note, source.stance,
-                                           is_cited || !held->check.is_verdict};
+    const struct web_check_source found = {
+        web_check_address(view, &source.place), source.note, source.stance,
+        is_cited || !held->check.is_verdict};
     err = store_stage_of(view, row, &stage);
     if (err == ASSAY_OK && !stage.is_dropped && found.url.data != NULL &&
         (is_cited || assay_id_equal(&stage.author->team,
@@ -325,6 +308,23 @@ bool web_check_is_current(const struct web_held_check *held)
 void web_check_clear(struct web_held_check *held)
 {
     assay_buffer_clear(&held->sources);
+}
+
+struct assay_bytes web_check_address(struct store_view *view,
+                                     const struct assay_place *place)
+{
+    struct assay_capture capture;
+    struct store_row row;
+
+    if (place->url.data == NULL && place->has_capture &&
+        store_view_by_id(view, &place->capture, &row) == ASSAY_OK &&
+        row.record.payload.kind == ASSAY_KIND_CAPTURE &&
+        store_gate_row(view, STORE_ANYBODY, &row) == ASSAY_OK &&
+        row.record.body.data != NULL &&
+        assay_capture_read(row.record.body, &capture, NULL) == ASSAY_OK) {
+        return capture.url;
+    }
+    return place->url;
 }
 
 void web_check_write_note(const struct web_check *check,

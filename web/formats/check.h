@@ -87,6 +87,10 @@ bool web_check_is_current(const struct web_held_check *held);
 
 void web_check_clear(struct web_held_check *held);
 
+/* The address of a place, or else of the page that was saved there. */
+struct assay_bytes web_check_address(struct store_view *view,
+                                     const struct assay_place *place);
+
 /* Writes the note of a source that reports a check: who found what and when,
  * then the rationale. */
 void web_check_write_note(const struct web_check *check,

@@ -126,6 +126,7 @@ const FORMS = {
   retract: [oneText("reason!"), [on], [erases]],
   publish: [NOTE],
   schedule: [NOTE, [on]],
+  import: [NOTE, [on]],
   desk: [oneText("node!"), [on]],
   byline: [oneText("name!"), [on]],
   note: [oneText("text!"), [on]],

@@ -22,6 +22,7 @@ export const KIND = {
   schedule: 26,
   desk: 27,
   byline: 28,
+  import: 29,
   note: 30,
   draft: 31,
 };

@@ -1,0 +1,281 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "summary.h"
+
+#include "../report.h"
+#include "../terminal/term.h"
+#include "cells.h"
+#include "protocol/reading/ascii.h"
+
+/* What fits on one screen. */
+#define COLUMNS_MAX 6
+#define WORDS_MAX 20
+#define REMARKS_MAX 3
+#define REFUSALS_MAX 8
+#define SHOWN_MAX 72
+
+static const char *const fate_words[CLI_FATE_COUNT] = {
+    "new",      "changed", "already here", "repeated in the file",
+    "kept out", "skipped", "refused"};
+
+struct printer {
+    struct cli_term term;
+    const struct cli_summary *summary;
+    struct cli_job *job;
+};
+
+static void put_short(struct printer *printer, struct assay_bytes text)
+{
+    cli_put_text(&printer->term, CLI_PLAIN,
+                 cli_cells_shorten(&printer->job->table, text, SHOWN_MAX),
+                 CLI_LINE);
+}
+
+static void put_counts(struct printer *printer)
+{
+    const struct cli_table *table = &printer->job->table;
+    struct cli_term *term = &printer->term;
+
+    cli_put_text(term, CLI_BOLD, assay_bytes_of(printer->summary->name),
+                 CLI_LINE);
+    cli_putf(term, CLI_PLAIN, " (%s)", table->format);
+    cli_end(term);
+    cli_putf(term, CLI_PLAIN, "%zu check%s read:", table->row_count,
+             table->row_count == 1 ? "" : "s");
+    for (size_t fate = 0; fate < CLI_FATE_COUNT; fate++) {
+        const size_t count = printer->job->counts[fate];
+
+        if (count > 0 || fate <= CLI_FATE_HERE || fate == CLI_FATE_REFUSED) {
+            cli_putf(term, CLI_PLAIN, "%s %zu %s", fate > 0 ? "," : "", count,
+                     fate_words[fate]);
+        }
+    }
+    cli_end(term);
+}
+
+static void put_columns(struct printer *printer, bool are_used)
+{
+    const struct cli_table *table = &printer->job->table;
+    struct cli_term *term = &printer->term;
+    size_t count = 0;
+
+    for (size_t i = 0; table->separator != 0 && i < table->header.count; i++) {
+        const struct assay_bytes name = assay_bytes_of(table->header.cells[i]);
+        const char *field = cli_tally_field(table, i);
+
+        if (are_used != (field != NULL) || name.len == 0 ||
+            (++count > COLUMNS_MAX && !are_used)) {
+            continue;
+        }
+        if (count == 1) {
+            cli_put(term, CLI_BOLD,
+                    are_used ? "Columns: " : "Columns left out: ");
+        } else {
+            cli_dot(term);
+        }
+        put_short(printer, name);
+        if (are_used && !assay_ascii_is(name, field)) {
+            cli_put_glued(term, CLI_PLAIN, " = ");
+            cli_put(term, CLI_PLAIN, field);
+        }
+    }
+    if (!are_used && count > COLUMNS_MAX) {
+        cli_putf(term, CLI_PLAIN, " and %zu more", count - COLUMNS_MAX);
+    }
+    cli_end(term);
+}
+
+static void put_words(struct printer *printer)
+{
+    const struct cli_tally *tally = &printer->summary->tally;
+    struct cli_term *term = &printer->term;
+
+    for (size_t i = 0; i < tally->count && i < WORDS_MAX; i++) {
+        const struct cli_tally_word *word = &tally->words[i];
+
+        if (i == 0) {
+            cli_put(term, CLI_BOLD, "Ratings: ");
+        } else {
+            cli_dot(term);
+        }
+        put_short(printer, word->word);
+        cli_put_glued(
+            term, word->meaning != NULL ? CLI_PLAIN : CLI_WARN,
+            cli_table_say(&printer->job->table, " = %s (%zu)",
+                          word->meaning != NULL ? word->meaning : "UNKNOWN",
+                          word->count));
+    }
+    if (tally->count > WORDS_MAX) {
+        cli_putf(term, CLI_PLAIN, " and %zu more; --map FILE lists them.",
+                 tally->count - WORDS_MAX);
+    }
+    cli_end(term);
+    if (tally->count > 0 && tally->words[0].meaning == NULL) {
+        cli_put(term, CLI_PLAIN,
+                "Say what an unknown word means with --word RATING=WORD, or in "
+                "the map.");
+        cli_end(term);
+    }
+}
+
+static void put_example(struct printer *printer, enum cli_fate fate)
+{
+    static const enum web_check_text shown[] = {
+        WEB_CHECK_WORD, WEB_CHECK_CLAIM, WEB_CHECK_PUBLISHED, WEB_CHECK_DESK};
+    const struct cli_entry *entry = printer->job->entries;
+
+    if (printer->job->counts[fate] == 0) {
+        return;
+    }
+    while (entry->fate != fate) {
+        entry++;
+    }
+    cli_putf(&printer->term, CLI_BOLD, "First %s check: ", fate_words[fate]);
+    cli_put(&printer->term, CLI_PLAIN,
+            cli_table_place(&printer->job->table, entry->row));
+    for (size_t i = 0; i < sizeof(shown) / sizeof(shown[0]); i++) {
+        if (entry->check.texts[shown[i]].len > 0) {
+            cli_dot(&printer->term);
+            put_short(printer, entry->check.texts[shown[i]]);
+        }
+    }
+    cli_end(&printer->term);
+}
+
+static void put_remarks(struct printer *printer)
+{
+    struct cli_job *job = printer->job;
+    struct cli_term *term = &printer->term;
+    size_t count = 0;
+
+    for (size_t i = 0; i < job->table.row_count; i++) {
+        const struct cli_entry *entry = &job->entries[i];
+
+        if (entry->remark != NULL && entry->fate != CLI_FATE_REFUSED &&
+            ++count <= REMARKS_MAX) {
+            cli_putf(term, CLI_WARN,
+                     "Note on %s: ", cli_table_place(&job->table, entry->row));
+            cli_put_text(term, CLI_PLAIN, assay_bytes_of(entry->remark),
+                         CLI_LINE);
+            cli_end(term);
+        }
+    }
+    if (count > REMARKS_MAX) {
+        cli_putf(term, CLI_PLAIN,
+                 "Rows with notes: %zu. --json lists them all.", count);
+        cli_end(term);
+    }
+}
+
+static void put_owners(struct printer *printer, size_t written)
+{
+    const struct cli_job *job = printer->job;
+    struct cli_term *term = &printer->term;
+    size_t undated = 0;
+
+    for (size_t i = 0; i < job->table.row_count; i++) {
+        const struct cli_entry *entry = &job->entries[i];
+
+        undated += cli_entry_is_written(entry) && entry->check.is_verdict &&
+                   entry->check.texts[WEB_CHECK_PUBLISHED].len == 0;
+    }
+    if (job->verdict_count > 0) {
+        cli_putf(term, CLI_PLAIN, "As your desk's own verdicts: %zu.",
+                 job->verdict_count);
+    }
+    if (undated > 0) {
+        cli_putf(term, CLI_WARN, " Dated today for lack of a date: %zu.",
+                 undated);
+    }
+    cli_end(term);
+    if (written > job->verdict_count) {
+        cli_putf(term, CLI_PLAIN,
+                 "As evidence of what other desks found: %zu.%s",
+                 written - job->verdict_count,
+                 job->verdict_count == 0 && !job->map.is_own
+                     ? " If these are your desk's own checks, add --own."
+                     : "");
+        cli_end(term);
+    }
+}
+
+static void put_next_steps(const struct cli_summary *summary, size_t written)
+{
+    char id[ASSAY_ID_TEXT_MAX];
+
+    if (summary->is_dry) {
+        (void)puts("Dry run: nothing was imported.");
+    }
+    if (summary->is_dry && written > 0) {
+        (void)puts(summary->waits ? "Without --dry-run, the checks are signed "
+                                    "and wait to be published."
+                                  : "Without --dry-run, the checks are signed "
+                                    "and are public at once.");
+    }
+    if (summary->import == NULL) {
+        return;
+    }
+    web_id_short(ASSAY_ID_RECORD, summary->import->hash, 0, id);
+    (void)printf("Imported. To list the checks: assay imports show %s\n", id);
+    if (summary->waits && summary->signer->signoffs > 0) {
+        (void)printf("Not published yet. An editor approves them all: assay "
+                     "endorse %s\n",
+                     id);
+    } else if (summary->waits) {
+        (void)printf(
+            "Not published yet. To publish them all: assay publish %s\n", id);
+    }
+    (void)printf("To take the import back: assay retract %s\n", id);
+}
+
+void cli_summary_print(const struct cli_summary *summary)
+{
+    const struct cli_look look = cli_look_of(stdout);
+    struct printer printer = {.summary = summary, .job = summary->job};
+    const size_t *counts = summary->job->counts;
+    const size_t written = counts[CLI_FATE_NEW] + counts[CLI_FATE_CHANGED];
+
+    cli_term_open(&printer.term, stdout, &look);
+    put_counts(&printer);
+    if (summary->is_dry || written + counts[CLI_FATE_REFUSED] > 0) {
+        put_columns(&printer, true);
+        put_columns(&printer, false);
+        put_words(&printer);
+    }
+    if (summary->is_dry) {
+        put_example(&printer, CLI_FATE_NEW);
+        put_example(&printer, CLI_FATE_CHANGED);
+    }
+    if (summary->is_dry && summary->map_path != NULL) {
+        cli_put(&printer.term, CLI_PLAIN,
+                "To change columns or ratings, edit ");
+        cli_put_text(&printer.term, CLI_PLAIN,
+                     assay_bytes_of(summary->map_path), CLI_LINE);
+        cli_end(&printer.term);
+    }
+    put_remarks(&printer);
+    put_owners(&printer, written);
+    cli_term_close(&printer.term);
+    put_next_steps(summary, written);
+}
+
+void cli_summary_refusals(const struct cli_summary *summary)
+{
+    struct cli_job *job = summary->job;
+    const size_t total = job->counts[CLI_FATE_REFUSED];
+    size_t count = 0;
+
+    for (size_t i = 0; i < job->table.row_count; i++) {
+        const struct cli_entry *entry = &job->entries[i];
+
+        if (entry->fate == CLI_FATE_REFUSED &&
+            (++count <= REFUSALS_MAX || summary->refused_path == NULL)) {
+            cli_report("%s is refused. %s",
+                       cli_table_place(&job->table, entry->row), entry->remark);
+        }
+    }
+    if (total > 0 && summary->refused_path != NULL) {
+        cli_note("%zu refused check%s in %s, with the reason. Correct that "
+                 "file or the original, and import it with the same options.",
+                 total, total == 1 ? " is" : "s are", summary->refused_path);
+    }
+}

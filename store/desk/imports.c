@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "imports.h"
+
+#include "../local.h"
+#include "protocol/kinds/source.h"
+
+static struct assay_bytes key_of(const struct assay_id *hash)
+{
+    return (struct assay_bytes){hash->hash, STORE_MARK_KEY_SIZE};
+}
+
+/* Moves to the record in prev whose seq is one less. */
+static enum assay_err step_back(struct store_view *view, struct store_row *row)
+{
+    const size_t count = row->record.payload.prev_count;
+    const uint64_t seq = row->record.payload.seq;
+    struct assay_id prev[ASSAY_PREV_MAX];
+
+    memcpy(prev, row->record.payload.prev, count * sizeof(prev[0]));
+    for (size_t i = 0; i < count; i++) {
+        enum assay_err err = store_view_by_id(view, &prev[i], row);
+
+        if (err != ASSAY_OK || row->record.payload.seq + 1 == seq) {
+            return err;
+        }
+    }
+    return ASSAY_E_NOT_FOUND;
+}
+
+enum assay_err store_import_step(struct store_view *view,
+                                 const struct assay_record *import,
+                                 struct store_row *row)
+{
+    enum assay_err err = assay_record_is_on(import, &row->record.id)
+                             ? ASSAY_E_NOT_FOUND
+                             : step_back(view, row);
+
+    return err == ASSAY_OK && row->record.payload.kind == ASSAY_KIND_IMPORT
+               ? ASSAY_E_NOT_FOUND
+               : err;
+}
+
+bool store_import_is_check(const struct assay_record *record)
+{
+    struct assay_source source;
+
+    return record->payload.kind == ASSAY_KIND_VERDICT ||
+           (record->payload.kind == ASSAY_KIND_SOURCE &&
+            record->body.data != NULL &&
+            assay_source_read(record->body, &source, NULL) == ASSAY_OK &&
+            source.check.desk.data != NULL);
+}
+
+enum assay_err store_import_mark(struct store_batch *batch,
+                                 const struct assay_id *key,
+                                 const struct store_mark_value *value)
+{
+    return store_local_put(
+        store_batch_view(batch), STORE_LOCAL_IMPORTED, key_of(key),
+        (struct assay_bytes){(const uint8_t *)value, sizeof(*value)});
+}
+
+enum assay_err store_import_find_mark(struct store_view *view,
+                                      const struct assay_id *key,
+                                      struct store_mark_value *value_out)
+{
+    struct assay_bytes value;
+    enum assay_err err =
+        store_local_get(view, STORE_LOCAL_IMPORTED, key_of(key), &value);
+
+    if (err != ASSAY_OK || value.len != sizeof(*value_out)) {
+        return err != ASSAY_OK ? err : ASSAY_E_CORRUPT;
+    }
+    memcpy(value_out, value.data, value.len);
+    return ASSAY_OK;
+}
