@@ -129,6 +129,11 @@ static enum cli_exit ask(struct cli_client *client, const char *port,
                         stderr);
         }
     }
+    if (code == CLI_USAGE) {
+        cli_report(
+            "restart the node with this version of assayd, then try again.");
+        return CLI_ENVIRONMENT;
+    }
     return code;
 }
 

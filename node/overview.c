@@ -65,13 +65,14 @@ static void write_bytes(struct web_html *html, const char *name, uint64_t bytes)
 
 static void write_figures(struct web_html *html, const struct figures *figures)
 {
-    WEB_HTML(html, "<h2>{operator.size}</h2>\n<ul>\n");
+    WEB_HTML(html, "<h2>{operator.size}</h2>\n<ul class='rows'>\n");
     write_figure(html, "records", web_count(figures->ledger.records));
     write_figure(html, "teams", web_count(figures->ledger.teams));
+    write_figure(html, "captures",
+                 web_count(figures->ledger.by_kind[ASSAY_KIND_CAPTURE]));
     write_bytes(html, "database", figures->ledger.disk_bytes);
-    write_bytes(html, "captures", figures->node.captures_bytes);
     write_bytes(html, "free", figures->free_bytes);
-    WEB_HTML(html, "</ul>\n<h2>{operator.work}</h2>\n<ul>\n");
+    WEB_HTML(html, "</ul>\n<h2>{operator.work}</h2>\n<ul class='rows'>\n");
     write_figure(html, "added", web_count(figures->node.added));
     write_figure(html, "refused", web_count(figures->node.refused));
     write_figure(html, "queued",
@@ -95,7 +96,8 @@ static void write_peer(struct web_html *html,
         assay_id_format(ASSAY_ID_NODE, peer->node.bytes, id);
     }
     WEB_HTML(html,
-             "<h3>{}: {}</h3>\n<p class='small'><code>{}</code> {}</p>\n<ul>\n",
+             "<h3>{}: {}</h3>\n<p class='small'><code>{}</code> {}</p>\n<ul "
+             "class='rows'>\n",
              web_name(peer->at), web_word("operator.peer", state),
              web_string(id), web_name(peer->agent));
     write_figure(html, "in", web_count(peer->records_in));
@@ -117,11 +119,12 @@ void node_overview_write(const struct node *node, struct web_page *page)
                        (node_clock_ms() - node->started_ms) / 1000,
                    started);
     web_page_begin(page, &head);
-    WEB_HTML(html,
-             "<h1>{}</h1>\n<p class='said'>{}</p>\n<p "
-             "class='small'><code>{}</code></p>\n<ul>\n",
-             head.title, web_word("operator.health", health_of(&figures)),
-             web_string(node->id));
+    WEB_HTML(
+        html,
+        "<h1>{}</h1>\n<p class='small'><code>{}</code></p>\n<h2>{}</h2>\n<ul "
+        "class='rows'>\n",
+        web_word("operator.health", health_of(&figures)), web_string(node->id),
+        head.title);
     write_figure(html, "version", web_string(ASSAY_VERSION));
     write_figure(html, "started", web_string(started));
     write_figure(html, "folder", web_string(node->dir));

@@ -17,6 +17,7 @@ test="git make binutils clang libclang-rt-dev llvm libcmocka-dev python3
     libgd3 python3-pil
     python3-cbor2 python3-cryptography graphviz util-linux
     systemd systemd-container zsh poppler-utils chromium
+    python3-feedparser python3-jsonschema python3-zstandard wrk
     iproute2 libnss3-tools openssl wget"
 lint="git clang clang-format clang-tidy python3 python3-pyflakes
     shellcheck"

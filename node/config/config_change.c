@@ -35,7 +35,7 @@ static struct assay_bytes field_bytes(const struct node_config *config,
         return (struct assay_bytes){list->items, list->count * item_size};
     }
     if (text_size(key) > 0) {
-        return assay_bytes_of(field);
+        return (struct assay_bytes){field, strlen(field)};
     }
     return (struct assay_bytes){field, sizeof(uint64_t)};
 }

@@ -65,6 +65,9 @@ FEED = having({"@type": {"const": "DataFeed"}, "dataFeedElement":
 # Path, name, summary, parameters, and the answer: a shape of docs/json.md, a
 # schema of JSON-LD, or media types.
 OPERATIONS = [
+    ("claims", "listClaims", "List and search claims",
+     "q url team topic speaker lang rating standing since until sort limit "
+     "cursor as_of", "assay-hits/1"),
     ("claims/{id}/chain.json", "getChain", "A claim with all its evidence",
      "id limit afters as_of", "assay-chain/1"),
     ("claims/{id}/proof", "getProof", "A claim's small proof, with passages",
@@ -95,6 +98,10 @@ OPERATIONS = [
      "assay-changes/1"),
     ("openapi.json", "getDescription", "This description", "",
      ["application/json"]),
+    ("/feed.atom", "getFeed", "The newest checks", "",
+     ["application/atom+xml"]),
+    ("/team/{id}/feed.atom", "getTeamFeed", "A team's newest checks", "id",
+     ["application/atom+xml"]),
 ]
 
 

@@ -7,21 +7,20 @@ import sys
 
 # Patterns for "object/member", or for a member of any object.
 IDS = ("id|key|log|team|cut_by|by|auth|prev|last|ends|node|capture|picture|"
-       "missing|cites|superseded_by|replaced_by|root_key|grant|claims|record|"
-       "claim")
+       "missing|cites|superseded_by|replaced_by|root_key|grant|claims")
 LISTS = ("records|about|prev|last|langs|words|topics|places|verdicts|sources|"
          "links|challenges|endorsements|missing|cites|cited|joined|teams|"
-         "grants|claims|hits|marks|differences")
+         "grants|claims|hits|parts|differences|other_checks")
 TYPES = {
     "is_.*|has_.*|stands|counts": ["boolean"],
-    ".*_(count|more|total|number|needed)|lsn|seq|spread|begin|end": ["integer"],
-    "assay-(hits|search)/1/next": ["string", "null"],
+    ".*_(count|more|total|number|needed)|lsn|seq|spread": ["integer"],
+    "assay-hits/1/next": ["string", "null"],
     ".*_next|next|signoffs|size|text_rule|quote_offset": ["integer", "null"],
-    "likeness": ["number", "null"],
-    "time|received|at|captured_at|as_of": ["string", "integer", "null"],
+    "likeness": ["integer", "null"],
+    "time|received|at|captured_at|as_of|hit/published": ["string", "integer", "null"],
     ".*": ["string", "null"],
 }
-NEVER_NULL = "record|state|claim|standing|place|other"
+NEVER_NULL = "record|state|(evidence|assay-chain/1)/claim|standing|place|other"
 
 ID = "^[a-z]+1[02-9ac-hj-np-z]{58}$"
 HEX = "^[0-9a-f]{64}$"

@@ -69,6 +69,7 @@ export async function checkLooks(page, room) {
     report: `claim/${ids.hindi}/report/`,
     saved: `saved/${ids.thread}/`,
     card: `card/${ids["ai-roi-95"]}/`,
+    operator: room.ledger.run("open", "--operator", "--no-browser"),
     missing: "nothing/",
   };
   for (const [name, path] of Object.entries(paths)) {

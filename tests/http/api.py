@@ -1,0 +1,157 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The API gives what it describes, and nothing that the room does not show."""
+
+import hashlib
+import re
+
+import cbor2
+
+from described import Api
+from room import SOURCE, Room, nodes, same
+
+PNG = b"\x89PNG\r\n\x1a\n" + bytes(20)
+SVG = b'<svg xmlns="http://www.w3.org/2000/svg"><script>1</script></svg>'
+
+
+def a_chain_is_that_of_the_command_line(api, claim):
+    path = f"claims/{claim}/chain.json"
+    chain = api.get(path)
+    printed = nodes.document(api.room.run("chain", claim, "--json"))
+    same(chain["standing"], printed["standing"])
+    same([one["rationale"] for one in chain["verdicts"]],
+         [one["rationale"] for one in printed["verdicts"]])
+    first = api.get(path, limit=1)
+    second = api.get(path, limit=1, after=first["verdicts_next"])
+    same(first["verdicts"] + second["verdicts"], chain["verdicts"][:2])
+    api.get(path, 404, as_of="2001-01-01")
+    for name, value in (("as_of", "today"), ("limit", 0), ("limit", 201),
+                        ("after", -1), ("after", 99999)):
+        same(api.get(path, 400, **{name: value})["detail"].split()[0], name)
+    for wrong in claim[:20], claim + "q", chain["verdicts"][0]["record"]["id"]:
+        api.get(f"claims/{wrong}/chain.json", 400)
+    proof = api.room.file("proof", api.get(f"claims/{claim}/proof"))
+    same(nodes.document(nodes.run("verify", proof, "--json"))["proof_of"], claim)
+
+
+def records_are_as_signed(api, record):
+    found = api.get(f"records/{record}/record.json")
+    same(found, nodes.document(api.room.run("show", record, "--json")))
+    head, _, payload, _ = cbor2.loads(api.get(f"records/{record}/envelope")).value
+    for member, data in (
+            ("id_hex", cbor2.dumps(["Signature1", head, b"assay/1", payload])),
+            ("body_hash", api.get(f"records/{record}/body"))):
+        same(hashlib.sha256(data).hexdigest(), found[member])
+
+
+def a_team_has_the_history_of_its_keys(api, team):
+    run = api.room.run
+    run("key", "new", "--name", "ben")
+    run("team", "member", "ben", "--name=Ben Secret", "--role=checker",
+        "--as=harbor")
+    run("team", "revoke", "ben", "--nothing-good", "--as=harbor")
+    run("team", "rotate", "--no-passphrase", "--as=harbor")
+    same(team in [one["id"] for one in api.get("teams.json")["teams"]], True)
+    grants = api.get(f"teams/{team}/team.json")["grants"]
+    same([(grant["state"], grant["name"]) for grant in grants],
+         [("ended", None), ("ended", None), ("in-force", None)])
+    first = api.get(f"teams/{team}/keys.json", limit=2)
+    rest = api.get(f"teams/{team}/keys.json", after=first["next"])
+    same([record["kind"] for record in first["records"] + rest["records"]],
+         ["found", "member", "revoke", "rotate"])
+    same((rest["next"], "Secret" in str(first)), (None, False))
+
+
+def changes_come_once_and_in_order(api):
+    page = {"next": 0, "has_more": True}
+    records = []
+    while page["has_more"]:
+        page = api.get("changes", after=page["next"], limit=7)
+        records += page["records"]
+    same([record["lsn"] for record in records], list(range(1, page["next"] + 1)))
+    same(api.get("changes", after=page["next"])["records"], [])
+    return records
+
+
+def reviews_come_in_pages(api, team, verdict):
+    review = api.get(f"verdicts/{verdict}/claimreview.json")
+    whole = api.get(f"teams/{team}/feed.json")["dataFeedElement"]
+    same(review["url"] in [one["item"][0]["url"] for one in whole], True)
+    link, elements = "<feed.json?limit=1>", []
+    while link:
+        path = f"teams/{team}/{re.match('<(.*)>', link)[1]}"
+        elements += api.get(path)["dataFeedElement"]
+        link = api.response.headers["Link"]
+    same(elements, whole)
+
+
+def a_saved_page_is_released_and_never_runs(api):
+    room = api.room
+    for data in SVG, PNG:
+        capture = room.run("capture", room.file("bin", data), "--as=harbor",
+                           "--media-type=image/png")
+        api.get(f"captures/{capture}/bytes", 403)
+        api.get(f"captures/{capture}/picture", 403)
+        room.run("room", "release", capture)
+        same(api.get(f"captures/{capture}/bytes"), data)
+        same(api.response.headers["Content-Disposition"], "attachment")
+        same("sandbox" in api.response.headers["Content-Security-Policy"], True)
+        api.get(f"captures/{capture}/picture", 200 if data == PNG else 404)
+    room.run("erase", capture, "--reason=Gone.")
+    api.get(f"captures/{capture}/bytes", 404)
+
+
+def the_sample_thread_is_served(folder, start):
+    room = Room(folder)
+    for key in "inland", "harbor":
+        room.run("key", "new", "--name", key)
+        team = room.run("team", "found", "--as", key,
+                        f"--name={key.title()} Desk (sample)")
+    ids = dict(line.split() for line in room.run("load", str(
+        SOURCE / "samples/rare-earths-thread/manifest.json")).splitlines())
+    api = Api(room.serve(start))
+    verdict = next(one["id"] for one in changes_come_once_and_in_order(api) if
+                   one["kind"] == "verdict" and one["speaker"]["team"] == team)
+    a_chain_is_that_of_the_command_line(api, ids["ai-roi-95"])
+    records_are_as_signed(api, verdict)
+    reviews_come_in_pages(api, team, verdict)
+    a_saved_page_is_released_and_never_runs(api)
+    a_team_has_the_history_of_its_keys(api, team)
+    for path in "claims", "openapi.json", "/feed.atom", f"/team/{team}/feed.atom":
+        api.get(path)
+    same(api.unasked, set())
+    room.node.end()
+
+
+def paths_with(api, word, *ids):
+    """The paths whose answer has the word, for any of the ids."""
+    return {path for path in api.description["paths"] for one in ids
+            if word in api.room.ask(path.replace("{id}", one)).data}
+
+
+def words_are_served_only_while_public(folder, start):
+    room = Room(folder)
+    team = nodes.new_team(room.ledger, "Harbor")
+    room.run("team", "profile", "--hold=yes")
+    api = Api(room.serve(start))
+    claim = nodes.add_claim(room.ledger, "Zebras fly.")
+    verdict = room.run("verdict", "add", claim, "--rating=false",
+                       "--rationale=Zebras walk.")
+    ids = team, claim, verdict
+    same(paths_with(api, b"Zebras", *ids), set())
+    before = api.get("changes")
+    same(before["claims"], [])
+    room.run("publish", verdict)
+    same(api.get("changes", after=before["next"])["claims"], [claim])
+    public = paths_with(api, b"Zebras", *ids)
+    same(len(public), 10)
+    room.run("hide", claim)
+    same(paths_with(api, b"Zebras", *ids), set())
+    room.run("hide", claim, "--undo")
+    same(paths_with(api, b"Zebras", *ids), public)
+    room.run("erase", claim, "--all", "--reason=Zebras have sued.")
+    same(paths_with(api, b"Zebras", *ids), set())
+    room.node.end()
+
+
+if __name__ == "__main__":
+    nodes.main([the_sample_thread_is_served, words_are_served_only_while_public])

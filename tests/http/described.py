@@ -1,0 +1,47 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A client that checks each answer against the node's OpenAPI description."""
+
+import json
+import re
+import urllib.parse
+
+import jsonschema
+
+from room import nodes, same
+
+
+class Api:
+    def __init__(self, room):
+        self.room = room
+        self.description = json.loads(room.ask("/api/v1/openapi.json").data)
+        self.unasked = set(self.description["paths"])
+        self.response = None  # The last one.
+
+    def content_of(self, path, status):
+        template, = [one for one in self.description["paths"] if re.fullmatch(
+            one.replace("{id}", "[^/]*"), path.split("?")[0])]
+        if status != 200:
+            return self.description["components"]["responses"]["Problem"]
+        self.unasked.discard(template)
+        return self.description["paths"][template]["get"]["responses"]["200"]
+
+    def get(self, path, status=200, **query):
+        """The document, or the bytes of what is not JSON."""
+        path = urllib.parse.urljoin("/api/v1/", path)
+        response = self.response = self.room.ask(
+            path + ("?" + urllib.parse.urlencode(query) if query else ""))
+        nodes.check(response.status == status,
+                    f"{path} {query}: {response.status} {response.data[:300]}")
+        same(response.headers["Access-Control-Allow-Origin"], "*")
+        content = self.content_of(path, status)["content"]
+        schema = content[response.headers.get_content_type()].get("schema")
+        if schema is None:
+            return response.data
+        document = json.loads(response.data.decode("ascii"))
+        errors = jsonschema.Draft202012Validator(
+            {**schema, "components": self.description["components"]}
+        ).iter_errors(document)
+        same([(error.json_path, error.message) for error in errors], [])
+        if "format" in document:
+            nodes.document(response.data.decode())
+        return document
