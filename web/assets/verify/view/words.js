@@ -58,9 +58,21 @@ export function countedVerdicts({ records, joint }) {
   return records.filter(({ id }) => ids.has(id));
 }
 
+/** @type {(chain: Chain) => string[]} */
+function reasonsForNone({ records }) {
+  const reasons = ["none"];
+  if (records.some((each) => each.kind === "verdict" && each.isRetracted)) {
+    reasons.push("retracted");
+  }
+  if (records.some(({ body }) => body?.check)) {
+    reasons.push("elsewhere");
+  }
+  return reasons;
+}
+
 /**
- * Each right headline, as web/html/finding.c words it. There are several only
- * for one check, which may stand in a desk's own word.
+ * Each right headline, as web/html/finding.c words it. One check may stand in a
+ * desk's own word, and the lack of any may come with a reason.
  * @type {(say: Say, chain: Chain) => string[]}
  */
 export function findingWords(say, chain) {
@@ -69,8 +81,11 @@ export function findingWords(say, chain) {
   if (chain.records.find(({ id }) => id === chain.claim)?.isRetracted) {
     return [say("finding.withdrawn")];
   }
-  if (standing === "none" || standing === "contested") {
-    return [say(`finding.${standing}`)];
+  if (standing === "none") {
+    return reasonsForNone(chain).map((reason) => say(`finding.${reason}`));
+  }
+  if (standing === "contested") {
+    return [say("finding.contested")];
   }
   if (standing === "single") {
     const own = countedVerdicts(chain).map((each) => ratingWord(say, each));
