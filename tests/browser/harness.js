@@ -103,6 +103,8 @@ export async function startNode(ledger, { config = "", args = [], port } = {}) {
     assert.ok(running.has(child), "assayd ended before it was ready.");
     return fs.existsSync(readyFile) && fs.readFileSync(readyFile, "utf8");
   });
+  // Otherwise each later check would wait for its timeout.
+  child.on("exit", (code) => assert.ok(!code, `assayd exited with ${code}.`));
   const field = (key) => ready.match(new RegExp(`^${key}\\W+(.*)`, "m"))[1];
   return {
     url: `http://${field("http")}/`,

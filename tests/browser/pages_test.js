@@ -25,7 +25,7 @@ room.url = node.url;
 await checkReading(browser, room);
 await checkLooks(page, room);
 await checkCard(browser, room);
-await checkStates(room);
+await checkStates(page, room);
 await checkHostile(page, room);
 await checkStatic(page, room);
 await check("a claim's page is under 80 KB, a card under 10 KB", async () => {

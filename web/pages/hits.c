@@ -82,6 +82,20 @@ static void write_teaser(struct web_html *html, const struct store_chain *chain)
     }
 }
 
+static void write_other_check(struct web_html *html,
+                              const struct store_chain *chain)
+{
+    for (size_t i = 0; i < chain->source_count; i++) {
+        const struct assay_desk_check *check = &chain->sources[i].source.check;
+        if (chain->sources[i].is_check) {
+            WEB_HTML(html, "<b dir='ltr'>{}</b> · ",
+                     WEB_SAY("source.check", web_name(check->desk),
+                             web_text(check->word)));
+            return;
+        }
+    }
+}
+
 static void write_facts(struct web_page *page, const struct store_hit *hit)
 {
     struct web_html *html = &page->html;
@@ -96,6 +110,7 @@ static void write_facts(struct web_page *page, const struct store_hit *hit)
                                : web_string("…"),
                  web_string(i + 1 < count ? ", " : " · "));
     }
+    write_other_check(html, hit->chain);
     WEB_HTML(html, "{}", web_day(hit->published_s));
     while (change == NULL && web_verdict_next_current(&walk)) {
         change = web_verdict_change(walk.chain, walk.verdict);

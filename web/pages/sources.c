@@ -11,12 +11,13 @@ static void write_other_check(struct web_page *page,
 {
     const struct assay_desk_check *check = &source->source.check;
     WEB_HTML(
-        &page->html, "<p>{}",
+        &page->html, "<div class='objection'><b><a href='#{}'>{}</a></b>",
+        web_item_address(&source->item),
         WEB_SAY("source.check", web_name(check->desk), web_text(check->word)));
     if (check->date.len > 0) {
-        WEB_HTML(&page->html, " · {}", web_date(check->date));
+        WEB_HTML(&page->html, " <small>{}</small>", web_date(check->date));
     }
-    WEB_HTML(&page->html, "</p><p class='small'>{}</p>",
+    WEB_HTML(&page->html, "<p class='small'>{}</p></div>\n",
              WEB_SAY("source.unsigned", web_item_desk(page, &source->item)));
 }
 
@@ -32,9 +33,6 @@ static void write_source(struct web_page *page, const struct store_chain *chain,
     web_place_link(page, &source->place);
     WEB_HTML(&page->html, " <small>· {}</small>",
              WEB_SAY("source.by", web_item_desk(page, &source->item)));
-    if (source->is_check) {
-        write_other_check(page, source);
-    }
     web_part_prose(page, "note", source->source.note);
     web_place_quote(page, &source->place);
     web_objections_write(page, chain, &source->challenges);
@@ -65,5 +63,18 @@ void web_sources_write(struct web_page *page, const struct store_chain *whole)
     for (size_t i = 0; i <= whole->joined_count; i++) {
         const struct store_chain *chain = store_chain_at(whole, i);
         web_part_more(page, chain, &chain->source_more);
+    }
+}
+
+void web_sources_write_checks(struct web_page *page,
+                              const struct store_chain *whole)
+{
+    for (size_t at = 0; at <= whole->joined_count; at++) {
+        const struct store_chain *chain = store_chain_at(whole, at);
+        for (size_t i = 0; i < chain->source_count; i++) {
+            if (chain->sources[i].is_check) {
+                write_other_check(page, &chain->sources[i]);
+            }
+        }
     }
 }

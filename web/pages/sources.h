@@ -9,4 +9,8 @@
 
 void web_sources_write(struct web_page *page, const struct store_chain *whole);
 
+/* The checks by other desks that sources report; for "What desks found". */
+void web_sources_write_checks(struct web_page *page,
+                              const struct store_chain *whole);
+
 #endif

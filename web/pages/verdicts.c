@@ -6,6 +6,8 @@
 #include "citations.h"
 #include "objections.h"
 #include "parts.h"
+#include "protocol/reading/ascii.h"
+#include "sources.h"
 #include "verdict_walk.h"
 
 #define WORDING_LEN_MAX 240
@@ -48,11 +50,10 @@ static void write_byline(struct web_page *page,
     const struct assay_authority *author = item->validity.authority;
     struct web_domain domain = web_domain_of(page->visit->view, &author->team);
     WEB_HTML(html, "<p class='small'>");
-    if (item->word.len > 0) {
+    const char *rating = assay_rating_name(verdict->verdict.rating);
+    if (item->word.len > 0 && !assay_ascii_is(item->word, rating)) {
         WEB_HTML(html, "{} · ",
-                 WEB_SAY("verdict.means",
-                         web_word("rated",
-                                  assay_rating_name(verdict->verdict.rating))));
+                 WEB_SAY("verdict.means", web_word("rated", rating)));
     }
     WEB_HTML(html, "{} · {}", web_verdict_date(verdict),
              item->member_name.len > 0
@@ -226,6 +227,7 @@ void web_verdicts_write(struct web_page *page, const struct store_chain *whole)
         const struct store_chain *chain = store_chain_at(whole, i);
         web_part_more(page, chain, &chain->verdict_more);
     }
+    web_sources_write_checks(page, whole);
 }
 
 void web_verdicts_write_past(struct web_page *page,

@@ -13,7 +13,7 @@ async function textOf(url) {
 
 const says = async (url, pattern) => assert.match(await textOf(url), pattern);
 
-async function checkVerdicts({ url, ledger, as }) {
+async function checkVerdicts(browserPage, { url, ledger, as }) {
   const { claim, first } = load(ledger, {
     claims: [
       {
@@ -46,6 +46,10 @@ async function checkVerdicts({ url, ledger, as }) {
   await check("erased words are gone, and the page says so", async () => {
     as("Harbor")("retract", first, "--erase", "--reason=Legal advice.");
     await says(page, /rests on has been changed or retracted/);
+    await browserPage.goto(`${page}#check`);
+    assert.match(await browserPage.textContent("h1"), /^Verdict retracted/);
+    const summary = await browserPage.textContent(".check-summary");
+    assert.match(summary, /shows what the desks signed/);
     as("Harbor")("retract", claim, "--erase", "--reason=Misquoted.");
     await says(page, /^ Withdrawn – The text is not available.*Misquoted/);
     assert.doesNotMatch(await textOf(page), /By a tenth|Fares rose/);
@@ -71,8 +75,8 @@ async function checkDesks({ url, ledger, as, ids }) {
   });
 }
 
-export async function checkStates(room) {
-  await checkVerdicts(room);
+export async function checkStates(browserPage, room) {
+  await checkVerdicts(browserPage, room);
   await checkDesks(room);
   await check("a long list of sources goes on", async () => {
     const sources = Array.from({ length: 101 }, (_, i) => ({
