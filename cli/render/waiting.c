@@ -47,6 +47,11 @@ static void put_reason(struct cli_term *term, const struct web_waiting *entry)
         cli_put_text(term, CLI_PLAIN, entry->editors[i], CLI_LINE);
     }
     cli_end(term);
+    if (entry->item.row->record.payload.kind == ASSAY_KIND_IMPORT) {
+        cli_putf(term, CLI_PLAIN, "to read its checks: assay imports show %s",
+                 id);
+        cli_end(term);
+    }
 }
 
 static void put_text(struct cli_page *page, const struct web_waiting *entry)
@@ -90,5 +95,6 @@ enum assay_err cli_waiting_list(struct cli_page *page,
 {
     page->if_empty = "Nothing waits in this ledger. Colleagues' drafts reach "
                      "it only if it is part of the desk. See: assay desk list";
-    return web_waiting_each(page->view, team, put_entry, page);
+    return web_waiting_each(page->view, team, WEB_WAITING_IMPORTS, put_entry,
+                            page);
 }

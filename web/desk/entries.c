@@ -256,7 +256,8 @@ enum assay_err web_entries_put_waiting(struct web_desk_call *call,
     struct store_row row;
 
     if (claim == NULL) {
-        return web_waiting_each(call->view, &call->me.team, add_waiting, &to);
+        return web_waiting_each(call->view, &call->me.team, WEB_WAITING_CHECKS,
+                                add_waiting, &to);
     }
     enum assay_err err = store_view_by_id(call->view, claim, &row);
     return err == ASSAY_OK ? web_waiting_on(call->view, &row, add_waiting, &to)

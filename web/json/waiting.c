@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "waiting.h"
 
+#include "protocol/rules/holding.h"
 #include "protocol/rules/names.h"
+#include "store/desk/imports.h"
 #include "store/lists.h"
 #include "store/log.h"
 #include "store/refs.h"
@@ -190,8 +192,104 @@ static enum assay_err add_around(const struct walk *walk,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
+/* Counts a record of an import, and notes the sign-offs that it lacks. */
+static enum assay_err weigh(struct store_view *view,
+                            const struct store_row *row,
+                            struct web_waiting *entry, bool *has_check)
+{
+    struct store_stage stage;
+    enum assay_err err = store_stage_of(view, row, &stage);
+
+    if (err != ASSAY_OK || !stage.waits || stage.is_dropped ||
+        row->record.body.data == NULL || !is_alive(view, row)) {
+        return err;
+    }
+    entry->record_count++;
+    *has_check |= store_import_is_check(&row->record);
+    return row->record.payload.kind == ASSAY_KIND_VERDICT &&
+                   entry->approvals.lacking == 0
+               ? store_stage_approvals(view, &row->record.id, stage.author,
+                                       &entry->approvals)
+               : ASSAY_OK;
+}
+
+static enum assay_err cover_import(struct store_view *view,
+                                   const struct store_row *import,
+                                   struct store_lsn_set *shown)
+{
+    struct store_row row = *import;
+    struct store_row approval;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           store_import_step(view, &import->record, &row) == ASSAY_OK) {
+        uint64_t lsn = 0;
+
+        err = store_lsn_set_add(shown, row.lsn);
+        while (err == ASSAY_OK &&
+               store_refs_next(view, &row.record.id, ASSAY_KIND_ENDORSE, &lsn,
+                               &approval) == ASSAY_OK) {
+            err = store_lsn_set_add(shown, lsn);
+        }
+    }
+    return err;
+}
+
+static enum assay_err add_import(const struct walk *walk,
+                                 const struct assay_id *team,
+                                 struct store_row *import,
+                                 struct store_lsn_set *shown)
+{
+    struct web_waiting entry = {.record_count = 0};
+    struct store_row row = *import;
+    bool has_check = false;
+    enum assay_err err =
+        store_item_fill(walk->view, import, false, &entry.item);
+
+    if (err != ASSAY_OK || entry.item.is_retracted ||
+        entry.item.validity.state != ASSAY_STANDS ||
+        (team != NULL &&
+         !assay_id_equal(team, &entry.item.validity.authority->team))) {
+        return err;
+    }
+    while (err == ASSAY_OK &&
+           store_import_step(walk->view, &import->record, &row) == ASSAY_OK) {
+        if (assay_holding_is_marked(&row.record)) {
+            err = weigh(walk->view, &row, &entry, &has_check);
+        }
+    }
+    if (err == ASSAY_OK && entry.approvals.lacking > 0) {
+        err = find_editors(walk->view, &entry);
+    }
+    if (err != ASSAY_OK || !has_check) {
+        return err;
+    }
+    walk->visit(walk->context, &entry);
+    return cover_import(walk->view, import, shown);
+}
+
+static enum assay_err add_imports(const struct walk *walk,
+                                  const struct assay_id *team,
+                                  struct store_lsn_set *shown)
+{
+    const struct store_list_query query = {.list = STORE_LIST_KIND,
+                                           .kind = ASSAY_KIND_IMPORT};
+    struct store_row import;
+    uint64_t cursor = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK) {
+        err = store_list_next(walk->view, &query, &cursor, &import);
+        if (err == ASSAY_OK) {
+            err = add_import(walk, team, &import, shown);
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
 enum assay_err web_waiting_each(struct store_view *view,
                                 const struct assay_id *team,
+                                enum web_waiting_unit unit,
                                 web_waiting_fn visit, void *context)
 {
     const struct walk walk = {view, visit, context};
@@ -202,6 +300,9 @@ enum assay_err web_waiting_each(struct store_view *view,
     uint64_t cursor = 0;
     enum assay_err err = store_lsn_set_init(&shown, store_view_last_lsn(view));
 
+    if (err == ASSAY_OK && unit == WEB_WAITING_IMPORTS) {
+        err = add_imports(&walk, team, &shown);
+    }
     while (err == ASSAY_OK) {
         err = store_list_next(view, &query, &cursor, &found);
         if (err == ASSAY_OK &&

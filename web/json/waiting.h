@@ -21,6 +21,9 @@ struct web_waiting {
     size_t editor_count;
 };
 
+/* Whether the checks of an import come one by one, or as its import record. */
+enum web_waiting_unit { WEB_WAITING_CHECKS, WEB_WAITING_IMPORTS };
+
 typedef void (*web_waiting_fn)(void *context, const struct web_waiting *entry);
 
 /* Visits each waiting check whose words the view has. team may be NULL: of any
@@ -28,6 +31,7 @@ typedef void (*web_waiting_fn)(void *context, const struct web_waiting *entry);
 ASSAY_MUST_CHECK
 enum assay_err web_waiting_each(struct store_view *view,
                                 const struct assay_id *team,
+                                enum web_waiting_unit unit,
                                 web_waiting_fn visit, void *context);
 
 /* The same for a claim and what names it, without reading the desk's other
