@@ -130,6 +130,9 @@ await check("notes and drafts are shared, expire and are erased", async () => {
     [onIt.name, onIt.on, last.value.rationale, more],
     ["Ben", work.claim, "Unfinished", []],
   );
+  for (const { id } of [onIt, last]) {
+    assert.deepEqual(Object.keys(ledger.json("show", id).body), ["text"]);
+  }
   await ann.retract(work.verdict, "Names a source.", { erase: true });
   assert.equal((await ann.record(old)).state.body, "erased");
   assert.deepEqual(await ann.notes(work.claim), [onIt]);

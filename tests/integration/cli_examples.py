@@ -251,6 +251,8 @@ NOT_SEEN = {"body of unknown", "fault"}
 NOT_SEEN |= {"assay-changes/1"}
 # tests/room/owner.py has this one.
 NOT_SEEN |= {"report"}
+# Only a browser writes these: tests/desk/work.js.
+NOT_SEEN |= {"body of note", "body of draft"}
 # Only after the import of an archive: tests/search/finding.py.
 NOT_SEEN |= {"found check"}
 
