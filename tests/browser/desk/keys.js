@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Key files between browsers and the command line.
+import assert from "node:assert/strict";
+import * as fs from "node:fs";
+import { join } from "node:path";
+
+import { scratch } from "../harness.js";
+import { Person } from "./person.js";
+import {
+  choosePassphrase, compareCodes, startCheck, startDesk, step, takeIn,
+} from "./world.js";
+
+function withPassphrase(passphrase, run) {
+  const file = join(scratch, "passphrase");
+  fs.writeFileSync(file, `${passphrase}\n`, { mode: 0o600 });
+  process.env.ASSAY_PASSPHRASE_FILE = file;
+  process.env.ASSAY_NEW_PASSPHRASE_FILE = file;
+  try {
+    return run();
+  } finally {
+    delete process.env.ASSAY_NEW_PASSPHRASE_FILE;
+    delete process.env.ASSAY_PASSPHRASE_FILE;
+  }
+}
+
+const grantsOf = ({ ledger, team }, name) =>
+  ledger.json("team", "show", team).grants.filter((one) => one.name === name);
+
+export async function keeping({ harbor, ben }) {
+  await step("the browser's key can't be extracted", async () => {
+    const attempt = ben.page.evaluate(async () => {
+      const { kept } = await import("/assets/desk/keys/store.js");
+      const { key } = await kept("identity");
+      return crypto.subtle.exportKey("jwk", key.privateKey);
+    });
+    await assert.rejects(attempt, /not extractable/);
+  });
+
+  await step("the command line opens the browser's key file", () => {
+    const { run, json } = harbor.ledger;
+    run("key", "import", ben.keyFile, "--name", "ben");
+    assert.equal(json("key", "show", "ben").key, grantsOf(harbor, ben.name)[0].key);
+    // This seals the key anew, for the second device to open.
+    withPassphrase(ben.passphrase, () => run("key", "passphrase", "ben"));
+    ben.keyFile = join(scratch, "resealed.key");
+    run("key", "export", "ben", "-o", ben.keyFile);
+  });
+}
+
+export async function moving({ browser, harbor, inland, ann, ben, ida }) {
+  const phone = await Person.arrive(browser, ben.name);
+  await step("a second device gets a grant of its own", async () => {
+    await phone.page.goto(harbor.usedLink);
+    await phone.sees("error.bad-invitation");
+    await phone.look("failed");
+    await phone.open("today");
+    await phone.look("welcome");
+    await phone.press("welcome.device");
+    for (const [file, passphrase, answer] of [
+      [harbor.recovery, "any", "error.not-a-key"],
+      [harbor.spare, "wrong", "error.passphrase"],
+      [harbor.spare, harbor.codes[2], "error.no-member"],
+      [ben.keyFile, ben.passphrase, "waiting"],
+    ]) {
+      await phone.field("file.key").setInputFiles(file);
+      await phone.fill({ "device.passphrase": passphrase });
+      await phone.press("form.next");
+      await phone.sees(answer);
+      await phone.look("device");
+    }
+    await compareCodes(phone, ann);
+    await ann.fill({ "root.code": harbor.codes[0] });
+    await ann.confirm("admit.device");
+    await phone.sees("today.title");
+    const [first, second] = grantsOf(harbor, ben.name);
+    assert.deepEqual([second.key, second.role], [first.key, "editor"]);
+    await phone.press("settings", "leave");
+    await phone.confirm("leave");
+    await phone.sees("welcome");
+  });
+
+  await step("a colleague joins from a node of their own", async () => {
+    const laptop = await startDesk("laptop", "--peer", harbor.node.peer);
+    laptop.ledger.run("desk", "open", "--no-browser", "--team", harbor.team);
+    await phone.page.goto(laptop.url);
+    await phone.press("welcome.join");
+    await phone.fill({ "key.name": "Cyd Okafor" });
+    await choosePassphrase(phone);
+    await phone.press("join.do");
+    const request = await phone.field("waiting.request").inputValue();
+    await ann.press("request");
+    await ann.fill({ "request.field": request });
+    await ann.confirm("request");
+    await ann.press("admit.compared");
+    await ann.fill({ "root.code": harbor.codes[0] });
+    await ann.confirm("admit");
+    await phone.press("nodes.add-this");
+    await takeIn(ann, "The library closes in May.");
+    await startCheck(ann);
+    await phone.reads("The library closes in May.");
+    await phone.page.goto(inland.url);
+    await laptop.node.stop();
+  });
+
+  await step("a lone keeper replaces her own lost key", async () => {
+    await phone.press("welcome.recover");
+    await phone.field("root.file").setInputFiles(inland.recovery);
+    await phone.fill({ "root.code": inland.codes[0] });
+    await phone.look("recover");
+    await phone.press("form.next");
+    await phone.page.getByLabel(ida.name).check();
+    await phone.look("recover-who");
+    await phone.press("form.next");
+    await choosePassphrase(phone);
+    await phone.look("recover-key");
+    await phone.press("form.next");
+    await phone.save("file.key.do");
+    await phone.press("recover.do");
+    await phone.sees("recover.done");
+    await phone.reads("Tall tale");
+    await ida.sees("ended");
+  });
+
+  await step("the spare key replaces the recovery file", async () => {
+    const { run, json } = inland.ledger;
+    const root = join(scratch, "root.key");
+    run("key", "import", inland.spare);
+    withPassphrase(inland.codes[2], () => run("team", "rotate"));
+    run("key", "export", json("team", "show", inland.team).root_key, "-o", root);
+    await phone.press("people", "keepers.change");
+    await phone.fill({
+      "keepers.first": ida.name,
+      "keepers.second": "Kim Roy",
+      "root.code": inland.codes[0],
+    });
+    await phone.press("keepers.change.do");
+    await phone.sees("error.other-desk");
+    await phone.look("keepers");
+    await phone.field("root.file").setInputFiles(root);
+    await phone.fill({ "root.code": inland.codes[2] });
+    await phone.confirm("keepers.change");
+    await phone.save("file.recovery.do");
+    const code = await phone.page.locator(".codes code").last().textContent();
+    await phone.confirm("keepers.save");
+    await phone.reads("Kim Roy");
+    await phone.press("settings", "settings.operator", "root.export");
+    await choosePassphrase(phone);
+    await phone.fill({ "root.code": code });
+    const file = await phone.save("root.export.do");
+    harbor.ledger.run("key", "import", file, "--name", "inland");
+    assert.equal(
+      harbor.ledger.json("key", "show", "inland").key,
+      json("team", "show", inland.team).root_key,
+    );
+  });
+}

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Starts the desk: picks the screen that the address names behind "#", and
+// asks the node for changes.
+import { checkSupport } from "./keys/key.js";
+import { button, primary } from "./page/controls.js";
+import { acts, byId, h } from "./page/dom.js";
+import { drawFrame } from "./page/frame.js";
+import { dropExpired } from "./page/local.js";
+import { onKey } from "./page/shortcuts.js";
+import { refresh, show, showTrouble } from "./page/stage.js";
+import { explain, language, t } from "./page/words.js";
+import { peopleScreen } from "./people/people.js";
+import { settingsScreen } from "./people/settings.js";
+import { openDesk } from "./session.js";
+import { startScreen } from "./start/welcome.js";
+import { claimScreen } from "./work/claim.js";
+import { judgeScreen } from "./work/judge.js";
+import { othersScreen } from "./work/others.js";
+import { quoteScreen } from "./work/quote.js";
+import { todayScreen } from "./work/today.js";
+
+const POLL_MS = 1000;
+
+// Requests, readers' reports and expiry don't change the ledger's version.
+const FULL_POLL_MS = 10_000;
+
+/**
+ * @typedef {import("./session.js").Session} Session
+ * @type {Record<string, (session: Session, id: string) => unknown>}
+ */
+const SCREENS = {
+  today: todayScreen,
+  quote: quoteScreen,
+  judge: judgeScreen,
+  claim: claimScreen,
+  others: othersScreen,
+  people: peopleScreen,
+  settings: settingsScreen,
+};
+
+/** @type {Session | undefined} */
+let session;
+let turn = 0;
+let isStranded = false;
+let seen = { version: -1, time: 0 };
+
+/** Moves the secret of a link out of the address bar. */
+function readRoute() {
+  const [name, id = ""] = location.hash.slice(1).split("=");
+  if (id && (name === "token" || name === "join")) {
+    sessionStorage.setItem(name, id);
+    history.replaceState(null, "", `#${name}`);
+  }
+  return { name, id };
+}
+
+/** @param {{name: string, id: string}} route */
+async function prepare({ name, id }) {
+  await checkSupport();
+  let opened;
+  try {
+    const desk = await openDesk();
+    opened = desk && { desk, overview: await desk.overview() };
+  } catch (/** @type {any} */ error) {
+    if (error.code !== "revoked") throw error;
+  }
+  if (!opened) return { name, screen: await startScreen(name) };
+  if (!Object.hasOwn(SCREENS, name)) name = "today";
+  dropExpired();
+  return { name, opened, screen: await SCREENS[name](opened, id) };
+}
+
+async function route() {
+  const mine = ++turn;
+  try {
+    const { name, opened, screen } = await prepare(readRoute());
+    if (mine !== turn) return;
+    [session, isStranded] = [opened, false];
+    seen.version = -1;
+    drawFrame(name, session?.overview);
+    showTrouble(null);
+    show(screen);
+  } catch (/** @type {any} */ error) {
+    if (mine !== turn || (isStranded && error.code === "offline")) return;
+    isStranded = error.code === "offline";
+    drawFrame("", session?.overview);
+    showTrouble(null);
+    show(
+      h("h1", "", t("failed")),
+      h("p", "intro", explain(error)),
+      acts(button("failed.retry", route, primary())),
+    );
+  }
+}
+
+async function catchUp() {
+  if (isStranded) return route();
+  if (!session) {
+    return byId("main").querySelector(".live") && refresh();
+  }
+  const version = await session.desk.version();
+  const time = Date.now();
+  if (version !== seen.version || time > seen.time + FULL_POLL_MS) {
+    if (await refresh()) seen = { version, time };
+  }
+}
+
+async function poll() {
+  try {
+    if (!document.hidden) await catchUp();
+  } catch (/** @type {any} */ error) {
+    seen.version = -1;
+    if (error.code === "revoked") await route();
+    else showTrouble(error);
+  }
+  setTimeout(poll, POLL_MS);
+}
+
+document.documentElement.lang = language;
+addEventListener("keydown", onKey);
+addEventListener("hashchange", route);
+await route();
+setTimeout(poll, POLL_MS);

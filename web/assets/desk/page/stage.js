@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Shows one screen at a time, and keeps its parts up to date.
+import { byId, fill, h } from "./dom.js";
+import { explain } from "./words.js";
+
+/** @type {WeakMap<Element, () => Promise<void>>} */
+const reloads = new WeakMap();
+let nextNews = "";
+
+/** @param {string} text Says that something has worked. */
+export const announce = (text) => fill(byId("news"), text);
+
+/** @param {string} text Tells screen readers what others can see anyway. */
+export const whisper = (text) => fill(byId("whisper"), text);
+
+/** @param {unknown} error Stays above the screen; null removes it. */
+export function showTrouble(error) {
+  const next = h("p", "", error && explain(error));
+  if (next.textContent !== byId("trouble").textContent) {
+    fill(byId("trouble"), error && next);
+  }
+}
+
+/** @param {Element} within */
+export function focusStart(within, preventScroll = true) {
+  const start =
+    within.querySelector("[data-start]") ?? within.querySelector("h1, h2");
+  if (start instanceof HTMLElement) {
+    if (start instanceof HTMLHeadingElement) start.tabIndex = -1;
+    start.focus({ preventScroll });
+  }
+}
+
+/** @param {unknown[]} screen Has one h1. */
+export function show(...screen) {
+  const main = byId("main");
+  dispatchEvent(new Event("screenleave"));
+  document.querySelectorAll("dialog").forEach((dialog) => dialog.close());
+  fill(main, screen);
+  announce(nextNews);
+  nextNews = "";
+  // Browsers upload their history, so a title never has a draft's words.
+  const heading = main.querySelector("h1");
+  document.title = `${heading?.dataset.title ?? heading?.textContent} · Assay`;
+  scrollTo(0, 0);
+  focusStart(main);
+}
+
+/**
+ * Opens a screen, also if it is open already.
+ * @param {string} route What follows the "#".
+ */
+export function go(route, news = "") {
+  nextNews = news;
+  if (location.hash === `#${route}`) dispatchEvent(new Event("hashchange"));
+  else location.hash = route;
+}
+
+/**
+ * Redraws a part, and gives the focus back to the control that had it.
+ * @type {(part: Element, content: unknown) => void}
+ */
+function redraw(part, content) {
+  const focused = document.activeElement;
+  const hadFocus = part.contains(focused);
+  fill(part, content);
+  if (!hadFocus) return;
+  const same = [...part.querySelectorAll("a, button")].filter((control) =>
+    control.isEqualNode(focused),
+  );
+  if (same.length === 1) /** @type {HTMLElement} */ (same[0]).focus();
+  else focusStart(byId("main"));
+}
+
+/**
+ * Loads the data of a screen. Each part() is drawn again when refresh() finds
+ * other data. Forms stand outside of parts, so that typing is never disturbed.
+ * @template T
+ * @param {() => Promise<T>} load
+ */
+export async function watch(load) {
+  /** @type {(() => void)[]} */
+  const redraws = [];
+  let turn = 0;
+  const live = {
+    data: /** @type {T} */ (await load()),
+    /** @param {(data: T) => unknown} draw */
+    part(draw) {
+      const part = h("div", "live", draw(live.data));
+      reloads.set(part, reload);
+      redraws.push(() => redraw(part, draw(live.data)));
+      return part;
+    },
+  };
+  async function reload() {
+    const mine = ++turn;
+    const data = await load();
+    if (mine === turn && JSON.stringify(data) !== JSON.stringify(live.data)) {
+      live.data = data;
+      redraws.forEach((each) => each());
+    }
+  }
+  return live;
+}
+
+/** Brings all parts on the screen up to date. Gives whether that worked. */
+export async function refresh() {
+  const parts = [...document.querySelectorAll(".live")];
+  const all = new Set(parts.map((part) => reloads.get(part)));
+  try {
+    await Promise.all([...all].map((reload) => reload?.()));
+    showTrouble(null);
+    return true;
+  } catch (error) {
+    showTrouble(error);
+    return false;
+  }
+}

@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// The screen of the desk's profile, its servers, and this browser's key.
+import { RATINGS } from "../../verify/kinds.js";
+import { forgetKeys, kept } from "../keys/store.js";
+import {
+  FIRST, button, copyBox, folded, input, quietButton, select, worded,
+} from "../page/controls.js";
+import { ask } from "../page/dialog.js";
+import { acts, byline, columns, h, list, said } from "../page/dom.js";
+import { dropUnsent } from "../page/local.js";
+import { go, refresh, watch } from "../page/stage.js";
+import { say, section, t } from "../page/words.js";
+import { badge, ownWord } from "../show/finding.js";
+import { roomAddress } from "../show/share.js";
+import { keyCard } from "./keyforms.js";
+import { askKeeper, exportRoot } from "./root.js";
+
+/** @typedef {import("../page/dom.js").Json} Json */
+/** @typedef {import("../session.js").Session} Session */
+/** @typedef {(root: import("./root.js").Root, values: Json) => unknown} Send */
+
+/** @param {Session} session */
+function editProfile(session) {
+  /** @type {Send} */
+  const send = (root, { name, url, contact, signoffs }) =>
+    session.desk.profile(root.signer, {
+      name,
+      url,
+      contact,
+      signoffs: signoffs ? Number(signoffs) : undefined,
+    });
+  return askKeeper(
+    session,
+    "profile",
+    { send, values: session.overview.team },
+    input("name", "create.desk", FIRST),
+    input("url", "profile.url", { type: "url" }),
+    input("contact", "profile.contact"),
+    select("signoffs", "profile.signoffs", worded("signoffs", [..."012"])),
+  );
+}
+
+/** @param {Session} session */
+function editWords(session) {
+  /** @param {(rating: string) => any} wordOf */
+  const table = (wordOf) =>
+    Object.fromEntries(RATINGS.map((r) => [r, wordOf(r)]));
+  /** @type {Send} */
+  const send = (root, values) =>
+    session.desk.profile(root.signer, { words: table((r) => values[r]) });
+  const values = table((rating) => ownWord(session.overview.team, rating));
+  const fields = RATINGS.map((rating) => input(rating, `rating.${rating}`));
+  const grid = h("div", "pair", fields);
+  return askKeeper(session, "own-words", { send, values }, grid);
+}
+
+/** @param {Session} session */
+const editRoom = ({ desk, overview }) =>
+  ask(
+    "room-address",
+    {
+      values: { url: roomAddress(overview).href },
+      send: ({ url }) => desk.note("room", overview.team.id, { url }),
+    },
+    input("url", "room-address.field", { type: "url", ...FIRST }),
+  );
+
+/** @param {Session} session */
+function servers({ desk, overview }) {
+  /** @type {Json[]} */
+  const nodes = overview.nodes;
+  /** @param {string} id */
+  const remove = (id) =>
+    ask("nodes.remove", { send: () => desk.retract(id, t("nodes.reason")) });
+  const rows = nodes.map(({ id, body }) => [
+    h("code", "", body.node),
+    body.node === overview.node
+      ? h("small", "", t("nodes.this"))
+      : quietButton("nodes.remove.do", () => remove(id)),
+  ]);
+  const add = () =>
+    ask(
+      "nodes.add",
+      { send: ({ node }) => desk.addNode(node) },
+      input("node", "nodes.id", FIRST),
+    );
+  return [
+    say("nodes.text"),
+    list("rows people", rows),
+    acts(button("nodes.add", add)),
+  ];
+}
+
+/**
+ * Warns if this node is not one of the desk's.
+ * @param {Session} session
+ */
+export function nodeNotice({ desk, overview }) {
+  /** @type {Json[]} */
+  const nodes = overview.nodes;
+  const add = button("nodes.add-this", () => desk.addNode().then(refresh));
+  return (
+    !nodes.some(({ body }) => body.node === overview.node) &&
+    h("div", "notice", t("nodes.outside"), acts(add))
+  );
+}
+
+/** @param {Session} session */
+function deskSettings(session) {
+  const { team } = session.overview;
+  const words = RATINGS.map((rating) => badge(rating, ownWord(team, rating)));
+  return [
+    section(
+      "settings.desk",
+      h("h3", "", said(team.name)),
+      byline(team.url, team.contact && said(team.contact)),
+      acts(
+        button("profile", () => editProfile(session)),
+        button("room-address", () => editRoom(session)),
+      ),
+    ),
+    section(
+      "settings.words",
+      h("p", "words", words),
+      acts(button("own-words", () => editWords(session))),
+    ),
+    section("nodes", servers(session)),
+  ];
+}
+
+/** @param {Session} session */
+function afterRestore(session) {
+  const { desk } = session;
+  /** @type {Send} */
+  const send = (root) => desk.acceptLoss(root.signer);
+  const mine = () => ask("restored", { send: () => desk.acceptLoss() });
+  const roots = () => askKeeper(session, "restored", { send });
+  return acts(button("restored", mine), quietButton("restored.root", roots));
+}
+
+async function leave() {
+  async function send() {
+    await forgetKeys();
+    dropUnsent("");
+  }
+  if (await ask("leave", { send })) go("today");
+}
+
+/** @param {Session} session */
+export async function settingsScreen(session) {
+  const { desk } = session;
+  const live = await watch(() => desk.overview());
+  const identity = await kept("identity");
+  const operator = folded(
+    "settings.operator",
+    copyBox("settings.id", session.overview.team.id),
+    acts(button("root.export", () => exportRoot(session))),
+    afterRestore(session),
+  );
+  return [
+    h("h1", "", t("settings")),
+    columns(
+      [live.part((overview) => deskSettings({ desk, overview })), operator],
+      section(
+        "settings.browser",
+        identity?.file && keyCard(identity.name, identity.file),
+        acts(quietButton("leave", leave)),
+      ),
+    ),
+  ];
+}

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Ratings and lists of claims, as the reading room shows them: what desks
+// found stands before the claim, in the same line.
+import { byline, h, said } from "../page/dom.js";
+import { day, t, when } from "../page/words.js";
+import { notesOf } from "../session.js";
+
+/** @typedef {import("../page/dom.js").Json} Json */
+
+const EXCERPT_MAX = 240;
+const LONG_HEADLINE = 90;
+
+/** @type {(team: Json, rating: string) => string | undefined} */
+export const ownWord = (team, rating) =>
+  team.words?.find((/** @type {Json} */ own) => own.rating === rating)?.word;
+
+/** @type {(rating?: string, word?: string) => HTMLElement} */
+export const badge = (rating, word) =>
+  h(
+    "span",
+    `finding ${rating?.replace("mostly-", "") ?? ""}`,
+    word ? said(word) : t(rating ? `rating.${rating}` : "finding.none"),
+  );
+
+/** @param {Json[]} verdicts Entries, or those of a chain. */
+export function finding(verdicts) {
+  const ratings = new Set(verdicts.map((each) => (each.body ?? each).rating));
+  return ratings.size > 1
+    ? h("span", "finding differ", t("finding.contested"))
+    : badge([...ratings][0], verdicts[0]?.word);
+}
+
+/** @param {string | null | undefined} text */
+export function excerpt(text) {
+  const letters = [...(text ?? t("text.gone"))];
+  const end = letters.length > EXCERPT_MAX ? "…" : "";
+  return letters.slice(0, EXCERPT_MAX).join("") + end;
+}
+
+/** @type {(claim: Json | null, text?: string) => HTMLElement} */
+export const quoted = (claim, text = claim?.text ?? t("text.gone")) =>
+  h("q", { lang: claim?.lang }, said(text));
+
+/** @type {(title: string, mark: unknown, claim: Json) => HTMLElement} */
+export function headline(title, mark, claim) {
+  const size = claim.text?.length > LONG_HEADLINE && "long";
+  const attributes = { class: size, "data-title": title };
+  return h("h1", attributes, mark, " ", quoted(claim));
+}
+
+/** @param {Json} record */
+export const authorOf = ({ speaker }) => speaker?.member_name ?? t("member");
+
+/** @param {Json} record */
+export const deskOf = ({ speaker }) => speaker?.team_name ?? t("another-desk");
+
+/** @param {Json} note */
+export const onIt = ({ name, value }) =>
+  t("on-it", { name: name ?? t("member"), until: when(value.until) });
+
+/** @type {(claim: Json, mark: unknown, ...facts: unknown[]) => unknown[]} */
+export function claimRow({ id, body }, mark, ...facts) {
+  const text = quoted(body, excerpt(body?.text));
+  return [h("a", { href: `#claim=${id}` }, mark, " ", text), byline(...facts)];
+}
+
+/** @param {Json} claim An entry with verdicts. @returns {Json[]} */
+export const publishedOn = ({ verdicts = [] }) =>
+  verdicts.filter((/** @type {Json} */ each) => !each.state.is_waiting);
+
+/**
+ * A claim with who has checked it, and who is on it.
+ * @type {(claim: Json, ...facts: unknown[]) => unknown[]}
+ */
+export function checkedRow(claim, ...facts) {
+  const verdicts = publishedOn(claim);
+  const date = verdicts[0]?.body?.published;
+  return claimRow(
+    claim,
+    finding(verdicts),
+    ...facts,
+    ...notesOf(claim, "on-it")
+      .filter((note) => !verdicts.some(({ key }) => key === note.key))
+      .map((note) => h("mark", "", onIt(note))),
+    ...[...new Set(verdicts.map(deskOf))].map(said),
+    date ? day(date) : when((verdicts[0] ?? claim).time),
+  );
+}

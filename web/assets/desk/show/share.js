@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// What a desk puts into its own article: the link, the card and the markup.
+import { copyBox } from "../page/controls.js";
+import { tell } from "../page/dialog.js";
+import { h, isAddress } from "../page/dom.js";
+import { language, t } from "../page/words.js";
+import { notesOf } from "../session.js";
+
+/** @typedef {import("../page/dom.js").Json} Json */
+
+const THIS_MACHINE = ["127.0.0.1", "localhost", "[::1]"];
+
+/** @param {Json} overview Gives where readers find the reading room. */
+export function roomAddress(overview) {
+  const url = String(notesOf(overview, "room").at(-1)?.value?.url);
+  return isAddress(url)
+    ? new URL(url.replace(/\/?$/, "/"))
+    : new URL("..", location.href);
+}
+
+/** @type {(overview: Json, page: string, claim: string) => string} */
+export function publicAddress(overview, page, claim) {
+  const folder = language === "en" ? "" : `${language}/`;
+  return new URL(`${folder}${page}/${claim}/`, roomAddress(overview)).href;
+}
+
+/**
+ * @param {import("../session.js").Session} session
+ * @param {string} claim
+ * @param {Json} verdict
+ */
+export async function share({ desk, overview }, claim, verdict) {
+  const page = publicAddress(overview, "claim", claim);
+  const card = h("iframe", {
+    src: publicAddress(overview, "card", claim),
+    title: t("share.frame"),
+    width: "100%",
+    height: 340,
+    frameborder: 0,
+  });
+  const review = await desk.claimReview(verdict.record.id);
+  // No text may end the script element in the desk's own page.
+  const json = JSON.stringify(
+    { ...review, url: verdict.review_url ?? page },
+    null,
+    2,
+  ).replaceAll("<", "\\u003c");
+  const markup = `<script type="application/ld+json">\n${json}\n</script>`;
+  tell(
+    "share",
+    {},
+    THIS_MACHINE.includes(new URL(page).hostname) &&
+      h("p", "notice", t("share.local")),
+    copyBox("share.link", page),
+    copyBox("share.card", card.outerHTML),
+    copyBox("share.markup", markup, 4),
+    !verdict.review_url && h("p", "small", t("share.no-article")),
+  );
+}

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// A keeper without a working key ends the lost one and makes a new one. The
+// root key is in memory for these screens only.
+import { toHex } from "../../verify/bytes.js";
+import { formatId } from "../../verify/id.js";
+import { keep } from "../keys/store.js";
+import { FIRST, choice, input, submit } from "../page/controls.js";
+import { acts, h, list, said } from "../page/dom.js";
+import { form } from "../page/form.js";
+import { sheet } from "../page/frame.js";
+import { go, show } from "../page/stage.js";
+import { section, t } from "../page/words.js";
+import {
+  checkSaved, keyCard, makeIdentity, openRoot, passphraseFields, rootFields,
+} from "../people/keyforms.js";
+import { lastGood, lastGoodFields } from "../people/revoke.js";
+import { membersOf, node } from "../session.js";
+
+/** @typedef {import("../page/dom.js").Json} Json */
+/**
+ * @typedef {object} Keeper
+ * @property {import("../keys/key.js").Signer} root
+ * @property {import("../session.js").Desk} desk
+ */
+
+/**
+ * @param {Keeper} keeper
+ * @param {Json} member
+ * @param {Json} values
+ */
+async function saveScreen({ root, desk }, member, values) {
+  const identity = await makeIdentity(values);
+  const { name } = identity;
+  const key = formatId("key", toHex(identity.key.publicKey));
+  const card = keyCard(name, identity.file);
+  let { isActive } = member;
+  async function send() {
+    checkSaved(card);
+    await keep("identity", identity);
+    if (isActive) {
+      await desk.revoke(root, member.key, { last: lastGood(member, values) });
+      isActive = false;
+    }
+    const { role, signoffs } = member;
+    const grant = await desk.admit(root, { key, name }, { role, signoffs });
+    await keep("identity", { ...identity, grant });
+    go("today", t("recover.done"));
+  }
+  const files = section("create.files.list", card);
+  const body = form({ send }, files, acts(submit("recover.do")));
+  return sheet("recover.save", {}, body);
+}
+
+/** @type {(keeper: Keeper, member: Json) => Promise<HTMLElement>} */
+async function keyScreen(keeper, member) {
+  const body = form(
+    {
+      values: { name: member.name },
+      send: async (values) => show(await saveScreen(keeper, member, values)),
+    },
+    input("name", "key.name", FIRST),
+    await lastGoodFields(keeper.desk, member),
+    passphraseFields(),
+    acts(submit("form.next")),
+  );
+  return sheet("recover.key", {}, body);
+}
+
+/** @param {Keeper} keeper */
+async function whoScreen(keeper) {
+  const { team } = await keeper.desk.overview();
+  const members = membersOf(team).filter(({ isActive }) => isActive);
+  const newcomer = { role: "editor", signoffs: team.signoffs ?? 0, grants: [] };
+  /** @param {Json} values */
+  const send = async ({ who }) =>
+    show(await keyScreen(keeper, members[who] ?? newcomer));
+  /** @type {[string, unknown][]} */
+  const options = members.map((m, i) => [`${i}`, said(m.name ?? t("member"))]);
+  options.push(["new", t("recover.nobody")]);
+  const who = choice("who", "recover.whose", options);
+  const body = form({ send }, who, acts(submit("form.next")));
+  return sheet("recover.who", { desk: team.name }, body);
+}
+
+export async function recoverScreen() {
+  /** @param {Json} values */
+  async function send(values) {
+    const { signer, grant } = await openRoot(values);
+    const desk = await node.login(signer, grant);
+    show(await whoScreen({ root: signer, desk }));
+  }
+  const steps = [1, 2, 3].map((step) => h("p", "", t(`recover.step.${step}`)));
+  const body = form({ send }, await rootFields(), acts(submit("form.next")));
+  return sheet(
+    "recover",
+    {},
+    section("recover.ask", list("way", steps)),
+    section("recover.self", body),
+  );
+}

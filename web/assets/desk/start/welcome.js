@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// The screens of a browser that has no member's key.
+import { kept } from "../keys/store.js";
+import { link } from "../page/controls.js";
+import { h, list } from "../page/dom.js";
+import { sheet } from "../page/frame.js";
+import { t } from "../page/words.js";
+import { node } from "../session.js";
+import { createScreen } from "./create.js";
+import { deviceScreen, joinScreen, waitingScreen } from "./join.js";
+import { recoverScreen } from "./recover.js";
+
+/** @type {Record<string, () => unknown>} */
+const SCREENS = {
+  join: joinScreen,
+  device: deviceScreen,
+  recover: recoverScreen,
+  create: createScreen,
+};
+
+/** @param {string} name */
+const way = (name) => [
+  link(`welcome.${name}`, `#${name}`),
+  h("small", "", t(`welcome.${name}.text`)),
+];
+
+/** @param {string} route */
+export async function startScreen(route) {
+  const identity = await kept("identity");
+  if (identity?.ticket) return waitingScreen(identity);
+  if (Object.hasOwn(SCREENS, route)) return SCREENS[route]();
+  const { teams, may_found } = await node.hello();
+  if (teams.length === 0) return createScreen();
+  const ways = Object.keys(SCREENS).filter((n) => may_found || n !== "create");
+  const key = identity?.grant ? "ended" : "welcome";
+  return sheet(key, {}, list("claims ways", ways.map(way)));
+}

@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// The screen of one claim: where the desk's check stands, and what others say.
+import {
+  button, folded, hotkey, link, primary, quietButton,
+} from "../page/controls.js";
+import { acts, byline, columns, h, list, said } from "../page/dom.js";
+import { refresh, watch } from "../page/stage.js";
+import { day, say, section, t, when } from "../page/words.js";
+import { authorOf, deskOf, finding, headline } from "../show/finding.js";
+import { endGuide, guide } from "../show/guide.js";
+import { savedButton } from "../show/saved.js";
+import { publicAddress, share } from "../show/share.js";
+import {
+  aside, placeLink, placeQuote, sourceList, verdictView,
+} from "../show/verdict.js";
+import { waitingSection } from "./approve.js";
+import { citedBy, isLive, loadCheck } from "./check.js";
+import {
+  askedSection, onItSection, remarkButton, remarkList,
+} from "./inside.js";
+import { objectionsTo, replyButton } from "./objections.js";
+import { mayWithdraw, withdraw } from "./withdraw.js";
+
+/** @typedef {import("../page/dom.js").Json} Json */
+/** @typedef {import("../session.js").Session} Session */
+/** @typedef {import("./check.js").Check} Check */
+/** @typedef {(session: Session, check: Check, verdict: Json) => unknown} Of */
+
+/** @type {(s: Session, c: Check, v: Json, ...tools: unknown[]) => unknown} */
+function verdictRow(session, check, verdict, ...tools) {
+  const { record, published } = verdict;
+  const { review, retraction } = record.state;
+  const isOurs = check.isOurs(verdict);
+  /** @type {Json[]} */
+  const approvals = isOurs ? verdict.endorsements : [];
+  const facts = [
+    said(isOurs ? authorOf(record) : deskOf(record)),
+    published ? day(published) : when(record.time),
+    ...approvals
+      .filter(({ counts }) => counts)
+      .map((each) => t("check.approved", { name: authorOf(each.record) })),
+  ];
+  return verdictView(
+    verdict,
+    facts,
+    retraction && aside(t("finding.withdrawn"), retraction.reason),
+    review && aside(t("doubt.mark"), review.reason),
+    verdict.rests_on?.is_stale && h("p", "notice", t("check.stale")),
+    sourceList(citedBy(check, verdict), (source) =>
+      objectionsTo(session, source.record, source.challenges),
+    ),
+    objectionsTo(session, record, verdict.challenges),
+    tools,
+  );
+}
+
+/** @type {(session: Session, record: Json) => unknown} */
+function doubtButton({ desk, overview }, record) {
+  const { review } = record.state;
+  const end = () => desk.retract(review.by, t("doubt.ended")).then(refresh);
+  if (overview.me.role !== "editor") return undefined;
+  return review
+    ? button("doubt.end", end)
+    : replyButton("doubt", record, (id, text) => desk.review(id, text));
+}
+
+/** @type {Of} */
+function ourRow(session, check, verdict) {
+  const { record } = verdict;
+  const tools = acts(
+    button("share", () => share(session, check.id, verdict), primary("u")),
+    check.drafts.length === 0 &&
+      link("check.correct", `#judge=${check.id}`, hotkey("e")),
+    doubtButton(session, record),
+    mayWithdraw(session, record) &&
+      quietButton("withdraw.do", () => withdraw(session.desk, record)),
+  );
+  return verdictRow(session, check, verdict, tools);
+}
+
+/** @type {Of} */
+function theirRow(session, check, verdict) {
+  const object = replyButton("object", verdict.record, (id, text) =>
+    session.desk.challenge(id, text),
+  );
+  const tools = !check.isOurs(verdict) && acts(object);
+  return verdictRow(session, check, verdict, tools);
+}
+
+/** @param {Check} check What a correction leaves to do elsewhere. */
+function elsewhere({ published, theirs, ours }) {
+  const desks = theirs
+    .filter(({ rests_on }) => ours.some((v) => v.record.id === rests_on?.id))
+    .map(({ record }) => t("elsewhere.desk", { desk: deskOf(record) }));
+  const places = ["article", "markup", "posts", "card"];
+  const rows = [...desks, ...places.map((place) => t(`elsewhere.${place}`))];
+  return published[0]?.change && section("elsewhere", list("rows", rows));
+}
+
+/** @type {(session: Session, check: Check) => unknown} */
+function verdicts(session, check) {
+  const { id, chain, published, theirs, drafts, waiting } = check;
+  /** @type {(all: Json[], row: Of) => unknown[]} */
+  const rows = (all, row) => all.map((each) => row(session, check, each));
+  const earlier = check.ours.filter(
+    (v) => v.rating && !v.record.state.is_waiting && !published.includes(v),
+  );
+  const isOpen =
+    isLive(chain.claim) &&
+    published.length + drafts.length === 0 &&
+    !waiting.some(({ schedule }) => schedule);
+  const begin = acts(link("check.judge", `#judge=${id}`, primary("e")));
+  return [
+    waitingSection(session, check),
+    isOpen && section("check.ours", say("check.none"), begin),
+    section("check.published", rows(published, ourRow)),
+    earlier.length > 0 && folded("check.earlier", rows(earlier, verdictRow)),
+    section("check.theirs", rows(theirs, theirRow)),
+  ];
+}
+
+/** @type {(session: Session, check: Check) => unknown} */
+function origin(session, { chain: { claim, challenges } }) {
+  /** @param {Json} place */
+  const figure = (place) =>
+    h(
+      "figure",
+      "",
+      placeQuote(place),
+      h("figcaption", "small", placeLink(place)),
+    );
+  /** @type {Json[]} */
+  const places = claim.places ?? [];
+  return section(
+    "check.origin",
+    places.map((p) => [figure(p), acts(savedButton(session.desk, p))]),
+    objectionsTo(session, claim.record, challenges),
+  );
+}
+
+/** @type {(session: Session, check: Check) => unknown} */
+function rail(session, check) {
+  const { desk } = session;
+  const { record } = check.chain.claim;
+  const remark = check.drafts.length === 0 && acts(remarkButton(desk, check));
+  return [
+    elsewhere(check),
+    section("remarks", remarkList(check), remark),
+    check.published.length === 0 && onItSection(session, check),
+    askedSection(desk, check),
+    mayWithdraw(session, record) &&
+      check.published.length === 0 &&
+      acts(quietButton("check.drop", () => withdraw(desk, record))),
+  ];
+}
+
+/** @type {(session: Session, check: Check) => unknown} */
+function draw(session, check) {
+  const { claim } = check.chain;
+  const { state } = claim.record;
+  const found = [...check.published, ...check.theirs];
+  const stage = state.retraction
+    ? "finding.withdrawn"
+    : found.length === 0 && check.drafts.length > 0 && "judge";
+  const mark = stage ? h("span", "finding", t(stage)) : finding(found);
+  const page = publicAddress(session.overview, "claim", check.id);
+  const facts = byline(
+    claim.speaker && t("check.speaker", { name: claim.speaker }),
+    claim.said && day(claim.said),
+    ...(claim.topics ?? []).map(said),
+    state.is_waiting ? t("check.inside") : link("check.page", page),
+  );
+  const { key } = session.overview.me;
+  if (check.published.some(({ record }) => record.key === key)) endGuide();
+  return [
+    check.drafts[0]?.record.key === key && guide("publish"),
+    headline(t("check.title"), mark, claim),
+    h("p", "said", facts),
+    columns(
+      [verdicts(session, check), origin(session, check)],
+      rail(session, check),
+    ),
+  ];
+}
+
+/** @type {(session: Session, id: string) => Promise<unknown>} */
+export async function claimScreen(session, id) {
+  const live = await watch(() => loadCheck(session, id));
+  return live.part((check) => draw(session, check));
+}

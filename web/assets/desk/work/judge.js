@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// The screen on which a verdict is written, revised or corrected.
+import { RATINGS } from "../../verify/kinds.js";
+import {
+  REQUIRED, choice, folded, hotkey, input, languageField, link, select, submit,
+  textarea, worded,
+} from "../page/controls.js";
+import { acts, columns, fill, h, said } from "../page/dom.js";
+import { form, valuesOf } from "../page/form.js";
+import { go, watch } from "../page/stage.js";
+import { language, problem, section, t } from "../page/words.js";
+import { badge, deskOf, headline, ownWord, quoted } from "../show/finding.js";
+import { guide } from "../show/guide.js";
+import { sourceList, verdictView } from "../show/verdict.js";
+import { askToPublish } from "./approve.js";
+import { loadCheck } from "./check.js";
+import { Draft, baseOf } from "./draft.js";
+import { askedSection, remarkList } from "./inside.js";
+import { ownSources, sourceForm } from "./sources.js";
+
+/** @typedef {import("../page/dom.js").Json} Json */
+/** @typedef {import("../session.js").Session} Session */
+/** @typedef {import("./check.js").Check} Check */
+
+/** @param {Json[]} items */
+const idsOf = (items) => items.map(({ record }) => record.id);
+
+/** @param {Check} check The form starts from the desk's last version. */
+function lastValues({ drafts, published, chain }) {
+  const last = drafts[0] ?? published[0] ?? {};
+  return {
+    rating: last.rating,
+    rationale: last.rationale,
+    url: last.review_url,
+    lang: last.lang ?? chain.claim.lang ?? language,
+    basis: last.rests_on?.id,
+    cause: drafts[0]?.change_cause,
+    what: drafts[0]?.change,
+  };
+}
+
+/** @type {(team: Json, check: Check) => unknown[]} */
+function fields(team, { published, theirs, isOurs }) {
+  /** @type {[string, unknown][]} */
+  const words = RATINGS.map((rating) => {
+    const own = ownWord(team, rating);
+    const standard = own && h("small", "", t(`rating.${rating}`));
+    return [rating, [badge(rating, own), " ", standard]];
+  });
+  const ratings = choice("rating", "judge.rating", words, "ratings");
+  ratings.querySelectorAll("input").forEach((radio, index) => {
+    radio.ariaKeyShortcuts = `${index + 1}`;
+  });
+  /** @type {[string, string][]} */
+  const bases = theirs
+    .filter((verdict) => !isOurs(verdict))
+    .map(({ record }) => [record.id, deskOf(record)]);
+  const causes = worded("judge.cause", ["error", "new-facts"]);
+  const long = { ...REQUIRED, rows: 7, ...hotkey("w") };
+  return [
+    published.length > 0 && [
+      choice("cause", "judge.cause", causes),
+      textarea("what", "judge.what", { ...REQUIRED, rows: 2 }),
+    ],
+    ratings,
+    textarea("rationale", "judge.reasons", long),
+    bases.length > 0 &&
+      select("basis", "judge.basis", [["", t("judge.own")], ...bases]),
+    folded(
+      "judge.more",
+      input("url", "judge.url", { type: "url" }),
+      languageField(),
+    ),
+  ];
+}
+
+/**
+ * Gives whether the verdict was written.
+ * @type {(session: Session, check: Check, values: Json) => Promise<boolean>}
+ */
+async function write({ desk, overview }, check, values) {
+  const { rating, rationale, lang, url, cause, what } = values;
+  const verdict = {
+    ...{ claim: check.id, rating, rationale, lang, url },
+    cites: idsOf(check.sources),
+    supersedes: idsOf([...check.drafts, ...check.published]),
+    restsOn: values.basis || undefined,
+    change: cause && { cause, what },
+  };
+  if (overview.me.signoffs > 0) return Boolean(await desk.verdict(verdict));
+  return askToPublish((at) => desk.verdict({ ...verdict, at, publish: !at }));
+}
+
+/** @type {(team: Json, check: Check, values: Json) => unknown[]} */
+function preview(team, { chain, sources }, values) {
+  const word = ownWord(team, values.rating);
+  const verdict = {
+    ...values,
+    word,
+    rationale: values.rationale || t("judge.blank"),
+    review_url: values.url,
+    change: values.what,
+    change_cause: values.cause,
+  };
+  return [
+    h("p", "headline", badge(values.rating, word), " ", quoted(chain.claim)),
+    verdictView(verdict, [said(team.name)], sourceList(sources)),
+  ];
+}
+
+/**
+ * @param {Session} session
+ * @param {{data: Check}} live
+ * @param {HTMLFormElement} source The form for a new source.
+ * @returns {[HTMLFormElement, Draft]}
+ */
+function verdictForm(session, live, source) {
+  const { team, me } = session.overview;
+  const opened = live.data;
+  /** @param {Json} values */
+  async function send(values) {
+    const now = live.data;
+    if (source.url.value || source.file.value) throw problem("source-left");
+    if (baseOf(now) !== baseOf(opened) || (now.published[0] && !values.cause)) {
+      throw problem("newer-verdict");
+    }
+    if (!(await write(session, now, values))) return;
+    draft.finish();
+    go(`claim=${now.id}`);
+  }
+  const box = form(
+    { send, values: lastValues(opened) },
+    fields(team, opened),
+    acts(
+      submit(me.signoffs > 0 ? "judge.send" : "publish.open"),
+      link("judge.later", `#claim=${opened.id}`, { class: "quiet" }),
+    ),
+  );
+  const draft = new Draft(session.desk, live, box);
+  return [box, draft];
+}
+
+/** @type {(session: Session, id: string) => Promise<unknown>} */
+export async function judgeScreen(session, id) {
+  const { desk, overview } = session;
+  const live = await watch(() => loadCheck(session, id));
+  const source = sourceForm(desk, live.data);
+  const [box, draft] = verdictForm(session, live, source);
+  const page = h("div", "preview");
+  function drawPreview() {
+    fill(page, preview(overview.team, live.data, valuesOf(box)));
+    return page;
+  }
+  /** @param {string} sentence */
+  function addReason(sentence) {
+    box.rationale.value = `${box.rationale.value}\n\n${sentence}`.trim();
+    box.dispatchEvent(new Event("input"));
+    box.rationale.focus();
+  }
+  box.addEventListener("input", drawPreview);
+  const title = t(live.data.published[0] ? "judge.correct" : "judge");
+  const sources = live.part((check) => ownSources(session, check));
+  const notice = live.part(() => draft.notice());
+  return [
+    guide("judge"),
+    headline(title, h("span", "finding", title), live.data.chain.claim),
+    columns(
+      [
+        section("judge.sources", sources, source),
+        live.part((check) => askedSection(desk, check, addReason)),
+        section("judge.verdict", notice, box, draft.status),
+      ],
+      [
+        live.part((check) => section("remarks", remarkList(check))),
+        section("judge.preview", live.part(drawPreview)),
+      ],
+      "halves",
+    ),
+  ];
+}

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// The screen of what comes from outside: objections, readers' messages, other
+// desks' verdicts, and claims that may be the same.
+import { button, hotkey, link } from "../page/controls.js";
+import { ask } from "../page/dialog.js";
+import { acts, byline, columns, h, list, prose, said } from "../page/dom.js";
+import { announce, refresh, watch } from "../page/stage.js";
+import { say, section, t, when } from "../page/words.js";
+import {
+  claimRow, deskOf, excerpt, finding, publishedOn,
+} from "../show/finding.js";
+import { objectionView } from "./objections.js";
+
+/** @typedef {import("../page/dom.js").Json} Json */
+/** @typedef {import("../session.js").Session} Session */
+/** @typedef {(session: Session, item: Json) => unknown} Row */
+
+/** @type {Row} */
+const objectionRow = (session, record) => [
+  record.claim && claimRow(record.claim, "", when(record.time)),
+  objectionView(session, { record, reason: record.body?.reason }, true),
+];
+
+/** @type {Row} */
+const verdictRow = (_, entry) => [
+  claimRow(entry.claim, finding([entry]), said(deskOf(entry))),
+  prose(excerpt(entry.body?.rationale)),
+];
+
+/** @type {Row} */
+function reportRow({ desk }, { id, claim, text, contact, time }) {
+  const close = () => ask("reader.close", { send: () => desk.closeReport(id) });
+  const open = claim && link("reader.claim", `#claim=${claim.id}`);
+  return [
+    prose(text),
+    byline(contact && said(contact), when(time)),
+    acts(open, button("reader.close.do", close)),
+  ];
+}
+
+/** @type {Row} */
+function matchRow({ desk }, { ours, theirs }) {
+  /** @param {string} relation */
+  async function decide(relation) {
+    await desk.link(ours.id, relation, theirs.id);
+    announce(t(`match.${relation}.done`));
+    await refresh();
+  }
+  const both = [ours, theirs].map((claim) =>
+    h("div", "", claimRow(claim, finding(publishedOn(claim)), deskOf(claim))),
+  );
+  return [
+    h("div", "pair", both),
+    acts(
+      button("match.same-as", () => decide("same-as"), hotkey("y")),
+      button("match.apart", () => decide("apart"), hotkey("x")),
+    ),
+  ];
+}
+
+/** @param {Session} session */
+export async function othersScreen(session) {
+  const { desk } = session;
+  /** @type {{version: number, matches: Json[]} | undefined} */
+  let found;
+  const live = await watch(async () => {
+    // Matching is costly, and only a write can change its result.
+    const version = await desk.version();
+    if (found?.version !== version) {
+      found = { version, matches: await desk.matches() };
+    }
+    const { objections, others, reports } = await desk.overview();
+    return { objections, others, reports, matches: found.matches };
+  });
+  /** @type {(name: keyof typeof live.data, row: Row, as: string) => unknown} */
+  const part = (name, row, className) =>
+    live.part((data) => {
+      /** @type {Json[]} */
+      const items = data[name];
+      const rows = list(className, items.map((item) => row(session, item)));
+      return section(`others.${name}`, rows || say(`others.${name}.none`));
+    });
+  return [
+    h("h1", "", t("others")),
+    columns(
+      [
+        part("objections", objectionRow, "claims"),
+        part("matches", matchRow, "claims"),
+        part("others", verdictRow, "claims"),
+      ],
+      part("reports", reportRow, "rows"),
+    ),
+  ];
+}
