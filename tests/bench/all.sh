@@ -19,6 +19,7 @@ measure tests/bench/bench_proof
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 measure tests/bench/bench_search "$scratch/ledger" 250000
+measure python3 ../../tests/bench/bench_archives.py .
 measure python3 ../../tests/bench/bench_quotes.py .
 measure python3 ../../tests/bench/bench_http.py .
 measure tests/bench/sync/bench_reconcile

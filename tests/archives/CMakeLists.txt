@@ -1,0 +1,7 @@
+# SPDX-License-Identifier: Apache-2.0
+# Fact checks from files into the ledger, and out again.
+assay_script_test(NAME archives_again COMMAND "${ASSAY_PYTHON3}" -B again.py)
+assay_script_test(NAME archives_bad COMMAND "${ASSAY_PYTHON3}" -B bad.py)
+assay_script_test(NAME archives_forms COMMAND "${ASSAY_PYTHON3}" -B forms.py)
+assay_script_test(NAME archives_out COMMAND "${ASSAY_PYTHON3}" -B out.py)
+assay_released_test(NAME archives_whole COMMAND "${ASSAY_PYTHON3}" -B whole.py)
