@@ -30,7 +30,7 @@ static const struct hint record_hints[] = {
     {"share send push",
      "To approve a colleague's verdict for publication: assay endorse VERDICT. "
      "To send records to another node: assay sync NODE@HOST:PORT"},
-    {"search find", "To find a claim: assay list claims --topic TOPIC"},
+    {"find", "To find a claim: assay search WORDS"},
     {"approve sign signoff", "To approve a verdict: assay endorse VERDICT"},
     {"object dispute reply", "To object to a record: assay challenge RECORD"},
 };

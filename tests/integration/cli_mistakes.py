@@ -42,7 +42,7 @@ def a_word_for_another_command_leads_there(folder, start):
             ("edit", "assay verdict add"), ("edit", "assay retract"),
             ("undo", "assay retract"), ("delete", "assay erase"),
             ("share", "assay endorse"), ("share", "assay sync"),
-            ("search", "assay list claims"),
+            ("find", "assay search WORDS"),
             ("claim list", "assay list claims"),
             ("source list", "assay list sources"),
             ("claim delete", "assay retract"),
