@@ -47,6 +47,7 @@ struct web_response {
     unsigned status;
     const char *media_type; /* Static. */
     enum web_exposure exposure;
+    bool is_partial; /* The index is catching up: not to be cached. */
     char location[WEB_LOCATION_SIZE]; /* Of a redirect. */
     char link[WEB_LINK_SIZE];         /* A Link header (RFC 8288). */
     struct assay_buffer body;

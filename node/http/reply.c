@@ -192,7 +192,9 @@ struct node_reply *node_reply_new(struct web_response *response,
             node_compress(compressors, coding, &reply->response.body)) {
             reply->coding = coding;
         }
-        make_tag(reply);
+        if (!response->is_partial) {
+            make_tag(reply);
+        }
     }
     drop_spare_room(&reply->response.body);
     response->body = (struct assay_buffer){0};

@@ -125,7 +125,7 @@ def the_sample_thread_is_served(folder, start):
 def paths_with(api, word, *ids):
     """The paths whose answer has the word, for any of the ids."""
     return {path for path in api.description["paths"] for one in ids
-            if word in api.room.ask(path.replace("{id}", one)).data}
+            if word in api.ask(path.replace("{id}", one)).data}
 
 
 def words_are_served_only_while_public(folder, start):

@@ -7,7 +7,7 @@ import urllib.parse
 
 import jsonschema
 
-from room import nodes, same
+from room import nodes, same, until
 
 
 class Api:
@@ -25,10 +25,19 @@ class Api:
         self.unasked.discard(template)
         return self.description["paths"][template]["get"]["responses"]["200"]
 
+    def ask(self, path):
+        """An answer has no ETag while the search index is catching up."""
+        def is_whole():
+            self.response = self.room.ask(path)
+            return self.response.status != 200 or "ETag" in self.response.headers
+
+        until(is_whole, path + " is whole")
+        return self.response
+
     def get(self, path, status=200, **query):
         """The document, or the bytes of what is not JSON."""
         path = urllib.parse.urljoin("/api/v1/", path)
-        response = self.response = self.room.ask(
+        response = self.ask(
             path + ("?" + urllib.parse.urlencode(query) if query else ""))
         nodes.check(response.status == status,
                     f"{path} {query}: {response.status} {response.data[:300]}")

@@ -71,7 +71,7 @@ as_assay show "$team"
 
 # The unit allows what the reading room needs.
 wget --no-proxy --compression=gzip -O- \
-    "$(as_assay open --port 0)api/v1/teams.json" | grep -q "$team"
+    "$(as_assay open --port 0)team/$team/feed.atom" | grep -q '<title>Desk'
 
 # A killed one is started again.
 pid=$(systemctl show --property MainPID --value assayd.service)

@@ -173,6 +173,7 @@ static enum assay_err write_feed(struct web_call *call,
     for (size_t i = 0; i < hits->count; i++) {
         write_entry(&xml, call->visit->view, &hits->list[i]);
     }
+    call->response->is_partial = hits->is_behind;
     store_hits_free(hits);
     return web_call_bytes(call, "application/atom+xml; charset=utf-8",
                           assay_bytes_of("</feed>\n"));
