@@ -401,6 +401,7 @@ enum assay_err cli_proof_tell(struct cli_term *term,
         if (err == ASSAY_OK) {
             err = write_evidence(&telling, i);
             free(telling.verdicts);
+            telling.verdicts = NULL;
         }
     }
     return err == ASSAY_OK ? write_objections(&telling) : err;

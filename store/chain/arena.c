@@ -53,8 +53,7 @@ void store_arena_clear(struct store_arena *arena)
     store_arena_release(arena, (struct store_arena_mark){NULL, 0});
 }
 
-/* A piece of memory whose bytes are anything. */
-static void *take(struct store_arena *arena, size_t size)
+void *store_arena_take(struct store_arena *arena, size_t size)
 {
     struct store_arena_block *block = arena->last;
     const size_t align = alignof(max_align_t);
@@ -77,14 +76,14 @@ static void *take(struct store_arena *arena, size_t size)
 
 void *store_arena_alloc(struct store_arena *arena, size_t size)
 {
-    void *piece = take(arena, size);
+    void *piece = store_arena_take(arena, size);
 
     return piece == NULL ? NULL : memset(piece, 0, size);
 }
 
 void *store_arena_copy(struct store_arena *arena, const void *data, size_t size)
 {
-    void *piece = take(arena, size);
+    void *piece = store_arena_take(arena, size);
 
     return piece == NULL ? NULL : memcpy(piece, data, size);
 }

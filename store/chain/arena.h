@@ -33,6 +33,9 @@ void store_arena_clear(struct store_arena *arena);
  * exhausted. A size of 0 gives a piece that must not be written to. */
 void *store_arena_alloc(struct store_arena *arena, size_t size);
 
+/* The same with any bytes in it. */
+void *store_arena_take(struct store_arena *arena, size_t size);
+
 /* The same with a copy of the size bytes at data in it. */
 void *store_arena_copy(struct store_arena *arena, const void *data,
                        size_t size);

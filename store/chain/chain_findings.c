@@ -40,7 +40,7 @@ static enum assay_err keep_endorsement(struct store_chain_walk *walk,
                                        struct assay_signoff *signoff,
                                        struct store_item **item_out)
 {
-    struct store_item *item = store_arena_alloc(walk->scratch, sizeof(*item));
+    struct store_item *item = store_arena_take(walk->scratch, sizeof(*item));
     enum assay_err err;
 
     if (item == NULL) {
@@ -251,7 +251,7 @@ static enum assay_err see_signoffs(struct store_chain_walk *walk,
 static enum assay_err see_and_keep(struct store_chain_walk *walk,
                                    struct store_chain_findings *findings)
 {
-    struct store_item *item = store_arena_alloc(walk->scratch, sizeof(*item));
+    struct store_item *item = store_arena_take(walk->scratch, sizeof(*item));
     enum assay_err err;
 
     if (item == NULL) {

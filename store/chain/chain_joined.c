@@ -102,6 +102,20 @@ static void drop_signed_checks(struct store_chain *first)
     }
 }
 
+/* False if the page has all links of the claim, and none of them joins. */
+static bool may_be_joined(const struct store_chain_walk *walk)
+{
+    const struct store_chain *chain = walk->chain;
+
+    for (size_t i = 0; i < chain->link_count; i++) {
+        if (chain->links[i].relation == ASSAY_REL_SAME_AS ||
+            chain->links[i].relation == ASSAY_REL_REPLACES) {
+            return true;
+        }
+    }
+    return chain->link_more.count > 0 || walk->options->after_count > 0;
+}
+
 static enum assay_err join(struct store_chain_walk *walk)
 {
     const struct assay_asker asker = {store_view_logs(walk->view),
@@ -134,8 +148,7 @@ enum assay_err store_chain_joined(struct store_chain_walk *walk)
     enum assay_err err = ASSAY_OK;
 
     weigh(walk, NULL);
-    /* A later page of links may be empty though there are some. */
-    if (walk->chain->link_count > 0 || walk->options->after_count > 0) {
+    if (may_be_joined(walk)) {
         err = join(walk);
     }
     if (err == ASSAY_OK) {

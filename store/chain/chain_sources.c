@@ -62,7 +62,7 @@ static enum assay_err grow(struct store_chain_walk *walk,
 {
     size_t cap = items->cap == 0 ? FIRST_CAP : items->cap * 2;
     struct store_item *list =
-        store_arena_alloc_array(walk->scratch, cap, sizeof(*list));
+        store_arena_take(walk->scratch, cap * sizeof(*list));
 
     if (list == NULL) {
         return ASSAY_E_NOMEM;
