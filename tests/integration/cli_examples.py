@@ -110,6 +110,8 @@ BEFORE = {
     "name remove": "assay team member ann --name 'Ben Ito' --role editor",
     "publish": "assay team profile --hold yes && assay source add {claim1} "
                "--stance context --url https://c.example/",
+    "matches": "assay key new --name ivo --no-passphrase && assay team found "
+               "--name Hill --as ivo && assay claim add --text Late. --as ivo",
     "restore": "mv copy ledger.mdb",
     "trust list": "assay trust add {team1}",
     "trust remove": "assay trust add {team1}",
@@ -233,6 +235,8 @@ def every_object_is_as_documented(folder, start):
     json("check", code=1)
     shell(folder, "assay key new --name ivo --no-passphrase && "
           "assay team found --name Hill --as ivo")
+    shell(folder, "assay claim add --text Early. --as ivo")
+    json("matches")
     basis = shell(folder, f"assay verdict add {ids['claim1']} --rating true "
                   "--rationale C. --as ivo")
     json("show " + shell(

@@ -1,0 +1,62 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A picture is found again by "assay similar"."""
+import os
+import random
+import struct
+
+from PIL import Image
+
+from copies import COPIES, caption, encode
+from desks import Desks, main
+
+
+def clouds(seed):
+    draw = random.Random(seed)
+    coarse, fine = (
+        Image.frombytes("RGB", (4 * n, 3 * n), draw.randbytes(36 * n * n))
+        .resize((480, 360), Image.BICUBIC) for n in (4, 13))
+    return Image.blend(coarse, fine, 0.5)
+
+
+def copies_are_found_and_others_are_not(folder, _):
+    desks = Desks(folder, "Harbor")
+
+    def save(data):
+        return desks("capture", desks.write("saved", data))
+
+    def found(data, *words, code=0):
+        hits = desks.json("similar", desks.write("asked", data), *words,
+                          code=code)["hits"]
+        return [(hit["id"], hit["match"]["id"]) for hit in hits]
+
+    picture = clouds(1)
+    capture = save(encode(picture, "PNG"))
+    claim = desks.claim("Harbor", "A shark in the street.", "--capture", capture)
+    bare = save(encode(caption(clouds(2))))
+    save(encode(picture, "PNG")[:5000])
+    for name in ("256 pixels, WebP", "cropped to 25%", "grey and brighter, GIF",
+                 "mirrored", "turned by 90 degrees"):
+        assert found(COPIES[name](picture)) == [(claim, capture)], name
+    assert found(encode(caption(picture))) == [(claim, capture)]
+    assert found(encode(clouds(2))) == [(bare, bare)]
+    desks("similar", capture, "--rating", "true", code=1)
+    said = desks.on_terminal("similar", capture)
+    assert "A shark" in said and "1 saved picture was not compared" in said, said
+    desks("erase", capture, "--reason", "A face.")
+    assert os.listdir(os.path.join(desks.ledger, "cache")) == []
+    assert found(encode(picture), code=1) == []
+
+
+def bad_pictures_are_refused(folder, _):
+    desks = Desks(folder)
+    small = encode(Image.new("RGB", (16, 16)))
+    at = small.index(b"\xff\xc0") + 5
+    for data in (b"", b"Only words, and no picture.", small[:at],
+                 small[:at] + struct.pack(">HH", 60000, 60000) + small[at + 4:]):
+        desks("similar", desks.write("bad.jpg", data), code=3)
+    desks("similar", os.path.join(folder, "missing.png"), code=4)
+    line = desks.write("line.png", encode(Image.new("L", (1, 30000)), "PNG"))
+    assert "too little detail" in desks.on_terminal("similar", line, code=1)
+
+
+main([copies_are_found_and_others_are_not, bad_pictures_are_refused])
