@@ -133,6 +133,7 @@ static void write_findings(struct cli_term *term,
             cli_review_mark(term, &verdict->item.review);
             cli_dot(term);
             cli_put_text(term, CLI_PLAIN, verdict->item.team_name, CLI_LINE);
+            put_state(term, verdict->item.is_waiting, "not published");
             put_state(term, verdict->part == ASSAY_PART_STALE, "not counted");
             end_with_link(term, verdict->verdict.review_url);
         }

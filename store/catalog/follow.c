@@ -247,6 +247,8 @@ static void take_changes(struct step *step)
         store_catalog_set_wiped(step->catalog);
     }
     if (has_removals(step)) {
+        /* The note may be newer than the index, if that was copied back. */
+        store_catalog_set_wiped(step->catalog);
         take_removals(step);
     }
     take_late_bodies(step);

@@ -93,6 +93,27 @@ static void walk_words(const struct store_candidates *walk)
                      STORE_RANK_VERDICT);
 }
 
+/* Whether the query's other lists by date have a position, too. They are read
+ * near the same date, which is much quicker than reading the claim. */
+static bool is_in_other_lists(const struct store_candidates *walk,
+                              uint32_t facet, struct store_position position)
+{
+    const struct store_sieve *sieve = &walk->judge->sieve;
+
+    for (size_t i = 0;
+         i < sieve->facet_count && walk->judge->sort == STORE_SORT_NEWEST;
+         i++) {
+        if (sieve->facets[i] != facet &&
+            store_sql_value(STORE_SQL(
+                sql_of(walk),
+                "SELECT 1 FROM lists WHERE facet = ? AND key = ? AND tie = ?",
+                sieve->facets[i], position.key, position.tie)) == 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
 /* Walks a list from below a position down to a key. shift is added to its keys.
  */
 static bool walk_list(const struct store_candidates *walk, uint32_t facet,
@@ -105,10 +126,13 @@ static bool walk_list(const struct store_candidates *walk, uint32_t facet,
                   facet, end.key, end.tie);
 
     while (store_sql_next(rows) && store_sql_number(rows, 0) >= low) {
-        if (!visit(walk,
-                   (struct store_candidate){{shift + store_sql_number(rows, 0),
-                                             store_sql_number(rows, 1)},
-                                            store_sql_number(rows, 2)})) {
+        const struct store_position position = {
+            shift + store_sql_number(rows, 0), store_sql_number(rows, 1)};
+        const uint64_t lsn = is_in_other_lists(walk, facet, position)
+                                 ? store_sql_number(rows, 2)
+                                 : 0;
+
+        if (!visit(walk, (struct store_candidate){position, lsn})) {
             return false;
         }
     }

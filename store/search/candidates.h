@@ -10,7 +10,9 @@
 
 struct store_candidate {
     struct store_position position;
-    uint64_t lsn; /* A claim, a capture, or a record about a claim. */
+    /* A claim, a capture, or a record about a claim; 0 if the position is known
+     * to have no hit. */
+    uint64_t lsn;
 };
 
 struct store_candidates {

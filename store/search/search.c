@@ -71,6 +71,16 @@ static bool is_at(const struct search *search, struct store_position found,
             sort == STORE_SORT_SPEAKER);
 }
 
+/* Most rationales repeat the words of their claim, which has come before. */
+static bool has_words_itself(struct store_judge *judge,
+                             const struct store_row *claim)
+{
+    struct store_fields fields;
+
+    store_fields_of(&claim->record, &fields);
+    return store_pattern_match(&judge->pattern, &fields) != STORE_MATCH_NONE;
+}
+
 static bool is_hit(struct search *search,
                    const struct store_candidate *candidate,
                    struct store_hit *hit)
@@ -90,6 +100,9 @@ static bool is_hit(struct search *search,
         return judge->sort == STORE_SORT_BEST &&
                is_at(search, store_judge_capture(judge, &row, by_text, hit),
                      proposed);
+    }
+    if (row.lsn != candidate->lsn && has_words_itself(judge, &row)) {
+        return false;
     }
     struct judged *judged = &search->judged[row.lsn % JUDGED_MAX];
     if (judged->lsn != row.lsn || is_at(search, judged->position, proposed)) {
