@@ -126,6 +126,7 @@ export function launch() {
       `--host-resolver-rules=${hosts}, EXCLUDE localhost`,
       "--no-proxy-server",
       "--disable-gpu",
+      "--disable-lcd-text",
     ],
   });
 }

@@ -2,8 +2,9 @@
 import { newPage } from "../harness.js";
 
 /** Loads a page with an empty cache: its bytes, and when text was painted. */
-export async function firstLoad(browser, url) {
+export async function firstLoad(browser, url, settleMs = 0) {
   const page = await newPage(browser);
+  await page.waitForTimeout(settleMs);
   await page.goto(url);
   const figures = await page.waitForFunction(() => {
     const [paint] = performance.getEntriesByName("first-contentful-paint");
