@@ -175,6 +175,8 @@ set(ASSAY_STORE_SOURCES
   write/erase_list.h
   write/erase_wishes.c
   write/place.c
+  write/recheck.c
+  write/recheck.h
 )
 set(ASSAY_STORE_HEADERS
   captures/captures.h
