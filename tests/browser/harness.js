@@ -126,7 +126,6 @@ export function launch() {
       `--host-resolver-rules=${hosts}, EXCLUDE localhost`,
       "--no-proxy-server",
       "--disable-gpu",
-      "--disable-lcd-text",
     ],
   });
 }
