@@ -8,6 +8,10 @@ static const struct {
     const char *name;
     const char *help;
 } events[] = {
+    {"http-listening, http-failed, http-stopped",
+     "The reading room is served at an address, could not answer a request, or "
+     "did not open again after a reload."},
+    {"index-failed", "The search index could not be updated."},
     {"ready, reloaded, stopping, stopped",
      "The node is ready, has read its configuration again, is stopping, or has "
      "stopped."},

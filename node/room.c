@@ -89,6 +89,8 @@ static enum assay_err start(struct node *node, struct node_sockets *kept,
     struct node_room *room = &node->room;
     const struct node_site site = {.config = &room->config.http,
                                    .room = &room->web,
+                                   .is_public =
+                                       node->config.http.listen.count > 0,
                                    .log = node->log,
                                    .answer = answer,
                                    .context = node};

@@ -97,6 +97,13 @@ static struct node_refusal admit(struct node_exchange *exchange)
             421, "This server does not answer to that host name. Its operator "
                  "can add the name to hosts in [http]."};
     }
+    if (!all->site.is_public && web_pairs_get(web->headers, "Origin") != NULL &&
+        node_hosts_is_cross_site(all->site.config, request->host,
+                                 web->headers)) {
+        return (struct node_refusal){
+            403,
+            "This room is not public. Its operator can set listen in [http]."};
+    }
     if (is_write && node_hosts_is_cross_site(all->site.config, request->host,
                                              web->headers)) {
         return (struct node_refusal){403, "Other sites may only read here."};

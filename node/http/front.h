@@ -24,6 +24,7 @@ typedef void (*node_answer_fn)(void *context, const struct web_room *room,
 struct node_site {
     const struct node_config_http *config;
     const struct web_room *room;
+    bool is_public; /* Else the scripts of other sites may not even read. */
     struct node_log log;
     node_answer_fn answer;
     void *context;

@@ -33,11 +33,15 @@ static void read_headers(const char *text)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    char *path = strndup(size == 0 ? "" : (const char *)data, size);
-    char *query = path == NULL ? NULL : strdup(path);
+    char *path = calloc(size + 1, 1);
+    char *query = calloc(size + 1, 1);
     struct node_fields fields;
 
-    ASSAY_CHECK(query != NULL);
+    ASSAY_CHECK(path != NULL && query != NULL);
+    if (size > 0) {
+        memcpy(path, data, size);
+        memcpy(query, data, size);
+    }
     read_headers(path);
     if (node_target_path(path)) {
         ASSAY_CHECK(strstr(path, "/../") == NULL &&

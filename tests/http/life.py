@@ -29,6 +29,8 @@ def a_node_serves_no_pages_until_it_is_asked(folder, start):
         room.run("open", f"--port={taken.getsockname()[1]}", code=4)
     url = room.run("open", "--port=0", "--no-browser")
     same(room.ask(page_at(room, url)).status, 200)
+    for origin, status in (url[:-1], 200), ("https://other.example", 403):
+        same(room.ask("/api/v1/changes", origin=origin).status, status)
     same(room.run("open", "--no-browser"), url)
     node.end()
 

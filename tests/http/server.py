@@ -8,6 +8,7 @@ import zstandard
 from room import SOURCE, STYLE, Room, nodes, read_all, same
 
 CSS = (SOURCE / "web/assets/room.css").read_bytes()
+FORM = "application/x-www-form-urlencoded"
 
 
 def answers_are_compressed_and_revalidated(room):
@@ -81,6 +82,12 @@ def other_sites_can_only_read(room):
         same(room.ask(STYLE, "POST", origin=origin).status, 405)
 
 
+def a_form_is_text(room):
+    for form, status in ((b"a=b+%C3%A4", 405), (b"a" * 65536, 405),
+                         (b"a=\0", 400), (b"a=%E4", 400), (b"a&" * 33, 400)):
+        same(room.ask(STYLE, "POST", form, content_type=FORM).status, status)
+
+
 def only_the_card_can_be_framed(room):
     nodes.new_team(room.ledger, "Harbor")
     claim = nodes.add_claim(room.ledger, "It rains.")
@@ -137,6 +144,7 @@ def the_server_speaks_http(folder, start):
     requests_follow_each_other_on_a_connection(room)
     only_configured_hosts_are_answered(room)
     other_sites_can_only_read(room)
+    a_form_is_text(room)
     a_path_has_one_meaning(room)
     oversized_requests_are_refused(room)
     only_the_card_can_be_framed(room)
