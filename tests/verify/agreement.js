@@ -87,6 +87,12 @@ function compareBodies(proofs) {
   console.log(`odd bodies: ${ours.length} agree, ${wrong} of them malformed`);
 }
 
+// These come first, so that new vectors don't change what is drawn.
+const drawn = await compare("drawn chains", many(count, drawChain));
+const states = drawn.flatMap(({ records }) => records.map(({ state }) => state));
+assert.equal(new Set(states).size, 7, "every state of a record was drawn");
+assert.equal(new Set(drawn.map(({ joint }) => joint.standing)).size, 5);
+
 const real = run(maker, ["make", String(Math.min(1000, Math.ceil(count / 5)))])
   .flatMap(({ proof, early }) => proof ?? early ?? [])
   .map((hex) => Buffer.from(hex, "hex"));
@@ -95,8 +101,3 @@ await compare("tampered proofs", many(count, () => tamper(pick(real))));
 await compare("odd payloads",
   many(count * 3, (i) => proofWith([oddRecord("payload", i)])));
 compareBodies(many(count, () => proofWith(many(15, (i) => oddRecord("body", i)))));
-
-const drawn = await compare("drawn chains", many(count, drawChain));
-const states = drawn.flatMap(({ records }) => records.map(({ state }) => state));
-assert.equal(new Set(states).size, 7, "every state of a record was drawn");
-assert.equal(new Set(drawn.map(({ joint }) => joint.standing)).size, 5);

@@ -19,13 +19,19 @@ const littleEndian = (bytes) =>
   BigInt(`0x${toHex(Uint8Array.from(bytes).reverse())}`);
 
 /**
+ * The library's own test would first build a large table for the base point.
+ * @type {(point: Point) => boolean}
+ */
+const isSmallOrder = (point) => point.double().double().double().is0();
+
+/**
  * Undefined unless the key is a canonical point that is not of small order.
  * @param {Uint8Array} key
  */
 function pointOf(key) {
   try {
     const point = Point.fromBytes(key);
-    return point.isSmallOrder() ? undefined : point;
+    return isSmallOrder(point) ? undefined : point;
   } catch {
     return undefined;
   }
@@ -92,5 +98,5 @@ export function verifySignature(key, message, signature) {
   }
   const k = littleEndian(sha512(concat(r, key, message))) % ORDER;
   const expected = times(b, s).subtract(times(a, k));
-  return equal(expected.toBytes(), r) && !expected.isSmallOrder();
+  return equal(expected.toBytes(), r) && !isSmallOrder(expected);
 }

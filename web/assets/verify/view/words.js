@@ -32,7 +32,7 @@ export const isolated = (text) => `\u2068${harmless(text)}\u2069`;
 export const speaker = (messages) => (key, values = {}) =>
   ((values.count === 1 && messages[`${key}.one`]) || messages[key]).replace(
     /\{(\w+)\}/g,
-    (_, name) => values[name].toLocaleString(document.documentElement.lang),
+    (_, name) => String(values[name]),
   );
 
 /**
