@@ -154,8 +154,10 @@ def page_through(at):
         page = get(at, "/api/v1/claims?after=" + after)
         times_ms.append((time.perf_counter() - began) * 1000)
         after = json.loads(page)["next"]
+    # The newest 400 claims are still being worked on, and have shorter chains.
     print(f"list of claims, {len(times_ms):,} pages of 20: median of the first "
-          f"nine {sorted(times_ms[:9])[4]:.1f} ms, of the last nine "
+          f"nine {sorted(times_ms[:9])[4]:.1f} ms, from page 30 on "
+          f"{sorted(times_ms[30:39])[4]:.1f} ms, of the last nine "
           f"{sorted(times_ms[-9:])[4]:.1f} ms")
 
 
