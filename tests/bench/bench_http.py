@@ -148,17 +148,19 @@ def is_whole(at, claim):
 
 
 def page_through(at):
-    after, times_ms = "", []
-    while after is not None:
-        began = time.perf_counter()
-        page = get(at, "/api/v1/claims?after=" + after)
-        times_ms.append((time.perf_counter() - began) * 1000)
-        after = json.loads(page)["next"]
+    paths = ["/api/v1/claims?after="]
+    while after := json.loads(get(at, paths[-1]))["next"]:
+        paths.append(paths[0] + after)
     # The newest 400 claims are still being worked on, and have shorter chains.
-    print(f"list of claims, {len(times_ms):,} pages of 20: median of the first "
-          f"nine {sorted(times_ms[:9])[4]:.1f} ms, from page 30 on "
-          f"{sorted(times_ms[30:39])[4]:.1f} ms, of the last nine "
-          f"{sorted(times_ms[-9:])[4]:.1f} ms")
+    times_ms = {1: [], 40: [], len(paths) - 1: []}
+    for turn in range(1, 52):
+        for page, times in times_ms.items():
+            began = time.perf_counter()
+            get(at, paths[page - 1] + "&" * turn)  # Never cached.
+            times.append((time.perf_counter() - began) * 1000)
+    print(f"list of claims, {len(paths):,} pages of 20, p50: " + ", ".join(
+        f"page {page:,} {sorted(times)[25]:.1f} ms"
+        for page, times in times_ms.items()))
 
 
 def main():
