@@ -35,6 +35,7 @@ if (IS_FULL) {
   await day.withdrawing(world, claim);
   await day.takingIn(world);
   await day.besideOthers(world);
+  await day.planning(world);
   await keys.moving(world);
 }
 await browser.close();

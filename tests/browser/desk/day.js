@@ -121,21 +121,33 @@ export async function takingIn({ inland, ida }) {
     assert.equal(placeOf(await startCheck(ida)).url, `${site}gone`);
   });
 
-  await step("a dropped picture is saved and shown", async () => {
+  async function dropPicture() {
     await ida.open("today");
     const dataTransfer = await ida.page.evaluateHandle(async () => {
       const canvas = new OffscreenCanvas(400, 250);
-      canvas.getContext("2d").fillRect(50, 50, 200, 100);
+      const pen = canvas.getContext("2d");
+      for (let i = 0; i < 200; i++) {
+        pen.fillStyle = `hsl(${i * 47} 40% ${(i * 29) % 100}%)`;
+        pen.fillRect((i * i * 7) % 390, (i * 53) % 240, 60, 45);
+      }
       const transfer = new DataTransfer();
       transfer.items.add(new File([await canvas.convertToBlob()], "a.png"));
       return transfer;
     });
     await ida.field("intake").dispatchEvent("drop", { dataTransfer });
+  }
+
+  await step("a dropped picture is saved, and known again", async () => {
+    await dropPicture();
     await ida.page.waitForFunction(() => document.images[0]?.naturalWidth > 0);
     await ida.fill({ "quote.claim": "The picture shows the town hall." });
-    await ida.look("picture");
     const { archived } = placeOf(await startCheck(ida));
     assert.equal(archived.media_type, "image/png");
+    await dropPicture();
+    await ida.sees("similar.seen");
+    await ida.look("picture");
+    await ida.press("quote.discard");
+    await ida.sees("today.title");
   });
 
   await step("a selection in an archive's page outlasts a reload", async () => {
@@ -200,11 +212,12 @@ export async function besideOthers({ harbor, inland, ann, ida, claim }) {
   });
 
   await step("a duplicate is joined, and a reader is heard", async () => {
-    await fetch(`${harbor.node.url}claim/${claim}/report/`, {
-      method: "POST",
-      headers: { Origin: new URL(harbor.url).origin },
-      body: new URLSearchParams({ text: "The express ends in March." }),
-    });
+    const reader = await ann.page.context().newPage();
+    await reader.goto(`${harbor.node.url}claim/${claim}/report/`);
+    await reader.locator("textarea").fill("The express ends in March.");
+    await reader.locator("[method=post] button").click();
+    await reader.locator("textarea").waitFor({ state: "detached" });
+    await reader.close();
     await ann.open("others");
     await ann.sees("match.same-as");
     await ann.reads("The express ends in March.");
@@ -215,5 +228,65 @@ export async function besideOthers({ harbor, inland, ann, ida, claim }) {
     await ann.press("reader.close.do");
     await ann.confirm("reader.close");
     await ann.sees("others.reports.none");
+    await ann.open(`claim=${claim}`);
+    await ann.sees("linked.undo");
+    await ann.look("joined");
+  });
+}
+
+export async function planning({ inland, ann, ben, ida }) {
+  async function write(who, text) {
+    await takeIn(who, text);
+    const claim = await startCheck(who);
+    await rate(who, "true");
+    await who.fill({ "judge.reasons": "We counted them." });
+    return claim;
+  }
+  async function setHour(hour) {
+    await ida.press("publish.open", "publish.time.later");
+    await ida.fill({ "publish.hour": hour });
+    await ida.confirm("publish");
+  }
+
+  await step("a source that comes behind the dialog stops it", async () => {
+    const claim = await write(ann, "The park has 90 oaks.");
+    await ann.press("judge.send", "approve.revise");
+    await ben.open(`claim=${claim}`);
+    await ben.press("approve.last");
+    await ann.fill({ "source.url": `${site}express` });
+    await ann.press("source.supports");
+    await ann.reads("/express");
+    for (let i = 0; i < 2; i++) await ben.page.waitForResponse(/version/);
+    await ben.press("publish.do");
+    await ben.sees("error.changed");
+    await ben.press("dialog.cancel", "saved.copy");
+    await ben.reads("Book early.");
+    await ben.look("saved");
+  });
+
+  let claim;
+  await step("a cancelled hour gives the author her text back", async () => {
+    claim = await write(ida, "The zoo has 12 otters.");
+    await setHour("2099-01-01T12:00");
+    await ida.sees("unschedule");
+    await ida.reads("We counted them.");
+    await ida.look("planned");
+    await ida.press("unschedule");
+    await ida.confirm("unschedule");
+    await ida.press("check.judge");
+    await ida.reads("We counted them.");
+  });
+
+  await step("the node publishes at the hour, while she works on", async () => {
+    // The field takes whole minutes, so this step waits for the next but one.
+    const soon = new Date(Date.now() + 90_000);
+    const local = soon.toLocaleString("sv", { timeZone: "Europe/Berlin" });
+    await setHour(local.slice(0, 16).replace(" ", "T"));
+    await ida.sees("unschedule");
+    await takeIn(ida, "The pool is heated.");
+    await startCheck(ida);
+    await ida.open(`claim=${claim}`);
+    await ida.control("share").waitFor({ timeout: 180_000 });
+    assert.equal(current(inland, claim).length, 1);
   });
 }

@@ -104,6 +104,7 @@ export async function moving({ browser, harbor, inland, ann, ben, ida }) {
   });
 
   await step("a lone keeper replaces her own lost key", async () => {
+    const before = inland.ledger.json("verify", "--all").by_validity;
     await phone.press("welcome.recover");
     await phone.field("root.file").setInputFiles(inland.recovery);
     await phone.fill({ "root.code": inland.codes[0] });
@@ -118,8 +119,11 @@ export async function moving({ browser, harbor, inland, ann, ben, ida }) {
     await phone.save("file.key.do");
     await phone.press("recover.do");
     await phone.sees("recover.done");
-    await phone.reads("Tall tale");
+    await phone.reads("The zoo has 12 otters.");
     await ida.sees("ended");
+    // Her log has two ends since the set hour; both stay valid.
+    const { by_validity } = inland.ledger.json("verify", "--all");
+    assert.equal(by_validity.revoked, before.revoked);
   });
 
   await step("the spare key replaces the recovery file", async () => {

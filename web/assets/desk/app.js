@@ -100,6 +100,8 @@ async function catchUp() {
     return byId("main").querySelector(".live") && refresh();
   }
   const version = await session.desk.version();
+  // What arrives behind a dialog must not count as seen, and be approved.
+  if (document.querySelector("dialog")) return;
   const time = Date.now();
   if (version !== seen.version || time > seen.time + FULL_POLL_MS) {
     if (await refresh()) seen = { version, time };

@@ -21,7 +21,8 @@ import { write } from "./turns.js";
  * @typedef {drafts.Profile & {code: string, signoffs: number, root: Signer,
  *   nextRootKey: Uint8Array, founder: Pick<Signer, "publicKey">,
  *   founderName: string, keepers?: unknown}} Founding
- * @typedef {{last?: Record<string, string | null>, note?: string}} Ending
+ * @typedef {string | string[] | null} Last
+ * @typedef {{last?: Record<string, Last>, note?: string}} Ending
  */
 
 const { hex } = input;
@@ -94,17 +95,19 @@ export async function asRoot(member, root) {
 }
 
 /**
- * @type {(call: Call, owner: Grant, last: string | null | undefined) =>
+ * @type {(call: Call, owner: Grant, last: Last | undefined) =>
  *   Promise<string[]>}
  */
 async function lastGood(call, owner, last) {
-  if (last) {
-    const { auth } = provenRecordOf(await entryOf(call, last));
-    need(auth === hex(owner.grant), "invalid", "This member didn't sign that.");
-    return [last];
+  if (last === undefined) {
+    return (await endOf(call, owner)).heads.map(({ id }) => id);
   }
-  const heads = last === null ? [] : (await endOf(call, owner)).heads;
-  return heads.map(({ id }) => id);
+  const ids = [last ?? []].flat();
+  for (const id of ids) {
+    const { auth } = provenRecordOf(await entryOf(call, id));
+    need(auth === hex(owner.grant), "invalid", "This member didn't sign that.");
+  }
+  return ids;
 }
 
 /**

@@ -94,7 +94,13 @@ export function form({ send, values, keep }, ...content) {
   const options = { novalidate: true, autocomplete: "off", submit, input };
   const element = h("form", options, content, status);
 
+  function clearError() {
+    element.querySelector(".error")?.remove();
+    controlsOf(element).forEach((control) => (control.ariaInvalid = null));
+  }
+
   function input() {
+    clearError();
     if (keep && !keepUnsent(keep, valuesOf(element))) {
       showTrouble(problem("no-storage"));
     }
@@ -104,8 +110,7 @@ export function form({ send, values, keep }, ...content) {
   async function submit(event) {
     event.preventDefault();
     if (status.hasChildNodes()) return;
-    element.querySelector(".error")?.remove();
-    controlsOf(element).forEach((control) => (control.ariaInvalid = null));
+    clearError();
     fill(status, t("form.busy"));
     try {
       const all = submitted(element, event.submitter);

@@ -8,7 +8,6 @@ import { askKeeper } from "./root.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 
-const NOTHING = "nothing";
 const EXCERPT_MAX = 60;
 
 /** @param {Json} entry */
@@ -17,6 +16,16 @@ function describe({ kind, time, body, claim }) {
   const text = body?.text ?? claim?.body?.text ?? body?.title;
   const excerpt = [...(text ?? "")].slice(0, EXCERPT_MAX).join("");
   return [when(time), what, excerpt].filter(Boolean).join(" · ");
+}
+
+/**
+ * The records that no other follows. There are several after a set hour, whose
+ * approval is a branch of the log.
+ * @param {Json[]} entries
+ */
+function endsOf(entries) {
+  const followed = new Set(entries.flatMap((entry) => entry.prev_hex));
+  return entries.filter((e) => !followed.has(e.id_hex)).map(({ id }) => id);
 }
 
 /**
@@ -31,19 +40,22 @@ export function lastGoodFields(desk, member) {
     /** @type {Json[]} */
     const entries = await desk.signedBy(grant);
     /** @type {[string, string][]} */
-    const options = entries.map((entry) => [entry.id, describe(entry)]);
-    options.push([NOTHING, t("revoke.nothing")]);
+    const options = entries.map((entry, index) => [
+      endsOf(entries.slice(index)).join(" "),
+      describe(entry),
+    ]);
+    options.push(["", t("revoke.nothing")]);
     return entries.length > 0 && select(grant, "revoke.last", options);
   }
   return Promise.all(member.grants.map(field));
 }
 
-/** @type {(member: Json, values: Json) => Record<string, string | null>} */
+/** @type {(member: Json, values: Json) => Record<string, string[]>} */
 export const lastGood = (member, values) =>
   Object.fromEntries(
     member.grants.map((/** @type {string} */ grant) => [
       grant,
-      values[grant] === NOTHING ? null : (values[grant] ?? null),
+      values[grant] ? values[grant].split(" ") : [],
     ]),
   );
 

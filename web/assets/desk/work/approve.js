@@ -13,6 +13,7 @@ import {
   aside, changesView, sourceList, verdictView,
 } from "../show/verdict.js";
 import { isLive } from "./check.js";
+import { sharedDraft } from "./draft.js";
 import { remarkButton } from "./inside.js";
 import { mayWithdraw, withdraw } from "./withdraw.js";
 
@@ -114,6 +115,10 @@ function content({ desk }, check, entry) {
       alsoGoesOut(check, verdict),
       before && changesView(before, verdict, check.allSources),
     );
+  }
+  const plan = sharedDraft(check)?.value;
+  if (plan?.at === Date.parse(entry.publish_at) / 1000) {
+    return verdictView(plan.values, [], shown(check.sources));
   }
   const key = `signed.${entry.kind}`;
   return [

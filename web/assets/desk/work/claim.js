@@ -6,8 +6,10 @@ import {
 } from "../page/controls.js";
 import { acts, byline, columns, h, list, said } from "../page/dom.js";
 import { refresh, watch } from "../page/stage.js";
-import { day, say, section, t, when } from "../page/words.js";
-import { authorOf, deskOf, finding, headline } from "../show/finding.js";
+import { day, has, say, section, t, when } from "../page/words.js";
+import {
+  authorOf, deskOf, excerpt, finding, headline,
+} from "../show/finding.js";
 import { endGuide, guide } from "../show/guide.js";
 import { savedButton } from "../show/saved.js";
 import { publicAddress, share } from "../show/share.js";
@@ -140,6 +142,18 @@ function origin(session, { chain: { claim, challenges } }) {
 }
 
 /** @type {(session: Session, check: Check) => unknown} */
+function links(session, { chain }) {
+  /** @param {Json} item */
+  const row = ({ record, relation, other, other_text }) => [
+    byline(has(`linked.${relation}`) && t(`linked.${relation}`)),
+    h("a", { href: `#claim=${other.id}` }, said(excerpt(other_text))),
+    mayWithdraw(session, record) &&
+      acts(quietButton("linked.undo", () => withdraw(session.desk, record))),
+  ];
+  return section("linked", list("rows", chain.links.filter(isLive).map(row)));
+}
+
+/** @type {(session: Session, check: Check) => unknown} */
 function rail(session, check) {
   const { desk } = session;
   const { record } = check.chain.claim;
@@ -149,6 +163,7 @@ function rail(session, check) {
     section("remarks", remarkList(check), remark),
     check.published.length === 0 && onItSection(session, check),
     askedSection(desk, check),
+    links(session, check),
     mayWithdraw(session, record) &&
       check.published.length === 0 &&
       acts(quietButton("check.drop", () => withdraw(desk, record))),

@@ -22,7 +22,7 @@ export const baseOf = ({ ours }) =>
   ours.map(({ record }) => record.id.slice(-8)).sort().join();
 
 /** @param {Check} check */
-const sharedDraft = (check) =>
+export const sharedDraft = (check) =>
   notesOf(check.chain, "draft").find((n) => n.value.base === baseOf(check));
 
 export class Draft {
@@ -78,14 +78,17 @@ export class Draft {
     removeEventListener("visibilitychange", this.share);
   }
 
-  share = async () => {
+  share = () => this.send();
+
+  /** @param {number} [at] The hour for which this text is being planned. */
+  async send(at) {
     const { data } = this.live;
     const values = valuesOf(this.form);
     const version = crypto.randomUUID();
     this.pause();
     this.known.add(version);
     try {
-      const draft = { base: baseOf(data), version, values };
+      const draft = { base: baseOf(data), version, values, at };
       await this.desk.note("draft", data.id, draft);
       this.sharedAt = Date.now();
       const local = unsent(this.name)?.values ?? values;
@@ -97,7 +100,7 @@ export class Draft {
       if (error.code === "offline") this.keep();
       else fill(this.status, t("draft.local"), " ", explain(error));
     }
-  };
+  }
 
   /** The draft has become a verdict. */
   finish() {

@@ -77,9 +77,12 @@ function fields(team, { published, theirs, isOurs }) {
 
 /**
  * Gives whether the verdict was written.
- * @type {(session: Session, check: Check, values: Json) => Promise<boolean>}
+ * @param {Session} session
+ * @param {Check} check
+ * @param {Json} values
+ * @param {Draft} draft
  */
-async function write({ desk, overview }, check, values) {
+async function write({ desk, overview }, check, values, draft) {
   const { rating, rationale, lang, url, cause, what } = values;
   const verdict = {
     ...{ claim: check.id, rating, rationale, lang, url },
@@ -89,7 +92,11 @@ async function write({ desk, overview }, check, values) {
     change: cause && { cause, what },
   };
   if (overview.me.signoffs > 0) return Boolean(await desk.verdict(verdict));
-  return askToPublish((at) => desk.verdict({ ...verdict, at, publish: !at }));
+  return askToPublish(async (at) => {
+    // A planned verdict is stored only at its hour. The draft keeps its text.
+    if (at) await draft.send(at);
+    await desk.verdict({ ...verdict, at, publish: !at });
+  });
 }
 
 /** @type {(team: Json, check: Check, values: Json) => unknown[]} */
@@ -125,7 +132,7 @@ function verdictForm(session, live, source) {
     if (baseOf(now) !== baseOf(opened) || (now.published[0] && !values.cause)) {
       throw problem("newer-verdict");
     }
-    if (!(await write(session, now, values))) return;
+    if (!(await write(session, now, values, draft))) return;
     draft.finish();
     go(`claim=${now.id}`);
   }

@@ -16,7 +16,7 @@ import { guide } from "../show/guide.js";
 import { savedView } from "../show/saved.js";
 import { placeLink } from "../show/verdict.js";
 import { hoursField, takeOn } from "./inside.js";
-import { similarTo } from "./similar.js";
+import { samePicture, similarTo } from "./similar.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Desk} Desk */
@@ -110,7 +110,8 @@ async function pageView(desk, name, taken, text) {
     taken.page = id;
     pick(quote);
     const origin = h("p", "small", placeLink({ archived: saved }));
-    fill(view, origin, savedView(desk, saved, pick));
+    const seen = saved.picture === id && samePicture(desk, id);
+    fill(view, origin, savedView(desk, saved, pick), seen);
   }
   await open(taken.page ?? taken.pages[0]);
   const chooser = taken.pages[1] && (await pageChooser(desk, taken, open));

@@ -2,7 +2,7 @@
 //
 // "Has this been checked?", answered while a member types.
 import { fill, h, list } from "../page/dom.js";
-import { explain, has, t } from "../page/words.js";
+import { explain, has, section, t } from "../page/words.js";
 import { checkedRow } from "../show/finding.js";
 
 const PAUSE_MS = 250;
@@ -14,6 +14,20 @@ function row(claim) {
   const differs = `similar.differs.${claim.difference}`;
   const key = has(differs) ? differs : claim.is_likely && "similar.likely";
   return checkedRow(claim, key && h("b", "", t(key)));
+}
+
+/**
+ * The claims that have the same picture as a saved one.
+ * @param {import("../session.js").Desk} desk
+ * @param {string} capture
+ */
+export function samePicture(desk, capture) {
+  const box = h("div", { role: "status" });
+  desk.similar(capture).then(
+    (all) => fill(box, section("similar.seen", list("claims", all.map(row)))),
+    (error) => fill(box, h("p", "small", explain(error))),
+  );
+  return box;
 }
 
 /**
