@@ -87,6 +87,15 @@ void assay_envelope_payload_id(const struct assay_key *key,
 void assay_envelope_read_payload(struct assay_cbor_reader *reader,
                                  struct assay_payload *payload);
 
+/* As assay_record_seal, but unchecked: the caller has to pass the record to
+ * assay_record_open before anybody gets it. */
+ASSAY_MUST_CHECK
+enum assay_err assay_envelope_sign(struct assay_payload *payload,
+                                   struct assay_bytes body,
+                                   const uint8_t secret[ASSAY_SECRET_SIZE],
+                                   uint8_t *out,
+                                   struct assay_bytes *envelope_out);
+
 /* The orders of prev (bytewise) and about (relation, then id): below, equal
  * to or above zero as memcmp has it. They fit qsort. */
 int assay_envelope_compare_ids(const void *a, const void *b);

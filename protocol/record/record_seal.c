@@ -153,16 +153,15 @@ static void sign_envelope(struct assay_bytes envelope, uint8_t *out,
                    out + signature_at);
 }
 
-enum assay_err assay_record_seal(struct assay_payload *payload,
-                                 struct assay_bytes body,
-                                 const uint8_t secret[ASSAY_SECRET_SIZE],
-                                 uint8_t *out, struct assay_bytes *envelope_out,
-                                 struct assay_id *id_out)
+enum assay_err assay_envelope_sign(struct assay_payload *payload,
+                                   struct assay_bytes body,
+                                   const uint8_t secret[ASSAY_SECRET_SIZE],
+                                   uint8_t *out,
+                                   struct assay_bytes *envelope_out)
 {
     const uint8_t *key = secret + ASSAY_SECRET_SIZE - ASSAY_KEY_SIZE;
     uint8_t buffer[ASSAY_RECORD_MAX];
     struct assay_cbor_writer writer;
-    struct assay_record record;
     struct assay_bytes signed_bytes;
     struct assay_bytes envelope;
 
@@ -186,9 +185,25 @@ enum assay_err assay_record_seal(struct assay_payload *payload,
         return err;
     }
     sign_envelope(envelope, out, signed_bytes.len, secret);
+    *envelope_out = envelope;
+    return ASSAY_OK;
+}
+
+enum assay_err assay_record_seal(struct assay_payload *payload,
+                                 struct assay_bytes body,
+                                 const uint8_t secret[ASSAY_SECRET_SIZE],
+                                 uint8_t *out, struct assay_bytes *envelope_out,
+                                 struct assay_id *id_out)
+{
+    struct assay_record record;
+    struct assay_bytes envelope;
+    enum assay_err err =
+        assay_envelope_sign(payload, body, secret, out, &envelope);
 
     /* Nothing leaves here that another node would refuse. */
-    err = assay_record_open(envelope, body, &record, NULL);
+    if (err == ASSAY_OK) {
+        err = assay_record_open(envelope, body, &record, NULL);
+    }
     if (err == ASSAY_OK) {
         *envelope_out = envelope;
         *id_out = record.id;

@@ -5,6 +5,7 @@
 #include "protocol/check.h"
 #include "protocol/key.h"
 #include "protocol/kinds/body.h"
+#include "protocol/record/envelope.h"
 #include "protocol/record/links.h"
 
 /* The end of the log: all its heads, which heals a fork, up to a record's
@@ -124,6 +125,17 @@ static enum assay_err find_end(struct store_batch *batch,
     return err;
 }
 
+/* Nothing is stored that another node would refuse. */
+static enum assay_err verify(struct store_batch *batch,
+                             const struct assay_record *record)
+{
+    if (!batch->is_wide) {
+        return assay_record_check(record);
+    }
+    store_recheck_add(&batch->recheck, record);
+    return ASSAY_OK;
+}
+
 enum assay_err store_author_write(struct store_batch *batch,
                                   const struct store_draft *draft,
                                   const uint8_t secret[ASSAY_SECRET_SIZE],
@@ -138,7 +150,6 @@ enum assay_err store_author_write(struct store_batch *batch,
     struct assay_cbor_writer writer;
     struct assay_record record;
     struct assay_bytes envelope;
-    struct assay_id id;
     uint64_t lsn = 0;
     bool has_new_body = false;
     enum assay_err err;
@@ -157,11 +168,14 @@ enum assay_err store_author_write(struct store_batch *batch,
     err = find_end(batch, draft, secret + ASSAY_SECRET_SIZE - ASSAY_KEY_SIZE,
                    &payload);
     if (err == ASSAY_OK) {
-        err = assay_record_seal(&payload, draft->body, secret, envelope_bytes,
-                                &envelope, &id);
+        err = assay_envelope_sign(&payload, draft->body, secret, envelope_bytes,
+                                  &envelope);
     }
     if (err == ASSAY_OK) {
-        err = assay_record_parse(envelope, draft->body, &record, fault_out);
+        err = assay_record_parse(envelope, draft->body, &record, NULL);
+    }
+    if (err == ASSAY_OK) {
+        err = verify(batch, &record);
     }
     /* A body that breaks the rules of its kind is refused where it is written.
      */
@@ -172,7 +186,7 @@ enum assay_err store_author_write(struct store_batch *batch,
         err = store_batch_put(batch, &record, &lsn, &has_new_body);
     }
     if (err == ASSAY_OK) {
-        *id_out = id;
+        *id_out = record.id;
     }
     return err;
 }

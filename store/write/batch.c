@@ -106,7 +106,6 @@ static enum assay_err new_batch(struct store_ledger *ledger, uint64_t now_s,
         return ASSAY_E_NOMEM;
     }
     batch->view.ledger = ledger;
-    batch->put_max = STORE_BATCH_RECORDS_MAX;
     ASSAY_CHECK(pthread_rwlock_rdlock(&ledger->map_lock) == 0);
     err = begin(ledger, now_s, batch, will_wipe);
     if (err != ASSAY_OK) {
@@ -132,7 +131,7 @@ enum assay_err store_batch_begin_wiping(struct store_ledger *ledger,
 
 void store_batch_widen(struct store_batch *batch)
 {
-    batch->put_max = STORE_WIDE_BATCH_RECORDS_MAX;
+    batch->is_wide = true;
 }
 
 struct store_view *store_batch_view(struct store_batch *batch)
@@ -344,7 +343,8 @@ enum assay_err store_batch_put(struct store_batch *batch,
     bool has_new_body = false;
     enum assay_err err;
 
-    if (batch->put_count >= batch->put_max) {
+    if (batch->put_count >= (batch->is_wide ? STORE_WIDE_BATCH_RECORDS_MAX
+                                            : STORE_BATCH_RECORDS_MAX)) {
         return ASSAY_E_LIMIT;
     }
     err = store_lsn_of(&batch->view, &record->id, &held_lsn);
@@ -406,8 +406,11 @@ enum assay_err store_batch_lacks(struct store_batch *batch,
 enum assay_err store_batch_commit(struct store_batch *batch)
 {
     struct store_ledger *ledger = batch->view.ledger;
-    enum assay_err err = store_erase_follow(batch);
+    enum assay_err err = store_recheck_finish(&batch->recheck);
 
+    if (err == ASSAY_OK) {
+        err = store_erase_follow(batch);
+    }
     if (err == ASSAY_OK) {
         err = store_erase_bytes_decide(batch);
     }
@@ -432,6 +435,7 @@ enum assay_err store_batch_commit(struct store_batch *batch)
 void store_batch_abort(struct store_batch *batch)
 {
     if (batch != NULL) {
+        (void)store_recheck_finish(&batch->recheck);
         mdb_txn_abort(batch->view.txn);
         free_batch(batch);
     }

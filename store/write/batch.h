@@ -31,6 +31,7 @@ enum assay_err store_batch_begin(struct store_ledger *ledger, uint64_t now_s,
 
 /* Raises the batch's limit to STORE_WIDE_BATCH_RECORDS_MAX, for work that has
  * to be stored whole. Records of more than a gigabyte may end in ASSAY_E_FULL.
+ * What is signed in it is verified on other threads; a failure shows at commit.
  */
 void store_batch_widen(struct store_batch *batch);
 

@@ -10,6 +10,7 @@
 
 #include "../internal.h"
 #include "batch.h"
+#include "recheck.h"
 
 /* Logs that a batch holds in memory; all are written out when it is full. */
 #define STORE_BATCH_LOGS_MAX 4096
@@ -32,7 +33,8 @@ struct store_batch {
     struct store_meta meta;
     uint64_t now_s;
     uint64_t put_count;
-    uint64_t put_max;
+    bool is_wide;
+    struct store_recheck recheck;
     struct store_batch_logs *logs;
     struct store_erase_wish *wishes;
     size_t wish_count;

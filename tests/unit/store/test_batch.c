@@ -583,11 +583,13 @@ static void a_full_batch_takes_no_more(void **state)
         assert_true(count <= STORE_BATCH_RECORDS_MAX);
     }
     assert_int_equal(count, STORE_BATCH_RECORDS_MAX);
-    test_ledger_commit(batch);
-    assert_int_equal(test_ledger_count(&test), count);
-    batch = begin();
+    store_batch_widen(batch);
     assert_int_equal(store_batch_put(batch, &record, &lsn, &has_new_body),
                      ASSAY_OK);
+    test_ledger_commit(batch);
+    batch = begin();
+    assert_int_equal(store_batch_put(batch, &record, &lsn, &has_new_body),
+                     ASSAY_E_EXISTS);
     test_ledger_commit(batch);
     assert_int_equal(test_ledger_count(&test), count + 1);
 }
