@@ -258,6 +258,11 @@ void cli_cells_read(struct cli_job *job, const struct cli_cell_rules *rules,
     texts[WEB_CHECK_WORD] = name_of(&reader, CLI_FIELD_WORD);
     texts[WEB_CHECK_SPEAKER] = name_of(&reader, CLI_FIELD_SPEAKER);
     texts[WEB_CHECK_DESK] = name_of(&reader, CLI_FIELD_DESK);
+    /* Templates put the desk in where they know no speaker. */
+    if (!reader.is_exact &&
+        assay_bytes_equal(texts[WEB_CHECK_SPEAKER], texts[WEB_CHECK_DESK])) {
+        texts[WEB_CHECK_SPEAKER] = ASSAY_BYTES_NONE;
+    }
     texts[WEB_CHECK_LANG] = language_of(&reader, CLI_FIELD_LANG);
     texts[WEB_CHECK_CLAIM_LANG] = language_of(&reader, CLI_FIELD_CLAIM_LANG);
     if (texts[WEB_CHECK_CLAIM_LANG].len == 0 && !reader.is_exact) {

@@ -168,8 +168,8 @@ enum cli_exit cli_exporting_run(struct cli_context *context,
         code = cli_files_write(path, &output.out);
     }
     if (code == CLI_DONE && output.count == 0) {
-        cli_note("There is nothing published to export. For drafts, see: assay "
-                 "list waiting");
+        cli_note("The export is empty. It never has drafts, and only --csv has "
+                 "the checks of other desks.");
     } else if (code == CLI_DONE && path != NULL) {
         cli_note("%zu check%s in %s.", output.count,
                  output.count == 1 ? " is" : "s are", path);

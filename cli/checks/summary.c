@@ -9,12 +9,13 @@
 /* What fits on one screen. */
 #define COLUMNS_MAX 6
 #define WORDS_MAX 20
+#define WORD_LINES_MAX 7
 #define REMARKS_MAX 3
-#define REFUSALS_MAX 8
+#define REFUSALS_MAX 5
 #define SHOWN_MAX 72
 
 static const char *const fate_words[CLI_FATE_COUNT] = {
-    "new",      "changed", "already here", "repeated in the file",
+    "new",      "changed", "already here", "repeated",
     "kept out", "skipped", "refused"};
 
 struct printer {
@@ -45,8 +46,10 @@ static void put_counts(struct printer *printer)
         const size_t count = printer->job->counts[fate];
 
         if (count > 0 || fate <= CLI_FATE_HERE || fate == CLI_FATE_REFUSED) {
-            cli_putf(term, CLI_PLAIN, "%s %zu %s", fate > 0 ? "," : "", count,
-                     fate_words[fate]);
+            cli_put(term, CLI_PLAIN, fate > 0 ? ", " : " ");
+            cli_put_glued(term, CLI_PLAIN,
+                          cli_table_say(&printer->job->table, "%zu %s", count,
+                                        fate_words[fate]));
         }
     }
     cli_end(term);
@@ -87,6 +90,7 @@ static void put_columns(struct printer *printer, bool are_used)
 static void put_words(struct printer *printer)
 {
     const struct cli_tally *tally = &printer->summary->tally;
+    const bool has_lines = tally->count <= WORD_LINES_MAX;
     struct cli_term *term = &printer->term;
 
     for (size_t i = 0; i < tally->count && i < WORDS_MAX; i++) {
@@ -94,8 +98,12 @@ static void put_words(struct printer *printer)
 
         if (i == 0) {
             cli_put(term, CLI_BOLD, "Ratings: ");
-        } else {
+        } else if (!has_lines) {
             cli_dot(term);
+        }
+        if (has_lines) {
+            cli_end(term);
+            cli_node_begin(term, i + 1 == tally->count);
         }
         put_short(printer, word->word);
         cli_put_glued(
@@ -103,6 +111,9 @@ static void put_words(struct printer *printer)
             cli_table_say(&printer->job->table, " = %s (%zu)",
                           word->meaning != NULL ? word->meaning : "UNKNOWN",
                           word->count));
+        if (has_lines) {
+            cli_node_end(term);
+        }
     }
     if (tally->count > WORDS_MAX) {
         cli_putf(term, CLI_PLAIN, " and %zu more; --map FILE lists them.",

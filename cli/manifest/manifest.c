@@ -300,6 +300,11 @@ static void read_top(struct cli_manifest_reader *reader, const json_t *root,
 {
     struct top top = {NULL, NULL};
 
+    if (json_object_get(root, "@context") != NULL) {
+        cli_manifest_fail_at(reader, "@context",
+                             "this is JSON-LD, not a manifest. For "
+                             "ClaimReview, use: assay import FILE");
+    }
     cli_manifest_object(reader, root, top_fields, &top);
     if (reader->err == ASSAY_OK &&
         strcmp(top.format, CLI_MANIFEST_FORMAT) != 0) {

@@ -69,7 +69,8 @@ static bool read_scripts(struct cli_markup *markup, struct assay_bytes page)
             markup->page_url = NULL;
         } else if (assay_ascii_is(token.data, "link") &&
                    has_attribute(&token, "rel", "canonical", &value) &&
-                   assay_html_attribute(&token, "href", &value)) {
+                   assay_html_attribute(&token, "href", &value) &&
+                   value.len <= ASSAY_URL_MAX) {
             markup->page_url =
                 cli_table_keep(markup->table, assay_buffer_bytes(&value));
         } else if (assay_ascii_is(token.data, "script") &&

@@ -108,8 +108,9 @@ static size_t add_escape(struct assay_bytes raw, size_t pos,
             text, (uint32_t)(0x10000 + (unit - 0xd800) * 0x400 + low - 0xdc00));
         return pos + 2 * UNIT_LEN;
     }
-    const bool is_char = unit != 0 && (unit < 0xd800 || unit >= 0xe000);
-    assay_buffer_add_char(text, is_char ? (uint32_t)unit : REPLACEMENT);
+    const bool is_half = unit >= 0xd800 && unit < 0xe000;
+    const uint32_t code_point = is_half ? REPLACEMENT : (uint32_t)unit;
+    assay_buffer_add_char(text, code_point != 0 ? code_point : ' ');
     return pos + UNIT_LEN;
 }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "microdata.h"
 
+#include "protocol/limits.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/elements.h"
 
@@ -67,7 +68,7 @@ static void close_element(struct reader *reader)
         add_property(reader, &element->start,
                      string_of(assay_ascii_slice(
                          assay_buffer_bytes(&reader->text), element->text_begin,
-                         reader->text.len)));
+                         element->text_begin + ASSAY_RECORD_MAX)));
     } else if (cli_loose_is_review(element->item)) {
         cli_markup_add(reader->markup, &review);
         json_decref(element->item);

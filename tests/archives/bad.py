@@ -32,6 +32,7 @@ def a_whole_file_is_refused_with_its_cause(folder, _):
         ("is empty", ""),
     ]:
         desk.rejects(why, content)
+    desk.refuses("assay import", "ann", "load", desk.save(review(row(1))))
     path = desk.save("Claim,Rating\n")
     os.truncate(path, 257 << 20)
     desk.refuses("larger than 256 MiB", "ann", "import", path)

@@ -83,6 +83,7 @@ def real_archives_go_in_and_out(folder, _):
         ("google-fact-check-api.json", [], {"new": 10}),
     ]:
         desk.takes((REAL / name).read_bytes(), *words, **fates)
+    same(desk.column("speaker").count("fatabyyano"), 0)
     moves(desk, "other", "--csv")
 
 
