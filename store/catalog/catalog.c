@@ -37,7 +37,7 @@ static const char schema[] =
 
 static const char settings[] =
     "PRAGMA synchronous = NORMAL; PRAGMA trusted_schema = OFF;"
-    "PRAGMA cell_size_check = ON; PRAGMA cache_size = -16384;"
+    "PRAGMA cell_size_check = ON; PRAGMA cache_size = -1024;"
     "PRAGMA journal_size_limit = 8388608";
 
 /* The connections that no thread is using. */

@@ -2,6 +2,7 @@
 #include "fields.h"
 
 #include "../chain/chain.h"
+#include "../words/address.h"
 #include "protocol/reading/reading.h"
 
 /* A thick book. Each hit on a page reads its text again. */
@@ -39,6 +40,10 @@ static void add_claim(struct store_fields *fields, struct assay_bytes body)
         fields->rank--;
     }
     add(fields, STORE_FIELD_CLAIM, claim.text);
+    /* Some desks enter the address of a post as the claim. */
+    if (store_address_is(claim.text)) {
+        add(fields, STORE_FIELD_APPEARANCE, claim.text);
+    }
     add(fields, STORE_FIELD_SPEAKER, claim.speaker);
     for (size_t i = 0; i < claim.topics.count; i++) {
         add(fields, STORE_FIELD_TOPIC, claim.topics.items[i]);

@@ -47,7 +47,7 @@ struct store_field_text {
 struct store_fields {
     enum store_rank rank;
     size_t count;
-    struct store_field_text list[2 + 3 * ASSAY_LIST_MAX];
+    struct store_field_text list[3 + 3 * ASSAY_LIST_MAX];
 };
 
 /* Whether records of a kind can have fields. */

@@ -283,9 +283,12 @@ static bool try_step(struct step *step)
         return false;
     }
     if (has_work(step) && step->catalog->sql.err == ASSAY_OK) {
+        /* Only writing needs a large cache; filling it would slow a search. */
+        store_sql_script(&step->catalog->sql, "PRAGMA cache_size = -32768");
         write_step(step);
     }
     store_sql_end(&step->catalog->sql);
+    store_sql_script(&step->catalog->sql, "PRAGMA cache_size = -1024");
     return true;
 }
 

@@ -110,6 +110,10 @@ static void try_place(struct best *best, const struct store_item *item,
 
 static void find_address(struct best *best, const struct store_chain *chain)
 {
+    if (store_address_is(chain->claim.text)) {
+        try_address(best, &chain->item, STORE_FIELD_APPEARANCE,
+                    chain->claim.text);
+    }
     for (size_t i = 0; i < chain->place_count; i++) {
         try_place(best, &chain->item, STORE_FIELD_APPEARANCE,
                   &chain->places[i]);

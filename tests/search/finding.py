@@ -87,6 +87,7 @@ def addresses_find_their_checks(folder, _):
         claim("made", "Otters vote.", verdict(
             "false", review_url="https://desk.example/weasel-ballot-hoax/"),
             places=[{"capture": "page"}]),
+        claim("bare", "https://c.example/1"),
         claim("cited", "Seals sing.",
               sources=[{"url": post, "stance": "context"}]),
         captures=[{"key": "page", "file": "p.txt", "url": post},
@@ -96,6 +97,7 @@ def addresses_find_their_checks(folder, _):
     same([hit["match"]["field"] for hit in hits], ["appearance", "source"])
     shelf.finds("made", "desk.example/weasel-ballot-hoax?utm_source=mail")
     shelf.finds("lone", "https://bücher.example/ü")
+    shelf.finds("bare", "c.example/1")
     shelf.finds("", post + "4")
     check(shelf.finds("made cited", post, command="similar")[0]["is_likely"],
           "the claim of a post is not the likely one")
