@@ -76,7 +76,8 @@ static bool next_named(const struct node_policy *policy,
  * others may." */
 static void fetch_bodies(struct store_view *view,
                          const struct node_given *given,
-                         struct assay_session *session, uint64_t *bodiless)
+                         struct assay_session *session,
+                         struct node_missing_place *place)
 {
     static const struct store_list_query query = {.list = STORE_LIST_BODILESS};
     const struct store_audience own = {.has_node = true,
@@ -87,8 +88,9 @@ static void fetch_bodies(struct store_view *view,
     for (size_t i = 0; i < LOOK_MAX && asked < BODIES_MAX; i++) {
         bool may_have = false;
 
-        if (store_list_next(view, &query, bodiless, &row) != ASSAY_OK) {
-            *bodiless = 0; /* Begin again next time. */
+        if (store_list_next(view, &query, &place->bodiless, &row) != ASSAY_OK) {
+            place->bodiless = 0; /* Begin again next time. */
+            place->passes_due -= place->passes_due > 0;
             return;
         }
         if (store_gate_shows(view, &own, &row.record, &may_have) != ASSAY_OK ||
@@ -96,6 +98,7 @@ static void fetch_bodies(struct store_view *view,
             continue; /* It waits in another desk. */
         }
         if (assay_session_fetch(session, &row.record.id) != ASSAY_OK) {
+            place->bodiless = row.lsn - 1; /* This one is next. */
             return;
         }
         asked++;
@@ -120,6 +123,20 @@ void node_missing_fetch(const struct node_given *given,
          assay_session_fetch(session, &place->named) == ASSAY_OK;
          i++) {
     }
-    fetch_bodies(view, given, session, &place->bodiless);
+    fetch_bodies(view, given, session, place);
     store_view_end(view);
+}
+
+void node_missing_catch_up(const struct node_given *given,
+                           struct node_link *link,
+                           struct node_missing_place *place)
+{
+    struct assay_session *session = node_peer_session(link->peer);
+    struct store_view *view = NULL;
+
+    if (session != NULL &&
+        store_view_begin(given->ledger, STORE_NOW, &view) == ASSAY_OK) {
+        fetch_bodies(view, given, session, place);
+        store_view_end(view);
+    }
 }

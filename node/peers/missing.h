@@ -17,6 +17,7 @@ bool node_is_missing(struct store_ledger *ledger, const struct assay_id *id);
 struct node_missing_place {
     struct assay_id named; /* The last id that the peer was asked for. */
     uint64_t bodiless;     /* The LSN of the last body. */
+    unsigned passes_due;   /* Over the missing bodies, to catch up. */
 };
 
 /* Asks a peer that is in step for the next ones. */
@@ -24,6 +25,11 @@ void node_missing_fetch(const struct node_given *given,
                         const struct node_policy *policy,
                         struct node_link *link,
                         struct node_missing_place *place);
+
+/* Asks only for the next bodies, while passes are due. */
+void node_missing_catch_up(const struct node_given *given,
+                           struct node_link *link,
+                           struct node_missing_place *place);
 
 /* Asks another peer for records that one did not have. */
 void node_missing_ask_next(struct node_links *links,

@@ -16,6 +16,9 @@
 #define PUBLISH_MAX 512
 #define ANNOUNCE_MAX 64
 
+/* How soon a peer is asked again for published words that found no room. */
+#define CATCH_UP_MS 200
+
 /* What this file remembers of a link. */
 struct source {
     uint64_t lsn; /* The ledger's last one when its session began. */
@@ -40,6 +43,7 @@ struct node_records {
     struct node_publishing publishing;
     struct batch batch;
     struct node_records_news news;
+    uint64_t catch_up_ms; /* 0: no link has to. */
     bool has_stopped;
 };
 
@@ -123,9 +127,35 @@ static void tell_link(const struct node_records *records,
     }
 }
 
+/* An archive is published with more names than a session has room for. A pass
+ * that is under way may be past them, so a whole one follows it. */
+static void fall_behind(struct node_records *records, struct source *source)
+{
+    source->missing.passes_due = source->missing.bodiless != 0 ? 2 : 1;
+    records->catch_up_ms = node_clock_ms() + CATCH_UP_MS;
+}
+
+/* Returns when it is due again. */
+static uint64_t catch_up(struct node_records *records)
+{
+    struct node_link *link = NULL;
+
+    if (records->catch_up_ms != 0 && records->catch_up_ms <= node_clock_ms()) {
+        records->catch_up_ms = 0;
+        while ((link = node_links_after(records->links, link)) != NULL) {
+            struct source *source = link->data;
+
+            if (source != NULL && source->missing.passes_due > 0) {
+                node_missing_catch_up(records->given, link, &source->missing);
+                records->catch_up_ms = node_clock_ms() + CATCH_UP_MS;
+            }
+        }
+    }
+    return records->catch_up_ms != 0 ? records->catch_up_ms : UINT64_MAX;
+}
+
 /* Asks the peer that brought a record for the records that it names. */
-static void fetch_named(const struct node_records *records,
-                        struct node_link *link,
+static void fetch_named(struct node_records *records, struct node_link *link,
                         const struct assay_record *record)
 {
     struct assay_session *session = node_peer_session(link->peer);
@@ -136,6 +166,10 @@ static void fetch_named(const struct node_records *records,
 
         if (node_is_missing(records->given->ledger, id) &&
             assay_session_fetch(session, id) != ASSAY_OK) {
+            if (record->payload.kind == ASSAY_KIND_PUBLISH &&
+                link->data != NULL) {
+                fall_behind(records, link->data);
+            }
             return; /* There is no room now; the next comparison asks again. */
         }
     }
@@ -575,8 +609,10 @@ uint64_t node_records_work(struct node_records *records)
 {
     uint64_t hour_ms = node_publishing_work(&records->publishing);
     uint64_t broadcast_ms = node_broadcast_work(records->broadcast);
+    uint64_t due_ms = catch_up(records);
 
-    return hour_ms < broadcast_ms ? hour_ms : broadcast_ms;
+    due_ms = hour_ms < due_ms ? hour_ms : due_ms;
+    return broadcast_ms < due_ms ? broadcast_ms : due_ms;
 }
 
 void node_records_count(const struct node_records *records,

@@ -71,6 +71,20 @@ def an_import_is_taken_back_and_old_programs_agree(folder, _):
     desk.takes(later, kept_out=2)
 
 
+def a_published_archive_reaches_other_nodes(folder, start):
+    """It has more records than a node asks a peer for at once."""
+    desk, reader = Newsroom(folder), Ledger(folder, "reader")
+    desk.run("team", "profile", "--hold", "yes")
+    rows = [row(n) for n in range(800)]
+    whole = desk.takes(sheet(rows), new=len(rows))["import"]
+    reader.run("trust", "add", desk.team)
+    desk.start(start)
+    reader.start(start, desk)
+    reader.gets_record(whole)
+    desk.run("publish", whole)
+    reader.gets({cells["URL"] for cells in rows[9::10]})
+
+
 def ctrl_c_leaves_all_or_nothing(folder, _):
     desk = Newsroom(folder)
     count = 1500
@@ -96,5 +110,6 @@ if __name__ == "__main__":
         an_editor_approves_an_archive_once,
         a_team_that_holds_back_publishes_an_import,
         an_import_is_taken_back_and_old_programs_agree,
+        a_published_archive_reaches_other_nodes,
         ctrl_c_leaves_all_or_nothing,
     ])
