@@ -28,7 +28,7 @@ static struct assay_bytes without_controls(struct cli_table *table,
     char *copy = cli_table_alloc(table, text.len + 1, 1);
     size_t len = 0;
 
-    if (copy == NULL) {
+    if (copy == NULL || text.len == 0) {
         return assay_bytes_of("");
     }
     memcpy(copy, text.data, text.len);
@@ -294,7 +294,7 @@ struct assay_bytes cli_cells_shorten(struct cli_table *table,
     if (copy == NULL) {
         return assay_bytes_of(ELLIPSIS);
     }
-    memcpy(copy, text.data, len);
-    memcpy(copy + len, ELLIPSIS, sizeof(ELLIPSIS));
+    (void)snprintf(copy, len_max + 1, "%.*s" ELLIPSIS, (int)len,
+                   (const char *)text.data);
     return assay_bytes_of(copy);
 }
