@@ -30,8 +30,8 @@ await story.checking(world);
 await story.correcting(world);
 await story.losing(world);
 await keys.keeping(world);
-const claim = await day.surviving(world);
 if (IS_FULL) {
+  const claim = await day.surviving(world);
   await day.withdrawing(world, claim);
   await day.takingIn(world);
   await day.besideOthers(world);

@@ -230,6 +230,7 @@ export async function besideOthers({ harbor, inland, ann, ida, claim }) {
     await ann.sees("others.reports.none");
     await ann.open(`claim=${claim}`);
     await ann.sees("linked.undo");
+    await ann.reads(`${ann.t("rating.misleading")} ${ann.t("finding.to")}`);
     await ann.look("joined");
   });
 }

@@ -11,6 +11,12 @@ import { notesOf } from "../session.js";
 const EXCERPT_MAX = 240;
 const LONG_HEADLINE = 90;
 
+// Ratings that don't contradict each other (records.md, 9.4).
+const CLOSE = [
+  ["true", "mostly-true"],
+  ["misleading", "mostly-false", "false"],
+];
+
 /** @type {(team: Json, rating: string) => string | undefined} */
 export const ownWord = (team, rating) =>
   team.words?.find((/** @type {Json} */ own) => own.rating === rating)?.word;
@@ -26,9 +32,13 @@ export const badge = (rating, word) =>
 /** @param {Json[]} verdicts Entries, or those of a chain. */
 export function finding(verdicts) {
   const ratings = new Set(verdicts.map((each) => (each.body ?? each).rating));
-  return ratings.size > 1
-    ? h("span", "finding differ", t("finding.contested"))
-    : badge([...ratings][0], verdicts[0]?.word);
+  if (ratings.size < 2) return badge([...ratings][0], verdicts[0]?.word);
+  const range = CLOSE.map((side) => side.filter((r) => ratings.has(r))).find(
+    (found) => found.length === ratings.size,
+  );
+  if (!range) return h("span", "finding differ", t("finding.contested"));
+  const keys = [`rating.${range[0]}`, "finding.to", `rated.${range.at(-1)}`];
+  return badge(range[0], keys.map((key) => t(key)).join(" "));
 }
 
 /** @param {string | null | undefined} text */
@@ -80,6 +90,8 @@ export function checkedRow(claim, ...facts) {
     claim,
     finding(verdicts),
     ...facts,
+    verdicts.some(({ rests_on }) => rests_on?.is_stale) &&
+      h("mark", "", t("check.stale")),
     ...notesOf(claim, "on-it")
       .filter((note) => !verdicts.some(({ key }) => key === note.key))
       .map((note) => h("mark", "", onIt(note))),

@@ -29,6 +29,10 @@ import { mayWithdraw, withdraw } from "./withdraw.js";
 /** @typedef {import("./check.js").Check} Check */
 /** @typedef {(session: Session, check: Check, verdict: Json) => unknown} Of */
 
+/** @param {Json} verdict */
+const counts = ({ is_current, joint_part }) =>
+  is_current && joint_part !== "stale";
+
 /** @type {(s: Session, c: Check, v: Json, ...tools: unknown[]) => unknown} */
 function verdictRow(session, check, verdict, ...tools) {
   const { record, published } = verdict;
@@ -40,7 +44,7 @@ function verdictRow(session, check, verdict, ...tools) {
     said(isOurs ? authorOf(record) : deskOf(record)),
     published ? day(published) : when(record.time),
     ...approvals
-      .filter(({ counts }) => counts)
+      .filter((approval) => approval.counts)
       .map((each) => t("check.approved", { name: authorOf(each.record) })),
   ];
   return verdictView(
@@ -174,10 +178,10 @@ function rail(session, check) {
 function draw(session, check) {
   const { claim } = check.chain;
   const { state } = claim.record;
-  const found = [...check.published, ...check.theirs];
+  const found = [...check.published, ...check.theirs.filter(counts)];
   const stage = state.retraction
     ? "finding.withdrawn"
-    : found.length === 0 && check.drafts.length > 0 && "judge";
+    : found.length === 0 && check.waiting.length > 0 && "judge";
   const mark = stage ? h("span", "finding", t(stage)) : finding(found);
   const page = publicAddress(session.overview, "claim", check.id);
   const facts = byline(
