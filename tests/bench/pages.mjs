@@ -10,7 +10,7 @@ import { makeNewsroom } from "../browser/pages/newsroom.js";
 
 const RUNS = 11;
 // A reader's window is already open, so a new one gets time to start.
-const SETTLE_MS = 700;
+const SETTLE_MS = 2000;
 const { ledger, ids } = makeNewsroom();
 const node = await startNode(ledger, { config: "title = Harbor Checks" });
 const browser = await launch();

@@ -6,6 +6,8 @@ export async function firstLoad(browser, url, settleMs = 0) {
   const page = await newPage(browser);
   await page.waitForTimeout(settleMs);
   await page.goto(url);
+  // Playwright's own scripts must not compete with the first paint.
+  await page.waitForTimeout(settleMs / 4);
   const figures = await page.waitForFunction(() => {
     const [paint] = performance.getEntriesByName("first-contentful-paint");
     const sum = (key) =>
