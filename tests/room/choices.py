@@ -1,0 +1,104 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The public gets the words that docs/room.md promises, and no others."""
+
+import json
+
+from public import NAMES, Check, Room, check, new
+
+
+def drafts_and_names_stay_inside(folder, start):
+    room = Room(folder, start, ("--signoffs", "1"))
+    draft = Check(room, "noon")
+    room.shows([], but_not=[*draft.words, *NAMES.values()])
+    room.by("cyd", "endorse", draft.verdict)
+    room.shows(draft.texts, but_not=[draft.page, *NAMES.values()])
+
+
+def a_verdict_needs_its_approvals(folder, start):
+    room = Room(folder, start, ("--signoffs", "1", "--hold", "no"))
+    Check(room, "open")
+    room.shows([], but_not=["open-verdict"])
+
+
+def a_hidden_claim_takes_everything_along(folder, start):
+    room = Room(folder, start)
+    gone, kept = Check(room, "gone"), Check(room, "kept")
+    room.by("cyd", "link", kept.claim, "same-as", gone.claim, "--note",
+            "gone-link")
+    room.by("cyd", "challenge", gone.verdict, "--reason", "gone-objection")
+    words = gone.texts | {"gone-link", "gone-objection"}
+    room.shows(words)
+    room.run("hide", gone.claim, "--reason", "secret-reason")
+    room.shows(kept.texts, but_not=words | {"secret-reason"})
+    room.run("hide", gone.claim, "--undo")
+    room.shows(words)
+    room.run("erase", gone.claim, "--reason", "secret-reason")
+    room.shows(kept.texts, but_not=["gone-claim", "secret-reason"])
+
+
+def a_hidden_correction_revives_nothing(folder, start):
+    room = Room(folder, start)
+    first = Check(room, "first")
+    second = room.judge(first.claim, "true", "second-verdict", "--supersedes",
+                        first.verdict)
+    room.run("hide", second)
+    room.shows([], but_not=["second-verdict"])
+    chain = json.loads(room.get(f"/api/v1/claims/{first.claim}/chain.json")[1])
+    check(chain["standing"]["current_count"] == 0, chain["standing"])
+
+
+def the_owner_chooses_whose_words_show(folder, start):
+    room = Room(folder, start)
+    ours = Check(room, "ours")
+    team, objection, *_ = room.other_team(
+        "Inland", ("challenge", ours.verdict, "--reason", "far-objection"),
+        ("verdict", "add", ours.claim, "--rating", "true", "--rationale",
+         "far-verdict"),
+        ("source", "add", ours.claim, "--stance", "supports", "--url",
+         "https://a.example/far-source"))
+    work = ["far-verdict", "far-source"]
+    room.shows(ours.texts, but_not=[*work, "far-objection"])
+    room.run("trust", "add", team)
+    room.shows([*work, "far-objection"])
+    room.run("room", "show", team, "--only", "verdicts")
+    room.shows(work, but_not=["far-objection"])
+    room.run("room", "omit", team)
+    room.by("cyd", "carry", objection)
+    room.shows(["far-objection", "Inland"], but_not=work)
+    room.run("hide", team)
+    room.shows(ours.texts, but_not=["far-objection"])
+
+
+def a_verdict_brings_a_strangers_claim_along(folder, start):
+    room = Room(folder, start)
+    _, claim, _ = room.other_team("Inland", *(
+        ("claim", "add", "--text", text, "--url", "https://a.example/")
+        for text in ("judged-claim", "ignored-claim")))
+    room.judge(claim, "false", "So.")
+    room.shows(["judged-claim"], but_not=["ignored-claim"])
+
+
+def a_stolen_key_is_a_stranger(folder, start):
+    room = Room(folder, start)
+    stolen = Check(room, "thief")
+    room.by("harbor", "team", "revoke", "ben", "--nothing-good")
+    room.shows([], but_not=stolen.words)
+
+
+def a_whole_page_needs_a_release(folder, start):
+    room = Room(folder, start)
+    ours = Check(room, "ours")
+    capture = room.ask("list", "captures")["records"][0]["id"]
+    room.run("room", "release", capture)
+    room.shows([ours.page])
+    check(not list(room.site.rglob("bytes")), "a saved page could run")
+    room.run("room", "release", capture, "--undo")
+    room.shows(ours.texts, but_not=[ours.page])
+
+
+new.main([drafts_and_names_stay_inside, a_verdict_needs_its_approvals,
+          a_hidden_claim_takes_everything_along,
+          a_hidden_correction_revives_nothing,
+          the_owner_chooses_whose_words_show,
+          a_verdict_brings_a_strangers_claim_along, a_stolen_key_is_a_stranger,
+          a_whole_page_needs_a_release])
