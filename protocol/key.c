@@ -84,7 +84,7 @@ static const struct known_signature known_signatures[] = {
 #define KNOWN_SIGNATURE_COUNT                                                  \
     (sizeof(known_signatures) / sizeof(known_signatures[0]))
 
-/* Whether what is signed here is accepted here. The key is no secret. */
+/* Whether what is signed here is accepted here. The key is not a secret. */
 static bool signs_and_verifies(void)
 {
     static const uint8_t seed[crypto_sign_SEEDBYTES] = {1};

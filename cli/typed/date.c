@@ -125,7 +125,8 @@ static bool read_written(const char *text, char date_out[CLI_DATE_MAX],
     return true;
 }
 
-/* Spreadsheets count from 1900 or from 1904, so the number alone is no date. */
+/* Spreadsheets count from 1900 or from 1904, so the number alone is not a date.
+ */
 static bool refuse_day_number(const char *text, struct cli_remark *remark)
 {
     char date[CLI_DATE_MAX];

@@ -11,7 +11,7 @@
 #define CLI_REMARK_MAX 256
 
 /* Sentences that lack their subject, which only the caller knows: "is empty.
- * Give a value." follows "--title". Zeros are no remark. */
+ * Give a value." follows "--title". Zeros mean no remark. */
 struct cli_remark {
     char words[CLI_REMARK_MAX];
 };

@@ -20,7 +20,7 @@ struct cli_archived {
 };
 
 /* Keeps the document, or prints the id under which the team has kept it before.
- * A damaged one is named, which is no failure. */
+ * A damaged one is named, which is not a failure. */
 enum cli_exit cli_archived_keep(struct cli_archived *archived,
                                 const struct cli_entry *entry);
 

@@ -132,7 +132,7 @@ enum assay_err store_captures_verify(struct store_ledger *ledger,
     }
     while (err == ASSAY_OK && !walk.has_stopped &&
            (entry = readdir(list)) != NULL) {
-        /* What is on its way is no capture, and what a crash left of one is
+        /* What is on its way is not a capture, and what a crash left of one is
          * removed when the next is stored. */
         if (!is_dots(entry->d_name) && !store_aside_is_named(entry->d_name)) {
             err = walk_bucket(&walk, captures, entry->d_name);

@@ -66,7 +66,7 @@ void store_catalog_load(struct store_catalog *catalog);
 void store_catalog_save(struct store_catalog *catalog);
 
 /* Notes the result of a look-up in the ledger. False for ASSAY_E_NOT_FOUND,
- * which is no failure, and after any failure. */
+ * which is not a failure, and after any failure. */
 bool store_catalog_found(struct store_catalog *catalog, enum assay_err err);
 
 /* Whether the ledger has a folder for the index. Does not load SQLite. */

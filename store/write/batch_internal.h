@@ -159,7 +159,7 @@ enum assay_err store_erase_doubt(struct store_batch *batch,
 bool store_erase_wanted_key(const struct store_row *row,
                             uint8_t out[STORE_WANTED_KEY_SIZE]);
 
-/* The hash of the bytes that a record names; false if it is no capture, or
+/* The hash of the bytes that a record names; false if it is not a capture, or
  * lacks its body. */
 bool store_erase_bytes_of(const struct assay_record *record,
                           uint8_t sha256_out[ASSAY_HASH_SIZE]);

@@ -209,7 +209,7 @@ static void a_passphrase_is_replaced(void **state)
     assert_true(assay_key_equal(&key, &info.key));
 }
 
-/* A file that others could read is no secret any more. */
+/* A file that others could read is not a secret any more. */
 static void loose_permissions_are_refused(void **state)
 {
     static const unsigned modes[] = {0640, 0604, 0620, 0610, 0660, 0666, 0777};
