@@ -55,7 +55,6 @@ static bool is_ambiguous(struct web_pairs headers)
 
 static struct node_refusal read_target(struct node_request *request)
 {
-    /* RFC 9112, 3.2.2: a whole URL overrides the Host header. */
     const struct assay_bytes host = node_hosts_of_url(request->target);
     char *path = strdup(host.len > 0 ? (const char *)host.data + host.len
                                      : request->target);
@@ -64,10 +63,12 @@ static struct node_refusal read_target(struct node_request *request)
         return node_refusal_busy();
     }
     request->decoded_target = path;
-    request->host =
-        host.len > 0
-            ? host
-            : assay_bytes_of(web_pairs_get(request->web.headers, "Host"));
+    request->host = assay_bytes_of(web_pairs_get(request->web.headers, "Host"));
+    /* A login is checked against Host, so a whole URL must not stand in for it.
+     */
+    if (host.len > 0 && !assay_bytes_equal(host, request->host)) {
+        return (struct node_refusal){421, "The address and Host differ."};
+    }
     char *mark = strchr(path, '?');
 
     if (mark != NULL) {

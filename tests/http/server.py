@@ -63,7 +63,7 @@ def only_configured_hosts_are_answered(room):
         same((host, room.ask(STYLE, host=host).status), (host, 421))
     same(room.status_of(STYLE.encode(), b"Host: desk.lan"), 400)
     same(room.status_of(b"http://other.example" + STYLE.encode()), 421)
-    same(room.status_of(b"http://desk.lan" + STYLE.encode()), 200)
+    same(room.status_of(b"http://desk.lan" + STYLE.encode()), 421)
 
 
 def other_sites_can_only_read(room):
