@@ -1,9 +1,35 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../report.h"
 #include "../write/choosing.h"
+#include "web/room/visit.h"
+#include "web/words.h"
 
 /* Bytes of a reason: a paragraph. */
 #define REASON_MAX 1024
+
+/* A corrected or joined claim may have the same words. */
+static void warn_of_joined(struct cli_context *context,
+                           const struct assay_id *id)
+{
+    const struct web_room room = {.ledger = context->ledger};
+    const struct store_chain_options options = {0};
+    struct store_chain *chain = NULL;
+    struct web_visit visit;
+
+    if (web_visit_begin(&visit, &room, STORE_NOW) == ASSAY_OK &&
+        web_visit_chain(&visit, id, &options, &chain) == ASSAY_OK) {
+        for (size_t index = 1; index <= chain->joined_count; index++) {
+            char other[ASSAY_ID_TEXT_MAX];
+
+            web_item_id(&store_chain_at(chain, index)->item, 0, other);
+            cli_note("Another version of this claim stays visible. To hide it, "
+                     "too: assay hide %s",
+                     other);
+        }
+    }
+    store_chain_free(chain);
+    web_visit_end(&visit);
+}
 
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
@@ -21,6 +47,9 @@ static enum cli_exit run(struct cli_context *context,
     code = cli_choice_find(context, text, 0, &id);
     if (code != CLI_DONE) {
         return code;
+    }
+    if (!undoes) {
+        warn_of_joined(context, &id);
     }
     code =
         cli_choose(context, STORE_CHOICE_HIDDEN, &id, undoes ? NULL : &reason);

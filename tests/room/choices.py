@@ -16,8 +16,29 @@ def drafts_and_names_stay_inside(folder, start):
 
 def a_verdict_needs_its_approvals(folder, start):
     room = Room(folder, start, ("--signoffs", "1", "--hold", "no"))
-    Check(room, "open")
-    room.shows([], but_not=["open-verdict"])
+    room.by("cyd", "challenge", Check(room, "open").verdict, "--reason",
+            "open-remark")
+    room.shows([], but_not=["open-verdict", "open-remark"])
+
+
+def only_the_name_in_use_shows(folder, start):
+    room = Room(folder, start)
+    Check(room, "a")
+    for name in "Realname", "Penname":
+        room.by("ben", "name", "set", name)
+    room.shows(["Penname"], but_not=["Realname"])
+
+
+def hiding_minds_other_versions(folder, start):
+    room = Room(folder, start)
+    claim = Check(room, "a").claim
+    capture = room.ask("list", "captures")["records"][0]["id"]
+    room.by("cyd", "capture", room.path + ".txt", "--title", "twin-title")
+    room.run("hide", capture)
+    room.shows(["a-claim"], but_not=["twin-title"])
+    better = room.by("ben", "claim", "correct", claim, "--speaker", "B")
+    told = room.attempt("hide", better.split()[0]).stderr
+    check("assay hide " + claim[:14] in told, told)
 
 
 def a_hidden_claim_takes_everything_along(folder, start):
@@ -97,6 +118,7 @@ def a_whole_page_needs_a_release(folder, start):
 
 
 new.main([drafts_and_names_stay_inside, a_verdict_needs_its_approvals,
+          only_the_name_in_use_shows, hiding_minds_other_versions,
           a_hidden_claim_takes_everything_along,
           a_hidden_correction_revives_nothing,
           the_owner_chooses_whose_words_show,

@@ -3,6 +3,7 @@
 #include "routes.h"
 
 #include "../json/chain.h"
+#include "../problem.h"
 #include "../query.h"
 #include "../room/proof.h"
 
@@ -53,5 +54,14 @@ enum assay_err web_api_chain(struct web_call *call)
 enum assay_err web_api_proof(struct web_call *call)
 {
     call->response->media_type = WEB_PROOF_MEDIA_TYPE;
-    return web_proof_make(call->visit, &call->id, &call->response->body);
+    const enum assay_err err =
+        web_proof_make(call->visit, &call->id, &call->response->body);
+
+    if (err == ASSAY_E_LIMIT) {
+        web_problem(call->response, 403,
+                    "This claim has too much evidence for a proof. Ask the "
+                    "desk for an export.");
+        return ASSAY_OK;
+    }
+    return err;
 }

@@ -2,9 +2,12 @@
 #include "choice.h"
 
 #include "protocol/kind_row.h"
+#include "protocol/kinds/capture.h"
 #include "protocol/rules/endorsement.h"
+#include "protocol/rules/names.h"
 #include "protocol/rules/retraction.h"
 #include "store/desk/gate.h"
+#include "store/lists.h"
 #include "store/refs.h"
 
 /* An answer to an objection to a verdict on a claim is three steps deep. */
@@ -25,6 +28,14 @@ static struct assay_validity_result judge(struct web_choice *choice,
                          assay_validity_of(*validity_out, record, &result));
     }
     return result;
+}
+
+static bool hides_anything(struct web_choice *choice)
+{
+    struct store_choice first = {0};
+
+    return web_choice_is_ok(
+        choice, store_choice_next(choice->view, STORE_CHOICE_HIDDEN, &first));
 }
 
 static bool is_hidden_itself(struct web_choice *choice,
@@ -51,12 +62,9 @@ static bool is_hidden_itself(struct web_choice *choice,
 static bool is_hidden(struct web_choice *choice,
                       const struct assay_record *record)
 {
-    struct store_choice first = {0};
     struct store_row row;
 
-    if (!web_choice_is_ok(
-            choice,
-            store_choice_next(choice->view, STORE_CHOICE_HIDDEN, &first))) {
+    if (!hides_anything(choice)) {
         return false;
     }
     for (int depth = 0; depth < DEPTH_MAX && !is_hidden_itself(choice, record);
@@ -209,13 +217,39 @@ static bool shows_statement(struct web_choice *choice,
            is_public(choice, record);
 }
 
+/* Whether another capture of the same bytes is hidden. */
+static bool has_hidden_twin(struct web_choice *choice,
+                            const struct assay_record *capture)
+{
+    struct store_list_query query = {.list = STORE_LIST_SHA256};
+    struct assay_capture body;
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    if (!hides_anything(choice) ||
+        !web_choice_is_ok(choice,
+                          store_view_by_id(choice->view, &capture->id, &row)) ||
+        row.record.body.data == NULL ||
+        assay_capture_read(row.record.body, &body, NULL) != ASSAY_OK) {
+        return false;
+    }
+    memcpy(query.id.hash, body.sha256, ASSAY_HASH_SIZE);
+    while (web_choice_is_ok(
+        choice, store_list_next(choice->view, &query, &lsn, &row))) {
+        if (web_choice_has(choice, STORE_CHOICE_HIDDEN, &row.record.id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A saved page comes and goes with the claims and sources that use it. */
 static bool shows_page(struct web_choice *choice,
                        const struct assay_record *capture)
 {
     const struct assay_id *id = &capture->id;
 
-    if (!is_public(choice, capture)) {
+    if (!is_public(choice, capture) || has_hidden_twin(choice, capture)) {
         return false;
     }
     if (is_named(choice, id, ASSAY_KIND_CLAIM, shows_statement) ||
@@ -242,14 +276,70 @@ static bool shows_capture(struct web_choice *choice,
              shows_page(choice, &page.record)));
 }
 
+/* A remark would give away a verdict that lacks approvals, or a page that the
+ * room does not show. */
+static bool is_on_withheld(struct web_choice *choice,
+                           const struct assay_record *record)
+{
+    const struct assay_id *on = assay_record_about(record, ASSAY_REL_ON);
+    struct store_row row;
+
+    for (int depth = 0; on != NULL && depth < DEPTH_MAX; depth++) {
+        const struct assay_id subject = *on;
+
+        if (!web_choice_is_ok(choice,
+                              store_view_by_id(choice->view, &subject, &row))) {
+            return false;
+        }
+        if (row.record.payload.kind == ASSAY_KIND_VERDICT) {
+            return !is_approved(choice, &row.record);
+        }
+        if (row.record.payload.kind == ASSAY_KIND_CAPTURE) {
+            return !shows_capture(choice, &row.record);
+        }
+        on = assay_record_about(&row.record, ASSAY_REL_ON);
+    }
+    return false;
+}
+
+/* Of a member's bylines, only the one in use is public. */
+static bool is_valid_name(struct web_choice *choice,
+                          const struct assay_record *record)
+{
+    struct assay_validity *validity = NULL;
+    struct assay_validity_result result = judge(choice, record, &validity);
+    struct assay_record byline;
+
+    if (result.state != ASSAY_STANDS ||
+        record->payload.kind != ASSAY_KIND_BYLINE) {
+        return result.state == ASSAY_STANDS;
+    }
+    return web_choice_is_ok(choice, assay_names_byline(
+                                        store_view_logs(choice->view), validity,
+                                        result.authority, &byline)) &&
+           assay_id_equal(&byline.id, &record->id);
+}
+
+static bool shows(struct web_choice *choice, const struct assay_record *record)
+{
+    switch (record->payload.kind) {
+    case ASSAY_KIND_CAPTURE:
+        return shows_capture(choice, record);
+    case ASSAY_KIND_BYLINE:
+        return shows_statement(choice, record) && is_valid_name(choice, record);
+    case ASSAY_KIND_SOURCE:
+    case ASSAY_KIND_VERDICT:
+        return shows_statement(choice, record);
+    default:
+        return shows_statement(choice, record) &&
+               !is_on_withheld(choice, record);
+    }
+}
+
 bool web_choice_shows(struct web_choice *choice,
                       const struct assay_record *record)
 {
-    bool shows = record->payload.kind == ASSAY_KIND_CAPTURE
-                     ? shows_capture(choice, record)
-                     : shows_statement(choice, record);
-
-    return shows && choice->err == ASSAY_OK;
+    return shows(choice, record) && choice->err == ASSAY_OK;
 }
 
 bool web_choice_gives_body(struct web_choice *choice,
@@ -260,7 +350,8 @@ bool web_choice_gives_body(struct web_choice *choice,
     case ASSAY_KIND_PROFILE:
     case ASSAY_KIND_MEMBER:
     case ASSAY_KIND_BYLINE:
-        return is_public(choice, record) && choice->err == ASSAY_OK;
+        return is_public(choice, record) && is_valid_name(choice, record) &&
+               choice->err == ASSAY_OK;
     default:
         return web_choice_shows(choice, record);
     }
