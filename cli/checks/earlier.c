@@ -97,7 +97,7 @@ static void look_up_all(struct search *search)
     }
     cli_term_close(&search->term);
     if (search->shown > 0 || !goes_on) {
-        (void)puts("\nTo list all claims that several desks have checked: "
+        (void)puts("\nTo go through the closest pairs across desks: "
                    "assay matches");
     }
 }

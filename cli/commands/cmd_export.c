@@ -152,7 +152,8 @@ static const struct cli_option options[] = {
     {"url", "URL",
      "the page that gets the markup; for --feed, your reading room", false,
      false},
-    {"csv", NULL, "the checks of your team, or of --team, as a spreadsheet",
+    {"csv", NULL,
+     "what your team, or --team, has checked or imported, as a spreadsheet",
      false, false},
     {0},
 };
