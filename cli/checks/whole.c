@@ -5,7 +5,6 @@
 #include "../report.h"
 #include "../write/statement.h"
 #include "../write/team.h"
-#include "protocol/reading/ascii.h"
 #include "protocol/rules/holding.h"
 #include "release.h"
 #include "store/desk/stage.h"
@@ -24,17 +23,21 @@ static enum cli_exit find(struct cli_context *context, struct request *request,
 {
     const char *text = cli_args_positional(request->args, 0);
     struct store_view *view = NULL;
+    struct assay_id_prefix prefix;
     struct store_row row;
+    size_t count = 0;
 
-    if (!assay_ascii_has(assay_bytes_of(text), 0, "record1")) {
+    /* The command itself explains an id that names no single record. */
+    if (assay_id_parse(assay_bytes_of(text), &prefix, NULL) != ASSAY_OK ||
+        prefix.type != ASSAY_ID_RECORD) {
         return CLI_DONE;
     }
     enum cli_exit code = cli_draft_view(context, &view);
-    if (code == CLI_DONE) {
-        code = cli_context_record(view, text, 0, &request->import);
-    }
     *is_import_out =
         code == CLI_DONE &&
+        store_view_by_prefix(view, &prefix, &request->import, 1, &count) ==
+            ASSAY_OK &&
+        count == 1 &&
         store_view_by_id(view, &request->import, &row) == ASSAY_OK &&
         row.record.payload.kind == ASSAY_KIND_IMPORT;
     store_view_end(view);
