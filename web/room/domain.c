@@ -26,7 +26,7 @@ static struct web_domain split(struct assay_bytes url)
     size_t begin = strlen(scheme);
     size_t end = begin;
 
-    if (!assay_ascii_has(url, 0, scheme)) {
+    if (url.data == NULL || !assay_ascii_has(url, 0, scheme)) {
         return domain;
     }
     for (; end < url.len && strchr("/?#", url.data[end]) == NULL; end++) {
