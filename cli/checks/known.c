@@ -7,7 +7,7 @@
 #include "store/refs.h"
 #include "store/teams/trust.h"
 
-/* Whether a look-up has found something. Not finding anything is no error. */
+/* Whether a look-up has found something. Finding nothing is not an error. */
 static bool has_found(struct cli_job *job, enum assay_err err)
 {
     cli_table_fail(&job->table, err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err);

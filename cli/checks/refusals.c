@@ -26,7 +26,8 @@ static void put_row(struct assay_buffer *out, const struct cli_table *table,
             cell = assay_bytes_of(row->cells[i]);
         }
     }
-    /* Other programs want rows of equal width, but a vast header is no table.
+    /* Other programs want rows of equal width, but a vast header is not a
+     * table.
      */
     for (size_t i = row->count; i < table->header.count && i < PADDING_MAX;
          i++) {

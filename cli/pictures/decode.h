@@ -29,8 +29,8 @@ bool cli_decode_load(struct cli_gd *gd_out);
 /* Whether a file begins like a JPEG, PNG, GIF or WebP picture. */
 bool cli_decode_knows(struct assay_bytes file);
 
-/* ASSAY_E_MALFORMED or ASSAY_E_LIMIT if the file is no picture, is damaged or
- * takes too much time or memory; else the errors of cli_confined_call. */
+/* ASSAY_E_MALFORMED or ASSAY_E_LIMIT if the file is not a picture, is damaged
+ * or takes too much time or memory; else the errors of cli_confined_call. */
 ASSAY_MUST_CHECK
 enum assay_err cli_decode_print(const struct cli_gd *gd,
                                 struct assay_bytes file,

@@ -13,7 +13,7 @@
 #define CLI_SOURCES_MAX 256
 
 /* Each keeps its result in the table, without repeats, and returns false if it
- * had to leave something out: what is no address, or beyond a limit. */
+ * had to leave something out: an invalid address, or one past a limit. */
 bool cli_lists_topics(struct cli_table *table, struct assay_bytes cell,
                       struct web_check_texts *topics_out);
 bool cli_lists_addresses(struct cli_table *table, struct assay_bytes cell,

@@ -92,4 +92,17 @@ enum cli_exit cli_draft_signer(struct store_view *view,
                                const struct cli_signer *signer,
                                const struct assay_authority **by_out);
 
+/* The options that quote a claim from a saved page, as rows of a table. */
+/* clang-format off */
+#define CLI_CLAIM_QUOTE_OPTIONS \
+    {"capture", "CAPTURE", "the saved copy of the page it appears in", \
+     false, false}, \
+    {"quote", "TEXT", "the exact words of the claim on that page", \
+     false, false}, \
+    {"prefix", "TEXT", "the words just before the quote", false, false}, \
+    {"suffix", "TEXT", "the words just after the quote", false, false}, \
+    {"in-source", NULL, "quote the page's source, which readers don't see", \
+     false, false}
+/* clang-format on */
+
 #endif

@@ -6,7 +6,7 @@
 
 #include <stdlib.h>
 
-/* The room for a key's text; 0 if its value is no text. */
+/* The room for a key's text; 0 if its value is not text. */
 static size_t text_size(const struct node_config_key *key)
 {
     switch ((int)key->kind) {

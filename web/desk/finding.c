@@ -11,7 +11,7 @@
 #define PAIRS_MAX 20
 #define HITS_MAX 5
 
-/* The exit code of `assay similar` for a file that is no picture. */
+/* The exit code of `assay similar` for a file that is not a picture. */
 #define EXIT_REFUSED 3
 
 /* The index has every team's drafts; a hit must not reveal one. */
