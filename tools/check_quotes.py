@@ -6,7 +6,7 @@ A comment of the form
 
     /* RECORDS 4.1: "A decoder MUST reject a version it does not know." */
 
-quotes section 4.1 of docs/records.md. The words between the quotation marks
+quotes section 4.1 of docs/engineers/records.md. The words between the quotation marks
 must stand in that section's own text, up to its next heading. White space
 counts as one blank, and Markdown's marks for code and emphasis count for
 nothing. Where numbers are defined directly behind such a comment, they must be
@@ -24,7 +24,7 @@ import sys
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 DOCUMENTS = {
-    name: ROOT / "docs" / (name.lower() + ".md")
+    name: ROOT / "docs/engineers" / (name.lower() + ".md")
     for name in ("HTTP", "PROTOCOL", "RECORDS", "STORE")
 }
 CODE_SUFFIXES = (".c", ".h")
@@ -137,7 +137,7 @@ def check_numbers(path):
 def check_quote(document, section, text, sections):
     """Why a quotation is wrong, or None."""
     if document not in sections:
-        return f"docs/{document.lower()}.md is not there"
+        return f"docs/engineers/{document.lower()}.md is not there"
     if text is None:
         return f'not of the form {document} {section}: "..."'
     if section not in sections[document]:

@@ -65,7 +65,7 @@ def a_repair_that_loses_the_list_in_the_database(folder, start):
 
 
 def pack(ledger, name):
-    """The backup of docs/operations.md."""
+    """The backup of docs/operators/operations.md."""
     ledger("backup", f"{name}.mdb")
     subprocess.run(["tar", "-C", ledger.path, "--exclude=./db", "-cf",
                     f"{name}.tar", "."], check=True)

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Every example of "assay help" runs as it stands, in a home that has what it
 speaks of: only ids, addresses and the folder of a stick are put in. What the
-commands print as JSON there has, all together, every object of docs/json.md."""
+commands print as JSON there has, all together, every object of docs/engineers/json.md."""
 import os
 import re
 import shutil
@@ -171,7 +171,7 @@ def every_example_runs(folder, start):
 def every_object_is_as_documented(folder, start):
     """Each has its members, and there is one of each."""
     source = os.environ["ASSAY_SOURCE_DIR"]
-    with open(os.path.join(source, "docs/json.md"), encoding="utf-8") as file:
+    with open(os.path.join(source, "docs/engineers/json.md"), encoding="utf-8") as file:
         page = file.read()
     seen = set()
 

@@ -31,7 +31,7 @@ expect()
         fail "no '$word': assay $*"
 }
 
-# json EXPRESSION ARGUMENTS: what it prints has the form of docs/json.md, is
+# json EXPRESSION ARGUMENTS: what it prints has the form of docs/engineers/json.md, is
 # ASCII, and the expression over it (d) is true.
 json()
 {
@@ -39,7 +39,7 @@ json()
     shift
     "$ASSAY_BIN" --json "$@" >out 2>err </dev/null || true
     "$PYTHON3" "$ASSAY_SOURCE_DIR/tests/integration/json_form.py" out \
-        "$ASSAY_SOURCE_DIR/docs/json.md" "$expression" || fail "assay $*"
+        "$ASSAY_SOURCE_DIR/docs/engineers/json.md" "$expression" || fail "assay $*"
 }
 
 # harmless: what was printed is UTF-8 without control or bidi characters, and

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A peer that does as it likes, for the scripts that hold a node against it.
 
-It speaks docs/protocol.md with the channel of tests/interop and the encoder
+It speaks docs/engineers/protocol.md with the channel of tests/interop and the encoder
 there, so that nothing of ours helps it to behave.
 """
 
@@ -42,7 +42,7 @@ RECORDS, RANGE, WANT, LACK, DONE = 14, 16, 18, 20, 22
 GOSSIP, HAVE, GRAFT, JOIN, NEIGHBOR = 24, 26, 28, 32, 36
 BLOB_WANT, BLOB = 44, 46
 
-# Reasons of a close, as docs/protocol.md section 3.4 has them.
+# Reasons of a close, as docs/engineers/protocol.md section 3.4 has them.
 MALFORMED, UNKNOWN, ORDER, UNASKED, INVALID = 7, 8, 9, 10, 11
 FLOOD, MISBEHAVED = 12, 13
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""json_form.py FILE JSON.MD EXPRESSION: a document has the form of docs/json.md
+"""json_form.py FILE JSON.MD EXPRESSION: a document has the form of docs/engineers/json.md
 and the expression over it (d) is true.
 
 Ids stand in both spellings, which name the same bytes; times are RFC 3339 or
@@ -69,7 +69,7 @@ def form_of(value, name, objects):
     """The one of an object's forms that the value has."""
     members = {key for key in value if not key.endswith("_hex")}
     if name not in objects:
-        fail("no object %s in docs/json.md" % name)
+        fail("no object %s in docs/engineers/json.md" % name)
     for form in objects[name]:
         if members == set(form):
             return form
@@ -116,7 +116,7 @@ class Walk:
 
 def check(text, page, seen=None):
     """The document that text is; a ValueError where it has not the form that
-    page, the text of docs/json.md, tells."""
+    page, the text of docs/engineers/json.md, tells."""
     document = json.loads(text)
     if not text.isascii():
         fail("it is not ASCII")

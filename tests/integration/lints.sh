@@ -17,7 +17,7 @@ new_tree()
 {
     rm -rf "$work/tree"
     mkdir -p "$work/tree/tools" "$work/tree/protocol" "$work/tree/store" \
-        "$work/tree/tests/unit" "$work/tree/docs"
+        "$work/tree/tests/unit" "$work/tree/docs/engineers"
     cd "$work/tree"
     git init -q .
     cp "$tools/check_source.sh" "$tools/check_quotes.py" tools/
@@ -30,7 +30,7 @@ new_tree()
         >CMakeLists.txt
     printf '%s\n' '# Records' '' '## 4. Envelope' '' \
         'A decoder MUST refuse a `version`' 'that it does not know.' '' \
-        '### 4.1 Bounds' '' 'The text MUST be short.' >docs/records.md
+        '### 4.1 Bounds' '' 'The text MUST be short.' >docs/engineers/records.md
 }
 
 # expect NAME TOOL OUTPUT: the tool fails and says just that.
@@ -185,7 +185,7 @@ in_comment "another section" '/* RECORDS 4: "The text MUST be short." */' \
 in_comment "no such section" '/* RECORDS 5: "The text MUST be short." */' \
     'RECORDS has no section 5'
 in_comment "no such document" '/* STORE 5: "The text MUST be short." */' \
-    'docs/store.md is not there'
+    'docs/engineers/store.md is not there'
 in_comment "nearly a quotation" '/* RECORDS 4.1 "The text MUST be short." */' \
     'not of the form RECORDS 4.1: "..."'
 
@@ -193,7 +193,7 @@ in_comment "nearly a quotation" '/* RECORDS 4.1 "The text MUST be short." */' \
 in_number()
 {
     new_tree
-    printf '\n%s\n' 'It MUST come within 10 s, in 65,519 bytes.' >>docs/records.md
+    printf '\n%s\n' 'It MUST come within 10 s, in 65,519 bytes.' >>docs/engineers/records.md
     printf '%s\n' "$licence" \
         '/* RECORDS 4.1: "within 10 s, in 65,519 bytes" */' "$2" '' >store/b.h
     if [ $# -eq 3 ]; then

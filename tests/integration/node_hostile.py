@@ -164,7 +164,7 @@ def who_drips_a_handshake_runs_out_of_time(folder, start):
 
 def who_drips_a_frame_counts_as_silent(folder, start):
     """A frame that never comes whole keeps nobody connected, in the time that
-    silence is given (docs/protocol.md, section 8)."""
+    silence is given (docs/engineers/protocol.md, section 8)."""
     scene = Scene(folder, start)
     peer = stranger(scene.at)
     check(peer.wait(hostile.PING) is not None, "no ping")
@@ -626,7 +626,7 @@ def records_that_lack_everything_harm_nobody(folder, start):
 # --- Frontiers
 
 
-# Rounds of an exchange, as docs/protocol.md section 4.2 bounds them.
+# Rounds of an exchange, as docs/engineers/protocol.md section 4.2 bounds them.
 ROUNDS_MAX = 16
 
 # Seconds that it has for exchanges, and what one takes (section 4.10).

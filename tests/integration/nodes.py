@@ -215,8 +215,8 @@ class Node:
 
 
 def document(text):
-    """What assay --json printed, which has the form of docs/json.md."""
-    page = os.path.join(os.environ["ASSAY_SOURCE_DIR"], "docs", "json.md")
+    """What assay --json printed, which has the form of docs/engineers/json.md."""
+    page = os.path.join(os.environ["ASSAY_SOURCE_DIR"], "docs/engineers/json.md")
     with open(page, encoding="utf-8") as file:
         try:
             return json_form.check(text, file.read())

@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# The unit under a real systemd: what docs/operations.md tells an operator to
+# The unit under a real systemd: what docs/operators/operations.md tells an operator to
 # type on a fresh machine is typed on one, a container that has this machine's
 # /usr, little else, and no network. Skipped where none can be started, which
 # needs root and systemd-nspawn(1).
@@ -54,7 +54,7 @@ mkdir -p "$local/bin" "$local/etc" "$local/lib/systemd/system"
 # The first block of commands below "The service without the package".
 awk '/^\*\*The service without the package\*\*/ { is_on = 1 }
     is_on && /^    / { print substr($0, 5); is_found = 1; next }
-    is_found { exit }' "$ASSAY_SOURCE_DIR/docs/operations.md" \
+    is_found { exit }' "$ASSAY_SOURCE_DIR/docs/operators/operations.md" \
     >"$root/steps/documented.sh"
 cp "$1" "$root/steps/steps.sh"
 cat >"$root/etc/systemd/system/steps.service" <<'UNIT'

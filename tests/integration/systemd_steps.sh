@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # What systemd.sh lets a fresh machine do, as root. documented.sh is from
-# docs/operations.md.
+# docs/operators/operations.md.
 set -eux
 
 export HOME=/root PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin

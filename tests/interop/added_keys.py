@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""What docs/records.md says of keys marked +, and bodies that try it.
+"""What docs/engineers/records.md says of keys marked +, and bodies that try it.
 
     added_keys.py > tests/vectors/bodies/added_keys.json
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""A node's channel in Python, from docs/protocol.md section 1 alone.
+"""A node's channel in Python, from docs/engineers/protocol.md section 1 alone.
 
     channel_client.py CHANNEL_PEER VECTORS
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A neighbour of a node, from docs/protocol.md section 6 alone.
+"""A neighbour of a node, from docs/engineers/protocol.md section 6 alone.
 
 It becomes one by asking or by being asked, takes part in walks, pushes,
 announces, asks for records and gives them. What has to be

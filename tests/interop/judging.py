@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Says what the records of a proof amount to, as sections 8, 9 and 10.3 of
-docs/records.md have it."""
+docs/engineers/records.md have it."""
 import hashlib
 
 from proofs import FOUND, MEMBER, REVOKE, ROTATE, decode

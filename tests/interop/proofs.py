@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Reads proofs, as docs/records.md describes them.
+"""Reads proofs, as docs/engineers/records.md describes them.
 
 read() returns a Proof, or raises Refused where the bytes break a rule. It does
 not look for keys and points of small order.
@@ -17,7 +17,7 @@ from cddl import Schema
 from verify_records import KINDS, check, encode, head, sig_structure
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
-SCHEMA = Schema((ROOT / "docs" / "records.cddl").read_text(encoding="utf-8"))
+SCHEMA = Schema((ROOT / "docs/engineers/records.cddl").read_text(encoding="utf-8"))
 
 FOUND, MEMBER, REVOKE, ROTATE, CLAIM = 1, 3, 4, 5, 17
 NO_ID = bytes(32)

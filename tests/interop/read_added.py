@@ -6,7 +6,7 @@ the program, as JSON and as text.
     read_added.py MAKE_ADDED
 
 What it prints of each body is held against tests/vectors/bodies/added_keys.json,
-and its form against docs/json.md.
+and its form against docs/engineers/json.md.
 """
 import json
 import os
@@ -20,7 +20,7 @@ BODIES = ROOT / "tests" / "vectors" / "bodies" / "added_keys.json"
 sys.path.append(str(ROOT / "tests" / "integration"))
 import json_form  # noqa: E402
 
-PAGE = (ROOT / "docs" / "json.md").read_text(encoding="utf-8")
+PAGE = (ROOT / "docs/engineers/json.md").read_text(encoding="utf-8")
 NOTES = 20  # Records that have a note instead of such a body.
 
 
@@ -44,7 +44,7 @@ def ask(*words):
 
 
 def place_members(says):
-    """A place as docs/json.md has it, of one in the vectors."""
+    """A place as docs/engineers/json.md has it, of one in the vectors."""
     quote = says.get("text-quote", {})
     members = {"quote": says.get("exact"), "text_quote": quote.get("exact")}
     for name in ("prefix", "suffix", "rule", "root"):

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A client that syncs with a node, from docs/protocol.md alone.
+"""A client that syncs with a node, from docs/engineers/protocol.md alone.
 
 It shares no code with ours: the channel is channel_client.py's, records are
 taken apart and verified by verify_records.py. It leads exchanges of frontiers

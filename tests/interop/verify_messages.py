@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Holds docs/protocol.cddl and our codecs of messages against each other.
+"""Holds docs/engineers/protocol.cddl and our codecs of messages against each other.
 
 usage: verify_messages.py READ_MESSAGES
 
@@ -181,7 +181,7 @@ def main():
     if len(sys.argv) != 2:
         sys.exit(__doc__)
     program = sys.argv[1]
-    text = (ROOT / "docs" / "protocol.cddl").read_text(encoding="utf-8")
+    text = (ROOT / "docs/engineers/protocol.cddl").read_text(encoding="utf-8")
     schema = Schema(text)
     check(set(EXAMPLES) <= set(schema.rules), "every example has a rule")
     try:

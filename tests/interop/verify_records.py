@@ -6,7 +6,7 @@
 
 Records that our library made are taken apart here with cbor2, encoded again by
 this file's own deterministic encoder, hashed, verified with python-cryptography,
-held against docs/records.cddl and compared field by field with what our readers
+held against docs/engineers/records.cddl and compared field by field with what our readers
 made of them. Then records are made and signed here, and our library must open
 them to the same ids, and refuse those that break a rule.
 """
@@ -576,7 +576,7 @@ def main():
         sys.exit(__doc__)
     program = sys.argv[1]
     schema = Schema(
-        (ROOT / "docs" / "records.cddl").read_text(encoding="utf-8")
+        (ROOT / "docs/engineers/records.cddl").read_text(encoding="utf-8")
     )
     check(bech32m("a", b"") == "a1lqfn3a", "bech32m as BIP 350 has it")
     try:

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Writes web/assets/api/openapi.json from paths.py, and from the table of
-members in docs/json.md.
+members in docs/engineers/json.md.
 
     python3 -B tools/openapi/make.py [--check]
 """

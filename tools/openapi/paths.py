@@ -62,7 +62,7 @@ REVIEW = having({"@type": {"const": "ClaimReview"}, "url": TEXT,
 FEED = having({"@type": {"const": "DataFeed"}, "dataFeedElement":
                schemas.array(having({"item": schemas.array(REVIEW)}))})
 
-# Path, name, summary, parameters, and the answer: a shape of docs/json.md, a
+# Path, name, summary, parameters, and the answer: a shape of docs/engineers/json.md, a
 # schema of JSON-LD, or media types.
 OPERATIONS = [
     ("claims", "listClaims", "List and search claims",

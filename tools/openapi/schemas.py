@@ -44,7 +44,7 @@ class Schemas:
         sys.path.append(str(root / "tests/integration"))
         import json_form
 
-        page = (root / "docs/json.md").read_text(encoding="utf-8")
+        page = (root / "docs/engineers/json.md").read_text(encoding="utf-8")
         self.objects = json_form.read_table(page)
         self.found = {}
 

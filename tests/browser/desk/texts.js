@@ -18,7 +18,7 @@ await check("both languages have the same messages and placeholders", () => {
 });
 
 await check("every error of the API has a message", () => {
-  const page = fs.readFileSync(join(source, "docs/desk-api.md"), "utf8");
+  const page = fs.readFileSync(join(source, "docs/engineers/desk-api.md"), "utf8");
   const table = page.split("### Errors")[1].split("\n#")[0];
   const codes = table.match(/^\|.*?\|/gm).join().match(/(?<=`)[a-z-]+(?=`)/g);
   assert.deepEqual(codes.filter((code) => !en[`error.${code}`]), []);

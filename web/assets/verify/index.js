@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // @assay/verify: checks the proof of a claim, in a browser or in Node. The
-// rules are those of docs/records.md; each file names its section.
+// rules are those of docs/engineers/records.md; each file names its section.
 import { entriesOf } from "./entries.js";
 import { idOf, parseId } from "./id.js";
 import { problemsOfQuotes, problemsOfRecords } from "./problems.js";

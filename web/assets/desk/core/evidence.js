@@ -16,7 +16,7 @@ import { hex } from "./input.js";
 
 /** @import { Body } from "../../verify/body.js" */
 /** @import { SignedRecord } from "../../verify/record.js" */
-/** @typedef {any} Json As docs/json.md describes it. */
+/** @typedef {any} Json As docs/engineers/json.md describes it. */
 
 /** @param {Body} place */
 const placeJson = ({ textQuote, ...place }) => ({

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// The terms of docs/records.md, sections 11 and 11.1.
+// The terms of docs/engineers/records.md, sections 11 and 11.1.
 
 /** @param {string} text */
 export const trim = (text) =>

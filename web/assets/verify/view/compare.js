@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Compares the words on a claim's page with the signed ones. The page marks
-// them with data-record and data-field (docs/verifier.md).
+// them with data-record and data-field (docs/fact-checkers/verifier.md).
 import { placesOf } from "../body.js";
 import { indexBy } from "../collections.js";
 import {
