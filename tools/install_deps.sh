@@ -12,9 +12,10 @@ build="gcc libc6-dev cmake ninja-build pkg-config libsodium-dev nettle-dev
     liblmdb-dev libcbor-dev libjansson-dev libuv1-dev libinih-dev
     libmicrohttpd-dev libcurl4-openssl-dev zlib1g-dev libunistring-dev
     libidn2-dev uthash-dev scdoc
-    libbrotli-dev libzstd-dev libsqlite3-dev libstemmer-dev"
+    libbrotli-dev libzstd-dev libsqlite3-dev libstemmer-dev
+    esbuild libzip-dev libseccomp-dev libgd-dev"
 test="git make binutils clang libclang-rt-dev llvm libcmocka-dev python3
-    libgd3 python3-pil fonts-noto-core
+    python3-pil fonts-noto-core
     python3-cbor2 python3-cryptography graphviz util-linux
     systemd systemd-container zsh poppler-utils chromium
     python3-feedparser python3-jsonschema python3-zstandard wrk
