@@ -107,7 +107,7 @@ export async function acceptInvitation(who, keeper) {
 
 /** Leaves the keeper in the dialog, with the two codes compared. */
 export async function compareCodes(who, keeper) {
-  const code = await who.page.locator(".check-code").textContent();
+  const code = await who.page.locator(".fingerprint").textContent();
   await keeper.open("people");
   await keeper.look("people");
   await keeper.press("people.admit");

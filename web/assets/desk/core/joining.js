@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Requests to join a desk. The key signs its own request, so a node can't give
-// a key another name. It could offer a key of its own; the check reveals that.
+// a key another name. The fingerprint reveals a key of the node's own.
 import { fromBase64, fromHex, toBase64, toUtf8 } from "../../verify/bytes.js";
 import { verifySignature } from "../../verify/ed25519.js";
 import { sigStructure } from "../../verify/record.js";
@@ -20,7 +20,7 @@ const PURPOSE = "assay-join/1";
  * 80 bits of a key, in four groups.
  * @param {string} key
  */
-const checkOf = (key) => key.slice(4, 20).replace(/.{4}\B/g, "$& ");
+const fingerprintOf = (key) => key.slice(4, 20).replace(/.{4}\B/g, "$& ");
 
 /** @type {(wire: Pick<Wire, "call">, key: string) => Promise<Json[]>} */
 export const grantsOf = async (wire, key) =>
@@ -41,7 +41,7 @@ export async function askToJoin(wire, { signer, secret, ...who }) {
   return {
     team,
     key: request.key,
-    check: checkOf(request.key),
+    check: fingerprintOf(request.key),
     text: toBase64(toUtf8(JSON.stringify(request))),
     is_delivered: answer !== undefined,
     known: grants.map(({ grant }) => String(grant)),
@@ -87,7 +87,7 @@ export function openRequest(given, team) {
     return !isGood ? undefined : {
       key,
       name: input.required("name", input.name("name", said.name)),
-      check: checkOf(key),
+      check: fingerprintOf(key),
       role: String(grant?.role ?? given.role ?? "checker"),
       is_member: grant !== undefined,
       time: given.time ?? null,

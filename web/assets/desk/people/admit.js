@@ -49,7 +49,7 @@ export function admit(session, request) {
     session,
     member ? "admit.device" : "admit",
     { send, words: { name }, values: { role: request.role ?? "checker" } },
-    h("p", "check-code", request.check),
+    h("p", "fingerprint", request.check),
     checkbox("compared", "admit.compared", REQUIRED),
     !member && choice("role", "admit.role", roles),
   );

@@ -3,7 +3,7 @@
 // The fields and file lists with which people handle keys.
 import { keyName, makeKey } from "../keys/file.js";
 import { signerOf } from "../keys/key.js";
-import { openRecovery } from "../keys/recovery.js";
+import { openRootKey } from "../keys/root-key.js";
 import { keep, kept } from "../keys/store.js";
 import { button, download, folded, input, password } from "../page/controls.js";
 import { h, list, said } from "../page/dom.js";
@@ -84,7 +84,7 @@ export const keyCard = (name, file) =>
   fileCard("file.key", `${keyName(name)}.key`, file);
 
 /** @type {(desk: string, recovery: Json) => HTMLElement} */
-export const recoveryCard = (desk, { file, codes }) =>
+export const rootKeyCard = (desk, { file, codes }) =>
   fileCard("file.recovery", `${keyName(desk)}.recovery`, file, codes);
 
 /** Asks for a keeper's code, and for the file unless the browser has it. */
@@ -104,7 +104,7 @@ export async function rootFields() {
 export async function openRoot({ recovery, code }, team) {
   const file = recovery ? await readSmall(recovery) : await kept("recovery");
   if (!file) throw problem("empty", "recovery");
-  const root = await openRecovery(file, code);
+  const root = await openRootKey(file, code);
   /** @type {Json[]} */
   const grants = await node.grantsOf(root.key.publicKey);
   const found = grants.find((g) => g.is_root && (!team || g.team === team));

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// Dialogs for what only the keepers of the recovery file can do.
+// Dialogs for what only the keepers of the root key can do.
 import { keyName, sealSeed, withSeed } from "../keys/file.js";
-import { sealRecovery } from "../keys/recovery.js";
+import { sealRootKey } from "../keys/root-key.js";
 import { keep } from "../keys/store.js";
 import { FIRST, REQUIRED, download, input } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
@@ -11,7 +11,7 @@ import { eitherOf, t } from "../page/words.js";
 import { notesOf } from "../session.js";
 import {
   checkNames, checkPassphrase, checkSaved, openRoot, passphraseFields,
-  recoveryCard, rootFields,
+  rootKeyCard, rootFields,
 } from "./keyforms.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -54,7 +54,7 @@ export async function changeKeepers(session) {
     checkNames(values, "first", "second");
     names = [values.first, values.second];
     recovery = await withSeed(keyFile, passphrase, (seed) =>
-      sealRecovery(seed, team.name, names),
+      sealRootKey(seed, team.name, names),
     );
   }
   const isSealed = await askKeeper(
@@ -65,7 +65,7 @@ export async function changeKeepers(session) {
     input("second", "keepers.second", REQUIRED),
   );
   if (!isSealed) return;
-  const card = recoveryCard(team.name, recovery);
+  const card = rootKeyCard(team.name, recovery);
   async function send() {
     checkSaved(card);
     await session.desk.note("keepers", team.id, { names });

@@ -4,7 +4,7 @@
 // is never a desk without its recovery file.
 import { keyName } from "../keys/file.js";
 import { signerOf } from "../keys/key.js";
-import { makeRoot } from "../keys/recovery.js";
+import { makeRoot } from "../keys/root-key.js";
 import { keep } from "../keys/store.js";
 import {
   FIRST, REQUIRED, checkbox, choice, input, submit, worded,
@@ -16,7 +16,7 @@ import { go, show } from "../page/stage.js";
 import { section, t } from "../page/words.js";
 import {
   checkNames, checkSaved, fileCard, keyCard, makeIdentity, passphraseFields,
-  recoveryCard,
+  rootKeyCard,
 } from "../people/keyforms.js";
 import { node } from "../session.js";
 
@@ -30,7 +30,7 @@ import { node } from "../session.js";
 function filesScreen({ desk, name, keeper, signoffs, code }, identity, root) {
   const cards = [
     keyCard(name, identity.file),
-    recoveryCard(desk, root.recovery),
+    rootKeyCard(desk, root.recovery),
     fileCard("file.spare", `${keyName(desk)}.spare.key`, root.spare.file, [
       { name: t("file.spare.code"), code: root.spare.code },
     ]),

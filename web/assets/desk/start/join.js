@@ -110,7 +110,7 @@ export async function waitingScreen({ ticket, ...identity }) {
   return sheet(
     "waiting",
     {},
-    h("p", "check-code", ticket.check),
+    h("p", "fingerprint", ticket.check),
     h("div", { role: "status" }, live.part((key) => h("p", "said", t(key)))),
     !ticket.is_delivered && text,
     section("waiting.meanwhile", file && keyCard(name, file)),

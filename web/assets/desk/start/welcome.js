@@ -9,13 +9,13 @@ import { t } from "../page/words.js";
 import { node } from "../session.js";
 import { createScreen } from "./create.js";
 import { deviceScreen, joinScreen, waitingScreen } from "./join.js";
-import { recoverScreen } from "./recover.js";
+import { lostLaptopScreen } from "./lost-laptop.js";
 
 /** @type {Record<string, () => unknown>} */
 const SCREENS = {
   join: joinScreen,
   device: deviceScreen,
-  recover: recoverScreen,
+  recover: lostLaptopScreen,
   create: createScreen,
 };
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// The recovery file: the team's root key, once for each keeper, as a key file
-// under that keeper's code. desk.md has the format.
+// The root key and the spare key. The recovery file has the root key once for
+// each keeper, under that keeper's code (docs/engineers/web.md).
 import { fromBase64, toBase64, toUtf8 } from "../../verify/bytes.js";
 import { keyName, makeKey, openKey, sealSeed } from "./file.js";
 import { KeyError, keyOf, makeSeed } from "./key.js";
@@ -36,7 +36,7 @@ function makeCode() {
  * @param {string} desk
  * @param {string[]} names
  */
-export async function sealRecovery(seed, desk, names) {
+export async function sealRootKey(seed, desk, names) {
   const codes = names.map((name) => ({ name, code: makeCode() }));
   const keepers = [];
   for (const { name, code } of codes) {
@@ -58,7 +58,7 @@ export async function makeRoot(desk, names) {
   const spare = await makeKey(`${keyName(desk)}.spare`, code, CODE_COST);
   const seed = await makeSeed();
   try {
-    const recovery = await sealRecovery(seed, desk, names);
+    const recovery = await sealRootKey(seed, desk, names);
     return { key: await keyOf(seed), recovery, spare: { ...spare, code } };
   } finally {
     seed.fill(0);
@@ -87,7 +87,7 @@ function keyFilesIn(file) {
  * @param {Uint8Array} file
  * @param {string} typed
  */
-export async function openRecovery(file, typed) {
+export async function openRootKey(file, typed) {
   const inner = keyFilesIn(file);
   const passphrase = inner ? tidyCode(typed) : typed;
   let failure = "not-recovery";

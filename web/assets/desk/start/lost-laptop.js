@@ -83,7 +83,7 @@ async function whoScreen(keeper) {
   return sheet("recover.who", { desk: team.name }, body);
 }
 
-export async function recoverScreen() {
+export async function lostLaptopScreen() {
   /** @param {Json} values */
   async function send(values) {
     const { signer, grant } = await openRoot(values);
