@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# Prints every figure of docs/operators/performance.md, each below its command. Needs a
+# Prints every figure of docs/engineers/performance.md, each below its command. Needs a
 # release build: cmake --preset release && cmake --build build/release
 set -eu
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Runs the commands of docs/fact-checkers/guide.md in their order, as its readers do: each
+"""Runs the commands of docs/fact-checkers/command-line.md in their order, as its readers do: each
 person has a computer, and where the page says claim1... the id that was printed
 last is put in. Also compares the example in README.md with what Assay prints."""
 import os
@@ -18,7 +18,7 @@ PAGE = "<p>The new ferry will cut the crossing to 20 minutes.</p>\n"
 
 def sections():
     """The page in parts, each with the person at whose computer it happens."""
-    path = os.path.join(os.environ["ASSAY_SOURCE_DIR"], "docs/fact-checkers/guide.md")
+    path = os.path.join(os.environ["ASSAY_SOURCE_DIR"], "docs/fact-checkers/command-line.md")
     with open(path, encoding="utf-8") as file:
         for section in re.split(r"^## ", file.read(), flags=re.M):
             ann, *others = COMPUTER.split(section)
