@@ -15,8 +15,14 @@ def its_erasures_last(folder, _):
     restored("restore", f"{folder}/older.mdb", "--erasures",
              f"{folder}/newer.mdb")
     restored.expect_clean()
-    check(desk.traces() == {"db"}, "the released program left nothing to wipe")
-    Ledger(folder, "desk")("check")
+    today = Ledger(folder, "desk")
+    if old.COMMIT == "d3d3196":
+        check(desk.traces() == {"db"}, "the release left nothing to wipe")
+        today("check")
+    else:
+        # Later releases wipe as they erase, but keep retracted words aside.
+        check(desk.traces() == {"aside"}, f"the release left {desk.traces()}")
+        today("erase", desk.verdict, "--reason", "Order 12/34")
     desk.expect_clean()
     old.add_claim(desk.path, "The released program goes on.")
     desk("check")

@@ -125,14 +125,15 @@ class Ledger:
 class Desk(Ledger):
     """The root key harbor, the checker ben and the editor cyd."""
 
-    def __init__(self, folder, options=("--signoffs", "1"), version=new):
+    def __init__(self, folder, options=("--signoffs", "1"), version=new,
+                 member_options=()):
         super().__init__(folder, "desk", version)
         self.run("key", "new", "--name", "harbor")
         self.team = self.run("team", "found", "--name", "Harbor", *options)
         for key, role in ("ben", "checker"), ("cyd", "editor"):
             self.run("key", "new", "--name", key)
             self.by("harbor", "team", "member", key, "--name", NAMES[key],
-                    "--role", role)
+                    "--role", role, *member_options)
 
     def reader(self, name, version=new):
         ledger = Ledger(os.path.dirname(self.path), name, version)

@@ -15,6 +15,9 @@ LARGE = int(sys.argv[1]) if len(sys.argv) > 1 else 150
 
 BLOB_LACK = 48
 
+# That release knows neither drafts nor the removal of names.
+KNOWS_DRAFTS = old.COMMIT != "d3d3196"
+
 
 def meet(start, desk):
     """Two other newsrooms, connected to the desk from now on."""
@@ -53,8 +56,9 @@ def no_word_is_outside_until_the_last_signoff(folder, start):
     desk = Desk(folder)
     desk.start(start)
     today, released = others = meet(start, desk)
-    # Being named is not enough for a node that would pass the words on.
-    desk.by("cyd", "desk", "add", released.node.id)
+    if not KNOWS_DRAFTS:
+        # Being named is not enough for a node that would pass the words on.
+        desk.by("cyd", "desk", "add", released.node.id)
     one, dropped = Check(desk, "first"), Check(desk, "dropped")
     desk.by("ben", "retract", dropped.claim, "--reason", "dropped-reason")
     secret = dropped.words | {"dropped-reason", *NAMES.values()}
@@ -76,7 +80,8 @@ def no_word_is_outside_until_the_last_signoff(folder, start):
     check(released.name_on(one.claim) is None, "a name")
     desk.version = old
     done = desk.attempt("stats")
-    check("newer" in done.stderr, f"a released program opens drafts: {done}")
+    check(done.returncode == 0 if KNOWS_DRAFTS else "newer" in done.stderr,
+          f"a released program and a ledger with drafts: {done}")
 
 
 def drafts_reach_the_desk_and_stay_there(folder, start):
@@ -202,7 +207,7 @@ def the_server_keeps_the_hour_for_a_closed_laptop(folder, start):
 
 
 def a_name_is_taken_out_of_a_released_ledger(folder, start):
-    desk = Desk(folder, (), old)
+    desk = Desk(folder, (), old, ["--public-name"] if KNOWS_DRAFTS else [])
     claim = desk.claim("The bridge is safe.")
     desk.judge(claim, "false", "It is closed.")
     desk.version = new
@@ -214,7 +219,8 @@ def a_name_is_taken_out_of_a_released_ledger(folder, start):
     for other in others:
         other.gets_record(retraction)
         check(other.ratings(claim) == ["false"], "the verdict fell")
-    check(released.name_on(claim) == NAMES["ben"], "the docs say it stays")
+    check(released.name_on(claim) == (None if KNOWS_DRAFTS else NAMES["ben"]),
+          "the name at the released node")
     today.run("import", released.export())
     check(today.name_on(claim) is None is desk.name_on(claim), "the name stays")
 

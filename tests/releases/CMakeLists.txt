@@ -25,3 +25,10 @@ assay_released_test(NAME release_exchange
   COMMAND "${ASSAY_PYTHON3}" exchange.py)
 assay_released_test(NAME release_records
   COMMAND "${ASSAY_PYTHON3}" story.py)
+
+# That release had no desk app.
+list(REMOVE_ITEM ASSAY_RELEASES d3d3196)
+assay_released_test(NAME release_desk_calls LABELS slow TIMEOUT 600
+  COMMAND sh desk_calls.sh)
+assay_released_test(NAME release_browser_profile LABELS slow TIMEOUT 600
+  COMMAND sh ../browser/run.sh browser_profile.mjs)

@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # Builds assay and assayd of a released commit, from the clone's own history,
-# into $RELEASED_DIR, unless they are there. All presets share that folder.
+# into $RELEASED_DIR, unless they are there. All presets share that folder. The
+# release's sources stay in source/, for the tests that run its JavaScript.
 #
 #   build.sh COMMIT
 set -eu
@@ -21,7 +22,7 @@ give_up()
 mkdir -p "$RELEASED_DIR"
 exec 9>"$RELEASED_DIR/lock"
 flock 9
-if [ -x "$RELEASED_ASSAY" ] && [ -x "$RELEASED_ASSAYD" ]; then
+if [ -d "$RELEASED_DIR/source" ] && [ -x "$RELEASED_ASSAYD" ]; then
     exit 0
 fi
 
@@ -36,13 +37,14 @@ test -e "$ASSAY_SOURCE_DIR/.git" ||
 in_clone cat-file -e "$commit^{commit}" 2>/dev/null ||
     give_up "this clone does not have that commit; git fetch --unshallow gets it"
 
-rm -rf "$RELEASED_DIR"/build.* # Of a build that was killed.
-work=$(mktemp -d "$RELEASED_DIR/build.XXXXXX")
-trap 'rm -rf "$work"' EXIT HUP INT TERM
-mkdir "$work/source"
-in_clone archive "$commit" | tar -x -C "$work/source"
-cmake -G Ninja -S "$work/source" -B "$work/build" \
-    -D CMAKE_BUILD_TYPE=RelWithDebInfo -D ASSAY_TESTS=OFF 9>&-
-cmake --build "$work/build" --target assay assayd 9>&-
-mv "$work/build/cli/assay" "$RELEASED_ASSAY"
-mv "$work/build/node/assayd" "$RELEASED_ASSAYD"
+cd "$RELEASED_DIR"
+rm -rf source build "$RELEASED_ASSAYD"
+trap 'rm -rf build' EXIT HUP INT TERM
+mkdir source
+in_clone archive "$commit" | tar -x -C source
+# Optimising and debug information would take most of the time.
+cmake -G Ninja -S source -B build -D CMAKE_BUILD_TYPE=Debug \
+    -D CMAKE_C_FLAGS_DEBUG='-O0 -pipe' -D ASSAY_TESTS=OFF 9>&-
+cmake --build build --target assay assayd 9>&-
+mv build/cli/assay "$RELEASED_ASSAY"
+mv build/node/assayd "$RELEASED_ASSAYD"

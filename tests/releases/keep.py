@@ -2,10 +2,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """Keeps what a release offers and stores, for the tests of later versions.
 
-    keep.py PREFIX LEDGER FOLDER
+    keep.py PREFIX LEDGER FOLDER [ROUTE]...
 
 PREFIX is where cmake --install put the release, LEDGER the folder of a ledger
-that it wrote, and FOLDER the new tests/releases/<commit>.
+that it wrote, and FOLDER the new tests/releases/<commit>. The ledger continues
+that of the last release, so the routes of earlier releases are kept again. Each
+ROUTE is the path of a new one.
 """
 
 import gzip
@@ -24,12 +26,39 @@ os.environ["ASSAYD_BIN"] = str(prefix / "bin/assayd")
 sys.dont_write_bytecode = True
 
 import answers  # noqa: E402
+import routes  # noqa: E402
 from versions import new as release  # noqa: E402
 
 
 def run(*command):
     return subprocess.run(command, capture_output=True, text=True,
                           check=True).stdout
+
+
+def write_json(path, value):
+    path.write_text(json.dumps(value, indent=1, ensure_ascii=False) + "\n",
+                    encoding="utf-8")
+
+
+def keep_sheet():
+    sheet = folder / "sheet.csv"
+    sheet.write_text(
+        "claim,rating,url,date\n"
+        f"Pier {folder.name} is closed.,False,"
+        f"https://coast.example/{folder.name},2020-01-15\n", encoding="utf-8")
+    release.run("--ledger", ledger, "--as", "other", "import", "--own",
+                str(sheet))
+
+
+def keep_routes():
+    earlier = sorted(pathlib.Path(__file__).parent.glob("*/routes.json"))
+    paths = [path for file in earlier for path in json.loads(file.read_bytes())]
+    node = routes.serve(ledger, release.Node)
+    try:
+        write_json(folder / "routes.json", {
+            path: routes.describe(node, path) for path in paths + sys.argv[4:]})
+    finally:
+        node.end()
 
 
 def keep_answers():
@@ -40,12 +69,13 @@ def keep_answers():
     claim = max(chains, key=lambda chain: len(str(told[chain]))).split()[1]
     proof = str(folder / "proof.assay")
     release.run("--ledger", ledger, "export", claim, "-o", proof)
+    release.run("--ledger", ledger, "prove", claim, "-o",
+                str(folder / "small.proof"))
     told["verify"] = answers.ask(release, ledger, "verify", proof)
     (folder / "answers").mkdir()
     for command, answer in told.items():
         path = folder / "answers" / (command.replace(" ", ".") + ".json")
-        path.write_text(json.dumps(answer, indent=1, ensure_ascii=False) + "\n",
-                        encoding="utf-8")
+        write_json(path, answer)
 
 
 def without_owner(member):
@@ -57,6 +87,8 @@ def without_owner(member):
 def keep_ledger():
     release.run("--ledger", ledger, "export", "--all", "--captures", "-o",
                 str(folder / "all.assay"))
+    release.run("--ledger", ledger, "export", "--all", "--captures",
+                "--unpublished", "-o", str(folder / "unpublished.assay"))
     backup = folder / "backup.mdb"
     release.run("--ledger", ledger, "backup", str(backup))
     (folder / "backup.mdb.gz").write_bytes(gzip.compress(backup.read_bytes()))
@@ -127,6 +159,8 @@ def keep_api():
 
 if __name__ == "__main__":
     folder.mkdir()
+    keep_sheet()
+    keep_routes()
     keep_answers()
     keep_ledger()
     keep_words()

@@ -12,6 +12,7 @@ import shutil
 import sys
 
 import answers
+import routes
 from versions import new
 
 STORED = pathlib.Path(sys.argv[1])
@@ -45,10 +46,10 @@ def restore_backup(folder):
     return ledger
 
 
-def import_export(folder):
+def import_export(folder, file):
     ledger = new.new_ledger(folder, "imported")
     copy_folder("keys", open_ledger(folder), ledger)
-    new.run("--ledger", ledger, "import", str(STORED / "all.assay"))
+    new.run("--ledger", ledger, "import", str(file))
     # What was erased in the other ledger alone, this one still has to erase.
     for record in stored_answer("log")["records"]:
         erasure = record["state"]["erasure"]
@@ -87,8 +88,21 @@ def the_backup_says_what_it_said(folder, _start):
     check_ledger(ledger)
 
 
+def the_public_export_has_all_but_drafts(folder, _start):
+    def bodies(log):
+        return {record["id"]: record["state"]["is_waiting"] or record["body"]
+                for record in log["records"]}
+
+    ledger = import_export(folder, STORED / "all.assay")
+    lines = answers.lost(bodies(stored_answer("log")),
+                         bodies(answers.ask(new, ledger, "log")))
+    new.check(not lines, "\n".join(lines))
+    check_ledger(ledger)
+
+
 def the_export_says_what_it_said(folder, _start):
-    ledger = import_export(folder)
+    file = STORED / "unpublished.assay"
+    ledger = import_export(folder, file if file.exists() else STORED / "all.assay")
     check_answers(ledger, answers.LOCAL)
     check_ledger(ledger)
 
@@ -127,6 +141,36 @@ def its_node_keeps_its_name(folder, start):
     new.check(key.read_bytes() == before, "the node has another key")
 
 
+def its_routes_answer_as_they_did(folder, start):
+    node = routes.serve(open_ledger(folder), start)
+    for path, then in json.loads((STORED / "routes.json").read_bytes()).items():
+        now = routes.describe(node, path)
+        gone = set(then.pop("members", [])) - set(now.pop("members", []))
+        new.check(now == then, f"{path} was {then}, now is {now}")
+        new.check(not gone, f"{path} has lost {sorted(gone)}")
+    node.end()
+
+
+def its_small_proof_verifies(folder, _start):
+    told = answers.ask(new, folder, "verify", str(STORED / "small.proof"))
+    new.check(told["is_good"], told)
+
+
+def its_sheet_does_not_come_in_twice(folder, _start):
+    ledger = open_ledger(folder)
+    new.run("--ledger", ledger, "--as", "other", "import", "--own",
+            str(STORED / "sheet.csv"))
+    check_answers(ledger)
+
+
+# Not every release could write these files.
+TESTS_BY_FILE = {
+    "unpublished.assay": the_public_export_has_all_but_drafts,
+    "routes.json": its_routes_answer_as_they_did,
+    "small.proof": its_small_proof_verifies,
+    "sheet.csv": its_sheet_does_not_come_in_twice,
+}
+
 if __name__ == "__main__":
     new.main([
         the_ledger_says_what_it_said,
@@ -134,4 +178,6 @@ if __name__ == "__main__":
         the_export_says_what_it_said,
         the_ledger_can_be_written_on,
         its_node_keeps_its_name,
+        *(test for name, test in TESTS_BY_FILE.items()
+          if (STORED / name).exists()),
     ])

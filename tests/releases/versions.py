@@ -26,4 +26,5 @@ old = None
 if "RELEASED_ASSAY" in os.environ:
     old = load("old", os.environ["RELEASED_ASSAY"],
                os.environ["RELEASED_ASSAYD"])
+    old.COMMIT = os.path.basename(os.environ["RELEASED_DIR"])
 new = load("new", *_today)

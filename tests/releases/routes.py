@@ -1,0 +1,52 @@
+# SPDX-License-Identifier: Apache-2.0
+"""What a node answers over HTTP, in the form of routes.json."""
+
+import hashlib
+import http.client
+import json
+import pathlib
+
+from versions import new
+
+# The kept ledgers have this word only in drafts and hidden records.
+SECRET = b"quillwort"
+
+# Signed bytes, and the script that other sites load with its hash.
+UNCHANGING = ("/envelope", "/body", "/bytes", "/embed-1.js")
+
+
+def members(value, path=""):
+    """The path of each member, such as .hits[].claim"""
+    if isinstance(value, list):
+        for item in value:
+            yield from members(item, f"{path}[]")
+    elif isinstance(value, dict):
+        for name, item in value.items():
+            yield f"{path}.{name}"
+            yield from members(item, f"{path}.{name}")
+
+
+def serve(ledger, start):
+    """Starts a node with a reading room."""
+    config = pathlib.Path(f"{ledger}.conf")
+    config.write_text("[http]\nlisten = 127.0.0.1:0\n", encoding="utf-8")
+    # This brings the search index up to date.
+    new.run("--ledger", ledger, "search", "ferry")
+    return start(ledger, "--config", str(config))
+
+
+def describe(node, path):
+    client = http.client.HTTPConnection(node.ready()["http"][0],
+                                        timeout=new.PATIENCE_S)
+    client.request("GET", path)
+    response = client.getresponse()
+    body = response.read()
+    client.close()
+    new.check(SECRET not in body.lower(), f"{path} shows what is not public")
+    route = {"status": response.status,
+             "type": response.headers.get_content_type()}
+    if path.endswith(UNCHANGING):
+        route["sha256"] = hashlib.sha256(body).hexdigest()
+    elif route["type"].endswith("json") and not path.endswith("/openapi.json"):
+        route["members"] = sorted(set(members(json.loads(body))))
+    return route
