@@ -85,13 +85,13 @@ size_t cli_options_distance(const char *a, const char *b)
     return rows[a_len % 3][b_len];
 }
 
-size_t cli_options_slip(const char *typed, const char *word)
+size_t cli_options_typo(const char *typed, const char *word)
 {
     const size_t longer =
         strlen(typed) > strlen(word) ? strlen(typed) : strlen(word);
     const size_t distance = cli_options_distance(typed, word);
 
-    return distance * 3 <= longer ? distance : CLI_NO_SLIP;
+    return distance * 3 <= longer ? distance : CLI_NO_TYPO;
 }
 
 static const struct cli_option *find_in(const struct cli_option *table,
@@ -125,7 +125,7 @@ static void nearest_in(const struct cli_option *table, const char *name,
 {
     for (const struct cli_option *at = table; at != NULL && at->name != NULL;
          at++) {
-        size_t distance = cli_options_slip(name, at->name);
+        size_t distance = cli_options_typo(name, at->name);
 
         if (distance < *best) {
             *best = distance;
@@ -150,7 +150,7 @@ static void say_unknown(const struct cli_command *command, const char *text,
 {
     const char *nearest = NULL;
     char name[WORD_MAX + 1];
-    size_t best = CLI_NO_SLIP;
+    size_t best = CLI_NO_TYPO;
 
     (void)snprintf(name, sizeof(name), "%.*s", (int)smaller(len, WORD_MAX),
                    text);

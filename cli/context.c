@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "formats/text/characters.h"
 #include "hints.h"
 #include "report.h"
 #include "store/chain/chain.h"
@@ -14,7 +15,6 @@
 #include "store/log.h"
 #include "store/teams/follows.h"
 #include "store/where.h"
-#include "typed/characters.h"
 
 /* How many of several that could be meant are listed. */
 #define CANDIDATES_MAX 10
@@ -205,7 +205,7 @@ enum cli_exit cli_context_team(struct store_view *view, const char *text,
     }
     while ((err = store_list_next(view, &query, &cursor, &row)) == ASSAY_OK) {
         if (assay_bytes_equal(
-                cli_chars_trimmed(store_team_name(view, &row.record.id)),
+                fmt_chars_trimmed(store_team_name(view, &row.record.id)),
                 assay_bytes_of(text))) {
             found = row.record.id;
             count++;

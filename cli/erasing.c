@@ -2,7 +2,7 @@
 #include "erasing.h"
 
 #include "report.h"
-#include "store/catalog/upkeep.h"
+#include "search/index/maintenance.h"
 
 #include <dirent.h>
 #include <fcntl.h>
@@ -16,7 +16,7 @@
 static void tidy(struct cli_context *context, enum store_tidy_mode mode)
 {
     enum assay_err err = store_tidy(context->ledger, mode, context->now_s);
-    const enum assay_err index_err = store_catalog_wipe(context->ledger);
+    const enum assay_err index_err = search_index_wipe(context->ledger);
 
     err = err == ASSAY_OK ? index_err : err;
 

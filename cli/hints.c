@@ -121,7 +121,7 @@ static const char *nearest_word(const char *group, const char *typed)
     size_t count = 0;
     const struct cli_command *const *all = cli_commands(&count);
     const char *nearest = NULL;
-    size_t best = CLI_NO_SLIP;
+    size_t best = CLI_NO_TYPO;
 
     for (size_t i = 0; i < count; i++) {
         const char *word = group == NULL ? all[i]->name : all[i]->sub;
@@ -130,7 +130,7 @@ static const char *nearest_word(const char *group, const char *typed)
             (group != NULL && strcmp(group, all[i]->name) != 0)) {
             continue;
         }
-        size_t distance = cli_options_slip(typed, word);
+        size_t distance = cli_options_typo(typed, word);
         if (distance < best) {
             best = distance;
             nearest = word;

@@ -8,7 +8,7 @@
 bool cli_library_load(const char *file, const char *const *names,
                       void *functions_out)
 {
-    if (store_library_load(file, names, functions_out)) {
+    if (system_library_load(file, names, functions_out)) {
         return true;
     }
     cli_report("this command needs the library %s. Install it and try again. "

@@ -5,9 +5,9 @@
 #ifndef ASSAY_CLI_LIBRARY_H
 #define ASSAY_CLI_LIBRARY_H
 
-#include "store/library.h"
+#include "system/library.h"
 
-/* As store_library_load, and reports why it returns false. */
+/* As system_library_load, and reports why it returns false. */
 bool cli_library_load(const char *file, const char *const *names,
                       void *functions_out);
 

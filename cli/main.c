@@ -20,8 +20,8 @@
 #include "spool.h"
 #include "store/guard.h"
 #include "values.h"
-#include "write/holding.h"
 #include "write/input.h"
+#include "write/visibility.h"
 
 /* What comes before the command: the global options, and what needs none. */
 static const struct cli_option own_options[] = {
@@ -125,7 +125,7 @@ static enum cli_exit run_command(struct cli_context *context,
         code = cli_spool_end(&spool, code);
     }
     if (code == CLI_DONE) {
-        cli_holding_tell(context);
+        cli_visibility_tell(context);
     }
     return cli_input_end(args, code);
 }

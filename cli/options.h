@@ -21,8 +21,8 @@ const struct cli_option *cli_options_find(const struct cli_command *command,
 size_t cli_options_distance(const char *a, const char *b);
 
 /* The same where typed may be a slip for word: at most one letter in three is
- * wrong. Else CLI_NO_SLIP, which is above all distances. */
-#define CLI_NO_SLIP SIZE_MAX
-size_t cli_options_slip(const char *typed, const char *word);
+ * wrong. Else CLI_NO_TYPO, which is above all distances. */
+#define CLI_NO_TYPO SIZE_MAX
+size_t cli_options_typo(const char *typed, const char *word);
 
 #endif

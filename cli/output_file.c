@@ -17,16 +17,16 @@ static enum cli_exit cannot_write(const char *path, const char *why)
 
 static enum cli_exit begin_aside(struct cli_output_file *file, const char *path)
 {
-    enum assay_err err = store_files_parent(path, &file->folder, &file->name);
+    enum assay_err err = system_files_parent(path, &file->folder, &file->name);
 
     if (err == ASSAY_OK) {
-        err = store_aside_begin(file->folder, &file->aside);
+        err = system_aside_begin(file->folder, &file->aside);
     }
     file->fd = file->aside.fd;
     if (err == ASSAY_OK) {
         return CLI_DONE;
     }
-    store_files_close(file->folder);
+    system_files_close(file->folder);
     return err == ASSAY_E_NOT_FOUND
                ? cannot_write(file->path, "there is no such folder")
                : cannot_write(file->path, assay_err_phrase(err));
@@ -71,14 +71,14 @@ enum cli_exit cli_output_file_finish(struct cli_output_file *file,
         }
     } else {
         if (err == ASSAY_OK) {
-            err = store_aside_place(&file->aside, file->folder, file->name,
-                                    STORE_ASIDE_REPLACE);
+            err = system_aside_place(&file->aside, file->folder, file->name,
+                                     SYSTEM_ASIDE_REPLACE);
         }
         if (err != ASSAY_OK && file->is_new && file->aside.name[0] == '\0') {
             (void)unlinkat(file->folder, file->name, 0); /* Not durable. */
         }
-        store_aside_drop(&file->aside);
-        store_files_close(file->folder);
+        system_aside_drop(&file->aside);
+        system_files_close(file->folder);
     }
     return err == ASSAY_OK || err == ASSAY_E_STOPPED
                ? cli_exit_of(err)

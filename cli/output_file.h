@@ -14,14 +14,14 @@
 
 #include "command.h"
 #include "protocol/err.h"
-#include "store/files.h"
+#include "system/files.h"
 
 struct cli_output_file {
     int fd;           /* Write here. */
     const char *path; /* Borrowed, as name is, its last part. */
     const char *name;
     int folder; /* -1 where it is written directly. */
-    struct store_aside aside;
+    struct system_aside aside;
     bool is_new;
     char target[PATH_MAX]; /* Of a symbolic link. */
 };

@@ -2,8 +2,8 @@
 #include "room_node.h"
 
 #include "interrupt.h"
-#include "once.h"
 #include "report.h"
+#include "run_assayd.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -40,7 +40,7 @@ static void become_node(const char *const *own, const char *const *more)
 
 static enum cli_exit spawn(const struct cli_context *context,
                            const struct cli_args *args,
-                           const struct cli_room_wish *wish,
+                           const struct cli_room_settings *settings,
                            struct cli_room_node *node)
 {
     char *folder = cli_context_folder(context);
@@ -64,7 +64,7 @@ static enum cli_exit spawn(const struct cli_context *context,
     const pid_t child = fork();
 
     if (child == 0) {
-        become_node(own, wish->options);
+        become_node(own, settings->options);
     }
     free(folder);
     if (child < 0) {
@@ -170,7 +170,7 @@ static void browse(const char *url)
 
 enum cli_exit cli_room_node_start(struct cli_context *context,
                                   const struct cli_args *args,
-                                  const struct cli_room_wish *wish,
+                                  const struct cli_room_settings *settings,
                                   struct cli_room_node *node_out)
 {
     struct cli_client *client = NULL;
@@ -183,13 +183,13 @@ enum cli_exit cli_room_node_start(struct cli_context *context,
     while (code == CLI_DONE &&
            cli_client_open(context, args, true, &client) != CLI_DONE) {
         if (node_out->child == 0) {
-            code = spawn(context, args, wish, node_out);
+            code = spawn(context, args, settings, node_out);
         } else {
             (void)goes_on(node_out, START_STEP_MS, &code);
         }
     }
     if (code == CLI_DONE) {
-        code = ask(client, wish->port, node_out);
+        code = ask(client, settings->port, node_out);
     }
     cli_client_close(client);
     if (code != CLI_DONE) {

@@ -17,7 +17,7 @@ struct cli_room_node {
 };
 
 /* What is needed if the node serves no HTTP yet, or does not run. */
-struct cli_room_wish {
+struct cli_room_settings {
     const char *port; /* On the loopback. NULL: 8420, or else any free one. */
     /* For assayd, ending with NULL; or NULL. Without --listen, the node accepts
      * no peers. */
@@ -28,7 +28,7 @@ struct cli_room_wish {
  * the reason was said, and nothing is left running. */
 enum cli_exit cli_room_node_start(struct cli_context *context,
                                   const struct cli_args *args,
-                                  const struct cli_room_wish *wish,
+                                  const struct cli_room_settings *settings,
                                   struct cli_room_node *node_out);
 
 /* Prints the address of a page, such as "claim/ID/". With a browser, also opens

@@ -9,7 +9,7 @@
 
 #include "interrupt.h"
 #include "report.h"
-#include "store/files.h"
+#include "system/files.h"
 
 static bool is_listing(const struct cli_command *command)
 {
@@ -53,7 +53,7 @@ void cli_spool_begin(struct cli_spool *spool, const struct cli_command *command)
     spool->memory =
         spool->output < 0 ? -1 : memfd_create("output", MFD_CLOEXEC);
     if (spool->memory < 0) {
-        store_files_close(spool->output);
+        system_files_close(spool->output);
         return;
     }
     (void)dup2(spool->memory, STDOUT_FILENO);

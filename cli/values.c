@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "values.h"
 
+#include "formats/input/typed_value.h"
+#include "formats/text/characters.h"
+#include "formats/text/encoding.h"
 #include "options.h"
 #include "report.h"
-#include "typed/characters.h"
-#include "typed/encoding.h"
-#include "typed/typed.h"
 
 #include "protocol/reading/ascii.h"
 
@@ -20,22 +20,22 @@
 /* Any other word in capitals is a text. */
 static const struct {
     const char *words; /* Each between spaces. */
-    enum cli_option_form form;
+    enum fmt_option_form form;
 } forms[] = {
-    {" URL ", CLI_TEXT_URL},
-    {" LANG TAG ", CLI_TEXT_LANG},
-    {" DATE ", CLI_TEXT_DATE},
-    {" TIME ", CLI_TEXT_TIME},
-    {" RATING=WORD ", CLI_TEXT_PAIR},
-    {" RATING RELATION STANDING ", CLI_TEXT_CHOICE},
+    {" URL ", FMT_TEXT_URL},
+    {" LANG TAG ", FMT_TEXT_LANG},
+    {" DATE ", FMT_TEXT_DATE},
+    {" TIME ", FMT_TEXT_TIME},
+    {" RATING=WORD ", FMT_TEXT_PAIR},
+    {" RATING RELATION STANDING ", FMT_TEXT_CHOICE},
     {" CAPTURE CLAIM DAYS ID K KEY LSN N NODE NODE@HOST:PORT RECORD SECONDS "
      "SOURCE VERDICT ",
-     CLI_TEXT_CODE},
+     FMT_TEXT_CODE},
     /* Old claims can have spaces around a topic, so a search needs them. */
-    {" TOPIC ", CLI_TEXT_EXACT},
+    {" TOPIC ", FMT_TEXT_EXACT},
 };
 
-static enum cli_option_form form_of(const char *called)
+static enum fmt_option_form form_of(const char *called)
 {
     char wanted[WORD_MAX + sizeof("  ")];
 
@@ -45,15 +45,15 @@ static enum cli_option_form form_of(const char *called)
             return forms[i].form;
         }
     }
-    return called[0] >= 'a' && called[0] <= 'z' ? CLI_TEXT_CHOICE
-                                                : CLI_TEXT_LONG;
+    return called[0] >= 'a' && called[0] <= 'z' ? FMT_TEXT_CHOICE
+                                                : FMT_TEXT_LONG;
 }
 
 /* A mistyped file name must not be sent to the network, so a dot alone doesn't
  * make an address here. */
 static bool is_meant_as_address(const char *value)
 {
-    const struct assay_bytes text = cli_chars_trimmed(assay_bytes_of(value));
+    const struct assay_bytes text = fmt_chars_trimmed(assay_bytes_of(value));
     const size_t pos = assay_ascii_at(text, 0) == '<' ? 1 : 0;
 
     return assay_ascii_has(text, pos, "http://") ||
@@ -88,7 +88,7 @@ static const struct assay_charset *code_page_of(struct assay_bytes bytes)
 
     /* The "C" locale says nothing about bytes beyond ASCII. */
     if (strcmp(name, "UTF-8") == 0 || strcmp(name, "ANSI_X3.4-1968") == 0 ||
-        assay_charset_is_utf8(bytes) || cli_encoding_utf16(bytes) != NULL) {
+        assay_charset_is_utf8(bytes) || fmt_encoding_utf16(bytes) != NULL) {
         return NULL;
     }
     return assay_charset_find(assay_bytes_of(name));
@@ -99,23 +99,23 @@ static char *decode_by_locale(const char *value)
 {
     const struct assay_bytes bytes = assay_bytes_of(value);
     const struct assay_charset *charset = code_page_of(bytes);
-    struct cli_remark unused;
+    struct fmt_remark unused;
     char *text = NULL;
 
     if (charset == NULL ||
-        cli_encoding_decode(bytes, charset, &text, &unused) != ASSAY_OK) {
+        fmt_encoding_decode(bytes, charset, &text, &unused) != ASSAY_OK) {
         return NULL;
     }
     return text;
 }
 
 static enum cli_exit convert(struct cli_values *values, const char *subject,
-                             enum cli_option_form form, const char **value)
+                             enum fmt_option_form form, const char **value)
 {
-    struct cli_remark remark;
+    struct fmt_remark remark;
     char *decoded = decode_by_locale(*value);
     enum assay_err err =
-        cli_typed_convert(decoded != NULL ? decoded : *value, form,
+        fmt_typed_convert(decoded != NULL ? decoded : *value, form,
                           &values->items[values->count], &remark);
 
     free(decoded);
@@ -146,7 +146,7 @@ static enum cli_exit convert_option(struct cli_values *values,
     }
     (void)snprintf(subject, sizeof(subject), "--%s", option->name);
     return convert(values, subject,
-                   cli_values_is_exact(option->name) ? CLI_TEXT_EXACT
+                   cli_values_is_exact(option->name) ? FMT_TEXT_EXACT
                                                      : form_of(option->value),
                    value);
 }
@@ -171,7 +171,7 @@ static enum cli_exit convert_positionals(struct cli_values *values,
         if (!is_path(called, *value)) {
             code = convert(
                 values, "the argument",
-                is_url(called, *value) ? CLI_TEXT_URL : form_of(called), value);
+                is_url(called, *value) ? FMT_TEXT_URL : form_of(called), value);
         }
     }
     return code;
@@ -200,9 +200,9 @@ void cli_values_clear(struct cli_values *values)
 enum cli_exit cli_values_decode(const char *option_name,
                                 struct assay_bytes bytes, char **text_out)
 {
-    struct cli_remark remark;
+    struct fmt_remark remark;
     enum assay_err err =
-        cli_encoding_decode(bytes, code_page_of(bytes), text_out, &remark);
+        fmt_encoding_decode(bytes, code_page_of(bytes), text_out, &remark);
 
     if (err == ASSAY_E_MALFORMED) {
         cli_report("the input for --%s %s", option_name, remark.words);
@@ -214,7 +214,7 @@ enum cli_exit cli_values_decode(const char *option_name,
     if (remark.words[0] != '\0') {
         cli_note("The input for --%s %s", option_name, remark.words);
     }
-    cli_chars_unify_lines(*text_out);
+    fmt_chars_unify_lines(*text_out);
     return CLI_DONE;
 }
 

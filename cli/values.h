@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * values.h - converts every value of a command line (typed/typed.h) before the
- * command sees it. The word that the help has for a value, such as DATE or URL,
- * decides its form, so no command converts anything itself.
+ * values.h - converts every value of a command line
+ * (formats/input/typed_value.h) before the command sees it. The word that the
+ * help has for a value, such as DATE or URL, decides its form, so no command
+ * converts anything itself.
  */
 #ifndef ASSAY_CLI_VALUES_H
 #define ASSAY_CLI_VALUES_H

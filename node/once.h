@@ -10,8 +10,8 @@
 
 struct node;
 
-/* Prints how the sync went, with --json as docs/json.md says, and notes it in
- * the node. */
+/* Prints how the sync went, with --json as docs/engineers/json.md says, and
+ * notes it in the node. */
 void node_once_print(struct node *node, const struct node_sync_result *result);
 
 #endif

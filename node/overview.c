@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "overview.h"
 
+#include "formats/text/display.h"
 #include "node.h"
 #include "process/clock.h"
-#include "web/words.h"
 
 #include <sys/statvfs.h>
 
@@ -57,9 +57,9 @@ static void write_figure(struct web_html *html, const char *name,
 
 static void write_bytes(struct web_html *html, const char *name, uint64_t bytes)
 {
-    char size[WEB_SIZE_MAX];
+    char size[FMT_SIZE_MAX];
 
-    web_size(bytes, size);
+    fmt_size(bytes, size);
     write_figure(html, name, web_string(size));
 }
 
@@ -112,10 +112,10 @@ void node_overview_write(const struct node *node, struct web_page *page)
                                   .is_unlisted = true};
     struct web_html *html = &page->html;
     struct assay_control_peer peer;
-    char started[WEB_TIME_MAX];
+    char started[FMT_TIME_MAX];
     size_t count = 0;
 
-    web_time_words(node_clock_wall_s() -
+    fmt_time_words(node_clock_wall_s() -
                        (node_clock_ms() - node->started_ms) / 1000,
                    started);
     web_page_begin(page, &head);

@@ -43,8 +43,8 @@ static void answer(void *context, const struct web_room *room,
                              web_pairs_get(request->query, "ticket"),
                              request->now_s)) {
         web_page_notice(&overview.page, 403, "operator.closed");
-    } else if (!node_errands_run(node->room.errands, write_overview,
-                                 &overview)) {
+    } else if (!node_loop_calls_run(node->room.loop_calls, write_overview,
+                                    &overview)) {
         web_problem(response, 503, "The node is stopping.");
     }
 }
@@ -112,8 +112,8 @@ static enum assay_err start(struct node *node, struct node_sockets *kept,
         err = web_desk_new(node->ledger, &node->key->pair.key, &room->web.desk);
     }
     if (err == ASSAY_OK) {
-        room->errands = node_errands_new(&node->loop);
-        err = room->errands == NULL
+        room->loop_calls = node_loop_calls_new(&node->loop);
+        err = room->loop_calls == NULL
                   ? ASSAY_E_NOMEM
                   : node_server_open(&site, kept, &room->server, fault_out);
     }
@@ -201,13 +201,13 @@ void node_room_configure(struct node *node)
 
 void node_room_close(struct node *node, struct node_sockets *kept_out)
 {
-    node_errands_refuse(node->room.errands);
+    node_loop_calls_refuse(node->room.loop_calls);
     web_desk_stop(node->room.web.desk);
     node_server_close(node->room.server, kept_out);
     node->room.server = NULL;
     web_desk_free(node->room.web.desk);
     node->room.web.desk = NULL;
-    node_errands_close(node->room.errands);
-    node->room.errands = NULL;
+    node_loop_calls_close(node->room.loop_calls);
+    node->room.loop_calls = NULL;
     node_config_clear(&node->room.config);
 }

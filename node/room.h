@@ -7,7 +7,7 @@
 
 #include "http/server.h"
 #include "operator/ticket.h"
-#include "process/errand.h"
+#include "process/loop_call.h"
 
 #define NODE_ROOM_URL_SIZE (NODE_ENDPOINT_TEXT_MAX + sizeof("http:///"))
 
@@ -16,7 +16,7 @@ struct node_room {
     struct node_server *server; /* NULL: the node serves no HTTP. */
     struct node_config config;  /* Only [http]; a reload frees the node's. */
     struct web_room web;
-    struct node_errands *errands;
+    struct node_loop_calls *loop_calls;
     struct node_ticket_key ticket_key;
 };
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * kind.h - the kinds of record, the relations between them, and words for
- * both. Numbers are fixed for ever; docs/records.md lists them.
+ * both. Numbers are fixed for ever; docs/engineers/records.md lists them.
  */
 #ifndef ASSAY_PROTOCOL_KIND_H
 #define ASSAY_PROTOCOL_KIND_H

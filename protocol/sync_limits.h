@@ -2,9 +2,9 @@
 /*
  * sync_limits.h - every bound between peers, with its reason.
  *
- * What both sides have to know stands in docs/protocol.md as well; the rest
- * is local. No peer can make a session hold more than what these add up to:
- * session.h says the sum.
+ * What both sides have to know stands in docs/engineers/protocol.md as well;
+ * the rest is local. No peer can make a session hold more than what these add
+ * up to: session.h says the sum.
  */
 #ifndef ASSAY_PROTOCOL_SYNC_LIMITS_H
 #define ASSAY_PROTOCOL_SYNC_LIMITS_H

@@ -13,8 +13,8 @@
 #include <sys/vfs.h>
 #endif
 
-#include "files.h"
 #include "pages.h"
+#include "system/files.h"
 
 #define READERS_MAX 512
 
@@ -65,8 +65,8 @@ static enum assay_err exempt_old(int fd)
         return ASSAY_OK;
     }
     write_in_place(fd);
-    return store_files_write(fd,
-                             (struct assay_bytes){content, sizeof(content)});
+    return system_files_write(fd,
+                              (struct assay_bytes){content, sizeof(content)});
 }
 
 /* Gives a file all its blocks. One that has them is left alone: a full disk
@@ -106,7 +106,7 @@ static enum assay_err prepare_lock(int folder, enum store_mode mode)
     if (err == ASSAY_OK) {
         err = reserve(fd);
     }
-    store_files_close(fd);
+    system_files_close(fd);
     return err;
 }
 
@@ -119,7 +119,7 @@ static enum assay_err check_data(int folder)
         return errno == ENOENT ? ASSAY_OK : store_err_from_errno(errno);
     }
     err = store_pages_check(fd);
-    store_files_close(fd);
+    system_files_close(fd);
     return err;
 }
 
@@ -174,7 +174,7 @@ enum assay_err store_environment_open(const char *path, enum store_mode mode,
     if (err == ASSAY_OK) {
         err = prepare_lock(folder, mode);
     }
-    store_files_close(folder);
+    system_files_close(folder);
     return err == ASSAY_OK ? store_err_from_mdb(
                                  open_prepared(path, flags, map_size, env_out))
                            : err;

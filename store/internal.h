@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * internal.h - what the store's own files share: the environment, its tables
- * and the form of their keys (docs/store.md). Not installed.
+ * and the form of their keys (docs/engineers/store.md). Not installed.
  */
 #ifndef ASSAY_STORE_INTERNAL_H
 #define ASSAY_STORE_INTERNAL_H
@@ -87,7 +87,7 @@ enum store_local_tag {
     STORE_LOCAL_RELEASED = 14,
     STORE_LOCAL_DOMAIN = 15,
     STORE_LOCAL_IMPORTED = 16, /* hash -> record, file (desk/imports.h) */
-    STORE_LOCAL_SLIP = 18      /* sort, name -> until, team, text (slips.h) */
+    STORE_LOCAL_ACCESS = 18    /* sort, name -> until, team, text (entries.h) */
 };
 
 /* Bytes that a number of a record, or of one in its log, has in indexes and
@@ -100,7 +100,7 @@ enum store_local_tag {
 
 struct store_endings;
 struct store_kept;
-struct store_lately;
+struct store_own_teams_cache;
 
 struct store_ledger {
     char *dir;
@@ -120,10 +120,10 @@ struct store_ledger {
     /* Changes to the list of erasures before env's first batch; until that
      * batch, UINT64_MAX. */
     _Atomic(uint64_t) clean_of;
-    /* Connections to the search index; of catalog/catalog.c. */
-    _Atomic(struct store_kept *) catalogs;
-    /* One block of memory; of teams/lately.c. */
-    _Atomic(struct store_lately *) own_teams;
+    /* Connections to the search index; of search/index/index.c. */
+    _Atomic(struct store_kept *) search_indexes;
+    /* One block of memory; of store/teams/own_teams_cache.c. */
+    _Atomic(struct store_own_teams_cache *) own_teams;
 };
 
 /* Ids that a view remembers: those of a chain, or of a batch's last records.

@@ -201,9 +201,9 @@ void store_ledger_close(struct store_ledger *ledger)
     if (ledger == NULL) {
         return;
     }
-    struct store_kept *catalogs = atomic_load(&ledger->catalogs);
-    if (catalogs != NULL) {
-        catalogs->free(catalogs);
+    struct store_kept *search_indexes = atomic_load(&ledger->search_indexes);
+    if (search_indexes != NULL) {
+        search_indexes->free(search_indexes);
     }
     store_view_forget(ledger);
     close_database(ledger);

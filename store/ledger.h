@@ -3,13 +3,14 @@
  * ledger.h - opens the ledger: a folder that holds an LMDB environment,
  * captured bytes and keys.
  *
- *   DIR/db/data.mdb, lock.mdb   records and their indexes (docs/store.md)
- *   DIR/captures/ab/cdef...     captured bytes by SHA-256 (captures.h)
- *   DIR/keys/NAME.key           key files (keyring.h), mode 0600 in 0700
+ *   DIR/db/data.mdb, lock.mdb   records and their indexes
+ * (docs/engineers/store.md) DIR/captures/ab/cdef...     captured bytes by
+ * SHA-256 (captures.h) DIR/keys/NAME.key           key files (keyring.h), mode
+ * 0600 in 0700
  *
  * Any number of processes may have it open: readers never wait, writers take
- * turns. DIR must be a real folder (no symlink) that belongs to the caller
- * and that the world cannot write.
+ * turns. DIR must be a real folder (no symlink) that belongs to the caller and
+ * that the world cannot write.
  */
 #ifndef ASSAY_STORE_LEDGER_H
 #define ASSAY_STORE_LEDGER_H

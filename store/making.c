@@ -11,10 +11,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "files.h"
+#include "system/files.h"
 
 /* The lock on DIR says whose it is, so that one name is enough. */
-#define ASIDE STORE_ASIDE_PREFIX "ledger"
+#define ASIDE SYSTEM_ASIDE_PREFIX "ledger"
 
 /* LMDB's two headers. A database without more holds nothing: a full disk, or a
  * kill, ended what made it. */
@@ -23,7 +23,7 @@
 /* Folders within each other in a ledger. */
 #define DEPTH_MAX 4
 
-/* What a ledger may have kept beside its database (docs/store.md). */
+/* What a ledger may have kept beside its database (docs/engineers/store.md). */
 static bool is_ours(const char *name)
 {
     static const char *const names[] = {
@@ -53,7 +53,7 @@ static enum assay_err check_free(int folder)
     if (list == NULL) {
         enum assay_err err = store_err_from_errno(errno);
 
-        store_files_close(copy);
+        system_files_close(copy);
         return err;
     }
     while (!is_taken && (entry = readdir(list)) != NULL) {
@@ -123,7 +123,7 @@ enum assay_err store_making_begin(const char *dir,
     if (err != ASSAY_OK) {
         /* Without the lock, what lies aside is another process's. */
         if (err == ASSAY_E_STOPPED) {
-            store_files_close(making.folder);
+            system_files_close(making.folder);
         } else {
             store_making_end(&making);
         }
@@ -138,12 +138,12 @@ enum assay_err store_making_place(struct store_making *making)
     const int folder = making->folder;
     int database = -1;
     enum assay_err err =
-        store_files_folder(folder, ASIDE "/db", false, &database);
+        system_files_folder(folder, ASIDE "/db", false, &database);
 
     if (err == ASSAY_OK) {
-        err = store_files_sync(database);
+        err = system_files_sync(database);
     }
-    store_files_close(database);
+    system_files_close(database);
     if (err != ASSAY_OK) {
         return err;
     }
@@ -153,7 +153,7 @@ enum assay_err store_making_place(struct store_making *making)
     if (renameat(folder, ASIDE "/db", folder, "db") != 0) {
         return store_err_from_errno(errno);
     }
-    err = store_files_sync(folder);
+    err = system_files_sync(folder);
     if (err != ASSAY_OK) { /* The ledger would block the next try. */
         (void)renameat(folder, "db", folder, ASIDE "/db");
         return err;
@@ -168,6 +168,6 @@ void store_making_end(struct store_making *making)
     if (making->is_new) {
         (void)rmdir(making->dir);
     }
-    store_files_close(making->folder);
+    system_files_close(making->folder);
     making->folder = -1;
 }

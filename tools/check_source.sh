@@ -124,47 +124,36 @@ function after_quote(rest, mark,    at, c)
 # Which folders the files of a folder may include by name.
 function may_include(from, to)
 {
-    if (from == "tests") {
-        return 1
-    }
-    if (to == "protocol") {
-        return 1
-    }
-    if (to == "store") {
-        return from == "web" || from == "cli" || from == "node"
-    }
-    if (to == "web") {
-        return from == "cli" || from == "node"
-    }
-    return 0
+    return from == "tests" ||
+           (to != "node" && is_folder[to] < is_folder[from])
 }
 
-# The room of a path inside one of our folders; "" is the folder itself.
-function room_of(path)
+# The subfolder of a path inside one of our folders; "" is the folder itself.
+function subfolder_of(path)
 {
     return sub(/\/.*/, "", path) ? path : ""
 }
 
-# How a file of this room names a path inside its own folder.
+# How a file of this subfolder names a path inside its own folder.
 function plainly(path,    to)
 {
-    to = room_of(path)
-    if (to == room && to != "") {
+    to = subfolder_of(path)
+    if (to == subfolder && to != "") {
         return substr(path, length(to) + 2)
     }
-    return (room == "" ? "" : "../") path
+    return (subfolder == "" ? "" : "../") path
 }
 
-function check_rooms(path,    to)
+function check_subfolders(path,    to)
 {
-    if (room != "" && path !~ /^\.\.\//) {
+    if (subfolder != "" && path !~ /^\.\.\//) {
         return
     }
     sub(/^\.\.\//, "", path)
-    to = room_of(path)
-    if (floor[folder "/" to] > floor[folder "/" room] &&
+    to = subfolder_of(path)
+    if (floor[folder "/" to] > floor[folder "/" subfolder] &&
         FILENAME !~ /^[a-z]+\/main\.c$/) {
-        offence(folder "/" (room == "" ? "" : room "/") \
+        offence(folder "/" (subfolder == "" ? "" : subfolder "/") \
                 " must not include from " folder "/" (to == "" ? "" : to "/"))
     }
 }
@@ -184,7 +173,7 @@ function check_ours(path,    to)
             offence(folder "/ must not include from " to "/")
         }
     } else if (folder != "tests") {
-        check_rooms(path)
+        check_subfolders(path)
     }
 }
 
@@ -203,11 +192,11 @@ function check_system(path,    to)
         offence("only node/operator/http.c and node/http/ include <microhttpd.h>")
     }
     if (path ~ /^nettle\// && FILENAME !~ /^protocol\/hash\.[ch]$/ &&
-        FILENAME != "cli/archive/digest.c") {
-        offence("only protocol/hash.c and cli/archive/digest.c include nettle")
+        FILENAME != "formats/warc/digest.c") {
+        offence("only protocol/hash.c and formats/warc/digest.c include nettle")
     }
-    if (path == "curl/curl.h" && FILENAME !~ /^cli\/web\//) {
-        offence("only cli/web/ includes <curl/curl.h>")
+    if (path == "curl/curl.h" && FILENAME !~ /^workflow\/capture\//) {
+        offence("only workflow/capture/ includes <curl/curl.h>")
     }
     if (path == "uv.h" && folder != "node") {
         offence("only node/ includes <uv.h>")
@@ -231,6 +220,10 @@ function check_words(line,    rest, word)
         if (rest ~ /^[ ]*\(/) {
             if (word in banned) {
                 offence(word "(): " banned[word])
+            }
+            if (word ~ /^(v?fork|popen|posix_spawnp?|exec[lv]p?e?|waitpid)$/ &&
+                folder != "system" && folder != "tests") {
+                offence(word "(): children are run by system/process.h")
             }
             if (folder == "protocol" && (word in impure)) {
                 offence(word "(): protocol/ has no " impure[word])
@@ -268,10 +261,10 @@ function end_of_file(    want)
     }
 }
 
-# The rooms of a folder from the ground up; "." is the folder itself.
-function build(folder, rooms,    list, count, i)
+# The subfolders of a folder from the ground up; "." is the folder itself.
+function build(folder, subfolders,    list, count, i)
 {
-    count = split(rooms, list, " ")
+    count = split(subfolders, list, " ")
     for (i = 1; i <= count; i++) {
         floor[folder "/" (list[i] == "." ? "" : list[i])] = i
     }
@@ -286,19 +279,13 @@ function fill(set, words, why,    list, count, i)
 }
 
 BEGIN {
-    fill(is_folder, "protocol store web node cli tests", 1)
-    # A room includes from those before it, never from those behind it. Only
-    # main.c stands above all.
-    build("protocol", ". record kinds reading messages rules proof channel " \
-                      "sync session gossip")
-    build("store", ". captures keys write arrivals teams chain desk words " \
-                   "catalog search " \
-                   "similar check erasure transfer peers")
-    build("web", ". json formats room html api pages desk site")
-    build("cli", "terminal typed . archive render quote write web manifest " \
-                 "pictures tables checks verify repair commands")
-    build("node", "config process net ingest captures policy operator " \
-                  "http peers .")
+    while ((getline line <"tools/layers.txt") > 0) {
+        if (line !~ /^#/ && split(line, halves, ":") == 2) {
+            is_folder[halves[1]] = ++folder_count
+            build(halves[1], halves[2])
+        }
+    }
+    is_folder["tests"] = folder_count + 1
     fill(is_pure, "inttypes.h limits.h stdalign.h stdbool.h stddef.h", 1)
     fill(is_pure, "stdint.h stdlib.h string.h sodium.h", 1)
     fill(is_pure, "cbor.h cbor/encoding.h cbor/streaming.h uthash.h", 1)
@@ -338,9 +325,9 @@ FNR == 1 {
     sub(/\/.*/, "", folder)
     rest = FILENAME
     is_nested = gsub(/\//, "/", rest) > 1
-    room = room_of(substr(FILENAME, length(folder) + 2))
-    if (folder in is_folder && folder != "tests" && !floor[folder "/" room]) {
-        offence(room "/ has no place among the rooms of " folder "/")
+    subfolder = subfolder_of(substr(FILENAME, length(folder) + 2))
+    if (folder in is_folder && folder != "tests" && !floor[folder "/" subfolder]) {
+        offence(subfolder "/ has no place among the subfolders of " folder "/")
     }
 }
 
@@ -388,13 +375,11 @@ check_c()
     tr '\n' '\0' <"$work/c" | xargs -0 -r awk -f "$work/c.awk"
 }
 
-# A file that no CMakeLists.txt names is neither built nor run. Looks in the
+# A test that no CMakeLists.txt names is neither built nor run. Looks in the
 # file's folder and in those above it.
 check_listed()
 {
-    grep -e '^protocol/.*\.c$' -e '^store/.*\.c$' -e '^cli/.*\.c$' \
-        -e '^web/.*\.c$' -e '^node/.*\.c$' \
-        -e '^tests/.*\.c$' -e '^tests/integration/.*\.sh$' \
+    grep -e '^system/.*\.c$' -e '^tests/.*\.c$' -e '^tests/integration/.*\.sh$' \
         "$work/ours" >"$work/built" || true
     {
         grep -e '^CMakeLists\.txt$' -e '/CMakeLists\.txt$' "$work/ours"

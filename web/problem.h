@@ -5,7 +5,7 @@
 #ifndef ASSAY_WEB_PROBLEM_H
 #define ASSAY_WEB_PROBLEM_H
 
-#include "exchange.h"
+#include "request.h"
 
 /* Replaces a response; a private one stays private. The detail says what is
  * wrong and what to do. */

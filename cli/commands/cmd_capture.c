@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+#include "../capture/viewer.h"
 #include "../interrupt.h"
 #include "../report.h"
-#include "../web/archived.h"
-#include "../web/page.h"
-#include "../web/viewer.h"
-#include "../write/draft.h"
 #include "../write/input.h"
-#include "../write/media_type.h"
+#include "../write/record_builder.h"
+#include "formats/input/media_type.h"
+#include "workflow/capture/live_page.h"
+#include "workflow/capture/web_archive.h"
 
 #include "protocol/kinds/capture.h"
 #include "store/captures/captures.h"
@@ -107,7 +107,7 @@ static const char *find_job(const struct cli_args *args, enum job *job_out)
                               cli_args_has(args, "open") ? "open" : "text");
     }
     *job_out = JOB_FILE;
-    if (cli_page_is_address(word)) {
+    if (capture_page_is_address(word)) {
         *job_out = cli_args_has(args, "browser") ? JOB_BROWSER : JOB_FETCH;
     }
     return word;
@@ -164,20 +164,20 @@ static enum cli_exit read_options(const struct cli_args *args,
 {
     const struct {
         const char *name;
-        enum cli_option_form form;
+        enum fmt_option_form form;
         struct assay_bytes *text;
-    } texts[] = {{"url", CLI_TEXT_URL, &capture->url},
-                 {"media-type", CLI_TEXT_NAME, &capture->media_type},
-                 {"author", CLI_TEXT_NAME, &capture->author},
-                 {"published", CLI_TEXT_DATE, &capture->published}};
+    } texts[] = {{"url", FMT_TEXT_URL, &capture->url},
+                 {"media-type", FMT_TEXT_NAME, &capture->media_type},
+                 {"author", FMT_TEXT_NAME, &capture->author},
+                 {"published", FMT_TEXT_DATE, &capture->published}};
     const char *captured_at = cli_args_value(args, "captured-at");
     enum cli_exit exit_code = CLI_DONE;
 
     for (size_t index = 0;
          exit_code == CLI_DONE && index < sizeof(texts) / sizeof(texts[0]);
          index++) {
-        exit_code = cli_draft_option(args, texts[index].name, texts[index].form,
-                                     texts[index].text);
+        exit_code = cli_builder_option(args, texts[index].name,
+                                       texts[index].form, texts[index].text);
     }
     if (exit_code == CLI_DONE && captured_at != NULL) {
         capture->has_captured_at = true;
@@ -224,7 +224,7 @@ static enum cli_exit store_bytes(struct cli_context *context, int fd,
     if (err != ASSAY_OK) {
         return cli_report_err(path, err, NULL);
     }
-    capture->media_type = assay_bytes_of(cli_media_type(path, bytes));
+    capture->media_type = assay_bytes_of(fmt_media_type(path, bytes));
     store_captures_release(bytes);
     return CLI_DONE;
 }
@@ -234,16 +234,16 @@ static enum cli_exit write_file(struct cli_context *context, const char *path,
                                 int fd, const struct cli_signer *signer,
                                 struct assay_capture *capture)
 {
-    struct cli_draft draft;
+    struct cli_builder builder;
     enum cli_exit exit_code = store_bytes(context, fd, path, capture);
 
     if (exit_code == CLI_DONE && signer->secret == NULL) {
-        return cli_keep_print_unsigned(capture, 1);
+        return capture_keep_print_unsigned(capture, 1);
     }
     if (exit_code == CLI_DONE) {
-        cli_draft_begin(&draft, ASSAY_KIND_CAPTURE);
-        assay_capture_write(capture, draft.salt, &draft.writer);
-        exit_code = cli_draft_write(context, signer, &draft);
+        cli_builder_begin(&builder, ASSAY_KIND_CAPTURE);
+        assay_capture_write(capture, builder.salt, &builder.writer);
+        exit_code = cli_builder_write(context, signer, &builder);
     }
     return exit_code;
 }
@@ -272,14 +272,14 @@ static enum cli_exit write_capture(struct cli_context *context,
                                    struct assay_capture *capture)
 {
     struct cli_signer signer = {.secret = NULL};
-    const struct cli_keeper keeper = {context, args, &signer, capture};
+    const struct capture_keeper keeper = {context, args, &signer, capture};
     const bool signs = !cli_args_has(args, "unsigned");
     enum cli_exit exit_code = signs ? cli_signer_choose(context, false, &signer)
                                     : open_unsigned(context, &signer.team);
 
     if (exit_code == CLI_DONE) {
         exit_code =
-            cli_draft_option(args, "title", CLI_TEXT_TITLE, &capture->title);
+            cli_builder_option(args, "title", FMT_TEXT_TITLE, &capture->title);
     }
     if (exit_code == CLI_DONE && signs) {
         exit_code = cli_signer_unlock(context, &signer);
@@ -288,8 +288,8 @@ static enum cli_exit write_capture(struct cli_context *context,
         exit_code = write_file(context, path, fd, &signer, capture);
     } else if (exit_code == CLI_DONE) {
         exit_code = (job & JOBS_WEB) != 0
-                        ? cli_page_capture(&keeper, path)
-                        : cli_archived_capture(&keeper, path, fd);
+                        ? capture_page_capture(&keeper, path)
+                        : capture_web_archive(&keeper, path, fd);
     }
     cli_signer_clear(&signer);
     return exit_code;

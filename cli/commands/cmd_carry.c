@@ -12,7 +12,7 @@ static enum cli_exit aim(struct cli_statement *statement)
     enum cli_exit exit_code = cli_context_record(statement->view, text, 0, &id);
 
     return exit_code == CLI_DONE
-               ? cli_draft_about(&statement->draft, ASSAY_REL_ON, &id)
+               ? cli_builder_about(&statement->builder, ASSAY_REL_ON, &id)
                : exit_code;
 }
 

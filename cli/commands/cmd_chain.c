@@ -4,14 +4,14 @@
 #include <stdlib.h>
 
 #include "../context.h"
-#include "../quote/pdf.h"
 #include "../render/render_dot.h"
 #include "../render/render_tree.h"
 #include "../report.h"
 #include "../write/input.h"
+#include "formats/text/display.h"
 #include "store/chain/chain.h"
 #include "web/json/chain.h"
-#include "web/words.h"
+#include "workflow/capture/pdf_text.h"
 
 /* Entries of a list that one page may have: memory stays bounded. */
 #define PAGE_MAX 1000
@@ -103,11 +103,11 @@ static enum cli_exit find_claim(struct cli_context *context, const char *text,
 static enum cli_exit say_not_yet(const struct store_view *view,
                                  const char *text, uint64_t received_s)
 {
-    char asked[WEB_TIME_MAX];
-    char received[WEB_TIME_MAX];
+    char asked[FMT_TIME_MAX];
+    char received[FMT_TIME_MAX];
 
-    web_time_words(store_view_as_of(view), asked);
-    web_time_words(received_s, received);
+    fmt_time_words(store_view_as_of(view), asked);
+    fmt_time_words(received_s, received);
     cli_report("this ledger did not have %s on %s yet. It received it on %s.",
                text, asked, received);
     return CLI_NO;
@@ -132,7 +132,7 @@ static enum cli_exit walk(struct cli_context *context,
     if (err == ASSAY_OK && chain->after_unknown != 0) {
         code = say_unknown(chain->after_unknown);
     } else if (err == ASSAY_OK) {
-        cli_pdf_check_chain(context->ledger, chain);
+        capture_pdf_check_chain(context->ledger, chain);
         err = render(args, context->json, chain);
     }
     store_chain_free(chain);

@@ -12,7 +12,7 @@ static const struct cli_option options[] = {
 
 /* What the challenge answers: a verdict, a source or a claim. */
 static enum cli_exit read_target(struct store_view *view, const char *text,
-                                 struct cli_draft *draft)
+                                 struct cli_builder *builder)
 {
     struct assay_id id;
     struct store_row row;
@@ -32,19 +32,19 @@ static enum cli_exit read_target(struct store_view *view, const char *text,
             text, assay_kind_name(kind));
         return CLI_USAGE;
     }
-    return cli_draft_about(draft, ASSAY_REL_ON, &id);
+    return cli_builder_about(builder, ASSAY_REL_ON, &id);
 }
 
 static enum cli_exit aim(struct cli_statement *statement)
 {
     enum cli_exit exit_code =
         read_target(statement->view, cli_args_positional(statement->args, 0),
-                    &statement->draft);
+                    &statement->builder);
 
     return exit_code == CLI_DONE
-               ? cli_draft_about_options(&statement->draft, statement->view,
-                                         statement->args, "cite",
-                                         ASSAY_KIND_SOURCE, ASSAY_REL_CITES)
+               ? cli_builder_about_options(&statement->builder, statement->view,
+                                           statement->args, "cite",
+                                           ASSAY_KIND_SOURCE, ASSAY_REL_CITES)
                : exit_code;
 }
 

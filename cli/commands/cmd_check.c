@@ -15,7 +15,7 @@
 
 struct told {
     struct cli_progress progress;
-    struct web_doc doc;
+    struct fmt_doc doc;
     json_t *problems; /* NULL: said as they come. */
     uint64_t recovered;
 };
@@ -26,15 +26,15 @@ static void say_problem(void *context, uint64_t lsn, const char *sentence)
 
     cli_progress_end(&told->progress);
     if (told->problems != NULL) {
-        json_t *object = web_doc_object(&told->doc);
+        json_t *object = fmt_doc_object(&told->doc);
 
         if (lsn != 0) {
-            web_doc_put_number(&told->doc, object, "lsn", lsn);
+            fmt_doc_put_number(&told->doc, object, "lsn", lsn);
         } else {
-            web_doc_put_null(&told->doc, object, "lsn");
+            fmt_doc_put_null(&told->doc, object, "lsn");
         }
-        web_doc_put_word(&told->doc, object, "problem", sentence);
-        web_doc_add(&told->doc, told->problems, object);
+        fmt_doc_put_word(&told->doc, object, "problem", sentence);
+        fmt_doc_add(&told->doc, told->problems, object);
     } else if (lsn != 0) {
         (void)printf("record %" PRIu64 ": %s\n", lsn, sentence);
     } else {
@@ -71,15 +71,15 @@ static void summarise(const struct store_check_report *report, bool repaired)
 static enum cli_exit print_json(const struct store_check_report *report,
                                 bool repaired, struct told *told)
 {
-    struct web_doc *doc = &told->doc;
-    json_t *document = web_doc_begin(doc, "assay-check/1");
+    struct fmt_doc *doc = &told->doc;
+    json_t *document = fmt_doc_begin(doc, "assay-check/1");
 
-    web_doc_put_bool(doc, document, "is_repair", repaired);
-    web_doc_put_number(doc, document, "records", report->records);
-    web_doc_put_number(doc, document, "index_entries", report->index_entries);
-    web_doc_put_number(doc, document, "captures", report->captures);
-    web_doc_put_number(doc, document, "recovered", told->recovered);
-    web_doc_put(doc, document, "problems", json_incref(told->problems));
+    fmt_doc_put_bool(doc, document, "is_repair", repaired);
+    fmt_doc_put_number(doc, document, "records", report->records);
+    fmt_doc_put_number(doc, document, "index_entries", report->index_entries);
+    fmt_doc_put_number(doc, document, "captures", report->captures);
+    fmt_doc_put_number(doc, document, "recovered", told->recovered);
+    fmt_doc_put(doc, document, "problems", json_incref(told->problems));
     return cli_doc_print(doc, document);
 }
 
@@ -184,7 +184,7 @@ static enum cli_exit run(struct cli_context *context,
         return CLI_USAGE;
     }
     cli_progress_begin(&told.progress);
-    told.problems = context->json ? web_doc_list(&told.doc) : NULL;
+    told.problems = context->json ? fmt_doc_list(&told.doc) : NULL;
     code = is_repair ? repair(context, args, &hooks, &told)
                      : check(context, &hooks, &told);
     json_decref(told.problems);

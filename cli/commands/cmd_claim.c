@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "../checks/finding.h"
+#include "../query/search_options.h"
 #include "../report.h"
 #include "../write/statement.h"
 
@@ -20,17 +20,19 @@ static enum cli_exit read_options(const struct cli_args *args,
                                   struct assay_claim *claim)
 {
     enum cli_exit exit_code =
-        cli_draft_option(args, "speaker", CLI_TEXT_NAME, &claim->speaker);
+        cli_builder_option(args, "speaker", FMT_TEXT_NAME, &claim->speaker);
 
     if (exit_code == CLI_DONE) {
-        exit_code = cli_draft_option(args, "said", CLI_TEXT_DATE, &claim->said);
-    }
-    if (exit_code == CLI_DONE) {
-        exit_code = cli_draft_option(args, "lang", CLI_TEXT_LANG, &claim->lang);
+        exit_code =
+            cli_builder_option(args, "said", FMT_TEXT_DATE, &claim->said);
     }
     if (exit_code == CLI_DONE) {
         exit_code =
-            cli_draft_list(args, "topic", CLI_TEXT_NAME, &claim->topics);
+            cli_builder_option(args, "lang", FMT_TEXT_LANG, &claim->lang);
+    }
+    if (exit_code == CLI_DONE) {
+        exit_code =
+            cli_builder_list(args, "topic", FMT_TEXT_NAME, &claim->topics);
     }
     return exit_code;
 }
@@ -41,12 +43,12 @@ static enum cli_exit aim(struct cli_statement *statement)
     struct assay_claim *claim = statement->said;
     struct assay_place *place = &claim->places[0];
     enum cli_exit exit_code =
-        cli_draft_place(statement->context, statement->view, statement->args,
-                        &statement->quoted, place);
+        cli_builder_place(statement->context, statement->view, statement->args,
+                          &statement->quoted, place);
 
     if (exit_code == CLI_DONE && place->has_capture) {
-        exit_code = cli_draft_about(&statement->draft, ASSAY_REL_CAPTURE,
-                                    &place->capture);
+        exit_code = cli_builder_about(&statement->builder, ASSAY_REL_CAPTURE,
+                                      &place->capture);
     }
     claim->place_count = place->has_capture || place->url.data != NULL ? 1 : 0;
     return exit_code;
@@ -57,7 +59,8 @@ static void write_body(struct cli_statement *statement, const char *text)
     struct assay_claim *claim = statement->said;
 
     claim->text = assay_bytes_of(text);
-    assay_claim_write(claim, statement->draft.salt, &statement->draft.writer);
+    assay_claim_write(claim, statement->builder.salt,
+                      &statement->builder.writer);
 }
 
 static enum cli_exit run(struct cli_context *context,
@@ -69,7 +72,7 @@ static enum cli_exit run(struct cli_context *context,
         .hint = "Write in one sentence what is claimed.",
         .aim = aim,
         .write = write_body,
-        .then = cli_finding_hint};
+        .then = cli_search_hint};
     struct assay_claim claim;
     enum cli_exit exit_code;
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../report.h"
-#include "../write/publication.h"
+#include "../write/sign_publication.h"
 #include "../write/statement.h"
-#include "web/words.h"
+#include "web/item_id.h"
 
 #include <stdio.h>
 
@@ -43,7 +43,7 @@ static enum cli_exit check_old(const struct cli_statement *statement,
         return CLI_REFUSED;
     }
     if (old->is_replaced) {
-        web_id_short(ASSAY_ID_CLAIM, old->replaced_by.hash, 0, id);
+        fmt_id_short(ASSAY_ID_CLAIM, old->replaced_by.hash, 0, id);
         cli_report(
             "that claim was already replaced by %s. Correct that one instead.",
             id);
@@ -89,14 +89,14 @@ static enum cli_exit read_fields(const struct cli_args *args,
     struct assay_claim *claim = &correction->claim;
     const struct {
         const char *option;
-        enum cli_option_form form;
+        enum fmt_option_form form;
         struct assay_bytes *text;
     } fields[] = {
-        {"text", CLI_TEXT_LONG, &claim->text},
-        {"speaker", CLI_TEXT_NAME, &claim->speaker},
-        {"said", CLI_TEXT_DATE, &claim->said},
-        {"lang", CLI_TEXT_LANG, &claim->lang},
-        {"note", CLI_TEXT_LONG, &correction->note.text},
+        {"text", FMT_TEXT_LONG, &claim->text},
+        {"speaker", FMT_TEXT_NAME, &claim->speaker},
+        {"said", FMT_TEXT_DATE, &claim->said},
+        {"lang", FMT_TEXT_LANG, &claim->lang},
+        {"note", FMT_TEXT_LONG, &correction->note.text},
     };
     enum cli_exit code = CLI_DONE;
 
@@ -105,12 +105,12 @@ static enum cli_exit read_fields(const struct cli_args *args,
     }
     for (size_t i = 0; i < sizeof(fields) / sizeof(fields[0]); i++) {
         if (code == CLI_DONE && cli_args_has(args, fields[i].option)) {
-            code = cli_draft_option(args, fields[i].option, fields[i].form,
-                                    fields[i].text);
+            code = cli_builder_option(args, fields[i].option, fields[i].form,
+                                      fields[i].text);
         }
     }
     return code == CLI_DONE && cli_args_has(args, "topic")
-               ? cli_draft_list(args, "topic", CLI_TEXT_NAME, &claim->topics)
+               ? cli_builder_list(args, "topic", FMT_TEXT_NAME, &claim->topics)
                : code;
 }
 
@@ -119,8 +119,8 @@ static enum cli_exit read_places(struct cli_statement *statement,
 {
     struct assay_place place;
     enum cli_exit code =
-        cli_draft_place(statement->context, statement->view, statement->args,
-                        &statement->quoted, &place);
+        cli_builder_place(statement->context, statement->view, statement->args,
+                          &statement->quoted, &place);
 
     if (code == CLI_DONE && (place.has_capture || place.url.data != NULL)) {
         claim->places[0] = place;
@@ -128,8 +128,8 @@ static enum cli_exit read_places(struct cli_statement *statement,
     }
     for (size_t i = 0; code == CLI_DONE && i < claim->place_count; i++) {
         if (claim->places[i].has_capture) {
-            code = cli_draft_about(&statement->draft, ASSAY_REL_CAPTURE,
-                                   &claim->places[i].capture);
+            code = cli_builder_about(&statement->builder, ASSAY_REL_CAPTURE,
+                                     &claim->places[i].capture);
         }
     }
     return code;
@@ -147,7 +147,7 @@ static bool says_same(struct assay_bytes a, struct assay_bytes b)
 static enum cli_exit aim(struct cli_statement *statement)
 {
     struct correction *correction = statement->said;
-    struct cli_draft *draft = &statement->draft;
+    struct cli_builder *builder = &statement->builder;
     enum cli_exit code = cli_context_record(
         statement->view, cli_args_positional(statement->args, 0),
         ASSAY_KIND_CLAIM, &correction->old_id);
@@ -162,11 +162,11 @@ static enum cli_exit aim(struct cli_statement *statement)
         code = read_places(statement, &correction->claim);
     }
     if (code == CLI_DONE) {
-        assay_claim_write(&correction->claim, draft->salt, &draft->writer);
-        code = cli_draft_end(draft);
+        assay_claim_write(&correction->claim, builder->salt, &builder->writer);
+        code = cli_builder_end(builder);
     }
     if (code == CLI_DONE &&
-        says_same(draft->store.body,
+        says_same(builder->store.body,
                   assay_buffer_bytes(&correction->old_body))) {
         cli_report("the claim would stay the same, so nothing was saved. Give "
                    "what is new, such as --text, --speaker or --url.");
@@ -181,19 +181,19 @@ static enum cli_exit put_both(struct cli_statement *statement,
 {
     const struct correction *correction = statement->said;
     struct cli_context *context = statement->context;
-    struct cli_draft *draft = &statement->draft;
+    struct cli_builder *builder = &statement->builder;
     struct assay_id id;
     enum cli_exit code = cli_signer_put(context, batch, &statement->signer,
-                                        &draft->store, claim_out);
+                                        &builder->store, claim_out);
     const bool waits = context->publishing.held_count > 0;
 
     if (code == CLI_DONE) {
-        code = cli_draft_link(draft, claim_out, ASSAY_REL_REPLACES,
-                              &correction->old_id, correction->note.text);
+        code = cli_builder_link(builder, claim_out, ASSAY_REL_REPLACES,
+                                &correction->old_id, correction->note.text);
     }
     if (code == CLI_DONE) {
-        code = cli_signer_put(context, batch, &statement->signer, &draft->store,
-                              &id);
+        code = cli_signer_put(context, batch, &statement->signer,
+                              &builder->store, &id);
     }
     return code == CLI_DONE && waits && cli_args_has(statement->args, "publish")
                ? cli_publication_put(context, batch, &statement->signer,

@@ -2,12 +2,12 @@
 #include "../render/paging.h"
 #include "../render/render_tree.h"
 #include "../report.h"
+#include "../write/retractions.h"
 #include "../write/statement.h"
-#include "../write/taking_back.h"
 #include "protocol/kinds/team.h"
 #include "protocol/rules/holding.h"
 #include "store/keys/node_key.h"
-#include "store/teams/slips.h"
+#include "store/teams/access_entries.h"
 
 #include <stdlib.h>
 
@@ -79,9 +79,9 @@ static enum cli_exit aim(struct cli_statement *statement)
             code = CLI_NO;
         }
     }
-    return code == CLI_DONE
-               ? cli_draft_about(&statement->draft, ASSAY_REL_ON, &signer->team)
-               : code;
+    return code == CLI_DONE ? cli_builder_about(&statement->builder,
+                                                ASSAY_REL_ON, &signer->team)
+                            : code;
 }
 
 static void write_body(struct cli_statement *statement, const char *text)
@@ -92,7 +92,7 @@ static void write_body(struct cli_statement *statement, const char *text)
     (void)text;
     assay_id_format(ASSAY_ID_NODE, key->bytes, node);
     assay_note_write(&(struct assay_note){assay_bytes_of(node)},
-                     statement->draft.salt, &statement->draft.writer);
+                     statement->builder.salt, &statement->builder.writer);
 }
 
 static enum cli_exit run_add(struct cli_context *context,
@@ -109,12 +109,12 @@ static enum cli_exit run_add(struct cli_context *context,
 static enum cli_exit find_naming(struct store_view *view,
                                  const struct cli_signer *signer,
                                  const struct assay_key *key,
-                                 struct cli_taking_back *taking)
+                                 struct cli_retractions *taking)
 {
     const struct assay_authority *by = NULL;
     struct assay_desk_node node = {.cursor = 0};
     enum assay_err err = ASSAY_OK;
-    enum cli_exit code = cli_draft_signer(view, signer, &by);
+    enum cli_exit code = cli_builder_signer(view, signer, &by);
 
     if (code != CLI_DONE) {
         return code;
@@ -129,7 +129,7 @@ static enum cli_exit find_naming(struct store_view *view,
                 "a colleague added this node. Ask an editor to remove it.");
             return CLI_REFUSED;
         }
-        err = cli_taking_back_add(taking, &node.record.id);
+        err = cli_retractions_add(taking, &node.record.id);
     }
     if (err != ASSAY_E_NOT_FOUND) {
         return cli_report_err("the desk", err, NULL);
@@ -144,7 +144,7 @@ static enum cli_exit find_naming(struct store_view *view,
 static enum cli_exit run_remove(struct cli_context *context,
                                 const struct cli_args *args)
 {
-    struct cli_taking_back taking = {.reason = "The node has left the desk."};
+    struct cli_retractions taking = {.reason = "The node has left the desk."};
     struct cli_signer signer = {.secret = NULL};
     struct store_view *view = NULL;
     struct assay_key key;
@@ -161,7 +161,7 @@ static enum cli_exit run_remove(struct cli_context *context,
     }
     store_view_end(view);
     if (code == CLI_DONE) {
-        code = cli_taking_back_write(context, &signer, &taking);
+        code = cli_retractions_write(context, &signer, &taking);
     }
     cli_signer_clear(&signer);
     return code;
@@ -262,7 +262,7 @@ static enum cli_exit run_code(struct cli_context *context,
     enum assay_err err =
         store_batch_begin(context->ledger, context->now_s, &batch);
     if (err == ASSAY_OK) {
-        err = store_slip_issue_code(batch, secret);
+        err = store_access_issue_code(batch, secret);
     }
     if (err == ASSAY_OK) {
         err = store_batch_commit(batch);

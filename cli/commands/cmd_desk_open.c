@@ -2,9 +2,9 @@
 /* assay desk open: the desk in a browser. */
 #include "../report.h"
 #include "../room_node.h"
+#include "store/teams/access_entries.h"
 #include "store/teams/follows.h"
 #include "store/teams/hosted.h"
-#include "store/teams/slips.h"
 #include "web/query.h"
 
 #include <stdio.h>
@@ -53,7 +53,7 @@ static enum assay_err host(struct store_batch *batch, struct opening *opening)
 {
     const struct store_teams *teams = &opening->teams;
     enum assay_err err = teams->count == 0
-                             ? store_slip_issue_code(batch, opening->code)
+                             ? store_access_issue_code(batch, opening->code)
                              : ASSAY_OK;
 
     for (size_t i = 0; err == ASSAY_OK && i < teams->count; i++) {
@@ -67,12 +67,12 @@ static enum assay_err host(struct store_batch *batch, struct opening *opening)
 static enum assay_err replace_peers(struct store_batch *batch,
                                     struct opening *opening)
 {
-    struct store_slip slip = {.sort = STORE_SLIP_PEER};
+    struct store_access access = {.sort = STORE_ACCESS_PEER};
     enum assay_err err = ASSAY_OK;
 
     while (err == ASSAY_OK) {
-        err = store_slip_next(store_batch_view(batch), 0, &slip);
-        err = err == ASSAY_OK ? store_slip_remove(batch, &slip) : err;
+        err = store_access_next(store_batch_view(batch), 0, &access);
+        err = err == ASSAY_OK ? store_access_remove(batch, &access) : err;
     }
     err = err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
     for (size_t i = 0;
@@ -80,10 +80,10 @@ static enum assay_err replace_peers(struct store_batch *batch,
         const struct assay_bytes address =
             assay_bytes_of(cli_args_value_at(opening->args, "peer", i));
 
-        slip = store_slip_named(STORE_SLIP_PEER, address);
-        slip.text = address;
-        slip.until_s = UINT64_MAX;
-        err = store_slip_put(batch, &slip);
+        access = store_access_named(STORE_ACCESS_PEER, address);
+        access.text = address;
+        access.until_s = UINT64_MAX;
+        err = store_access_put(batch, &access);
     }
     return err;
 }
@@ -108,7 +108,7 @@ static enum cli_exit dial(const struct opening *opening,
 static enum cli_exit connect_peers(struct opening *opening)
 {
     const size_t count = cli_args_count(opening->args, "peer");
-    struct store_slip slip = {.sort = STORE_SLIP_PEER};
+    struct store_access access = {.sort = STORE_ACCESS_PEER};
     struct store_view *view = NULL;
     enum cli_exit code = CLI_DONE;
 
@@ -121,8 +121,9 @@ static enum cli_exit connect_peers(struct opening *opening)
         return code == CLI_DONE ? change(opening, replace_peers) : code;
     }
     code = cli_context_view(opening->context, STORE_NOW, &view);
-    while (code == CLI_DONE && store_slip_next(view, 0, &slip) == ASSAY_OK) {
-        code = dial(opening, slip.text);
+    while (code == CLI_DONE &&
+           store_access_next(view, 0, &access) == ASSAY_OK) {
+        code = dial(opening, access.text);
     }
     store_view_end(view);
     return code;
@@ -171,13 +172,13 @@ static enum cli_exit choose_teams(struct opening *opening)
 }
 
 static enum cli_exit serve(struct opening *opening,
-                           const struct cli_room_wish *wish)
+                           const struct cli_room_settings *settings)
 {
     struct cli_context *context = opening->context;
     struct cli_room_node node;
     char page[PAGE_SIZE];
     enum cli_exit code =
-        cli_room_node_start(context, opening->args, wish, &node);
+        cli_room_node_start(context, opening->args, settings, &node);
 
     if (code != CLI_DONE) {
         return code;
@@ -189,7 +190,7 @@ static enum cli_exit serve(struct opening *opening,
         cli_room_node_stop(&node);
         return code;
     }
-    if (node.child == 0 && wish->options != NULL) {
+    if (node.child == 0 && settings->options != NULL) {
         cli_note("A node runs already, so --listen is not used.");
     }
     (void)snprintf(page, sizeof(page), "desk/%s%s",
@@ -203,14 +204,14 @@ static enum cli_exit run_open(struct cli_context *context,
 {
     const char *const listen[] = {"--listen", cli_args_value(args, "listen"),
                                   NULL};
-    const struct cli_room_wish wish = {
+    const struct cli_room_settings settings = {
         .port =
             cli_args_has(args, "port") ? cli_args_value(args, "port") : PORT,
         .options = listen[1] != NULL ? listen : NULL};
     struct opening opening = {.context = context, .args = args};
     uint64_t port = 0;
 
-    if (!web_query_number(wish.port, &port) || port > UINT16_MAX) {
+    if (!web_query_number(settings.port, &port) || port > UINT16_MAX) {
         cli_report("--port must be a number from 0 to 65535.");
         return CLI_USAGE;
     }
@@ -218,7 +219,7 @@ static enum cli_exit run_open(struct cli_context *context,
     if (code == CLI_DONE) {
         code = choose_teams(&opening);
     }
-    return code == CLI_DONE ? serve(&opening, &wish) : code;
+    return code == CLI_DONE ? serve(&opening, &settings) : code;
 }
 
 static const struct cli_option options[] = {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "../checks/whole.h"
+#include "../archives/import_commands.h"
 #include "../report.h"
-#include "../write/publication.h"
+#include "../write/sign_publication.h"
 #include "../write/statement.h"
 
 static const struct cli_option options[] = {
@@ -18,10 +18,10 @@ static enum cli_exit check_verdict(struct store_view *view,
     struct store_row row;
     const struct assay_authority *author = NULL;
     const struct assay_authority *by = NULL;
-    enum cli_exit exit_code = cli_draft_target(view, verdict, &row, &author);
+    enum cli_exit exit_code = cli_builder_target(view, verdict, &row, &author);
 
     if (exit_code == CLI_DONE) {
-        exit_code = cli_draft_signer(view, signer, &by);
+        exit_code = cli_builder_signer(view, signer, &by);
     }
     if (exit_code != CLI_DONE) {
         return exit_code;
@@ -56,7 +56,7 @@ static enum cli_exit aim(struct cli_statement *statement)
             check_verdict(statement->view, &statement->signer, &verdict);
     }
     return exit_code == CLI_DONE
-               ? cli_draft_about(&statement->draft, ASSAY_REL_ON, &verdict)
+               ? cli_builder_about(&statement->builder, ASSAY_REL_ON, &verdict)
                : exit_code;
 }
 
@@ -76,7 +76,7 @@ static enum cli_exit run_one(struct cli_context *context,
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    return cli_whole_run(context, args, CLI_WHOLE_ENDORSE, run_one);
+    return cli_whole_run(context, args, CLI_IMPORT_ENDORSE, run_one);
 }
 
 const struct cli_command cli_cmd_endorse = {

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../erasing.h"
 #include "../report.h"
-#include "../write/draft.h"
 #include "../write/input.h"
+#include "../write/record_builder.h"
 #include "../write/targets.h"
 
 #include "store/captures/captures.h"
@@ -35,7 +35,7 @@ static enum cli_exit find_targets(struct cli_context *context,
 {
     const char *text = cli_args_positional(args, 0);
     struct store_view *view = NULL;
-    enum cli_exit code = cli_draft_view(context, &view);
+    enum cli_exit code = cli_builder_view(context, &view);
 
     if (code == CLI_DONE) {
         code = cli_context_record(view, text, 0, &targets->named);
@@ -43,8 +43,8 @@ static enum cli_exit find_targets(struct cli_context *context,
     if (code == CLI_DONE) {
         code = cli_targets_find(targets, view,
                                 cli_args_has(args, "all")
-                                    ? STORE_BELONGINGS_ALL
-                                    : STORE_BELONGINGS_COPIES);
+                                    ? STORE_DEPENDENTS_ALL
+                                    : STORE_DEPENDENTS_COPIES);
     }
     store_view_end(view);
     if (code != CLI_DONE || targets->count > 0) {

@@ -5,8 +5,8 @@
 #include "../render/json.h"
 #include "../report.h"
 #include "../terminal/term.h"
+#include "formats/text/display.h"
 #include "store/write/erase_aside.h"
-#include "web/words.h"
 
 #include <inttypes.h>
 
@@ -49,9 +49,9 @@ static void look_up(struct cli_context *context, struct store_view *view,
 
 static void put_time(struct cli_term *term, const char *label, uint64_t time_s)
 {
-    char words[WEB_TIME_MAX];
+    char words[FMT_TIME_MAX];
 
-    web_time_words(time_s, words);
+    fmt_time_words(time_s, words);
     cli_dot(term);
     cli_put(term, CLI_PLAIN, label);
     cli_put_glued(term, CLI_PLAIN, words);
@@ -66,12 +66,12 @@ static void write_entry(struct cli_term *term, const struct shown *shown)
     const struct store_erased *entry = &shown->entry;
     char id[ASSAY_ID_TEXT_MAX];
 
-    web_id_short(shown->type, entry->id.hash, 0, id);
+    fmt_id_short(shown->type, entry->id.hash, 0, id);
     cli_put(term, CLI_BOLD, id);
     cli_put(term, CLI_PLAIN, shown->is_held ? "" : " (not held here)");
     put_time(term, labels[entry->order], entry->at_s);
     if (entry->has_by) {
-        web_id_short(ASSAY_ID_RECORD, entry->by.hash, 0, id);
+        fmt_id_short(ASSAY_ID_RECORD, entry->by.hash, 0, id);
         cli_dot(term);
         cli_putf(term, CLI_PLAIN, "retracted by %s", id);
     }
@@ -85,24 +85,24 @@ static void write_entry(struct cli_term *term, const struct shown *shown)
     cli_node_end(term);
 }
 
-static json_t *entry_of(struct web_doc *doc, const struct shown *shown)
+static json_t *entry_of(struct fmt_doc *doc, const struct shown *shown)
 {
     static const char *const orders[] = {
         [STORE_ORDER_ERASE] = "erase", [STORE_ORDER_LIFT] = "undo"};
     const struct store_erased *entry = &shown->entry;
-    json_t *object = web_doc_object(doc);
+    json_t *object = fmt_doc_object(doc);
 
-    web_doc_put_id(doc, object, "id", shown->type, entry->id.hash);
-    web_doc_put_bool(doc, object, "is_held", shown->is_held);
-    web_doc_put_word(doc, object, "order", orders[entry->order]);
-    web_doc_put_id(doc, object, "by", ASSAY_ID_RECORD,
+    fmt_doc_put_id(doc, object, "id", shown->type, entry->id.hash);
+    fmt_doc_put_bool(doc, object, "is_held", shown->is_held);
+    fmt_doc_put_word(doc, object, "order", orders[entry->order]);
+    fmt_doc_put_id(doc, object, "by", ASSAY_ID_RECORD,
                    entry->has_by ? entry->by.hash : NULL);
-    web_doc_put_time(doc, object, "at", entry->at_s);
-    web_doc_put_text(doc, object, "reason", entry->reason);
+    fmt_doc_put_time(doc, object, "at", entry->at_s);
+    fmt_doc_put_text(doc, object, "reason", entry->reason);
     if (shown->aside_until_s > 0) {
-        web_doc_put_time(doc, object, "aside_until", shown->aside_until_s);
+        fmt_doc_put_time(doc, object, "aside_until", shown->aside_until_s);
     } else {
-        web_doc_put_null(doc, object, "aside_until");
+        fmt_doc_put_null(doc, object, "aside_until");
     }
     return object;
 }
@@ -111,16 +111,16 @@ static enum cli_exit print_json(struct cli_context *context,
                                 struct store_view *view,
                                 const struct store_erasures *list)
 {
-    struct web_doc doc = {false};
-    json_t *document = web_doc_begin(&doc, "assay-erasures/1");
-    json_t *entries = web_doc_list(&doc);
+    struct fmt_doc doc = {false};
+    json_t *document = fmt_doc_begin(&doc, "assay-erasures/1");
+    json_t *entries = fmt_doc_list(&doc);
     struct shown shown;
 
     for (size_t at = 0; store_erasures_next(list, &at, &shown.entry);) {
         look_up(context, view, &shown);
-        web_doc_add(&doc, entries, entry_of(&doc, &shown));
+        fmt_doc_add(&doc, entries, entry_of(&doc, &shown));
     }
-    web_doc_put(&doc, document, "erasures", entries);
+    fmt_doc_put(&doc, document, "erasures", entries);
     return cli_doc_print(&doc, document);
 }
 

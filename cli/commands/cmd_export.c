@@ -2,15 +2,15 @@
 #include <inttypes.h>
 #include <sys/stat.h>
 
-#include "../checks/exporting.h"
+#include "../archives/export_checks.h"
 #include "../interrupt.h"
 #include "../output_file.h"
 #include "../report.h"
-#include "../write/holding.h"
+#include "../write/visibility.h"
+#include "formats/text/display.h"
 #include "store/teams/follows.h"
 #include "store/teams/profile.h"
 #include "store/transfer/transfer.h"
-#include "web/words.h"
 
 static bool is_claim(struct store_view *view, const struct assay_id *id)
 {
@@ -24,9 +24,9 @@ static bool is_claim(struct store_view *view, const struct assay_id *id)
 static void tell_size(const char *path, uint64_t count, off_t size,
                       bool is_claim)
 {
-    char words[WEB_SIZE_MAX];
+    char words[FMT_SIZE_MAX];
 
-    web_size((uint64_t)size, words);
+    fmt_size((uint64_t)size, words);
     cli_note("%" PRIu64
              " record%s in %s (%s). To check the file: assay verify %s",
              count, count == 1 ? " is" : "s are", path, words, path);
@@ -125,7 +125,7 @@ static enum cli_exit run_records(struct cli_context *context,
     }
     code = cli_context_view(context, STORE_NOW, &view);
     if (code == CLI_DONE && !is_all) {
-        code = cli_holding_find_public(view, text, &id);
+        code = cli_visibility_find_public(view, text, &id);
     }
     if (code == CLI_DONE) {
         code =
@@ -208,7 +208,7 @@ static enum cli_exit run(struct cli_context *context,
         cli_report("--output FILE is required. See: assay help export");
         return CLI_USAGE;
     }
-    return (format->name != NULL ? cli_exporting_run : run_records)(context,
+    return (format->name != NULL ? cli_export_checks : run_records)(context,
                                                                     args);
 }
 

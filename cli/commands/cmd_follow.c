@@ -9,31 +9,31 @@
 #include "../report.h"
 #include "../terminal/lines.h"
 #include "../write/input.h"
+#include "formats/text/display.h"
 #include "protocol/kind.h"
-#include "web/words.h"
 
 static enum cli_exit print_json(const struct assay_control_record *record)
 {
-    struct web_doc doc = {false};
-    json_t *document = web_doc_begin(&doc, "assay-follow/1");
+    struct fmt_doc doc = {false};
+    json_t *document = fmt_doc_begin(&doc, "assay-follow/1");
 
-    web_doc_put_number(&doc, document, "lsn", record->lsn);
-    web_doc_put_id(&doc, document, "id", assay_id_type_of_kind(record->kind),
+    fmt_doc_put_number(&doc, document, "lsn", record->lsn);
+    fmt_doc_put_id(&doc, document, "id", assay_id_type_of_kind(record->kind),
                    record->id.hash);
-    web_doc_put_word(&doc, document, "kind", assay_kind_name(record->kind));
-    web_doc_put_number(&doc, document, "kind_number", record->kind);
-    web_doc_put_time(&doc, document, "received", record->received_s);
+    fmt_doc_put_word(&doc, document, "kind", assay_kind_name(record->kind));
+    fmt_doc_put_number(&doc, document, "kind_number", record->kind);
+    fmt_doc_put_time(&doc, document, "received", record->received_s);
     return cli_doc_print_line(&doc, document);
 }
 
 static enum cli_exit print_plain(const struct assay_control_record *record)
 {
     char id[ASSAY_ID_TEXT_MAX];
-    char when[WEB_TIME_MAX];
-    char head[WEB_NUMBER_MAX + WEB_TIME_MAX];
+    char when[FMT_TIME_MAX];
+    char head[FMT_NUMBER_MAX + FMT_TIME_MAX];
 
     assay_id_format(assay_id_type_of_kind(record->kind), record->id.hash, id);
-    web_time_words(record->received_s, when);
+    fmt_time_words(record->received_s, when);
     (void)snprintf(head, sizeof(head), "%" PRIu64 "  %s", record->lsn, when);
     cli_term_entry(stdout, head, assay_bytes_of(id));
     return cli_report_output();

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../report.h"
-#include "../write/choosing.h"
+#include "../write/room_choice.h"
+#include "web/item_id.h"
 #include "web/room/visit.h"
-#include "web/words.h"
 
 /* Bytes of a reason: a paragraph. */
 #define REASON_MAX 1024

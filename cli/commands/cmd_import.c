@@ -9,8 +9,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "../checks/files.h"
-#include "../checks/importing.h"
+#include "../archives/files.h"
+#include "../archives/import_file.h"
 #include "../interrupt.h"
 #include "../report.h"
 #include "store/transfer/fresh.h"
@@ -239,7 +239,7 @@ static enum cli_exit import_by_content(struct cli_context *context,
     }
     if (cli_files_may_have_checks(job->fd)) {
         cli_interrupt_release();
-        return cli_importing_run(context, args, job->fd);
+        return cli_import_file(context, args, job->fd);
     }
     const enum cli_exit code = refuse_options(job->path, args);
     return code == CLI_DONE ? import(context, job) : code;

@@ -78,37 +78,37 @@ static bool is_usable(const struct store_key_info *info)
 }
 
 /* Puts the members of a key; of a file that cannot be used, its name. */
-static void put_key(struct web_doc *doc, json_t *object,
+static void put_key(struct fmt_doc *doc, json_t *object,
                     const struct store_key_info *info)
 {
     bool usable = is_usable(info);
 
-    web_doc_put_word(doc, object, "name", info->name);
-    web_doc_put_bool(doc, object, "is_usable", usable);
-    web_doc_put_id(doc, object, "key", ASSAY_ID_KEY,
+    fmt_doc_put_word(doc, object, "name", info->name);
+    fmt_doc_put_bool(doc, object, "is_usable", usable);
+    fmt_doc_put_id(doc, object, "key", ASSAY_ID_KEY,
                    usable ? info->key.bytes : NULL);
     if (usable) {
-        web_doc_put_time(doc, object, "made", info->made_s);
-        web_doc_put_bool(doc, object, "is_encrypted", info->is_encrypted);
+        fmt_doc_put_time(doc, object, "made", info->made_s);
+        fmt_doc_put_bool(doc, object, "is_encrypted", info->is_encrypted);
     } else {
-        web_doc_put_null(doc, object, "made");
-        web_doc_put_null(doc, object, "is_encrypted");
+        fmt_doc_put_null(doc, object, "made");
+        fmt_doc_put_null(doc, object, "is_encrypted");
     }
 }
 
 static enum cli_exit print_json(const struct store_key_info *keys, size_t count)
 {
-    struct web_doc doc = {false};
-    json_t *document = web_doc_begin(&doc, "assay-keys/1");
-    json_t *list = web_doc_list(&doc);
+    struct fmt_doc doc = {false};
+    json_t *document = fmt_doc_begin(&doc, "assay-keys/1");
+    json_t *list = fmt_doc_list(&doc);
 
     for (size_t i = 0; i < count; i++) {
-        json_t *object = web_doc_object(&doc);
+        json_t *object = fmt_doc_object(&doc);
 
         put_key(&doc, object, &keys[i]);
-        web_doc_add(&doc, list, object);
+        fmt_doc_add(&doc, list, object);
     }
-    web_doc_put(&doc, document, "keys", list);
+    fmt_doc_put(&doc, document, "keys", list);
     return cli_doc_print(&doc, document);
 }
 
@@ -183,8 +183,8 @@ static enum cli_exit run_show(struct cli_context *context,
         return code;
     }
     if (context->json) {
-        struct web_doc doc = {false};
-        json_t *document = web_doc_begin(&doc, "assay-key/1");
+        struct fmt_doc doc = {false};
+        json_t *document = fmt_doc_begin(&doc, "assay-key/1");
 
         put_key(&doc, document, &info);
         return cli_doc_print(&doc, document);

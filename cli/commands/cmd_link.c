@@ -27,9 +27,9 @@ static enum cli_exit aim(struct cli_statement *statement)
         cli_report("a claim cannot be linked to itself.");
         return CLI_REFUSED;
     }
-    exit_code = cli_draft_about(&statement->draft, ASSAY_REL_ON, &from);
+    exit_code = cli_builder_about(&statement->builder, ASSAY_REL_ON, &from);
     return exit_code == CLI_DONE
-               ? cli_draft_about(&statement->draft, *relation, &to)
+               ? cli_builder_about(&statement->builder, *relation, &to)
                : exit_code;
 }
 

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "../checks/finding.h"
 #include "../context.h"
+#include "../query/search_options.h"
 #include "../render/paging.h"
 #include "../render/stale.h"
 #include "../render/waiting.h"
 #include "../report.h"
-#include "../typed/characters.h"
 #include "../write/input.h"
+#include "formats/text/characters.h"
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/verdict.h"
 #include "store/lists.h"
@@ -126,7 +126,7 @@ static struct store_list_query query_of(struct store_view *view,
         query.text = filter->topic;
         /* Older programs signed topics with the spaces around them. */
         if (store_list_next(view, &query, &cursor, &row) == ASSAY_E_NOT_FOUND) {
-            query.text = cli_chars_trimmed(filter->topic);
+            query.text = fmt_chars_trimmed(filter->topic);
         }
     } else if (filter->has_team && filter->kind == ASSAY_KIND_CLAIM) {
         query.list = STORE_LIST_TEAM_CLAIMS;
@@ -304,7 +304,7 @@ static enum cli_exit list_records(struct cli_context *context,
 static enum cli_exit list_sorted(struct cli_context *context,
                                  const struct cli_args *args)
 {
-    struct cli_finding finding = {.view = NULL};
+    struct cli_search finding = {.view = NULL};
     const uint64_t kind = strcmp(cli_args_positional(args, 0), "claims") == 0
                               ? ASSAY_KIND_CLAIM
                               : 0;
@@ -314,17 +314,17 @@ static enum cli_exit list_sorted(struct cli_context *context,
         !fits(args, "stance", kind, ASSAY_KIND_SOURCE)) {
         return CLI_USAGE;
     }
-    enum cli_exit code = cli_finding_begin(&finding, context, args);
+    enum cli_exit code = cli_search_begin(&finding, context, args);
     if (finding.query.limit == 0) {
         finding.query.limit = CLI_PAGE_DEFAULT;
     }
     if (code == CLI_DONE) {
-        code = cli_finding_run(&finding, CLI_FIND_MATCHES);
+        code = cli_search_run(&finding, CLI_FIND_MATCHES);
     }
     if (code == CLI_DONE) {
-        code = cli_finding_print(&finding, "No matching claims.");
+        code = cli_search_print(&finding, "No matching claims.");
     }
-    cli_finding_end(&finding);
+    cli_search_end(&finding);
     return code;
 }
 

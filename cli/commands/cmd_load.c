@@ -2,7 +2,7 @@
 #include "../manifest/load.h"
 
 #include "../report.h"
-#include "../typed/encoding.h"
+#include "formats/text/encoding.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -177,14 +177,14 @@ static enum cli_exit decode(const char *path, struct assay_bytes bytes,
                             const struct assay_charset *charset,
                             char **text_out)
 {
-    struct cli_remark remark;
+    struct fmt_remark remark;
 
     if (bytes.len > CLI_MANIFEST_MAX) {
         cli_report("%s is larger than 16 MiB. Split it into several files.",
                    path);
         return CLI_REFUSED;
     }
-    enum assay_err err = cli_encoding_decode(bytes, charset, text_out, &remark);
+    enum assay_err err = fmt_encoding_decode(bytes, charset, text_out, &remark);
     if (err == ASSAY_E_MALFORMED) {
         cli_report("%s %s Or name its encoding, as in --encoding windows-1251.",
                    path, remark.words);
@@ -311,7 +311,8 @@ const struct cli_command cli_cmd_load = {
     .positional_max = 1,
     .options = options,
     .details = "FILE is a manifest: JSON with captures, claims, sources, "
-               "verdicts, links, challenges and endorsements. docs/manifest.md "
+               "verdicts, links, challenges and endorsements. "
+               "docs/engineers/manifest.md "
                "describes it. Saved pages are read from the folder of FILE. "
                "Either all records are signed and stored, or none. Prints "
                "\"KEY ID\" for every entry with a key.",

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "../checks/finding.h"
 #include "../interrupt.h"
+#include "../query/search_options.h"
 #include "../render/hits.h"
 #include "../render/json.h"
 #include "../render/paging.h"
 #include "../report.h"
 #include "../terminal/key.h"
-#include "../write/draft.h"
+#include "../write/record_builder.h"
+#include "search/similar/matches.h"
 #include "store/lists.h"
-#include "store/similar/matches.h"
 #include "web/json/hits.h"
 
 #include <inttypes.h>
@@ -28,7 +28,7 @@ static const struct cli_option options[] = {
 struct session {
     struct cli_context *context;
     struct store_view *view; /* NULL while a person is asked. */
-    struct store_asker asker;
+    struct search_asker asker;
     struct cli_signer signer;
     bool asks;
     uint64_t limit;
@@ -36,12 +36,12 @@ struct session {
     uint64_t compared_count;
     uint64_t pair_count;
     uint64_t link_count;
-    struct web_doc doc;
+    struct fmt_doc doc;
     json_t *list; /* NULL: for people. */
 };
 
 static enum assay_err find_next(struct session *session,
-                                struct store_match *match_out)
+                                struct search_match *match_out)
 {
     const struct store_list_query query = {.list = STORE_LIST_KIND,
                                            .kind = ASSAY_KIND_CLAIM,
@@ -58,8 +58,8 @@ static enum assay_err find_next(struct session *session,
                                   &row)) == ASSAY_OK) {
         err = store_watch_tell(&watch.store, session->compared_count++, 0);
         if (err == ASSAY_OK) {
-            err = store_match_find(session->view, &session->asker,
-                                   &row.record.id, match_out);
+            err = search_match_find(session->view, &session->asker,
+                                    &row.record.id, match_out);
         }
         if (err != ASSAY_E_NOT_FOUND) {
             break;
@@ -73,10 +73,10 @@ static enum assay_err find_next(struct session *session,
 }
 
 static void write_pair(const struct session *session,
-                       const struct store_match *match)
+                       const struct search_match *match)
 {
     const struct cli_look look = cli_look_of(stdout);
-    struct store_hit hits[] = {match->claim, *match->other};
+    struct search_hit hits[] = {match->claim, *match->other};
     struct cli_term term;
 
     cli_term_open(&term, stdout, &look);
@@ -98,34 +98,34 @@ static void write_pair(const struct session *session,
     cli_term_close(&term);
 }
 
-static void add_pair(struct session *session, const struct store_match *match)
+static void add_pair(struct session *session, const struct search_match *match)
 {
-    struct web_doc *doc = &session->doc;
-    json_t *object = web_doc_object(doc);
+    struct fmt_doc *doc = &session->doc;
+    json_t *object = fmt_doc_object(doc);
 
-    web_doc_put(doc, object, "newer",
+    fmt_doc_put(doc, object, "newer",
                 web_json_hit(doc, session->view, &match->claim, false));
-    web_doc_put(doc, object, "older",
+    fmt_doc_put(doc, object, "older",
                 web_json_hit(doc, session->view, match->other,
                              match->hits->is_similar));
-    web_doc_add(doc, session->list, object);
+    fmt_doc_add(doc, session->list, object);
 }
 
 static enum cli_exit write_link(struct session *session,
                                 const struct assay_id claims[2],
                                 enum assay_relation relation)
 {
-    struct cli_draft draft;
+    struct cli_builder builder;
     enum cli_exit code = cli_signer_unlock(session->context, &session->signer);
 
     session->context->now_s = (uint64_t)time(NULL);
     if (code == CLI_DONE) {
-        code = cli_draft_link(&draft, &claims[0], relation, &claims[1],
-                              ASSAY_BYTES_NONE);
+        code = cli_builder_link(&builder, &claims[0], relation, &claims[1],
+                                ASSAY_BYTES_NONE);
     }
     if (code == CLI_DONE) {
         code = cli_signer_write(session->context, &session->signer,
-                                &draft.store, NULL);
+                                &builder.store, NULL);
     }
     session->link_count += code == CLI_DONE;
     return code;
@@ -171,7 +171,7 @@ static enum cli_exit begin_view(struct session *session,
 static enum cli_exit show_next(struct session *session,
                                struct assay_id claims_out[2])
 {
-    struct store_match match;
+    struct search_match match;
     enum assay_err err = find_next(session, &match);
 
     if (err == ASSAY_E_NOT_FOUND) {
@@ -183,8 +183,8 @@ static enum cli_exit show_next(struct session *session,
         return CLI_INTERRUPTED;
     }
     if (err != ASSAY_OK) {
-        return cli_finding_report(
-            &(struct cli_finding){.context = session->context}, err);
+        return cli_search_report(
+            &(struct cli_search){.context = session->context}, err);
     }
     session->pair_count++;
     if (session->list != NULL) {
@@ -194,7 +194,7 @@ static enum cli_exit show_next(struct session *session,
     }
     claims_out[0] = match.claim.chain->item.id;
     claims_out[1] = match.other->chain->item.id;
-    store_match_clear(&match);
+    search_match_clear(&match);
     return CLI_DONE;
 }
 
@@ -222,11 +222,11 @@ static enum cli_exit take_next(struct session *session)
 
 static enum cli_exit print_json(struct session *session)
 {
-    struct web_doc *doc = &session->doc;
-    json_t *document = web_doc_begin(doc, "assay-matches/1");
+    struct fmt_doc *doc = &session->doc;
+    json_t *document = fmt_doc_begin(doc, "assay-matches/1");
 
-    web_doc_put(doc, document, "matches", json_incref(session->list));
-    web_doc_put(doc, document, "next",
+    fmt_doc_put(doc, document, "matches", json_incref(session->list));
+    fmt_doc_put(doc, document, "next",
                 session->lsn == 0 ? json_null()
                                   : json_integer((json_int_t)session->lsn));
     return cli_doc_print(doc, document);
@@ -288,7 +288,7 @@ static enum cli_exit run(struct cli_context *context,
         cli_note("To see the pairs without signing: assay matches --list");
         return code;
     }
-    session.list = context->json ? web_doc_list(&session.doc) : NULL;
+    session.list = context->json ? fmt_doc_list(&session.doc) : NULL;
     code = take_all(&session);
     json_decref(session.list);
     cli_signer_clear(&session.signer);

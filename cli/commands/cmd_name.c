@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../report.h"
-#include "../write/taking_back.h"
+#include "../write/retractions.h"
 #include "../write/team.h"
 #include "protocol/rules/names.h"
 #include "store/refs.h"
@@ -11,9 +11,9 @@ static enum cli_exit run_set(struct cli_context *context,
     struct store_draft draft = {.kind = ASSAY_KIND_BYLINE, .about_count = 1};
     struct cli_signer signer = {.secret = NULL};
     const char *name = cli_args_positional(args, 0);
-    struct cli_remark remark;
+    struct fmt_remark remark;
 
-    if (!cli_typed_fits(name, CLI_TEXT_NAME, &remark)) {
+    if (!fmt_typed_fits(name, FMT_TEXT_NAME, &remark)) {
         cli_report("the name %s", remark.words);
         return CLI_USAGE;
     }
@@ -123,7 +123,7 @@ static bool is_out(struct store_view *view, const struct store_row *row)
 /* Adds a member record and the bylines under it. */
 static enum assay_err add_names(struct store_view *view,
                                 const struct store_log *log,
-                                struct cli_taking_back *taking)
+                                struct cli_retractions *taking)
 {
     struct store_row row;
     uint64_t cursor = 0;
@@ -132,7 +132,7 @@ static enum assay_err add_names(struct store_view *view,
     while (err == ASSAY_OK) {
         if ((cursor == 0 || row.log_lsn == log->log_lsn) &&
             !is_out(view, &row)) {
-            err = cli_taking_back_add(taking, &row.record.id);
+            err = cli_retractions_add(taking, &row.record.id);
         }
         if (err == ASSAY_OK) {
             err = store_refs_next(view, &log->grant, ASSAY_KIND_BYLINE, &cursor,
@@ -145,7 +145,7 @@ static enum assay_err add_names(struct store_view *view,
 static enum cli_exit find_names(struct store_view *view,
                                 const struct cli_signer *signer,
                                 const char *text,
-                                struct cli_taking_back *taking)
+                                struct cli_retractions *taking)
 {
     struct assay_key key = signer->key.key;
     const struct store_log_query query = {&signer->team, &key};
@@ -182,7 +182,7 @@ static enum cli_exit find_names(struct store_view *view,
 static enum cli_exit run_remove(struct cli_context *context,
                                 const struct cli_args *args)
 {
-    struct cli_taking_back taking = {.reason = "A name was taken out.",
+    struct cli_retractions taking = {.reason = "A name was taken out.",
                                      .erases = true};
     struct cli_signer signer = {.secret = NULL};
     struct store_view *view = NULL;
@@ -196,7 +196,7 @@ static enum cli_exit run_remove(struct cli_context *context,
     }
     store_view_end(view);
     if (code == CLI_DONE) {
-        code = cli_taking_back_write(context, &signer, &taking);
+        code = cli_retractions_write(context, &signer, &taking);
     }
     if (code == CLI_DONE) {
         cli_note("The name is erased here, and other nodes erase it when they "

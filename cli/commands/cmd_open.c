@@ -43,7 +43,8 @@ static enum cli_exit find_page(const struct cli_context *context,
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    const struct cli_room_wish wish = {.port = cli_args_value(args, "port")};
+    const struct cli_room_settings settings = {
+        .port = cli_args_value(args, "port")};
     const char *claim = cli_args_positional(args, 0);
     struct cli_room_node node;
     char page[PAGE_SIZE] = "";
@@ -53,7 +54,7 @@ static enum cli_exit run(struct cli_context *context,
         cli_report("give either a claim or --operator.");
         return CLI_USAGE;
     }
-    if (!web_query_number(wish.port, &port) || port > UINT16_MAX) {
+    if (!web_query_number(settings.port, &port) || port > UINT16_MAX) {
         cli_report("--port must be a number from 0 to 65535.");
         return CLI_USAGE;
     }
@@ -63,7 +64,7 @@ static enum cli_exit run(struct cli_context *context,
         code = find_page(context, claim, page);
     }
     if (code == CLI_DONE) {
-        code = cli_room_node_start(context, args, &wish, &node);
+        code = cli_room_node_start(context, args, &settings, &node);
     }
     if (code != CLI_DONE) {
         return code;

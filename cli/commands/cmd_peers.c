@@ -7,11 +7,11 @@
 #include "../render/json.h"
 #include "../report.h"
 #include "../terminal/lines.h"
-#include "web/words.h"
+#include "formats/text/display.h"
 
 /* Whether the node is asked about its peers for people or for programs. */
 struct listing {
-    struct web_doc doc;
+    struct fmt_doc doc;
     json_t *list; /* NULL: for people. */
     size_t count;
 };
@@ -37,38 +37,38 @@ static const char *state_name(uint64_t state)
 static void add_json(struct listing *listing,
                      const struct assay_control_peer *peer)
 {
-    struct web_doc *doc = &listing->doc;
-    json_t *object = web_doc_object(doc);
+    struct fmt_doc *doc = &listing->doc;
+    json_t *object = fmt_doc_object(doc);
 
-    web_doc_put_word(doc, object, "state", state_name(peer->state));
-    web_doc_put_id(doc, object, "node", ASSAY_ID_NODE,
+    fmt_doc_put_word(doc, object, "state", state_name(peer->state));
+    fmt_doc_put_id(doc, object, "node", ASSAY_ID_NODE,
                    peer->has_key ? peer->node.bytes : NULL);
-    web_doc_put_text(doc, object, "at", peer->at);
-    web_doc_put_bool(doc, object, "is_dialled", peer->is_dialled);
-    web_doc_put_bool(doc, object, "is_kept", peer->is_static);
-    web_doc_put_bool(doc, object, "is_synced", peer->is_synced);
-    web_doc_put_number(doc, object, "connected_s", peer->connected_s);
-    web_doc_put_number(doc, object, "records_in", peer->records_in);
-    web_doc_put_number(doc, object, "records_out", peer->records_out);
-    web_doc_put_number(doc, object, "bytes_in", peer->bytes_in);
-    web_doc_put_number(doc, object, "bytes_out", peer->bytes_out);
-    web_doc_put_number(doc, object, "score", peer->score);
-    web_doc_put_text(doc, object, "agent", peer->agent);
-    web_doc_add(doc, listing->list, object);
+    fmt_doc_put_text(doc, object, "at", peer->at);
+    fmt_doc_put_bool(doc, object, "is_dialled", peer->is_dialled);
+    fmt_doc_put_bool(doc, object, "is_kept", peer->is_static);
+    fmt_doc_put_bool(doc, object, "is_synced", peer->is_synced);
+    fmt_doc_put_number(doc, object, "connected_s", peer->connected_s);
+    fmt_doc_put_number(doc, object, "records_in", peer->records_in);
+    fmt_doc_put_number(doc, object, "records_out", peer->records_out);
+    fmt_doc_put_number(doc, object, "bytes_in", peer->bytes_in);
+    fmt_doc_put_number(doc, object, "bytes_out", peer->bytes_out);
+    fmt_doc_put_number(doc, object, "score", peer->score);
+    fmt_doc_put_text(doc, object, "agent", peer->agent);
+    fmt_doc_add(doc, listing->list, object);
 }
 
 static void print_peer(const struct assay_control_peer *peer)
 {
     const bool is_away = peer->state == ASSAY_CONTROL_PEER_AWAY;
     char node[ASSAY_ID_TEXT_MAX] = "an unknown node";
-    char in[WEB_NUMBER_MAX];
-    char out[WEB_NUMBER_MAX];
+    char in[FMT_NUMBER_MAX];
+    char out[FMT_NUMBER_MAX];
 
     if (peer->has_key) {
         assay_id_format(ASSAY_ID_NODE, peer->node.bytes, node);
     }
-    web_number(peer->records_in, in);
-    web_number(peer->records_out, out);
+    fmt_number(peer->records_in, in);
+    fmt_number(peer->records_out, out);
     (void)printf("%s\n  %s%s%s, ", node,
                  is_away ? "not connected" : state_name(peer->state),
                  peer->is_static ? ", permanent" : "",
@@ -109,14 +109,14 @@ static enum cli_exit run(struct cli_context *context,
         return code;
     }
     if (context->json) {
-        listing.list = web_doc_list(&listing.doc);
+        listing.list = fmt_doc_list(&listing.doc);
     }
     code = list(client, &listing);
     cli_client_close(client);
     if (context->json && code == CLI_DONE) {
-        json_t *document = web_doc_begin(&listing.doc, "assay-peers/1");
+        json_t *document = fmt_doc_begin(&listing.doc, "assay-peers/1");
 
-        web_doc_put(&listing.doc, document, "peers", listing.list);
+        fmt_doc_put(&listing.doc, document, "peers", listing.list);
         code = cli_doc_print(&listing.doc, document);
     } else if (context->json) {
         json_decref(listing.list);

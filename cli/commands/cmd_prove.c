@@ -3,10 +3,10 @@
 #include "../output_file.h"
 #include "../report.h"
 #include "../static_room.h"
-#include "../write/holding.h"
+#include "../write/visibility.h"
+#include "formats/text/display.h"
 #include "store/transfer/prove.h"
 #include "web/pages/file.h"
-#include "web/words.h"
 
 /* Says what to do where a proof cannot be made. */
 static enum cli_exit report(const char *text, enum assay_err err)
@@ -31,13 +31,14 @@ static enum cli_exit write_file(const struct cli_args *args,
 {
     const char *path = cli_args_value(args, "output");
     struct cli_output_file file;
-    char size[WEB_SIZE_MAX];
+    char size[FMT_SIZE_MAX];
     enum cli_exit code = cli_output_file_open(&file, path);
 
     if (code == CLI_DONE) {
-        code = cli_output_file_finish(&file, store_files_write(file.fd, bytes));
+        code =
+            cli_output_file_finish(&file, system_files_write(file.fd, bytes));
     }
-    web_size(bytes.len, size);
+    fmt_size(bytes.len, size);
     if (code == CLI_DONE && cli_args_has(args, "html")) {
         cli_note("The page is in %s (%s). It checks itself in any browser, "
                  "also offline.",
@@ -121,7 +122,7 @@ static enum cli_exit run(struct cli_context *context,
         code = cli_context_view(context, STORE_NOW, &view);
     }
     if (code == CLI_DONE) {
-        code = cli_holding_find_public(view, text, &id);
+        code = cli_visibility_find_public(view, text, &id);
     }
     if (code == CLI_DONE) {
         enum assay_err err =

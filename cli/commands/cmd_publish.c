@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "../checks/whole.h"
+#include "../archives/import_commands.h"
 #include "../report.h"
-#include "../write/publication.h"
+#include "../write/sign_publication.h"
 #include "../write/team.h"
 #include "store/desk/stage.h"
 #include "store/refs.h"
@@ -52,7 +52,7 @@ static enum cli_exit find_subject(struct store_view *view, const char *text,
     enum cli_exit code = cli_context_record(view, text, 0, id_out);
 
     if (code == CLI_DONE) {
-        code = cli_draft_target(view, id_out, &row, &author);
+        code = cli_builder_target(view, id_out, &row, &author);
     }
     if (code != CLI_DONE) {
         return code;
@@ -143,7 +143,7 @@ static const struct cli_option options[] = {
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    return cli_whole_run(context, args, CLI_WHOLE_PUBLISH, run_one);
+    return cli_whole_run(context, args, CLI_IMPORT_PUBLISH, run_one);
 }
 
 const struct cli_command cli_cmd_publish = {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "../checks/whole.h"
+#include "../archives/import_commands.h"
 #include "../erasing.h"
 #include "../report.h"
 #include "../write/statement.h"
@@ -7,7 +7,7 @@
 #include "protocol/kind_row.h"
 #include "store/refs.h"
 #include "store/write/erase_aside.h"
-#include "web/words.h"
+#include "web/item_id.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -26,7 +26,7 @@ struct withdrawal {
     bool erases;
     bool takes_all;
     struct cli_targets targets;
-    struct cli_draft draft;
+    struct cli_builder builder;
 };
 
 /* Whether the signer's retraction of the record would count. */
@@ -37,10 +37,10 @@ static enum cli_exit check_allowed(struct store_view *view,
     struct store_row row;
     const struct assay_authority *author = NULL;
     const struct assay_authority *by = NULL;
-    enum cli_exit exit_code = cli_draft_target(view, id, &row, &author);
+    enum cli_exit exit_code = cli_builder_target(view, id, &row, &author);
 
     if (exit_code == CLI_DONE) {
-        exit_code = cli_draft_signer(view, &withdrawal->signer, &by);
+        exit_code = cli_builder_signer(view, &withdrawal->signer, &by);
     }
     if (exit_code != CLI_DONE) {
         return exit_code;
@@ -115,7 +115,7 @@ static enum cli_exit say_withdrawn(struct store_view *view,
         return cli_report_err("reading the record", err, NULL);
     }
     web_item_id(&item, 0, text);
-    web_id_short(ASSAY_ID_RECORD, item.retracted_by.hash, 0, by_text);
+    fmt_id_short(ASSAY_ID_RECORD, item.retracted_by.hash, 0, by_text);
     cli_report("%s was already withdrawn, by %s. Nothing was saved.", text,
                by_text);
     return CLI_NO;
@@ -137,8 +137,8 @@ static enum cli_exit aim(struct cli_context *context, const char *text,
     if (code == CLI_DONE) {
         code =
             cli_targets_find(targets, view,
-                             withdrawal->takes_all ? STORE_BELONGINGS_ALL
-                                                   : STORE_BELONGINGS_COPIES);
+                             withdrawal->takes_all ? STORE_DEPENDENTS_ALL
+                                                   : STORE_DEPENDENTS_COPIES);
     }
     if (code == CLI_DONE && targets->count == 0) {
         code = say_withdrawn(view, &targets->named);
@@ -151,16 +151,16 @@ static enum cli_exit draft_one(struct withdrawal *withdrawal,
                                const struct assay_id *id, const char *reason)
 {
     const struct assay_note note = {.text = assay_bytes_of(reason)};
-    struct cli_draft *draft = &withdrawal->draft;
+    struct cli_builder *builder = &withdrawal->builder;
     enum cli_exit code;
 
-    cli_draft_begin(draft, ASSAY_KIND_RETRACT);
-    assay_note_write(&note, draft->salt, &draft->writer);
-    code = cli_draft_about(draft, ASSAY_REL_ON, id);
+    cli_builder_begin(builder, ASSAY_KIND_RETRACT);
+    assay_note_write(&note, builder->salt, &builder->writer);
+    code = cli_builder_about(builder, ASSAY_REL_ON, id);
     if (code == CLI_DONE && withdrawal->erases) {
-        code = cli_draft_about(draft, ASSAY_REL_ERASES, id);
+        code = cli_builder_about(builder, ASSAY_REL_ERASES, id);
     }
-    return code == CLI_DONE ? cli_draft_end(draft) : code;
+    return code == CLI_DONE ? cli_builder_end(builder) : code;
 }
 
 /* Writes all retractions or none, and prints the id of the first. */
@@ -180,7 +180,7 @@ static enum cli_exit write_all(struct cli_context *context,
 
         if (code == CLI_DONE) {
             code = cli_signer_put(context, batch, &withdrawal->signer,
-                                  &withdrawal->draft.store, &id);
+                                  &withdrawal->builder.store, &id);
         }
         if (code != CLI_DONE) {
             store_batch_abort(batch);
@@ -258,7 +258,7 @@ static enum cli_exit run_one(struct cli_context *context,
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    return cli_whole_run(context, args, CLI_WHOLE_RETRACT, run_one);
+    return cli_whole_run(context, args, CLI_IMPORT_RETRACT, run_one);
 }
 
 const struct cli_command cli_cmd_retract = {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* assay room show, omit, release: what the reading room shows. */
 #include "../report.h"
-#include "../write/choosing.h"
+#include "../write/room_choice.h"
 
 static enum cli_exit choose_team(struct cli_context *context,
                                  const struct cli_args *args, uint8_t shows,

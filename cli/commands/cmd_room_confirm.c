@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "../archive/unpack.h"
 #include "../report.h"
-#include "../web/fetch.h"
-#include "../write/choosing.h"
+#include "../write/room_choice.h"
+#include "formats/warc/content_coding.h"
 #include "protocol/reading/ascii.h"
 #include "web/room/domain.h"
+#include "workflow/capture/fetch.h"
 
 #include <stdio.h>
 
@@ -57,15 +57,15 @@ static enum assay_err put_ascii(void *text, struct assay_bytes bytes)
 }
 
 /* A page of HTML does not count: it may show what visitors have posted. */
-static bool names_team(const struct cli_exchange *answer, const char *id)
+static bool names_team(const struct fmt_exchange *answer, const char *id)
 {
     struct assay_bytes head = assay_buffer_bytes(&answer->head);
     struct assay_buffer text = {0};
     bool is_named = false;
 
-    if (cli_http_status(head) == 200 &&
-        !cli_http_is_html(cli_http_field(head, "content-type")) &&
-        cli_unpack(answer, FILE_MAX, put_ascii, &text) == ASSAY_OK) {
+    if (fmt_http_status(head) == 200 &&
+        !fmt_http_is_html(fmt_http_field(head, "content-type")) &&
+        fmt_unpack(answer, FILE_MAX, put_ascii, &text) == ASSAY_OK) {
         struct assay_bytes rest = assay_buffer_bytes(&text);
 
         while (rest.len > 0 && !is_named) {
@@ -79,9 +79,9 @@ static bool names_team(const struct cli_exchange *answer, const char *id)
 
 static enum cli_exit take_answer(struct cli_context *context,
                                  const struct question *question,
-                                 const struct cli_exchange *answer)
+                                 const struct fmt_exchange *answer)
 {
-    unsigned status = cli_http_status(assay_buffer_bytes(&answer->head));
+    unsigned status = fmt_http_status(assay_buffer_bytes(&answer->head));
     enum cli_exit code;
 
     if (status >= 500 || status == 429) {
@@ -107,9 +107,10 @@ static enum cli_exit take_answer(struct cli_context *context,
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    const struct cli_fetch fetch = {cli_args_has(args, "allow-private"),
-                                    CLI_FETCH_TIMEOUT_S, cli_fetch_now_ms()};
-    struct cli_visit visit = {0};
+    const struct capture_fetch fetch = {cli_args_has(args, "allow-private"),
+                                        CAPTURE_FETCH_TIMEOUT_S,
+                                        capture_fetch_now_ms()};
+    struct capture_visit visit = {0};
     struct question question;
     enum cli_exit code = cli_choice_find(context, cli_args_positional(args, 0),
                                          ASSAY_KIND_FOUND, &question.team);
@@ -118,12 +119,12 @@ static enum cli_exit run(struct cli_context *context,
         code = find_site(context, fetch.allows_private, &question);
     }
     if (code == CLI_DONE) {
-        code = cli_fetch_page(&fetch, question.url, &visit);
+        code = capture_fetch_page(&fetch, question.url, &visit);
     }
     if (code == CLI_DONE) {
-        code = take_answer(context, &question, cli_visit_page(&visit));
+        code = take_answer(context, &question, capture_visit_page(&visit));
     }
-    cli_visit_clear(&visit);
+    capture_visit_clear(&visit);
     return code;
 }
 

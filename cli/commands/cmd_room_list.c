@@ -7,61 +7,61 @@
 #include "web/room/choice.h"
 #include "web/room/domain.h"
 
-static json_t *team_of(struct web_doc *doc, struct web_choice *choice,
+static json_t *team_of(struct fmt_doc *doc, struct web_choice *choice,
                        const struct assay_id *team)
 {
     struct web_domain domain = web_domain_of(choice->view, team);
     unsigned shows = web_choice_of_team(choice, team);
-    json_t *object = web_doc_object(doc);
+    json_t *object = fmt_doc_object(doc);
 
-    web_doc_put_id(doc, object, "id", ASSAY_ID_TEAM, team->hash);
-    web_doc_put_text(doc, object, "name", store_team_name(choice->view, team));
-    web_doc_put_bool(doc, object, "shows_verdicts",
+    fmt_doc_put_id(doc, object, "id", ASSAY_ID_TEAM, team->hash);
+    fmt_doc_put_text(doc, object, "name", store_team_name(choice->view, team));
+    fmt_doc_put_bool(doc, object, "shows_verdicts",
                      (shows & STORE_SHOWS_VERDICTS) != 0);
-    web_doc_put_bool(doc, object, "shows_objections",
+    fmt_doc_put_bool(doc, object, "shows_objections",
                      (shows & STORE_SHOWS_OBJECTIONS) != 0);
-    web_doc_put_bool(doc, object, "takes_reports",
+    fmt_doc_put_bool(doc, object, "takes_reports",
                      (shows & STORE_SHOWS_OURS) != 0);
-    web_doc_put_text(doc, object, "confirmed_by",
+    fmt_doc_put_text(doc, object, "confirmed_by",
                      domain.confirmed_s > 0 ? domain.host : ASSAY_BYTES_NONE);
     return object;
 }
 
-static json_t *teams_of(struct web_doc *doc, struct web_choice *choice)
+static json_t *teams_of(struct fmt_doc *doc, struct web_choice *choice)
 {
     struct store_choice entry = {0};
-    json_t *list = web_doc_list(doc);
+    json_t *list = fmt_doc_list(doc);
     size_t count = 0;
     const struct assay_id *teams = web_choice_teams(choice, &count);
 
     for (size_t index = 0; index < count; index++) {
-        web_doc_add(doc, list, team_of(doc, choice, &teams[index]));
+        fmt_doc_add(doc, list, team_of(doc, choice, &teams[index]));
     }
     while (web_choice_is_ok(
         choice, store_choice_next(choice->view, STORE_CHOICE_TEAM, &entry))) {
         if ((web_choice_of_team(choice, &entry.id) & STORE_SHOWS_VERDICTS) ==
             0) {
-            web_doc_add(doc, list, team_of(doc, choice, &entry.id));
+            fmt_doc_add(doc, list, team_of(doc, choice, &entry.id));
         }
     }
     return list;
 }
 
-static json_t *records_of(struct web_doc *doc, struct web_choice *choice,
+static json_t *records_of(struct fmt_doc *doc, struct web_choice *choice,
                           enum store_choice_list which)
 {
     struct store_choice entry = {0};
-    json_t *list = web_doc_list(doc);
+    json_t *list = fmt_doc_list(doc);
 
     while (web_choice_is_ok(choice,
                             store_choice_next(choice->view, which, &entry))) {
-        json_t *object = web_doc_object(doc);
+        json_t *object = fmt_doc_object(doc);
 
         web_record_put_id(doc, object, "id", choice->view, &entry.id);
-        web_doc_put_time(doc, object, "since", entry.since_s);
-        web_doc_put_text(doc, object, "reason",
+        fmt_doc_put_time(doc, object, "since", entry.since_s);
+        fmt_doc_put_text(doc, object, "reason",
                          entry.value.len > 0 ? entry.value : ASSAY_BYTES_NONE);
-        web_doc_add(doc, list, object);
+        fmt_doc_add(doc, list, object);
     }
     return list;
 }
@@ -72,10 +72,10 @@ static void print_team(struct cli_term *term, const json_t *team)
         {"shows_verdicts", "verdicts"},
         {"shows_objections", "objections"},
         {"takes_reports", "readers' reports"}};
-    struct assay_bytes host = web_doc_text(team, "confirmed_by");
+    struct assay_bytes host = fmt_doc_text(team, "confirmed_by");
     bool is_omitted = true;
 
-    cli_put_text(term, CLI_BOLD, web_doc_text(team, "name"), CLI_LINE);
+    cli_put_text(term, CLI_BOLD, fmt_doc_text(team, "name"), CLI_LINE);
     for (size_t index = 0; index < sizeof(parts) / sizeof(parts[0]); index++) {
         if (json_is_true(json_object_get(team, parts[index][0]))) {
             cli_dot(term);
@@ -96,9 +96,9 @@ static void print_team(struct cli_term *term, const json_t *team)
 static void print_record(struct cli_term *term, const json_t *record)
 {
     cli_put(term, CLI_PLAIN, "since ");
-    cli_put_text(term, CLI_PLAIN, web_doc_text(record, "since"), CLI_LINE);
+    cli_put_text(term, CLI_PLAIN, fmt_doc_text(record, "since"), CLI_LINE);
     cli_dot(term);
-    cli_put_text(term, CLI_PLAIN, web_doc_text(record, "reason"), CLI_LINE);
+    cli_put_text(term, CLI_PLAIN, fmt_doc_text(record, "reason"), CLI_LINE);
 }
 
 static void print_list(struct cli_term *term, const char *heading,
@@ -113,7 +113,7 @@ static void print_list(struct cli_term *term, const char *heading,
         const json_t *entry = json_array_get(list, index);
 
         cli_node_begin(term, index + 1 == count);
-        cli_put_text(term, CLI_DIM, web_doc_text(entry, "id"), CLI_LINE);
+        cli_put_text(term, CLI_DIM, fmt_doc_text(entry, "id"), CLI_LINE);
         cli_end(term);
         print(term, entry);
         cli_end(term);
@@ -139,7 +139,7 @@ static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
     struct web_choice choice = {0};
-    struct web_doc doc = {false};
+    struct fmt_doc doc = {false};
     enum cli_exit code = cli_context_view(context, STORE_NOW, &choice.view);
 
     (void)args;
@@ -147,11 +147,11 @@ static enum cli_exit run(struct cli_context *context,
         return code;
     }
     choice.ledger = context->ledger;
-    json_t *document = web_doc_begin(&doc, "assay-room/1");
-    web_doc_put(&doc, document, "teams", teams_of(&doc, &choice));
-    web_doc_put(&doc, document, "hidden",
+    json_t *document = fmt_doc_begin(&doc, "assay-room/1");
+    fmt_doc_put(&doc, document, "teams", teams_of(&doc, &choice));
+    fmt_doc_put(&doc, document, "hidden",
                 records_of(&doc, &choice, STORE_CHOICE_HIDDEN));
-    web_doc_put(&doc, document, "released",
+    fmt_doc_put(&doc, document, "released",
                 records_of(&doc, &choice, STORE_CHOICE_RELEASED));
     if (choice.err != ASSAY_OK || doc.has_failed) {
         code =

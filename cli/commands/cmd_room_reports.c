@@ -9,16 +9,16 @@ static void print_report(struct cli_term *term, const json_t *report)
 {
     static const char *const details[] = {"time", "contact", "claim"};
 
-    cli_put_text(term, CLI_BOLD, web_doc_text(report, "id"), CLI_LINE);
+    cli_put_text(term, CLI_BOLD, fmt_doc_text(report, "id"), CLI_LINE);
     for (size_t index = 0; index < sizeof(details) / sizeof(details[0]);
          index++) {
         cli_dot(term);
-        cli_put_text(term, CLI_DIM, web_doc_text(report, details[index]),
+        cli_put_text(term, CLI_DIM, fmt_doc_text(report, details[index]),
                      CLI_LINE);
     }
     cli_end(term);
     cli_node_begin(term, true);
-    cli_put_text(term, CLI_PLAIN, web_doc_text(report, "text"), CLI_PROSE);
+    cli_put_text(term, CLI_PLAIN, fmt_doc_text(report, "text"), CLI_PROSE);
     cli_end(term);
     cli_node_end(term);
 }
@@ -41,8 +41,8 @@ static void print_reports(const json_t *list)
 static enum cli_exit list_all(struct cli_context *context,
                               const struct web_visit *visit)
 {
-    struct web_doc doc = {false};
-    json_t *list = web_doc_list(&doc);
+    struct fmt_doc doc = {false};
+    json_t *list = fmt_doc_list(&doc);
     size_t count = 0;
     const struct assay_id *teams = web_visit_teams(visit, &count);
     enum assay_err err = web_visit_err(visit);
@@ -54,9 +54,9 @@ static enum cli_exit list_all(struct cli_context *context,
     if (err != ASSAY_OK) {
         code = cli_report_err("readers' reports", err, NULL);
     } else if (context->json) {
-        json_t *document = web_doc_begin(&doc, "assay-reports/1");
+        json_t *document = fmt_doc_begin(&doc, "assay-reports/1");
 
-        web_doc_put(&doc, document, "reports", json_incref(list));
+        fmt_doc_put(&doc, document, "reports", json_incref(list));
         enum cli_exit printed = cli_doc_print(&doc, document);
         code = printed == CLI_DONE ? code : printed;
     } else {

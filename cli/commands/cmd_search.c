@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "../checks/finding.h"
+#include "../query/search_options.h"
 #include "../report.h"
-#include "store/catalog/catalog.h"
+#include "search/index/index.h"
 
 static const struct cli_option options[] = {
-    CLI_FINDING_OPTIONS,
+    CLI_SEARCH_OPTIONS,
     {"corrected", NULL, "only claims with a corrected or retracted verdict",
      false, false},
     {"withdrawn", NULL, "also search withdrawn and superseded records", false,
@@ -21,34 +21,34 @@ static const struct cli_option options[] = {
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    struct cli_finding finding = {
+    struct cli_search search = {
         .query.with_pages = true,
         .query.is_corrected = cli_args_has(args, "corrected"),
         .query.with_withdrawn = cli_args_has(args, "withdrawn"),
     };
-    enum cli_exit code = cli_finding_words(&finding, args);
+    enum cli_exit code = cli_search_words(&search, args);
 
     if (code == CLI_DONE) {
-        code = cli_finding_begin(&finding, context, args);
+        code = cli_search_begin(&search, context, args);
     }
     if (code == CLI_DONE && cli_args_has(args, "reindex")) {
-        const enum assay_err err = store_catalog_delete(context->ledger);
+        const enum assay_err err = search_index_delete(context->ledger);
 
         code = err == ASSAY_OK
                    ? CLI_DONE
                    : cli_report_err("deleting the search index", err, NULL);
     }
     if (code == CLI_DONE) {
-        code = cli_finding_run(&finding, CLI_FIND_MATCHES);
+        code = cli_search_run(&search, CLI_FIND_MATCHES);
     }
     if (code == CLI_DONE) {
         code =
-            cli_finding_print(&finding, args->positional_count == 0
-                                            ? "No matching claims."
-                                            : "No matches. For claims in other "
-                                              "words, try: assay similar TEXT");
+            cli_search_print(&search, args->positional_count == 0
+                                          ? "No matching claims."
+                                          : "No matches. For claims in other "
+                                            "words, try: assay similar TEXT");
     }
-    cli_finding_end(&finding);
+    cli_search_end(&search);
     return code;
 }
 

@@ -48,8 +48,8 @@ static enum assay_err write_text(struct store_view *view,
 static enum cli_exit write_json(struct store_view *view,
                                 const struct store_item *item)
 {
-    struct web_doc doc = {false};
-    json_t *document = web_doc_begin(&doc, "assay-record/1");
+    struct fmt_doc doc = {false};
+    json_t *document = fmt_doc_begin(&doc, "assay-record/1");
 
     web_record_put_whole(&doc, document, view, item);
     return cli_doc_print(&doc, document);

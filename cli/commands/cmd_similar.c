@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "../checks/finding.h"
-#include "../checks/pictured.h"
+#include "../query/image_option.h"
+#include "../query/search_options.h"
 #include "../report.h"
 #include "web/json/fields.h"
 
 static const struct cli_option options[] = {
-    CLI_FINDING_OPTIONS,
+    CLI_SEARCH_OPTIONS,
     {"limit", "N", "how many claims to show (default: 5)", false, false},
     {0},
 };
@@ -20,23 +20,23 @@ static bool is_meant_as_id(const struct cli_args *args)
             assay_id_parse(assay_bytes_of(text), &prefix, NULL) == ASSAY_OK);
 }
 
-static enum cli_exit take_claim(struct cli_finding *finding, const char *text,
+static enum cli_exit take_claim(struct cli_search *search, const char *text,
                                 struct assay_id *id_out)
 {
     struct store_row row;
     const enum cli_exit code =
-        cli_context_record(finding->view, text, ASSAY_KIND_CLAIM, id_out);
+        cli_context_record(search->view, text, ASSAY_KIND_CLAIM, id_out);
 
     if (code != CLI_DONE) {
         return code;
     }
-    const enum assay_err err = store_view_by_id(finding->view, id_out, &row);
+    const enum assay_err err = store_view_by_id(search->view, id_out, &row);
     if (err != ASSAY_OK) {
         return cli_report_err("reading the claim", err, NULL);
     }
-    finding->except = id_out;
-    finding->query.words = web_fields_gist(&row.record);
-    if (finding->query.words.len == 0) {
+    search->except = id_out;
+    search->query.words = web_fields_gist(&row.record);
+    if (search->query.words.len == 0) {
         cli_report("the text of this claim is not here. See: assay show %s",
                    text);
         return CLI_NO;
@@ -47,25 +47,25 @@ static enum cli_exit take_claim(struct cli_finding *finding, const char *text,
 static enum cli_exit find_words(struct cli_context *context,
                                 const struct cli_args *args)
 {
-    struct cli_finding finding = {.query.is_joined_once = true};
+    struct cli_search search = {.query.is_joined_once = true};
     struct assay_id claim;
-    enum cli_exit code = cli_finding_words(&finding, args);
+    enum cli_exit code = cli_search_words(&search, args);
 
     if (code == CLI_DONE) {
-        code = cli_finding_begin(&finding, context, args);
+        code = cli_search_begin(&search, context, args);
     }
     if (code == CLI_DONE && is_meant_as_id(args)) {
-        code = take_claim(&finding, cli_args_positional(args, 0), &claim);
+        code = take_claim(&search, cli_args_positional(args, 0), &claim);
     }
     if (code == CLI_DONE) {
-        code = cli_finding_run(&finding, CLI_FIND_SIMILAR);
+        code = cli_search_run(&search, CLI_FIND_SIMILAR);
     }
     if (code == CLI_DONE) {
-        code = cli_finding_print(
-            &finding, "No similar claims. Only words are compared, so a check "
-                      "in another language would not be found.");
+        code = cli_search_print(
+            &search, "No similar claims. Only words are compared, so a check "
+                     "in another language would not be found.");
     }
-    cli_finding_end(&finding);
+    cli_search_end(&search);
     return code;
 }
 
@@ -73,20 +73,19 @@ static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
     const char *text = cli_args_positional(args, 0);
-    struct cli_finding finding = {0};
+    struct cli_search search = {0};
 
-    if (args->positional_count > 1 || !cli_pictured_is_meant(text)) {
+    if (args->positional_count > 1 || !cli_image_is_meant(text)) {
         return find_words(context, args);
     }
-    enum cli_exit code = cli_finding_begin(&finding, context, args);
+    enum cli_exit code = cli_search_begin(&search, context, args);
     if (code == CLI_DONE) {
-        code = cli_pictured_find(&finding, text);
+        code = cli_image_find(&search, text);
     }
     if (code == CLI_DONE) {
-        code =
-            cli_finding_print(&finding, "No saved picture is like this one.");
+        code = cli_search_print(&search, "No saved picture is like this one.");
     }
-    cli_finding_end(&finding);
+    cli_search_end(&search);
     return code;
 }
 

@@ -21,19 +21,19 @@ static const struct cli_option options[] = {
 static enum cli_exit aim(struct cli_statement *statement)
 {
     struct assay_source *source = statement->said;
-    struct cli_draft *draft = &statement->draft;
+    struct cli_builder *builder = &statement->builder;
     struct assay_id claim;
     enum cli_exit exit_code = cli_context_record(
         statement->view, cli_args_positional(statement->args, 0),
         ASSAY_KIND_CLAIM, &claim);
 
     if (exit_code == CLI_DONE) {
-        exit_code = cli_draft_about(draft, ASSAY_REL_ON, &claim);
+        exit_code = cli_builder_about(builder, ASSAY_REL_ON, &claim);
     }
     if (exit_code == CLI_DONE) {
-        exit_code = cli_draft_place(statement->context, statement->view,
-                                    statement->args, &statement->quoted,
-                                    &source->place);
+        exit_code = cli_builder_place(statement->context, statement->view,
+                                      statement->args, &statement->quoted,
+                                      &source->place);
     }
     if (exit_code == CLI_DONE && !source->place.has_capture &&
         source->place.url.data == NULL) {
@@ -41,8 +41,8 @@ static enum cli_exit aim(struct cli_statement *statement)
         exit_code = CLI_USAGE;
     }
     if (exit_code == CLI_DONE && source->place.has_capture) {
-        exit_code =
-            cli_draft_about(draft, ASSAY_REL_CAPTURE, &source->place.capture);
+        exit_code = cli_builder_about(builder, ASSAY_REL_CAPTURE,
+                                      &source->place.capture);
     }
     return exit_code;
 }
@@ -52,7 +52,8 @@ static void write_body(struct cli_statement *statement, const char *text)
     struct assay_source *source = statement->said;
 
     source->note = assay_bytes_of(text);
-    assay_source_write(source, statement->draft.salt, &statement->draft.writer);
+    assay_source_write(source, statement->builder.salt,
+                       &statement->builder.writer);
 }
 
 static enum cli_exit run(struct cli_context *context,

@@ -9,26 +9,26 @@
 
 static enum cli_exit print_json(const struct store_stats *stats)
 {
-    struct web_doc doc = {false};
-    json_t *document = web_doc_begin(&doc, "assay-stats/1");
-    json_t *kinds = web_doc_object(&doc);
+    struct fmt_doc doc = {false};
+    json_t *document = fmt_doc_begin(&doc, "assay-stats/1");
+    json_t *kinds = fmt_doc_object(&doc);
 
     for (uint64_t kind = 1; kind < 32; kind++) {
         if (assay_kind_is_known(kind)) {
-            web_doc_put_number(&doc, kinds, assay_kind_name(kind),
+            fmt_doc_put_number(&doc, kinds, assay_kind_name(kind),
                                stats->by_kind[kind]);
         }
     }
-    web_doc_put_number(&doc, kinds, "unknown", stats->by_kind[0]);
-    web_doc_put_number(&doc, document, "records", stats->records);
-    web_doc_put_number(&doc, document, "last_lsn", stats->last_lsn);
-    web_doc_put_number(&doc, document, "record_bytes", stats->record_bytes);
-    web_doc_put_number(&doc, document, "disk_bytes", stats->disk_bytes);
-    web_doc_put_number(&doc, document, "logs", stats->logs);
-    web_doc_put_number(&doc, document, "teams", stats->teams);
-    web_doc_put_number(&doc, document, "erased", stats->erased);
-    web_doc_put_number(&doc, document, "missing", stats->missing);
-    web_doc_put(&doc, document, "kinds", kinds);
+    fmt_doc_put_number(&doc, kinds, "unknown", stats->by_kind[0]);
+    fmt_doc_put_number(&doc, document, "records", stats->records);
+    fmt_doc_put_number(&doc, document, "last_lsn", stats->last_lsn);
+    fmt_doc_put_number(&doc, document, "record_bytes", stats->record_bytes);
+    fmt_doc_put_number(&doc, document, "disk_bytes", stats->disk_bytes);
+    fmt_doc_put_number(&doc, document, "logs", stats->logs);
+    fmt_doc_put_number(&doc, document, "teams", stats->teams);
+    fmt_doc_put_number(&doc, document, "erased", stats->erased);
+    fmt_doc_put_number(&doc, document, "missing", stats->missing);
+    fmt_doc_put(&doc, document, "kinds", kinds);
     return cli_doc_print(&doc, document);
 }
 

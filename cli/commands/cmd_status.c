@@ -7,42 +7,42 @@
 #include "../render/json.h"
 #include "../report.h"
 #include "../terminal/lines.h"
-#include "web/words.h"
+#include "formats/text/display.h"
 
 static enum cli_exit print_json(const struct assay_control_status *status)
 {
-    struct web_doc doc = {false};
-    json_t *document = web_doc_begin(&doc, "assay-status/1");
-    json_t *listen = web_doc_list(&doc);
+    struct fmt_doc doc = {false};
+    json_t *document = fmt_doc_begin(&doc, "assay-status/1");
+    json_t *listen = fmt_doc_list(&doc);
 
-    web_doc_put_id(&doc, document, "node", ASSAY_ID_NODE, status->node.bytes);
-    web_doc_put_text(&doc, document, "version", status->version);
-    web_doc_put_text(&doc, document, "ledger", status->ledger);
-    web_doc_put_number(&doc, document, "uptime_s", status->uptime_s);
-    web_doc_put_number(&doc, document, "records", status->records);
-    web_doc_put_number(&doc, document, "last_lsn", status->last_lsn);
-    web_doc_put_number(&doc, document, "connections", status->connections);
-    web_doc_put_number(&doc, document, "neighbours", status->active);
-    web_doc_put_number(&doc, document, "in_reserve", status->passive);
-    web_doc_put_number(&doc, document, "queued", status->queued);
-    web_doc_put_number(&doc, document, "waiting", status->waiting);
-    web_doc_put_number(&doc, document, "added", status->added);
-    web_doc_put_number(&doc, document, "refused", status->refused);
-    web_doc_put_bool(&doc, document, "is_blocked", status->is_blocked);
-    web_doc_put_bool(&doc, document, "follows_all", status->follows_all);
-    web_doc_put_number(&doc, document, "teams", status->teams);
+    fmt_doc_put_id(&doc, document, "node", ASSAY_ID_NODE, status->node.bytes);
+    fmt_doc_put_text(&doc, document, "version", status->version);
+    fmt_doc_put_text(&doc, document, "ledger", status->ledger);
+    fmt_doc_put_number(&doc, document, "uptime_s", status->uptime_s);
+    fmt_doc_put_number(&doc, document, "records", status->records);
+    fmt_doc_put_number(&doc, document, "last_lsn", status->last_lsn);
+    fmt_doc_put_number(&doc, document, "connections", status->connections);
+    fmt_doc_put_number(&doc, document, "neighbours", status->active);
+    fmt_doc_put_number(&doc, document, "in_reserve", status->passive);
+    fmt_doc_put_number(&doc, document, "queued", status->queued);
+    fmt_doc_put_number(&doc, document, "waiting", status->waiting);
+    fmt_doc_put_number(&doc, document, "added", status->added);
+    fmt_doc_put_number(&doc, document, "refused", status->refused);
+    fmt_doc_put_bool(&doc, document, "is_blocked", status->is_blocked);
+    fmt_doc_put_bool(&doc, document, "follows_all", status->follows_all);
+    fmt_doc_put_number(&doc, document, "teams", status->teams);
     for (size_t i = 0; i < status->listen_count; i++) {
-        web_doc_add_text(&doc, listen, status->listen[i]);
+        fmt_doc_add_text(&doc, listen, status->listen[i]);
     }
-    web_doc_put(&doc, document, "listen", listen);
+    fmt_doc_put(&doc, document, "listen", listen);
     return cli_doc_print(&doc, document);
 }
 
 static void print_number(const char *what, uint64_t number)
 {
-    char text[WEB_NUMBER_MAX];
+    char text[FMT_NUMBER_MAX];
 
-    web_number(number, text);
+    fmt_number(number, text);
     (void)printf("  %-26s %s\n", what, text);
 }
 

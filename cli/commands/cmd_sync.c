@@ -4,38 +4,38 @@
 #include <stdio.h>
 
 #include "../client.h"
-#include "../once.h"
 #include "../render/json.h"
 #include "../report.h"
+#include "../run_assayd.h"
 #include "../terminal/term.h"
-#include "web/words.h"
+#include "formats/text/display.h"
 
 /* What takes longer is explained to a person. */
 #define PATIENCE_MS 2000
 
 static enum cli_exit print_json(const struct assay_control_progress *progress)
 {
-    struct web_doc doc = {false};
-    json_t *document = web_doc_begin(&doc, "assay-sync/1");
+    struct fmt_doc doc = {false};
+    json_t *document = fmt_doc_begin(&doc, "assay-sync/1");
 
-    web_doc_put_id(&doc, document, "node", ASSAY_ID_NODE, progress->node.bytes);
-    web_doc_put_bool(&doc, document, "is_synced", progress->is_synced);
-    web_doc_put_number(&doc, document, "records_in", progress->records_in);
-    web_doc_put_number(&doc, document, "records_out", progress->records_out);
-    web_doc_put_number(&doc, document, "bytes_in", progress->bytes_in);
-    web_doc_put_number(&doc, document, "bytes_out", progress->bytes_out);
+    fmt_doc_put_id(&doc, document, "node", ASSAY_ID_NODE, progress->node.bytes);
+    fmt_doc_put_bool(&doc, document, "is_synced", progress->is_synced);
+    fmt_doc_put_number(&doc, document, "records_in", progress->records_in);
+    fmt_doc_put_number(&doc, document, "records_out", progress->records_out);
+    fmt_doc_put_number(&doc, document, "bytes_in", progress->bytes_in);
+    fmt_doc_put_number(&doc, document, "bytes_out", progress->bytes_out);
     return cli_doc_print_line(&doc, document);
 }
 
 static void print_plain(const struct assay_control_progress *progress)
 {
     char node[ASSAY_ID_TEXT_MAX];
-    char in[WEB_NUMBER_MAX];
-    char out[WEB_NUMBER_MAX];
+    char in[FMT_NUMBER_MAX];
+    char out[FMT_NUMBER_MAX];
 
-    web_id_short(ASSAY_ID_NODE, progress->node.bytes, 0, node);
-    web_number(progress->records_in, in);
-    web_number(progress->records_out, out);
+    fmt_id_short(ASSAY_ID_NODE, progress->node.bytes, 0, node);
+    fmt_number(progress->records_in, in);
+    fmt_number(progress->records_out, out);
     (void)printf("%s %s: %s new records received, %s sent.\n",
                  progress->is_synced ? "In step with" : "Not in step with",
                  node, in, out);

@@ -10,7 +10,7 @@
 static enum cli_exit write_found(struct cli_context *context,
                                  const struct cli_args *args,
                                  const struct cli_signer *signer,
-                                 struct cli_draft *draft)
+                                 struct cli_builder *builder)
 {
     const char *base = signer->key.name;
     struct assay_grant grant = {0};
@@ -23,8 +23,8 @@ static enum cli_exit write_found(struct cli_context *context,
     }
     assay_hash((struct assay_bytes){next.key.bytes, ASSAY_KEY_SIZE},
                grant.next_key_hash);
-    draft->store.grant = &grant;
-    code = cli_signer_write(context, signer, &draft->store, &team);
+    builder->store.grant = &grant;
+    code = cli_signer_write(context, signer, &builder->store, &team);
     if (code == CLI_DONE) {
         cli_root_keys_keep(context, base, &team, next.name);
     }
@@ -36,20 +36,20 @@ static enum cli_exit run(struct cli_context *context,
 {
     struct cli_signer signer = {.secret = NULL};
     struct assay_profile profile = {0};
-    struct cli_draft draft;
+    struct cli_builder builder;
     enum cli_exit code = cli_signer_key(context, NULL, &signer);
 
     if (code == CLI_DONE) {
         code = cli_profile_options(args, &profile);
     }
     if (code == CLI_DONE) {
-        code = cli_team_draft(&profile, ASSAY_KIND_FOUND, &draft);
+        code = cli_team_draft(&profile, ASSAY_KIND_FOUND, &builder);
     }
     if (code == CLI_DONE) {
         code = cli_signer_unlock(context, &signer);
     }
     if (code == CLI_DONE) {
-        code = write_found(context, args, &signer, &draft);
+        code = write_found(context, args, &signer, &builder);
     }
     cli_signer_clear(&signer);
     return code;

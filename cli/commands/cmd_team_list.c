@@ -36,7 +36,7 @@ struct teams {
     struct store_view *view;
     struct assay_id *own;
     size_t own_count;
-    struct web_doc *doc;
+    struct fmt_doc *doc;
     json_t *list;
     size_t count;
 };
@@ -51,7 +51,7 @@ static void add_team(struct teams *teams, const struct assay_id *team)
 
     teams->count++;
     if (teams->doc != NULL) {
-        web_doc_add(teams->doc, teams->list,
+        fmt_doc_add(teams->doc, teams->list,
                     web_team_brief(teams->doc, teams->view, team, counted));
         return;
     }
@@ -87,14 +87,14 @@ static enum cli_exit list_teams(struct cli_context *context,
 static enum cli_exit print_json(struct cli_context *context,
                                 struct teams *teams)
 {
-    struct web_doc doc = {false};
-    json_t *document = web_doc_begin(&doc, "assay-teams/1");
+    struct fmt_doc doc = {false};
+    json_t *document = fmt_doc_begin(&doc, "assay-teams/1");
     enum cli_exit code;
 
     teams->doc = &doc;
-    teams->list = web_doc_list(&doc);
+    teams->list = fmt_doc_list(&doc);
     code = list_teams(context, teams);
-    web_doc_put(&doc, document, "teams", teams->list);
+    fmt_doc_put(&doc, document, "teams", teams->list);
     if (code != CLI_DONE) {
         json_decref(document);
         return code;

@@ -60,7 +60,7 @@ static enum cli_exit run(struct cli_context *context,
 {
     struct cli_signer signer = {.secret = NULL};
     struct assay_profile profile = {0};
-    struct cli_draft draft;
+    struct cli_builder builder;
     enum cli_exit code = CLI_USAGE;
 
     if (is_change(args) && take_words(args, &profile)) {
@@ -70,13 +70,13 @@ static enum cli_exit run(struct cli_context *context,
         code = cli_profile_options(args, &profile);
     }
     if (code == CLI_DONE) {
-        code = cli_team_draft(&profile, ASSAY_KIND_PROFILE, &draft);
+        code = cli_team_draft(&profile, ASSAY_KIND_PROFILE, &builder);
     }
     if (code == CLI_DONE) {
         code = cli_signer_unlock(context, &signer);
     }
     if (code == CLI_DONE) {
-        code = cli_signer_write(context, &signer, &draft.store, NULL);
+        code = cli_signer_write(context, &signer, &builder.store, NULL);
     }
     cli_signer_clear(&signer);
     return code;

@@ -6,10 +6,10 @@
 #include "../report.h"
 #include "../terminal/term.h"
 #include "../write/team.h"
-#include "store/teams/seats.h"
+#include "formats/text/display.h"
+#include "store/teams/grants.h"
 #include "store/teams/trust.h"
 #include "web/json/team.h"
-#include "web/words.h"
 
 /* What is shown of a team before its members. */
 struct portrait {
@@ -121,7 +121,7 @@ static void put_portrait(struct cli_term *term, const struct portrait *portrait)
     cli_gap_line(term);
 }
 
-static void put_seat(struct cli_term *term, const struct store_seat *seat,
+static void put_seat(struct cli_term *term, const struct store_team_grant *seat,
                      bool is_last)
 {
     const struct assay_authority *authority = seat->authority;
@@ -160,12 +160,12 @@ static enum assay_err show_seats(struct store_view *view,
                                  const struct assay_id *team,
                                  struct cli_term *term)
 {
-    struct store_seat seats[2];
+    struct store_team_grant seats[2];
     uint64_t after = 0;
-    enum assay_err err = store_seats_next(view, team, &after, &seats[0]);
+    enum assay_err err = store_team_grants_next(view, team, &after, &seats[0]);
 
     for (size_t i = 0; err == ASSAY_OK; i++) {
-        err = store_seats_next(view, team, &after, &seats[(i + 1) % 2]);
+        err = store_team_grants_next(view, team, &after, &seats[(i + 1) % 2]);
         put_seat(term, &seats[i % 2], err != ASSAY_OK);
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
@@ -201,8 +201,8 @@ static enum cli_exit paint(struct cli_context *context, struct store_view *view,
     }
     err = store_team_profile(view, &portrait->team, &portrait->profile);
     if (err == ASSAY_OK) {
-        err = store_seats_root(view, &portrait->team, &portrait->root,
-                               &portrait->rotation_count);
+        err = store_team_grants_root(view, &portrait->team, &portrait->root,
+                                     &portrait->rotation_count);
     }
     return err == ASSAY_OK ? find_standing(context, view, portrait)
                            : cli_report_err(text, err, NULL);
@@ -211,7 +211,7 @@ static enum cli_exit paint(struct cli_context *context, struct store_view *view,
 static enum cli_exit print_json(struct store_view *view,
                                 const struct portrait *portrait)
 {
-    struct web_doc doc = {false};
+    struct fmt_doc doc = {false};
     json_t *document = NULL;
     enum assay_err err = web_team_json(&doc, view, &portrait->team,
                                        portrait->counts_as, &document);

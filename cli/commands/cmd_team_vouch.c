@@ -15,7 +15,7 @@ static enum cli_exit aim(struct cli_statement *statement)
         cli_report("a team cannot vouch for itself. Nothing was saved.");
         return CLI_REFUSED;
     }
-    return cli_draft_about(&statement->draft, ASSAY_REL_ON, &team);
+    return cli_builder_about(&statement->builder, ASSAY_REL_ON, &team);
 }
 
 static enum cli_exit run(struct cli_context *context,

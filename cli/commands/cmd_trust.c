@@ -197,19 +197,19 @@ static void print_team(struct store_view *view, const struct assay_id *team)
     cli_term_entry(stdout, text, store_team_name(view, team));
 }
 
-static void add_team(struct web_doc *doc, json_t *list, struct store_view *view,
+static void add_team(struct fmt_doc *doc, json_t *list, struct store_view *view,
                      const struct assay_id *team, uint64_t since_s)
 {
-    json_t *object = web_doc_object(doc);
+    json_t *object = fmt_doc_object(doc);
 
-    web_doc_put_id(doc, object, "id", ASSAY_ID_TEAM, team->hash);
-    web_doc_put_text(doc, object, "name", store_team_name(view, team));
-    web_doc_put_time(doc, object, "since", since_s);
-    web_doc_add(doc, list, object);
+    fmt_doc_put_id(doc, object, "id", ASSAY_ID_TEAM, team->hash);
+    fmt_doc_put_text(doc, object, "name", store_team_name(view, team));
+    fmt_doc_put_time(doc, object, "since", since_s);
+    fmt_doc_add(doc, list, object);
 }
 
 /* doc is NULL for text. */
-static enum assay_err list_teams(struct store_view *view, struct web_doc *doc,
+static enum assay_err list_teams(struct store_view *view, struct fmt_doc *doc,
                                  json_t *list, size_t *count_out)
 {
     struct assay_id team = {{0}};
@@ -231,9 +231,9 @@ static enum assay_err list_teams(struct store_view *view, struct web_doc *doc,
 
 static enum cli_exit print_list(struct store_view *view, bool is_json)
 {
-    struct web_doc doc = {false};
-    json_t *document = is_json ? web_doc_begin(&doc, "assay-trust/1") : NULL;
-    json_t *list = is_json ? web_doc_list(&doc) : NULL;
+    struct fmt_doc doc = {false};
+    json_t *document = is_json ? fmt_doc_begin(&doc, "assay-trust/1") : NULL;
+    json_t *list = is_json ? fmt_doc_list(&doc) : NULL;
     enum cli_exit code = CLI_DONE;
     size_t count = 0;
     enum assay_err err = list_teams(view, is_json ? &doc : NULL, list, &count);
@@ -244,7 +244,7 @@ static enum cli_exit print_list(struct store_view *view, bool is_json)
         return cli_report_err("the list of trusted teams", err, NULL);
     }
     if (is_json) {
-        web_doc_put(&doc, document, "teams", list);
+        fmt_doc_put(&doc, document, "teams", list);
         code = cli_doc_print(&doc, document);
     } else if (count == 0) {
         cli_note("No teams are trusted here. Your own teams always count.");

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../choices.h"
 #include "../report.h"
-#include "../write/publication.h"
+#include "../write/sign_publication.h"
 #include "../write/statement.h"
-#include "web/words.h"
 
 #include "protocol/date.h"
 #include "protocol/kinds/verdict.h"
 #include "store/chain/chain.h"
+#include "web/item_id.h"
 
 /* Somewhere on earth it is tomorrow already. */
 #define AHEAD_MAX_S 86400
@@ -66,15 +66,15 @@ static enum cli_exit read_options(const struct cli_args *args,
         cli_report("use either --beside or --supersedes.");
         return CLI_USAGE;
     }
-    enum cli_exit exit_code = cli_draft_option(args, "review-url", CLI_TEXT_URL,
-                                               &verdict->review_url);
+    enum cli_exit exit_code = cli_builder_option(
+        args, "review-url", FMT_TEXT_URL, &verdict->review_url);
     if (exit_code == CLI_DONE) {
         exit_code =
-            cli_draft_option(args, "lang", CLI_TEXT_LANG, &verdict->lang);
+            cli_builder_option(args, "lang", FMT_TEXT_LANG, &verdict->lang);
     }
     if (exit_code == CLI_DONE) {
-        exit_code = cli_draft_option(args, "published", CLI_TEXT_DATE,
-                                     &verdict->published);
+        exit_code = cli_builder_option(args, "published", FMT_TEXT_DATE,
+                                       &verdict->published);
     }
     if (exit_code == CLI_DONE && verdict->published.data != NULL &&
         assay_date_seconds(verdict->published) > public_s + AHEAD_MAX_S) {
@@ -95,7 +95,7 @@ static enum cli_exit check_superseded(struct store_view *view,
 {
     struct store_row row;
     const struct assay_authority *by = NULL;
-    enum cli_exit exit_code = cli_draft_target(view, superseded, &row, &by);
+    enum cli_exit exit_code = cli_builder_target(view, superseded, &row, &by);
 
     if (exit_code != CLI_DONE) {
         return exit_code;
@@ -116,27 +116,28 @@ static enum cli_exit check_superseded(struct store_view *view,
 static enum cli_exit read_about(struct store_view *view,
                                 const struct cli_args *args,
                                 const struct assay_id *team,
-                                struct cli_draft *draft, struct assay_id *claim)
+                                struct cli_builder *builder,
+                                struct assay_id *claim)
 {
     enum cli_exit exit_code = cli_context_record(
         view, cli_args_positional(args, 0), ASSAY_KIND_CLAIM, claim);
 
     if (exit_code == CLI_DONE) {
         exit_code =
-            cli_draft_about_options(draft, view, args, "supersedes",
-                                    ASSAY_KIND_VERDICT, ASSAY_REL_SUPERSEDES);
+            cli_builder_about_options(builder, view, args, "supersedes",
+                                      ASSAY_KIND_VERDICT, ASSAY_REL_SUPERSEDES);
     }
     for (size_t index = 0;
-         exit_code == CLI_DONE && index < draft->store.about_count; index++) {
-        exit_code =
-            check_superseded(view, claim, team, &draft->store.about[index].id);
+         exit_code == CLI_DONE && index < builder->store.about_count; index++) {
+        exit_code = check_superseded(view, claim, team,
+                                     &builder->store.about[index].id);
     }
     if (exit_code == CLI_DONE) {
-        exit_code = cli_draft_about(draft, ASSAY_REL_ON, claim);
+        exit_code = cli_builder_about(builder, ASSAY_REL_ON, claim);
     }
     if (exit_code == CLI_DONE) {
-        exit_code = cli_draft_about_options(draft, view, args, "cite",
-                                            ASSAY_KIND_SOURCE, ASSAY_REL_CITES);
+        exit_code = cli_builder_about_options(
+            builder, view, args, "cite", ASSAY_KIND_SOURCE, ASSAY_REL_CITES);
     }
     return exit_code;
 }
@@ -201,15 +202,15 @@ static enum cli_exit take_earlier(struct cli_statement *statement,
         earlier->is_superseded ||
         (earlier->is_current && earlier->part == ASSAY_PART_NONE &&
          !is_same_claim) ||
-        supersedes(&statement->draft.store, &item->id)) {
+        supersedes(&statement->builder.store, &item->id)) {
         return CLI_DONE;
     }
     if (is_same_claim && !cli_args_has(statement->args, "supersedes")) {
         if (said->replaced_count++ == 0) {
             said->replaced = item->id;
         }
-        return cli_draft_about(&statement->draft, ASSAY_REL_SUPERSEDES,
-                               &item->id);
+        return cli_builder_about(&statement->builder, ASSAY_REL_SUPERSEDES,
+                                 &item->id);
     }
     if (earlier->is_current) {
         web_item_id(item, 0, text);
@@ -238,7 +239,7 @@ static enum cli_exit take_all_earlier(struct cli_statement *statement,
         return cli_report_err("reading the claim's verdicts", err, NULL);
     }
     if (first->is_replaced) {
-        web_id_short(ASSAY_ID_CLAIM, first->replaced_by.hash, 0, text);
+        fmt_id_short(ASSAY_ID_CLAIM, first->replaced_by.hash, 0, text);
         cli_note("This claim has a corrected wording. See: assay chain %s",
                  text);
     }
@@ -299,7 +300,7 @@ static enum cli_exit read_basis(struct cli_statement *statement)
         cli_report("--rests-on: that verdict %s.", why);
         return CLI_REFUSED;
     }
-    return cli_draft_about(&statement->draft, ASSAY_REL_RESTS_ON, &basis);
+    return cli_builder_about(&statement->builder, ASSAY_REL_RESTS_ON, &basis);
 }
 
 /* Why the verdict replaces another, if it does. */
@@ -332,7 +333,7 @@ static enum cli_exit read_change(const struct cli_args *args, struct said *said)
         return CLI_USAGE;
     }
     change->cause = is_error ? ASSAY_CAUSE_ERROR : ASSAY_CAUSE_NEW_FACTS;
-    return cli_draft_option(args, option, CLI_TEXT_LONG, &change->what);
+    return cli_builder_option(args, option, FMT_TEXT_LONG, &change->what);
 }
 
 static enum cli_exit aim(struct cli_statement *statement)
@@ -342,7 +343,7 @@ static enum cli_exit aim(struct cli_statement *statement)
     struct assay_id claim;
     enum cli_exit exit_code =
         read_about(statement->view, statement->args, &statement->signer.team,
-                   &statement->draft, &claim);
+                   &statement->builder, &claim);
 
     if (exit_code == CLI_DONE && cli_args_has(statement->args, "rests-on")) {
         exit_code = read_basis(statement);
@@ -354,8 +355,8 @@ static enum cli_exit aim(struct cli_statement *statement)
         exit_code = read_change(statement->args, said);
     }
     return exit_code == CLI_DONE
-               ? cli_draft_option(statement->args, "label", CLI_TEXT_NAME,
-                                  &verdict->label)
+               ? cli_builder_option(statement->args, "label", FMT_TEXT_NAME,
+                                    &verdict->label)
                : exit_code;
 }
 
@@ -365,8 +366,8 @@ static void write_body(struct cli_statement *statement, const char *text)
     struct assay_verdict *verdict = &said->verdict;
 
     verdict->rationale = assay_bytes_of(text);
-    assay_verdict_write(verdict, statement->draft.salt,
-                        &statement->draft.writer);
+    assay_verdict_write(verdict, statement->builder.salt,
+                        &statement->builder.writer);
 }
 
 static enum cli_exit run(struct cli_context *context,
@@ -394,7 +395,7 @@ static enum cli_exit run(struct cli_context *context,
         exit_code = cli_statement_make(context, args, &form, &said);
     }
     if (exit_code == CLI_DONE && said.replaced_count > 0) {
-        web_id_short(ASSAY_ID_VERDICT, said.replaced.hash, 0, text);
+        fmt_id_short(ASSAY_ID_VERDICT, said.replaced.hash, 0, text);
         cli_note("This verdict replaces your team's %s%s.", text,
                  said.replaced_count > 1 ? " and its other earlier ones" : "");
     }

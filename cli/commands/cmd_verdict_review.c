@@ -28,7 +28,7 @@ static enum cli_exit read_verdict(const struct cli_statement *statement,
         cli_context_record(statement->view, text, ASSAY_KIND_VERDICT, &id);
 
     if (code == CLI_DONE) {
-        code = cli_draft_target(statement->view, &id, row_out, &author);
+        code = cli_builder_target(statement->view, &id, row_out, &author);
     }
     if (code != CLI_DONE) {
         return code;
@@ -105,11 +105,11 @@ static enum cli_exit aim_mark(struct cli_statement *statement)
         code = check_current(statement, &item);
     }
     if (code == CLI_DONE) {
-        code = cli_draft_about(&statement->draft, ASSAY_REL_ON, &item.id);
+        code = cli_builder_about(&statement->builder, ASSAY_REL_ON, &item.id);
     }
-    return code == CLI_DONE
-               ? cli_draft_about(&statement->draft, ASSAY_REL_REVIEWS, &item.id)
-               : code;
+    return code == CLI_DONE ? cli_builder_about(&statement->builder,
+                                                ASSAY_REL_REVIEWS, &item.id)
+                            : code;
 }
 
 static enum cli_exit aim_end(struct cli_statement *statement)
@@ -130,7 +130,8 @@ static enum cli_exit aim_end(struct cli_statement *statement)
                  "repeat the command for the rest.",
                  item.review.mark_count);
     }
-    return cli_draft_about(&statement->draft, ASSAY_REL_ON, &item.review.mark);
+    return cli_builder_about(&statement->builder, ASSAY_REL_ON,
+                             &item.review.mark);
 }
 
 static enum cli_exit run(struct cli_context *context,

@@ -7,7 +7,7 @@
 #define ASSAY_CLI_MANIFEST_LOAD_H
 
 #include "../interrupt.h"
-#include "../write/draft.h"
+#include "../write/record_builder.h"
 #include "manifest.h"
 
 /* Different signers of one manifest: teams, and keys that endorse. */

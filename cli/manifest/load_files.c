@@ -3,7 +3,7 @@
 
 #include "../report.h"
 #include "../write/input.h"
-#include "../write/media_type.h"
+#include "formats/input/media_type.h"
 
 #include "store/captures/captures.h"
 
@@ -138,7 +138,7 @@ static enum cli_exit check_capture(struct cli_load *load, size_t index)
         return cli_report_err(file, err, NULL);
     }
     if (found->media_type == NULL) {
-        found->media_type = cli_media_type(file, bytes);
+        found->media_type = fmt_media_type(file, bytes);
     }
     store_captures_release(bytes);
     enum cli_exit exit_code = cli_load_quotes(load, index);

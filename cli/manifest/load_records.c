@@ -33,14 +33,15 @@ void cli_load_place(const struct cli_load *load,
  * in the manifest where it fails. */
 static enum cli_exit put(const struct cli_load *load, struct store_batch *batch,
                          const struct cli_signer *signer,
-                         struct cli_draft *draft, struct assay_id *id_out)
+                         struct cli_builder *builder, struct assay_id *id_out)
 {
-    enum cli_exit exit_code = cli_draft_end(draft);
+    enum cli_exit exit_code = cli_builder_end(builder);
 
     if (exit_code != CLI_DONE) {
         return exit_code;
     }
-    return cli_signer_put(load->context, batch, signer, &draft->store, id_out);
+    return cli_signer_put(load->context, batch, signer, &builder->store,
+                          id_out);
 }
 
 static enum cli_exit put_capture(struct cli_load *load,
@@ -49,7 +50,7 @@ static enum cli_exit put_capture(struct cli_load *load,
     const struct cli_manifest_capture *from = &load->manifest->captures[index];
     const struct cli_load_capture *found = &load->captures[index];
     struct assay_capture capture;
-    struct cli_draft draft;
+    struct cli_builder builder;
 
     memset(&capture, 0, sizeof(capture));
     capture.url = assay_bytes_of(from->url);
@@ -61,9 +62,9 @@ static enum cli_exit put_capture(struct cli_load *load,
     capture.title = assay_bytes_of(from->title);
     capture.author = assay_bytes_of(from->author);
     capture.published = assay_bytes_of(from->published);
-    cli_draft_begin(&draft, ASSAY_KIND_CAPTURE);
-    assay_capture_write(&capture, draft.salt, &draft.writer);
-    return put(load, batch, cli_load_signer(load, NULL, NULL), &draft,
+    cli_builder_begin(&builder, ASSAY_KIND_CAPTURE);
+    assay_capture_write(&capture, builder.salt, &builder.writer);
+    return put(load, batch, cli_load_signer(load, NULL, NULL), &builder,
                &load->capture_ids[index]);
 }
 
@@ -72,7 +73,7 @@ static enum cli_exit put_claim(struct cli_load *load, struct store_batch *batch,
 {
     const struct cli_manifest_claim *from = &load->manifest->claims[index];
     struct assay_claim claim;
-    struct cli_draft draft;
+    struct cli_builder builder;
     enum cli_exit exit_code = CLI_DONE;
 
     memset(&claim, 0, sizeof(claim));
@@ -84,20 +85,20 @@ static enum cli_exit put_claim(struct cli_load *load, struct store_batch *batch,
     for (size_t i = 0; i < from->topics.count; i++) {
         claim.topics.items[i] = assay_bytes_of(from->topics.items[i].key);
     }
-    cli_draft_begin(&draft, ASSAY_KIND_CLAIM);
+    cli_builder_begin(&builder, ASSAY_KIND_CLAIM);
     claim.place_count = from->place_count;
     for (size_t i = 0; exit_code == CLI_DONE && i < from->place_count; i++) {
         cli_load_place(load, &from->places[i], &claim.places[i]);
         if (claim.places[i].has_capture) {
-            exit_code = cli_draft_about(&draft, ASSAY_REL_CAPTURE,
-                                        &claim.places[i].capture);
+            exit_code = cli_builder_about(&builder, ASSAY_REL_CAPTURE,
+                                          &claim.places[i].capture);
         }
     }
     if (exit_code != CLI_DONE) {
         return exit_code;
     }
-    assay_claim_write(&claim, draft.salt, &draft.writer);
-    return put(load, batch, cli_load_signer(load, from->team, NULL), &draft,
+    assay_claim_write(&claim, builder.salt, &builder.writer);
+    return put(load, batch, cli_load_signer(load, from->team, NULL), &builder,
                &load->claim_ids[index]);
 }
 
@@ -106,28 +107,28 @@ static enum cli_exit put_source(struct cli_load *load,
 {
     const struct cli_manifest_source *from = &load->manifest->sources[index];
     struct assay_source source;
-    struct cli_draft draft;
+    struct cli_builder builder;
 
     memset(&source, 0, sizeof(source));
     source.stance = from->stance;
     source.note = assay_bytes_of(from->note);
     cli_load_place(load, &from->place, &source.place);
-    cli_draft_begin(&draft, ASSAY_KIND_SOURCE);
-    enum cli_exit exit_code =
-        cli_draft_about(&draft, ASSAY_REL_ON, &load->claim_ids[from->claim]);
+    cli_builder_begin(&builder, ASSAY_KIND_SOURCE);
+    enum cli_exit exit_code = cli_builder_about(&builder, ASSAY_REL_ON,
+                                                &load->claim_ids[from->claim]);
     if (exit_code == CLI_DONE && source.place.has_capture) {
-        exit_code =
-            cli_draft_about(&draft, ASSAY_REL_CAPTURE, &source.place.capture);
+        exit_code = cli_builder_about(&builder, ASSAY_REL_CAPTURE,
+                                      &source.place.capture);
     }
     if (exit_code != CLI_DONE) {
         return exit_code;
     }
-    assay_source_write(&source, draft.salt, &draft.writer);
-    return put(load, batch, cli_load_signer(load, from->team, NULL), &draft,
+    assay_source_write(&source, builder.salt, &builder.writer);
+    return put(load, batch, cli_load_signer(load, from->team, NULL), &builder,
                &load->source_ids[index]);
 }
 
-static enum cli_exit about_list(struct cli_draft *draft,
+static enum cli_exit about_list(struct cli_builder *builder,
                                 enum assay_relation relation,
                                 const struct cli_manifest_list *list,
                                 const struct assay_id *ids)
@@ -136,7 +137,7 @@ static enum cli_exit about_list(struct cli_draft *draft,
 
     for (size_t i = 0; exit_code == CLI_DONE && i < list->count; i++) {
         exit_code =
-            cli_draft_about(draft, relation, &ids[list->items[i].index]);
+            cli_builder_about(builder, relation, &ids[list->items[i].index]);
     }
     return exit_code;
 }
@@ -156,28 +157,28 @@ static enum cli_exit put_verdict(struct cli_load *load,
         .change = {
             is_update ? ASSAY_CAUSE_NEW_FACTS : ASSAY_CAUSE_ERROR,
             assay_bytes_of(is_update ? from->update : from->correction)}};
-    struct cli_draft draft;
+    struct cli_builder builder;
 
-    cli_draft_begin(&draft, ASSAY_KIND_VERDICT);
-    enum cli_exit exit_code =
-        cli_draft_about(&draft, ASSAY_REL_ON, &load->claim_ids[from->claim]);
+    cli_builder_begin(&builder, ASSAY_KIND_VERDICT);
+    enum cli_exit exit_code = cli_builder_about(&builder, ASSAY_REL_ON,
+                                                &load->claim_ids[from->claim]);
     if (exit_code == CLI_DONE) {
-        exit_code =
-            about_list(&draft, ASSAY_REL_CITES, &from->cites, load->source_ids);
+        exit_code = about_list(&builder, ASSAY_REL_CITES, &from->cites,
+                               load->source_ids);
     }
     if (exit_code == CLI_DONE) {
-        exit_code = about_list(&draft, ASSAY_REL_SUPERSEDES, &from->supersedes,
-                               load->verdict_ids);
+        exit_code = about_list(&builder, ASSAY_REL_SUPERSEDES,
+                               &from->supersedes, load->verdict_ids);
     }
     if (exit_code == CLI_DONE && from->rests_on.key != NULL) {
-        exit_code = cli_draft_about(&draft, ASSAY_REL_RESTS_ON,
-                                    &load->verdict_ids[from->rests_on.index]);
+        exit_code = cli_builder_about(&builder, ASSAY_REL_RESTS_ON,
+                                      &load->verdict_ids[from->rests_on.index]);
     }
     if (exit_code != CLI_DONE) {
         return exit_code;
     }
-    assay_verdict_write(&verdict, draft.salt, &draft.writer);
-    return put(load, batch, cli_load_signer(load, from->team, NULL), &draft,
+    assay_verdict_write(&verdict, builder.salt, &builder.writer);
+    return put(load, batch, cli_load_signer(load, from->team, NULL), &builder,
                &load->verdict_ids[index]);
 }
 
@@ -185,32 +186,33 @@ static enum cli_exit put_verdict(struct cli_load *load,
 static enum cli_exit put_note(const struct cli_load *load,
                               struct store_batch *batch,
                               const struct cli_signer *signer,
-                              struct cli_draft *draft, const char *text)
+                              struct cli_builder *builder, const char *text)
 {
     const struct assay_note note = {.text = assay_bytes_of(text)};
     struct assay_id id;
 
-    assay_note_write(&note, draft->salt, &draft->writer);
-    return put(load, batch, signer, draft, &id);
+    assay_note_write(&note, builder->salt, &builder->writer);
+    return put(load, batch, signer, builder, &id);
 }
 
 static enum cli_exit put_link(struct cli_load *load, struct store_batch *batch,
                               size_t index)
 {
     const struct cli_manifest_link *from = &load->manifest->links[index];
-    struct cli_draft draft;
+    struct cli_builder builder;
 
-    cli_draft_begin(&draft, ASSAY_KIND_LINK);
-    enum cli_exit exit_code = cli_draft_about(
-        &draft, ASSAY_REL_ON, &load->claim_ids[from->from.index]);
+    cli_builder_begin(&builder, ASSAY_KIND_LINK);
+    enum cli_exit exit_code = cli_builder_about(
+        &builder, ASSAY_REL_ON, &load->claim_ids[from->from.index]);
     if (exit_code == CLI_DONE) {
-        exit_code = cli_draft_about(&draft, (enum assay_relation)from->relation,
-                                    &load->claim_ids[from->to.index]);
+        exit_code =
+            cli_builder_about(&builder, (enum assay_relation)from->relation,
+                              &load->claim_ids[from->to.index]);
     }
     return exit_code != CLI_DONE
                ? exit_code
                : put_note(load, batch, cli_load_signer(load, from->team, NULL),
-                          &draft, from->note);
+                          &builder, from->note);
 }
 
 static enum cli_exit put_challenge(struct cli_load *load,
@@ -222,19 +224,19 @@ static enum cli_exit put_challenge(struct cli_load *load,
         from->on_kind == ASSAY_KIND_CLAIM    ? load->claim_ids
         : from->on_kind == ASSAY_KIND_SOURCE ? load->source_ids
                                              : load->verdict_ids;
-    struct cli_draft draft;
+    struct cli_builder builder;
 
-    cli_draft_begin(&draft, ASSAY_KIND_CHALLENGE);
+    cli_builder_begin(&builder, ASSAY_KIND_CHALLENGE);
     enum cli_exit exit_code =
-        cli_draft_about(&draft, ASSAY_REL_ON, &ids[from->on.index]);
+        cli_builder_about(&builder, ASSAY_REL_ON, &ids[from->on.index]);
     if (exit_code == CLI_DONE) {
-        exit_code =
-            about_list(&draft, ASSAY_REL_CITES, &from->cites, load->source_ids);
+        exit_code = about_list(&builder, ASSAY_REL_CITES, &from->cites,
+                               load->source_ids);
     }
     return exit_code != CLI_DONE
                ? exit_code
                : put_note(load, batch, cli_load_signer(load, from->team, NULL),
-                          &draft, from->reason);
+                          &builder, from->reason);
 }
 
 static enum cli_exit put_endorsement(struct cli_load *load,
@@ -242,15 +244,15 @@ static enum cli_exit put_endorsement(struct cli_load *load,
 {
     const struct cli_manifest_endorsement *from =
         &load->manifest->endorsements[index];
-    struct cli_draft draft;
+    struct cli_builder builder;
 
-    cli_draft_begin(&draft, ASSAY_KIND_ENDORSE);
-    enum cli_exit exit_code = cli_draft_about(
-        &draft, ASSAY_REL_ON, &load->verdict_ids[from->on.index]);
+    cli_builder_begin(&builder, ASSAY_KIND_ENDORSE);
+    enum cli_exit exit_code = cli_builder_about(
+        &builder, ASSAY_REL_ON, &load->verdict_ids[from->on.index]);
     return exit_code != CLI_DONE
                ? exit_code
                : put_note(load, batch,
-                          cli_load_signer(load, from->team, from->as), &draft,
+                          cli_load_signer(load, from->team, from->as), &builder,
                           from->note);
 }
 

@@ -114,11 +114,11 @@ static enum cli_exit check_endorsement(const struct cli_load *load,
         &load->manifest->verdicts[endorsement->on.index];
     const struct assay_authority *author = NULL;
     const struct assay_authority *by = NULL;
-    enum cli_exit exit_code = cli_draft_signer(
+    enum cli_exit exit_code = cli_builder_signer(
         view, cli_load_signer(load, verdict->team, NULL), &author);
 
     if (exit_code == CLI_DONE) {
-        exit_code = cli_draft_signer(
+        exit_code = cli_builder_signer(
             view, cli_load_signer(load, endorsement->team, endorsement->as),
             &by);
     }

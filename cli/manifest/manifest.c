@@ -11,39 +11,39 @@
 
 #define TEXT(type, name, form, required)                                       \
     {                                                                          \
-#name, CLI_MANIFEST_TEXT, CLI_TEXT_##form, offsetof(type, name),       \
+#name, CLI_MANIFEST_TEXT, FMT_TEXT_##form, offsetof(type, name),       \
             required                                                           \
     }
 #define REF(type, name, required)                                              \
     {                                                                          \
-#name, CLI_MANIFEST_REF, CLI_TEXT_NAME, offsetof(type, name), required \
+#name, CLI_MANIFEST_REF, FMT_TEXT_NAME, offsetof(type, name), required \
     }
 #define LIST(type, name)                                                       \
     {                                                                          \
-#name, CLI_MANIFEST_LIST, CLI_TEXT_NAME, offsetof(type, name), false   \
+#name, CLI_MANIFEST_LIST, FMT_TEXT_NAME, offsetof(type, name), false   \
     }
 #define NESTED(name)                                                           \
     {                                                                          \
-#name, CLI_MANIFEST_NESTED, CLI_TEXT_NAME, 0, false                    \
+#name, CLI_MANIFEST_NESTED, FMT_TEXT_NAME, 0, false                    \
     }
 #define END                                                                    \
     {                                                                          \
-        NULL, CLI_MANIFEST_NESTED, CLI_TEXT_NAME, 0, false                     \
+        NULL, CLI_MANIFEST_NESTED, FMT_TEXT_NAME, 0, false                     \
     }
 
 #define PLACE_FIELDS(type, at)                                                 \
-    {"capture", CLI_MANIFEST_REF, CLI_TEXT_NAME, offsetof(type, at capture),   \
+    {"capture", CLI_MANIFEST_REF, FMT_TEXT_NAME, offsetof(type, at capture),   \
      false},                                                                   \
-        {"url", CLI_MANIFEST_TEXT, CLI_TEXT_URL, offsetof(type, at url),       \
+        {"url", CLI_MANIFEST_TEXT, FMT_TEXT_URL, offsetof(type, at url),       \
          false},                                                               \
-        {"quote", CLI_MANIFEST_TEXT, CLI_TEXT_EXACT, offsetof(type, at quote), \
+        {"quote", CLI_MANIFEST_TEXT, FMT_TEXT_EXACT, offsetof(type, at quote), \
          false},                                                               \
-        {"in_source", CLI_MANIFEST_FLAG, CLI_TEXT_NAME,                        \
+        {"in_source", CLI_MANIFEST_FLAG, FMT_TEXT_NAME,                        \
          offsetof(type, at in_source), false},                                 \
-        {"prefix", CLI_MANIFEST_TEXT, CLI_TEXT_EXACT,                          \
+        {"prefix", CLI_MANIFEST_TEXT, FMT_TEXT_EXACT,                          \
          offsetof(type, at prefix), false},                                    \
     {                                                                          \
-        "suffix", CLI_MANIFEST_TEXT, CLI_TEXT_EXACT,                           \
+        "suffix", CLI_MANIFEST_TEXT, FMT_TEXT_EXACT,                           \
             offsetof(type, at suffix), false                                   \
     }
 
@@ -65,7 +65,7 @@ static const struct cli_manifest_field top_fields[] = {
 static const struct cli_manifest_field capture_fields[] = {
     TEXT(struct cli_manifest_capture, key, NAME, false),
     TEXT(struct cli_manifest_capture, file, PATH, true),
-    {"file", CLI_MANIFEST_TEXT, CLI_TEXT_EXACT,
+    {"file", CLI_MANIFEST_TEXT, FMT_TEXT_EXACT,
      offsetof(struct cli_manifest_capture, file_as_written), true},
     TEXT(struct cli_manifest_capture, url, URL, false),
     TEXT(struct cli_manifest_capture, media_type, NAME, false),
@@ -95,7 +95,7 @@ static const struct cli_manifest_field place_fields[] = {
 static const struct cli_manifest_field source_fields[] = {
     TEXT(struct cli_manifest_source, key, NAME, false),
     TEXT(struct cli_manifest_source, team, NAME, false),
-    {"stance", CLI_MANIFEST_TEXT, CLI_TEXT_CHOICE,
+    {"stance", CLI_MANIFEST_TEXT, FMT_TEXT_CHOICE,
      offsetof(struct cli_manifest_source, stance_name), true},
     PLACE_FIELDS(struct cli_manifest_source, place.),
     TEXT(struct cli_manifest_source, note, LONG, false),
@@ -104,7 +104,7 @@ static const struct cli_manifest_field source_fields[] = {
 static const struct cli_manifest_field verdict_fields[] = {
     TEXT(struct cli_manifest_verdict, key, NAME, false),
     TEXT(struct cli_manifest_verdict, team, NAME, false),
-    {"rating", CLI_MANIFEST_TEXT, CLI_TEXT_CHOICE,
+    {"rating", CLI_MANIFEST_TEXT, FMT_TEXT_CHOICE,
      offsetof(struct cli_manifest_verdict, rating_name), true},
     TEXT(struct cli_manifest_verdict, label, NAME, false),
     TEXT(struct cli_manifest_verdict, lang, LANG, false),
@@ -113,7 +113,7 @@ static const struct cli_manifest_field verdict_fields[] = {
     TEXT(struct cli_manifest_verdict, published, DATE, false),
     TEXT(struct cli_manifest_verdict, correction, LONG, false),
     TEXT(struct cli_manifest_verdict, update, LONG, false),
-    {"beside", CLI_MANIFEST_FLAG, CLI_TEXT_NAME,
+    {"beside", CLI_MANIFEST_FLAG, FMT_TEXT_NAME,
      offsetof(struct cli_manifest_verdict, beside), false},
     REF(struct cli_manifest_verdict, rests_on, false),
     LIST(struct cli_manifest_verdict, cites),
@@ -123,7 +123,7 @@ static const struct cli_manifest_field verdict_fields[] = {
 static const struct cli_manifest_field link_fields[] = {
     TEXT(struct cli_manifest_link, team, NAME, false),
     REF(struct cli_manifest_link, from, true),
-    {"relation", CLI_MANIFEST_TEXT, CLI_TEXT_CHOICE,
+    {"relation", CLI_MANIFEST_TEXT, FMT_TEXT_CHOICE,
      offsetof(struct cli_manifest_link, relation_name), true},
     REF(struct cli_manifest_link, to, true),
     TEXT(struct cli_manifest_link, note, LONG, false),

@@ -2,7 +2,7 @@
 #include "manifest_reader.h"
 
 #include "../options.h"
-#include "../typed/characters.h"
+#include "formats/text/characters.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -68,26 +68,26 @@ void cli_manifest_fail_at(struct cli_manifest_reader *reader, const char *name,
 }
 
 /* What exports of spreadsheets have for an empty cell. */
-static bool is_blank(const json_t *value, enum cli_option_form form)
+static bool is_blank(const json_t *value, enum fmt_option_form form)
 {
     struct assay_bytes text = assay_bytes_of(json_string_value(value));
 
     if (!json_is_string(value)) {
         return value == NULL || json_is_null(value);
     }
-    return (form == CLI_TEXT_EXACT ? text : cli_chars_trimmed(text)).len == 0;
+    return (form == FMT_TEXT_EXACT ? text : fmt_chars_trimmed(text)).len == 0;
 }
 
 /* Exports write the rating "false", a year or a key as JSON's own values. NULL
  * for what can't be meant as a text of that form. */
-static const char *spell(const json_t *value, enum cli_option_form form,
+static const char *spell(const json_t *value, enum fmt_option_form form,
                          char digits[DIGITS_MAX])
 {
     if (json_is_boolean(value) &&
-        (form == CLI_TEXT_CHOICE || form == CLI_TEXT_NAME)) {
+        (form == FMT_TEXT_CHOICE || form == FMT_TEXT_NAME)) {
         return json_is_true(value) ? "true" : "false";
     }
-    if (json_is_integer(value) && form != CLI_TEXT_LONG) {
+    if (json_is_integer(value) && form != FMT_TEXT_LONG) {
         (void)snprintf(digits, DIGITS_MAX, "%" JSON_INTEGER_FORMAT,
                        json_integer_value(value));
         return digits;
@@ -111,7 +111,7 @@ static const char *keep(struct cli_manifest_reader *reader, const json_t *value,
 }
 
 static void note_assumed(struct cli_manifest_reader *reader,
-                         const struct cli_remark *remark)
+                         const struct fmt_remark *remark)
 {
     struct cli_manifest_fault *first = &reader->manifest->assumed;
 
@@ -123,22 +123,22 @@ static void note_assumed(struct cli_manifest_reader *reader,
 
 /* A text of a form; NULL after a failure. */
 static const char *read_text(struct cli_manifest_reader *reader,
-                             const json_t *value, enum cli_option_form form)
+                             const json_t *value, enum fmt_option_form form)
 {
     char digits[DIGITS_MAX];
     const char *typed = spell(value, form, digits);
     const char *text = NULL;
     char *converted = NULL;
-    struct cli_remark remark;
+    struct fmt_remark remark;
 
     if (typed == NULL) {
         cli_manifest_fail(reader, ASSAY_E_MALFORMED, "it must be a string");
         return NULL;
     }
-    enum assay_err err = cli_typed_convert(typed, form, &converted, &remark);
+    enum assay_err err = fmt_typed_convert(typed, form, &converted, &remark);
     if (err == ASSAY_E_NOMEM) {
         cli_manifest_fail(reader, err, "out of memory");
-    } else if (err != ASSAY_OK || !cli_typed_fits(converted, form, &remark)) {
+    } else if (err != ASSAY_OK || !fmt_typed_fits(converted, form, &remark)) {
         cli_manifest_fail(reader, ASSAY_E_MALFORMED, "the value %s",
                           remark.words);
     } else {
@@ -150,7 +150,7 @@ static const char *read_text(struct cli_manifest_reader *reader,
 }
 
 static void read_list(struct cli_manifest_reader *reader, const json_t *value,
-                      enum cli_option_form form, struct cli_manifest_list *list)
+                      enum fmt_option_form form, struct cli_manifest_list *list)
 {
     if (!json_is_array(value)) {
         cli_manifest_fail(reader, ASSAY_E_MALFORMED, "it must be an array");
@@ -227,13 +227,13 @@ static void refuse_field(struct cli_manifest_reader *reader,
 {
     char typed[NAME_SHOWN_MAX];
     char why[96] = "there is no such field. Remove it.";
-    size_t best = CLI_NO_SLIP;
+    size_t best = CLI_NO_TYPO;
 
     (void)snprintf(typed, sizeof(typed), "%s", name);
-    cli_chars_narrow(typed);
-    cli_chars_lower(typed);
+    fmt_chars_narrow(typed);
+    fmt_chars_lower(typed);
     for (; fields->name != NULL; fields++) {
-        size_t distance = cli_options_slip(typed, fields->name);
+        size_t distance = cli_options_typo(typed, fields->name);
 
         if (distance < best) {
             best = distance;
@@ -300,7 +300,7 @@ size_t cli_manifest_array(struct cli_manifest_reader *reader,
     size_t mark = cli_manifest_enter(reader, name, CLI_MANIFEST_NONE);
     size_t count = 0;
 
-    if (!is_blank(array, CLI_TEXT_NAME) && !json_is_array(array)) {
+    if (!is_blank(array, FMT_TEXT_NAME) && !json_is_array(array)) {
         cli_manifest_fail(reader, ASSAY_E_MALFORMED, "it must be an array");
     } else if (array != NULL && json_array_size(array) > max) {
         cli_manifest_fail(reader, ASSAY_E_LIMIT,

@@ -6,7 +6,7 @@
 #ifndef ASSAY_CLI_MANIFEST_MANIFEST_READER_H
 #define ASSAY_CLI_MANIFEST_MANIFEST_READER_H
 
-#include "../typed/typed.h"
+#include "formats/input/typed_value.h"
 #include "manifest.h"
 
 #include <jansson.h>
@@ -31,7 +31,7 @@ enum cli_manifest_type {
 struct cli_manifest_field {
     const char *name; /* NULL ends a table. */
     enum cli_manifest_type type;
-    enum cli_option_form form;
+    enum fmt_option_form form;
     size_t offset; /* Of what is filled in, in the entry's struct. */
     bool is_required;
 };

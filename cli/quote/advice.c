@@ -3,7 +3,7 @@
 
 #include "../report.h"
 #include "../terminal/term.h"
-#include "difference.h"
+#include "formats/quote/difference.h"
 
 #include "protocol/reading/ascii.h"
 #include "protocol/rules/nearest.h"
@@ -27,27 +27,27 @@ static struct assay_bytes join(const struct assay_place *typed,
     return assay_buffer_bytes(out);
 }
 
-static struct cli_span find_nearest(struct assay_bytes text,
-                                    struct assay_bytes words)
+static struct fmt_range find_nearest(struct assay_bytes text,
+                                     struct assay_bytes words)
 {
     size_t offset = 0;
     size_t len =
         words.len == 0 ? 0 : assay_nearest_find(text, words, &offset).len;
 
-    return (struct cli_span){offset, offset + len};
+    return (struct fmt_range){offset, offset + len};
 }
 
 static void report_absent(const struct cli_quoter *quoter,
                           struct assay_bytes words, struct assay_bytes text,
-                          struct cli_span nearest)
+                          struct fmt_range nearest)
 {
     const char *what = quoter->is_in_source ? "the source of the saved copy"
                                             : "the saved copy";
     struct assay_buffer lines = {0};
 
     if (nearest.end > nearest.begin) {
-        nearest = cli_span_widen(text, nearest, 4 * CONTEXT_LEN);
-        cli_difference_write(
+        nearest = fmt_range_widen(text, nearest, 4 * CONTEXT_LEN);
+        fmt_difference_write(
             words, assay_ascii_slice(text, nearest.begin, nearest.end),
             quoter->is_in_source, &lines);
     }
@@ -66,7 +66,7 @@ static void report_absent(const struct cli_quoter *quoter,
 }
 
 static void add_piece(struct assay_buffer *line, struct assay_bytes text,
-                      struct cli_span span, const char *behind)
+                      struct fmt_range span, const char *behind)
 {
     for (size_t pos = span.begin; pos < span.end; pos++) {
         assay_buffer_add_byte(line,
@@ -76,24 +76,24 @@ static void add_piece(struct assay_buffer *line, struct assay_bytes text,
 }
 
 static void show_place(const char *label, struct assay_bytes text,
-                       const struct cli_match *match)
+                       const struct fmt_match *match)
 {
-    struct cli_span exact = match->exact;
-    struct cli_span around = cli_span_widen(text, match->whole, CONTEXT_LEN);
+    struct fmt_range exact = match->exact;
+    struct fmt_range around = fmt_range_widen(text, match->whole, CONTEXT_LEN);
     size_t head_end =
-        cli_span_widen(text, (struct cli_span){exact.begin, exact.begin},
-                       CONTEXT_LEN)
+        fmt_range_widen(text, (struct fmt_range){exact.begin, exact.begin},
+                        CONTEXT_LEN)
             .end;
     struct assay_buffer line = {0};
 
-    add_piece(&line, text, (struct cli_span){around.begin, exact.begin}, "[");
+    add_piece(&line, text, (struct fmt_range){around.begin, exact.begin}, "[");
     if (head_end + CONTEXT_LEN < exact.end) {
-        add_piece(&line, text, (struct cli_span){exact.begin, head_end},
+        add_piece(&line, text, (struct fmt_range){exact.begin, head_end},
                   " ...]");
     } else {
         add_piece(&line, text, exact, "]");
     }
-    add_piece(&line, text, (struct cli_span){exact.end, around.end}, "");
+    add_piece(&line, text, (struct fmt_range){exact.end, around.end}, "");
     cli_note("%s %.*s", label, (int)line.len,
              (const char *)assay_buffer_bytes(&line).data);
     assay_buffer_clear(&line);
@@ -151,10 +151,10 @@ static size_t ask(size_t count)
 /* The passage around a span, with the words joined that line ends split, so
  * that they aren't marked as different. */
 static struct assay_bytes mend_words(struct assay_bytes text,
-                                     struct cli_span span,
+                                     struct fmt_range span,
                                      struct assay_buffer *out)
 {
-    span = cli_span_widen(text, span, 4 * CONTEXT_LEN);
+    span = fmt_range_widen(text, span, 4 * CONTEXT_LEN);
     for (size_t pos = span.begin; pos < span.end; pos++) {
         if (assay_ascii_has(text, pos, "-\n") && !is_digit_at(text, pos + 2)) {
             pos++;
@@ -166,27 +166,27 @@ static struct assay_bytes mend_words(struct assay_bytes text,
 }
 
 enum cli_exit cli_advice_not_in_text(const struct cli_quoter *quoter,
-                                     const struct cli_folded *text,
+                                     const struct fmt_folded *text,
                                      const struct assay_place *typed)
 {
     struct assay_bytes page = text->original;
     struct assay_buffer mended = {0};
     struct assay_buffer words = {0};
-    struct cli_folded folded = {.is_hyphenated = text->is_hyphenated};
+    struct fmt_folded folded = {.is_hyphenated = text->is_hyphenated};
 
-    cli_fold(&folded, join(typed, " ", &words));
-    struct cli_span nearest = find_nearest(assay_buffer_bytes(&text->text),
-                                           assay_buffer_bytes(&folded.text));
+    fmt_fold(&folded, join(typed, " ", &words));
+    struct fmt_range nearest = find_nearest(assay_buffer_bytes(&text->text),
+                                            assay_buffer_bytes(&folded.text));
     if (nearest.end > nearest.begin) {
-        nearest = cli_folded_origin(text, nearest);
+        nearest = fmt_folded_origin(text, nearest);
         if (text->is_hyphenated) {
             page = mend_words(page, nearest, &mended);
-            nearest = (struct cli_span){0, page.len};
+            nearest = (struct fmt_range){0, page.len};
         }
     }
     report_absent(quoter, folded.original, page, nearest);
     assay_buffer_clear(&mended);
-    cli_folded_clear(&folded);
+    fmt_folded_clear(&folded);
     assay_buffer_clear(&words);
     return CLI_REFUSED;
 }
@@ -204,23 +204,23 @@ enum cli_exit cli_advice_not_in_source(const struct cli_quoter *quoter,
 }
 
 void cli_advice_if_cut(const struct cli_quoter *quoter, struct assay_bytes text,
-                       struct cli_span exact)
+                       struct fmt_range exact)
 {
     if (is_cut_at(text, exact.begin) || is_cut_at(text, exact.end)) {
         cli_note("%s: the quote cuts a word or number in two. Check that you "
                  "meant this.",
                  quoter->where);
-        show_place("The page has:", text, &(struct cli_match){exact, exact});
+        show_place("The page has:", text, &(struct fmt_match){exact, exact});
     }
 }
 
 enum cli_exit cli_advice_choose(const struct cli_quoter *quoter,
                                 struct assay_bytes text,
-                                const struct cli_matches *matches,
+                                const struct fmt_matches *matches,
                                 size_t *index_out)
 {
     size_t shown =
-        matches->count < CLI_MATCHES_MAX ? matches->count : CLI_MATCHES_MAX;
+        matches->count < FMT_MATCHES_MAX ? matches->count : FMT_MATCHES_MAX;
     size_t number = 0;
 
     cli_report(

@@ -7,7 +7,7 @@
 #define ASSAY_CLI_QUOTE_ADVICE_H
 
 #include "../command.h"
-#include "matches.h"
+#include "formats/quote/matches.h"
 
 /* Who gave a quote, and how. */
 struct cli_quoter {
@@ -19,7 +19,7 @@ struct cli_quoter {
 /* Reports a quote that is not in a text, or not in a page's bytes, with the
  * nearest passage. Both return CLI_REFUSED. */
 enum cli_exit cli_advice_not_in_text(const struct cli_quoter *quoter,
-                                     const struct cli_folded *text,
+                                     const struct fmt_folded *text,
                                      const struct assay_place *typed);
 enum cli_exit cli_advice_not_in_source(const struct cli_quoter *quoter,
                                        struct assay_bytes bytes,
@@ -28,13 +28,13 @@ enum cli_exit cli_advice_not_in_source(const struct cli_quoter *quoter,
 /* Warns if a quote begins or ends inside a word or number. It isn't refused:
  * the text joins words that only a style sheet sets apart. */
 void cli_advice_if_cut(const struct cli_quoter *quoter, struct assay_bytes text,
-                       struct cli_span exact);
+                       struct fmt_range exact);
 
 /* Lists the places of a quote, and asks for one on a terminal. CLI_REFUSED if
  * none was chosen. */
 enum cli_exit cli_advice_choose(const struct cli_quoter *quoter,
                                 struct assay_bytes text,
-                                const struct cli_matches *matches,
+                                const struct fmt_matches *matches,
                                 size_t *index_out);
 
 #endif

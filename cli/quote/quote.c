@@ -25,8 +25,9 @@ static struct assay_bytes piece(struct assay_bytes text, size_t begin,
     return begin < end ? assay_ascii_slice(text, begin, end) : ASSAY_BYTES_NONE;
 }
 
-static struct assay_text_quote
-quote_at(struct assay_bytes text, struct cli_span whole, struct cli_span exact)
+static struct assay_text_quote quote_at(struct assay_bytes text,
+                                        struct fmt_range whole,
+                                        struct fmt_range exact)
 {
     return (struct assay_text_quote){
         .rule = ASSAY_READING_RULE,
@@ -37,7 +38,7 @@ quote_at(struct assay_bytes text, struct cli_span whole, struct cli_span exact)
 }
 
 /* Adds words around a match until the text has it once. */
-static bool make_unique(struct assay_bytes text, struct cli_match *match)
+static bool make_unique(struct assay_bytes text, struct fmt_match *match)
 {
     for (size_t more = CONTEXT_LEN_MIN; more <= CONTEXT_LEN_MAX; more *= 2) {
         struct assay_text_quote quote =
@@ -46,7 +47,7 @@ static bool make_unique(struct assay_bytes text, struct cli_match *match)
         if (assay_sighting_in_text(text, &quote).count == 1) {
             return true;
         }
-        match->whole = cli_span_widen(text, match->whole, more);
+        match->whole = fmt_range_widen(text, match->whole, more);
     }
     return false;
 }
@@ -54,7 +55,7 @@ static bool make_unique(struct assay_bytes text, struct cli_match *match)
 /* Replaces the typed words of a place by the page's. */
 static enum cli_exit take_match(const struct cli_quotable *page,
                                 const struct cli_quoter *quoter,
-                                struct cli_match match,
+                                struct fmt_match match,
                                 struct assay_place *place,
                                 struct assay_buffer *words)
 {
@@ -70,8 +71,8 @@ static enum cli_exit take_match(const struct cli_quotable *page,
         return cli_report_err(quoter->where, ASSAY_E_NOMEM, NULL);
     }
     struct assay_text_quote quote = quote_at(
-        assay_buffer_bytes(words), (struct cli_span){0, words->len},
-        (struct cli_span){match.exact.begin - begin, match.exact.end - begin});
+        assay_buffer_bytes(words), (struct fmt_range){0, words->len},
+        (struct fmt_range){match.exact.begin - begin, match.exact.end - begin});
     if (quote.exact.len > ASSAY_TEXT_MAX || quote.prefix.len > ASSAY_TEXT_MAX ||
         quote.suffix.len > ASSAY_TEXT_MAX) {
         cli_report("%s: on the page, the quote is longer than 16384 bytes. "
@@ -121,9 +122,9 @@ static enum cli_exit settle_in_text(const struct cli_quotable *page,
                                     struct assay_place *place,
                                     struct assay_buffer *words)
 {
-    struct cli_matches matches;
+    struct fmt_matches matches;
     size_t index = 0;
-    enum assay_err err = cli_matches_find(&page->text, place, &matches);
+    enum assay_err err = fmt_matches_find(&page->text, place, &matches);
 
     if (err != ASSAY_OK) {
         return cli_report_err(quoter->where, err, NULL);
@@ -182,7 +183,7 @@ static bool settle_verbatim(const struct assay_page *page,
     }
     cli_advice_if_cut(
         quoter, page->text,
-        (struct cli_span){found.offset, found.offset + quote.exact.len});
+        (struct fmt_range){found.offset, found.offset + quote.exact.len});
     if (quote.prefix.len + quote.exact.len + quote.suffix.len <=
         BOTH_FORMS_LEN_MAX) {
         memcpy(quote.root, page->root, sizeof(quote.root));
@@ -202,12 +203,12 @@ enum cli_exit cli_quotable_open(struct cli_quotable *page,
         page->problem = "the saved copy is not here";
     } else if (err != ASSAY_OK) {
         return cli_report_err("reading the saved copy", err, NULL);
-    } else if (cli_pdf_is(capture->media_type)) {
-        page->problem = cli_pdf_read(&page->pdf, ledger, capture->sha256);
+    } else if (capture_pdf_is(capture->media_type)) {
+        page->problem = capture_pdf_read(&page->pdf, ledger, capture->sha256);
         page->text.is_hyphenated = true;
-        cli_fold(&page->text, assay_buffer_bytes(&page->pdf.text));
+        fmt_fold(&page->text, assay_buffer_bytes(&page->pdf.text));
     } else if (assay_reading_has_text(capture->media_type)) {
-        cli_fold(&page->text, page->saved.page.text);
+        fmt_fold(&page->text, page->saved.page.text);
     } else {
         page->problem = "the capture is not text";
     }
@@ -218,7 +219,7 @@ void cli_quotable_close(struct cli_quotable *page)
 {
     store_page_close(&page->saved);
     assay_buffer_clear(&page->pdf.text);
-    cli_folded_clear(&page->text);
+    fmt_folded_clear(&page->text);
 }
 
 enum cli_exit cli_quote_settle(const struct cli_quotable *page,

@@ -7,15 +7,15 @@
 #define ASSAY_CLI_QUOTE_QUOTE_H
 
 #include "advice.h"
-#include "pdf.h"
+#include "workflow/capture/pdf_text.h"
 
 #include "store/captures/page.h"
 
 /* A capture that is open for quoting. Begin with zeros. */
 struct cli_quotable {
     struct store_page saved;
-    struct cli_pdf pdf;
-    struct cli_folded text;
+    struct capture_pdf pdf;
+    struct fmt_folded text;
     const char *problem; /* Why no quote can be checked; else NULL. */
     bool is_open;
 };

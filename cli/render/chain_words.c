@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "chain_words.h"
 
+#include "formats/text/display.h"
 #include "protocol/reading/ascii.h"
-#include "web/words.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -19,12 +19,12 @@ bool cli_chain_more(const struct store_chain *chain, size_t index, char *out)
         {"challenge", " to the claim", &chain->challenges.more},
         {"linked claim", "", &chain->link_more},
     };
-    char number[WEB_NUMBER_MAX];
+    char number[FMT_NUMBER_MAX];
 
     if (lists[index].more->next_lsn == 0) {
         return false;
     }
-    web_number(lists[index].more->count, number);
+    fmt_number(lists[index].more->count, number);
     (void)snprintf(out, CLI_MORE_MAX,
                    "For %s more %s%s%s, add --after %" PRIu64 ".", number,
                    lists[index].what, lists[index].more->count == 1 ? "" : "s",

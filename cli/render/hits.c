@@ -2,26 +2,26 @@
 #include "hits.h"
 
 #include "chain_words.h"
-#include "store/similar/similar.h"
-#include "web/words.h"
+#include "search/similar/similar.h"
+#include "web/item_id.h"
 
 /* More lines of verdicts would hide the next hit. */
 #define FINDINGS_MAX 4
 #define CLAIM_LEN_MAX 1500
 
 static const char *const field_labels[] = {
-    [STORE_FIELD_SPEAKER] = "Said by: ",
-    [STORE_FIELD_TOPIC] = "Topic: ",
-    [STORE_FIELD_QUOTE] = "Quote: ",
-    [STORE_FIELD_LABEL] = "Rated: ",
-    [STORE_FIELD_RATIONALE] = "Rationale: ",
-    [STORE_FIELD_NOTE] = "Note: ",
-    [STORE_FIELD_TITLE] = "Title: ",
-    [STORE_FIELD_PAGE] = "On the page: ",
-    [STORE_FIELD_APPEARANCE] = "Appeared at: ",
-    [STORE_FIELD_REVIEW] = "Checked at: ",
-    [STORE_FIELD_SOURCE] = "Source: ",
-    [STORE_FIELD_PICTURE] = "Picture: ",
+    [SEARCH_FIELD_SPEAKER] = "Said by: ",
+    [SEARCH_FIELD_TOPIC] = "Topic: ",
+    [SEARCH_FIELD_QUOTE] = "Quote: ",
+    [SEARCH_FIELD_LABEL] = "Rated: ",
+    [SEARCH_FIELD_RATIONALE] = "Rationale: ",
+    [SEARCH_FIELD_NOTE] = "Note: ",
+    [SEARCH_FIELD_TITLE] = "Title: ",
+    [SEARCH_FIELD_PAGE] = "On the page: ",
+    [SEARCH_FIELD_APPEARANCE] = "Appeared at: ",
+    [SEARCH_FIELD_REVIEW] = "Checked at: ",
+    [SEARCH_FIELD_SOURCE] = "Source: ",
+    [SEARCH_FIELD_PICTURE] = "Picture: ",
 };
 
 static void put_span(struct cli_term *term, enum cli_style style,
@@ -33,14 +33,14 @@ static void put_span(struct cli_term *term, enum cli_style style,
 }
 
 static void put_snippet(struct cli_term *term,
-                        const struct store_snippet *snippet)
+                        const struct search_snippet *snippet)
 {
     const bool has_colour = term->look.has_colour;
     size_t pos = 0;
 
     cli_put(term, CLI_DIM, snippet->is_cut_before ? "... " : "");
     for (size_t i = 0; i < snippet->mark_count; i++) {
-        const struct store_mark mark = snippet->marks[i];
+        const struct search_mark mark = snippet->marks[i];
 
         put_span(term, CLI_PLAIN, snippet->text, pos, mark.begin);
         cli_put(term, CLI_PLAIN, has_colour ? "" : "[");
@@ -53,7 +53,7 @@ static void put_snippet(struct cli_term *term,
 }
 
 static void write_field(struct cli_term *term,
-                        const struct store_snippet *snippet)
+                        const struct search_snippet *snippet)
 {
     if (field_labels[snippet->field] != NULL && snippet->text.len > 0) {
         cli_put(term, CLI_DIM, field_labels[snippet->field]);
@@ -63,20 +63,20 @@ static void write_field(struct cli_term *term,
 }
 
 /* Writes a field, unless the hit's snippet shows it. */
-static void write_other(struct cli_term *term, const struct store_hit *hit,
-                        enum store_field field, struct assay_bytes text)
+static void write_other(struct cli_term *term, const struct search_hit *hit,
+                        enum search_field field, struct assay_bytes text)
 {
     if (hit->snippet.field != field) {
         write_field(term,
-                    &(struct store_snippet){.field = field, .text = text});
+                    &(struct search_snippet){.field = field, .text = text});
     }
 }
 
 static void put_head(struct cli_term *term, const char *id, uint64_t time_s)
 {
-    char day[WEB_TIME_MAX];
+    char day[FMT_TIME_MAX];
 
-    web_time_words(time_s, day);
+    fmt_time_words(time_s, day);
     day[strcspn(day, " ")] = '\0';
     cli_put(term, CLI_BOLD, id);
     cli_dot(term);
@@ -92,7 +92,7 @@ static void put_state(struct cli_term *term, bool applies, const char *words)
     }
 }
 
-static void write_head(struct cli_term *term, const struct store_hit *hit)
+static void write_head(struct cli_term *term, const struct search_hit *hit)
 {
     const struct store_item *item = &hit->chain->item;
     char id[ASSAY_ID_TEXT_MAX];
@@ -146,15 +146,16 @@ static void write_findings(struct cli_term *term,
     }
 }
 
-static void write_likeness(struct cli_term *term, const struct store_hit *hit)
+static void write_likeness(struct cli_term *term, const struct search_hit *hit)
 {
     const char *lead = "The same sentence, except for a";
 
     cli_put(term, CLI_GOOD, hit->is_likely ? "Likely the same claim:" : "");
-    for (unsigned bit = STORE_DIFFERS_NUMBER; bit <= STORE_DIFFERS_NEGATION;
+    for (unsigned bit = SEARCH_DIFFERS_NUMBER; bit <= SEARCH_DIFFERS_NEGATION;
          bit <<= 1) {
         if ((hit->differences & bit) != 0) {
-            cli_putf(term, CLI_WARN, "%s %s", lead, store_difference_name(bit));
+            cli_putf(term, CLI_WARN, "%s %s", lead,
+                     search_difference_name(bit));
             lead = " and a";
         }
     }
@@ -162,11 +163,11 @@ static void write_likeness(struct cli_term *term, const struct store_hit *hit)
     cli_end(term);
 }
 
-static void write_claim(struct cli_term *term, const struct store_hit *hit)
+static void write_claim(struct cli_term *term, const struct search_hit *hit)
 {
-    struct store_snippet text = {.text = hit->chain->claim.text};
+    struct search_snippet text = {.text = hit->chain->claim.text};
 
-    if (hit->snippet.field == STORE_FIELD_CLAIM) {
+    if (hit->snippet.field == SEARCH_FIELD_CLAIM) {
         text = hit->snippet;
     }
     if (text.mark_count == 0 && text.text.len > CLAIM_LEN_MAX) {
@@ -180,35 +181,35 @@ static void write_claim(struct cli_term *term, const struct store_hit *hit)
     put_snippet(term, &text);
     cli_put(term, CLI_PLAIN, "\u201d");
     cli_end(term);
-    write_other(term, hit, STORE_FIELD_SPEAKER, hit->chain->claim.speaker);
+    write_other(term, hit, SEARCH_FIELD_SPEAKER, hit->chain->claim.speaker);
 }
 
-static void write_page(struct cli_term *term, const struct store_hit *hit)
+static void write_page(struct cli_term *term, const struct search_hit *hit)
 {
     char id[ASSAY_ID_TEXT_MAX];
 
-    web_id_short(ASSAY_ID_CAPTURE, hit->record.hash, 0, id);
+    fmt_id_short(ASSAY_ID_CAPTURE, hit->record.hash, 0, id);
     put_head(term, id, hit->published_s);
     cli_put(term, CLI_PLAIN, "saved page");
     cli_end(term);
-    write_other(term, hit, STORE_FIELD_TITLE, hit->page.title);
-    write_other(term, hit, STORE_FIELD_SOURCE, hit->page.url);
+    write_other(term, hit, SEARCH_FIELD_TITLE, hit->page.title);
+    write_other(term, hit, SEARCH_FIELD_SOURCE, hit->page.url);
 }
 
-static void write_picture(struct cli_term *term, const struct store_hit *hit)
+static void write_picture(struct cli_term *term, const struct search_hit *hit)
 {
     char id[ASSAY_ID_TEXT_MAX];
 
-    web_id_short(ASSAY_ID_CAPTURE, hit->record.hash, 0, id);
+    fmt_id_short(ASSAY_ID_CAPTURE, hit->record.hash, 0, id);
     cli_putf(term, CLI_DIM,
-             "%s%d%% alike. Compare: ", field_labels[STORE_FIELD_PICTURE],
+             "%s%d%% alike. Compare: ", field_labels[SEARCH_FIELD_PICTURE],
              (int)(hit->likeness * 100));
     cli_put_glued(term, CLI_PLAIN, "assay capture --open ");
     cli_put(term, CLI_PLAIN, id);
     cli_end(term);
 }
 
-void cli_hits_write(struct cli_term *term, const struct store_hits *hits)
+void cli_hits_write(struct cli_term *term, const struct search_hits *hits)
 {
     for (size_t i = 0; i < hits->count; i++) {
         if (i > 0) {
@@ -218,7 +219,7 @@ void cli_hits_write(struct cli_term *term, const struct store_hits *hits)
     }
 }
 
-void cli_hit_write(struct cli_term *term, const struct store_hit *hit)
+void cli_hit_write(struct cli_term *term, const struct search_hit *hit)
 {
     size_t count = 0;
 
@@ -237,7 +238,7 @@ void cli_hit_write(struct cli_term *term, const struct store_hit *hit)
         write_claim(term, hit);
     }
     write_field(term, &hit->snippet);
-    if (hit->snippet.field == STORE_FIELD_PICTURE) {
+    if (hit->snippet.field == SEARCH_FIELD_PICTURE) {
         write_picture(term, hit);
     }
 }

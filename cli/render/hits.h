@@ -7,11 +7,11 @@
 #define ASSAY_CLI_RENDER_HITS_H
 
 #include "../terminal/term.h"
-#include "store/search/search.h"
+#include "search/query/search.h"
 
 /* Writes the hits with an empty line between them. */
-void cli_hits_write(struct cli_term *term, const struct store_hits *hits);
+void cli_hits_write(struct cli_term *term, const struct search_hits *hits);
 
-void cli_hit_write(struct cli_term *term, const struct store_hit *hit);
+void cli_hit_write(struct cli_term *term, const struct search_hit *hit);
 
 #endif

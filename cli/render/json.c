@@ -12,12 +12,12 @@ static enum cli_exit finish(enum assay_err err)
                            : cli_report_err("standard output", err, NULL);
 }
 
-enum cli_exit cli_doc_print(struct web_doc *doc, json_t *document)
+enum cli_exit cli_doc_print(struct fmt_doc *doc, json_t *document)
 {
-    return finish(web_doc_write(doc, document, stdout));
+    return finish(fmt_doc_write(doc, document, stdout));
 }
 
-enum cli_exit cli_doc_print_line(struct web_doc *doc, json_t *document)
+enum cli_exit cli_doc_print_line(struct fmt_doc *doc, json_t *document)
 {
-    return finish(web_doc_write_line(doc, document, stdout));
+    return finish(fmt_doc_write_line(doc, document, stdout));
 }

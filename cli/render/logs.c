@@ -2,10 +2,10 @@
 #include "logs.h"
 
 #include "../report.h"
+#include "formats/text/display.h"
 #include "json.h"
 #include "store/log.h"
 #include "web/json/record.h"
-#include "web/words.h"
 
 #include <inttypes.h>
 
@@ -32,13 +32,13 @@ static void write_head(struct cli_term *term, struct store_view *view,
     struct assay_bytes name = store_team_name(view, &log->team);
     char id[ASSAY_ID_TEXT_MAX];
 
-    web_id_short(ASSAY_ID_KEY, log->key.bytes, 0, id);
+    fmt_id_short(ASSAY_ID_KEY, log->key.bytes, 0, id);
     cli_putf(term, CLI_BOLD, "Log of %s", id);
     cli_put(term, CLI_PLAIN, " for ");
     if (name.data != NULL) {
         cli_put_text(term, CLI_PLAIN, name, CLI_LINE);
     } else {
-        web_id_short(ASSAY_ID_TEAM, log->team.hash, 0, id);
+        fmt_id_short(ASSAY_ID_TEAM, log->team.hash, 0, id);
         cli_put(term, CLI_PLAIN, id);
     }
     cli_putf(term, CLI_PLAIN, log->is_root ? " (root key)" : " (%s)",
@@ -57,36 +57,36 @@ static void write_head(struct cli_term *term, struct store_view *view,
     cli_end(term);
 }
 
-static json_t *heads_of(struct web_doc *doc, struct store_view *view,
+static json_t *heads_of(struct fmt_doc *doc, struct store_view *view,
                         const struct store_log *log)
 {
-    json_t *list = web_doc_list(doc);
+    json_t *list = fmt_doc_list(doc);
 
     for (size_t i = 0; i < log->head_count; i++) {
-        json_t *head = web_doc_object(doc);
+        json_t *head = fmt_doc_object(doc);
 
         web_record_put_id(doc, head, "id", view, &log->heads[i].id);
-        web_doc_put_number(doc, head, "seq", log->heads[i].seq);
-        web_doc_add(doc, list, head);
+        fmt_doc_put_number(doc, head, "seq", log->heads[i].seq);
+        fmt_doc_add(doc, list, head);
     }
     return list;
 }
 
-static json_t *log_of(struct web_doc *doc, struct store_view *view,
+static json_t *log_of(struct fmt_doc *doc, struct store_view *view,
                       const struct store_log *log)
 {
-    json_t *object = web_doc_object(doc);
+    json_t *object = fmt_doc_object(doc);
 
     web_record_put_id(doc, object, "grant", view, &log->grant);
-    web_doc_put_id(doc, object, "team", ASSAY_ID_TEAM, log->team.hash);
-    web_doc_put_text(doc, object, "team_name",
+    fmt_doc_put_id(doc, object, "team", ASSAY_ID_TEAM, log->team.hash);
+    fmt_doc_put_text(doc, object, "team_name",
                      store_team_name(view, &log->team));
-    web_doc_put_id(doc, object, "key", ASSAY_ID_KEY, log->key.bytes);
-    web_doc_put_word(doc, object, "role", assay_role_name(log->role));
-    web_doc_put_bool(doc, object, "is_root", log->is_root);
-    web_doc_put_bool(doc, object, "is_frozen", log->is_frozen);
-    web_doc_put_number(doc, object, "record_count", log->record_count);
-    web_doc_put(doc, object, "heads", heads_of(doc, view, log));
+    fmt_doc_put_id(doc, object, "key", ASSAY_ID_KEY, log->key.bytes);
+    fmt_doc_put_word(doc, object, "role", assay_role_name(log->role));
+    fmt_doc_put_bool(doc, object, "is_root", log->is_root);
+    fmt_doc_put_bool(doc, object, "is_frozen", log->is_frozen);
+    fmt_doc_put_number(doc, object, "record_count", log->record_count);
+    fmt_doc_put(doc, object, "heads", heads_of(doc, view, log));
     return object;
 }
 
@@ -202,11 +202,11 @@ static enum assay_err write_log(struct cli_page *page,
         return write_part(page, part, has_older_out);
     }
     json_t *object = log_of(&page->doc, page->view, log);
-    page->list = web_doc_list(&page->doc);
+    page->list = fmt_doc_list(&page->doc);
     err = page->list == NULL ? ASSAY_E_NOMEM
                              : write_part(page, part, has_older_out);
-    web_doc_put(&page->doc, object, "records", page->list);
-    web_doc_add(&page->doc, logs, object);
+    fmt_doc_put(&page->doc, object, "records", page->list);
+    fmt_doc_add(&page->doc, logs, object);
     page->list = list;
     return err;
 }
@@ -333,9 +333,9 @@ static enum cli_exit write_page(struct cli_page *page, struct walk *walk)
 
 static enum cli_exit print_logs(struct cli_page *page, json_t *logs)
 {
-    json_t *document = web_doc_begin(&page->doc, "assay-logs/1");
+    json_t *document = fmt_doc_begin(&page->doc, "assay-logs/1");
 
-    web_doc_put(&page->doc, document, "logs", json_incref(logs));
+    fmt_doc_put(&page->doc, document, "logs", json_incref(logs));
     cli_page_put_next(page, document);
     return cli_doc_print(&page->doc, document);
 }

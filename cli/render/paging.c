@@ -47,7 +47,7 @@ enum cli_exit cli_page_begin(struct cli_page *page, struct store_view *view,
         return CLI_USAGE;
     }
     if (is_json) {
-        page->list = web_doc_list(&page->doc);
+        page->list = fmt_doc_list(&page->doc);
         if (page->list == NULL) {
             return cli_report_err("the list", ASSAY_E_NOMEM, NULL);
         }
@@ -70,26 +70,26 @@ enum assay_err cli_page_add(struct cli_page *page, struct store_row *row)
         cli_record_lines(&page->term, page->view, &item);
         return ASSAY_OK;
     }
-    record = web_doc_object(&page->doc);
+    record = fmt_doc_object(&page->doc);
     web_record_put_whole(&page->doc, record, page->view, &item);
-    web_doc_add(&page->doc, page->list, record);
+    fmt_doc_add(&page->doc, page->list, record);
     return page->doc.has_failed ? ASSAY_E_NOMEM : ASSAY_OK;
 }
 
 void cli_page_put_next(struct cli_page *page, json_t *document)
 {
     if (page->next > 0) {
-        web_doc_put_number(&page->doc, document, "next", page->next);
+        fmt_doc_put_number(&page->doc, document, "next", page->next);
     } else {
-        web_doc_put_null(&page->doc, document, "next");
+        fmt_doc_put_null(&page->doc, document, "next");
     }
 }
 
 static enum cli_exit end_json(struct cli_page *page, const char *format)
 {
-    json_t *document = web_doc_begin(&page->doc, format);
+    json_t *document = fmt_doc_begin(&page->doc, format);
 
-    web_doc_put(&page->doc, document, "records", json_incref(page->list));
+    fmt_doc_put(&page->doc, document, "records", json_incref(page->list));
     cli_page_put_next(page, document);
     return cli_doc_print(&page->doc, document);
 }

@@ -7,7 +7,7 @@
 
 #include "../context.h"
 #include "../terminal/term.h"
-#include "web/json/doc.h"
+#include "formats/text/json_writer.h"
 
 /* Records in a page, and the most that one may have. */
 #define CLI_PAGE_DEFAULT 50
@@ -21,7 +21,7 @@ struct cli_page {
     uint64_t next;  /* Out: what the next page is after; 0 at the end. */
     uint64_t count; /* Records written. */
     const char *if_empty; /* What to say without records. */
-    struct web_doc doc;
+    struct fmt_doc doc;
     json_t *list; /* Where records go as JSON; NULL: text. */
     struct cli_term term;
 };

@@ -6,8 +6,8 @@
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/verdict.h"
 #include "render_tree.h"
+#include "web/item_id.h"
 #include "web/json/fields.h"
-#include "web/words.h"
 
 /* Columns of a team's name, so that the time and a reason fit beside it. */
 #define TEAM_WIDTH 24
@@ -129,13 +129,13 @@ static void put_target(struct cli_term *term, struct store_view *view,
     struct store_row row;
 
     if (store_view_by_id(view, id, &row) != ASSAY_OK) {
-        web_id_short(ASSAY_ID_RECORD, id->hash, 0, text);
+        fmt_id_short(ASSAY_ID_RECORD, id->hash, 0, text);
         cli_put(term, CLI_PLAIN, text);
         cli_put(term, CLI_WARN, " (missing here)");
         return;
     }
     const char *word = word_of(&row.record);
-    web_id_short(assay_id_type_of_kind(row.record.payload.kind), id->hash, 0,
+    fmt_id_short(assay_id_type_of_kind(row.record.payload.kind), id->hash, 0,
                  text);
     cli_put(term, CLI_PLAIN, text);
     if (word != NULL) {
@@ -155,7 +155,7 @@ static void put_link(struct cli_term *term, const struct assay_payload *payload)
         if (i > 0 && !assay_relation_is_link(about->relation)) {
             continue;
         }
-        web_id_short(ASSAY_ID_CLAIM, about->id.hash, 0, text);
+        fmt_id_short(ASSAY_ID_CLAIM, about->id.hash, 0, text);
         cli_putf(term, CLI_PLAIN, " %s%s%s",
                  i == 0 ? "" : assay_relation_name(about->relation),
                  i == 0 ? "" : " ", text);
@@ -205,7 +205,7 @@ static void put_team(struct cli_term *term, const struct store_item *item)
         cli_put(term, CLI_PLAIN,
                 shown.len < item->team_name.len ? "\u2026" : "");
     } else {
-        web_id_short(ASSAY_ID_TEAM, authority->team.hash, 0, id);
+        fmt_id_short(ASSAY_ID_TEAM, authority->team.hash, 0, id);
         cli_put(term, CLI_PLAIN, id);
     }
 }
@@ -215,7 +215,7 @@ static void put_date(struct cli_term *term, const struct store_item *item)
 {
     const struct assay_record *record = &item->row->record;
     struct assay_verdict verdict;
-    char when[WEB_TIME_MAX];
+    char when[FMT_TIME_MAX];
 
     if (item->rating != 0 &&
         assay_verdict_read(record->body, &verdict, NULL) == ASSAY_OK &&
@@ -223,7 +223,7 @@ static void put_date(struct cli_term *term, const struct store_item *item)
         cli_put_glued(term, CLI_PLAIN, "published ");
         cli_put_text(term, CLI_PLAIN, verdict.published, CLI_LINE);
     } else {
-        web_time_words(record->payload.time_s, when);
+        fmt_time_words(record->payload.time_s, when);
         cli_put_glued(term, CLI_PLAIN, when);
     }
 }

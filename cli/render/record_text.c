@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "record_text.h"
 
+#include "formats/text/display.h"
 #include "render_tree.h"
 #include "web/json/fields.h"
-#include "web/words.h"
 
 #include <inttypes.h>
 #include <sodium/utils.h>
@@ -37,9 +37,9 @@ static void put_id_of(struct cli_term *term, struct store_view *view,
 
 static void put_time(struct cli_term *term, uint64_t time_s)
 {
-    char text[WEB_TIME_MAX];
+    char text[FMT_TIME_MAX];
 
-    web_time_words(time_s, text);
+    fmt_time_words(time_s, text);
     cli_put(term, CLI_PLAIN, text);
 }
 

@@ -4,7 +4,7 @@
 #include "../terminal/term.h"
 #include "chain_words.h"
 #include "render_tree.h"
-#include "web/words.h"
+#include "web/item_id.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -103,7 +103,7 @@ static void label_id(struct label *label, enum assay_id_type type,
 {
     char text[ASSAY_ID_TEXT_MAX];
 
-    web_id_short(type, id->hash, 0, text);
+    fmt_id_short(type, id->hash, 0, text);
     label_words(label, text);
 }
 

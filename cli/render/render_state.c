@@ -2,7 +2,7 @@
 #include "render_tree.h"
 
 #include "chain_words.h"
-#include "web/words.h"
+#include "formats/text/display.h"
 
 static bool is_set(const struct assay_id *id)
 {
@@ -16,15 +16,15 @@ static void put_id(struct cli_term *term, enum assay_id_type type,
 {
     char text[ASSAY_ID_TEXT_MAX];
 
-    web_id_short(type, id->hash, id_chars, text);
+    fmt_id_short(type, id->hash, id_chars, text);
     cli_put(term, CLI_PLAIN, text);
 }
 
 static void put_time(struct cli_term *term, uint64_t time_s)
 {
-    char text[WEB_TIME_MAX];
+    char text[FMT_TIME_MAX];
 
-    web_time_words(time_s, text);
+    fmt_time_words(time_s, text);
     cli_put_glued(term, CLI_PLAIN, text);
 }
 

@@ -2,8 +2,8 @@
 #include "render_tree.h"
 
 #include "chain_words.h"
+#include "formats/text/display.h"
 #include "render_tree_parts.h"
-#include "web/words.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -83,12 +83,12 @@ static void write_claim(struct cli_tree *tree)
 {
     const struct store_chain *chain = tree->chain;
     struct cli_term *term = &tree->term;
-    char time[WEB_TIME_MAX];
+    char time[FMT_TIME_MAX];
 
     cli_put(term, CLI_BOLD, "CLAIM ");
     cli_tree_id(tree, &chain->item);
     if (chain->as_of_s != STORE_NOW) {
-        web_time_words(chain->as_of_s, time);
+        fmt_time_words(chain->as_of_s, time);
         cli_dot(term);
         cli_put(term, CLI_WARN, "as known here on ");
         cli_put_glued(term, CLI_WARN, time);

@@ -3,7 +3,7 @@
 
 #include "chain_words.h"
 #include "protocol/kind_row.h"
-#include "web/words.h"
+#include "web/item_id.h"
 
 #include <inttypes.h>
 
@@ -12,7 +12,7 @@ void cli_tree_named(struct cli_tree *tree, enum assay_id_type type,
 {
     char text[ASSAY_ID_TEXT_MAX];
 
-    web_id_short(type, id->hash, tree->id_chars, text);
+    fmt_id_short(type, id->hash, tree->id_chars, text);
     cli_put(&tree->term, CLI_DIM, text);
 }
 
@@ -83,15 +83,15 @@ static void write_capture(struct cli_tree *tree,
                           const struct store_place *place)
 {
     struct cli_term *term = &tree->term;
-    char number[WEB_NUMBER_MAX];
-    char time[WEB_TIME_MAX];
+    char number[FMT_NUMBER_MAX];
+    char time[FMT_TIME_MAX];
 
     if (place->capture == NULL) {
         return;
     }
     cli_tree_named(tree, ASSAY_ID_CAPTURE, &place->place.capture);
     if (place->about.media_type.data != NULL) {
-        web_number(place->about.size, number);
+        fmt_number(place->about.size, number);
         cli_dot(term);
         cli_put_text(term, CLI_PLAIN, place->about.media_type, CLI_LINE);
         cli_dot(term);
@@ -108,7 +108,7 @@ static void write_capture(struct cli_tree *tree,
         cli_put_text(term, CLI_PLAIN, place->about.published, CLI_LINE);
     }
     if (place->about.has_captured_at) {
-        web_time_words(place->about.captured_at_s, time);
+        fmt_time_words(place->about.captured_at_s, time);
         cli_dot(term);
         cli_put(term, CLI_PLAIN, "captured ");
         cli_put_glued(term, CLI_PLAIN, time);
@@ -207,7 +207,7 @@ static void write_place_state(struct cli_tree *tree,
                               const struct store_place *place)
 {
     struct place_words words = words_of(place->state);
-    char number[WEB_NUMBER_MAX];
+    char number[FMT_NUMBER_MAX];
 
     if (place->pdf.problem != NULL || place->pdf.reader[0] != '\0') {
         write_pdf_state(&tree->term, &place->pdf);
@@ -221,7 +221,7 @@ static void write_place_state(struct cli_tree *tree,
     cli_put(&tree->term, words.style == CLI_BAD ? CLI_BAD : CLI_PLAIN,
             words.words);
     if (place->state == STORE_PLACE_FOUND && place->place.exact.data != NULL) {
-        web_number(place->quote_offset, number);
+        fmt_number(place->quote_offset, number);
         cli_putf(&tree->term, CLI_PLAIN, ", at byte %s", number);
     }
     cli_end(&tree->term);
@@ -430,12 +430,12 @@ static void write_more(struct cli_tree *tree,
                        const struct store_chain_more *more, const char *what,
                        bool is_last)
 {
-    char number[WEB_NUMBER_MAX];
+    char number[FMT_NUMBER_MAX];
 
     if (more->count == 0) {
         return;
     }
-    web_number(more->count, number);
+    fmt_number(more->count, number);
     cli_node_begin(&tree->term, is_last);
     cli_putf(&tree->term, CLI_DIM, "\u2026 and %s more %s%s: ", number, what,
              more->count == 1 ? "" : "s");

@@ -3,7 +3,7 @@
 
 #include "../report.h"
 #include "store/desk/stale.h"
-#include "store/files.h"
+#include "system/files.h"
 
 #include <fcntl.h>
 #include <stdlib.h>
@@ -69,7 +69,7 @@ static int open_told(struct store_ledger *ledger)
             openat(folder, TOLD_FILE, O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC,
                    S_IRUSR | S_IWUSR);
     }
-    store_files_close(folder);
+    system_files_close(folder);
     return fd;
 }
 
@@ -123,5 +123,5 @@ void cli_stale_tell(struct cli_context *context)
         }
     }
     store_view_end(view);
-    store_files_close(fd);
+    system_files_close(fd);
 }

@@ -2,17 +2,17 @@
 #include "waiting.h"
 
 #include "record_text.h"
+#include "web/item_id.h"
 #include "web/json/waiting.h"
-#include "web/words.h"
 
 static void put_schedule(struct cli_term *term,
                          const struct store_schedule *schedule)
 {
-    char when[WEB_TIME_MAX];
+    char when[FMT_TIME_MAX];
     char id[ASSAY_ID_TEXT_MAX];
 
-    web_time_words(schedule->at_s, when);
-    web_id_short(ASSAY_ID_RECORD, schedule->id.hash, 0, id);
+    fmt_time_words(schedule->at_s, when);
+    fmt_id_short(ASSAY_ID_RECORD, schedule->id.hash, 0, id);
     if (schedule->state == STORE_SCHEDULE_SET) {
         cli_putf(term, CLI_PLAIN, "waits for its hour, %s, and a running node",
                  when);
@@ -57,9 +57,9 @@ static void put_reason(struct cli_term *term, const struct web_waiting *entry)
 static void put_text(struct cli_page *page, const struct web_waiting *entry)
 {
     struct cli_term *term = &page->term;
-    char since[WEB_TIME_MAX];
+    char since[FMT_TIME_MAX];
 
-    web_time_words(entry->item.row->record.payload.time_s, since);
+    fmt_time_words(entry->item.row->record.payload.time_s, since);
     cli_record_subject(term, page->view, &entry->item);
     cli_node_begin(term, true);
     cli_putf(term, CLI_PLAIN, "since %s", since);
@@ -84,10 +84,10 @@ static void put_entry(void *context, const struct web_waiting *entry)
         put_text(page, entry);
         return;
     }
-    json_t *record = web_doc_object(&page->doc);
+    json_t *record = fmt_doc_object(&page->doc);
     web_record_put_whole(&page->doc, record, page->view, &entry->item);
     web_waiting_put(&page->doc, record, entry);
-    web_doc_add(&page->doc, page->list, record);
+    fmt_doc_add(&page->doc, page->list, record);
 }
 
 enum assay_err cli_waiting_list(struct cli_page *page,

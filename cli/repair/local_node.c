@@ -8,8 +8,8 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-#include "../once.h"
 #include "../report.h"
+#include "../run_assayd.h"
 
 /* A node gets a minute to stop, to start, and to find its peers again. */
 #define STEP_MS 20

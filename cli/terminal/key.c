@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "key.h"
 
-#include "store/files.h"
+#include "system/files.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -26,7 +26,7 @@ char cli_key_ask(const char *prompt, int stop_fd, const char *keys)
     (void)fputs(prompt, stdout);
     (void)fflush(stdout);
     while (answer[0] == 0 &&
-           store_files_wait(STDIN_FILENO, stop_fds) == ASSAY_OK &&
+           system_files_wait(STDIN_FILENO, stop_fds) == ASSAY_OK &&
            read(STDIN_FILENO, &key, 1) == 1 && (cc_t)key != before.c_cc[VEOF]) {
         if (strchr(keys, key) != NULL) {
             answer[0] = key;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "progress.h"
 
-#include "web/words.h"
+#include "formats/text/display.h"
 
 #include <stdio.h>
 #include <unistd.h>
@@ -20,8 +20,8 @@ void cli_progress_show(struct cli_progress *progress, uint64_t done,
                        uint64_t total, const char *what)
 {
     const uint64_t step = total > 0 ? total / PARTS : STEP;
-    char done_text[WEB_NUMBER_MAX];
-    char total_text[WEB_NUMBER_MAX];
+    char done_text[FMT_NUMBER_MAX];
+    char total_text[FMT_NUMBER_MAX];
     int len;
 
     if (!progress->is_terminal ||
@@ -30,8 +30,8 @@ void cli_progress_show(struct cli_progress *progress, uint64_t done,
         return;
     }
     cli_progress_end(progress);
-    web_number(done, done_text);
-    web_number(total, total_text);
+    fmt_number(done, done_text);
+    fmt_number(total, total_text);
     len = total > 0
               ? fprintf(stderr, "%s of %s %s\r", done_text, total_text, what)
               : fprintf(stderr, "%s %s\r", done_text, what);

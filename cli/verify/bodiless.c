@@ -87,9 +87,9 @@ void cli_bodiless_write(struct cli_term *term,
                      "verdicts don't count, because their texts are missing");
 }
 
-void cli_bodiless_put(struct web_doc *doc, json_t *document,
+void cli_bodiless_put(struct fmt_doc *doc, json_t *document,
                       const struct cli_bodiless *bodiless)
 {
-    web_doc_put_number(doc, document, "bodiless", bodiless->records);
-    web_doc_put_number(doc, document, "bodiless_verdicts", bodiless->verdicts);
+    fmt_doc_put_number(doc, document, "bodiless", bodiless->records);
+    fmt_doc_put_number(doc, document, "bodiless_verdicts", bodiless->verdicts);
 }

@@ -7,9 +7,9 @@
 #define ASSAY_CLI_VERIFY_BODILESS_H
 
 #include "../terminal/term.h"
+#include "formats/text/json_writer.h"
 #include "protocol/proof/proof.h"
 #include "store/view.h"
-#include "web/json/doc.h"
 
 struct cli_bodiless {
     uint64_t records;
@@ -28,7 +28,7 @@ enum assay_err cli_bodiless_of_proof(const struct assay_proof *proof,
 /* For people, nothing where there are none; and for programs. */
 void cli_bodiless_write(struct cli_term *term,
                         const struct cli_bodiless *bodiless);
-void cli_bodiless_put(struct web_doc *doc, json_t *document,
+void cli_bodiless_put(struct fmt_doc *doc, json_t *document,
                       const struct cli_bodiless *bodiless);
 
 #endif

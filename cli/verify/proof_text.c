@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "../render/chain_words.h"
+#include "formats/text/display.h"
 #include "protocol/check.h"
 #include "protocol/kind_row.h"
 #include "protocol/kinds/capture.h"
@@ -11,7 +12,6 @@
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/team.h"
 #include "verify_proof.h"
-#include "web/words.h"
 
 /* What is being told. */
 struct telling {
@@ -34,7 +34,7 @@ static void put_team(struct cli_term *term, enum cli_style style,
     if (item->team_name.data != NULL) {
         cli_put_text(term, style, item->team_name, CLI_LINE);
     } else if (item->validity.authority != NULL) {
-        web_id_short(ASSAY_ID_TEAM, item->validity.authority->team.hash, 0, id);
+        fmt_id_short(ASSAY_ID_TEAM, item->validity.authority->team.hash, 0, id);
         cli_put(term, style, id);
     } else {
         cli_put(term, style, "an unknown team");
@@ -46,7 +46,7 @@ static void write_signer(struct cli_term *term,
                          const struct assay_proof_item *item)
 {
     const struct assay_authority *authority = item->validity.authority;
-    char time[WEB_TIME_MAX];
+    char time[FMT_TIME_MAX];
 
     cli_put(term, CLI_GOOD, "\u2713 ");
     cli_put(term, CLI_PLAIN, "signed for ");
@@ -62,7 +62,7 @@ static void write_signer(struct cli_term *term,
         cli_put_text(term, CLI_PLAIN, item->member_name, CLI_LINE);
         cli_putf(term, CLI_PLAIN, ", %s", assay_role_name(authority->role));
     }
-    web_time_words(item->record->payload.time_s, time);
+    fmt_time_words(item->record->payload.time_s, time);
     cli_dot(term);
     cli_put_glued(term, CLI_PLAIN, time);
     cli_end(term);

@@ -2,8 +2,8 @@
 #include "scratch.h"
 
 #include "../interrupt.h"
-#include "../temporary.h"
-#include "store/files.h"
+#include "system/files.h"
+#include "system/temporary.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -15,7 +15,7 @@ enum assay_err cli_scratch_open(struct cli_scratch *scratch_out)
 {
     struct cli_scratch scratch = {.dir = NULL};
     struct store_ledger *ledger = NULL;
-    enum assay_err err = cli_temporary_folder("verify", &scratch.dir);
+    enum assay_err err = system_temporary_folder("verify", &scratch.dir);
 
     if (err != ASSAY_OK) {
         return err;
@@ -38,7 +38,7 @@ enum assay_err cli_scratch_close(struct cli_scratch *scratch)
 
     store_ledger_close(scratch->ledger);
     if (scratch->dir != NULL) {
-        err = cli_temporary_remove(scratch->dir);
+        err = system_temporary_remove(scratch->dir);
     }
     free(scratch->dir);
     *scratch = (struct cli_scratch){0};
@@ -56,14 +56,14 @@ static enum assay_err copy_rest(int from, int to)
     cli_watch_begin(&watch, NULL);
     const int stop_fds[] = {store_watch_stop_fd(&watch.store), -1};
     while (err == ASSAY_OK && got != 0) {
-        err = store_files_wait(from, stop_fds);
+        err = system_files_wait(from, stop_fds);
         if (err != ASSAY_OK) {
             break;
         }
         got = read(from, buffer, sizeof(buffer));
         if (got > 0) {
-            err = store_files_write(to,
-                                    (struct assay_bytes){buffer, (size_t)got});
+            err = system_files_write(to,
+                                     (struct assay_bytes){buffer, (size_t)got});
         } else if (got < 0 && errno != EINTR) {
             err = ASSAY_E_IO;
         }
@@ -78,7 +78,7 @@ static enum assay_err copy_rest(int from, int to)
 enum assay_err cli_scratch_copy(int fd, int *copy_out)
 {
     int copy = -1;
-    enum assay_err err = cli_temporary_file(&copy);
+    enum assay_err err = system_temporary_file(&copy);
 
     if (err == ASSAY_OK) {
         err = copy_rest(fd, copy);

@@ -2,15 +2,15 @@
 /*
  * verify.h - the three things that assay verify verifies: a record, a file of
  * records, a whole ledger. Each says its steps on standard output, for people
- * or as JSON (docs/json.md).
+ * or as JSON (docs/engineers/json.md).
  */
 #ifndef ASSAY_CLI_VERIFY_VERIFY_H
 #define ASSAY_CLI_VERIFY_VERIFY_H
 
 #include "../context.h"
 #include "../terminal/term.h"
+#include "formats/text/json_writer.h"
 #include "store/transfer/transfer.h"
-#include "web/json/doc.h"
 
 /* Faults that are told one by one as JSON; all are counted. */
 #define CLI_VERIFY_FAULTS_MAX 1000
@@ -29,15 +29,15 @@ void cli_verify_mark(struct cli_term *term, enum cli_step step);
 void cli_verify_count(struct cli_term *term, enum cli_step step, uint64_t count,
                       const char *one, const char *many);
 
-/* Adds an id; chars as web_id_short takes them. */
+/* Adds an id; chars as fmt_id_short takes them. */
 void cli_verify_id(struct cli_term *term, enum assay_id_type type,
                    const uint8_t *bytes, size_t chars);
 
 /* Of a file: adds a fault; puts what it is ("proof", "record", "ledger") and
  * what became of its records. */
-void cli_verify_add_fault(struct web_doc *doc, json_t *faults, uint64_t offset,
+void cli_verify_add_fault(struct fmt_doc *doc, json_t *faults, uint64_t offset,
                           const struct assay_id *id, const char *sentence);
-void cli_verify_put_report(struct web_doc *doc, json_t *document,
+void cli_verify_put_report(struct fmt_doc *doc, json_t *document,
                            const char *kind,
                            const struct store_import_report *report);
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../interrupt.h"
 #include "../report.h"
+#include "formats/text/display.h"
 #include "protocol/kinds/body.h"
 #include "verify.h"
-#include "web/words.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -24,7 +24,7 @@ struct tally {
 struct output {
     struct cli_watch watch;
     struct cli_term term;
-    struct web_doc doc;
+    struct fmt_doc doc;
     json_t *faults; /* NULL: for people. */
 };
 
@@ -40,13 +40,13 @@ static void report_wrong(struct output *output, const struct store_row *row,
         cli_putf(&output->term, CLI_PLAIN, ": %s", assay_err_phrase(err));
         cli_end(&output->term);
     } else if (json_array_size(output->faults) < CLI_VERIFY_FAULTS_MAX) {
-        json_t *fault = web_doc_object(&output->doc);
+        json_t *fault = fmt_doc_object(&output->doc);
 
-        web_doc_put_id(&output->doc, fault, "id", type, row->record.id.hash);
-        web_doc_put_number(&output->doc, fault, "lsn", row->lsn);
-        web_doc_put_word(&output->doc, fault, "sentence",
+        fmt_doc_put_id(&output->doc, fault, "id", type, row->record.id.hash);
+        fmt_doc_put_number(&output->doc, fault, "lsn", row->lsn);
+        fmt_doc_put_word(&output->doc, fault, "sentence",
                          assay_err_phrase(err));
-        web_doc_add(&output->doc, output->faults, fault);
+        fmt_doc_add(&output->doc, output->faults, fault);
     }
 }
 
@@ -103,9 +103,9 @@ static enum assay_err walk(struct store_view *view, struct output *output,
 
 static void write_tally(struct cli_term *term, const struct tally *tally)
 {
-    char number[WEB_NUMBER_MAX];
+    char number[FMT_NUMBER_MAX];
 
-    web_number(tally->records, number);
+    fmt_number(tally->records, number);
     cli_putf(term, CLI_BOLD, "%s record%s checked", number,
              tally->records == 1 ? "" : "s");
     cli_end(term);
@@ -127,7 +127,7 @@ static void write_tally(struct cli_term *term, const struct tally *tally)
                      "is valid", "are valid");
     for (size_t i = ASSAY_STANDS + 1; i < STATE_COUNT; i++) {
         if (tally->by_state[i] > 0) {
-            web_number(tally->by_state[i], number);
+            fmt_number(tally->by_state[i], number);
             cli_verify_mark(term, CLI_STEP_UNKNOWN);
             cli_putf(term, CLI_PLAIN, "%s %s not valid: %s", number,
                      tally->by_state[i] == 1 ? "is" : "are",
@@ -156,41 +156,41 @@ static enum assay_err verify_for_people(struct store_view *view,
     return err;
 }
 
-static void put_tally(struct web_doc *doc, json_t *document,
+static void put_tally(struct fmt_doc *doc, json_t *document,
                       const struct tally *tally)
 {
-    json_t *states = web_doc_object(doc);
+    json_t *states = fmt_doc_object(doc);
 
-    web_doc_put_bool(doc, document, "is_good", tally->wrong == 0);
-    web_doc_put_number(doc, document, "records", tally->records);
-    web_doc_put_number(doc, document, "wrong", tally->wrong);
-    web_doc_put_number(doc, document, "malformed", tally->malformed);
-    web_doc_put_number(doc, document, "erased", tally->erased);
-    web_doc_put_number(doc, document, "bodiless", tally->bodiless);
+    fmt_doc_put_bool(doc, document, "is_good", tally->wrong == 0);
+    fmt_doc_put_number(doc, document, "records", tally->records);
+    fmt_doc_put_number(doc, document, "wrong", tally->wrong);
+    fmt_doc_put_number(doc, document, "malformed", tally->malformed);
+    fmt_doc_put_number(doc, document, "erased", tally->erased);
+    fmt_doc_put_number(doc, document, "bodiless", tally->bodiless);
     for (size_t i = 0; i < STATE_COUNT; i++) {
-        web_doc_put_number(doc, states,
+        fmt_doc_put_number(doc, states,
                            assay_validity_name((enum assay_validity_state)i),
                            tally->by_state[i]);
     }
-    web_doc_put(doc, document, "by_validity", states);
+    fmt_doc_put(doc, document, "by_validity", states);
 }
 
 static enum assay_err verify_as_json(struct store_view *view,
                                      struct tally *tally)
 {
     struct output output = {.faults = NULL};
-    json_t *document = web_doc_begin(&output.doc, "assay-verify-ledger/1");
+    json_t *document = fmt_doc_begin(&output.doc, "assay-verify-ledger/1");
     enum assay_err err;
 
-    output.faults = web_doc_list(&output.doc);
+    output.faults = fmt_doc_list(&output.doc);
     err = output.faults == NULL ? ASSAY_E_NOMEM : walk(view, &output, tally);
     put_tally(&output.doc, document, tally);
-    web_doc_put(&output.doc, document, "faults", output.faults);
+    fmt_doc_put(&output.doc, document, "faults", output.faults);
     if (err != ASSAY_OK) {
         json_decref(document);
         return err;
     }
-    return web_doc_write(&output.doc, document, stdout);
+    return fmt_doc_write(&output.doc, document, stdout);
 }
 
 enum cli_exit cli_verify_all(struct store_view *view, bool is_json)

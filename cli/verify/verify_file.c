@@ -5,6 +5,7 @@
 #include "../render/record_text.h"
 #include "../report.h"
 #include "bodiless.h"
+#include "formats/text/display.h"
 #include "scratch.h"
 #include "store/chain/chain.h"
 #include "store/lists.h"
@@ -12,7 +13,6 @@
 #include "verify.h"
 #include "verify_proof.h"
 #include "web/json/chain.h"
-#include "web/words.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -30,22 +30,22 @@
 struct output {
     struct cli_watch watch;
     struct cli_term term;
-    struct web_doc doc;
+    struct fmt_doc doc;
     json_t *document; /* NULL: for people. */
     json_t *faults;   /* Lent by the document, as claims is. */
     json_t *claims;
 };
 
-void cli_verify_add_fault(struct web_doc *doc, json_t *faults, uint64_t offset,
+void cli_verify_add_fault(struct fmt_doc *doc, json_t *faults, uint64_t offset,
                           const struct assay_id *id, const char *sentence)
 {
-    json_t *fault = web_doc_object(doc);
+    json_t *fault = fmt_doc_object(doc);
 
-    web_doc_put_id(doc, fault, "id", ASSAY_ID_RECORD,
+    fmt_doc_put_id(doc, fault, "id", ASSAY_ID_RECORD,
                    id == NULL ? NULL : id->hash);
-    web_doc_put_number(doc, fault, "offset", offset);
-    web_doc_put_word(doc, fault, "sentence", sentence);
-    web_doc_add(doc, faults, fault);
+    fmt_doc_put_number(doc, fault, "offset", offset);
+    fmt_doc_put_word(doc, fault, "sentence", sentence);
+    fmt_doc_add(doc, faults, fault);
 }
 
 static bool go_on(void *context, const struct store_import_report *so_far)
@@ -112,22 +112,22 @@ static void write_report(struct cli_term *term,
     }
 }
 
-void cli_verify_put_report(struct web_doc *doc, json_t *document,
+void cli_verify_put_report(struct fmt_doc *doc, json_t *document,
                            const char *kind,
                            const struct store_import_report *report)
 {
-    web_doc_put_word(doc, document, "kind", kind);
-    web_doc_put_bool(doc, document, "is_good", is_good(report));
-    web_doc_put_number(doc, document, "records", report->records);
-    web_doc_put_number(doc, document, "verified", report->added);
-    web_doc_put_number(doc, document, "refused", report->refused);
-    web_doc_put_number(doc, document, "early", report->early);
-    web_doc_put_number(doc, document, "captures", report->captures);
-    web_doc_put_bool(doc, document, "is_cut", report->is_cut);
+    fmt_doc_put_word(doc, document, "kind", kind);
+    fmt_doc_put_bool(doc, document, "is_good", is_good(report));
+    fmt_doc_put_number(doc, document, "records", report->records);
+    fmt_doc_put_number(doc, document, "verified", report->added);
+    fmt_doc_put_number(doc, document, "refused", report->refused);
+    fmt_doc_put_number(doc, document, "early", report->early);
+    fmt_doc_put_number(doc, document, "captures", report->captures);
+    fmt_doc_put_bool(doc, document, "is_cut", report->is_cut);
     if (report->is_cut) {
-        web_doc_put_number(doc, document, "cut_offset", report->cut_offset);
+        fmt_doc_put_number(doc, document, "cut_offset", report->cut_offset);
     } else {
-        web_doc_put_null(doc, document, "cut_offset");
+        fmt_doc_put_null(doc, document, "cut_offset");
     }
 }
 
@@ -183,15 +183,15 @@ static void write_standing(struct cli_term *term,
 
 static void add_standing(struct output *output, const struct store_chain *chain)
 {
-    struct web_doc *doc = &output->doc;
-    json_t *object = web_doc_object(doc);
-    json_t *verdicts = web_doc_list(doc);
+    struct fmt_doc *doc = &output->doc;
+    json_t *object = fmt_doc_object(doc);
+    json_t *verdicts = fmt_doc_list(doc);
 
-    web_doc_put_id(doc, object, "id", ASSAY_ID_CLAIM, chain->item.id.hash);
-    web_doc_put_text(doc, object, "text", chain->claim.text);
-    web_doc_put(doc, object, "standing",
+    fmt_doc_put_id(doc, object, "id", ASSAY_ID_CLAIM, chain->item.id.hash);
+    fmt_doc_put_text(doc, object, "text", chain->claim.text);
+    fmt_doc_put(doc, object, "standing",
                 web_standing_json(doc, &chain->standing));
-    web_doc_put(doc, object, "joint_standing",
+    fmt_doc_put(doc, object, "joint_standing",
                 chain->has_too_many_joined
                     ? json_null()
                     : web_joint_json(doc, &chain->joint));
@@ -202,21 +202,21 @@ static void add_standing(struct output *output, const struct store_chain *chain)
         if (!verdict->is_current) {
             continue;
         }
-        entry = web_doc_object(doc);
-        web_doc_put_id(doc, entry, "id", ASSAY_ID_VERDICT,
+        entry = fmt_doc_object(doc);
+        fmt_doc_put_id(doc, entry, "id", ASSAY_ID_VERDICT,
                        verdict->item.id.hash);
-        web_doc_put_word(doc, entry, "rating",
+        fmt_doc_put_word(doc, entry, "rating",
                          assay_rating_name(verdict->verdict.rating));
-        web_doc_put_text(doc, entry, "word", verdict->item.word);
-        web_doc_put_id(doc, entry, "team", ASSAY_ID_TEAM,
+        fmt_doc_put_text(doc, entry, "word", verdict->item.word);
+        fmt_doc_put_id(doc, entry, "team", ASSAY_ID_TEAM,
                        verdict->item.validity.authority->team.hash);
-        web_doc_put_text(doc, entry, "team_name", verdict->item.team_name);
-        web_doc_put_bool(doc, entry, "is_under_review",
+        fmt_doc_put_text(doc, entry, "team_name", verdict->item.team_name);
+        fmt_doc_put_bool(doc, entry, "is_under_review",
                          verdict->item.review.is_open);
-        web_doc_add(doc, verdicts, entry);
+        fmt_doc_add(doc, verdicts, entry);
     }
-    web_doc_put(doc, object, "verdicts", verdicts);
-    web_doc_add(doc, output->claims, object);
+    fmt_doc_put(doc, object, "verdicts", verdicts);
+    fmt_doc_add(doc, output->claims, object);
 }
 
 static enum assay_err tell_claim(struct output *output,
@@ -242,7 +242,7 @@ static void put_proved(struct output *output, enum assay_id_type type,
                        const struct assay_id *proved)
 {
     if (output->document != NULL) {
-        web_doc_put_id(&output->doc, output->document, "proof_of", type,
+        fmt_doc_put_id(&output->doc, output->document, "proof_of", type,
                        proved == NULL ? NULL : proved->hash);
     }
 }
@@ -407,7 +407,7 @@ static enum assay_err put_answer(struct output *output,
                           report->is_proof ? "record" : "ledger", report);
     cli_bodiless_put(&output->doc, output->document, &bodiless);
     err = tell_standings(output, ledger, report, &has_more);
-    web_doc_put_bool(&output->doc, output->document, "has_more_claims",
+    fmt_doc_put_bool(&output->doc, output->document, "has_more_claims",
                      has_more);
     return err;
 }
@@ -476,15 +476,15 @@ static enum cli_exit read_apart(struct output *output, int fd, const char *path,
 static enum cli_exit verify_as_json(int fd, const char *path, uint64_t now_s)
 {
     struct output output = {.document = NULL};
-    struct web_doc *doc = &output.doc;
+    struct fmt_doc *doc = &output.doc;
     enum cli_exit printed;
     enum cli_exit code;
 
-    output.document = web_doc_begin(doc, "assay-verify-file/1");
-    output.faults = web_doc_list(doc);
-    output.claims = web_doc_list(doc);
-    web_doc_put(doc, output.document, "faults", output.faults);
-    web_doc_put(doc, output.document, "claims", output.claims);
+    output.document = fmt_doc_begin(doc, "assay-verify-file/1");
+    output.faults = fmt_doc_list(doc);
+    output.claims = fmt_doc_list(doc);
+    fmt_doc_put(doc, output.document, "faults", output.faults);
+    fmt_doc_put(doc, output.document, "claims", output.claims);
     code = doc->has_failed ? cli_report_err(path, ASSAY_E_NOMEM, NULL)
                            : read_apart(&output, fd, path, now_s);
     if (code != CLI_DONE && code != CLI_NO) {

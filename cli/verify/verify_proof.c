@@ -10,11 +10,11 @@
 #include "../render/json.h"
 #include "../report.h"
 #include "bodiless.h"
+#include "formats/text/display.h"
 #include "store/transfer/transfer.h"
 #include "verify.h"
 #include "web/json/chain.h"
 #include "web/json/fields.h"
-#include "web/words.h"
 
 /* ["assay-records", 2 */
 static const char head[] = "\x82\x6d"
@@ -56,9 +56,9 @@ static enum assay_err read_file(int fd, uint8_t **bytes_out, size_t *len_out)
 static void write_counts(struct cli_term *term, const struct assay_proof *proof,
                          const struct cli_bodiless *bodiless)
 {
-    char number[WEB_NUMBER_MAX];
+    char number[FMT_NUMBER_MAX];
 
-    web_number(assay_proof_record_count(proof), number);
+    fmt_number(assay_proof_record_count(proof), number);
     cli_put(term, CLI_GOOD, "\u2713 ");
     cli_putf(term, CLI_PLAIN,
              "This is the proof of one claim. All %s records in it are signed "
@@ -74,7 +74,7 @@ static void write_limits(struct cli_term *term, const struct assay_proof *proof)
 {
     char id[ASSAY_ID_TEXT_MAX];
 
-    web_id_short(ASSAY_ID_CLAIM, assay_proof_claim(proof)->id.hash, 0, id);
+    fmt_id_short(ASSAY_ID_CLAIM, assay_proof_claim(proof)->id.hash, 0, id);
     cli_gap_line(term);
     cli_put(term, CLI_WARN, "\u25cb ");
     cli_putf(term, CLI_PLAIN,
@@ -105,26 +105,26 @@ static enum cli_exit tell_people(const struct assay_proof *proof)
                            : cli_report_err("the proof", err, NULL);
 }
 
-static json_t *verdict_of(struct web_doc *doc,
+static json_t *verdict_of(struct fmt_doc *doc,
                           const struct assay_proof_verdict *verdict)
 {
-    json_t *object = web_doc_object(doc);
+    json_t *object = fmt_doc_object(doc);
 
-    web_doc_put_id(doc, object, "id", ASSAY_ID_VERDICT,
+    fmt_doc_put_id(doc, object, "id", ASSAY_ID_VERDICT,
                    verdict->finding.id.hash);
-    web_doc_put_word(doc, object, "rating",
+    fmt_doc_put_word(doc, object, "rating",
                      assay_rating_name(verdict->finding.rating));
-    web_doc_put_text(doc, object, "word", verdict->word);
-    web_doc_put_id(doc, object, "team", ASSAY_ID_TEAM,
+    fmt_doc_put_text(doc, object, "word", verdict->word);
+    fmt_doc_put_id(doc, object, "team", ASSAY_ID_TEAM,
                    verdict->finding.team.hash);
-    web_doc_put_text(doc, object, "team_name", verdict->item.team_name);
-    web_doc_put_bool(doc, object, "is_under_review",
+    fmt_doc_put_text(doc, object, "team_name", verdict->item.team_name);
+    fmt_doc_put_bool(doc, object, "is_under_review",
                      verdict->item.review.is_open);
     return object;
 }
 
 /* The claim as a file of records gives it, too. */
-static enum assay_err add_claim(struct web_doc *doc, json_t *claims,
+static enum assay_err add_claim(struct fmt_doc *doc, json_t *claims,
                                 const struct assay_proof *proof)
 {
     const struct assay_record *record = assay_proof_claim(proof);
@@ -133,29 +133,29 @@ static enum assay_err add_claim(struct web_doc *doc, json_t *claims,
     struct assay_joined joined;
     struct assay_joint joint;
     size_t count = 0;
-    json_t *object = web_doc_object(doc);
-    json_t *list = web_doc_list(doc);
+    json_t *object = fmt_doc_object(doc);
+    json_t *list = fmt_doc_list(doc);
     enum assay_err err =
         assay_proof_verdicts(proof, &verdicts, &count, &standing);
 
     if (err == ASSAY_OK) {
-        web_doc_put_id(doc, object, "id", ASSAY_ID_CLAIM, record->id.hash);
-        web_doc_put_text(doc, object, "text", web_fields_gist(record));
-        web_doc_put(doc, object, "standing", web_standing_json(doc, &standing));
+        fmt_doc_put_id(doc, object, "id", ASSAY_ID_CLAIM, record->id.hash);
+        fmt_doc_put_text(doc, object, "text", web_fields_gist(record));
+        fmt_doc_put(doc, object, "standing", web_standing_json(doc, &standing));
         err = assay_proof_joint(proof, &joined, &joint);
     }
     if (err == ASSAY_OK) {
-        web_doc_put(doc, object, "joint_standing",
+        fmt_doc_put(doc, object, "joint_standing",
                     joined.has_too_many ? json_null()
                                         : web_joint_json(doc, &joint));
     }
     for (size_t i = 0; i < count; i++) {
         if (verdicts[i].finding.is_current) {
-            web_doc_add(doc, list, verdict_of(doc, &verdicts[i]));
+            fmt_doc_add(doc, list, verdict_of(doc, &verdicts[i]));
         }
     }
-    web_doc_put(doc, object, "verdicts", list);
-    web_doc_add(doc, claims, object);
+    fmt_doc_put(doc, object, "verdicts", list);
+    fmt_doc_add(doc, claims, object);
     free(verdicts);
     return err;
 }
@@ -165,10 +165,10 @@ static enum cli_exit print_json(const struct assay_proof *proof,
                                 const struct assay_fault *fault,
                                 enum assay_err why)
 {
-    struct web_doc doc = {false};
-    json_t *document = web_doc_begin(&doc, "assay-verify-file/1");
-    json_t *faults = web_doc_list(&doc);
-    json_t *claims = web_doc_list(&doc);
+    struct fmt_doc doc = {false};
+    json_t *document = fmt_doc_begin(&doc, "assay-verify-file/1");
+    json_t *faults = fmt_doc_list(&doc);
+    json_t *claims = fmt_doc_list(&doc);
     struct store_import_report report = {
         .refused = proof == NULL ? 1 : 0,
         .is_cut = why == ASSAY_E_TRUNCATED,
@@ -177,8 +177,8 @@ static enum cli_exit print_json(const struct assay_proof *proof,
     struct cli_bodiless bodiless = {0, 0};
     enum assay_err err = ASSAY_OK;
 
-    web_doc_put(&doc, document, "faults", faults);
-    web_doc_put(&doc, document, "claims", claims);
+    fmt_doc_put(&doc, document, "faults", faults);
+    fmt_doc_put(&doc, document, "claims", claims);
     if (proof == NULL) {
         cli_verify_add_fault(&doc, faults, fault->offset, NULL, fault->rule);
     } else {
@@ -195,9 +195,9 @@ static enum cli_exit print_json(const struct assay_proof *proof,
     }
     cli_verify_put_report(&doc, document, "proof", &report);
     cli_bodiless_put(&doc, document, &bodiless);
-    web_doc_put_id(&doc, document, "proof_of", ASSAY_ID_CLAIM,
+    fmt_doc_put_id(&doc, document, "proof_of", ASSAY_ID_CLAIM,
                    proof == NULL ? NULL : assay_proof_claim(proof)->id.hash);
-    web_doc_put_bool(&doc, document, "has_more_claims", false);
+    fmt_doc_put_bool(&doc, document, "has_more_claims", false);
     return cli_doc_print(&doc, document);
 }
 

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../render/render_tree.h"
 #include "../report.h"
+#include "formats/text/display.h"
 #include "protocol/key.h"
 #include "protocol/kinds/body.h"
 #include "store/chain/chain.h"
 #include "store/log.h"
 #include "verify.h"
 #include "web/json/record.h"
-#include "web/words.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -26,7 +26,7 @@
 struct verifier {
     struct store_view *view;
     struct cli_term term;
-    struct web_doc doc;
+    struct fmt_doc doc;
     json_t *document; /* NULL: for people. */
     json_t *checks;   /* Lent by the document, as path is. */
     json_t *path;
@@ -64,10 +64,10 @@ void cli_verify_mark(struct cli_term *term, enum cli_step step)
 void cli_verify_count(struct cli_term *term, enum cli_step step, uint64_t count,
                       const char *one, const char *many)
 {
-    char number[WEB_NUMBER_MAX];
+    char number[FMT_NUMBER_MAX];
 
     if (count > 0) {
-        web_number(count, number);
+        fmt_number(count, number);
         cli_verify_mark(term, step);
         cli_putf(term, CLI_PLAIN, "%s %s", number, count == 1 ? one : many);
         cli_end(term);
@@ -79,7 +79,7 @@ void cli_verify_id(struct cli_term *term, enum assay_id_type type,
 {
     char text[ASSAY_ID_TEXT_MAX];
 
-    web_id_short(type, bytes, chars, text);
+    fmt_id_short(type, bytes, chars, text);
     cli_put(term, CLI_PLAIN, text);
 }
 
@@ -100,13 +100,13 @@ static void step(struct verifier *verifier, const char *check,
     va_end(values);
     verifier->is_good = verifier->is_good && outcome != CLI_STEP_BAD;
     if (verifier->document != NULL) {
-        json_t *entry = web_doc_object(&verifier->doc);
+        json_t *entry = fmt_doc_object(&verifier->doc);
 
-        web_doc_put_word(&verifier->doc, entry, "check", check);
-        web_doc_put_word(&verifier->doc, entry, "outcome",
+        fmt_doc_put_word(&verifier->doc, entry, "check", check);
+        fmt_doc_put_word(&verifier->doc, entry, "outcome",
                          cli_step_name(outcome));
-        web_doc_put_word(&verifier->doc, entry, "sentence", sentence);
-        web_doc_add(&verifier->doc, verifier->checks, entry);
+        fmt_doc_put_word(&verifier->doc, entry, "sentence", sentence);
+        fmt_doc_add(&verifier->doc, verifier->checks, entry);
         return;
     }
     cli_verify_mark(&verifier->term, outcome);
@@ -199,16 +199,16 @@ static void add_grant(struct verifier *verifier, const struct store_row *row,
                       bool is_signed, enum assay_validity_state state)
 {
     const uint64_t kind = row->record.payload.kind;
-    struct web_doc *doc = &verifier->doc;
-    json_t *entry = web_doc_object(doc);
+    struct fmt_doc *doc = &verifier->doc;
+    json_t *entry = fmt_doc_object(doc);
 
-    web_doc_put_id(doc, entry, "id", assay_id_type_of_kind(kind),
+    fmt_doc_put_id(doc, entry, "id", assay_id_type_of_kind(kind),
                    row->record.id.hash);
-    web_doc_put_word(doc, entry, "kind", assay_kind_name(kind));
-    web_doc_put_id(doc, entry, "key", ASSAY_ID_KEY, row->record.key.bytes);
-    web_doc_put_word(doc, entry, "signature", is_signed ? "good" : "bad");
-    web_doc_put_word(doc, entry, "validity", assay_validity_name(state));
-    web_doc_add(doc, verifier->path, entry);
+    fmt_doc_put_word(doc, entry, "kind", assay_kind_name(kind));
+    fmt_doc_put_id(doc, entry, "key", ASSAY_ID_KEY, row->record.key.bytes);
+    fmt_doc_put_word(doc, entry, "signature", is_signed ? "good" : "bad");
+    fmt_doc_put_word(doc, entry, "validity", assay_validity_name(state));
+    fmt_doc_add(doc, verifier->path, entry);
 }
 
 /* One grant on the way up. */
@@ -382,22 +382,22 @@ static enum assay_err verify_for_people(struct verifier *verifier,
 static enum assay_err verify_as_json(struct verifier *verifier,
                                      const struct store_item *item)
 {
-    struct web_doc *doc = &verifier->doc;
+    struct fmt_doc *doc = &verifier->doc;
     enum assay_err err;
 
-    verifier->document = web_doc_begin(doc, "assay-verify-record/1");
-    verifier->checks = web_doc_list(doc);
-    verifier->path = web_doc_list(doc);
-    web_doc_put(doc, verifier->document, "record", web_record_brief(doc, item));
-    web_doc_put(doc, verifier->document, "checks", verifier->checks);
-    web_doc_put(doc, verifier->document, "path", verifier->path);
+    verifier->document = fmt_doc_begin(doc, "assay-verify-record/1");
+    verifier->checks = fmt_doc_list(doc);
+    verifier->path = fmt_doc_list(doc);
+    fmt_doc_put(doc, verifier->document, "record", web_record_brief(doc, item));
+    fmt_doc_put(doc, verifier->document, "checks", verifier->checks);
+    fmt_doc_put(doc, verifier->document, "path", verifier->path);
     err = doc->has_failed ? ASSAY_E_NOMEM : check_all(verifier, item);
-    web_doc_put_bool(doc, verifier->document, "is_good", verifier->is_good);
+    fmt_doc_put_bool(doc, verifier->document, "is_good", verifier->is_good);
     if (err != ASSAY_OK) {
         json_decref(verifier->document);
         return err;
     }
-    return web_doc_write(doc, verifier->document, stdout);
+    return fmt_doc_write(doc, verifier->document, stdout);
 }
 
 enum cli_exit cli_verify_record(struct store_view *view,

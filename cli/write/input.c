@@ -9,13 +9,13 @@
 
 #include "../interrupt.h"
 #include "../report.h"
-#include "../typed/characters.h"
-#include "../typed/date.h"
-#include "../typed/typed.h"
 #include "../values.h"
 #include "editor.h"
+#include "formats/input/date.h"
+#include "formats/input/typed_value.h"
+#include "formats/text/characters.h"
 #include "protocol/check.h"
-#include "store/files.h"
+#include "system/files.h"
 
 /* What "-" stands for, once it was read. */
 struct cli_standard {
@@ -95,7 +95,7 @@ static enum assay_err read_all(char *text, size_t *len_out)
     cli_watch_begin(&watch, NULL);
     const int stop_fds[2] = {watch.store.stop_fd, -1};
     while (err == ASSAY_OK && got != 0 && len <= CLI_TYPED_MAX) {
-        err = store_files_wait(STDIN_FILENO, stop_fds);
+        err = system_files_wait(STDIN_FILENO, stop_fds);
         if (err != ASSAY_OK) {
             break;
         }
@@ -123,7 +123,7 @@ static enum cli_exit convert_standard(const char *name, char *text, size_t len)
         return code;
     }
     if (!cli_values_is_exact(name)) {
-        cli_chars_trim(decoded);
+        fmt_chars_trim(decoded);
     }
     len = strlen(decoded);
     while (len > 0 && decoded[len - 1] == '\n') {
@@ -184,7 +184,7 @@ enum cli_exit cli_input_value(const struct cli_args *args, const char *name,
 
 static enum cli_exit check_text(const char *option_name, const char *text)
 {
-    struct cli_remark remark;
+    struct fmt_remark remark;
 
     if (text[0] == '\0') {
         cli_report("--%s is empty. Nothing was saved.", option_name);
@@ -196,7 +196,7 @@ static enum cli_exit check_text(const char *option_name, const char *text)
                    option_name, strlen(text), ASSAY_TEXT_MAX);
         return CLI_REFUSED;
     }
-    if (!cli_typed_fits(text, CLI_TEXT_LONG, &remark)) {
+    if (!fmt_typed_fits(text, FMT_TEXT_LONG, &remark)) {
         cli_report("--%s %s", option_name, remark.words);
         return CLI_REFUSED;
     }
@@ -221,7 +221,7 @@ static enum cli_exit shorten(const struct cli_args *args, struct cli_text *text)
             args->standard->text[0] = '\0'; /* The draft has it now. */
         }
         ASSAY_CHECK(edited != NULL);
-        cli_chars_trim(edited);
+        fmt_chars_trim(edited);
         is_changed = strcmp(edited, text->value) != 0;
         free(text->value);
         text->value = edited;
@@ -258,7 +258,7 @@ enum cli_exit cli_input_text(const struct cli_args *args, struct cli_text *text)
     }
     if (code == CLI_DONE) {
         ASSAY_CHECK(text->value != NULL);
-        cli_chars_trim(text->value);
+        fmt_chars_trim(text->value);
         code = shorten(args, text);
     }
     return code == CLI_DONE ? check_text(text->option, text->value) : code;
@@ -275,10 +275,10 @@ enum cli_exit cli_input_text_end(struct cli_text *text, enum cli_exit code)
 
 enum cli_exit cli_input_time(const char *text, uint64_t *time_s_out)
 {
-    struct cli_remark remark;
+    struct fmt_remark remark;
     char *strict = NULL;
     enum assay_err err =
-        cli_typed_convert(text, CLI_TEXT_TIME, &strict, &remark);
+        fmt_typed_convert(text, FMT_TEXT_TIME, &strict, &remark);
 
     if (err == ASSAY_E_MALFORMED) {
         cli_report("\"%s\" %s", text, remark.words);
@@ -287,7 +287,7 @@ enum cli_exit cli_input_time(const char *text, uint64_t *time_s_out)
     if (err != ASSAY_OK) {
         return cli_report_err(text, err, NULL);
     }
-    *time_s_out = cli_date_seconds(strict);
+    *time_s_out = fmt_date_seconds(strict);
     free(strict);
     return CLI_DONE;
 }

@@ -60,7 +60,8 @@ enum cli_exit cli_input_text(const struct cli_args *args,
  * Returns code. */
 enum cli_exit cli_input_text_end(struct cli_text *text, enum cli_exit code);
 
-/* A time: Unix seconds, or the first second of a date (typed/date.h). */
+/* A time: Unix seconds, or the first second of a date
+ * (formats/input/date.h). */
 enum cli_exit cli_input_time(const char *text, uint64_t *time_s_out);
 
 /* What a passphrase is for. */

@@ -2,7 +2,7 @@
 #include "profile.h"
 
 #include "../report.h"
-#include "draft.h"
+#include "record_builder.h"
 #include "team.h"
 
 static enum cli_exit take_hold(const struct cli_args *args,
@@ -23,17 +23,17 @@ enum cli_exit cli_profile_options(const struct cli_args *args,
                                   struct assay_profile *profile)
 {
     enum cli_exit code =
-        cli_draft_option(args, "name", CLI_TEXT_NAME, &profile->name);
+        cli_builder_option(args, "name", FMT_TEXT_NAME, &profile->name);
 
     if (code == CLI_DONE) {
-        code = cli_draft_option(args, "url", CLI_TEXT_URL, &profile->url);
+        code = cli_builder_option(args, "url", FMT_TEXT_URL, &profile->url);
     }
     if (code == CLI_DONE) {
-        code =
-            cli_draft_option(args, "contact", CLI_TEXT_NAME, &profile->contact);
+        code = cli_builder_option(args, "contact", FMT_TEXT_NAME,
+                                  &profile->contact);
     }
     if (code == CLI_DONE) {
-        code = cli_draft_list(args, "lang", CLI_TEXT_LANG, &profile->langs);
+        code = cli_builder_list(args, "lang", FMT_TEXT_LANG, &profile->langs);
     }
     if (code == CLI_DONE) {
         code = take_hold(args, profile);

@@ -7,15 +7,15 @@
 #include <string.h>
 
 #include "../report.h"
-#include "holding.h"
 #include "input.h"
 #include "protocol/check.h"
-#include "publication.h"
+#include "sign_publication.h"
 #include "store/chain/chain.h"
 #include "store/log.h"
 #include "store/teams/follows.h"
 #include "store/teams/profile.h"
 #include "store/teams/trust.h"
+#include "visibility.h"
 
 /* One grant that could sign. */
 struct choice {
@@ -345,7 +345,7 @@ enum cli_exit cli_signer_put(struct cli_context *context,
     draft->grant_id = signer->grant;
     draft->time_s = context->now_s;
     enum cli_exit code =
-        cli_holding_mark(context, store_batch_view(batch), signer, draft);
+        cli_visibility_mark(context, store_batch_view(batch), signer, draft);
     if (code != CLI_DONE) {
         return code;
     }

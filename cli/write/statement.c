@@ -4,11 +4,11 @@
 #include "../report.h"
 #include "editor.h"
 #include "input.h"
-#include "web/words.h"
 
 #include "protocol/kinds/team.h"
 #include "protocol/rules/holding.h"
 #include "store/refs.h"
+#include "web/item_id.h"
 
 #include <stdlib.h>
 
@@ -87,7 +87,7 @@ static enum assay_err find_said(const struct cli_statement *statement,
                                 struct assay_bytes note,
                                 struct assay_id *id_out)
 {
-    const struct store_draft *draft = &statement->draft.store;
+    const struct store_draft *draft = &statement->builder.store;
     struct store_row row;
     struct store_item item;
     uint64_t lsn = 0;
@@ -118,7 +118,7 @@ static enum cli_exit check_new(const struct cli_statement *statement,
     char text[ASSAY_ID_TEXT_MAX];
     enum assay_err err;
     enum cli_exit exit_code =
-        cli_draft_signer(statement->view, &statement->signer, &by);
+        cli_builder_signer(statement->view, &statement->signer, &by);
 
     if (exit_code != CLI_DONE) {
         return exit_code;
@@ -130,7 +130,7 @@ static enum cli_exit check_new(const struct cli_statement *statement,
     if (err != ASSAY_OK) {
         return cli_report_err("reading earlier records", err, NULL);
     }
-    web_id_short(ASSAY_ID_RECORD, id.hash, 0, text);
+    fmt_id_short(ASSAY_ID_RECORD, id.hash, 0, text);
     cli_report("%s says this already. Nothing was saved.", text);
     return CLI_NO;
 }
@@ -138,7 +138,7 @@ static enum cli_exit check_new(const struct cli_statement *statement,
 static enum cli_exit aim(struct cli_statement *statement,
                          const struct cli_statement_form *form)
 {
-    const struct store_draft *draft = &statement->draft.store;
+    const struct store_draft *draft = &statement->builder.store;
     enum cli_exit exit_code = CLI_DONE;
 
     if (form->aim == NULL) {
@@ -186,11 +186,11 @@ static enum cli_exit store(struct cli_statement *statement,
                            const struct cli_statement_form *form)
 {
     struct assay_id id;
-    enum cli_exit exit_code = cli_draft_end(&statement->draft);
+    enum cli_exit exit_code = cli_builder_end(&statement->builder);
 
     if (exit_code == CLI_DONE) {
         exit_code = cli_signer_write(statement->context, &statement->signer,
-                                     &statement->draft.store, &id);
+                                     &statement->builder.store, &id);
     }
     if (exit_code == CLI_DONE && form->then != NULL) {
         form->then(statement->context, &id);
@@ -206,8 +206,8 @@ static void write_body(struct cli_statement *statement,
     if (form->write != NULL) {
         form->write(statement, text);
     } else {
-        assay_note_write(&note, statement->draft.salt,
-                         &statement->draft.writer);
+        assay_note_write(&note, statement->builder.salt,
+                         &statement->builder.writer);
     }
 }
 
@@ -246,7 +246,7 @@ enum cli_exit cli_statement_make(struct cli_context *context,
     statement->context = context;
     statement->args = args;
     statement->said = said;
-    cli_draft_begin(&statement->draft, form->kind);
+    cli_builder_begin(&statement->builder, form->kind);
     exit_code =
         cli_signer_choose(context, form->needs_root, &statement->signer);
     if (exit_code == CLI_DONE) {

@@ -7,8 +7,8 @@
 #ifndef ASSAY_CLI_WRITE_STATEMENT_H
 #define ASSAY_CLI_WRITE_STATEMENT_H
 
-#include "draft.h"
 #include "input.h"
+#include "record_builder.h"
 
 /* A statement under way. */
 struct cli_statement {
@@ -16,8 +16,8 @@ struct cli_statement {
     const struct cli_args *args;
     struct store_view *view;  /* While aim runs; NULL after it. */
     struct cli_signer signer; /* Chosen; unlocked after aim. */
-    struct cli_draft draft;
-    struct assay_buffer quoted; /* For cli_draft_place. */
+    struct cli_builder builder;
+    struct assay_buffer quoted; /* For cli_builder_place. */
     void *said;                 /* The command's own. */
 };
 

@@ -38,13 +38,13 @@ static enum assay_err choose(struct cli_targets *targets,
 }
 
 static enum cli_exit find(struct cli_targets *targets, struct store_view *view,
-                          enum store_belongings which)
+                          enum store_dependents which)
 {
     struct store_lsn_set set = {.count = 0};
     enum assay_err err = store_lsn_set_init(&set, store_view_last_lsn(view));
 
     if (err == ASSAY_OK) {
-        err = store_belongings_gather(view, &targets->named, which, &set);
+        err = store_dependents_gather(view, &targets->named, which, &set);
     }
     if (err == ASSAY_OK) {
         err = choose(targets, view, &set);
@@ -56,7 +56,7 @@ static enum cli_exit find(struct cli_targets *targets, struct store_view *view,
 
 enum cli_exit cli_targets_find(struct cli_targets *targets,
                                struct store_view *view,
-                               enum store_belongings which)
+                               enum store_dependents which)
 {
     enum cli_exit code = find(targets, view, which);
 
@@ -107,7 +107,7 @@ enum cli_exit cli_targets_tell(struct cli_context *context,
 
     if (code == CLI_DONE) {
         (void)show(targets, view, "These records went with it:");
-        code = find(targets, view, STORE_BELONGINGS_ALL);
+        code = find(targets, view, STORE_DEPENDENTS_ALL);
     }
     if (code == CLI_DONE &&
         show(targets, view,

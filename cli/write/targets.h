@@ -8,7 +8,7 @@
 
 #include "../context.h"
 #include "store/chain/chain.h"
-#include "store/transfer/belongings.h"
+#include "store/transfer/dependents.h"
 
 struct cli_targets {
     struct assay_id named;
@@ -24,7 +24,7 @@ struct cli_targets {
  * before. CLI_REFUSED where they are more than one batch takes. */
 enum cli_exit cli_targets_find(struct cli_targets *targets,
                                struct store_view *view,
-                               enum store_belongings which);
+                               enum store_dependents which);
 
 /* After the command: lists on standard error what went with the named record,
  * and offers --all for what else belongs to it. verb is "withdraw" or such. */

@@ -31,16 +31,17 @@ bool cli_team_signoffs(const struct cli_args *args, bool *is_given_out,
 }
 
 enum cli_exit cli_team_draft(const struct assay_profile *profile,
-                             enum assay_kind kind, struct cli_draft *draft_out)
+                             enum assay_kind kind,
+                             struct cli_builder *draft_out)
 {
     struct assay_profile again;
     struct assay_fault fault = {0, NULL};
     enum cli_exit code;
     enum assay_err err;
 
-    cli_draft_begin(draft_out, kind);
+    cli_builder_begin(draft_out, kind);
     assay_profile_write(profile, draft_out->salt, &draft_out->writer);
-    code = cli_draft_end(draft_out);
+    code = cli_builder_end(draft_out);
     if (code != CLI_DONE) {
         return code;
     }

@@ -7,7 +7,7 @@
 
 #include "../args.h"
 #include "../context.h"
-#include "draft.h"
+#include "record_builder.h"
 #include "store/teams/profile.h"
 
 /* Reads --signoffs; *is_given_out says whether it was given. False: it is no
@@ -18,7 +18,8 @@ bool cli_team_signoffs(const struct cli_args *args, bool *is_given_out,
 /* Begins a draft whose body is a profile, and checks that. Not CLI_DONE: what
  * is wrong with it was said. */
 enum cli_exit cli_team_draft(const struct assay_profile *profile,
-                             enum assay_kind kind, struct cli_draft *draft_out);
+                             enum assay_kind kind,
+                             struct cli_builder *draft_out);
 
 /* Fills a draft whose body is a salt and a text (NULL: none), and writes it;
  * prints the new id. */

@@ -7,7 +7,7 @@
 #define ASSAY_NODE_HTTP_CLIENTS_H
 
 #include "../config/config.h"
-#include "web/exchange.h"
+#include "web/request.h"
 
 /* Clients that meet in a slot share its allowance. */
 #define NODE_CLIENTS_SLOTS 65536

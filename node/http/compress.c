@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "compress.h"
 
-#include "store/library.h"
+#include "system/library.h"
 
 #include <stdlib.h>
 #include <zlib.h>
@@ -19,10 +19,10 @@
 
 struct node_compressors {
     struct {
-        ZLIB_MAP(STORE_LIBRARY_MEMBER)
+        ZLIB_MAP(SYSTEM_LIBRARY_MEMBER)
     } zlib;
     struct {
-        ZSTD_MAP(STORE_LIBRARY_MEMBER)
+        ZSTD_MAP(SYSTEM_LIBRARY_MEMBER)
     } zstd;
     bool has_zlib;
     bool has_zstd;
@@ -64,14 +64,15 @@ static bool to_zstd(const struct node_compressors *with,
 
 struct node_compressors *node_compressors_new(void)
 {
-    static const char *const zlib[] = {ZLIB_MAP(STORE_LIBRARY_NAME) NULL};
-    static const char *const zstd[] = {ZSTD_MAP(STORE_LIBRARY_NAME) NULL};
+    static const char *const zlib[] = {ZLIB_MAP(SYSTEM_LIBRARY_NAME) NULL};
+    static const char *const zstd[] = {ZSTD_MAP(SYSTEM_LIBRARY_NAME) NULL};
     struct node_compressors *loaded = calloc(1, sizeof(*loaded));
 
     if (loaded != NULL) {
-        loaded->has_zlib = store_library_load("libz.so.1", zlib, &loaded->zlib);
+        loaded->has_zlib =
+            system_library_load("libz.so.1", zlib, &loaded->zlib);
         loaded->has_zstd =
-            store_library_load("libzstd.so.1", zstd, &loaded->zstd);
+            system_library_load("libzstd.so.1", zstd, &loaded->zstd);
     }
     return loaded;
 }

@@ -10,7 +10,7 @@
 #define ASSAY_NODE_HTTP_FRONT_H
 
 #include "../process/log.h"
-#include "web/exchange.h"
+#include "web/request.h"
 #include "web/room/room.h"
 
 #include <uv.h>

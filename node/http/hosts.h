@@ -7,7 +7,7 @@
 #define ASSAY_NODE_HTTP_HOSTS_H
 
 #include "../config/config.h"
-#include "web/exchange.h"
+#include "web/request.h"
 
 /* Whether NAME or NAME:PORT is configured, is the loopback, or is the address
  * that the client has connected to. */

@@ -8,7 +8,7 @@
 #define ASSAY_NODE_HTTP_REPLY_H
 
 #include "compress.h"
-#include "web/exchange.h"
+#include "web/request.h"
 
 #define NODE_REPLY_TAG_SIZE 35
 

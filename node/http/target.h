@@ -5,7 +5,7 @@
 #ifndef ASSAY_NODE_HTTP_TARGET_H
 #define ASSAY_NODE_HTTP_TARGET_H
 
-#include "web/exchange.h"
+#include "web/request.h"
 
 /* More than any page or call of the API reads. */
 #define NODE_FIELDS_MAX 32

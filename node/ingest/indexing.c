@@ -34,19 +34,19 @@ static void on_work(uv_work_t *work)
 
     indexing->err = ASSAY_OK;
     if (began_ms >= indexing->next_wipe_ms) {
-        indexing->err = store_catalog_wipe(indexing->ledger);
+        indexing->err = search_index_wipe(indexing->ledger);
         indexing->next_wipe_ms =
             began_ms + WIPE_PAUSE_FACTOR * (node_clock_ms() - began_ms);
     }
-    indexing->follow = (struct store_follow){
-        .mode = STORE_FOLLOW_STEP,
+    indexing->follow = (struct search_update){
+        .mode = SEARCH_UPDATE_STEP,
         .with_pages = true,
         .page_lsn = indexing->follow.is_behind ? indexing->follow.page_lsn : 0,
     };
     if (indexing->err == ASSAY_OK &&
-        (indexing->makes_index || store_catalog_exists(indexing->ledger))) {
+        (indexing->makes_index || search_index_exists(indexing->ledger))) {
         indexing->err =
-            store_catalog_update(indexing->ledger, &indexing->follow);
+            search_index_update(indexing->ledger, &indexing->follow);
     }
 }
 
@@ -94,7 +94,7 @@ void node_indexing_stop(struct node_indexing *indexing)
 void node_indexing_finish(struct node_indexing *indexing)
 {
     if (indexing->ledger != NULL) {
-        indexing->err = store_catalog_wipe(indexing->ledger);
+        indexing->err = search_index_wipe(indexing->ledger);
         log_failure(indexing);
     }
 }

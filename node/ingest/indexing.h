@@ -9,7 +9,7 @@
 #include <uv.h>
 
 #include "../process/log.h"
-#include "store/catalog/upkeep.h"
+#include "search/index/maintenance.h"
 
 /* The caller sets the first members; the others begin as zeros. It must outlive
  * the loop's run. */
@@ -20,7 +20,7 @@ struct node_indexing {
 
     uv_timer_t timer;
     uv_work_t work;
-    struct store_follow follow;
+    struct search_update follow;
     uint64_t next_wipe_ms;
     enum assay_err err;
     enum assay_err logged; /* The same failure is logged once. */

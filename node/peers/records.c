@@ -6,7 +6,7 @@
 #include "../process/clock.h"
 #include "broadcast.h"
 #include "missing.h"
-#include "publishing.h"
+#include "send_published.h"
 
 #include <stdlib.h>
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "passphrase.h"
 
-#include "store/files.h"
 #include "store/keys/keyfile.h"
+#include "system/files.h"
 
 #include <fcntl.h>
 #include <sodium.h>
@@ -17,15 +17,15 @@ static enum assay_err read_file(const char *path, struct node_secret_text *text,
 {
     struct stat info;
     int fd = -1;
-    enum assay_err err = store_files_open(AT_FDCWD, path, &fd, &info);
+    enum assay_err err = system_files_open(AT_FDCWD, path, &fd, &info);
 
     if (err == ASSAY_OK && !store_passphrase_is_private(path, &info)) {
         err = ASSAY_E_UNSAFE;
     }
     if (err == ASSAY_OK) {
-        err = store_files_read(fd, text->bytes, sizeof(text->bytes), len_out);
+        err = system_files_read(fd, text->bytes, sizeof(text->bytes), len_out);
     }
-    store_files_close(fd);
+    system_files_close(fd);
     return err;
 }
 

@@ -4,7 +4,8 @@
  * whole messages out, and the other way round.
  *
  * Noise_XX_25519_ChaChaPoly_SHA256 with a prologue that names this protocol,
- * then one message a frame. docs/protocol.md section 1 defines the bytes.
+ * then one message a frame. docs/engineers/protocol.md section 1 defines the
+ * bytes.
  *
  * The life of a channel:
  *
@@ -15,9 +16,9 @@
  * A caller feeds it what the socket received, with assay_channel_feed, until
  * that has nothing more to tell. It sends what assay_channel_pull gives at the
  * start, after REPLY and after OPENED. Then it seals one message after the
- * other. What a peer can make a channel hold is
- * less than one frame, and until its handshake is over 96 bytes. How long a
- * handshake may take is the caller's to say, since nothing here has a clock.
+ * other. What a peer can make a channel hold is less than one frame, and until
+ * its handshake is over 96 bytes. How long a handshake may take is the caller's
+ * to say, since nothing here has a clock.
  */
 #ifndef ASSAY_PROTOCOL_CHANNEL_CHANNEL_H
 #define ASSAY_PROTOCOL_CHANNEL_CHANNEL_H

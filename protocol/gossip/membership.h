@@ -12,7 +12,7 @@
  *
  * Every address that a peer tells is hearsay: it costs a handshake at most,
  * which proves the key, and one peer fills a part of the passive view only.
- * What this holds against, and what not: docs/protocol.md.
+ * What this holds against, and what not: docs/engineers/protocol.md.
  *
  * Nothing is allocated after _new. Connections are numbered by the caller:
  * any numbers, each unique among those that are open.

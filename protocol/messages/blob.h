@@ -6,8 +6,8 @@
  *   blob      = [46, sha256, offset, total, bytes]
  *   blob-lack = [48, sha256]
  *
- * docs/protocol.md section 7 defines them. How readers and writers behave
- * says hello.h.
+ * docs/engineers/protocol.md section 7 defines them. How readers and writers
+ * behave says hello.h.
  */
 #ifndef ASSAY_PROTOCOL_MESSAGES_BLOB_H
 #define ASSAY_PROTOCOL_MESSAGES_BLOB_H

@@ -7,8 +7,8 @@
  *   28 graft   [id, mode]
  *   30 prune   [id]
  *
- * docs/protocol.md, "Membership and broadcast", says what each is for. Earlier
- * versions send records over trees of links: way, tree, prune and
+ * docs/engineers/protocol.md, "Membership and broadcast", says what each is
+ * for. Earlier versions send records over trees of links: way, tree, prune and
  * ASSAY_GRAFT_LINK are theirs, and broadcast.h sets what they need.
  */
 #ifndef ASSAY_PROTOCOL_MESSAGES_GOSSIP_H

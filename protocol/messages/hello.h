@@ -7,10 +7,10 @@
  *   close = [2, reason, text]
  *   compare = [5]
  *
- * docs/protocol.md section 3 defines them. Readers begin at a message that
- * assay_message_open opened and whose type they are for; on failure outputs
- * are untouched and *fault_out (may be NULL) says where and why. Writers fill
- * the caller's writer, whose finish says whether it had room.
+ * docs/engineers/protocol.md section 3 defines them. Readers begin at a message
+ * that assay_message_open opened and whose type they are for; on failure
+ * outputs are untouched and *fault_out (may be NULL) says where and why.
+ * Writers fill the caller's writer, whose finish says whether it had room.
  */
 #ifndef ASSAY_PROTOCOL_MESSAGES_HELLO_H
 #define ASSAY_PROTOCOL_MESSAGES_HELLO_H

@@ -3,9 +3,9 @@
  * message.h - what one peer says to another, one message a frame.
  *
  * A message is a deterministic CBOR array: its type, then its fields.
- * docs/protocol.md lists them. A type with an odd number may be skipped by who
- * does not know it; one with an even number may not. Fields behind those that
- * this version knows are skipped, so that a message can grow.
+ * docs/engineers/protocol.md lists them. A type with an odd number may be
+ * skipped by who does not know it; one with an even number may not. Fields
+ * behind those that this version knows are skipped, so that a message can grow.
  */
 #ifndef ASSAY_PROTOCOL_MESSAGES_MESSAGE_H
 #define ASSAY_PROTOCOL_MESSAGES_MESSAGE_H

@@ -10,7 +10,8 @@
  *   40 shuffle        [number, walk, [peer, ...]]
  *   42 shuffle-reply  [number, [peer, ...]]
  *
- * docs/protocol.md, "Membership and broadcast", says what each is for.
+ * docs/engineers/protocol.md, "Membership and broadcast", says what each is
+ * for.
  */
 #ifndef ASSAY_PROTOCOL_MESSAGES_PEERS_H
 #define ASSAY_PROTOCOL_MESSAGES_PEERS_H

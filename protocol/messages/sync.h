@@ -3,15 +3,15 @@
  * sync.h - the messages of anti-entropy: follows, root, buckets, frontier,
  * heads and done.
  *
- * docs/protocol.md ("Anti-entropy") defines what they mean; this file reads
- * and writes them. Fields of type struct assay_bytes borrow from the message
- * that was read, or from the caller's memory when one is written.
+ * docs/engineers/protocol.md ("Anti-entropy") defines what they mean; this file
+ * reads and writes them. Fields of type struct assay_bytes borrow from the
+ * message that was read, or from the caller's memory when one is written.
  *
  * Readers take a message whose type was looked at already and fail with
- * ASSAY_E_TRUNCATED, ASSAY_E_MALFORMED or ASSAY_E_LIMIT; fault_out may be
- * NULL. Writers write a whole message into a writer of the caller's; what does
- * not fit shows in assay_cbor_writer_finish. ASSAY_MESSAGE_MAX bytes are
- * always enough.
+ * ASSAY_E_TRUNCATED, ASSAY_E_MALFORMED or ASSAY_E_LIMIT; fault_out may be NULL.
+ * Writers write a whole message into a writer of the caller's; what does not
+ * fit shows in assay_cbor_writer_finish. ASSAY_MESSAGE_MAX bytes are always
+ * enough.
  */
 #ifndef ASSAY_PROTOCOL_MESSAGES_SYNC_H
 #define ASSAY_PROTOCOL_MESSAGES_SYNC_H

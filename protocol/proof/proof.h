@@ -2,7 +2,7 @@
 /*
  * proof.h - checks the proof of a claim: a small file that shows who said what
  * about it, and under whose authority, without a ledger or a node
- * (docs/records.md, section 10).
+ * (docs/engineers/records.md, section 10).
  *
  * It cannot show that nothing else was said: a newer verdict, a retraction or
  * a revocation may have been left out. Only whole logs and other nodes tell.

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * proof_form.h - the items of a proof's file (docs/records.md, section 10.1),
- * for the two files that read and write it. Not installed.
+ * proof_form.h - the items of a proof's file (docs/engineers/records.md,
+ * section 10.1), for the two files that read and write it. Not installed.
  */
 #ifndef ASSAY_PROTOCOL_PROOF_PROOF_FORM_H
 #define ASSAY_PROTOCOL_PROOF_PROOF_FORM_H

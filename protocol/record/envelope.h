@@ -3,7 +3,7 @@
  * envelope.h - the fixed parts of a record's encoding, for the two files that
  * read and write it. Not installed.
  *
- * docs/records.md sections 2 and 3 define the bytes.
+ * docs/engineers/records.md sections 2 and 3 define the bytes.
  */
 #ifndef ASSAY_PROTOCOL_RECORD_ENVELOPE_H
 #define ASSAY_PROTOCOL_RECORD_ENVELOPE_H
@@ -81,9 +81,9 @@ void assay_envelope_payload_id(const struct assay_key *key,
                                struct assay_bytes payload,
                                struct assay_id *id_out);
 
-/* Reads a payload's map and checks every rule of docs/records.md section 3
- * and the grant's shape. The reader is at its begin; it fails where a rule is
- * broken. Only used entries of prev and about are filled. */
+/* Reads a payload's map and checks every rule of docs/engineers/records.md
+ * section 3 and the grant's shape. The reader is at its begin; it fails where a
+ * rule is broken. Only used entries of prev and about are filled. */
 void assay_envelope_read_payload(struct assay_cbor_reader *reader,
                                  struct assay_payload *payload);
 

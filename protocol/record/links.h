@@ -5,7 +5,7 @@
  *
  * With them a chain of prev leads from any record of a log to any earlier one
  * in few steps, whatever lies between: some 50 in a log of 300,000. That is
- * what keeps a proof small (docs/records.md, section 10).
+ * what keeps a proof small (docs/engineers/records.md, section 10).
  */
 #ifndef ASSAY_PROTOCOL_RECORD_LINKS_H
 #define ASSAY_PROTOCOL_RECORD_LINKS_H

@@ -9,8 +9,8 @@
  *   item     = [ envelope, body / null ]
  *   id       = SHA-256(["Signature1", protected, 'assay/1', payload])
  *
- * docs/records.md defines every rule. What is not in this exact form is
- * refused with the offset and the rule; a body is only held to its hash here
+ * docs/engineers/records.md defines every rule. What is not in this exact form
+ * is refused with the offset and the rule; a body is only held to its hash here
  * (kinds/ reads what it says).
  */
 #ifndef ASSAY_PROTOCOL_RECORD_RECORD_H

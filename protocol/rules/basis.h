@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * basis.h - the verdict of another team that a verdict rests on, and what has
- * become of it (docs/records.md, section 9.7).
+ * become of it (docs/engineers/records.md, section 9.7).
  */
 #ifndef ASSAY_PROTOCOL_RULES_BASIS_H
 #define ASSAY_PROTOCOL_RULES_BASIS_H

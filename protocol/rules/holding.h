@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * holding.h - which records wait to be published, and which nodes may
- * have their words meanwhile (docs/records.md section 12). Errors are the
+ * holding.h - which records wait to be published, and which nodes may have
+ * their words meanwhile (docs/engineers/records.md section 12). Errors are the
  * view's and ASSAY_E_NOMEM.
  */
 #ifndef ASSAY_PROTOCOL_RULES_HOLDING_H

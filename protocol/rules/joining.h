@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * joining.h - which claims are one claim for an asker (docs/records.md,
- * section 9.6).
+ * joining.h - which claims are one claim for an asker
+ * (docs/engineers/records.md, section 9.6).
  */
 #ifndef ASSAY_PROTOCOL_RULES_JOINING_H
 #define ASSAY_PROTOCOL_RULES_JOINING_H

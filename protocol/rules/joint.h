@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * joint.h - what the current verdicts on joined claims amount to, counting
- * checks and not their echoes (docs/records.md, section 9.7).
+ * checks and not their echoes (docs/engineers/records.md, section 9.7).
  */
 #ifndef ASSAY_PROTOCOL_RULES_JOINT_H
 #define ASSAY_PROTOCOL_RULES_JOINT_H

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * names.h - what a member is called, and who may take the name out
- * (docs/records.md section 12.4). Errors are the view's and ASSAY_E_NOMEM.
+ * (docs/engineers/records.md section 12.4). Errors are the view's and
+ * ASSAY_E_NOMEM.
  */
 #ifndef ASSAY_PROTOCOL_RULES_NAMES_H
 #define ASSAY_PROTOCOL_RULES_NAMES_H

@@ -14,7 +14,7 @@
  *      every standing revocation of their grant;
  *   5. kinds of authority count only in a root's log.
  *
- * docs/records.md says the same at length.
+ * docs/engineers/records.md says the same at length.
  */
 #ifndef ASSAY_PROTOCOL_RULES_VALIDITY_H
 #define ASSAY_PROTOCOL_RULES_VALIDITY_H

@@ -358,7 +358,7 @@ static struct assay_bytes say(struct session_call *call, uint8_t *buffer)
     }
     /* What failed just now is said at once. */
     if (session->phase == SESSION_CLOSING) {
-        message = session->has_last_words && session->control.len > 0
+        message = session->flushes_control && session->control.len > 0
                       ? assay_session_say_control(call, buffer)
                       : assay_session_say_close(call, buffer);
     }
@@ -476,20 +476,20 @@ static void take_off(struct assay_session *session, size_t count, size_t len)
     }
 }
 
-void assay_session_excuse(struct assay_session *session)
+void assay_session_waive_penalties(struct assay_session *session)
 {
     /* PROTOCOL 3.5: "Where a side follows other teams than before, records that
      * it has no use for cost nothing until it has told so (4.2), but for 10
      * minutes at most." */
     if (!assay_reconcile_is_agreed(session->reconcile) &&
         session->now_ms < session->follow_ms + ASSAY_SYNC_FOLLOW_MS) {
-        session->excused_count = session->unjudged_count;
+        session->waived_count = session->unjudged_count;
     }
 }
 
 static void judge_open(struct session_call *call,
                        const struct assay_session_judgement *judgement,
-                       bool is_excused)
+                       bool is_penalty_waived)
 {
     struct assay_session *session = call->session;
 
@@ -518,7 +518,7 @@ static void judge_open(struct session_call *call,
         break;
     case ASSAY_FATE_UNWANTED:
         assay_session_fetch_settled(session, &judgement->id, false);
-        if (!is_excused) {
+        if (!is_penalty_waived) {
             assay_session_offend(call, ASSAY_OFFENCE_UNWANTED);
         }
         break;
@@ -538,9 +538,9 @@ void assay_session_judge(struct assay_session *session, uint64_t now_ms,
                          struct assay_session_events *events_out)
 {
     struct session_call call = enter(session, NULL, now_ms, events_out);
-    bool is_excused = session->excused_count > 0;
+    bool is_penalty_waived = session->waived_count > 0;
 
-    session->excused_count -= is_excused ? 1 : 0;
+    session->waived_count -= is_penalty_waived ? 1 : 0;
     take_off(session, 1, judgement->record_len);
     if (judgement->origin == ASSAY_ORIGIN_SYNC) {
         session->judged[0]++;
@@ -552,7 +552,7 @@ void assay_session_judge(struct assay_session *session, uint64_t now_ms,
     if (!session_is_open(session)) {
         return;
     }
-    judge_open(&call, judgement, is_excused);
+    judge_open(&call, judgement, is_penalty_waived);
     assay_session_sync_settle(&call);
     leave(&call);
 }
@@ -592,7 +592,7 @@ enum assay_err assay_session_follow(struct assay_session *session,
 
     if (err == ASSAY_OK) {
         session->follow_ms = was_agreed ? session->now_ms : session->follow_ms;
-        assay_session_excuse(session);
+        assay_session_waive_penalties(session);
         assay_session_sync(session);
     }
     return err;
@@ -617,7 +617,7 @@ void assay_session_close(struct assay_session *session,
 
     /* PROTOCOL 6.1: "A node that refuses or drops a neighbour sends disconnect
      * with the reason 0 (full) and names some other nodes." */
-    session->has_last_words =
+    session->flushes_control =
         session_is_open(session) && code == ASSAY_CLOSE_FULL;
     assay_session_end(&call, code, text);
 }

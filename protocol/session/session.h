@@ -3,11 +3,11 @@
  * session.h - all that is said with one peer, from hello to close.
  *
  * A machine without I/O: messages, time and local events come in; messages,
- * events and one deadline come out. docs/protocol.md is what it speaks. It
- * greets, finds out with reconcile.h what differs, asks for it and answers
- * what the peer asks, fetches what a record builds on, keeps alive, and ends
- * with a reason. Membership and broadcast have machines of their own, one for
- * all peers; their messages pass through.
+ * events and one deadline come out. docs/engineers/protocol.md is what it
+ * speaks. It greets, finds out with reconcile.h what differs, asks for it and
+ * answers what the peer asks, fetches what a record builds on, keeps alive, and
+ * ends with a reason. Membership and broadcast have machines of their own, one
+ * for all peers; their messages pass through.
  *
  * The life of a session:
  *
@@ -15,14 +15,14 @@
  *
  * Output is pulled: the node calls assay_session_produce when the socket has
  * room, and each message is made then, from queues that are bounded and hold
- * ids, not records. A peer that reads slowly holds up nothing but itself.
- * Input is pushed back: while assay_session_wants_input is false the node
- * leaves the socket alone, so that what is checked and written sets the pace.
+ * ids, not records. A peer that reads slowly holds up nothing but itself. Input
+ * is pushed back: while assay_session_wants_input is false the node leaves the
+ * socket alone, so that what is checked and written sets the pace.
  *
  * A view (syncview.h) is lent for the length of a call and is of that moment.
  * now_ms is a monotonic clock and never less than in the call before. What an
- * event lends is valid until the next call, unless its comment says less.
- * No memory is taken after assay_session_new, but what reconcile.h says.
+ * event lends is valid until the next call, unless its comment says less. No
+ * memory is taken after assay_session_new, but what reconcile.h says.
  */
 #ifndef ASSAY_PROTOCOL_SESSION_SESSION_H
 #define ASSAY_PROTOCOL_SESSION_SESSION_H

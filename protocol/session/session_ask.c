@@ -122,7 +122,7 @@ void assay_session_hand_out(struct session_call *call,
     event->records = *records;
     event->origin = origin;
     session->unjudged_count += records->count;
-    assay_session_excuse(session);
+    assay_session_waive_penalties(session);
     session->unjudged_len += records->record_len;
     session->stats.records_in += records->count;
     if (origin == ASSAY_ORIGIN_SYNC) {

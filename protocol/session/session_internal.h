@@ -193,17 +193,17 @@ struct assay_session {
     uint64_t handed[2]; /* [0] by anti-entropy, [1] by requests of ours. */
     uint64_t judged[2];
     size_t unjudged_count;
-    size_t excused_count; /* The first of them: the peer could not know that we
+    size_t waived_count; /* The first of them: the peer could not know that we
                              have no use for them. */
-    size_t unjudged_len;  /* And captured bytes that were not taken. */
+    size_t unjudged_len; /* And captured bytes that were not taken. */
 
     /* The exchange of frontiers. */
     struct assay_reconcile *reconcile;
     bool is_exchanging;
-    bool is_broken;      /* The last one was broken off in its middle. */
-    bool may_speak;      /* The machine may have something to say. */
-    bool has_last_words; /* What waits in control is said before the close. */
-    bool is_searching;   /* It has more to look through for records. */
+    bool is_broken;       /* The last one was broken off in its middle. */
+    bool may_speak;       /* The machine may have something to say. */
+    bool flushes_control; /* What waits in control is said before the close. */
+    bool is_searching;    /* It has more to look through for records. */
     bool is_sync_wanted;
     bool is_compare_due;  /* The peer, who dialled, is to be asked for one. */
     uint64_t exchange_ms; /* When the next one may begin. */
@@ -424,9 +424,9 @@ void assay_session_on_gossip(struct session_call *call,
 
 /* ------------------------------------------------------------ shared */
 
-/* Excuses what was handed out so far where the peer does not know yet what is
- * followed. */
-void assay_session_excuse(struct assay_session *session);
+/* Waives penalties for what was handed out so far where the peer does not know
+ * yet what is followed. */
+void assay_session_waive_penalties(struct assay_session *session);
 
 /* Hands records out and counts them. */
 void assay_session_hand_out(struct session_call *call,

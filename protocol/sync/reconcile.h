@@ -4,11 +4,11 @@
  *
  * Two peers compare what their frontiers come to under a key of both, narrow
  * down to the logs that differ, and send each other what the other lacks of
- * those (docs/protocol.md, "Anti-entropy"). The cost follows the number of
- * logs that differ, not that of the records that are held.
+ * those (docs/engineers/protocol.md, "Anti-entropy"). The cost follows the
+ * number of logs that differ, not that of the records that are held.
  *
- * The machine does no I/O: it takes messages in, and is asked for messages
- * and for records to send. It lives as long as the session:
+ * The machine does no I/O: it takes messages in, and is asked for messages and
+ * for records to send. It lives as long as the session:
  *
  *   new, opening (its fields go into our hello), start (with those of the
  *   peer's hello); then, as they come and as there is room,
@@ -20,18 +20,18 @@
  *   free
  *
  * A call that takes a view may be given a newer one each time; nothing of a
- * view is kept. Records go out so that prev and auth come first, as far as
- * one round knows; what a receiver still has to refuse as early, a later
- * round brings again.
+ * view is kept. Records go out so that prev and auth come first, as far as one
+ * round knows; what a receiver still has to refuse as early, a later round
+ * brings again.
  *
- * Memory: some hundred bytes between exchanges, and 8 for each team of a
- * follow list. During one, for each log of a slice (ASSAY_FRONTIER_LOGS_MAX
- * at most) 40 bytes, 32 for each that differs, and 24 for each that is sent;
- * up to 64 logs with forks at a time, 1 KB each, and 1 MB for the one that is
- * being walked. So 10 MB at most, 100 KB for 1,000 logs, whatever is sent.
+ * Memory: some hundred bytes between exchanges, and 8 for each team of a follow
+ * list. During one, for each log of a slice (ASSAY_FRONTIER_LOGS_MAX at most)
+ * 40 bytes, 32 for each that differs, and 24 for each that is sent; up to 64
+ * logs with forks at a time, 1 KB each, and 1 MB for the one that is being
+ * walked. So 10 MB at most, 100 KB for 1,000 logs, whatever is sent.
  *
- * Time: start, feed and produce may go over all logs of the view once, some
- * 2 microseconds each; next looks at ASSAY_RECONCILE_STEPS_MAX records.
+ * Time: start, feed and produce may go over all logs of the view once, some 2
+ * microseconds each; next looks at ASSAY_RECONCILE_STEPS_MAX records.
  */
 #ifndef ASSAY_PROTOCOL_SYNC_RECONCILE_H
 #define ASSAY_PROTOCOL_SYNC_RECONCILE_H

@@ -27,7 +27,7 @@ static enum assay_err open_folder(struct store_ledger *ledger, bool make,
     if (make) {
         (void)mkdir(path, 0700);
     }
-    return store_files_folder(AT_FDCWD, path, false, folder_out);
+    return system_files_folder(AT_FDCWD, path, false, folder_out);
 }
 
 static bool stat_capture(struct store_ledger *ledger,
@@ -77,7 +77,7 @@ static bool read_entry(const struct store_cache_slot *slot, int fd, size_t size,
     }
     *entry = (struct assay_buffer){.data = malloc(size), .cap = size};
     if (entry->data == NULL ||
-        store_files_read(fd, entry->data, size, &entry->len) != ASSAY_OK ||
+        system_files_read(fd, entry->data, size, &entry->len) != ASSAY_OK ||
         entry->len != size) {
         return false;
     }
@@ -130,11 +130,11 @@ bool store_cache_get(const struct store_cache_slot *slot,
     (void)sodium_bin2hex(name, sizeof(name), slot->key, sizeof(slot->key));
     bool is_kept = slot->ledger != NULL &&
                    open_folder(slot->ledger, false, &folder) == ASSAY_OK &&
-                   store_files_open(folder, name, &fd, &status) == ASSAY_OK &&
+                   system_files_open(folder, name, &fd, &status) == ASSAY_OK &&
                    is_later(slot, &status) &&
                    read_entry(slot, fd, (size_t)status.st_size, &entry);
-    store_files_close(fd);
-    store_files_close(folder);
+    system_files_close(fd);
+    system_files_close(folder);
     if (is_kept) {
         *answer_out = entry;
     } else {
@@ -164,13 +164,13 @@ void store_cache_put(const struct store_cache_slot *slot,
     /* If the capture is still here, its erasure will find the new file. */
     if (fd >= 0 &&
         (!stat_capture(slot->ledger, slot->sha256, &status) ||
-         store_files_write(fd, answer) != ASSAY_OK ||
-         store_files_write(fd, (struct assay_bytes){hash, sizeof(hash)}) !=
+         system_files_write(fd, answer) != ASSAY_OK ||
+         system_files_write(fd, (struct assay_bytes){hash, sizeof(hash)}) !=
              ASSAY_OK)) {
         (void)unlinkat(folder, name, 0);
     }
-    store_files_close(fd);
-    store_files_close(folder);
+    system_files_close(fd);
+    system_files_close(folder);
 }
 
 enum assay_err store_cache_drop(struct store_ledger *ledger)
@@ -185,7 +185,7 @@ enum assay_err store_cache_drop(struct store_ledger *ledger)
     }
     DIR *list = fdopendir(folder);
     if (list == NULL) {
-        store_files_close(folder);
+        system_files_close(folder);
         return ASSAY_E_NOMEM;
     }
     bool had_entries = false;
@@ -195,11 +195,11 @@ enum assay_err store_cache_drop(struct store_ledger *ledger)
         }
         had_entries = true;
         if (unlinkat(folder, entry->d_name, 0) != 0 && errno != ENOENT) {
-            err = store_files_err(errno);
+            err = system_files_err(errno);
         }
     }
     if (err == ASSAY_OK && had_entries) {
-        err = store_files_sync(folder);
+        err = system_files_sync(folder);
     }
     (void)closedir(list);
     return err;

@@ -28,12 +28,12 @@ enum assay_err store_captures_folder(struct store_ledger *ledger, bool make,
 {
     int root = -1;
     enum assay_err err =
-        store_files_folder(AT_FDCWD, store_ledger_dir(ledger), false, &root);
+        system_files_folder(AT_FDCWD, store_ledger_dir(ledger), false, &root);
 
     if (err == ASSAY_OK) {
-        err = store_files_folder(root, "captures", make, folder_out);
+        err = system_files_folder(root, "captures", make, folder_out);
     }
-    store_files_close(root);
+    system_files_close(root);
     return err;
 }
 
@@ -50,7 +50,7 @@ static enum assay_err hash_file(int fd, uint8_t sha256_out[ASSAY_HASH_SIZE])
     }
     assay_hasher_init(&hasher);
     do {
-        err = store_files_read(fd, chunk, CHUNK_SIZE, &len);
+        err = system_files_read(fd, chunk, CHUNK_SIZE, &len);
         if (err == ASSAY_OK) {
             assay_hasher_add(&hasher, (struct assay_bytes){chunk, len});
         }
@@ -66,12 +66,12 @@ enum assay_err store_capture_verify(int folder, const char *file,
     uint8_t hash[ASSAY_HASH_SIZE];
     struct stat status;
     int fd = -1;
-    enum assay_err err = store_files_open(folder, file, &fd, &status);
+    enum assay_err err = system_files_open(folder, file, &fd, &status);
 
     if (err == ASSAY_OK) {
         err = hash_file(fd, hash);
     }
-    store_files_close(fd);
+    system_files_close(fd);
     return err == ASSAY_OK && memcmp(hash, sha256, sizeof(hash)) != 0
                ? ASSAY_E_CORRUPT
                : err;
@@ -84,8 +84,8 @@ enum assay_err store_capture_stage_begin(struct store_ledger *ledger,
     enum assay_err err = store_captures_folder(ledger, true, &stage.captures);
 
     if (err == ASSAY_OK) {
-        store_aside_sweep(stage.captures);
-        err = store_aside_begin(stage.captures, &stage.aside);
+        system_aside_sweep(stage.captures);
+        err = system_aside_begin(stage.captures, &stage.aside);
     }
     if (err != ASSAY_OK) {
         store_capture_stage_drop(&stage);
@@ -105,7 +105,7 @@ enum assay_err store_capture_stage_add(struct store_capture_stage *stage,
     }
     stage->size += bytes.len;
     assay_hasher_add(&stage->hasher, bytes);
-    return store_files_write(stage->aside.fd, bytes);
+    return system_files_write(stage->aside.fd, bytes);
 }
 
 void store_capture_stage_finish(struct store_capture_stage *stage,
@@ -122,23 +122,23 @@ enum assay_err store_capture_stage_keep(struct store_capture_stage *stage,
     struct store_capture_name name = store_capture_name(info->sha256);
     int bucket = -1;
     enum assay_err err =
-        store_files_folder(stage->captures, name.folder, true, &bucket);
+        system_files_folder(stage->captures, name.folder, true, &bucket);
 
     if (err == ASSAY_OK) {
         info->was_held =
             store_capture_verify(bucket, name.file, info->sha256) == ASSAY_OK;
         if (!info->was_held) {
-            err = store_aside_place(&stage->aside, bucket, name.file,
-                                    STORE_ASIDE_REPLACE);
+            err = system_aside_place(&stage->aside, bucket, name.file,
+                                     SYSTEM_ASIDE_REPLACE);
         }
     }
-    store_files_close(bucket);
+    system_files_close(bucket);
     return err;
 }
 
 void store_capture_stage_drop(struct store_capture_stage *stage)
 {
-    store_aside_drop(&stage->aside);
-    store_files_close(stage->captures);
+    system_aside_drop(&stage->aside);
+    system_files_close(stage->captures);
     stage->captures = -1;
 }

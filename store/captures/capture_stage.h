@@ -9,13 +9,13 @@
 #ifndef ASSAY_STORE_CAPTURES_CAPTURE_STAGE_H
 #define ASSAY_STORE_CAPTURES_CAPTURE_STAGE_H
 
-#include "../files.h"
 #include "captures.h"
 #include "protocol/hash.h"
+#include "system/files.h"
 
 struct store_capture_stage {
     int captures; /* The folder; -1 where there is no stage. */
-    struct store_aside aside;
+    struct system_aside aside;
     struct assay_hasher hasher;
     uint64_t size;
 };
@@ -49,7 +49,7 @@ enum assay_err store_capture_stage_keep(struct store_capture_stage *stage,
 void store_capture_stage_drop(struct store_capture_stage *stage);
 
 /* Hashes the file in a folder. ASSAY_E_CORRUPT if it has another hash, and the
- * codes of store_files_open and store_files_read. */
+ * codes of system_files_open and system_files_read. */
 ASSAY_MUST_CHECK
 enum assay_err store_capture_verify(int folder, const char *file,
                                     const uint8_t sha256[ASSAY_HASH_SIZE]);

@@ -22,9 +22,9 @@ static enum assay_err open_bucket(struct store_ledger *ledger,
     enum assay_err err = store_captures_folder(ledger, false, &captures);
 
     if (err == ASSAY_OK) {
-        err = store_files_folder(captures, name->folder, false, folder_out);
+        err = system_files_folder(captures, name->folder, false, folder_out);
     }
-    store_files_close(captures);
+    system_files_close(captures);
     return err;
 }
 
@@ -36,7 +36,7 @@ static enum assay_err read_some(int fd, const struct store_watch *watch,
     ssize_t got = -1;
 
     do {
-        enum assay_err err = store_files_wait(fd, stop_fds);
+        enum assay_err err = system_files_wait(fd, stop_fds);
 
         if (err != ASSAY_OK) {
             return err;
@@ -44,7 +44,7 @@ static enum assay_err read_some(int fd, const struct store_watch *watch,
         got = read(fd, chunk, CHUNK_SIZE);
     } while (got < 0 && (errno == EINTR || errno == EAGAIN));
     if (got < 0) {
-        return store_files_err(errno);
+        return system_files_err(errno);
     }
     *len_out = (size_t)got;
     return ASSAY_OK;
@@ -118,7 +118,7 @@ static enum assay_err read_file(int fd, const struct stat *status,
     if (data == NULL) {
         return ASSAY_E_NOMEM;
     }
-    err = store_files_read(fd, data, (size_t)status->st_size, &len);
+    err = system_files_read(fd, data, (size_t)status->st_size, &len);
     if (err != ASSAY_OK) {
         free(data);
         return err == ASSAY_E_IO ? ASSAY_E_CORRUPT : err;
@@ -140,13 +140,13 @@ enum assay_err store_captures_get(struct store_ledger *ledger,
     enum assay_err err = open_bucket(ledger, &name, &bucket);
 
     if (err == ASSAY_OK) {
-        err = store_files_open(bucket, name.file, &fd, &status);
+        err = system_files_open(bucket, name.file, &fd, &status);
     }
     if (err == ASSAY_OK) {
         err = read_file(fd, &status, &bytes);
     }
-    store_files_close(fd);
-    store_files_close(bucket);
+    system_files_close(fd);
+    system_files_close(bucket);
     if (err != ASSAY_OK) {
         return err;
     }
@@ -180,7 +180,7 @@ bool store_captures_has(struct store_ledger *ledger,
     bool is_there =
         fstatat(bucket, name.file, &status, AT_SYMLINK_NOFOLLOW) == 0 &&
         S_ISREG(status.st_mode);
-    store_files_close(bucket);
+    system_files_close(bucket);
     return is_there;
 }
 
@@ -197,9 +197,9 @@ enum assay_err store_captures_drop(struct store_ledger *ledger,
         err = store_cache_drop(ledger);
     }
     if (err == ASSAY_OK) {
-        err = unlinkat(bucket, name.file, 0) == 0 ? store_files_sync(bucket)
-                                                  : store_files_err(errno);
+        err = unlinkat(bucket, name.file, 0) == 0 ? system_files_sync(bucket)
+                                                  : system_files_err(errno);
     }
-    store_files_close(bucket);
+    system_files_close(bucket);
     return err == ASSAY_OK ? store_cache_drop(ledger) : err;
 }

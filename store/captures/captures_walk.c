@@ -73,8 +73,8 @@ static DIR *list_folder(int fd, enum assay_err *err_out)
     DIR *list = fdopendir(fd);
 
     if (list == NULL) {
-        *err_out = store_files_err(errno);
-        store_files_close(fd);
+        *err_out = system_files_err(errno);
+        system_files_close(fd);
     }
     return list;
 }
@@ -89,7 +89,7 @@ static enum assay_err walk_bucket(struct walk *walk, int captures,
     enum assay_err err = ASSAY_OK;
 
     if (strlen(folder) != STORE_CAPTURE_FOLDER_LEN ||
-        store_files_folder(captures, folder, false, &fd) != ASSAY_OK) {
+        system_files_folder(captures, folder, false, &fd) != ASSAY_OK) {
         visit(walk, "", folder, ASSAY_E_CORRUPT);
         return ASSAY_OK;
     }
@@ -134,7 +134,7 @@ enum assay_err store_captures_verify(struct store_ledger *ledger,
            (entry = readdir(list)) != NULL) {
         /* What is on its way is not a capture, and what a crash left of one is
          * removed when the next is stored. */
-        if (!is_dots(entry->d_name) && !store_aside_is_named(entry->d_name)) {
+        if (!is_dots(entry->d_name) && !system_aside_is_named(entry->d_name)) {
             err = walk_bucket(&walk, captures, entry->d_name);
         }
     }

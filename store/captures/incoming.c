@@ -30,12 +30,12 @@ enum assay_err store_incoming_folder(struct store_ledger *ledger, bool make,
 {
     int root = -1;
     enum assay_err err =
-        store_files_folder(AT_FDCWD, store_ledger_dir(ledger), false, &root);
+        system_files_folder(AT_FDCWD, store_ledger_dir(ledger), false, &root);
 
     if (err == ASSAY_OK) {
-        err = store_files_folder(root, "incoming", make, folder_out);
+        err = system_files_folder(root, "incoming", make, folder_out);
     }
-    store_files_close(root);
+    system_files_close(root);
     return err;
 }
 
@@ -50,7 +50,7 @@ static enum assay_err hash_held(struct store_incoming *incoming)
         return ASSAY_E_NOMEM;
     }
     do {
-        err = store_files_read(incoming->fd, chunk, CHUNK_SIZE, &len);
+        err = system_files_read(incoming->fd, chunk, CHUNK_SIZE, &len);
         if (err == ASSAY_OK && len > STORE_CAPTURE_SIZE_MAX - incoming->size) {
             err = ASSAY_E_LIMIT;
         }
@@ -72,7 +72,7 @@ static enum assay_err open_file(struct store_incoming *incoming)
         incoming->folder, incoming->name,
         O_RDWR | O_CREAT | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC, FILE_MODE);
     if (incoming->fd < 0 || fstat(incoming->fd, &info) != 0) {
-        return store_files_err(errno);
+        return system_files_err(errno);
     }
     return S_ISREG(info.st_mode) ? hash_held(incoming) : ASSAY_E_UNSAFE;
 }
@@ -112,7 +112,7 @@ enum assay_err store_incoming_restart(struct store_incoming *incoming)
 {
     if (ftruncate(incoming->fd, 0) != 0 ||
         lseek(incoming->fd, 0, SEEK_SET) != 0) {
-        return store_files_err(errno);
+        return system_files_err(errno);
     }
     incoming->size = 0;
     assay_hasher_init(&incoming->hasher);
@@ -127,7 +127,7 @@ enum assay_err store_incoming_add(struct store_incoming *incoming,
     }
     incoming->size += bytes.len;
     assay_hasher_add(&incoming->hasher, bytes);
-    return store_files_write(incoming->fd, bytes);
+    return system_files_write(incoming->fd, bytes);
 }
 
 /* Puts a file that is durable where captures are. */
@@ -140,18 +140,18 @@ static enum assay_err place(struct store_incoming *incoming)
         store_captures_folder(incoming->ledger, true, &captures);
 
     if (err == ASSAY_OK) {
-        err = store_files_folder(captures, name.folder, true, &bucket);
+        err = system_files_folder(captures, name.folder, true, &bucket);
     }
     if (err == ASSAY_OK &&
         renameat(incoming->folder, incoming->name, bucket, name.file) != 0) {
-        err = store_files_err(errno);
+        err = system_files_err(errno);
     }
     if (err == ASSAY_OK) {
         incoming->name[0] = '\0';
-        err = store_files_sync(bucket);
+        err = system_files_sync(bucket);
     }
-    store_files_close(bucket);
-    store_files_close(captures);
+    system_files_close(bucket);
+    system_files_close(captures);
     return err;
 }
 
@@ -165,7 +165,7 @@ enum assay_err store_incoming_finish(struct store_incoming *incoming)
     if (memcmp(hash, incoming->sha256, sizeof(hash)) != 0) {
         return ASSAY_E_CORRUPT;
     }
-    return fsync(incoming->fd) == 0 ? place(incoming) : store_files_err(errno);
+    return fsync(incoming->fd) == 0 ? place(incoming) : system_files_err(errno);
 }
 
 void store_incoming_close(struct store_incoming *incoming, bool keep)
@@ -177,7 +177,7 @@ void store_incoming_close(struct store_incoming *incoming, bool keep)
         (!keep || incoming->size == 0)) {
         (void)unlinkat(incoming->folder, incoming->name, 0);
     }
-    store_files_close(incoming->fd);
-    store_files_close(incoming->folder);
+    system_files_close(incoming->fd);
+    system_files_close(incoming->folder);
     free(incoming);
 }

@@ -15,8 +15,8 @@ static DIR *list_folder(int fd, enum assay_err *err_out)
     DIR *list = fdopendir(fd);
 
     if (list == NULL) {
-        *err_out = store_files_err(errno);
-        store_files_close(fd);
+        *err_out = system_files_err(errno);
+        system_files_close(fd);
     }
     return list;
 }
@@ -58,7 +58,7 @@ static enum assay_err add_captures(struct store_ledger *ledger, uint64_t *size)
         int bucket = -1;
 
         if (entry->d_name[0] != '.' &&
-            store_files_folder(dirfd(list), entry->d_name, false, &bucket) ==
+            system_files_folder(dirfd(list), entry->d_name, false, &bucket) ==
                 ASSAY_OK) {
             err = add_sizes(bucket, size);
         }

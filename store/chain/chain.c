@@ -18,7 +18,7 @@
 /* A chain and the memory that it lives in. */
 struct chain_memory {
     struct store_chain chain; /* First: what is handed out points here. */
-    struct store_arena arena;
+    struct system_arena arena;
 };
 
 static int compare_ids(const void *a, const void *b)
@@ -27,13 +27,13 @@ static int compare_ids(const void *a, const void *b)
 }
 
 enum assay_err store_id_list_add(struct store_id_list *list,
-                                 struct store_arena *scratch,
+                                 struct system_arena *scratch,
                                  const struct assay_id *id)
 {
     if (list->count == list->cap) {
         size_t cap = list->cap == 0 ? ID_LIST_FIRST : list->cap * 2;
         struct assay_id *ids =
-            store_arena_alloc_array(scratch, cap, sizeof(*ids));
+            system_arena_alloc_array(scratch, cap, sizeof(*ids));
 
         if (ids == NULL) {
             return ASSAY_E_NOMEM;
@@ -100,7 +100,7 @@ enum assay_err store_chain_keep(struct store_chain_walk *walk,
                                 const struct store_row *row,
                                 struct store_item *item_out)
 {
-    struct store_row *kept = store_arena_copy(walk->arena, row, sizeof(*kept));
+    struct store_row *kept = system_arena_copy(walk->arena, row, sizeof(*kept));
     enum assay_err err;
 
     if (kept == NULL) {
@@ -190,7 +190,7 @@ enum assay_err store_chain_is_accepted(struct store_chain_walk *walk,
     }
     is_accepted = store_id_map_get(&walk->accepted, &authority->team);
     if (is_accepted == NULL) {
-        is_accepted = store_arena_alloc(walk->scratch, sizeof(*is_accepted));
+        is_accepted = system_arena_alloc(walk->scratch, sizeof(*is_accepted));
         if (is_accepted == NULL) {
             return ASSAY_E_NOMEM;
         }
@@ -216,13 +216,13 @@ static enum assay_err take_cursors(struct store_chain_walk *walk)
 {
     const struct store_chain_options *options = walk->options;
 
-    walk->cursors = store_arena_alloc_array(walk->scratch, options->after_count,
-                                            sizeof(*walk->cursors));
+    walk->cursors = system_arena_alloc_array(
+        walk->scratch, options->after_count, sizeof(*walk->cursors));
     if (walk->cursors == NULL) {
         return ASSAY_E_NOMEM;
     }
     for (size_t i = 0; i < options->after_count; i++) {
-        struct store_row *row = store_arena_alloc(walk->scratch, sizeof(*row));
+        struct store_row *row = system_arena_alloc(walk->scratch, sizeof(*row));
         enum assay_err err = ASSAY_E_NOMEM;
 
         if (row != NULL) {
@@ -252,7 +252,7 @@ static enum assay_err take_named_places(struct store_chain_walk *walk)
     struct store_chain *chain = walk->chain;
     enum assay_err err = ASSAY_OK;
 
-    chain->places = store_arena_alloc_array(
+    chain->places = system_arena_alloc_array(
         walk->arena, chain->item.row->record.payload.about_count,
         sizeof(*chain->places));
     if (chain->places == NULL) {
@@ -286,7 +286,7 @@ static enum assay_err take_claim(struct store_chain_walk *walk)
     }
     err = assay_claim_read_into(walk->row.record.body, &chain->claim, NULL);
     ASSAY_CHECK(err == ASSAY_OK);
-    chain->places = store_arena_alloc_array(
+    chain->places = system_arena_alloc_array(
         walk->arena, chain->claim.place_count, sizeof(*chain->places));
     if (chain->places == NULL) {
         return ASSAY_E_NOMEM;
@@ -307,8 +307,8 @@ static enum assay_err take_missing(struct store_chain_walk *walk)
     struct store_chain *chain = walk->chain;
 
     store_id_list_sort(&walk->missing);
-    chain->missing = store_arena_alloc_array(walk->arena, walk->missing.count,
-                                             sizeof(*chain->missing));
+    chain->missing = system_arena_alloc_array(walk->arena, walk->missing.count,
+                                              sizeof(*chain->missing));
     if (chain->missing == NULL) {
         return ASSAY_E_NOMEM;
     }
@@ -369,15 +369,15 @@ enum assay_err store_chain_walk(struct store_view *view,
                                 struct store_chain **chain_out)
 {
     struct chain_memory *memory = calloc(1, sizeof(*memory));
-    struct store_arena scratch;
+    struct system_arena scratch;
     struct store_chain_walk walk;
     enum assay_err err;
 
     if (memory == NULL) {
         return ASSAY_E_NOMEM;
     }
-    store_arena_init(&memory->arena, ARENA_BLOCK);
-    store_arena_init(&scratch, SCRATCH_BLOCK);
+    system_arena_init(&memory->arena, ARENA_BLOCK);
+    system_arena_init(&scratch, SCRATCH_BLOCK);
     walk = (struct store_chain_walk){
         .view = view,
         .captures_of = captures_of,
@@ -393,7 +393,7 @@ enum assay_err store_chain_walk(struct store_view *view,
     err = take_all(&walk);
     store_chain_places_end(&walk);
     assay_buffer_clear(&walk.voices);
-    store_arena_clear(&scratch);
+    system_arena_clear(&scratch);
     if (err == ASSAY_OK) {
         *chain_out = &memory->chain;
     } else {
@@ -407,7 +407,7 @@ void store_chain_free(struct store_chain *chain)
     struct chain_memory *memory = (struct chain_memory *)chain;
 
     if (memory != NULL) {
-        store_arena_clear(&memory->arena);
+        system_arena_clear(&memory->arena);
         free(memory);
     }
 }

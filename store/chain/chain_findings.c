@@ -8,15 +8,15 @@
 
 #define FIRST_CAP 16
 
-static enum assay_err grow_endorsers(struct store_arena *scratch,
+static enum assay_err grow_endorsers(struct system_arena *scratch,
                                      struct store_chain_endorsers *endorsers)
 {
     size_t cap = endorsers->cap == 0 ? FIRST_CAP / 4 : endorsers->cap * 2;
     struct assay_signoff *signoffs =
-        store_arena_alloc_array(scratch, cap, sizeof(*signoffs));
-    uint64_t *lsns = store_arena_alloc_array(scratch, cap, sizeof(*lsns));
+        system_arena_alloc_array(scratch, cap, sizeof(*signoffs));
+    uint64_t *lsns = system_arena_alloc_array(scratch, cap, sizeof(*lsns));
     struct store_item **items =
-        store_arena_alloc_array(scratch, cap, sizeof(struct store_item *));
+        system_arena_alloc_array(scratch, cap, sizeof(struct store_item *));
 
     if (signoffs == NULL || lsns == NULL || items == NULL) {
         return ASSAY_E_NOMEM;
@@ -40,7 +40,7 @@ static enum assay_err keep_endorsement(struct store_chain_walk *walk,
                                        struct assay_signoff *signoff,
                                        struct store_item **item_out)
 {
-    struct store_item *item = store_arena_take(walk->scratch, sizeof(*item));
+    struct store_item *item = system_arena_take(walk->scratch, sizeof(*item));
     enum assay_err err;
 
     if (item == NULL) {
@@ -152,7 +152,7 @@ static enum assay_err copy_supersedes(struct store_chain_walk *walk,
     if (count == 0) {
         return ASSAY_OK;
     }
-    about = store_arena_alloc_array(walk->scratch, count, sizeof(*about));
+    about = system_arena_alloc_array(walk->scratch, count, sizeof(*about));
     if (about == NULL) {
         return ASSAY_E_NOMEM;
     }
@@ -251,7 +251,7 @@ static enum assay_err see_signoffs(struct store_chain_walk *walk,
 static enum assay_err see_and_keep(struct store_chain_walk *walk,
                                    struct store_chain_findings *findings)
 {
-    struct store_item *item = store_arena_take(walk->scratch, sizeof(*item));
+    struct store_item *item = system_arena_take(walk->scratch, sizeof(*item));
     enum assay_err err;
 
     if (item == NULL) {
@@ -273,7 +273,7 @@ static enum assay_err see_only(struct store_chain_walk *walk,
                                struct store_chain_findings *findings)
 {
     struct store_row row = walk->row;
-    struct store_arena_mark mark;
+    struct system_arena_mark mark;
     struct store_item item;
     enum assay_err err = store_item_fill_by(walk->memo, &row, false, &item);
 
@@ -283,11 +283,11 @@ static enum assay_err see_only(struct store_chain_walk *walk,
     if (err != ASSAY_OK) {
         return err;
     }
-    mark = store_arena_mark(walk->scratch);
+    mark = system_arena_mark(walk->scratch);
     err = see_signoffs(walk, &item, findings);
     findings->seen[findings->count - 1].endorsers =
         (struct store_chain_endorsers){0};
-    store_arena_release(walk->scratch, mark);
+    system_arena_release(walk->scratch, mark);
     return err;
 }
 

@@ -30,8 +30,8 @@ static enum assay_err take_others(struct store_chain_walk *walk,
     enum assay_err err = ASSAY_OK;
 
     first->joined_count = joined->count - 1;
-    first->joined = store_arena_alloc_array(walk->arena, first->joined_count,
-                                            sizeof(*first->joined));
+    first->joined = system_arena_alloc_array(walk->arena, first->joined_count,
+                                             sizeof(*first->joined));
     if (first->joined == NULL) {
         return ASSAY_E_NOMEM;
     }

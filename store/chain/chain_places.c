@@ -24,7 +24,7 @@ static enum assay_err find_capture(struct store_chain_walk *walk,
         *capture_out = capture;
         return ASSAY_OK;
     }
-    capture = store_arena_alloc(walk->arena, sizeof(*capture));
+    capture = system_arena_alloc(walk->arena, sizeof(*capture));
     if (capture == NULL) {
         return ASSAY_E_NOMEM;
     }

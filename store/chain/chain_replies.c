@@ -18,10 +18,10 @@ static enum assay_err add_row(struct store_chain_walk *walk,
     struct store_row *row;
 
     if (list->rows == NULL) {
-        list->rows = store_arena_alloc_array(walk->scratch, walk->page_max,
-                                             sizeof(struct store_row *));
+        list->rows = system_arena_alloc_array(walk->scratch, walk->page_max,
+                                              sizeof(struct store_row *));
     }
-    row = store_arena_copy(walk->scratch, &walk->row, sizeof(*row));
+    row = system_arena_copy(walk->scratch, &walk->row, sizeof(*row));
     if (list->rows == NULL || row == NULL) {
         return ASSAY_E_NOMEM;
     }
@@ -83,8 +83,8 @@ static enum assay_err fill_cites(struct store_chain_walk *walk,
     const struct assay_payload *payload = &reply->item.row->record.payload;
     enum assay_err err = ASSAY_OK;
 
-    reply->cites = store_arena_alloc_array(walk->arena, payload->about_count,
-                                           sizeof(*reply->cites));
+    reply->cites = system_arena_alloc_array(walk->arena, payload->about_count,
+                                            sizeof(*reply->cites));
     if (reply->cites == NULL) {
         return ASSAY_E_NOMEM;
     }
@@ -135,7 +135,7 @@ enum assay_err store_chain_challenges(struct store_chain_walk *walk,
         return err;
     }
     struct store_reply *replies =
-        store_arena_alloc_array(walk->arena, list.count, sizeof(*replies));
+        system_arena_alloc_array(walk->arena, list.count, sizeof(*replies));
     if (replies == NULL) {
         return ASSAY_E_NOMEM;
     }
@@ -219,8 +219,8 @@ enum assay_err store_chain_links(struct store_chain_walk *walk)
     if (err != ASSAY_OK) {
         return err;
     }
-    chain->links =
-        store_arena_alloc_array(walk->arena, list.count, sizeof(*chain->links));
+    chain->links = system_arena_alloc_array(walk->arena, list.count,
+                                            sizeof(*chain->links));
     if (chain->links == NULL) {
         return ASSAY_E_NOMEM;
     }

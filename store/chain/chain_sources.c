@@ -62,7 +62,7 @@ static enum assay_err grow(struct store_chain_walk *walk,
 {
     size_t cap = items->cap == 0 ? FIRST_CAP : items->cap * 2;
     struct store_item *list =
-        store_arena_take(walk->scratch, cap * sizeof(*list));
+        system_arena_take(walk->scratch, cap * sizeof(*list));
 
     if (list == NULL) {
         return ASSAY_E_NOMEM;
@@ -198,8 +198,8 @@ static enum assay_err fill_all(struct store_chain_walk *walk,
 {
     struct store_chain *chain = walk->chain;
 
-    chain->sources = store_arena_alloc_array(walk->arena, items->count,
-                                             sizeof(*chain->sources));
+    chain->sources = system_arena_alloc_array(walk->arena, items->count,
+                                              sizeof(*chain->sources));
     if (chain->sources == NULL) {
         return ASSAY_E_NOMEM;
     }

@@ -110,8 +110,8 @@ static enum assay_err fill_cites(struct store_chain_walk *walk,
 {
     const struct assay_payload *payload = &verdict->item.row->record.payload;
 
-    verdict->cites = store_arena_alloc_array(walk->arena, payload->about_count,
-                                             sizeof(*verdict->cites));
+    verdict->cites = system_arena_alloc_array(walk->arena, payload->about_count,
+                                              sizeof(*verdict->cites));
     if (verdict->cites == NULL) {
         return ASSAY_E_NOMEM;
     }
@@ -147,7 +147,7 @@ static enum assay_err order_endorsers(struct store_chain_walk *walk,
                                       size_t **order_out)
 {
     size_t *order =
-        store_arena_alloc_array(walk->scratch, from->count, sizeof(*order));
+        system_arena_alloc_array(walk->scratch, from->count, sizeof(*order));
     size_t count = 0;
 
     if (order == NULL) {
@@ -193,7 +193,7 @@ fill_endorsements(struct store_chain_walk *walk,
     }
     size_t at = find_endorser(endorsers, order, after);
     page->more.count = endorsers->count - at;
-    page->list = store_arena_alloc_array(
+    page->list = system_arena_alloc_array(
         walk->arena,
         page->more.count < walk->page_max ? page->more.count : walk->page_max,
         sizeof(*page->list));
@@ -317,7 +317,7 @@ static enum assay_err fill_page(struct store_chain_walk *walk,
     size_t room = left < walk->page_max ? left : walk->page_max;
 
     chain->verdicts =
-        store_arena_alloc_array(walk->arena, room, sizeof(*chain->verdicts));
+        system_arena_alloc_array(walk->arena, room, sizeof(*chain->verdicts));
     if (chain->verdicts == NULL) {
         return ASSAY_E_NOMEM;
     }

@@ -58,8 +58,8 @@ struct store_chain_walk {
     size_t page_max;
     struct store_chain_cursor *cursors; /* As many as the options' after. */
     struct store_chain *chain;          /* The result, */
-    struct store_arena *arena;          /* which lives here. */
-    struct store_arena *scratch;        /* Until the walk ends. */
+    struct system_arena *arena;         /* which lives here. */
+    struct system_arena *scratch;       /* Until the walk ends. */
     struct store_item_memo *memo;       /* The view's. */
     struct store_id_map captures;       /* struct chain_capture by id. */
     struct store_id_map accepted;       /* By team. */
@@ -76,7 +76,7 @@ struct store_chain_walk {
 /* Adds an id; ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err store_id_list_add(struct store_id_list *list,
-                                 struct store_arena *scratch,
+                                 struct system_arena *scratch,
                                  const struct assay_id *id);
 
 /* Sorts, and drops what is there twice. */

@@ -24,7 +24,7 @@ void *store_id_map_get(const struct store_id_map *map,
     return entry == NULL ? NULL : entry->value;
 }
 
-void store_id_map_put(struct store_id_map *map, struct store_arena *arena,
+void store_id_map_put(struct store_id_map *map, struct system_arena *arena,
                       const struct assay_id *id, void *value)
 {
     struct store_id_map_entry **bucket = &map->buckets[bucket_of(id)];
@@ -33,7 +33,7 @@ void store_id_map_put(struct store_id_map *map, struct store_arena *arena,
     if (map->count >= STORE_ID_MAP_MAX) {
         return;
     }
-    entry = store_arena_alloc(arena, sizeof(*entry));
+    entry = system_arena_alloc(arena, sizeof(*entry));
     if (entry == NULL) {
         return;
     }

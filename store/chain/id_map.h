@@ -10,8 +10,8 @@
 #ifndef ASSAY_STORE_CHAIN_ID_MAP_H
 #define ASSAY_STORE_CHAIN_ID_MAP_H
 
-#include "arena.h"
 #include "protocol/id.h"
+#include "system/arena.h"
 
 #define STORE_ID_MAP_BUCKETS 256
 #define STORE_ID_MAP_MAX 4096
@@ -28,7 +28,7 @@ void *store_id_map_get(const struct store_id_map *map,
                        const struct assay_id *id);
 
 /* Keeps value for an id that has none yet. The id must outlive the map. */
-void store_id_map_put(struct store_id_map *map, struct store_arena *arena,
+void store_id_map_put(struct store_id_map *map, struct system_arena *arena,
                       const struct assay_id *id, void *value);
 
 #endif

@@ -244,7 +244,7 @@ static void free_memo(struct store_kept *kept)
 {
     struct store_item_memo *memo = (struct store_item_memo *)kept;
 
-    store_arena_clear(&memo->arena);
+    system_arena_clear(&memo->arena);
     free(memo);
 }
 
@@ -262,7 +262,7 @@ enum assay_err store_item_memo_of(struct store_view *view,
         }
         memo->kept.free = free_memo;
         memo->view = view;
-        store_arena_init(&memo->arena, MEMO_BLOCK);
+        system_arena_init(&memo->arena, MEMO_BLOCK);
         err = store_view_validity(view, &memo->validity);
         if (err != ASSAY_OK) {
             free_memo(&memo->kept);
@@ -281,7 +281,7 @@ static enum assay_err recall_team(struct store_item_memo *memo,
     struct team *team = store_id_map_get(&memo->teams, id);
 
     if (team == NULL) {
-        team = store_arena_alloc(&memo->arena, sizeof(*team));
+        team = system_arena_alloc(&memo->arena, sizeof(*team));
         enum assay_err err =
             team == NULL ? ASSAY_E_NOMEM : find_team(memo->view, id, team);
         if (err != ASSAY_OK) {
@@ -302,7 +302,7 @@ static enum assay_err recall_speaker(struct store_item_memo *memo,
     enum assay_err err = ASSAY_OK;
 
     if (speaker == NULL) {
-        speaker = store_arena_alloc(&memo->arena, sizeof(*speaker));
+        speaker = system_arena_alloc(&memo->arena, sizeof(*speaker));
         if (speaker == NULL) {
             return ASSAY_E_NOMEM;
         }

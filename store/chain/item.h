@@ -7,16 +7,16 @@
 #define ASSAY_STORE_CHAIN_ITEM_H
 
 #include "../internal.h"
-#include "arena.h"
 #include "chain.h"
 #include "id_map.h"
+#include "system/arena.h"
 
 /* Names of teams by their ids, and who speaks by the grant. */
 struct store_item_memo {
     struct store_kept kept; /* First: the view has this pointer. */
     struct store_view *view;
     struct assay_validity *validity;
-    struct store_arena arena;
+    struct system_arena arena;
     struct store_id_map teams;
     struct store_id_map speakers;
 };

@@ -128,8 +128,8 @@ static enum assay_err check_flags(struct store_checking *checking,
 }
 
 /* Whether what a retraction asks to erase is noted, for when it comes. */
-static enum assay_err check_wish(struct store_checking *checking,
-                                 const struct store_row *row)
+static enum assay_err check_request(struct store_checking *checking,
+                                    const struct store_row *row)
 {
     uint8_t bytes[STORE_WANTED_KEY_SIZE];
     struct assay_bytes value;
@@ -156,7 +156,7 @@ static enum assay_err check_places(struct store_checking *checking,
     enum assay_err err = check_flags(checking, row);
 
     if (err == ASSAY_OK) {
-        err = check_wish(checking, row);
+        err = check_request(checking, row);
     }
     if (err == ASSAY_OK) {
         err = check_log(checking, row, &team_lsn);
@@ -281,8 +281,8 @@ static enum assay_err check_size(struct store_checking *checking)
     return store_err_from_mdb(code);
 }
 
-/* Notes of wishes that no retraction makes. */
-static enum assay_err check_wishes(struct store_checking *checking)
+/* Notes of requests that no retraction makes. */
+static enum assay_err check_requests(struct store_checking *checking)
 {
     uint8_t from[STORE_WANTED_KEY_SIZE + 1] = {0};
     struct assay_bytes key = {from, 0};
@@ -399,7 +399,7 @@ static enum assay_err check_database(struct store_checking *checking)
         err = check_size(checking);
     }
     if (err == ASSAY_OK) {
-        err = check_wishes(checking);
+        err = check_requests(checking);
     }
     if (err == ASSAY_OK) {
         err = check_erasures(checking);

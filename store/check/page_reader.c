@@ -7,8 +7,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "../files.h"
 #include "protocol/limits.h"
+#include "system/files.h"
 
 /* The form of a page: a header, then where each node is. Numbers are the
  * machine's own. */
@@ -534,7 +534,7 @@ enum assay_err store_reader_open(int folder, const char *name,
     }
     reader->held = UINT64_MAX;
     reader->fd = -1;
-    err = store_files_open(folder, name, &reader->fd, &status);
+    err = system_files_open(folder, name, &reader->fd, &status);
     if (err == ASSAY_OK) {
         err = read_headers(reader);
     }
@@ -550,7 +550,7 @@ enum assay_err store_reader_open(int folder, const char *name,
 void store_reader_close(struct store_reader *reader)
 {
     if (reader != NULL) {
-        store_files_close(reader->fd);
+        system_files_close(reader->fd);
         free(reader);
     }
 }

@@ -46,7 +46,7 @@ struct store_reader_visitor {
 };
 
 /* Opens a database file in a folder. ASSAY_E_CORRUPT where neither of its two
- * headers makes sense; store_files_open's codes; ASSAY_E_NOMEM. */
+ * headers makes sense; system_files_open's codes; ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err store_reader_open(int folder, const char *name,
                                  struct store_reader **reader_out);

@@ -78,7 +78,7 @@ static enum assay_err commit(struct repairing *repair)
     struct store_batch *batch = repair->batch;
 
     repair->batch = NULL;
-    batch->wish_count = 0;
+    batch->request_count = 0;
     batch->has_wanted = false;
     return store_batch_commit(batch);
 }
@@ -108,7 +108,7 @@ static bool is_note(enum store_local_tag tag, struct assay_bytes key,
     case STORE_LOCAL_RELEASED:
     case STORE_LOCAL_DOMAIN:
         return key.len == ASSAY_ID_SIZE && value.len >= time_len;
-    case STORE_LOCAL_SLIP:
+    case STORE_LOCAL_ACCESS:
         return key.len == 1 + ASSAY_ID_SIZE &&
                value.len >= time_len + ASSAY_ID_SIZE;
     case STORE_LOCAL_IMPORTED:

@@ -6,8 +6,8 @@
 #include <stdio.h>
 #include <unistd.h>
 
-#include "../files.h"
 #include "../internal.h"
+#include "system/files.h"
 
 #define NEW_FOLDER "repairing"
 #define DATABASE "data.mdb"
@@ -24,11 +24,11 @@ static enum assay_err lock(struct store_swap *swap)
     swap->lock_fd = openat(swap->db_fd, "lock.mdb",
                            O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
     if (swap->lock_fd < 0) {
-        return store_files_err(errno);
+        return system_files_err(errno);
     }
     if (fcntl(swap->lock_fd, F_SETLK, &range) != 0) {
         return errno == EACCES || errno == EAGAIN ? ASSAY_E_BUSY
-                                                  : store_files_err(errno);
+                                                  : system_files_err(errno);
     }
     return ASSAY_OK;
 }
@@ -55,12 +55,12 @@ enum assay_err store_swap_begin(const char *dir, struct store_swap *swap_out,
     }
     err = store_folder_open(dir, &swap_out->dir_fd, fault_out);
     if (err == ASSAY_OK) {
-        err =
-            store_files_folder(swap_out->dir_fd, "db", false, &swap_out->db_fd);
+        err = system_files_folder(swap_out->dir_fd, "db", false,
+                                  &swap_out->db_fd);
     }
     if (err == ASSAY_OK &&
         faccessat(swap_out->db_fd, DATABASE, R_OK | W_OK, 0) != 0) {
-        err = store_files_err(errno);
+        err = system_files_err(errno);
     }
     return err == ASSAY_OK ? lock(swap_out) : err;
 }
@@ -89,7 +89,7 @@ static enum assay_err keep_old(const struct store_swap *swap,
             return ASSAY_OK;
         }
         if (errno != EEXIST) {
-            return store_files_err(errno);
+            return system_files_err(errno);
         }
     }
     return ASSAY_E_LIMIT;
@@ -125,11 +125,11 @@ enum assay_err store_swap_place(struct store_swap *swap,
     }
     if (renameat(swap->dir_fd, NEW_FOLDER "/db/" DATABASE, swap->db_fd,
                  DATABASE) != 0) {
-        err = store_files_err(errno);
+        err = system_files_err(errno);
         (void)unlinkat(swap->dir_fd, old_name_out, 0);
         return err;
     }
-    err = store_files_sync(swap->db_fd);
+    err = system_files_sync(swap->db_fd);
     if (err == ASSAY_OK) {
         err = renew_lock(swap);
     }
@@ -144,7 +144,7 @@ void store_swap_end(struct store_swap *swap)
     if (swap->has_new) {
         remove_new(swap);
     }
-    store_files_close(swap->lock_fd);
-    store_files_close(swap->db_fd);
-    store_files_close(swap->dir_fd);
+    system_files_close(swap->lock_fd);
+    system_files_close(swap->db_fd);
+    system_files_close(swap->dir_fd);
 }

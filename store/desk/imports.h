@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * imports.h - the records that came in from one archive (docs/records.md
- * section 6.4), and this ledger's marks of what came in. Errors are the view's
- * and ASSAY_E_NOMEM. Not installed.
+ * imports.h - the records that came in from one archive
+ * (docs/engineers/records.md section 6.4), and this ledger's marks of what came
+ * in. Errors are the view's and ASSAY_E_NOMEM. Not installed.
  */
 #ifndef ASSAY_STORE_DESK_IMPORTS_H
 #define ASSAY_STORE_DESK_IMPORTS_H

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * schedule.h - publishing at a set hour (docs/records.md section 12.3).
- * Not installed.
+ * schedule.h - publishing at a set hour (docs/engineers/records.md section
+ * 12.3). Not installed.
  */
 #ifndef ASSAY_STORE_DESK_SCHEDULE_H
 #define ASSAY_STORE_DESK_SCHEDULE_H

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * list.h - lists of erasures outside a database: in memory, in a file, in a
- * backup, and in the folder DIR/erasures (docs/store.md). Not installed.
+ * backup, and in the folder DIR/erasures (docs/engineers/store.md). Not
+ * installed.
  */
 #ifndef ASSAY_STORE_ERASURE_LIST_H
 #define ASSAY_STORE_ERASURE_LIST_H

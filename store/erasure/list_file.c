@@ -2,8 +2,8 @@
 /* Lists of erasures in files: a head, the hash of the entries, the entries. */
 #include "list.h"
 
-#include "../files.h"
 #include "protocol/key.h"
+#include "system/files.h"
 
 #include <fcntl.h>
 #include <sodium.h>
@@ -33,7 +33,7 @@ static enum assay_err read_head(int fd, uint8_t hash_out[ASSAY_HASH_SIZE])
     struct assay_cbor_reader reader;
     uint8_t head[HEAD_SIZE];
     size_t len = 0;
-    enum assay_err err = store_files_read(fd, head, sizeof(head), &len);
+    enum assay_err err = system_files_read(fd, head, sizeof(head), &len);
 
     if (err != ASSAY_OK) {
         return err;
@@ -80,7 +80,7 @@ static enum assay_err add_file(struct store_erasures *list, int folder,
     uint8_t hash[ASSAY_HASH_SIZE];
     struct stat status;
     int fd = -1;
-    enum assay_err err = store_files_open(folder, name, &fd, &status);
+    enum assay_err err = system_files_open(folder, name, &fd, &status);
 
     if (err == ASSAY_OK) {
         err = read_head(fd, hash);
@@ -93,13 +93,13 @@ static enum assay_err add_file(struct store_erasures *list, int folder,
         from.data = malloc(from.cap);
         err = from.data == NULL
                   ? ASSAY_E_NOMEM
-                  : store_files_read(fd, from.data, from.cap, &from.len);
+                  : system_files_read(fd, from.data, from.cap, &from.len);
     }
     if (err == ASSAY_OK) {
         err = add_entries(list, &from, hash);
     }
     store_erasures_clear(&from);
-    store_files_close(fd);
+    system_files_close(fd);
     return err;
 }
 
@@ -142,7 +142,7 @@ enum assay_err store_erasures_of_path(struct store_erasures *list, int folder,
                                       const char *name)
 {
     DIR *lists = NULL;
-    enum assay_err err = store_files_list(folder, name, &lists);
+    enum assay_err err = system_files_list(folder, name, &lists);
 
     if (err == ASSAY_OK) {
         err = add_folder(list, lists);
@@ -168,8 +168,8 @@ enum assay_err store_erasures_write(const struct store_erasures *list, int fd)
     assay_cbor_write_text(&writer, assay_bytes_of(FORMAT));
     assay_cbor_write_uint(&writer, VERSION);
     assay_cbor_write_bytes(&writer, (struct assay_bytes){hash, sizeof(hash)});
-    err = store_files_write(fd, (struct assay_bytes){head, writer.len});
-    return err == ASSAY_OK ? store_files_write(fd, bytes_of(list)) : err;
+    err = system_files_write(fd, (struct assay_bytes){head, writer.len});
+    return err == ASSAY_OK ? system_files_write(fd, bytes_of(list)) : err;
 }
 
 /* A list that cannot be read stays: it may hold what no other list has. */
@@ -178,7 +178,7 @@ static enum assay_err remove_others(int dir_fd, const char *kept)
     const char *name = NULL;
     DIR *folder = NULL;
     enum assay_err err =
-        store_files_list(dir_fd, STORE_ERASURES_FOLDER, &folder);
+        system_files_list(dir_fd, STORE_ERASURES_FOLDER, &folder);
 
     if (err != ASSAY_OK) {
         return err;
@@ -192,7 +192,7 @@ static enum assay_err remove_others(int dir_fd, const char *kept)
         }
         store_erasures_clear(&old);
     }
-    store_aside_sweep(dirfd(folder));
+    system_aside_sweep(dirfd(folder));
     (void)closedir(folder);
     return ASSAY_OK;
 }
@@ -200,26 +200,26 @@ static enum assay_err remove_others(int dir_fd, const char *kept)
 enum assay_err store_erasures_save(const struct store_erasures *list,
                                    int dir_fd)
 {
-    struct store_aside file = {.fd = -1};
+    struct system_aside file = {.fd = -1};
     uint8_t hash[ASSAY_HASH_SIZE];
     char name[NAME_SIZE];
     int folder = -1;
     enum assay_err err =
-        store_files_folder(dir_fd, STORE_ERASURES_FOLDER, true, &folder);
+        system_files_folder(dir_fd, STORE_ERASURES_FOLDER, true, &folder);
 
     assay_hash(bytes_of(list), hash);
     (void)sodium_bin2hex(name, sizeof(name), hash, NAME_HASH_SIZE);
     memcpy(name + 2 * NAME_HASH_SIZE, ENDING, sizeof(ENDING));
     if (err == ASSAY_OK) {
-        err = store_aside_begin(folder, &file);
+        err = system_aside_begin(folder, &file);
     }
     if (err == ASSAY_OK) {
         err = store_erasures_write(list, file.fd);
     }
     if (err == ASSAY_OK) {
-        err = store_aside_place(&file, folder, name, STORE_ASIDE_REPLACE);
+        err = system_aside_place(&file, folder, name, SYSTEM_ASIDE_REPLACE);
     }
-    store_aside_drop(&file);
-    store_files_close(folder);
+    system_aside_drop(&file);
+    system_files_close(folder);
     return err == ASSAY_OK ? remove_others(dir_fd, name) : err;
 }

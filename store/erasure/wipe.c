@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "wipe.h"
 
-#include "../files.h"
 #include "../page_form.h"
+#include "system/files.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -83,7 +83,7 @@ static enum assay_err see_rest(struct wiping *wiping, size_t number, size_t at)
     ssize_t got =
         pread(wiping->fd, wiping->other, wiping->page_size, (off_t)start);
     if (got < 0) {
-        return store_files_err(errno);
+        return system_files_err(errno);
     }
     note_unused(wiping, &wiping->pages[number], wiping->other, from,
                 (size_t)got);
@@ -242,10 +242,10 @@ static enum assay_err write_zeros(const struct wiping *wiping)
             len == 0 ? 0 : pwrite(wiping->fd, wiping->zeros, len, (off_t)at);
 
         if (put != (ssize_t)len) {
-            return store_files_err(put < 0 ? errno : EIO);
+            return system_files_err(put < 0 ? errno : EIO);
         }
     }
-    return fdatasync(wiping->fd) == 0 ? ASSAY_OK : store_files_err(errno);
+    return fdatasync(wiping->fd) == 0 ? ASSAY_OK : system_files_err(errno);
 }
 
 static enum assay_err wipe(struct wiping *wiping,

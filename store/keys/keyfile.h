@@ -16,8 +16,8 @@
 #ifndef ASSAY_STORE_KEYS_KEYFILE_H
 #define ASSAY_STORE_KEYS_KEYFILE_H
 
-#include "../files.h"
 #include "keyring.h"
+#include "system/files.h"
 
 #define STORE_KEYFILE_VERSION 1
 
@@ -115,7 +115,7 @@ bool store_passphrase_is_private(const char *path, const struct stat *info);
 
 /* Reads a key file from a descriptor; the caller frees *file_out. It must be
  * for this usage, or else ASSAY_E_MALFORMED; store_keyfile_read's errors,
- * store_files_err's, ASSAY_E_NOMEM. */
+ * system_files_err's, ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err store_keyfile_read_fd(int fd, enum store_key_usage usage,
                                      struct store_keyfile **file_out);
@@ -127,11 +127,11 @@ enum assay_err store_keyfile_load(int folder, const char *name,
                                   enum store_key_usage usage,
                                   struct store_keyfile **file_out);
 
-/* Writes a key file to name in a folder, in one step; store_aside_place's
+/* Writes a key file to name in a folder, in one step; system_aside_place's
  * errors. */
 ASSAY_MUST_CHECK
 enum assay_err store_keyfile_save(int folder, const char *name,
                                   const struct store_keyfile *file,
-                                  enum store_aside_mode mode);
+                                  enum system_aside_mode mode);
 
 #endif

@@ -47,7 +47,7 @@ enum assay_err store_keyfile_read_fd(int fd, enum store_key_usage usage,
     if (buffer == NULL) {
         goto out;
     }
-    err = store_files_read(fd, buffer, STORE_KEYFILE_MAX + 1, &len);
+    err = system_files_read(fd, buffer, STORE_KEYFILE_MAX + 1, &len);
     if (err != ASSAY_OK) {
         goto out;
     }
@@ -76,7 +76,7 @@ enum assay_err store_keyfile_load(int folder, const char *name,
 {
     struct stat info;
     int fd = -1;
-    enum assay_err err = store_files_open(folder, name, &fd, &info);
+    enum assay_err err = system_files_open(folder, name, &fd, &info);
 
     if (err == ASSAY_OK && !store_keyfile_is_private(&info)) {
         err = ASSAY_E_UNSAFE;
@@ -84,32 +84,32 @@ enum assay_err store_keyfile_load(int folder, const char *name,
     if (err == ASSAY_OK) {
         err = store_keyfile_read_fd(fd, usage, file_out);
     }
-    store_files_close(fd);
+    system_files_close(fd);
     return err;
 }
 
 enum assay_err store_keyfile_save(int folder, const char *name,
                                   const struct store_keyfile *file,
-                                  enum store_aside_mode mode)
+                                  enum system_aside_mode mode)
 {
-    struct store_aside aside = {.fd = -1};
+    struct system_aside aside = {.fd = -1};
     uint8_t *buffer = sodium_malloc(STORE_KEYFILE_MAX);
     enum assay_err err = ASSAY_E_NOMEM;
 
     if (buffer == NULL) {
         goto out;
     }
-    err = store_aside_begin(folder, &aside);
+    err = system_aside_begin(folder, &aside);
     if (err != ASSAY_OK) {
         goto out;
     }
-    err = store_files_write(aside.fd, store_keyfile_write(file, buffer));
+    err = system_files_write(aside.fd, store_keyfile_write(file, buffer));
     if (err == ASSAY_OK) {
-        err = store_aside_place(&aside, folder, name, mode);
+        err = system_aside_place(&aside, folder, name, mode);
     }
 
 out:
-    store_aside_drop(&aside);
+    system_aside_drop(&aside);
     sodium_free(buffer);
     return err;
 }

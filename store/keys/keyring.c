@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "keyring.h"
 
-#include "../files.h"
 #include "keyfile.h"
 #include "protocol/check.h"
+#include "system/files.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -36,24 +36,24 @@ static enum assay_err open_keys(struct store_ledger *ledger, bool make,
     int root = -1;
     int folder = -1;
     enum assay_err err =
-        store_files_folder(AT_FDCWD, store_ledger_dir(ledger), false, &root);
+        system_files_folder(AT_FDCWD, store_ledger_dir(ledger), false, &root);
 
     if (err == ASSAY_OK) {
-        err = store_files_folder(root, "keys", make, &folder);
+        err = system_files_folder(root, "keys", make, &folder);
     }
     if (err == ASSAY_OK && fstat(folder, &info) != 0) {
-        err = store_files_err(errno);
+        err = system_files_err(errno);
     }
     if (err == ASSAY_OK && !store_keyfile_is_private(&info)) {
         err = ASSAY_E_UNSAFE;
     }
-    store_files_close(root);
+    system_files_close(root);
     if (err != ASSAY_OK) {
-        store_files_close(folder);
+        system_files_close(folder);
         return err;
     }
     if (make) {
-        store_aside_sweep(folder); /* Secrets that a crash left there. */
+        system_aside_sweep(folder); /* Secrets that a crash left there. */
     }
     *folder_out = folder;
     return ASSAY_OK;
@@ -82,7 +82,7 @@ static enum assay_err load(int folder, const char *name,
 
 static enum assay_err save_as(int folder, const char *name,
                               struct store_keyfile *file,
-                              enum store_aside_mode mode)
+                              enum system_aside_mode mode)
 {
     char path[FILE_NAME_SIZE];
 
@@ -106,7 +106,7 @@ static enum assay_err find(struct store_ledger *ledger, const char *name,
         err = load(folder, name, file_out);
     }
     if (err != ASSAY_OK) {
-        store_files_close(folder);
+        system_files_close(folder);
         return err;
     }
     *folder_out = folder;
@@ -142,13 +142,13 @@ enum assay_err store_keyring_new(struct store_ledger *ledger, const char *name,
     file = store_keyfile_new();
     err = file == NULL ? ASSAY_E_NOMEM : make(file, passphrase, now_s);
     if (err == ASSAY_OK) {
-        err = save_as(folder, name, file, STORE_ASIDE_NEW);
+        err = save_as(folder, name, file, SYSTEM_ASIDE_NEW);
     }
     if (err == ASSAY_OK) {
         *info_out = file->info;
     }
     store_keyfile_free(file);
-    store_files_close(folder);
+    system_files_close(folder);
     return err;
 }
 
@@ -268,8 +268,8 @@ enum assay_err store_keyring_list(struct store_ledger *ledger,
     }
     DIR *list = fdopendir(folder);
     if (list == NULL) {
-        err = store_files_err(errno);
-        store_files_close(folder);
+        err = system_files_err(errno);
+        system_files_close(folder);
         return err;
     }
     err = list_files(list, &keys);
@@ -297,7 +297,7 @@ enum assay_err store_keyring_find(struct store_ledger *ledger, const char *name,
         *info_out = file->info;
     }
     store_keyfile_free(file);
-    store_files_close(folder);
+    system_files_close(folder);
     return err;
 }
 
@@ -332,7 +332,7 @@ enum assay_err store_keyring_unlock(struct store_ledger *ledger,
         err = unlock(file, passphrase, secret_out);
     }
     store_keyfile_free(file);
-    store_files_close(folder);
+    system_files_close(folder);
     return err;
 }
 
@@ -357,11 +357,11 @@ enum assay_err store_keyring_set_passphrase(struct store_ledger *ledger,
                                  store_keyfile_cost_default());
     }
     if (err == ASSAY_OK) {
-        err = save_as(folder, file->info.name, file, STORE_ASIDE_REPLACE);
+        err = save_as(folder, file->info.name, file, SYSTEM_ASIDE_REPLACE);
     }
     store_secret_free(secret);
     store_keyfile_free(file);
-    store_files_close(folder);
+    system_files_close(folder);
     return err;
 }
 
@@ -378,17 +378,17 @@ enum assay_err store_keyring_rename(struct store_ledger *ledger,
     enum assay_err err = find(ledger, from, &folder, &file);
     if (err == ASSAY_OK) {
         file_name(from, from_path);
-        err = save_as(folder, to, file, STORE_ASIDE_NEW);
+        err = save_as(folder, to, file, SYSTEM_ASIDE_NEW);
     }
     /* A crash before this leaves the key under both names, not under none. */
     if (err == ASSAY_OK && unlinkat(folder, from_path, 0) != 0) {
-        err = store_files_err(errno);
+        err = system_files_err(errno);
     }
     if (err == ASSAY_OK) {
-        err = store_files_sync(folder);
+        err = system_files_sync(folder);
     }
     store_keyfile_free(file);
-    store_files_close(folder);
+    system_files_close(folder);
     return err;
 }
 
@@ -402,14 +402,14 @@ enum assay_err store_keyring_export(struct store_ledger *ledger,
     enum assay_err err = find(ledger, name, &folder, &file);
 
     if (err == ASSAY_OK) {
-        err = store_files_parent(path, &target, &target_name);
+        err = system_files_parent(path, &target, &target_name);
     }
     if (err == ASSAY_OK) {
-        err = store_keyfile_save(target, target_name, file, STORE_ASIDE_NEW);
+        err = store_keyfile_save(target, target_name, file, SYSTEM_ASIDE_NEW);
     }
     store_keyfile_free(file);
-    store_files_close(target);
-    store_files_close(folder);
+    system_files_close(target);
+    system_files_close(folder);
     return err;
 }
 
@@ -423,10 +423,10 @@ static enum assay_err load_outside(const char *path,
     struct stat info;
     int folder = -1;
     int fd = -1;
-    enum assay_err err = store_files_parent(path, &folder, &name);
+    enum assay_err err = system_files_parent(path, &folder, &name);
 
     if (err == ASSAY_OK) {
-        err = store_files_open(folder, name, &fd, &info);
+        err = system_files_open(folder, name, &fd, &info);
     }
     if (err == ASSAY_OK) {
         err = store_keyfile_read_fd(fd, STORE_KEY_SIGNS, &file);
@@ -435,8 +435,8 @@ static enum assay_err load_outside(const char *path,
         !store_keyfile_is_private(&info)) {
         err = ASSAY_E_UNSAFE;
     }
-    store_files_close(fd);
-    store_files_close(folder);
+    system_files_close(fd);
+    system_files_close(folder);
     if (err != ASSAY_OK) {
         store_keyfile_free(file);
         return err;
@@ -461,12 +461,12 @@ enum assay_err store_keyring_import(struct store_ledger *ledger,
     }
     if (err == ASSAY_OK) {
         err = save_as(folder, name != NULL ? name : file->info.name, file,
-                      STORE_ASIDE_NEW);
+                      SYSTEM_ASIDE_NEW);
     }
     if (err == ASSAY_OK) {
         *info_out = file->info;
     }
     store_keyfile_free(file);
-    store_files_close(folder);
+    system_files_close(folder);
     return err;
 }

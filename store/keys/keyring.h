@@ -4,9 +4,9 @@
  * folder of mode 0700.
  *
  * A file is one deterministic CBOR map: format, public key, name, time made,
- * and the secret seed, plain or sealed with XChaCha20-Poly1305 under a key
- * that Argon2id derives from a passphrase (RFC 9106; libsodium's crypto_pwhash
- * with moderate cost, stored beside it). docs/store.md defines the bytes.
+ * and the secret seed, plain or sealed with XChaCha20-Poly1305 under a key that
+ * Argon2id derives from a passphrase (RFC 9106; libsodium's crypto_pwhash with
+ * moderate cost, stored beside it). docs/engineers/store.md defines the bytes.
  * Secrets are held in sodium_malloc'ed memory and wiped; they are never
  * printed, logged or passed in arguments.
  */

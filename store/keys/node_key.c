@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "node_key.h"
 
-#include "../files.h"
 #include "keyfile.h"
+#include "system/files.h"
 
 #include <fcntl.h>
 #include <sodium.h>
@@ -35,7 +35,7 @@ static enum assay_err make(int folder, struct assay_bytes passphrase,
             store_keyfile_seal(file, passphrase, store_keyfile_cost_default());
     }
     if (err == ASSAY_OK) {
-        err = store_keyfile_save(folder, FILE_NAME, file, STORE_ASIDE_NEW);
+        err = store_keyfile_save(folder, FILE_NAME, file, SYSTEM_ASIDE_NEW);
     }
     store_keyfile_free(file);
     return err;
@@ -82,8 +82,8 @@ static enum assay_err unlock(const struct store_keyfile *file,
 
 static enum assay_err open_folder(struct store_ledger *ledger, int *folder_out)
 {
-    return store_files_folder(AT_FDCWD, store_ledger_dir(ledger), false,
-                              folder_out);
+    return system_files_folder(AT_FDCWD, store_ledger_dir(ledger), false,
+                               folder_out);
 }
 
 enum assay_err store_node_key_open(struct store_ledger *ledger,
@@ -102,7 +102,7 @@ enum assay_err store_node_key_open(struct store_ledger *ledger,
         err = unlock(file, passphrase, key_out);
     }
     store_keyfile_free(file);
-    store_files_close(folder);
+    system_files_close(folder);
     return err;
 }
 
@@ -125,6 +125,6 @@ enum assay_err store_node_key_find(struct store_ledger *ledger,
         *info_out = file->info;
     }
     store_keyfile_free(file);
-    store_files_close(folder);
+    system_files_close(folder);
     return err;
 }

@@ -2,10 +2,10 @@
 /*
  * node_key.h - the key that a node is known by: DIR/node.key, mode 0600.
  *
- * It is a key file like those of the keyring (docs/store.md), for X25519. As a
- * rule it is plain, since a node starts without a person; one that is sealed
- * needs its passphrase. Whoever copies it is this node to others, so it stays
- * out of exports and backups of records.
+ * It is a key file like those of the keyring (docs/engineers/store.md), for
+ * X25519. As a rule it is plain, since a node starts without a person; one that
+ * is sealed needs its passphrase. Whoever copies it is this node to others, so
+ * it stays out of exports and backups of records.
  */
 #ifndef ASSAY_STORE_KEYS_NODE_KEY_H
 #define ASSAY_STORE_KEYS_NODE_KEY_H

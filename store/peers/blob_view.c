@@ -18,13 +18,13 @@ static enum assay_err open_capture(struct store_ledger *ledger,
     enum assay_err err = store_captures_folder(ledger, false, &captures);
 
     if (err == ASSAY_OK) {
-        err = store_files_folder(captures, name.folder, false, &bucket);
+        err = system_files_folder(captures, name.folder, false, &bucket);
     }
     if (err == ASSAY_OK) {
-        err = store_files_open(bucket, name.file, fd_out, &info);
+        err = system_files_open(bucket, name.file, fd_out, &info);
     }
-    store_files_close(bucket);
-    store_files_close(captures);
+    system_files_close(bucket);
+    system_files_close(captures);
     if (err == ASSAY_OK) {
         *size_out = info.st_size > 0 ? (uint64_t)info.st_size : 0;
     }
@@ -38,7 +38,7 @@ static enum assay_err get_size(void *context,
     int fd = -1;
     enum assay_err err = open_capture(context, sha256, &fd, size_out);
 
-    store_files_close(fd);
+    system_files_close(fd);
     return err;
 }
 
@@ -64,7 +64,7 @@ static enum assay_err read_part(void *context,
             err = ASSAY_E_IO;
         }
     }
-    store_files_close(fd);
+    system_files_close(fd);
     return err;
 }
 

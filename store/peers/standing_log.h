@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * standing_log.h - logs as nodes compare them and pass them on: without what
- * a revocation or rotation took out (docs/records.md section 6). Not
+ * a revocation or rotation took out (docs/engineers/records.md section 6). Not
  * installed.
  *
  * Whatever is behind a standing record of a log stands too, so that what is

@@ -9,7 +9,7 @@
 
 #include "../write/batch.h"
 
-/* The numbers are the tags in docs/store.md. */
+/* The numbers are the tags in docs/engineers/store.md. */
 enum store_choice_list {
     STORE_CHOICE_HIDDEN = 12,   /* A record; the value is the reason. */
     STORE_CHOICE_TEAM = 13,     /* One byte of enum store_shows. */

@@ -3,7 +3,7 @@
 
 #include "../local.h"
 #include "../write/batch_internal.h"
-#include "slips.h"
+#include "access_entries.h"
 
 static struct assay_bytes key_of(const struct assay_id *team)
 {
@@ -26,11 +26,12 @@ enum assay_err store_trust_add(struct store_batch *batch,
 enum assay_err store_trust_remove(struct store_batch *batch,
                                   const struct assay_id *team)
 {
-    const struct store_slip hosted = {.sort = STORE_SLIP_HOSTED, .name = *team};
+    const struct store_access hosted = {.sort = STORE_ACCESS_HOSTED,
+                                        .name = *team};
     enum assay_err err =
         store_local_del(&batch->view, STORE_LOCAL_TRUST, key_of(team));
 
-    return err == ASSAY_OK ? store_slip_remove(batch, &hosted) : err;
+    return err == ASSAY_OK ? store_access_remove(batch, &hosted) : err;
 }
 
 enum assay_err store_trust_next(struct store_view *view,

@@ -11,12 +11,12 @@
 #include "../check/check.h"
 #include "../erasure/tidy.h"
 #include "../erasure/wipe.h"
-#include "../files.h"
 #include "../internal.h"
 #include "../making.h"
 #include "../workers.h"
 #include "protocol/check.h"
 #include "restore.h"
+#include "system/files.h"
 
 #define PATH_SIZE 4096
 #define COPY_CHUNK 65536
@@ -146,7 +146,7 @@ static enum assay_err copy_now(struct store_ledger *ledger, int fd)
 
 enum assay_err store_backup(struct store_ledger *ledger, const char *path)
 {
-    struct store_aside aside = {.fd = -1};
+    struct system_aside aside = {.fd = -1};
     struct stat status;
     const char *name = NULL;
     int folder = -1;
@@ -155,9 +155,9 @@ enum assay_err store_backup(struct store_ledger *ledger, const char *path)
     if (lstat(path, &status) == 0) {
         return ASSAY_E_EXISTS;
     }
-    err = store_files_parent(path, &folder, &name);
+    err = system_files_parent(path, &folder, &name);
     if (err == ASSAY_OK) {
-        err = store_aside_begin(folder, &aside);
+        err = system_aside_begin(folder, &aside);
     }
     if (err == ASSAY_OK) {
         err = copy_now(ledger, aside.fd);
@@ -168,10 +168,10 @@ enum assay_err store_backup(struct store_ledger *ledger, const char *path)
         err = err == ASSAY_E_CORRUPT ? ASSAY_OK : err;
     }
     if (err == ASSAY_OK) {
-        err = store_aside_place(&aside, folder, name, STORE_ASIDE_NEW);
+        err = system_aside_place(&aside, folder, name, SYSTEM_ASIDE_NEW);
     }
-    store_aside_drop(&aside);
-    store_files_close(folder);
+    system_aside_drop(&aside);
+    system_files_close(folder);
     return err;
 }
 
@@ -201,8 +201,8 @@ static enum assay_err copy_back(const char *path, const char *dir,
     } else {
         err = copy(from, to, watch, (uint64_t)status.st_size);
     }
-    store_files_close(from);
-    store_files_close(to);
+    system_files_close(from);
+    system_files_close(to);
     return err;
 }
 

@@ -2,11 +2,11 @@
 #include "export_file.h"
 
 #include "../captures/captures.h"
-#include "../files.h"
 #include "../internal.h"
 #include "protocol/check.h"
 #include "protocol/kinds/capture.h"
 #include "sequence.h"
+#include "system/files.h"
 
 #include <stdlib.h>
 
@@ -16,7 +16,7 @@ _Static_assert(BUFFER_SIZE >= ASSAY_ITEM_MAX, "any record must fit");
 
 static enum assay_err flush(struct store_export *export)
 {
-    enum assay_err err = store_files_write(
+    enum assay_err err = system_files_write(
         export->fd, (struct assay_bytes){export->buffer, export->len});
 
     export->len = 0;
@@ -34,7 +34,7 @@ static enum assay_err write_bytes(struct store_export *export,
         }
     }
     if (bytes.len > BUFFER_SIZE) {
-        return store_files_write(export->fd, bytes);
+        return system_files_write(export->fd, bytes);
     }
     if (bytes.len > 0) {
         memcpy(export->buffer + export->len, bytes.data, bytes.len);

@@ -28,18 +28,18 @@ static bool move_page(void *context, const char *path, enum assay_err state)
 
     if (err == ASSAY_OK) {
         memcpy(name, path + strlen("captures/"), STORE_CAPTURE_FOLDER_LEN);
-        err = store_files_folder(top, "captures", true, &captures);
+        err = system_files_folder(top, "captures", true, &captures);
     }
     if (err == ASSAY_OK) {
-        err = store_files_folder(captures, name, true, &bucket);
+        err = system_files_folder(captures, name, true, &bucket);
     }
     if (err == ASSAY_OK) {
         err = renameat(fresh->ledger->dir_fd, path, top, path) == 0
-                  ? store_files_sync(bucket)
-                  : store_files_err(errno);
+                  ? system_files_sync(bucket)
+                  : system_files_err(errno);
     }
-    store_files_close(bucket);
-    store_files_close(captures);
+    system_files_close(bucket);
+    system_files_close(captures);
     fresh->err = err;
     return err == ASSAY_OK;
 }

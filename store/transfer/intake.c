@@ -52,14 +52,14 @@ static enum assay_err read_more(struct store_intake *intake)
     memmove(intake->buffer, intake->buffer + intake->begin, left);
     intake->begin = 0;
     intake->end = left;
-    enum assay_err err = store_files_wait(intake->fd, stop_fds);
+    enum assay_err err = system_files_wait(intake->fd, stop_fds);
     if (err != ASSAY_OK) {
         return err;
     }
     ssize_t got = read(intake->fd, intake->buffer + left, BUFFER_SIZE - left);
     if (got < 0) {
         return errno == EINTR || errno == EAGAIN ? ASSAY_OK
-                                                 : store_files_err(errno);
+                                                 : system_files_err(errno);
     }
     intake->end += (size_t)got;
     intake->has_ended = got == 0;
@@ -266,9 +266,9 @@ void store_intake_end(struct store_intake *intake)
     if (intake == NULL) {
         return;
     }
-    store_files_close(intake->wake[1]);
+    system_files_close(intake->wake[1]);
     join_workers(intake);
-    store_files_close(intake->wake[0]);
+    system_files_close(intake->wake[0]);
     clear_batch(&intake->batches[0]);
     clear_batch(&intake->batches[1]);
     (void)pthread_mutex_destroy(&intake->lock);

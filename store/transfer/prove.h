@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * prove.h - makes the proof of a claim: a small file to show (docs/records.md,
- * section 10). protocol/proof/proof.h checks one.
+ * prove.h - makes the proof of a claim: a small file to show
+ * (docs/engineers/records.md, section 10). protocol/proof/proof.h checks one.
  */
 #ifndef ASSAY_STORE_TRANSFER_PROVE_H
 #define ASSAY_STORE_TRANSFER_PROVE_H

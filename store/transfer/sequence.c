@@ -9,7 +9,8 @@
 #define END_WORD "end"
 #define FORMAT_VERSION 1
 
-/* The version of a proof (docs/records.md, section 10), which begins alike. */
+/* The version of a proof (docs/engineers/records.md, section 10), which begins
+ * alike. */
 #define PROOF_VERSION 2
 
 /* The longest word that an item may begin with. */

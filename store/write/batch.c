@@ -15,7 +15,7 @@ static void free_batch(struct store_batch *batch)
 {
     assay_validity_free(batch->view.validity);
     store_batch_logs_free(batch->logs);
-    free(batch->wishes);
+    free(batch->requests);
     free(batch->drops);
     ASSAY_CHECK(pthread_rwlock_unlock(&batch->view.ledger->map_lock) == 0);
     free(batch);

@@ -2,7 +2,7 @@
 /*
  * batch_internal.h - an open batch, and the parts that putting a record has:
  * its log (batch_logs.c), its place (place.c), erasures (erase.c), the
- * retractions that ask for them (erase_wishes.c) and the captured bytes that
+ * retractions that ask for them (erase_requests.c) and the captured bytes that
  * these take along (erase_bytes.c). Not installed.
  */
 #ifndef ASSAY_STORE_WRITE_BATCH_INTERNAL_H
@@ -18,7 +18,7 @@
 struct store_batch_logs; /* Opaque: logs by grant id. */
 
 /* A retraction of this batch that asks to erase. */
-struct store_erase_wish {
+struct store_erase_request {
     struct assay_id target;
     struct assay_id by;
 };
@@ -36,8 +36,8 @@ struct store_batch {
     bool is_wide;
     struct store_recheck recheck;
     struct store_batch_logs *logs;
-    struct store_erase_wish *wishes;
-    size_t wish_count;
+    struct store_erase_request *requests;
+    size_t request_count;
     bool has_wanted; /* Some retractions wait for what they want to erase. */
     bool has_ending; /* Some grant ends by a record of this batch. */
     struct store_batch_drop *drops;
@@ -115,7 +115,7 @@ bool store_place_grants(const struct assay_record *record, uint64_t lsn,
                         const struct store_log *root,
                         struct store_log *log_out);
 
-/* Notes the wishes that a newly put record makes or meets. */
+/* Notes the requests that a newly put record makes or meets. */
 ASSAY_MUST_CHECK
 enum assay_err store_erase_note(struct store_batch *batch,
                                 const struct store_row *row);
@@ -179,7 +179,7 @@ enum assay_err store_erase_bytes_decide(struct store_batch *batch);
 void store_erase_bytes_drop(struct store_ledger *ledger,
                             const struct store_batch_drop *drops, size_t count);
 
-/* Follows the batch's wishes whose retractions stand and may, and lifts the
+/* Follows the batch's requests whose retractions stand and may, and lifts the
  * erasures of those that do so no longer. */
 ASSAY_MUST_CHECK
 enum assay_err store_erase_follow(struct store_batch *batch);

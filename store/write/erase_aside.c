@@ -77,23 +77,23 @@ static bool is_desk_node(struct store_view *view, const struct assay_id *team)
 static enum assay_err write_file(struct store_ledger *ledger, struct path path,
                                  struct assay_bytes bytes)
 {
-    struct store_aside file = {.fd = -1};
+    struct system_aside file = {.fd = -1};
     int folder = -1;
     enum assay_err err =
-        store_files_folder(ledger->dir_fd, FOLDER, true, &folder);
+        system_files_folder(ledger->dir_fd, FOLDER, true, &folder);
 
     if (err == ASSAY_OK) {
-        err = store_aside_begin(folder, &file);
+        err = system_aside_begin(folder, &file);
     }
     if (err == ASSAY_OK) {
-        err = store_files_write(file.fd, bytes);
+        err = system_files_write(file.fd, bytes);
     }
     if (err == ASSAY_OK) {
-        err = store_aside_place(&file, folder, path.text + sizeof(FOLDER),
-                                STORE_ASIDE_REPLACE);
+        err = system_aside_place(&file, folder, path.text + sizeof(FOLDER),
+                                 SYSTEM_ASIDE_REPLACE);
     }
-    store_aside_drop(&file);
-    store_files_close(folder);
+    system_aside_drop(&file);
+    system_files_close(folder);
     return err;
 }
 
@@ -138,7 +138,7 @@ static enum assay_err open_file(struct store_ledger *ledger, struct path path,
 {
     struct stat status;
 
-    return store_files_open(ledger->dir_fd, path.text, fd_out, &status);
+    return system_files_open(ledger->dir_fd, path.text, fd_out, &status);
 }
 
 static enum assay_err return_page(struct store_ledger *ledger,
@@ -151,7 +151,7 @@ static enum assay_err return_page(struct store_ledger *ledger,
     if (err == ASSAY_OK) {
         err = store_captures_put(ledger, fd, STORE_CAPTURE_SIZE_MAX, &info);
     }
-    store_files_close(fd);
+    system_files_close(fd);
     return err;
 }
 
@@ -165,9 +165,9 @@ static enum assay_err read_body(struct store_ledger *ledger,
     enum assay_err err = open_file(ledger, path_of(&record->id, BODY), &fd);
 
     if (err == ASSAY_OK) {
-        err = store_files_read(fd, out, ASSAY_RECORD_MAX, len_out);
+        err = system_files_read(fd, out, ASSAY_RECORD_MAX, len_out);
     }
-    store_files_close(fd);
+    system_files_close(fd);
     if (err != ASSAY_OK) {
         return err;
     }
@@ -218,7 +218,7 @@ static bool must_go(struct store_view *view, const char *name, uint64_t now_s)
     if (strlen(name) < HEX_LEN ||
         sodium_hex2bin(id.hash, sizeof(id.hash), name, HEX_LEN, NULL, NULL,
                        NULL) != 0) {
-        return store_aside_is_named(name);
+        return system_aside_is_named(name);
     }
     err = store_lsn_of(view, &id, &lsn);
     if (err == ASSAY_OK) {
@@ -244,7 +244,7 @@ bool store_erase_aside_is_due(struct store_view *view, uint64_t now_s)
 {
     DIR *list = NULL;
 
-    if (store_files_list(view->ledger->dir_fd, FOLDER, &list) != ASSAY_OK) {
+    if (system_files_list(view->ledger->dir_fd, FOLDER, &list) != ASSAY_OK) {
         return false;
     }
     const bool is_due = next_due(view, list, now_s) != NULL;
@@ -257,18 +257,18 @@ enum assay_err store_erase_aside_sweep(struct store_batch *batch)
     const char *name = NULL;
     DIR *list = NULL;
     enum assay_err err =
-        store_files_list(batch->view.ledger->dir_fd, FOLDER, &list);
+        system_files_list(batch->view.ledger->dir_fd, FOLDER, &list);
 
     if (err != ASSAY_OK) {
         return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
     }
     while ((name = next_due(&batch->view, list, batch->now_s)) != NULL) {
         if (unlinkat(dirfd(list), name, 0) != 0) {
-            err = store_files_err(errno);
+            err = system_files_err(errno);
         }
     }
     if (err == ASSAY_OK) {
-        err = store_files_sync(dirfd(list));
+        err = system_files_sync(dirfd(list));
     }
     (void)closedir(list);
     return err;

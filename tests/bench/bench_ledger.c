@@ -61,7 +61,7 @@ static void check_ok(enum assay_err err, const char *what)
     }
 }
 
-/* The Sig_structure, as docs/records.md says. */
+/* The Sig_structure, as docs/engineers/records.md says. */
 static void fill_sample(struct assay_bytes item, struct sample *sample)
 {
     struct assay_bytes envelope;

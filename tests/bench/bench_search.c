@@ -8,9 +8,9 @@
  */
 #include "machine.h"
 #include "protocol/check.h"
-#include "store/catalog/upkeep.h"
+#include "search/index/maintenance.h"
+#include "search/similar/similar.h"
 #include "store/lists.h"
-#include "store/similar/similar.h"
 #include "store/teams/trust.h"
 #include "store/write/author.h"
 
@@ -35,7 +35,7 @@ struct maker {
 };
 
 static const uint8_t salt[ASSAY_SALT_SIZE] = {1};
-static const struct store_asker owner = {.is_hurried = false};
+static const struct search_asker owner = {.has_budget = false};
 
 static void must(enum assay_err err)
 {
@@ -174,16 +174,16 @@ static double ms_at(uint64_t *times, size_t count, unsigned percentile)
 }
 
 static double time_page(struct store_view *view,
-                        const struct store_query *query)
+                        const struct search_query *query)
 {
     uint64_t times[RUNS];
 
     for (size_t i = 0; i < RUNS; i++) {
         const uint64_t began = bench_machine_now_ns();
-        struct store_hits *hits = NULL;
+        struct search_hits *hits = NULL;
 
-        must(store_search(view, &owner, query, &hits));
-        store_hits_free(hits);
+        must(search_claims(view, &owner, query, &hits));
+        search_hits_free(hits);
         times[i] = bench_machine_now_ns() - began;
     }
     return ms_at(times, RUNS, 50);
@@ -191,37 +191,36 @@ static double time_page(struct store_view *view,
 
 /* Moves the query's cursor to its last full page; returns the hits on the way.
  */
-static size_t turn_pages(struct store_view *view, struct store_query *query,
+static size_t turn_pages(struct store_view *view, struct search_query *query,
                          size_t limit, char *cursor)
 {
-    char next[STORE_SEARCH_CURSOR_SIZE];
+    char next[SEARCH_CURSOR_SIZE];
     size_t total = 0;
 
     memcpy(next, cursor, sizeof(next));
     query->limit = limit;
     do {
-        struct store_hits *hits = NULL;
+        struct search_hits *hits = NULL;
 
         query->after = assay_bytes_of(next);
-        must(store_search(view, &owner, query, &hits));
+        must(search_claims(view, &owner, query, &hits));
         if (hits->count == limit) {
             memcpy(cursor, next, sizeof(next));
         }
         total += hits->count;
         memcpy(next, hits->next, sizeof(next));
-        store_hits_free(hits);
+        search_hits_free(hits);
     } while (next[0] != '\0');
     query->after = assay_bytes_of(cursor);
     return total;
 }
 
 static void time_query(struct store_view *view, const char *name,
-                       struct store_query query)
+                       struct search_query query)
 {
-    char cursor[STORE_SEARCH_CURSOR_SIZE] = "";
+    char cursor[SEARCH_CURSOR_SIZE] = "";
     const double first_ms = time_page(view, &query);
-    const size_t total =
-        turn_pages(view, &query, STORE_SEARCH_LIMIT_MAX, cursor);
+    const size_t total = turn_pages(view, &query, SEARCH_LIMIT_MAX, cursor);
 
     (void)turn_pages(view, &query, 20, cursor);
     printf("%-26s %8zu %9.2f %9.2f\n", name, total, first_ms,
@@ -236,31 +235,31 @@ static void time_queries(struct store_view *view)
     must(store_view_by_lsn(view, 1, &team));
     printf("%-26s %8s %9s %9s\n", "pages of 20, p50", "hits", "first ms",
            "last ms");
-    time_query(view, "all claims", (struct store_query){.limit = 0});
+    time_query(view, "all claims", (struct search_query){.limit = 0});
     time_query(view, "team and rating",
-               (struct store_query){.team = &team.record.id,
-                                    .rating = ASSAY_RATING_FALSE});
+               (struct search_query){.team = &team.record.id,
+                                     .rating = ASSAY_RATING_FALSE});
     time_query(view, "desks differ",
-               (struct store_query){
-                   .standings = STORE_STANDING_BIT(ASSAY_STANDING_CONTESTED)});
+               (struct search_query){
+                   .standings = SEARCH_STANDING_BIT(ASSAY_STANDING_CONTESTED)});
     time_query(
         view, "topic, by speaker",
-        (struct store_query){.topic = common, .sort = STORE_SORT_SPEAKER});
+        (struct search_query){.topic = common, .sort = SEARCH_SORT_SPEAKER});
     time_query(view, "a rare word",
-               (struct store_query){.words = assay_bytes_of("kalaka")});
+               (struct search_query){.words = assay_bytes_of("kalaka")});
     time_query(view, "the commonest word",
-               (struct store_query){.words = common});
+               (struct search_query){.words = common});
     time_query(
         view, "the same, newest first",
-        (struct store_query){.words = common, .sort = STORE_SORT_NEWEST});
+        (struct search_query){.words = common, .sort = SEARCH_SORT_NEWEST});
     time_query(view, "two words",
-               (struct store_query){.words = assay_bytes_of("keba loba")});
-    time_query(
-        view, "typing two letters",
-        (struct store_query){.words = assay_bytes_of("du"), .is_typing = true});
-    time_query(
-        view, "an address",
-        (struct store_query){.words = assay_bytes_of("https://a.example/7/1")});
+               (struct search_query){.words = assay_bytes_of("keba loba")});
+    time_query(view, "typing two letters",
+               (struct search_query){.words = assay_bytes_of("du"),
+                                     .is_typing = true});
+    time_query(view, "an address",
+               (struct search_query){
+                   .words = assay_bytes_of("https://a.example/7/1")});
 }
 
 static void time_similar(struct store_view *view)
@@ -270,13 +269,13 @@ static void time_similar(struct store_view *view)
     uint64_t seed = 2;
 
     for (size_t i = 0; i < QUESTIONS; i++) {
-        const struct store_query query = {.words = words(&seed, 35, text)};
+        const struct search_query query = {.words = words(&seed, 35, text)};
         const uint64_t began = bench_machine_now_ns();
-        struct store_hits *hits = NULL;
+        struct search_hits *hits = NULL;
 
-        must(store_similar(view, &owner, &query, NULL, &hits));
+        must(search_similar(view, &owner, &query, NULL, &hits));
         ASSAY_CHECK(hits->count > 0);
-        store_hits_free(hits);
+        search_hits_free(hits);
         times[i] = bench_machine_now_ns() - began;
     }
     printf("similar to 35 words: p50 %.2f ms, p99 %.2f ms\n",
@@ -285,14 +284,14 @@ static void time_similar(struct store_view *view)
 
 static void time_indexing(struct store_ledger *ledger)
 {
-    struct store_follow follow = {.mode = STORE_FOLLOW_ALL};
+    struct search_update follow = {.mode = SEARCH_UPDATE_ALL};
     struct store_stats stats;
     char path[TEXT_SIZE];
     struct stat file;
 
-    must(store_catalog_delete(ledger));
+    must(search_index_delete(ledger));
     const uint64_t began = bench_machine_now_ns();
-    must(store_catalog_update(ledger, &follow));
+    must(search_index_update(ledger, &follow));
     must(store_ledger_stats(ledger, &stats));
     (void)snprintf(path, sizeof(path), "%s/search/index.db",
                    store_ledger_dir(ledger));
@@ -318,7 +317,7 @@ static void time_wiping(struct store_ledger *ledger)
     must(store_batch_erase(batch, &row.record.id, NULL, ASSAY_BYTES_NONE));
     must(store_batch_commit(batch));
     const uint64_t began = bench_machine_now_ns();
-    must(store_catalog_wipe(ledger));
+    must(search_index_wipe(ledger));
     printf("wiping the index after an erasure: %.1f s\n",
            (double)(bench_machine_now_ns() - began) / 1e9);
 }

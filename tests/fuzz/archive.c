@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "archive.h"
 
-#include "cli/archive/unpack.h"
-#include "cli/archive/warc_write.h"
-#include "cli/temporary.h"
+#include "formats/warc/content_coding.h"
+#include "formats/warc/warc_write.h"
 #include "protocol/check.h"
 #include "protocol/text.h"
-#include "store/files.h"
+#include "system/files.h"
+#include "system/temporary.h"
 
 /* Small, so that bombs don't slow the fuzzer. */
 #define BUDGET ((uint64_t)2 * 1024 * 1024)
@@ -23,44 +23,44 @@ static enum assay_err discard(void *context, struct assay_bytes bytes)
     return ASSAY_OK;
 }
 
-static void check_entry(const struct cli_catalog *catalog,
-                        const struct cli_entry *entry)
+static void check_entry(const struct fmt_catalog *catalog,
+                        const struct fmt_entry *entry)
 {
-    struct cli_exchange exchange = {.time_s = 0};
-    struct cli_warc_writer writer = {.put = discard};
+    struct fmt_exchange exchange = {.time_s = 0};
+    struct fmt_warc_writer writer = {.put = discard};
     size_t count = 0;
-    enum assay_err err = cli_catalog_load(entry, &exchange);
+    enum assay_err err = fmt_catalog_load(entry, &exchange);
     struct assay_bytes url = assay_buffer_bytes(&exchange.url);
-    const struct cli_entry *found = cli_catalog_find(catalog, url, &count);
+    const struct fmt_entry *found = fmt_catalog_find(catalog, url, &count);
 
     ASSAY_CHECK(err == ASSAY_OK || err == ASSAY_E_NOT_FOUND ||
                 err == ASSAY_E_TRUNCATED);
     ASSAY_CHECK(assay_text_is_url(url));
     ASSAY_CHECK(found <= entry && entry < found + count);
     if (err == ASSAY_OK &&
-        cli_unpack(&exchange, BUDGET, discard, NULL) == ASSAY_OK) {
-        ASSAY_CHECK(cli_warc_write_exchange(&writer, &exchange) == ASSAY_OK);
+        fmt_unpack(&exchange, BUDGET, discard, NULL) == ASSAY_OK) {
+        ASSAY_CHECK(fmt_warc_write_exchange(&writer, &exchange) == ASSAY_OK);
     }
-    cli_exchange_clear(&exchange);
+    fmt_exchange_clear(&exchange);
 }
 
 void fuzz_archive(struct assay_bytes bytes, fuzz_archive_fn reader)
 {
-    struct cli_catalog catalog = {.count = 0};
-    struct cli_span file = {.len = bytes.len};
+    struct fmt_catalog catalog = {.count = 0};
+    struct fmt_span file = {.len = bytes.len};
 
-    ASSAY_CHECK(cli_temporary_file(&file.fd) == ASSAY_OK);
-    ASSAY_CHECK(store_files_write(file.fd, bytes) == ASSAY_OK);
-    cli_intake_init(&catalog.intake, file.len, check_sentence);
-    catalog.intake.budget = BUDGET;
+    ASSAY_CHECK(system_temporary_file(&file.fd) == ASSAY_OK);
+    ASSAY_CHECK(system_files_write(file.fd, bytes) == ASSAY_OK);
+    fmt_reader_init(&catalog.reader, file.len, check_sentence);
+    catalog.reader.budget = BUDGET;
     enum assay_err err = reader(&catalog, file);
     ASSAY_CHECK(err == ASSAY_OK || err == ASSAY_E_MALFORMED ||
-                catalog.intake.refusal != NULL);
-    ASSAY_CHECK(catalog.intake.spool.len <= BUDGET);
-    cli_catalog_finish(&catalog);
+                catalog.reader.refusal != NULL);
+    ASSAY_CHECK(catalog.reader.spool.len <= BUDGET);
+    fmt_catalog_finish(&catalog);
     for (size_t i = 0; i < catalog.count; i++) {
         check_entry(&catalog, &catalog.entries[i]);
     }
-    cli_catalog_clear(&catalog);
-    store_files_close(file.fd);
+    fmt_catalog_clear(&catalog);
+    system_files_close(file.fd);
 }

@@ -5,10 +5,10 @@
 #ifndef ASSAY_TESTS_FUZZ_ARCHIVE_H
 #define ASSAY_TESTS_FUZZ_ARCHIVE_H
 
-#include "cli/archive/catalog.h"
+#include "formats/warc/catalog.h"
 
-typedef enum assay_err (*fuzz_archive_fn)(struct cli_catalog *catalog,
-                                          struct cli_span file);
+typedef enum assay_err (*fuzz_archive_fn)(struct fmt_catalog *catalog,
+                                          struct fmt_span file);
 
 /* Lets reader read the bytes as a file, then loads and unpacks all it found. */
 void fuzz_archive(struct assay_bytes bytes, fuzz_archive_fn reader);

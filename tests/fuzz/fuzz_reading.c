@@ -4,8 +4,8 @@
  * sets. The input is a line with a media type, then the capture. Its text must
  * be fit for a record, read as itself, and be found when it is quoted.
  */
-#include "cli/quote/difference.h"
-#include "cli/quote/matches.h"
+#include "formats/quote/difference.h"
+#include "formats/quote/matches.h"
 #include "protocol/check.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/reading.h"
@@ -16,16 +16,16 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 static void quote(struct assay_bytes text, struct assay_bytes source)
 {
     const struct assay_place typed = {.exact = text};
-    struct cli_folded folded = {0};
-    struct cli_matches matches;
+    struct fmt_folded folded = {0};
+    struct fmt_matches matches;
     struct assay_buffer lines = {0};
 
-    cli_fold(&folded, text);
-    enum assay_err err = cli_matches_find(&folded, &typed, &matches);
+    fmt_fold(&folded, text);
+    enum assay_err err = fmt_matches_find(&folded, &typed, &matches);
     ASSAY_CHECK(err == ASSAY_OK && matches.count == (folded.text.len > 0));
-    cli_difference_write(text, source, source.len % 2 == 0, &lines);
+    fmt_difference_write(text, source, source.len % 2 == 0, &lines);
     assay_buffer_clear(&lines);
-    cli_folded_clear(&folded);
+    fmt_folded_clear(&folded);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

@@ -8,6 +8,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t data_len);
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t data_len)
 {
-    fuzz_archive((struct assay_bytes){data, data_len}, cli_catalog_add);
+    fuzz_archive((struct assay_bytes){data, data_len}, fmt_catalog_add);
     return 0;
 }

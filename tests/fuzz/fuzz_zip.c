@@ -3,33 +3,33 @@
  * fuzz_zip.c - ZIP files from anyone, member by member and as WACZ files.
  */
 #include "archive.h"
-#include "cli/archive/wacz.h"
-#include "cli/archive/zip.h"
+#include "formats/warc/wacz.h"
+#include "formats/warc/zip.h"
 #include "protocol/check.h"
 
 #include <stdlib.h>
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t data_len);
 
-static enum assay_err read_zip(struct cli_catalog *catalog,
-                               struct cli_span file)
+static enum assay_err read_zip(struct fmt_catalog *catalog,
+                               struct fmt_span file)
 {
-    struct cli_zip zip = {.count = 0};
-    enum assay_err err = cli_zip_list(&catalog->intake, file, &zip);
+    struct fmt_zip zip = {.count = 0};
+    enum assay_err err = fmt_zip_list(&catalog->reader, file, &zip);
 
     for (size_t i = 0; err == ASSAY_OK && i < zip.count; i++) {
-        struct cli_span span;
+        struct fmt_span span;
         const char *why = NULL;
 
-        if (cli_zip_read(&catalog->intake, &zip, &zip.members[i], &span,
+        if (fmt_zip_read(&catalog->reader, &zip, &zip.members[i], &span,
                          &why) == ASSAY_OK) {
             ASSAY_CHECK(span.len == zip.members[i].len);
         } else {
-            ASSAY_CHECK(why != NULL || catalog->intake.refusal != NULL);
+            ASSAY_CHECK(why != NULL || catalog->reader.refusal != NULL);
         }
     }
     free(zip.members);
-    return err == ASSAY_OK ? cli_wacz_read(catalog, file) : err;
+    return err == ASSAY_OK ? fmt_wacz_read(catalog, file) : err;
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t data_len)

@@ -87,7 +87,7 @@ in_source "a climb" store '#include "../protocol/a.h"' \
 in_source "our own header as the system's" store '#include <protocol/a.h>' \
     'our own headers are included with ""'
 in_source "nettle, whose functions differ between versions" store \
-    '#include <nettle/sha2.h>' 'only protocol/hash.c and cli/archive/digest.c include nettle'
+    '#include <nettle/sha2.h>' 'only protocol/hash.c and formats/warc/digest.c include nettle'
 in_source "LMDB outside the store" cli '#include <lmdb.h>' \
     'only store/ includes <lmdb.h>'
 in_source "an impure header" protocol '#include <pthread.h>' \

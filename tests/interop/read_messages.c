@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * read_messages.c - our side of the comparison with docs/protocol.cddl.
+ * read_messages.c - our side of the comparison with
+ * docs/engineers/protocol.cddl.
  *
- * Reads messages in hex, a line each, and prints for each what our writer
- * makes of what our reader understood, or "refused: CODE".
+ * Reads messages in hex, a line each, and prints for each what our writer makes
+ * of what our reader understood, or "refused: CODE".
  */
 #include "protocol/messages/blob.h"
 #include "protocol/messages/gossip.h"

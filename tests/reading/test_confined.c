@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "cli/quote/confined.h"
+#include "system/sandbox.h"
 
 #include "protocol/reading/ascii.h"
 #include "testing.h"
@@ -8,15 +8,15 @@ static void expect(const char *script, unsigned time_max_s, enum assay_err err,
                    const char *complaint)
 {
     const char *const argv[] = {"/usr/bin/python3", "-", NULL};
-    struct cli_confined_result result = {0};
+    struct system_sandbox_result result = {0};
 
     assert_int_equal(
-        cli_confined_run(argv, assay_bytes_of(script), time_max_s, &result),
+        system_sandbox_run(argv, assay_bytes_of(script), time_max_s, &result),
         err);
     struct assay_bytes errors = assay_buffer_bytes(&result.errors);
     assert_true(complaint == NULL ||
                 assay_ascii_find(errors, 0, complaint) < errors.len);
-    assert_true(result.output.len <= CLI_CONFINED_OUTPUT_MAX);
+    assert_true(result.output.len <= SYSTEM_SANDBOX_OUTPUT_MAX);
     assay_buffer_clear(&result.output);
     assay_buffer_clear(&result.errors);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Searches beside a writer, from old views, and with too little time. */
-#include "store/catalog/upkeep.h"
-#include "store/similar/similar.h"
+#include "search/index/maintenance.h"
+#include "search/similar/similar.h"
 #include "store/write/author.h"
 #include "tests/support/test_ledger.h"
 #include "tests/support/testing.h"
@@ -24,7 +24,7 @@ struct desk {
     atomic_int wrong_count;
 };
 
-static const struct store_asker owner = {.is_hurried = false};
+static const struct search_asker owner = {.has_budget = false};
 
 /* Writes count claims, or the founding record; returns the last id. */
 static struct assay_id add(struct desk *desk, enum assay_kind kind,
@@ -73,19 +73,19 @@ static void found_desk(struct desk *desk)
 
 static void *search_often(void *context)
 {
-    const struct store_query query = {.words = assay_bytes_of("otters")};
+    const struct search_query query = {.words = assay_bytes_of("otters")};
     struct desk *desk = context;
 
     for (int i = 0; i < 4 * ROUNDS; i++) {
         struct store_view *view = NULL;
-        struct store_hits *hits = NULL;
+        struct search_hits *hits = NULL;
 
         if (store_view_begin(desk->test.ledger, STORE_NOW, &view) != ASSAY_OK ||
-            store_search(view, &owner, &query, &hits) != ASSAY_OK ||
+            search_claims(view, &owner, &query, &hits) != ASSAY_OK ||
             hits->count != store_view_last_lsn(view) - 1) {
             desk->wrong_count++;
         }
-        store_hits_free(hits);
+        search_hits_free(hits);
         store_view_end(view);
     }
     return NULL;
@@ -105,7 +105,7 @@ static void each_thread_finds_what_its_view_has(void **state)
     for (int i = 0; i < ROUNDS; i++) {
         (void)add(&desk, ASSAY_KIND_CLAIM, "Otters vote.", 1);
         if (i == ROUNDS / 2) {
-            assert_int_equal(store_catalog_delete(desk.test.ledger), ASSAY_OK);
+            assert_int_equal(search_index_delete(desk.test.ledger), ASSAY_OK);
         }
     }
     for (size_t i = 0; i < THREADS; i++) {
@@ -124,12 +124,12 @@ static bool stops(void *context, uint64_t done, uint64_t total)
 static void stopped_work_is_continued(void **state)
 {
     const struct store_watch watch = {.goes_on = stops, .stop_fd = -1};
-    const struct store_asker hurried = {.is_hurried = true};
-    struct store_follow follow = {.mode = STORE_FOLLOW_ALL};
-    struct store_query query = {.words = assay_bytes_of("otters")};
+    const struct search_asker hurried = {.has_budget = true};
+    struct search_update follow = {.mode = SEARCH_UPDATE_ALL};
+    struct search_query query = {.words = assay_bytes_of("otters")};
     struct desk desk = {.wrong_count = 0};
     struct store_view *view = NULL;
-    struct store_hits *pages[3] = {NULL};
+    struct search_hits *pages[3] = {NULL};
 
     (void)state;
     found_desk(&desk);
@@ -137,28 +137,31 @@ static void stopped_work_is_continued(void **state)
     (void)add(&desk, ASSAY_KIND_CLAIM, "Seals", MANY);
     assert_int_equal(store_view_begin(desk.test.ledger, STORE_NOW, &view),
                      ASSAY_OK);
-    assert_int_equal(store_search(view, &hurried, &query, &pages[0]), ASSAY_OK);
+    assert_int_equal(search_claims(view, &hurried, &query, &pages[0]),
+                     ASSAY_OK);
     assert_true(pages[0]->is_behind);
-    store_hits_free(pages[0]);
+    search_hits_free(pages[0]);
     store_view_end(view);
     store_ledger_watch(desk.test.ledger, &watch);
-    assert_int_equal(store_catalog_update(desk.test.ledger, &follow),
+    assert_int_equal(search_index_update(desk.test.ledger, &follow),
                      ASSAY_E_STOPPED);
     store_ledger_watch(desk.test.ledger, NULL);
-    assert_int_equal(store_catalog_update(desk.test.ledger, &follow), ASSAY_OK);
+    assert_int_equal(search_index_update(desk.test.ledger, &follow), ASSAY_OK);
 
     assert_int_equal(store_view_begin(desk.test.ledger, STORE_NOW, &view),
                      ASSAY_OK);
     query.words = assay_bytes_of("-seals");
-    assert_int_equal(store_search(view, &hurried, &query, &pages[1]), ASSAY_OK);
+    assert_int_equal(search_claims(view, &hurried, &query, &pages[1]),
+                     ASSAY_OK);
     assert_int_equal(pages[1]->count, 0);
     query.after = assay_bytes_of(pages[1]->next);
-    assert_int_equal(store_search(view, &hurried, &query, &pages[2]), ASSAY_OK);
+    assert_int_equal(search_claims(view, &hurried, &query, &pages[2]),
+                     ASSAY_OK);
     assert_int_equal(pages[2]->count, 1);
     assert_true(assay_id_equal(&pages[2]->list[0].record, &first));
     assert_false(pages[2]->is_behind);
-    store_hits_free(pages[1]);
-    store_hits_free(pages[2]);
+    search_hits_free(pages[1]);
+    search_hits_free(pages[2]);
     store_view_end(view);
     test_ledger_remove(&desk.test);
 }

@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "protocol/text.h"
-#include "store/search/snippet.h"
-#include "store/similar/difference.h"
-#include "store/words/address.h"
-#include "store/words/terms.h"
+#include "search/query/snippet.h"
+#include "search/similar/difference.h"
+#include "search/words/terms.h"
+#include "search/words/url_terms.h"
 #include "tests/support/testing.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 static bool are_same_words(const char *a, const char *b)
 {
-    return store_words_equal(assay_bytes_of(a), assay_bytes_of(b));
+    return search_words_equal(assay_bytes_of(a), assay_bytes_of(b));
 }
 
 static void spellings_fold_to_one(void **state)
@@ -31,10 +31,10 @@ static void spellings_fold_to_one(void **state)
 
 static bool are_same_address(const char *a, const char *b)
 {
-    char keys[2][STORE_ADDRESS_KEY_SIZE];
+    char keys[2][SEARCH_ADDRESS_KEY_SIZE];
 
-    store_address_key(assay_bytes_of(a), keys[0]);
-    store_address_key(assay_bytes_of(b), keys[1]);
+    search_address_key(assay_bytes_of(a), keys[0]);
+    search_address_key(assay_bytes_of(b), keys[1]);
     return strcmp(keys[0], keys[1]) == 0;
 }
 
@@ -52,45 +52,46 @@ static void shared_addresses_are_recognised(void **state)
     assert_false(are_same_address("a.example/?id=1", "a.example/?id=2"));
     assert_false(are_same_address("a.example/#/1", "a.example/#/2"));
     assert_false(are_same_address("youtu.be/Ab", "youtu.be/ab"));
-    assert_true(store_address_is(assay_bytes_of(" a.example/p\n")));
-    assert_false(store_address_is(assay_bytes_of("2.5/10")));
-    assert_false(store_address_is(assay_bytes_of("https://a.example/ lies")));
+    assert_true(search_address_is(assay_bytes_of(" a.example/p\n")));
+    assert_false(search_address_is(assay_bytes_of("2.5/10")));
+    assert_false(search_address_is(assay_bytes_of("https://a.example/ lies")));
 }
 
-static enum store_match match_while_typing(const char *typed)
+static enum search_match_level match_while_typing(const char *typed)
 {
-    const struct store_fields fields = {
-        STORE_RANK_CLAIM,
+    const struct search_fields fields = {
+        SEARCH_RANK_CLAIM,
         1,
-        {{STORE_FIELD_CLAIM, assay_bytes_of("The old bridge fell.")}}};
-    struct store_pattern pattern = {.count = 0};
+        {{SEARCH_FIELD_CLAIM, assay_bytes_of("The old bridge fell.")}}};
+    struct search_pattern pattern = {.count = 0};
 
-    assert_int_equal(store_pattern_read(&pattern, assay_bytes_of(typed), true),
+    assert_int_equal(search_pattern_read(&pattern, assay_bytes_of(typed), true),
                      ASSAY_OK);
-    const enum store_match match = store_pattern_match(&pattern, &fields);
-    store_pattern_clear(&pattern);
+    const enum search_match_level match =
+        search_pattern_match(&pattern, &fields);
+    search_pattern_clear(&pattern);
     return match;
 }
 
 static void the_last_word_may_be_unfinished(void **state)
 {
     (void)state;
-    assert_int_equal(match_while_typing("old b"), STORE_MATCH_CLAIM);
-    assert_int_equal(match_while_typing("old br"), STORE_MATCH_WHOLE);
-    assert_int_equal(match_while_typing("\"old br"), STORE_MATCH_CLAIM);
-    assert_int_equal(match_while_typing("old br "), STORE_MATCH_NONE);
-    assert_int_equal(match_while_typing("ol bridge"), STORE_MATCH_NONE);
+    assert_int_equal(match_while_typing("old b"), SEARCH_MATCH_CLAIM);
+    assert_int_equal(match_while_typing("old br"), SEARCH_MATCH_WHOLE);
+    assert_int_equal(match_while_typing("\"old br"), SEARCH_MATCH_CLAIM);
+    assert_int_equal(match_while_typing("old br "), SEARCH_MATCH_NONE);
+    assert_int_equal(match_while_typing("ol bridge"), SEARCH_MATCH_NONE);
 }
 
 static unsigned differences(const char *text, const char *claim)
 {
-    struct store_stemmers stemmers = {{NULL}};
-    struct store_snippet snippet = {.text = assay_bytes_of(claim)};
+    struct search_stemmers stemmers = {{NULL}};
+    struct search_snippet snippet = {.text = assay_bytes_of(claim)};
 
-    assert_true(store_stems_load());
-    const unsigned found = store_difference_find(
+    assert_true(search_stems_load());
+    const unsigned found = search_difference_find(
         &stemmers, ASSAY_BYTES_NONE, assay_bytes_of(text), &snippet);
-    store_stemmers_clear(&stemmers);
+    search_stemmers_clear(&stemmers);
     return found;
 }
 
@@ -102,19 +103,19 @@ static void small_differences_are_named(void **state)
     assert_int_equal(
         differences("Lind cuts taxes from five to 3 percent", claim), 0);
     assert_int_equal(differences("Lind cut the tax from 3 to 5 percent", claim),
-                     STORE_DIFFERS_NUMBER);
+                     SEARCH_DIFFERS_NUMBER);
     assert_int_equal(
         differences("Okafor cut the tax from 5 to 3 percent", claim),
-        STORE_DIFFERS_NAME);
+        SEARCH_DIFFERS_NAME);
     assert_int_equal(
         differences("Lind didn’t cut the tax from 5 to 3 percent", claim),
-        STORE_DIFFERS_NEGATION);
+        SEARCH_DIFFERS_NEGATION);
     assert_int_equal(differences("Lind raised the rent by 9 percent", claim),
                      0);
     assert_int_equal(differences("Otters do not vote", "Otters don't vote"), 0);
     assert_int_equal(differences("Otters do not swim", "Otters vote"), 0);
     assert_int_equal(differences("疫苗不含芯片", "疫苗含芯片"),
-                     STORE_DIFFERS_NEGATION);
+                     SEARCH_DIFFERS_NEGATION);
 }
 
 static void add_random(struct assay_buffer *text, uint32_t *seed, size_t count)
@@ -131,13 +132,13 @@ static void add_random(struct assay_buffer *text, uint32_t *seed, size_t count)
     }
 }
 
-static void assert_whole_characters(const struct store_snippet *snippet)
+static void assert_whole_characters(const struct search_snippet *snippet)
 {
     size_t pos = 0;
 
     assert_int_equal(assay_text_check(snippet->text, NULL), ASSAY_OK);
     for (size_t i = 0; i < snippet->mark_count; i++) {
-        const struct store_mark mark = snippet->marks[i];
+        const struct search_mark mark = snippet->marks[i];
 
         assert_true(pos <= mark.begin && mark.begin < mark.end &&
                     mark.end <= snippet->text.len);
@@ -159,23 +160,24 @@ static void any_match_has_marks_within_its_snippet(void **state)
     for (size_t round = 0; round < 600; round++) {
         struct assay_buffer typed = {0};
         struct assay_buffer text = {0};
-        struct store_pattern pattern = {.count = 0};
-        struct store_fields fields = {.rank = STORE_RANK_NOTE, .count = 1};
-        struct store_snippet snippet;
+        struct search_pattern pattern = {.count = 0};
+        struct search_fields fields = {.rank = SEARCH_RANK_NOTE, .count = 1};
+        struct search_snippet snippet;
 
         add_random(&typed, &seed, round % 6);
         add_random(&text, &seed, round);
-        fields.list[0] = (struct store_field_text){STORE_FIELD_NOTE,
-                                                   assay_buffer_bytes(&text)};
-        assert_int_equal(store_pattern_read(&pattern,
-                                            assay_buffer_bytes(&typed),
-                                            round % 4 == 0),
+        fields.list[0] = (struct search_field_text){SEARCH_FIELD_NOTE,
+                                                    assay_buffer_bytes(&text)};
+        assert_int_equal(search_pattern_read(&pattern,
+                                             assay_buffer_bytes(&typed),
+                                             round % 4 == 0),
                          ASSAY_OK);
-        store_snippet_make(&pattern, &fields, &snippet);
+        search_snippet_make(&pattern, &fields, &snippet);
         assert_whole_characters(&snippet);
         assert_true(snippet.mark_count > 0 || pattern.wanted_count == 0 ||
-                    store_pattern_match(&pattern, &fields) == STORE_MATCH_NONE);
-        store_pattern_clear(&pattern);
+                    search_pattern_match(&pattern, &fields) ==
+                        SEARCH_MATCH_NONE);
+        search_pattern_clear(&pattern);
         assay_buffer_clear(&typed);
         assay_buffer_clear(&text);
     }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * oracle.h - the rules a second time, as docs/records.md words them: sets and
- * recursion, nothing remembered, no thought for speed.
+ * oracle.h - the rules a second time, as docs/engineers/records.md words them:
+ * sets and recursion, nothing remembered, no thought for speed.
  *
  * It shares no code with protocol/rules/validity.c, protocol/rules/standing.c
  * and what they use, only the parsed records. It is for histories of some ten

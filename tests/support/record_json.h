@@ -10,9 +10,9 @@
 
 #include <jansson.h>
 
-/* Every field under the name that docs/records.cddl gives it, bytes as hex;
- * "item", "id" and "text" (bech32m) beside them. The caller owns the result.
- * Ends the program when the body is malformed. */
+/* Every field under the name that docs/engineers/records.cddl gives it, bytes
+ * as hex; "item", "id" and "text" (bech32m) beside them. The caller owns the
+ * result. Ends the program when the body is malformed. */
 json_t *record_json_of(const struct assay_record *record);
 
 /* The same for a sample, with the author's "seed" (RFC 8032's secret key), so

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * api.h - the API and the feeds of the reading room (docs/http.md).
+ * api.h - the API and the feeds of the reading room (docs/operators/http.md).
  */
 #ifndef ASSAY_WEB_API_API_H
 #define ASSAY_WEB_API_API_H
 
-#include "../exchange.h"
+#include "../request.h"
 #include "../room/visit.h"
 
 /* Whether a path is one of theirs. */

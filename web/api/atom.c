@@ -6,7 +6,7 @@
 #include "../html/finding.h"
 #include "../html/layout.h"
 #include "../room/search.h"
-#include "../words.h"
+#include "formats/text/display.h"
 
 #define ENTRIES_MAX 50
 
@@ -50,9 +50,9 @@ static uint64_t updated_s(struct store_view *view,
 static void write_time(struct web_html *xml, const char *element,
                        uint64_t time_s)
 {
-    char text[WEB_TIME_MAX];
+    char text[FMT_TIME_MAX];
 
-    if (web_time_rfc3339(time_s, text)) {
+    if (fmt_time_rfc3339(time_s, text)) {
         WEB_HTML(xml, "<{}>{}</{}>\n", web_string(element), web_string(text),
                  web_string(element));
     }
@@ -98,7 +98,7 @@ static void write_content(struct web_html *xml, const struct store_chain *whole)
 }
 
 static void write_entry(struct web_html *xml, struct store_view *view,
-                        const struct store_hit *hit)
+                        const struct search_hit *hit)
 {
     const struct store_chain *chain = hit->chain;
     const struct web_value id = web_id(ASSAY_ID_CLAIM, &chain->item.id);
@@ -147,17 +147,17 @@ static enum assay_err write_feed(struct web_call *call,
                                  const struct assay_id *team,
                                  const char *way_up)
 {
-    const struct store_query query = {.team = team,
-                                      .standings = STORE_STANDINGS_CHECKED,
-                                      .sort = STORE_SORT_NEWEST,
-                                      .is_joined_once = true,
-                                      .limit = ENTRIES_MAX};
+    const struct search_query query = {.team = team,
+                                       .standings = SEARCH_STANDINGS_CHECKED,
+                                       .sort = SEARCH_SORT_NEWEST,
+                                       .is_joined_once = true,
+                                       .limit = ENTRIES_MAX};
     const char *url = call->visit->room->url;
     struct web_html xml = {.out = &call->response->body,
                            .language = web_language_find(NULL),
                            .root = url == NULL ? way_up : url,
                            .is_text_only = true};
-    struct store_hits *hits = NULL;
+    struct search_hits *hits = NULL;
     uint64_t last_s = 0;
     const enum assay_err err = web_visit_search(call->visit, &query, &hits);
 
@@ -174,7 +174,7 @@ static enum assay_err write_feed(struct web_call *call,
         write_entry(&xml, call->visit->view, &hits->list[i]);
     }
     call->response->is_partial = hits->is_behind;
-    store_hits_free(hits);
+    search_hits_free(hits);
     return web_call_bytes(call, "application/atom+xml; charset=utf-8",
                           assay_bytes_of("</feed>\n"));
 }

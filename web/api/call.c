@@ -114,10 +114,10 @@ enum assay_err web_call_add_record(struct web_call *call, json_t *list,
         store_item_fill(call->visit->view, row, false, &item);
 
     if (err == ASSAY_OK) {
-        json_t *object = web_doc_object(&call->doc);
+        json_t *object = fmt_doc_object(&call->doc);
 
         web_record_put_whole(&call->doc, object, call->visit->view, &item);
-        web_doc_add(&call->doc, list, object);
+        fmt_doc_add(&call->doc, list, object);
     }
     return err;
 }

@@ -5,9 +5,9 @@
 #ifndef ASSAY_WEB_API_CALL_H
 #define ASSAY_WEB_API_CALL_H
 
-#include "../exchange.h"
-#include "../json/doc.h"
+#include "../request.h"
 #include "../room/visit.h"
+#include "formats/text/json_writer.h"
 
 /* Entries in a page of a list: at most a few megabytes. */
 #define WEB_CALL_LIMIT_MAX 200
@@ -17,7 +17,7 @@ struct web_call {
     const struct web_request *request;
     struct web_response *response;
     struct assay_id id; /* In the path. */
-    struct web_doc doc;
+    struct fmt_doc doc;
     bool is_refused; /* The response is a problem: add nothing to it. */
 };
 

@@ -36,8 +36,8 @@ static void add_claim_of(struct changes *changes, struct assay_id id)
         if (row.record.payload.kind == ASSAY_KIND_CLAIM &&
             json_object_get(changes->seen, text) == NULL &&
             web_visit_shows(call->visit, &row)) {
-            web_doc_put_null(&call->doc, changes->seen, text);
-            web_doc_add_id(&call->doc, changes->document, "claims",
+            fmt_doc_put_null(&call->doc, changes->seen, text);
+            fmt_doc_add_id(&call->doc, changes->document, "claims",
                            ASSAY_ID_CLAIM, id.hash);
         }
         return;
@@ -61,18 +61,18 @@ enum assay_err web_api_changes(struct web_call *call)
 {
     const size_t limit = web_call_limit(call, 50);
     uint64_t after = web_call_number(call, "after");
-    struct web_doc *doc = &call->doc;
+    struct fmt_doc *doc = &call->doc;
     struct store_row row;
     enum assay_err err = ASSAY_OK;
 
     if (call->is_refused) {
         return ASSAY_OK;
     }
-    struct changes changes = {call, web_doc_begin(doc, "assay-changes/1"),
-                              web_doc_object(doc)};
-    json_t *records = web_doc_list(doc);
+    struct changes changes = {call, fmt_doc_begin(doc, "assay-changes/1"),
+                              fmt_doc_object(doc)};
+    json_t *records = fmt_doc_list(doc);
 
-    web_doc_put_ids(doc, changes.document, "claims");
+    fmt_doc_put_ids(doc, changes.document, "claims");
     for (int count = 0; err == ASSAY_OK && count < SCANNED_MAX &&
                         json_array_size(records) < limit;
          count++) {
@@ -85,9 +85,9 @@ enum assay_err web_api_changes(struct web_call *call)
         }
     }
     json_decref(changes.seen);
-    web_doc_put(doc, changes.document, "records", records);
-    web_doc_put_number(doc, changes.document, "next", after);
-    web_doc_put_bool(doc, changes.document, "has_more",
+    fmt_doc_put(doc, changes.document, "records", records);
+    fmt_doc_put_number(doc, changes.document, "next", after);
+    fmt_doc_put_bool(doc, changes.document, "has_more",
                      after < store_view_last_lsn(call->visit->view));
     return web_call_json(call, changes.document,
                          err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err);

@@ -16,7 +16,7 @@ enum assay_err web_api_record(struct web_call *call)
     if (err != ASSAY_OK) {
         return err;
     }
-    json_t *document = web_doc_begin(&call->doc, "assay-record/1");
+    json_t *document = fmt_doc_begin(&call->doc, "assay-record/1");
 
     web_record_put_whole(&call->doc, document, call->visit->view, &item);
     return web_call_json(call, document, ASSAY_OK);

@@ -2,7 +2,7 @@
 /* Verdicts as schema.org's ClaimReview. */
 #include "routes.h"
 
-#include "../formats/claimreview.h"
+#include "workflow/export/claimreview.h"
 
 #include <inttypes.h>
 
@@ -16,14 +16,15 @@ static enum assay_err send_markup(struct web_call *call, json_t *markup,
 
 enum assay_err web_api_review(struct web_call *call)
 {
-    const struct web_review_address address = {.room_url =
-                                                   call->visit->room->url};
+    const struct export_review_address address = {.room_url =
+                                                      call->visit->room->url};
     struct store_row row;
     json_t *review = NULL;
     enum assay_err err = web_call_row(call, ASSAY_KIND_VERDICT, &row);
 
     if (err == ASSAY_OK) {
-        err = web_claimreview(call->visit->view, &call->id, &address, &review);
+        err =
+            export_claimreview(call->visit->view, &call->id, &address, &review);
     }
     return send_markup(call, review, err);
 }
@@ -31,7 +32,7 @@ enum assay_err web_api_review(struct web_call *call)
 enum assay_err web_api_datafeed(struct web_call *call)
 {
     const struct web_room *room = call->visit->room;
-    struct web_feed_page page = {
+    struct export_feed_page page = {
         .room_url = room->url,
         .limit = room->is_static ? 0 : web_call_limit(call, WEB_CALL_LIMIT_MAX),
         .after = web_call_number(call, "after")};
@@ -44,7 +45,7 @@ enum assay_err web_api_datafeed(struct web_call *call)
     enum assay_err err = web_call_row(call, ASSAY_KIND_FOUND, &row);
 
     if (err == ASSAY_OK) {
-        err = web_datafeed(call->visit->view, &call->id, &page, &feed);
+        err = export_datafeed(call->visit->view, &call->id, &page, &feed);
     }
     /* schema.org has no member for the next page. */
     if (page.next != 0) {

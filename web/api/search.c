@@ -41,7 +41,7 @@ static void check_names(struct web_call *call)
     }
 }
 
-static void read_choices(struct web_call *call, struct store_query *query)
+static void read_choices(struct web_call *call, struct search_query *query)
 {
     const struct assay_bytes team = web_call_text(call, "team");
     const struct assay_bytes rating = web_call_text(call, "rating");
@@ -58,13 +58,13 @@ static void read_choices(struct web_call *call, struct store_query *query)
             call, "rating",
             "must be one of Assay's ratings, such as false or mostly-true");
     }
-    query->standings = store_standings_by_name(standing);
+    query->standings = search_standings_by_name(standing);
     if (standing.len > 0 && query->standings == 0) {
         web_call_refuse(
             call, "standing",
             "must be checked, none, single, agreed, close or contested");
     }
-    if (sort.len > 0 && !store_sort_by_name(sort, &query->sort)) {
+    if (sort.len > 0 && !search_sort_by_name(sort, &query->sort)) {
         web_call_refuse(call, "sort",
                         "must be best, newest, spread or speaker");
     }
@@ -72,8 +72,8 @@ static void read_choices(struct web_call *call, struct store_query *query)
 
 enum assay_err web_api_claims(struct web_call *call)
 {
-    struct store_hits *hits = NULL;
-    struct store_query query = {
+    struct search_hits *hits = NULL;
+    struct search_query query = {
         .words = web_call_text(call, "q"),
         .url = web_call_text(call, "url"),
         .topic = web_call_text(call, "topic"),
@@ -101,7 +101,7 @@ enum assay_err web_api_claims(struct web_call *call)
         err = web_call_json(call, web_json_hits(call->visit->view, hits),
                             ASSAY_OK);
         call->response->is_partial = hits->is_behind;
-        store_hits_free(hits);
+        search_hits_free(hits);
     }
     return call->is_refused ? ASSAY_OK : err;
 }

@@ -5,7 +5,7 @@
 #include "../json/team.h"
 #include "../room/reports.h"
 #include "store/refs.h"
-#include "store/teams/seats.h"
+#include "store/teams/grants.h"
 
 /* By the room's choice. Whom the operator trusts in private stays private. */
 static const char *counts_as(const struct web_visit *visit,
@@ -39,8 +39,8 @@ static enum assay_err add_grant(struct web_call *call, json_t *list,
 
 enum assay_err web_api_teams(struct web_call *call)
 {
-    json_t *document = web_doc_begin(&call->doc, "assay-teams/1");
-    json_t *list = web_doc_list(&call->doc);
+    json_t *document = fmt_doc_begin(&call->doc, "assay-teams/1");
+    json_t *list = fmt_doc_list(&call->doc);
     size_t count = 0;
     const struct assay_id *teams = web_visit_teams(call->visit, &count);
     enum assay_err err = ASSAY_OK;
@@ -51,13 +51,13 @@ enum assay_err web_api_teams(struct web_call *call)
         call->id = teams[i];
         err = web_call_row(call, ASSAY_KIND_FOUND, &row);
         if (err == ASSAY_OK) {
-            web_doc_add(&call->doc, list,
+            fmt_doc_add(&call->doc, list,
                         web_team_brief(&call->doc, call->visit->view, &teams[i],
                                        counts_as(call->visit, &teams[i])));
         }
         err = err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
     }
-    web_doc_put(&call->doc, document, "teams", list);
+    fmt_doc_put(&call->doc, document, "teams", list);
     return web_call_json(call, document, err);
 }
 
@@ -78,24 +78,25 @@ enum assay_err web_api_keys(struct web_call *call)
 {
     const size_t limit = web_call_limit(call, WEB_CALL_LIMIT_MAX);
     uint64_t after = web_call_number(call, "after");
-    struct store_seat seat;
+    struct store_team_grant seat;
     struct store_row row;
     enum assay_err err = web_call_row(call, ASSAY_KIND_FOUND, &row);
 
     if (err != ASSAY_OK || call->is_refused) {
         return err;
     }
-    json_t *document = web_doc_begin(&call->doc, "assay-list/1");
-    json_t *list = web_doc_list(&call->doc);
+    json_t *document = fmt_doc_begin(&call->doc, "assay-list/1");
+    json_t *list = fmt_doc_list(&call->doc);
 
     for (size_t count = 0; err == ASSAY_OK && count < limit; count++) {
-        err = store_seats_next(call->visit->view, &call->id, &after, &seat);
+        err =
+            store_team_grants_next(call->visit->view, &call->id, &after, &seat);
         if (err == ASSAY_OK) {
             err = add_grant(call, list, &seat.log.grant);
         }
     }
-    web_doc_put(&call->doc, document, "records", list);
-    web_doc_put(&call->doc, document, "next",
+    fmt_doc_put(&call->doc, document, "records", list);
+    fmt_doc_put(&call->doc, document, "next",
                 err == ASSAY_OK ? json_integer((json_int_t)after)
                                 : json_null());
     return web_call_json(call, document,

@@ -55,10 +55,10 @@ void web_desk_put_problem(struct web_desk_call *call, enum web_refusal refusal,
 {
     call->response->status = refusals[refusal].status;
     (void)json_object_clear(call->out);
-    web_doc_put_word(&call->doc, call->out, "type", "about:blank");
-    web_doc_put_number(&call->doc, call->out, "status", call->response->status);
-    web_doc_put_word(&call->doc, call->out, "code", refusals[refusal].code);
-    web_doc_put_word(&call->doc, call->out, "detail", detail);
+    fmt_doc_put_word(&call->doc, call->out, "type", "about:blank");
+    fmt_doc_put_number(&call->doc, call->out, "status", call->response->status);
+    fmt_doc_put_word(&call->doc, call->out, "code", refusals[refusal].code);
+    fmt_doc_put_word(&call->doc, call->out, "detail", detail);
 }
 
 enum assay_err web_desk_begin_view(struct web_desk_call *call)
@@ -121,14 +121,14 @@ struct assay_bytes web_desk_base64(const json_t *text, uint8_t *room,
 json_t *web_desk_list(struct web_desk_call *call, json_t *object,
                       const char *key)
 {
-    web_doc_put(&call->doc, object, key, web_doc_list(&call->doc));
+    fmt_doc_put(&call->doc, object, key, fmt_doc_list(&call->doc));
     return json_object_get(object, key);
 }
 
 enum assay_err web_desk_spend(struct web_desk_call *call, enum web_cost cost,
                               uint64_t amount)
 {
-    return web_seat_spend(&call->sitter, cost, amount)
+    return web_caller_state_spend(&call->caller, cost, amount)
                ? ASSAY_OK
                : web_desk_refuse(call, WEB_BUSY,
                                  "This key has reached its limit. Try again in "

@@ -7,9 +7,9 @@
 #ifndef ASSAY_WEB_DESK_CALL_H
 #define ASSAY_WEB_DESK_CALL_H
 
-#include "../json/doc.h"
+#include "callers.h"
 #include "desk.h"
-#include "seats.h"
+#include "formats/text/json_writer.h"
 #include "store/write/batch.h"
 
 #include <stdatomic.h>
@@ -21,10 +21,10 @@ struct web_desk {
     atomic_uint_fast64_t challenge_count;
     atomic_uint child_count;
     atomic_bool is_stopping;
-    struct web_seats seats;
+    struct web_callers callers;
 };
 
-/* docs/desk-api.md has their codes. */
+/* docs/engineers/desk-api.md has their codes. */
 enum web_refusal {
     WEB_INVALID,
     WEB_TOO_LONG,
@@ -49,9 +49,9 @@ struct web_desk_call {
     struct web_response *response;
     json_t *in;
     json_t *out;
-    struct web_doc doc;
+    struct fmt_doc doc;
     struct assay_authority me; /* Zeros without a session. */
-    struct web_sitter sitter;
+    struct web_caller caller;
     struct store_batch *batch; /* Only in calls that write. */
     /* In calls that read, it lacks the drafts and names of other teams. */
     struct store_view *view;

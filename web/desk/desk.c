@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "desk.h"
 
+#include "before_signing.h"
+#include "captures.h"
+#include "check_view.h"
 #include "entries.h"
-#include "finding.h"
-#include "joining.h"
+#include "invitations.h"
 #include "overview.h"
-#include "preparing.h"
-#include "reading.h"
-#include "saving.h"
 #include "session.h"
-#include "writing.h"
+#include "similar.h"
+#include "write_records.h"
 
 #include <sodium.h>
 #include <stdlib.h>
@@ -181,7 +181,7 @@ enum assay_err web_desk_new(struct store_ledger *ledger,
     desk->ledger = ledger;
     desk->node = *node;
     desk->secret = secret;
-    web_seats_init(&desk->seats);
+    web_callers_init(&desk->callers);
     *desk_out = desk;
     return ASSAY_OK;
 }
@@ -196,7 +196,7 @@ void web_desk_stop(struct web_desk *desk)
 void web_desk_free(struct web_desk *desk)
 {
     if (desk != NULL) {
-        web_seats_clear(&desk->seats);
+        web_callers_clear(&desk->callers);
         sodium_free(desk->secret);
         free(desk);
     }
@@ -211,11 +211,11 @@ void web_desk_answer(struct web_desk *desk, const char *url,
         .url = url,
         .request = request,
         .response = response,
-        .sitter = {.seats = &desk->seats, .now_s = request->now_s}};
+        .caller = {.callers = &desk->callers, .now_s = request->now_s}};
 
     response->status = 200;
     response->exposure = WEB_PRIVATE;
-    call.out = web_doc_object(&call.doc);
+    call.out = fmt_doc_object(&call.doc);
     const enum assay_err err = run(&call);
     if (response->status == 200 && (err != ASSAY_OK || call.doc.has_failed)) {
         explain(&call, err != ASSAY_OK ? err : ASSAY_E_IO);

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * desk.h - answers members' browsers below /desk/api/ (docs/desk-api.md). The
- * desk has no member's key and signs nothing.
+ * desk.h - answers members' browsers below /desk/api/
+ * (docs/engineers/desk-api.md). The desk has no member's key and signs nothing.
  */
 #ifndef ASSAY_WEB_DESK_DESK_H
 #define ASSAY_WEB_DESK_DESK_H
 
-#include "../exchange.h"
+#include "../request.h"
 #include "protocol/id.h"
 #include "store/ledger.h"
 

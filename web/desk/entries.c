@@ -31,7 +31,7 @@ static json_t *whole(struct web_desk_call *call, struct store_row *row)
         call->doc.has_failed = true;
         return NULL;
     }
-    json_t *entry = web_doc_object(&call->doc);
+    json_t *entry = fmt_doc_object(&call->doc);
     web_record_put_whole(&call->doc, entry, call->view, &item);
     return entry;
 }
@@ -59,7 +59,7 @@ static void add_verdicts(struct web_desk_call *call,
 {
     for (size_t i = 0; i < chain->verdict_count; i++) {
         if (chain->verdicts[i].is_current) {
-            web_doc_add(&call->doc, list,
+            fmt_doc_add(&call->doc, list,
                         web_entry(call, chain->verdicts[i].item.row));
         }
     }
@@ -97,13 +97,13 @@ static void add_waiting(void *context, const struct web_waiting *waiting)
     }
     json_t *entry = web_entry(call, waiting->item.row);
     web_waiting_put(&call->doc, entry, waiting);
-    web_doc_put_bool(&call->doc, entry, "may_approve",
+    fmt_doc_put_bool(&call->doc, entry, "may_approve",
                      waiting->approvals.lacking > 0 &&
                          call->me.role == ASSAY_ROLE_EDITOR &&
                          !assay_validity_same_person(
                              &call->me, waiting->item.validity.authority) &&
                          !store_approvals_have(&waiting->approvals, &call->me));
-    web_doc_add(&call->doc, to->list, entry);
+    fmt_doc_add(&call->doc, to->list, entry);
 }
 
 static json_t *base64(struct assay_bytes bytes)
@@ -137,11 +137,11 @@ static void finish_object(struct web_desk_call *call, json_t *object)
     if (find_row(call, object, &row)) {
         json_t *pair = web_desk_list(call, object, "signed");
 
-        web_doc_add(&call->doc, pair, base64(row.record.envelope));
-        web_doc_add(&call->doc, pair, base64(row.record.body));
+        fmt_doc_add(&call->doc, pair, base64(row.record.envelope));
+        fmt_doc_add(&call->doc, pair, base64(row.record.body));
     } else if (find_row(call, json_object_get(object, "record"), &row) &&
                row.record.payload.kind == ASSAY_KIND_CHALLENGE) {
-        web_doc_put(&call->doc, object, "answer",
+        fmt_doc_put(&call->doc, object, "answer",
                     store_answer_find(call->view, &row.record, &answer,
                                       &text) == ASSAY_OK
                         ? web_entry(call, &answer)
@@ -154,7 +154,7 @@ json_t *web_entry(struct web_desk_call *call, struct store_row *row)
     struct store_row claim = *row;
     json_t *entry = whole(call, row);
 
-    web_doc_put(&call->doc, entry, "claim",
+    fmt_doc_put(&call->doc, entry, "claim",
                 move_to_claim(call->view, &claim) ? whole(call, &claim)
                                                   : json_null());
     return entry;
@@ -175,7 +175,7 @@ json_t *web_entry_of_chain(struct web_desk_call *call,
     json_t *entry = web_entry(call, chain->item.row);
     json_t *verdicts = web_desk_list(call, entry, "verdicts");
 
-    web_doc_put(&call->doc, entry, "standing",
+    fmt_doc_put(&call->doc, entry, "standing",
                 web_standing_json(&call->doc, &chain->standing));
     add_verdicts(call, chain, verdicts);
     for (size_t i = 0; i < chain->joined_count; i++) {
@@ -221,7 +221,7 @@ void web_entries_add_notes(struct web_desk_call *call,
         if (json_array_size(list) >= NOTES_MAX) {
             (void)json_array_remove(list, 0);
         }
-        web_doc_add(&call->doc, list, whole(call, &row));
+        fmt_doc_add(&call->doc, list, whole(call, &row));
     }
 }
 
@@ -244,7 +244,7 @@ void web_entries_add_draft(struct web_desk_call *call,
         }
     }
     if (newest.lsn != 0) {
-        web_doc_add(&call->doc, list, whole(call, &newest));
+        fmt_doc_add(&call->doc, list, whole(call, &newest));
     }
 }
 
@@ -266,9 +266,9 @@ enum assay_err web_entries_put_waiting(struct web_desk_call *call,
 
 void web_entries_finish(struct web_desk_call *call)
 {
-    json_t *queue = web_doc_list(&call->doc);
+    json_t *queue = fmt_doc_list(&call->doc);
 
-    web_doc_add(&call->doc, queue, json_incref(call->out));
+    fmt_doc_add(&call->doc, queue, json_incref(call->out));
     for (size_t i = 0; i < json_array_size(queue); i++) {
         json_t *value = json_array_get(queue, i);
 
@@ -279,7 +279,7 @@ void web_entries_finish(struct web_desk_call *call)
         }
         for (void *at = json_object_iter(value); at != NULL;
              at = json_object_iter_next(value, at)) {
-            web_doc_add(&call->doc, queue,
+            fmt_doc_add(&call->doc, queue,
                         json_incref(json_object_iter_value(at)));
         }
     }

@@ -4,7 +4,7 @@
 #include "../json/team.h"
 #include "../room/reports.h"
 #include "entries.h"
-#include "joining.h"
+#include "invitations.h"
 #include "protocol/rules/holding.h"
 #include "protocol/rules/names.h"
 #include "store/chain/answer.h"
@@ -95,7 +95,7 @@ static enum assay_err put_claims(struct web_desk_call *call)
                 ASSAY_OK &&
             row.record.payload.kind == ASSAY_KIND_CLAIM &&
             web_entry_is_live(call, &row)) {
-            web_doc_add(&call->doc, list,
+            fmt_doc_add(&call->doc, list,
                         web_entry_of_claim(call, &row.record.id));
         }
     }
@@ -133,7 +133,7 @@ static enum assay_err put_objections(struct web_desk_call *call)
          i++) {
         err = store_list_next(call->view, &query, &cursor, &row);
         if (err == ASSAY_OK && awaits_answer(call, &row)) {
-            web_doc_add(&call->doc, list, web_entry(call, &row));
+            fmt_doc_add(&call->doc, list, web_entry(call, &row));
         }
     }
     return web_desk_walked(err);
@@ -146,13 +146,13 @@ static enum assay_err put_nodes(struct web_desk_call *call)
     struct assay_validity *validity = NULL;
     enum assay_err err = store_view_validity(call->view, &validity);
 
-    web_doc_put_id(&call->doc, call->out, "node", ASSAY_ID_NODE,
+    fmt_doc_put_id(&call->doc, call->out, "node", ASSAY_ID_NODE,
                    call->desk->node.bytes);
     while (err == ASSAY_OK) {
         err = assay_desk_next(store_view_logs(call->view), validity,
                               &call->me.team, &node);
         if (err == ASSAY_OK) {
-            web_doc_add(&call->doc, list, web_entry_of(call, &node.record.id));
+            fmt_doc_add(&call->doc, list, web_entry_of(call, &node.record.id));
         }
     }
     return web_desk_walked(err);
@@ -169,7 +169,7 @@ static enum assay_err put_team(struct web_desk_call *call)
         web_team_json(&call->doc, call->view, team, "own", &document);
 
     if (err == ASSAY_OK) {
-        web_doc_put(&call->doc, call->out, "team", document);
+        fmt_doc_put(&call->doc, call->out, "team", document);
         err = store_team_holds(call->view, team, &holds);
     }
     if (err == ASSAY_OK) {
@@ -179,8 +179,8 @@ static enum assay_err put_team(struct web_desk_call *call)
         err = assay_names_of(store_view_logs(call->view), validity, &call->me,
                              &name);
     }
-    web_doc_put_bool(&call->doc, call->out, "holds", holds);
-    web_doc_put_text(&call->doc, call->out, "name", name);
+    fmt_doc_put_bool(&call->doc, call->out, "holds", holds);
+    fmt_doc_put_text(&call->doc, call->out, "name", name);
     web_entries_add_notes(call, team, web_desk_list(call, call->out, "notes"));
     return err;
 }
@@ -200,7 +200,7 @@ static enum assay_err put_reports(struct web_desk_call *call)
 
         if (web_desk_id(json_object_get(report, "claim"), claim.hash) ==
             ASSAY_OK) {
-            web_doc_put(&call->doc, report, "claim",
+            fmt_doc_put(&call->doc, report, "claim",
                         web_entry_of(call, &claim));
         }
     }
@@ -209,9 +209,9 @@ static enum assay_err put_reports(struct web_desk_call *call)
 
 enum assay_err web_desk_overview(struct web_desk_call *call)
 {
-    static const web_desk_fn parts[] = {put_team,    put_nodes,
-                                        put_claims,  put_objections,
-                                        put_reports, web_joining_put_requests};
+    static const web_desk_fn parts[] = {
+        put_team,       put_nodes,   put_claims,
+        put_objections, put_reports, web_invitations_put_requests};
     enum assay_err err = web_entries_put_waiting(call, NULL);
 
     for (size_t i = 0; err == ASSAY_OK && i < sizeof(parts) / sizeof(parts[0]);
@@ -223,7 +223,7 @@ enum assay_err web_desk_overview(struct web_desk_call *call)
 
 enum assay_err web_desk_version(struct web_desk_call *call)
 {
-    web_doc_put_number(&call->doc, call->out, "version",
+    fmt_doc_put_number(&call->doc, call->out, "version",
                        store_view_commits(call->unmasked));
     return ASSAY_OK;
 }

@@ -3,8 +3,8 @@
 
 #include "../json/team.h"
 #include "protocol/key.h"
+#include "store/teams/access_entries.h"
 #include "store/teams/hosted.h"
-#include "store/teams/slips.h"
 
 #include <sodium.h>
 
@@ -30,7 +30,7 @@ static void put_token(struct web_desk_call *call, const char *key,
     (void)crypto_auth(token.seal, (const uint8_t *)&token,
                       offsetof(struct token, seal), call->desk->secret);
     sodium_bin2hex(text, sizeof(text), (const uint8_t *)&token, sizeof(token));
-    web_doc_put_word(&call->doc, call->out, key, text);
+    fmt_doc_put_word(&call->doc, call->out, key, text);
 }
 
 static bool read_token(const struct web_desk *desk, struct assay_bytes text,
@@ -95,7 +95,7 @@ enum assay_err web_session_enter(struct web_desk_call *call,
             "This key was removed from the desk. Ask for a new invitation.");
     }
     call->me = *me;
-    call->sitter.key = me->key;
+    call->caller.key = me->key;
     return ASSAY_OK;
 }
 
@@ -104,7 +104,7 @@ json_t *web_session_statement(const struct web_desk_call *call, const char *aad,
 {
     /* { 1: -8, 4: key }, as in a record. */
     uint8_t header[6 + ASSAY_KEY_SIZE] = {0xa2, 0x01, 0x27, 0x04, 0x58, 0x20};
-    const struct assay_bytes text = web_doc_text(call->in, "text");
+    const struct assay_bytes text = fmt_doc_text(call->in, "text");
     uint8_t signature[ASSAY_SIGNATURE_SIZE];
     uint8_t room[STATEMENT_MAX];
     struct assay_cbor_writer writer;
@@ -138,20 +138,20 @@ enum assay_err web_desk_hello(struct web_desk_call *call)
 {
     const uint64_t now_s = call->request->now_s;
     struct web_desk *desk = call->desk;
-    struct store_slip code = {.sort = STORE_SLIP_CODE};
+    struct store_access code = {.sort = STORE_ACCESS_CODE};
     struct assay_id team = {{0}};
     json_t *teams = web_desk_list(call, call->out, "teams");
     enum assay_err err;
 
-    web_doc_put_id(&call->doc, call->out, "node", ASSAY_ID_NODE,
+    fmt_doc_put_id(&call->doc, call->out, "node", ASSAY_ID_NODE,
                    desk->node.bytes);
-    web_doc_put_bool(&call->doc, call->out, "may_found",
-                     store_slip_next(call->view, now_s, &code) == ASSAY_OK);
+    fmt_doc_put_bool(&call->doc, call->out, "may_found",
+                     store_access_next(call->view, now_s, &code) == ASSAY_OK);
     put_token(call, "challenge",
               (struct token){.until_s = now_s + CHALLENGE_S,
                              .challenge = ++desk->challenge_count});
     while ((err = store_hosted_next(call->view, &team)) == ASSAY_OK) {
-        web_doc_add(&call->doc, teams,
+        fmt_doc_add(&call->doc, teams,
                     web_team_brief(&call->doc, call->view, &team, "own"));
     }
     return web_desk_walked(err);
@@ -167,7 +167,7 @@ enum assay_err web_desk_login(struct web_desk_call *call)
     const bool is_proved =
         is_own_origin(call,
                       json_string_value(json_object_get(said, "origin"))) &&
-        read_token(call->desk, web_doc_text(said, "challenge"), now_s,
+        read_token(call->desk, fmt_doc_text(said, "challenge"), now_s,
                    &challenge) &&
         web_desk_id(json_object_get(said, "grant"), session.grant.hash) ==
             ASSAY_OK;
@@ -179,7 +179,7 @@ enum assay_err web_desk_login(struct web_desk_call *call)
         return err;
     }
     if (!is_proved || !assay_key_equal(&key, &call->me.key) ||
-        !web_seat_log_in(&call->sitter, challenge.challenge)) {
+        !web_caller_state_log_in(&call->caller, challenge.challenge)) {
         return web_desk_refuse(
             call, WEB_BAD_LOGIN,
             "The login is wrong, old or meant for another address. Behind a "

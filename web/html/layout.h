@@ -6,7 +6,7 @@
 #ifndef ASSAY_WEB_HTML_LAYOUT_H
 #define ASSAY_WEB_HTML_LAYOUT_H
 
-#include "../exchange.h"
+#include "../request.h"
 #include "../room/visit.h"
 #include "html.h"
 

@@ -4,7 +4,7 @@
  *
  * web/assets/messages/TAG.json is one flat object: one member a line, sorted
  * by key, without backslashes. So it is searched where it lies, unparsed.
- * docs/pages.md explains how to add a language.
+ * docs/operators/pages.md explains how to add a language.
  */
 #ifndef ASSAY_WEB_HTML_MESSAGES_H
 #define ASSAY_WEB_HTML_MESSAGES_H

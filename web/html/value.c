@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "value.h"
 
-#include "../words.h"
+#include "formats/text/display.h"
 #include "protocol/text.h"
 
 #include <inttypes.h>
@@ -115,8 +115,8 @@ static struct assay_bytes message(const struct web_html *html, const char *key)
 
 static void write_number(struct web_html *html, const struct web_value *value)
 {
-    char digits[WEB_NUMBER_MAX];
-    web_number(value->number, digits);
+    char digits[FMT_NUMBER_MAX];
+    fmt_number(value->number, digits);
     for (const char *c = digits; *c != '\0'; c++) {
         if (*c != ',') {
             assay_buffer_add_byte(html->out, (uint8_t)*c);
@@ -148,11 +148,11 @@ static void write_month_or_day(struct web_html *html, struct assay_bytes date)
 
 static void write_date(struct web_html *html, const struct web_value *value)
 {
-    char time[WEB_TIME_MAX];
+    char time[FMT_TIME_MAX];
     struct assay_bytes date = value->bytes;
     if (date.data == NULL) {
         date =
-            assay_bytes_of(web_time_rfc3339(value->number, time) ? time : "?");
+            assay_bytes_of(fmt_time_rfc3339(value->number, time) ? time : "?");
     }
     if (date.len > 4 && assay_text_is_date(date)) {
         write_month_or_day(html, date);

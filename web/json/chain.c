@@ -6,7 +6,7 @@
 #define FORMAT "assay-chain/1"
 
 /* The capture's record, with what its body says where that is held. */
-static json_t *archived_of(struct web_doc *doc, const struct store_place *place)
+static json_t *archived_of(struct fmt_doc *doc, const struct store_place *place)
 {
     const struct assay_capture *about = &place->about;
     json_t *object;
@@ -14,24 +14,24 @@ static json_t *archived_of(struct web_doc *doc, const struct store_place *place)
     if (place->capture == NULL) {
         return json_null();
     }
-    object = web_doc_object(doc);
-    web_doc_put(doc, object, "record", web_record_brief(doc, place->capture));
+    object = fmt_doc_object(doc);
+    fmt_doc_put(doc, object, "record", web_record_brief(doc, place->capture));
     if (about->media_type.data == NULL) {
         return object;
     }
-    web_doc_put_text(doc, object, "title", about->title);
-    web_doc_put_text(doc, object, "author", about->author);
-    web_doc_put_text(doc, object, "published", about->published);
-    web_doc_put_text(doc, object, "url", about->url);
-    web_doc_put_text(doc, object, "media_type", about->media_type);
-    web_doc_put_number(doc, object, "size", about->size);
-    web_doc_put_hash(doc, object, "sha256", about->sha256);
+    fmt_doc_put_text(doc, object, "title", about->title);
+    fmt_doc_put_text(doc, object, "author", about->author);
+    fmt_doc_put_text(doc, object, "published", about->published);
+    fmt_doc_put_text(doc, object, "url", about->url);
+    fmt_doc_put_text(doc, object, "media_type", about->media_type);
+    fmt_doc_put_number(doc, object, "size", about->size);
+    fmt_doc_put_hash(doc, object, "sha256", about->sha256);
     if (about->has_captured_at) {
-        web_doc_put_time(doc, object, "captured_at", about->captured_at_s);
+        fmt_doc_put_time(doc, object, "captured_at", about->captured_at_s);
     } else {
-        web_doc_put_null(doc, object, "captured_at");
+        fmt_doc_put_null(doc, object, "captured_at");
     }
-    web_doc_put_text(doc, object, "tool", about->tool);
+    fmt_doc_put_text(doc, object, "tool", about->tool);
     return object;
 }
 
@@ -63,22 +63,22 @@ static const char *place_name(enum store_place_state state)
     return "unknown";
 }
 
-static void put_text_quote(struct web_doc *doc, json_t *object,
+static void put_text_quote(struct fmt_doc *doc, json_t *object,
                            const struct assay_text_quote *quote)
 {
-    web_doc_put_text(doc, object, "text_quote", quote->exact);
-    web_doc_put_text(doc, object, "text_prefix", quote->prefix);
-    web_doc_put_text(doc, object, "text_suffix", quote->suffix);
+    fmt_doc_put_text(doc, object, "text_quote", quote->exact);
+    fmt_doc_put_text(doc, object, "text_prefix", quote->prefix);
+    fmt_doc_put_text(doc, object, "text_suffix", quote->suffix);
     if (quote->exact.data == NULL) {
-        web_doc_put_null(doc, object, "text_rule");
-        web_doc_put_null(doc, object, "text_root");
+        fmt_doc_put_null(doc, object, "text_rule");
+        fmt_doc_put_null(doc, object, "text_root");
         return;
     }
-    web_doc_put_number(doc, object, "text_rule", quote->rule);
-    web_doc_put_hash(doc, object, "text_root", quote->root);
+    fmt_doc_put_number(doc, object, "text_rule", quote->rule);
+    fmt_doc_put_hash(doc, object, "text_root", quote->root);
 }
 
-static void put_sight(struct web_doc *doc, json_t *object,
+static void put_sight(struct fmt_doc *doc, json_t *object,
                       const struct store_place *place)
 {
     const char *found_in = NULL;
@@ -89,152 +89,152 @@ static void put_sight(struct web_doc *doc, json_t *object,
     } else if (place->pdf.is_found) {
         found_in = "pdf";
     }
-    web_doc_put_text(doc, object, "found_in", assay_bytes_of(found_in));
-    web_doc_put_text(doc, object, "pdf_reader",
+    fmt_doc_put_text(doc, object, "found_in", assay_bytes_of(found_in));
+    fmt_doc_put_text(doc, object, "pdf_reader",
                      assay_bytes_of(place->pdf.reader[0] != '\0'
                                         ? place->pdf.reader
                                         : NULL));
 }
 
-static json_t *place_of(struct web_doc *doc, const struct store_place *place)
+static json_t *place_of(struct fmt_doc *doc, const struct store_place *place)
 {
-    json_t *object = web_doc_object(doc);
+    json_t *object = fmt_doc_object(doc);
 
-    web_doc_put_text(doc, object, "url", place->place.url);
-    web_doc_put_id(doc, object, "capture", ASSAY_ID_CAPTURE,
+    fmt_doc_put_text(doc, object, "url", place->place.url);
+    fmt_doc_put_id(doc, object, "capture", ASSAY_ID_CAPTURE,
                    place->place.has_capture ? place->place.capture.hash : NULL);
-    web_doc_put_text(doc, object, "quote", place->place.exact);
-    web_doc_put_text(doc, object, "prefix", place->place.prefix);
-    web_doc_put_text(doc, object, "suffix", place->place.suffix);
+    fmt_doc_put_text(doc, object, "quote", place->place.exact);
+    fmt_doc_put_text(doc, object, "prefix", place->place.prefix);
+    fmt_doc_put_text(doc, object, "suffix", place->place.suffix);
     put_text_quote(doc, object, &place->place.text_quote);
-    web_doc_put_word(doc, object, "state", place_name(place->state));
+    fmt_doc_put_word(doc, object, "state", place_name(place->state));
     if (place->state == STORE_PLACE_FOUND && place->place.exact.data != NULL) {
-        web_doc_put_number(doc, object, "quote_offset", place->quote_offset);
+        fmt_doc_put_number(doc, object, "quote_offset", place->quote_offset);
     } else {
-        web_doc_put_null(doc, object, "quote_offset");
+        fmt_doc_put_null(doc, object, "quote_offset");
     }
     put_sight(doc, object, place);
-    web_doc_put(doc, object, "archived", archived_of(doc, place));
-    web_doc_put_id(doc, object, "picture", ASSAY_ID_CAPTURE,
+    fmt_doc_put(doc, object, "archived", archived_of(doc, place));
+    fmt_doc_put_id(doc, object, "picture", ASSAY_ID_CAPTURE,
                    place->has_picture ? place->picture.hash : NULL);
     return object;
 }
 
-static json_t *topics_of(struct web_doc *doc, const struct assay_claim *claim)
+static json_t *topics_of(struct fmt_doc *doc, const struct assay_claim *claim)
 {
-    json_t *list = web_doc_list(doc);
+    json_t *list = fmt_doc_list(doc);
 
     for (size_t i = 0; i < claim->topics.count; i++) {
-        web_doc_add_text(doc, list, claim->topics.items[i]);
+        fmt_doc_add_text(doc, list, claim->topics.items[i]);
     }
     return list;
 }
 
-static json_t *claim_of(struct web_doc *doc, const struct store_chain *chain)
+static json_t *claim_of(struct fmt_doc *doc, const struct store_chain *chain)
 {
-    json_t *object = web_doc_object(doc);
-    json_t *places = web_doc_list(doc);
+    json_t *object = fmt_doc_object(doc);
+    json_t *places = fmt_doc_list(doc);
 
-    web_doc_put(doc, object, "record", web_record_brief(doc, &chain->item));
-    web_doc_put_text(doc, object, "text", chain->claim.text);
-    web_doc_put_text(doc, object, "lang", chain->claim.lang);
-    web_doc_put_text(doc, object, "speaker", chain->claim.speaker);
-    web_doc_put_text(doc, object, "said", chain->claim.said);
-    web_doc_put(doc, object, "topics", topics_of(doc, &chain->claim));
+    fmt_doc_put(doc, object, "record", web_record_brief(doc, &chain->item));
+    fmt_doc_put_text(doc, object, "text", chain->claim.text);
+    fmt_doc_put_text(doc, object, "lang", chain->claim.lang);
+    fmt_doc_put_text(doc, object, "speaker", chain->claim.speaker);
+    fmt_doc_put_text(doc, object, "said", chain->claim.said);
+    fmt_doc_put(doc, object, "topics", topics_of(doc, &chain->claim));
     for (size_t i = 0; i < chain->place_count; i++) {
-        web_doc_add(doc, places, place_of(doc, &chain->places[i]));
+        fmt_doc_add(doc, places, place_of(doc, &chain->places[i]));
     }
-    web_doc_put(doc, object, "places", places);
+    fmt_doc_put(doc, object, "places", places);
     return object;
 }
 
 /* What the page leaves out of a list: the members list_more and list_next. */
-static void put_more(struct web_doc *doc, json_t *object, const char *list,
+static void put_more(struct fmt_doc *doc, json_t *object, const char *list,
                      const struct store_chain_more *more)
 {
     char name[32];
 
     (void)snprintf(name, sizeof(name), "%s_more", list);
-    web_doc_put_number(doc, object, name, more->count);
+    fmt_doc_put_number(doc, object, name, more->count);
     (void)snprintf(name, sizeof(name), "%s_next", list);
     if (more->next_lsn > 0) {
-        web_doc_put_number(doc, object, name, more->next_lsn);
+        fmt_doc_put_number(doc, object, name, more->next_lsn);
     } else {
-        web_doc_put_null(doc, object, name);
+        fmt_doc_put_null(doc, object, name);
     }
 }
 
-static json_t *reply_of(struct web_doc *doc, const struct store_reply *reply)
+static json_t *reply_of(struct fmt_doc *doc, const struct store_reply *reply)
 {
-    json_t *object = web_doc_object(doc);
+    json_t *object = fmt_doc_object(doc);
 
-    web_doc_put(doc, object, "record", web_record_brief(doc, &reply->item));
+    fmt_doc_put(doc, object, "record", web_record_brief(doc, &reply->item));
     if (reply->item.row->record.payload.kind == ASSAY_KIND_ENDORSE) {
-        web_doc_put_text(doc, object, "note", reply->text);
-        web_doc_put_bool(doc, object, "counts", reply->counts);
+        fmt_doc_put_text(doc, object, "note", reply->text);
+        fmt_doc_put_bool(doc, object, "counts", reply->counts);
         return object;
     }
-    web_doc_put_text(doc, object, "reason", reply->text);
-    web_doc_put_bool(doc, object, "is_accepted", reply->is_accepted);
-    json_t *cited = web_doc_list(doc);
+    fmt_doc_put_text(doc, object, "reason", reply->text);
+    fmt_doc_put_bool(doc, object, "is_accepted", reply->is_accepted);
+    json_t *cited = fmt_doc_list(doc);
     for (size_t i = 0; i < reply->cite_count; i++) {
-        web_doc_add(doc, cited, web_record_brief(doc, &reply->cites[i]));
+        fmt_doc_add(doc, cited, web_record_brief(doc, &reply->cites[i]));
     }
-    web_doc_put(doc, object, "cited", cited);
+    fmt_doc_put(doc, object, "cited", cited);
     return object;
 }
 
-static void put_replies(struct web_doc *doc, json_t *object, const char *name,
+static void put_replies(struct fmt_doc *doc, json_t *object, const char *name,
                         const struct store_replies *replies)
 {
-    json_t *list = web_doc_list(doc);
+    json_t *list = fmt_doc_list(doc);
 
     for (size_t i = 0; i < replies->count; i++) {
-        web_doc_add(doc, list, reply_of(doc, &replies->list[i]));
+        fmt_doc_add(doc, list, reply_of(doc, &replies->list[i]));
     }
-    web_doc_put(doc, object, name, list);
+    fmt_doc_put(doc, object, name, list);
     put_more(doc, object, name, &replies->more);
 }
 
-static void put_finding(struct web_doc *doc, json_t *object,
+static void put_finding(struct fmt_doc *doc, json_t *object,
                         const struct store_chain_verdict *verdict)
 {
     const struct assay_verdict *says = &verdict->verdict;
     bool can_read = verdict->item.body == STORE_BODY_HELD;
 
-    web_doc_put_word(doc, object, "rating",
+    fmt_doc_put_word(doc, object, "rating",
                      can_read ? assay_rating_name(says->rating) : NULL);
-    web_doc_put_text(doc, object, "label", says->label);
-    web_doc_put_text(doc, object, "lang", says->lang);
-    web_doc_put_text(doc, object, "rationale", says->rationale);
-    web_doc_put_text(doc, object, "review_url", says->review_url);
-    web_doc_put_text(doc, object, "published", says->published);
-    web_doc_put_word(doc, object, "change_cause",
+    fmt_doc_put_text(doc, object, "label", says->label);
+    fmt_doc_put_text(doc, object, "lang", says->lang);
+    fmt_doc_put_text(doc, object, "rationale", says->rationale);
+    fmt_doc_put_text(doc, object, "review_url", says->review_url);
+    fmt_doc_put_text(doc, object, "published", says->published);
+    fmt_doc_put_word(doc, object, "change_cause",
                      assay_cause_name(says->change.cause));
-    web_doc_put_text(doc, object, "change", says->change.what);
-    web_doc_put_bool(doc, object, "is_current", verdict->is_current);
-    web_doc_put_bool(doc, object, "is_accepted", verdict->is_accepted);
-    web_doc_put_bool(doc, object, "is_published", verdict->is_published);
-    web_doc_put_bool(doc, object, "is_superseded", verdict->is_superseded);
-    web_doc_put_id(doc, object, "superseded_by", ASSAY_ID_VERDICT,
+    fmt_doc_put_text(doc, object, "change", says->change.what);
+    fmt_doc_put_bool(doc, object, "is_current", verdict->is_current);
+    fmt_doc_put_bool(doc, object, "is_accepted", verdict->is_accepted);
+    fmt_doc_put_bool(doc, object, "is_published", verdict->is_published);
+    fmt_doc_put_bool(doc, object, "is_superseded", verdict->is_superseded);
+    fmt_doc_put_id(doc, object, "superseded_by", ASSAY_ID_VERDICT,
                    verdict->is_superseded ? verdict->superseded_by.hash : NULL);
-    web_doc_put_number(doc, object, "signoffs_needed",
+    fmt_doc_put_number(doc, object, "signoffs_needed",
                        verdict->signoffs_needed);
-    web_doc_put_number(doc, object, "signoffs_count", verdict->signoffs_count);
+    fmt_doc_put_number(doc, object, "signoffs_count", verdict->signoffs_count);
 }
 
-static json_t *verdict_of(struct web_doc *doc,
+static json_t *verdict_of(struct fmt_doc *doc,
                           const struct store_chain_verdict *verdict)
 {
-    json_t *object = web_doc_object(doc);
+    json_t *object = fmt_doc_object(doc);
 
-    web_doc_put(doc, object, "record", web_record_brief(doc, &verdict->item));
+    fmt_doc_put(doc, object, "record", web_record_brief(doc, &verdict->item));
     put_finding(doc, object, verdict);
     web_record_put_verdict(doc, object, &verdict->item);
-    web_doc_put_word(doc, object, "joint_part", assay_part_name(verdict->part));
-    web_doc_put_ids(doc, object, "cites");
+    fmt_doc_put_word(doc, object, "joint_part", assay_part_name(verdict->part));
+    fmt_doc_put_ids(doc, object, "cites");
     for (size_t i = 0; i < verdict->cite_count; i++) {
-        web_doc_add_id(doc, object, "cites", ASSAY_ID_SOURCE,
+        fmt_doc_add_id(doc, object, "cites", ASSAY_ID_SOURCE,
                        verdict->cites[i].hash);
     }
     put_replies(doc, object, "endorsements", &verdict->endorsements);
@@ -242,149 +242,149 @@ static json_t *verdict_of(struct web_doc *doc,
     return object;
 }
 
-static void put_check(struct web_doc *doc, json_t *object,
+static void put_check(struct fmt_doc *doc, json_t *object,
                       const struct assay_desk_check *check)
 {
-    web_doc_put_text(doc, object, "desk", check->desk);
-    web_doc_put_text(doc, object, "desk_word", check->word);
-    web_doc_put_text(doc, object, "desk_date", check->date);
-    web_doc_put_word(doc, object, "desk_rating",
+    fmt_doc_put_text(doc, object, "desk", check->desk);
+    fmt_doc_put_text(doc, object, "desk_word", check->word);
+    fmt_doc_put_text(doc, object, "desk_date", check->date);
+    fmt_doc_put_word(doc, object, "desk_rating",
                      check->rating != 0 ? assay_rating_name(check->rating)
                                         : NULL);
 }
 
-static json_t *source_of(struct web_doc *doc,
+static json_t *source_of(struct fmt_doc *doc,
                          const struct store_chain_source *source)
 {
-    json_t *object = web_doc_object(doc);
+    json_t *object = fmt_doc_object(doc);
     bool can_read = source->source.stance != (enum assay_stance)0;
 
-    web_doc_put(doc, object, "record", web_record_brief(doc, &source->item));
-    web_doc_put_word(doc, object, "stance",
+    fmt_doc_put(doc, object, "record", web_record_brief(doc, &source->item));
+    fmt_doc_put_word(doc, object, "stance",
                      can_read ? assay_stance_name(source->source.stance)
                               : NULL);
-    web_doc_put_text(doc, object, "note", source->source.note);
+    fmt_doc_put_text(doc, object, "note", source->source.note);
     put_check(doc, object, &source->source.check);
-    web_doc_put(doc, object, "place",
+    fmt_doc_put(doc, object, "place",
                 can_read || source->place.capture != NULL
                     ? place_of(doc, &source->place)
                     : json_null());
-    web_doc_put_bool(doc, object, "is_cited", source->is_cited);
+    fmt_doc_put_bool(doc, object, "is_cited", source->is_cited);
     put_replies(doc, object, "challenges", &source->challenges);
     return object;
 }
 
-static json_t *link_of(struct web_doc *doc, const struct store_chain_link *link)
+static json_t *link_of(struct fmt_doc *doc, const struct store_chain_link *link)
 {
-    json_t *object = web_doc_object(doc);
+    json_t *object = fmt_doc_object(doc);
 
-    web_doc_put(doc, object, "record", web_record_brief(doc, &link->item));
-    web_doc_put_word(doc, object, "relation",
+    fmt_doc_put(doc, object, "record", web_record_brief(doc, &link->item));
+    fmt_doc_put_word(doc, object, "relation",
                      assay_relation_name(link->relation));
-    web_doc_put_number(doc, object, "relation_number", link->relation);
-    web_doc_put_bool(doc, object, "is_outward", link->is_outward);
-    web_doc_put(doc, object, "other", web_record_brief(doc, &link->other));
-    web_doc_put_text(doc, object, "other_text", link->other_text);
-    web_doc_put_text(doc, object, "note", link->note);
+    fmt_doc_put_number(doc, object, "relation_number", link->relation);
+    fmt_doc_put_bool(doc, object, "is_outward", link->is_outward);
+    fmt_doc_put(doc, object, "other", web_record_brief(doc, &link->other));
+    fmt_doc_put_text(doc, object, "other_text", link->other_text);
+    fmt_doc_put_text(doc, object, "note", link->note);
     return object;
 }
 
 /* What a chain has of its own claim and of each joined one. */
-static void put_evidence(struct web_doc *doc, json_t *document,
+static void put_evidence(struct fmt_doc *doc, json_t *document,
                          const struct store_chain *chain)
 {
-    json_t *verdicts = web_doc_list(doc);
-    json_t *sources = web_doc_list(doc);
+    json_t *verdicts = fmt_doc_list(doc);
+    json_t *sources = fmt_doc_list(doc);
 
-    web_doc_put(doc, document, "claim", claim_of(doc, chain));
-    web_doc_put_id(doc, document, "replaced_by", ASSAY_ID_CLAIM,
+    fmt_doc_put(doc, document, "claim", claim_of(doc, chain));
+    fmt_doc_put_id(doc, document, "replaced_by", ASSAY_ID_CLAIM,
                    chain->is_replaced ? chain->replaced_by.hash : NULL);
-    web_doc_put(doc, document, "standing",
+    fmt_doc_put(doc, document, "standing",
                 web_standing_json(doc, &chain->standing));
     for (size_t i = 0; i < chain->verdict_count; i++) {
-        web_doc_add(doc, verdicts, verdict_of(doc, &chain->verdicts[i]));
+        fmt_doc_add(doc, verdicts, verdict_of(doc, &chain->verdicts[i]));
     }
     for (size_t i = 0; i < chain->source_count; i++) {
-        web_doc_add(doc, sources, source_of(doc, &chain->sources[i]));
+        fmt_doc_add(doc, sources, source_of(doc, &chain->sources[i]));
     }
-    web_doc_put(doc, document, "verdicts", verdicts);
+    fmt_doc_put(doc, document, "verdicts", verdicts);
     put_more(doc, document, "verdicts", &chain->verdict_more);
-    web_doc_put(doc, document, "sources", sources);
-    web_doc_put_number(doc, document, "sources_total", chain->source_total);
+    fmt_doc_put(doc, document, "sources", sources);
+    fmt_doc_put_number(doc, document, "sources_total", chain->source_total);
     put_more(doc, document, "sources", &chain->source_more);
     put_replies(doc, document, "challenges", &chain->challenges);
 }
 
-static void put_lists(struct web_doc *doc, json_t *document,
+static void put_lists(struct fmt_doc *doc, json_t *document,
                       const struct store_chain *chain)
 {
-    json_t *links = web_doc_list(doc);
-    json_t *joined = web_doc_list(doc);
+    json_t *links = fmt_doc_list(doc);
+    json_t *joined = fmt_doc_list(doc);
 
     for (size_t i = 0; i < chain->link_count; i++) {
-        web_doc_add(doc, links, link_of(doc, &chain->links[i]));
+        fmt_doc_add(doc, links, link_of(doc, &chain->links[i]));
     }
     for (size_t i = 0; i < chain->joined_count; i++) {
-        json_t *object = web_doc_object(doc);
+        json_t *object = fmt_doc_object(doc);
 
         put_evidence(doc, object, &chain->joined[i]);
-        web_doc_add(doc, joined, object);
+        fmt_doc_add(doc, joined, object);
     }
-    web_doc_put(doc, document, "links", links);
+    fmt_doc_put(doc, document, "links", links);
     put_more(doc, document, "links", &chain->link_more);
-    web_doc_put(doc, document, "joined", joined);
-    web_doc_put_ids(doc, document, "missing");
+    fmt_doc_put(doc, document, "joined", joined);
+    fmt_doc_put_ids(doc, document, "missing");
     for (size_t i = 0; i < chain->missing_count; i++) {
-        web_doc_add_id(doc, document, "missing", ASSAY_ID_RECORD,
+        fmt_doc_add_id(doc, document, "missing", ASSAY_ID_RECORD,
                        chain->missing[i].hash);
     }
 }
 
-json_t *web_standing_json(struct web_doc *doc,
+json_t *web_standing_json(struct fmt_doc *doc,
                           const struct assay_standing_result *standing)
 {
-    json_t *object = web_doc_object(doc);
+    json_t *object = fmt_doc_object(doc);
 
-    web_doc_put_word(doc, object, "name",
+    fmt_doc_put_word(doc, object, "name",
                      assay_standing_name(standing->standing));
-    web_doc_put_number(doc, object, "current_count", standing->current_count);
-    web_doc_put_number(doc, object, "team_count", standing->team_count);
-    web_doc_put_bool(doc, object, "is_unsettled", standing->is_unsettled);
+    fmt_doc_put_number(doc, object, "current_count", standing->current_count);
+    fmt_doc_put_number(doc, object, "team_count", standing->team_count);
+    fmt_doc_put_bool(doc, object, "is_unsettled", standing->is_unsettled);
     return object;
 }
 
-json_t *web_joint_json(struct web_doc *doc, const struct assay_joint *joint)
+json_t *web_joint_json(struct fmt_doc *doc, const struct assay_joint *joint)
 {
-    json_t *object = web_doc_object(doc);
-    json_t *ratings = web_doc_object(doc);
+    json_t *object = fmt_doc_object(doc);
+    json_t *ratings = fmt_doc_object(doc);
 
-    web_doc_put_word(doc, object, "name", assay_standing_name(joint->standing));
-    web_doc_put_number(doc, object, "check_count", joint->check_count);
-    web_doc_put_number(doc, object, "team_count", joint->team_count);
-    web_doc_put_number(doc, object, "repeat_count", joint->repeat_count);
-    web_doc_put_number(doc, object, "stale_count", joint->stale_count);
+    fmt_doc_put_word(doc, object, "name", assay_standing_name(joint->standing));
+    fmt_doc_put_number(doc, object, "check_count", joint->check_count);
+    fmt_doc_put_number(doc, object, "team_count", joint->team_count);
+    fmt_doc_put_number(doc, object, "repeat_count", joint->repeat_count);
+    fmt_doc_put_number(doc, object, "stale_count", joint->stale_count);
     for (int i = 1; i <= ASSAY_RATING_COUNT; i++) {
         if (joint->ratings[i] > 0) {
-            web_doc_put_number(doc, ratings,
+            fmt_doc_put_number(doc, ratings,
                                assay_rating_name((enum assay_rating)i),
                                joint->ratings[i]);
         }
     }
-    web_doc_put(doc, object, "ratings", ratings);
+    fmt_doc_put(doc, object, "ratings", ratings);
     return object;
 }
 
-json_t *web_chain_json(struct web_doc *doc, const struct store_chain *chain)
+json_t *web_chain_json(struct fmt_doc *doc, const struct store_chain *chain)
 {
-    json_t *document = web_doc_begin(doc, FORMAT);
+    json_t *document = fmt_doc_begin(doc, FORMAT);
 
     if (chain->as_of_s == STORE_NOW) {
-        web_doc_put_null(doc, document, "as_of");
+        fmt_doc_put_null(doc, document, "as_of");
     } else {
-        web_doc_put_time(doc, document, "as_of", chain->as_of_s);
+        fmt_doc_put_time(doc, document, "as_of", chain->as_of_s);
     }
     put_evidence(doc, document, chain);
-    web_doc_put(doc, document, "joint_standing",
+    fmt_doc_put(doc, document, "joint_standing",
                 chain->has_too_many_joined
                     ? json_null()
                     : web_joint_json(doc, &chain->joint));
@@ -394,7 +394,7 @@ json_t *web_chain_json(struct web_doc *doc, const struct store_chain *chain)
 
 enum assay_err web_chain_write(const struct store_chain *chain, FILE *out)
 {
-    struct web_doc doc = {false};
+    struct fmt_doc doc = {false};
 
-    return web_doc_write(&doc, web_chain_json(&doc, chain), out);
+    return fmt_doc_write(&doc, web_chain_json(&doc, chain), out);
 }

@@ -1,26 +1,26 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * chain.h - the evidence chain as JSON: everything in it, in the shape
- * "assay-chain/1" of docs/json.md.
+ * "assay-chain/1" of docs/engineers/json.md.
  */
 #ifndef ASSAY_WEB_JSON_CHAIN_H
 #define ASSAY_WEB_JSON_CHAIN_H
 
-#include "doc.h"
+#include "formats/text/json_writer.h"
 #include "store/chain/chain.h"
 
 /* The object that says where a claim stands. */
-json_t *web_standing_json(struct web_doc *doc,
+json_t *web_standing_json(struct fmt_doc *doc,
                           const struct assay_standing_result *standing);
 
 /* The document. */
-json_t *web_chain_json(struct web_doc *doc, const struct store_chain *chain);
+json_t *web_chain_json(struct fmt_doc *doc, const struct store_chain *chain);
 
 /* Writes the document. ASSAY_E_NOMEM, ASSAY_E_IO. */
 ASSAY_MUST_CHECK
 enum assay_err web_chain_write(const struct store_chain *chain, FILE *out);
 
 /* What the checks of a claim and of those joined to it amount to. */
-json_t *web_joint_json(struct web_doc *doc, const struct assay_joint *joint);
+json_t *web_joint_json(struct fmt_doc *doc, const struct assay_joint *joint);
 
 #endif

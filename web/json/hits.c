@@ -3,52 +3,52 @@
 
 #include "chain.h"
 #include "record.h"
-#include "store/similar/similar.h"
+#include "search/similar/similar.h"
 
 /* Verdicts, and checks by others, of one hit. The chain has all. */
 #define FINDINGS_MAX 20
 
-static void add_part(struct web_doc *doc, json_t *parts,
-                     struct assay_bytes text, struct store_mark span,
+static void add_part(struct fmt_doc *doc, json_t *parts,
+                     struct assay_bytes text, struct search_mark span,
                      bool is_marked)
 {
     if (span.end > span.begin) {
-        json_t *part = web_doc_object(doc);
+        json_t *part = fmt_doc_object(doc);
 
-        web_doc_put_text(doc, part, "text",
+        fmt_doc_put_text(doc, part, "text",
                          (struct assay_bytes){text.data + span.begin,
                                               span.end - span.begin});
-        web_doc_put_bool(doc, part, "is_marked", is_marked);
-        web_doc_add(doc, parts, part);
+        fmt_doc_put_bool(doc, part, "is_marked", is_marked);
+        fmt_doc_add(doc, parts, part);
     }
 }
 
 /* Parts instead of offsets, which each language counts in its own way. */
-static json_t *match_json(struct web_doc *doc, struct store_view *view,
-                          const struct store_hit *hit)
+static json_t *match_json(struct fmt_doc *doc, struct store_view *view,
+                          const struct search_hit *hit)
 {
-    const struct store_snippet *snippet = &hit->snippet;
-    json_t *match = web_doc_object(doc);
-    json_t *parts = web_doc_list(doc);
+    const struct search_snippet *snippet = &hit->snippet;
+    json_t *match = fmt_doc_object(doc);
+    json_t *parts = fmt_doc_list(doc);
     size_t pos = 0;
 
     for (size_t i = 0; i < snippet->mark_count; i++) {
         add_part(doc, parts, snippet->text,
-                 (struct store_mark){pos, snippet->marks[i].begin}, false);
+                 (struct search_mark){pos, snippet->marks[i].begin}, false);
         add_part(doc, parts, snippet->text, snippet->marks[i], true);
         pos = snippet->marks[i].end;
     }
     add_part(doc, parts, snippet->text,
-             (struct store_mark){pos, snippet->text.len}, false);
+             (struct search_mark){pos, snippet->text.len}, false);
     web_record_put_id(doc, match, "id", view, &hit->record);
-    web_doc_put_word(doc, match, "field", store_field_name(snippet->field));
-    web_doc_put(doc, match, "parts", parts);
-    web_doc_put_bool(doc, match, "is_cut_before", snippet->is_cut_before);
-    web_doc_put_bool(doc, match, "is_cut_after", snippet->is_cut_after);
+    fmt_doc_put_word(doc, match, "field", search_field_name(snippet->field));
+    fmt_doc_put(doc, match, "parts", parts);
+    fmt_doc_put_bool(doc, match, "is_cut_before", snippet->is_cut_before);
+    fmt_doc_put_bool(doc, match, "is_cut_after", snippet->is_cut_after);
     return match;
 }
 
-static void add_verdicts(struct web_doc *doc, json_t *list,
+static void add_verdicts(struct fmt_doc *doc, json_t *list,
                          struct store_view *view,
                          const struct store_chain *chain)
 {
@@ -58,24 +58,24 @@ static void add_verdicts(struct web_doc *doc, json_t *list,
         const struct store_chain_verdict *verdict = &chain->verdicts[i];
 
         if (verdict->part != ASSAY_PART_NONE) {
-            json_t *object = web_doc_object(doc);
+            json_t *object = fmt_doc_object(doc);
 
             web_record_put_id(doc, object, "id", view, &verdict->item.id);
-            web_doc_put_id(doc, object, "team", ASSAY_ID_TEAM,
+            fmt_doc_put_id(doc, object, "team", ASSAY_ID_TEAM,
                            verdict->item.validity.authority->team.hash);
-            web_doc_put_text(doc, object, "team_name", verdict->item.team_name);
-            web_doc_put_word(doc, object, "rating",
+            fmt_doc_put_text(doc, object, "team_name", verdict->item.team_name);
+            fmt_doc_put_word(doc, object, "rating",
                              assay_rating_name(verdict->verdict.rating));
-            web_doc_put_text(doc, object, "word", verdict->item.word);
-            web_doc_put_word(doc, object, "joint_part",
+            fmt_doc_put_text(doc, object, "word", verdict->item.word);
+            fmt_doc_put_word(doc, object, "joint_part",
                              assay_part_name(verdict->part));
-            web_doc_put_text(doc, object, "url", verdict->verdict.review_url);
-            web_doc_add(doc, list, object);
+            fmt_doc_put_text(doc, object, "url", verdict->verdict.review_url);
+            fmt_doc_add(doc, list, object);
         }
     }
 }
 
-static void add_checks(struct web_doc *doc, json_t *list,
+static void add_checks(struct fmt_doc *doc, json_t *list,
                        const struct store_chain *chain)
 {
     for (size_t i = 0;
@@ -83,110 +83,110 @@ static void add_checks(struct web_doc *doc, json_t *list,
         const struct assay_source *source = &chain->sources[i].source;
 
         if (chain->sources[i].is_check) {
-            json_t *object = web_doc_object(doc);
+            json_t *object = fmt_doc_object(doc);
 
-            web_doc_put_text(doc, object, "desk", source->check.desk);
-            web_doc_put_word(doc, object, "rating",
+            fmt_doc_put_text(doc, object, "desk", source->check.desk);
+            fmt_doc_put_word(doc, object, "rating",
                              source->check.rating == 0
                                  ? NULL
                                  : assay_rating_name(source->check.rating));
-            web_doc_put_text(doc, object, "word", source->check.word);
-            web_doc_put_text(doc, object, "url", source->place.url);
-            web_doc_add(doc, list, object);
+            fmt_doc_put_text(doc, object, "word", source->check.word);
+            fmt_doc_put_text(doc, object, "url", source->place.url);
+            fmt_doc_add(doc, list, object);
         }
     }
 }
 
-static json_t *claim_json(struct web_doc *doc, struct store_view *view,
-                          const struct store_hit *hit)
+static json_t *claim_json(struct fmt_doc *doc, struct store_view *view,
+                          const struct search_hit *hit)
 {
     const struct store_chain *chain = hit->chain;
-    json_t *claim = web_doc_object(doc);
-    json_t *topics = web_doc_list(doc);
-    json_t *verdicts = web_doc_list(doc);
-    json_t *checks = web_doc_list(doc);
+    json_t *claim = fmt_doc_object(doc);
+    json_t *topics = fmt_doc_list(doc);
+    json_t *verdicts = fmt_doc_list(doc);
+    json_t *checks = fmt_doc_list(doc);
 
     for (size_t i = 0; i < chain->claim.topics.count; i++) {
-        web_doc_add_text(doc, topics, chain->claim.topics.items[i]);
+        fmt_doc_add_text(doc, topics, chain->claim.topics.items[i]);
     }
     for (size_t i = 0; i <= chain->joined_count; i++) {
         add_verdicts(doc, verdicts, view, store_chain_at(chain, i));
         add_checks(doc, checks, store_chain_at(chain, i));
     }
-    web_doc_put_text(doc, claim, "text", chain->claim.text);
-    web_doc_put_text(doc, claim, "lang", chain->claim.lang);
-    web_doc_put_text(doc, claim, "speaker", chain->claim.speaker);
-    web_doc_put(doc, claim, "topics", topics);
-    web_doc_put_number(doc, claim, "spread", hit->spread);
-    web_doc_put_bool(doc, claim, "is_waiting", chain->item.is_waiting);
-    web_doc_put_bool(doc, claim, "is_withdrawn",
+    fmt_doc_put_text(doc, claim, "text", chain->claim.text);
+    fmt_doc_put_text(doc, claim, "lang", chain->claim.lang);
+    fmt_doc_put_text(doc, claim, "speaker", chain->claim.speaker);
+    fmt_doc_put(doc, claim, "topics", topics);
+    fmt_doc_put_number(doc, claim, "spread", hit->spread);
+    fmt_doc_put_bool(doc, claim, "is_waiting", chain->item.is_waiting);
+    fmt_doc_put_bool(doc, claim, "is_withdrawn",
                      chain->item.is_retracted ||
                          chain->item.validity.state != ASSAY_STANDS);
-    web_doc_put(doc, claim, "joint_standing",
+    fmt_doc_put(doc, claim, "joint_standing",
                 web_joint_json(doc, &chain->joint));
-    web_doc_put(doc, claim, "verdicts", verdicts);
-    web_doc_put(doc, claim, "other_checks", checks);
+    fmt_doc_put(doc, claim, "verdicts", verdicts);
+    fmt_doc_put(doc, claim, "other_checks", checks);
     return claim;
 }
 
-static json_t *page_json(struct web_doc *doc,
+static json_t *page_json(struct fmt_doc *doc,
                          const struct assay_capture *capture)
 {
-    json_t *page = web_doc_object(doc);
+    json_t *page = fmt_doc_object(doc);
 
-    web_doc_put_text(doc, page, "title", capture->title);
-    web_doc_put_text(doc, page, "url", capture->url);
+    fmt_doc_put_text(doc, page, "title", capture->title);
+    fmt_doc_put_text(doc, page, "url", capture->url);
     return page;
 }
 
-json_t *web_json_hit(struct web_doc *doc, struct store_view *view,
-                     const struct store_hit *hit, bool is_similar)
+json_t *web_json_hit(struct fmt_doc *doc, struct store_view *view,
+                     const struct search_hit *hit, bool is_similar)
 {
     const bool is_claim = hit->chain != NULL;
-    json_t *object = web_doc_object(doc);
-    json_t *differences = web_doc_list(doc);
+    json_t *object = fmt_doc_object(doc);
+    json_t *differences = fmt_doc_list(doc);
 
-    for (unsigned bit = STORE_DIFFERS_NUMBER; bit <= STORE_DIFFERS_NEGATION;
+    for (unsigned bit = SEARCH_DIFFERS_NUMBER; bit <= SEARCH_DIFFERS_NEGATION;
          bit <<= 1) {
         if ((hit->differences & bit) != 0) {
-            web_doc_add_text(doc, differences,
-                             assay_bytes_of(store_difference_name(bit)));
+            fmt_doc_add_text(doc, differences,
+                             assay_bytes_of(search_difference_name(bit)));
         }
     }
     web_record_put_id(doc, object, "id", view,
                       is_claim ? &hit->chain->item.id : &hit->record);
-    web_doc_put_time(doc, object, "published", hit->published_s);
-    web_doc_put(doc, object, "claim",
+    fmt_doc_put_time(doc, object, "published", hit->published_s);
+    fmt_doc_put(doc, object, "claim",
                 is_claim ? claim_json(doc, view, hit) : json_null());
-    web_doc_put(doc, object, "page",
+    fmt_doc_put(doc, object, "page",
                 is_claim ? json_null() : page_json(doc, &hit->page));
-    web_doc_put(doc, object, "match",
-                hit->snippet.field == STORE_FIELD_NONE
+    fmt_doc_put(doc, object, "match",
+                hit->snippet.field == SEARCH_FIELD_NONE
                     ? json_null()
                     : match_json(doc, view, hit));
-    web_doc_put(doc, object, "likeness",
+    fmt_doc_put(doc, object, "likeness",
                 is_similar ? json_integer((json_int_t)(hit->likeness * 100))
                            : json_null());
-    web_doc_put_bool(doc, object, "is_likely", hit->is_likely);
-    web_doc_put(doc, object, "differences", differences);
+    fmt_doc_put_bool(doc, object, "is_likely", hit->is_likely);
+    fmt_doc_put(doc, object, "differences", differences);
     return object;
 }
 
-json_t *web_json_hits(struct store_view *view, const struct store_hits *hits)
+json_t *web_json_hits(struct store_view *view, const struct search_hits *hits)
 {
-    struct web_doc doc = {false};
-    json_t *document = web_doc_begin(&doc, "assay-hits/1");
-    json_t *list = web_doc_list(&doc);
+    struct fmt_doc doc = {false};
+    json_t *document = fmt_doc_begin(&doc, "assay-hits/1");
+    json_t *list = fmt_doc_list(&doc);
 
     for (size_t i = 0; i < hits->count; i++) {
-        web_doc_add(&doc, list,
+        fmt_doc_add(&doc, list,
                     web_json_hit(&doc, view, &hits->list[i], hits->is_similar));
     }
-    web_doc_put(&doc, document, "hits", list);
-    web_doc_put_word(&doc, document, "next",
+    fmt_doc_put(&doc, document, "hits", list);
+    fmt_doc_put_word(&doc, document, "next",
                      hits->next[0] == '\0' ? NULL : hits->next);
-    web_doc_put_bool(&doc, document, "is_similar", hits->is_similar);
-    web_doc_put_bool(&doc, document, "is_behind", hits->is_behind);
+    fmt_doc_put_bool(&doc, document, "is_similar", hits->is_similar);
+    fmt_doc_put_bool(&doc, document, "is_behind", hits->is_behind);
     if (doc.has_failed) {
         json_decref(document);
         return NULL;

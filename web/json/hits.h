@@ -1,18 +1,19 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * hits.h - a page of hits as JSON, in the shape "assay-hits/1" of docs/json.md.
+ * hits.h - a page of hits as JSON, in the shape "assay-hits/1" of
+ * docs/engineers/json.md.
  */
 #ifndef ASSAY_WEB_JSON_HITS_H
 #define ASSAY_WEB_JSON_HITS_H
 
-#include "doc.h"
-#include "store/search/search.h"
+#include "formats/text/json_writer.h"
+#include "search/query/search.h"
 
 /* One hit; only a similar one has a likeness. */
-json_t *web_json_hit(struct web_doc *doc, struct store_view *view,
-                     const struct store_hit *hit, bool is_similar);
+json_t *web_json_hit(struct fmt_doc *doc, struct store_view *view,
+                     const struct search_hit *hit, bool is_similar);
 
 /* The document; NULL if memory ran out. */
-json_t *web_json_hits(struct store_view *view, const struct store_hits *hits);
+json_t *web_json_hits(struct store_view *view, const struct search_hits *hits);
 
 #endif

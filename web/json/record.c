@@ -14,7 +14,7 @@ static enum assay_id_type grant_type(const struct assay_authority *authority)
                : ASSAY_ID_RECORD;
 }
 
-static json_t *speaker_of(struct web_doc *doc, const struct store_item *item)
+static json_t *speaker_of(struct fmt_doc *doc, const struct store_item *item)
 {
     const struct assay_authority *by = item->validity.authority;
     json_t *object;
@@ -22,32 +22,32 @@ static json_t *speaker_of(struct web_doc *doc, const struct store_item *item)
     if (by == NULL) {
         return json_null();
     }
-    object = web_doc_object(doc);
-    web_doc_put_id(doc, object, "team", ASSAY_ID_TEAM, by->team.hash);
-    web_doc_put_text(doc, object, "team_name", item->team_name);
-    web_doc_put_text(doc, object, "member_name", item->member_name);
-    web_doc_put_word(doc, object, "role", assay_role_name(by->role));
-    web_doc_put_bool(doc, object, "is_root", by->is_root);
-    web_doc_put_id(doc, object, "grant", grant_type(by), by->grant.hash);
-    web_doc_put_bool(doc, object, "has_root_fork", by->has_root_fork);
+    object = fmt_doc_object(doc);
+    fmt_doc_put_id(doc, object, "team", ASSAY_ID_TEAM, by->team.hash);
+    fmt_doc_put_text(doc, object, "team_name", item->team_name);
+    fmt_doc_put_text(doc, object, "member_name", item->member_name);
+    fmt_doc_put_word(doc, object, "role", assay_role_name(by->role));
+    fmt_doc_put_bool(doc, object, "is_root", by->is_root);
+    fmt_doc_put_id(doc, object, "grant", grant_type(by), by->grant.hash);
+    fmt_doc_put_bool(doc, object, "has_root_fork", by->has_root_fork);
     return object;
 }
 
-static json_t *retraction_of(struct web_doc *doc, const struct store_item *item)
+static json_t *retraction_of(struct fmt_doc *doc, const struct store_item *item)
 {
     json_t *object;
 
     if (!item->is_retracted) {
         return json_null();
     }
-    object = web_doc_object(doc);
-    web_doc_put_id(doc, object, "by", ASSAY_ID_RECORD, item->retracted_by.hash);
-    web_doc_put_time(doc, object, "at", item->retracted_s);
-    web_doc_put_text(doc, object, "reason", item->retract_reason);
+    object = fmt_doc_object(doc);
+    fmt_doc_put_id(doc, object, "by", ASSAY_ID_RECORD, item->retracted_by.hash);
+    fmt_doc_put_time(doc, object, "at", item->retracted_s);
+    fmt_doc_put_text(doc, object, "reason", item->retract_reason);
     return object;
 }
 
-static json_t *erasure_of(struct web_doc *doc, const struct store_item *item)
+static json_t *erasure_of(struct fmt_doc *doc, const struct store_item *item)
 {
     const struct store_erasure *erasure = &item->erasure;
     json_t *object;
@@ -55,25 +55,25 @@ static json_t *erasure_of(struct web_doc *doc, const struct store_item *item)
     if (item->body != STORE_BODY_ERASED) {
         return json_null();
     }
-    object = web_doc_object(doc);
-    web_doc_put_id(doc, object, "by", ASSAY_ID_RECORD,
+    object = fmt_doc_object(doc);
+    fmt_doc_put_id(doc, object, "by", ASSAY_ID_RECORD,
                    erasure->has_by ? erasure->by.hash : NULL);
-    web_doc_put_time(doc, object, "at", erasure->at_s);
-    web_doc_put_text(doc, object, "reason", erasure->reason);
+    fmt_doc_put_time(doc, object, "at", erasure->at_s);
+    fmt_doc_put_text(doc, object, "reason", erasure->reason);
     return object;
 }
 
-static json_t *review_of(struct web_doc *doc, const struct assay_review *review)
+static json_t *review_of(struct fmt_doc *doc, const struct assay_review *review)
 {
     json_t *object;
 
     if (!review->is_open) {
         return json_null();
     }
-    object = web_doc_object(doc);
-    web_doc_put_id(doc, object, "by", ASSAY_ID_RECORD, review->mark.hash);
-    web_doc_put_time(doc, object, "at", review->time_s);
-    web_doc_put_text(doc, object, "reason", review->reason);
+    object = fmt_doc_object(doc);
+    fmt_doc_put_id(doc, object, "by", ASSAY_ID_RECORD, review->mark.hash);
+    fmt_doc_put_time(doc, object, "at", review->time_s);
+    fmt_doc_put_text(doc, object, "reason", review->reason);
     return object;
 }
 
@@ -106,32 +106,32 @@ static const char *signature_name(enum store_signature_state state)
     return "bad";
 }
 
-static json_t *state_of(struct web_doc *doc, const struct store_item *item)
+static json_t *state_of(struct fmt_doc *doc, const struct store_item *item)
 {
     const struct assay_validity_result *validity = &item->validity;
     bool is_cut = validity->state == ASSAY_CUT_BY_REVOKE ||
                   validity->state == ASSAY_CUT_BY_ROTATE;
-    json_t *state = web_doc_object(doc);
+    json_t *state = fmt_doc_object(doc);
 
-    web_doc_put_bool(doc, state, "stands", validity->state == ASSAY_STANDS);
-    web_doc_put_word(doc, state, "validity",
+    fmt_doc_put_bool(doc, state, "stands", validity->state == ASSAY_STANDS);
+    fmt_doc_put_word(doc, state, "validity",
                      assay_validity_name(validity->state));
-    web_doc_put_id(doc, state, "cut_by", ASSAY_ID_RECORD,
+    fmt_doc_put_id(doc, state, "cut_by", ASSAY_ID_RECORD,
                    is_cut ? validity->cut_by.hash : NULL);
-    web_doc_put_word(doc, state, "signature", signature_name(item->signature));
-    web_doc_put_word(doc, state, "body", body_name(item->body));
-    web_doc_put_word(doc, state, "malformed_rule", item->malformed_rule);
-    web_doc_put(doc, state, "retraction", retraction_of(doc, item));
-    web_doc_put(doc, state, "erasure", erasure_of(doc, item));
-    web_doc_put(doc, state, "review", review_of(doc, &item->review));
-    web_doc_put_bool(doc, state, "is_log_forked", item->is_log_forked);
-    web_doc_put_bool(doc, state, "is_dated_ahead", item->is_dated_ahead);
-    web_doc_put_bool(doc, state, "is_waiting", item->is_waiting);
+    fmt_doc_put_word(doc, state, "signature", signature_name(item->signature));
+    fmt_doc_put_word(doc, state, "body", body_name(item->body));
+    fmt_doc_put_word(doc, state, "malformed_rule", item->malformed_rule);
+    fmt_doc_put(doc, state, "retraction", retraction_of(doc, item));
+    fmt_doc_put(doc, state, "erasure", erasure_of(doc, item));
+    fmt_doc_put(doc, state, "review", review_of(doc, &item->review));
+    fmt_doc_put_bool(doc, state, "is_log_forked", item->is_log_forked);
+    fmt_doc_put_bool(doc, state, "is_dated_ahead", item->is_dated_ahead);
+    fmt_doc_put_bool(doc, state, "is_waiting", item->is_waiting);
     return state;
 }
 
 /* What the signed payload and this ledger say of a held record. */
-static void put_held(struct web_doc *doc, json_t *object,
+static void put_held(struct fmt_doc *doc, json_t *object,
                      const struct store_item *item)
 {
     const struct store_row *row = item->row;
@@ -139,22 +139,22 @@ static void put_held(struct web_doc *doc, json_t *object,
     const struct assay_id *log = assay_record_log(&row->record);
     bool begins_log = assay_id_equal(log, &item->id);
 
-    web_doc_put_word(doc, object, "kind", assay_kind_name(payload->kind));
-    web_doc_put_number(doc, object, "kind_number", payload->kind);
-    web_doc_put_time(doc, object, "time", payload->time_s);
-    web_doc_put_time(doc, object, "received", row->received_s);
-    web_doc_put_number(doc, object, "lsn", row->lsn);
-    web_doc_put_id(doc, object, "key", ASSAY_ID_KEY, row->record.key.bytes);
-    web_doc_put_id(doc, object, "log",
+    fmt_doc_put_word(doc, object, "kind", assay_kind_name(payload->kind));
+    fmt_doc_put_number(doc, object, "kind_number", payload->kind);
+    fmt_doc_put_time(doc, object, "time", payload->time_s);
+    fmt_doc_put_time(doc, object, "received", row->received_s);
+    fmt_doc_put_number(doc, object, "lsn", row->lsn);
+    fmt_doc_put_id(doc, object, "key", ASSAY_ID_KEY, row->record.key.bytes);
+    fmt_doc_put_id(doc, object, "log",
                    begins_log ? assay_id_type_of_kind(payload->kind)
                               : grant_type(item->validity.authority),
                    log->hash);
-    web_doc_put_number(doc, object, "seq", payload->seq);
-    web_doc_put(doc, object, "speaker", speaker_of(doc, item));
-    web_doc_put(doc, object, "state", state_of(doc, item));
+    fmt_doc_put_number(doc, object, "seq", payload->seq);
+    fmt_doc_put(doc, object, "speaker", speaker_of(doc, item));
+    fmt_doc_put(doc, object, "state", state_of(doc, item));
 }
 
-static void put_brief(struct web_doc *doc, json_t *object,
+static void put_brief(struct fmt_doc *doc, json_t *object,
                       const struct store_item *item)
 {
     enum assay_id_type type = ASSAY_ID_RECORD;
@@ -162,22 +162,22 @@ static void put_brief(struct web_doc *doc, json_t *object,
     if (item->is_held) {
         type = assay_id_type_of_kind(item->row->record.payload.kind);
     }
-    web_doc_put_id(doc, object, "id", type, item->id.hash);
-    web_doc_put_bool(doc, object, "is_held", item->is_held);
+    fmt_doc_put_id(doc, object, "id", type, item->id.hash);
+    fmt_doc_put_bool(doc, object, "is_held", item->is_held);
     if (item->is_held) {
         put_held(doc, object, item);
     }
 }
 
-json_t *web_record_brief(struct web_doc *doc, const struct store_item *item)
+json_t *web_record_brief(struct fmt_doc *doc, const struct store_item *item)
 {
-    json_t *object = web_doc_object(doc);
+    json_t *object = fmt_doc_object(doc);
 
     put_brief(doc, object, item);
     return object;
 }
 
-static json_t *basis_of(struct web_doc *doc, const struct store_item *item)
+static json_t *basis_of(struct fmt_doc *doc, const struct store_item *item)
 {
     const struct assay_basis *basis = &item->basis;
     const bool is_held = basis->state != ASSAY_BASIS_UNKNOWN;
@@ -185,24 +185,24 @@ static json_t *basis_of(struct web_doc *doc, const struct store_item *item)
     if (basis->state == ASSAY_BASIS_NONE) {
         return json_null();
     }
-    json_t *object = web_doc_object(doc);
-    web_doc_put_id(doc, object, "id",
+    json_t *object = fmt_doc_object(doc);
+    fmt_doc_put_id(doc, object, "id",
                    is_held ? ASSAY_ID_VERDICT : ASSAY_ID_RECORD,
                    basis->id.hash);
-    web_doc_put_id(doc, object, "team", ASSAY_ID_TEAM,
+    fmt_doc_put_id(doc, object, "team", ASSAY_ID_TEAM,
                    is_held ? basis->team.hash : NULL);
-    web_doc_put_text(doc, object, "team_name", item->basis_team_name);
-    web_doc_put_word(doc, object, "state", assay_basis_name(basis->state));
-    web_doc_put_bool(doc, object, "is_repeat", basis->is_repeat);
-    web_doc_put_bool(doc, object, "is_stale", basis->is_stale);
+    fmt_doc_put_text(doc, object, "team_name", item->basis_team_name);
+    fmt_doc_put_word(doc, object, "state", assay_basis_name(basis->state));
+    fmt_doc_put_bool(doc, object, "is_repeat", basis->is_repeat);
+    fmt_doc_put_bool(doc, object, "is_stale", basis->is_stale);
     return object;
 }
 
-void web_record_put_verdict(struct web_doc *doc, json_t *object,
+void web_record_put_verdict(struct fmt_doc *doc, json_t *object,
                             const struct store_item *item)
 {
-    web_doc_put_text(doc, object, "word", item->word);
-    web_doc_put(doc, object, "rests_on", basis_of(doc, item));
+    fmt_doc_put_text(doc, object, "word", item->word);
+    fmt_doc_put(doc, object, "rests_on", basis_of(doc, item));
 }
 
 static enum assay_id_type type_of(struct store_view *view,
@@ -215,103 +215,103 @@ static enum assay_id_type type_of(struct store_view *view,
                : ASSAY_ID_RECORD;
 }
 
-void web_record_put_id(struct web_doc *doc, json_t *object, const char *key,
+void web_record_put_id(struct fmt_doc *doc, json_t *object, const char *key,
                        struct store_view *view, const struct assay_id *id)
 {
-    web_doc_put_id(doc, object, key, type_of(view, id), id->hash);
+    fmt_doc_put_id(doc, object, key, type_of(view, id), id->hash);
 }
 
-static void put_names(struct web_doc *doc, json_t *object,
+static void put_names(struct fmt_doc *doc, json_t *object,
                       struct store_view *view,
                       const struct assay_payload *payload)
 {
-    json_t *list = web_doc_list(doc);
+    json_t *list = fmt_doc_list(doc);
 
     if (payload->kind == ASSAY_KIND_FOUND) {
-        web_doc_put_id(doc, object, "auth", ASSAY_ID_RECORD, NULL);
+        fmt_doc_put_id(doc, object, "auth", ASSAY_ID_RECORD, NULL);
     } else {
         web_record_put_id(doc, object, "auth", view, &payload->auth);
     }
-    web_doc_put_ids(doc, object, "prev");
+    fmt_doc_put_ids(doc, object, "prev");
     for (size_t i = 0; i < payload->prev_count; i++) {
-        web_doc_add_id(doc, object, "prev", type_of(view, &payload->prev[i]),
+        fmt_doc_add_id(doc, object, "prev", type_of(view, &payload->prev[i]),
                        payload->prev[i].hash);
     }
     for (size_t i = 0; i < payload->about_count; i++) {
         const struct assay_about *about = &payload->about[i];
-        json_t *entry = web_doc_object(doc);
+        json_t *entry = fmt_doc_object(doc);
 
-        web_doc_put_word(doc, entry, "relation",
+        fmt_doc_put_word(doc, entry, "relation",
                          assay_relation_name(about->relation));
-        web_doc_put_number(doc, entry, "relation_number", about->relation);
+        fmt_doc_put_number(doc, entry, "relation_number", about->relation);
         web_record_put_id(doc, entry, "id", view, &about->id);
-        web_doc_add(doc, list, entry);
+        fmt_doc_add(doc, list, entry);
     }
-    web_doc_put(doc, object, "about", list);
+    fmt_doc_put(doc, object, "about", list);
 }
 
-static void put_field(struct web_doc *doc, json_t *object,
+static void put_field(struct fmt_doc *doc, json_t *object,
                       const struct web_field *field)
 {
     if (field->is_absent && field->type != WEB_FIELD_ID) {
-        web_doc_put_null(doc, object, field->name);
+        fmt_doc_put_null(doc, object, field->name);
         return;
     }
     switch (field->type) {
     case WEB_FIELD_TEXT:
-        web_doc_put_text(doc, object, field->name, field->text);
+        fmt_doc_put_text(doc, object, field->name, field->text);
         break;
     case WEB_FIELD_WORD:
-        web_doc_put_word(doc, object, field->name, field->word);
+        fmt_doc_put_word(doc, object, field->name, field->word);
         break;
     case WEB_FIELD_NUMBER:
-        web_doc_put_number(doc, object, field->name, field->number);
+        fmt_doc_put_number(doc, object, field->name, field->number);
         break;
     case WEB_FIELD_TIME:
-        web_doc_put_time(doc, object, field->name, field->number);
+        fmt_doc_put_time(doc, object, field->name, field->number);
         break;
     case WEB_FIELD_HASH:
-        web_doc_put_hash(doc, object, field->name, field->bytes);
+        fmt_doc_put_hash(doc, object, field->name, field->bytes);
         break;
     case WEB_FIELD_ID:
-        web_doc_put_id(doc, object, field->name, field->id_type,
+        fmt_doc_put_id(doc, object, field->name, field->id_type,
                        field->is_absent ? NULL : field->bytes);
         break;
     case WEB_FIELD_LIST:
-        web_doc_put(doc, object, field->name, web_doc_list(doc));
+        fmt_doc_put(doc, object, field->name, fmt_doc_list(doc));
         break;
     case WEB_FIELD_IDS:
-        web_doc_put_ids(doc, object, field->name);
+        fmt_doc_put_ids(doc, object, field->name);
         break;
     }
 }
 
 /* A member of an entry of a list, or an entry that is one value. */
-static void put_entry(struct web_doc *doc, json_t *object,
+static void put_entry(struct fmt_doc *doc, json_t *object,
                       const struct web_field *field)
 {
     json_t *list = json_object_get(object, field->list);
     json_t *entry;
 
     if (field->name == NULL && field->type == WEB_FIELD_ID) {
-        web_doc_add_id(doc, object, field->list, field->id_type, field->bytes);
+        fmt_doc_add_id(doc, object, field->list, field->id_type, field->bytes);
         return;
     }
     if (field->name == NULL) {
-        web_doc_add_text(doc, list, field->text);
+        fmt_doc_add_text(doc, list, field->text);
         return;
     }
     entry = json_array_get(list, field->index);
     if (entry == NULL) {
-        entry = web_doc_object(doc);
-        web_doc_add(doc, list, entry);
+        entry = fmt_doc_object(doc);
+        fmt_doc_add(doc, list, entry);
     }
     put_field(doc, entry, field);
 }
 
-static json_t *fields_of(struct web_doc *doc, const struct web_fields *fields)
+static json_t *fields_of(struct fmt_doc *doc, const struct web_fields *fields)
 {
-    json_t *object = web_doc_object(doc);
+    json_t *object = fmt_doc_object(doc);
 
     for (size_t i = 0; i < fields->count; i++) {
         const struct web_field *field = &fields->items[i];
@@ -326,7 +326,7 @@ static json_t *fields_of(struct web_doc *doc, const struct web_fields *fields)
 }
 
 /* The fields that read gives; null where it fails or there are no bytes. */
-static json_t *said(struct web_doc *doc, const struct assay_record *record,
+static json_t *said(struct fmt_doc *doc, const struct assay_record *record,
                     struct assay_bytes bytes,
                     enum assay_err (*read)(const struct assay_record *,
                                            struct web_fields *))
@@ -348,7 +348,7 @@ static json_t *said(struct web_doc *doc, const struct assay_record *record,
     return value;
 }
 
-void web_record_put_whole(struct web_doc *doc, json_t *object,
+void web_record_put_whole(struct fmt_doc *doc, json_t *object,
                           struct store_view *view,
                           const struct store_item *item)
 {
@@ -357,9 +357,9 @@ void web_record_put_whole(struct web_doc *doc, json_t *object,
     put_brief(doc, object, item);
     web_record_put_verdict(doc, object, item);
     put_names(doc, object, view, &record->payload);
-    web_doc_put_hash(doc, object, "body_hash", record->payload.body_hash);
-    web_doc_put(doc, object, "grant",
+    fmt_doc_put_hash(doc, object, "body_hash", record->payload.body_hash);
+    fmt_doc_put(doc, object, "grant",
                 said(doc, record, record->payload.grant, web_fields_of_grant));
-    web_doc_put(doc, object, "body",
+    fmt_doc_put(doc, object, "body",
                 said(doc, record, record->body, web_fields_of_body));
 }

@@ -1,30 +1,30 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * record.h - one record as JSON, the same wherever it stands; docs/json.md
- * defines the shape.
+ * record.h - one record as JSON, the same wherever it stands;
+ * docs/engineers/json.md defines the shape.
  */
 #ifndef ASSAY_WEB_JSON_RECORD_H
 #define ASSAY_WEB_JSON_RECORD_H
 
-#include "doc.h"
+#include "formats/text/json_writer.h"
 #include "store/chain/chain.h"
 
 /* A record in brief: what it is, who signed it, and what was found out about
  * it. Its id alone where it is not held. */
-json_t *web_record_brief(struct web_doc *doc, const struct store_item *item);
+json_t *web_record_brief(struct fmt_doc *doc, const struct store_item *item);
 
 /* Puts the members of a whole, held record into object: those of the brief
  * one, what it builds on, and what it says. */
-void web_record_put_whole(struct web_doc *doc, json_t *object,
+void web_record_put_whole(struct fmt_doc *doc, json_t *object,
                           struct store_view *view,
                           const struct store_item *item);
 
 /* Puts word and rests_on, which are null unless the record is a verdict. */
-void web_record_put_verdict(struct web_doc *doc, json_t *object,
+void web_record_put_verdict(struct fmt_doc *doc, json_t *object,
                             const struct store_item *item);
 
 /* Puts the id of a record with the prefix that it has, where it is held. */
-void web_record_put_id(struct web_doc *doc, json_t *object, const char *key,
+void web_record_put_id(struct fmt_doc *doc, json_t *object, const char *key,
                        struct store_view *view, const struct assay_id *id);
 
 #endif

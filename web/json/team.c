@@ -2,8 +2,8 @@
 #include "team.h"
 
 #include "store/chain/chain.h"
+#include "store/teams/grants.h"
 #include "store/teams/profile.h"
-#include "store/teams/seats.h"
 
 static const char *state_of(const struct assay_authority *authority)
 {
@@ -13,101 +13,102 @@ static const char *state_of(const struct assay_authority *authority)
     return authority->is_ended ? "ended" : "in-force";
 }
 
-static void add_grant(struct web_doc *doc, json_t *grants,
-                      const struct store_seat *seat)
+static void add_grant(struct fmt_doc *doc, json_t *grants,
+                      const struct store_team_grant *seat)
 {
     const struct assay_authority *authority = seat->authority;
     bool is_first = assay_id_equal(&authority->grant, &authority->team);
-    json_t *object = web_doc_object(doc);
+    json_t *object = fmt_doc_object(doc);
 
-    web_doc_put_id(doc, object, "grant",
+    fmt_doc_put_id(doc, object, "grant",
                    is_first ? ASSAY_ID_TEAM : ASSAY_ID_RECORD,
                    authority->grant.hash);
-    web_doc_put_id(doc, object, "key", ASSAY_ID_KEY, authority->key.bytes);
-    web_doc_put_text(doc, object, "name", seat->name);
-    web_doc_put_word(doc, object, "role", assay_role_name(authority->role));
-    web_doc_put_bool(doc, object, "is_root", authority->is_root);
-    web_doc_put_number(doc, object, "signoffs", authority->signoffs);
-    web_doc_put_word(doc, object, "state", state_of(authority));
-    web_doc_put_number(doc, object, "record_count", seat->log.record_count);
-    web_doc_put_bool(doc, object, "is_log_forked", seat->log.head_count > 1);
-    web_doc_add(doc, grants, object);
+    fmt_doc_put_id(doc, object, "key", ASSAY_ID_KEY, authority->key.bytes);
+    fmt_doc_put_text(doc, object, "name", seat->name);
+    fmt_doc_put_word(doc, object, "role", assay_role_name(authority->role));
+    fmt_doc_put_bool(doc, object, "is_root", authority->is_root);
+    fmt_doc_put_number(doc, object, "signoffs", authority->signoffs);
+    fmt_doc_put_word(doc, object, "state", state_of(authority));
+    fmt_doc_put_number(doc, object, "record_count", seat->log.record_count);
+    fmt_doc_put_bool(doc, object, "is_log_forked", seat->log.head_count > 1);
+    fmt_doc_add(doc, grants, object);
 }
 
-static void put_profile(struct web_doc *doc, json_t *document,
+static void put_profile(struct fmt_doc *doc, json_t *document,
                         const struct assay_profile *profile)
 {
-    json_t *langs = web_doc_list(doc);
-    json_t *words = web_doc_list(doc);
+    json_t *langs = fmt_doc_list(doc);
+    json_t *words = fmt_doc_list(doc);
 
-    web_doc_put_text(doc, document, "name", profile->name);
-    web_doc_put_text(doc, document, "url", profile->url);
-    web_doc_put_text(doc, document, "contact", profile->contact);
+    fmt_doc_put_text(doc, document, "name", profile->name);
+    fmt_doc_put_text(doc, document, "url", profile->url);
+    fmt_doc_put_text(doc, document, "contact", profile->contact);
     if (profile->has_signoffs) {
-        web_doc_put_number(doc, document, "signoffs", profile->signoffs);
+        fmt_doc_put_number(doc, document, "signoffs", profile->signoffs);
     } else {
-        web_doc_put_null(doc, document, "signoffs");
+        fmt_doc_put_null(doc, document, "signoffs");
     }
     for (size_t i = 0; i < profile->langs.count; i++) {
-        web_doc_add_text(doc, langs, profile->langs.items[i]);
+        fmt_doc_add_text(doc, langs, profile->langs.items[i]);
     }
-    web_doc_put(doc, document, "langs", langs);
+    fmt_doc_put(doc, document, "langs", langs);
     for (int i = 1; i <= ASSAY_RATING_COUNT; i++) {
         json_t *word;
 
         if (profile->words[i].data == NULL) {
             continue;
         }
-        word = web_doc_object(doc);
-        web_doc_put_word(doc, word, "rating",
+        word = fmt_doc_object(doc);
+        fmt_doc_put_word(doc, word, "rating",
                          assay_rating_name((enum assay_rating)i));
-        web_doc_put_text(doc, word, "word", profile->words[i]);
-        web_doc_add(doc, words, word);
+        fmt_doc_put_text(doc, word, "word", profile->words[i]);
+        fmt_doc_add(doc, words, word);
     }
-    web_doc_put(doc, document, "words", words);
+    fmt_doc_put(doc, document, "words", words);
 }
 
-json_t *web_team_brief(struct web_doc *doc, struct store_view *view,
+json_t *web_team_brief(struct fmt_doc *doc, struct store_view *view,
                        const struct assay_id *team, const char *counts_as)
 {
-    json_t *object = web_doc_object(doc);
+    json_t *object = fmt_doc_object(doc);
 
-    web_doc_put_id(doc, object, "id", ASSAY_ID_TEAM, team->hash);
-    web_doc_put_text(doc, object, "name", store_team_name(view, team));
-    web_doc_put_word(doc, object, "counts_as", counts_as);
+    fmt_doc_put_id(doc, object, "id", ASSAY_ID_TEAM, team->hash);
+    fmt_doc_put_text(doc, object, "name", store_team_name(view, team));
+    fmt_doc_put_word(doc, object, "counts_as", counts_as);
     return object;
 }
 
-enum assay_err web_team_json(struct web_doc *doc, struct store_view *view,
+enum assay_err web_team_json(struct fmt_doc *doc, struct store_view *view,
                              const struct assay_id *team, const char *counts_as,
                              json_t **document_out)
 {
     const struct assay_authority *root = NULL;
     struct assay_profile profile;
-    struct store_seat seat;
+    struct store_team_grant seat;
     size_t rotation_count = 0;
     uint64_t after = 0;
     enum assay_err err = store_team_profile(view, team, &profile);
 
     if (err == ASSAY_OK) {
-        err = store_seats_root(view, team, &root, &rotation_count);
+        err = store_team_grants_root(view, team, &root, &rotation_count);
     }
     if (err != ASSAY_OK) {
         return err;
     }
-    json_t *document = web_doc_begin(doc, "assay-team/1");
-    json_t *grants = web_doc_list(doc);
+    json_t *document = fmt_doc_begin(doc, "assay-team/1");
+    json_t *grants = fmt_doc_list(doc);
 
-    web_doc_put_id(doc, document, "id", ASSAY_ID_TEAM, team->hash);
+    fmt_doc_put_id(doc, document, "id", ASSAY_ID_TEAM, team->hash);
     put_profile(doc, document, &profile);
-    web_doc_put_word(doc, document, "counts_as", counts_as);
-    web_doc_put_id(doc, document, "root_key", ASSAY_ID_KEY, root->key.bytes);
-    web_doc_put_number(doc, document, "rotation_count", rotation_count);
-    web_doc_put_bool(doc, document, "has_root_fork", root->has_root_fork);
-    while ((err = store_seats_next(view, team, &after, &seat)) == ASSAY_OK) {
+    fmt_doc_put_word(doc, document, "counts_as", counts_as);
+    fmt_doc_put_id(doc, document, "root_key", ASSAY_ID_KEY, root->key.bytes);
+    fmt_doc_put_number(doc, document, "rotation_count", rotation_count);
+    fmt_doc_put_bool(doc, document, "has_root_fork", root->has_root_fork);
+    while ((err = store_team_grants_next(view, team, &after, &seat)) ==
+           ASSAY_OK) {
         add_grant(doc, grants, &seat);
     }
-    web_doc_put(doc, document, "grants", grants);
+    fmt_doc_put(doc, document, "grants", grants);
     if (err != ASSAY_E_NOT_FOUND) {
         json_decref(document);
         return err;

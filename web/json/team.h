@@ -1,21 +1,21 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * team.h - a team as JSON, in the shapes of docs/json.md. counts_as is "own",
- * "trusted" or "other".
+ * team.h - a team as JSON, in the shapes of docs/engineers/json.md. counts_as
+ * is "own", "trusted" or "other".
  */
 #ifndef ASSAY_WEB_JSON_TEAM_H
 #define ASSAY_WEB_JSON_TEAM_H
 
-#include "doc.h"
+#include "formats/text/json_writer.h"
 #include "store/view.h"
 
 /* An entry of assay-teams/1. */
-json_t *web_team_brief(struct web_doc *doc, struct store_view *view,
+json_t *web_team_brief(struct fmt_doc *doc, struct store_view *view,
                        const struct assay_id *team, const char *counts_as);
 
 /* The document assay-team/1. The view's errors. */
 ASSAY_MUST_CHECK
-enum assay_err web_team_json(struct web_doc *doc, struct store_view *view,
+enum assay_err web_team_json(struct fmt_doc *doc, struct store_view *view,
                              const struct assay_id *team, const char *counts_as,
                              json_t **document_out);
 

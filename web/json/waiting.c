@@ -328,25 +328,25 @@ enum assay_err web_waiting_on(struct store_view *view, struct store_row *claim,
     return err;
 }
 
-void web_waiting_put(struct web_doc *doc, json_t *record,
+void web_waiting_put(struct fmt_doc *doc, json_t *record,
                      const struct web_waiting *entry)
 {
     const bool is_scheduled = entry->schedule.state != STORE_SCHEDULE_OVER;
-    json_t *editors = web_doc_list(doc);
+    json_t *editors = fmt_doc_list(doc);
 
-    web_doc_put_word(doc, record, "waits_for", reason_of(entry));
-    web_doc_put_number(doc, record, "record_count", entry->record_count);
-    web_doc_put_number(doc, record, "signoffs_lacking",
+    fmt_doc_put_word(doc, record, "waits_for", reason_of(entry));
+    fmt_doc_put_number(doc, record, "record_count", entry->record_count);
+    fmt_doc_put_number(doc, record, "signoffs_lacking",
                        entry->approvals.lacking);
     for (size_t i = 0; i < entry->editor_count; i++) {
-        web_doc_add_text(doc, editors, entry->editors[i]);
+        fmt_doc_add_text(doc, editors, entry->editors[i]);
     }
-    web_doc_put(doc, record, "editors", editors);
-    web_doc_put_id(doc, record, "schedule", ASSAY_ID_RECORD,
+    fmt_doc_put(doc, record, "editors", editors);
+    fmt_doc_put_id(doc, record, "schedule", ASSAY_ID_RECORD,
                    is_scheduled ? entry->schedule.id.hash : NULL);
     if (is_scheduled) {
-        web_doc_put_time(doc, record, "publish_at", entry->schedule.at_s);
+        fmt_doc_put_time(doc, record, "publish_at", entry->schedule.at_s);
     } else {
-        web_doc_put_null(doc, record, "publish_at");
+        fmt_doc_put_null(doc, record, "publish_at");
     }
 }

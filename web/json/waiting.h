@@ -41,7 +41,7 @@ enum assay_err web_waiting_on(struct store_view *view, struct store_row *claim,
                               web_waiting_fn visit, void *context);
 
 /* Puts the members that assay-waiting/1 adds to a whole record. */
-void web_waiting_put(struct web_doc *doc, json_t *record,
+void web_waiting_put(struct fmt_doc *doc, json_t *record,
                      const struct web_waiting *entry);
 
 #endif

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * answer.h - finds the page for an address (docs/pages.md).
+ * answer.h - finds the page for an address (docs/operators/pages.md).
  */
 #ifndef ASSAY_WEB_PAGES_ANSWER_H
 #define ASSAY_WEB_PAGES_ANSWER_H
 
-#include "../exchange.h"
+#include "../request.h"
 #include "../room/visit.h"
 
 /* A wrong address gets a page, too. Errors are those of the visit and of the

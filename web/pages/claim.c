@@ -2,7 +2,7 @@
 #include "claim.h"
 
 #include "../html/finding.h"
-#include "../words.h"
+#include "formats/text/display.h"
 #include "history.h"
 #include "objections.h"
 #include "parts.h"
@@ -45,8 +45,8 @@ static void write_notices(struct web_page *page,
     struct web_html *html = &page->html;
     const struct store_item *item = &chain->item;
     if (chain->as_of_s != STORE_NOW) {
-        char time[WEB_TIME_MAX];
-        web_time_words(chain->as_of_s, time);
+        char time[FMT_TIME_MAX];
+        fmt_time_words(chain->as_of_s, time);
         WEB_HTML(html,
                  "<p class='notice'><b>{}</b> {claim.since} "
                  "<a href='./'>{claim.today}</a></p>\n",

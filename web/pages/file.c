@@ -5,8 +5,8 @@
 #include "../html/bundle.h"
 #include "../html/finding.h"
 #include "../room/proof.h"
-#include "../words.h"
 #include "claim.h"
+#include "formats/text/display.h"
 #include "protocol/check.h"
 #include "protocol/key.h"
 
@@ -90,9 +90,9 @@ static void write_main(struct web_page *page, const struct store_chain *chain,
 {
     struct web_html *html = &page->html;
     struct web_value id = web_id(ASSAY_ID_CLAIM, &chain->item.id);
-    char time[WEB_TIME_MAX];
+    char time[FMT_TIME_MAX];
 
-    web_time_words(parts->now_s, time);
+    fmt_time_words(parts->now_s, time);
     WEB_HTML(html,
              "<header class='room'><strong>{}</strong></header>\n"
              "<main id='main'>\n<div><p class='notice'><b>{}</b> "

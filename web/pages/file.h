@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * file.h - a claim's page as one file that needs nothing beside it: with its
- * styles, its proof and the verifier (docs/verifier.md).
+ * styles, its proof and the verifier (docs/fact-checkers/verifier.md).
  */
 #ifndef ASSAY_WEB_PAGES_FILE_H
 #define ASSAY_WEB_PAGES_FILE_H

@@ -19,12 +19,12 @@ static struct web_value piece(struct assay_bytes text, size_t from, size_t to)
 }
 
 static void write_marked(struct web_html *html,
-                         const struct store_snippet *snippet)
+                         const struct search_snippet *snippet)
 {
     size_t at = 0;
     WEB_HTML(html, "{}", web_string(snippet->is_cut_before ? "… " : ""));
     for (size_t i = 0; i < snippet->mark_count; i++) {
-        struct store_mark mark = snippet->marks[i];
+        struct search_mark mark = snippet->marks[i];
         WEB_HTML(html, "{}<mark>{}</mark>",
                  piece(snippet->text, at, mark.begin),
                  piece(snippet->text, mark.begin, mark.end));
@@ -34,14 +34,14 @@ static void write_marked(struct web_html *html,
              web_string(snippet->is_cut_after ? " …" : ""));
 }
 
-static void write_headline(struct web_page *page, const struct store_hit *hit,
+static void write_headline(struct web_page *page, const struct search_hit *hit,
                            enum web_hit_form form)
 {
     struct web_html *html = &page->html;
     const struct store_chain *chain = hit->chain;
     WEB_HTML(html, "<a href='{~}claim/{}/' dir='auto'>",
              web_item_address(&chain->item));
-    if (hit->snippet.field == STORE_FIELD_CLAIM &&
+    if (hit->snippet.field == SEARCH_FIELD_CLAIM &&
         hit->snippet.mark_count > 0) {
         struct web_finding finding = web_finding_of(chain);
         web_finding_badge(html, &finding);
@@ -55,11 +55,11 @@ static void write_headline(struct web_page *page, const struct store_hit *hit,
     WEB_HTML(html, "</a>");
 }
 
-static void write_match(struct web_html *html, const struct store_hit *hit)
+static void write_match(struct web_html *html, const struct search_hit *hit)
 {
-    if (hit->snippet.field > STORE_FIELD_CLAIM && hit->snippet.text.len > 0) {
+    if (hit->snippet.field > SEARCH_FIELD_CLAIM && hit->snippet.text.len > 0) {
         WEB_HTML(html, "<p class='small'><b>{}</b> <bdi>",
-                 web_word("field", store_field_name(hit->snippet.field)));
+                 web_word("field", search_field_name(hit->snippet.field)));
         write_marked(html, &hit->snippet);
         WEB_HTML(html, "</bdi></p>");
     }
@@ -96,7 +96,7 @@ static void write_other_check(struct web_html *html,
     }
 }
 
-static void write_facts(struct web_page *page, const struct store_hit *hit)
+static void write_facts(struct web_page *page, const struct search_hit *hit)
 {
     struct web_html *html = &page->html;
     const struct store_chain_verdict *verdicts[DESKS_MAX + 1];
@@ -139,7 +139,7 @@ static void write_keywords(struct web_html *html,
     WEB_HTML(html, "</span>");
 }
 
-static void write_hit(struct web_page *page, const struct store_hit *hit,
+static void write_hit(struct web_page *page, const struct search_hit *hit,
                       enum web_hit_form form)
 {
     if (form == WEB_HIT_LEAD) {
@@ -160,10 +160,10 @@ static void write_hit(struct web_page *page, const struct store_hit *hit,
     WEB_HTML(&page->html, "</li>\n");
 }
 
-struct store_hits *web_hits_find(struct web_page *page,
-                                 const struct store_query *query)
+struct search_hits *web_hits_find(struct web_page *page,
+                                  const struct search_query *query)
 {
-    struct store_hits *hits = NULL;
+    struct search_hits *hits = NULL;
     if (!web_page_is_ok(page, web_visit_search(page->visit, query, &hits))) {
         return NULL;
     }
@@ -173,7 +173,7 @@ struct store_hits *web_hits_find(struct web_page *page,
     return hits;
 }
 
-void web_hits_write(struct web_page *page, const struct store_hits *hits,
+void web_hits_write(struct web_page *page, const struct search_hits *hits,
                     enum web_hit_form first)
 {
     enum web_hit_form others = first == WEB_HIT_LEAD ? WEB_HIT_FULL : first;
@@ -188,16 +188,16 @@ void web_hits_write(struct web_page *page, const struct store_hits *hits,
 }
 
 bool web_hits_section(struct web_page *page, const char *heading_key,
-                      struct store_query query)
+                      struct search_query query)
 {
     query.limit = BRIEF_COUNT;
-    struct store_hits *hits = web_hits_find(page, &query);
+    struct search_hits *hits = web_hits_find(page, &query);
     bool has_more = false;
     if (hits != NULL && hits->count > 0) {
         WEB_HTML(&page->html, "<h2>{}</h2>", web_word(heading_key, NULL));
         web_hits_write(page, hits, WEB_HIT_BRIEF);
         has_more = hits->next[0] != '\0';
     }
-    store_hits_free(hits);
+    search_hits_free(hits);
     return has_more;
 }

@@ -6,7 +6,7 @@
 #define ASSAY_WEB_PAGES_HITS_H
 
 #include "../html/layout.h"
-#include "store/search/search.h"
+#include "search/query/search.h"
 
 enum web_hit_form {
     WEB_HIT_BRIEF, /* Finding and claim. */
@@ -16,15 +16,15 @@ enum web_hit_form {
 
 /* Searches the room. The caller frees the hits. NULL after a failure, which
  * the page keeps. */
-struct store_hits *web_hits_find(struct web_page *page,
-                                 const struct store_query *query);
+struct search_hits *web_hits_find(struct web_page *page,
+                                  const struct search_query *query);
 
 /* Writes the list; its first entry has the form first. */
-void web_hits_write(struct web_page *page, const struct store_hits *hits,
+void web_hits_write(struct web_page *page, const struct search_hits *hits,
                     enum web_hit_form first);
 
 /* A brief list under a heading, or nothing. Returns whether there are more. */
 bool web_hits_section(struct web_page *page, const char *heading_key,
-                      struct store_query query);
+                      struct search_query query);
 
 #endif

@@ -16,11 +16,11 @@ static const struct list {
     bool is_corrected;
 } lists[] = {
     {"list", "list.all", 0, false},
-    {"checks", "list.checks", STORE_STANDINGS_CHECKED, false},
-    {"differ", "list.differ", STORE_STANDING_BIT(ASSAY_STANDING_CONTESTED),
+    {"checks", "list.checks", SEARCH_STANDINGS_CHECKED, false},
+    {"differ", "list.differ", SEARCH_STANDING_BIT(ASSAY_STANDING_CONTESTED),
      false},
     {"corrections", "list.corrections", 0, true},
-    {"open", "list.open", STORE_STANDING_BIT(ASSAY_STANDING_NONE), false},
+    {"open", "list.open", SEARCH_STANDING_BIT(ASSAY_STANDING_NONE), false},
 };
 
 static const struct list *find_list(struct assay_bytes name)
@@ -33,28 +33,28 @@ static const struct list *find_list(struct assay_bytes name)
     return NULL;
 }
 
-static struct store_query query_of(const struct list *list,
-                                   const struct assay_id *team)
+static struct search_query query_of(const struct list *list,
+                                    const struct assay_id *team)
 {
     ASSAY_CHECK(list != NULL);
-    return (struct store_query){
+    return (struct search_query){
         .team = team,
         .standings = list->standings,
         .is_corrected = list->is_corrected,
         /* In static files, a page is written only if a list leads to it. */
         .with_withdrawn = list->standings == 0,
         .is_joined_once = list->standings != 0,
-        .sort = STORE_SORT_NEWEST,
+        .sort = SEARCH_SORT_NEWEST,
         .limit = PAGE_COUNT,
     };
 }
 
 /* A static page ends at the smallest id in a range. With pages of a fixed
  * length, each new claim would change all files of the list. */
-static size_t static_count(struct web_page *page, struct store_query query)
+static size_t static_count(struct web_page *page, struct search_query query)
 {
     query.limit = STATIC_COUNT_MAX;
-    struct store_hits *hits = web_hits_find(page, &query);
+    struct search_hits *hits = web_hits_find(page, &query);
     size_t last = STATIC_COUNT_MAX - 1;
     if (hits != NULL && hits->count == STATIC_COUNT_MAX) {
         for (size_t i = PAGE_COUNT; i < hits->count; i++) {
@@ -65,12 +65,12 @@ static size_t static_count(struct web_page *page, struct store_query query)
             }
         }
     }
-    store_hits_free(hits);
+    search_hits_free(hits);
     return last + 1;
 }
 
 static void write_next(struct web_page *page, const struct assay_id *team,
-                       const char *name, const struct store_hits *hits)
+                       const char *name, const struct search_hits *hits)
 {
     if (hits->next[0] == '\0') {
         return;
@@ -84,9 +84,10 @@ static void write_next(struct web_page *page, const struct assay_id *team,
 }
 
 static void write_list(struct web_page *page, const struct list *list,
-                       const struct store_query *query, enum web_hit_form first)
+                       const struct search_query *query,
+                       enum web_hit_form first)
 {
-    struct store_hits *hits = web_hits_find(page, query);
+    struct search_hits *hits = web_hits_find(page, query);
     if (hits == NULL) {
         return;
     }
@@ -95,7 +96,7 @@ static void write_list(struct web_page *page, const struct list *list,
     }
     web_hits_write(page, hits, first);
     write_next(page, query->team, list->name, hits);
-    store_hits_free(hits);
+    search_hits_free(hits);
 }
 
 bool web_list_page(struct web_page *page, const struct assay_id *team,
@@ -107,7 +108,7 @@ bool web_list_page(struct web_page *page, const struct assay_id *team,
     }
     struct web_head head = {.title = web_word(list->heading_key, NULL),
                             .team = team};
-    struct store_query query = query_of(list, team);
+    struct search_query query = query_of(list, team);
     query.after = after;
     if (page->room->is_static) {
         query.limit = static_count(page, query);
@@ -130,7 +131,7 @@ bool web_list_page(struct web_page *page, const struct assay_id *team,
 void web_list_checks(struct web_page *page, const struct assay_id *team)
 {
     const struct list *list = find_list(assay_bytes_of("checks"));
-    struct store_query query = query_of(list, team);
+    struct search_query query = query_of(list, team);
     query.limit = FIRST_COUNT;
     write_list(page, list, &query, team == NULL ? WEB_HIT_LEAD : WEB_HIT_FULL);
 }
@@ -139,7 +140,7 @@ void web_list_brief(struct web_page *page, const struct assay_id *team,
                     const char *name)
 {
     const struct list *list = find_list(assay_bytes_of(name));
-    struct store_query query = query_of(list, team);
+    struct search_query query = query_of(list, team);
     if (web_hits_section(page, list->heading_key, query)) {
         WEB_HTML(&page->html,
                  "<p><a href='{}/'>{list.more}<span class='unseen'>: "

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "saved.h"
 
-#include "../words.h"
+#include "formats/text/display.h"
 #include "parts.h"
 #include "protocol/reading/reading.h"
 #include "store/captures/page.h"
@@ -63,10 +63,10 @@ static void write_about(struct web_page *page, const struct assay_id *id,
 {
     struct web_html *html = &page->html;
     char hash[2 * ASSAY_HASH_SIZE + 1];
-    char size[WEB_SIZE_MAX];
+    char size[FMT_SIZE_MAX];
     sodium_bin2hex(hash, sizeof(hash), capture->sha256,
                    sizeof(capture->sha256));
-    web_size(capture->size, size);
+    fmt_size(capture->size, size);
     WEB_HTML(html, "<h2>{saved.about}</h2><ul class='rows'>");
     if (capture->url.len > 0) {
         WEB_HTML(html,

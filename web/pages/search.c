@@ -27,7 +27,7 @@ static void write_teams(struct web_page *page, const struct assay_id *chosen)
 }
 
 static void write_filters(struct web_page *page,
-                          const struct store_query *query)
+                          const struct search_query *query)
 {
     static const char *const sorts[] = {"best", "newest", "spread", "speaker"};
     struct web_html *html = &page->html;
@@ -70,9 +70,9 @@ static void write_next(struct web_page *page, const char *cursor)
 }
 
 static void write_results(struct web_page *page,
-                          const struct store_query *query)
+                          const struct search_query *query)
 {
-    struct store_hits *hits = web_hits_find(page, query);
+    struct search_hits *hits = web_hits_find(page, query);
     if (hits == NULL) {
         return;
     }
@@ -87,7 +87,7 @@ static void write_results(struct web_page *page,
     if (hits->next[0] != '\0') {
         write_next(page, hits->next);
     }
-    store_hits_free(hits);
+    search_hits_free(hits);
 }
 
 /* The heading never repeats the words: they may be a false post, or anything
@@ -95,7 +95,7 @@ static void write_results(struct web_page *page,
 void web_search_page(struct web_page *page)
 {
     struct assay_id team;
-    struct store_query query = {
+    struct search_query query = {
         .words = asked(page, "q"),
         .is_typing = asked(page, "typing").len > 0,
         .team = web_id_read(asked(page, "team"), ASSAY_ID_TEAM, &team) ? &team
@@ -106,7 +106,7 @@ void web_search_page(struct web_page *page)
         .after = asked(page, "after"),
     };
     query.limit = query.is_typing ? TYPING_COUNT : 0;
-    (void)store_sort_by_name(asked(page, "sort"), &query.sort);
+    (void)search_sort_by_name(asked(page, "sort"), &query.sort);
 
     web_page_begin(page,
                    &(struct web_head){.title = web_word("search.title", NULL),

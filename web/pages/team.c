@@ -5,8 +5,8 @@
 #include "../room/domain.h"
 #include "lists.h"
 #include "parts.h"
+#include "store/teams/grants.h"
 #include "store/teams/profile.h"
-#include "store/teams/seats.h"
 
 /* More than a newsroom has had. The API lists all. */
 #define KEYS_MAX 300
@@ -87,7 +87,7 @@ static void write_dated(struct web_page *page, const char *key,
 }
 
 static void write_key(struct web_page *page, struct assay_validity *validity,
-                      const struct store_seat *seat)
+                      const struct store_team_grant *seat)
 {
     struct web_html *html = &page->html;
     const struct assay_authority *holder = seat->authority;
@@ -121,7 +121,7 @@ static void write_keys(struct web_page *page, const struct assay_id *team)
 {
     struct store_view *view = page->visit->view;
     struct assay_validity *validity = NULL;
-    struct store_seat seat;
+    struct store_team_grant seat;
     uint64_t after = 0;
     if (!web_page_is_ok(page, store_view_validity(view, &validity))) {
         return;
@@ -131,8 +131,8 @@ static void write_keys(struct web_page *page, const struct assay_id *team)
              "<ul class='sources' id='keys'><li><span>{team.id}</span>"
              "<p><code>{}</code></p></li>\n",
              web_id(ASSAY_ID_TEAM, team));
-    for (size_t i = 0;
-         web_page_is_ok(page, store_seats_next(view, team, &after, &seat));
+    for (size_t i = 0; web_page_is_ok(
+             page, store_team_grants_next(view, team, &after, &seat));
          i++) {
         if (i == KEYS_MAX) {
             WEB_HTML(&page->html, "<li>{team.more-keys}</li>");

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * choice.h - decides which records a reading room shows. docs/room.md has the
- * rules. Pages ask through visit.h.
+ * choice.h - decides which records a reading room shows. docs/operators/room.md
+ * has the rules. Pages ask through visit.h.
  */
 #ifndef ASSAY_WEB_ROOM_CHOICE_H
 #define ASSAY_WEB_ROOM_CHOICE_H

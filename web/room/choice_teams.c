@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "choice.h"
 
-#include "store/teams/lately.h"
+#include "store/teams/own_teams_cache.h"
 #include "store/teams/trust.h"
 
 #define SHOWS_BOTH (STORE_SHOWS_VERDICTS | STORE_SHOWS_OBJECTIONS)
@@ -68,7 +68,7 @@ static void read_teams(struct web_choice *choice)
     }
     choice->has_teams = true;
     web_choice_is_ok(
-        choice, store_own_teams_lately(choice->ledger, view, &choice->own));
+        choice, store_own_teams_cached(choice->ledger, view, &choice->own));
     for (size_t index = 0; index < choice->own.count; index++) {
         count_team(choice, &choice->own.ids[index]);
     }

@@ -2,7 +2,7 @@
 #include "reports.h"
 
 #include "choice.h"
-#include "store/files.h"
+#include "system/files.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -27,18 +27,18 @@ static enum assay_err open_box(struct store_ledger *ledger,
     int all = -1;
     int box = -1;
     enum assay_err err =
-        top < 0 ? ASSAY_E_IO : store_files_folder(top, "reports", makes, &all);
+        top < 0 ? ASSAY_E_IO : system_files_folder(top, "reports", makes, &all);
 
     assay_id_format(ASSAY_ID_TEAM, team->hash, name);
     if (err == ASSAY_OK) {
-        err = store_files_folder(all, name, makes, &box);
+        err = system_files_folder(all, name, makes, &box);
     }
     if (err == ASSAY_OK) {
-        err = store_files_list(all, name, box_out);
+        err = system_files_list(all, name, box_out);
     }
-    store_files_close(box);
-    store_files_close(all);
-    store_files_close(top);
+    system_files_close(box);
+    system_files_close(all);
+    system_files_close(top);
     return err;
 }
 
@@ -71,15 +71,15 @@ static void make_id(const struct web_report *report, char id[ID_LEN + 1])
 /* malloc'ed; NULL if memory is short. */
 static char *json_of(const struct web_report *report, const char *id)
 {
-    struct web_doc doc = {false};
-    json_t *object = web_doc_object(&doc);
+    struct fmt_doc doc = {false};
+    json_t *object = fmt_doc_object(&doc);
 
-    web_doc_put_word(&doc, object, "id", id);
-    web_doc_put_id(&doc, object, "team", ASSAY_ID_TEAM, report->team.hash);
-    web_doc_put_id(&doc, object, "claim", ASSAY_ID_CLAIM, report->claim.hash);
-    web_doc_put_time(&doc, object, "time", report->time_s);
-    web_doc_put_text(&doc, object, "text", report->text);
-    web_doc_put_text(&doc, object, "contact",
+    fmt_doc_put_word(&doc, object, "id", id);
+    fmt_doc_put_id(&doc, object, "team", ASSAY_ID_TEAM, report->team.hash);
+    fmt_doc_put_id(&doc, object, "claim", ASSAY_ID_CLAIM, report->claim.hash);
+    fmt_doc_put_time(&doc, object, "time", report->time_s);
+    fmt_doc_put_text(&doc, object, "text", report->text);
+    fmt_doc_put_text(&doc, object, "contact",
                      report->contact.len > 0 ? report->contact
                                              : ASSAY_BYTES_NONE);
     char *text = doc.has_failed ? NULL : json_dumps(object, JSON_COMPACT);
@@ -89,20 +89,20 @@ static char *json_of(const struct web_report *report, const char *id)
 
 static enum assay_err write_report(int box, const struct web_report *report)
 {
-    struct store_aside aside = {.fd = -1};
+    struct system_aside aside = {.fd = -1};
     char id[ID_LEN + 1];
 
     make_id(report, id);
     char *text = json_of(report, id);
     enum assay_err err =
-        text == NULL ? ASSAY_E_NOMEM : store_aside_begin(box, &aside);
+        text == NULL ? ASSAY_E_NOMEM : system_aside_begin(box, &aside);
     if (err == ASSAY_OK) {
-        err = store_files_write(aside.fd, assay_bytes_of(text));
+        err = system_files_write(aside.fd, assay_bytes_of(text));
     }
     if (err == ASSAY_OK) {
-        err = store_aside_place(&aside, box, id, STORE_ASIDE_NEW);
+        err = system_aside_place(&aside, box, id, SYSTEM_ASIDE_NEW);
     }
-    store_aside_drop(&aside);
+    system_aside_drop(&aside);
     free(text);
     return err == ASSAY_E_EXISTS ? ASSAY_OK : err;
 }
@@ -157,14 +157,14 @@ static enum assay_err insert(int box, const char *id, json_t *list)
     size_t index = json_array_size(list);
     struct stat info;
     int fd = -1;
-    enum assay_err err = store_files_open(box, id, &fd, &info);
+    enum assay_err err = system_files_open(box, id, &fd, &info);
 
     if (err != ASSAY_OK) {
         return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
     }
     FILE *file = fdopen(fd, "r");
     if (file == NULL) {
-        store_files_close(fd);
+        system_files_close(fd);
         return ASSAY_E_NOMEM;
     }
     json_t *report = json_loadf(file, JSON_ALLOW_NUL, NULL);
@@ -206,7 +206,7 @@ enum assay_err web_reports_close(struct store_ledger *ledger,
 
     if (err == ASSAY_OK) {
         err = unlinkat(dirfd(box), id, 0) == 0 ? ASSAY_OK
-                                               : store_files_err(errno);
+                                               : system_files_err(errno);
         closedir(box);
     }
     return err;

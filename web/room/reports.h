@@ -2,12 +2,12 @@
 /*
  * reports.h - what readers tell a desk about a mistake. A report is a private
  * file in the ledger's folder, not a record: it never reaches a peer. All
- * functions work on any thread, and fail as store/files.h does.
+ * functions work on any thread, and fail as system/files.h does.
  */
 #ifndef ASSAY_WEB_ROOM_REPORTS_H
 #define ASSAY_WEB_ROOM_REPORTS_H
 
-#include "../json/doc.h"
+#include "formats/text/json_writer.h"
 #include "visit.h"
 
 /* Bytes: two pages of text, and the longest e-mail address. */
@@ -38,7 +38,7 @@ enum assay_err web_reports_add(const struct web_visit *visit,
                                const struct web_report *report);
 
 /* Adds a team's open reports to a list, which stays sorted by time.
- * docs/json.md has their members. */
+ * docs/engineers/json.md has their members. */
 ASSAY_MUST_CHECK
 enum assay_err web_reports_list(struct store_ledger *ledger,
                                 const struct assay_id *team, json_t *list);

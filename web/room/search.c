@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "search.h"
 
-#include "store/similar/similar.h"
+#include "search/similar/similar.h"
 
 static bool shows(void *visit, const struct store_row *row)
 {
@@ -16,26 +16,25 @@ static enum assay_err chain(void *visit, const struct assay_id *claim,
 }
 
 enum assay_err web_visit_search(struct web_visit *visit,
-                                const struct store_query *query,
-                                struct store_hits **hits_out)
+                                const struct search_query *query,
+                                struct search_hits **hits_out)
 {
-    const struct store_asker asker = {.context = visit,
-                                      .shows = shows,
-                                      .chain = chain,
-                                      .is_hurried = !visit->room->is_static};
-    struct store_query ours = *query;
-    struct store_hits *hits = NULL;
+    const struct search_asker asker = {.context = visit,
+                                       .shows = shows,
+                                       .chain = chain,
+                                       .has_budget = !visit->room->is_static};
+    struct search_query ours = *query;
+    struct search_hits *hits = NULL;
 
     ours.with_pages = false;
-    enum assay_err err =
-        store_search_or_similar(visit->view, &asker, &ours, &hits);
+    enum assay_err err = search_or_similar(visit->view, &asker, &ours, &hits);
     if (err == ASSAY_OK) {
         err = web_visit_err(visit);
     }
     if (err == ASSAY_OK) {
         *hits_out = hits;
     } else {
-        store_hits_free(hits);
+        search_hits_free(hits);
     }
     return err;
 }

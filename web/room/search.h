@@ -6,18 +6,18 @@
 #ifndef ASSAY_WEB_ROOM_SEARCH_H
 #define ASSAY_WEB_ROOM_SEARCH_H
 
-#include "store/search/search.h"
+#include "search/query/search.h"
 #include "visit.h"
 
 /*
- * store_search_or_similar over what the room shows. Each hit has a chain, as
+ * search_or_similar over what the room shows. Each hit has a chain, as
  * web_visit_chain gives it. Saved pages are never searched. Free the hits with
- * store_hits_free before the visit ends. ASSAY_E_MALFORMED (the cursor) and
+ * search_hits_free before the visit ends. ASSAY_E_MALFORMED (the cursor) and
  * ASSAY_E_LIMIT are the client's mistakes.
  */
 ASSAY_MUST_CHECK
 enum assay_err web_visit_search(struct web_visit *visit,
-                                const struct store_query *query,
-                                struct store_hits **hits_out);
+                                const struct search_query *query,
+                                struct search_hits **hits_out);
 
 #endif

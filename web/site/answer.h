@@ -5,7 +5,7 @@
 #ifndef ASSAY_WEB_SITE_ANSWER_H
 #define ASSAY_WEB_SITE_ANSWER_H
 
-#include "../exchange.h"
+#include "../request.h"
 #include "../room/room.h"
 
 /* Fills a response, with a problem (problem.h) if anything fails. The thread

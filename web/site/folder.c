@@ -3,7 +3,7 @@
 
 #include "protocol/buffer.h"
 #include "protocol/reading/ascii.h"
-#include "store/files.h"
+#include "system/files.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -18,7 +18,7 @@
 
 static enum assay_err checked(int result)
 {
-    return result < 0 ? store_files_err(errno) : ASSAY_OK;
+    return result < 0 ? system_files_err(errno) : ASSAY_OK;
 }
 
 static enum assay_err load(int folder, const char *name,
@@ -28,14 +28,14 @@ static enum assay_err load(int folder, const char *name,
     size_t len = sizeof(piece);
     struct stat info;
     int fd = -1;
-    enum assay_err err = store_files_open(folder, name, &fd, &info);
+    enum assay_err err = system_files_open(folder, name, &fd, &info);
 
     while (err == ASSAY_OK && len == sizeof(piece)) {
-        err = store_files_read(fd, piece, sizeof(piece), &len);
+        err = system_files_read(fd, piece, sizeof(piece), &len);
         assay_buffer_add(
             content, (struct assay_bytes){piece, err == ASSAY_OK ? len : 0});
     }
-    store_files_close(fd);
+    system_files_close(fd);
     return err == ASSAY_OK ? assay_buffer_err(content) : err;
 }
 
@@ -43,7 +43,7 @@ static enum assay_err load(int folder, const char *name,
 static enum assay_err check_empty(int folder)
 {
     DIR *list = NULL;
-    enum assay_err err = store_files_list(folder, ".", &list);
+    enum assay_err err = system_files_list(folder, ".", &list);
 
     if (err != ASSAY_OK) {
         return err;
@@ -80,11 +80,11 @@ enum assay_err web_folder_open(struct web_folder *folder, const char *name)
 {
     *folder = (struct web_folder){.fd = -1, .list_fd = -1};
     if (mkdir(name, 0777) != 0 && errno != EEXIST) {
-        return store_files_err(errno);
+        return system_files_err(errno);
     }
     folder->fd = open(name, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (folder->fd < 0) {
-        return errno == ENOTDIR ? ASSAY_E_EXISTS : store_files_err(errno);
+        return errno == ENOTDIR ? ASSAY_E_EXISTS : system_files_err(errno);
     }
     if (flock(folder->fd, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) {
         return ASSAY_E_BUSY;
@@ -106,9 +106,9 @@ static enum assay_err replace(int folder, const char *name,
     int fd =
         openat(folder, PARTIAL_NAME,
                O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, 0666);
-    enum assay_err err = fd < 0 ? checked(fd) : store_files_write(fd, content);
+    enum assay_err err = fd < 0 ? checked(fd) : system_files_write(fd, content);
 
-    store_files_close(fd);
+    system_files_close(fd);
     if (err == ASSAY_OK) {
         err = checked(renameat(folder, PARTIAL_NAME, folder, name));
     }
@@ -126,7 +126,7 @@ static enum assay_err make_parents(int folder, char *name)
          slash = strchr(slash + 1, '/')) {
         *slash = '\0';
         if (mkdirat(folder, name, 0777) != 0 && errno != EEXIST) {
-            err = store_files_err(errno);
+            err = system_files_err(errno);
         }
         *slash = '/';
     }
@@ -175,7 +175,7 @@ static enum assay_err remove_file(int folder, const char *path)
 
     (void)snprintf(name, sizeof(name), "%s", path + 1);
     if (unlinkat(folder, name, 0) != 0 && errno != ENOENT && errno != EISDIR) {
-        return store_files_err(errno);
+        return system_files_err(errno);
     }
     for (char *slash = strrchr(name, '/'); slash != NULL;
          slash = strrchr(name, '/')) {
@@ -222,8 +222,8 @@ enum assay_err web_folder_prune(struct web_folder *folder)
 
 void web_folder_close(struct web_folder *folder)
 {
-    store_files_close(folder->list_fd);
-    store_files_close(folder->fd);
+    system_files_close(folder->list_fd);
+    system_files_close(folder->fd);
     web_paths_clear(&folder->before);
     web_paths_clear(&folder->now);
 }

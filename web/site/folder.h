@@ -4,7 +4,7 @@
  *
  * A list in the folder names the files that are ours; no others are deleted. A
  * file is listed before it is written, and replaced in one step, so a run may
- * end at any time. Functions fail as store/files.h does.
+ * end at any time. Functions fail as system/files.h does.
  */
 #ifndef ASSAY_WEB_SITE_FOLDER_H
 #define ASSAY_WEB_SITE_FOLDER_H

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "cli/archive/exchange.h"
+#include "formats/warc/http_exchange.h"
 
 #include "testing.h"
 
@@ -7,7 +7,7 @@
 
 static struct assay_bytes field(const char *head, const char *name)
 {
-    return cli_http_field(assay_bytes_of(head), name);
+    return fmt_http_field(assay_bytes_of(head), name);
 }
 
 static void assert_text(struct assay_bytes bytes, const char *text)
@@ -35,7 +35,7 @@ static void a_status_is_three_digits(void **state)
     (void)state;
 
     for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
-        assert_int_equal(cli_http_status(assay_bytes_of(cases[i].head)),
+        assert_int_equal(fmt_http_status(assay_bytes_of(cases[i].head)),
                          cases[i].status);
     }
 }
@@ -73,13 +73,13 @@ static void what_opens_an_account_is_taken_out(void **state)
     (void)state;
 
     assert_int_equal(
-        cli_buffer_add(&buffer, assay_bytes_of(head), CLI_HTTP_HEAD_MAX),
+        fmt_buffer_add(&buffer, assay_bytes_of(head), FMT_HTTP_HEAD_MAX),
         ASSAY_OK);
-    cli_http_clean(&buffer);
+    fmt_http_clean(&buffer);
     assert_text(assay_buffer_bytes(&buffer),
                 "HTTP/1.1 200 OK\r\nX: 1\r\n 2\r\nCookies: yes\r\n\r\n");
     assay_buffer_clear(&buffer);
-    cli_http_clean(&buffer);
+    fmt_http_clean(&buffer);
     assert_int_equal(buffer.len, 0);
 }
 
@@ -89,10 +89,10 @@ static void a_buffer_has_a_limit(void **state)
     struct assay_buffer buffer = {0};
     (void)state;
 
-    assert_int_equal(cli_buffer_add(&buffer, bytes, 4), ASSAY_E_LIMIT);
-    assert_int_equal(cli_buffer_add(&buffer, bytes, 9), ASSAY_OK);
-    assert_int_equal(cli_buffer_add(&buffer, bytes, 9), ASSAY_E_LIMIT);
-    assert_int_equal(cli_buffer_add(&buffer, bytes, 10), ASSAY_OK);
+    assert_int_equal(fmt_buffer_add(&buffer, bytes, 4), ASSAY_E_LIMIT);
+    assert_int_equal(fmt_buffer_add(&buffer, bytes, 9), ASSAY_OK);
+    assert_int_equal(fmt_buffer_add(&buffer, bytes, 9), ASSAY_E_LIMIT);
+    assert_int_equal(fmt_buffer_add(&buffer, bytes, 10), ASSAY_OK);
     assert_text(assay_buffer_bytes(&buffer), "1234512345");
     assay_buffer_clear(&buffer);
 }

@@ -1,35 +1,35 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "web/json/doc.h"
+#include "formats/text/json_writer.h"
 
 #include "testing.h"
 
 #include <stdlib.h>
 
 /* The document as it is written; free it. Fails where it cannot be. */
-static char *written(struct web_doc *doc, json_t *document)
+static char *written(struct fmt_doc *doc, json_t *document)
 {
     char *text = NULL;
     size_t size = 0;
     FILE *out = open_memstream(&text, &size);
 
     assert_non_null(out);
-    assert_int_equal(web_doc_write(doc, document, out), ASSAY_OK);
+    assert_int_equal(fmt_doc_write(doc, document, out), ASSAY_OK);
     assert_int_equal(fclose(out), 0);
     return text;
 }
 
 static void an_id_is_text_with_its_bytes_beside_it(void **state)
 {
-    struct web_doc doc = {false};
-    json_t *document = web_doc_begin(&doc, "test/1");
+    struct fmt_doc doc = {false};
+    json_t *document = fmt_doc_begin(&doc, "test/1");
     const uint8_t bytes[ASSAY_ID_SIZE] = {0xab};
     char *text;
     (void)state;
 
-    web_doc_put_id(&doc, document, "id", ASSAY_ID_CLAIM, bytes);
-    web_doc_put_id(&doc, document, "by", ASSAY_ID_RECORD, NULL);
-    web_doc_put_ids(&doc, document, "cites");
-    web_doc_add_id(&doc, document, "cites", ASSAY_ID_SOURCE, bytes);
+    fmt_doc_put_id(&doc, document, "id", ASSAY_ID_CLAIM, bytes);
+    fmt_doc_put_id(&doc, document, "by", ASSAY_ID_RECORD, NULL);
+    fmt_doc_put_ids(&doc, document, "cites");
+    fmt_doc_add_id(&doc, document, "cites", ASSAY_ID_SOURCE, bytes);
     text = written(&doc, document);
     assert_non_null(strstr(text, "\"format\": \"test/1\""));
     assert_non_null(strstr(text, "\"id\": \"claim14"));
@@ -44,12 +44,12 @@ static void an_id_is_text_with_its_bytes_beside_it(void **state)
  */
 static void bytes_that_are_no_text_are_replaced(void **state)
 {
-    struct web_doc doc = {false};
-    json_t *document = web_doc_begin(&doc, "test/1");
+    struct fmt_doc doc = {false};
+    json_t *document = fmt_doc_begin(&doc, "test/1");
     char *text;
     (void)state;
 
-    web_doc_put_word(&doc, document, "path", "a\xff\xc3\xa9\xc3");
+    fmt_doc_put_word(&doc, document, "path", "a\xff\xc3\xa9\xc3");
     text = written(&doc, document);
     assert_non_null(strstr(text, "\"a\\uFFFD\\u00E9\\uFFFD\""));
     free(text);
@@ -58,12 +58,12 @@ static void bytes_that_are_no_text_are_replaced(void **state)
 /* JSON's readers take no larger integers; a negative one would be a lie. */
 static void a_number_too_large_is_the_largest(void **state)
 {
-    struct web_doc doc = {false};
-    json_t *document = web_doc_begin(&doc, "test/1");
+    struct fmt_doc doc = {false};
+    json_t *document = fmt_doc_begin(&doc, "test/1");
     char *text;
     (void)state;
 
-    web_doc_put_number(&doc, document, "seq", UINT64_MAX);
+    fmt_doc_put_number(&doc, document, "seq", UINT64_MAX);
     text = written(&doc, document);
     assert_non_null(strstr(text, "\"seq\": 9223372036854775807"));
     free(text);
@@ -72,12 +72,12 @@ static void a_number_too_large_is_the_largest(void **state)
 /* Nobody is shown half a document. */
 static void a_failure_on_the_way_is_one_at_the_end(void **state)
 {
-    struct web_doc doc = {false};
-    json_t *document = web_doc_begin(&doc, "test/1");
+    struct fmt_doc doc = {false};
+    json_t *document = fmt_doc_begin(&doc, "test/1");
     (void)state;
 
-    web_doc_put(&doc, document, "lost", NULL);
-    assert_int_equal(web_doc_write(&doc, document, stderr), ASSAY_E_NOMEM);
+    fmt_doc_put(&doc, document, "lost", NULL);
+    assert_int_equal(fmt_doc_write(&doc, document, stderr), ASSAY_E_NOMEM);
 }
 
 int main(void)

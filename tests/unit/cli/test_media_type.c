@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "cli/write/media_type.h"
+#include "formats/input/media_type.h"
 
 #include "testing.h"
 
 static void assert_type(const char *name, const char *text, const char *type)
 {
-    assert_string_equal(cli_media_type(name, assay_bytes_of(text)), type);
+    assert_string_equal(fmt_media_type(name, assay_bytes_of(text)), type);
 }
 
 static void a_common_ending_says_the_type(void **state)
@@ -37,7 +37,7 @@ static void without_an_ending_the_bytes_say_it(void **state)
     assert_type("page", "\x7f", "application/octet-stream");
     assert_type("page", "caf\xe9", "text/plain");
     assert_string_equal(
-        cli_media_type("page",
+        fmt_media_type("page",
                        (struct assay_bytes){(const uint8_t *)"a\0b", 3}),
         "application/octet-stream");
 }
@@ -63,13 +63,13 @@ static void documents_are_known_by_name_and_by_first_bytes(void **state)
 
     for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
         const char *by_name =
-            cli_media_type(cases[i][0], assay_bytes_of("\xe9"));
+            fmt_media_type(cases[i][0], assay_bytes_of("\xe9"));
 
         assert_int_equal(strncmp(by_name, cases[i][2], strlen(by_name)), 0);
         assert_type("news.php?id=7", cases[i][1], cases[i][2]);
     }
     assert_string_equal(
-        cli_media_type("",
+        fmt_media_type("",
                        (struct assay_bytes){(const uint8_t *)"\0<\0p\0>", 6}),
         "text/html; charset=utf-16be");
 }

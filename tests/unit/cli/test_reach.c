@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "cli/web/reach.h"
+#include "workflow/capture/public_address.h"
 
 #include "testing.h"
 
@@ -24,7 +24,7 @@ static bool is_public(const char *text)
         address.v6.sin6_family = AF_INET6;
         assert_int_equal(inet_pton(AF_INET6, text, &address.v6.sin6_addr), 1);
     }
-    return cli_reach_is_public(&address.any);
+    return capture_address_is_public(&address.any);
 }
 
 /* The first and the last address of each range. */
@@ -117,7 +117,7 @@ static void other_sockets_are_closed(void **state)
     (void)state;
 
     memcpy(&any, &local, sizeof(any));
-    assert_false(cli_reach_is_public(&any));
+    assert_false(capture_address_is_public(&any));
 }
 
 int main(void)

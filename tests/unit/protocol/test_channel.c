@@ -100,8 +100,8 @@ static void the_hash_belongs_to_one_channel(void **state)
     channel_pair_clear(&pairs[1]);
 }
 
-/* Messages of a handshake have the lengths that docs/protocol.md says, and
- * each is given once. */
+/* Messages of a handshake have the lengths that docs/engineers/protocol.md
+ * says, and each is given once. */
 static void each_handshake_message_has_its_length(void **state)
 {
     (void)state;

@@ -393,7 +393,7 @@ static void the_frame_behind_the_limit_has_another_key(void **state)
     feed_breaks(answers(), wire_bytes(&wire), ASSAY_E_TAG);
 }
 
-/* Who writes a peer from docs/protocol.md has these limits. */
+/* Who writes a peer from docs/engineers/protocol.md has these limits. */
 static void the_limits_are_those_of_the_protocol(void **state)
 {
     static const struct assay_channel_rekey documented = {65536, 1073741824};

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * What a frontier comes to. The hashes here were made by another program
- * (hashlib's BLAKE2b), from the definitions in docs/protocol.md.
+ * (hashlib's BLAKE2b), from the definitions in docs/engineers/protocol.md.
  */
 #include "protocol/sync/frontier.h"
 

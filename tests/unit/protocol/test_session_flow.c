@@ -156,7 +156,7 @@ static void input_waits_for_the_ingest(void **state)
 }
 
 /* What membership said last tells where to go instead. */
-static void last_words_come_before_the_close(void **state)
+static void control_messages_come_before_the_close(void **state)
 {
     struct scene *scene = *state;
     struct assay_prune_message prune = {.id = {{1}}};
@@ -361,7 +361,7 @@ int main(void)
         TEST(a_flood_of_unwanted_records_closes),
         TEST(what_was_followed_until_now_costs_nothing),
         TEST(input_waits_for_the_ingest),
-        TEST(last_words_come_before_the_close),
+        TEST(control_messages_come_before_the_close),
         TEST(news_for_a_slow_reader_are_bounded),
         TEST(news_of_what_is_not_held_are_left_out),
         TEST(news_of_teams_that_are_not_shared_are_left_out),

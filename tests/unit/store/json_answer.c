@@ -66,7 +66,7 @@ static json_t *chain_of(struct store_view *view, const struct assay_id *id)
 
 char *json_answer(struct store_view *view, const struct assay_id *id)
 {
-    struct web_doc doc = {false};
+    struct fmt_doc doc = {false};
     struct store_row row;
     struct store_item item;
     json_t *answer = json_object();

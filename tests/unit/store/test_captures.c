@@ -2,7 +2,7 @@
 #include "store/captures/captures.h"
 
 #include "folder.h"
-#include "store/files.h"
+#include "system/files.h"
 #include "testing.h"
 
 #include <dirent.h>
@@ -338,7 +338,7 @@ static void what_a_crash_left_is_swept_away(void **state)
     /* And of one that cannot be, as in a container that cannot see it. */
     static const char unseen[] = ".partial-ffffffff0123456789abcdef";
     struct store_capture_info info;
-    struct store_aside aside = {.fd = -1};
+    struct system_aside aside = {.fd = -1};
     char path[TEST_PATH_MAX];
     int folder = -1;
     (void)state;
@@ -347,10 +347,10 @@ static void what_a_crash_left_is_swept_away(void **state)
     test_path(path, ledger.dir, "captures");
     folder = open(path, O_RDONLY | O_DIRECTORY);
     assert_true(folder >= 0);
-    assert_int_equal(store_aside_begin(folder, &aside), ASSAY_OK);
+    assert_int_equal(system_aside_begin(folder, &aside), ASSAY_OK);
     assert_int_equal(renameat(folder, aside.name, folder, left), 0);
     assert_int_equal(close(aside.fd), 0); /* As a crash does. */
-    assert_int_equal(store_aside_begin(folder, &aside), ASSAY_OK);
+    assert_int_equal(system_aside_begin(folder, &aside), ASSAY_OK);
     assert_int_equal(renameat(folder, aside.name, folder, unseen), 0);
     memcpy(aside.name, unseen, sizeof(unseen));
     assert_int_equal(walk().unsound, 0);
@@ -359,7 +359,7 @@ static void what_a_crash_left_is_swept_away(void **state)
     assert_int_equal(put(text, 2, 2, &info), ASSAY_OK);
     assert_int_equal(count_entries(), 3);
     assert_int_equal(faccessat(folder, unseen, F_OK, 0), 0);
-    store_aside_drop(&aside);
+    system_aside_drop(&aside);
     assert_int_equal(count_entries(), 2);
     assert_int_equal(close(folder), 0);
 }

@@ -480,7 +480,7 @@ static void a_receive_time_out_of_order_is_mended(void **state)
 
 /* What a retraction asks to erase may come later: the note is made of records
  * and comes back with them. */
-static void a_lost_wish_is_found_and_mended(void **state)
+static void a_lost_request_is_found_and_mended(void **state)
 {
     struct history *history = history_new(66);
     size_t root = history_found(history);
@@ -733,7 +733,7 @@ int main(void)
         PROMISE(a_number_is_not_given_twice),
         PROMISE(references_to_a_lost_record_wait_for_it),
         PROMISE(a_receive_time_out_of_order_is_mended),
-        PROMISE(a_lost_wish_is_found_and_mended),
+        PROMISE(a_lost_request_is_found_and_mended),
         PROMISE(what_is_wrong_with_an_index_is_named),
         PROMISE(a_repair_finds_room_in_the_map),
         PROMISE(what_does_not_verify_is_left_out),

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "cli/typed/encoding.h"
+#include "formats/text/encoding.h"
 
 #include "testing.h"
 
@@ -8,7 +8,7 @@
 #define SAVED(text)                                                            \
     ((struct assay_bytes){(const uint8_t *)(text), sizeof(text) - 1})
 
-static struct cli_remark remark;
+static struct fmt_remark remark;
 
 static void gives(const char *label, struct assay_bytes bytes, const char *want)
 {
@@ -16,7 +16,7 @@ static void gives(const char *label, struct assay_bytes bytes, const char *want)
         assay_charset_find(assay_bytes_of(label));
     char *text = NULL;
 
-    assert_int_equal(cli_encoding_decode(bytes, charset, &text, &remark),
+    assert_int_equal(fmt_encoding_decode(bytes, charset, &text, &remark),
                      ASSAY_OK);
     assert_string_equal(text, want);
     free(text);
@@ -26,7 +26,7 @@ static void refuses(struct assay_bytes bytes, const char *why)
 {
     char *text = NULL;
 
-    assert_int_equal(cli_encoding_decode(bytes, NULL, &text, &remark),
+    assert_int_equal(fmt_encoding_decode(bytes, NULL, &text, &remark),
                      ASSAY_E_MALFORMED);
     assert_non_null(strstr(remark.words, why));
 }

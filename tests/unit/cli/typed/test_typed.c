@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "cli/typed/typed.h"
+#include "formats/input/typed_value.h"
 
 #include "protocol/limits.h"
 #include "testing.h"
@@ -8,24 +8,24 @@
 #include <string.h>
 #include <time.h>
 
-static struct cli_remark remark;
+static struct fmt_remark remark;
 
-static void gives(enum cli_option_form form, const char *text, const char *want)
+static void gives(enum fmt_option_form form, const char *text, const char *want)
 {
     char *value = NULL;
 
-    if (cli_typed_convert(text, form, &value, &remark) != ASSAY_OK) {
+    if (fmt_typed_convert(text, form, &value, &remark) != ASSAY_OK) {
         fail_msg("%s %s", text, remark.words);
     }
     assert_string_equal(value, want);
     free(value);
 }
 
-static void refuses(enum cli_option_form form, const char *text,
+static void refuses(enum fmt_option_form form, const char *text,
                     const char *why)
 {
     char *value = NULL;
-    enum assay_err err = cli_typed_convert(text, form, &value, &remark);
+    enum assay_err err = fmt_typed_convert(text, form, &value, &remark);
 
     if (err != ASSAY_E_MALFORMED || strstr(remark.words, why) == NULL) {
         fail_msg("%s: %s", text, value != NULL ? value : remark.words);
@@ -57,17 +57,17 @@ static void a_day_is_read_as_people_write_it(void **state)
     (void)state;
 
     for (size_t i = 0; i < sizeof(days) / sizeof(days[0]); i++) {
-        gives(CLI_TEXT_DATE, days[i], "2024-03-04");
-        gives(CLI_TEXT_TIME, days[i], "2024-03-04");
+        gives(FMT_TEXT_DATE, days[i], "2024-03-04");
+        gives(FMT_TEXT_TIME, days[i], "2024-03-04");
     }
-    gives(CLI_TEXT_DATE, "mar, 2 abr 2024", "2024-04-02");
-    gives(CLI_TEXT_DATE, "25/3/2024", "2024-03-25");
-    gives(CLI_TEXT_DATE, "3/25/2024", "2024-03-25");
-    gives(CLI_TEXT_DATE, "3/3/2024", "2024-03-03");
-    gives(CLI_TEXT_DATE, "Sept 2024", "2024-09");
-    gives(CLI_TEXT_DATE, "9/2024", "2024-09");
-    gives(CLI_TEXT_DATE, "2024年", "2024");
-    gives(CLI_TEXT_DATE, "1215-06-15", "1215-06-15");
+    gives(FMT_TEXT_DATE, "mar, 2 abr 2024", "2024-04-02");
+    gives(FMT_TEXT_DATE, "25/3/2024", "2024-03-25");
+    gives(FMT_TEXT_DATE, "3/25/2024", "2024-03-25");
+    gives(FMT_TEXT_DATE, "3/3/2024", "2024-03-03");
+    gives(FMT_TEXT_DATE, "Sept 2024", "2024-09");
+    gives(FMT_TEXT_DATE, "9/2024", "2024-09");
+    gives(FMT_TEXT_DATE, "2024年", "2024");
+    gives(FMT_TEXT_DATE, "1215-06-15", "1215-06-15");
 }
 
 static void a_time_is_turned_into_utc(void **state)
@@ -96,13 +96,13 @@ static void a_time_is_turned_into_utc(void **state)
     (void)state;
 
     for (size_t i = 0; i < sizeof(times) / sizeof(times[0]); i++) {
-        gives(CLI_TEXT_DATE, times[i], "2024-03-04T23:30:00Z");
+        gives(FMT_TEXT_DATE, times[i], "2024-03-04T23:30:00Z");
         assert_string_equal(remark.words, "");
     }
-    gives(CLI_TEXT_DATE, "2016-12-31T23:59:60Z", "2016-12-31T23:59:59Z");
-    gives(CLI_TEXT_DATE, "1968-12-31T24:00Z", "1969-01-01T00:00:00Z");
-    gives(CLI_TEXT_TIME, "86400", "86400");
-    gives(CLI_TEXT_TIME, "20240304233000", "2024-03-04T23:30:00Z");
+    gives(FMT_TEXT_DATE, "2016-12-31T23:59:60Z", "2016-12-31T23:59:59Z");
+    gives(FMT_TEXT_DATE, "1968-12-31T24:00Z", "1969-01-01T00:00:00Z");
+    gives(FMT_TEXT_TIME, "86400", "86400");
+    gives(FMT_TEXT_TIME, "20240304233000", "2024-03-04T23:30:00Z");
     assert_non_null(strstr(remark.words, "read as UTC"));
 }
 
@@ -119,9 +119,9 @@ static void what_strftime_writes_is_read_back(void **state)
         (void)strftime(want, sizeof(want), "%FT%TZ", gmtime_r(&utc, &fields));
         (void)gmtime_r(&local, &fields);
         (void)strftime(text, sizeof(text), "%a, %d %b %Y %T -0330", &fields);
-        gives(CLI_TEXT_DATE, text, want);
+        gives(FMT_TEXT_DATE, text, want);
         (void)strftime(text, sizeof(text), "%A %B %e %Y %r -03:30", &fields);
-        gives(CLI_TEXT_DATE, text, want);
+        gives(FMT_TEXT_DATE, text, want);
     }
 }
 
@@ -154,7 +154,7 @@ static void each_wrong_date_has_its_reason(void **state)
     (void)state;
 
     for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
-        refuses(CLI_TEXT_DATE, cases[i][0], cases[i][1]);
+        refuses(FMT_TEXT_DATE, cases[i][0], cases[i][1]);
     }
 }
 
@@ -176,7 +176,7 @@ static void an_address_is_encoded(void **state)
     (void)state;
 
     for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
-        gives(CLI_TEXT_URL, cases[i][0], cases[i][1]);
+        gives(FMT_TEXT_URL, cases[i][0], cases[i][1]);
     }
 }
 
@@ -201,63 +201,63 @@ static void each_wrong_address_has_its_reason(void **state)
     (void)state;
 
     for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
-        refuses(CLI_TEXT_URL, cases[i][0], cases[i][1]);
+        refuses(FMT_TEXT_URL, cases[i][0], cases[i][1]);
     }
     memset(wide + strlen(wide), '|', 1000);
-    refuses(CLI_TEXT_URL, wide, "3018 bytes when encoded");
+    refuses(FMT_TEXT_URL, wide, "3018 bytes when encoded");
 }
 
 static void codes_lose_what_keyboards_add(void **state)
 {
     (void)state;
-    gives(CLI_TEXT_LANG, " pt_BR", "pt-BR");
-    gives(CLI_TEXT_LANG, "de_DE.UTF-8@euro", "de-DE");
-    refuses(CLI_TEXT_LANG, "en_GB.UTF-8, de", "one tag");
-    refuses(CLI_TEXT_LANG, "Portuguese", "code of the language");
-    gives(CLI_TEXT_CODE, "\u3000１２\r", "12");
-    gives(CLI_TEXT_CHOICE, "Mostly True ", "mostly-true");
-    gives(CLI_TEXT_PATH, ".\\pages\\a b.html ", "pages/a b.html");
+    gives(FMT_TEXT_LANG, " pt_BR", "pt-BR");
+    gives(FMT_TEXT_LANG, "de_DE.UTF-8@euro", "de-DE");
+    refuses(FMT_TEXT_LANG, "en_GB.UTF-8, de", "one tag");
+    refuses(FMT_TEXT_LANG, "Portuguese", "code of the language");
+    gives(FMT_TEXT_CODE, "\u3000１２\r", "12");
+    gives(FMT_TEXT_CHOICE, "Mostly True ", "mostly-true");
+    gives(FMT_TEXT_PATH, ".\\pages\\a b.html ", "pages/a b.html");
 }
 
 static void a_text_keeps_all_but_its_ends_and_line_ends(void **state)
 {
     (void)state;
-    gives(CLI_TEXT_LONG, "\ufeff １\u00a0a\r\nb\rc\vd\u3000",
+    gives(FMT_TEXT_LONG, "\ufeff １\u00a0a\r\nb\rc\vd\u3000",
           "１\u00a0a\nb\nc\nd");
-    gives(CLI_TEXT_NAME, "അവന്\u200d ", "അവന്\u200d");
-    gives(CLI_TEXT_EXACT, " a\r\nb ", " a\nb ");
+    gives(FMT_TEXT_NAME, "അവന്\u200d ", "അവന്\u200d");
+    gives(FMT_TEXT_EXACT, " a\r\nb ", " a\nb ");
 }
 
 static void a_value_fits_up_to_its_limit(void **state)
 {
     static const struct {
-        enum cli_option_form form;
+        enum fmt_option_form form;
         size_t len_max;
     } limits[] = {
-        {CLI_TEXT_NAME, 256}, {CLI_TEXT_TITLE, 2048}, {CLI_TEXT_LONG, 16384}};
+        {FMT_TEXT_NAME, 256}, {FMT_TEXT_TITLE, 2048}, {FMT_TEXT_LONG, 16384}};
     static char text[ASSAY_TEXT_MAX + 2];
     (void)state;
 
     for (size_t i = 0; i < sizeof(limits) / sizeof(limits[0]); i++) {
         memset(text, 'x', limits[i].len_max);
-        assert_true(cli_typed_fits(text, limits[i].form, &remark));
+        assert_true(fmt_typed_fits(text, limits[i].form, &remark));
         text[limits[i].len_max] = 'x';
-        assert_false(cli_typed_fits(text, limits[i].form, &remark));
+        assert_false(fmt_typed_fits(text, limits[i].form, &remark));
     }
     for (size_t i = 0; i < 100; i++) {
         memcpy(text + 3 * i, "क", sizeof("क"));
     }
-    assert_false(cli_typed_fits(text, CLI_TEXT_NAME, &remark));
+    assert_false(fmt_typed_fits(text, FMT_TEXT_NAME, &remark));
     assert_non_null(strstr(remark.words, "from 100 characters to 85"));
 }
 
 static void only_plain_text_fits(void **state)
 {
     (void)state;
-    assert_false(cli_typed_fits("", CLI_TEXT_LONG, &remark));
-    assert_false(cli_typed_fits("é\033", CLI_TEXT_LONG, &remark));
+    assert_false(fmt_typed_fits("", FMT_TEXT_LONG, &remark));
+    assert_false(fmt_typed_fits("é\033", FMT_TEXT_LONG, &remark));
     assert_non_null(strstr(remark.words, "U+001B at character 2"));
-    assert_false(cli_typed_fits("a\xff", CLI_TEXT_LONG, &remark));
+    assert_false(fmt_typed_fits("a\xff", FMT_TEXT_LONG, &remark));
     assert_non_null(strstr(remark.words, "not UTF-8"));
 }
 

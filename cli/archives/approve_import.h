@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * approve_import.h - approves and publishes all checks of an import. Failures
+ * go to the writer.
+ */
+#ifndef ASSAY_CLI_ARCHIVES_APPROVE_IMPORT_H
+#define ASSAY_CLI_ARCHIVES_APPROVE_IMPORT_H
+
+#include "batch_signer.h"
+
+/* Signs off each verdict that still needs the signer's approval. */
+void cli_import_approve(struct cli_batch_signer *writer,
+                        const struct assay_id *import, const char *note);
+
+/* Publishes the checks that were not withdrawn, with their claims and sources;
+ * or returns how many verdicts lack a sign-off. */
+size_t cli_import_publish(struct cli_batch_signer *writer,
+                          const struct assay_id *import);
+
+#endif

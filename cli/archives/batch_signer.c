@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "batch_signer.h"
+
+#include "../interrupt.h"
+#include "../report.h"
+#include "../write/visibility.h"
+#include "protocol/kinds/team.h"
+
+/* Entries of about that holding.h may add. */
+#define ABOUT_SPARE 2
+
+void cli_batch_begin(struct cli_batch_signer *writer)
+{
+    if (cli_batch_ok(writer, store_batch_begin(writer->context->ledger,
+                                               writer->context->now_s,
+                                               &writer->batch))) {
+        store_batch_widen(writer->batch);
+        cli_interrupt_catch();
+    }
+}
+
+enum cli_exit cli_batch_end(struct cli_batch_signer *writer)
+{
+    struct cli_publishing *publishing = &writer->context->publishing;
+
+    if (!cli_batch_ok(writer, ASSAY_OK) ||
+        writer->count + publishing->released_count == 0) {
+        store_batch_abort(writer->batch);
+        return writer->code;
+    }
+    enum assay_err err = store_batch_commit(writer->batch);
+    return err == ASSAY_OK
+               ? CLI_DONE
+               : cli_report_err(store_ledger_dir(writer->context->ledger), err,
+                                NULL);
+}
+
+bool cli_batch_ok(struct cli_batch_signer *writer, enum assay_err err)
+{
+    if (writer->code != CLI_DONE) {
+        return false;
+    }
+    if (cli_interrupt_has_come()) {
+        cli_report("interrupted. Nothing was saved.");
+        writer->code = CLI_INTERRUPTED;
+    } else if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
+        writer->code = cli_report_err(store_ledger_dir(writer->context->ledger),
+                                      err, NULL);
+    }
+    return err == ASSAY_OK && writer->code == CLI_DONE;
+}
+
+bool cli_batch_about(struct cli_batch_signer *writer,
+                     enum assay_relation relation, const struct assay_id *id)
+{
+    return writer->builder.store.about_count + ABOUT_SPARE < ASSAY_LIST_MAX &&
+           cli_builder_about(&writer->builder, relation, id) == CLI_DONE;
+}
+
+struct assay_id cli_batch_sign(struct cli_batch_signer *writer)
+{
+    struct store_draft *draft = &writer->builder.store;
+    struct assay_fault fault = {0, NULL};
+    struct assay_id id = {{0}};
+
+    if (cli_batch_ok(writer, ASSAY_OK)) {
+        writer->code = cli_builder_end(&writer->builder);
+    }
+    draft->grant_id = writer->signer->grant;
+    draft->time_s = writer->context->now_s;
+    /* An import record has only counts, which the envelopes show anyway. */
+    if (writer->code == CLI_DONE && draft->kind != ASSAY_KIND_IMPORT) {
+        writer->code = cli_visibility_mark(writer->context,
+                                           store_batch_view(writer->batch),
+                                           writer->signer, draft);
+    }
+    if (writer->code != CLI_DONE) {
+        return id;
+    }
+    enum assay_err err = store_author_write(
+        writer->batch, draft, writer->signer->secret->bytes, &id, &fault);
+    if (err != ASSAY_OK) {
+        writer->code =
+            cli_report_err(assay_kind_name(draft->kind), err, &fault);
+    } else if (writer->count++ == 0) {
+        writer->first = id;
+    }
+    return id;
+}
+
+void cli_batch_note(struct cli_batch_signer *writer, enum assay_kind kind,
+                    const struct assay_id *on, const char *text)
+{
+    const struct assay_note note = {assay_bytes_of(text)};
+
+    cli_builder_begin(&writer->builder, kind);
+    assay_note_write(&note, writer->builder.salt, &writer->builder.writer);
+    (void)cli_batch_about(writer, ASSAY_REL_ON, on);
+}

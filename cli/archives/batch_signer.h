@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * batch_signer.h - signs very many records in one batch. After the first
+ * failure or Ctrl-C it signs nothing more, so callers go on without checking.
+ */
+#ifndef ASSAY_CLI_ARCHIVES_BATCH_SIGNER_H
+#define ASSAY_CLI_ARCHIVES_BATCH_SIGNER_H
+
+#include "../write/record_builder.h"
+
+/* Begin with the context and a signer that is unlocked. */
+struct cli_batch_signer {
+    struct cli_context *context;
+    const struct cli_signer *signer;
+    struct store_batch *batch;
+    enum cli_exit code;
+    struct cli_builder builder;
+    size_t count;
+    struct assay_id first;
+};
+
+/* Waits for other writers; from then on, Ctrl-C is caught. */
+void cli_batch_begin(struct cli_batch_signer *writer);
+
+/* Commits all or nothing. Whatever failed was reported. */
+enum cli_exit cli_batch_end(struct cli_batch_signer *writer);
+
+/* Whether err is ASSAY_OK and nothing has failed before. ASSAY_E_NOT_FOUND is
+ * no failure. */
+bool cli_batch_ok(struct cli_batch_signer *writer, enum assay_err err);
+
+/* Adds to the record's about; false if that is full. */
+bool cli_batch_about(struct cli_batch_signer *writer,
+                     enum assay_relation relation, const struct assay_id *id);
+
+/* Signs the record, which waits in the desk if it has to. */
+struct assay_id cli_batch_sign(struct cli_batch_signer *writer);
+
+/* Begins a reply to a record, with a text that may be NULL. */
+void cli_batch_note(struct cli_batch_signer *writer, enum assay_kind kind,
+                    const struct assay_id *on, const char *text);
+
+#endif

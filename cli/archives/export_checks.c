@@ -1,0 +1,179 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "export_checks.h"
+
+#include "../report.h"
+#include "files.h"
+#include "workflow/export/claimreview.h"
+#include "workflow/export/csv.h"
+#include "workflow/stored_check.h"
+
+#include <stdlib.h>
+
+struct output {
+    struct cli_context *context;
+    const struct cli_args *args;
+    struct store_view *view;
+    struct assay_buffer out;
+    size_t count;
+};
+
+static enum cli_exit exit_of(enum assay_err err)
+{
+    return err == ASSAY_OK ? CLI_DONE
+                           : cli_report_err("reading the checks", err, NULL);
+}
+
+static const char *why_not(struct store_view *view,
+                           const struct assay_id *verdict)
+{
+    struct workflow_check held = {.is_public = false};
+
+    if (store_view_by_id(view, verdict, &held.row) != ASSAY_OK ||
+        workflow_check_read(view, &held) != ASSAY_OK) {
+        return "or its claim has no text in this ledger";
+    }
+    if (held.is_withdrawn) {
+        return "or its claim was withdrawn";
+    }
+    return held.is_replaced ? "was replaced by a newer verdict"
+                            : "is not published";
+}
+
+static enum cli_exit write_review(struct output *output)
+{
+    const char *text = cli_args_value(output->args, "claimreview");
+    const struct export_review_address address = {
+        .url = cli_args_value(output->args, "url")};
+    struct assay_id verdict;
+    json_t *review = NULL;
+    enum cli_exit code =
+        cli_context_record(output->view, text, ASSAY_KIND_VERDICT, &verdict);
+
+    if (code != CLI_DONE) {
+        return code;
+    }
+    enum assay_err err =
+        export_claimreview(output->view, &verdict, &address, &review);
+    if (err == ASSAY_E_NOT_FOUND) {
+        cli_report("the verdict %s, so it has no markup. See: assay show %s",
+                   why_not(output->view, &verdict), text);
+        return CLI_REFUSED;
+    }
+    if (err == ASSAY_OK && json_object_get(review, "url") == NULL) {
+        cli_report(
+            "the verdict has no address of an article, which ClaimReview "
+            "needs. Name the page that gets the markup: --url URL");
+        code = CLI_REFUSED;
+    } else if (err == ASSAY_OK) {
+        (cli_args_has(output->args, "script")
+             ? export_claimreview_script
+             : export_claimreview_json)(review, &output->out);
+        output->count = 1;
+    }
+    json_decref(review);
+    return err == ASSAY_OK ? code : exit_of(err);
+}
+
+static void count_elements(struct output *output, const json_t *feed)
+{
+    const json_t *elements = json_object_get(feed, "dataFeedElement");
+    size_t lacking = 0;
+
+    output->count = json_array_size(elements);
+    for (size_t i = 0; i < output->count; i++) {
+        lacking += json_object_get(json_array_get(elements, i), "url") == NULL;
+    }
+    if (lacking > 0) {
+        cli_note("Verdicts without the address of an article: %zu. Readers of "
+                 "the feed may skip these. To point them to your reading room, "
+                 "add --url URL.",
+                 lacking);
+    }
+}
+
+static enum cli_exit write_feed(struct output *output)
+{
+    const char *url = cli_args_value(output->args, "url");
+    char room_url[ASSAY_URL_MAX + sizeof("/")];
+    struct export_feed_page page = {.room_url = NULL};
+    struct assay_id team;
+    json_t *feed = NULL;
+    enum cli_exit code = cli_context_team(
+        output->view, cli_args_value(output->args, "feed"), &team);
+
+    if (url != NULL) {
+        (void)snprintf(room_url, sizeof(room_url), "%s%s", url,
+                       url[strlen(url) - 1] == '/' ? "" : "/");
+        page.room_url = room_url;
+    }
+    if (code == CLI_DONE) {
+        code = exit_of(export_datafeed(output->view, &team, &page, &feed));
+    }
+    if (code == CLI_DONE) {
+        count_elements(output, feed);
+        export_claimreview_json(feed, &output->out);
+    }
+    json_decref(feed);
+    return code;
+}
+
+static enum cli_exit write_rows(struct output *output)
+{
+    const char *name = output->context->team_option;
+    struct assay_id *own = NULL;
+    struct assay_id team;
+    size_t count = 1;
+    enum cli_exit code =
+        name != NULL ? cli_context_team(output->view, name, &team)
+                     : cli_context_own_teams(output->context, output->view,
+                                             &own, &count);
+
+    if (code == CLI_DONE && count == 0) {
+        cli_report(
+            "you are in no team. Name one with --team. See: assay team list");
+        code = CLI_USAGE;
+    }
+    export_csv_header(&output->out);
+    for (size_t i = 0; code == CLI_DONE && i < count; i++) {
+        code =
+            exit_of(export_csv_team(output->view, own != NULL ? &own[i] : &team,
+                                    &output->out, &output->count));
+    }
+    free(own);
+    return code;
+}
+
+static enum cli_exit write_checks(struct output *output)
+{
+    if (cli_args_has(output->args, "claimreview")) {
+        return write_review(output);
+    }
+    return cli_args_has(output->args, "feed") ? write_feed(output)
+                                              : write_rows(output);
+}
+
+enum cli_exit cli_export_checks(struct cli_context *context,
+                                const struct cli_args *args)
+{
+    const char *path = cli_args_value(args, "output");
+    struct output output = {.context = context, .args = args};
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &output.view);
+
+    if (code == CLI_DONE) {
+        code = write_checks(&output);
+    }
+    /* A slow reader must not keep the ledger open. */
+    store_view_end(output.view);
+    if (code == CLI_DONE) {
+        code = cli_files_write(path, &output.out);
+    }
+    if (code == CLI_DONE && output.count == 0) {
+        cli_note("The export is empty. It never has drafts, and only --csv has "
+                 "the checks of other desks.");
+    } else if (code == CLI_DONE && path != NULL) {
+        cli_note("%zu check%s in %s.", output.count,
+                 output.count == 1 ? " is" : "s are", path);
+    }
+    assay_buffer_clear(&output.out);
+    return code;
+}

@@ -1,0 +1,89 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "files.h"
+
+#include "../output_file.h"
+#include "../report.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+/* A file of records begins with a CBOR array of two. */
+#define RECORDS_FIRST_BYTE 0x82
+
+#define MIB ((size_t)1024 * 1024)
+#define PIECE_SIZE 65536
+
+static bool peek_at_pipe(int fd, uint8_t *byte_out)
+{
+    int copy[2];
+
+    if (pipe2(copy, O_CLOEXEC) != 0) {
+        return false;
+    }
+    const bool has_byte =
+        tee(fd, copy[1], 1, 0) == 1 && read(copy[0], byte_out, 1) == 1;
+    system_files_close(copy[0]);
+    system_files_close(copy[1]);
+    return has_byte;
+}
+
+bool cli_files_may_have_checks(int fd)
+{
+    const off_t offset = lseek(fd, 0, SEEK_CUR);
+    uint8_t byte = 0;
+    const bool has_byte = offset >= 0 ? pread(fd, &byte, 1, offset) == 1
+                                      : peek_at_pipe(fd, &byte) ||
+                                            recv(fd, &byte, 1, MSG_PEEK) == 1;
+
+    return !has_byte || byte != RECORDS_FIRST_BYTE;
+}
+
+enum cli_exit cli_files_read(int fd, const char *name, size_t mib_max,
+                             struct assay_buffer *bytes)
+{
+    uint8_t piece[PIECE_SIZE];
+    struct stat about;
+    bool is_too_large =
+        fstat(fd, &about) == 0 && (uint64_t)about.st_size > mib_max * MIB;
+    ssize_t len = 0;
+
+    while (!is_too_large && !bytes->has_failed &&
+           (len = read(fd, piece, sizeof(piece))) > 0) {
+        assay_buffer_add(bytes, (struct assay_bytes){piece, (size_t)len});
+        is_too_large = bytes->len > mib_max * MIB;
+    }
+    if (is_too_large) {
+        cli_report("%s is larger than %zu MiB. Split it into several files.",
+                   name, mib_max);
+        return CLI_REFUSED;
+    }
+    if (len < 0) {
+        cli_report("%s cannot be read: %s.", name, strerror(errno));
+        return CLI_ENVIRONMENT;
+    }
+    return bytes->has_failed ? cli_report_err(name, ASSAY_E_NOMEM, NULL)
+                             : CLI_DONE;
+}
+
+enum cli_exit cli_files_write(const char *path,
+                              const struct assay_buffer *bytes)
+{
+    const struct assay_bytes all = assay_buffer_bytes(bytes);
+    struct cli_output_file file;
+
+    if (bytes->has_failed) {
+        return cli_report_err("memory", ASSAY_E_NOMEM, NULL);
+    }
+    if (path == NULL) {
+        return fwrite(all.data, 1, all.len, stdout) == all.len
+                   ? CLI_DONE
+                   : cli_report_output();
+    }
+    const enum cli_exit code = cli_output_file_open(&file, path);
+    return code == CLI_DONE
+               ? cli_output_file_finish(&file, system_files_write(file.fd, all))
+               : code;
+}

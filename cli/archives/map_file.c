@@ -1,0 +1,200 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "map_file.h"
+
+#include "../report.h"
+#include "files.h"
+#include "formats/text/characters.h"
+#include "formats/text/encoding.h"
+#include "protocol/reading/ascii.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#define FILE_MIB 8
+/* Where ratings are sentences, each check has its own. */
+#define WORDS_MAX 500
+
+static const char introduction[] =
+    "# How \"assay import\" reads your checks. Edit what follows each \"=\".\n"
+    "# If two lines disagree, the later one counts.\n"
+    "#\n"
+    "# A column is: claim, word (your rating), url (of your article), "
+    "published,\n"
+    "#   desk, speaker, said (when), appearances (where), title, rationale,\n"
+    "#   sources, topics, language; or skip.\n"
+    "# A word is: true, mostly-true, mixed, misleading, mostly-false, false,\n"
+    "#   unproven, satire, outdated; or skip, to leave its rows out.\n"
+    "\n";
+
+static void add_line(struct assay_buffer *text, const char *kind,
+                     struct assay_bytes name, struct assay_bytes value)
+{
+    assay_buffer_add(text, assay_bytes_of(kind));
+    for (name = fmt_chars_trimmed(name); name.len > 0;) {
+        assay_buffer_add_byte(text, ' ');
+        assay_buffer_add(text, assay_ascii_line(&name));
+    }
+    assay_buffer_add(text, assay_bytes_of(" = "));
+    assay_buffer_add(text, assay_ascii_line(&value));
+    assay_buffer_add_byte(text, '\n');
+}
+
+static enum cli_exit follow_text(struct cli_map_file *file,
+                                 struct assay_bytes bytes, struct fmt_map *map)
+{
+    struct fmt_remark remark;
+    char *text = NULL;
+    enum assay_err err = fmt_encoding_decode(bytes, NULL, &text, &remark);
+    enum cli_exit code = CLI_DONE;
+
+    if (err == ASSAY_E_MALFORMED) {
+        cli_report("%s %s", file->path, remark.words);
+        return CLI_REFUSED;
+    }
+    struct assay_bytes rest = assay_bytes_of(text);
+    for (size_t number = 1; code == CLI_DONE && rest.len > 0; number++) {
+        const struct assay_bytes line = assay_ascii_line(&rest);
+
+        assay_buffer_add(&file->text, line);
+        assay_buffer_add_byte(&file->text, '\n');
+        if (!fmt_map_read_line(map, line, &remark)) {
+            cli_report("line %zu of %s %s", number, file->path, remark.words);
+            code = CLI_REFUSED;
+        }
+    }
+    file->saved_len = file->text.len;
+    free(text);
+    return err == ASSAY_OK ? code : cli_report_err(file->path, err, NULL);
+}
+
+static enum cli_exit follow_file(struct cli_map_file *file, struct fmt_map *map)
+{
+    const int fd = open(file->path, O_RDONLY | O_CLOEXEC);
+    struct assay_buffer bytes = {0};
+
+    if (fd < 0 && errno == ENOENT) {
+        assay_buffer_add(&file->text, assay_bytes_of(introduction));
+        return CLI_DONE;
+    }
+    if (fd < 0) {
+        cli_report("%s cannot be opened: %s.", file->path, strerror(errno));
+        return CLI_ENVIRONMENT;
+    }
+    enum cli_exit code = cli_files_read(fd, file->path, FILE_MIB, &bytes);
+    (void)close(fd);
+    if (code == CLI_DONE) {
+        code = follow_text(file, assay_buffer_bytes(&bytes), map);
+    }
+    assay_buffer_clear(&bytes);
+    return code;
+}
+
+/* Whether a text has the line, and no later one that sets the same thing. */
+static bool says(struct assay_bytes text, struct assay_bytes wanted)
+{
+    const size_t len = assay_ascii_has(wanted, 0, "own")
+                           ? wanted.len
+                           : assay_ascii_until(wanted, 0, "=") + 1;
+    bool is_said = false;
+
+    while (text.len > 0) {
+        const struct assay_bytes line = assay_ascii_line(&text);
+
+        if (assay_bytes_equal(assay_ascii_slice(line, 0, len),
+                              assay_ascii_slice(wanted, 0, len))) {
+            is_said = assay_bytes_equal(line, wanted);
+        }
+    }
+    return is_said;
+}
+
+static enum cli_exit follow_option(struct cli_map_file *file,
+                                   const char *option, struct assay_bytes value,
+                                   struct fmt_map *map)
+{
+    const bool is_pair =
+        strcmp(option, "word") == 0 || strcmp(option, "column") == 0;
+    const size_t sign = assay_ascii_until(value, 0, is_pair ? "=" : "");
+    const size_t begin = file->text.len;
+    struct fmt_remark remark;
+
+    if (is_pair && sign + 1 >= value.len) {
+        cli_report("--%s needs two parts, as in --word false=Humbug or "
+                   "--column claim=Rumour.",
+                   option);
+        return CLI_USAGE;
+    }
+    if (is_pair || strcmp(option, "dates") == 0) {
+        add_line(&file->text, option,
+                 assay_ascii_slice(value, sign + 1, value.len),
+                 assay_ascii_slice(value, 0, sign));
+    } else if (strcmp(option, "own") == 0 || strcmp(option, "own-site") == 0) {
+        add_line(&file->text, "own", assay_bytes_of(""), value);
+    }
+    const struct assay_bytes text = assay_buffer_bytes(&file->text);
+    const struct assay_bytes line =
+        assay_ascii_trim(assay_ascii_slice(text, begin, text.len));
+    if (!fmt_map_read_line(map, line, &remark)) {
+        cli_report("--%s %s", option, remark.words);
+        return CLI_USAGE;
+    }
+    if (says(assay_ascii_slice(text, 0, begin), line)) {
+        file->text.len = begin;
+    }
+    return CLI_DONE;
+}
+
+enum cli_exit cli_map_file_load(struct cli_map_file *file,
+                                const struct cli_args *args,
+                                struct fmt_map *map)
+{
+    file->path = cli_args_value(args, "map");
+    enum cli_exit code = file->path != NULL ? follow_file(file, map) : CLI_DONE;
+
+    for (size_t i = 0; code == CLI_DONE && i < args->option_count; i++) {
+        code = follow_option(
+            file, args->names[i],
+            assay_bytes_of(args->values[i] != NULL ? args->values[i] : "yes"),
+            map);
+    }
+    if (code == CLI_DONE &&
+        (file->text.has_failed || fmt_map_err(map) != ASSAY_OK)) {
+        code = cli_report_err("memory", ASSAY_E_NOMEM, NULL);
+    }
+    return code;
+}
+
+enum cli_exit cli_map_file_save(struct cli_map_file *file,
+                                const struct import_job *job,
+                                const struct import_tally *tally)
+{
+    const struct fmt_table *table = &job->table;
+    struct fmt_dictionary listed = {.entries = NULL};
+
+    for (size_t i = 0; table->separator != 0 && i < table->header.count; i++) {
+        const struct assay_bytes name = assay_bytes_of(table->header.cells[i]);
+        const char *field = import_tally_field(table, i);
+
+        if (name.len > 0 && fmt_dictionary_find(&job->map.columns, name) == 0 &&
+            fmt_dictionary_find(&listed, name) == 0) {
+            add_line(&file->text, "column", name,
+                     assay_bytes_of(field != NULL ? field : "skip"));
+            fmt_dictionary_put(&listed, name, 1);
+        }
+    }
+    fmt_dictionary_clear(&listed);
+    for (size_t i = 0; i < tally->count && i < WORDS_MAX; i++) {
+        const struct import_tally_word *word = &tally->words[i];
+
+        if (fmt_dictionary_find(&job->map.words, word->word) == 0) {
+            add_line(
+                &file->text, "word", word->word,
+                assay_bytes_of(word->meaning != NULL ? word->meaning : "?"));
+        }
+    }
+    return file->path == NULL || file->text.len == file->saved_len
+               ? CLI_DONE
+               : cli_files_write(file->path, &file->text);
+}

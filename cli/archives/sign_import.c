@@ -1,0 +1,329 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "sign_import.h"
+
+#include "store/desk/stage.h"
+#include "workflow/import/cells.h"
+#include "workflow/import/entries.h"
+#include "workflow/import/identity.h"
+#include "workflow/import/known_checks.h"
+
+/* Checks on one claim. A wording that more desks share is a phrase such as
+ * "Viral video", and no one claim. */
+#define SHARERS_MAX 16
+
+/* One check being written. */
+struct signing {
+    struct import_job *job;
+    struct cli_batch_signer *writer;
+    struct import_entry *entry;
+    struct assay_id claim;
+    bool is_claim_fresh;
+    /* Of the check that this one replaces: */
+    struct assay_id old;
+    bool is_old_claim_shared;
+    /* What a verdict supersedes and cites. */
+    struct assay_about about[ASSAY_LIST_MAX];
+    size_t about_count;
+};
+
+static void name(struct signing *signing, uint64_t relation,
+                 const struct assay_id *id)
+{
+    for (size_t i = 0; i < signing->about_count; i++) {
+        if (assay_id_equal(&signing->about[i].id, id)) {
+            return;
+        }
+    }
+    if (signing->about_count < ASSAY_LIST_MAX) {
+        signing->about[signing->about_count++] =
+            (struct assay_about){relation, *id};
+    }
+}
+
+static void mark(const struct signing *signing, const struct assay_id *key,
+                 const struct assay_id *id)
+{
+    struct store_mark_value value = {.record = *id};
+
+    memcpy(value.origin, signing->job->origin, sizeof(value.origin));
+    if (signing->writer->code == CLI_DONE) {
+        (void)cli_batch_ok(
+            signing->writer,
+            store_import_mark(signing->writer->batch, key, &value));
+    }
+}
+
+static void inherit(struct signing *signing, struct store_view *view)
+{
+    const struct workflow_check *held = &signing->job->held;
+    const struct assay_payload *payload = &held->row.record.payload;
+    const struct assay_id key = import_identity_of_claim(&held->check);
+    const struct import_slot *slot = import_job_slot(signing->job, &key);
+    struct store_stage stage;
+    struct store_row row;
+
+    signing->old = held->row.record.id;
+    signing->is_old_claim_shared = slot != NULL && slot->use_count > 1;
+    if (!held->check.is_verdict) {
+        return;
+    }
+    name(signing, ASSAY_REL_SUPERSEDES, &signing->old);
+    /* From the end, so that citations are the first to find no room. */
+    for (size_t i = payload->about_count; i > 0; i--) {
+        const struct assay_about *about = &payload->about[i - 1];
+        /* A draft that is never approved supersedes nothing. */
+        const bool is_pending =
+            about->relation == ASSAY_REL_SUPERSEDES && !held->is_public;
+        const bool is_basis = about->relation == ASSAY_REL_CITES ||
+                              about->relation == ASSAY_REL_RESTS_ON;
+
+        if (is_pending ||
+            (is_basis &&
+             cli_batch_ok(signing->writer,
+                          store_stage_find(view, &about->id, &row, &stage)) &&
+             !stage.is_dropped)) {
+            name(signing, about->relation, &about->id);
+        }
+    }
+}
+
+static struct assay_id sign_claim(struct cli_batch_signer *writer,
+                                  const struct fmt_check *check)
+{
+    struct assay_claim claim = {.text = check->texts[FMT_CHECK_CLAIM],
+                                .lang = check->texts[FMT_CHECK_CLAIM_LANG],
+                                .speaker = check->texts[FMT_CHECK_SPEAKER],
+                                .said = check->texts[FMT_CHECK_SAID]};
+
+    for (size_t i = 0; i < check->topics.count; i++) {
+        claim.topics.items[claim.topics.count++] = check->topics.items[i];
+    }
+    for (size_t i = 0; i < check->appearances.count; i++) {
+        claim.places[claim.place_count++].url = check->appearances.items[i];
+    }
+    cli_builder_begin(&writer->builder, ASSAY_KIND_CLAIM);
+    assay_claim_write(&claim, writer->builder.salt, &writer->builder.writer);
+    return cli_batch_sign(writer);
+}
+
+/* Checks share a claim that is the same in all, but a team's verdicts don't. */
+static void find_claim(struct signing *signing)
+{
+    const struct import_entry *entry = signing->entry;
+    const struct assay_id key = import_identity_of_claim(&entry->check);
+    struct import_slot *slot = import_job_slot(signing->job, &key);
+    struct cli_batch_signer *writer = signing->writer;
+
+    if (slot == NULL) {
+        return;
+    }
+    signing->is_claim_fresh = slot->use_count == 0 ||
+                              slot->use_count >= SHARERS_MAX ||
+                              (slot->has_verdict && entry->check.is_verdict);
+    if (signing->is_claim_fresh) {
+        slot->claim = sign_claim(writer, &entry->check);
+        slot->use_count = 0;
+        slot->has_verdict = false;
+    }
+    slot->use_count++;
+    slot->has_verdict |= entry->check.is_verdict;
+    signing->claim = slot->claim;
+    if (entry->known != NULL &&
+        (entry->known->is_verdict || !signing->is_old_claim_shared)) {
+        cli_batch_note(writer, ASSAY_KIND_LINK, &signing->claim, NULL);
+        (void)cli_batch_about(writer, ASSAY_REL_REPLACES, &entry->claim);
+        (void)cli_batch_sign(writer);
+    }
+}
+
+static struct assay_id sign_source(const struct signing *signing,
+                                   const struct assay_source *source)
+{
+    struct cli_batch_signer *writer = signing->writer;
+
+    cli_builder_begin(&writer->builder, ASSAY_KIND_SOURCE);
+    assay_source_write(source, writer->builder.salt, &writer->builder.writer);
+    (void)cli_batch_about(writer, ASSAY_REL_ON, &signing->claim);
+    return cli_batch_sign(writer);
+}
+
+/* A verdict can cite the sources of its claim's earlier wording. */
+static enum import_source_state find_source(const struct signing *signing,
+                                            struct assay_bytes url,
+                                            struct assay_id *id_out)
+{
+    const struct import_entry *entry = signing->entry;
+    struct store_view *view = store_batch_view(signing->writer->batch);
+    enum import_source_state state = IMPORT_SOURCE_NEW;
+
+    if (!signing->is_claim_fresh) {
+        state = import_known_source(signing->job, view, &signing->claim, url,
+                                    id_out);
+    }
+    if (state != IMPORT_SOURCE_NEW || entry->known == NULL ||
+        entry->keeps_claim) {
+        return state;
+    }
+    state = import_known_source(signing->job, view, &entry->claim, url, id_out);
+    return state == IMPORT_SOURCE_HELD && !entry->check.is_verdict
+               ? IMPORT_SOURCE_NEW
+               : state;
+}
+
+static void add_source(struct signing *signing,
+                       const struct fmt_check_source *given)
+{
+    const struct assay_id key =
+        import_identity_of_source(&signing->claim, given->url);
+    const struct assay_source source = {
+        .place.url = given->url, .stance = given->stance, .note = given->note};
+    struct assay_id id;
+    const enum import_source_state state =
+        find_source(signing, given->url, &id);
+
+    if (state == IMPORT_SOURCE_DRAFT) {
+        return;
+    }
+    if (state == IMPORT_SOURCE_NEW) {
+        id = sign_source(signing, &source);
+    }
+    mark(signing, &key, &id);
+    if (state != IMPORT_SOURCE_GONE && given->is_cited) {
+        name(signing, ASSAY_REL_CITES, &id);
+    }
+}
+
+static struct assay_id sign_verdict(const struct signing *signing)
+{
+    const struct assay_bytes *texts = signing->entry->check.texts;
+    struct cli_batch_signer *writer = signing->writer;
+    const struct assay_verdict verdict = {
+        .rating = signing->entry->check.rating,
+        .label = texts[FMT_CHECK_WORD],
+        .lang = texts[FMT_CHECK_LANG],
+        .rationale = texts[FMT_CHECK_RATIONALE].len > 0
+                         ? texts[FMT_CHECK_RATIONALE]
+                         : assay_bytes_of(IMPORT_NO_RATIONALE),
+        .review_url = texts[FMT_CHECK_URL],
+        .published = texts[FMT_CHECK_PUBLISHED]};
+
+    cli_builder_begin(&writer->builder, ASSAY_KIND_VERDICT);
+    assay_verdict_write(&verdict, writer->builder.salt,
+                        &writer->builder.writer);
+    bool has_room = cli_batch_about(writer, ASSAY_REL_ON, &signing->claim);
+    for (size_t i = 0; has_room && i < signing->about_count; i++) {
+        has_room = cli_batch_about(
+            writer, (enum assay_relation)signing->about[i].relation,
+            &signing->about[i].id);
+    }
+    return cli_batch_sign(writer);
+}
+
+static enum assay_stance stance_of(enum assay_rating rating)
+{
+    const int side = rating != 0 ? assay_rating_side(rating) : 0;
+
+    if (side == 0) {
+        return ASSAY_STANCE_CONTEXT;
+    }
+    return side > 0 ? ASSAY_STANCE_SUPPORTS : ASSAY_STANCE_REFUTES;
+}
+
+static struct assay_id sign_report(const struct signing *signing)
+{
+    struct fmt_table *table = &signing->job->table;
+    struct fmt_check check = signing->entry->check;
+    struct assay_bytes *texts = check.texts;
+    struct assay_buffer note = {0};
+
+    if (texts[FMT_CHECK_DESK].len == 0) {
+        texts[FMT_CHECK_DESK] = import_cells_shorten(
+            table, import_identity_site(texts[FMT_CHECK_URL]), ASSAY_NAME_MAX);
+    }
+    if (texts[FMT_CHECK_WORD].len == 0) {
+        texts[FMT_CHECK_WORD] = assay_bytes_of(assay_rating_name(check.rating));
+    }
+    workflow_check_write_note(&check, &note);
+    (void)cli_batch_ok(signing->writer, assay_buffer_err(&note));
+    const struct assay_source source = {
+        .place.url = texts[FMT_CHECK_URL],
+        .stance = stance_of(check.rating),
+        .note = assay_buffer_bytes(&note),
+        .check = {texts[FMT_CHECK_DESK], texts[FMT_CHECK_WORD],
+                  texts[FMT_CHECK_PUBLISHED], check.rating}};
+    const struct assay_id id = sign_source(signing, &source);
+    assay_buffer_clear(&note);
+    return id;
+}
+
+static void write_entry(struct import_job *job, struct cli_batch_signer *writer,
+                        struct import_entry *entry)
+{
+    struct signing signing = {
+        .job = job, .writer = writer, .entry = entry, .claim = entry->claim};
+    struct store_view *view = store_batch_view(writer->batch);
+
+    if (entry->known != NULL && import_known_read(job, view, entry->known)) {
+        inherit(&signing, view);
+    }
+    if (!entry->keeps_claim) {
+        find_claim(&signing);
+    }
+    for (size_t i = 0;
+         i < entry->check.source_count && writer->code == CLI_DONE; i++) {
+        add_source(&signing, &entry->check.sources[i]);
+    }
+    const struct assay_id id = entry->check.is_verdict ? sign_verdict(&signing)
+                                                       : sign_report(&signing);
+    mark(&signing, &entry->keys[IMPORT_KEY_CHECK], &id);
+    /* A source can't be superseded. */
+    if (entry->known != NULL && !entry->known->is_verdict) {
+        cli_batch_note(writer, ASSAY_KIND_RETRACT, &signing.old,
+                       "Replaced by a newer version of this check.");
+        (void)cli_batch_sign(writer);
+    }
+}
+
+size_t cli_signing_count(const struct import_job *job)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < job->table.row_count; i++) {
+        const struct import_entry *entry = &job->entries[i];
+
+        if (import_entry_is_written(entry)) {
+            count += entry->check.source_count + (entry->known != NULL ? 4 : 2);
+        }
+    }
+    return count;
+}
+
+struct assay_id cli_signing_write(struct import_job *job,
+                                  struct cli_batch_signer *writer)
+{
+    const size_t total = job->counts[IMPORT_ROW_STATUS_NEW] +
+                         job->counts[IMPORT_ROW_STATUS_CHANGED];
+    size_t done = 0;
+
+    cli_progress_begin(&job->progress);
+    for (size_t i = 0;
+         i < job->table.row_count && cli_batch_ok(writer, job->table.err);
+         i++) {
+        if (import_entry_is_written(&job->entries[i])) {
+            write_entry(job, writer, &job->entries[i]);
+            cli_progress_show(&job->progress, ++done, total, "checks signed");
+        }
+    }
+    cli_progress_end(&job->progress);
+    cli_batch_note(
+        writer, ASSAY_KIND_IMPORT, &writer->first,
+        fmt_table_say(&job->table, "%zu check%s (%s): %zu new, %zu changed",
+                      total, total == 1 ? "" : "s", job->table.format,
+                      job->counts[IMPORT_ROW_STATUS_NEW],
+                      job->counts[IMPORT_ROW_STATUS_CHANGED]));
+    /* Here, a record that is not found is a failure. */
+    (void)cli_batch_ok(writer, job->table.err == ASSAY_E_NOT_FOUND
+                                   ? ASSAY_E_CORRUPT
+                                   : job->table.err);
+    return cli_batch_sign(writer);
+}

@@ -1,0 +1,296 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "summary.h"
+
+#include "../report.h"
+#include "../terminal/term.h"
+#include "protocol/reading/ascii.h"
+#include "workflow/import/cells.h"
+
+/* What fits on one screen. */
+#define COLUMNS_MAX 6
+#define WORDS_MAX 20
+#define WORD_LINES_MAX 7
+#define REMARKS_MAX 3
+#define REFUSALS_MAX 5
+#define SHOWN_MAX 72
+
+static const char *const status_words[IMPORT_ROW_STATUS_COUNT] = {
+    "new",      "changed", "already here", "repeated",
+    "kept out", "skipped", "refused"};
+
+struct printer {
+    struct cli_term term;
+    const struct cli_summary *summary;
+    struct import_job *job;
+};
+
+static void put_short(struct printer *printer, struct assay_bytes text)
+{
+    cli_put_text(&printer->term, CLI_PLAIN,
+                 import_cells_shorten(&printer->job->table, text, SHOWN_MAX),
+                 CLI_LINE);
+}
+
+static void put_counts(struct printer *printer)
+{
+    const struct fmt_table *table = &printer->job->table;
+    struct cli_term *term = &printer->term;
+
+    cli_put_text(term, CLI_BOLD, assay_bytes_of(printer->summary->name),
+                 CLI_LINE);
+    cli_putf(term, CLI_PLAIN, " (%s)", table->format);
+    cli_end(term);
+    cli_putf(term, CLI_PLAIN, "%zu check%s read:", table->row_count,
+             table->row_count == 1 ? "" : "s");
+    for (size_t status = 0; status < IMPORT_ROW_STATUS_COUNT; status++) {
+        const size_t count = printer->job->counts[status];
+
+        if (count > 0 || status <= IMPORT_ROW_STATUS_HERE ||
+            status == IMPORT_ROW_STATUS_REFUSED) {
+            cli_put(term, CLI_PLAIN, status > 0 ? ", " : " ");
+            cli_put_glued(term, CLI_PLAIN,
+                          fmt_table_say(&printer->job->table, "%zu %s", count,
+                                        status_words[status]));
+        }
+    }
+    cli_end(term);
+}
+
+static void put_columns(struct printer *printer, bool are_used)
+{
+    const struct fmt_table *table = &printer->job->table;
+    struct cli_term *term = &printer->term;
+    size_t count = 0;
+
+    for (size_t i = 0; table->separator != 0 && i < table->header.count; i++) {
+        const struct assay_bytes name = assay_bytes_of(table->header.cells[i]);
+        const char *field = import_tally_field(table, i);
+
+        if (are_used != (field != NULL) || name.len == 0 ||
+            (++count > COLUMNS_MAX && !are_used)) {
+            continue;
+        }
+        if (count == 1) {
+            cli_put(term, CLI_BOLD,
+                    are_used ? "Columns: " : "Columns left out: ");
+        } else {
+            cli_dot(term);
+        }
+        put_short(printer, name);
+        if (are_used && !assay_ascii_is(name, field)) {
+            cli_put_glued(term, CLI_PLAIN, " = ");
+            cli_put(term, CLI_PLAIN, field);
+        }
+    }
+    if (!are_used && count > COLUMNS_MAX) {
+        cli_putf(term, CLI_PLAIN, " and %zu more", count - COLUMNS_MAX);
+    }
+    cli_end(term);
+}
+
+static void put_words(struct printer *printer)
+{
+    const struct import_tally *tally = &printer->summary->tally;
+    const bool has_lines = tally->count <= WORD_LINES_MAX;
+    struct cli_term *term = &printer->term;
+
+    for (size_t i = 0; i < tally->count && i < WORDS_MAX; i++) {
+        const struct import_tally_word *word = &tally->words[i];
+
+        if (i == 0) {
+            cli_put(term, CLI_BOLD, "Ratings: ");
+        } else if (!has_lines) {
+            cli_dot(term);
+        }
+        if (has_lines) {
+            cli_end(term);
+            cli_node_begin(term, i + 1 == tally->count);
+        }
+        put_short(printer, word->word);
+        cli_put_glued(
+            term, word->meaning != NULL ? CLI_PLAIN : CLI_WARN,
+            fmt_table_say(&printer->job->table, " = %s (%zu)",
+                          word->meaning != NULL ? word->meaning : "UNKNOWN",
+                          word->count));
+        if (has_lines) {
+            cli_node_end(term);
+        }
+    }
+    if (tally->count > WORDS_MAX) {
+        cli_putf(term, CLI_PLAIN, " and %zu more; --map FILE lists them.",
+                 tally->count - WORDS_MAX);
+    }
+    cli_end(term);
+    if (tally->count > 0 && tally->words[0].meaning == NULL) {
+        cli_put(term, CLI_PLAIN,
+                "Say what an unknown word means with --word RATING=WORD, or in "
+                "the map.");
+        cli_end(term);
+    }
+}
+
+static void put_example(struct printer *printer, enum import_row_status status)
+{
+    static const enum fmt_check_text shown[] = {
+        FMT_CHECK_WORD, FMT_CHECK_CLAIM, FMT_CHECK_PUBLISHED, FMT_CHECK_DESK};
+    const struct import_entry *entry = printer->job->entries;
+
+    if (printer->job->counts[status] == 0) {
+        return;
+    }
+    while (entry->status != status) {
+        entry++;
+    }
+    cli_putf(&printer->term, CLI_BOLD,
+             "First %s check: ", status_words[status]);
+    cli_put(&printer->term, CLI_PLAIN,
+            fmt_table_place(&printer->job->table, entry->row));
+    for (size_t i = 0; i < sizeof(shown) / sizeof(shown[0]); i++) {
+        if (entry->check.texts[shown[i]].len > 0) {
+            cli_dot(&printer->term);
+            put_short(printer, entry->check.texts[shown[i]]);
+        }
+    }
+    cli_end(&printer->term);
+}
+
+static void put_remarks(struct printer *printer)
+{
+    struct import_job *job = printer->job;
+    struct cli_term *term = &printer->term;
+    size_t count = 0;
+
+    for (size_t i = 0; i < job->table.row_count; i++) {
+        const struct import_entry *entry = &job->entries[i];
+
+        if (entry->remark != NULL &&
+            entry->status != IMPORT_ROW_STATUS_REFUSED &&
+            ++count <= REMARKS_MAX) {
+            cli_putf(term, CLI_WARN,
+                     "Note on %s: ", fmt_table_place(&job->table, entry->row));
+            cli_put_text(term, CLI_PLAIN, assay_bytes_of(entry->remark),
+                         CLI_LINE);
+            cli_end(term);
+        }
+    }
+    if (count > REMARKS_MAX) {
+        cli_putf(term, CLI_PLAIN,
+                 "Rows with notes: %zu. --json lists them all.", count);
+        cli_end(term);
+    }
+}
+
+static void put_owners(struct printer *printer, size_t written)
+{
+    const struct import_job *job = printer->job;
+    struct cli_term *term = &printer->term;
+    size_t undated = 0;
+
+    for (size_t i = 0; i < job->table.row_count; i++) {
+        const struct import_entry *entry = &job->entries[i];
+
+        undated += import_entry_is_written(entry) && entry->check.is_verdict &&
+                   entry->check.texts[FMT_CHECK_PUBLISHED].len == 0;
+    }
+    if (job->verdict_count > 0) {
+        cli_putf(term, CLI_PLAIN, "As your desk's own verdicts: %zu.",
+                 job->verdict_count);
+    }
+    if (undated > 0) {
+        cli_putf(term, CLI_WARN, " Dated today for lack of a date: %zu.",
+                 undated);
+    }
+    cli_end(term);
+    if (written > job->verdict_count) {
+        cli_putf(term, CLI_PLAIN,
+                 "As evidence of what other desks found: %zu.%s",
+                 written - job->verdict_count,
+                 job->verdict_count == 0 && !job->map.is_own
+                     ? " If these are your desk's own checks, add --own."
+                     : "");
+        cli_end(term);
+    }
+}
+
+static void put_next_steps(const struct cli_summary *summary, size_t written)
+{
+    char id[ASSAY_ID_TEXT_MAX];
+
+    if (summary->is_dry) {
+        (void)puts("Dry run: nothing was imported.");
+    }
+    if (summary->is_dry && written > 0) {
+        (void)puts(summary->waits ? "Without --dry-run, the checks are signed "
+                                    "and wait to be published."
+                                  : "Without --dry-run, the checks are signed "
+                                    "and are public at once.");
+    }
+    if (summary->import == NULL) {
+        return;
+    }
+    fmt_id_short(ASSAY_ID_RECORD, summary->import->hash, 0, id);
+    (void)printf("Imported. To list the checks: assay imports show %s\n", id);
+    if (summary->waits && summary->signer->signoffs > 0) {
+        (void)printf("Not published yet. An editor approves them all: assay "
+                     "endorse %s\n",
+                     id);
+    } else if (summary->waits) {
+        (void)printf(
+            "Not published yet. To publish them all: assay publish %s\n", id);
+    }
+    (void)printf("To take the import back: assay retract %s\n", id);
+}
+
+void cli_summary_print(const struct cli_summary *summary)
+{
+    const struct cli_look look = cli_look_of(stdout);
+    struct printer printer = {.summary = summary, .job = summary->job};
+    const size_t *counts = summary->job->counts;
+    const size_t written =
+        counts[IMPORT_ROW_STATUS_NEW] + counts[IMPORT_ROW_STATUS_CHANGED];
+
+    cli_term_open(&printer.term, stdout, &look);
+    put_counts(&printer);
+    if (summary->is_dry || written + counts[IMPORT_ROW_STATUS_REFUSED] > 0) {
+        put_columns(&printer, true);
+        put_columns(&printer, false);
+        put_words(&printer);
+    }
+    if (summary->is_dry) {
+        put_example(&printer, IMPORT_ROW_STATUS_NEW);
+        put_example(&printer, IMPORT_ROW_STATUS_CHANGED);
+    }
+    if (summary->is_dry && summary->map_path != NULL) {
+        cli_put(&printer.term, CLI_PLAIN,
+                "To change columns or ratings, edit ");
+        cli_put_text(&printer.term, CLI_PLAIN,
+                     assay_bytes_of(summary->map_path), CLI_LINE);
+        cli_end(&printer.term);
+    }
+    put_remarks(&printer);
+    put_owners(&printer, written);
+    cli_term_close(&printer.term);
+    put_next_steps(summary, written);
+}
+
+void cli_summary_refusals(const struct cli_summary *summary)
+{
+    struct import_job *job = summary->job;
+    const size_t total = job->counts[IMPORT_ROW_STATUS_REFUSED];
+    size_t count = 0;
+
+    for (size_t i = 0; i < job->table.row_count; i++) {
+        const struct import_entry *entry = &job->entries[i];
+
+        if (entry->status == IMPORT_ROW_STATUS_REFUSED &&
+            (++count <= REFUSALS_MAX || summary->refused_path == NULL)) {
+            cli_report("%s is refused. %s",
+                       fmt_table_place(&job->table, entry->row), entry->remark);
+        }
+    }
+    if (total > 0 && summary->refused_path != NULL) {
+        cli_note("%zu refused check%s in %s, with the reason. Correct that "
+                 "file or the original, and import it with the same options.",
+                 total, total == 1 ? " is" : "s are", summary->refused_path);
+    }
+}

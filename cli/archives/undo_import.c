@@ -1,0 +1,128 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "undo_import.h"
+
+#include "../terminal/progress.h"
+#include "import_records.h"
+#include "store/chain/chain.h"
+#include "store/refs.h"
+
+/* Whether a check that is not withdrawn names the part. The import's own
+ * checks were withdrawn before. */
+static bool is_named_by(struct cli_batch_signer *writer,
+                        const struct cli_import_record *part, uint64_t kind)
+{
+    struct store_item item;
+    struct store_row row;
+    uint64_t cursor = 0;
+
+    while (
+        cli_batch_ok(writer, store_refs_next(part->view, &part->row.record.id,
+                                             kind, &cursor, &row))) {
+        if (store_import_is_check(&row.record) &&
+            cli_batch_ok(writer,
+                         store_item_fill(part->view, &row, false, &item)) &&
+            item.validity.state == ASSAY_STANDS && !item.is_retracted) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_needed(struct cli_batch_signer *writer,
+                      const struct cli_import_record *part)
+{
+    const struct assay_record *record = &part->row.record;
+
+    /* Without the middle one of three versions, two would count. */
+    if (record->payload.kind == ASSAY_KIND_VERDICT) {
+        return part->stage.is_dropped &&
+               assay_record_about(record, ASSAY_REL_SUPERSEDES) != NULL;
+    }
+    return is_named_by(writer, part, ASSAY_KIND_VERDICT) ||
+           is_named_by(writer, part, ASSAY_KIND_SOURCE);
+}
+
+/* A retraction is final, so the source that it withdrew is signed anew. */
+static void restore(struct cli_batch_signer *writer,
+                    const struct cli_import_record *retraction)
+{
+    struct assay_source source;
+    struct store_stage stage;
+    struct store_row claim;
+    struct store_row row;
+
+    if (!cli_batch_ok(writer, store_view_by_id(retraction->view,
+                                               &retraction->on, &row)) ||
+        row.record.payload.kind != ASSAY_KIND_SOURCE ||
+        row.record.body.data == NULL ||
+        assay_source_read(row.record.body, &source, NULL) != ASSAY_OK) {
+        return;
+    }
+    const struct assay_id *on = assay_record_about(&row.record, ASSAY_REL_ON);
+    if (on != NULL &&
+        cli_batch_ok(writer,
+                     store_stage_find(retraction->view, on, &claim, &stage)) &&
+        !stage.is_dropped) {
+        cli_builder_begin(&writer->builder, ASSAY_KIND_SOURCE);
+        assay_source_write(&source, writer->builder.salt,
+                           &writer->builder.writer);
+        (void)cli_batch_about(writer, ASSAY_REL_ON, on);
+        if (source.place.has_capture) {
+            (void)cli_batch_about(writer, ASSAY_REL_CAPTURE,
+                                  &source.place.capture);
+        }
+        (void)cli_batch_sign(writer);
+    }
+}
+
+static void withdraw(struct cli_batch_signer *writer,
+                     struct cli_import_record *part, struct cli_undo *undo)
+{
+    const struct assay_id id = part->row.record.id;
+    struct store_item item;
+
+    if (!cli_batch_ok(writer,
+                      store_item_fill(part->view, &part->row, false, &item)) ||
+        (item.is_retracted && (!undo->erases || part->row.is_erased))) {
+        return;
+    }
+    if (!undo->erases && is_needed(writer, part)) {
+        undo->kept_count++;
+        return;
+    }
+    cli_batch_note(writer, ASSAY_KIND_RETRACT, &id, undo->reason);
+    if (undo->erases) {
+        (void)cli_batch_about(writer, ASSAY_REL_ERASES, &id);
+    }
+    (void)cli_batch_sign(writer);
+    undo->withdrawn_count++;
+}
+
+void cli_undo_import(struct cli_batch_signer *writer,
+                     const struct assay_id *import, struct cli_undo *undo)
+{
+    struct store_lsn_set parts = {.count = 0};
+    struct cli_progress progress;
+    struct cli_import_record part;
+    struct cli_import_record newer;
+
+    cli_import_records_find(writer, import, &parts);
+    cli_batch_note(writer, ASSAY_KIND_RETRACT, import, undo->reason);
+    (void)cli_batch_sign(writer);
+    cli_progress_begin(&progress);
+    for (size_t i = 0; i < parts.count &&
+                       cli_import_records_read(writer, parts.list[i], &part);
+         i++) {
+        if (part.row.record.payload.kind != ASSAY_KIND_RETRACT) {
+            withdraw(writer, &part, undo);
+        } else if (i + 1 < parts.count &&
+                   cli_import_records_read(writer, parts.list[i + 1], &newer) &&
+                   !newer.stage.is_dropped) {
+            /* The version that replaced the source was signed just before. */
+            restore(writer, &part);
+        }
+        cli_progress_show(&progress, i, parts.count, "records");
+    }
+    cli_progress_end(&progress);
+    store_lsn_set_clear(&parts);
+}

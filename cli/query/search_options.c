@@ -1,0 +1,325 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "search_options.h"
+
+#include "../interrupt.h"
+#include "../render/hits.h"
+#include "../render/json.h"
+#include "../render/paging.h"
+#include "../report.h"
+#include "../values.h"
+#include "../write/input.h"
+#include "formats/text/display.h"
+#include "web/json/fields.h"
+#include "web/json/hits.h"
+
+#include <stdlib.h>
+
+/* Hurried searches that a hint spends on indexing: half a second in all. */
+#define HINT_TRIES 8
+
+/* A claim that shares a word or two with the new one is not worth a hint. */
+#define HINT_LIKENESS 0.25
+
+static struct assay_bytes option(const struct cli_args *args, const char *name)
+{
+    return assay_bytes_of(cli_args_value(args, name));
+}
+
+static bool read_choices(const struct cli_args *args,
+                         struct search_query *query)
+{
+    const char *rating = cli_args_value(args, "rating");
+    const char *sort = cli_args_value(args, "sort");
+
+    query->rating = assay_rating_by_name(assay_bytes_of(rating));
+    if (rating != NULL && query->rating == 0) {
+        cli_report(
+            "\"%s\" is not a rating. For the list, see: assay help verdict add",
+            rating);
+        return false;
+    }
+    if (sort != NULL &&
+        !search_sort_by_name(assay_bytes_of(sort), &query->sort)) {
+        cli_report(
+            "\"%s\" is not an order. Use best, newest, spread or speaker.",
+            sort);
+        return false;
+    }
+    for (size_t i = 0; i < cli_args_count(args, "standing"); i++) {
+        const char *name = cli_args_value_at(args, "standing", i);
+        const unsigned standings =
+            search_standings_by_name(assay_bytes_of(name));
+
+        if (standings == 0) {
+            cli_report("\"%s\" is not a standing. Use none, checked, single, "
+                       "agreed, close or contested.",
+                       name);
+            return false;
+        }
+        query->standings |= standings;
+    }
+    return true;
+}
+
+static enum cli_exit read_options(const struct cli_args *args,
+                                  struct search_query *query)
+{
+    const char *since = cli_args_value(args, "since");
+    const char *until = cli_args_value(args, "until");
+    uint64_t limit = 0;
+
+    if (!read_choices(args, query) ||
+        !cli_paging_number(args, "limit", 1, SEARCH_LIMIT_MAX, &limit)) {
+        return CLI_USAGE;
+    }
+    query->limit = (size_t)limit;
+    query->topic = option(args, "topic");
+    query->speaker = option(args, "speaker");
+    query->lang = option(args, "lang");
+    query->after = option(args, "after");
+    enum cli_exit code =
+        since == NULL ? CLI_DONE : cli_input_time(since, &query->since_s);
+    if (code == CLI_DONE && until != NULL) {
+        code = cli_input_time(until, &query->until_s);
+        query->until_s += query->until_s == 0; /* 0 would mean no end. */
+    }
+    return code;
+}
+
+static enum cli_exit begin_view(struct cli_search *search,
+                                struct cli_context *context)
+{
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &search->view);
+
+    search->context = context;
+    if (code == CLI_DONE) {
+        code = cli_context_own_teams(context, search->view, &search->own_teams,
+                                     &search->asker.own_team_count);
+    }
+    search->asker.own_teams = search->own_teams;
+    return code;
+}
+
+enum cli_exit cli_search_report(const struct cli_search *search,
+                                enum assay_err err)
+{
+    if (err == ASSAY_E_MALFORMED) {
+        cli_report("--after does not fit this search. Copy it from the last "
+                   "line of the page before, and keep the other options.");
+        return CLI_USAGE;
+    }
+    if (err == ASSAY_E_LIMIT) {
+        cli_report("the text is too long. Give at most %d bytes.",
+                   SEARCH_TEXT_MAX);
+        return CLI_REFUSED;
+    }
+    if (err == ASSAY_E_VERSION) {
+        cli_report(
+            "searching needs SQLite and libstemmer, which could not be loaded. "
+            "On Debian, run: apt install libsqlite3-0 libstemmer0d");
+        return CLI_ENVIRONMENT;
+    }
+    if (err == ASSAY_E_STOPPED) {
+        cli_note("Indexing was interrupted. The next search continues it.");
+        return CLI_INTERRUPTED;
+    }
+    cli_report("the search failed (%s). The index can be deleted safely; it is "
+               "in %s/search",
+               assay_err_phrase(err),
+               store_ledger_dir(search->context->ledger));
+    return CLI_ENVIRONMENT;
+}
+
+static enum cli_exit add_standard_input(struct cli_search *search)
+{
+    uint8_t bytes[SEARCH_TEXT_MAX + 1];
+    const size_t len = fread(bytes, 1, sizeof(bytes), stdin);
+    char *text = NULL;
+
+    if (len == sizeof(bytes)) {
+        return cli_search_report(search, ASSAY_E_LIMIT);
+    }
+    const enum cli_exit code =
+        cli_values_decode("text", (struct assay_bytes){bytes, len}, &text);
+    assay_buffer_add(&search->words, assay_bytes_of(text));
+    free(text);
+    return code;
+}
+
+static void write_page(const struct search_hits *hits)
+{
+    const struct cli_look look = cli_look_of(stdout);
+    struct cli_term term;
+
+    cli_term_open(&term, stdout, &look);
+    cli_hits_write(&term, hits);
+    if (hits->next[0] != '\0') {
+        cli_gap_line(&term);
+        cli_putf(&term, CLI_PLAIN,
+                 "There are more. For the next page, add --after %s",
+                 hits->next);
+        cli_end(&term);
+    }
+    cli_term_close(&term);
+}
+
+static void write_hint(const struct search_hits *hits,
+                       const struct assay_id *claim)
+{
+    const struct cli_look look = cli_look_of(stderr);
+    char id[ASSAY_ID_TEXT_MAX];
+    struct cli_term term;
+    size_t count = 0;
+
+    fmt_id_short(ASSAY_ID_CLAIM, claim->hash, 0, id);
+    cli_term_open(&term, stderr, &look);
+    for (size_t i = 0; i < hits->count; i++) {
+        const struct search_hit *hit = &hits->list[i];
+
+        if (hit->is_likely || hit->likeness >= HINT_LIKENESS) {
+            if (count++ == 0) {
+                cli_note(
+                    "The claim is saved. Similar claims are already here:");
+                cli_gap_line(&term);
+            }
+            cli_hit_write(&term, hit);
+            cli_gap_line(&term);
+        }
+    }
+    cli_term_close(&term);
+    if (hits->is_behind) {
+        cli_note("Not all claims are indexed yet. To compare with all: assay "
+                 "similar %s",
+                 id);
+    } else if (count > 0) {
+        cli_note(
+            "If one of them is the same claim: assay link %s same-as CLAIM",
+            id);
+    }
+}
+
+enum cli_exit cli_search_begin(struct cli_search *search,
+                               struct cli_context *context,
+                               const struct cli_args *args)
+{
+    enum cli_exit code = read_options(args, &search->query);
+
+    if (code == CLI_DONE) {
+        code = begin_view(search, context);
+    }
+    if (code == CLI_DONE && context->team_option != NULL) {
+        search->query.team = &search->team;
+        code =
+            cli_context_team(search->view, context->team_option, &search->team);
+    }
+    return code;
+}
+
+void cli_search_end(struct cli_search *search)
+{
+    search_hits_free(search->hits);
+    store_view_end(search->view);
+    free(search->own_teams);
+    assay_buffer_clear(&search->words);
+}
+
+enum cli_exit cli_search_words(struct cli_search *search,
+                               const struct cli_args *args)
+{
+    const bool is_piped =
+        args->positional_count == 1 && strcmp(args->positionals[0], "-") == 0;
+    const enum cli_exit code = is_piped ? add_standard_input(search) : CLI_DONE;
+
+    for (size_t i = 0; i < args->positional_count && !is_piped; i++) {
+        assay_buffer_add(&search->words, assay_bytes_of(i > 0 ? " " : ""));
+        assay_buffer_add(&search->words, assay_bytes_of(args->positionals[i]));
+    }
+    search->query.words = assay_buffer_bytes(&search->words);
+    return search->words.has_failed
+               ? cli_report_err("the words", ASSAY_E_NOMEM, NULL)
+               : code;
+}
+
+enum cli_exit cli_search_run(struct cli_search *search, enum cli_find find)
+{
+    struct cli_watch watch;
+
+    cli_watch_begin(&watch, "records indexed");
+    store_ledger_watch(search->context->ledger, &watch.store);
+    const enum assay_err err =
+        find == CLI_FIND_SIMILAR
+            ? search_similar(search->view, &search->asker, &search->query,
+                             search->except, &search->hits)
+            : search_claims(search->view, &search->asker, &search->query,
+                            &search->hits);
+    store_ledger_watch(search->context->ledger, NULL);
+    cli_watch_end(&watch);
+    cli_interrupt_release();
+    if (err == ASSAY_E_LIMIT && find == CLI_FIND_MATCHES) {
+        cli_report("a search can have %d words, %d of them with *. For a whole "
+                   "post, use: assay similar TEXT",
+                   SEARCH_WORDS_MAX, SEARCH_PREFIXES_MAX);
+        return CLI_REFUSED;
+    }
+    if (err != ASSAY_OK) {
+        return cli_search_report(search, err);
+    }
+    return cli_interrupt_has_come() ? CLI_INTERRUPTED : CLI_DONE;
+}
+
+enum cli_exit cli_search_print(const struct cli_search *search,
+                               const char *if_empty)
+{
+    const struct search_hits *hits = search->hits;
+    enum cli_exit code;
+
+    if (search->context->json) {
+        json_t *document = web_json_hits(search->view, hits);
+        struct fmt_doc doc = {document == NULL};
+
+        code = cli_doc_print(&doc, document);
+    } else {
+        write_page(hits);
+        code = cli_report_output();
+        if (hits->is_behind) {
+            cli_note(
+                "Not all records are indexed yet. Search again for the rest.");
+        } else if (hits->count == 0) {
+            cli_note("%s", if_empty);
+        }
+    }
+    return code == CLI_DONE && hits->count == 0 ? CLI_NO : code;
+}
+
+/* Each try indexes some more records. */
+static void find_briefly(struct cli_search *search)
+{
+    for (int i = 0; i < HINT_TRIES && (i == 0 || search->hits->is_behind);
+         i++) {
+        search_hits_free(search->hits);
+        search->hits = NULL;
+        if (search_similar(search->view, &search->asker, &search->query,
+                           search->except, &search->hits) != ASSAY_OK) {
+            return;
+        }
+    }
+}
+
+void cli_search_hint(struct cli_context *context, const struct assay_id *claim)
+{
+    struct cli_search search = {.asker.has_budget = true,
+                                .query.is_joined_once = true,
+                                .except = claim};
+    struct store_row row;
+
+    if (!context->json && cli_is_terminal(stderr) && fflush(stdout) == 0 &&
+        begin_view(&search, context) == CLI_DONE &&
+        store_view_by_id(search.view, claim, &row) == ASSAY_OK) {
+        search.query.words = web_fields_gist(&row.record);
+        find_briefly(&search);
+    }
+    if (search.hits != NULL) {
+        write_hint(search.hits, claim);
+    }
+    cli_search_end(&search);
+}

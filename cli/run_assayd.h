@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * run_assayd.h - runs assayd where no node is running, mostly for a single
+ * sync.
+ */
+#ifndef ASSAY_CLI_RUN_ASSAYD_H
+#define ASSAY_CLI_RUN_ASSAYD_H
+
+#include "context.h"
+
+/* Replaces this process by the assayd beside it, or by the one in $PATH.
+ * Returns only if that fails; the reason was said. */
+void cli_assayd_exec(char *const *arguments);
+
+/* The same for one sync. Returns only if that fails; the reason was
+ * said. */
+enum cli_exit cli_once_exec(struct cli_context *context, const char *address);
+
+/* Runs the node as a child that prints nothing but errors, and returns its exit
+ * code. The ledger must not be open. */
+enum cli_exit cli_once_run(const struct cli_context *context,
+                           const char *address);
+
+#endif

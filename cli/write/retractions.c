@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "retractions.h"
+
+#include "../report.h"
+#include "team.h"
+
+enum assay_err cli_retractions_add(struct cli_retractions *taking,
+                                   const struct assay_id *id)
+{
+    if (taking->count == CLI_RETRACTIONS_MAX) {
+        return ASSAY_E_LIMIT;
+    }
+    taking->ids[taking->count++] = *id;
+    return ASSAY_OK;
+}
+
+enum cli_exit cli_retractions_write(struct cli_context *context,
+                                    struct cli_signer *signer,
+                                    struct cli_retractions *taking)
+{
+    struct store_batch *batch = NULL;
+    enum cli_exit code = cli_signer_unlock(context, signer);
+
+    if (code != CLI_DONE) {
+        return code;
+    }
+    enum assay_err err =
+        store_batch_begin(context->ledger, context->now_s, &batch);
+    for (size_t i = 0; err == ASSAY_OK && i < taking->count; i++) {
+        struct store_draft draft = {
+            .kind = ASSAY_KIND_RETRACT,
+            .about = {{ASSAY_REL_ON, taking->ids[i]},
+                      {ASSAY_REL_ERASES, taking->ids[i]}},
+            .about_count = taking->erases ? 2 : 1};
+
+        code = cli_team_put_note(context, batch, signer, &draft, taking->reason,
+                                 &taking->ids[i]);
+        if (code != CLI_DONE) {
+            store_batch_abort(batch);
+            return code;
+        }
+    }
+    if (err == ASSAY_OK) {
+        err = store_batch_commit(batch);
+    }
+    if (err != ASSAY_OK) {
+        return cli_report_err(store_ledger_dir(context->ledger), err, NULL);
+    }
+    for (size_t i = 0; i < taking->count; i++) {
+        cli_team_print_id(ASSAY_KIND_RETRACT, &taking->ids[i]);
+    }
+    return CLI_DONE;
+}

@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * visibility.h - decides which new records wait in the desk, and tells people
+ * who can read what they wrote.
+ */
+#ifndef ASSAY_CLI_WRITE_VISIBILITY_H
+#define ASSAY_CLI_WRITE_VISIBILITY_H
+
+#include "signer.h"
+
+/* Adds held-for to a draft if it has to wait, and released-by for other teams'
+ * records that it names. Refuses a draft whose envelope alone would change what
+ * others see. */
+enum cli_exit cli_visibility_mark(struct cli_context *context,
+                                  struct store_view *view,
+                                  const struct cli_signer *signer,
+                                  struct store_draft *draft);
+
+/* As cli_context_record, for a file that others get: refuses a draft, whose
+ * words the file would lack. */
+enum cli_exit cli_visibility_find_public(struct store_view *view,
+                                         const char *text,
+                                         struct assay_id *id_out);
+
+/* Says that records are public and stay so, once for each ledger. */
+void cli_visibility_warn(struct cli_context *context);
+
+/* After a command: says who can read what it wrote. */
+void cli_visibility_tell(const struct cli_context *context);
+
+#endif

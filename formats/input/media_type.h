@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * media_type.h - what kind of file captured bytes are, where nobody said.
+ */
+#ifndef ASSAY_FORMATS_INPUT_MEDIA_TYPE_H
+#define ASSAY_FORMATS_INPUT_MEDIA_TYPE_H
+
+#include "protocol/bytes.h"
+
+/*
+ * The media type (RFC 6838) of a file: by the extension of its name where that
+ * is a common one and the bytes don't contradict it, else by the first bytes.
+ * Static. Textual types say that they are UTF-8 or UTF-16 where the bytes are.
+ * A note tells the user of text whose code page is unclear.
+ */
+const char *fmt_media_type(const char *name, struct assay_bytes bytes);
+
+#endif

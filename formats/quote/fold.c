@@ -1,0 +1,213 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "fold.h"
+
+#include "protocol/reading/ascii.h"
+#include "protocol/text.h"
+
+#include <stdlib.h>
+#include <unicase.h>
+#include <unictype.h>
+
+/* A letter with more accents than fit in here is taken in pieces. */
+#define LETTER_LEN_MAX 64
+
+#define SOFT_HYPHEN 0xad
+
+static const struct {
+    uint16_t first;
+    uint16_t last;
+    char plain[4];
+} look_alikes[] = {
+    {'"', '"', "'"},       {'`', '`', "'"},       {0xab, 0xab, "'"},
+    {0xb4, 0xb4, "'"},     {0xbb, 0xbb, "'"},     {0x130, 0x131, "i"},
+    {0x2b9, 0x2bc, "'"},   {0x5be, 0x5be, "-"},   {0x5f3, 0x5f4, "'"},
+    {0x2010, 0x2015, "-"}, {0x2018, 0x201f, "'"}, {0x2026, 0x2026, "..."},
+    {0x2032, 0x2033, "'"}, {0x2039, 0x203a, "'"}, {0x2212, 0x2212, "-"},
+    {0x2e3a, 0x2e3b, "-"}, {0xff02, 0xff02, "'"},
+};
+
+static bool is_invisible(uint32_t code_point)
+{
+    /* The Arabic tatweel only stretches a word. */
+    return code_point >= 0x80 &&
+           (code_point == 0x640 ||
+            uc_is_property_default_ignorable_code_point(code_point));
+}
+
+/* Ligatures, and Arabic, fullwidth and halfwidth forms. Other compatibility
+ * forms are kept: a raised 2 is not a 2. */
+static bool is_presentation_form(uint32_t code_point)
+{
+    return code_point == 0x132 || code_point == 0x133 ||
+           (code_point >= 0xfb00 && code_point <= 0xffef);
+}
+
+static void add(struct fmt_folded *folded, struct assay_bytes bytes, size_t pos)
+{
+    uint32_t origin = (uint32_t)pos;
+
+    assay_buffer_add(&folded->text, bytes);
+    for (size_t i = 0; i < bytes.len; i++) {
+        assay_buffer_add(
+            &folded->origins,
+            (struct assay_bytes){(const uint8_t *)&origin, sizeof(origin)});
+    }
+}
+
+static void add_letter(struct fmt_folded *folded, uint32_t first,
+                       struct fmt_range span)
+{
+    uint8_t room[4 * LETTER_LEN_MAX];
+    size_t len = sizeof(room);
+
+    for (size_t i = 0; i < sizeof(look_alikes) / sizeof(look_alikes[0]) &&
+                       first >= look_alikes[i].first;
+         i++) {
+        if (first <= look_alikes[i].last) {
+            add(folded, assay_bytes_of(look_alikes[i].plain), span.begin);
+            return;
+        }
+    }
+    if (span.end == span.begin + 1) {
+        room[0] = (uint8_t)assay_ascii_lower((int)first);
+        add(folded, (struct assay_bytes){room, 1}, span.begin);
+        return;
+    }
+    uint8_t *plain = u8_casefold(
+        folded->original.data + span.begin, span.end - span.begin, NULL,
+        is_presentation_form(first) ? UNINORM_NFKD : UNINORM_NFD, room, &len);
+    if (plain == NULL) {
+        folded->text.has_failed = true;
+        return;
+    }
+    add(folded, (struct assay_bytes){plain, len}, span.begin);
+    if (plain != room) {
+        free(plain);
+    }
+}
+
+static size_t origin_of(const struct fmt_folded *folded, size_t pos)
+{
+    uint32_t origin;
+
+    memcpy(&origin, folded->origins.data + pos * sizeof(origin),
+           sizeof(origin));
+    return origin;
+}
+
+static bool is_hyphen(uint32_t code_point)
+{
+    return code_point == '-' || code_point == SOFT_HYPHEN ||
+           (code_point >= 0x2010 && code_point <= 0x2015);
+}
+
+/*
+ * Skips a hyphen at pos, behind the character last, and the spaces after it.
+ * Nothing tells "gran-ted" from "well-known" at a line end, so all hyphens
+ * between letters are left out. Others are added: "10-20" is not "1020".
+ */
+static size_t fold_hyphen(struct fmt_folded *folded, uint32_t last, size_t pos)
+{
+    struct assay_bytes text = folded->original;
+    size_t end = pos;
+
+    if (pos == text.len || !uc_is_alnum(last) ||
+        !is_hyphen(assay_text_next(text, &end))) {
+        return pos;
+    }
+    end = assay_ascii_skip_space(text, end);
+    size_t next = end;
+    if (end == text.len || !uc_is_property_alphabetic(last) ||
+        !uc_is_property_alphabetic(assay_text_next(text, &next))) {
+        add(folded, assay_bytes_of("-"), pos);
+    }
+    return end;
+}
+
+void fmt_fold(struct fmt_folded *folded, struct assay_bytes original)
+{
+    uint32_t last = 0;
+    size_t space = 0; /* Where one is since the last letter. */
+
+    folded->original = original;
+    folded->text.len = 0;
+    folded->origins.len = 0;
+    for (size_t pos = 0; pos < original.len;) {
+        size_t begin = pos;
+        uint32_t first = assay_text_next(original, &pos);
+
+        if (uc_is_property_white_space(first)) {
+            space = begin;
+        } else if (!is_invisible(first)) {
+            /* Chinese and Thai lines are wrapped where there is no space. */
+            if (space > 0 && last != 0 && !fmt_is_unspaced(last) &&
+                !fmt_is_unspaced(first)) {
+                add(folded, assay_bytes_of(" "), space);
+            }
+            pos = fmt_letter_end(original, begin);
+            add_letter(folded, first, (struct fmt_range){begin, pos});
+            if (folded->is_hyphenated) {
+                pos = fold_hyphen(folded, first, pos);
+            }
+            last = first;
+            space = 0;
+        }
+    }
+    if (folded->text.has_failed || folded->origins.has_failed) {
+        folded->text.has_failed = true;
+        folded->text.len = 0;
+    }
+}
+
+void fmt_folded_clear(struct fmt_folded *folded)
+{
+    assay_buffer_clear(&folded->text);
+    assay_buffer_clear(&folded->origins);
+}
+
+bool fmt_folded_is_boundary(const struct fmt_folded *folded, size_t pos)
+{
+    return pos == 0 || pos == folded->text.len ||
+           origin_of(folded, pos - 1) != origin_of(folded, pos);
+}
+
+struct fmt_range fmt_folded_origin(const struct fmt_folded *folded,
+                                   struct fmt_range span)
+{
+    return (struct fmt_range){
+        origin_of(folded, span.begin),
+        fmt_letter_end(folded->original, origin_of(folded, span.end - 1))};
+}
+
+size_t fmt_letter_end(struct assay_bytes text, size_t pos)
+{
+    size_t end = pos;
+
+    (void)assay_text_next(text, &end);
+    while (assay_ascii_at(text, end) >= 0x80 && end - pos < LETTER_LEN_MAX) {
+        size_t next = end;
+        uint32_t code_point = assay_text_next(text, &next);
+
+        if (!uc_is_general_category_withtable(code_point, UC_CATEGORY_MASK_M) ||
+            is_invisible(code_point)) {
+            break;
+        }
+        end = next;
+    }
+    return end;
+}
+
+bool fmt_is_unspaced(uint32_t code_point)
+{
+    /* Thai to Burmese, Khmer, Chinese and Japanese with their punctuation. */
+    static const uint32_t ranges[][2] = {{0xe00, 0x109f},  {0x1780, 0x17ff},
+                                         {0x3001, 0x9fff}, {0xff01, 0xff0f},
+                                         {0xff1a, 0xff1f}, {0x20000, 0x3ffff}};
+
+    for (size_t i = 0; i < sizeof(ranges) / sizeof(ranges[0]); i++) {
+        if (code_point <= ranges[i][1]) {
+            return code_point >= ranges[i][0];
+        }
+    }
+    return false;
+}

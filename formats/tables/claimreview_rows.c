@@ -1,0 +1,272 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "claimreview_rows.h"
+
+#include "fact_check.h"
+#include "protocol/reading/ascii.h"
+#include "vocabulary.h"
+
+#define PATHS_MAX 4
+
+/* Ratings or reviewed items of one review that are looked at. */
+#define OUTER_MAX 8
+
+/* Many reviews can point to one text, so cells may be larger than the file. */
+#define GROWTH_MAX 4
+
+/* A key of the review, and a key of the object there; or NULL. */
+struct path {
+    const char *outer;
+    const char *inner;
+};
+
+/* Where each field may be, the best place first. */
+static const struct path schema_paths[FMT_FIELD_COUNT][PATHS_MAX] = {
+    [FMT_FIELD_CLAIM] = {{"claimreviewed", NULL}, {"itemreviewed", "text"}},
+    [FMT_FIELD_WORD] = {{"reviewrating", "alternatename"},
+                        {"reviewrating", NULL}},
+    [FMT_FIELD_URL] = {{"url", NULL}, {"mainentityofpage", NULL}},
+    [FMT_FIELD_PUBLISHED] = {{"datepublished", NULL}, {"datecreated", NULL}},
+    [FMT_FIELD_DESK] = {{"publisher", NULL}, {"author", NULL}},
+    [FMT_FIELD_SPEAKER] = {{"itemreviewed", "author"}},
+    [FMT_FIELD_SAID] = {{"itemreviewed", "datepublished"}},
+    [FMT_FIELD_APPEARANCES] = {{"itemreviewed", "firstappearance"},
+                               {"itemreviewed", "appearance"},
+                               {"itemreviewed", "url"},
+                               {"itemreviewed", "sameas"}},
+    [FMT_FIELD_TITLE] = {{"headline", NULL}, {"name", NULL}},
+    [FMT_FIELD_RATIONALE] = {{"reviewbody", NULL},
+                             {"reviewrating", "ratingexplanation"},
+                             {"description", NULL}},
+    [FMT_FIELD_SOURCES] = {{"citation", NULL}},
+    [FMT_FIELD_TOPICS] = {{"itemreviewed", "keywords"}, {"keywords", NULL}},
+    [FMT_FIELD_LANG] = {{"inlanguage", "alternatename"}, {"inlanguage", NULL}},
+    [FMT_FIELD_CLAIM_LANG] = {{"itemreviewed", "inlanguage"}},
+    [FMT_FIELD_RATING] = {{"reviewrating", "identifier"}},
+};
+
+static const struct path api_claim_paths[FMT_FIELD_COUNT][PATHS_MAX] = {
+    [FMT_FIELD_CLAIM] = {{"text", NULL}},
+    [FMT_FIELD_SPEAKER] = {{"claimant", NULL}},
+    [FMT_FIELD_SAID] = {{"claimdate", NULL}},
+};
+
+static const struct path api_review_paths[FMT_FIELD_COUNT][PATHS_MAX] = {
+    [FMT_FIELD_WORD] = {{"textualrating", NULL}},
+    [FMT_FIELD_URL] = {{"url", NULL}},
+    [FMT_FIELD_PUBLISHED] = {{"reviewdate", NULL}},
+    [FMT_FIELD_DESK] = {{"publisher", NULL}, {"publisher", "site"}},
+    [FMT_FIELD_TITLE] = {{"title", NULL}},
+    [FMT_FIELD_LANG] = {{"languagecode", NULL}},
+};
+
+/* Any value may be one thing or a list of things. */
+static size_t count_of(const json_t *value)
+{
+    return json_is_array(value) ? json_array_size(value) : value != NULL;
+}
+
+static const json_t *item_of(const struct fmt_markup *markup,
+                             const json_t *value, size_t index)
+{
+    const json_t *item =
+        json_is_array(value) ? json_array_get(value, index) : value;
+    const char *id = json_string_value(json_object_get(item, "@id"));
+    const size_t bare_size = json_object_get(item, "@type") != NULL ? 2 : 1;
+    const json_t *node = id != NULL && json_object_size(item) == bare_size
+                             ? json_object_get(markup->nodes, id)
+                             : NULL;
+
+    return node != NULL ? node : item;
+}
+
+/* The text of a thing, or its name or address. */
+static struct assay_bytes text_of(const json_t *thing, bool is_address)
+{
+    const json_t *inner = json_object_get(thing, is_address ? "url" : "name");
+
+    thing = inner != NULL ? inner : thing;
+    thing = json_is_array(thing) ? json_array_get(thing, 0) : thing;
+    inner = json_object_get(thing, "@value");
+    if (inner == NULL && is_address) {
+        inner = json_object_get(thing, "@id");
+    }
+    const char *text = json_string_value(inner != NULL ? inner : thing);
+    return assay_ascii_trim(assay_bytes_of(text != NULL ? text : ""));
+}
+
+/* A list gets each text as a line, another field only the first text. */
+static void gather(struct fmt_markup *markup, const json_t *value, size_t field)
+{
+    const bool has_addresses =
+        field == FMT_FIELD_APPEARANCES || field == FMT_FIELD_SOURCES;
+    const bool is_list =
+        has_addresses || (field == FMT_FIELD_TOPICS && json_is_array(value));
+
+    for (size_t i = 0;
+         i < count_of(value) && (is_list || markup->list.len == 0) &&
+         markup->list.len <= markup->budget;
+         i++) {
+        const struct assay_bytes text = text_of(
+            item_of(markup, value, i), has_addresses || field == FMT_FIELD_URL);
+
+        assay_buffer_add(&markup->list, text);
+        if (is_list && text.len > 0) {
+            assay_buffer_add_byte(&markup->list, '\n');
+        }
+    }
+}
+
+static void follow(struct fmt_markup *markup, const json_t *object,
+                   const struct path *path, size_t field)
+{
+    const json_t *outer = json_object_get(object, path->outer);
+
+    if (path->inner == NULL) {
+        gather(markup, outer, field);
+        return;
+    }
+    for (size_t i = 0; i < count_of(outer) && i < OUTER_MAX; i++) {
+        gather(markup, json_object_get(item_of(markup, outer, i), path->inner),
+               field);
+    }
+}
+
+static void fill(struct fmt_markup *markup, const json_t *object,
+                 const struct path paths[FMT_FIELD_COUNT][PATHS_MAX],
+                 const char **cells)
+{
+    for (size_t field = 0; field < FMT_FIELD_COUNT; field++) {
+        markup->list.len = 0;
+        for (size_t i = 0; i < PATHS_MAX && paths[field][i].outer != NULL;
+             i++) {
+            follow(markup, object, &paths[field][i], field);
+        }
+        if (markup->list.len > markup->budget) {
+            fmt_table_refuse(markup->table,
+                             "refers to the same long texts too often. Split "
+                             "it into several files.");
+            markup->list.len = 0;
+        }
+        markup->budget -= markup->list.len;
+        if (cells[field] == NULL || markup->list.len > 0) {
+            cells[field] = fmt_table_keep(markup->table,
+                                          assay_buffer_bytes(&markup->list));
+        }
+    }
+}
+
+static size_t line_of(struct fmt_markup *markup, const uint8_t *place)
+{
+    while (markup->counted < place) {
+        markup->line += *markup->counted++ == '\n';
+    }
+    while (markup->counted > place) {
+        markup->line -= *--markup->counted == '\n';
+    }
+    return markup->line;
+}
+
+static void fill_review(struct fmt_markup *markup, const json_t *review,
+                        const char **cells)
+{
+    const size_t len = strlen(FMT_RATING_PREFIX);
+
+    fill(markup, review, schema_paths, cells);
+    const char *rating = cells[FMT_FIELD_RATING];
+    cells[FMT_FIELD_RATING] =
+        strncmp(rating, FMT_RATING_PREFIX, len) == 0 ? rating + len : "";
+    if (cells[FMT_FIELD_URL][0] == '\0' && markup->page_url != NULL) {
+        cells[FMT_FIELD_URL] = markup->page_url;
+    }
+}
+
+static bool take(void *context, const struct fmt_lenient_json_review *review)
+{
+    struct fmt_markup *markup = context;
+
+    fmt_markup_add(markup, review);
+    return markup->table->err == ASSAY_OK;
+}
+
+void fmt_markup_init(struct fmt_markup *markup, struct fmt_table *table,
+                     struct assay_bytes text)
+{
+    const char **names =
+        fmt_table_alloc(table, FMT_FIELD_COUNT, sizeof(*names));
+
+    *markup =
+        (struct fmt_markup){.table = table,
+                            .nodes = json_object(),
+                            .counted = text.data,
+                            .line = 1,
+                            .budget = GROWTH_MAX * text.len + ASSAY_RECORD_MAX};
+    fmt_table_fail(table, markup->nodes == NULL ? ASSAY_E_NOMEM : ASSAY_OK);
+    table->header.cells = names;
+    for (size_t i = 0; names != NULL && i < FMT_FIELD_RECORD; i++) {
+        names[i] = fmt_field_name((enum fmt_field)i);
+        table->columns[i] = ++table->header.count;
+    }
+}
+
+void fmt_markup_clear(struct fmt_markup *markup)
+{
+    fmt_table_fail(markup->table, assay_buffer_err(&markup->list));
+    assay_buffer_clear(&markup->list);
+    json_decref(markup->nodes);
+}
+
+void fmt_markup_add(struct fmt_markup *markup,
+                    const struct fmt_lenient_json_review *review)
+{
+    const json_t *answers = json_object_get(review->object, "claimreview");
+    struct fmt_table *table = markup->table;
+
+    for (size_t i = 0; i == 0 || i < count_of(answers); i++) {
+        struct fmt_row row = {.cells = fmt_table_alloc(table, FMT_FIELD_COUNT,
+                                                       sizeof(*row.cells)),
+                              .count = table->header.count,
+                              .number = table->row_count + 1,
+                              .line = line_of(markup, review->begin)};
+
+        if (table->err != ASSAY_OK) {
+            return;
+        }
+        if (answers != NULL) {
+            table->format = "Google Fact Check API";
+            fill(markup, review->object, api_claim_paths, row.cells);
+            fill(markup, item_of(markup, answers, i), api_review_paths,
+                 row.cells);
+        } else {
+            fill_review(markup, review->object, row.cells);
+        }
+        if (review->is_broken) {
+            row.problem = "The JSON of this review is broken. Check its "
+                          "quotation marks, brackets and values.";
+        }
+        fmt_table_add(table, &row);
+    }
+}
+
+bool fmt_markup_read(struct fmt_markup *markup, struct assay_bytes json)
+{
+    const struct fmt_lenient_json_hooks nodes = {.nodes = markup->nodes};
+    const struct fmt_lenient_json_hooks reviews = {.found = take,
+                                                   .context = markup};
+    enum assay_err err = ASSAY_OK;
+
+    /* A review may point to an author or rating that comes after it. */
+    if (assay_ascii_find(json, 0, "\"@id\"") < json.len) {
+        err = fmt_lenient_json_read(json, &nodes);
+    }
+    if (err == ASSAY_OK || err == ASSAY_E_TRUNCATED) {
+        err = fmt_lenient_json_read(json, &reviews);
+    }
+    if (err == ASSAY_E_LIMIT) {
+        fmt_table_refuse(
+            markup->table,
+            "has JSON that is nested more than %d deep. Check its brackets.",
+            FMT_LENIENT_JSON_DEPTH_MAX);
+    }
+    fmt_table_fail(markup->table, err == ASSAY_E_TRUNCATED ? ASSAY_OK : err);
+    return err != ASSAY_E_TRUNCATED;
+}

@@ -1,0 +1,157 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "csv.h"
+
+#include "../text/characters.h"
+#include "protocol/reading/ascii.h"
+
+static bool is_formula(struct assay_bytes cell)
+{
+    size_t pos = 0;
+
+    while (assay_ascii_at(cell, pos) == '\'' ||
+           assay_ascii_is_space(assay_ascii_at(cell, pos))) {
+        pos++;
+    }
+    return pos < cell.len && strchr("=+-@", cell.data[pos]) != NULL;
+}
+
+static bool ends_cell(const struct fmt_csv *csv, size_t pos)
+{
+    const int byte = assay_ascii_at(csv->text, pos);
+
+    return byte < 0 || byte == csv->separator || byte == '\r' || byte == '\n';
+}
+
+static size_t skip_blanks(struct assay_bytes text, size_t pos)
+{
+    while (assay_ascii_at(text, pos) == ' ') {
+        pos++;
+    }
+    return pos;
+}
+
+/* Reads from an opening quotation mark up to the closing one, and returns where
+ * that is; the end of the text if there is none. */
+static size_t read_quoted(struct fmt_csv *csv, size_t pos)
+{
+    const struct assay_bytes text = csv->text;
+
+    for (pos++; pos < text.len; pos += 2) {
+        const uint8_t *mark = memchr(text.data + pos, '"', text.len - pos);
+
+        if (mark == NULL) {
+            break;
+        }
+        const size_t end = (size_t)(mark - text.data);
+        assay_buffer_add(&csv->cell, assay_ascii_slice(text, pos, end));
+        if (assay_ascii_at(text, end + 1) != '"') {
+            return end;
+        }
+        assay_buffer_add_byte(&csv->cell, '"');
+        pos = end;
+    }
+    return text.len;
+}
+
+static struct assay_bytes read_cell(struct fmt_csv *csv, struct fmt_row *row)
+{
+    const size_t begin = skip_blanks(csv->text, csv->pos);
+    size_t closed = 0;
+
+    if (assay_ascii_at(csv->text, begin) == '"') {
+        csv->cell.len = 0;
+        closed = read_quoted(csv, begin);
+        csv->pos = skip_blanks(csv->text, closed + 1);
+        if (closed < csv->text.len && ends_cell(csv, csv->pos)) {
+            return assay_buffer_bytes(&csv->cell);
+        }
+    }
+    /* A cell that only begins with a quotation is taken as it stands. */
+    for (csv->pos = begin; !ends_cell(csv, csv->pos);) {
+        csv->pos++;
+    }
+    if (closed != 0 && closed >= csv->pos) {
+        row->problem = closed == csv->text.len
+                           ? "A quotation mark is not closed, or the file is "
+                             "cut off. Close the quote, or get the file again."
+                           : "A quotation mark is not closed. Close the quote, "
+                             "and double each quotation mark inside it.";
+    }
+    return assay_ascii_slice(csv->text, begin, csv->pos);
+}
+
+static void add_cell(struct fmt_csv *csv, struct fmt_row *row)
+{
+    struct assay_bytes cell = read_cell(csv, row);
+    const char *kept = "";
+
+    if (assay_ascii_at(cell, 0) == '\'' && is_formula(cell)) {
+        cell = assay_ascii_slice(cell, 1, cell.len);
+    }
+    csv->width++;
+    if (fmt_chars_trimmed(cell).len > 0) {
+        kept = fmt_table_keep(csv->table, cell);
+        row->count = csv->width;
+    }
+    assay_buffer_add(&csv->cells, (struct assay_bytes){(const uint8_t *)&kept,
+                                                       sizeof(kept)});
+}
+
+bool fmt_csv_next(struct fmt_csv *csv, struct fmt_row *row_out)
+{
+    struct fmt_table *table = csv->table;
+    struct fmt_row row = {.number = ++csv->number};
+
+    if (csv->pos >= csv->text.len) {
+        return false;
+    }
+    csv->cells.len = 0;
+    csv->width = 0;
+    do {
+        add_cell(csv, &row);
+    } while (assay_ascii_at(csv->text, csv->pos++) == csv->separator &&
+             csv->width <= FMT_TABLE_COLUMNS_MAX);
+    csv->pos += assay_ascii_has(csv->text, csv->pos - 1, "\r\n");
+    fmt_table_fail(table, assay_buffer_err(&csv->cell));
+    fmt_table_fail(table, assay_buffer_err(&csv->cells));
+    row.cells = fmt_table_alloc(table, row.count, sizeof(*row.cells));
+    if (table->err != ASSAY_OK) {
+        return false;
+    }
+    memcpy(row.cells, csv->cells.data, row.count * sizeof(*row.cells));
+    *row_out = row;
+    return true;
+}
+
+void fmt_csv_clear(struct fmt_csv *csv)
+{
+    assay_buffer_clear(&csv->cells);
+    assay_buffer_clear(&csv->cell);
+}
+
+void fmt_csv_begin(struct assay_buffer *out)
+{
+    assay_buffer_add_char(out, 0xfeff);
+}
+
+void fmt_csv_put(struct assay_buffer *out, struct assay_bytes cell, char after)
+{
+    const struct assay_bytes mark = assay_bytes_of(
+        assay_ascii_until(cell, 0, "\",;|\t\r\n") < cell.len ? "\"" : "");
+
+    assay_buffer_add(out, mark);
+    if (is_formula(cell)) {
+        assay_buffer_add_byte(out, '\'');
+    }
+    for (size_t i = 0; i < cell.len; i++) {
+        if (cell.data[i] == '"') {
+            assay_buffer_add_byte(out, '"');
+        }
+        assay_buffer_add_byte(out, cell.data[i]);
+    }
+    assay_buffer_add(out, mark);
+    if (after == '\n') {
+        assay_buffer_add_byte(out, '\r');
+    }
+    assay_buffer_add_byte(out, (uint8_t)after);
+}

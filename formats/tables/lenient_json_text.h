@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * lenient_json_text.h - a string of JSON as templates write it: with quotation
+ * marks and line ends that nobody escaped, and with the character references of
+ * HTML. Valid JSON has its strings end where every parser ends them.
+ */
+#ifndef ASSAY_FORMATS_TABLES_LENIENT_JSON_TEXT_H
+#define ASSAY_FORMATS_TABLES_LENIENT_JSON_TEXT_H
+
+#include "protocol/buffer.h"
+
+enum fmt_lenient_json_role {
+    FMT_LENIENT_JSON_KEY,
+    FMT_LENIENT_JSON_VALUE,
+    FMT_LENIENT_JSON_UNCLOSED /* A value without its closing quotation mark. */
+};
+
+/* Adds the string whose opening mark is at *pos, and moves behind it. */
+enum fmt_lenient_json_role fmt_lenient_json_text(struct assay_bytes json,
+                                                 size_t *pos, bool is_in_list,
+                                                 struct assay_buffer *text);
+
+#endif

@@ -1,0 +1,266 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "list_cells.h"
+
+#include "../text/characters.h"
+#include "../url/clean.h"
+#include "protocol/reading/ascii.h"
+
+#define SEPARATORS ",;|"
+#define NOT_CITED ", not cited"
+/* Begins each further line of a source's note. */
+#define INDENT "  "
+
+struct sources {
+    struct fmt_table *table;
+    struct fmt_check_source items[FMT_SOURCES_MAX];
+    size_t count;
+    bool is_whole;
+};
+
+static bool is_one_of(int byte, const char *set)
+{
+    return byte > 0 && strchr(set, byte) != NULL;
+}
+
+static bool is_printed_list(struct assay_bytes cell)
+{
+    return assay_ascii_has(cell, 0, "['") || assay_ascii_has(cell, 0, "[\"") ||
+           assay_ascii_is(cell, "[]");
+}
+
+static void *keep_items(struct fmt_table *table, const void *items, size_t size,
+                        size_t *count)
+{
+    void *kept = fmt_table_alloc(table, *count, size);
+
+    *count = kept == NULL ? 0 : *count;
+    return kept == NULL ? NULL : memcpy(kept, items, *count * size);
+}
+
+static bool begins_address(struct assay_bytes text, size_t pos)
+{
+    return assay_ascii_has(text, pos, "http://") ||
+           assay_ascii_has(text, pos, "https://");
+}
+
+/* The address of an archived page has another inside, but behind a slash. */
+static size_t address_end(struct assay_bytes line, size_t begin)
+{
+    const int before = begin > 0 ? line.data[begin - 1] : ' ';
+    const int closer = before == '(' ? ')' : (before == '\'' ? '\'' : '"');
+    size_t end = begin;
+
+    while (end < line.len && line.data[end] != closer &&
+           !is_one_of(line.data[end], " \t\"<>") &&
+           !(is_one_of(line.data[end], SEPARATORS) &&
+             (begins_address(line, end + 1) ||
+              assay_ascii_at(line, end + 1) == ' '))) {
+        end++;
+    }
+    return end;
+}
+
+static void add_source(struct sources *sources, struct fmt_check_source source)
+{
+    char typed[ASSAY_URL_MAX + 1];
+    char url[ASSAY_URL_MAX + 1];
+    struct fmt_remark unused;
+
+    if (source.url.len > ASSAY_URL_MAX || source.note.len > ASSAY_TEXT_MAX ||
+        sources->count == FMT_SOURCES_MAX) {
+        sources->is_whole = false;
+        return;
+    }
+    memcpy(typed, source.url.data, source.url.len);
+    typed[source.url.len] = '\0';
+    if (!fmt_url_clean(typed, url, &unused)) {
+        sources->is_whole = false;
+        return;
+    }
+    for (size_t i = 0; i < sources->count; i++) {
+        if (assay_bytes_equal(sources->items[i].url, assay_bytes_of(url)) &&
+            assay_bytes_equal(sources->items[i].note, source.note)) {
+            return;
+        }
+    }
+    source.url =
+        assay_bytes_of(fmt_table_keep(sources->table, assay_bytes_of(url)));
+    sources->items[sources->count++] = source;
+}
+
+static void add_addresses(struct sources *sources, struct assay_bytes line)
+{
+    struct fmt_check_source source = {.stance = ASSAY_STANCE_CONTEXT,
+                                      .is_cited = true};
+
+    for (size_t pos = 0; pos < line.len; pos++) {
+        if (begins_address(line, pos)) {
+            const size_t end = address_end(line, pos);
+
+            source.url = assay_ascii_slice(line, pos, end);
+            add_source(sources, source);
+            pos = end;
+        }
+    }
+    if (source.url.data == NULL && line.len > 0 &&
+        !assay_ascii_is(line, "[]")) {
+        source.url = line;
+        add_source(sources, source);
+    }
+}
+
+/* Reads "ADDRESS [STANCE] NOTE", and takes the note's further lines off rest.
+ */
+static bool add_described(struct sources *sources, struct assay_bytes line,
+                          struct assay_bytes *rest)
+{
+    const size_t gap = assay_ascii_until(line, 0, " ");
+    const size_t end = assay_ascii_until(line, gap, ",]");
+    const size_t start = assay_ascii_until(line, end, "]") + 2;
+    struct assay_buffer note = {0};
+    struct fmt_check_source source = {
+        .url = assay_ascii_slice(line, 0, gap),
+        .stance = assay_stance_by_name(assay_ascii_slice(line, gap + 2, end)),
+        .is_cited = !assay_ascii_has(line, end, NOT_CITED)};
+
+    if (!assay_ascii_has(line, gap, " [") || source.stance == 0) {
+        return false;
+    }
+    assay_buffer_add(&note, assay_ascii_slice(line, start, line.len));
+    while (assay_ascii_has(*rest, 0, INDENT)) {
+        line = assay_ascii_line(rest);
+        assay_buffer_add_byte(&note, '\n');
+        assay_buffer_add(&note,
+                         assay_ascii_slice(line, strlen(INDENT), line.len));
+    }
+    if (note.len > 0) {
+        source.note = assay_bytes_of(
+            fmt_table_keep(sources->table, assay_buffer_bytes(&note)));
+    }
+    fmt_table_fail(sources->table, assay_buffer_err(&note));
+    assay_buffer_clear(&note);
+    add_source(sources, source);
+    return true;
+}
+
+static void find_sources(struct fmt_table *table, struct assay_bytes cell,
+                         struct sources *sources)
+{
+    sources->table = table;
+    sources->count = 0;
+    sources->is_whole = true;
+    while (cell.len > 0) {
+        const struct assay_bytes line = assay_ascii_line(&cell);
+
+        if (!add_described(sources, line, &cell)) {
+            add_addresses(sources, fmt_chars_trimmed(line));
+        }
+    }
+}
+
+static bool add_topic(struct assay_text_list *topics, struct assay_bytes topic)
+{
+    bool is_new = topic.len > 0;
+
+    for (size_t i = 0; is_new && i < topics->count; i++) {
+        is_new = !assay_bytes_equal(topics->items[i], topic);
+    }
+    if (!is_new || topic.len > ASSAY_NAME_MAX ||
+        topics->count == ASSAY_LIST_MAX) {
+        return !is_new;
+    }
+    topics->items[topics->count++] = topic;
+    return true;
+}
+
+bool fmt_lists_topics(struct fmt_table *table, struct assay_bytes cell,
+                      struct fmt_check_texts *topics_out)
+{
+    const bool has_lines = assay_ascii_until(cell, 0, "\n") < cell.len;
+    const bool is_printed = !has_lines && is_printed_list(cell);
+    const char *stops = has_lines ? "\n" : SEPARATORS;
+    struct assay_text_list topics = {.count = 0};
+    bool is_whole = true;
+
+    for (size_t pos = 0; pos < cell.len;) {
+        if (is_printed) {
+            pos = assay_ascii_until(cell, pos, "'\"");
+            stops = assay_ascii_at(cell, pos++) == '"' ? "\"" : "'";
+        }
+        const size_t end = assay_ascii_until(cell, pos, stops);
+        is_whole &= add_topic(
+            &topics, fmt_chars_trimmed(assay_ascii_slice(cell, pos, end)));
+        pos = end + 1;
+    }
+    topics_out->count = topics.count;
+    topics_out->items = keep_items(table, topics.items, sizeof(topics.items[0]),
+                                   &topics_out->count);
+    return is_whole;
+}
+
+bool fmt_lists_addresses(struct fmt_table *table, struct assay_bytes cell,
+                         struct fmt_check_texts *addresses_out)
+{
+    struct assay_bytes urls[ASSAY_LIST_MAX];
+    struct sources sources;
+    size_t count = 0;
+
+    find_sources(table, cell, &sources);
+    for (; count < sources.count && count < ASSAY_LIST_MAX; count++) {
+        urls[count] = sources.items[count].url;
+    }
+    addresses_out->items = keep_items(table, urls, sizeof(urls[0]), &count);
+    addresses_out->count = count;
+    return sources.is_whole && count == sources.count;
+}
+
+bool fmt_lists_sources(struct fmt_table *table, struct assay_bytes cell,
+                       struct fmt_check *check)
+{
+    struct sources sources;
+
+    find_sources(table, cell, &sources);
+    check->sources = keep_items(table, sources.items, sizeof(sources.items[0]),
+                                &sources.count);
+    check->source_count = sources.count;
+    return sources.is_whole;
+}
+
+void fmt_lists_write(const struct fmt_check_texts *texts,
+                     struct assay_buffer *cell)
+{
+    for (size_t i = 0; i < texts->count; i++) {
+        const struct assay_bytes text = texts->items[i];
+
+        assay_buffer_add(cell, text);
+        /* In a cell with a line end, commas separate nothing. */
+        if (i + 1 < texts->count ||
+            assay_ascii_until(text, 0, SEPARATORS "[") < text.len) {
+            assay_buffer_add_byte(cell, '\n');
+        }
+    }
+}
+
+void fmt_lists_write_sources(const struct fmt_check *check,
+                             struct assay_buffer *cell)
+{
+    for (size_t i = 0; i < check->source_count; i++) {
+        const struct fmt_check_source *source = &check->sources[i];
+        struct assay_bytes note = source->note;
+
+        assay_buffer_add(cell, assay_bytes_of(i > 0 ? "\n" : ""));
+        assay_buffer_add(cell, source->url);
+        if (source->stance != ASSAY_STANCE_CONTEXT || !source->is_cited ||
+            note.len > 0) {
+            assay_buffer_add(cell, assay_bytes_of(" ["));
+            assay_buffer_add(cell,
+                             assay_bytes_of(assay_stance_name(source->stance)));
+            assay_buffer_add(
+                cell, assay_bytes_of(source->is_cited ? "]" : NOT_CITED "]"));
+        }
+        for (const char *gap = " "; note.len > 0; gap = "\n" INDENT) {
+            assay_buffer_add(cell, assay_bytes_of(gap));
+            assay_buffer_add(cell, assay_ascii_line(&note));
+        }
+    }
+}

@@ -1,0 +1,133 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "map.h"
+
+#include "../text/characters.h"
+#include "protocol/reading/ascii.h"
+
+static bool read_column(struct fmt_map *map, struct assay_bytes name,
+                        struct assay_bytes value, struct fmt_remark *remark)
+{
+    size_t field = 0;
+
+    while (field < FMT_FIELD_COUNT &&
+           !assay_ascii_is(value, fmt_field_name((enum fmt_field)field))) {
+        field++;
+    }
+    if (assay_ascii_is(value, "rating")) {
+        field = FMT_FIELD_WORD;
+    }
+    if (field == FMT_FIELD_COUNT && !assay_ascii_is(value, "skip")) {
+        return fmt_remark_set(
+            remark, "has an unknown field. Use claim, word, url, published, "
+                    "desk, speaker, said, appearances, title, rationale, "
+                    "sources, topics, language or skip.");
+    }
+    const size_t rank = FMT_RANK_GUESSED - ++map->column_lines;
+    fmt_dictionary_put(&map->columns, name, field + rank * FMT_RANK_STEP);
+    return true;
+}
+
+static bool read_word(struct fmt_map *map, struct assay_bytes word,
+                      struct assay_bytes value, struct fmt_remark *remark)
+{
+    size_t rating = fmt_dictionary_find(&map->usual_words, value);
+
+    if (assay_ascii_is(value, "skip")) {
+        rating = FMT_MAP_SKIP;
+    } else if (value.len == 0 || assay_ascii_is(value, "?")) {
+        rating = FMT_MAP_OPEN;
+    }
+    if (rating == 0) {
+        return fmt_remark_set(
+            remark,
+            "has an unknown rating. Use true, mostly-true, mixed, misleading, "
+            "mostly-false, false, unproven, satire, outdated or skip.");
+    }
+    fmt_dictionary_put(&map->words, word, rating);
+    return true;
+}
+
+static bool read_own(struct fmt_map *map, struct assay_bytes value,
+                     struct fmt_remark *remark)
+{
+    if (assay_ascii_is(value, "yes") || assay_ascii_is(value, "no")) {
+        map->is_own = assay_ascii_is(value, "yes");
+        return true;
+    }
+    assay_buffer_add(&map->own_sites, value);
+    assay_buffer_add_byte(&map->own_sites, '\n');
+    return assay_ascii_until(value, 0, ".") < value.len ||
+           fmt_remark_set(remark,
+                          "needs yes, no, or a site such as desk.example.");
+}
+
+static bool read_dates(struct fmt_map *map, struct assay_bytes value,
+                       struct fmt_remark *remark)
+{
+    const bool is_day = assay_ascii_is(value, "day-first");
+
+    map->dates = is_day ? FMT_DATES_DAY : FMT_DATES_MONTH;
+    return is_day || assay_ascii_is(value, "month-first") ||
+           fmt_remark_set(remark, "needs day-first or month-first.");
+}
+
+void fmt_map_init(struct fmt_map *map)
+{
+    *map = (struct fmt_map){.is_own = false};
+    fmt_vocabulary_columns(&map->usual_columns);
+    fmt_vocabulary_words(&map->usual_words);
+    fmt_vocabulary_languages(&map->languages);
+}
+
+void fmt_map_clear(struct fmt_map *map)
+{
+    fmt_dictionary_clear(&map->columns);
+    fmt_dictionary_clear(&map->words);
+    fmt_dictionary_clear(&map->usual_columns);
+    fmt_dictionary_clear(&map->usual_words);
+    fmt_dictionary_clear(&map->languages);
+    assay_buffer_clear(&map->own_sites);
+}
+
+enum assay_err fmt_map_err(const struct fmt_map *map)
+{
+    return map->columns.has_failed || map->words.has_failed ||
+                   map->usual_columns.has_failed ||
+                   map->usual_words.has_failed || map->languages.has_failed
+               ? ASSAY_E_NOMEM
+               : assay_buffer_err(&map->own_sites);
+}
+
+bool fmt_map_read_line(struct fmt_map *map, struct assay_bytes line,
+                       struct fmt_remark *remark)
+{
+    line = fmt_chars_trimmed(line);
+    if (line.len == 0 || line.data[0] == '#') {
+        return true;
+    }
+    size_t sign = line.len - 1;
+    while (sign > 0 && line.data[sign] != '=') {
+        sign--;
+    }
+    const struct assay_bytes left = assay_ascii_slice(line, 0, sign);
+    const size_t gap = assay_ascii_until(left, 0, " \t");
+    const struct assay_bytes kind = assay_ascii_slice(left, 0, gap);
+    const struct assay_bytes name =
+        fmt_chars_trimmed(assay_ascii_slice(left, gap, left.len));
+    const struct assay_bytes value =
+        fmt_chars_trimmed(assay_ascii_slice(line, sign + 1, line.len));
+
+    if (assay_ascii_is(kind, "column") && name.len > 0) {
+        return read_column(map, name, value, remark);
+    }
+    if (assay_ascii_is(kind, "word") && name.len > 0) {
+        return read_word(map, name, value, remark);
+    }
+    if (assay_ascii_is(kind, "own")) {
+        return read_own(map, value, remark);
+    }
+    return assay_ascii_is(kind, "dates")
+               ? read_dates(map, value, remark)
+               : fmt_remark_set(remark, "is unclear. Write \"column NAME = "
+                                        "FIELD\" or \"word WORD = RATING\".");
+}

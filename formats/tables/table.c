@@ -1,0 +1,98 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "table.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+
+#define FIRST_BLOCK ((size_t)64 * 1024)
+#define SENTENCE_MAX 1024
+
+void fmt_table_init(struct fmt_table *table)
+{
+    *table = (struct fmt_table){.err = ASSAY_OK};
+    system_arena_init(&table->arena, FIRST_BLOCK);
+}
+
+void fmt_table_clear(struct fmt_table *table)
+{
+    assay_buffer_clear(&table->row_memory);
+    system_arena_clear(&table->arena);
+}
+
+void fmt_table_fail(struct fmt_table *table, enum assay_err err)
+{
+    if (table->err == ASSAY_OK) {
+        table->err = err;
+    }
+}
+
+void fmt_table_refuse(struct fmt_table *table, const char *format, ...)
+{
+    va_list values;
+
+    if (table->err != ASSAY_OK) {
+        return;
+    }
+    table->err = ASSAY_E_MALFORMED;
+    va_start(values, format);
+    (void)vsnprintf(table->remark.words, FMT_REMARK_MAX, format, values);
+    va_end(values);
+}
+
+void *fmt_table_alloc(struct fmt_table *table, size_t count, size_t size)
+{
+    void *memory = system_arena_alloc_array(&table->arena, count, size);
+
+    fmt_table_fail(table, memory == NULL ? ASSAY_E_NOMEM : ASSAY_OK);
+    return memory;
+}
+
+const char *fmt_table_keep(struct fmt_table *table, struct assay_bytes text)
+{
+    char *copy = text.len > 0 ? fmt_table_alloc(table, text.len + 1, 1) : NULL;
+
+    return copy == NULL ? "" : memcpy(copy, text.data, text.len);
+}
+
+const char *fmt_table_say(struct fmt_table *table, const char *format, ...)
+{
+    char sentence[SENTENCE_MAX];
+    va_list values;
+
+    va_start(values, format);
+    (void)vsnprintf(sentence, sizeof(sentence), format, values);
+    va_end(values);
+    return fmt_table_keep(table, assay_bytes_of(sentence));
+}
+
+void fmt_table_add(struct fmt_table *table, const struct fmt_row *row)
+{
+    if (table->row_count == FMT_TABLE_ROWS_MAX) {
+        fmt_table_refuse(
+            table, "has more than %d checks. Split it into several files.",
+            FMT_TABLE_ROWS_MAX);
+    }
+    if (table->err != ASSAY_OK) {
+        return;
+    }
+    assay_buffer_add(&table->row_memory,
+                     (struct assay_bytes){(const uint8_t *)row, sizeof(*row)});
+    fmt_table_fail(table, assay_buffer_err(&table->row_memory));
+    table->rows = (void *)table->row_memory.data;
+    table->row_count = table->row_memory.len / sizeof(*row);
+}
+
+const char *fmt_table_cell(const struct fmt_table *table,
+                           const struct fmt_row *row, enum fmt_field field)
+{
+    const size_t column = table->columns[field];
+
+    return column == 0 || column > row->count ? "" : row->cells[column - 1];
+}
+
+const char *fmt_table_place(struct fmt_table *table, const struct fmt_row *row)
+{
+    return row->line == 0 ? fmt_table_say(table, "row %zu", row->number)
+                          : fmt_table_say(table, "review %zu (line %zu)",
+                                          row->number, row->line);
+}

@@ -1,0 +1,93 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * table.h - a file of fact checks as rows of texts, whatever its format was.
+ *
+ * When memory runs out or the file is refused, the table notes that in err and
+ * takes no more rows. So readers add without checking.
+ */
+#ifndef ASSAY_FORMATS_TABLES_TABLE_H
+#define ASSAY_FORMATS_TABLES_TABLE_H
+
+#include "../text/remark.h"
+#include "protocol/buffer.h"
+#include "system/arena.h"
+
+/* The file is read into memory; this is more than all published ClaimReview. */
+#define FMT_TABLE_FILE_MIB 256
+/* Their records have to fit into one batch. */
+#define FMT_TABLE_ROWS_MAX 200000
+/* As wide as a sheet of Excel. */
+#define FMT_TABLE_COLUMNS_MAX 16384
+
+/* What a column can hold. */
+enum fmt_field {
+    FMT_FIELD_CLAIM,
+    FMT_FIELD_WORD,
+    FMT_FIELD_URL,
+    FMT_FIELD_PUBLISHED,
+    FMT_FIELD_DESK,
+    FMT_FIELD_SPEAKER,
+    FMT_FIELD_SAID,
+    FMT_FIELD_APPEARANCES,
+    FMT_FIELD_TITLE,
+    FMT_FIELD_RATIONALE,
+    FMT_FIELD_SOURCES,
+    FMT_FIELD_TOPICS,
+    FMT_FIELD_LANG,
+    FMT_FIELD_CLAIM_LANG,
+    FMT_FIELD_RATING,  /* Ours, for the word. */
+    FMT_FIELD_RECORD,  /* "verdict" or "evidence", in our own exports. */
+    FMT_FIELD_REFUSAL, /* In a file of refused rows. */
+    FMT_FIELD_COUNT
+};
+
+struct fmt_row {
+    const char **cells;
+    size_t count;
+    size_t number;       /* As a spreadsheet counts rows; or of the review. */
+    size_t line;         /* Where a review begins; 0 in a spreadsheet. */
+    const char *problem; /* Why the row is refused; or NULL. */
+};
+
+struct fmt_table {
+    enum assay_err err;
+    struct fmt_remark remark; /* The reason for ASSAY_E_MALFORMED. */
+    const char *format;       /* "CSV", "DataFeed" */
+    char separator;           /* 0 for markup. */
+    struct fmt_row header;
+    size_t columns[FMT_FIELD_COUNT]; /* From 1; 0: no column has the field. */
+    struct fmt_row *rows;
+    size_t row_count;
+    struct assay_buffer row_memory;
+    struct system_arena arena;
+};
+
+void fmt_table_init(struct fmt_table *table);
+void fmt_table_clear(struct fmt_table *table);
+
+/* Notes the first error; accepts ASSAY_OK. */
+void fmt_table_fail(struct fmt_table *table, enum assay_err err);
+
+/* Refuses the whole file, in words that follow its name. */
+__attribute__((format(printf, 2, 3))) void
+fmt_table_refuse(struct fmt_table *table, const char *format, ...);
+
+/* Zeros that live as long as the table; NULL if memory ran out. */
+void *fmt_table_alloc(struct fmt_table *table, size_t count, size_t size);
+
+/* Texts that live as long as the table; empty if memory ran out. */
+const char *fmt_table_keep(struct fmt_table *table, struct assay_bytes text);
+__attribute__((format(printf, 2, 3))) const char *
+fmt_table_say(struct fmt_table *table, const char *format, ...);
+
+/* Adds a row whose cells and texts are the table's. */
+void fmt_table_add(struct fmt_table *table, const struct fmt_row *row);
+
+/* Empty if the table or the row has no such cell. */
+const char *fmt_table_cell(const struct fmt_table *table,
+                           const struct fmt_row *row, enum fmt_field field);
+
+/* "row 7", or "review 7 (line 120)". */
+const char *fmt_table_place(struct fmt_table *table, const struct fmt_row *row);
+
+#endif

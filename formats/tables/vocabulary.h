@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * vocabulary.h - what desks call their columns, ratings and languages.
+ */
+#ifndef ASSAY_FORMATS_TABLES_VOCABULARY_H
+#define ASSAY_FORMATS_TABLES_VOCABULARY_H
+
+#include "dictionary.h"
+#include "table.h"
+
+/* A column's value is its field plus its rank times this. The lower the rank,
+ * which begins at 1, the surer the name. */
+#define FMT_RANK_STEP (FMT_FIELD_COUNT + 1)
+
+/* Our name for a field, in maps and in the headers that we write. */
+const char *fmt_field_name(enum fmt_field field);
+
+void fmt_vocabulary_columns(struct fmt_dictionary *columns);
+
+/* The values are ratings. */
+void fmt_vocabulary_words(struct fmt_dictionary *words);
+
+/* Names of languages, and the tag for one of their values. */
+void fmt_vocabulary_languages(struct fmt_dictionary *languages);
+struct assay_bytes fmt_vocabulary_tag(size_t value);
+
+#endif

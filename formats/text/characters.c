@@ -1,0 +1,111 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "characters.h"
+
+#include "protocol/reading/ascii.h"
+#include "protocol/text.h"
+
+#include <unictype.h>
+
+#define ASCII_END 0x80
+#define ZERO_WIDTH_SPACE 0x200b
+#define BYTE_ORDER_MARK 0xfeff
+
+/* The fullwidth forms of "!" to "~". */
+#define FULLWIDTH_FIRST 0xff01
+#define FULLWIDTH_LAST 0xff5e
+
+static bool is_blank(uint32_t code_point)
+{
+    return uc_is_property_white_space(code_point) ||
+           code_point == ZERO_WIDTH_SPACE || code_point == BYTE_ORDER_MARK;
+}
+
+static uint32_t narrow(uint32_t code_point)
+{
+    int digit = uc_decimal_value(code_point);
+
+    if (digit >= 0) {
+        return (uint32_t)('0' + digit);
+    }
+    if (code_point >= FULLWIDTH_FIRST && code_point <= FULLWIDTH_LAST) {
+        return code_point - FULLWIDTH_FIRST + '!';
+    }
+    if (uc_is_property_dash(code_point)) {
+        return '-';
+    }
+    return uc_is_property_white_space(code_point) ? ' ' : code_point;
+}
+
+struct assay_bytes fmt_chars_trimmed(struct assay_bytes text)
+{
+    size_t begin = 0;
+    size_t end = 0;
+
+    for (size_t pos = 0; pos < text.len;) {
+        size_t start = pos;
+
+        if (!is_blank(assay_text_next(text, &pos))) {
+            begin = end == 0 ? start : begin;
+            end = pos;
+        }
+    }
+    return text.len == 0 ? text
+                         : (struct assay_bytes){text.data + begin, end - begin};
+}
+
+void fmt_chars_trim(char *text)
+{
+    struct assay_bytes kept = fmt_chars_trimmed(assay_bytes_of(text));
+
+    memmove(text, kept.data, kept.len);
+    text[kept.len] = '\0';
+}
+
+void fmt_chars_unify_lines(char *text)
+{
+    char *to = text;
+
+    for (const char *from = text; *from != '\0'; from++) {
+        if (from[0] != '\r' || from[1] != '\n') {
+            *to++ = *from;
+        }
+    }
+    *to = '\0';
+    /* Word processors break a line with VT, and a page with FF. */
+    fmt_chars_replace(text, "\r\v\f", '\n');
+}
+
+void fmt_chars_narrow(char *text)
+{
+    const struct assay_bytes typed = assay_bytes_of(text);
+    size_t len = 0;
+
+    for (size_t pos = 0; pos < typed.len;) {
+        size_t start = pos;
+        uint32_t code_point = narrow(assay_text_next(typed, &pos));
+
+        if (code_point < ASCII_END) {
+            text[len++] = (char)code_point;
+        } else if (!assay_text_is_hidden(code_point)) {
+            memmove(text + len, text + start, pos - start);
+            len += pos - start;
+        }
+    }
+    text[len] = '\0';
+    fmt_chars_trim(text);
+}
+
+void fmt_chars_lower(char *text)
+{
+    for (; *text != '\0'; text++) {
+        *text = (char)assay_ascii_lower(*text);
+    }
+}
+
+void fmt_chars_replace(char *text, const char *from, char to)
+{
+    for (char *at = strpbrk(text, from); at != NULL;
+         at = strpbrk(at + 1, from)) {
+        *at = to;
+    }
+}

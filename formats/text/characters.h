@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * characters.h - removes what keyboards, clipboards and editors add to a value.
+ * Texts are changed in place and never grow. Bytes that are not UTF-8 stay.
+ */
+#ifndef ASSAY_FORMATS_TEXT_CHARACTERS_H
+#define ASSAY_FORMATS_TEXT_CHARACTERS_H
+
+#include "protocol/bytes.h"
+
+/* The text without white space of any script, zero-width spaces and byte-order
+ * marks at its ends. Borrows. */
+struct assay_bytes fmt_chars_trimmed(struct assay_bytes text);
+void fmt_chars_trim(char *text);
+
+/* Turns the line ends of every system into LF. */
+void fmt_chars_unify_lines(char *text);
+
+/* For values that are not prose: turns digits of every script, fullwidth
+ * characters, dashes and spaces into ASCII, drops what is invisible, and trims.
+ */
+void fmt_chars_narrow(char *text);
+
+/* Lowers ASCII letters, whatever the locale is. */
+void fmt_chars_lower(char *text);
+
+/* Replaces each of the ASCII characters in from. */
+void fmt_chars_replace(char *text, const char *from, char to);
+
+#endif

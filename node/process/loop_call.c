@@ -1,0 +1,96 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "loop_call.h"
+
+#include "protocol/check.h"
+
+#include <stdlib.h>
+
+/* Lies on its caller's stack. */
+struct loop_call {
+    node_loop_call_fn run;
+    void *context;
+    bool is_done;
+    struct loop_call *next;
+};
+
+struct node_loop_calls {
+    uv_async_t wake;
+    uv_mutex_t lock;
+    uv_cond_t changed;
+    struct loop_call *first;
+    bool is_refusing;
+};
+
+static void on_wake(uv_async_t *wake)
+{
+    struct node_loop_calls *loop_calls = wake->data;
+
+    uv_mutex_lock(&loop_calls->lock);
+    for (; loop_calls->first != NULL;
+         loop_calls->first = loop_calls->first->next) {
+        loop_calls->first->run(loop_calls->first->context);
+        loop_calls->first->is_done = true;
+    }
+    uv_cond_broadcast(&loop_calls->changed);
+    uv_mutex_unlock(&loop_calls->lock);
+}
+
+static void on_closed(uv_handle_t *wake)
+{
+    struct node_loop_calls *loop_calls = wake->data;
+
+    uv_cond_destroy(&loop_calls->changed);
+    uv_mutex_destroy(&loop_calls->lock);
+    free(loop_calls);
+}
+
+struct node_loop_calls *node_loop_calls_new(uv_loop_t *loop)
+{
+    struct node_loop_calls *loop_calls = calloc(1, sizeof(*loop_calls));
+
+    if (loop_calls == NULL ||
+        uv_async_init(loop, &loop_calls->wake, on_wake) != 0) {
+        free(loop_calls);
+        return NULL;
+    }
+    loop_calls->wake.data = loop_calls;
+    ASSAY_CHECK(uv_mutex_init(&loop_calls->lock) == 0);
+    ASSAY_CHECK(uv_cond_init(&loop_calls->changed) == 0);
+    return loop_calls;
+}
+
+bool node_loop_calls_run(struct node_loop_calls *loop_calls,
+                         node_loop_call_fn run, void *context)
+{
+    struct loop_call loop_call = {.run = run, .context = context};
+
+    uv_mutex_lock(&loop_calls->lock);
+    if (!loop_calls->is_refusing) {
+        loop_call.next = loop_calls->first;
+        loop_calls->first = &loop_call;
+        (void)uv_async_send(&loop_calls->wake);
+    }
+    while (!loop_call.is_done && !loop_calls->is_refusing) {
+        uv_cond_wait(&loop_calls->changed, &loop_calls->lock);
+    }
+    uv_mutex_unlock(&loop_calls->lock);
+    return loop_call.is_done;
+}
+
+void node_loop_calls_refuse(struct node_loop_calls *loop_calls)
+{
+    if (loop_calls != NULL) {
+        uv_mutex_lock(&loop_calls->lock);
+        loop_calls->is_refusing = true;
+        loop_calls->first = NULL;
+        uv_cond_broadcast(&loop_calls->changed);
+        uv_mutex_unlock(&loop_calls->lock);
+    }
+}
+
+void node_loop_calls_close(struct node_loop_calls *loop_calls)
+{
+    if (loop_calls != NULL) {
+        uv_close((uv_handle_t *)&loop_calls->wake, on_closed);
+    }
+}

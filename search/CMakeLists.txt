@@ -1,0 +1,6 @@
+# SPDX-License-Identifier: Apache-2.0
+# Finds claims by words, addresses and pictures.
+assay_library(assay_search)
+target_include_directories(assay_search SYSTEM PRIVATE
+  ${SQLITE_INCLUDE_DIRS} ${ASSAY_STEMMER_INCLUDE})
+target_link_libraries(assay_search PUBLIC assay_formats)

@@ -1,0 +1,370 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "claims.h"
+
+#include "listings.h"
+#include "postings.h"
+#include "protocol/kinds/source.h"
+#include "store/desk/gate.h"
+#include "store/refs.h"
+#include "store/rows.h"
+#include "system/array.h"
+
+/* Beyond this many links and verdicts, a group could have any standing. */
+#define GROUP_RECORDS_MAX 128
+
+/* Words of speakers who are nobody in particular, as in "Facebook posts". */
+static const char crowds[] =
+    " anonymous bloggers multiple posts sources unknown user users various "
+    "viral facebook instagram tiktok twitter whatsapp youtube fuentes fontes "
+    "redes reseaux nutzer quellen ";
+
+/* A record that can give the claim its date. */
+struct dated {
+    uint64_t lsn;
+    uint32_t date;
+    uint32_t team; /* Its facet. */
+    enum assay_rating rating;
+};
+
+/* The claim, and all claims that anybody's links join to it. */
+struct group {
+    struct assay_id claims[GROUP_RECORDS_MAX + 1];
+    size_t claim_count;
+    size_t record_count;
+    size_t verdict_count;
+    unsigned ratings; /* A bit for each. */
+};
+
+struct work {
+    struct search_index *index;
+    struct store_view *view;
+    struct assay_buffer postings;
+    /* Of one claim: */
+    struct store_row row;
+    struct assay_claim claim;
+    uint32_t date;
+    struct group group;
+    struct search_wording wording;
+    struct assay_buffer dated;
+    struct assay_buffer listings;
+    struct assay_buffer linked; /* LSNs. */
+    uint32_t repeat_count;
+    bool is_corrected;
+};
+
+static bool next_about(struct work *work, const struct assay_id *id,
+                       uint64_t kind, uint64_t *cursor,
+                       struct store_row *row_out)
+{
+    return search_index_found(
+        work->index, store_refs_next(work->view, id, kind, cursor, row_out));
+}
+
+static bool read_verdict(const struct store_row *row,
+                         struct assay_verdict *verdict_out)
+{
+    return row->record.body.data != NULL &&
+           assay_verdict_read(row->record.body, verdict_out, NULL) == ASSAY_OK;
+}
+
+static uint32_t team_facet(struct work *work, const struct store_row *row)
+{
+    const struct assay_authority *author = NULL;
+    struct assay_validity *validity = NULL;
+    enum assay_err err = store_view_validity(work->view, &validity);
+
+    if (err == ASSAY_OK) {
+        err = assay_validity_authority(validity, assay_record_log(&row->record),
+                                       &author);
+    }
+    if (err == ASSAY_E_AUTH || !search_index_found(work->index, err) ||
+        author == NULL) {
+        return SEARCH_FACET_ALL;
+    }
+    return search_facet_of(
+        SEARCH_FACET_TEAM,
+        (struct assay_bytes){author->team.hash, ASSAY_ID_SIZE});
+}
+
+/* A claim is as old as its author's first check of it. Otherwise the first page
+ * would have to pass all claims of an archive that came in today. */
+static void add_dated(struct work *work, const struct store_row *row,
+                      uint32_t date, enum assay_rating rating)
+{
+    const struct dated dated = {row->lsn, date, team_facet(work, row), rating};
+
+    SYSTEM_ARRAY_ADD(&work->dated, dated);
+    if (row->log_lsn == work->row.log_lsn && date < work->date) {
+        work->date = date;
+    }
+}
+
+static void count_verdict(struct group *group, enum assay_rating rating)
+{
+    group->record_count++;
+    group->verdict_count++;
+    group->ratings |= 1U << (unsigned)rating;
+}
+
+static void take_verdict(struct work *work, const struct store_row *row)
+{
+    struct assay_verdict verdict = {.rating = 0};
+    struct store_row retraction;
+    uint64_t cursor = 0;
+
+    if (read_verdict(row, &verdict)) {
+        count_verdict(&work->group, verdict.rating);
+        search_wording_add_review(&work->wording, verdict.review_url,
+                                  verdict.rationale);
+    }
+    add_dated(work, row, search_listing_date(row, verdict.published),
+              verdict.rating);
+    if (assay_record_about(&row->record, ASSAY_REL_SUPERSEDES) != NULL ||
+        next_about(work, &row->record.id, ASSAY_KIND_RETRACT, &cursor,
+                   &retraction)) {
+        work->is_corrected = true;
+    }
+}
+
+static void read_checks(struct work *work)
+{
+    const struct assay_id *id = &work->row.record.id;
+    struct assay_source source;
+    struct store_row row;
+
+    for (uint64_t at = 0;
+         next_about(work, id, ASSAY_KIND_VERDICT, &at, &row);) {
+        take_verdict(work, &row);
+    }
+    for (uint64_t at = 0; next_about(work, id, ASSAY_KIND_SOURCE, &at, &row);) {
+        if (row.record.body.data != NULL &&
+            assay_source_read(row.record.body, &source, NULL) == ASSAY_OK &&
+            source.check.desk.len > 0) {
+            add_dated(work, &row, search_listing_date(&row, source.check.date),
+                      source.check.rating);
+            search_wording_add_review(&work->wording, source.place.url,
+                                      source.note);
+        }
+    }
+}
+
+/* The claim that a link joins to this one; NULL for other links. */
+static const struct assay_id *joined_by(const struct assay_record *link,
+                                        const struct assay_id *claim)
+{
+    const struct assay_id *other = assay_record_about(link, ASSAY_REL_SAME_AS);
+
+    other =
+        other != NULL ? other : assay_record_about(link, ASSAY_REL_REPLACES);
+    return other != NULL && assay_id_equal(other, claim)
+               ? assay_record_about(link, ASSAY_REL_ON)
+               : other;
+}
+
+static void join(struct group *group, const struct assay_id *claim)
+{
+    if (++group->record_count > GROUP_RECORDS_MAX || claim == NULL) {
+        return;
+    }
+    for (size_t i = 0; i < group->claim_count; i++) {
+        if (assay_id_equal(&group->claims[i], claim)) {
+            return;
+        }
+    }
+    group->claims[group->claim_count++] = *claim;
+}
+
+static void read_links(struct work *work)
+{
+    const struct assay_id *id = &work->row.record.id;
+    struct store_row row;
+
+    for (uint64_t at = 0; next_about(work, id, ASSAY_KIND_LINK, &at, &row);) {
+        const struct assay_id *other = joined_by(&row.record, id);
+        uint64_t lsn = 0;
+
+        join(&work->group, other);
+        if (other != NULL &&
+            search_index_found(work->index,
+                               store_lsn_of(work->view, other, &lsn))) {
+            SYSTEM_ARRAY_ADD(&work->linked, lsn);
+        }
+        for (size_t i = 0; i < row.record.payload.about_count; i++) {
+            work->repeat_count +=
+                search_listing_spreads(row.record.payload.about[i].relation);
+        }
+    }
+}
+
+/* The last of the facets from ALL to DIFFERING that the claim has. */
+static uint32_t read_group(struct work *work)
+{
+    struct group *group = &work->group;
+    struct assay_verdict verdict;
+    struct store_row row;
+
+    for (size_t i = 1; i < group->claim_count; i++) {
+        const struct assay_id *id = &group->claims[i];
+
+        for (uint64_t at = 0;
+             group->record_count <= GROUP_RECORDS_MAX &&
+             next_about(work, id, ASSAY_KIND_LINK, &at, &row);) {
+            join(group, joined_by(&row.record, id));
+        }
+        for (uint64_t at = 0;
+             group->record_count <= GROUP_RECORDS_MAX &&
+             next_about(work, id, ASSAY_KIND_VERDICT, &at, &row);) {
+            if (read_verdict(&row, &verdict)) {
+                count_verdict(group, verdict.rating);
+            }
+        }
+    }
+    if (group->record_count > GROUP_RECORDS_MAX ||
+        (group->ratings & (group->ratings - 1)) != 0) {
+        return SEARCH_FACET_DIFFERING;
+    }
+    return group->verdict_count > 1
+               ? SEARCH_FACET_SEVERAL
+               : SEARCH_FACET_ALL + (uint32_t)group->verdict_count;
+}
+
+static void list(struct work *work, uint32_t facet, uint32_t key, uint64_t tie)
+{
+    const struct search_listing listing = {facet, key, tie};
+
+    SYSTEM_ARRAY_ADD(&work->listings, listing);
+}
+
+static void list_at_all_dates(struct work *work, uint32_t facet)
+{
+    const struct dated *dated = system_array_items(&work->dated);
+
+    for (size_t i = 0; i < work->dated.len / sizeof(*dated); i++) {
+        list(work, facet, dated[i].date, dated[i].lsn);
+    }
+}
+
+static void list_under(struct work *work, enum search_facet facet,
+                       struct assay_bytes value)
+{
+    if (value.len > 0) {
+        list_at_all_dates(work, search_facet_of(facet, value));
+    }
+}
+
+/* A draft has no speaker here: the public could tell from the order. */
+static uint32_t speaker_key(struct work *work)
+{
+    const struct assay_bytes speaker = work->claim.speaker;
+    struct search_word word = {.end = 0};
+    bool is_public = false;
+
+    while (search_word_next(speaker, &word)) {
+        if (search_word_is_in(&word, crowds)) {
+            return 0;
+        }
+    }
+    (void)search_sql_ok(&work->index->sql,
+                        store_gate_shows(work->view, STORE_ANYBODY,
+                                         &work->row.record, &is_public));
+    return is_public && speaker.len > 0 &&
+                   !search_words_equal(speaker, assay_bytes_of("social media"))
+               ? search_facet_of(SEARCH_FACET_SPEAKER, speaker)
+               : 0;
+}
+
+static void list_claim(struct work *work)
+{
+    const struct assay_claim *claim = &work->claim;
+    const struct dated *dated = system_array_items(&work->dated);
+
+    for (size_t i = 0; i < work->dated.len / sizeof(*dated); i++) {
+        list(work, dated[i].team, dated[i].date, dated[i].lsn);
+        if (dated[i].rating != 0) {
+            list(work, SEARCH_FACET_RATING + (uint32_t)dated[i].rating,
+                 dated[i].date, dated[i].lsn);
+        }
+    }
+    for (uint32_t facet = read_group(work); facet >= SEARCH_FACET_ALL;
+         facet--) {
+        list_at_all_dates(work, facet);
+    }
+    if (work->is_corrected) {
+        list_at_all_dates(work, SEARCH_FACET_CORRECTED);
+    }
+    list_under(work, SEARCH_FACET_LANG, claim->lang);
+    list_under(work, SEARCH_FACET_SPEAKER, claim->speaker);
+    for (size_t i = 0; i < claim->topics.count; i++) {
+        list_under(work, SEARCH_FACET_TOPIC, claim->topics.items[i]);
+    }
+    for (uint32_t i = 0;
+         i <= work->repeat_count && i <= SEARCH_SPREAD_LINKS_MAX; i++) {
+        list(work, SEARCH_FACET_BY_SPREAD, (uint32_t)claim->place_count + i,
+             work->row.lsn);
+    }
+    list(work, SEARCH_FACET_BY_SPEAKER, speaker_key(work), work->row.lsn);
+}
+
+/* A claim without its body is still listed by standing, which it passes on to
+ * the claims that are joined to it. */
+static void refresh(struct work *work, struct assay_buffer *again)
+{
+    const struct assay_record *record = &work->row.record;
+    const bool has_text =
+        record->body.data != NULL &&
+        assay_claim_read_into(record->body, &work->claim, NULL) == ASSAY_OK;
+
+    if (!has_text) {
+        memset(&work->claim, 0, sizeof(work->claim));
+    }
+    work->dated.len = work->listings.len = work->linked.len = 0;
+    work->repeat_count = 0;
+    work->is_corrected = false;
+    work->group = (struct group){.claims = {record->id}, .claim_count = 1};
+    work->date = search_listing_date(&work->row, ASSAY_BYTES_NONE);
+    search_wording_begin(&work->wording, &work->claim);
+    read_checks(work);
+    read_links(work);
+    add_dated(work, &work->row, work->date, 0);
+    if (has_text || work->linked.len > 0) {
+        list_claim(work);
+    }
+    if (search_listings_set(work->index, work->row.lsn, &work->listings)) {
+        assay_buffer_add(again, assay_buffer_bytes(&work->linked));
+    }
+    if (!has_text) {
+        work->wording.text.len = 0;
+    }
+    search_postings_set(work->index, work->row.lsn, &work->wording,
+                        &work->postings);
+}
+
+void search_claims_refresh(struct search_index *index, struct store_view *view,
+                           struct assay_buffer *lsns)
+{
+    struct work work = {.index = index, .view = view};
+
+    while (search_sql_ok(&index->sql, assay_buffer_err(lsns)) &&
+           lsns->len > 0) {
+        const uint64_t *items = system_array_items(lsns);
+        const size_t count =
+            system_array_unique(lsns, sizeof(*items), system_array_compare_u64);
+        struct assay_buffer again = {0};
+
+        for (size_t i = 0; i < count; i++) {
+            if (search_index_found(
+                    index, store_view_by_lsn(view, items[i], &work.row)) &&
+                work.row.record.payload.kind == ASSAY_KIND_CLAIM) {
+                refresh(&work, &again);
+            }
+        }
+        assay_buffer_clear(lsns);
+        *lsns = again;
+    }
+    assay_buffer_clear_for(&work.dated, &work.postings);
+    assay_buffer_clear_for(&work.linked, &work.postings);
+    search_postings_flush(index, &work.postings);
+    assay_buffer_clear(&work.listings);
+    assay_buffer_clear(&work.wording.text);
+    assay_buffer_clear(lsns);
+}

@@ -1,0 +1,364 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "index.h"
+
+#include "store/internal.h"
+#include "system/files.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#define DATABASE SEARCH_INDEX_FOLDER "/index.db"
+#define WIPED SEARCH_INDEX_FOLDER "/wiped"
+#define PAGE_BYTES 4096
+#define IDLE_MAX 16
+#define ATTEMPTS 3
+
+/* docs/engineers/store.md explains the tables. */
+static const char schema[] =
+    "PRAGMA page_size = 4096; PRAGMA journal_mode = WAL; BEGIN;"
+    "CREATE TABLE state(id INTEGER PRIMARY KEY, value, checksum);"
+    "CREATE VIRTUAL TABLE texts USING fts5(head, rest, columnsize = 0,"
+    " tokenize = \"ascii tokenchars '_'\");"
+    "CREATE TABLE bodiless(lsn INTEGER PRIMARY KEY);"
+    "CREATE TABLE unread(lsn INTEGER PRIMARY KEY, tried);"
+    "CREATE TABLE lists(facet, key, tie, claim,"
+    " PRIMARY KEY(facet, key, tie, claim)) WITHOUT ROWID;"
+    "CREATE TABLE claims(lsn INTEGER PRIMARY KEY, listings);"
+    "CREATE TABLE speakers(id INTEGER PRIMARY KEY, key UNIQUE);"
+    "CREATE TABLE wordings(id INTEGER PRIMARY KEY, claim UNIQUE, hash,"
+    " stems, pieces);"
+    "CREATE TABLE postings(id INTEGER PRIMARY KEY, list);"
+    "PRAGMA user_version = " SEARCH_INDEX_FORMAT "; COMMIT";
+
+static const char settings[] =
+    "PRAGMA synchronous = NORMAL; PRAGMA trusted_schema = OFF;"
+    "PRAGMA cell_size_check = ON; PRAGMA cache_size = -1024;"
+    "PRAGMA journal_size_limit = 8388608";
+
+/* The connections that no thread is using. */
+struct pool {
+    struct store_kept kept;
+    _Atomic(struct search_index *) idle[IDLE_MAX];
+};
+
+static void disconnect(struct search_index *index)
+{
+    if (index != NULL) {
+        search_sql_close(&index->sql);
+        search_stemmers_clear(&index->stemmers);
+        free(index);
+    }
+}
+
+static void empty_pool(struct pool *pool)
+{
+    for (size_t i = 0; i < IDLE_MAX; i++) {
+        disconnect(atomic_exchange(&pool->idle[i], NULL));
+    }
+}
+
+static void free_pool(struct store_kept *kept)
+{
+    empty_pool((struct pool *)kept);
+    free(kept);
+}
+
+static struct pool *pool_of(struct store_ledger *ledger)
+{
+    struct store_kept *kept = atomic_load(&ledger->search_indexes);
+    struct pool *pool = kept == NULL ? calloc(1, sizeof(*pool)) : NULL;
+
+    if (pool != NULL) {
+        pool->kept.free = free_pool;
+        if (atomic_compare_exchange_strong(&ledger->search_indexes, &kept,
+                                           &pool->kept)) {
+            return pool;
+        }
+        free(pool);
+    }
+    return (struct pool *)kept;
+}
+
+static enum assay_err err_of(int result)
+{
+    return result < 0 ? system_files_err(errno) : ASSAY_OK;
+}
+
+/* Opening and deleting take turns, so that nobody pairs a database with the log
+ * of another. Close *folder, also after a failure. */
+static enum assay_err lock_folder(struct store_ledger *ledger, int *folder)
+{
+    const enum assay_err err =
+        system_files_folder(ledger->dir_fd, SEARCH_INDEX_FOLDER, true, folder);
+
+    return err == ASSAY_OK ? err_of(flock(*folder, LOCK_EX)) : err;
+}
+
+static enum assay_err delete_files(struct store_ledger *ledger)
+{
+    static const char *const names[] = {WIPED, DATABASE, DATABASE "-wal",
+                                        DATABASE "-shm", DATABASE "-journal"};
+
+    for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
+        if (unlinkat(ledger->dir_fd, names[i], 0) != 0 && errno != ENOENT) {
+            return system_files_err(errno);
+        }
+    }
+    return ASSAY_OK;
+}
+
+/* False if the database is missing or plainly cut. */
+static bool look_at_file(struct store_ledger *ledger, struct stat *file_out)
+{
+    return fstatat(ledger->dir_fd, DATABASE, file_out, AT_SYMLINK_NOFOLLOW) ==
+               0 &&
+           S_ISREG(file_out->st_mode) && file_out->st_size > 0 &&
+           file_out->st_size % PAGE_BYTES == 0;
+}
+
+static bool is_in_place(const struct search_index *index)
+{
+    struct stat file;
+
+    return look_at_file(index->ledger, &file) &&
+           file.st_ino == index->file.st_ino;
+}
+
+/* SQLite gives its other files the mode of this one. */
+static void make_file(struct search_index *index)
+{
+    if (search_sql_ok(&index->sql, delete_files(index->ledger))) {
+        const int fd = openat(index->ledger->dir_fd, DATABASE,
+                              O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+
+        (void)search_sql_ok(&index->sql,
+                            err_of(fd < 0 ? fd : fstat(fd, &index->file)));
+        system_files_close(fd);
+    }
+}
+
+static void open_database(struct search_sql *sql, const char *path, bool is_new)
+{
+    search_sql_open(sql, path);
+    search_sql_script(sql, settings);
+    if (is_new) {
+        search_sql_script(sql, schema);
+    }
+    if (search_sql_value(
+            search_sql_begin(sql,
+                             "SELECT user_version = " SEARCH_INDEX_FORMAT
+                             " FROM pragma_user_version",
+                             NULL, 0)) == 0) {
+        search_sql_damaged(sql);
+    }
+}
+
+static void open_file(struct search_index *index)
+{
+    const char *dir = index->ledger->dir;
+    char path[PATH_MAX];
+    int folder = -1;
+    /* SQLite would take a folder called "file:..." for a URI. */
+    const int len = snprintf(path, sizeof(path), "%s%s/" DATABASE,
+                             dir[0] == '/' ? "" : "./", dir);
+
+    if (search_sql_ok(&index->sql, len < PATH_MAX
+                                       ? lock_folder(index->ledger, &folder)
+                                       : ASSAY_E_ACCESS)) {
+        const bool is_new = !look_at_file(index->ledger, &index->file);
+
+        if (is_new) {
+            make_file(index);
+        }
+        open_database(&index->sql, path, is_new);
+    }
+    system_files_close(folder);
+}
+
+static struct search_index *connect_to(struct store_ledger *ledger,
+                                       bool is_temporary)
+{
+    struct search_index *index = calloc(1, sizeof(*index));
+
+    if (index == NULL) {
+        return NULL;
+    }
+    index->ledger = ledger;
+    index->is_temporary = is_temporary;
+    if (!search_stems_load()) {
+        index->sql.err = ASSAY_E_VERSION;
+    } else if (is_temporary) {
+        open_database(&index->sql, "", true);
+    } else {
+        open_file(index);
+    }
+    return index;
+}
+
+static struct search_index *take_idle(struct pool *pool, bool may_improvise)
+{
+    for (size_t i = 0; i < IDLE_MAX; i++) {
+        struct search_index *index = atomic_exchange(&pool->idle[i], NULL);
+
+        if (index != NULL &&
+            (index->is_temporary ? may_improvise : is_in_place(index))) {
+            return index;
+        }
+        disconnect(index);
+    }
+    return NULL;
+}
+
+static void give_back(struct pool *pool, struct search_index *index)
+{
+    for (size_t i = 0; i < IDLE_MAX && index != NULL; i++) {
+        index = atomic_exchange(&pool->idle[i], index);
+    }
+    disconnect(index);
+}
+
+/* Deletes a damaged index, unless somebody has replaced it already. */
+static enum assay_err discard(const struct search_index *index)
+{
+    int folder = -1;
+    enum assay_err err = lock_folder(index->ledger, &folder);
+
+    if (err == ASSAY_OK && is_in_place(index)) {
+        err = delete_files(index->ledger);
+    }
+    system_files_close(folder);
+    return err;
+}
+
+static bool cannot_write(enum assay_err err)
+{
+    return err == ASSAY_E_READONLY || err == ASSAY_E_ACCESS ||
+           err == ASSAY_E_FULL || err == ASSAY_E_IO;
+}
+
+enum assay_err search_index_use(struct store_ledger *ledger, bool may_improvise,
+                                search_index_work_fn *work, void *context)
+{
+    struct pool *pool = pool_of(ledger);
+    enum assay_err err = ASSAY_E_NOMEM;
+    bool is_temporary = false;
+    bool goes_on = pool != NULL;
+
+    for (int i = 0; i < ATTEMPTS && goes_on; i++) {
+        struct search_index *index =
+            i == 0 ? take_idle(pool, may_improvise) : NULL;
+
+        index = index != NULL ? index : connect_to(ledger, is_temporary);
+        if (index == NULL) {
+            return ASSAY_E_NOMEM;
+        }
+        if (index->sql.err == ASSAY_OK) {
+            work(index, context);
+        }
+        search_sql_end(&index->sql);
+        err = index->sql.err;
+        if (err == ASSAY_OK) {
+            give_back(pool, index);
+            break;
+        }
+        const enum assay_err cause =
+            index->sql.is_damaged ? discard(index) : err;
+        is_temporary = may_improvise && cannot_write(cause);
+        goes_on = is_temporary || cause == ASSAY_OK;
+        disconnect(index);
+        empty_pool(pool);
+    }
+    return err;
+}
+
+void search_index_load(struct search_index *index)
+{
+    struct search_statement *row = SEARCH_SQL(
+        &index->sql, "SELECT value, checksum FROM state WHERE id = ?", 1);
+
+    memset(&index->state, 0, sizeof(index->state));
+    while (search_sql_next(row)) {
+        const struct assay_bytes value = search_sql_bytes(row, 0);
+
+        if (value.len == sizeof(index->state) &&
+            search_words_mix(0, value.data, value.len) ==
+                search_sql_number(row, 1)) {
+            memcpy(&index->state, value.data, value.len);
+        } else {
+            search_sql_damaged(&index->sql);
+        }
+    }
+}
+
+void search_index_save(struct search_index *index)
+{
+    const struct assay_bytes value = {(const uint8_t *)&index->state,
+                                      sizeof(index->state)};
+    struct search_statement *put =
+        SEARCH_SQL(&index->sql, "REPLACE INTO state VALUES(1, ?2, ?1)",
+                   search_words_mix(0, value.data, value.len));
+
+    search_sql_bind(put, 2, value);
+    (void)search_sql_next(put);
+}
+
+bool search_index_found(struct search_index *index, enum assay_err err)
+{
+    return err != ASSAY_E_NOT_FOUND && search_sql_ok(&index->sql, err);
+}
+
+bool search_index_exists(struct store_ledger *ledger)
+{
+    return faccessat(ledger->dir_fd, SEARCH_INDEX_FOLDER, F_OK, 0) == 0;
+}
+
+enum assay_err search_index_delete(struct store_ledger *ledger)
+{
+    int folder = -1;
+    enum assay_err err = lock_folder(ledger, &folder);
+
+    if (err == ASSAY_OK) {
+        err = delete_files(ledger);
+    }
+    if (err == ASSAY_OK) {
+        err = system_files_sync(folder);
+    }
+    system_files_close(folder);
+    return err;
+}
+
+/* The file needs no sync: if it is lost, the index is only wiped once more. */
+void search_index_set_wiped(struct search_index *index)
+{
+    const struct assay_bytes value = {(const uint8_t *)&index->state.removals,
+                                      sizeof(index->state.removals)};
+
+    if (index->sql.err == ASSAY_OK && is_in_place(index)) {
+        const int fd = openat(
+            index->ledger->dir_fd, WIPED,
+            O_WRONLY | O_CREAT | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC, 0600);
+
+        index->sql.err = fd < 0 ? err_of(fd) : system_files_write(fd, value);
+        system_files_close(fd);
+    }
+}
+
+bool search_index_is_wiped(struct store_ledger *ledger,
+                           const struct search_removals *removals)
+{
+    uint8_t value[sizeof(*removals)];
+    struct stat file;
+    size_t len = 0;
+    int fd = -1;
+    const bool is_read =
+        system_files_open(ledger->dir_fd, WIPED, &fd, &file) == ASSAY_OK &&
+        system_files_read(fd, value, sizeof(value), &len) == ASSAY_OK;
+
+    system_files_close(fd);
+    return is_read && len == sizeof(value) && memcmp(value, removals, len) == 0;
+}

@@ -1,0 +1,140 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "listings.h"
+
+#include "protocol/date.h"
+#include "system/array.h"
+
+#define DAY_S 86400
+
+static int compare(const void *left, const void *right)
+{
+    const struct search_listing *a = left;
+    const struct search_listing *b = right;
+
+    if (a->facet != b->facet) {
+        return system_array_order(a->facet, b->facet);
+    }
+    return a->key != b->key ? system_array_order(a->key, b->key)
+                            : system_array_order(a->tie, b->tie);
+}
+
+static void count_speaker(struct search_index *index, uint32_t hash,
+                          bool is_added)
+{
+    const uint64_t one = UINT64_C(1) << 32;
+    const uint64_t key = search_listings_speaker(index, hash);
+
+    if (is_added || key >= 2 * one) {
+        SEARCH_SQL_RUN(&index->sql, "REPLACE INTO speakers VALUES(?, ?)", hash,
+                       is_added ? key + one : key - one);
+    } else {
+        SEARCH_SQL_RUN(&index->sql, "DELETE FROM speakers WHERE id = ?", hash);
+    }
+}
+
+/* Adds or removes the listings of one array that another lacks. */
+static bool change(struct search_index *index, uint64_t claim,
+                   const struct assay_buffer *these,
+                   const struct assay_buffer *except, bool is_added)
+{
+    const char *text =
+        is_added
+            ? "INSERT OR IGNORE INTO lists VALUES(?, ?, ?, ?)"
+            : "DELETE FROM lists WHERE (facet, key, tie, claim) = (?, ?, ?, ?)";
+    const struct search_listing *list = system_array_items(these);
+    bool has_standing = false;
+
+    for (size_t i = 0; i < these->len / sizeof(*list); i++) {
+        const uint32_t facet = list[i].facet;
+
+        if (except->len > 0 &&
+            bsearch(&list[i], except->data, except->len / sizeof(*list),
+                    sizeof(*list), compare) != NULL) {
+            continue;
+        }
+        SEARCH_SQL_RUN(&index->sql, text, facet, list[i].key, list[i].tie,
+                       claim);
+        if (facet == SEARCH_FACET_BY_SPEAKER && list[i].key != 0) {
+            count_speaker(index, list[i].key, is_added);
+        }
+        has_standing |=
+            facet >= SEARCH_FACET_CHECKED && facet <= SEARCH_FACET_DIFFERING;
+    }
+    return has_standing;
+}
+
+uint32_t search_facet_of(enum search_facet facet, struct assay_bytes value)
+{
+    struct search_word first = {.end = 0};
+
+    if (facet == SEARCH_FACET_LANG && search_word_next(value, &first)) {
+        value.len = first.end;
+    }
+    const uint64_t hash = facet == SEARCH_FACET_TEAM
+                              ? search_words_mix(facet, value.data, value.len)
+                              : search_words_hash(facet, value);
+    /* Above the fixed numbers, and within four bytes for SQLite. */
+    return ((uint32_t)hash & INT32_MAX) | UINT32_C(1) << 30;
+}
+
+uint32_t search_listing_date(const struct store_row *row,
+                             struct assay_bytes stated)
+{
+    uint64_t date_s = stated.len > 0 ? assay_date_seconds(stated)
+                                     : row->record.payload.time_s;
+
+    if (date_s > row->received_s + DAY_S) {
+        date_s = row->received_s;
+    }
+    return date_s > UINT32_MAX ? UINT32_MAX : (uint32_t)date_s;
+}
+
+bool search_listing_spreads(uint64_t relation)
+{
+    return relation == ASSAY_REL_SAME_AS || relation == ASSAY_REL_REPEATS ||
+           relation == ASSAY_REL_TRANSLATION_OF;
+}
+
+size_t search_listings_get(struct search_index *index, uint64_t claim,
+                           struct assay_buffer *listings)
+{
+    struct search_statement *row = SEARCH_SQL(
+        &index->sql, "SELECT listings FROM claims WHERE lsn = ?", claim);
+
+    listings->len = 0;
+    while (search_sql_next(row)) {
+        assay_buffer_add(listings, search_sql_bytes(row, 0));
+    }
+    (void)search_sql_ok(&index->sql, assay_buffer_err(listings));
+    return listings->len / sizeof(struct search_listing);
+}
+
+bool search_listings_set(struct search_index *index, uint64_t claim,
+                         struct assay_buffer *listings)
+{
+    struct assay_buffer old = {0};
+    bool has_standing = false;
+
+    (void)search_sql_ok(&index->sql, assay_buffer_err(listings));
+    (void)system_array_unique(listings, sizeof(struct search_listing), compare);
+    (void)search_listings_get(index, claim, &old);
+    if (!assay_bytes_equal(assay_buffer_bytes(&old),
+                           assay_buffer_bytes(listings))) {
+        struct search_statement *put =
+            SEARCH_SQL(&index->sql, "REPLACE INTO claims VALUES(?, ?)", claim);
+
+        search_sql_bind(put, 2, assay_buffer_bytes(listings));
+        (void)search_sql_next(put);
+        (void)change(index, claim, &old, listings, false);
+        has_standing = change(index, claim, listings, &old, true);
+    }
+    assay_buffer_clear(&old);
+    return has_standing;
+}
+
+uint64_t search_listings_speaker(struct search_index *index, uint32_t hash)
+{
+    return hash |
+           search_sql_value(SEARCH_SQL(
+               &index->sql, "SELECT key FROM speakers WHERE id = ?", hash));
+}

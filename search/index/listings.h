@@ -1,0 +1,64 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * listings.h - the ordered lists of claims.
+ *
+ * A claim's date and standing depend on whose records count for the asker. So a
+ * claim is listed at every position that it could have for anybody, and a
+ * search takes it at the one that is right. Trust, revocations, retractions and
+ * hiding then change nothing in the index.
+ */
+#ifndef ASSAY_SEARCH_INDEX_LISTINGS_H
+#define ASSAY_SEARCH_INDEX_LISTINGS_H
+
+#include "index.h"
+
+/* The number of a list, or what search_facet_of makes one from. Unless noted,
+ * the key is a record's date and the tie is its LSN. */
+enum search_facet {
+    SEARCH_FACET_ALL = 1,
+    SEARCH_FACET_CHECKED,    /* With joined claims, it has a verdict, */
+    SEARCH_FACET_SEVERAL,    /* two verdicts, */
+    SEARCH_FACET_DIFFERING,  /* two ratings. */
+    SEARCH_FACET_CORRECTED,  /* A verdict was superseded or retracted. */
+    SEARCH_FACET_BY_SPREAD,  /* The key is its spread. */
+    SEARCH_FACET_BY_SPEAKER, /* The key is a hash of its speaker; 0: nobody. */
+    SEARCH_FACET_TEAM,
+    SEARCH_FACET_TOPIC,
+    SEARCH_FACET_SPEAKER,
+    SEARCH_FACET_LANG,
+    SEARCH_FACET_RATING /* Plus the rating. */
+};
+
+/* Links that count for a claim's spread: each is one more listing. */
+#define SEARCH_SPREAD_LINKS_MAX 256
+
+struct search_listing {
+    uint32_t facet;
+    uint32_t key;
+    uint64_t tie;
+};
+
+/* The list for a team's id, a topic, a speaker or a language. */
+uint32_t search_facet_of(enum search_facet facet, struct assay_bytes value);
+
+/* A date as a key: stated if there is one, else the time of signing. A date
+ * after the day of arrival counts as the arrival, so that nobody can stay on
+ * top. */
+uint32_t search_listing_date(const struct store_row *row,
+                             struct assay_bytes stated);
+
+/* Whether a link says that a claim was made again. */
+bool search_listing_spreads(uint64_t relation);
+
+/* Reads a claim's listings into an array, and returns how many there are. */
+size_t search_listings_get(struct search_index *index, uint64_t claim,
+                           struct assay_buffer *listings);
+
+/* Replaces them with those of an array. True if a list by standing changed. */
+bool search_listings_set(struct search_index *index, uint64_t claim,
+                         struct assay_buffer *listings);
+
+/* Where a speaker is among all: its number of claims << 32, plus its hash. */
+uint64_t search_listings_speaker(struct search_index *index, uint32_t hash);
+
+#endif

@@ -1,0 +1,86 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "maintenance.h"
+
+#include "postings.h"
+#include "store/internal.h"
+#include "system/files.h"
+
+#include <fcntl.h>
+#include <sys/file.h>
+
+static void update(struct search_index *index, void *context)
+{
+    struct store_view *view = NULL;
+
+    if (search_sql_ok(&index->sql,
+                      store_view_begin(index->ledger, STORE_NOW, &view))) {
+        search_index_catch_up(index, view, context);
+    }
+    store_view_end(view);
+}
+
+/* Deleted words stay in the segments of FTS5 until they are merged, in unused
+ * parts of pages until a vacuum, and in the log until it is truncated. */
+static void wipe(struct search_index *index, void *context)
+{
+    struct search_sql *sql = &index->sql;
+
+    update(index, context);
+    search_sql_script(
+        sql, "BEGIN IMMEDIATE; INSERT INTO texts(texts) VALUES('optimize')");
+    search_index_load(index);
+    search_postings_prune(index);
+    search_index_save(index);
+    search_sql_end(sql);
+    search_sql_script(sql, "VACUUM");
+    if (search_sql_value(search_sql_begin(
+            sql, "PRAGMA wal_checkpoint(TRUNCATE)", NULL, 0)) != 0) {
+        (void)search_sql_ok(sql, ASSAY_E_BUSY);
+    }
+    search_index_set_wiped(index);
+}
+
+static enum assay_err wipe_if_due(struct store_ledger *ledger,
+                                  const struct search_removals *removals)
+{
+    struct search_update follow = {.mode = SEARCH_UPDATE_REMOVALS};
+
+    if (search_index_is_wiped(ledger, removals) ||
+        search_index_use(ledger, false, wipe, &follow) == ASSAY_OK) {
+        return ASSAY_OK;
+    }
+    return search_index_delete(ledger);
+}
+
+enum assay_err search_index_update(struct store_ledger *ledger,
+                                   struct search_update *follow)
+{
+    return search_index_use(ledger, false, update, follow);
+}
+
+enum assay_err search_index_wipe(struct store_ledger *ledger)
+{
+    struct search_removals removals;
+    struct store_view *view = NULL;
+
+    if (ledger->mode != STORE_WRITE || !search_index_exists(ledger)) {
+        return ASSAY_OK;
+    }
+    enum assay_err err = store_view_begin(ledger, STORE_NOW, &view);
+    if (err == ASSAY_OK) {
+        err = search_removals_of(view, &removals);
+    }
+    store_view_end(view);
+    if (err != ASSAY_OK ||
+        (removals.changes | removals.erased | removals.dropped) == 0 ||
+        search_index_is_wiped(ledger, &removals)) {
+        return err;
+    }
+    /* A command and the node beside it both come here; the second one waits. */
+    const int lock = openat(ledger->dir_fd, SEARCH_INDEX_FOLDER "/wipe.lock",
+                            O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
+    (void)flock(lock, LOCK_EX);
+    err = wipe_if_due(ledger, &removals);
+    system_files_close(lock);
+    return err;
+}

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * maintenance.h - work on the search index apart from searches. The calling
+ * thread must have no view or batch open. Errors are those of search_claims.
+ */
+#ifndef ASSAY_SEARCH_INDEX_MAINTENANCE_H
+#define ASSAY_SEARCH_INDEX_MAINTENANCE_H
+
+#include "update.h"
+
+/* Follows the ledger as it is now. Makes the index if there is none. */
+ASSAY_MUST_CHECK
+enum assay_err search_index_update(struct store_ledger *ledger,
+                                   struct search_update *follow);
+
+/*
+ * Removes every trace of erased and dropped records from the files of the
+ * index, in time that grows with the index. If that fails, it deletes the
+ * index. It returns at once, without loading SQLite, if there is nothing to
+ * remove or the ledger is open for reading.
+ */
+ASSAY_MUST_CHECK
+enum assay_err search_index_wipe(struct store_ledger *ledger);
+
+#endif

@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * postings.h - for each term, the wordings that have it.
+ *
+ * Wordings are numbered from 1; a claim whose wording changes gets a new
+ * number. Each block of 16,384 numbers has its own lists, so that writing
+ * touches only the end of the table. A posting has all that BM25 needs, so a
+ * question is answered by adding up lists.
+ */
+#ifndef ASSAY_SEARCH_INDEX_POSTINGS_H
+#define ASSAY_SEARCH_INDEX_POSTINGS_H
+
+#include "index.h"
+#include "wording.h"
+
+#define SEARCH_POSTING_SIZE 3
+#define SEARCH_BLOCK_BITS 14
+
+struct search_posting {
+    uint32_t index;  /* Of the wording, in its block. */
+    uint32_t count;  /* Of the term in the wording; at most 4. */
+    uint32_t length; /* Of the wording in the term's family; at most 255. */
+};
+
+static inline struct search_posting search_posting_read(const uint8_t *bytes)
+{
+    return (struct search_posting){(uint32_t)(bytes[0] & 0x3f) << 8 | bytes[1],
+                                   (uint32_t)(bytes[0] >> 6) + 1, bytes[2]};
+}
+
+/* Sets a claim's wording; an empty one removes it. The postings wait in
+ * pending, which begins as zeros. */
+void search_postings_set(struct search_index *index, uint64_t claim,
+                         const struct search_wording *wording,
+                         struct assay_buffer *pending);
+
+/* Writes what is pending, and clears it. */
+void search_postings_flush(struct search_index *index,
+                           struct assay_buffer *pending);
+
+/* Removes the postings of wordings that were replaced or removed. */
+void search_postings_prune(struct search_index *index);
+
+/* A term's postings in a block, lent until the next call. */
+struct assay_bytes search_postings_get(struct search_index *index,
+                                       uint64_t block, uint64_t term);
+
+/* The LSN of a wording's claim; 0 if the wording was replaced or removed. */
+uint64_t search_postings_claim(struct search_index *index, uint64_t wording);
+
+#endif

@@ -1,0 +1,224 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "sql.h"
+
+#include "protocol/check.h"
+#include "system/library.h"
+
+#include <pthread.h>
+#include <sqlite3.h>
+
+/* Readers wait only while another connection recovers or closes the log. */
+#define WAIT_MS 10000
+
+/* clang-format off */
+#define FUNCTIONS(X) \
+    X(sqlite3_bind_blob64) X(sqlite3_bind_int64) X(sqlite3_busy_timeout) \
+    X(sqlite3_close) X(sqlite3_column_blob) X(sqlite3_column_bytes) \
+    X(sqlite3_column_int64) X(sqlite3_config) X(sqlite3_exec) \
+    X(sqlite3_finalize) X(sqlite3_get_autocommit) X(sqlite3_initialize) \
+    X(sqlite3_open_v2) X(sqlite3_prepare_v2) X(sqlite3_reset) X(sqlite3_step)
+/* clang-format on */
+
+/* Written once. */
+static struct {
+    FUNCTIONS(SYSTEM_LIBRARY_MEMBER)
+} library;
+static bool is_loaded;
+
+static void load(void)
+{
+    static const char *const names[] = {FUNCTIONS(SYSTEM_LIBRARY_NAME) NULL};
+
+    if (system_library_load("libsqlite3.so.0", names, &library)) {
+        /* Counting memory would take one lock for all threads. */
+        (void)library.sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
+        is_loaded = library.sqlite3_initialize() == SQLITE_OK;
+    }
+}
+
+static enum assay_err err_of(int code)
+{
+    switch (code) {
+    case SQLITE_OK:
+    case SQLITE_ROW:
+    case SQLITE_DONE:
+        return ASSAY_OK;
+    case SQLITE_BUSY:
+    case SQLITE_PROTOCOL:
+        return ASSAY_E_BUSY;
+    case SQLITE_NOMEM:
+        return ASSAY_E_NOMEM;
+    case SQLITE_FULL:
+        return ASSAY_E_FULL;
+    case SQLITE_IOERR:
+        return ASSAY_E_IO;
+    case SQLITE_READONLY:
+        return ASSAY_E_READONLY;
+    case SQLITE_CANTOPEN:
+    case SQLITE_PERM:
+        return ASSAY_E_ACCESS;
+    default:
+        return ASSAY_E_CORRUPT;
+    }
+}
+
+static void note(struct search_sql *sql, int code)
+{
+    if (sql->err == ASSAY_OK) {
+        sql->err = err_of(code);
+        sql->is_damaged = sql->err == ASSAY_E_CORRUPT;
+    }
+}
+
+void search_sql_open(struct search_sql *sql, const char *path)
+{
+    static pthread_once_t once = PTHREAD_ONCE_INIT;
+
+    ASSAY_CHECK(pthread_once(&once, load) == 0);
+    if (search_sql_ok(sql, is_loaded ? ASSAY_OK : ASSAY_E_VERSION)) {
+        note(sql, library.sqlite3_open_v2(
+                      path, &sql->db,
+                      SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX, NULL));
+    }
+    if (sql->err == ASSAY_OK) {
+        note(sql, library.sqlite3_busy_timeout(sql->db, WAIT_MS));
+    }
+}
+
+void search_sql_close(struct search_sql *sql)
+{
+    if (sql->db != NULL) {
+        for (size_t i = 0; i < SEARCH_SQL_STATEMENTS; i++) {
+            (void)library.sqlite3_finalize(sql->statements[i].prepared);
+        }
+        (void)library.sqlite3_close(sql->db);
+    }
+    memset(sql, 0, sizeof(*sql));
+}
+
+bool search_sql_ok(struct search_sql *sql, enum assay_err err)
+{
+    if (sql->err == ASSAY_OK) {
+        sql->err = err;
+    }
+    return sql->err == ASSAY_OK;
+}
+
+void search_sql_damaged(struct search_sql *sql)
+{
+    note(sql, SQLITE_CORRUPT);
+}
+
+void search_sql_script(struct search_sql *sql, const char *text)
+{
+    if (sql->err == ASSAY_OK) {
+        note(sql, library.sqlite3_exec(sql->db, text, NULL, NULL, NULL));
+    }
+}
+
+bool search_sql_try_write(struct search_sql *sql)
+{
+    if (sql->err != ASSAY_OK) {
+        return false;
+    }
+    (void)library.sqlite3_busy_timeout(sql->db, SEARCH_SQL_TRY_MS);
+    const int code =
+        library.sqlite3_exec(sql->db, "BEGIN IMMEDIATE", NULL, NULL, NULL);
+    (void)library.sqlite3_busy_timeout(sql->db, WAIT_MS);
+    note(sql, code == SQLITE_BUSY ? SQLITE_OK : code);
+    return code == SQLITE_OK;
+}
+
+void search_sql_end(struct search_sql *sql)
+{
+    if (sql->db == NULL) {
+        return;
+    }
+    for (size_t i = 0; sql->statements[i].text != NULL; i++) {
+        (void)library.sqlite3_reset(sql->statements[i].prepared);
+    }
+    if (library.sqlite3_get_autocommit(sql->db) == 0) {
+        note(sql, library.sqlite3_exec(
+                      sql->db, sql->err == ASSAY_OK ? "COMMIT" : "ROLLBACK",
+                      NULL, NULL, NULL));
+    }
+}
+
+struct search_statement *search_sql_begin(struct search_sql *sql,
+                                          const char *text,
+                                          const uint64_t *numbers, size_t count)
+{
+    struct search_statement *statement = sql->statements;
+
+    while (statement->text != NULL && statement->text != text) {
+        statement++;
+    }
+    ASSAY_CHECK(statement + 1 < sql->statements + SEARCH_SQL_STATEMENTS);
+    statement->sql = sql;
+    statement->text = text;
+    if (sql->err != ASSAY_OK) {
+        return statement;
+    }
+    if (statement->prepared == NULL) {
+        note(sql, library.sqlite3_prepare_v2(sql->db, text, -1,
+                                             &statement->prepared, NULL));
+    }
+    (void)library.sqlite3_reset(statement->prepared);
+    for (size_t i = 0; i < count && sql->err == ASSAY_OK; i++) {
+        note(sql, library.sqlite3_bind_int64(statement->prepared, (int)i + 1,
+                                             (sqlite3_int64)numbers[i]));
+    }
+    return statement;
+}
+
+void search_sql_bind(struct search_statement *statement, int number,
+                     struct assay_bytes bytes)
+{
+    /* NOLINTNEXTLINE(performance-no-int-to-ptr): SQLite's own constant. */
+    const sqlite3_destructor_type copy = SQLITE_TRANSIENT;
+
+    if (statement->sql->err == ASSAY_OK) {
+        note(statement->sql,
+             library.sqlite3_bind_blob64(statement->prepared, number,
+                                         bytes.data, bytes.len, copy));
+    }
+}
+
+bool search_sql_next(struct search_statement *statement)
+{
+    if (statement->sql->err != ASSAY_OK) {
+        return false;
+    }
+    const int code = library.sqlite3_step(statement->prepared);
+    note(statement->sql, code);
+    return code == SQLITE_ROW;
+}
+
+uint64_t search_sql_number(struct search_statement *statement, int column)
+{
+    return (uint64_t)library.sqlite3_column_int64(statement->prepared, column);
+}
+
+struct assay_bytes search_sql_bytes(struct search_statement *statement,
+                                    int column)
+{
+    const uint8_t *data =
+        library.sqlite3_column_blob(statement->prepared, column);
+
+    if (data == NULL) {
+        return assay_bytes_of("");
+    }
+    return (struct assay_bytes){data, (size_t)library.sqlite3_column_bytes(
+                                          statement->prepared, column)};
+}
+
+uint64_t search_sql_value(struct search_statement *statement)
+{
+    uint64_t value = 0;
+
+    if (search_sql_next(statement)) {
+        value = search_sql_number(statement, 0);
+        (void)library.sqlite3_reset(statement->prepared);
+    }
+    return value;
+}

@@ -1,0 +1,368 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "filter.h"
+
+#include "../index/listings.h"
+#include "system/array.h"
+
+#include <strings.h>
+
+/* Some 50 ms. A chain costs about as much as CHAIN_WORK rows. */
+#define WORK_BUDGET 40000
+#define CHAIN_WORK 8
+
+/* The most that a chain gives of each list. */
+#define LONG_PAGE 4096
+
+/* The newest record so far. */
+struct dating {
+    uint64_t lsn;
+    uint32_t date;
+};
+
+static void need(struct search_filter *filter, bool is_needed, uint32_t facet)
+{
+    if (is_needed) {
+        filter->facets[filter->facet_count++] = facet;
+    }
+}
+
+static uint32_t facet_of_standings(unsigned standings)
+{
+    if ((standings & SEARCH_STANDING_BIT(ASSAY_STANDING_SINGLE)) != 0) {
+        return SEARCH_FACET_CHECKED;
+    }
+    return (standings & SEARCH_STANDING_BIT(ASSAY_STANDING_AGREED)) != 0
+               ? SEARCH_FACET_SEVERAL
+               : SEARCH_FACET_DIFFERING;
+}
+
+static bool has_facets(struct search_filter *filter, uint64_t claim)
+{
+    struct assay_buffer listings = {0};
+    const size_t count = search_listings_get(filter->index, claim, &listings);
+    const struct search_listing *list = system_array_items(&listings);
+    bool has_all = true;
+
+    for (size_t i = 0; i < filter->facet_count && has_all; i++) {
+        has_all = false;
+        for (size_t n = 0; n < count; n++) {
+            has_all |= list[n].facet == filter->facets[i];
+        }
+    }
+    assay_buffer_clear(&listings);
+    return has_all;
+}
+
+static bool shows(const struct search_filter *filter,
+                  const struct store_row *row)
+{
+    return filter->asker->shows == NULL ||
+           filter->asker->shows(filter->asker->context, row);
+}
+
+static struct store_chain *walk(struct search_filter *filter,
+                                const struct assay_id *claim, uint32_t page_max)
+{
+    const struct search_asker *asker = filter->asker;
+    const struct store_chain_options options = {.page_max = page_max,
+                                                .own_teams = asker->own_teams,
+                                                .own_team_count =
+                                                    asker->own_team_count};
+    struct store_chain *chain = NULL;
+
+    if (!search_index_found(
+            filter->index,
+            asker->chain != NULL
+                ? asker->chain(asker->context, claim, &options, &chain)
+                : store_chain_walk(filter->view, NULL, claim, &options,
+                                   &chain))) {
+        store_chain_free(chain);
+        return NULL;
+    }
+    filter->work += CHAIN_WORK * (1 + chain->joined_count) +
+                    chain->verdict_count + chain->source_count +
+                    chain->link_count;
+    return chain;
+}
+
+static bool is_in_force(const struct store_item *item)
+{
+    return item->validity.state == ASSAY_STANDS && !item->is_retracted;
+}
+
+static bool has_topic(const struct assay_claim *claim, struct assay_bytes topic)
+{
+    for (size_t i = 0; i < claim->topics.count && topic.len > 0; i++) {
+        if (search_words_equal(claim->topics.items[i], topic)) {
+            return true;
+        }
+    }
+    return topic.len == 0;
+}
+
+static bool has_lang(struct assay_bytes tag, struct assay_bytes wanted)
+{
+    return wanted.len == 0 ||
+           ((tag.len == wanted.len ||
+             (tag.len > wanted.len && tag.data[wanted.len] == '-')) &&
+            strncasecmp((const char *)tag.data, (const char *)wanted.data,
+                        wanted.len) == 0);
+}
+
+/* A team that is asked for counts, whether it is trusted or not. */
+static bool is_asked_for(const struct search_filter *filter,
+                         const struct store_chain_verdict *verdict)
+{
+    return verdict->is_published &&
+           (verdict->is_accepted || filter->query->team != NULL) &&
+           search_filter_has_team(filter, &verdict->item);
+}
+
+static bool was_taken_back(const struct search_filter *filter,
+                           const struct store_chain_verdict *verdict)
+{
+    return is_asked_for(filter, verdict) && !verdict->item.is_waiting &&
+           verdict->item.validity.state == ASSAY_STANDS &&
+           (verdict->is_superseded || verdict->item.is_retracted) &&
+           shows(filter, verdict->item.row);
+}
+
+static bool is_corrected(const struct search_filter *filter,
+                         const struct store_chain *chain)
+{
+    for (size_t i = 0; i < chain->verdict_count; i++) {
+        if (was_taken_back(filter, &chain->verdicts[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void offer(const struct search_filter *filter, struct dating *dating,
+                  const struct store_row *row, struct assay_bytes stated,
+                  enum assay_rating rating)
+{
+    const uint32_t date = search_listing_date(row, stated);
+
+    if ((filter->query->rating == 0 || filter->query->rating == rating) &&
+        search_filter_has_date(filter, date) &&
+        (date > dating->date ||
+         (date == dating->date && row->lsn > dating->lsn))) {
+        *dating = (struct dating){row->lsn, date};
+    }
+}
+
+/* These two return whether there is any check, fitting or not. */
+static bool offer_verdicts(const struct search_filter *filter,
+                           const struct store_chain *chain,
+                           struct dating *dating)
+{
+    bool has_any = false;
+
+    for (size_t i = 0; i < chain->verdict_count; i++) {
+        const struct store_chain_verdict *verdict = &chain->verdicts[i];
+
+        if ((is_asked_for(filter, verdict) &&
+             search_filter_reads_verdict(filter, verdict)) ||
+            (filter->query->is_corrected && was_taken_back(filter, verdict))) {
+            offer(filter, dating, verdict->item.row, verdict->verdict.published,
+                  verdict->verdict.rating);
+            has_any = true;
+        }
+    }
+    return has_any;
+}
+
+static bool offer_desk_checks(const struct search_filter *filter,
+                              const struct store_chain *chain,
+                              struct dating *dating)
+{
+    bool has_any = false;
+
+    for (size_t i = 0; i < chain->source_count; i++) {
+        const struct store_item *item = &chain->sources[i].item;
+        const struct assay_desk_check *check = &chain->sources[i].source.check;
+
+        if (check->desk.len > 0 &&
+            (chain->sources[i].is_check || filter->query->team != NULL) &&
+            search_filter_reads(filter, item) &&
+            search_filter_has_team(filter, item) &&
+            assay_record_is_on(&item->row->record, &chain->item.id)) {
+            offer(filter, dating, item->row, check->date, check->rating);
+            has_any = true;
+        }
+    }
+    return has_any;
+}
+
+/* As in the index, a claim is as old as its author's first verdict on it. */
+static uint32_t own_date(const struct store_chain *chain)
+{
+    uint32_t first = search_listing_date(chain->item.row, ASSAY_BYTES_NONE);
+
+    for (size_t i = 0; i < chain->verdict_count; i++) {
+        const struct store_row *row = chain->verdicts[i].item.row;
+        const uint32_t date =
+            search_listing_date(row, chain->verdicts[i].verdict.published);
+
+        if (row->log_lsn == chain->item.row->log_lsn && date < first) {
+            first = date;
+        }
+    }
+    return first;
+}
+
+static struct dating dating_of(const struct search_filter *filter,
+                               const struct store_chain *chain)
+{
+    struct dating dating = {0, 0};
+
+    if (!offer_verdicts(filter, chain, &dating) &&
+        !offer_desk_checks(filter, chain, &dating) &&
+        filter->query->rating == 0 &&
+        search_filter_has_team(filter, &chain->item)) {
+        dating.date = own_date(chain);
+        dating.lsn = search_filter_has_date(filter, dating.date)
+                         ? chain->item.row->lsn
+                         : 0;
+    }
+    return dating;
+}
+
+static uint32_t spread_of(const struct store_chain *chain)
+{
+    const struct assay_id *others[SEARCH_SPREAD_LINKS_MAX];
+    size_t count = 0;
+
+    for (size_t i = 0; i < chain->link_count && count < SEARCH_SPREAD_LINKS_MAX;
+         i++) {
+        const struct store_chain_link *link = &chain->links[i];
+        bool counts = search_listing_spreads(link->relation) &&
+                      is_in_force(&link->item) && !link->other.is_retracted;
+
+        for (size_t n = 0; n < count && counts; n++) {
+            counts = !assay_id_equal(others[n], &link->other.id);
+        }
+        if (counts) {
+            others[count++] = &link->other.id;
+        }
+    }
+    return (uint32_t)(chain->claim.place_count + count);
+}
+
+void search_filter_begin(struct search_filter *filter,
+                         struct search_index *index)
+{
+    const struct search_query *query = filter->query;
+
+    filter->index = index;
+    filter->facet_count = 0;
+    filter->work = 0;
+    need(filter, query->is_corrected, SEARCH_FACET_CORRECTED);
+    need(filter, query->speaker.len > 0,
+         search_facet_of(SEARCH_FACET_SPEAKER, query->speaker));
+    need(filter, query->topic.len > 0,
+         search_facet_of(SEARCH_FACET_TOPIC, query->topic));
+    if (query->team != NULL) {
+        need(filter, true,
+             search_facet_of(
+                 SEARCH_FACET_TEAM,
+                 (struct assay_bytes){query->team->hash, ASSAY_ID_SIZE}));
+    }
+    need(filter, query->rating != 0,
+         SEARCH_FACET_RATING + (uint32_t)query->rating);
+    need(filter,
+         query->standings != 0 &&
+             (query->standings & ~SEARCH_STANDINGS_CHECKED) == 0,
+         facet_of_standings(query->standings));
+    need(filter, query->lang.len > 0,
+         search_facet_of(SEARCH_FACET_LANG, query->lang));
+}
+
+bool search_filter_is_spent(const struct search_filter *filter)
+{
+    return filter->asker->has_budget && filter->work > WORK_BUDGET;
+}
+
+bool search_filter_row(struct search_filter *filter, uint64_t lsn,
+                       struct store_row *row_out)
+{
+    filter->work++;
+    return search_index_found(filter->index,
+                              store_view_by_lsn(filter->view, lsn, row_out));
+}
+
+bool search_filter_reads(const struct search_filter *filter,
+                         const struct store_item *item)
+{
+    return item->is_held && item->body == STORE_BODY_HELD &&
+           (filter->query->with_withdrawn || is_in_force(item)) &&
+           shows(filter, item->row);
+}
+
+bool search_filter_reads_verdict(const struct search_filter *filter,
+                                 const struct store_chain_verdict *verdict)
+{
+    return (filter->query->with_withdrawn || !verdict->is_superseded) &&
+           search_filter_reads(filter, &verdict->item);
+}
+
+bool search_filter_has_team(const struct search_filter *filter,
+                            const struct store_item *item)
+{
+    const struct assay_authority *author = item->validity.authority;
+
+    return filter->query->team == NULL ||
+           (author != NULL &&
+            assay_id_equal(&author->team, filter->query->team));
+}
+
+bool search_filter_has_date(const struct search_filter *filter, uint64_t date_s)
+{
+    return date_s >= filter->query->since_s &&
+           (filter->query->until_s == 0 || date_s < filter->query->until_s);
+}
+
+struct store_chain *search_filter_chain(struct search_filter *filter,
+                                        const struct store_row *claim)
+{
+    if (claim->record.payload.kind != ASSAY_KIND_CLAIM ||
+        claim->record.body.data == NULL || !shows(filter, claim) ||
+        (filter->facet_count > 0 && !has_facets(filter, claim->lsn))) {
+        return NULL;
+    }
+    struct store_chain *chain = walk(filter, &claim->record.id, 0);
+    if (chain != NULL && chain->verdict_more.count + chain->source_more.count +
+                                 chain->link_more.count +
+                                 chain->challenges.more.count >
+                             0) {
+        store_chain_free(chain);
+        chain = walk(filter, &claim->record.id, LONG_PAGE);
+    }
+    return chain;
+}
+
+uint64_t search_filter_pass(const struct search_filter *filter,
+                            struct search_hit *hit)
+{
+    const struct search_query *query = filter->query;
+    const struct store_chain *chain = hit->chain;
+
+    if (chain == NULL || !search_filter_reads(filter, &chain->item) ||
+        !has_topic(&chain->claim, query->topic) ||
+        !has_lang(chain->claim.lang, query->lang) ||
+        (query->speaker.len > 0 &&
+         !search_words_equal(chain->claim.speaker, query->speaker)) ||
+        (query->standings != 0 &&
+         (query->standings & SEARCH_STANDING_BIT(chain->joint.standing)) ==
+             0) ||
+        (query->is_corrected && !is_corrected(filter, chain))) {
+        return 0;
+    }
+    const struct dating dating = dating_of(filter, chain);
+    hit->record = chain->item.id;
+    hit->record_kind = ASSAY_KIND_CLAIM;
+    hit->published_s = dating.date;
+    hit->spread = spread_of(chain);
+    return dating.lsn;
+}

@@ -1,0 +1,49 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "hits.h"
+
+#include <stdlib.h>
+
+struct page {
+    struct search_hits hits; /* First: what is handed out points here. */
+    struct search_hit list[];
+};
+
+enum assay_err search_hits_new(const struct search_query *query, size_t count,
+                               struct search_hits **hits_out)
+{
+    if (query->words.len > SEARCH_TEXT_MAX ||
+        query->url.len > SEARCH_TEXT_MAX || query->limit > SEARCH_LIMIT_MAX) {
+        return ASSAY_E_LIMIT;
+    }
+    struct page *page =
+        calloc(1, sizeof(*page) + count * sizeof(page->list[0]));
+    if (page == NULL) {
+        return ASSAY_E_NOMEM;
+    }
+    page->hits.list = page->list;
+    *hits_out = &page->hits;
+    return ASSAY_OK;
+}
+
+void search_hits_empty(struct search_hits *hits)
+{
+    while (hits->count > 0) {
+        search_hit_clear(&hits->list[--hits->count]);
+    }
+    hits->next[0] = '\0';
+}
+
+void search_hits_free(struct search_hits *hits)
+{
+    if (hits != NULL) {
+        search_hits_empty(hits);
+        free(hits);
+    }
+}
+
+void search_hit_clear(struct search_hit *hit)
+{
+    store_chain_free(hit->chain);
+    assay_buffer_clear(&hit->passage);
+    hit->chain = NULL;
+}

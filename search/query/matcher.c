@@ -1,0 +1,372 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "matcher.h"
+
+#include "snippet.h"
+#include "store/refs.h"
+#include "system/array.h"
+
+/* A reply is on a verdict, which is on a claim. */
+#define STEPS_TO_CLAIM 2
+
+#define NO_HIT ((struct search_position){0, 0})
+
+/* The best match in a chain so far. */
+struct best {
+    struct search_matcher *matcher;
+    struct search_position position;
+    const struct assay_record *record;
+    struct search_field_text address;
+};
+
+static void try_words(struct best *best, const struct store_item *item)
+{
+    struct search_pattern *pattern = &best->matcher->pattern;
+    struct search_fields fields;
+
+    if (!search_filter_reads(&best->matcher->filter, item)) {
+        return;
+    }
+    search_fields_of(&item->row->record, &fields);
+    const enum search_match_level match =
+        search_pattern_match(pattern, &fields);
+    const struct search_position position = {
+        SEARCH_MATCH_KEY(match, fields.rank), item->row->lsn};
+    if (match != SEARCH_MATCH_NONE &&
+        search_position_compare(&position, &best->position) > 0 &&
+        !search_pattern_rejects(pattern, &fields)) {
+        best->position = position;
+        best->record = &item->row->record;
+    }
+}
+
+static void try_replies(struct best *best, const struct store_replies *replies)
+{
+    for (size_t i = 0; i < replies->count; i++) {
+        try_words(best, &replies->list[i].item);
+    }
+}
+
+/* A chain also has cited sources of other claims, and links from them. */
+static bool reads_on(const struct best *best, const struct store_item *item,
+                     const struct store_chain *chain)
+{
+    return search_filter_reads(&best->matcher->filter, item) &&
+           assay_record_is_on(&item->row->record, &chain->item.id);
+}
+
+static void find_words(struct best *best, const struct store_chain *chain)
+{
+    try_words(best, &chain->item);
+    if (best->record != NULL) {
+        return;
+    }
+    for (size_t i = 0; i < chain->verdict_count; i++) {
+        const struct store_chain_verdict *verdict = &chain->verdicts[i];
+
+        if (search_filter_reads_verdict(&best->matcher->filter, verdict)) {
+            try_words(best, &verdict->item);
+            try_replies(best, &verdict->endorsements);
+        }
+        try_replies(best, &verdict->challenges);
+    }
+    for (size_t i = 0; i < chain->source_count; i++) {
+        if (reads_on(best, &chain->sources[i].item, chain)) {
+            try_words(best, &chain->sources[i].item);
+            try_replies(best, &chain->sources[i].challenges);
+        }
+    }
+    for (size_t i = 0; i < chain->link_count; i++) {
+        if (reads_on(best, &chain->links[i].item, chain)) {
+            try_words(best, &chain->links[i].item);
+        }
+    }
+    try_replies(best, &chain->challenges);
+}
+
+static void try_address(struct best *best, const struct store_item *item,
+                        enum search_field field, struct assay_bytes url)
+{
+    char key[SEARCH_ADDRESS_KEY_SIZE];
+
+    if (url.len == 0 || SEARCH_ADDRESS_KEY(field) <= best->position.key) {
+        return;
+    }
+    search_address_key(url, key);
+    if (strcmp(key, best->matcher->address) == 0) {
+        best->position.key = SEARCH_ADDRESS_KEY(field);
+        best->record = &item->row->record;
+        best->address = (struct search_field_text){field, url};
+    }
+}
+
+static void try_place(struct best *best, const struct store_item *item,
+                      enum search_field field, const struct store_place *place)
+{
+    try_address(best, item, field, place->place.url);
+    if (place->capture != NULL &&
+        search_filter_reads(&best->matcher->filter, place->capture)) {
+        try_address(best, item, field, place->about.url);
+    }
+}
+
+static void find_address(struct best *best, const struct store_chain *chain)
+{
+    if (search_address_is(chain->claim.text)) {
+        try_address(best, &chain->item, SEARCH_FIELD_APPEARANCE,
+                    chain->claim.text);
+    }
+    for (size_t i = 0; i < chain->place_count; i++) {
+        try_place(best, &chain->item, SEARCH_FIELD_APPEARANCE,
+                  &chain->places[i]);
+    }
+    for (size_t i = 0; i < chain->verdict_count; i++) {
+        const struct store_chain_verdict *verdict = &chain->verdicts[i];
+
+        /* The article of a superseded verdict leads to its correction. */
+        if (search_filter_reads(&best->matcher->filter, &verdict->item)) {
+            try_address(best, &verdict->item, SEARCH_FIELD_REVIEW,
+                        verdict->verdict.review_url);
+        }
+    }
+    for (size_t i = 0; i < chain->source_count; i++) {
+        const struct store_chain_source *source = &chain->sources[i];
+
+        if (reads_on(best, &source->item, chain)) {
+            try_place(best, &source->item,
+                      source->source.check.desk.len > 0 ? SEARCH_FIELD_REVIEW
+                                                        : SEARCH_FIELD_SOURCE,
+                      &source->place);
+        }
+    }
+    best->position.tie = chain->item.row->lsn;
+}
+
+/* Puts a match into a hit; false if there is none. */
+static bool take(const struct best *best, struct search_hit *hit)
+{
+    struct search_fields fields;
+
+    if (best->record == NULL) {
+        return false;
+    }
+    hit->record = best->record->id;
+    hit->record_kind = best->record->payload.kind;
+    if (best->address.field != SEARCH_FIELD_NONE) {
+        hit->snippet = (struct search_snippet){.field = best->address.field,
+                                               .text = best->address.text};
+    } else {
+        search_fields_of(best->record, &fields);
+        search_snippet_make(&best->matcher->pattern, &fields, &hit->snippet);
+    }
+    return true;
+}
+
+static struct search_position position_of(struct search_matcher *matcher,
+                                          struct search_hit *hit)
+{
+    const uint64_t dating_lsn = search_filter_pass(&matcher->filter, hit);
+    struct best best = {.matcher = matcher};
+    struct search_fields fields;
+
+    if (dating_lsn == 0) {
+        return NO_HIT;
+    }
+    search_fields_of(&hit->chain->item.row->record, &fields);
+    bool fits = !search_pattern_rejects(&matcher->pattern, &fields);
+    if (fits && matcher->pattern.wanted_count > 0) {
+        find_words(&best, hit->chain);
+        fits = take(&best, hit);
+    }
+    if (fits && matcher->address[0] != '\0') {
+        best = (struct best){.matcher = matcher};
+        find_address(&best, hit->chain);
+        fits = take(&best, hit);
+    }
+    if (!fits || matcher->sort == SEARCH_SORT_BEST) {
+        return fits ? best.position : NO_HIT;
+    }
+    if (matcher->sort == SEARCH_SORT_NEWEST) {
+        return (struct search_position){hit->published_s, dating_lsn};
+    }
+    return (struct search_position){
+        matcher->sort == SEARCH_SORT_SPREAD ? hit->spread : 0,
+        hit->chain->item.row->lsn};
+}
+
+/* A claim with a better wording stands back, if that one is a hit too. */
+static bool yields_to_joined(struct search_matcher *matcher,
+                             const struct store_chain *chain,
+                             struct search_position position)
+{
+    bool yields = false;
+
+    for (size_t i = 0; i < chain->joined_count && !yields; i++) {
+        struct search_hit other = {
+            .chain = search_filter_chain(&matcher->filter,
+                                         chain->joined[i].item.row)};
+        const struct search_position its = position_of(matcher, &other);
+
+        if (its.tie != 0 && other.chain != NULL) {
+            yields = other.chain->is_replaced != chain->is_replaced
+                         ? chain->is_replaced
+                         : search_position_compare(&its, &position) > 0;
+        }
+        search_hit_clear(&other);
+    }
+    return yields;
+}
+
+static bool matches(struct search_pattern *pattern,
+                    const struct search_fields *fields)
+{
+    return search_pattern_match(pattern, fields) != SEARCH_MATCH_NONE &&
+           !search_pattern_rejects(pattern, fields);
+}
+
+static bool take_page(struct search_matcher *matcher,
+                      const struct store_row *capture, struct search_hit *hit)
+{
+    struct search_index *index = matcher->filter.index;
+    struct search_fields fields = {.rank = SEARCH_RANK_PAGE, .count = 1};
+    struct assay_buffer text;
+    bool fits = search_index_found(
+        index, search_fields_page(index->ledger, &capture->record, &text));
+
+    fields.list[0] = (struct search_field_text){SEARCH_FIELD_PAGE,
+                                                assay_buffer_bytes(&text)};
+    fits = fits && matches(&matcher->pattern, &fields);
+    if (fits) {
+        search_snippet_make(&matcher->pattern, &fields, &hit->snippet);
+        assay_buffer_add(&hit->passage, hit->snippet.text);
+        hit->snippet.text = assay_buffer_bytes(&hit->passage);
+        (void)search_sql_ok(&index->sql, assay_buffer_err(&hit->passage));
+    }
+    assay_buffer_clear(&text);
+    return fits;
+}
+
+/* A page passes by its own team and date, or through a claim that quotes it. */
+static bool passes_as_page(struct search_matcher *matcher,
+                           const struct store_item *capture, uint64_t date_s)
+{
+    struct search_filter *filter = &matcher->filter;
+    struct assay_buffer lsns = {0};
+    struct store_row row;
+    bool passes = false;
+
+    if (filter->query->standings == 0 &&
+        filter->facet_count == (filter->query->team != NULL ? 1 : 0)) {
+        return search_filter_has_team(filter, capture) &&
+               search_filter_has_date(filter, date_s);
+    }
+    search_matcher_quoting(matcher, &capture->id, &lsns);
+    const uint64_t *list = system_array_items(&lsns);
+    for (size_t i = 0; i < lsns.len / sizeof(*list) && !passes &&
+                       search_filter_row(filter, list[i], &row);
+         i++) {
+        struct search_hit hit = {.chain = search_filter_chain(filter, &row)};
+
+        passes = search_filter_pass(filter, &hit) != 0;
+        search_hit_clear(&hit);
+    }
+    assay_buffer_clear_for(&lsns, &matcher->pattern.scratch);
+    return passes;
+}
+
+int search_position_compare(const void *a, const void *b)
+{
+    const struct search_position *left = a;
+    const struct search_position *right = b;
+
+    return left->key != right->key ? system_array_order(left->key, right->key)
+                                   : system_array_order(left->tie, right->tie);
+}
+
+struct search_position search_matcher_claim(struct search_matcher *matcher,
+                                            const struct store_row *claim,
+                                            struct search_hit *hit)
+{
+    hit->chain = search_filter_chain(&matcher->filter, claim);
+    const struct search_position position = position_of(matcher, hit);
+
+    return position.tie != 0 && matcher->filter.query->is_joined_once &&
+                   yields_to_joined(matcher, hit->chain, position)
+               ? NO_HIT
+               : position;
+}
+
+struct search_position search_matcher_capture(struct search_matcher *matcher,
+                                              struct store_row *capture,
+                                              bool by_text,
+                                              struct search_hit *hit)
+{
+    struct search_filter *filter = &matcher->filter;
+    struct best best = {.matcher = matcher};
+    struct store_item item;
+
+    hit->record = capture->record.id;
+    hit->record_kind = ASSAY_KIND_CAPTURE;
+    hit->published_s = capture->record.payload.time_s;
+    if (!filter->query->with_pages ||
+        !search_sql_ok(&filter->index->sql,
+                       store_item_fill(filter->view, capture, false, &item)) ||
+        !search_filter_reads(filter, &item) ||
+        assay_capture_read(capture->record.body, &hit->page, NULL) !=
+            ASSAY_OK ||
+        !passes_as_page(matcher, &item, hit->published_s)) {
+        return NO_HIT;
+    }
+    if (matcher->address[0] != '\0') {
+        try_address(&best, &item, SEARCH_FIELD_SOURCE, hit->page.url);
+        return take(&best, hit) ? (struct search_position){0, capture->lsn}
+                                : NO_HIT;
+    }
+    try_words(&best, &item);
+    if (take(&best, hit) || !by_text || !take_page(matcher, capture, hit)) {
+        return best.position;
+    }
+    return (struct search_position){
+        SEARCH_MATCH_KEY(SEARCH_MATCH_RECORD, SEARCH_RANK_PAGE), capture->lsn};
+}
+
+bool search_matcher_subject(struct search_matcher *matcher,
+                            struct store_row *row)
+{
+    if (row->record.payload.kind == ASSAY_KIND_CAPTURE) {
+        return true;
+    }
+    for (int i = 0; row->record.payload.kind != ASSAY_KIND_CLAIM; i++) {
+        const struct assay_id *on =
+            assay_record_about(&row->record, ASSAY_REL_ON);
+
+        if (on == NULL || i == STEPS_TO_CLAIM) {
+            return false;
+        }
+        const struct assay_id id = *on;
+        if (!search_index_found(
+                matcher->filter.index,
+                store_view_by_id(matcher->filter.view, &id, row))) {
+            return false;
+        }
+    }
+    return true;
+}
+
+void search_matcher_quoting(struct search_matcher *matcher,
+                            const struct assay_id *capture,
+                            struct assay_buffer *lsns)
+{
+    struct store_row row;
+
+    for (uint64_t kind = ASSAY_KIND_CLAIM; kind <= ASSAY_KIND_SOURCE; kind++) {
+        uint64_t cursor = 0;
+
+        while (search_index_found(matcher->filter.index,
+                                  store_refs_next(matcher->filter.view, capture,
+                                                  kind, &cursor, &row))) {
+            if (search_matcher_subject(matcher, &row)) {
+                SYSTEM_ARRAY_ADD(lsns, row.lsn);
+            }
+        }
+    }
+}

@@ -1,0 +1,245 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "search.h"
+
+#include "../index/update.h"
+#include "candidates.h"
+#include "store/internal.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#define LIMIT_DEFAULT 20
+
+/* Claims whose position is remembered, since each is proposed several times. */
+#define JUDGED_MAX 512
+
+/* A cursor is the letter of its order, then key-tie in hexadecimal. */
+static const char sort_letters[] = "rnws";
+static const char *const sort_names[] = {"best", "newest", "spread", "speaker"};
+
+struct judged {
+    uint64_t lsn;
+    struct search_position position;
+};
+
+struct search {
+    struct search_matcher matcher;
+    struct search_position after;
+    struct search_position last; /* Of the last hit. */
+    size_t limit;
+    struct search_hits *hits;
+    struct judged judged[JUDGED_MAX];
+};
+
+static void write_cursor(enum search_sort sort, struct search_position position,
+                         char *out)
+{
+    (void)snprintf(out, SEARCH_CURSOR_SIZE, "%c%" PRIx64 "-%" PRIx64,
+                   sort_letters[sort], position.key, position.tie);
+}
+
+static enum assay_err read_cursor(struct search *search,
+                                  struct assay_bytes cursor)
+{
+    char text[SEARCH_CURSOR_SIZE] = {0};
+    char *end = NULL;
+
+    search->after = (struct search_position){INT64_MAX, 0};
+    if (cursor.len == 0) {
+        return ASSAY_OK;
+    }
+    if (cursor.len + 2 > sizeof(text)) {
+        return ASSAY_E_MALFORMED;
+    }
+    memcpy(text, cursor.data, cursor.len);
+    search->after.key = strtoull(text + 1, &end, 16) & INT64_MAX;
+    search->after.tie = strtoull(end + 1, NULL, 16) & STORE_LSN_MAX;
+    write_cursor(search->matcher.sort, search->after, text);
+    return assay_bytes_equal(cursor, assay_bytes_of(text)) ? ASSAY_OK
+                                                           : ASSAY_E_MALFORMED;
+}
+
+/* By date and by speaker, a tie has only one key: that of the index. */
+static bool is_at(const struct search *search, struct search_position found,
+                  struct search_position proposed)
+{
+    const enum search_sort sort = search->matcher.sort;
+
+    return found.tie != 0 && found.tie == proposed.tie &&
+           (found.key == proposed.key || sort == SEARCH_SORT_NEWEST ||
+            sort == SEARCH_SORT_SPEAKER);
+}
+
+/* Most rationales repeat the words of their claim, which has come before. */
+static bool has_words_itself(struct search_matcher *matcher,
+                             const struct store_row *claim)
+{
+    struct search_fields fields;
+
+    search_fields_of(&claim->record, &fields);
+    return search_pattern_match(&matcher->pattern, &fields) !=
+           SEARCH_MATCH_NONE;
+}
+
+static bool is_hit(struct search *search,
+                   const struct search_candidate *candidate,
+                   struct search_hit *hit)
+{
+    const struct search_position proposed = candidate->position;
+    struct search_matcher *matcher = &search->matcher;
+    struct store_row row;
+
+    if (!search_filter_row(&matcher->filter, candidate->lsn, &row) ||
+        !search_matcher_subject(matcher, &row)) {
+        return false;
+    }
+    if (row.record.payload.kind == ASSAY_KIND_CAPTURE) {
+        const bool by_text =
+            proposed.key ==
+            SEARCH_MATCH_KEY(SEARCH_MATCH_RECORD, SEARCH_RANK_PAGE);
+
+        return matcher->sort == SEARCH_SORT_BEST &&
+               is_at(search,
+                     search_matcher_capture(matcher, &row, by_text, hit),
+                     proposed);
+    }
+    if (row.lsn != candidate->lsn && has_words_itself(matcher, &row)) {
+        return false;
+    }
+    struct judged *judged = &search->judged[row.lsn % JUDGED_MAX];
+    if (judged->lsn != row.lsn || is_at(search, judged->position, proposed)) {
+        *judged =
+            (struct judged){row.lsn, search_matcher_claim(matcher, &row, hit)};
+    }
+    return is_at(search, judged->position, proposed);
+}
+
+/* A page has a next one only if another hit follows. Otherwise the cursor would
+ * tell of matches that the asker must not see. */
+static bool visit(void *context, const struct search_candidate *candidate)
+{
+    struct search *search = context;
+    struct search_filter *filter = &search->matcher.filter;
+    struct search_hits *hits = search->hits;
+    struct search_hit hit = {.chain = NULL};
+
+    if (!is_hit(search, candidate, &hit)) {
+        search_hit_clear(&hit);
+    } else if (hits->count < search->limit) {
+        hits->list[hits->count++] = hit;
+        search->last = candidate->position;
+    } else {
+        search_hit_clear(&hit);
+        write_cursor(search->matcher.sort, search->last, hits->next);
+        return false;
+    }
+    if (search_filter_is_spent(filter)) {
+        write_cursor(search->matcher.sort, candidate->position, hits->next);
+        return false;
+    }
+    return filter->index->sql.err == ASSAY_OK;
+}
+
+static void find(struct search_index *index, void *context)
+{
+    struct search *search = context;
+    struct search_matcher *matcher = &search->matcher;
+    const struct search_filter *filter = &matcher->filter;
+    const struct search_candidates walk = {matcher, search->after, visit,
+                                           search};
+
+    search_hits_empty(search->hits);
+    memset(search->judged, 0, sizeof(search->judged));
+    search_filter_begin(&matcher->filter, index);
+    search->hits->is_behind = search_index_read(
+        index, filter->view, filter->asker->has_budget,
+        filter->query->with_pages && matcher->pattern.wanted_count > 0);
+    search_candidates_walk(&walk);
+    (void)search_sql_ok(&index->sql,
+                        assay_buffer_err(&matcher->pattern.scratch));
+}
+
+static enum assay_err read_query(struct search *search,
+                                 const struct search_query *query)
+{
+    struct search_matcher *matcher = &search->matcher;
+    const bool is_address =
+        query->url.len == 0 && search_address_is(query->words);
+    const struct assay_bytes url = is_address ? query->words : query->url;
+    const enum assay_err err = search_pattern_read(
+        &matcher->pattern, is_address ? ASSAY_BYTES_NONE : query->words,
+        query->is_typing);
+
+    if (url.len > 0) {
+        search_address_key(url, matcher->address);
+    }
+    matcher->sort = query->sort;
+    if (matcher->sort == SEARCH_SORT_BEST && url.len == 0 &&
+        matcher->pattern.wanted_count == 0) {
+        matcher->sort = SEARCH_SORT_NEWEST;
+    }
+    return err == ASSAY_OK ? read_cursor(search, query->after) : err;
+}
+
+/* Signs alone, such as "???", find nothing. */
+static bool can_match(const struct search_matcher *matcher,
+                      struct assay_bytes words)
+{
+    while (words.len > 0 && words.data[words.len - 1] <= ' ') {
+        words.len--;
+    }
+    return words.len == 0 || matcher->pattern.count > 0 ||
+           matcher->address[0] != '\0';
+}
+
+enum assay_err search_claims(struct store_view *view,
+                             const struct search_asker *asker,
+                             const struct search_query *query,
+                             struct search_hits **hits_out)
+{
+    struct search search = {
+        .matcher.filter = {.view = view, .asker = asker, .query = query},
+        .limit = query->limit == 0 ? LIMIT_DEFAULT : query->limit,
+    };
+    enum assay_err err = search_hits_new(query, search.limit, &search.hits);
+
+    if (err == ASSAY_OK) {
+        err = read_query(&search, query);
+    }
+    if (err == ASSAY_OK && can_match(&search.matcher, query->words)) {
+        err = search_index_use(view->ledger, !asker->has_budget, find, &search);
+    }
+    search_pattern_clear(&search.matcher.pattern);
+    if (err == ASSAY_OK) {
+        *hits_out = search.hits;
+    } else {
+        search_hits_free(search.hits);
+    }
+    return err;
+}
+
+bool search_sort_by_name(struct assay_bytes name, enum search_sort *sort_out)
+{
+    for (size_t i = 0; i < sizeof(sort_names) / sizeof(sort_names[0]); i++) {
+        if (assay_bytes_equal(name, assay_bytes_of(sort_names[i]))) {
+            *sort_out = (enum search_sort)i;
+            return true;
+        }
+    }
+    return false;
+}
+
+unsigned search_standings_by_name(struct assay_bytes name)
+{
+    for (enum assay_standing standing = ASSAY_STANDING_NONE;
+         standing <= ASSAY_STANDING_CONTESTED; standing++) {
+        if (assay_bytes_equal(name,
+                              assay_bytes_of(assay_standing_name(standing)))) {
+            return SEARCH_STANDING_BIT(standing);
+        }
+    }
+    return assay_bytes_equal(name, assay_bytes_of("checked"))
+               ? SEARCH_STANDINGS_CHECKED
+               : 0;
+}

@@ -1,0 +1,154 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * search.h - lists and finds claims (docs/fact-checkers/search.md). Not
+ * installed.
+ *
+ * An index beside the ledger proposes claims. Each one is then read from the
+ * caller's view and checked, so nothing in a hit comes from the index. There is
+ * nothing to open: a search makes, updates and repairs the index as needed. Any
+ * number of threads and processes may search at once.
+ */
+#ifndef ASSAY_SEARCH_QUERY_SEARCH_H
+#define ASSAY_SEARCH_QUERY_SEARCH_H
+
+#include "../index/fields.h"
+#include "store/chain/chain.h"
+
+/* Bytes of words or an address: a long post. */
+#define SEARCH_TEXT_MAX 16384
+/* Words that must all be found; each costs a pass over a list in the index. */
+#define SEARCH_WORDS_MAX 64
+/* Prefixes among them; each merges many lists. */
+#define SEARCH_PREFIXES_MAX 4
+/* Hits in a page; each has its chain in memory. */
+#define SEARCH_LIMIT_MAX 200
+#define SEARCH_CURSOR_SIZE 40
+#define SEARCH_SNIPPET_MARKS_MAX 16
+
+/* Who asks. Zeros: the ledger's owner, who sees all and can wait. */
+struct search_asker {
+    /* Teams that count besides the trust list. Unused with chain. */
+    const struct assay_id *own_teams;
+    size_t own_team_count;
+    void *context;
+    /* Whether a claim may be a hit, and whether any other record may lead to
+     * one. May be NULL. */
+    bool (*shows)(void *context, const struct store_row *row);
+    /* In place of store_chain_walk; ASSAY_E_NOT_FOUND leaves the claim out. May
+     * be NULL. */
+    enum assay_err (*chain)(void *context, const struct assay_id *claim,
+                            const struct store_chain_options *options,
+                            struct store_chain **chain_out);
+    /* Bounds the work, for servers: see is_behind and next in the hits. */
+    bool has_budget;
+};
+
+enum search_sort {
+    SEARCH_SORT_BEST,   /* By rank; without words or an address, as NEWEST. */
+    SEARCH_SORT_NEWEST, /* By published_s of the hits. */
+    SEARCH_SORT_SPREAD, /* Seen in the most places first. */
+    SEARCH_SORT_SPEAKER /* Speakers with the most claims first. */
+};
+
+#define SEARCH_STANDING_BIT(standing) (1U << (unsigned)(standing))
+/* Any standing but none. */
+#define SEARCH_STANDINGS_CHECKED 0x1eU
+
+/* Zeros ask for all claims, the newest first. Empty texts count as none. */
+struct search_query {
+    /* As typed: words, "a phrase", prefix*, -without; or one web address. */
+    struct assay_bytes words;
+    bool is_typing; /* The last word may be unfinished. */
+    struct assay_bytes url;
+    const struct assay_id *team; /* Wrote the claim, or has a verdict on it. */
+    struct assay_bytes topic;
+    struct assay_bytes speaker;
+    struct assay_bytes lang;  /* "pt" also finds "pt-BR". */
+    enum assay_rating rating; /* With team: that team's rating. */
+    unsigned standings;       /* STORE_STANDING_BITs; 0: any. */
+    uint64_t since_s;
+    uint64_t until_s;    /* Not included; 0: no end. */
+    bool is_corrected;   /* A verdict (of team) was superseded or retracted. */
+    bool is_joined_once; /* Of joined claims, only the first that fits. */
+    bool with_withdrawn; /* Also retracted, superseded and invalid ones. */
+    bool with_pages;     /* Also saved pages. Never for the public. */
+    enum search_sort sort;
+    struct assay_bytes after; /* next of the page before. */
+    size_t limit;             /* 0: 20. */
+};
+
+struct search_mark {
+    size_t begin;
+    size_t end;
+};
+
+/* A verbatim piece of a field: escape it. Marks are byte offsets in text, in
+ * order and without overlap. */
+struct search_snippet {
+    enum search_field field;
+    struct assay_bytes text;
+    bool is_cut_before;
+    bool is_cut_after;
+    struct search_mark marks[SEARCH_SNIPPET_MARKS_MAX];
+    size_t mark_count;
+};
+
+/* How two sentences differ that are otherwise the same. */
+enum search_difference {
+    SEARCH_DIFFERS_NUMBER = 1,
+    SEARCH_DIFFERS_NAME = 2,
+    SEARCH_DIFFERS_NEGATION = 4
+};
+
+struct search_hit {
+    /* Captures are not checked. NULL for a saved page. */
+    struct store_chain *chain;
+    struct assay_id record; /* The record that the snippet is from. */
+    uint64_t record_kind;
+    struct search_snippet snippet;
+    /* Of the newest current verdict (of the team and rating, if asked for),
+     * else of another desk's check, else of the claim. */
+    uint64_t published_s;
+    uint32_t spread; /* Its places, and the claims linked as repeating it. */
+
+    /* Only for saved pages: */
+    struct assay_capture page;
+    struct assay_buffer passage; /* Owns the text of the snippet. */
+
+    /* Only for similar claims: */
+    double likeness;      /* Of the two wordings, from 0 to 1. */
+    bool is_likely;       /* Likely the same claim; only ever the first hit. */
+    unsigned differences; /* enum search_difference; the snippet marks them. */
+};
+
+/* Borrows from the view: free it first. */
+struct search_hits {
+    struct search_hit *list;
+    size_t count;
+    /* The cursor of the next page, safe in a URL; empty at the end. A budgeted
+     * asker may get a short page that has one. */
+    char next[SEARCH_CURSOR_SIZE];
+    bool is_behind;  /* The index lacks records so far: don't cache this. */
+    bool is_similar; /* These are similar claims, not exact matches. */
+};
+
+/*
+ * Finds a page of hits. The view must not be a batch's. ASSAY_E_MALFORMED for a
+ * cursor that is not of this order, ASSAY_E_LIMIT beyond a limit above,
+ * ASSAY_E_STOPPED from the ledger's watch, ASSAY_E_VERSION if SQLite or
+ * libstemmer can't be loaded; the errors of views and files.
+ */
+ASSAY_MUST_CHECK
+enum assay_err search_claims(struct store_view *view,
+                             const struct search_asker *asker,
+                             const struct search_query *query,
+                             struct search_hits **hits_out);
+void search_hits_free(struct search_hits *hits);
+
+/* Reads "best", "newest", "spread" or "speaker". */
+bool search_sort_by_name(struct assay_bytes name, enum search_sort *sort_out);
+
+/* The bits for a standing's name, or for "checked"; 0 for other words. */
+unsigned search_standings_by_name(struct assay_bytes name);
+
+#endif

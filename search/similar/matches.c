@@ -1,0 +1,180 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "matches.h"
+
+#include "../query/filter.h"
+#include "store/teams/trust.h"
+
+/* Claims that are looked at: those of the same desk, and those that are decided
+ * on, take up places, too. */
+#define CANDIDATES 10
+
+/* Two wordings are this alike; less if the other stands out from all claims. */
+#define LIKENESS_MIN 0.55
+#define LIKELY_LIKENESS_MIN 0.4
+
+/* A page with more claims is a speech or a front page, and tells nothing. */
+#define PAGE_CLAIMS_MAX 4
+#define PLACES_MAX 4
+
+struct search {
+    struct store_view *view;
+    const struct search_asker *asker;
+    struct search_match match;
+};
+
+static bool accepts(void *context, const struct assay_record *link,
+                    const struct assay_authority *by)
+{
+    const struct search *search = context;
+
+    (void)link;
+    for (size_t i = 0; i < search->asker->own_team_count; i++) {
+        if (assay_id_equal(&search->asker->own_teams[i], &by->team)) {
+            return true;
+        }
+    }
+    return store_trust_has(search->view, &by->team);
+}
+
+/* The name of the desk from whose archive a claim came, else its team's id. */
+static struct assay_bytes desk_of(const struct store_chain *chain)
+{
+    for (size_t i = 0; i < chain->source_count && chain->verdict_count == 0;
+         i++) {
+        if (chain->sources[i].is_check) {
+            return chain->sources[i].source.check.desk;
+        }
+    }
+    return (struct assay_bytes){chain->item.validity.authority->team.hash,
+                                ASSAY_ID_SIZE};
+}
+
+/* Whether any link that counts leads from the one group of claims to the other.
+ */
+static enum assay_err is_decided(struct search *search,
+                                 const struct store_chain *other,
+                                 bool *is_decided_out)
+{
+    struct assay_asker asker = {store_view_logs(search->view), NULL, accepts,
+                                search};
+    const struct store_chain *chain = search->match.claim.chain;
+    struct assay_joined others = {.count = other->joined_count + 1};
+    enum assay_err err = store_view_validity(search->view, &asker.validity);
+
+    for (size_t i = 0; i < others.count; i++) {
+        others.claims[i].id = store_chain_at(other, i)->item.id;
+    }
+    *is_decided_out = false;
+    for (size_t i = 0;
+         err == ASSAY_OK && !*is_decided_out && i <= chain->joined_count; i++) {
+        err =
+            assay_joining_is_linked(&asker, &store_chain_at(chain, i)->item.id,
+                                    &others, is_decided_out);
+    }
+    return err;
+}
+
+static bool is_candidate(const struct search_match *match,
+                         const struct search_hit *hit)
+{
+    const struct store_chain *chain = match->claim.chain;
+    const struct store_chain *other = hit->chain;
+
+    if (other->item.row->lsn >= chain->item.row->lsn || other->is_replaced ||
+        other->has_too_many_joined ||
+        other->joined_count + chain->joined_count + 2 > ASSAY_JOINED_MAX ||
+        assay_bytes_equal(desk_of(chain), desk_of(other))) {
+        return false;
+    }
+    if (!match->hits->is_similar) {
+        return hit->snippet.field == SEARCH_FIELD_APPEARANCE &&
+               match->hits->count <= PAGE_CLAIMS_MAX;
+    }
+    return hit->likeness >=
+           (hit->is_likely ? LIKELY_LIKENESS_MIN : LIKENESS_MIN);
+}
+
+static enum assay_err try_query(struct search *search,
+                                const struct search_query *query)
+{
+    struct search_match *match = &search->match;
+
+    search_hits_free(match->hits);
+    match->hits = NULL;
+    enum assay_err err =
+        query->url.len > 0
+            ? search_claims(search->view, search->asker, query, &match->hits)
+            : search_similar(search->view, search->asker, query,
+                             &match->claim.record, &match->hits);
+    for (size_t i = 0; err == ASSAY_OK && i < match->hits->count; i++) {
+        bool is_out = true;
+
+        match->other = &match->hits->list[i];
+        if (is_candidate(match, match->other)) {
+            err = is_decided(search, match->other->chain, &is_out);
+        }
+        if (!is_out) {
+            return err;
+        }
+    }
+    return err == ASSAY_OK ? ASSAY_E_NOT_FOUND : err;
+}
+
+/* By the words; else by where the claim appeared, which works in any language.
+ */
+static enum assay_err find_other(struct search *search)
+{
+    const struct store_chain *chain = search->match.claim.chain;
+    struct search_query query = {.words = chain->claim.text,
+                                 .limit = CANDIDATES};
+    const struct search_filter filter = {
+        .view = search->view, .asker = search->asker, .query = &query};
+
+    if (search_filter_pass(&filter, &search->match.claim) == 0 ||
+        chain->is_replaced || chain->has_too_many_joined) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    enum assay_err err = try_query(search, &query);
+    query.words = ASSAY_BYTES_NONE;
+    for (size_t i = 0;
+         err == ASSAY_E_NOT_FOUND && i < chain->place_count && i < PLACES_MAX;
+         i++) {
+        const struct store_place *place = &chain->places[i];
+
+        query.url =
+            place->place.url.len > 0 ? place->place.url : place->about.url;
+        if (query.url.len > 0) {
+            err = try_query(search, &query);
+        }
+    }
+    return err;
+}
+
+enum assay_err search_match_find(struct store_view *view,
+                                 const struct search_asker *asker,
+                                 const struct assay_id *claim,
+                                 struct search_match *match_out)
+{
+    const struct store_chain_options options = {
+        .own_teams = asker->own_teams, .own_team_count = asker->own_team_count};
+    struct search search = {.view = view, .asker = asker};
+    enum assay_err err = store_chain_walk(view, NULL, claim, &options,
+                                          &search.match.claim.chain);
+
+    if (err == ASSAY_OK) {
+        err = find_other(&search);
+    }
+    if (err == ASSAY_OK) {
+        *match_out = search.match;
+    } else {
+        search_match_clear(&search.match);
+    }
+    return err;
+}
+
+void search_match_clear(struct search_match *match)
+{
+    store_chain_free(match->claim.chain);
+    search_hits_free(match->hits);
+    *match = (struct search_match){.hits = NULL};
+}

@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * matches.h - claims of two desks that are likely the same, and on which nobody
+ * has decided yet. Not installed.
+ */
+#ifndef ASSAY_SEARCH_SIMILAR_MATCHES_H
+#define ASSAY_SEARCH_SIMILAR_MATCHES_H
+
+#include "similar.h"
+
+/* Borrows from the view. */
+struct search_match {
+    struct search_hit claim;
+    const struct search_hit *other; /* Its snippet says what they share. */
+    struct search_hits *hits;       /* Where other lives. */
+};
+
+/*
+ * The best match of a claim among those that arrived before it. So asking for
+ * every claim gives each pair once. Of the asker, only own_teams and has_budget
+ * may be set. ASSAY_E_NOT_FOUND if there is none; the errors of search_similar.
+ */
+ASSAY_MUST_CHECK
+enum assay_err search_match_find(struct store_view *view,
+                                 const struct search_asker *asker,
+                                 const struct assay_id *claim,
+                                 struct search_match *match_out);
+void search_match_clear(struct search_match *match);
+
+#endif

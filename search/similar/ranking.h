@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * ranking.h - scores all wordings against a question: BM25 on stems plus BM25
+ * on pieces, each divided by its best score. Failures go to the index's
+ * sql.err.
+ */
+#ifndef ASSAY_SEARCH_SIMILAR_RANKING_H
+#define ASSAY_SEARCH_SIMILAR_RANKING_H
+
+#include "../index/index.h"
+
+struct search_ranked {
+    float score;
+    uint32_t wording;
+};
+
+struct search_ranking {
+    struct search_index *index;
+    const struct search_terms *question; /* Borrowed. */
+    float *weights;                      /* Of its terms. */
+    struct search_ranked *heap;
+    size_t count;
+};
+
+/* Clear the ranking after a failure, too. */
+void search_ranking_init(struct search_ranking *ranking,
+                         struct search_index *index,
+                         const struct search_terms *question);
+void search_ranking_clear(struct search_ranking *ranking);
+
+/* The LSN of the next best claim; 0 at the end. */
+uint64_t search_ranking_next(struct search_ranking *ranking);
+
+/* The two scores of any terms, not divided. */
+void search_ranking_score(const struct search_ranking *ranking,
+                          const struct search_terms *terms,
+                          float scores_out[SEARCH_FAMILIES]);
+
+/* Raises best to scores where these are higher. */
+void search_ranking_raise(float best[SEARCH_FAMILIES],
+                          const float scores[SEARCH_FAMILIES]);
+
+/* Makes one of two scores. */
+float search_ranking_sum(const float scores[SEARCH_FAMILIES],
+                         const float best[SEARCH_FAMILIES]);
+
+#endif

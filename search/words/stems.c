@@ -1,0 +1,83 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "stems.h"
+
+#include "system/library.h"
+
+#include <libstemmer.h>
+#include <pthread.h>
+
+#define FUNCTIONS(X)                                                           \
+    X(sb_stemmer_new)                                                          \
+    X(sb_stemmer_delete) X(sb_stemmer_stem) X(sb_stemmer_length)
+
+static const char *const languages[SEARCH_LANGUAGES] = {
+    "en", "ar", "ca", "da", "de", "el", "es", "eu", "fi", "fr",
+    "ga", "hi", "hu", "hy", "id", "it", "lt", "ne", "nl", "no",
+    "pt", "ro", "ru", "sr", "sv", "ta", "tr", "yi"};
+
+/* Written once. */
+static struct {
+    FUNCTIONS(SYSTEM_LIBRARY_MEMBER)
+} library;
+static bool is_loaded;
+
+static void load(void)
+{
+    static const char *const names[] = {FUNCTIONS(SYSTEM_LIBRARY_NAME) NULL};
+
+    /* Distributions differ in the library's name. */
+    is_loaded = system_library_load("libstemmer.so.0d", names, &library) ||
+                system_library_load("libstemmer.so.0", names, &library) ||
+                system_library_load("libstemmer.so.2", names, &library);
+}
+
+bool search_stems_load(void)
+{
+    static pthread_once_t once = PTHREAD_ONCE_INIT;
+
+    return pthread_once(&once, load) == 0 && is_loaded;
+}
+
+unsigned search_stems_language(struct assay_bytes tag)
+{
+    struct search_word first = {.end = 0};
+
+    (void)search_word_next(tag, &first);
+    for (unsigned i = 0; i < SEARCH_LANGUAGES; i++) {
+        if (strcmp(first.folded, languages[i]) == 0) {
+            return i;
+        }
+    }
+    return 0;
+}
+
+struct assay_bytes search_stem(struct search_stemmers *stemmers,
+                               unsigned language,
+                               const struct search_word *word)
+{
+    struct sb_stemmer **stemmer = &stemmers->of[language];
+    const sb_symbol *stem = NULL;
+
+    if (*stemmer == NULL) {
+        *stemmer = library.sb_stemmer_new(languages[language], NULL);
+    }
+    if (*stemmer != NULL) {
+        stem = library.sb_stemmer_stem(
+            *stemmer, (const sb_symbol *)word->folded, (int)word->len);
+    }
+    if (stem == NULL) {
+        return ASSAY_BYTES_NONE;
+    }
+    return (struct assay_bytes){stem,
+                                (size_t)library.sb_stemmer_length(*stemmer)};
+}
+
+void search_stemmers_clear(struct search_stemmers *stemmers)
+{
+    for (size_t i = 0; i < SEARCH_LANGUAGES; i++) {
+        if (stemmers->of[i] != NULL) {
+            library.sb_stemmer_delete(stemmers->of[i]);
+            stemmers->of[i] = NULL;
+        }
+    }
+}

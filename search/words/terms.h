@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * terms.h - what two texts are compared by: the stems of their words, and
+ * pieces of four letters, which survive typos and words that run together.
+ */
+#ifndef ASSAY_SEARCH_WORDS_TERMS_H
+#define ASSAY_SEARCH_WORDS_TERMS_H
+
+#include "stems.h"
+
+/* A term is a hash of this many bits. Its lowest bit is its family. */
+#define SEARCH_TERM_BITS 40
+#define SEARCH_TERM_FAMILY(hash) ((size_t)((hash)&1))
+
+enum search_family { SEARCH_STEMS, SEARCH_PIECES, SEARCH_FAMILIES };
+
+struct search_term {
+    uint64_t hash;
+    uint64_t count;
+};
+
+/* Begin with zeros; clear the buffer at the end. */
+struct search_terms {
+    struct assay_buffer buffer;     /* It has failed if memory ran out. */
+    const struct search_term *list; /* By hash. */
+    size_t count;
+    size_t lengths[SEARCH_FAMILIES]; /* With repetitions. */
+};
+
+/* Replaces the terms with those of the first 300 words of a text. languages has
+ * a bit for each language by whose rules the words are stemmed. */
+void search_terms_of(struct search_terms *terms,
+                     struct search_stemmers *stemmers, uint64_t languages,
+                     struct assay_bytes text);
+
+/* How often a term occurs. */
+uint64_t search_terms_count(const struct search_terms *terms, uint64_t hash);
+
+/* Whether a word is one of the commonest English ones, which give no terms. */
+bool search_terms_skip(const struct search_word *word);
+
+#endif

@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * url_terms.h - recognises a web address in the forms in which people share it.
+ */
+#ifndef ASSAY_SEARCH_WORDS_URL_TERMS_H
+#define ASSAY_SEARCH_WORDS_URL_TERMS_H
+
+#include "protocol/buffer.h"
+
+/* "_", 24 hexadecimal digits and a zero. No folded word looks like this. */
+#define SEARCH_ADDRESS_KEY_SIZE 26
+
+/* Whether a text is one web address, perhaps with spaces around it. */
+bool search_address_is(struct assay_bytes text);
+
+/* Writes a word that is the same for all forms of an address. */
+void search_address_key(struct assay_bytes url,
+                        char key_out[SEARCH_ADDRESS_KEY_SIZE]);
+
+/* Adds the part of the path that is most like a title, decoded. False, with
+ * nothing added, if no part has two words. */
+bool search_address_title(struct assay_bytes url, struct assay_buffer *out);
+
+#endif

@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "grants.h"
+
+#include "profile.h"
+#include "protocol/rules/names.h"
+
+#include <stdlib.h>
+
+enum assay_err store_team_grants_next(struct store_view *view,
+                                      const struct assay_id *team,
+                                      uint64_t *after,
+                                      struct store_team_grant *seat_out)
+{
+    const struct store_log_query query = {.team = team};
+    struct assay_validity *validity = NULL;
+    enum assay_err err = store_view_validity(view, &validity);
+
+    while (err == ASSAY_OK) {
+        err = store_log_next_of(view, &query, after, &seat_out->log);
+        if (err == ASSAY_OK) {
+            err = assay_validity_authority(validity, &seat_out->log.grant,
+                                           &seat_out->authority);
+        }
+        if (err == ASSAY_OK && seat_out->authority != NULL) {
+            return assay_names_of(store_view_logs(view), validity,
+                                  seat_out->authority, &seat_out->name);
+        }
+    }
+    return err;
+}
+
+enum assay_err store_team_grants_root(struct store_view *view,
+                                      const struct assay_id *team,
+                                      const struct assay_authority **root_out,
+                                      size_t *rotation_count_out)
+{
+    struct assay_validity *validity = NULL;
+    struct assay_id *roots = NULL;
+    size_t count = 0;
+    enum assay_err err = store_team_roots(view, team, &roots, &count);
+
+    if (err == ASSAY_OK) {
+        err = store_view_validity(view, &validity);
+    }
+    if (err == ASSAY_OK) {
+        *rotation_count_out = count - 1;
+        err = assay_validity_authority(validity, &roots[count - 1], root_out);
+    }
+    free(roots);
+    return err == ASSAY_OK && *root_out == NULL ? ASSAY_E_NOT_FOUND : err;
+}

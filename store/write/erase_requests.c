@@ -1,0 +1,282 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What retractions ask to erase. Which of them count is decided when a batch
+ * ends, and anew whenever that may have changed. */
+#include <stdlib.h>
+
+#include "../local.h"
+#include "../rows.h"
+#include "batch_internal.h"
+#include "erase_aside.h"
+#include "erase_list.h"
+#include "protocol/rules/names.h"
+
+static enum assay_err add_request(struct store_batch *batch,
+                                  const struct assay_id *target,
+                                  const struct assay_id *by)
+{
+    struct store_erase_request *grown = realloc(
+        batch->requests, (batch->request_count + 1) * sizeof(*batch->requests));
+
+    if (grown == NULL) {
+        return ASSAY_E_NOMEM;
+    }
+    batch->requests = grown;
+    batch->requests[batch->request_count].target = *target;
+    batch->requests[batch->request_count].by = *by;
+    batch->request_count++;
+    return ASSAY_OK;
+}
+
+bool store_erase_wanted_key(const struct store_row *row,
+                            uint8_t out[STORE_WANTED_KEY_SIZE])
+{
+    const struct assay_id *target =
+        assay_record_about(&row->record, ASSAY_REL_ERASES);
+
+    if (target == NULL || row->record.payload.kind != ASSAY_KIND_RETRACT) {
+        return false;
+    }
+    memcpy(out, target->hash, ASSAY_ID_SIZE);
+    store_put_u64(out + ASSAY_ID_SIZE, row->lsn);
+    return true;
+}
+
+/* The key of the table of what is wanted. */
+struct wanted {
+    uint8_t key[STORE_WANTED_KEY_SIZE];
+    struct assay_id target;
+    uint64_t by_lsn;
+};
+
+/* Moves to the first request from *wanted's key on, and its key behind that. */
+static enum assay_err next_wanted(struct store_batch *batch,
+                                  struct wanted *wanted)
+{
+    struct assay_bytes key;
+    struct assay_bytes value;
+    enum assay_err err = store_local_next(
+        &batch->view, STORE_LOCAL_WANTED,
+        (struct assay_bytes){wanted->key, sizeof(wanted->key)}, &key, &value);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    if (key.len != sizeof(wanted->key)) {
+        return ASSAY_E_CORRUPT;
+    }
+    memcpy(wanted->target.hash, key.data, ASSAY_ID_SIZE);
+    wanted->by_lsn = store_get_u64(key.data + ASSAY_ID_SIZE);
+    memcpy(wanted->key, key.data, ASSAY_ID_SIZE);
+    store_put_u64(wanted->key + ASSAY_ID_SIZE, wanted->by_lsn + 1);
+    return ASSAY_OK;
+}
+
+static enum assay_err add_wanted(struct store_batch *batch,
+                                 const struct wanted *wanted)
+{
+    struct store_row by;
+    enum assay_err err = store_view_by_lsn(&batch->view, wanted->by_lsn, &by);
+
+    return err == ASSAY_OK ? add_request(batch, &wanted->target, &by.record.id)
+                           : err;
+}
+
+/* A body that came may be what earlier retractions wait for. They are kept:
+ * whether they stand is decided anew each time. */
+enum assay_err store_erase_meet(struct store_batch *batch,
+                                const struct store_row *row)
+{
+    struct wanted wanted = {.by_lsn = 0};
+    enum assay_err err = ASSAY_OK;
+
+    memcpy(wanted.key, row->record.id.hash, ASSAY_ID_SIZE);
+    while (err == ASSAY_OK) {
+        err = next_wanted(batch, &wanted);
+        if (err == ASSAY_OK &&
+            !assay_id_equal(&wanted.target, &row->record.id)) {
+            break;
+        }
+        if (err == ASSAY_OK) {
+            err = add_wanted(batch, &wanted);
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+/* Adds all requests: each is decided anew. */
+static enum assay_err meet_all_wanted(struct store_batch *batch)
+{
+    struct wanted wanted = {.by_lsn = 0};
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK) {
+        err = next_wanted(batch, &wanted);
+        if (err == ASSAY_OK) {
+            err = add_wanted(batch, &wanted);
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+enum assay_err store_erase_doubt(struct store_batch *batch,
+                                 const struct store_row *row)
+{
+    struct assay_id by;
+    bool has_by = false;
+    enum assay_err err = store_erase_find_by(batch, row, &has_by, &by);
+
+    return err == ASSAY_OK && has_by ? add_request(batch, &row->record.id, &by)
+                                     : err;
+}
+
+enum assay_err store_erase_note(struct store_batch *batch,
+                                const struct store_row *row)
+{
+    uint8_t key[STORE_WANTED_KEY_SIZE];
+    struct assay_id target;
+    uint64_t kind = row->record.payload.kind;
+    enum assay_err err = store_erase_list_obey(batch, &row->record.id);
+
+    batch->has_ending |= kind == ASSAY_KIND_REVOKE || kind == ASSAY_KIND_ROTATE;
+    if (err == ASSAY_OK && batch->has_wanted) {
+        err = store_erase_meet(batch, row);
+    }
+    if (err != ASSAY_OK || !store_erase_wanted_key(row, key)) {
+        return err;
+    }
+    /* What it asks for may come later, or come back. */
+    batch->has_wanted = true;
+    err = store_local_put(&batch->view, STORE_LOCAL_WANTED,
+                          (struct assay_bytes){key, sizeof(key)},
+                          ASSAY_BYTES_NONE);
+    memcpy(target.hash, key, sizeof(target.hash));
+    return err == ASSAY_OK ? add_request(batch, &target, &row->record.id) : err;
+}
+
+/* Whether the retraction stands and its author may retract the target. */
+static enum assay_err may_erase(struct store_batch *batch,
+                                const struct store_erase_request *request,
+                                bool *may_out)
+{
+    struct assay_validity *validity = NULL;
+    struct assay_validity_result by_result;
+    struct assay_validity_result target_result;
+    struct store_row by;
+    struct store_row target;
+    enum assay_err err = store_view_validity(&batch->view, &validity);
+
+    if (err == ASSAY_OK) {
+        err = store_view_by_id(&batch->view, &request->by, &by);
+    }
+    if (err == ASSAY_OK) {
+        err = store_view_by_id(&batch->view, &request->target, &target);
+    }
+    if (err == ASSAY_OK) {
+        err = assay_validity_of(validity, &by.record, &by_result);
+    }
+    if (err == ASSAY_OK) {
+        err = assay_validity_of(validity, &target.record, &target_result);
+    }
+    if (err != ASSAY_OK) {
+        *may_out = false;
+        return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+    }
+    *may_out = by_result.state == ASSAY_STANDS &&
+               target_result.authority != NULL &&
+               assay_may_erase(by_result.authority, &target.record,
+                               target_result.authority);
+    return ASSAY_OK;
+}
+
+static enum assay_err unlist(struct store_batch *batch,
+                             const struct store_erase_request *request)
+{
+    struct store_erased entry;
+    enum assay_err err =
+        store_erased_get(&batch->view, &request->target, &entry);
+
+    if (err != ASSAY_OK || !entry.has_by ||
+        !assay_id_equal(&entry.by, &request->by)) {
+        return err;
+    }
+    entry.has_by = false;
+    return store_erased_put(&batch->view, &entry);
+}
+
+/* Lifts an erasure if it was this request that was followed. A retraction that
+ * is not held, as after a restore, is not known to have fallen. */
+static enum assay_err unfollow(struct store_batch *batch,
+                               const struct store_erase_request *request)
+{
+    struct store_row target;
+    struct assay_id by;
+    uint64_t by_lsn = 0;
+    bool has_by = false;
+    enum assay_err err = store_lsn_of(&batch->view, &request->by, &by_lsn);
+
+    if (err == ASSAY_OK) {
+        err = store_view_by_id(&batch->view, &request->target, &target);
+    }
+    if (err == ASSAY_OK) {
+        err = unlist(batch, request);
+    }
+    if (err == ASSAY_OK) {
+        err = store_erase_find_by(batch, &target, &has_by, &by);
+    }
+    if (err == ASSAY_OK && has_by && assay_id_equal(&by, &request->by)) {
+        err = store_erase_lift(batch, &target);
+        if (err == ASSAY_OK) {
+            err = store_erase_meet(batch, &target); /* Another may ask. */
+        }
+        if (err == ASSAY_OK) {
+            err = store_erase_aside_return(batch, &request->target);
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+static enum assay_err decide(struct store_batch *batch,
+                             const struct store_erase_request *request)
+{
+    bool may = false;
+    enum assay_err err = may_erase(batch, request, &may);
+
+    if (err != ASSAY_OK || !may) {
+        return err == ASSAY_OK ? unfollow(batch, request) : err;
+    }
+    /* RECORDS 5.4: "A body MUST be dropped while a retraction that counts
+     * (section 9.2) asks to erase it, whether the body or the retraction comes
+     * first." */
+    err = store_batch_erase(batch, &request->target, &request->by,
+                            ASSAY_BYTES_NONE);
+    return err == ASSAY_E_EXISTS ? ASSAY_OK : err;
+}
+
+enum assay_err store_erase_follow(struct store_batch *batch)
+{
+    enum assay_err err = ASSAY_OK;
+    bool is_open = batch->has_ending;
+
+    /* A revocation or rotation makes retractions fall. What had fallen may
+     * stand again: a rotation can cut a revocation, and a record of a grant
+     * that has ended can be the last good one, which shows that those before it
+     * are good. Both use the log of an ended grant. */
+    if (batch->has_wanted && !is_open) {
+        err = store_batch_logs_ended(batch, &is_open);
+    }
+    if (err == ASSAY_OK && batch->has_wanted && is_open) {
+        err = meet_all_wanted(batch);
+    }
+    if (err == ASSAY_OK && batch->request_count > 0) {
+        err = store_batch_logs_write(batch);
+        assay_validity_free(batch->view.validity);
+        batch->view.validity = NULL;
+    }
+    /* Lifting an erasure adds the other requests for the same body. */
+    for (size_t i = 0; i < batch->request_count && err == ASSAY_OK; i++) {
+        const struct store_erase_request request = batch->requests[i];
+
+        err = decide(batch, &request);
+    }
+    return err;
+}

@@ -1,0 +1,9 @@
+# SPDX-License-Identifier: Apache-2.0
+# What the store uses is built into the store's library, so that programs which
+# use the store have nothing more to link.
+add_library(assay_files OBJECT arena.c files.c)
+target_link_libraries(assay_files PRIVATE assay_options assay_protocol)
+
+add_library(assay_system STATIC library.c sandbox.c temporary.c)
+target_compile_definitions(assay_system PRIVATE _GNU_SOURCE)
+target_link_libraries(assay_system PRIVATE assay_options PUBLIC assay_store)

@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * array.h - a buffer as a growing array of one type.
+ */
+#ifndef ASSAY_SYSTEM_ARRAY_H
+#define ASSAY_SYSTEM_ARRAY_H
+
+#include "protocol/buffer.h"
+
+#include <stdlib.h>
+
+#define SYSTEM_ARRAY_ADD(buffer, item)                                         \
+    assay_buffer_add((buffer), (struct assay_bytes){(const uint8_t *)&(item),  \
+                                                    sizeof(item)})
+
+static inline void *system_array_items(const struct assay_buffer *buffer)
+{
+    return buffer->data;
+}
+
+static inline int system_array_order(uint64_t a, uint64_t b)
+{
+    return (a > b) - (a < b);
+}
+
+static inline int system_array_compare_u64(const void *a, const void *b)
+{
+    return system_array_order(*(const uint64_t *)a, *(const uint64_t *)b);
+}
+
+/* Sorts items of a size, drops repeated ones, and returns how many are left. */
+static inline size_t
+system_array_unique(struct assay_buffer *buffer, size_t size,
+                    int (*compare)(const void *, const void *))
+{
+    size_t len = size;
+
+    if (buffer->len == 0) {
+        return 0;
+    }
+    qsort(buffer->data, buffer->len / size, size, compare);
+    for (size_t at = size; at < buffer->len; at += size) {
+        if (compare(buffer->data + len - size, buffer->data + at) != 0) {
+            memmove(buffer->data + len, buffer->data + at, size);
+            len += size;
+        }
+    }
+    buffer->len = len;
+    return len / size;
+}
+
+#endif

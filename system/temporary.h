@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * temporary.h - private files and folders under $TMPDIR, else /tmp.
+ */
+#ifndef ASSAY_SYSTEM_TEMPORARY_H
+#define ASSAY_SYSTEM_TEMPORARY_H
+
+#include "protocol/err.h"
+
+/* Makes the folder assay-PURPOSE.XXXXXX with mode 0700. The caller frees its
+ * path. ASSAY_E_NOMEM, ASSAY_E_IO. */
+ASSAY_MUST_CHECK
+enum assay_err system_temporary_folder(const char *purpose, char **path_out);
+
+/* Removes a folder with all that is in it. ASSAY_E_IO if something is left. */
+ASSAY_MUST_CHECK
+enum assay_err system_temporary_remove(const char *dir);
+
+/* Opens a file that is gone once it is closed. ASSAY_E_NOMEM, ASSAY_E_IO. */
+ASSAY_MUST_CHECK
+enum assay_err system_temporary_file(int *fd_out);
+
+#endif

@@ -1,0 +1,195 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "before_signing.h"
+
+#include "../json/record.h"
+#include "entries.h"
+#include "protocol/rules/holding.h"
+#include "store/chain/picture.h"
+#include "store/desk/schedule.h"
+#include "store/desk/stage.h"
+#include "store/teams/profile.h"
+#include "store/transfer/bundle.h"
+
+/* Records of a log in one answer. */
+#define PAGE_MAX 100
+
+static enum assay_err find_log(struct web_desk_call *call,
+                               struct store_log *log_out)
+{
+    struct assay_id grant;
+    enum assay_err err =
+        web_desk_id(json_object_get(call->in, "id"), grant.hash);
+
+    return err == ASSAY_OK ? store_log_find(call->view, &grant, log_out) : err;
+}
+
+static enum assay_err add_record(struct web_desk_call *call,
+                                 const struct assay_id *id, json_t *list)
+{
+    struct assay_validity *validity = NULL;
+    struct store_stage stage;
+    struct store_item item;
+    struct store_row row;
+    struct assay_id other;
+    enum assay_err err = store_stage_find(call->view, id, &row, &stage);
+
+    if (err == ASSAY_OK) {
+        err = store_item_fill(call->view, &row, false, &item);
+    }
+    if (err == ASSAY_OK) {
+        err = store_view_validity(call->view, &validity);
+    }
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    json_t *entry = web_entry(call, &row);
+    fmt_doc_put_bool(&call->doc, entry, "is_dropped", stage.is_dropped);
+    err = assay_holding_release(store_view_logs(call->view), validity,
+                                &row.record, &other);
+    fmt_doc_put_id(&call->doc, entry, "released_by", ASSAY_ID_RECORD,
+                   err == ASSAY_OK ? other.hash : NULL);
+    const bool has_picture =
+        row.record.payload.kind == ASSAY_KIND_CAPTURE &&
+        store_picture_find(call->view, &item, &other) == ASSAY_OK;
+    fmt_doc_put_id(&call->doc, entry, "picture", ASSAY_ID_CAPTURE,
+                   has_picture ? other.hash : NULL);
+    fmt_doc_add(&call->doc, list, entry);
+    return web_desk_walked(err);
+}
+
+/* What a record cites and quotes has to be here: it would stay behind
+ * otherwise. */
+static bool is_whole(struct store_view *view, const struct assay_record *record)
+{
+    struct store_row named;
+
+    for (size_t i = 0; i < record->payload.about_count; i++) {
+        const struct assay_about *about = &record->payload.about[i];
+
+        if (about->relation <= ASSAY_REL_CITES &&
+            store_view_by_id(view, &about->id, &named) != ASSAY_OK) {
+            return false;
+        }
+    }
+    return record->body.data != NULL;
+}
+
+static enum assay_err put_parts(struct web_desk_call *call,
+                                const struct assay_record *subject)
+{
+    json_t *list = web_desk_list(call, call->out, "records");
+    struct store_lsn_set bundle = {.count = 0};
+    struct store_row row;
+    bool are_whole = true;
+    enum assay_err err =
+        store_lsn_set_init(&bundle, store_view_last_lsn(call->view));
+
+    if (err == ASSAY_OK) {
+        err = store_bundle_gather(call->view, &call->me.team, subject, &bundle);
+    }
+    for (size_t i = 0; err == ASSAY_OK && i < bundle.count; i++) {
+        err = store_view_by_lsn(call->view, bundle.list[i], &row);
+        if (err == ASSAY_OK) {
+            are_whole = are_whole && is_whole(call->view, &row.record);
+            fmt_doc_add(&call->doc, list, web_entry(call, &row));
+        }
+    }
+    fmt_doc_put_bool(&call->doc, call->out, "is_whole", are_whole);
+    store_lsn_set_clear(&bundle);
+    return err;
+}
+
+static enum assay_err put_approvals(struct web_desk_call *call,
+                                    const struct store_row *row)
+{
+    struct store_approvals approvals = {.count = 0};
+    struct store_stage stage;
+    enum assay_err err = store_stage_of(call->view, row, &stage);
+
+    if (err == ASSAY_OK && !stage.is_dropped &&
+        row->record.payload.kind == ASSAY_KIND_VERDICT) {
+        err = store_stage_approvals(call->view, &row->record.id, stage.author,
+                                    &approvals);
+    }
+    fmt_doc_put_number(&call->doc, call->out, "signoffs_lacking",
+                       approvals.lacking);
+    fmt_doc_put_bool(&call->doc, call->out, "has_approved",
+                     store_approvals_have(&approvals, &call->me));
+    return err;
+}
+
+enum assay_err web_desk_end(struct web_desk_call *call)
+{
+    json_t *heads = web_desk_list(call, call->out, "heads");
+    struct store_log log;
+    bool holds = true;
+    enum assay_err err = find_log(call, &log);
+
+    if (err == ASSAY_OK) {
+        err = store_team_holds(call->view, &log.team, &holds);
+    }
+    for (size_t i = 0; err == ASSAY_OK && i < log.head_count; i++) {
+        fmt_doc_add(&call->doc, heads, web_entry_of(call, &log.heads[i].id));
+    }
+    fmt_doc_put_bool(&call->doc, call->out, "holds", holds);
+    return err;
+}
+
+enum assay_err web_desk_log(struct web_desk_call *call)
+{
+    const json_int_t from =
+        json_integer_value(json_object_get(call->in, "from"));
+    const json_int_t to = json_integer_value(json_object_get(call->in, "to"));
+    json_t *list = web_desk_list(call, call->out, "records");
+    struct store_log_cursor cursor = {(uint64_t)from, 0};
+    struct store_log log;
+    struct store_row row;
+    enum assay_err err = from < 1 || to < from || from > UINT32_MAX
+                             ? ASSAY_E_MALFORMED
+                             : find_log(call, &log);
+
+    for (size_t i = 0; err == ASSAY_OK && i < PAGE_MAX; i++) {
+        err = store_log_next_row(call->view, log.log_lsn, &cursor, &row);
+        if (err != ASSAY_OK || cursor.seq > (uint64_t)to) {
+            return web_desk_walked(err);
+        }
+        fmt_doc_add(&call->doc, list, web_entry(call, &row));
+    }
+    return err;
+}
+
+enum assay_err web_desk_records(struct web_desk_call *call)
+{
+    const json_t *ids = json_object_get(call->in, "ids");
+    json_t *list = web_desk_list(call, call->out, "records");
+    struct assay_id id;
+    enum assay_err err =
+        json_array_size(ids) > ASSAY_LIST_MAX ? ASSAY_E_LIMIT : ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < json_array_size(ids); i++) {
+        err = web_desk_id(json_array_get(ids, i), id.hash);
+        if (err == ASSAY_OK) {
+            err = add_record(call, &id, list);
+        }
+    }
+    return err;
+}
+
+enum assay_err web_desk_bundle(struct web_desk_call *call)
+{
+    struct store_schedule schedule;
+    struct store_row row;
+    enum assay_err err = web_desk_row(call, &row);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    const struct assay_id *on = assay_record_about(&row.record, ASSAY_REL_ON);
+    err = store_schedule_find(call->view, on != NULL ? on : &row.record.id,
+                              &call->me, &schedule);
+    fmt_doc_put_bool(&call->doc, call->out, "is_scheduled", err == ASSAY_OK);
+    if (web_desk_walked(err) == ASSAY_OK) {
+        err = put_approvals(call, &row);
+    }
+    return err == ASSAY_OK ? put_parts(call, &row.record) : err;
+}

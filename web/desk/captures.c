@@ -1,0 +1,147 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "captures.h"
+
+#include "protocol/kinds/capture.h"
+#include "protocol/text.h"
+#include "run_assay.h"
+#include "store/captures/captures.h"
+#include "system/files.h"
+
+#include <inttypes.h>
+#include <unistd.h>
+
+/* A web archive with a few videos. */
+#define UPLOAD_MAX ((uint64_t)512 * 1024 * 1024)
+
+static enum assay_err refuse_gap(struct web_desk_call *call)
+{
+    return web_desk_refuse(call, WEB_CAPTURE_FAILED,
+                           "The upload was interrupted. Send the file again.");
+}
+
+/* Hands over the key's upload if it has this length. */
+static FILE *take_upload(struct web_desk_call *call, uint64_t len)
+{
+    FILE *upload = web_caller_state_take_upload(&call->caller);
+
+    if (upload != NULL && (uint64_t)lseek(fileno(upload), 0, SEEK_END) != len) {
+        (void)fclose(upload);
+        return NULL;
+    }
+    return upload;
+}
+
+static enum assay_err find_capture(struct web_desk_call *call,
+                                   struct store_row *row_out,
+                                   struct assay_capture *capture_out)
+{
+    enum assay_err err = web_desk_row(call, row_out);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    const struct assay_record *record = &row_out->record;
+    if (record->payload.kind != ASSAY_KIND_CAPTURE ||
+        record->body.data == NULL) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    return assay_capture_read(record->body, capture_out, NULL);
+}
+
+enum assay_err web_desk_fetch(struct web_desk_call *call)
+{
+    const char *url = json_string_value(json_object_get(call->in, "url"));
+    const char *const words[] = {"capture", "--unsigned", "--timeout=45", url,
+                                 NULL};
+
+    /* The command would take any other word for a file or an option. */
+    if (url == NULL ||
+        (strncmp(url, "https://", 8) != 0 && strncmp(url, "http://", 7) != 0) ||
+        strlen(url) > ASSAY_URL_MAX ||
+        !assay_text_is_url(assay_bytes_of(url))) {
+        return web_desk_refuse(
+            call, WEB_INVALID,
+            "This is not a web address that begins with https:// or http://.");
+    }
+    enum assay_err err = web_desk_spend(call, WEB_COST_CAPTURE, 1);
+    return err == ASSAY_OK ? web_run_assay(call, words, NULL, 0) : err;
+}
+
+enum assay_err web_desk_upload(struct web_desk_call *call)
+{
+    const struct assay_bytes part = call->request->body;
+    const char *text = web_pairs_get(call->request->query, "offset");
+    const uint64_t offset = text == NULL ? 0 : strtoumax(text, NULL, 10);
+    enum assay_err err = offset > UPLOAD_MAX - part.len
+                             ? ASSAY_E_LIMIT
+                             : web_desk_spend(call, WEB_COST_BYTE, part.len);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    FILE *upload = offset == 0 ? tmpfile() : take_upload(call, offset);
+    if (upload == NULL) {
+        return offset == 0 ? ASSAY_E_IO : refuse_gap(call);
+    }
+    err = system_files_write(fileno(upload), part);
+    if (err != ASSAY_OK) {
+        (void)fclose(upload);
+        return err;
+    }
+    web_caller_state_keep_upload(&call->caller, upload);
+    return ASSAY_OK;
+}
+
+enum assay_err web_desk_save(struct web_desk_call *call)
+{
+    const bool is_archive =
+        json_is_true(json_object_get(call->in, "is_archive"));
+    const char *const words[] = {"capture", "--unsigned",
+                                 is_archive ? "--warc=-" : "-", NULL};
+    enum assay_err err = web_desk_spend(call, WEB_COST_CAPTURE, 1);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    FILE *upload = take_upload(
+        call, (uint64_t)json_integer_value(json_object_get(call->in, "size")));
+    if (upload == NULL) {
+        return refuse_gap(call);
+    }
+    (void)lseek(fileno(upload), 0, SEEK_SET);
+    return web_run_assay(call, words, upload, 0);
+}
+
+enum assay_err web_desk_text(struct web_desk_call *call)
+{
+    char id[ASSAY_ID_TEXT_MAX];
+    const char *const words[] = {"capture", "--text", id, NULL};
+    struct assay_capture capture;
+    struct store_row row;
+    enum assay_err err = find_capture(call, &row, &capture);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    assay_id_format(ASSAY_ID_CAPTURE, row.record.id.hash, id);
+    /* Exit code 1 says that the capture has no text. */
+    return web_run_assay(call, words, NULL, 1);
+}
+
+enum assay_err web_desk_bytes(struct web_desk_call *call)
+{
+    struct assay_capture capture;
+    struct assay_bytes bytes;
+    struct store_row row;
+    enum assay_err err = find_capture(call, &row, &capture);
+
+    if (err == ASSAY_OK) {
+        err = store_captures_get(call->desk->ledger, capture.sha256, &bytes);
+    }
+    if (err == ASSAY_OK) {
+        call->response->media_type = "application/octet-stream";
+        assay_buffer_add(&call->response->body, bytes);
+        store_captures_release(bytes);
+    }
+    return err;
+}

@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * captures.h - pages and files: into the ledger for a member to sign, and out
+ * again to quote from.
+ */
+#ifndef ASSAY_WEB_DESK_CAPTURES_H
+#define ASSAY_WEB_DESK_CAPTURES_H
+
+#include "call.h"
+
+/* The calls of these names. */
+enum assay_err web_desk_fetch(struct web_desk_call *call);
+enum assay_err web_desk_upload(struct web_desk_call *call);
+enum assay_err web_desk_save(struct web_desk_call *call);
+enum assay_err web_desk_text(struct web_desk_call *call);
+enum assay_err web_desk_bytes(struct web_desk_call *call);
+
+#endif

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * run_assay.h - runs `assay` for a member. So the node obeys that program's
+ * rules for addresses and sizes, and has no HTTP client and no reader of
+ * archives or pictures itself.
+ */
+#ifndef ASSAY_WEB_DESK_RUN_ASSAY_H
+#define ASSAY_WEB_DESK_RUN_ASSAY_H
+
+#include "call.h"
+
+/*
+ * Runs the command with at most eight words, which end with NULL, and with
+ * input, which it takes and which may be NULL. Puts what it printed as
+ * "output". Refuses the call if the command's exit code is above exit_max. Ends
+ * the call's view first.
+ */
+enum assay_err web_run_assay(struct web_desk_call *call,
+                             const char *const *words, FILE *input,
+                             int exit_max);
+
+#endif

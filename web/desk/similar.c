@@ -1,0 +1,187 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "similar.h"
+
+#include "entries.h"
+#include "run_assay.h"
+#include "search/similar/matches.h"
+#include "store/lists.h"
+
+/* Claims of one list that are compared, at a few milliseconds each. */
+#define CLAIMS_MAX 100
+#define PAIRS_MAX 20
+#define HITS_MAX 5
+
+/* The exit code of `assay similar` for a file that is not a picture. */
+#define EXIT_REFUSED 3
+
+/* The index has every team's drafts; a hit must not reveal one. */
+static bool is_readable(void *context, const struct store_row *row)
+{
+    (void)context;
+    return row->record.body.data != NULL;
+}
+
+static struct search_asker asker_of(const struct web_desk_call *call)
+{
+    return (struct search_asker){
+        .own_teams = &call->me.team, .own_team_count = 1, .has_budget = true};
+}
+
+static json_t *entry_of_hit(struct web_desk_call *call,
+                            const struct search_hit *hit)
+{
+    json_t *entry = web_entry_of_chain(call, hit->chain);
+    const unsigned first = hit->differences & -hit->differences;
+
+    fmt_doc_put_bool(&call->doc, entry, "is_likely", hit->is_likely);
+    fmt_doc_put_word(
+        &call->doc, entry, "difference",
+        first == 0 ? NULL
+                   : search_difference_name((enum search_difference)first));
+    return entry;
+}
+
+static bool concerns_us(const struct web_desk_call *call,
+                        const struct store_chain *chain)
+{
+    bool is_ours = web_desk_is_ours(call, &chain->item.row->record);
+
+    for (size_t i = 0; i < chain->verdict_count && !is_ours; i++) {
+        is_ours = web_desk_is_ours(call, &chain->verdicts[i].item.row->record);
+    }
+    return is_ours;
+}
+
+static enum assay_err add_pair(struct web_desk_call *call,
+                               const struct assay_id *claim, json_t *list)
+{
+    const struct search_asker asker = asker_of(call);
+    struct search_match match;
+    enum assay_err err = search_match_find(call->view, &asker, claim, &match);
+
+    if (err != ASSAY_OK) {
+        return web_desk_walked(err);
+    }
+    const bool is_ours = concerns_us(call, match.claim.chain);
+    if (is_ours || concerns_us(call, match.other->chain)) {
+        json_t *pair = fmt_doc_object(&call->doc);
+
+        fmt_doc_put(&call->doc, pair, is_ours ? "ours" : "theirs",
+                    entry_of_hit(call, &match.claim));
+        fmt_doc_put(&call->doc, pair, is_ours ? "theirs" : "ours",
+                    entry_of_hit(call, match.other));
+        fmt_doc_add(&call->doc, list, pair);
+    }
+    search_match_clear(&match);
+    return ASSAY_OK;
+}
+
+/* Goes on backwards from a cursor, in all claims or in the team's. */
+static enum assay_err add_pairs(struct web_desk_call *call, enum store_list of,
+                                uint64_t *cursor, json_t *list)
+{
+    const struct store_list_query query = {.list = of,
+                                           .kind = ASSAY_KIND_CLAIM,
+                                           .id = call->me.team,
+                                           .newest_first = true};
+    struct store_row row;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0;
+         err == ASSAY_OK && i < CLAIMS_MAX && json_array_size(list) < PAIRS_MAX;
+         i++) {
+        err = store_list_next(call->view, &query, cursor, &row);
+        if (err == ASSAY_OK && web_entry_is_live(call, &row)) {
+            err = add_pair(call, &row.record.id, list);
+        }
+    }
+    return web_desk_walked(err);
+}
+
+/* Whether an object's "id" names a record of this kind that the member may
+ * read. */
+static bool names_readable(struct web_desk_call *call, const json_t *object,
+                           enum assay_kind kind, struct assay_id *id_out)
+{
+    struct store_row row;
+
+    return web_desk_id(json_object_get(object, "id"), id_out->hash) ==
+               ASSAY_OK &&
+           store_view_by_id(call->view, id_out, &row) == ASSAY_OK &&
+           row.record.payload.kind == kind && is_readable(NULL, &row);
+}
+
+/* The command has seen every team's drafts, so only ids are taken from it. */
+static void put_pictured(struct web_desk_call *call, const json_t *hits)
+{
+    json_t *list = web_desk_list(call, call->out, "claims");
+    struct assay_id capture;
+    struct assay_id claim;
+
+    for (size_t i = 0;
+         i < json_array_size(hits) && json_array_size(list) < HITS_MAX; i++) {
+        const json_t *hit = json_array_get(hits, i);
+
+        if (names_readable(call, json_object_get(hit, "match"),
+                           ASSAY_KIND_CAPTURE, &capture) &&
+            names_readable(call, hit, ASSAY_KIND_CLAIM, &claim)) {
+            fmt_doc_add(&call->doc, list, web_entry_of_claim(call, &claim));
+        }
+    }
+}
+
+enum assay_err web_desk_similar(struct web_desk_call *call)
+{
+    const struct search_query query = {.words = fmt_doc_text(call->in, "text")};
+    json_t *list = web_desk_list(call, call->out, "claims");
+    struct search_asker asker = asker_of(call);
+    struct search_hits *hits = NULL;
+
+    asker.shows = is_readable;
+    enum assay_err err =
+        query.words.len == 0
+            ? ASSAY_E_MALFORMED
+            : search_similar(call->view, &asker, &query, NULL, &hits);
+    for (size_t i = 0; err == ASSAY_OK && i < hits->count; i++) {
+        fmt_doc_add(&call->doc, list, entry_of_hit(call, &hits->list[i]));
+    }
+    search_hits_free(hits);
+    return err;
+}
+
+enum assay_err web_desk_pictured(struct web_desk_call *call)
+{
+    char id[ASSAY_ID_TEXT_MAX];
+    const char *const words[] = {"similar", "--json", "--limit=50", id, NULL};
+    struct assay_id capture;
+
+    if (!names_readable(call, call->in, ASSAY_KIND_CAPTURE, &capture)) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    assay_id_format(ASSAY_ID_CAPTURE, capture.hash, id);
+    enum assay_err err = web_run_assay(call, words, NULL, EXIT_REFUSED);
+    if (err == ASSAY_OK) {
+        err = web_desk_begin_view(call);
+    }
+    if (err == ASSAY_OK) {
+        const struct assay_bytes output = fmt_doc_text(call->out, "output");
+        json_t *found =
+            json_loadb((const char *)output.data, output.len, 0, NULL);
+
+        (void)json_object_clear(call->out);
+        put_pictured(call, json_object_get(found, "hits"));
+        json_decref(found);
+    }
+    return err;
+}
+
+enum assay_err web_desk_matches(struct web_desk_call *call)
+{
+    json_t *list = web_desk_list(call, call->out, "pairs");
+    uint64_t cursor = 0;
+    enum assay_err err = add_pairs(call, STORE_LIST_KIND, &cursor, list);
+
+    return err == ASSAY_OK
+               ? add_pairs(call, STORE_LIST_TEAM_CLAIMS, &cursor, list)
+               : err;
+}

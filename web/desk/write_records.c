@@ -1,0 +1,242 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "write_records.h"
+
+#include "invitations.h"
+#include "protocol/kinds/body.h"
+#include "store/desk/stage.h"
+#include "store/teams/access_entries.h"
+#include "store/teams/hosted.h"
+
+/* Records in one call. Other writers wait while their signatures are checked.
+ */
+#define RECORDS_MAX 256
+
+#define DETAIL_SIZE 256
+
+struct posted {
+    uint8_t envelope[ASSAY_RECORD_MAX];
+    uint8_t body[ASSAY_RECORD_MAX];
+    struct assay_record record;
+};
+
+static enum assay_err refuse_record(struct web_desk_call *call,
+                                    enum assay_err err, const char *rule)
+{
+    char detail[DETAIL_SIZE];
+
+    (void)snprintf(detail, sizeof(detail), "The record was refused: %s.",
+                   rule != NULL ? rule : assay_err_phrase(err));
+    return web_desk_refuse(
+        call, err == ASSAY_E_LIMIT ? WEB_TOO_LONG : WEB_INVALID, detail);
+}
+
+static enum assay_err read_posted(struct web_desk_call *call, size_t index,
+                                  struct posted *posted)
+{
+    const json_t *pair =
+        json_array_get(json_object_get(call->in, "records"), index);
+    const struct assay_bytes envelope = web_desk_base64(
+        json_array_get(pair, 0), posted->envelope, sizeof(posted->envelope));
+    const struct assay_bytes body = web_desk_base64(
+        json_array_get(pair, 1), posted->body, sizeof(posted->body));
+    struct assay_fault fault = {.rule = NULL};
+
+    if (envelope.len == 0 || body.len == 0) {
+        return ASSAY_E_MALFORMED;
+    }
+    enum assay_err err =
+        assay_record_open(envelope, body, &posted->record, &fault);
+    if (err == ASSAY_OK) {
+        err = assay_body_check(&posted->record, &fault);
+    }
+    return err == ASSAY_OK ? ASSAY_OK : refuse_record(call, err, fault.rule);
+}
+
+static enum assay_err refuse_stale(struct web_desk_call *call,
+                                   const struct store_log *log)
+{
+    web_desk_put_problem(call, WEB_STALE,
+                         "The record does not follow the end of its log. Sign "
+                         "it again after these heads.");
+    json_t *heads = web_desk_list(call, call->out, "heads");
+
+    for (size_t i = 0; i < log->head_count; i++) {
+        json_t *head = fmt_doc_object(&call->doc);
+
+        fmt_doc_put_id(&call->doc, head, "id", ASSAY_ID_RECORD,
+                       log->heads[i].id.hash);
+        fmt_doc_put_number(&call->doc, head, "seq", log->heads[i].seq);
+        fmt_doc_add(&call->doc, heads, head);
+    }
+    return ASSAY_E_PREV;
+}
+
+static enum assay_err check_place(struct web_desk_call *call,
+                                  const struct assay_record *record)
+{
+    const struct assay_payload *payload = &record->payload;
+    struct assay_id lacking;
+    struct store_log log;
+    size_t count = 0;
+    enum assay_err err = store_log_find(call->view, &payload->auth, &log);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    for (size_t head = 0; head < log.head_count; head++) {
+        for (size_t i = 0; i < payload->prev_count; i++) {
+            count += assay_id_equal(&log.heads[head].id, &payload->prev[i]);
+        }
+    }
+    if ((count < log.head_count && count < ASSAY_PREV_MAX) ||
+        store_batch_lacks(call->batch, record, &lacking) == ASSAY_OK) {
+        return refuse_stale(call, &log);
+    }
+    return ASSAY_OK;
+}
+
+static enum assay_err check_author(struct web_desk_call *call,
+                                   const struct assay_record *record)
+{
+    const uint64_t kind = record->payload.kind;
+    const struct assay_authority *by =
+        web_desk_signer(call, &record->payload.auth);
+
+    if (by == NULL || !assay_id_equal(&by->team, &call->me.team) ||
+        (assay_kind_is_authority(kind) && !by->is_root)) {
+        return web_desk_refuse(
+            call, WEB_FORBIDDEN,
+            "The key may not sign this record for your desk.");
+    }
+    return kind == ASSAY_KIND_ROTATE ? ASSAY_OK : check_place(call, record);
+}
+
+static enum assay_err put(struct web_desk_call *call,
+                          const struct assay_record *record)
+{
+    struct assay_grant grant;
+    bool has_new_body = false;
+    uint64_t lsn = 0;
+    enum assay_err err =
+        store_batch_put(call->batch, record, &lsn, &has_new_body);
+
+    if (err == ASSAY_E_AUTH || err == ASSAY_E_PREV || err == ASSAY_E_SEQ ||
+        err == ASSAY_E_FROZEN || err == ASSAY_E_EXISTS) {
+        return refuse_record(call, err, NULL);
+    }
+    /* This brings the view up to date. */
+    call->view = store_batch_view(call->batch);
+    if (err == ASSAY_OK && record->payload.kind == ASSAY_KIND_MEMBER &&
+        assay_grant_read(ASSAY_KIND_MEMBER, record->payload.grant, &grant,
+                         NULL) == ASSAY_OK) {
+        err = web_invitations_close(call, &grant.key);
+    }
+    return err;
+}
+
+/* A record that is held was sent again after a lost answer. */
+static enum assay_err take(struct web_desk_call *call, size_t index)
+{
+    struct posted posted;
+    struct store_row held;
+    enum assay_err err = read_posted(call, index, &posted);
+
+    if (err == ASSAY_OK) {
+        err = store_view_by_id(call->view, &posted.record.id, &held);
+        if (err == ASSAY_E_NOT_FOUND) {
+            err = check_author(call, &posted.record);
+            return err == ASSAY_OK ? put(call, &posted.record) : err;
+        }
+    }
+    return err;
+}
+
+/* Whether a colleague was quicker: a released record was dropped, or a sign-off
+ * has become the last one, which must come with the publish records. */
+static bool is_overtaken(struct web_desk_call *call, uint64_t kind,
+                         const struct assay_about *about)
+{
+    const bool releases =
+        kind == ASSAY_KIND_PUBLISH && about->relation == ASSAY_REL_RELEASES;
+    const bool approves =
+        kind == ASSAY_KIND_ENDORSE && about->relation == ASSAY_REL_ON;
+    struct store_approvals approvals;
+    struct store_stage stage;
+    struct store_row row;
+
+    if ((!releases && !approves) ||
+        store_stage_find(call->view, &about->id, &row, &stage) != ASSAY_OK) {
+        return false;
+    }
+    if (releases) {
+        return stage.is_dropped;
+    }
+    return stage.waits && !stage.is_dropped &&
+           store_stage_approvals(call->view, &about->id, stage.author,
+                                 &approvals) == ASSAY_OK &&
+           approvals.count > 0 && approvals.lacking == 0;
+}
+
+static enum assay_err check_outcome(struct web_desk_call *call,
+                                    uint64_t after_lsn)
+{
+    struct store_row row = {.lsn = after_lsn};
+    const struct assay_payload *payload = &row.record.payload;
+    enum assay_err err;
+
+    while ((err = store_view_next(call->view, row.lsn, &row)) == ASSAY_OK) {
+        for (size_t i = 0; i < payload->about_count; i++) {
+            if (is_overtaken(call, payload->kind, &payload->about[i])) {
+                return web_desk_refuse(
+                    call, WEB_STALE,
+                    "A colleague has changed the check. Read it again.");
+            }
+        }
+    }
+    return web_desk_walked(err);
+}
+
+enum assay_err web_desk_write(struct web_desk_call *call)
+{
+    const size_t count = json_array_size(json_object_get(call->in, "records"));
+    const uint64_t after_lsn = store_view_last_lsn(call->view);
+
+    if (count == 0 || count > RECORDS_MAX) {
+        return count == 0 ? ASSAY_E_MALFORMED : ASSAY_E_LIMIT;
+    }
+    enum assay_err err = web_desk_spend(call, WEB_COST_RECORD, count);
+    for (size_t i = 0; err == ASSAY_OK && i < count; i++) {
+        err = take(call, i);
+    }
+    return err == ASSAY_OK ? check_outcome(call, after_lsn) : err;
+}
+
+enum assay_err web_desk_found(struct web_desk_call *call)
+{
+    const struct assay_bytes secret = fmt_doc_text(call->in, "code");
+    struct store_access code = store_access_named(
+        STORE_ACCESS_CODE, secret.len > 0 ? secret : assay_bytes_of(""));
+    struct posted found;
+    enum assay_err err = read_posted(call, 0, &found);
+
+    if (err != ASSAY_OK || found.record.payload.kind != ASSAY_KIND_FOUND) {
+        return err == ASSAY_OK ? ASSAY_E_MALFORMED : err;
+    }
+    if (store_access_find(call->view, call->request->now_s, &code) !=
+        ASSAY_OK) {
+        return web_desk_refuse(
+            call, WEB_BAD_CODE,
+            "The code is wrong, was used or has expired. The node's operator "
+            "gets a new one with: assay desk code");
+    }
+    call->me.team = found.record.id;
+    call->caller.key = found.record.key;
+    err = store_access_remove(call->batch, &code);
+    if (err == ASSAY_OK) {
+        err = store_hosted_add(call->batch, &found.record.id);
+    }
+    if (err == ASSAY_OK) {
+        err = put(call, &found.record);
+    }
+    return err == ASSAY_OK ? web_desk_write(call) : err;
+}

@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * write_records.h - takes signed records, all of a call or none. They are
+ * checked like a peer's, and must also be well formed, be signed under a grant
+ * in force of the member's team, and follow the end of their log.
+ */
+#ifndef ASSAY_WEB_DESK_WRITE_RECORDS_H
+#define ASSAY_WEB_DESK_WRITE_RECORDS_H
+
+#include "call.h"
+
+/* The calls of these names. */
+enum assay_err web_desk_write(struct web_desk_call *call);
+enum assay_err web_desk_found(struct web_desk_call *call);
+
+#endif

@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * request.h - a request and its response, without a socket. The node fills a
+ * request from HTTP; `assay site` makes one for each file that it writes.
+ */
+#ifndef ASSAY_WEB_REQUEST_H
+#define ASSAY_WEB_REQUEST_H
+
+#include "protocol/buffer.h"
+
+struct web_pair {
+    const char *name;
+    const char *value;
+};
+
+struct web_pairs {
+    const struct web_pair *list;
+    size_t count;
+};
+
+/* Everything is borrowed. */
+struct web_request {
+    const char *method;     /* HEAD comes as "GET". */
+    const char *path;       /* Decoded; begins with a slash. */
+    struct web_pairs query; /* Decoded. */
+    struct web_pairs form;  /* The fields of a posted form, decoded. */
+    struct web_pairs headers;
+    struct assay_bytes body;
+    uint64_t now_s;
+};
+
+/* Who may do what with a response. The server derives headers from it. */
+enum web_exposure {
+    WEB_PAGE,     /* Cached briefly; can't be framed. */
+    WEB_DATA,     /* Cached briefly; any site may read it. */
+    WEB_CARD,     /* Cached briefly; any site may frame it. */
+    WEB_DOWNLOAD, /* Cached briefly; a sandboxed attachment. */
+    WEB_PRIVATE,  /* Never cached; for this site alone. */
+    WEB_ASSET     /* Part of the program; any site may load it. */
+};
+
+#define WEB_LOCATION_SIZE 512
+#define WEB_LINK_SIZE 128
+
+/* Begins as zeros. The caller clears the body. */
+struct web_response {
+    unsigned status;
+    const char *media_type; /* Static. */
+    enum web_exposure exposure;
+    bool is_partial; /* The index is catching up: not to be cached. */
+    char location[WEB_LOCATION_SIZE]; /* Of a redirect. */
+    char link[WEB_LINK_SIZE];         /* A Link header (RFC 8288). */
+    struct assay_buffer body;
+};
+
+/* The first value with this name, in upper or lower case, or NULL. */
+const char *web_pairs_get(struct web_pairs pairs, const char *name);
+
+#endif

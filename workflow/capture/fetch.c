@@ -1,0 +1,395 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "fetch.h"
+
+#include "cli/interrupt.h"
+#include "cli/report.h"
+#include "formats/text/display.h"
+#include "libcurl.h"
+#include "public_address.h"
+
+#include "protocol/check.h"
+#include "protocol/text.h"
+
+#include <stdlib.h>
+#include <time.h>
+
+#define AGENT "assay/" ASSAY_VERSION
+
+/* libcurl, and its handle for all requests of a page. */
+struct client {
+    struct capture_curl lib;
+    CURL *curl;
+};
+
+/* One request on its way. */
+struct transfer {
+    const struct capture_fetch *fetch;
+    struct fmt_exchange *exchange;
+    struct cli_watch watch;
+    size_t size_max;                  /* What its body may have. */
+    bool has_body;                    /* Fields that follow are trailers. */
+    enum assay_err err;               /* Why a hook ended it. */
+    char closed[FMT_HTTP_SERVER_MAX]; /* An address that is not public. */
+    char why[CURL_ERROR_SIZE];
+    const char *phrase; /* For an error without a why. */
+};
+
+const char *capture_fetch_agent(void)
+{
+    return AGENT;
+}
+
+const struct fmt_exchange *capture_visit_page(const struct capture_visit *visit)
+{
+    ASSAY_CHECK(visit->count > 0);
+    return &visit->exchanges[visit->count - 1];
+}
+
+void capture_visit_clear(struct capture_visit *visit)
+{
+    for (size_t index = 0; index < visit->count; index++) {
+        fmt_exchange_clear(&visit->exchanges[index]);
+    }
+    visit->count = 0;
+}
+
+/* libcurl asks for a socket with the address that it is about to connect to. */
+static curl_socket_t open_socket(void *context, curlsocktype purpose,
+                                 struct curl_sockaddr *address)
+{
+    struct transfer *transfer = context;
+
+    if (purpose != CURLSOCKTYPE_IPCXN) {
+        return CURL_SOCKET_BAD;
+    }
+    if (!transfer->fetch->allows_private &&
+        !capture_address_is_public(&address->addr)) {
+        capture_address_name(&address->addr, transfer->closed,
+                             sizeof(transfer->closed));
+        return CURL_SOCKET_BAD;
+    }
+    return socket(address->family, address->socktype | SOCK_CLOEXEC,
+                  address->protocol);
+}
+
+/* Adds what libcurl gives; returns how much was taken, as libcurl wants it. */
+static size_t take(struct transfer *transfer, struct assay_buffer *buffer,
+                   struct assay_bytes bytes, size_t max)
+{
+    enum assay_err err = fmt_buffer_add(buffer, bytes, max);
+
+    if (err != ASSAY_OK) {
+        transfer->err = err;
+        return 0;
+    }
+    return bytes.len;
+}
+
+static size_t take_body(char *data, size_t size, size_t count, void *context)
+{
+    struct transfer *transfer = context;
+
+    transfer->has_body = true;
+    return take(transfer, &transfer->exchange->body,
+                (struct assay_bytes){(const uint8_t *)data, size * count},
+                transfer->size_max);
+}
+
+/* NOLINTNEXTLINE(readability-non-const-parameter): the library's signature. */
+static size_t take_head(char *data, size_t size, size_t count, void *context)
+{
+    struct transfer *transfer = context;
+    struct assay_buffer *head = &transfer->exchange->head;
+    struct assay_bytes line = {(const uint8_t *)data, size * count};
+
+    if (transfer->has_body) {
+        return line.len;
+    }
+    if (line.len > 5 && memcmp(line.data, "HTTP/", 5) == 0) {
+        head->len = 0; /* The head before only said that this one comes. */
+    }
+    return take(transfer, head, line, FMT_HTTP_HEAD_MAX);
+}
+
+/* What libcurl tells of its work: the request as it was sent. */
+static int take_request(CURL *curl, curl_infotype type, char *data, size_t len,
+                        void *context)
+{
+    struct transfer *transfer = context;
+    struct assay_buffer *request = &transfer->exchange->request;
+
+    (void)curl;
+    if (type == CURLINFO_HEADER_OUT) {
+        request->len = 0; /* It is sent again where a connection was closed. */
+        (void)take(transfer, request,
+                   (struct assay_bytes){(const uint8_t *)data, len},
+                   FMT_HTTP_HEAD_MAX);
+    }
+    return 0;
+}
+
+static int tell_progress(void *context, curl_off_t total, curl_off_t done,
+                         curl_off_t upload_total, curl_off_t upload_done)
+{
+    struct transfer *transfer = context;
+
+    (void)upload_total;
+    (void)upload_done;
+    if (transfer->err == ASSAY_OK) {
+        transfer->err = store_watch_tell(&transfer->watch.store, (uint64_t)done,
+                                         (uint64_t)total);
+    }
+    return transfer->err != ASSAY_OK;
+}
+
+#define SET(client, option, value)                                             \
+    ASSAY_CHECK((client)->lib.curl_easy_setopt((client)->curl, option,         \
+                                               value) == CURLE_OK)
+
+/* What is the same for all requests of a page. */
+static void set_rules(const struct client *client)
+{
+    SET(client, CURLOPT_PROTOCOLS_STR, "http,https");
+    SET(client, CURLOPT_HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1);
+    SET(client, CURLOPT_PROXY, "");
+    SET(client, CURLOPT_DISALLOW_USERNAME_IN_URL, 1L);
+    SET(client, CURLOPT_NOSIGNAL, 1L);
+    /* Some pages redirect to themselves until a cookie comes back. */
+    SET(client, CURLOPT_COOKIEFILE, "");
+    SET(client, CURLOPT_USERAGENT, "Mozilla/5.0 (compatible; " AGENT ")");
+    SET(client, CURLOPT_OPENSOCKETFUNCTION, open_socket);
+    SET(client, CURLOPT_WRITEFUNCTION, take_body);
+    SET(client, CURLOPT_HEADERFUNCTION, take_head);
+    SET(client, CURLOPT_DEBUGFUNCTION, take_request);
+    SET(client, CURLOPT_XFERINFOFUNCTION, tell_progress);
+    SET(client, CURLOPT_NOPROGRESS, 0L);
+    /* A look-up that hangs must not outlast the time limit. */
+    SET(client, CURLOPT_QUICK_EXIT, 1L);
+    const char *authorities = getenv("SSL_CERT_FILE");
+    if (authorities != NULL && authorities[0] != '\0') {
+        SET(client, CURLOPT_CAINFO, authorities);
+    }
+}
+
+static CURLcode perform(const struct client *client, struct transfer *transfer,
+                        const char *url, long left_ms)
+{
+    const char *server = NULL;
+
+    SET(client, CURLOPT_URL, url);
+    SET(client, CURLOPT_CONNECTTIMEOUT_MS, left_ms);
+    SET(client, CURLOPT_TIMEOUT_MS, left_ms);
+    SET(client, CURLOPT_MAXFILESIZE_LARGE, (curl_off_t)transfer->size_max);
+    SET(client, CURLOPT_ERRORBUFFER, transfer->why);
+    SET(client, CURLOPT_OPENSOCKETDATA, transfer);
+    SET(client, CURLOPT_WRITEDATA, transfer);
+    SET(client, CURLOPT_HEADERDATA, transfer);
+    SET(client, CURLOPT_DEBUGDATA, transfer);
+    SET(client, CURLOPT_XFERINFODATA, transfer);
+    SET(client, CURLOPT_VERBOSE, 1L);
+    cli_watch_begin(&transfer->watch, "bytes received");
+    CURLcode code = client->lib.curl_easy_perform(client->curl);
+    cli_watch_end(&transfer->watch);
+    /* libcurl also speaks when it closes a connection, after transfer is gone.
+     */
+    SET(client, CURLOPT_VERBOSE, 0L);
+    SET(client, CURLOPT_ERRORBUFFER, (char *)NULL);
+    transfer->phrase = client->lib.curl_easy_strerror(code);
+
+    if (client->lib.curl_easy_getinfo(client->curl, CURLINFO_PRIMARY_IP,
+                                      &server) == CURLE_OK &&
+        server != NULL && strlen(server) < FMT_HTTP_SERVER_MAX) {
+        memcpy(transfer->exchange->server, server, strlen(server) + 1);
+    }
+    transfer->exchange->time_s = (uint64_t)time(NULL);
+    fmt_http_clean(&transfer->exchange->request);
+    fmt_http_clean(&transfer->exchange->head);
+    return code;
+}
+
+static enum cli_exit refuse_size(const char *url)
+{
+    char size[FMT_SIZE_MAX];
+
+    fmt_size(CAPTURE_FETCH_SIZE_MAX, size);
+    cli_report("%s is too large: a page can have at most %s.", url, size);
+    return CLI_REFUSED;
+}
+
+static bool is_too_large(CURLcode code)
+{
+#if CURL_AT_LEAST_VERSION(8, 6, 0)
+    if (code == CURLE_TOO_LARGE) { /* Its own limit on headers. */
+        return true;
+    }
+#endif
+    return code == CURLE_FILESIZE_EXCEEDED;
+}
+
+/* Says why a transfer failed. */
+static enum cli_exit report(const struct transfer *transfer, CURLcode code,
+                            const char *url)
+{
+    if (transfer->err == ASSAY_E_STOPPED) {
+        return capture_fetch_report_interrupt(url);
+    }
+    if (transfer->err == ASSAY_E_LIMIT || is_too_large(code)) {
+        return refuse_size(url);
+    }
+    if (transfer->err != ASSAY_OK) {
+        return cli_report_err(url, transfer->err, NULL);
+    }
+    if (code == CURLE_OPERATION_TIMEDOUT) {
+        return capture_fetch_report_late(url, transfer->fetch);
+    }
+    if (transfer->closed[0] != '\0') {
+        return capture_fetch_report_private(url, transfer->closed);
+    }
+    if (code == CURLE_LOGIN_DENIED) {
+        cli_report("the address has a user name in it, and would be signed "
+                   "and shown with it. Leave out what is before the @.");
+        return CLI_REFUSED;
+    }
+    cli_report("%s could not be fetched: %s.", url,
+               transfer->why[0] == '\0' ? transfer->phrase : transfer->why);
+    return CLI_ENVIRONMENT;
+}
+
+/* Begins the next exchange of a visit, where its address is one of the web. */
+static enum cli_exit begin_exchange(struct capture_visit *visit,
+                                    const char *url)
+{
+    if (visit->count == CAPTURE_FETCH_REDIRECTS_MAX + 1) {
+        return capture_fetch_report_redirects(
+            (const char *)visit->exchanges[0].url.data);
+    }
+    struct fmt_exchange *exchange = &visit->exchanges[visit->count++];
+    enum assay_err err =
+        fmt_http_url(assay_bytes_of(url), false, &exchange->url);
+
+    if (err == ASSAY_E_NOMEM) {
+        return cli_report_err(url, err, NULL);
+    }
+    if (err != ASSAY_OK ||
+        !assay_text_is_url(assay_buffer_bytes(&exchange->url))) {
+        cli_report("%s%s is not the address of a web page: it must begin with "
+                   "http:// or https:// and have at most %d characters.",
+                   visit->count > 1 ? "a redirect can't be followed. " : "",
+                   url, ASSAY_URL_MAX);
+        return CLI_REFUSED;
+    }
+    return CLI_DONE;
+}
+
+/* Goes from answer to answer. */
+static enum cli_exit follow(const struct client *client,
+                            const struct capture_fetch *fetch, const char *url,
+                            struct capture_visit *visit)
+{
+    long left_ms = (long)fetch->timeout_s * 1000;
+    size_t size_max = CAPTURE_FETCH_SIZE_MAX;
+
+    while (url != NULL) {
+        enum cli_exit exit_code = begin_exchange(visit, url);
+        struct fmt_exchange *exchange = &visit->exchanges[visit->count - 1];
+        struct transfer transfer = {
+            .fetch = fetch, .exchange = exchange, .size_max = size_max};
+        curl_off_t took_us = 0;
+
+        if (exit_code != CLI_DONE) {
+            return exit_code;
+        }
+        const char *asked = (const char *)exchange->url.data;
+        CURLcode code = perform(client, &transfer, asked, left_ms);
+        if (code != CURLE_OK) {
+            return report(&transfer, code, asked);
+        }
+        size_max -= exchange->body.len;
+        (void)client->lib.curl_easy_getinfo(client->curl, CURLINFO_TOTAL_TIME_T,
+                                            &took_us);
+        left_ms -= (long)(took_us / 1000);
+        if (left_ms <= 0) {
+            return report(&transfer, CURLE_OPERATION_TIMEDOUT, asked);
+        }
+        url = NULL;
+        (void)client->lib.curl_easy_getinfo(client->curl, CURLINFO_REDIRECT_URL,
+                                            &url);
+    }
+    return CLI_DONE;
+}
+
+enum cli_exit capture_fetch_page(const struct capture_fetch *fetch,
+                                 const char *url,
+                                 struct capture_visit *visit_out)
+{
+    struct client client;
+    enum cli_exit exit_code;
+
+    if (!capture_curl_load(&client.lib)) {
+        return CLI_ENVIRONMENT;
+    }
+    client.curl = client.lib.curl_easy_init();
+    /* libcurl is not asked to unpack: the body is kept as it came. */
+    struct curl_slist *fields =
+        client.lib.curl_slist_append(NULL, "Accept-Encoding: gzip");
+    if (client.curl == NULL || fields == NULL) {
+        exit_code = cli_report_err("starting libcurl", ASSAY_E_NOMEM, NULL);
+    } else {
+        set_rules(&client);
+        SET(&client, CURLOPT_HTTPHEADER, fields);
+        exit_code = follow(&client, fetch, url, visit_out);
+    }
+    client.lib.curl_easy_cleanup(client.curl);
+    client.lib.curl_slist_free_all(fields);
+    return exit_code;
+}
+
+uint64_t capture_fetch_now_ms(void)
+{
+    struct timespec now;
+
+    (void)clock_gettime(CLOCK_MONOTONIC, &now);
+    return (uint64_t)now.tv_sec * 1000 + (uint64_t)now.tv_nsec / 1000000;
+}
+
+enum cli_exit capture_fetch_report_interrupt(const char *url)
+{
+    cli_report("interrupted. Nothing of %s was saved. Run the command "
+               "again.",
+               url);
+    return CLI_INTERRUPTED;
+}
+
+enum cli_exit capture_fetch_report_late(const char *url,
+                                        const struct capture_fetch *fetch)
+{
+    cli_report("%s took longer than %u s. To wait longer, add --timeout "
+               "SECONDS.",
+               url, fetch->timeout_s);
+    return CLI_ENVIRONMENT;
+}
+
+enum cli_exit capture_fetch_report_private(const char *url, const char *address)
+{
+    cli_report("%s is at %s, an address of this computer or of a private "
+               "network. To capture it anyway, add --allow-private.",
+               url, address);
+    return CLI_REFUSED;
+}
+
+enum cli_exit capture_fetch_report_redirects(const char *url)
+{
+    cli_report("%s leads through more than %d redirects. Nothing was "
+               "saved.",
+               url, CAPTURE_FETCH_REDIRECTS_MAX);
+    return CLI_REFUSED;
+}
+
+enum cli_exit capture_fetch_report_status(const char *url, unsigned status)
+{
+    cli_report(
+        "the server did not send the page: it answered %u for %s. If your "
+        "browser shows the page, save it there and capture the file.",
+        status, url);
+    return CLI_REFUSED;
+}

@@ -1,0 +1,74 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * fetch.h - a page from a web server, with the redirects on the way to it.
+ *
+ * The server may be an enemy, and so may be whoever gave the address. So time,
+ * size and redirects have limits, and each address that is connected to is
+ * judged (public_address.h): a name can stand for another one at every look-up.
+ * No proxy is used, whatever the environment says, since it would connect for
+ * us.
+ */
+#ifndef ASSAY_WORKFLOW_CAPTURE_FETCH_H
+#define ASSAY_WORKFLOW_CAPTURE_FETCH_H
+
+#include "cli/command.h"
+#include "formats/warc/http_exchange.h"
+
+#include "protocol/limits.h"
+
+/* As many as browsers follow. */
+#define CAPTURE_FETCH_REDIRECTS_MAX 20
+
+/* What the bodies of all answers may have: room for the heads is left in the
+ * WARC file, which is a capture, too. */
+#define CAPTURE_FETCH_SIZE_MAX                                                 \
+    ((size_t)ASSAY_CAPTURE_MAX - (size_t)8 * 1024 * 1024)
+
+/* Seconds for the whole page, where nothing else is asked for, and at most. */
+#define CAPTURE_FETCH_TIMEOUT_S 60
+#define CAPTURE_FETCH_TIMEOUT_MAX_S 3600
+
+struct capture_fetch {
+    bool allows_private; /* Addresses that are not public, too. */
+    unsigned timeout_s;
+    uint64_t began_ms; /* By capture_fetch_now_ms. */
+};
+
+/* Every answer, that of the page last. */
+struct capture_visit {
+    struct fmt_exchange exchanges[CAPTURE_FETCH_REDIRECTS_MAX + 1];
+    size_t count;
+};
+
+/*
+ * Fetches a page, whatever its status. visit_out is zeros before; end it with
+ * capture_visit_clear, also on failure, which was said: CLI_REFUSED for what
+ * breaks a limit, CLI_ENVIRONMENT where the server cannot be reached,
+ * CLI_INTERRUPTED (interrupt.h).
+ */
+enum cli_exit capture_fetch_page(const struct capture_fetch *fetch,
+                                 const char *url,
+                                 struct capture_visit *visit_out);
+
+/* The answer that has the page. */
+const struct fmt_exchange *
+capture_visit_page(const struct capture_visit *visit);
+
+void capture_visit_clear(struct capture_visit *visit);
+
+/* How this program calls itself: "assay/0.1.0". */
+const char *capture_fetch_agent(void);
+
+/* Milliseconds on a clock that never jumps. */
+uint64_t capture_fetch_now_ms(void);
+
+/* Each reports why a page was not saved, and returns the exit code. */
+enum cli_exit capture_fetch_report_interrupt(const char *url);
+enum cli_exit capture_fetch_report_late(const char *url,
+                                        const struct capture_fetch *fetch);
+enum cli_exit capture_fetch_report_private(const char *url,
+                                           const char *address);
+enum cli_exit capture_fetch_report_redirects(const char *url);
+enum cli_exit capture_fetch_report_status(const char *url, unsigned status);
+
+#endif

@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "libcurl.h"
+
+#include "cli/report.h"
+
+#include <string.h>
+
+bool capture_curl_load(struct capture_curl *lib_out)
+{
+    static const char *const names[] = {CAPTURE_CURL_MAP(SYSTEM_LIBRARY_NAME)
+                                            NULL};
+
+    if (!cli_library_load("libcurl.so.4", names, lib_out)) {
+        return false;
+    }
+    CURLcode code = lib_out->curl_global_init(CURL_GLOBAL_DEFAULT);
+    if (code != CURLE_OK) {
+        cli_report("libcurl could not start: %s.",
+                   lib_out->curl_easy_strerror(code));
+    }
+    return code == CURLE_OK;
+}
+
+char *capture_curl_resolve(const struct capture_curl *lib, const char *base,
+                           const char *link)
+{
+    CURLU *url = lib->curl_url();
+    char *text = NULL;
+    char *copy = NULL;
+
+    if (url != NULL &&
+        lib->curl_url_set(url, CURLUPART_URL, base, 0) == CURLUE_OK &&
+        lib->curl_url_set(url, CURLUPART_URL, link, CURLU_ALLOW_SPACE) ==
+            CURLUE_OK &&
+        lib->curl_url_get(url, CURLUPART_URL, &text, CURLU_NO_DEFAULT_PORT) ==
+            CURLUE_OK) {
+        copy = strdup(text);
+    }
+    lib->curl_free(text);
+    lib->curl_url_cleanup(url);
+    return copy;
+}

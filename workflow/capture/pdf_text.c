@@ -1,0 +1,177 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "pdf_text.h"
+
+#include "cli/interrupt.h"
+#include "formats/quote/matches.h"
+#include "system/sandbox.h"
+
+#include "protocol/reading/ascii.h"
+#include "protocol/reading/headers.h"
+#include "protocol/reading/reading.h"
+#include "protocol/rules/quote.h"
+#include "store/captures/cache.h"
+
+#include <stdio.h>
+
+/* For one file. A chain begins no further file after that long. */
+#define TIME_MAX_S 30
+
+/* Is cached in place of a text, which has no control characters, so that one
+ * such file doesn't delay every chain that names it. */
+#define OVER_LIMIT "\a"
+
+static const char *explain(enum assay_err err, struct assay_bytes errors)
+{
+    if (err == ASSAY_E_NOT_FOUND) {
+        return "pdftotext is missing (install the package poppler-utils)";
+    }
+    if (err == ASSAY_E_UNSAFE) {
+        return "this system cannot run pdftotext without network access";
+    }
+    if (err == ASSAY_E_LIMIT) {
+        return "reading the PDF takes too much time or memory";
+    }
+    if (err == ASSAY_E_MALFORMED) {
+        return assay_ascii_find(errors, 0, "password") < errors.len
+                   ? "the PDF needs a password"
+                   : "the PDF is damaged";
+    }
+    return err == ASSAY_OK ? NULL : assay_err_phrase(err);
+}
+
+static const char *finish(enum assay_err err,
+                          struct system_sandbox_result *result)
+{
+    const char *problem = explain(err, assay_buffer_bytes(&result->errors));
+
+    assay_buffer_clear(&result->output);
+    assay_buffer_clear(&result->errors);
+    return problem;
+}
+
+/* "pdftotext version 22.12.0" becomes "poppler 22.12". */
+static const char *name_reader(struct capture_pdf *pdf)
+{
+    static const char *const argv[] = {"pdftotext", "-v", NULL};
+    struct system_sandbox_result result = {0};
+    enum assay_err err =
+        system_sandbox_run(argv, ASSAY_BYTES_NONE, TIME_MAX_S, &result);
+    struct assay_bytes said = assay_buffer_bytes(&result.errors);
+    size_t begin = assay_ascii_until(said, 0, "0123456789");
+    size_t end =
+        assay_ascii_until(said, assay_ascii_until(said, begin, ".") + 1, ".\n");
+
+    if (err == ASSAY_OK) {
+        (void)snprintf(pdf->reader, sizeof(pdf->reader), "poppler %.*s",
+                       (int)(end - begin), (const char *)said.data + begin);
+    }
+    return finish(err == ASSAY_E_MALFORMED ? ASSAY_E_NOT_FOUND : err, &result);
+}
+
+static const char *extract(struct capture_pdf *pdf, struct store_ledger *ledger,
+                           const uint8_t sha256[ASSAY_HASH_SIZE])
+{
+    /* Without -raw, poppler drops hyphens at line ends, even in "10-20", and
+     * may take the words of justified lines for columns. */
+    static const char *const argv[] = {"pdftotext", "-raw", "-enc", "UTF-8",
+                                       "-",         "-",    NULL};
+    const struct assay_bytes question = assay_bytes_of(pdf->reader);
+    struct store_cache_slot slot =
+        store_cache_slot(ledger, sha256, &question, 1);
+    struct system_sandbox_result result = {0};
+    struct assay_bytes bytes = ASSAY_BYTES_NONE;
+
+    if (store_cache_get(&slot, &pdf->text)) {
+        return assay_ascii_is(assay_buffer_bytes(&pdf->text), OVER_LIMIT)
+                   ? explain(ASSAY_E_LIMIT, ASSAY_BYTES_NONE)
+                   : NULL;
+    }
+    if (store_captures_get(ledger, sha256, &bytes) != ASSAY_OK) {
+        return "the saved copy cannot be read";
+    }
+    enum assay_err err = system_sandbox_run(argv, bytes, TIME_MAX_S, &result);
+    store_captures_release(bytes);
+    if (err == ASSAY_OK) {
+        err =
+            assay_reading_text(assay_bytes_of("text/plain;charset=utf-8"),
+                               assay_buffer_bytes(&result.output), &pdf->text);
+    }
+    if (err == ASSAY_OK) {
+        store_cache_put(&slot, assay_buffer_bytes(&pdf->text));
+    } else if (err == ASSAY_E_LIMIT && !cli_interrupt_has_come()) {
+        store_cache_put(&slot, assay_bytes_of(OVER_LIMIT));
+    }
+    return finish(err, &result);
+}
+
+/* The signer's poppler may have set spaces and line ends otherwise, so the
+ * quote is looked for like a typed one. */
+static void check_place(struct capture_pdf *pdf, struct store_ledger *ledger,
+                        time_t deadline_s, struct store_place *place)
+{
+    struct fmt_folded folded = {.is_hyphenated = true};
+    struct fmt_matches matches;
+
+    if (place->state != STORE_PLACE_NOT_TEXT ||
+        place->place.exact.data == NULL ||
+        !capture_pdf_is(place->about.media_type)) {
+        return;
+    }
+    place->pdf.problem =
+        time(NULL) > deadline_s
+            ? "other PDFs took too long; run the command again"
+            : capture_pdf_read(pdf, ledger, place->about.sha256);
+    if (place->pdf.problem != NULL) {
+        return;
+    }
+    fmt_fold(&folded, assay_buffer_bytes(&pdf->text));
+    if (fmt_matches_find(&folded, &place->place, &matches) == ASSAY_OK) {
+        memcpy(place->pdf.reader, pdf->reader, sizeof(pdf->reader));
+        /* Folding misses a quote that ends at a hyphen before its suffix. */
+        place->pdf.is_found =
+            matches.count > 0 ||
+            assay_quote_find(folded.original, &place->place, false).count > 0;
+    } else {
+        place->pdf.problem = assay_err_phrase(ASSAY_E_NOMEM);
+    }
+    fmt_folded_clear(&folded);
+}
+
+bool capture_pdf_is(struct assay_bytes media_type)
+{
+    return assay_ascii_is(assay_header_essence(media_type), "application/pdf");
+}
+
+const char *capture_pdf_read(struct capture_pdf *pdf,
+                             struct store_ledger *ledger,
+                             const uint8_t sha256[ASSAY_HASH_SIZE])
+{
+    const char *problem = pdf->reader[0] == '\0' ? name_reader(pdf) : NULL;
+
+    assay_buffer_clear(&pdf->text);
+    if (problem == NULL) {
+        problem = extract(pdf, ledger, sha256);
+    }
+    return problem == NULL && pdf->text.len == 0
+               ? "the PDF has no text; it may be a scan"
+               : problem;
+}
+
+void capture_pdf_check_chain(struct store_ledger *ledger,
+                             struct store_chain *chain)
+{
+    struct capture_pdf pdf = {0};
+    time_t deadline_s = time(NULL) + TIME_MAX_S;
+
+    for (size_t at = 0; at <= chain->joined_count; at++) {
+        const struct store_chain *one = store_chain_at(chain, at);
+
+        for (size_t i = 0; i < one->place_count; i++) {
+            check_place(&pdf, ledger, deadline_s, &one->places[i]);
+        }
+        for (size_t i = 0; i < one->source_count; i++) {
+            check_place(&pdf, ledger, deadline_s, &one->sources[i].place);
+        }
+    }
+    assay_buffer_clear(&pdf.text);
+}

@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * pdf_text.h - the text of a PDF, as the poppler of this machine reads it.
+ * Another version may read other words, so this text proves less than a page's.
+ */
+#ifndef ASSAY_WORKFLOW_CAPTURE_PDF_TEXT_H
+#define ASSAY_WORKFLOW_CAPTURE_PDF_TEXT_H
+
+#include "protocol/buffer.h"
+#include "store/chain/chain.h"
+
+/* Begin with zeros. */
+struct capture_pdf {
+    char reader[STORE_PDF_READER_SIZE]; /* "poppler 22.12" */
+    struct assay_buffer text;           /* The caller clears it. */
+};
+
+bool capture_pdf_is(struct assay_bytes media_type);
+
+/* Reads a captured PDF, in place of the last. Returns NULL, or a static phrase
+ * on why there is no text. */
+const char *capture_pdf_read(struct capture_pdf *pdf,
+                             struct store_ledger *ledger,
+                             const uint8_t sha256[ASSAY_HASH_SIZE]);
+
+/* Fills in pdf for each place of a chain that quotes one. */
+void capture_pdf_check_chain(struct store_ledger *ledger,
+                             struct store_chain *chain);
+
+#endif

@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * tab.h - a tab of Chromium behind our proxy: sends it commands, and follows
+ * what happens to its page. After the first failure, calls do nothing.
+ */
+#ifndef ASSAY_WORKFLOW_CAPTURE_TAB_H
+#define ASSAY_WORKFLOW_CAPTURE_TAB_H
+
+#include "chromium.h"
+#include "cli/interrupt.h"
+#include "devtools.h"
+#include "proxy.h"
+
+#include "protocol/limits.h"
+
+#define CAPTURE_TAB_WORD_SIZE 128
+
+enum capture_tab_failure {
+    CAPTURE_TAB_FINE,
+    CAPTURE_TAB_INTERRUPTED,
+    CAPTURE_TAB_LATE,
+    CAPTURE_TAB_TOO_LARGE,
+    CAPTURE_TAB_RESTLESS, /* It went from page to page too often. */
+    CAPTURE_TAB_ENDED,    /* Chromium or the proxy is gone. */
+    CAPTURE_TAB_ERROR     /* See error. */
+};
+
+/* The document that the tab shows. */
+struct capture_tab_page {
+    char url[ASSAY_URL_MAX + 2]; /* One that was cut off is too long. */
+    char loader[CAPTURE_TAB_WORD_SIZE];
+    unsigned status;
+    uint64_t parsed_ms; /* When its HTML was read; 0: not yet. */
+    bool is_loaded;
+    bool is_idle;        /* It has asked for nothing for half a second. */
+    bool is_unreachable; /* Chromium shows an error in its place. */
+};
+
+struct capture_tab {
+    struct capture_proxy proxy;
+    struct capture_chromium chromium;
+    struct capture_devtools devtools;
+    struct cli_watch watch;
+    uint64_t deadline_ms; /* By capture_fetch_now_ms. */
+    enum capture_tab_failure failure;
+    char error[CAPTURE_TAB_WORD_SIZE];   /* In Chromium's words. */
+    char product[CAPTURE_TAB_WORD_SIZE]; /* "Chrome/120.0.6099.71" */
+    char frame[CAPTURE_TAB_WORD_SIZE];
+    struct capture_tab_page page;
+    unsigned page_count;  /* Documents that it has shown. */
+    unsigned next_status; /* Of the document that is on its way. */
+    bool is_leaving;      /* A document is on its way. */
+    uint64_t size;        /* Bytes received, after unpacking. */
+    json_t *answer;
+};
+
+/* Starts the proxy and the program, and opens an empty tab. tab is zeros but
+ * for its deadline; close it in any case. Reports why it returns false. */
+bool capture_tab_open(struct capture_tab *tab, const char *program,
+                      bool allows_private);
+void capture_tab_close(struct capture_tab *tab);
+
+/* Runs a command; takes params, which may be NULL. The result is valid until
+ * the next call; NULL on failure. */
+const json_t *capture_tab_call(struct capture_tab *tab, const char *method,
+                               json_t *params);
+
+/* Takes the next event, or waits a moment for one. */
+void capture_tab_step(struct capture_tab *tab);
+
+/* Notes a failure unless there was one before. */
+void capture_tab_fail(struct capture_tab *tab, enum capture_tab_failure failure,
+                      const char *error);
+
+#endif

@@ -1,0 +1,307 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "claimreview.h"
+
+#include "../stored_check.h"
+#include "formats/text/json_writer.h"
+#include "protocol/reading/ascii.h"
+#include "store/teams/profile.h"
+
+#define BEST 5
+#define WORST 1
+
+/* ClaimReview's scale runs the other way than our numbers. Ratings that are not
+ * on it go as a word alone. */
+static const uint8_t scale[ASSAY_RATING_COUNT + 1] = {
+    [ASSAY_RATING_TRUE] = BEST,
+    [ASSAY_RATING_MOSTLY_TRUE] = 4,
+    [ASSAY_RATING_MIXED] = 3,
+    [ASSAY_RATING_MOSTLY_FALSE] = 2,
+    [ASSAY_RATING_FALSE] = WORST};
+
+struct markup {
+    struct fmt_doc doc;
+    struct export_review_address address;
+    struct assay_profile profile;
+    struct workflow_check held;
+};
+
+/* Readers of markup take null for an error, so what is absent is left out. */
+static void put(struct fmt_doc *doc, json_t *object, const char *key,
+                struct assay_bytes text)
+{
+    if (text.len > 0) {
+        fmt_doc_put_text(doc, object, key, text);
+    }
+}
+
+static void put_list(struct fmt_doc *doc, json_t *object, const char *key,
+                     json_t *list)
+{
+    if (json_array_size(list) > 0) {
+        fmt_doc_put(doc, object, key, list);
+    } else {
+        json_decref(list);
+    }
+}
+
+static json_t *thing(struct fmt_doc *doc, const char *type)
+{
+    json_t *object = fmt_doc_object(doc);
+
+    fmt_doc_put_word(doc, object, "@type", type);
+    return object;
+}
+
+static json_t *document(struct fmt_doc *doc, const char *type)
+{
+    json_t *object = fmt_doc_object(doc);
+
+    fmt_doc_put_word(doc, object, "@context", "https://schema.org");
+    fmt_doc_put_word(doc, object, "@type", type);
+    return object;
+}
+
+static void add_work(struct fmt_doc *doc, json_t *list, struct assay_bytes url)
+{
+    json_t *work = thing(doc, "CreativeWork");
+
+    put(doc, work, "url", url);
+    fmt_doc_add(doc, list, work);
+}
+
+static json_t *desk_of(struct markup *markup)
+{
+    json_t *desk = thing(&markup->doc, "Organization");
+
+    put(&markup->doc, desk, "name", markup->profile.name);
+    put(&markup->doc, desk, "url", markup->profile.url);
+    return desk;
+}
+
+static json_t *claim_of(struct fmt_doc *doc, const struct fmt_check *check)
+{
+    json_t *claim = thing(doc, "Claim");
+    json_t *appearances = fmt_doc_list(doc);
+    json_t *topics = fmt_doc_list(doc);
+
+    if (check->texts[FMT_CHECK_SPEAKER].len > 0) {
+        json_t *speaker = thing(doc, "Person");
+
+        put(doc, speaker, "name", check->texts[FMT_CHECK_SPEAKER]);
+        fmt_doc_put(doc, claim, "author", speaker);
+    }
+    put(doc, claim, "datePublished", check->texts[FMT_CHECK_SAID]);
+    put(doc, claim, "inLanguage", check->texts[FMT_CHECK_CLAIM_LANG]);
+    for (size_t i = 0; i < check->appearances.count; i++) {
+        add_work(doc, appearances, check->appearances.items[i]);
+    }
+    for (size_t i = 0; i < check->topics.count; i++) {
+        fmt_doc_add_text(doc, topics, check->topics.items[i]);
+    }
+    put_list(doc, claim, "appearance", appearances);
+    put_list(doc, claim, "keywords", topics);
+    return claim;
+}
+
+static json_t *rating_of(struct markup *markup)
+{
+    const struct fmt_check *check = &markup->held.check;
+    const char *name = assay_rating_name(check->rating);
+    struct fmt_doc *doc = &markup->doc;
+    struct assay_bytes word = check->texts[FMT_CHECK_WORD];
+    json_t *rating = thing(doc, "Rating");
+    char plain[ASSAY_NAME_MAX];
+
+    (void)snprintf(plain, sizeof(plain), "%s", name);
+    for (char *dash = strchr(plain, '-'); dash != NULL;
+         dash = strchr(dash, '-')) {
+        *dash = ' ';
+    }
+    word = word.len > 0 ? word : markup->profile.words[check->rating];
+    const bool is_plain = word.len == 0 || assay_ascii_is(word, plain);
+    plain[0] = (char)(plain[0] - 'a' + 'A');
+    put(doc, rating, "alternateName",
+        word.len > 0 ? word : assay_bytes_of(plain));
+    if (scale[check->rating] != 0) {
+        fmt_doc_put_number(doc, rating, "ratingValue", scale[check->rating]);
+        fmt_doc_put_number(doc, rating, "bestRating", BEST);
+        fmt_doc_put_number(doc, rating, "worstRating", WORST);
+    }
+    if (!is_plain) {
+        fmt_doc_put(doc, rating, "identifier",
+                    json_sprintf(FMT_RATING_PREFIX "%s", name));
+    }
+    return rating;
+}
+
+static void put_url(struct markup *markup, json_t *object)
+{
+    const struct export_review_address *address = &markup->address;
+    const struct assay_bytes url =
+        address->url != NULL ? assay_bytes_of(address->url)
+                             : markup->held.check.texts[FMT_CHECK_URL];
+    char claim[ASSAY_ID_TEXT_MAX];
+
+    put(&markup->doc, object, "url", url);
+    if (url.len == 0 && address->room_url != NULL) {
+        assay_id_format(ASSAY_ID_CLAIM, markup->held.claim_id.hash, claim);
+        fmt_doc_put(&markup->doc, object, "url",
+                    json_sprintf("%sclaim/%s/", address->room_url, claim));
+    }
+}
+
+static json_t *review_of(struct markup *markup)
+{
+    const struct fmt_check *check = &markup->held.check;
+    struct fmt_doc *doc = &markup->doc;
+    json_t *review = document(doc, "ClaimReview");
+    json_t *citations = fmt_doc_list(doc);
+
+    put_url(markup, review);
+    put(doc, review, "datePublished", check->texts[FMT_CHECK_PUBLISHED]);
+    fmt_doc_put(doc, review, "author", desk_of(markup));
+    put(doc, review, "claimReviewed", check->texts[FMT_CHECK_CLAIM]);
+    fmt_doc_put(doc, review, "itemReviewed", claim_of(doc, check));
+    fmt_doc_put(doc, review, "reviewRating", rating_of(markup));
+    put(doc, review, "reviewBody", check->texts[FMT_CHECK_RATIONALE]);
+    put(doc, review, "inLanguage", check->texts[FMT_CHECK_LANG]);
+    for (size_t i = 0; i < check->source_count; i++) {
+        if (check->sources[i].is_cited) {
+            add_work(doc, citations, check->sources[i].url);
+        }
+    }
+    put_list(doc, review, "citation", citations);
+    return review;
+}
+
+static json_t *element_of(struct markup *markup)
+{
+    struct fmt_doc *doc = &markup->doc;
+    json_t *element = thing(doc, "DataFeedItem");
+    json_t *reviews = fmt_doc_list(doc);
+
+    fmt_doc_put_time(doc, element, "dateCreated",
+                     markup->held.row.record.payload.time_s);
+    put_url(markup, element);
+    fmt_doc_add(doc, reviews, review_of(markup));
+    fmt_doc_put(doc, element, "item", reviews);
+    return element;
+}
+
+static bool goes_out(const struct workflow_check *held)
+{
+    return held->check.is_verdict && workflow_check_is_current(held);
+}
+
+static enum assay_err add_elements(struct store_view *view,
+                                   const struct assay_id *team,
+                                   struct export_feed_page *page,
+                                   struct markup *markup, json_t *elements)
+{
+    uint64_t cursor = page->after;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK) {
+        page->next = cursor;
+        err = workflow_check_next(view, team, &cursor, &markup->held);
+        if (err != ASSAY_OK || !goes_out(&markup->held)) {
+            continue;
+        }
+        if (page->limit != 0 && json_array_size(elements) == page->limit) {
+            return ASSAY_OK;
+        }
+        err = workflow_check_read_sources(view, &markup->held);
+        fmt_doc_add(&markup->doc, elements, element_of(markup));
+    }
+    page->next = 0;
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+/* Hands the value over, or frees it after a failure. */
+static enum assay_err finish(struct markup *markup, enum assay_err err,
+                             json_t *value, json_t **value_out)
+{
+    workflow_check_clear(&markup->held);
+    if (err != ASSAY_OK || markup->doc.has_failed) {
+        json_decref(value);
+        return err != ASSAY_OK ? err : ASSAY_E_NOMEM;
+    }
+    *value_out = value;
+    return ASSAY_OK;
+}
+
+static int add_escaped(const char *json, size_t len, void *html)
+{
+    char escape[sizeof("\\u0000")];
+
+    for (size_t i = 0; i < len; i++) {
+        if (json[i] == '<' || json[i] == '>' || json[i] == '&') {
+            (void)snprintf(escape, sizeof(escape), "\\u%04x", (uint8_t)json[i]);
+            assay_buffer_add(html, assay_bytes_of(escape));
+        } else {
+            assay_buffer_add_byte(html, (uint8_t)json[i]);
+        }
+    }
+    return 0;
+}
+
+enum assay_err export_claimreview(struct store_view *view,
+                                  const struct assay_id *verdict,
+                                  const struct export_review_address *address,
+                                  json_t **review_out)
+{
+    struct markup markup = {.address = *address};
+    struct workflow_check *held = &markup.held;
+    enum assay_err err = store_view_by_id(view, verdict, &held->row);
+
+    if (err == ASSAY_OK) {
+        err = workflow_check_read(view, held);
+    }
+    if (err == ASSAY_OK) {
+        err = goes_out(held) ? workflow_check_read_sources(view, held)
+                             : ASSAY_E_NOT_FOUND;
+    }
+    if (err == ASSAY_OK) {
+        err = store_team_profile(view, &held->item.validity.authority->team,
+                                 &markup.profile);
+    }
+    return finish(&markup, err, err == ASSAY_OK ? review_of(&markup) : NULL,
+                  review_out);
+}
+
+void export_claimreview_json(const json_t *markup, struct assay_buffer *text)
+{
+    if (json_dump_callback(markup, add_escaped, text,
+                           JSON_INDENT(2) | JSON_ENSURE_ASCII) != 0) {
+        text->has_failed = true;
+    }
+    assay_buffer_add_byte(text, '\n');
+}
+
+void export_claimreview_script(const json_t *markup, struct assay_buffer *html)
+{
+    assay_buffer_add(html,
+                     assay_bytes_of("<script type=\"application/ld+json\">\n"));
+    export_claimreview_json(markup, html);
+    assay_buffer_add(html, assay_bytes_of("</script>\n"));
+}
+
+enum assay_err export_datafeed(struct store_view *view,
+                               const struct assay_id *team,
+                               struct export_feed_page *page, json_t **feed_out)
+{
+    struct markup markup = {.address = {.room_url = page->room_url}};
+    struct fmt_doc *doc = &markup.doc;
+    enum assay_err err = store_team_profile(view, team, &markup.profile);
+
+    if (err != ASSAY_OK) {
+        return err == ASSAY_E_AUTH ? ASSAY_E_NOT_FOUND : err;
+    }
+    json_t *feed = document(doc, "DataFeed");
+    json_t *elements = fmt_doc_list(doc);
+    err = add_elements(view, team, page, &markup, elements);
+    put(doc, feed, "name", markup.profile.name);
+    fmt_doc_put(doc, feed, "publisher", desk_of(&markup));
+    fmt_doc_put(doc, feed, "dataFeedElement", elements);
+    return finish(&markup, err, feed, feed_out);
+}

@@ -1,0 +1,301 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "cells.h"
+
+#include "formats/input/typed_value.h"
+#include "formats/tables/list_cells.h"
+#include "formats/text/characters.h"
+#include "protocol/reading/ascii.h"
+#include "protocol/text.h"
+
+#include <stdlib.h>
+
+#define ELLIPSIS "\u2026"
+/* Bytes of a value that a message shows. */
+#define SHOWN_MAX 60
+
+struct reader {
+    struct import_job *job;
+    struct fmt_table *table;
+    struct import_entry *entry;
+    bool is_wrapped;
+    bool is_exact;
+};
+
+/* A copy in which control characters are spaces, and line ends are LF. */
+static struct assay_bytes without_controls(struct fmt_table *table,
+                                           struct assay_bytes text)
+{
+    char *copy = fmt_table_alloc(table, text.len + 1, 1);
+    size_t len = 0;
+
+    if (copy == NULL || text.len == 0) {
+        return assay_bytes_of("");
+    }
+    memcpy(copy, text.data, text.len);
+    fmt_chars_unify_lines(copy);
+    text = assay_bytes_of(copy);
+    for (size_t pos = 0; pos < text.len;) {
+        const size_t begin = pos;
+
+        (void)assay_text_next(text, &pos);
+        if (assay_text_check(assay_ascii_slice(text, begin, pos), NULL) !=
+            ASSAY_OK) {
+            copy[len++] = ' ';
+        } else {
+            memmove(copy + len, copy + begin, pos - begin);
+            len += pos - begin;
+        }
+    }
+    return assay_ascii_slice(text, 0, len);
+}
+
+static bool is_placeholder(struct assay_bytes text)
+{
+    static const char *const words[] = {"",       "-",         "--",  "\u2013",
+                                        "\u2014", "?",         "n/a", "#n/a",
+                                        "null",   "0000-00-00"};
+
+    for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++) {
+        if (assay_ascii_is(text, words[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A cell as a record may have it; none if the cell says nothing. */
+static struct assay_bytes untrimmed(const struct reader *reader,
+                                    enum fmt_field field)
+{
+    struct assay_bytes text = assay_bytes_of(
+        fmt_table_cell(reader->table, reader->entry->row, field));
+
+    if (assay_text_check(text, NULL) != ASSAY_OK) {
+        text = without_controls(reader->table, text);
+    }
+    if (reader->is_wrapped && text.len >= 2 && text.data[0] == '"' &&
+        text.data[text.len - 1] == '"') {
+        text = assay_ascii_slice(text, 1, text.len - 1);
+    }
+    const struct assay_bytes trimmed = fmt_chars_trimmed(text);
+    const bool is_literal = reader->is_exact || field == FMT_FIELD_WORD;
+    return (is_literal ? trimmed.len == 0 : is_placeholder(trimmed))
+               ? ASSAY_BYTES_NONE
+               : text;
+}
+
+static struct assay_bytes text_of(const struct reader *reader,
+                                  enum fmt_field field)
+{
+    const struct assay_bytes text = untrimmed(reader, field);
+
+    return text.len > 0 ? fmt_chars_trimmed(text) : text;
+}
+
+static const char *complaint(const struct reader *reader, const char *subject,
+                             struct assay_bytes value, const char *words)
+{
+    const struct assay_bytes shown =
+        import_cells_shorten(reader->table, value, SHOWN_MAX);
+
+    return fmt_table_say(reader->table, "%s \"%.*s\" %s", subject,
+                         (int)shown.len, (const char *)shown.data, words);
+}
+
+static void remark(const struct reader *reader, const char *words)
+{
+    if (reader->entry->remark == NULL) {
+        reader->entry->remark = words;
+    }
+}
+
+static struct assay_bytes name_of(const struct reader *reader,
+                                  enum fmt_field field)
+{
+    const struct assay_bytes text = text_of(reader, field);
+
+    if (text.len > ASSAY_NAME_MAX) {
+        remark(reader,
+               fmt_table_say(reader->table, "The %s is shortened to %d bytes.",
+                             fmt_field_name(field), ASSAY_NAME_MAX));
+    }
+    return import_cells_shorten(reader->table, text, ASSAY_NAME_MAX);
+}
+
+static struct assay_bytes convert(const struct reader *reader,
+                                  struct assay_bytes text,
+                                  enum fmt_option_form form,
+                                  struct fmt_remark *reason)
+{
+    char *value = NULL;
+    enum assay_err err = fmt_typed_convert(fmt_table_keep(reader->table, text),
+                                           form, &value, reason);
+
+    if (err != ASSAY_OK) {
+        fmt_table_fail(reader->table, err == ASSAY_E_NOMEM ? err : ASSAY_OK);
+        return ASSAY_BYTES_NONE;
+    }
+    text = assay_bytes_of(fmt_table_keep(reader->table, assay_bytes_of(value)));
+    free(value);
+    return text;
+}
+
+static struct assay_bytes url_of(const struct reader *reader)
+{
+    const struct assay_bytes text = text_of(reader, FMT_FIELD_URL);
+    struct fmt_check_texts found;
+    struct fmt_remark reason;
+
+    if (text.len == 0 || assay_text_is_url(text)) {
+        return text;
+    }
+    if (assay_ascii_has(text, 0, "=hyperlink(") &&
+        fmt_lists_addresses(reader->table, text, &found) && found.count == 1) {
+        return found.items[0];
+    }
+    const struct assay_bytes url = convert(reader, text, FMT_TEXT_URL, &reason);
+    if (url.len == 0) {
+        import_entry_refuse(reader->entry, complaint(reader, "The address",
+                                                     text, reason.words));
+    }
+    return url;
+}
+
+static struct assay_bytes date_of(const struct reader *reader,
+                                  enum fmt_field field,
+                                  struct fmt_date_rule rule)
+{
+    const struct assay_bytes text = text_of(reader, field);
+    struct fmt_remark reason;
+
+    if (text.len == 0 || (reader->is_exact && assay_text_is_date(text))) {
+        return text;
+    }
+    const char *day = fmt_dates_read(
+        reader->table, fmt_table_keep(reader->table, text), rule, &reason);
+    if (day == NULL) {
+        import_entry_refuse(reader->entry,
+                            complaint(reader, "The date", text, reason.words));
+    }
+    return assay_bytes_of(day);
+}
+
+static struct assay_bytes language_of(const struct reader *reader,
+                                      enum fmt_field field)
+{
+    const size_t code_len_max = 3;
+    const struct assay_bytes text = text_of(reader, field);
+    struct fmt_remark unused;
+
+    if (text.len == 0 || (reader->is_exact && assay_text_is_lang(text))) {
+        return text;
+    }
+    const size_t known = fmt_dictionary_find(&reader->job->map.languages, text);
+    const struct assay_bytes tag =
+        known != 0 ? fmt_vocabulary_tag(known)
+                   : convert(reader, text, FMT_TEXT_LANG, &unused);
+    if (tag.len > 0 && assay_ascii_until(tag, 0, "-") <= code_len_max) {
+        return tag;
+    }
+    remark(reader, complaint(reader, "The language", text,
+                             "is left out. Use its code, such as pt-BR."));
+    return ASSAY_BYTES_NONE;
+}
+
+static void read_lists(const struct reader *reader, struct fmt_check *check)
+{
+    if (!fmt_lists_addresses(reader->table,
+                             text_of(reader, FMT_FIELD_APPEARANCES),
+                             &check->appearances)) {
+        remark(reader, "An appearance is left out: it is not a web address, or "
+                       "there are too many.");
+    }
+    if (!fmt_lists_sources(reader->table, text_of(reader, FMT_FIELD_SOURCES),
+                           check)) {
+        remark(reader, "A source is left out: it is not a web address, or "
+                       "there are too many.");
+    }
+    if (!fmt_lists_topics(reader->table, untrimmed(reader, FMT_FIELD_TOPICS),
+                          &check->topics)) {
+        remark(reader,
+               "A topic is left out: it is too long, or there are too many.");
+    }
+}
+
+struct import_cell_rules import_cell_rules_of(const struct import_job *job)
+{
+    const struct fmt_table *table = &job->table;
+    const char *name = fmt_table_cell(table, &table->header, FMT_FIELD_CLAIM);
+    struct import_cell_rules rules = {
+        .published = {job->map.dates, true},
+        .said = {job->map.dates, true},
+        .is_wrapped =
+            assay_ascii_is(assay_bytes_of(name), "claimreview_claimreviewed")};
+
+    if (job->map.dates == FMT_DATES_UNKNOWN) {
+        const enum fmt_date_order published =
+            fmt_dates_order(table, FMT_FIELD_PUBLISHED);
+        const enum fmt_date_order said = fmt_dates_order(table, FMT_FIELD_SAID);
+
+        rules.published = (struct fmt_date_rule){published, false};
+        rules.said = (struct fmt_date_rule){said, false};
+    }
+    return rules;
+}
+
+void import_cells_read(struct import_job *job,
+                       const struct import_cell_rules *rules,
+                       struct import_entry *entry)
+{
+    const struct reader reader = {job, &job->table, entry, rules->is_wrapped,
+                                  import_cells_are_exact(job, entry)};
+    struct assay_bytes *texts = entry->check.texts;
+
+    texts[FMT_CHECK_CLAIM] = text_of(&reader, FMT_FIELD_CLAIM);
+    texts[FMT_CHECK_URL] = url_of(&reader);
+    texts[FMT_CHECK_PUBLISHED] =
+        date_of(&reader, FMT_FIELD_PUBLISHED, rules->published);
+    texts[FMT_CHECK_SAID] = date_of(&reader, FMT_FIELD_SAID, rules->said);
+    texts[FMT_CHECK_WORD] = name_of(&reader, FMT_FIELD_WORD);
+    texts[FMT_CHECK_SPEAKER] = name_of(&reader, FMT_FIELD_SPEAKER);
+    texts[FMT_CHECK_DESK] = name_of(&reader, FMT_FIELD_DESK);
+    /* Templates put the desk in where they know no speaker. */
+    if (!reader.is_exact &&
+        assay_bytes_equal(texts[FMT_CHECK_SPEAKER], texts[FMT_CHECK_DESK])) {
+        texts[FMT_CHECK_SPEAKER] = ASSAY_BYTES_NONE;
+    }
+    texts[FMT_CHECK_LANG] = language_of(&reader, FMT_FIELD_LANG);
+    texts[FMT_CHECK_CLAIM_LANG] = language_of(&reader, FMT_FIELD_CLAIM_LANG);
+    if (texts[FMT_CHECK_CLAIM_LANG].len == 0 && !reader.is_exact) {
+        texts[FMT_CHECK_CLAIM_LANG] = texts[FMT_CHECK_LANG];
+    }
+    entry->title = text_of(&reader, FMT_FIELD_TITLE);
+    entry->body = text_of(&reader, FMT_FIELD_RATIONALE);
+    read_lists(&reader, &entry->check);
+}
+
+bool import_cells_are_exact(const struct import_job *job,
+                            const struct import_entry *entry)
+{
+    return fmt_table_cell(&job->table, entry->row, FMT_FIELD_RECORD)[0] != '\0';
+}
+
+struct assay_bytes import_cells_shorten(struct fmt_table *table,
+                                        struct assay_bytes text, size_t len_max)
+{
+    size_t len = len_max - strlen(ELLIPSIS);
+
+    if (text.len <= len_max) {
+        return text;
+    }
+    char *copy = fmt_table_alloc(table, len_max + 1, 1);
+    while (len > 0 && (text.data[len] & 0xc0) == 0x80) {
+        len--;
+    }
+    if (copy == NULL) {
+        return assay_bytes_of(ELLIPSIS);
+    }
+    (void)snprintf(copy, len_max + 1, "%.*s" ELLIPSIS, (int)len,
+                   (const char *)text.data);
+    return assay_bytes_of(copy);
+}

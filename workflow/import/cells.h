@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * cells.h - turns the cells of a row into the values of a check. A wrong value
+ * refuses the entry if the check depends on it; else the entry gets a remark.
+ */
+#ifndef ASSAY_WORKFLOW_IMPORT_CELLS_H
+#define ASSAY_WORKFLOW_IMPORT_CELLS_H
+
+#include "formats/tables/date_column.h"
+#include "job.h"
+
+struct import_cell_rules {
+    struct fmt_date_rule published;
+    struct fmt_date_rule said;
+    bool is_wrapped; /* Texts have quotation marks of the collection's own. */
+};
+
+struct import_cell_rules import_cell_rules_of(const struct import_job *job);
+
+/* Fills all of the check but its rating, its rationale and is_verdict. */
+void import_cells_read(struct import_job *job,
+                       const struct import_cell_rules *rules,
+                       struct import_entry *entry);
+
+/* Whether a row is of our own export, and so is taken to the letter. */
+bool import_cells_are_exact(const struct import_job *job,
+                            const struct import_entry *entry);
+
+/* The text, or its beginning and an ellipsis, in at most len_max bytes. */
+struct assay_bytes import_cells_shorten(struct fmt_table *table,
+                                        struct assay_bytes text,
+                                        size_t len_max);
+
+#endif

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * change.h - how a row differs from the check in job->held. An empty cell says
+ * nothing, since formats differ in what they have.
+ */
+#ifndef ASSAY_WORKFLOW_IMPORT_CHANGE_H
+#define ASSAY_WORKFLOW_IMPORT_CHANGE_H
+
+#include "job.h"
+
+struct import_change {
+    bool of_claim;    /* Its wording, speaker or date is another. */
+    bool adds_detail; /* The row has more of the claim, and nothing else. */
+    bool of_finding;
+};
+
+/* is_strict: the check came from the same file, so small differences are edits
+ * and not those between formats. */
+struct import_change import_change_of(struct import_job *job,
+                                      struct store_view *view,
+                                      const struct import_entry *entry,
+                                      bool is_strict);
+
+/* Fills what the entry lacks from the held check. */
+void import_change_merge(struct import_job *job, struct import_entry *entry);
+
+#endif

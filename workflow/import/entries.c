@@ -1,0 +1,239 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "entries.h"
+
+#include "cells.h"
+#include "identity.h"
+#include "protocol/reading/ascii.h"
+
+/* Of another desk's article, only the beginning is ours to publish. */
+#define EXCERPT_MAX 1000
+
+/* What a record needs beside the texts that are counted here. */
+#define CLAIM_ROOM (ASSAY_RECORD_MAX - 2048)
+#define NOTE_ROOM (ASSAY_TEXT_MAX - 3 * ASSAY_NAME_MAX)
+
+struct maker {
+    struct import_job *job;
+    struct assay_bytes team_url;
+    struct fmt_dictionary team_words;
+    struct import_cell_rules rules;
+};
+
+static bool is_own(const struct maker *maker, const struct import_entry *entry)
+{
+    const struct import_job *job = maker->job;
+    const struct assay_bytes url = entry->check.texts[FMT_CHECK_URL];
+    struct assay_bytes sites = assay_buffer_bytes(&job->map.own_sites);
+    bool is_ours =
+        job->map.is_own || import_identity_same_site(url, maker->team_url);
+
+    while (!is_ours && sites.len > 0) {
+        is_ours = import_identity_same_site(url, assay_ascii_line(&sites));
+    }
+    return is_ours &&
+           strcmp(fmt_table_cell(&job->table, entry->row, FMT_FIELD_RECORD),
+                  "evidence") != 0;
+}
+
+/* Our own exports have the rating beside the word. */
+static void take_stated_rating(struct import_job *job,
+                               struct import_entry *entry)
+{
+    const char *cell =
+        fmt_table_cell(&job->table, entry->row, FMT_FIELD_RATING);
+    const enum assay_rating stated = (enum assay_rating)fmt_dictionary_find(
+        &job->map.usual_words, assay_bytes_of(cell));
+
+    if (cell[0] == '\0') {
+        return;
+    }
+    if (stated == 0) {
+        import_entry_refuse(
+            entry,
+            "The assay-rating is unknown. Correct it, or leave it empty.");
+    } else if (entry->check.rating != 0 &&
+               assay_rating_side(stated) *
+                       assay_rating_side(entry->check.rating) <
+                   0) {
+        import_entry_refuse(entry,
+                            "The word and the assay-rating contradict each "
+                            "other. Correct one of them.");
+    }
+    entry->check.rating = stated;
+    entry->is_rating_given = true;
+}
+
+static void rate(const struct maker *maker, struct import_entry *entry)
+{
+    const struct fmt_map *map = &maker->job->map;
+    const struct assay_bytes word = entry->check.texts[FMT_CHECK_WORD];
+    size_t rating = fmt_dictionary_find(
+        &map->words, word.len > 0 ? word : assay_bytes_of(FMT_MAP_NO_WORD));
+
+    if (rating == FMT_MAP_SKIP && entry->row->problem == NULL) {
+        entry->status = IMPORT_ROW_STATUS_SKIPPED;
+        entry->remark = NULL;
+        return;
+    }
+    entry->is_rating_given = assay_rating_is_known(rating);
+    if (!entry->is_rating_given) {
+        rating = entry->check.is_verdict
+                     ? fmt_dictionary_find(&maker->team_words, word)
+                     : 0;
+    }
+    entry->check.rating = (enum assay_rating)(
+        rating != 0 ? rating : fmt_dictionary_find(&map->usual_words, word));
+    take_stated_rating(maker->job, entry);
+}
+
+static void make_rationale(struct import_job *job, struct import_entry *entry)
+{
+    struct assay_bytes *texts = entry->check.texts;
+    struct assay_bytes text = entry->body;
+    struct assay_buffer both = {0};
+    size_t len_max =
+        import_cells_are_exact(job, entry) ? NOTE_ROOM : EXCERPT_MAX;
+
+    len_max = entry->check.is_verdict ? ASSAY_TEXT_MAX : len_max;
+    if (assay_bytes_equal(entry->title, texts[FMT_CHECK_CLAIM]) ||
+        assay_bytes_equal(entry->title,
+                          assay_ascii_slice(text, 0, entry->title.len))) {
+        entry->title = ASSAY_BYTES_NONE;
+    } else {
+        assay_buffer_add(&both, entry->title);
+        assay_buffer_add(&both, assay_bytes_of(text.len > 0 ? "\n\n" : ""));
+        assay_buffer_add(&both, assay_ascii_slice(text, 0, len_max));
+        text = assay_bytes_of(
+            fmt_table_keep(&job->table, assay_buffer_bytes(&both)));
+        fmt_table_fail(&job->table, assay_buffer_err(&both));
+        assay_buffer_clear(&both);
+    }
+    if (text.len > len_max && len_max != EXCERPT_MAX && entry->remark == NULL) {
+        entry->remark = fmt_table_say(
+            &job->table, "The rationale is shortened to %zu bytes.", len_max);
+    }
+    texts[FMT_CHECK_RATIONALE] =
+        import_cells_shorten(&job->table, text, len_max);
+}
+
+static void make(const struct maker *maker, struct import_entry *entry)
+{
+    struct import_job *job = maker->job;
+    struct assay_bytes *claim = &entry->check.texts[FMT_CHECK_CLAIM];
+
+    if (entry->row->problem != NULL) {
+        import_entry_refuse(entry, entry->row->problem);
+    }
+    import_cells_read(job, &maker->rules, entry);
+    if (claim->len == 0) {
+        import_entry_refuse(
+            entry, "The claim is missing. Add the statement that was checked.");
+    } else if (claim->len > ASSAY_TEXT_MAX) {
+        import_entry_refuse(
+            entry,
+            fmt_table_say(&job->table,
+                          "The claim is longer than %d bytes. Shorten it.",
+                          ASSAY_TEXT_MAX));
+        *claim = ASSAY_BYTES_NONE;
+    }
+    entry->check.is_verdict = is_own(maker, entry);
+    rate(maker, entry);
+    make_rationale(job, entry);
+    import_identity_keys(job, &entry->check, entry->keys);
+}
+
+/* A collection that is given with --own would make others' findings ours. */
+static void refuse_collection(struct import_job *job)
+{
+    const struct assay_bytes *first = NULL;
+
+    for (size_t i = 0; i < job->table.row_count && import_job_goes_on(job);
+         i++) {
+        const struct import_entry *entry = &job->entries[i];
+        const struct assay_bytes *texts = entry->check.texts;
+
+        if (entry->status != IMPORT_ROW_STATUS_NEW ||
+            !entry->check.is_verdict || texts[FMT_CHECK_DESK].len == 0 ||
+            texts[FMT_CHECK_URL].len == 0) {
+            continue;
+        }
+        first = first != NULL ? first : texts;
+        if (!import_identity_same_site(first[FMT_CHECK_URL],
+                                       texts[FMT_CHECK_URL]) &&
+            !import_identity_same_text(job, first[FMT_CHECK_DESK],
+                                       texts[FMT_CHECK_DESK])) {
+            fmt_table_refuse(&job->table,
+                             "has checks of several desks: %s has another desk "
+                             "and site than the first. In place of --own, name "
+                             "each of your sites: --own-site desk.example",
+                             fmt_table_place(&job->table, entry->row));
+        }
+    }
+}
+
+static size_t len_of(const struct fmt_check_texts *texts)
+{
+    size_t len = 0;
+
+    for (size_t i = 0; i < texts->count; i++) {
+        len += texts->items[i].len;
+    }
+    return len;
+}
+
+void import_entries_make(struct import_job *job,
+                         const struct assay_profile *profile)
+{
+    struct fmt_table *table = &job->table;
+    struct maker maker = {.job = job,
+                          .team_url = profile->url,
+                          .rules = import_cell_rules_of(job)};
+
+    for (size_t i = 1; i <= ASSAY_RATING_COUNT; i++) {
+        if (profile->words[i].len > 0) {
+            fmt_dictionary_put(&maker.team_words, profile->words[i], i);
+        }
+    }
+    fmt_table_fail(table,
+                   maker.team_words.has_failed ? ASSAY_E_NOMEM : ASSAY_OK);
+    job->entries =
+        fmt_table_alloc(table, table->row_count, sizeof(*job->entries));
+    for (size_t i = 0; i < table->row_count && import_job_goes_on(job); i++) {
+        job->entries[i].row = &table->rows[i];
+        make(&maker, &job->entries[i]);
+        cli_progress_show(&job->progress, i, table->row_count, "checks read");
+    }
+    fmt_dictionary_clear(&maker.team_words);
+    if (job->map.is_own) {
+        refuse_collection(job);
+    }
+}
+
+void import_entries_check(struct import_job *job, struct import_entry *entry)
+{
+    const struct fmt_check *check = &entry->check;
+    const struct assay_bytes word = check->texts[FMT_CHECK_WORD];
+
+    if (word.len == 0 && check->rating == 0) {
+        import_entry_refuse(entry,
+                            "The rating word is missing, and a number alone is "
+                            "not trusted. Add the word, such as False.");
+    } else if (!check->is_verdict && check->texts[FMT_CHECK_URL].len == 0) {
+        import_entry_refuse(entry,
+                            "The address of the check is missing. Add it, "
+                            "or add --own if your desk made the check.");
+    } else if (check->is_verdict && check->rating == 0) {
+        import_entry_refuse(
+            entry,
+            fmt_table_say(&job->table,
+                          "The rating \"%.*s\" is unknown. Say what it means "
+                          "in the map, or with --word RATING=WORD.",
+                          (int)word.len, (const char *)word.data));
+    } else if (check->texts[FMT_CHECK_CLAIM].len + len_of(&check->topics) +
+                   len_of(&check->appearances) >
+               CLAIM_ROOM) {
+        import_entry_refuse(entry,
+                            "The claim with its topics and appearances is "
+                            "too long for a record. Remove some of them.");
+    }
+}

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * entries.h - makes a check of each row: whose it is, its rating, and whether
+ * records can hold it.
+ */
+#ifndef ASSAY_WORKFLOW_IMPORT_ENTRIES_H
+#define ASSAY_WORKFLOW_IMPORT_ENTRIES_H
+
+#include "job.h"
+
+/* The rationale of a verdict whose row has neither a text nor a title. */
+#define IMPORT_NO_RATIONALE "Imported from the desk's archive."
+
+/* Makes the job's entries. profile is that of the team that signs. */
+void import_entries_make(struct import_job *job,
+                         const struct assay_profile *profile);
+
+/* Refuses an entry that is to be written, if its records would lack something
+ * or be too large. */
+void import_entries_check(struct import_job *job, struct import_entry *entry);
+
+#endif

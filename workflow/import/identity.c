@@ -1,0 +1,246 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "identity.h"
+
+#include "protocol/hash.h"
+#include "protocol/reading/ascii.h"
+#include "protocol/reading/references.h"
+
+/* Buckets for the pieces of three bytes that two texts are compared by. */
+#define PIECES 4096
+#define CLOSE_PERCENT 75
+
+static void add_byte(struct assay_hasher *hasher, int value)
+{
+    const uint8_t byte = (uint8_t)value;
+
+    assay_hasher_add(hasher, (struct assay_bytes){&byte, 1});
+}
+
+static void add_id(struct assay_hasher *hasher, const struct assay_id *id)
+{
+    assay_hasher_add(hasher, (struct assay_bytes){id->hash, ASSAY_ID_SIZE});
+}
+
+static void add_text(struct assay_hasher *hasher, struct assay_bytes text)
+{
+    if (text.len > 0) {
+        assay_hasher_add(hasher, text);
+    }
+    add_byte(hasher, 0);
+}
+
+static void begin(struct assay_hasher *hasher, const char *purpose)
+{
+    assay_hasher_init(hasher);
+    add_text(hasher, assay_bytes_of(purpose));
+}
+
+static struct assay_id end(struct assay_hasher *hasher)
+{
+    struct assay_id key;
+
+    assay_hasher_end(hasher, key.hash);
+    return key;
+}
+
+static void add_unescaped(struct assay_hasher *hasher, struct assay_bytes part)
+{
+    for (size_t pos = 0; pos < part.len; pos++) {
+        int byte = part.data[pos];
+
+        if (byte == '%' && pos + 2 < part.len &&
+            assay_ascii_hex(part.data[pos + 1]) >= 0 &&
+            assay_ascii_hex(part.data[pos + 2]) >= 0) {
+            byte = assay_ascii_hex(part.data[pos + 1]) * 16 +
+                   assay_ascii_hex(part.data[pos + 2]);
+            pos += 2;
+        }
+        add_byte(hasher, byte);
+    }
+    add_byte(hasher, 0);
+}
+
+/* The fragment counts: it tells the checks of one page apart. */
+static struct assay_id address_key(struct assay_bytes url)
+{
+    const struct assay_bytes site = import_identity_site(url);
+    const size_t path =
+        site.len > 0 ? (size_t)(site.data - url.data) + site.len : 0;
+    size_t pos = assay_ascii_until(url, path, "?#");
+    const bool has_slash = pos > path && url.data[pos - 1] == '/';
+    struct assay_hasher hasher;
+
+    begin(&hasher, "address");
+    for (size_t i = 0; i < site.len; i++) {
+        add_byte(&hasher, assay_ascii_lower(site.data[i]));
+    }
+    add_unescaped(&hasher, assay_ascii_slice(url, path, pos - has_slash));
+    while (++pos < url.len) {
+        const size_t stop = assay_ascii_until(url, pos, "&#");
+
+        if (!assay_ascii_has(url, pos, "utm_") &&
+            !assay_ascii_has(url, pos, "fbclid=") &&
+            !assay_ascii_has(url, pos, "gclid=")) {
+            add_unescaped(&hasher, assay_ascii_slice(url, pos, stop));
+        }
+        pos = stop;
+    }
+    return end(&hasher);
+}
+
+/* Lends the folded text until the next call. */
+static struct assay_bytes folded(struct import_job *job,
+                                 struct assay_bytes text)
+{
+    struct assay_buffer plain = {0};
+
+    for (size_t pos = 0; pos < text.len;) {
+        const size_t sign = assay_ascii_until(text, pos, "&");
+
+        assay_buffer_add(&plain, assay_ascii_slice(text, pos, sign));
+        pos = sign < text.len ? assay_reference_read(text, sign, true, &plain)
+                              : sign;
+    }
+    fmt_fold(&job->folded, assay_buffer_bytes(&plain));
+    assay_buffer_clear_for(&plain, &job->folded.text);
+    fmt_table_fail(&job->table, assay_buffer_err(&job->folded.text));
+    text = assay_buffer_bytes(&job->folded.text);
+    while (text.len > 0 && strchr("'. ", text.data[text.len - 1]) != NULL) {
+        text.len--;
+    }
+    while (text.len > 0 && strchr("' ", text.data[0]) != NULL) {
+        text = assay_ascii_slice(text, 1, text.len);
+    }
+    return text;
+}
+
+static struct assay_id text_key(struct import_job *job, struct assay_bytes text)
+{
+    struct assay_hasher hasher;
+
+    begin(&hasher, "text");
+    add_text(&hasher, folded(job, text));
+    return end(&hasher);
+}
+
+/* Sets a bit for each piece of the text, and returns the key of its digits. */
+static struct assay_id mark_pieces(struct assay_bytes text, uint8_t bit,
+                                   uint8_t pieces[PIECES])
+{
+    struct assay_hasher digits;
+    uint32_t piece = 0;
+
+    begin(&digits, "digits");
+    for (size_t i = 0; i < text.len; i++) {
+        piece = (piece << 8 | text.data[i]) & 0xffffff;
+        pieces[(piece * UINT64_C(2654435761) >> 20) % PIECES] |= bit;
+        if (text.data[i] >= '0' && text.data[i] <= '9') {
+            add_byte(&digits, text.data[i]);
+        }
+    }
+    return end(&digits);
+}
+
+struct assay_bytes import_identity_site(struct assay_bytes url)
+{
+    const size_t scheme = assay_ascii_until(url, 0, ":/");
+    size_t pos =
+        assay_ascii_has(url, scheme, "://") ? scheme + strlen("://") : 0;
+
+    pos += assay_ascii_has(url, pos, "www.") ? strlen("www.") : 0;
+    return assay_ascii_slice(url, pos, assay_ascii_until(url, pos, "/?#"));
+}
+
+bool import_identity_same_site(struct assay_bytes a, struct assay_bytes b)
+{
+    a = import_identity_site(a);
+    b = import_identity_site(b);
+    bool is_same = a.len > 0 && a.len == b.len;
+    for (size_t i = 0; is_same && i < a.len; i++) {
+        is_same = assay_ascii_lower(a.data[i]) == assay_ascii_lower(b.data[i]);
+    }
+    return is_same;
+}
+
+bool import_identity_same_address(struct assay_bytes a, struct assay_bytes b)
+{
+    if (assay_bytes_equal(a, b)) {
+        return true;
+    }
+    const struct assay_id keys[] = {address_key(a), address_key(b)};
+    return assay_id_equal(&keys[0], &keys[1]);
+}
+
+bool import_identity_same_text(struct import_job *job, struct assay_bytes a,
+                               struct assay_bytes b)
+{
+    if (assay_bytes_equal(a, b)) {
+        return true;
+    }
+    const struct assay_id keys[] = {text_key(job, a), text_key(job, b)};
+    return assay_id_equal(&keys[0], &keys[1]);
+}
+
+bool import_identity_is_close(struct import_job *job, struct assay_bytes a,
+                              struct assay_bytes b)
+{
+    uint8_t pieces[PIECES] = {0};
+    const struct assay_id digits_a = mark_pieces(folded(job, a), 1, pieces);
+    const struct assay_id digits_b = mark_pieces(folded(job, b), 2, pieces);
+    size_t in_both = 0;
+    size_t in_any = 0;
+
+    for (size_t i = 0; i < PIECES; i++) {
+        in_both += pieces[i] == (1 | 2);
+        in_any += pieces[i] != 0;
+    }
+    return assay_id_equal(&digits_a, &digits_b) &&
+           100 * in_both >= CLOSE_PERCENT * in_any;
+}
+
+void import_identity_keys(struct import_job *job, const struct fmt_check *check,
+                          struct assay_id keys_out[IMPORT_KEY_COUNT])
+{
+    struct assay_hasher hasher;
+
+    keys_out[IMPORT_KEY_ADDRESS] = address_key(check->texts[FMT_CHECK_URL]);
+    keys_out[IMPORT_KEY_WORDING] = text_key(job, check->texts[FMT_CHECK_CLAIM]);
+    begin(&hasher, "check");
+    add_id(&hasher, &job->team);
+    add_id(&hasher, &keys_out[IMPORT_KEY_ADDRESS]);
+    add_id(&hasher, &keys_out[IMPORT_KEY_WORDING]);
+    if (check->texts[FMT_CHECK_URL].len == 0) {
+        add_text(&hasher, folded(job, check->texts[FMT_CHECK_SPEAKER]));
+    }
+    keys_out[IMPORT_KEY_CHECK] = end(&hasher);
+}
+
+struct assay_id import_identity_of_claim(const struct fmt_check *check)
+{
+    struct assay_hasher hasher;
+
+    begin(&hasher, "claim");
+    for (size_t i = 0; i <= FMT_CHECK_CLAIM_LANG; i++) {
+        add_text(&hasher, check->texts[i]);
+    }
+    for (size_t i = 0; i < check->topics.count; i++) {
+        add_text(&hasher, check->topics.items[i]);
+    }
+    add_byte(&hasher, 0);
+    for (size_t i = 0; i < check->appearances.count; i++) {
+        add_text(&hasher, check->appearances.items[i]);
+    }
+    return end(&hasher);
+}
+
+struct assay_id import_identity_of_source(const struct assay_id *claim,
+                                          struct assay_bytes url)
+{
+    const struct assay_id address = address_key(url);
+    struct assay_hasher hasher;
+
+    begin(&hasher, "source");
+    add_id(&hasher, claim);
+    add_id(&hasher, &address);
+    return end(&hasher);
+}

@@ -1,0 +1,73 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "job.h"
+
+#include "cli/interrupt.h"
+
+#include <stdlib.h>
+
+struct import_job *import_job_new(void)
+{
+    struct import_job *job = calloc(1, sizeof(*job));
+
+    if (job != NULL) {
+        fmt_table_init(&job->table);
+        fmt_map_init(&job->map);
+    }
+    return job;
+}
+
+void import_job_free(struct import_job *job)
+{
+    if (job == NULL) {
+        return;
+    }
+    while (job->slots != NULL) {
+        (void)assay_id_table_pop(&job->slots);
+    }
+    store_lsn_set_clear(&job->undone);
+    workflow_check_clear(&job->held);
+    fmt_folded_clear(&job->folded);
+    fmt_map_clear(&job->map);
+    fmt_table_clear(&job->table);
+    free(job);
+}
+
+bool import_job_goes_on(struct import_job *job)
+{
+    if (cli_interrupt_has_come()) {
+        fmt_table_fail(&job->table, ASSAY_E_STOPPED);
+    }
+    return job->table.err == ASSAY_OK;
+}
+
+struct import_slot *import_job_slot(struct import_job *job,
+                                    const struct assay_id *key)
+{
+    struct import_slot *slot =
+        (struct import_slot *)assay_id_table_find(job->slots, key);
+
+    if (slot != NULL) {
+        return slot;
+    }
+    slot = fmt_table_alloc(&job->table, 1, sizeof(*slot));
+    if (slot != NULL) {
+        slot->entry.id = *key;
+        fmt_table_fail(&job->table,
+                       assay_id_table_add(&job->slots, &slot->entry));
+    }
+    return slot;
+}
+
+bool import_entry_is_written(const struct import_entry *entry)
+{
+    return entry->status == IMPORT_ROW_STATUS_NEW ||
+           entry->status == IMPORT_ROW_STATUS_CHANGED;
+}
+
+void import_entry_refuse(struct import_entry *entry, const char *reason)
+{
+    if (entry->status != IMPORT_ROW_STATUS_REFUSED) {
+        entry->status = IMPORT_ROW_STATUS_REFUSED;
+        entry->remark = reason;
+    }
+}

@@ -1,0 +1,211 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "known_checks.h"
+
+#include "identity.h"
+#include "store/desk/stage.h"
+#include "store/lists.h"
+#include "store/refs.h"
+#include "store/teams/trust.h"
+
+/* Whether a look-up has found something. Finding nothing is not an error. */
+static bool has_found(struct import_job *job, enum assay_err err)
+{
+    fmt_table_fail(&job->table, err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err);
+    return err == ASSAY_OK && import_job_goes_on(job);
+}
+
+static void find_undone(struct import_job *job, struct store_view *view)
+{
+    const struct store_list_query query = {.list = STORE_LIST_KIND,
+                                           .kind = ASSAY_KIND_IMPORT};
+    struct store_row import;
+    struct store_item item;
+    uint64_t cursor = 0;
+
+    fmt_table_fail(&job->table,
+                   store_lsn_set_init(&job->undone, store_view_last_lsn(view)));
+    while (has_found(job, store_list_next(view, &query, &cursor, &import)) &&
+           has_found(job, store_item_fill(view, &import, false, &item))) {
+        struct store_row row = import;
+
+        while (item.is_retracted &&
+               assay_id_equal(&item.validity.authority->team, &job->team) &&
+               has_found(job, store_import_step(view, &import.record, &row))) {
+            fmt_table_fail(&job->table,
+                           store_lsn_set_add(&job->undone, row.lsn));
+        }
+    }
+}
+
+static void offer_claim(struct import_job *job)
+{
+    const struct assay_id key = import_identity_of_claim(&job->held.check);
+    struct import_slot *slot = import_job_slot(job, &key);
+
+    if (slot != NULL && (slot->use_count == 0 ||
+                         assay_id_equal(&slot->claim, &job->held.claim_id))) {
+        slot->claim = job->held.claim_id;
+        slot->use_count++;
+        slot->has_verdict |= job->held.check.is_verdict;
+    }
+}
+
+static void add_held(struct import_job *job, bool is_ours)
+{
+    const struct workflow_check *held = &job->held;
+    struct import_known *known =
+        fmt_table_alloc(&job->table, 1, sizeof(*known));
+    struct assay_id keys[IMPORT_KEY_COUNT];
+
+    if (known == NULL) {
+        return;
+    }
+    import_identity_keys(job, &held->check, keys);
+    *known = (struct import_known){.lsn = held->row.lsn,
+                                   .key = keys[IMPORT_KEY_CHECK],
+                                   .is_live =
+                                       !held->is_withdrawn && !held->has_newer,
+                                   .is_ours = is_ours,
+                                   .is_verdict = held->check.is_verdict};
+    const bool may_change = is_ours && known->is_live;
+    for (size_t i = 0; i < (may_change ? IMPORT_KEY_COUNT : 1); i++) {
+        struct import_slot *slot = import_job_slot(job, &keys[i]);
+
+        if (slot != NULL) {
+            known->next[i] = slot->known;
+            slot->known = known;
+        }
+    }
+    if (may_change && held->is_public) {
+        offer_claim(job);
+    }
+}
+
+static void find_of_team(struct import_job *job, struct store_view *view,
+                         const struct assay_id *team)
+{
+    const bool is_ours = assay_id_equal(team, &job->team);
+    struct workflow_check *held = &job->held;
+    uint64_t cursor = 0;
+
+    while (has_found(job, workflow_check_next(view, team, &cursor, held))) {
+        const bool is_undone =
+            held->is_withdrawn && store_lsn_set_has(&job->undone, cursor);
+        const bool is_signed = held->check.is_verdict &&
+                               workflow_check_is_current(held) &&
+                               held->check.texts[FMT_CHECK_URL].len > 0;
+
+        if (is_ours ? !is_undone : is_signed) {
+            add_held(job, is_ours);
+        }
+    }
+}
+
+static enum import_source_state state_of(struct import_job *job,
+                                         struct store_view *view,
+                                         const struct store_row *row,
+                                         bool is_imported)
+{
+    struct store_stage stage;
+
+    if (!has_found(job, store_stage_of(view, row, &stage))) {
+        return IMPORT_SOURCE_GONE;
+    }
+    if (!stage.is_dropped) {
+        return stage.waits && !is_imported ? IMPORT_SOURCE_DRAFT
+                                           : IMPORT_SOURCE_HELD;
+    }
+    const bool is_undone =
+        !row->is_erased && store_lsn_set_has(&job->undone, row->lsn);
+    const bool is_ours =
+        stage.author != NULL && assay_id_equal(&stage.author->team, &job->team);
+    return job->is_forced || is_undone || !is_ours ? IMPORT_SOURCE_NEW
+                                                   : IMPORT_SOURCE_GONE;
+}
+
+void import_known_find(struct import_job *job, struct store_view *view)
+{
+    struct assay_id team = {{0}};
+    uint64_t since_s = 0;
+
+    find_undone(job, view);
+    while (has_found(job, store_trust_next(view, &team, &since_s))) {
+        if (!assay_id_equal(&team, &job->team)) {
+            find_of_team(job, view, &team);
+        }
+    }
+    find_of_team(job, view, &job->team);
+}
+
+struct import_known *import_known_first(const struct import_job *job,
+                                        const struct assay_id *key)
+{
+    const struct import_slot *slot =
+        (struct import_slot *)assay_id_table_find(job->slots, key);
+
+    return slot != NULL ? slot->known : NULL;
+}
+
+bool import_known_read(struct import_job *job, struct store_view *view,
+                       const struct import_known *known)
+{
+    enum assay_err err = store_view_by_lsn(view, known->lsn, &job->held.row);
+
+    fmt_table_fail(&job->table, err == ASSAY_OK
+                                    ? workflow_check_read(view, &job->held)
+                                    : err);
+    return job->table.err == ASSAY_OK;
+}
+
+bool import_known_is_from_file(struct import_job *job, struct store_view *view,
+                               const struct import_known *known)
+{
+    struct store_mark_value mark;
+
+    return has_found(job, store_import_find_mark(view, &known->key, &mark)) &&
+           assay_id_equal(&mark.record, &job->held.row.record.id) &&
+           memcmp(mark.origin, job->origin, sizeof(mark.origin)) == 0;
+}
+
+bool import_known_is_erased(struct import_job *job, struct store_view *view,
+                            const struct assay_id *key)
+{
+    struct store_mark_value mark;
+
+    return has_found(job, store_import_find_mark(view, key, &mark)) &&
+           has_found(job,
+                     store_view_by_id(view, &mark.record, &job->held.row)) &&
+           !has_found(job, workflow_check_read(view, &job->held));
+}
+
+enum import_source_state import_known_source(struct import_job *job,
+                                             struct store_view *view,
+                                             const struct assay_id *claim,
+                                             struct assay_bytes url,
+                                             struct assay_id *id_out)
+{
+    const struct assay_id key = import_identity_of_source(claim, url);
+    enum import_source_state state = IMPORT_SOURCE_NEW;
+    struct store_mark_value mark;
+    struct assay_source source;
+    struct store_row row;
+    uint64_t cursor = 0;
+
+    if (has_found(job, store_import_find_mark(view, &key, &mark)) &&
+        has_found(job, store_view_by_id(view, &mark.record, &row))) {
+        *id_out = mark.record;
+        return state_of(job, view, &row, true);
+    }
+    while (state == IMPORT_SOURCE_NEW &&
+           has_found(job, store_refs_next(view, claim, ASSAY_KIND_SOURCE,
+                                          &cursor, &row))) {
+        if (row.record.body.data != NULL &&
+            assay_source_read(row.record.body, &source, NULL) == ASSAY_OK &&
+            import_identity_same_address(
+                url, workflow_check_address(view, &source.place))) {
+            *id_out = row.record.id;
+            state = state_of(job, view, &row, false);
+        }
+    }
+    return state;
+}

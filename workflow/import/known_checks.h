@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * known_checks.h - what the ledger has already: the checks of the team that
+ * signs, and the verdicts of the teams that count. Errors go to the job's
+ * table.
+ */
+#ifndef ASSAY_WORKFLOW_IMPORT_KNOWN_CHECKS_H
+#define ASSAY_WORKFLOW_IMPORT_KNOWN_CHECKS_H
+
+#include "job.h"
+
+/* Puts the known checks into the job's slots. */
+void import_known_find(struct import_job *job, struct store_view *view);
+
+/* The newest with a key; the others follow by next. */
+struct import_known *import_known_first(const struct import_job *job,
+                                        const struct assay_id *key);
+
+/* Reads one into job->held; false after an error. */
+bool import_known_read(struct import_job *job, struct store_view *view,
+                       const struct import_known *known);
+
+/* Whether the check in job->held came from the file that is imported now. */
+bool import_known_is_from_file(struct import_job *job, struct store_view *view,
+                               const struct import_known *known);
+
+/* Whether a check came in before, and its words were erased since. */
+bool import_known_is_erased(struct import_job *job, struct store_view *view,
+                            const struct assay_id *key);
+
+enum import_source_state {
+    IMPORT_SOURCE_NEW,
+    IMPORT_SOURCE_HELD,
+    IMPORT_SOURCE_DRAFT, /* A colleague's: citing it would publish its note. */
+    IMPORT_SOURCE_GONE   /* Withdrawn or erased: it stays out. */
+};
+
+/* Looks for the source with an address among those of a claim. */
+enum import_source_state import_known_source(struct import_job *job,
+                                             struct store_view *view,
+                                             const struct assay_id *claim,
+                                             struct assay_bytes url,
+                                             struct assay_id *id_out);
+
+#endif

@@ -1,0 +1,227 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "plan.h"
+
+#include "change.h"
+#include "duplicate_rows.h"
+#include "entries.h"
+#include "identity.h"
+#include "known_checks.h"
+#include "store/teams/profile.h"
+
+/* Checks of one page or one wording among which an edited row is looked for. */
+#define CANDIDATES_MAX 64
+
+static void set_status(struct import_entry *entry,
+                       enum import_row_status status, const char *remark)
+{
+    entry->status = status;
+    entry->remark = remark;
+}
+
+static void keep_out(struct import_entry *entry)
+{
+    set_status(entry, IMPORT_ROW_STATUS_KEPT_OUT,
+               "The check was withdrawn, erased or corrected here, so this "
+               "version stays out. To import it anyway, add --force.");
+}
+
+static bool is_earlier_version(struct import_job *job, struct store_view *view,
+                               const struct import_entry *entry)
+{
+    const struct import_known *known =
+        import_known_first(job, &entry->keys[IMPORT_KEY_CHECK]);
+
+    for (; known != NULL; known = known->next[IMPORT_KEY_CHECK]) {
+        if (known->is_ours && !known->is_live &&
+            import_known_read(job, view, known)) {
+            const struct import_change change =
+                import_change_of(job, view, entry, false);
+
+            if (!change.of_claim && !change.of_finding) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* Decides on a row that is a check of our team. */
+static void compare(struct import_job *job, struct store_view *view,
+                    struct import_entry *entry,
+                    const struct import_known *known)
+{
+    if (!import_known_read(job, view, known)) {
+        return;
+    }
+    const bool is_strict =
+        job->is_forced || import_known_is_from_file(job, view, known);
+    const struct import_change change =
+        import_change_of(job, view, entry, is_strict);
+
+    if (!change.of_claim && !change.of_finding) {
+        set_status(
+            entry, IMPORT_ROW_STATUS_HERE,
+            !change.adds_detail
+                ? NULL
+                : "The check is here, but its claim has fewer details. To "
+                  "add them, use --force.");
+    } else if (known->is_verdict && !entry->check.is_verdict) {
+        set_status(entry, IMPORT_ROW_STATUS_KEPT_OUT,
+                   "The check differs from your desk's verdict here. To change "
+                   "the verdict, add --own.");
+    } else if (!is_strict && is_earlier_version(job, view, entry)) {
+        keep_out(entry);
+        return;
+    } else if (import_known_read(job, view, known)) {
+        entry->status = IMPORT_ROW_STATUS_CHANGED;
+        entry->known = known;
+        entry->claim = job->held.claim_id;
+        entry->keeps_claim = !change.of_claim && !change.adds_detail;
+    }
+    import_change_merge(job, entry);
+}
+
+/* A refused row, too, keeps its check from being taken for another row's. */
+static void match_exactly(struct import_job *job, struct store_view *view,
+                          struct import_entry *entry)
+{
+    const struct assay_id *key = &entry->keys[IMPORT_KEY_CHECK];
+    const struct import_known *ours = NULL;
+    bool is_signed = false;
+
+    for (struct import_known *known = import_known_first(job, key);
+         known != NULL; known = known->next[IMPORT_KEY_CHECK]) {
+        known->is_matched = true;
+        is_signed |= !known->is_ours;
+        if (known->is_ours && known->is_live &&
+            (ours == NULL || (known->is_verdict && !ours->is_verdict))) {
+            ours = known;
+        }
+    }
+    if (entry->status != IMPORT_ROW_STATUS_NEW) {
+        return;
+    }
+    if (!job->is_forced && import_known_is_erased(job, view, key)) {
+        keep_out(entry);
+    } else if (is_signed && !entry->check.is_verdict) {
+        set_status(entry, IMPORT_ROW_STATUS_HERE, NULL);
+    } else if (ours != NULL) {
+        compare(job, view, entry, ours);
+    }
+}
+
+/* One page may check several claims, and one claim may be checked twice. So a
+ * row is an edit of the held check only if more speaks for that. */
+static bool is_edit(struct import_job *job, const struct fmt_check *check,
+                    enum import_key shared, bool is_from_file)
+{
+    const struct assay_bytes *texts = check->texts;
+    const struct assay_bytes *held = job->held.check.texts;
+    const bool is_same_day = assay_bytes_equal(texts[FMT_CHECK_PUBLISHED],
+                                               held[FMT_CHECK_PUBLISHED]);
+    const bool may_be_speaker =
+        texts[FMT_CHECK_SPEAKER].len == 0 || held[FMT_CHECK_SPEAKER].len == 0 ||
+        import_identity_same_text(job, texts[FMT_CHECK_SPEAKER],
+                                  held[FMT_CHECK_SPEAKER]);
+
+    if (shared == IMPORT_KEY_ADDRESS) {
+        return texts[FMT_CHECK_URL].len > 0 &&
+               (is_from_file ||
+                (may_be_speaker && job->table.columns[FMT_FIELD_REFUSAL] == 0 &&
+                 import_identity_is_close(job, texts[FMT_CHECK_CLAIM],
+                                          held[FMT_CHECK_CLAIM])));
+    }
+    if (!check->is_verdict || !job->held.check.is_verdict) {
+        return false;
+    }
+    return texts[FMT_CHECK_URL].len == 0 || held[FMT_CHECK_URL].len == 0
+               ? is_from_file || may_be_speaker
+               : is_from_file && may_be_speaker && is_same_day;
+}
+
+/* The one check that the row can be an edit of; NULL if there are more. */
+static struct import_known *find_edited(struct import_job *job,
+                                        struct store_view *view,
+                                        const struct import_entry *entry,
+                                        enum import_key shared)
+{
+    struct import_known *known = import_known_first(job, &entry->keys[shared]);
+    struct import_known *found = NULL;
+
+    for (size_t i = 0; known != NULL && i < CANDIDATES_MAX;
+         i++, known = known->next[shared]) {
+        if (known->is_matched || !import_known_read(job, view, known) ||
+            !is_edit(job, &entry->check, shared,
+                     job->is_forced ||
+                         import_known_is_from_file(job, view, known))) {
+            continue;
+        }
+        if (found != NULL) {
+            return NULL;
+        }
+        found = known;
+    }
+    return found;
+}
+
+static void match_edited(struct import_job *job, struct store_view *view,
+                         struct import_entry *entry)
+{
+    const struct import_known *earlier =
+        import_known_first(job, &entry->keys[IMPORT_KEY_CHECK]);
+    struct import_known *known = NULL;
+
+    if (entry->check.texts[FMT_CHECK_URL].len > 0) {
+        known = find_edited(job, view, entry, IMPORT_KEY_ADDRESS);
+    }
+    if (known == NULL) {
+        known = find_edited(job, view, entry, IMPORT_KEY_WORDING);
+    }
+    if (known != NULL) {
+        known->is_matched = true;
+        compare(job, view, entry, known);
+    } else if (earlier != NULL && earlier->is_ours && !job->is_forced) {
+        keep_out(entry);
+    }
+}
+
+static void finish(struct import_job *job, struct store_view *view,
+                   struct import_entry *entry)
+{
+    if (entry->status == IMPORT_ROW_STATUS_NEW) {
+        match_edited(job, view, entry);
+    }
+    if (import_entry_is_written(entry)) {
+        import_entries_check(job, entry);
+    }
+    if (entry->status == IMPORT_ROW_STATUS_CHANGED &&
+        import_known_read(job, view, entry->known)) {
+        job->corrects_public |=
+            entry->known->is_verdict && !job->held.item.is_waiting;
+    }
+    job->counts[entry->status]++;
+    job->verdict_count +=
+        import_entry_is_written(entry) && entry->check.is_verdict;
+}
+
+void import_plan_make(struct import_job *job, struct store_view *view)
+{
+    const size_t count = job->table.row_count;
+    struct assay_profile profile = {.signoffs = 0};
+
+    fmt_table_fail(&job->table, store_team_profile(view, &job->team, &profile));
+    cli_progress_begin(&job->progress);
+    import_entries_make(job, &profile);
+    import_duplicates_settle(job);
+    import_known_find(job, view);
+    cli_progress_end(&job->progress);
+    cli_progress_begin(&job->progress);
+    for (size_t i = 0; i < count && import_job_goes_on(job); i++) {
+        match_exactly(job, view, &job->entries[i]);
+        cli_progress_show(&job->progress, i, count, "checks compared");
+    }
+    for (size_t i = 0; i < count && import_job_goes_on(job); i++) {
+        finish(job, view, &job->entries[i]);
+    }
+    cli_progress_end(&job->progress);
+}

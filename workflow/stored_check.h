@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * stored_check.h - reads a check from the ledger. Its finding is a verdict, or
+ * a source that reports another desk's check. Errors are the view's and
+ * ASSAY_E_NOMEM.
+ */
+#ifndef ASSAY_WORKFLOW_STORED_CHECK_H
+#define ASSAY_WORKFLOW_STORED_CHECK_H
+
+#include "formats/tables/fact_check.h"
+#include "formats/text/display.h"
+#include "protocol/buffer.h"
+#include "store/chain/chain.h"
+
+/* A check in the ledger. Begin with zeros, read any number of checks into it,
+ * and don't move it. Texts borrow from the view. */
+struct workflow_check {
+    struct fmt_check check;
+    struct store_row row; /* The verdict or source. */
+    struct store_item item;
+    struct assay_id claim_id;
+    struct assay_claim claim;
+    bool is_withdrawn; /* It or its claim fell or was retracted. */
+    bool is_public;    /* Both are published, with all sign-offs. */
+    bool is_replaced;  /* By a verdict that has its sign-offs. */
+    bool has_newer;    /* The same, or by a draft. */
+    struct assay_bytes appearances[ASSAY_LIST_MAX];
+    char signed_on[FMT_TIME_MAX];
+    struct assay_buffer sources;
+};
+
+/* Reads the check of held->row, without its sources. ASSAY_E_NOT_FOUND if the
+ * record is no check, or the view doesn't give its body or its claim's. */
+ASSAY_MUST_CHECK
+enum assay_err workflow_check_read(struct store_view *view,
+                                   struct workflow_check *held);
+
+/* Adds the published sources that the check cites or its team has given. */
+ASSAY_MUST_CHECK
+enum assay_err workflow_check_read_sources(struct store_view *view,
+                                           struct workflow_check *held);
+
+/* Reads a team's next check, log by log, after the record at *cursor_lsn (begin
+ * with 0). ASSAY_E_NOT_FOUND at the end. */
+ASSAY_MUST_CHECK
+enum assay_err workflow_check_next(struct store_view *view,
+                                   const struct assay_id *team,
+                                   uint64_t *cursor_lsn,
+                                   struct workflow_check *held);
+
+/* Whether a check is public, and is what its team says today. */
+bool workflow_check_is_current(const struct workflow_check *held);
+
+void workflow_check_clear(struct workflow_check *held);
+
+/* The address of a place, or else of the page that was saved there. */
+struct assay_bytes workflow_check_address(struct store_view *view,
+                                          const struct assay_place *place);
+
+/* Writes the note of a source that reports a check: who found what and when,
+ * then the rationale. */
+void workflow_check_write_note(const struct fmt_check *check,
+                               struct assay_buffer *note);
+
+#endif
