@@ -5,7 +5,13 @@
 // Runs compare.js with a TextDecoder that follows the Encoding Standard, as
 // browsers do. Node's own deviates from it. Run through tools/npm_run.sh.
 import { pathToFileURL } from "node:url";
-import { TextDecoder } from "@exodus/bytes/encoding.js";
+import { toUSVString } from "node:util";
 
+// That decoder needs this method for UTF-16, and Node 18 lacks it.
+String.prototype.toWellFormed ??= function () {
+  return toUSVString(this);
+};
+
+const { TextDecoder } = await import("@exodus/bytes/encoding.js");
 globalThis.TextDecoder = TextDecoder;
 await import(pathToFileURL(`${process.argv[3]}/tests/reading/js/compare.js`));
