@@ -148,8 +148,8 @@ static size_t count_open(const struct node_captures *captures)
     size_t open = 0;
 
     for (size_t i = 0; i < NODE_CAPTURES_WANTED_MAX; i++) {
-        open += captures->fetches[i].incoming != NULL ||
-                captures->fetches[i].is_working;
+        open += captures->fetches[i].is_working ||
+                captures->fetches[i].incoming != NULL;
     }
     return open;
 }
@@ -159,7 +159,7 @@ static void go_on(struct node_captures *captures, uint64_t now_ms, size_t open)
 {
     for (size_t i = 0; i < NODE_CAPTURES_WANTED_MAX; i++) {
         struct node_fetch *fetch = &captures->fetches[i];
-        bool is_open = fetch->incoming != NULL;
+        bool is_open = fetch->is_working || fetch->incoming != NULL;
 
         if (fetch->is_used && !fetch->is_working && fetch->retry_ms <= now_ms &&
             (is_open || open < OPEN_MAX)) {
