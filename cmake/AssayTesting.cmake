@@ -6,7 +6,7 @@
 #   assay_script_test(NAME n COMMAND … [LABELS …] [TIMEOUT s])
 #     runs a command from the folder of its CMakeLists.txt; it finds the program
 #     in $ASSAY_BIN, the node in $ASSAYD_BIN and a python with the
-#     distribution's packages in $PYTHON3
+#     distribution's packages in $PYTHON3. Exit code 77 reports a skip
 #   assay_released_test(NAME n COMMAND … [LABELS …] [TIMEOUT s])
 #     runs a script test once with each released version, as n_<commit>; it finds
 #     that version's programs in $RELEASED_ASSAY and $RELEASED_ASSAYD. Without
@@ -16,10 +16,18 @@
 #   assay_bench(NAME n SOURCES … LIBS …)
 #     builds bench_<n>, which only people start
 #
-# LABELS: "slow" is left out when a change lands, though ./test runs it; "tsan"
-# is run again under the thread sanitizer. TIMEOUT is in seconds, and far from
-# what a slow machine needs; tests with a high one begin first, so that none of
-# them is left running alone at the end.
+# LABELS: "slow" is not repeated in the optimised build; "tsan" is run again
+# under the thread sanitizer. Two labels come by themselves: "extra" for what only
+# ./test --all runs (tests/extra_tests.cmake), and "javascript" for a command
+# that names a .js file. TIMEOUT is in seconds, and far from what a slow machine
+# needs; tests with a high one begin first, so that none of them is left running
+# alone at the end.
+
+include("${PROJECT_SOURCE_DIR}/tests/extra_tests.cmake")
+
+# Builds what the tests with the label "tsan" need.
+add_custom_target(tsan_tests)
+add_dependencies(tsan_tests assay assayd)
 
 find_program(ASSAY_PYTHON3 python3 PATHS /usr/bin NO_DEFAULT_PATH)
 if(NOT ASSAY_PYTHON3)
@@ -31,6 +39,9 @@ mark_as_advanced(ASSAY_PYTHON3)
 function(assay_test_environment name labels timeout)
   set(home "${PROJECT_BINARY_DIR}/test-home/${name}")
   file(MAKE_DIRECTORY "${home}")
+  if(name IN_LIST ASSAY_EXTRA_TESTS)
+    list(APPEND labels extra)
+  endif()
   set_tests_properties(${name} PROPERTIES
     LABELS "${labels}"
     TIMEOUT "${timeout}"
@@ -52,6 +63,9 @@ function(assay_test)
     "${PROJECT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/tests/support")
   target_link_libraries(test_${arg_NAME} PRIVATE
     assay_options ${arg_LIBS} PkgConfig::CMOCKA)
+  if("tsan" IN_LIST arg_LABELS)
+    add_dependencies(tsan_tests test_${arg_NAME})
+  endif()
   add_test(NAME ${arg_NAME} COMMAND test_${arg_NAME})
   assay_test_environment(${arg_NAME} "${arg_LABELS}" ${arg_TIMEOUT})
 endfunction()
@@ -63,6 +77,10 @@ function(assay_script_test)
   endif()
   add_test(NAME ${arg_NAME} COMMAND ${arg_COMMAND}
     WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}")
+  set_tests_properties(${arg_NAME} PROPERTIES SKIP_RETURN_CODE 77)
+  if(arg_COMMAND MATCHES "\\.m?js(;|$)")
+    list(APPEND arg_LABELS javascript)
+  endif()
   assay_test_environment(${arg_NAME} "${arg_LABELS}" ${arg_TIMEOUT})
   set_property(TEST ${arg_NAME} APPEND PROPERTY ENVIRONMENT
     "PYTHON3=${ASSAY_PYTHON3}" "PYTHONDONTWRITEBYTECODE=1"
@@ -88,7 +106,7 @@ function(assay_release_environment name release)
   set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT
     "RELEASED_DIR=${folder}" "RELEASED_ASSAY=${folder}/assay"
     "RELEASED_ASSAYD=${folder}/assayd")
-  set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77)
+  set_property(TEST ${name} APPEND PROPERTY LABELS extra)
 endfunction()
 
 function(assay_released_test)

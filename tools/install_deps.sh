@@ -3,9 +3,13 @@
 #
 # Installs the distribution's packages that are missing, and nothing else.
 #
-#   tools/install_deps.sh [build] [test] [lint] [package]   no group: all
+#   tools/install_deps.sh [GROUP]...      no group: all
 #
-# Exits 4 when something is missing and the user may not install it.
+# build is for ./run, test for ./test, extra for ./test --all, lint for the checks
+# of the source, fuzzers and benchmarks, and package for the Debian packages.
+#
+# Uses sudo for a user who isn't root. Exits 4 when something is missing and the
+# user may not install it.
 set -eu
 
 build="gcc libc6-dev cmake ninja-build pkg-config libsodium-dev nettle-dev
@@ -14,14 +18,14 @@ build="gcc libc6-dev cmake ninja-build pkg-config libsodium-dev nettle-dev
     libidn2-dev uthash-dev scdoc
     libbrotli-dev libzstd-dev libsqlite3-dev libstemmer-dev
     esbuild libzip-dev libseccomp-dev libgd-dev"
-test="git make binutils clang libclang-rt-dev llvm libcmocka-dev python3
-    python3-pil fonts-noto-core
-    python3-cbor2 python3-cryptography graphviz util-linux
-    systemd systemd-container zsh poppler-utils chromium
-    python3-feedparser python3-jsonschema python3-zstandard wrk
-    iproute2 libnss3-tools openssl wget"
-lint="git clang clang-format clang-tidy python3 python3-pyflakes
-    shellcheck"
+test="binutils chromium chromium-sandbox iproute2 libcmocka-dev libnss3-tools
+    openssl poppler-utils python3 python3-cbor2 python3-cryptography
+    python3-feedparser python3-jsonschema python3-pil python3-zstandard
+    util-linux"
+extra="clang clang-tidy firefox-esr fonts-noto-core git graphviz make systemd
+    systemd-container wget zsh"
+lint="git clang clang-format clang-tidy libclang-rt-dev llvm python3
+    python3-pyflakes shellcheck wrk"
 packaging="binutils ccache debootstrap dpkg-dev file git lintian util-linux"
 
 # Whoever offers npm, offers node: the distribution's would be in its way.
@@ -34,11 +38,12 @@ for group in "${@:-all}"; do
     case $group in
     build) wanted="$wanted $build" ;;
     test) wanted="$wanted $test" ;;
+    extra) wanted="$wanted $extra" ;;
     lint) wanted="$wanted $lint" ;;
     package) wanted="$wanted $packaging" ;;
-    all) wanted="$build $test $lint $packaging" ;;
+    all) wanted="$build $test $extra $lint $packaging" ;;
     *)
-        echo "usage: tools/install_deps.sh [build] [test] [lint] [package]" >&2
+        echo "usage: tools/install_deps.sh [build|test|extra|lint|package]..." >&2
         exit 2
         ;;
     esac
@@ -65,7 +70,18 @@ for package in $wanted; do
 done
 test -n "$missing" || exit 0
 
-if [ "$(id -u)" -ne 0 ]; then
+# sudo asks on the terminal, wherever the output goes.
+as_root()
+{
+    if [ "$(id -u)" -eq 0 ]; then
+        "$@"
+    else
+        sudo -p "Password of %p, to install missing packages with sudo: " \
+            --preserve-env=DEBIAN_FRONTEND,http_proxy,https_proxy,no_proxy "$@"
+    fi
+}
+
+if ! as_root true; then
     echo "Some packages are missing. As root, run:" >&2
     echo "    apt-get install --no-install-recommends$missing" >&2
     exit 4
@@ -76,7 +92,7 @@ export DEBIAN_FRONTEND=noninteractive
 install_missing()
 {
     # The list is words, and meant to be split.
-    apt-get install -y -q --no-install-recommends $missing </dev/null
+    as_root apt-get install -y -q --no-install-recommends $missing </dev/null
 }
 
 has_lists()
@@ -92,5 +108,5 @@ if has_lists && install_missing; then
     exit 0
 fi
 # There were no lists yet, or they name versions that are gone.
-apt-get update -q </dev/null
+as_root apt-get update -q </dev/null
 install_missing

@@ -37,7 +37,8 @@ class Demo:
     def __init__(self, folder, *arguments, program=DEMO, is_watched=False):
         self.tmp = os.path.join(folder, "tmp")
         os.mkdir(self.tmp)
-        environment = dict(os.environ, TMPDIR=self.tmp)
+        environment = dict(os.environ, TMPDIR=self.tmp,
+                           PATH=f"{folder}/tools:{os.environ['PATH']}")
         # A terminal at which nobody answers, as when somebody only looks on.
         self.terminal, stdin = os.openpty()
         self.process = subprocess.Popen(
@@ -201,14 +202,15 @@ def wrong_options_are_refused(folder, start):
               f"{words}: {done}")
 
 
-def source_with(folder, text):
-    """A folder as a clone has it, in which the build is this script."""
+def source_with(folder, cmake, install=""):
+    """A folder as a clone has it, with scripts in place of the build's steps."""
     shutil.copy(os.path.join(SOURCE, "run"), folder)
     os.mkdir(os.path.join(folder, "tools"))
-    first = os.path.join(folder, "tools", "install_deps.sh")
-    with open(first, "w", encoding="utf-8") as file:
-        file.write("#!/bin/sh\n" + text)
-    os.chmod(first, stat.S_IRWXU)
+    for name, text in (("cmake", cmake), ("install_deps.sh", install)):
+        path = os.path.join(folder, "tools", name)
+        with open(path, "w", encoding="utf-8") as file:
+            file.write("#!/bin/sh\n" + text)
+        os.chmod(path, stat.S_IRWXU)
     return os.path.join(folder, "run")
 
 
@@ -228,6 +230,14 @@ def a_build_that_fails_is_shown(folder, start):
     demo = start(folder, program=source_with(folder, "echo broken; exit 1\n"))
     _, err = demo.end(4)
     check("broken\n" in err and "build/run.log" in err, err)
+
+
+def the_installation_can_ask_on_the_terminal(folder, start):
+    demo = start(folder, program=source_with(folder, "exit 1",
+                                             "head -n 1 /dev/tty"))
+    os.write(demo.terminal, b"an answer\n")
+    _, err = demo.end(4)
+    check("an answer" in err, err)
 
 
 def main(tests):
@@ -264,4 +274,5 @@ if __name__ == "__main__":
         wrong_options_are_refused,
         a_signal_ends_the_build,
         a_build_that_fails_is_shown,
+        the_installation_can_ask_on_the_terminal,
     ])

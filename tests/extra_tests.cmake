@@ -1,0 +1,66 @@
+# SPDX-License-Identifier: Apache-2.0
+# The tests that only ./test --all runs, beside those that build a released
+# version. They get the label "extra". Each area keeps tests in ./test.
+set(ASSAY_EXTRA_TESTS
+  # These need packages of the group "extra" (tools/install_deps.sh).
+  browser_desk_firefox
+  cli_completion
+  cli_hostile
+  cli_reading
+  install
+  lints
+  systemd
+  verify_js_package
+
+  # These check the source, not the programs.
+  eslint
+  http_openapi_valid
+  tsc
+  vendored_js
+
+  # These take long.
+  browser_desk_full
+  browser_pages
+  browser_verify
+  chain_pages
+  check
+  cli_capture_archives
+  cli_examples
+  cli_forks
+  cli_interrupt
+  cli_keys_teams
+  cli_records
+  cli_rotate_kill
+  cli_secrets
+  demo_ends
+  desk_guards
+  desk_work
+  environment
+  erasure_lasting
+  faults_flips
+  faults_sweep
+  growth
+  histories
+  import
+  lacking_tangled
+  node_captures
+  node_follows
+  node_hostile
+  node_hostile_crowds
+  node_hostile_floods
+  node_hostile_silence
+  node_names
+  node_sync
+  proof_size
+  reconcile_random
+  repair
+  room_choices
+  search_index
+  session_put_off
+  session_sync
+  sim_flood
+  sim_overlay
+  validity_random
+  verify_js_agreement
+  verify_proofs
+  writers)
