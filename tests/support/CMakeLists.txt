@@ -98,3 +98,7 @@ if(ASSAY_TESTS)
     PRIVATE assay_options
     PUBLIC assay_protocol PkgConfig::JANSSON PkgConfig::CMOCKA)
 endif()
+
+if(ASSAY_SANITIZE STREQUAL "thread")
+  target_sources(assayd PRIVATE tsan_close.c)
+endif()
