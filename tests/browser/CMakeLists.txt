@@ -7,5 +7,12 @@ foreach(script IN LISTS scripts)
   string(REPLACE _test.js "" name "browser_${script}")
   assay_script_test(NAME ${name} LABELS slow TIMEOUT 600
     COMMAND sh run.sh ${script})
-  set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77)
 endforeach()
+set_property(TEST browser_desk APPEND PROPERTY LABELS tsan)
+
+assay_script_test(NAME browser_desk_full LABELS slow TIMEOUT 1500
+  COMMAND sh run.sh desk_test.js --full)
+assay_script_test(NAME browser_desk_firefox LABELS slow TIMEOUT 900
+  COMMAND sh in_firefox.sh desk_test.js)
+set_tests_properties(browser_desk_full browser_desk_firefox
+  PROPERTIES PROCESSORS 2)

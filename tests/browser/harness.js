@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // What all browser tests share: Chromium, axe-core, ledgers and nodes. Start a
-// test with run.sh. Nodes and folders are gone when the test ends.
+// test with run.sh or in_firefox.sh. Nodes and folders are gone when it ends.
 //
 //   ASSAY_BIN, ASSAYD_BIN  the programs; by default those of build/debug
 //   ASSAY_SHOTS            a folder for screenshots; none are taken without it
@@ -28,6 +28,8 @@ export const assay =
   process.env.ASSAY_BIN ?? join(source, "build/debug/cli/assay");
 const assayd =
   process.env.ASSAYD_BIN ?? join(source, "build/debug/node/assayd");
+const firefoxPath = process.env.ASSAY_IN_FIREFOX;
+const downloadsPath = join(scratch, "downloads");
 const running = new Set();
 
 process.on("exit", () => {
@@ -117,8 +119,17 @@ export async function startNode(ledger, { config = "", args = [], port } = {}) {
   };
 }
 
+function launchFirefox() {
+  return require("playwright-core").firefox.launch({
+    channel: "moz-firefox",
+    executablePath: firefoxPath,
+    downloadsPath,
+  });
+}
+
 /** Starts Chromium. It reaches only the loopback, also by names in .test. */
 export function launch() {
+  if (firefoxPath) return launchFirefox();
   const hosts = "MAP *.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1";
   return require("playwright-core").chromium.launch({
     executablePath: chromiumPath,
@@ -128,6 +139,25 @@ export function launch() {
       "--disable-gpu",
     ],
   });
+}
+
+/** Calls start(), which begins a download, and returns the file's path. */
+export async function download(page, start) {
+  const folder = fs.mkdtempSync(join(scratch, "saved-"));
+  if (!firefoxPath) {
+    const [file] = await Promise.all([page.waitForEvent("download"), start()]);
+    const path = join(folder, file.suggestedFilename());
+    await file.saveAs(path);
+    return path;
+  }
+  // Playwright misses the event in Firefox, which fills NAME.part and renames it.
+  const isWhole = (name) =>
+    !name.endsWith(".part") &&
+    fs.statSync(join(downloadsPath, name), { throwIfNoEntry: false })?.size > 0;
+  await start();
+  const name = await until("the file", () => fs.readdirSync(downloadsPath).find(isWhole));
+  fs.renameSync(join(downloadsPath, name), join(folder, name));
+  return join(folder, name);
 }
 
 /**

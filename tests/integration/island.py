@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A network namespace of the test's own, with a name server. No link leads out of
-it, so that even a broken guard reaches nothing."""
+it, so that even a broken guard reaches nothing. "island.py COMMAND..." runs a
+command there."""
 import os
 import socket
 import struct
@@ -77,3 +78,8 @@ def enter():
         sys.exit(SKIPPED)
     os.environ["ISLAND_OFF"] = here
     os.execvp("unshare", [*command, sys.executable, "-B", *sys.argv])
+
+
+if __name__ == "__main__":
+    enter()
+    sys.exit(subprocess.run(sys.argv[1:], check=False).returncode)

@@ -32,9 +32,9 @@ export async function keeping({ harbor, ben }) {
     const attempt = ben.page.evaluate(async () => {
       const { kept } = await import("/assets/desk/keys/store.js");
       const { key } = await kept("identity");
-      return crypto.subtle.exportKey("jwk", key.privateKey);
+      return crypto.subtle.exportKey("jwk", key.privateKey).catch(({ name }) => name);
     });
-    await assert.rejects(attempt, /not extractable/);
+    assert.equal(await attempt, "InvalidAccessError");
   });
 
   await step("the command line opens the browser's key file", () => {

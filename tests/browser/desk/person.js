@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import { join } from "node:path";
 
-import { axe, fits, newPage, scratch, screenshot, source } from "../harness.js";
+import { axe, download, fits, newPage, screenshot, source } from "../harness.js";
 
 export const IS_FULL = process.argv.includes("--full");
 export const WIDE = { width: 1280, height: 900 };
@@ -110,15 +110,8 @@ export class Person {
   }
 
   /** Presses a button that downloads, and returns the file's path. */
-  async save(key) {
-    const [download] = await Promise.all([
-      this.page.waitForEvent("download"),
-      this.press(key),
-    ]);
-    const folder = fs.mkdtempSync(join(scratch, "saved-"));
-    const path = join(folder, download.suggestedFilename());
-    await download.saveAs(path);
-    return path;
+  save(key) {
+    return download(this.page, () => this.press(key));
   }
 
   /** Checks a screen, once. --full does so at both sizes, light and dark. */
