@@ -1,15 +1,15 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Checks go out as their readers expect, and come back the same."""
+"""Checks go out as their readers expect, and come back the same. With --real,
+those of real desks."""
 
 import json
-import os
-import pathlib
+import sys
 
 from newsroom import Newsroom, new, row, same, sheet
+import real_data
 
 SCALE = {"true": 5, "mostly-true": 4, "mixed": 3, "mostly-false": 2, "false": 1,
          "misleading": None, "unproven": None, "satire": None, "outdated": None}
-REAL = pathlib.Path(os.environ["ASSAY_SOURCE_DIR"], "../shared/data/claimreview")
 
 
 def moves(desk, name, *words):
@@ -72,9 +72,6 @@ def a_check_made_by_hand_goes_out_whole(folder, _):
 
 
 def real_archives_go_in_and_out(folder, _):
-    if not REAL.is_dir():
-        print(f"skipped: there is no {REAL}")
-        return
     desk = Newsroom(folder)
     for name, words, fates in [
         ("afpfactcheck.csv", ["--own"], {"new": 49, "repeated": 5}),
@@ -82,14 +79,14 @@ def real_archives_go_in_and_out(folder, _):
         ("vishvasnews.csv", [], {"new": 103, "repeated": 19}),
         ("google-fact-check-api.json", [], {"new": 10}),
     ]:
-        desk.takes((REAL / name).read_bytes(), *words, **fates)
+        file = real_data.path(f"claimreview/{name}")
+        desk.takes(file.read_bytes(), *words, **fates)
     same(desk.column("speaker").count("fatabyyano"), 0)
     moves(desk, "other", "--csv")
 
 
 if __name__ == "__main__":
-    new.main([
+    new.main([real_archives_go_in_and_out] if "--real" in sys.argv else [
         a_feed_has_their_scale_and_our_words,
         a_check_made_by_hand_goes_out_whole,
-        real_archives_go_in_and_out,
     ])

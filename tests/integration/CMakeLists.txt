@@ -2,22 +2,20 @@
 # Scripts that use the program as people do, in alphabetical order.
 assay_script_test(NAME cli_capture_archives
   COMMAND "${ASSAY_PYTHON3}" cli_capture_archives.py LABELS slow)
+assay_script_test(NAME cli_capture_archives_real
+  COMMAND "${ASSAY_PYTHON3}" cli_capture_archives.py --real)
 assay_script_test(NAME cli_capture_browser
   COMMAND "${ASSAY_PYTHON3}" cli_capture_browser.py LABELS slow)
 assay_script_test(NAME cli_capture_open
   COMMAND "${ASSAY_PYTHON3}" cli_capture_open.py)
 assay_script_test(NAME cli_capture_reach
   COMMAND "${ASSAY_PYTHON3}" cli_capture_reach.py)
-set_tests_properties(cli_capture_browser cli_capture_reach
-  PROPERTIES SKIP_RETURN_CODE 77)
 assay_script_test(NAME cli_capture_web
   COMMAND "${ASSAY_PYTHON3}" cli_capture_web.py)
 assay_script_test(NAME cli_colours
   COMMAND "${ASSAY_PYTHON3}" cli_colours.py LABELS slow)
 assay_script_test(NAME cli_completion
   COMMAND "${ASSAY_PYTHON3}" cli_completion.py LABELS slow TIMEOUT 300)
-# Where there is no zsh.
-set_tests_properties(cli_completion PROPERTIES SKIP_RETURN_CODE 77)
 assay_script_test(NAME cli_examples
   COMMAND "${ASSAY_PYTHON3}" cli_examples.py LABELS slow TIMEOUT 600)
 assay_script_test(NAME cli_forks
@@ -53,7 +51,7 @@ assay_script_test(NAME install
 assay_script_test(NAME lints COMMAND sh lints.sh LABELS slow)
 assay_script_test(NAME log_events COMMAND "${ASSAY_PYTHON3}" log_events.py)
 assay_script_test(NAME node_captures
-  COMMAND "${ASSAY_PYTHON3}" node_captures.py TIMEOUT 600)
+  COMMAND "${ASSAY_PYTHON3}" node_captures.py LABELS tsan TIMEOUT 600)
 
 # Preloaded into a node. Without sanitizers: these come before theirs.
 add_library(assay_fail_disk MODULE fail_disk.c)
@@ -81,7 +79,6 @@ foreach(group IN ITEMS crowds floods silence)
 endforeach()
 assay_script_test(NAME node_names
   COMMAND "${ASSAY_PYTHON3}" node_names.py)
-set_tests_properties(node_names PROPERTIES SKIP_RETURN_CODE 77)
 assay_script_test(NAME node_start
   COMMAND "${ASSAY_PYTHON3}" node_start.py)
 assay_script_test(NAME node_sync
@@ -89,8 +86,6 @@ assay_script_test(NAME node_sync
 assay_script_test(NAME purity COMMAND sh purity.sh $<TARGET_FILE:assay_protocol>)
 assay_script_test(NAME systemd COMMAND sh systemd.sh systemd_steps.sh
   LABELS slow)
-# Where no container can be started.
-set_tests_properties(systemd PROPERTIES SKIP_RETURN_CODE 77)
 # Installing writes the unit into the build's folder first.
 set_tests_properties(install systemd PROPERTIES RESOURCE_LOCK install)
 assay_test(NAME writers SOURCES test_writers.c
@@ -108,8 +103,6 @@ assay_script_test(NAME demo COMMAND sh demo.sh LABELS slow TIMEOUT 300)
     COMMAND "${ASSAY_PYTHON3}" demo_ends.py LABELS slow TIMEOUT 900)
   assay_script_test(NAME environment COMMAND sh environment.sh
     LABELS slow TIMEOUT 600)
-  # Where nothing can be mounted.
-  set_tests_properties(environment PROPERTIES SKIP_RETURN_CODE 77)
   assay_test(NAME kill SOURCES test_kill.c LIBS assay_store TIMEOUT 600)
   set_property(TEST kill APPEND PROPERTY ENVIRONMENT
     "ASSAY_BIN=$<TARGET_FILE:assay>")

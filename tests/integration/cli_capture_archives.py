@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Pages from WARC and WACZ files, sound and damaged. With --long, also the limit
-of a million documents."""
+of a million documents. With --real, only the files of other tools."""
 import base64
 import gzip
 import hashlib
@@ -12,13 +12,12 @@ import sys
 import zipfile
 from unittest import mock
 
+import real_data
 import web
 from archives import PNG, SITE, record, response, screenshot, sha1, sha256, wacz
 from desk import Desk
 from nodes import check, main
 
-SHARED = os.path.join(os.path.dirname(os.path.abspath(__file__)),
-                      "../../../shared/data")
 MIB = 1024 * 1024
 A, B, C = (response("/" + name, name.encode()) for name in "abc")
 
@@ -208,7 +207,7 @@ def a_million_documents_are_the_limit(folder, _start):
 
 
 def files_of_other_tools_go_in(folder, _start):
-    """The test files of warcio and py-wacz, if they are beside the source."""
+    """The test files of warcio and py-wacz."""
     desk = Desk(folder)
     for name, words, skipped in (
             ("warc/example.warc", b"Example Domain", 0),
@@ -222,14 +221,14 @@ def files_of_other_tools_go_in(folder, _start):
             ("wacz/valid_example_1.wacz", b"Example Domain", 0),
             ("wacz/valid_signed_example_1.wacz", b"Example Domain", 0),
             ("wacz/invalid_example_1.wacz", None, 1)):
-        with open(os.path.join(SHARED, name), "rb") as file:
-            documents, said = take(desk, file.read(), code=0 if words else 3)
+        documents, said = take(desk, real_data.path(name).read_bytes(),
+                               code=0 if words else 3)
         check(said.count("Skipped") == skipped, f"{name}: {said}")
         check(words is None or words in documents[0], name)
 
 
 if __name__ == "__main__":
-    main([
+    main([files_of_other_tools_go_in] if "--real" in sys.argv else [
         what_wget_wrote_goes_in,
         pages_are_chosen,
         digests_and_codings_of_all_writers_are_read,
@@ -240,5 +239,4 @@ if __name__ == "__main__":
         damaged_wacz_members_are_named_and_skipped,
         hopeless_archives_are_refused,
         a_million_tiny_records_are_passed,
-    ] + [files_of_other_tools_go_in] * os.path.isdir(SHARED)
-      + [a_million_documents_are_the_limit] * ("--long" in sys.argv))
+    ] + [a_million_documents_are_the_limit] * ("--long" in sys.argv))

@@ -6,7 +6,6 @@ makes it harmless. Terminal escapes and bytes that are no UTF-8 are refused."""
 import json
 import os
 import re
-import shutil
 import subprocess
 import sys
 import tempfile
@@ -142,8 +141,6 @@ def check_queries(desk, ids):
 
 def check_dot(desk, ids):
     """Labels stay labels: the graph is drawn, and has no node of theirs."""
-    if shutil.which("dot") is None:
-        return
     graph = desk.run("chain", ids["claim"], "--dot")
     done = subprocess.run(["dot", "-Tsvg"], input=graph, check=False,
                           capture_output=True)

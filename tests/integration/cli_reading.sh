@@ -198,10 +198,8 @@ for id in "$claim" "$hostile"; do
     json 'd["format"] == "assay-chain/1"' chain "$id"
     expect 0 'digraph' chain "$id" --dot
     harmless 'chain --dot'
-    if command -v dot >/dev/null; then
-        dot -Tsvg out >graph.svg 2>err || fail 'the graph does not draw'
-        [ ! -s err ] || fail 'dot complains'
-    fi
+    dot -Tsvg out >graph.svg 2>err || fail 'the graph does not draw'
+    [ ! -s err ] || fail 'dot complains'
 done
 
 # What else is asked about keys, teams and the ledger.

@@ -33,14 +33,12 @@ if [ -n "${ASSAYD_BIN:-}" ]; then
 --ledger /var/lib/assay"
     "$work/first/bin/assayd" --check-config --config "$conf"
     test "$("$work/first/bin/assayd" --sample-config)" = "$(cat "$work/conf")"
-    if command -v systemd-analyze >/dev/null 2>&1; then
-        systemd-analyze verify --man=no "$units/assayd.service" \
-            "$units/assayd.socket" 2>"$work/verify"
-        test ! -s "$work/verify" || {
-            cat "$work/verify"
-            exit 1
-        }
-    fi
+    systemd-analyze verify --man=no "$units/assayd.service" \
+        "$units/assayd.socket" 2>"$work/verify"
+    test ! -s "$work/verify" || {
+        cat "$work/verify"
+        exit 1
+    }
     # Under /usr the configuration is in /etc, and the service's user may read
     # it, whatever the umask.
     (umask 077 && DESTDIR=$work/root cmake --install "$ASSAY_BINARY_DIR" \

@@ -16,7 +16,7 @@ assay_script_test(NAME noise_npm_node
     $<TARGET_FILE:assay> $<TARGET_FILE:assayd>
     "${CMAKE_CURRENT_BINARY_DIR}/noise_npm_node")
 set_tests_properties(noise_npm noise_npm_node PROPERTIES
-  SKIP_RETURN_CODE 77 RESOURCE_LOCK noise_npm)
+  RESOURCE_LOCK noise_npm)
 
 add_executable(make_added make_added.c)
 target_link_libraries(make_added PRIVATE
@@ -50,4 +50,4 @@ assay_script_test(NAME tsc LABELS slow
   COMMAND "${PROJECT_SOURCE_DIR}/tools/npm_run.sh"
     "${PROJECT_BINARY_DIR}/eslint" tools/eslint/types.js web/assets)
 set_tests_properties(eslint tsc PROPERTIES RESOURCE_LOCK eslint
-  SKIP_RETURN_CODE 77 WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+  WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")

@@ -17,7 +17,6 @@ assay_script_test(NAME reading_js LABELS slow
   COMMAND "${PROJECT_SOURCE_DIR}/tools/npm_run.sh"
     "${CMAKE_CURRENT_BINARY_DIR}/js" js/main.js $<TARGET_FILE:read_text>
     "${PROJECT_SOURCE_DIR}")
-set_tests_properties(reading_html5lib reading_js PROPERTIES SKIP_RETURN_CODE 77)
 assay_script_test(NAME reading_quotes LABELS slow
   COMMAND "${ASSAY_PYTHON3}" -B quotes.py)
 assay_test(NAME reading_confined SOURCES test_confined.c LIBS assay_cli)

@@ -58,3 +58,8 @@ assay_test(NAME view SOURCES test_view.c LIBS assay_test_ledgers)
 assay_test(NAME waiting SOURCES test_waiting.c LIBS assay_record_files)
 assay_test(NAME where SOURCES test_where.c LIBS assay_store)
 assay_test(NAME writer SOURCES test_writer.c LIBS assay_test_ledgers)
+
+# One case needs /dev/full, and one needs root. A failure or a sanitizer's report
+# would come after this line.
+set_tests_properties(export keyring PROPERTIES
+  SKIP_REGULAR_EXPRESSION "SKIPPED TEST\\(S\\)\n$")
