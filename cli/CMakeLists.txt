@@ -56,6 +56,3 @@ install(CODE [[
 install(FILES ${ASSAY_CLI_ZSH_COMPLETIONS}
   DESTINATION "${CMAKE_INSTALL_DATADIR}/zsh/\${ASSAY_ZSH_FOLDER}"
   COMPONENT programs)
-
-# Moved files that still report through cli/.
-target_link_libraries(assay_system INTERFACE assay_cli)

@@ -8,6 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "system/library.h"
 #include "terminal/term.h"
 
 /* What a message may be long: a path, an id and some words. */
@@ -208,6 +209,7 @@ enum cli_exit cli_exit_of(enum assay_err err)
     case ASSAY_E_NOMEM:
     case ASSAY_E_CORRUPT:
     case ASSAY_E_BUSY:
+    case ASSAY_E_LIBRARY:
         return CLI_ENVIRONMENT;
     }
     return CLI_ENVIRONMENT;
@@ -253,6 +255,12 @@ enum cli_exit cli_report_err(const char *what, enum assay_err err,
 {
     const char *rule = rule_beside(err, fault == NULL ? NULL : fault->rule);
 
+    if (err == ASSAY_E_LIBRARY) {
+        cli_report(
+            "this command needs the library %s. Install it and try again.",
+            system_library_missing());
+        return CLI_ENVIRONMENT;
+    }
     if (err == ASSAY_E_IO && ferror(stdout) != 0) {
         return cli_report_output();
     }

@@ -4,39 +4,18 @@
 #include "interrupt.h"
 #include "report.h"
 #include "run_assayd.h"
+#include "system/process.h"
 
 #include <errno.h>
-#include <fcntl.h>
-#include <poll.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <sys/prctl.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
+/* assayd refuses far fewer. */
+#define ARGUMENTS_MAX 1024
 #define START_STEP_MS 10
 #define WAIT_STEP_MS 250
-
-/* Runs in the child, which frees nothing. */
-static void become_node(const char *const *own, const char *const *more)
-{
-    const char *const *lists[] = {own, more};
-    char *arguments[1024] = {NULL};
-    size_t count = 0;
-
-    for (size_t i = 0; i < 2 && lists[i] != NULL; i++) {
-        /* assayd refuses far fewer options than fit here. */
-        for (const char *const *at = lists[i]; *at != NULL && count < 1023;
-             at++) {
-            arguments[count++] = strdup(*at);
-        }
-    }
-    /* The node ends with this command, even if the command is killed. */
-    (void)prctl(PR_SET_PDEATHSIG, SIGTERM);
-    cli_assayd_exec(arguments);
-    _exit(CLI_ENVIRONMENT);
-}
 
 static enum cli_exit spawn(const struct cli_context *context,
                            const struct cli_args *args,
@@ -47,25 +26,27 @@ static enum cli_exit spawn(const struct cli_context *context,
     const char *control = cli_args_has(args, "control")
                               ? cli_args_value(args, "control")
                               : getenv("ASSAY_CONTROL");
-    const char *const own[] = {"assay",
-                               "--ledger",
-                               folder,
-                               "--log=warn",
-                               "--listen=",
-                               "--control",
-                               control == NULL ? "" : control,
-                               NULL};
+    const char *argv[ARGUMENTS_MAX] = {"assay",
+                                       "--ledger",
+                                       folder,
+                                       "--log=warn",
+                                       "--listen=",
+                                       "--control",
+                                       control == NULL ? "" : control};
+    const char *const *more = settings->options;
+    const struct system_process process = {
+        .orphan_signal = SIGTERM, .in_child = cli_assayd_exec, .context = argv};
 
     if (folder == NULL) {
         return CLI_ENVIRONMENT;
     }
+    for (size_t i = 0; more != NULL && *more != NULL && i + 1 < ARGUMENTS_MAX;
+         i++) {
+        argv[i] = argv[i] != NULL ? argv[i] : *more++;
+    }
     cli_interrupt_catch();
     (void)fflush(stdout);
-    const pid_t child = fork();
-
-    if (child == 0) {
-        become_node(own, settings->options);
-    }
+    const pid_t child = system_process_start(&process);
     free(folder);
     if (child < 0) {
         cli_report("assayd cannot be run: %s.", strerror(errno));
@@ -79,21 +60,20 @@ static enum cli_exit spawn(const struct cli_context *context,
 static bool goes_on(struct cli_room_node *node, int step_ms,
                     enum cli_exit *code_out)
 {
-    int status = 0;
+    const int exit_code = system_process_poll(node->child, step_ms);
 
-    (void)poll(NULL, 0, step_ms);
+    node->child = exit_code < 0 ? node->child : 0;
     if (cli_interrupt_has_come()) {
         *code_out = CLI_INTERRUPTED;
         return false;
     }
-    if (waitpid(node->child, &status, WNOHANG) == 0) {
+    if (exit_code < 0) {
         return true;
     }
     /* A node that fails says why. */
-    if (!WIFEXITED(status) || WEXITSTATUS(status) == 0) {
+    if (exit_code == 0 || exit_code > SYSTEM_EXIT_SIGNAL) {
         cli_report("another program has stopped the node.");
     }
-    node->child = 0;
     *code_out = CLI_ENVIRONMENT;
     return false;
 }
@@ -147,24 +127,14 @@ static bool is_set(const char *variable)
 /* xdg-open may stay as long as the browser, which Ctrl-C must not close. */
 static void browse(const char *url)
 {
-    const pid_t child = fork();
+    char path[PATH_MAX];
+    const char *const argv[] = {path, url, NULL};
+    const struct system_process process = {
+        .argv = argv, .fds = {-1, -1, -1}, .fd_count = 3, .is_detached = true};
 
-    if (child == 0) {
-        const int nowhere = open("/dev/null", O_RDWR | O_CLOEXEC);
-        const int errors = fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 0);
-
-        if (setsid() >= 0 && fork() == 0) {
-            for (int fd = 0; fd <= STDERR_FILENO; fd++) {
-                (void)dup2(nowhere, fd);
-            }
-            (void)execlp("xdg-open", "xdg-open", url, (char *)NULL);
-            (void)dup2(errors, STDERR_FILENO);
-            cli_report("xdg-open is missing. Copy the address into a browser.");
-        }
-        _exit(0);
-    }
-    if (child > 0) {
-        (void)waitpid(child, NULL, 0);
+    if (!system_program_find("xdg-open", path) ||
+        system_process_start(&process) < 0) {
+        cli_report("xdg-open is missing. Copy the address into a browser.");
     }
 }
 
@@ -229,10 +199,6 @@ enum cli_exit cli_room_node_wait(struct cli_room_node *node)
 
 void cli_room_node_stop(struct cli_room_node *node)
 {
-    if (node->child != 0) {
-        (void)kill(node->child, SIGTERM);
-        while (waitpid(node->child, NULL, 0) < 0 && errno == EINTR) {
-        }
-        node->child = 0;
-    }
+    (void)system_process_stop(node->child, SIGTERM);
+    node->child = 0;
 }

@@ -8,17 +8,18 @@
 
 #include "context.h"
 
-/* Replaces this process by the assayd beside it, or by the one in $PATH.
- * Returns only if that fails; the reason was said. */
-void cli_assayd_exec(char *const *arguments);
+/* Replaces this process by the assayd beside it, or by the one in $PATH. If
+ * that fails, prints the error and returns the exit code. Fits in_child of
+ * system/process.h. */
+int cli_assayd_exec(void *argv);
 
 /* The same for one sync. Returns only if that fails; the reason was
  * said. */
-enum cli_exit cli_once_exec(struct cli_context *context, const char *address);
+enum cli_exit cli_sync_exec(struct cli_context *context, const char *address);
 
 /* Runs the node as a child that prints nothing but errors, and returns its exit
  * code. The ledger must not be open. */
-enum cli_exit cli_once_run(const struct cli_context *context,
+enum cli_exit cli_sync_run(const struct cli_context *context,
                            const char *address);
 
 #endif

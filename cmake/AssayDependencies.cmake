@@ -9,7 +9,8 @@ pkg_check_modules(CBOR REQUIRED IMPORTED_TARGET libcbor>=0.8.0)
 pkg_check_modules(LMDB REQUIRED IMPORTED_TARGET lmdb>=0.9.24)
 pkg_check_modules(JANSSON REQUIRED IMPORTED_TARGET jansson>=2.14)
 # Not linked: system/library.h loads them when a command needs them.
-pkg_check_modules(ON_DEMAND REQUIRED libcurl>=7.87 zlib libbrotlidec libzstd)
+pkg_check_modules(ON_DEMAND REQUIRED libcurl>=7.87 zlib libbrotlidec libzstd
+  libzip>=1.7 libseccomp>=2.5 gdlib)
 pkg_check_modules(SQLITE REQUIRED sqlite3>=3.40)
 find_path(ASSAY_STEMMER_INCLUDE libstemmer.h REQUIRED)
 pkg_check_modules(IDN2 REQUIRED IMPORTED_TARGET libidn2>=2.3)

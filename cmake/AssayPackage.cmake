@@ -29,7 +29,8 @@ set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_DEPENDS
   "adduser, libbrotli1, libcurl4 (>= 7.87), libzstd1, zlib1g")
 string(APPEND CPACK_DEBIAN_PROGRAMS_PACKAGE_DEPENDS
-  ", libsqlite3-0 (>= 3.40), libstemmer0d (>= 2.2)")
+  ", libsqlite3-0 (>= 3.40), libstemmer0d (>= 2.2)"
+  ", libseccomp2, libzip4 | libzip5")
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_RECOMMENDS "ca-certificates, libgd3")
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SUGGESTS
   "chromium, poppler-utils, xdg-utils")

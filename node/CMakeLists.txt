@@ -46,3 +46,7 @@ install(SCRIPT "${CMAKE_CURRENT_BINARY_DIR}/install_service.cmake"
 
 install(TARGETS assayd
   RUNTIME DESTINATION "${CMAKE_INSTALL_BINDIR}" COMPONENT programs)
+
+# Each program looks for the other beside itself, in the build folder too.
+file(CREATE_LINK ../cli/assay "${PROJECT_BINARY_DIR}/node/assay" SYMBOLIC)
+file(CREATE_LINK ../node/assayd "${PROJECT_BINARY_DIR}/cli/assayd" SYMBOLIC)

@@ -4,6 +4,7 @@
 add_library(assay_files OBJECT arena.c files.c)
 target_link_libraries(assay_files PRIVATE assay_options assay_protocol)
 
-add_library(assay_system STATIC library.c sandbox.c temporary.c)
+add_library(assay_system STATIC
+  library.c process.c program.c sandbox.c temporary.c)
 target_compile_definitions(assay_system PRIVATE _GNU_SOURCE)
 target_link_libraries(assay_system PRIVATE assay_options PUBLIC assay_store)

@@ -15,6 +15,7 @@
 
 #define FOLDER_MODE 0700
 #define FILE_MODE 0600
+#define PIECE_SIZE 32768
 
 /* A name aside goes on with the number of the process that writes it, from
  * which older versions tell whether it still does, and with random bytes; two
@@ -195,6 +196,52 @@ enum assay_err system_files_read(int fd, uint8_t *out, size_t cap,
     }
     *len_out = len;
     return ASSAY_OK;
+}
+
+enum assay_err system_files_load(int fd, size_t len_max, int stop_fd,
+                                 struct assay_buffer *content)
+{
+    const int stop_fds[2] = {stop_fd, -1};
+    uint8_t piece[PIECE_SIZE];
+    struct stat info;
+
+    if (fstat(fd, &info) != 0) {
+        return system_files_err(errno);
+    }
+    if (S_ISREG(info.st_mode) &&
+        (uint64_t)(info.st_size - lseek(fd, 0, SEEK_CUR)) > len_max) {
+        return ASSAY_E_LIMIT;
+    }
+    while (!content->has_failed) {
+        enum assay_err err = system_files_wait(fd, stop_fds);
+        const ssize_t got =
+            err == ASSAY_OK ? read(fd, piece, sizeof(piece)) : 0;
+
+        if (got == 0) {
+            return err;
+        }
+        if (got < 0 && errno != EINTR && errno != EAGAIN) {
+            return system_files_err(errno);
+        }
+        assay_buffer_add(
+            content, (struct assay_bytes){piece, got > 0 ? (size_t)got : 0});
+        if (content->len > len_max) {
+            content->len = len_max;
+            return ASSAY_E_LIMIT;
+        }
+    }
+    return ASSAY_E_NOMEM;
+}
+
+enum assay_err system_files_load_path(const char *path, size_t len_max,
+                                      struct assay_buffer *content)
+{
+    const int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOCTTY);
+    enum assay_err err = fd < 0 ? system_files_err(errno)
+                                : system_files_load(fd, len_max, -1, content);
+
+    system_files_close(fd);
+    return err;
 }
 
 enum assay_err system_files_write(int fd, struct assay_bytes bytes)

@@ -4,13 +4,12 @@
  * opened so that nothing but a regular file or a real folder is read.
  *
  * A new file is written aside, synced, put in its place in one step, and its
- * folder synced. Internal to store/.
+ * folder synced.
  */
 #ifndef ASSAY_SYSTEM_FILES_H
 #define ASSAY_SYSTEM_FILES_H
 
-#include "protocol/bytes.h"
-#include "protocol/err.h"
+#include "protocol/buffer.h"
 
 #include <dirent.h>
 #include <sys/stat.h>
@@ -73,6 +72,18 @@ enum assay_err system_files_wait(int fd, const int stop_fds[2]);
 ASSAY_MUST_CHECK
 enum assay_err system_files_read(int fd, uint8_t *out, size_t cap,
                                  size_t *len_out);
+
+/* Reads the rest of a file or pipe into an empty buffer, which the caller
+ * clears in any case. ASSAY_E_LIMIT beyond len_max bytes, at once for a regular
+ * file. stop_fd is as for system_files_wait; what was read until then stays. */
+ASSAY_MUST_CHECK enum assay_err system_files_load(int fd, size_t len_max,
+                                                  int stop_fd,
+                                                  struct assay_buffer *content);
+
+/* The same by a path that a person gave, which may be a link. */
+ASSAY_MUST_CHECK enum assay_err
+system_files_load_path(const char *path, size_t len_max,
+                       struct assay_buffer *content);
 
 /* Writes all of it. */
 ASSAY_MUST_CHECK

@@ -4,11 +4,14 @@
 #include <dlfcn.h>
 #include <string.h>
 
+static _Thread_local const char *last_file = "";
+
 bool system_library_load(const char *file, const char *const *names,
                          void *functions_out)
 {
     void *library = dlopen(file, RTLD_NOW | RTLD_LOCAL);
 
+    last_file = file;
     if (library == NULL) {
         return false;
     }
@@ -23,4 +26,9 @@ bool system_library_load(const char *file, const char *const *names,
                sizeof(function));
     }
     return true;
+}
+
+const char *system_library_missing(void)
+{
+    return last_file;
 }

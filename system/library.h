@@ -17,8 +17,11 @@
 #define SYSTEM_LIBRARY_NAME(name) #name,
 
 /* Loads a library for the rest of the process, and fills a struct with the
- * functions in names, which ends with NULL. After false, dlerror says why. */
+ * functions in names, which ends with NULL. file is static. */
 bool system_library_load(const char *file, const char *const *names,
                          void *functions_out);
+
+/* After ASSAY_E_LIBRARY: the file that this thread could not load. */
+const char *system_library_missing(void);
 
 #endif

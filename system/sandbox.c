@@ -1,103 +1,108 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "sandbox.h"
 
-#include "cli/interrupt.h"
 #include "files.h"
+#include "library.h"
 
 #include <errno.h>
-#include <linux/audit.h>
-#include <linux/filter.h>
-#include <linux/seccomp.h>
+#include <fcntl.h>
+#include <linux/landlock.h>
+#include <seccomp.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/mman.h>
-#include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/syscall.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
-#if defined(__x86_64__)
-#define ARCHITECTURE AUDIT_ARCH_X86_64
-#elif defined(__aarch64__)
-#define ARCHITECTURE AUDIT_ARCH_AARCH64
-#elif defined(__arm__)
-#define ARCHITECTURE AUDIT_ARCH_ARM
-#else
-#define ARCHITECTURE 0
-#endif
-
-/* x86-64 has every call a second time, from this number on. */
-#define X32_CALLS 0x40000000
-
-#define LOAD(field)                                                            \
-    BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, field))
-#define DENY BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | EPERM)
-#define DENY_IF(test, value)                                                   \
-    BPF_JUMP(BPF_JMP | (test) | BPF_K, (value), 0, 1), DENY
-#define ALLOW BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW)
-#define ALLOW_CALL(number)                                                     \
-    BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, (number), 0, 1), ALLOW
-
-#ifdef SYS_mmap2
-#define CALL_MMAP SYS_mmap2
-#else
-#define CALL_MMAP SYS_mmap
-#endif
-
-enum { STREAM_COUNT = 3, EXIT_NOT_CONFINED = 126, EXIT_NOT_FOUND = 127 };
+#define SECCOMP_MAP(X)                                                         \
+    X(seccomp_init)                                                            \
+    X(seccomp_load) X(seccomp_rule_add) X(seccomp_syscall_resolve_name)
 
 /* A program, or else a function. */
 struct task {
-    const char *const *argv;
+    char program[PATH_MAX];
     bool (*work)(void *context);
     void *context;
+    struct {
+        SECCOMP_MAP(SYSTEM_LIBRARY_MEMBER)
+    } lib;
 };
 
-/* A filter works for every user and in containers; a network namespace doesn't.
- */
-static bool forbid_network(void)
-{
-    struct sock_filter rules[] = {
-        LOAD(arch),
-        BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, ARCHITECTURE, 1, 0),
-        DENY,
-        LOAD(nr),
-        DENY_IF(BPF_JGE, X32_CALLS),
-        DENY_IF(BPF_JEQ, SYS_socket),
-        DENY_IF(BPF_JEQ, SYS_io_uring_setup),
-        DENY_IF(BPF_JEQ, SYS_ptrace),
-        ALLOW,
-    };
-    struct sock_fprog filter = {sizeof(rules) / sizeof(rules[0]), rules};
+/* The network, other processes, and the changes to files that Landlock lets
+ * through. A filter works for every user and in containers; namespaces
+ * don't. */
+static const char *const denied_to_programs[] = {
+    "socket", "socketpair",       "io_uring_setup",
+    "ptrace", "process_vm_readv", "process_vm_writev",
+    "keyctl", "truncate",         "chmod",
+    "fchmod", "fchmodat",         "chown",
+    "lchown", "fchown",           "fchownat",
+    NULL};
 
-    return ARCHITECTURE != 0 &&
-           prctl(PR_SET_NO_NEW_PRIVS, 1UL, 0UL, 0UL, 0UL) == 0 &&
-           prctl(PR_SET_SECCOMP, (unsigned long)SECCOMP_MODE_FILTER, &filter) ==
-               0;
+static const char *const allowed_to_functions[] = {
+    "write",       "brk",        "mmap",  "mmap2",
+    "mremap",      "munmap",     "futex", "rt_sigprocmask",
+    "sigaltstack", "exit_group", NULL};
+
+/* Not all of /usr: a ledger may lie in /usr/local/var or /usr/src. */
+static const char *const readable[] = {"/bin",
+                                       "/lib",
+                                       "/lib64",
+                                       "/usr/bin",
+                                       "/usr/lib",
+                                       "/usr/lib64",
+                                       "/usr/local/lib",
+                                       "/usr/share/fonts",
+                                       "/usr/share/poppler",
+                                       "/etc/ld.so.cache",
+                                       NULL};
+
+static bool filter_calls(const struct task *task, const char *const *names,
+                         bool allows)
+{
+    const uint32_t actions[] = {SCMP_ACT_ERRNO(EPERM), SCMP_ACT_ALLOW};
+    scmp_filter_ctx filter = task->lib.seccomp_init(actions[!allows]);
+    bool is_made = filter != NULL;
+
+    for (; is_made && *names != NULL; names++) {
+        const int call = task->lib.seccomp_syscall_resolve_name(*names);
+
+        is_made =
+            task->lib.seccomp_rule_add(filter, actions[allows], call, 0) == 0;
+    }
+    return is_made && task->lib.seccomp_load(filter) == 0;
 }
 
-/* On top of forbid_network, which checks the architecture. */
-static bool forbid_all_but_computing(void)
+/* A path that this system doesn't have is left out. */
+static void allow_reading(long rules, const char *path)
 {
-    struct sock_filter rules[] = {
-        LOAD(nr),
-        ALLOW_CALL(SYS_write),
-        ALLOW_CALL(SYS_brk),
-        ALLOW_CALL(CALL_MMAP),
-        ALLOW_CALL(SYS_mremap),
-        ALLOW_CALL(SYS_munmap),
-        ALLOW_CALL(SYS_futex),
-        ALLOW_CALL(SYS_rt_sigprocmask),
-        ALLOW_CALL(SYS_sigaltstack),
-        ALLOW_CALL(SYS_exit_group),
-        DENY,
-    };
-    struct sock_fprog filter = {sizeof(rules) / sizeof(rules[0]), rules};
+    struct landlock_path_beneath_attr rule = {LANDLOCK_ACCESS_FS_READ_FILE |
+                                                  LANDLOCK_ACCESS_FS_EXECUTE,
+                                              open(path, O_PATH | O_CLOEXEC)};
+    struct stat info;
 
-    return prctl(PR_SET_SECCOMP, (unsigned long)SECCOMP_MODE_FILTER, &filter) ==
-           0;
+    if (stat(path, &info) == 0 && S_ISDIR(info.st_mode)) {
+        rule.allowed_access |= LANDLOCK_ACCESS_FS_READ_DIR;
+    }
+    (void)syscall(SYS_landlock_add_rule, rules, LANDLOCK_RULE_PATH_BENEATH,
+                  &rule, 0);
+}
+
+static bool hide_files(const char *program)
+{
+    /* Every right that Landlock has had from the start, in Linux 5.13. */
+    const struct landlock_ruleset_attr all = {
+        .handled_access_fs = 2 * LANDLOCK_ACCESS_FS_MAKE_SYM - 1};
+    const long rules =
+        syscall(SYS_landlock_create_ruleset, &all, sizeof(all), 0);
+
+    allow_reading(rules, program);
+    for (const char *const *path = readable; *path != NULL; path++) {
+        allow_reading(rules, *path);
+    }
+    return rules >= 0 && syscall(SYS_landlock_restrict_self, rules, 0) == 0;
 }
 
 /* Bytes that this process has mapped, the ledger among them; 0: not known. */
@@ -117,130 +122,106 @@ static rlim_t mapped_size(void)
     return size;
 }
 
-static int call(const struct task *task)
+/* These calls fail only where the limit is lower already. */
+static void set_limits(rlim_t mapped)
 {
-    const rlim_t mapped = mapped_size();
-    const rlim_t size_max = mapped + SYSTEM_SANDBOX_MEMORY_MAX;
+    const rlim_t memory = mapped + SYSTEM_SANDBOX_MEMORY_MAX;
+    const rlim_t output = SYSTEM_SANDBOX_OUTPUT_MAX;
 
-    cli_interrupt_release();
-    (void)setrlimit(RLIMIT_AS, &(struct rlimit){size_max, size_max});
-    if (mapped == 0 || !forbid_all_but_computing()) {
-        return EXIT_NOT_CONFINED;
+    (void)signal(SIGXFSZ, SIG_DFL);
+    (void)setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
+    (void)setrlimit(RLIMIT_FSIZE, &(struct rlimit){output, output});
+    (void)setrlimit(RLIMIT_AS, &(struct rlimit){memory, memory});
+}
+
+static int confine_program(void *context)
+{
+    const struct task *task = context;
+
+    if (clearenv() != 0 || !filter_calls(task, denied_to_programs, false) ||
+        !hide_files(task->program)) {
+        return SYSTEM_EXIT_CANNOT_RUN;
+    }
+    set_limits(0);
+    return 0;
+}
+
+static int confine_function(void *context)
+{
+    const struct task *task = context;
+    const rlim_t mapped = mapped_size();
+
+    set_limits(mapped);
+    if (mapped == 0 || !filter_calls(task, allowed_to_functions, true)) {
+        return SYSTEM_EXIT_CANNOT_RUN;
     }
     return task->work(task->context) ? EXIT_SUCCESS : EXIT_FAILURE;
 }
 
-static _Noreturn void become(const struct task *task, const int *streams,
-                             unsigned time_max_s)
+static enum assay_err err_of(int exit_code)
 {
-    char *const *arguments = NULL;
-
-    memcpy(&arguments, &task->argv, sizeof(arguments)); /* Without const. */
-    for (int fd = 0; fd < STREAM_COUNT; fd++) {
-        (void)dup2(streams[fd], fd);
-    }
-    closefrom(STREAM_COUNT); /* LMDB leaves its file open for children. */
-    if (!forbid_network()) {
-        _exit(EXIT_NOT_CONFINED);
-    }
-    (void)prctl(PR_SET_PDEATHSIG, (unsigned long)SIGKILL);
-    (void)signal(SIGALRM, SIG_DFL);
-    (void)signal(SIGXFSZ, SIG_DFL);
-    (void)alarm(time_max_s);
-    /* These fail only where the limit is lower already. */
-    (void)setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
-    (void)setrlimit(RLIMIT_FSIZE, &(struct rlimit){SYSTEM_SANDBOX_OUTPUT_MAX,
-                                                   SYSTEM_SANDBOX_OUTPUT_MAX});
-    if (task->work != NULL) {
-        _exit(call(task));
-    }
-    (void)setrlimit(RLIMIT_AS, &(struct rlimit){SYSTEM_SANDBOX_MEMORY_MAX,
-                                                SYSTEM_SANDBOX_MEMORY_MAX});
-    (void)execvp(arguments[0], arguments);
-    _exit(EXIT_NOT_FOUND);
-}
-
-static enum assay_err run(const struct task *task, const int *streams,
-                          unsigned time_max_s)
-{
-    int status = 0;
-    pid_t child = fork();
-
-    if (child < 0) {
-        return ASSAY_E_NOMEM;
-    }
-    if (child == 0) {
-        become(task, streams, time_max_s);
-    }
-    while (waitpid(child, &status, 0) < 0) {
-        if (errno != EINTR) {
-            return ASSAY_E_UNSAFE;
-        }
-    }
-    if (!WIFEXITED(status)) {
-        return ASSAY_E_LIMIT;
-    }
-    switch (WEXITSTATUS(status)) {
+    switch (exit_code) {
     case 0:
         return ASSAY_OK;
-    case EXIT_NOT_CONFINED:
+    case SYSTEM_EXIT_CANNOT_RUN:
         return ASSAY_E_UNSAFE;
-    case EXIT_NOT_FOUND:
+    case SYSTEM_EXIT_NOT_FOUND:
         return ASSAY_E_NOT_FOUND;
+    case SYSTEM_EXIT_SIGNAL + SIGHUP:
+    case SYSTEM_EXIT_SIGNAL + SIGINT:
+    case SYSTEM_EXIT_SIGNAL + SIGQUIT:
+    case SYSTEM_EXIT_SIGNAL + SIGTERM:
+        return ASSAY_E_STOPPED;
     default:
-        return ASSAY_E_MALFORMED;
+        return exit_code > SYSTEM_EXIT_SIGNAL ? ASSAY_E_LIMIT
+                                              : ASSAY_E_MALFORMED;
     }
 }
 
-static bool read_back(int fd, struct assay_buffer *out)
+static enum assay_err run(struct task *task, const char *const *argv, int input,
+                          unsigned time_max_s, struct system_output *result)
 {
-    uint8_t chunk[16384];
-    ssize_t len = 0;
+    static const char *const names[] = {SECCOMP_MAP(SYSTEM_LIBRARY_NAME) NULL};
+    const struct system_limits limits = {time_max_s, SYSTEM_SANDBOX_OUTPUT_MAX,
+                                         NULL};
+    const struct system_process process = {
+        .argv = argv,
+        .path = task->program,
+        .fds = {input},
+        .in_child = argv != NULL ? confine_program : confine_function,
+        .context = task};
 
-    while (!out->has_failed &&
-           (len = pread(fd, chunk, sizeof(chunk), (off_t)out->len)) > 0) {
-        assay_buffer_add(out, (struct assay_bytes){chunk, (size_t)len});
+    if (!system_library_load("libseccomp.so.2", names, &task->lib)) {
+        return ASSAY_E_LIBRARY;
     }
-    return len == 0;
-}
-
-static enum assay_err confine(const struct task *task, struct assay_bytes input,
-                              unsigned time_max_s,
-                              struct system_sandbox_result *result)
-{
-    int streams[STREAM_COUNT]; /* In memory, so no words reach the disk. */
-    bool is_ready = true;
-    enum assay_err err = ASSAY_E_NOMEM;
-
-    for (int i = 0; i < STREAM_COUNT; i++) {
-        streams[i] = memfd_create("assay", 0);
-        is_ready = is_ready && streams[i] >= 0;
-    }
-    if (is_ready && system_files_write(streams[0], input) == ASSAY_OK &&
-        lseek(streams[0], 0, SEEK_SET) == 0) {
-        err = run(task, streams, time_max_s);
-        if (!read_back(streams[1], &result->output) ||
-            !read_back(streams[2], &result->errors)) {
-            err = ASSAY_E_NOMEM;
-        }
-    }
-    for (int i = 0; i < STREAM_COUNT; i++) {
-        system_files_close(streams[i]);
-    }
-    return err;
+    enum assay_err err = system_process_run(process, limits, result);
+    return err == ASSAY_OK ? err_of(result->exit_code) : err;
 }
 
 enum assay_err system_sandbox_run(const char *const *argv,
                                   struct assay_bytes input, unsigned time_max_s,
-                                  struct system_sandbox_result *result)
+                                  struct system_output *result)
 {
-    return confine(&(struct task){.argv = argv}, input, time_max_s, result);
+    struct task task = {.work = NULL};
+    enum assay_err err = ASSAY_E_NOMEM;
+
+    if (!system_program_find(argv[0], task.program)) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    const int fd = memfd_create("input", MFD_CLOEXEC);
+    if (fd >= 0 && system_files_write(fd, input) == ASSAY_OK &&
+        lseek(fd, 0, SEEK_SET) == 0) {
+        err = run(&task, argv, fd, time_max_s, result);
+    }
+    system_files_close(fd);
+    return err;
 }
 
 enum assay_err system_sandbox_call(bool (*work)(void *context), void *context,
                                    unsigned time_max_s,
-                                   struct system_sandbox_result *result)
+                                   struct system_output *result)
 {
-    return confine(&(struct task){.work = work, .context = context},
-                   ASSAY_BYTES_NONE, time_max_s, result);
+    struct task task = {.work = work, .context = context};
+
+    return run(&task, NULL, -1, time_max_s, result);
 }

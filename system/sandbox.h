@@ -1,38 +1,32 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * sandbox.h - runs a program on a stranger's file: without network, and with
- * limits of time, memory and output.
+ * sandbox.h - works on a stranger's file in a child process: without the
+ * network and the user's files, and with limits of time, memory and output.
  */
 #ifndef ASSAY_SYSTEM_SANDBOX_H
 #define ASSAY_SYSTEM_SANDBOX_H
 
-#include "protocol/buffer.h"
+#include "process.h"
 
 #define SYSTEM_SANDBOX_MEMORY_MAX ((size_t)1 << 30)
 #define SYSTEM_SANDBOX_OUTPUT_MAX ((size_t)64 << 20)
 
-/* The caller clears both buffers, whatever happened. */
-struct system_sandbox_result {
-    struct assay_buffer output;
-    struct assay_buffer errors;
-};
-
 /*
- * Runs a program from the PATH with input on its standard input.
+ * Runs a program with input on its standard input. It can read only itself and
+ * the system's programs, libraries and fonts, and has no environment.
  * ASSAY_E_NOT_FOUND if it is not installed, ASSAY_E_MALFORMED if it exits with
- * an error, ASSAY_E_LIMIT if a signal ends it, ASSAY_E_UNSAFE if this system
- * can't confine it, ASSAY_E_NOMEM.
+ * an error, ASSAY_E_STOPPED after Ctrl-C, ASSAY_E_LIMIT if another signal ends
+ * it, ASSAY_E_UNSAFE if this system can't confine it, ASSAY_E_LIBRARY,
+ * ASSAY_E_NOMEM.
  */
-ASSAY_MUST_CHECK
-enum assay_err system_sandbox_run(const char *const *argv,
-                                  struct assay_bytes input, unsigned time_max_s,
-                                  struct system_sandbox_result *result);
+ASSAY_MUST_CHECK enum assay_err
+system_sandbox_run(const char *const *argv, struct assay_bytes input,
+                   unsigned time_max_s, struct system_output *result);
 
 /* The same for a function, in a copy of this process that can only compute,
  * allocate memory and write its output. False from work is an error. */
-ASSAY_MUST_CHECK
-enum assay_err system_sandbox_call(bool (*work)(void *context), void *context,
-                                   unsigned time_max_s,
-                                   struct system_sandbox_result *result);
+ASSAY_MUST_CHECK enum assay_err
+system_sandbox_call(bool (*work)(void *context), void *context,
+                    unsigned time_max_s, struct system_output *result);
 
 #endif

@@ -14,7 +14,6 @@
 #define RECORDS_FIRST_BYTE 0x82
 
 #define MIB ((size_t)1024 * 1024)
-#define PIECE_SIZE 65536
 
 static bool peek_at_pipe(int fd, uint8_t *byte_out)
 {
@@ -44,28 +43,18 @@ bool cli_files_may_have_checks(int fd)
 enum cli_exit cli_files_read(int fd, const char *name, size_t mib_max,
                              struct assay_buffer *bytes)
 {
-    uint8_t piece[PIECE_SIZE];
-    struct stat about;
-    bool is_too_large =
-        fstat(fd, &about) == 0 && (uint64_t)about.st_size > mib_max * MIB;
-    ssize_t len = 0;
+    enum assay_err err = system_files_load(fd, mib_max * MIB, -1, bytes);
 
-    while (!is_too_large && !bytes->has_failed &&
-           (len = read(fd, piece, sizeof(piece))) > 0) {
-        assay_buffer_add(bytes, (struct assay_bytes){piece, (size_t)len});
-        is_too_large = bytes->len > mib_max * MIB;
-    }
-    if (is_too_large) {
+    if (err == ASSAY_E_LIMIT) {
         cli_report("%s is larger than %zu MiB. Split it into several files.",
                    name, mib_max);
         return CLI_REFUSED;
     }
-    if (len < 0) {
+    if (err == ASSAY_E_IO) {
         cli_report("%s cannot be read: %s.", name, strerror(errno));
         return CLI_ENVIRONMENT;
     }
-    return bytes->has_failed ? cli_report_err(name, ASSAY_E_NOMEM, NULL)
-                             : CLI_DONE;
+    return err == ASSAY_OK ? CLI_DONE : cli_report_err(name, err, NULL);
 }
 
 enum cli_exit cli_files_write(const char *path,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "import_file.h"
 
+#include "../interrupt.h"
 #include "../report.h"
 #include "approve_import.h"
 #include "checked_before.h"
@@ -28,6 +29,7 @@ struct run {
     struct cli_signer signer;
     struct cli_summary summary;
     struct assay_id import;
+    struct cli_watch watch;
     uint64_t before_lsn; /* The last record before the import. */
 };
 
@@ -171,7 +173,11 @@ static enum cli_exit plan(struct run *run, struct store_view *view)
     struct import_job *job = run->job;
 
     run->before_lsn = store_view_last_lsn(view);
+    job->watch = &run->watch.store;
+    cli_watch_begin(&run->watch, "checks read");
     import_plan_make(job, view);
+    cli_watch_end(&run->watch);
+    run->watch.what = NULL; /* Later steps only ask for Ctrl-C. */
     if (job->table.err != ASSAY_OK) {
         return outcome(run);
     }
@@ -202,6 +208,7 @@ static enum cli_exit rehearse(struct run *run)
 
     if (code == CLI_DONE) {
         code = plan(run, view);
+        cli_interrupt_release();
     }
     store_view_end(view);
     return code;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "sign_import.h"
 
+#include "../terminal/progress.h"
 #include "store/desk/stage.h"
 #include "workflow/import/cells.h"
 #include "workflow/import/entries.h"
@@ -303,18 +304,19 @@ struct assay_id cli_signing_write(struct import_job *job,
 {
     const size_t total = job->counts[IMPORT_ROW_STATUS_NEW] +
                          job->counts[IMPORT_ROW_STATUS_CHANGED];
+    struct cli_progress progress;
     size_t done = 0;
 
-    cli_progress_begin(&job->progress);
+    cli_progress_begin(&progress);
     for (size_t i = 0;
          i < job->table.row_count && cli_batch_ok(writer, job->table.err);
          i++) {
         if (import_entry_is_written(&job->entries[i])) {
             write_entry(job, writer, &job->entries[i]);
-            cli_progress_show(&job->progress, ++done, total, "checks signed");
+            cli_progress_show(&progress, ++done, total, "checks signed");
         }
     }
-    cli_progress_end(&job->progress);
+    cli_progress_end(&progress);
     cli_batch_note(
         writer, ASSAY_KIND_IMPORT, &writer->first,
         fmt_table_say(&job->table, "%zu check%s (%s): %zu new, %zu changed",

@@ -1,7 +1,4 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* For closefrom. */
-/* NOLINTNEXTLINE(bugprone-reserved-identifier,readability-identifier-naming) */
-#define _DEFAULT_SOURCE
 
 #include "viewer.h"
 
@@ -15,12 +12,12 @@
 #include "protocol/reading/headers.h"
 #include "store/chain/chain.h"
 #include "system/files.h"
+#include "system/process.h"
 
 #include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 /* The page stands in a frame that runs no script and loads nothing. */
@@ -245,7 +242,11 @@ static bool is_set(const char *name)
 
 static enum cli_exit show(const struct copy *copy)
 {
-    int status = 0;
+    const char *const argv[] = {"xdg-open", copy->path, NULL};
+    const struct system_process process = {
+        .argv = argv,
+        .fds = {STDIN_FILENO, STDERR_FILENO, STDERR_FILENO},
+        .fd_count = 3};
 
     if (!copy->is_safe) {
         cli_note("Assay doesn't open this kind of file. Open the copy yourself "
@@ -257,14 +258,7 @@ static enum cli_exit show(const struct copy *copy)
                  copy->path);
         return CLI_DONE;
     }
-    pid_t pid = fork();
-    if (pid == 0) {
-        (void)dup2(STDERR_FILENO, STDOUT_FILENO);
-        closefrom(STDERR_FILENO + 1);
-        (void)execlp("xdg-open", "xdg-open", copy->path, (char *)NULL);
-        _exit(EXIT_FAILURE);
-    }
-    if (pid < 0 || waitpid(pid, &status, 0) < 0 || status != 0) {
+    if (system_process_wait(system_process_start(&process)) != 0) {
         cli_report("xdg-open is missing or found no program for the file. "
                    "Install the package xdg-utils, or open %s",
                    copy->path);

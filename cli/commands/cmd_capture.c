@@ -1,15 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+#include "../capture/sign_capture.h"
 #include "../capture/viewer.h"
-#include "../interrupt.h"
+#include "../render/paging.h"
 #include "../report.h"
 #include "../write/input.h"
 #include "../write/record_builder.h"
-#include "formats/input/media_type.h"
-#include "workflow/capture/live_page.h"
-#include "workflow/capture/web_archive.h"
-
-#include "protocol/kinds/capture.h"
-#include "store/captures/captures.h"
+#include "protocol/text.h"
+#include "workflow/capture/fetch.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -107,7 +104,7 @@ static const char *find_job(const struct cli_args *args, enum job *job_out)
                               cli_args_has(args, "open") ? "open" : "text");
     }
     *job_out = JOB_FILE;
-    if (capture_page_is_address(word)) {
+    if (assay_text_is_url(assay_bytes_of(word))) {
         *job_out = cli_args_has(args, "browser") ? JOB_BROWSER : JOB_FETCH;
     }
     return word;
@@ -186,68 +183,6 @@ static enum cli_exit read_options(const struct cli_args *args,
     return exit_code;
 }
 
-/* Stores the bytes and notes in capture what they are. */
-static enum cli_exit store_bytes(struct cli_context *context, int fd,
-                                 const char *path,
-                                 struct assay_capture *capture)
-{
-    struct store_capture_info info;
-    struct assay_bytes bytes;
-    struct cli_watch watch;
-    enum assay_err err;
-
-    cli_watch_begin(&watch, "bytes stored");
-    store_ledger_watch(context->ledger, &watch.store);
-    err = store_captures_put(context->ledger, fd, ASSAY_CAPTURE_MAX, &info);
-    store_ledger_watch(context->ledger, NULL);
-    cli_watch_end(&watch);
-    if (err == ASSAY_E_STOPPED) {
-        cli_report(
-            "interrupted. Nothing of %s was saved. Run the command again.",
-            path);
-        return CLI_INTERRUPTED;
-    }
-    if (err == ASSAY_E_LIMIT) {
-        cli_report("%s is too large: a capture can have at most %d bytes.",
-                   path, ASSAY_CAPTURE_MAX);
-        return CLI_REFUSED;
-    }
-    if (err != ASSAY_OK) {
-        return cli_report_err(path, err, NULL);
-    }
-    capture->size = info.size;
-    memcpy(capture->sha256, info.sha256, sizeof(capture->sha256));
-    if (capture->media_type.data != NULL) {
-        return CLI_DONE;
-    }
-    err = store_captures_get(context->ledger, info.sha256, &bytes);
-    if (err != ASSAY_OK) {
-        return cli_report_err(path, err, NULL);
-    }
-    capture->media_type = assay_bytes_of(fmt_media_type(path, bytes));
-    store_captures_release(bytes);
-    return CLI_DONE;
-}
-
-/* Stores the file of fd and signs what it is. */
-static enum cli_exit write_file(struct cli_context *context, const char *path,
-                                int fd, const struct cli_signer *signer,
-                                struct assay_capture *capture)
-{
-    struct cli_builder builder;
-    enum cli_exit exit_code = store_bytes(context, fd, path, capture);
-
-    if (exit_code == CLI_DONE && signer->secret == NULL) {
-        return capture_keep_print_unsigned(capture, 1);
-    }
-    if (exit_code == CLI_DONE) {
-        cli_builder_begin(&builder, ASSAY_KIND_CAPTURE);
-        assay_capture_write(capture, builder.salt, &builder.writer);
-        exit_code = cli_builder_write(context, signer, &builder);
-    }
-    return exit_code;
-}
-
 /* Without a key, only --team can tell which pages were saved before. */
 static enum cli_exit open_unsigned(struct cli_context *context,
                                    struct assay_id *team_out)
@@ -272,7 +207,7 @@ static enum cli_exit write_capture(struct cli_context *context,
                                    struct assay_capture *capture)
 {
     struct cli_signer signer = {.secret = NULL};
-    const struct capture_keeper keeper = {context, args, &signer, capture};
+    uint64_t timeout_s = CAPTURE_FETCH_TIMEOUT_S;
     const bool signs = !cli_args_has(args, "unsigned");
     enum cli_exit exit_code = signs ? cli_signer_choose(context, false, &signer)
                                     : open_unsigned(context, &signer.team);
@@ -281,15 +216,25 @@ static enum cli_exit write_capture(struct cli_context *context,
         exit_code =
             cli_builder_option(args, "title", FMT_TEXT_TITLE, &capture->title);
     }
+    if (exit_code == CLI_DONE &&
+        !cli_paging_number(args, "timeout", 1, CAPTURE_FETCH_TIMEOUT_MAX_S,
+                           &timeout_s)) {
+        exit_code = CLI_USAGE;
+    }
     if (exit_code == CLI_DONE && signs) {
         exit_code = cli_signer_unlock(context, &signer);
     }
-    if (exit_code == CLI_DONE && job == JOB_FILE) {
-        exit_code = write_file(context, path, fd, &signer, capture);
-    } else if (exit_code == CLI_DONE) {
-        exit_code = (job & JOBS_WEB) != 0
-                        ? capture_page_capture(&keeper, path)
-                        : capture_web_archive(&keeper, path, fd);
+    if (exit_code == CLI_DONE) {
+        const struct cli_capture_input input = {path, fd,
+                                                fd >= 0 && job != JOB_FILE};
+        const struct capture_job asked = {
+            .said = *capture,
+            .allows_private = cli_args_has(args, "allow-private"),
+            .uses_browser = job == JOB_BROWSER,
+            .takes_all = cli_args_has(args, "all"),
+            .timeout_s = (unsigned)timeout_s};
+
+        exit_code = cli_capture_run(context, &signer, asked, input);
     }
     cli_signer_clear(&signer);
     return exit_code;

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../manifest/load.h"
 
+#include "../archives/files.h"
 #include "../report.h"
 #include "formats/text/encoding.h"
+#include "system/files.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -135,42 +137,20 @@ static int open_folder(const char *path)
     return fd;
 }
 
-/* A whole regular file of at most CLI_MANIFEST_MAX bytes; malloc'ed. */
-static enum cli_exit read_file(const char *path, uint8_t **data_out,
-                               size_t *len_out)
+static enum cli_exit read_file(const char *path, struct assay_buffer *bytes)
 {
-    uint8_t *data = NULL;
-    size_t len = 0;
     struct stat info;
-    ssize_t got = 1;
-    int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOCTTY | O_NONBLOCK);
+    const int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOCTTY | O_NONBLOCK);
+    enum cli_exit code = fd < 0 ? CLI_ENVIRONMENT : CLI_USAGE;
 
     if (fd < 0 || fstat(fd, &info) != 0 || !S_ISREG(info.st_mode)) {
         cli_report("%s: %s", path,
                    fd < 0 ? strerror(errno) : "it is not a regular file");
-        if (fd >= 0) {
-            (void)close(fd);
-        }
-        return fd < 0 ? CLI_ENVIRONMENT : CLI_USAGE;
+    } else {
+        code = cli_files_read(fd, path, CLI_MANIFEST_MAX >> 20, bytes);
     }
-    /* One byte more than allowed tells that there is one. */
-    size_t cap = (uint64_t)info.st_size > CLI_MANIFEST_MAX
-                     ? CLI_MANIFEST_MAX + 1
-                     : (size_t)info.st_size + 1;
-    data = malloc(cap);
-    while (data != NULL && len < cap && got > 0) {
-        got = read(fd, data + len, cap - len);
-        len += got > 0 ? (size_t)got : 0U;
-    }
-    (void)close(fd);
-    if (data == NULL || got < 0) {
-        free(data);
-        return cli_report_err(path, data == NULL ? ASSAY_E_NOMEM : ASSAY_E_IO,
-                              NULL);
-    }
-    *data_out = data;
-    *len_out = len;
-    return CLI_DONE;
+    system_files_close(fd);
+    return code;
 }
 
 static enum cli_exit decode(const char *path, struct assay_bytes bytes,
@@ -179,11 +159,6 @@ static enum cli_exit decode(const char *path, struct assay_bytes bytes,
 {
     struct fmt_remark remark;
 
-    if (bytes.len > CLI_MANIFEST_MAX) {
-        cli_report("%s is larger than 16 MiB. Split it into several files.",
-                   path);
-        return CLI_REFUSED;
-    }
     enum assay_err err = fmt_encoding_decode(bytes, charset, text_out, &remark);
     if (err == ASSAY_E_MALFORMED) {
         cli_report("%s %s Or name its encoding, as in --encoding windows-1251.",
@@ -207,8 +182,7 @@ static enum cli_exit read_text(const char *path, const struct cli_args *args,
     const char *label = cli_args_value(args, "encoding");
     const struct assay_charset *charset =
         label == NULL ? NULL : assay_charset_find(assay_bytes_of(label));
-    uint8_t *data = NULL;
-    size_t len = 0;
+    struct assay_buffer bytes = {0};
 
     if (label != NULL && charset == NULL) {
         cli_report("the encoding \"%s\" is unknown. Use a name that browsers "
@@ -216,12 +190,11 @@ static enum cli_exit read_text(const char *path, const struct cli_args *args,
                    label);
         return CLI_USAGE;
     }
-    enum cli_exit exit_code = read_file(path, &data, &len);
+    enum cli_exit exit_code = read_file(path, &bytes);
     if (exit_code == CLI_DONE) {
-        exit_code =
-            decode(path, (struct assay_bytes){data, len}, charset, text_out);
+        exit_code = decode(path, assay_buffer_bytes(&bytes), charset, text_out);
     }
-    free(data);
+    assay_buffer_clear(&bytes);
     return exit_code;
 }
 

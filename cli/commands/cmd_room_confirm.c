@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+#include "../capture/messages.h"
 #include "../report.h"
 #include "../write/room_choice.h"
 #include "formats/warc/content_coding.h"
@@ -107,19 +108,20 @@ static enum cli_exit take_answer(struct cli_context *context,
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    const struct capture_fetch fetch = {cli_args_has(args, "allow-private"),
-                                        CAPTURE_FETCH_TIMEOUT_S,
-                                        capture_fetch_now_ms()};
+    struct capture_job job = {.allows_private =
+                                  cli_args_has(args, "allow-private"),
+                              .timeout_s = CAPTURE_FETCH_TIMEOUT_S};
     struct capture_visit visit = {0};
     struct question question;
     enum cli_exit code = cli_choice_find(context, cli_args_positional(args, 0),
                                          ASSAY_KIND_FOUND, &question.team);
 
     if (code == CLI_DONE) {
-        code = find_site(context, fetch.allows_private, &question);
+        code = find_site(context, job.allows_private, &question);
     }
     if (code == CLI_DONE) {
-        code = capture_fetch_page(&fetch, question.url, &visit);
+        code = cli_capture_report(
+            &job, capture_fetch_page(&job, question.url, &visit));
     }
     if (code == CLI_DONE) {
         code = take_answer(context, &question, capture_visit_page(&visit));

@@ -100,7 +100,7 @@ static enum cli_exit run(struct cli_context *context,
     if (address == NULL) {
         return CLI_ENVIRONMENT; /* That no node runs was said. */
     }
-    return cli_once_exec(context, address);
+    return cli_sync_exec(context, address);
 }
 
 static const struct cli_option options[] = {CLI_CLIENT_OPTION, {0}};

@@ -5,6 +5,7 @@
 #include "../write/input.h"
 #include "formats/input/media_type.h"
 
+#include "../capture/messages.h"
 #include "store/captures/captures.h"
 
 #include <errno.h>
@@ -139,6 +140,9 @@ static enum cli_exit check_capture(struct cli_load *load, size_t index)
     }
     if (found->media_type == NULL) {
         found->media_type = fmt_media_type(file, bytes);
+        if (fmt_media_is_encoding_unclear(found->media_type, bytes)) {
+            cli_capture_note(CAPTURE_NOTE_UNCLEAR_ENCODING, file, 0);
+        }
     }
     store_captures_release(bytes);
     enum cli_exit exit_code = cli_load_quotes(load, index);

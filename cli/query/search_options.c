@@ -9,10 +9,12 @@
 #include "../values.h"
 #include "../write/input.h"
 #include "formats/text/display.h"
+#include "system/files.h"
 #include "web/json/fields.h"
 #include "web/json/hits.h"
 
 #include <stdlib.h>
+#include <unistd.h>
 
 /* Hurried searches that a hint spends on indexing: half a second in all. */
 #define HINT_TRIES 8
@@ -132,15 +134,20 @@ enum cli_exit cli_search_report(const struct cli_search *search,
 
 static enum cli_exit add_standard_input(struct cli_search *search)
 {
-    uint8_t bytes[SEARCH_TEXT_MAX + 1];
-    const size_t len = fread(bytes, 1, sizeof(bytes), stdin);
+    struct assay_buffer bytes = {0};
     char *text = NULL;
+    enum assay_err err =
+        system_files_load(STDIN_FILENO, SEARCH_TEXT_MAX, -1, &bytes);
+    enum cli_exit code;
 
-    if (len == sizeof(bytes)) {
-        return cli_search_report(search, ASSAY_E_LIMIT);
+    if (err == ASSAY_OK) {
+        code = cli_values_decode("text", assay_buffer_bytes(&bytes), &text);
+    } else {
+        code = err == ASSAY_E_LIMIT
+                   ? cli_search_report(search, err)
+                   : cli_report_err("standard input", err, NULL);
     }
-    const enum cli_exit code =
-        cli_values_decode("text", (struct assay_bytes){bytes, len}, &text);
+    assay_buffer_clear(&bytes);
     assay_buffer_add(&search->words, assay_bytes_of(text));
     free(text);
     return code;

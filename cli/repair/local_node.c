@@ -134,7 +134,7 @@ enum cli_exit cli_local_node_sync(struct cli_local_node *node,
         .type = ASSAY_CONTROL_SYNC, .as.address = assay_bytes_of(address)};
 
     if (!node->is_running) {
-        return cli_once_run(node->context, address);
+        return cli_sync_run(node->context, address);
     }
     if (address == NULL) {
         (void)wait_until(has_peers, node); /* Else the node says it has none. */

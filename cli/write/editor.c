@@ -7,13 +7,14 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "../report.h"
 #include "../values.h"
 #include "input.h"
 #include "protocol/limits.h"
+#include "system/files.h"
+#include "system/process.h"
 
 /* With room for the comments. */
 #define FILE_MAX (CLI_TYPED_MAX + 4096)
@@ -75,30 +76,26 @@ static bool run_editor(const char *path)
     const struct sigaction ignore = {.sa_handler = SIG_IGN};
     struct sigaction interrupt;
     struct sigaction quit;
-    int status = 0;
-    pid_t pid = fork();
+    char script[4096];
+    const char *const argv[] = {"/bin/sh", "-c", script, "sh", path, NULL};
+    const int screen = isatty(STDOUT_FILENO) ? STDOUT_FILENO : STDERR_FILENO;
+    const struct system_process process = {
+        .argv = argv,
+        .fds = {STDIN_FILENO, screen, STDERR_FILENO},
+        .fd_count = 3};
 
-    if (pid == 0) {
-        char script[4096];
-
-        if (snprintf(script, sizeof(script), "%s \"$@\"", editor_name()) >=
-            (int)sizeof(script)) {
-            _exit(127);
-        }
-        if (!isatty(STDOUT_FILENO)) {
-            (void)dup2(STDERR_FILENO, STDOUT_FILENO);
-        }
-        (void)execl("/bin/sh", "sh", "-c", script, "sh", path, (char *)NULL);
-        _exit(127);
+    if (snprintf(script, sizeof(script), "%s \"$@\"", editor_name()) >=
+        (int)sizeof(script)) {
+        return false;
     }
+    const pid_t pid = system_process_start(&process);
     /* Ctrl-C is the editor's: what was typed must not go with us. */
     (void)sigaction(SIGINT, &ignore, &interrupt);
     (void)sigaction(SIGQUIT, &ignore, &quit);
-    while (pid > 0 && waitpid(pid, &status, 0) < 0 && errno == EINTR) {
-    }
+    const int exit_code = system_process_wait(pid);
     (void)sigaction(SIGINT, &interrupt, NULL);
     (void)sigaction(SIGQUIT, &quit, NULL);
-    return pid > 0 && WIFEXITED(status) && WEXITSTATUS(status) == 0;
+    return exit_code == 0;
 }
 
 /* Leaves out lines that begin with the mark. */
@@ -124,34 +121,25 @@ static void strip_comments(char *text, char mark)
 static enum cli_exit read_file(const char *path, const struct task *task,
                                char **text_out)
 {
-    FILE *file = fopen(path, "re");
-    uint8_t *saved = malloc(FILE_MAX + 1);
-    enum cli_exit code = CLI_DONE;
-    size_t len = 0;
+    struct assay_buffer saved = {0};
+    enum assay_err err = system_files_load_path(path, FILE_MAX, &saved);
+    enum cli_exit code = CLI_ENVIRONMENT;
 
-    if (file == NULL || saved == NULL) {
+    if (err == ASSAY_E_LIMIT) {
+        cli_report("the text for --%s is much longer than %d bytes. Nothing "
+                   "was saved.",
+                   task->option_name, ASSAY_TEXT_MAX);
+        code = CLI_REFUSED;
+    } else if (err != ASSAY_OK) {
         cli_report("%s cannot be read.", path);
-        code = CLI_ENVIRONMENT;
     } else {
-        len = fread(saved, 1, FILE_MAX + 1, file);
-        if (len > FILE_MAX) {
-            cli_report("the text for --%s is much longer than %d bytes. "
-                       "Nothing was saved.",
-                       task->option_name, ASSAY_TEXT_MAX);
-            code = CLI_REFUSED;
-        }
-    }
-    if (file != NULL) {
-        (void)fclose(file);
-    }
-    if (code == CLI_DONE) {
-        code = cli_values_decode(task->option_name,
-                                 (struct assay_bytes){saved, len}, text_out);
+        code = cli_values_decode(task->option_name, assay_buffer_bytes(&saved),
+                                 text_out);
     }
     if (code == CLI_DONE) {
         strip_comments(*text_out, task->mark);
     }
-    free(saved);
+    assay_buffer_clear(&saved);
     return code;
 }
 

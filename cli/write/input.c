@@ -83,32 +83,19 @@ enum cli_exit cli_input_end(struct cli_args *args, enum cli_exit code)
     return code;
 }
 
-/* Reads up to the end, or to the first byte that is too many. ASSAY_E_STOPPED
- * where Ctrl-C comes before: what there was by then is in text all the same. */
+/* After Ctrl-C, text has what was typed until then. */
 static enum assay_err read_all(char *text, size_t *len_out)
 {
+    struct assay_buffer typed = {0};
     struct cli_watch watch;
-    size_t len = 0;
-    ssize_t got = 1;
-    enum assay_err err = ASSAY_OK;
 
     cli_watch_begin(&watch, NULL);
-    const int stop_fds[2] = {watch.store.stop_fd, -1};
-    while (err == ASSAY_OK && got != 0 && len <= CLI_TYPED_MAX) {
-        err = system_files_wait(STDIN_FILENO, stop_fds);
-        if (err != ASSAY_OK) {
-            break;
-        }
-        got = read(STDIN_FILENO, text + len, CLI_TYPED_MAX + 1 - len);
-        if (got > 0) {
-            len += (size_t)got;
-        } else if (got < 0 && errno != EINTR && errno != EAGAIN) {
-            err = ASSAY_E_IO;
-        }
-    }
-    cli_watch_end(&watch);
+    enum assay_err err = system_files_load(STDIN_FILENO, CLI_TYPED_MAX,
+                                           watch.store.stop_fd, &typed);
     cli_interrupt_release();
-    *len_out = len;
+    memcpy(text, assay_buffer_bytes(&typed).data, typed.len);
+    *len_out = typed.len;
+    assay_buffer_clear(&typed);
     return err;
 }
 
@@ -154,16 +141,14 @@ static enum cli_exit read_standard(const char *name,
         cli_report("interrupted. Nothing was signed.");
         return CLI_INTERRUPTED;
     }
-    if (err != ASSAY_OK) {
-        return cli_report_err("standard input", err, NULL);
-    }
-    if (len > CLI_TYPED_MAX) {
+    if (err == ASSAY_E_LIMIT) {
         cli_report("the standard input for --%s is longer than %d bytes. A "
                    "text can have at most %d.",
                    name, CLI_TYPED_MAX, ASSAY_TEXT_MAX);
         return CLI_REFUSED;
     }
-    return convert_standard(name, text, len);
+    return err == ASSAY_OK ? convert_standard(name, text, len)
+                           : cli_report_err("standard input", err, NULL);
 }
 
 enum cli_exit cli_input_value(const struct cli_args *args, const char *name,

@@ -1,41 +1,52 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "decode.h"
 
-#include "cli/library.h"
+#include "../input/sniff.h"
 #include "protocol/limits.h"
 #include "system/files.h"
+#include "system/library.h"
 #include "system/sandbox.h"
 
+#include <gd.h>
 #include <stdlib.h>
 #include <unistd.h>
 
 /* Ten times what the largest photo takes. */
 #define TIME_MAX_S 30
 
-enum format { FORMAT_JPEG, FORMAT_PNG, FORMAT_GIF, FORMAT_WEBP, FORMAT_NONE };
+#define GD_MAP(X)                                                              \
+    X(gdImageCreateFromGifPtr)                                                 \
+    X(gdImageCreateFromJpegPtr)                                                \
+    X(gdImageCreateFromPngPtr)                                                 \
+    X(gdImageCreateFromWebpPtr) X(gdImageGetTrueColorPixel)
 
 struct job {
-    const struct fmt_gd *gd;
+    struct {
+        GD_MAP(SYSTEM_LIBRARY_MEMBER)
+    } gd;
     struct assay_bytes file;
-    struct cli_gd_image *image;
+    gdImagePtr image;
     int width;
     int height;
 };
 
-static enum format format_of(struct assay_bytes file)
+static gdImagePtr decode(const struct job *job)
 {
-    static const struct {
-        size_t at;
-        const char *mark;
-    } marks[] = {{0, "\xff\xd8\xff"}, {0, "\x89PNG"}, {0, "GIF8"}, {8, "WEBP"}};
+    const char *type = fmt_sniff_picture(job->file);
+    const int len = (int)job->file.len;
+    void *data = NULL;
 
-    for (int i = 0; i < FORMAT_NONE && file.len >= FMT_IMAGE_HEAD_SIZE; i++) {
-        if (memcmp(file.data + marks[i].at, marks[i].mark,
-                   strlen(marks[i].mark)) == 0) {
-            return (enum format)i;
-        }
+    /* libgd does not change the bytes, though its type allows it. */
+    memcpy(&data, &job->file.data, sizeof(data));
+    if (strcmp(type, "image/jpeg") == 0) {
+        return job->gd.gdImageCreateFromJpegPtr(len, data);
     }
-    return FORMAT_NONE;
+    if (strcmp(type, "image/png") == 0) {
+        return job->gd.gdImageCreateFromPngPtr(len, data);
+    }
+    return strcmp(type, "image/gif") == 0
+               ? job->gd.gdImageCreateFromGifPtr(len, data)
+               : job->gd.gdImageCreateFromWebpPtr(len, data);
 }
 
 /* A pixel on white paper. In libgd, an alpha of 127 is transparent. */
@@ -61,9 +72,9 @@ static void scale(const struct job *job, const struct fmt_plane *plane)
         float *row = plane->pixels + (ptrdiff_t)(y / grid) * plane->width;
 
         for (int x = 0; x < columns; x++) {
-            int pixel =
-                job->gd->get_pixel(job->image, (int)((x + 0.5) * step_x),
-                                   (int)((y + 0.5) * step_y));
+            int pixel = job->gd.gdImageGetTrueColorPixel(
+                job->image, (int)((x + 0.5) * step_x),
+                (int)((y + 0.5) * step_y));
 
             row[x / grid] += shade_of(pixel) / (float)(grid * grid);
         }
@@ -88,16 +99,13 @@ static bool write_fingerprint(void *context)
 {
     struct job *job = context;
     struct fmt_fingerprint fingerprint;
-    int origin = 0;
 
-    job->image =
-        job->gd->read[format_of(job->file)]((int)job->file.len, job->file.data);
+    job->image = decode(job);
     if (job->image == NULL) {
         return false;
     }
-    job->gd->get_clip(job->image, &origin, &origin, &job->width, &job->height);
-    job->width++;
-    job->height++;
+    job->width = gdImageSX(job->image);
+    job->height = gdImageSY(job->image);
 
     struct fmt_plane plane = {scaled_side((double)job->width / job->height),
                               scaled_side((double)job->height / job->width),
@@ -115,33 +123,18 @@ static bool write_fingerprint(void *context)
                                              sizeof(fingerprint)}) == ASSAY_OK;
 }
 
-bool fmt_image_load(struct fmt_gd *gd_out)
-{
-    static const char *const names[] = {"gdImageCreateFromJpegPtr",
-                                        "gdImageCreateFromPngPtr",
-                                        "gdImageCreateFromGifPtr",
-                                        "gdImageCreateFromWebpPtr",
-                                        "gdImageGetClip",
-                                        "gdImageGetTrueColorPixel",
-                                        NULL};
-
-    return cli_library_load("libgd.so.3", names, gd_out);
-}
-
-bool fmt_image_is_known(struct assay_bytes file)
-{
-    return format_of(file) != FORMAT_NONE;
-}
-
-enum assay_err fmt_image_fingerprint(const struct fmt_gd *gd,
-                                     struct assay_bytes file,
+enum assay_err fmt_image_fingerprint(struct assay_bytes file,
                                      struct fmt_fingerprint *fingerprint_out)
 {
-    struct job job = {.gd = gd, .file = file};
-    struct system_sandbox_result result = {0};
+    static const char *const names[] = {GD_MAP(SYSTEM_LIBRARY_NAME) NULL};
+    struct job job = {.file = file};
+    struct system_output result = {0};
 
-    if (file.len > ASSAY_CAPTURE_MAX || !fmt_image_is_known(file)) {
+    if (file.len > ASSAY_CAPTURE_MAX || fmt_sniff_picture(file) == NULL) {
         return ASSAY_E_MALFORMED;
+    }
+    if (!system_library_load("libgd.so.3", names, &job.gd)) {
+        return ASSAY_E_LIBRARY;
     }
     enum assay_err err =
         system_sandbox_call(write_fingerprint, &job, TIME_MAX_S, &result);
@@ -150,8 +143,7 @@ enum assay_err fmt_image_fingerprint(const struct fmt_gd *gd,
                               fingerprint_out)) {
         err = ASSAY_E_MALFORMED;
     }
-    assay_buffer_clear(&result.output);
-    assay_buffer_clear(&result.errors);
+    system_output_clear(&result);
     return err;
 }
 

@@ -2,7 +2,6 @@
 #include "media_type.h"
 
 #include "../text/encoding.h"
-#include "cli/report.h"
 #include "sniff.h"
 
 #include "protocol/reading/ascii.h"
@@ -132,24 +131,7 @@ static const struct format *choose(const char *name, struct assay_bytes bytes)
                : named;
 }
 
-static void note_code_page(const char *name, const struct format *format,
-                           struct assay_bytes bytes)
-{
-    struct assay_buffer scratch = {0};
-    const bool is_declared =
-        strstr(format->type, "html") != NULL &&
-        assay_declaration_find(bytes, format->utf8 == NULL, &scratch) != NULL;
-
-    assay_buffer_clear(&scratch);
-    if (!is_declared && !fmt_encoding_is_western(bytes)) {
-        cli_note("The encoding of %s is unclear, so quotes from it may not be "
-                 "found. Capture it with a media type that names the "
-                 "encoding, such as \"%s; charset=windows-1251\".",
-                 name[0] == '\0' ? "the page" : name, format->type);
-    }
-}
-
-static const char *with_charset(const char *name, const struct format *format,
+static const char *with_charset(const struct format *format,
                                 struct assay_bytes bytes)
 {
     const struct assay_charset *utf16 = fmt_encoding_utf16(bytes);
@@ -160,7 +142,6 @@ static const char *with_charset(const char *name, const struct format *format,
                    : format->utf16be;
     }
     if (!assay_charset_is_utf8(bytes)) {
-        note_code_page(name, format, bytes);
         return format->type;
     }
     /* ISO-2022-JP is valid UTF-8, too, and only its escapes tell it apart. */
@@ -181,6 +162,21 @@ const char *fmt_media_type(const char *name, struct assay_bytes bytes)
     if (format == NULL) {
         return "application/octet-stream";
     }
-    return format->utf16le == NULL ? format->type
-                                   : with_charset(name, format, bytes);
+    return format->utf16le == NULL ? format->type : with_charset(format, bytes);
+}
+
+bool fmt_media_is_encoding_unclear(const char *type, struct assay_bytes bytes)
+{
+    const struct format *format = by_type(type);
+    struct assay_buffer scratch = {0};
+
+    if (format == NULL || format->utf16le == NULL ||
+        assay_charset_is_utf8(bytes)) {
+        return false;
+    }
+    const bool is_declared =
+        strstr(type, "html") != NULL &&
+        assay_declaration_find(bytes, format->utf8 == NULL, &scratch) != NULL;
+    assay_buffer_clear(&scratch);
+    return !is_declared && !fmt_encoding_is_western(bytes);
 }

@@ -11,8 +11,10 @@
  * The media type (RFC 6838) of a file: by the extension of its name where that
  * is a common one and the bytes don't contradict it, else by the first bytes.
  * Static. Textual types say that they are UTF-8 or UTF-16 where the bytes are.
- * A note tells the user of text whose code page is unclear.
  */
 const char *fmt_media_type(const char *name, struct assay_bytes bytes);
+
+/* Whether a file of that type is text in a code page that nothing names. */
+bool fmt_media_is_encoding_unclear(const char *type, struct assay_bytes bytes);
 
 #endif

@@ -160,3 +160,13 @@ const char *fmt_sniff_text(struct assay_bytes head)
     }
     return type == NULL ? "text/plain" : type;
 }
+
+const char *fmt_sniff_picture(struct assay_bytes bytes)
+{
+    const char *type = fmt_sniff_binary(bytes);
+
+    return type != NULL && strstr("image/jpeg image/png image/gif image/webp",
+                                  type) != NULL
+               ? type
+               : NULL;
+}

@@ -15,4 +15,8 @@ const char *fmt_sniff_binary(struct assay_bytes bytes);
  * a page, mail, MHTML, subtitles or XML; else "text/plain". */
 const char *fmt_sniff_text(struct assay_bytes head);
 
+/* The same for JPEG, PNG, GIF and WebP alone. Every browser shows these, and
+ * none of them can hold a script. */
+const char *fmt_sniff_picture(struct assay_bytes bytes);
+
 #endif

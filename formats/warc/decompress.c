@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "decompress.h"
 
-#include "cli/library.h"
+#include "system/library.h"
 
 #define ZLIB_CONST /* It only reads what it is given. */
 #include <brotli/decode.h>
@@ -16,8 +16,7 @@
 #define WINDOW_ANY_HEADER (MAX_WBITS + 32)
 #define WINDOW_NO_HEADER (-MAX_WBITS)
 
-#define ZLIB_MAP(X)                                                            \
-    X(crc32_z) X(inflate) X(inflateEnd) X(inflateInit2_) X(inflateReset)
+#define ZLIB_MAP(X) X(inflate) X(inflateEnd) X(inflateInit2_) X(inflateReset)
 #define BROTLI_MAP(X)                                                          \
     X(BrotliDecoderCreateInstance)                                             \
     X(BrotliDecoderDecompressStream) X(BrotliDecoderDestroyInstance)
@@ -109,8 +108,8 @@ static enum assay_err begin_zlib(struct fmt_decoder *decoder, int window)
 {
     static const char *const names[] = {ZLIB_MAP(SYSTEM_LIBRARY_NAME) NULL};
 
-    if (!cli_library_load("libz.so.1", names, &decoder->zlib)) {
-        return ASSAY_E_IO;
+    if (!system_library_load("libz.so.1", names, &decoder->zlib)) {
+        return ASSAY_E_LIBRARY;
     }
     decoder->step = step_zlib;
     int code = decoder->zlib.inflateInit2_(&decoder->zlib_state, window,
@@ -122,8 +121,8 @@ static enum assay_err begin_brotli(struct fmt_decoder *decoder)
 {
     static const char *const names[] = {BROTLI_MAP(SYSTEM_LIBRARY_NAME) NULL};
 
-    if (!cli_library_load("libbrotlidec.so.1", names, &decoder->brotli)) {
-        return ASSAY_E_IO;
+    if (!system_library_load("libbrotlidec.so.1", names, &decoder->brotli)) {
+        return ASSAY_E_LIBRARY;
     }
     decoder->step = step_brotli;
     decoder->brotli_state =
@@ -135,8 +134,8 @@ static enum assay_err begin_zstd(struct fmt_decoder *decoder)
 {
     static const char *const names[] = {ZSTD_MAP(SYSTEM_LIBRARY_NAME) NULL};
 
-    if (!cli_library_load("libzstd.so.1", names, &decoder->zstd)) {
-        return ASSAY_E_IO;
+    if (!system_library_load("libzstd.so.1", names, &decoder->zstd)) {
+        return ASSAY_E_LIBRARY;
     }
     decoder->step = step_zstd;
     decoder->zstd_state = decoder->zstd.ZSTD_createDStream();
@@ -204,10 +203,4 @@ enum assay_err fmt_decoder_run(struct fmt_decoder *decoder,
 void fmt_decoder_reset(struct fmt_decoder *decoder)
 {
     (void)decoder->zlib.inflateReset(&decoder->zlib_state);
-}
-
-uint32_t fmt_decoder_crc(const struct fmt_decoder *decoder, uint32_t crc,
-                         struct assay_bytes bytes)
-{
-    return (uint32_t)decoder->zlib.crc32_z(crc, bytes.data, bytes.len);
 }

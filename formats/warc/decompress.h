@@ -17,7 +17,7 @@ enum fmt_coding {
 
 struct fmt_decoder;
 
-/* ASSAY_E_NOMEM; ASSAY_E_IO, with a report, if the library is missing. */
+/* ASSAY_E_NOMEM, ASSAY_E_LIBRARY. */
 ASSAY_MUST_CHECK
 enum assay_err fmt_decoder_new(enum fmt_coding coding,
                                struct fmt_decoder **decoder_out);
@@ -35,10 +35,5 @@ enum assay_err fmt_decoder_run(struct fmt_decoder *decoder,
 
 /* Prepares a decoder of gzip or deflate for a new stream. */
 void fmt_decoder_reset(struct fmt_decoder *decoder);
-
-/* Continues a CRC-32, which begins with 0. Needs a decoder of gzip or deflate.
- */
-uint32_t fmt_decoder_crc(const struct fmt_decoder *decoder, uint32_t crc,
-                         struct assay_bytes bytes);
 
 #endif

@@ -1,22 +1,23 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "file_span.h"
 
-#include "cli/interrupt.h"
-
 #include "protocol/check.h"
 
+#include <poll.h>
 #include <stdlib.h>
 #include <unistd.h>
 
 #define PIECE_SIZE ((size_t)32 * 1024)
 
-static enum assay_err read_all(struct fmt_span span, uint8_t *out)
+enum assay_err fmt_span_read(struct fmt_span span, uint8_t *out)
 {
+    struct pollfd stop = {store_watch_stop_fd(span.watch), POLLIN, 0};
+
     for (size_t done = 0; done < span.len;) {
         ssize_t got = pread(span.fd, out + done, (size_t)span.len - done,
                             (off_t)(span.offset + done));
 
-        if (cli_interrupt_has_come()) {
+        if (poll(&stop, 1, 0) > 0) {
             return ASSAY_E_STOPPED;
         }
         if (got <= 0) {
@@ -38,7 +39,7 @@ struct fmt_span fmt_span_part(struct fmt_span span, uint64_t pos, uint64_t len)
     uint64_t left = span.len - skipped;
 
     return (struct fmt_span){span.fd, span.offset + skipped,
-                             len < left ? len : left};
+                             len < left ? len : left, span.watch};
 }
 
 enum assay_err fmt_span_pour(struct fmt_span span, fmt_put_fn put,
@@ -51,7 +52,7 @@ enum assay_err fmt_span_pour(struct fmt_span span, fmt_put_fn put,
          pos += PIECE_SIZE) {
         struct fmt_span part = fmt_span_part(span, pos, PIECE_SIZE);
 
-        err = read_all(part, piece);
+        err = fmt_span_read(part, piece);
         if (err == ASSAY_OK) {
             err = put(context, (struct assay_bytes){piece, (size_t)part.len});
         }
@@ -86,7 +87,7 @@ struct assay_bytes fmt_window_at(struct fmt_window *window, uint64_t pos,
         struct fmt_span part =
             fmt_span_part(window->span, pos, sizeof(window->data));
 
-        window->err = read_all(part, window->data);
+        window->err = fmt_span_read(part, window->data);
         window->pos = pos;
         window->len = (size_t)part.len;
     }

@@ -7,6 +7,7 @@
 #define ASSAY_FORMATS_WARC_FILE_SPAN_H
 
 #include "limited_buffer.h"
+#include "store/watch.h"
 
 /* The most that can be asked for at once. */
 #define FMT_WINDOW_WANT_MAX ((size_t)128 * 1024)
@@ -15,12 +16,17 @@ struct fmt_span {
     int fd; /* Borrowed. */
     uint64_t offset;
     uint64_t len;
+    const struct store_watch *watch; /* Its stop_fd ends reading. Optional. */
 };
+
+/* Copies all bytes to out. ASSAY_E_IO, ASSAY_E_STOPPED. */
+ASSAY_MUST_CHECK enum assay_err fmt_span_read(struct fmt_span span,
+                                              uint8_t *out);
 
 /* A part of a span, as far as the span has it. */
 struct fmt_span fmt_span_part(struct fmt_span span, uint64_t pos, uint64_t len);
 
-/* Gives all bytes to put. ASSAY_E_IO, ASSAY_E_STOPPED after Ctrl-C, and what
+/* Gives all bytes to put. ASSAY_E_IO, ASSAY_E_STOPPED, and what
  * put returns. */
 ASSAY_MUST_CHECK
 enum assay_err fmt_span_pour(struct fmt_span span, fmt_put_fn put,

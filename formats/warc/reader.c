@@ -12,16 +12,18 @@
 #define NAME_SHOWN_MAX 200
 #define SENTENCE_MAX 1024
 
-void fmt_reader_init(struct fmt_reader *reader, uint64_t size,
-                     fmt_damage_fn tell)
+void fmt_reader_init(struct fmt_reader *reader, struct fmt_span file,
+                     fmt_damage_fn tell, void *context)
 {
-    uint64_t budget = size < FMT_READER_BUDGET_MAX / FMT_READER_FACTOR
-                          ? size * FMT_READER_FACTOR
+    uint64_t budget = file.len < FMT_READER_BUDGET_MAX / FMT_READER_FACTOR
+                          ? file.len * FMT_READER_FACTOR
                           : FMT_READER_BUDGET_MAX;
 
     *reader = (struct fmt_reader){
         .tell = tell,
-        .spool = {.fd = -1},
+        .context = context,
+        .watch = file.watch,
+        .spool = {.fd = -1, .watch = file.watch},
         .budget =
             budget > FMT_READER_BUDGET_MIN ? budget : FMT_READER_BUDGET_MIN,
     };
@@ -99,6 +101,6 @@ enum assay_err fmt_reader_damage(struct fmt_reader *reader, const char *part,
                    NAME_SHOWN_MAX, part, is_in_zip ? " of " : "",
                    NAME_SHOWN_MAX, is_in_zip ? reader->member : "", address,
                    why);
-    reader->tell(sentence);
+    reader->tell(reader->context, sentence);
     return ASSAY_OK;
 }

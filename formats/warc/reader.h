@@ -23,10 +23,11 @@
 #define FMT_READER_DAMAGE_MAX 1000
 
 /* Is told a sentence about a part that is skipped. */
-typedef void (*fmt_damage_fn)(const char *sentence);
+typedef void (*fmt_damage_fn)(void *context, const char *sentence);
 
 struct fmt_reader {
     fmt_damage_fn tell;
+    void *context;
     const struct store_watch *watch; /* For progress; may be NULL. */
     const char *member;    /* The file of a ZIP that is being read, or NULL. */
     struct fmt_span spool; /* All that was unpacked. */
@@ -35,9 +36,8 @@ struct fmt_reader {
     const char *refusal; /* Static: why the whole archive is refused. */
 };
 
-/* Begins with an archive of size bytes. */
-void fmt_reader_init(struct fmt_reader *reader, uint64_t size,
-                     fmt_damage_fn tell);
+void fmt_reader_init(struct fmt_reader *reader, struct fmt_span file,
+                     fmt_damage_fn tell, void *context);
 void fmt_reader_clear(struct fmt_reader *reader);
 
 /* Notes why the whole archive is refused, and returns ASSAY_E_LIMIT. */

@@ -13,7 +13,7 @@
 struct wacz {
     struct fmt_catalog *catalog;
     struct fmt_reader *reader;
-    struct fmt_zip zip;
+    struct fmt_zip *zip;
     json_t *unread; /* The resources of the package, by path. */
 };
 
@@ -70,13 +70,11 @@ static enum assay_err parse(struct fmt_span span, json_t **json_out)
 static enum assay_err read_json(struct wacz *wacz, const char *name,
                                 struct fmt_span *span_out, json_t **json_out)
 {
-    for (size_t i = 0; i < wacz->zip.count; i++) {
+    for (size_t i = 0; fmt_zip_name(wacz->zip, i) != NULL; i++) {
         const char *why = NULL;
 
-        if (strcmp(wacz->zip.members[i].name, name) == 0) {
-            enum assay_err err =
-                fmt_zip_read(wacz->reader, &wacz->zip, &wacz->zip.members[i],
-                             span_out, &why);
+        if (strcmp(fmt_zip_name(wacz->zip, i), name) == 0) {
+            enum assay_err err = fmt_zip_read(wacz->zip, i, span_out, &why);
 
             return err == ASSAY_OK ? parse(*span_out, json_out) : err;
         }
@@ -162,33 +160,31 @@ static enum assay_err read_titles(struct fmt_catalog *catalog,
     return err;
 }
 
-static enum assay_err read_member(struct wacz *wacz,
-                                  const struct fmt_zip_member *member)
+static enum assay_err read_member(struct wacz *wacz, size_t index)
 {
-    const json_t *resource = json_object_get(wacz->unread, member->name);
+    const char *name = fmt_zip_name(wacz->zip, index);
+    const json_t *resource = json_object_get(wacz->unread, name);
     const char *why = PACKAGE " does not list it";
     struct fmt_span span;
-    enum assay_err err =
-        resource == NULL
-            ? ASSAY_E_MALFORMED
-            : fmt_zip_read(wacz->reader, &wacz->zip, member, &span, &why);
+    enum assay_err err = resource == NULL
+                             ? ASSAY_E_MALFORMED
+                             : fmt_zip_read(wacz->zip, index, &span, &why);
 
     if (err == ASSAY_OK) {
         why = "it does not match its hash in " PACKAGE;
         err = check_hash(resource, span);
     }
-    (void)json_object_del(wacz->unread, member->name);
-    if (err == ASSAY_OK && is_page_list(member->name)) {
+    (void)json_object_del(wacz->unread, name);
+    if (err == ASSAY_OK && is_page_list(name)) {
         err = read_titles(wacz->catalog, span);
-    } else if (err == ASSAY_OK && is_warc(member->name)) {
+    } else if (err == ASSAY_OK && is_warc(name)) {
         why = "it is not a WARC file";
-        wacz->reader->member = member->name;
+        wacz->reader->member = name;
         err = fmt_catalog_add(wacz->catalog, span);
         wacz->reader->member = NULL;
     }
     if (err == ASSAY_E_MALFORMED || err == ASSAY_E_BODY) {
-        return fmt_reader_damage(wacz->reader, member->name, ASSAY_BYTES_NONE,
-                                 why);
+        return fmt_reader_damage(wacz->reader, name, ASSAY_BYTES_NONE, why);
     }
     return err;
 }
@@ -197,12 +193,12 @@ static enum assay_err read_members(struct wacz *wacz)
 {
     enum assay_err err = read_package(wacz);
 
-    for (size_t i = 0; err == ASSAY_OK && i < wacz->zip.count; i++) {
-        const struct fmt_zip_member *member = &wacz->zip.members[i];
+    for (size_t i = 0; err == ASSAY_OK && fmt_zip_name(wacz->zip, i) != NULL;
+         i++) {
+        const char *name = fmt_zip_name(wacz->zip, i);
 
-        if (is_warc(member->name) ||
-            json_object_get(wacz->unread, member->name) != NULL) {
-            err = read_member(wacz, member);
+        if (is_warc(name) || json_object_get(wacz->unread, name) != NULL) {
+            err = read_member(wacz, i);
         }
     }
     for (void *at = json_object_iter(wacz->unread);
@@ -222,12 +218,12 @@ enum assay_err fmt_wacz_read(struct fmt_catalog *catalog, struct fmt_span file)
                         .unread = json_object()};
     enum assay_err err = wacz.unread == NULL
                              ? ASSAY_E_NOMEM
-                             : fmt_zip_list(wacz.reader, file, &wacz.zip);
+                             : fmt_zip_open(wacz.reader, file, &wacz.zip);
 
     if (err == ASSAY_OK) {
         err = read_members(&wacz);
     }
-    free(wacz.zip.members);
+    fmt_zip_close(wacz.zip);
     json_decref(wacz.unread);
     return err;
 }

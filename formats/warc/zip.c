@@ -1,268 +1,169 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "zip.h"
 
-#include "decompress.h"
-
-#include "protocol/reading/ascii.h"
+#include "system/library.h"
 
 #include <stdlib.h>
+#include <zip.h>
 
-/* The structures of PKWARE's APPNOTE, section 4.3: signatures, and sizes
- * without the parts of variable length. */
-#define LOCAL_MARK 0x04034b50U
-#define LOCAL_SIZE 30
-#define ENTRY_MARK 0x02014b50U
-#define ENTRY_SIZE 46
-#define END_MARK 0x06054b50U
-#define END_SIZE 22
-#define END64_MARK 0x06064b50U
-#define END64_SIZE 56
-#define LOCATOR_MARK 0x07064b50U
-#define LOCATOR_SIZE 20
+/* libzip holds the directory in memory before its members can be counted. */
+#define DIRECTORY_MAX ((uint64_t)FMT_ZIP_MEMBERS_MAX * 1024)
+#define PIECE_SIZE 32768
 
-#define EXTRA_ZIP64 1
-#define METHOD_STORED 0
-#define METHOD_DEFLATED 8
+#define ZIP_MAP(X)                                                             \
+    X(zip_discard)                                                             \
+    X(zip_fclose)                                                              \
+    X(zip_fopen_index)                                                         \
+    X(zip_fread)                                                               \
+    X(zip_get_name) X(zip_open_from_source) X(zip_source_free)                 \
+        X(zip_source_function_create) X(zip_source_seek_compute_offset)        \
+            X(zip_stat_index)
 
-struct directory {
-    uint64_t pos;
-    uint64_t count;
-};
-
-struct unpacking {
+struct fmt_zip {
+    struct {
+        ZIP_MAP(SYSTEM_LIBRARY_MEMBER)
+    } lib;
+    zip_t *archive; /* NULL while the directory is read. */
     struct fmt_reader *reader;
-    struct fmt_decoder *decoder;
-    uint32_t crc;
+    struct fmt_span file;
+    uint64_t pos;
+    uint64_t read_len;
+    enum assay_err err; /* Ours, which ends all reading. */
 };
 
-/* A little-endian number; 0 if it is not all there. */
-static uint64_t number_at(struct assay_bytes bytes, size_t pos, size_t len)
+static enum assay_err refuse_count(struct fmt_zip *zip)
 {
-    uint64_t number = 0;
-
-    for (size_t i = len; pos + len <= bytes.len && i > 0; i--) {
-        number = number << 8U | bytes.data[pos + i - 1];
-    }
-    return number;
+    return fmt_reader_refuse(zip->reader,
+                             "holds more than 10,000 files. Unzip it, and give "
+                             "its WARC files to --warc");
 }
 
-static bool find_directory(struct fmt_window *file, struct directory *directory)
+static zip_int64_t read_file(struct fmt_zip *zip, void *out, uint64_t len)
 {
-    const size_t tail_max = LOCATOR_SIZE + END_SIZE + UINT16_MAX;
-    struct assay_bytes tail = fmt_window_at(
-        file, file->span.len > tail_max ? file->span.len - tail_max : 0,
-        tail_max);
+    const struct fmt_span part = fmt_span_part(zip->file, zip->pos, len);
 
-    if (tail.len < END_SIZE) {
+    zip->pos += part.len;
+    zip->read_len += part.len;
+    /* Members may overlap, so even packed bytes count. */
+    if (zip->err == ASSAY_OK) {
+        zip->err = zip->archive == NULL && zip->read_len > DIRECTORY_MAX
+                       ? refuse_count(zip)
+                       : fmt_reader_spend(zip->reader, part.len);
+    }
+    if (zip->err == ASSAY_OK) {
+        zip->err = fmt_span_read(part, out);
+    }
+    return zip->err == ASSAY_OK ? (zip_int64_t)part.len : -1;
+}
+
+/* The file as libzip asks for it: zip_source_function(3). */
+static zip_int64_t serve(void *context, void *data, zip_uint64_t len,
+                         zip_source_cmd_t command)
+{
+    static const int error[2] = {ZIP_ER_READ, 0};
+    struct fmt_zip *zip = context;
+    zip_int64_t pos = 0;
+
+    switch ((int)command) {
+    case ZIP_SOURCE_SUPPORTS:
+        return ZIP_SOURCE_SUPPORTS_SEEKABLE;
+    case ZIP_SOURCE_STAT:
+        *(zip_stat_t *)data =
+            (zip_stat_t){.valid = ZIP_STAT_SIZE, .size = zip->file.len};
+        return sizeof(zip_stat_t);
+    case ZIP_SOURCE_READ:
+        return read_file(zip, data, len);
+    case ZIP_SOURCE_SEEK:
+        pos = zip->lib.zip_source_seek_compute_offset(zip->pos, zip->file.len,
+                                                      data, len, NULL);
+        zip->pos = pos < 0 ? zip->pos : (uint64_t)pos;
+        return pos < 0 ? -1 : 0;
+    case ZIP_SOURCE_TELL:
+        return (zip_int64_t)zip->pos;
+    case ZIP_SOURCE_ERROR:
+        memcpy(data, error, sizeof(error));
+        return sizeof(error);
+    default:
+        return 0;
+    }
+}
+
+static bool spool(struct fmt_zip *zip, size_t index)
+{
+    zip_file_t *member = zip->lib.zip_fopen_index(zip->archive, index, 0);
+    uint8_t piece[PIECE_SIZE];
+    zip_int64_t len = -1;
+
+    if (member == NULL) {
         return false;
     }
-    size_t at = tail.len - END_SIZE;
-    for (; number_at(tail, at, 4) != END_MARK; at--) {
-        if (at == 0) {
-            return false;
-        }
+    while (zip->err == ASSAY_OK &&
+           (len = zip->lib.zip_fread(member, piece, sizeof(piece))) > 0 &&
+           zip->err == ASSAY_OK) {
+        zip->err = fmt_reader_spool(zip->reader,
+                                    (struct assay_bytes){piece, (size_t)len});
     }
-    directory->count = number_at(tail, at + 10, 2);
-    directory->pos = number_at(tail, at + 16, 4);
-    if (at < LOCATOR_SIZE ||
-        number_at(tail, at - LOCATOR_SIZE, 4) != LOCATOR_MARK) {
-        return true;
-    }
-    struct assay_bytes end = fmt_window_at(
-        file, number_at(tail, at - LOCATOR_SIZE + 8, 8), END64_SIZE);
-    directory->count = number_at(end, 32, 8);
-    directory->pos = number_at(end, 48, 8);
-    return number_at(end, 0, 4) == END64_MARK;
+    return zip->lib.zip_fclose(member) == 0 && len == 0;
 }
 
-/* The extra field of ZIP64 has the numbers that did not fit, in this order. */
-static void read_extra(struct assay_bytes extra, struct fmt_zip_member *member)
+enum assay_err fmt_zip_open(struct fmt_reader *reader, struct fmt_span file,
+                            struct fmt_zip **zip_out)
 {
-    uint64_t *const numbers[] = {&member->len, &member->packed_len,
-                                 &member->offset};
-    size_t pos = 0;
+    static const char *const names[] = {ZIP_MAP(SYSTEM_LIBRARY_NAME) NULL};
+    struct fmt_zip *zip = malloc(sizeof(*zip));
+    zip_error_t unused = {0};
 
-    while (pos < extra.len && number_at(extra, pos, 2) != EXTRA_ZIP64) {
-        pos += 4 + (size_t)number_at(extra, pos + 2, 2);
-    }
-    pos += 4;
-    for (size_t i = 0; i < sizeof(numbers) / sizeof(numbers[0]); i++) {
-        if (*numbers[i] == UINT32_MAX) {
-            *numbers[i] = number_at(extra, pos, 8);
-            pos += 8;
-        }
-    }
-}
-
-static bool read_entry(struct fmt_window *file, uint64_t *pos,
-                       struct fmt_zip_member *member)
-{
-    struct assay_bytes entry = fmt_window_at(file, *pos, ENTRY_SIZE);
-
-    if (entry.len < ENTRY_SIZE || number_at(entry, 0, 4) != ENTRY_MARK) {
-        return false;
-    }
-    member->is_encrypted = (number_at(entry, 8, 2) & 1U) != 0;
-    member->method = (unsigned)number_at(entry, 10, 2);
-    member->crc = (uint32_t)number_at(entry, 16, 4);
-    member->packed_len = number_at(entry, 20, 4);
-    member->len = number_at(entry, 24, 4);
-    member->offset = number_at(entry, 42, 4);
-    size_t name_len = (size_t)number_at(entry, 28, 2);
-    size_t extra_len = (size_t)number_at(entry, 30, 2);
-    size_t comment_len = (size_t)number_at(entry, 32, 2);
-
-    struct assay_bytes rest =
-        fmt_window_at(file, *pos + ENTRY_SIZE, name_len + extra_len);
-    if (rest.len < name_len + extra_len) {
-        return false;
-    }
-    memcpy(member->name, rest.data,
-           name_len < FMT_ZIP_NAME_MAX ? name_len : FMT_ZIP_NAME_MAX);
-    read_extra(assay_ascii_slice(rest, name_len, rest.len), member);
-    *pos += ENTRY_SIZE + rest.len + comment_len;
-    return true;
-}
-
-static enum assay_err read_directory(struct fmt_reader *reader,
-                                     struct fmt_window *file,
-                                     struct fmt_zip *zip)
-{
-    struct directory directory;
-
-    if (!find_directory(file, &directory)) {
-        return ASSAY_E_MALFORMED;
-    }
-    if (directory.count > FMT_ZIP_MEMBERS_MAX) {
-        return fmt_reader_refuse(reader,
-                                 "holds more than 10,000 files. Unzip it, and "
-                                 "give its WARC files to --warc");
-    }
-    zip->members = calloc((size_t)directory.count + 1, sizeof(*zip->members));
-    if (zip->members == NULL) {
+    if (zip == NULL) {
         return ASSAY_E_NOMEM;
     }
-    for (; zip->count < directory.count; zip->count++) {
-        if (!read_entry(file, &directory.pos, &zip->members[zip->count])) {
-            return ASSAY_E_MALFORMED;
-        }
-    }
-    return ASSAY_OK;
-}
-
-/* The packed bytes of a member follow its local header. */
-static enum assay_err find_data(struct fmt_span file,
-                                const struct fmt_zip_member *member,
-                                struct fmt_span *span_out)
-{
-    struct assay_buffer buffer = {0};
-    struct fmt_span rest = fmt_span_part(file, member->offset, UINT64_MAX);
-    enum assay_err err =
-        fmt_span_load(fmt_span_part(rest, 0, LOCAL_SIZE), &buffer);
-    struct assay_bytes header = assay_buffer_bytes(&buffer);
-
-    *span_out = fmt_span_part(
-        rest, LOCAL_SIZE + number_at(header, 26, 2) + number_at(header, 28, 2),
-        member->packed_len);
-    if (err == ASSAY_OK && (number_at(header, 0, 4) != LOCAL_MARK ||
-                            span_out->len != member->packed_len)) {
-        err = ASSAY_E_MALFORMED;
-    }
-    assay_buffer_clear(&buffer);
-    return err;
-}
-
-static enum assay_err inflate_piece(void *context, struct assay_bytes bytes)
-{
-    struct unpacking *unpacking = context;
-    enum assay_err err = fmt_decoder_run(unpacking->decoder, &bytes,
-                                         fmt_reader_spool, unpacking->reader);
-
-    return err == ASSAY_E_TRUNCATED ? ASSAY_OK : err;
-}
-
-static enum assay_err add_to_crc(void *context, struct assay_bytes bytes)
-{
-    struct unpacking *unpacking = context;
-
-    unpacking->crc = fmt_decoder_crc(unpacking->decoder, unpacking->crc, bytes);
-    return ASSAY_OK;
-}
-
-/* Replaces the span of the packed bytes by that of the checked content. */
-static enum assay_err unpack(struct fmt_reader *reader,
-                             const struct fmt_zip_member *member,
-                             struct fmt_span *span)
-{
-    struct unpacking unpacking = {.reader = reader};
-    enum assay_err err =
-        fmt_decoder_new(FMT_CODING_DEFLATE, &unpacking.decoder);
-
-    if (err == ASSAY_OK && member->method == METHOD_DEFLATED) {
-        uint64_t start = reader->spool.len;
-
-        err = fmt_span_pour(*span, inflate_piece, &unpacking);
-        *span = fmt_span_part(reader->spool, start, UINT64_MAX);
-    }
-    if (err == ASSAY_OK) {
-        err = fmt_span_pour(*span, add_to_crc, &unpacking);
-    }
-    fmt_decoder_free(unpacking.decoder);
-    if (err == ASSAY_OK &&
-        (span->len != member->len || unpacking.crc != member->crc)) {
-        err = ASSAY_E_MALFORMED;
-    }
-    return err;
-}
-
-enum assay_err fmt_zip_list(struct fmt_reader *reader, struct fmt_span file,
-                            struct fmt_zip *zip_out)
-{
-    struct fmt_zip zip = {.file = file};
-    struct fmt_window *window = fmt_window_new(file);
-
-    if (window == NULL) {
-        return ASSAY_E_NOMEM;
-    }
-    enum assay_err err = read_directory(reader, window, &zip);
-    if (window->err != ASSAY_OK) {
-        err = window->err;
-    }
-    free(window);
-    if (err != ASSAY_OK) {
-        free(zip.members);
-        return err;
-    }
+    *zip = (struct fmt_zip){.reader = reader, .file = file};
     *zip_out = zip;
-    return ASSAY_OK;
+    if (!system_library_load("libzip.so.5", names, &zip->lib) &&
+        !system_library_load("libzip.so.4", names, &zip->lib)) {
+        return ASSAY_E_LIBRARY;
+    }
+    zip_source_t *source =
+        zip->lib.zip_source_function_create(serve, zip, &unused);
+    zip->archive = zip->lib.zip_open_from_source(source, ZIP_RDONLY, &unused);
+    if (zip->archive == NULL) {
+        zip->lib.zip_source_free(source);
+        return zip->err != ASSAY_OK ? zip->err : ASSAY_E_MALFORMED;
+    }
+    return fmt_zip_name(zip, FMT_ZIP_MEMBERS_MAX) != NULL ? refuse_count(zip)
+                                                          : zip->err;
 }
 
-enum assay_err fmt_zip_read(struct fmt_reader *reader,
-                            const struct fmt_zip *zip,
-                            const struct fmt_zip_member *member,
+void fmt_zip_close(struct fmt_zip *zip)
+{
+    if (zip != NULL && zip->archive != NULL) {
+        zip->lib.zip_discard(zip->archive);
+    }
+    free(zip);
+}
+
+const char *fmt_zip_name(const struct fmt_zip *zip, size_t index)
+{
+    return zip->lib.zip_get_name(zip->archive, index, ZIP_FL_ENC_RAW);
+}
+
+enum assay_err fmt_zip_read(struct fmt_zip *zip, size_t index,
                             struct fmt_span *span_out, const char **why_out)
 {
-    struct fmt_span span;
+    const struct fmt_span *all = &zip->reader->spool;
+    const uint64_t start = all->len;
+    zip_stat_t about = {0};
 
-    if (member->is_encrypted || (member->method != METHOD_STORED &&
-                                 member->method != METHOD_DEFLATED)) {
-        *why_out = member->is_encrypted
-                       ? "it is encrypted"
-                       : "it is packed with another method than deflate";
-        return ASSAY_E_MALFORMED;
-    }
-    enum assay_err err = find_data(zip->file, member, &span);
-    /* Members may overlap, so even stored bytes count. */
-    if (err == ASSAY_OK) {
-        err = fmt_reader_spend(reader, span.len);
-    }
-    if (err == ASSAY_OK) {
-        err = unpack(reader, member, &span);
-    }
-    if (err == ASSAY_OK) {
-        *span_out = span;
-    } else if (err == ASSAY_E_MALFORMED) {
+    (void)zip->lib.zip_stat_index(zip->archive, index, 0, &about);
+    if (about.encryption_method != ZIP_EM_NONE) {
+        *why_out = "it is encrypted";
+    } else if (about.comp_method != ZIP_CM_STORE &&
+               about.comp_method != ZIP_CM_DEFLATE) {
+        *why_out = "it is packed with another method than deflate";
+    } else if (!spool(zip, index) || all->len - start != about.size) {
         *why_out = "it does not match its length or checksum";
+    } else {
+        *span_out = fmt_span_part(*all, start, about.size);
+        return zip->err;
     }
-    return err;
+    return zip->err != ASSAY_OK ? zip->err : ASSAY_E_MALFORMED;
 }

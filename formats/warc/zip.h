@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * zip.h - reads the members of a ZIP or ZIP64 file that are stored or deflated.
- * Their names are never used as paths.
+ * zip.h - reads the members of a ZIP file with libzip, within the limits of a
+ * reader. Their names are never used as paths.
  */
 #ifndef ASSAY_FORMATS_WARC_ZIP_H
 #define ASSAY_FORMATS_WARC_ZIP_H
@@ -10,36 +10,23 @@
 
 /* A WACZ file has a few members for each hour of a crawl. */
 #define FMT_ZIP_MEMBERS_MAX 10000
-#define FMT_ZIP_NAME_MAX 1024
 
-struct fmt_zip_member {
-    char name[FMT_ZIP_NAME_MAX + 1]; /* Cut off if it is longer. */
-    uint64_t offset;                 /* Of its local header. */
-    uint64_t packed_len;
-    uint64_t len;
-    uint32_t crc;
-    unsigned method;
-    bool is_encrypted;
-};
+struct fmt_zip;
 
-struct fmt_zip {
-    struct fmt_span file;
-    struct fmt_zip_member *members; /* The caller frees them. */
-    size_t count;
-};
+/* Reads the directory. Close *zip_out in any case. ASSAY_E_MALFORMED,
+ * ASSAY_E_LIBRARY; the errors of the reader and of reading. */
+ASSAY_MUST_CHECK enum assay_err fmt_zip_open(struct fmt_reader *reader,
+                                             struct fmt_span file,
+                                             struct fmt_zip **zip_out);
+void fmt_zip_close(struct fmt_zip *zip);
 
-/* Reads the directory. ASSAY_E_MALFORMED; the errors of the reader and of
- * reading. */
-ASSAY_MUST_CHECK
-enum assay_err fmt_zip_list(struct fmt_reader *reader, struct fmt_span file,
-                            struct fmt_zip *zip_out);
+/* The name of a member, borrowed; NULL after the last. */
+const char *fmt_zip_name(const struct fmt_zip *zip, size_t index);
 
 /* Unpacks a member and checks its CRC. ASSAY_E_MALFORMED with a static why_out
  * if it is damaged; the errors of the reader and of reading. */
-ASSAY_MUST_CHECK
-enum assay_err fmt_zip_read(struct fmt_reader *reader,
-                            const struct fmt_zip *zip,
-                            const struct fmt_zip_member *member,
-                            struct fmt_span *span_out, const char **why_out);
+ASSAY_MUST_CHECK enum assay_err fmt_zip_read(struct fmt_zip *zip, size_t index,
+                                             struct fmt_span *span_out,
+                                             const char **why_out);
 
 #endif

@@ -5,8 +5,8 @@
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/charset.h"
 #include "protocol/text.h"
+#include "system/files.h"
 
-#include <errno.h>
 #include <ini.h>
 #include <stdarg.h>
 #include <stdlib.h>
@@ -249,56 +249,23 @@ enum assay_err node_config_read(struct assay_bytes text,
     return err;
 }
 
-static enum assay_err err_of_errno(int number)
-{
-    switch (number) {
-    case ENOENT:
-    case ENOTDIR:
-        return ASSAY_E_NOT_FOUND;
-    case EACCES:
-    case EPERM:
-        return ASSAY_E_ACCESS;
-    case ENOMEM:
-        return ASSAY_E_NOMEM;
-    default:
-        return ASSAY_E_IO;
-    }
-}
-
 enum assay_err node_config_load(const char *path,
                                 struct node_config *config_out,
                                 struct node_config_fault *fault_out)
 {
-    enum assay_err err = ASSAY_OK;
-    uint8_t *text = NULL;
-    size_t len = 0;
-    FILE *file = fopen(path, "rb");
+    struct assay_buffer text = {0};
+    enum assay_err err =
+        system_files_load_path(path, NODE_CONFIG_SIZE_MAX, &text);
 
     *fault_out = (struct node_config_fault){0, ""};
-    if (file == NULL) {
-        return err_of_errno(errno);
-    }
-    text = malloc(NODE_CONFIG_SIZE_MAX + 1);
-    if (text == NULL) {
-        err = ASSAY_E_NOMEM;
-        goto out;
-    }
-    len = fread(text, 1, NODE_CONFIG_SIZE_MAX + 1, file);
-    if (ferror(file) != 0) {
-        err = ASSAY_E_IO;
-        goto out;
-    }
-    if (len > NODE_CONFIG_SIZE_MAX) {
-        (void)snprintf(fault_out->text, sizeof(fault_out->text),
-                       "the file is larger than 1 MiB");
+    if (err == ASSAY_E_LIMIT) {
+        *fault_out =
+            (struct node_config_fault){0, "the file is larger than 1 MiB"};
         err = ASSAY_E_MALFORMED;
-        goto out;
+    } else if (err == ASSAY_OK) {
+        err =
+            node_config_read(assay_buffer_bytes(&text), config_out, fault_out);
     }
-    err = node_config_read((struct assay_bytes){text, len}, config_out,
-                           fault_out);
-
-out:
-    free(text);
-    (void)fclose(file);
+    assay_buffer_clear(&text);
     return err;
 }

@@ -11,8 +11,9 @@
 /* Small, so that bombs don't slow the fuzzer. */
 #define BUDGET ((uint64_t)2 * 1024 * 1024)
 
-static void check_sentence(const char *sentence)
+static void check_sentence(void *context, const char *sentence)
 {
+    (void)context;
     ASSAY_CHECK(sentence[strlen(sentence) - 1] == '.');
 }
 
@@ -51,7 +52,7 @@ void fuzz_archive(struct assay_bytes bytes, fuzz_archive_fn reader)
 
     ASSAY_CHECK(system_temporary_file(&file.fd) == ASSAY_OK);
     ASSAY_CHECK(system_files_write(file.fd, bytes) == ASSAY_OK);
-    fmt_reader_init(&catalog.reader, file.len, check_sentence);
+    fmt_reader_init(&catalog.reader, file, check_sentence, NULL);
     catalog.reader.budget = BUDGET;
     enum assay_err err = reader(&catalog, file);
     ASSAY_CHECK(err == ASSAY_OK || err == ASSAY_E_MALFORMED ||

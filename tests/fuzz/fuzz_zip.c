@@ -14,21 +14,20 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t data_len);
 static enum assay_err read_zip(struct fmt_catalog *catalog,
                                struct fmt_span file)
 {
-    struct fmt_zip zip = {.count = 0};
-    enum assay_err err = fmt_zip_list(&catalog->reader, file, &zip);
+    struct fmt_zip *zip = NULL;
+    enum assay_err err = fmt_zip_open(&catalog->reader, file, &zip);
 
-    for (size_t i = 0; err == ASSAY_OK && i < zip.count; i++) {
+    for (size_t i = 0; err == ASSAY_OK && fmt_zip_name(zip, i) != NULL; i++) {
         struct fmt_span span;
         const char *why = NULL;
 
-        if (fmt_zip_read(&catalog->reader, &zip, &zip.members[i], &span,
-                         &why) == ASSAY_OK) {
-            ASSAY_CHECK(span.len == zip.members[i].len);
+        if (fmt_zip_read(zip, i, &span, &why) == ASSAY_OK) {
+            ASSAY_CHECK(span.offset + span.len == catalog->reader.spool.len);
         } else {
             ASSAY_CHECK(why != NULL || catalog->reader.refusal != NULL);
         }
     }
-    free(zip.members);
+    fmt_zip_close(zip);
     return err == ASSAY_OK ? fmt_wacz_read(catalog, file) : err;
 }
 

@@ -2,13 +2,19 @@
 #include "system/sandbox.h"
 
 #include "protocol/reading/ascii.h"
+#include "system/temporary.h"
 #include "testing.h"
+
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
 
 static void expect(const char *script, unsigned time_max_s, enum assay_err err,
                    const char *complaint)
 {
     const char *const argv[] = {"/usr/bin/python3", "-", NULL};
-    struct system_sandbox_result result = {0};
+    struct system_output result = {0};
 
     assert_int_equal(
         system_sandbox_run(argv, assay_bytes_of(script), time_max_s, &result),
@@ -17,8 +23,7 @@ static void expect(const char *script, unsigned time_max_s, enum assay_err err,
     assert_true(complaint == NULL ||
                 assay_ascii_find(errors, 0, complaint) < errors.len);
     assert_true(result.output.len <= SYSTEM_SANDBOX_OUTPUT_MAX);
-    assay_buffer_clear(&result.output);
-    assay_buffer_clear(&result.errors);
+    system_output_clear(&result);
 }
 
 static void a_program_gets_no_socket(void **state)
@@ -27,6 +32,66 @@ static void a_program_gets_no_socket(void **state)
     expect("import socket", 100, ASSAY_OK, NULL);
     expect("import socket; socket.socket()", 100, ASSAY_E_MALFORMED,
            "permissionerror");
+}
+
+static void a_program_cannot_reach_a_key(void **state)
+{
+    static const char *const tries[] = {"open(key)",
+                                        "open(key, 'a')",
+                                        "open(key + '2', 'w')",
+                                        "os.listdir(folder)",
+                                        "os.remove(key)",
+                                        "os.truncate(key, 0)",
+                                        "os.chmod(key, 0o644)",
+                                        "open(f'/proc/{os.getppid()}/environ')",
+                                        "open(f'/proc/self/root{key}')"};
+    char text[2 * PATH_MAX];
+    char *folder = NULL;
+
+    (void)state;
+    assert_int_equal(system_temporary_folder("keys", &folder), ASSAY_OK);
+    (void)snprintf(text, sizeof(text), "%s/ann.key", folder);
+    assert_int_equal(close(creat(text, 0600)), 0);
+    for (size_t i = 0; i < sizeof(tries) / sizeof(tries[0]); i++) {
+        (void)snprintf(
+            text, sizeof(text),
+            "import os; folder = '%s'; key = folder + '/ann.key'; %s", folder,
+            tries[i]);
+        expect(text, 100, ASSAY_E_MALFORMED, "permissionerror");
+    }
+    assert_int_equal(system_temporary_remove(folder), ASSAY_OK);
+    free(folder);
+}
+
+static void a_program_inherits_no_file_and_no_variable(void **state)
+{
+    (void)state;
+    assert_int_equal(dup2(STDERR_FILENO, 40), 40);
+    expect("import os; os.fstat(40)", 100, ASSAY_E_MALFORMED, "bad file");
+    expect("import os; os.environ['PATH']", 100, ASSAY_E_MALFORMED, "keyerror");
+}
+
+static bool opens_nothing(void *path)
+{
+    return open(path, O_RDONLY) < 0 && write(STDOUT_FILENO, "ok", 2) == 2;
+}
+
+static void a_function_can_only_write_its_output(void **state)
+{
+    struct system_output result = {0};
+    char path[] = "/bin/sh";
+
+    (void)state;
+    assert_int_equal(system_sandbox_call(opens_nothing, path, 100, &result),
+                     ASSAY_OK);
+    assert_int_equal(result.output.len, 2);
+    system_output_clear(&result);
+}
+
+static void an_interrupt_is_not_taken_for_a_limit(void **state)
+{
+    (void)state;
+    expect("import os; os.kill(os.getpid(), 15)", 100, ASSAY_E_STOPPED, NULL);
 }
 
 static void time_memory_and_output_are_limited(void **state)
@@ -42,6 +107,10 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_program_gets_no_socket),
+        cmocka_unit_test(a_program_cannot_reach_a_key),
+        cmocka_unit_test(a_program_inherits_no_file_and_no_variable),
+        cmocka_unit_test(a_function_can_only_write_its_output),
+        cmocka_unit_test(an_interrupt_is_not_taken_for_a_limit),
         cmocka_unit_test(time_memory_and_output_are_limited),
     };
 

@@ -3,32 +3,11 @@
 #include "routes.h"
 
 #include "../problem.h"
+#include "formats/input/sniff.h"
 #include "store/refs.h"
 
 /* An answer is made in memory. Nodes fetch no larger file by default. */
 #define CAPTURE_MAX ((uint64_t)64 << 20)
-
-static bool has_at(struct assay_bytes bytes, size_t pos, const char *mark)
-{
-    return bytes.len >= pos + strlen(mark) &&
-           memcmp(bytes.data + pos, mark, strlen(mark)) == 0;
-}
-
-/* By the bytes, whatever the record says. None of these can hold a script. */
-static const char *picture_type(struct assay_bytes bytes)
-{
-    if (has_at(bytes, 0, "\x89PNG\r\n\x1a\n")) {
-        return "image/png";
-    }
-    if (has_at(bytes, 0, "\xff\xd8\xff")) {
-        return "image/jpeg";
-    }
-    if (has_at(bytes, 0, "GIF87a") || has_at(bytes, 0, "GIF89a")) {
-        return "image/gif";
-    }
-    return has_at(bytes, 0, "RIFF") && has_at(bytes, 8, "WEBP") ? "image/webp"
-                                                                : NULL;
-}
 
 /* Whether a capture shows where a claim was made, which readers need to see. */
 static bool shows_claim(struct web_visit *visit, struct store_row *capture)
@@ -83,7 +62,7 @@ static enum assay_err send_file(struct web_call *call, bool is_picture)
         return err;
     }
     const char *type =
-        is_picture ? picture_type(bytes) : "application/octet-stream";
+        is_picture ? fmt_sniff_picture(bytes) : "application/octet-stream";
 
     call->response->exposure = is_picture ? WEB_DATA : WEB_DOWNLOAD;
     err = type == NULL || bytes.len != about.size

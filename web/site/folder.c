@@ -24,19 +24,15 @@ static enum assay_err checked(int result)
 static enum assay_err load(int folder, const char *name,
                            struct assay_buffer *content)
 {
-    uint8_t piece[16 * 1024];
-    size_t len = sizeof(piece);
     struct stat info;
     int fd = -1;
     enum assay_err err = system_files_open(folder, name, &fd, &info);
 
-    while (err == ASSAY_OK && len == sizeof(piece)) {
-        err = system_files_read(fd, piece, sizeof(piece), &len);
-        assay_buffer_add(
-            content, (struct assay_bytes){piece, err == ASSAY_OK ? len : 0});
+    if (err == ASSAY_OK) {
+        err = system_files_load(fd, SIZE_MAX, -1, content);
     }
     system_files_close(fd);
-    return err == ASSAY_OK ? assay_buffer_err(content) : err;
+    return err;
 }
 
 /* Names with a dot in front don't count: the folder may be a git checkout. */

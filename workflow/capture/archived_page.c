@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "archived_page.h"
 
-#include "cli/report.h"
 #include "formats/warc/content_coding.h"
 
 #include "protocol/hash.h"
@@ -75,12 +74,11 @@ static enum assay_err skip(struct fmt_reader *reader,
 }
 
 /* Whether a record says all that a new capture of the document would. */
-static bool is_same(const struct capture_keeper *keeper,
-                    const struct assay_record *record,
+static bool is_same(struct capture_job *job, const struct assay_record *record,
                     const struct fmt_exchange *document,
                     const struct assay_id *hash)
 {
-    const struct assay_capture *said = keeper->said;
+    const struct assay_capture *said = &job->said;
     struct assay_capture held;
 
     return assay_capture_read(record->body, &held, NULL) == ASSAY_OK &&
@@ -94,14 +92,14 @@ static bool is_same(const struct capture_keeper *keeper,
             assay_bytes_equal(said->published, held.published)) &&
            (said->media_type.len == 0 ||
             assay_bytes_equal(said->media_type, held.media_type)) &&
-           store_captures_has(keeper->context->ledger, held.sha256);
+           store_captures_has(job->ledger, held.sha256);
 }
 
 /* The team's standing capture of the document; ASSAY_E_NOT_FOUND. */
-static enum assay_err find_kept(const struct capture_keeper *keeper,
-                                const struct fmt_exchange *document,
-                                const struct assay_id *hash,
-                                struct assay_id *id_out)
+static enum assay_err find_saved(struct capture_job *job,
+                                 const struct fmt_exchange *document,
+                                 const struct assay_id *hash,
+                                 struct assay_id *id_out)
 {
     const struct store_list_query query = {
         .list = STORE_LIST_URL, .text = assay_buffer_bytes(&document->url)};
@@ -109,19 +107,17 @@ static enum assay_err find_kept(const struct capture_keeper *keeper,
     struct store_row row;
     struct store_item item;
     uint64_t cursor = 0;
-    enum assay_err err =
-        store_view_begin(keeper->context->ledger, STORE_NOW, &view);
+    enum assay_err err = store_view_begin(job->ledger, STORE_NOW, &view);
 
     while (err == ASSAY_OK) {
         err = store_list_next(view, &query, &cursor, &row);
-        if (err != ASSAY_OK || !is_same(keeper, &row.record, document, hash)) {
+        if (err != ASSAY_OK || !is_same(job, &row.record, document, hash)) {
             continue;
         }
         err = store_item_fill(view, &row, false, &item);
         if (err == ASSAY_OK && item.validity.state == ASSAY_STANDS &&
             !item.is_retracted &&
-            assay_id_equal(&item.validity.authority->team,
-                           &keeper->signer->team)) {
+            assay_id_equal(&item.validity.authority->team, &job->team)) {
             *id_out = item.id;
             break;
         }
@@ -151,7 +147,8 @@ static const struct fmt_entry *find_picture(const struct fmt_catalog *catalog,
     return best;
 }
 
-static void tell_doubts(const struct fmt_entry *entry,
+static void tell_doubts(const struct capture_job *job,
+                        const struct fmt_entry *entry,
                         const struct fmt_exchange *document)
 {
     const char *url = (const char *)document->url.data;
@@ -159,17 +156,14 @@ static void tell_doubts(const struct fmt_entry *entry,
     uint64_t announced = 0;
 
     if (!entry->is_checked) {
-        cli_note("The archive has no digest to check %s against.", url);
+        job->note(job->context, CAPTURE_NOTE_NO_DIGEST, url, 0);
     }
     if (entry->may_be_nested) {
-        cli_note("%s follows a damaged record and could be a part of that "
-                 "record's content. Check it before you cite it.",
-                 url);
+        job->note(job->context, CAPTURE_NOTE_MAY_BE_NESTED, url, 0);
     }
     if (fmt_http_number(fmt_http_field(head, "content-length"), &announced) &&
         announced > document->body.len) {
-        cli_note("%s is shorter than its server announced, and may be cut off.",
-                 url);
+        job->note(job->context, CAPTURE_NOTE_MAY_BE_CUT, url, 0);
     }
 }
 
@@ -188,8 +182,8 @@ static size_t count_answers(const struct capture_visit *visit)
     return size <= CAPTURE_FETCH_SIZE_MAX ? visit->count : 1;
 }
 
-static enum cli_exit keep_new(struct capture_archived *archived,
-                              const struct fmt_entry *entry)
+static enum capture_reason save_new(struct capture_archived *archived,
+                                    const struct fmt_entry *entry)
 {
     const struct fmt_catalog *catalog = &archived->catalog;
     const struct capture_visit *visit = &archived->visit;
@@ -212,70 +206,67 @@ static enum cli_exit keep_new(struct capture_archived *archived,
     (void)snprintf(
         tool, sizeof(tool), "%s from a web archive%s%s", capture_fetch_agent(),
         catalog->software[0] == '\0' ? "" : " by ", catalog->software);
-    tell_doubts(entry, page.document);
-    enum cli_exit exit_code = err == ASSAY_OK || err == ASSAY_E_TRUNCATED
-                                  ? capture_keep_page(archived->keeper, &page)
-                                  : capture_archived_report(archived, err);
+    tell_doubts(archived->job, entry, page.document);
+    enum capture_reason reason = err == ASSAY_OK || err == ASSAY_E_TRUNCATED
+                                     ? capture_save_page(archived->job, &page)
+                                     : capture_archived_fail(archived, err);
     fmt_exchange_clear(&picture);
-    return exit_code;
+    return reason;
 }
 
-static enum cli_exit keep_once(struct capture_archived *archived,
-                               const struct fmt_entry *entry,
-                               const struct assay_id *hash)
+static enum capture_reason save_once(struct capture_archived *archived,
+                                     const struct fmt_entry *entry,
+                                     const struct assay_id *hash)
 {
     const struct fmt_exchange *document = capture_visit_page(&archived->visit);
     struct assay_id id;
-    char text[ASSAY_ID_TEXT_MAX];
-    enum assay_err err = find_kept(archived->keeper, document, hash, &id);
+    const struct capture_saved saved = {
+        .parts = {{.url = assay_buffer_bytes(&document->url)}}, .earlier = &id};
+    enum assay_err err = find_saved(archived->job, document, hash, &id);
 
     if (err == ASSAY_E_NOT_FOUND) {
-        return keep_new(archived, entry);
+        return save_new(archived, entry);
     }
-    if (err != ASSAY_OK) {
-        return cli_report_err("reading earlier captures", err, NULL);
-    }
-    cli_note("%s was saved before.", (const char *)document->url.data);
-    assay_id_format(ASSAY_ID_CAPTURE, id.hash, text);
-    (void)printf("%s\n", text);
-    return cli_report_output();
+    return err == ASSAY_OK
+               ? capture_deliver(archived->job, &saved)
+               : capture_fail_err(archived->job,
+                                  store_ledger_dir(archived->job->ledger), err);
 }
 
-enum cli_exit capture_archived_keep(struct capture_archived *archived,
-                                    const struct fmt_entry *entry)
+enum capture_reason capture_archived_save(struct capture_archived *archived,
+                                          const struct fmt_entry *entry)
 {
     struct fmt_reader *reader = &archived->catalog.reader;
     struct fmt_exchange *document =
         &archived->visit.exchanges[archived->visit.count++];
     struct assay_id hash;
-    enum cli_exit exit_code;
+    enum capture_reason reason;
     enum assay_err err = load(reader, entry, document, &hash);
 
     if (err == ASSAY_OK) {
-        exit_code = keep_once(archived, entry, &hash);
-        archived->kept_count++;
+        reason = save_once(archived, entry, &hash);
+        archived->saved_count++;
     } else {
         err = skip(reader, document, err);
-        exit_code =
-            err == ASSAY_OK ? CLI_DONE : capture_archived_report(archived, err);
+        reason =
+            err == ASSAY_OK ? CAPTURE_OK : capture_archived_fail(archived, err);
     }
     capture_visit_clear(&archived->visit);
-    return exit_code;
+    return reason;
 }
 
-enum cli_exit capture_archived_report(const struct capture_archived *archived,
-                                      enum assay_err err)
+enum capture_reason
+capture_archived_fail(const struct capture_archived *archived,
+                      enum assay_err err)
 {
     const char *refusal = archived->catalog.reader.refusal;
 
     if (err == ASSAY_E_STOPPED) {
-        cli_report("interrupted. Run the command again to continue; no page is "
-                   "saved twice.");
-        return CLI_INTERRUPTED;
+        return CAPTURE_ARCHIVE_INTERRUPTED;
     }
-    if (refusal == NULL) {
-        return cli_report_err(archived->path, err, NULL);
-    }
-    cli_report("%s %s.", archived->path, refusal);
-    return cli_exit_of(err);
+    archived->job->err = err;
+    return refusal == NULL
+               ? capture_fail_err(archived->job, archived->path, err)
+               : capture_fail(archived->job, CAPTURE_ARCHIVE_REFUSED,
+                              archived->path, refusal);
 }

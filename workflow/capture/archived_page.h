@@ -7,25 +7,26 @@
 
 #include "fetch.h"
 #include "formats/warc/catalog.h"
-#include "save_page.h"
+#include "save.h"
 
 /* An archive whose pages are being kept. */
 struct capture_archived {
-    const struct capture_keeper *keeper;
+    struct capture_job *job;
     const char *path;
     struct fmt_catalog catalog;
     struct capture_visit visit; /* The redirects that led to the document. */
     bool takes_many;
-    size_t kept_count;
+    size_t saved_count;
 };
 
-/* Keeps the document, or prints the id under which the team has kept it before.
+/* Saves the document, unless the team has saved it before.
  * A damaged one is named, which is not a failure. */
-enum cli_exit capture_archived_keep(struct capture_archived *archived,
-                                    const struct fmt_entry *entry);
+enum capture_reason capture_archived_save(struct capture_archived *archived,
+                                          const struct fmt_entry *entry);
 
-/* Reports why work on the archive ends. */
-enum cli_exit capture_archived_report(const struct capture_archived *archived,
-                                      enum assay_err err);
+/* Fails the job with an error, or with the reader's refusal. */
+enum capture_reason
+capture_archived_fail(const struct capture_archived *archived,
+                      enum assay_err err);
 
 #endif

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "browser.h"
 
-#include "cli/report.h"
 #include "tab.h"
 
 #include "protocol/text.h"
@@ -24,7 +23,7 @@ static void wait_for_rest(struct capture_tab *tab, uint64_t patience_ms)
 {
     const struct capture_tab_page *page = &tab->page;
 
-    while (tab->failure == CAPTURE_TAB_FINE && !page->is_unreachable) {
+    while (tab->failure == CAPTURE_OK && !page->is_unreachable) {
         if (!tab->is_leaving && page->parsed_ms != 0 &&
             ((page->is_loaded && page->is_idle) ||
              capture_fetch_now_ms() >= page->parsed_ms + patience_ms)) {
@@ -47,7 +46,7 @@ static void load(struct capture_tab *tab, const char *url, uint64_t patience_ms)
     if (error[0] != '\0') {
         tab->page.status = tab->next_status;
         tab->page.is_unreachable = true;
-        capture_tab_fail(tab, CAPTURE_TAB_ERROR, error);
+        capture_tab_fail(tab, CAPTURE_BROWSER_FAILED, error);
     }
     wait_for_rest(tab, patience_ms);
     /* The copy and the picture must show the same. */
@@ -55,11 +54,11 @@ static void load(struct capture_tab *tab, const char *url, uint64_t patience_ms)
                            json_pack("{sb}", "value", true));
     wait_for_rest(tab, patience_ms);
     if (tab->page.is_unreachable || !fmt_http_is_whole(tab->page.status)) {
-        capture_tab_fail(tab, CAPTURE_TAB_ERROR,
+        capture_tab_fail(tab, CAPTURE_BROWSER_FAILED,
                          "the page leads to an address that can't be loaded");
     }
     if (!tab->proxy.was_used) {
-        capture_tab_fail(tab, CAPTURE_TAB_ERROR,
+        capture_tab_fail(tab, CAPTURE_BROWSER_FAILED,
                          "a policy on this computer overrides its proxy");
     }
 }
@@ -73,8 +72,8 @@ static void add(struct capture_tab *tab, struct assay_bytes bytes,
 
     if (err != ASSAY_OK) {
         capture_tab_fail(tab,
-                         err == ASSAY_E_LIMIT ? CAPTURE_TAB_TOO_LARGE
-                                              : CAPTURE_TAB_ERROR,
+                         err == ASSAY_E_LIMIT ? CAPTURE_BROWSER_TOO_LARGE
+                                              : CAPTURE_BROWSER_FAILED,
                          assay_err_phrase(err));
     }
 }
@@ -99,7 +98,7 @@ static void take_page(struct capture_tab *tab, struct capture_shot *shot)
             ASSAY_OK ||
         !assay_text_is_url(assay_buffer_bytes(&shot->page.url))) {
         capture_tab_fail(
-            tab, CAPTURE_TAB_ERROR,
+            tab, CAPTURE_BROWSER_FAILED,
             "the page leads to an address that is too long or not on the web");
     }
 }
@@ -132,93 +131,75 @@ static bool take_picture(struct capture_tab *tab, struct capture_shot *shot)
     return is_whole;
 }
 
-static enum cli_exit report_error(const struct capture_tab *tab,
-                                  const char *url)
+static enum capture_reason fail(const struct capture_tab *tab, const char *url)
 {
     const struct capture_tab_page *page = &tab->page;
     const char *last =
-        strncmp(page->url, "http", strlen("http")) == 0 ? page->url : url;
+        assay_text_is_url(assay_bytes_of(page->url)) ? page->url : url;
+    const bool is_vague = tab->failure == CAPTURE_BROWSER_FAILED;
+    struct capture_job *job = tab->job;
 
-    if (page->status != 0 && !fmt_http_is_whole(page->status)) {
-        return capture_fetch_report_status(last, page->status);
+    if (tab->failure == CAPTURE_FAILED) {
+        return capture_fail_err(job, url, ASSAY_E_STOPPED);
     }
-    if (page->is_unreachable && tab->proxy.refused_count > 0) {
-        return capture_fetch_report_private(last, tab->proxy.refused);
+    if (tab->failure == CAPTURE_TIMED_OUT) {
+        return capture_fail_number(job, tab->failure, url, job->timeout_s);
     }
-    cli_report("Chromium could not save %s: %s. Try again without --browser.",
-               url, tab->error);
-    return CLI_ENVIRONMENT;
-}
-
-static enum cli_exit report(const struct capture_tab *tab,
-                            const struct capture_fetch *fetch, const char *url)
-{
-    switch (tab->failure) {
-    case CAPTURE_TAB_FINE:
-        break;
-    case CAPTURE_TAB_INTERRUPTED:
-        return capture_fetch_report_interrupt(url);
-    case CAPTURE_TAB_LATE:
-        return capture_fetch_report_late(url, fetch);
-    case CAPTURE_TAB_TOO_LARGE:
-        cli_report("%s is too large: a page can load 56 MiB over one "
-                   "connection and 256 MiB in all, and its copy can have 64 "
-                   "MiB. Try again without --browser.",
-                   url);
-        return CLI_REFUSED;
-    case CAPTURE_TAB_RESTLESS:
-        return capture_fetch_report_redirects(url);
-    case CAPTURE_TAB_ENDED:
-        capture_chromium_report(&tab->chromium);
-        return CLI_ENVIRONMENT;
-    case CAPTURE_TAB_ERROR:
-        return report_error(tab, url);
+    if (tab->failure == CAPTURE_BROWSER_ENDED) {
+        return capture_chromium_ended(job, &tab->chromium);
     }
-    return CLI_DONE;
+    if (is_vague && page->status != 0 && !fmt_http_is_whole(page->status)) {
+        return capture_fail_number(job, CAPTURE_HTTP_STATUS, last,
+                                   page->status);
+    }
+    if (is_vague && page->is_unreachable && tab->proxy.refused_count > 0) {
+        return capture_fail(job, CAPTURE_PRIVATE_ADDRESS, last,
+                            tab->proxy.refused);
+    }
+    return capture_fail(job, tab->failure, url, tab->error);
 }
 
 static void tell_gaps(const struct capture_tab *tab, bool is_picture_whole)
 {
+    const struct capture_job *job = tab->job;
+
     if (tab->proxy.refused_count > 0) {
-        cli_note("Parts of the page were left out because they are at private "
-                 "addresses, such as %s. To load them, add --allow-private.",
-                 tab->proxy.refused);
+        job->note(job->context, CAPTURE_NOTE_PRIVATE_PARTS, tab->proxy.refused,
+                  0);
     }
     if (!tab->page.is_loaded || !tab->page.is_idle) {
-        cli_note("The page was still loading. If something is missing, try "
-                 "again with a longer --timeout.");
+        job->note(job->context, CAPTURE_NOTE_STILL_LOADING, "", 0);
     }
     if (!is_picture_whole) {
-        cli_note("The picture shows only the top %d pixels of the page.",
-                 PICTURE_HEIGHT_MAX);
+        job->note(job->context, CAPTURE_NOTE_PICTURE_CUT, "",
+                  PICTURE_HEIGHT_MAX);
     }
 }
 
-enum cli_exit capture_browser_shoot(const char *program,
-                                    const struct capture_fetch *fetch,
-                                    const char *url, struct capture_shot *shot)
+enum capture_reason capture_browser_shoot(struct capture_job *job,
+                                          const char *program, const char *url,
+                                          uint64_t began_ms,
+                                          struct capture_shot *shot)
 {
-    uint64_t timeout_ms = (uint64_t)fetch->timeout_s * 1000;
-    struct capture_tab tab = {.deadline_ms = fetch->began_ms + timeout_ms};
-    enum cli_exit exit_code = CLI_ENVIRONMENT;
+    const uint64_t timeout_ms = (uint64_t)job->timeout_s * 1000;
+    struct capture_tab tab = {.job = job, .deadline_ms = began_ms + timeout_ms};
 
-    if (capture_tab_open(&tab, program, fetch->allows_private)) {
-        load(&tab, url, timeout_ms / PATIENCE_SHARE);
-        unsigned page_count = tab.page_count;
-        take_page(&tab, shot);
-        bool is_picture_whole = take_picture(&tab, shot);
-        if (tab.page_count != page_count) {
-            capture_tab_fail(&tab, CAPTURE_TAB_ERROR,
-                             "the page reloaded while it was being saved");
-        }
-        cli_watch_end(&tab.watch);
-        exit_code = report(&tab, fetch, url);
-        if (exit_code == CLI_DONE) {
-            tell_gaps(&tab, is_picture_whole);
-        }
+    capture_tab_open(&tab, program);
+    load(&tab, url, timeout_ms / PATIENCE_SHARE);
+    const unsigned page_count = tab.page_count;
+    take_page(&tab, shot);
+    const bool is_picture_whole = take_picture(&tab, shot);
+    if (tab.page_count != page_count) {
+        capture_tab_fail(&tab, CAPTURE_BROWSER_FAILED,
+                         "the page reloaded while it was being saved");
+    }
+    const enum capture_reason reason =
+        tab.failure == CAPTURE_OK ? CAPTURE_OK : fail(&tab, url);
+    if (reason == CAPTURE_OK) {
+        tell_gaps(&tab, is_picture_whole);
     }
     capture_tab_close(&tab);
-    return exit_code;
+    return reason;
 }
 
 void capture_shot_clear(struct capture_shot *shot)

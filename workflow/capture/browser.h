@@ -18,11 +18,12 @@ struct capture_shot {
     char tool[ASSAY_NAME_MAX + 1];
 };
 
-/* Loads url in the Chromium at program, under the rules and within what is left
- * of the time of fetch. Fails as capture_fetch_page. Clear shot in any case. */
-enum cli_exit capture_browser_shoot(const char *program,
-                                    const struct capture_fetch *fetch,
-                                    const char *url, struct capture_shot *shot);
+/* Loads url in the Chromium at program. The job's time counts from began_ms.
+ * Clear shot in any case. */
+enum capture_reason capture_browser_shoot(struct capture_job *job,
+                                          const char *program, const char *url,
+                                          uint64_t began_ms,
+                                          struct capture_shot *shot);
 
 void capture_shot_clear(struct capture_shot *shot);
 

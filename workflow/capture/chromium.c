@@ -1,11 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* For closefrom. */
-/* NOLINTNEXTLINE(bugprone-reserved-identifier,readability-identifier-naming) */
-#define _DEFAULT_SOURCE
 
 #include "chromium.h"
 
-#include "cli/report.h"
+#include "system/process.h"
 #include "system/temporary.h"
 
 #include <errno.h>
@@ -16,12 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
-#include <sys/wait.h>
 #include <unistd.h>
-
-/* Where --remote-debugging-pipe reads and writes. */
-#define COMMANDS_FD 3
-#define ANSWERS_FD 4
 
 #define LOG_NAME "log"
 #define LOG_LINE_MAX 512
@@ -63,28 +55,6 @@ static const char *const flags[] = {
 };
 enum { FLAG_COUNT = sizeof(flags) / sizeof(flags[0]) };
 
-/* The path is absolute, because Chromium starts in another folder. */
-static bool find_program(const char *name, char path_out[PATH_MAX])
-{
-    const char *folders = getenv("PATH");
-
-    if (strchr(name, '/') != NULL) {
-        return realpath(name, path_out) != NULL && access(path_out, X_OK) == 0;
-    }
-    while (folders != NULL && folders[0] != '\0') {
-        size_t len = strcspn(folders, ":");
-
-        if (folders[0] == '/' &&
-            snprintf(path_out, PATH_MAX, "%.*s/%s", (int)len, folders, name) <
-                PATH_MAX &&
-            access(path_out, X_OK) == 0) {
-            return true;
-        }
-        folders += folders[len] == ':' ? len + 1 : len;
-    }
-    return false;
-}
-
 /* Keeps Chromium in the working folder, and away from the user's desktop. */
 static bool set_environment(void)
 {
@@ -101,85 +71,67 @@ static bool set_environment(void)
            unsetenv("DISPLAY") == 0 && unsetenv("WAYLAND_DISPLAY") == 0;
 }
 
-static bool set_descriptors(int fd)
+static int enter_folder(void *folder)
 {
-    int none = open("/dev/null", O_RDONLY);
-    int log = open(LOG_NAME, O_WRONLY | O_CREAT, 0600);
-    bool is_set = none >= 0 && log >= 0 && dup2(none, STDIN_FILENO) >= 0 &&
-                  dup2(log, STDOUT_FILENO) >= 0 &&
-                  dup2(log, STDERR_FILENO) >= 0 && dup2(fd, COMMANDS_FD) >= 0 &&
-                  dup2(fd, ANSWERS_FD) >= 0;
+    const int log = chdir(folder) == 0 && set_environment()
+                        ? open(LOG_NAME, O_WRONLY | O_CREAT | O_CLOEXEC, 0600)
+                        : -1;
 
-    closefrom(ANSWERS_FD + 1);
-    return is_set;
+    return log >= 0 && dup2(log, STDOUT_FILENO) >= 0 &&
+                   dup2(log, STDERR_FILENO) >= 0
+               ? 0
+               : SYSTEM_EXIT_CANNOT_RUN;
 }
 
-static _Noreturn void become_chromium(const char *path, const char *folder,
-                                      int fd)
+static pid_t start(const char *path, struct capture_chromium *chromium, int fd)
 {
-    const char *words[FLAG_COUNT + 3] = {path};
-    char *arguments[FLAG_COUNT + 3];
+    const char *argv[FLAG_COUNT + 3] = {path};
+    /* --remote-debugging-pipe reads from descriptor 3 and writes to 4. */
+    const struct system_process process = {.argv = argv,
+                                           .fds = {-1, -1, -1, fd, fd},
+                                           .fd_count = 5,
+                                           .is_detached = true,
+                                           .in_child = enter_folder,
+                                           .context = chromium->folder};
 
-    memcpy(&words[1], flags, sizeof(flags));
+    memcpy(&argv[1], flags, sizeof(flags));
     /* Chromium refuses to start its sandbox as root. */
-    words[FLAG_COUNT + 1] = geteuid() == 0 ? "--no-sandbox" : NULL;
-    memcpy(arguments, words, sizeof(arguments));
-    if (setpgid(0, 0) == 0 && chdir(folder) == 0 && set_environment() &&
-        set_descriptors(fd)) {
-        (void)execv(path, arguments);
-    }
-    perror(path);
-    _exit(EXIT_FAILURE);
+    argv[FLAG_COUNT + 1] = geteuid() == 0 ? "--no-sandbox" : NULL;
+    return system_process_start(&process);
 }
 
-bool capture_chromium_find(char path_out[PATH_MAX])
+enum capture_reason capture_chromium_find(struct capture_job *job,
+                                          char path_out[PATH_MAX])
 {
     static const char *const names[] = {"chromium", "chromium-browser",
                                         "google-chrome"};
     const char *chosen = getenv("ASSAY_CHROMIUM");
 
     if (chosen != NULL && chosen[0] != '\0') {
-        if (find_program(chosen, path_out)) {
-            return true;
-        }
-        cli_report("ASSAY_CHROMIUM is %s, which is not a program. Set it to "
-                   "the path of Chromium.",
-                   chosen);
-        return false;
+        return system_program_find(chosen, path_out)
+                   ? CAPTURE_OK
+                   : capture_fail(job, CAPTURE_WRONG_BROWSER, chosen, "");
     }
     for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
-        if (find_program(names[i], path_out)) {
-            return true;
+        if (system_program_find(names[i], path_out)) {
+            return CAPTURE_OK;
         }
     }
-    cli_report(
-        "--browser needs Chromium, which was not found. Install the package "
-        "chromium, or set ASSAY_CHROMIUM to the program's path.");
-    return false;
+    return CAPTURE_NO_BROWSER;
 }
 
 bool capture_chromium_open(const char *path, struct capture_chromium *chromium)
 {
     int ends[2];
 
-    if (system_temporary_folder("browser", &chromium->folder) != ASSAY_OK) {
-        cli_report("Chromium needs a temporary folder. Set TMPDIR to a folder "
-                   "that you can write to.");
+    if (system_temporary_folder("browser", &chromium->folder) != ASSAY_OK ||
+        socketpair(AF_UNIX, SOCK_STREAM, 0, ends) != 0) {
         return false;
     }
-    if (socketpair(AF_UNIX, SOCK_STREAM, 0, ends) != 0) {
-        cli_report("Chromium could not be started: %s.", strerror(errno));
-        return false;
-    }
-    pid_t pid = fork();
-    if (pid == 0) {
-        become_chromium(path, chromium->folder, ends[1]);
-    }
+    pid_t pid = start(path, chromium, ends[1]);
     if (pid < 0) {
-        cli_report("Chromium could not be started: %s.", strerror(errno));
         (void)close(ends[0]);
     } else {
-        (void)setpgid(pid, pid); /* Whichever process comes first. */
         chromium->pid = pid;
         chromium->fd = ends[0];
     }
@@ -187,7 +139,9 @@ bool capture_chromium_open(const char *path, struct capture_chromium *chromium)
     return pid > 0;
 }
 
-void capture_chromium_report(const struct capture_chromium *chromium)
+enum capture_reason
+capture_chromium_ended(struct capture_job *job,
+                       const struct capture_chromium *chromium)
 {
     char path[PATH_MAX];
     char line[LOG_LINE_MAX];
@@ -205,24 +159,22 @@ void capture_chromium_report(const struct capture_chromium *chromium)
         }
         (void)fclose(log);
     }
-    cli_report("Chromium ended before the page was saved. Try again without "
-               "--browser. Chromium said: %s",
-               last);
+    return capture_fail(job, CAPTURE_BROWSER_ENDED, "", last);
 }
 
-void capture_chromium_close(struct capture_chromium *chromium)
+void capture_chromium_close(const struct capture_job *job,
+                            struct capture_chromium *chromium)
 {
     if (chromium->pid > 0) {
-        (void)kill(-chromium->pid, SIGKILL);
-        (void)waitpid(chromium->pid, NULL, 0);
+        (void)system_process_stop(chromium->pid, SIGKILL);
         (void)close(chromium->fd);
     }
     for (int tries = 1; chromium->folder != NULL &&
                         system_temporary_remove(chromium->folder) != ASSAY_OK;
          tries++) {
         if (tries == REMOVE_TRIES) {
-            cli_note("Chromium's folder %s could not be removed.",
-                     chromium->folder);
+            job->note(job->context, CAPTURE_NOTE_FOLDER_LEFT, chromium->folder,
+                      0);
             break;
         }
         (void)poll(NULL, 0, REMOVE_PAUSE_MS);

@@ -6,7 +6,7 @@
 #ifndef ASSAY_WORKFLOW_CAPTURE_CHROMIUM_H
 #define ASSAY_WORKFLOW_CAPTURE_CHROMIUM_H
 
-#include "cli/command.h"
+#include "job.h"
 
 #include <limits.h>
 #include <sys/types.h>
@@ -17,18 +17,21 @@ struct capture_chromium {
     char *folder; /* All that it writes. */
 };
 
-/* Finds $ASSAY_CHROMIUM, else one of the usual names in $PATH. Reports why it
- * returns false. */
-bool capture_chromium_find(char path_out[PATH_MAX]);
+/* Finds $ASSAY_CHROMIUM, else one of the usual names in $PATH. */
+enum capture_reason capture_chromium_find(struct capture_job *job,
+                                          char path_out[PATH_MAX]);
 
-/* chromium is zeros before; close it in any case. Reports why it returns false.
- */
+/* chromium is zeros before; close it in any case. After false, it has no
+ * folder, or else errno says why. */
 bool capture_chromium_open(const char *path, struct capture_chromium *chromium);
 
-/* Reports that it has ended too early, with the error that it printed. */
-void capture_chromium_report(const struct capture_chromium *chromium);
+/* Fails a job because Chromium has ended, with the error that it printed. */
+enum capture_reason
+capture_chromium_ended(struct capture_job *job,
+                       const struct capture_chromium *chromium);
 
 /* Ends all its processes and removes its folder. */
-void capture_chromium_close(struct capture_chromium *chromium);
+void capture_chromium_close(const struct capture_job *job,
+                            struct capture_chromium *chromium);
 
 #endif

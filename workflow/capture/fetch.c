@@ -1,9 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "fetch.h"
 
-#include "cli/interrupt.h"
-#include "cli/report.h"
-#include "formats/text/display.h"
 #include "libcurl.h"
 #include "public_address.h"
 
@@ -23,9 +20,8 @@ struct client {
 
 /* One request on its way. */
 struct transfer {
-    const struct capture_fetch *fetch;
+    struct capture_job *job;
     struct fmt_exchange *exchange;
-    struct cli_watch watch;
     size_t size_max;                  /* What its body may have. */
     bool has_body;                    /* Fields that follow are trailers. */
     enum assay_err err;               /* Why a hook ended it. */
@@ -62,7 +58,7 @@ static curl_socket_t open_socket(void *context, curlsocktype purpose,
     if (purpose != CURLSOCKTYPE_IPCXN) {
         return CURL_SOCKET_BAD;
     }
-    if (!transfer->fetch->allows_private &&
+    if (!transfer->job->allows_private &&
         !capture_address_is_public(&address->addr)) {
         capture_address_name(&address->addr, transfer->closed,
                              sizeof(transfer->closed));
@@ -136,7 +132,7 @@ static int tell_progress(void *context, curl_off_t total, curl_off_t done,
     (void)upload_total;
     (void)upload_done;
     if (transfer->err == ASSAY_OK) {
-        transfer->err = store_watch_tell(&transfer->watch.store, (uint64_t)done,
+        transfer->err = store_watch_tell(transfer->job->watch, (uint64_t)done,
                                          (uint64_t)total);
     }
     return transfer->err != ASSAY_OK;
@@ -187,9 +183,7 @@ static CURLcode perform(const struct client *client, struct transfer *transfer,
     SET(client, CURLOPT_DEBUGDATA, transfer);
     SET(client, CURLOPT_XFERINFODATA, transfer);
     SET(client, CURLOPT_VERBOSE, 1L);
-    cli_watch_begin(&transfer->watch, "bytes received");
     CURLcode code = client->lib.curl_easy_perform(client->curl);
-    cli_watch_end(&transfer->watch);
     /* libcurl also speaks when it closes a connection, after transfer is gone.
      */
     SET(client, CURLOPT_VERBOSE, 0L);
@@ -207,15 +201,6 @@ static CURLcode perform(const struct client *client, struct transfer *transfer,
     return code;
 }
 
-static enum cli_exit refuse_size(const char *url)
-{
-    char size[FMT_SIZE_MAX];
-
-    fmt_size(CAPTURE_FETCH_SIZE_MAX, size);
-    cli_report("%s is too large: a page can have at most %s.", url, size);
-    return CLI_REFUSED;
-}
-
 static bool is_too_large(CURLcode code)
 {
 #if CURL_AT_LEAST_VERSION(8, 6, 0)
@@ -226,122 +211,117 @@ static bool is_too_large(CURLcode code)
     return code == CURLE_FILESIZE_EXCEEDED;
 }
 
-/* Says why a transfer failed. */
-static enum cli_exit report(const struct transfer *transfer, CURLcode code,
-                            const char *url)
+static enum capture_reason fail(const struct transfer *transfer, CURLcode code,
+                                const char *url)
 {
-    if (transfer->err == ASSAY_E_STOPPED) {
-        return capture_fetch_report_interrupt(url);
-    }
+    struct capture_job *job = transfer->job;
+
     if (transfer->err == ASSAY_E_LIMIT || is_too_large(code)) {
-        return refuse_size(url);
+        return capture_fail(job, CAPTURE_PAGE_TOO_LARGE, url, "");
     }
     if (transfer->err != ASSAY_OK) {
-        return cli_report_err(url, transfer->err, NULL);
+        return capture_fail_err(job, url, transfer->err);
     }
     if (code == CURLE_OPERATION_TIMEDOUT) {
-        return capture_fetch_report_late(url, transfer->fetch);
+        return capture_fail_number(job, CAPTURE_TIMED_OUT, url, job->timeout_s);
     }
     if (transfer->closed[0] != '\0') {
-        return capture_fetch_report_private(url, transfer->closed);
+        return capture_fail(job, CAPTURE_PRIVATE_ADDRESS, url,
+                            transfer->closed);
     }
     if (code == CURLE_LOGIN_DENIED) {
-        cli_report("the address has a user name in it, and would be signed "
-                   "and shown with it. Leave out what is before the @.");
-        return CLI_REFUSED;
+        return capture_fail(job, CAPTURE_PASSWORD_IN_URL, "", "");
     }
-    cli_report("%s could not be fetched: %s.", url,
-               transfer->why[0] == '\0' ? transfer->phrase : transfer->why);
-    return CLI_ENVIRONMENT;
+    return capture_fail(job, CAPTURE_UNREACHABLE, url,
+                        transfer->why[0] == '\0' ? transfer->phrase
+                                                 : transfer->why);
 }
 
 /* Begins the next exchange of a visit, where its address is one of the web. */
-static enum cli_exit begin_exchange(struct capture_visit *visit,
-                                    const char *url)
+static enum capture_reason begin_exchange(struct capture_job *job,
+                                          struct capture_visit *visit,
+                                          const char *url)
 {
     if (visit->count == CAPTURE_FETCH_REDIRECTS_MAX + 1) {
-        return capture_fetch_report_redirects(
-            (const char *)visit->exchanges[0].url.data);
+        return capture_fail(job, CAPTURE_TOO_MANY_REDIRECTS,
+                            (const char *)visit->exchanges[0].url.data, "");
     }
     struct fmt_exchange *exchange = &visit->exchanges[visit->count++];
     enum assay_err err =
         fmt_http_url(assay_bytes_of(url), false, &exchange->url);
 
     if (err == ASSAY_E_NOMEM) {
-        return cli_report_err(url, err, NULL);
+        return capture_fail_err(job, url, err);
     }
     if (err != ASSAY_OK ||
         !assay_text_is_url(assay_buffer_bytes(&exchange->url))) {
-        cli_report("%s%s is not the address of a web page: it must begin with "
-                   "http:// or https:// and have at most %d characters.",
-                   visit->count > 1 ? "a redirect can't be followed. " : "",
-                   url, ASSAY_URL_MAX);
-        return CLI_REFUSED;
+        return capture_fail(
+            job, visit->count > 1 ? CAPTURE_BAD_REDIRECT : CAPTURE_BAD_URL, url,
+            "");
     }
-    return CLI_DONE;
+    return CAPTURE_OK;
 }
 
 /* Goes from answer to answer. */
-static enum cli_exit follow(const struct client *client,
-                            const struct capture_fetch *fetch, const char *url,
-                            struct capture_visit *visit)
+static enum capture_reason follow(const struct client *client,
+                                  struct capture_job *job, const char *url,
+                                  struct capture_visit *visit)
 {
-    long left_ms = (long)fetch->timeout_s * 1000;
+    long left_ms = (long)job->timeout_s * 1000;
     size_t size_max = CAPTURE_FETCH_SIZE_MAX;
 
     while (url != NULL) {
-        enum cli_exit exit_code = begin_exchange(visit, url);
+        enum capture_reason reason = begin_exchange(job, visit, url);
         struct fmt_exchange *exchange = &visit->exchanges[visit->count - 1];
         struct transfer transfer = {
-            .fetch = fetch, .exchange = exchange, .size_max = size_max};
+            .job = job, .exchange = exchange, .size_max = size_max};
         curl_off_t took_us = 0;
 
-        if (exit_code != CLI_DONE) {
-            return exit_code;
+        if (reason != CAPTURE_OK) {
+            return reason;
         }
         const char *asked = (const char *)exchange->url.data;
         CURLcode code = perform(client, &transfer, asked, left_ms);
         if (code != CURLE_OK) {
-            return report(&transfer, code, asked);
+            return fail(&transfer, code, asked);
         }
         size_max -= exchange->body.len;
         (void)client->lib.curl_easy_getinfo(client->curl, CURLINFO_TOTAL_TIME_T,
                                             &took_us);
         left_ms -= (long)(took_us / 1000);
         if (left_ms <= 0) {
-            return report(&transfer, CURLE_OPERATION_TIMEDOUT, asked);
+            return fail(&transfer, CURLE_OPERATION_TIMEDOUT, asked);
         }
         url = NULL;
         (void)client->lib.curl_easy_getinfo(client->curl, CURLINFO_REDIRECT_URL,
                                             &url);
     }
-    return CLI_DONE;
+    return CAPTURE_OK;
 }
 
-enum cli_exit capture_fetch_page(const struct capture_fetch *fetch,
-                                 const char *url,
-                                 struct capture_visit *visit_out)
+enum capture_reason capture_fetch_page(struct capture_job *job, const char *url,
+                                       struct capture_visit *visit_out)
 {
     struct client client;
-    enum cli_exit exit_code;
+    enum capture_reason reason;
 
     if (!capture_curl_load(&client.lib)) {
-        return CLI_ENVIRONMENT;
+        return capture_fail_err(job, url, ASSAY_E_LIBRARY);
     }
     client.curl = client.lib.curl_easy_init();
     /* libcurl is not asked to unpack: the body is kept as it came. */
     struct curl_slist *fields =
         client.lib.curl_slist_append(NULL, "Accept-Encoding: gzip");
     if (client.curl == NULL || fields == NULL) {
-        exit_code = cli_report_err("starting libcurl", ASSAY_E_NOMEM, NULL);
+        reason = capture_fail_err(job, url, ASSAY_E_NOMEM);
     } else {
         set_rules(&client);
         SET(&client, CURLOPT_HTTPHEADER, fields);
-        exit_code = follow(&client, fetch, url, visit_out);
+        reason = follow(&client, job, url, visit_out);
     }
     client.lib.curl_easy_cleanup(client.curl);
     client.lib.curl_slist_free_all(fields);
-    return exit_code;
+    return reason;
 }
 
 uint64_t capture_fetch_now_ms(void)
@@ -350,46 +330,4 @@ uint64_t capture_fetch_now_ms(void)
 
     (void)clock_gettime(CLOCK_MONOTONIC, &now);
     return (uint64_t)now.tv_sec * 1000 + (uint64_t)now.tv_nsec / 1000000;
-}
-
-enum cli_exit capture_fetch_report_interrupt(const char *url)
-{
-    cli_report("interrupted. Nothing of %s was saved. Run the command "
-               "again.",
-               url);
-    return CLI_INTERRUPTED;
-}
-
-enum cli_exit capture_fetch_report_late(const char *url,
-                                        const struct capture_fetch *fetch)
-{
-    cli_report("%s took longer than %u s. To wait longer, add --timeout "
-               "SECONDS.",
-               url, fetch->timeout_s);
-    return CLI_ENVIRONMENT;
-}
-
-enum cli_exit capture_fetch_report_private(const char *url, const char *address)
-{
-    cli_report("%s is at %s, an address of this computer or of a private "
-               "network. To capture it anyway, add --allow-private.",
-               url, address);
-    return CLI_REFUSED;
-}
-
-enum cli_exit capture_fetch_report_redirects(const char *url)
-{
-    cli_report("%s leads through more than %d redirects. Nothing was "
-               "saved.",
-               url, CAPTURE_FETCH_REDIRECTS_MAX);
-    return CLI_REFUSED;
-}
-
-enum cli_exit capture_fetch_report_status(const char *url, unsigned status)
-{
-    cli_report(
-        "the server did not send the page: it answered %u for %s. If your "
-        "browser shows the page, save it there and capture the file.",
-        status, url);
-    return CLI_REFUSED;
 }

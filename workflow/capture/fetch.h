@@ -11,9 +11,9 @@
 #ifndef ASSAY_WORKFLOW_CAPTURE_FETCH_H
 #define ASSAY_WORKFLOW_CAPTURE_FETCH_H
 
-#include "cli/command.h"
 #include "formats/warc/http_exchange.h"
 
+#include "job.h"
 #include "protocol/limits.h"
 
 /* As many as browsers follow. */
@@ -28,12 +28,6 @@
 #define CAPTURE_FETCH_TIMEOUT_S 60
 #define CAPTURE_FETCH_TIMEOUT_MAX_S 3600
 
-struct capture_fetch {
-    bool allows_private; /* Addresses that are not public, too. */
-    unsigned timeout_s;
-    uint64_t began_ms; /* By capture_fetch_now_ms. */
-};
-
 /* Every answer, that of the page last. */
 struct capture_visit {
     struct fmt_exchange exchanges[CAPTURE_FETCH_REDIRECTS_MAX + 1];
@@ -42,13 +36,10 @@ struct capture_visit {
 
 /*
  * Fetches a page, whatever its status. visit_out is zeros before; end it with
- * capture_visit_clear, also on failure, which was said: CLI_REFUSED for what
- * breaks a limit, CLI_ENVIRONMENT where the server cannot be reached,
- * CLI_INTERRUPTED (interrupt.h).
+ * capture_visit_clear, also on failure.
  */
-enum cli_exit capture_fetch_page(const struct capture_fetch *fetch,
-                                 const char *url,
-                                 struct capture_visit *visit_out);
+enum capture_reason capture_fetch_page(struct capture_job *job, const char *url,
+                                       struct capture_visit *visit_out);
 
 /* The answer that has the page. */
 const struct fmt_exchange *
@@ -61,14 +52,5 @@ const char *capture_fetch_agent(void);
 
 /* Milliseconds on a clock that never jumps. */
 uint64_t capture_fetch_now_ms(void);
-
-/* Each reports why a page was not saved, and returns the exit code. */
-enum cli_exit capture_fetch_report_interrupt(const char *url);
-enum cli_exit capture_fetch_report_late(const char *url,
-                                        const struct capture_fetch *fetch);
-enum cli_exit capture_fetch_report_private(const char *url,
-                                           const char *address);
-enum cli_exit capture_fetch_report_redirects(const char *url);
-enum cli_exit capture_fetch_report_status(const char *url, unsigned status);
 
 #endif

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "libcurl.h"
 
-#include "cli/report.h"
-
 #include <string.h>
 
 bool capture_curl_load(struct capture_curl *lib_out)
@@ -10,15 +8,8 @@ bool capture_curl_load(struct capture_curl *lib_out)
     static const char *const names[] = {CAPTURE_CURL_MAP(SYSTEM_LIBRARY_NAME)
                                             NULL};
 
-    if (!cli_library_load("libcurl.so.4", names, lib_out)) {
-        return false;
-    }
-    CURLcode code = lib_out->curl_global_init(CURL_GLOBAL_DEFAULT);
-    if (code != CURLE_OK) {
-        cli_report("libcurl could not start: %s.",
-                   lib_out->curl_easy_strerror(code));
-    }
-    return code == CURLE_OK;
+    return system_library_load("libcurl.so.4", names, lib_out) &&
+           lib_out->curl_global_init(CURL_GLOBAL_DEFAULT) == CURLE_OK;
 }
 
 char *capture_curl_resolve(const struct capture_curl *lib, const char *base,

@@ -5,7 +5,7 @@
 #ifndef ASSAY_WORKFLOW_CAPTURE_LIBCURL_H
 #define ASSAY_WORKFLOW_CAPTURE_LIBCURL_H
 
-#include "cli/library.h"
+#include "system/library.h"
 
 #include <curl/curl.h>
 
@@ -33,7 +33,7 @@ struct capture_curl {
     CAPTURE_CURL_MAP(SYSTEM_LIBRARY_MEMBER)
 };
 
-/* Loads and starts libcurl. Reports why it returns false. */
+/* Loads and starts libcurl. False stands for ASSAY_E_LIBRARY. */
 bool capture_curl_load(struct capture_curl *lib_out);
 
 /* The address that a link on the page at base leads to. malloc'ed; NULL if the

@@ -3,16 +3,12 @@
 
 #include "browser.h"
 #include "chromium.h"
-#include "cli/render/paging.h"
-#include "cli/report.h"
-
-#include <strings.h>
 
 #define MHTML_TYPE "multipart/related"
 
 /* Error pages are no evidence of what a page says. */
-static enum cli_exit keep_fetched(const struct capture_keeper *keeper,
-                                  const struct capture_visit *visit)
+static enum capture_reason save_fetched(struct capture_job *job,
+                                        const struct capture_visit *visit)
 {
     const struct capture_web_page page = {
         .document = capture_visit_page(visit),
@@ -23,17 +19,17 @@ static enum cli_exit keep_fetched(const struct capture_keeper *keeper,
     unsigned status = fmt_http_status(assay_buffer_bytes(&page.document->head));
 
     if (!fmt_http_is_whole(status)) {
-        return capture_fetch_report_status(
-            (const char *)page.document->url.data, status);
+        return capture_fail_number(job, CAPTURE_HTTP_STATUS,
+                                   (const char *)page.document->url.data,
+                                   status);
     }
-    return capture_keep_page(keeper, &page);
+    return capture_save_page(job, &page);
 }
 
-static enum cli_exit keep_shown(const struct capture_keeper *keeper,
-                                const struct capture_visit *visit,
-                                const char *program,
-                                const struct capture_fetch *fetch,
-                                const char *url)
+static enum capture_reason save_shown(struct capture_job *job,
+                                      const struct capture_visit *visit,
+                                      const char *program, uint64_t began_ms,
+                                      const char *url)
 {
     struct assay_bytes head =
         assay_buffer_bytes(&capture_visit_page(visit)->head);
@@ -43,11 +39,12 @@ static enum cli_exit keep_shown(const struct capture_keeper *keeper,
     struct capture_shot shot = {.title = ""};
 
     if (was_sent && type.len > 0 && !fmt_http_is_html(type)) {
-        cli_note("This is not an HTML page, so it is saved without Chromium.");
-        return keep_fetched(keeper, visit);
+        job->note(job->context, CAPTURE_NOTE_NOT_HTML, "", 0);
+        return save_fetched(job, visit);
     }
-    enum cli_exit exit_code = capture_browser_shoot(program, fetch, url, &shot);
-    if (exit_code == CLI_DONE) {
+    enum capture_reason reason =
+        capture_browser_shoot(job, program, url, began_ms, &shot);
+    if (reason == CAPTURE_OK) {
         const struct capture_web_page page = {
             .document = &shot.page,
             .tool = shot.tool,
@@ -58,44 +55,28 @@ static enum cli_exit keep_shown(const struct capture_keeper *keeper,
             .picture = assay_buffer_bytes(&shot.picture),
         };
 
-        exit_code = capture_keep_page(keeper, &page);
+        reason = capture_save_page(job, &page);
     }
     capture_shot_clear(&shot);
-    return exit_code;
+    return reason;
 }
 
-bool capture_page_is_address(const char *word)
+enum capture_reason capture_live_page(struct capture_job *job, const char *url)
 {
-    return strncasecmp(word, "http://", strlen("http://")) == 0 ||
-           strncasecmp(word, "https://", strlen("https://")) == 0;
-}
-
-enum cli_exit capture_page_capture(const struct capture_keeper *keeper,
-                                   const char *url)
-{
-    bool has_browser = cli_args_has(keeper->args, "browser");
-    uint64_t timeout_s = CAPTURE_FETCH_TIMEOUT_S;
+    const uint64_t began_ms = capture_fetch_now_ms();
     struct capture_visit visit = {.count = 0};
-    char program[PATH_MAX];
+    char program[PATH_MAX] = "";
+    enum capture_reason reason =
+        job->uses_browser ? capture_chromium_find(job, program) : CAPTURE_OK;
 
-    if (!cli_paging_number(keeper->args, "timeout", 1,
-                           CAPTURE_FETCH_TIMEOUT_MAX_S, &timeout_s)) {
-        return CLI_USAGE;
+    if (reason == CAPTURE_OK) {
+        reason = capture_fetch_page(job, url, &visit);
     }
-    if (has_browser && !capture_chromium_find(program)) {
-        return CLI_ENVIRONMENT;
-    }
-    const struct capture_fetch fetch = {
-        .allows_private = cli_args_has(keeper->args, "allow-private"),
-        .timeout_s = (unsigned)timeout_s,
-        .began_ms = capture_fetch_now_ms(),
-    };
-    enum cli_exit exit_code = capture_fetch_page(&fetch, url, &visit);
-    if (exit_code == CLI_DONE) {
-        exit_code = has_browser
-                        ? keep_shown(keeper, &visit, program, &fetch, url)
-                        : keep_fetched(keeper, &visit);
+    if (reason == CAPTURE_OK) {
+        reason = job->uses_browser
+                     ? save_shown(job, &visit, program, began_ms, url)
+                     : save_fetched(job, &visit);
     }
     capture_visit_clear(&visit);
-    return exit_code;
+    return reason;
 }

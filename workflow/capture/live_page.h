@@ -5,13 +5,8 @@
 #ifndef ASSAY_WORKFLOW_CAPTURE_LIVE_PAGE_H
 #define ASSAY_WORKFLOW_CAPTURE_LIVE_PAGE_H
 
-#include "save_page.h"
+#include "save.h"
 
-/* Whether a word of the command line is a web address, not a file. */
-bool capture_page_is_address(const char *word);
-
-/* Fetches the page as the options say, and keeps it. */
-enum cli_exit capture_page_capture(const struct capture_keeper *keeper,
-                                   const char *url);
+enum capture_reason capture_live_page(struct capture_job *job, const char *url);
 
 #endif

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "pdf_text.h"
 
-#include "cli/interrupt.h"
 #include "formats/quote/matches.h"
 #include "system/sandbox.h"
 
@@ -26,7 +25,8 @@ static const char *explain(enum assay_err err, struct assay_bytes errors)
         return "pdftotext is missing (install the package poppler-utils)";
     }
     if (err == ASSAY_E_UNSAFE) {
-        return "this system cannot run pdftotext without network access";
+        return "this system cannot confine pdftotext, which takes Linux 5.13 "
+               "or later with seccomp and Landlock";
     }
     if (err == ASSAY_E_LIMIT) {
         return "reading the PDF takes too much time or memory";
@@ -39,13 +39,11 @@ static const char *explain(enum assay_err err, struct assay_bytes errors)
     return err == ASSAY_OK ? NULL : assay_err_phrase(err);
 }
 
-static const char *finish(enum assay_err err,
-                          struct system_sandbox_result *result)
+static const char *finish(enum assay_err err, struct system_output *result)
 {
     const char *problem = explain(err, assay_buffer_bytes(&result->errors));
 
-    assay_buffer_clear(&result->output);
-    assay_buffer_clear(&result->errors);
+    system_output_clear(result);
     return problem;
 }
 
@@ -53,7 +51,7 @@ static const char *finish(enum assay_err err,
 static const char *name_reader(struct capture_pdf *pdf)
 {
     static const char *const argv[] = {"pdftotext", "-v", NULL};
-    struct system_sandbox_result result = {0};
+    struct system_output result = {0};
     enum assay_err err =
         system_sandbox_run(argv, ASSAY_BYTES_NONE, TIME_MAX_S, &result);
     struct assay_bytes said = assay_buffer_bytes(&result.errors);
@@ -78,7 +76,7 @@ static const char *extract(struct capture_pdf *pdf, struct store_ledger *ledger,
     const struct assay_bytes question = assay_bytes_of(pdf->reader);
     struct store_cache_slot slot =
         store_cache_slot(ledger, sha256, &question, 1);
-    struct system_sandbox_result result = {0};
+    struct system_output result = {0};
     struct assay_bytes bytes = ASSAY_BYTES_NONE;
 
     if (store_cache_get(&slot, &pdf->text)) {
@@ -98,7 +96,7 @@ static const char *extract(struct capture_pdf *pdf, struct store_ledger *ledger,
     }
     if (err == ASSAY_OK) {
         store_cache_put(&slot, assay_buffer_bytes(&pdf->text));
-    } else if (err == ASSAY_E_LIMIT && !cli_interrupt_has_come()) {
+    } else if (err == ASSAY_E_LIMIT) {
         store_cache_put(&slot, assay_bytes_of(OVER_LIMIT));
     }
     return finish(err, &result);

@@ -4,6 +4,7 @@
 #include "public_address.h"
 
 #include "system/files.h"
+#include "system/process.h"
 
 #include <arpa/inet.h>
 #include <errno.h>
@@ -15,7 +16,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/time.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 /* As many as Chromium opens at most. */
@@ -217,16 +217,19 @@ static void take_connection(struct server *server, int fd)
     free(connection);
 }
 
-static _Noreturn void serve(int listener, int news_fd, bool allows_private)
+/* The proxy's process has its listener as its input, and the socket for news as
+ * its output. */
+static int serve(void *allows_private)
 {
-    struct server server = {.allows_private = allows_private,
-                            .news_fd = news_fd};
-    struct pollfd ends[] = {{listener, POLLIN, 0}, {news_fd, POLLIN, 0}};
+    struct server server = {.allows_private = *(bool *)allows_private,
+                            .news_fd = STDOUT_FILENO};
+    struct pollfd ends[] = {{STDIN_FILENO, POLLIN, 0},
+                            {STDOUT_FILENO, POLLIN, 0}};
 
     while (poll(ends, 2, -1) > 0 && ends[1].revents == 0) {
-        take_connection(&server, accept(listener, NULL, NULL));
+        take_connection(&server, accept(STDIN_FILENO, NULL, NULL));
     }
-    _exit(0);
+    _exit(0); /* Its threads still use server. */
 }
 
 static int listen_on_loopback(unsigned *port_out)
@@ -257,11 +260,12 @@ bool capture_proxy_open(bool allows_private, struct capture_proxy *proxy_out)
     pid_t pid = -1;
 
     if (listener >= 0 && socketpair(AF_UNIX, SOCK_SEQPACKET, 0, ends) == 0) {
-        pid = fork();
-    }
-    if (pid == 0) {
-        (void)close(ends[0]);
-        serve(listener, ends[1], allows_private);
+        pid = system_process_start(
+            &(struct system_process){.fds = {listener, ends[1], STDERR_FILENO},
+                                     .fd_count = 3,
+                                     .is_detached = true,
+                                     .in_child = serve,
+                                     .context = &allows_private});
     }
     system_files_close(listener);
     system_files_close(ends[1]);
@@ -296,8 +300,7 @@ bool capture_proxy_update(struct capture_proxy *proxy)
 void capture_proxy_close(struct capture_proxy *proxy)
 {
     if (proxy->pid > 0) {
-        (void)kill(proxy->pid, SIGKILL);
-        (void)waitpid(proxy->pid, NULL, 0);
+        (void)system_process_stop(proxy->pid, SIGKILL);
         (void)close(proxy->news_fd);
         proxy->pid = 0;
     }

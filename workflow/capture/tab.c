@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "tab.h"
 
-#include "cli/report.h"
-
 #include <errno.h>
 #include <poll.h>
 #include <stdio.h>
@@ -21,11 +19,12 @@ static bool has(const json_t *object, const char *path, const char *text)
 static void check(struct capture_tab *tab, enum assay_err err)
 {
     if (err == ASSAY_E_LIMIT) {
-        capture_tab_fail(tab, CAPTURE_TAB_TOO_LARGE, "");
+        capture_tab_fail(tab, CAPTURE_BROWSER_TOO_LARGE, "");
     } else if (err != ASSAY_OK) {
-        capture_tab_fail(
-            tab, err == ASSAY_E_IO ? CAPTURE_TAB_ENDED : CAPTURE_TAB_ERROR,
-            assay_err_phrase(err));
+        capture_tab_fail(tab,
+                         err == ASSAY_E_IO ? CAPTURE_BROWSER_ENDED
+                                           : CAPTURE_BROWSER_FAILED,
+                         assay_err_phrase(err));
     }
 }
 
@@ -50,7 +49,7 @@ static void on_data(struct capture_tab *tab, const json_t *params)
     tab->size += (uint64_t)json_integer_value(
         capture_devtools_get(params, "dataLength"));
     if (tab->size > CAPTURE_PROXY_SIZE_MAX) {
-        capture_tab_fail(tab, CAPTURE_TAB_TOO_LARGE, "");
+        capture_tab_fail(tab, CAPTURE_BROWSER_TOO_LARGE, "");
     }
 }
 
@@ -59,7 +58,7 @@ static void on_failure(struct capture_tab *tab, const json_t *params)
 {
     if (has(params, "requestId", tab->page.loader) &&
         !has(params, "errorText", "net::ERR_ABORTED")) {
-        capture_tab_fail(tab, CAPTURE_TAB_ERROR,
+        capture_tab_fail(tab, CAPTURE_BROWSER_FAILED,
                          capture_devtools_text(params, "errorText"));
     }
 }
@@ -83,7 +82,7 @@ static void on_navigated(struct capture_tab *tab, const json_t *params)
     tab->next_status = 0;
     tab->is_leaving = false;
     if (tab->page_count++ > CAPTURE_FETCH_REDIRECTS_MAX) {
-        capture_tab_fail(tab, CAPTURE_TAB_RESTLESS, "");
+        capture_tab_fail(tab, CAPTURE_TOO_MANY_REDIRECTS, "");
     }
 }
 
@@ -123,7 +122,8 @@ static void on_dialog(struct capture_tab *tab, const json_t *params)
 static void on_crash(struct capture_tab *tab, const json_t *params)
 {
     (void)params;
-    capture_tab_fail(tab, CAPTURE_TAB_ERROR, "the tab crashed or was closed");
+    capture_tab_fail(tab, CAPTURE_BROWSER_FAILED,
+                     "the tab crashed or was closed");
 }
 
 static void take_message(struct capture_tab *tab, json_t *message)
@@ -191,26 +191,24 @@ static void attach(struct capture_tab *tab)
         json_pack("{si si}", "maxTotalBufferSize", 0, "maxPostDataSize", 1));
 }
 
-bool capture_tab_open(struct capture_tab *tab, const char *program,
-                      bool allows_private)
+void capture_tab_open(struct capture_tab *tab, const char *program)
 {
-    cli_watch_begin(&tab->watch, "bytes loaded in Chromium");
-    if (!capture_proxy_open(allows_private, &tab->proxy)) {
-        cli_report("the proxy for Chromium could not be started: %s.",
-                   strerror(errno));
-        return false;
-    }
-    if (!capture_chromium_open(program, &tab->chromium)) {
-        return false;
+    if (!capture_proxy_open(tab->job->allows_private, &tab->proxy)) {
+        capture_tab_fail(tab, CAPTURE_BROWSER_FAILED, strerror(errno));
+    } else if (!capture_chromium_open(program, &tab->chromium)) {
+        capture_tab_fail(tab,
+                         tab->chromium.folder == NULL
+                             ? CAPTURE_NO_TEMPORARY_FOLDER
+                             : CAPTURE_BROWSER_FAILED,
+                         strerror(errno));
     }
     tab->devtools.fd = tab->chromium.fd;
     attach(tab);
-    return true;
 }
 
 void capture_tab_close(struct capture_tab *tab)
 {
-    capture_chromium_close(&tab->chromium);
+    capture_chromium_close(tab->job, &tab->chromium);
     capture_proxy_close(&tab->proxy);
     assay_buffer_clear(&tab->devtools.input);
     json_decref(tab->answer);
@@ -220,23 +218,22 @@ void capture_tab_close(struct capture_tab *tab)
 const json_t *capture_tab_call(struct capture_tab *tab, const char *method,
                                json_t *params)
 {
-    if (tab->failure != CAPTURE_TAB_FINE) {
+    if (tab->failure != CAPTURE_OK) {
         json_decref(params);
         return NULL;
     }
     check(tab, capture_devtools_send(&tab->devtools, method, params));
     int id = tab->devtools.last_id;
-    while (tab->failure == CAPTURE_TAB_FINE &&
+    while (tab->failure == CAPTURE_OK &&
            json_integer_value(json_object_get(tab->answer, "id")) != id) {
         capture_tab_step(tab);
     }
     if (json_object_get(tab->answer, "error") != NULL) {
-        capture_tab_fail(tab, CAPTURE_TAB_ERROR,
+        capture_tab_fail(tab, CAPTURE_BROWSER_FAILED,
                          capture_devtools_text(tab->answer, "error.message"));
     }
-    return tab->failure == CAPTURE_TAB_FINE
-               ? json_object_get(tab->answer, "result")
-               : NULL;
+    return tab->failure == CAPTURE_OK ? json_object_get(tab->answer, "result")
+                                      : NULL;
 }
 
 void capture_tab_step(struct capture_tab *tab)
@@ -250,26 +247,26 @@ void capture_tab_step(struct capture_tab *tab)
         return;
     }
     (void)poll(ends, 2, STEP_MS);
-    if (store_watch_tell(&tab->watch.store, tab->size, 0) != ASSAY_OK) {
-        capture_tab_fail(tab, CAPTURE_TAB_INTERRUPTED, "");
+    if (store_watch_tell(tab->job->watch, tab->size, 0) != ASSAY_OK) {
+        capture_tab_fail(tab, CAPTURE_FAILED, "");
     }
     check(tab, capture_devtools_receive(&tab->devtools));
     /* The proxy tells us before it answers Chromium, so it is read last. */
     if (!capture_proxy_update(&tab->proxy)) {
-        capture_tab_fail(tab, CAPTURE_TAB_ERROR, "its proxy has ended");
+        capture_tab_fail(tab, CAPTURE_BROWSER_FAILED, "its proxy has ended");
     }
     if (tab->proxy.is_over_limit) {
-        capture_tab_fail(tab, CAPTURE_TAB_TOO_LARGE, "");
+        capture_tab_fail(tab, CAPTURE_BROWSER_TOO_LARGE, "");
     }
     if (capture_fetch_now_ms() >= tab->deadline_ms) {
-        capture_tab_fail(tab, CAPTURE_TAB_LATE, "");
+        capture_tab_fail(tab, CAPTURE_TIMED_OUT, "");
     }
 }
 
-void capture_tab_fail(struct capture_tab *tab, enum capture_tab_failure failure,
+void capture_tab_fail(struct capture_tab *tab, enum capture_reason failure,
                       const char *error)
 {
-    if (tab->failure == CAPTURE_TAB_FINE) {
+    if (tab->failure == CAPTURE_OK) {
         tab->failure = failure;
         (void)snprintf(tab->error, sizeof(tab->error), "%s", error);
     }

@@ -7,23 +7,12 @@
 #define ASSAY_WORKFLOW_CAPTURE_TAB_H
 
 #include "chromium.h"
-#include "cli/interrupt.h"
 #include "devtools.h"
 #include "proxy.h"
 
 #include "protocol/limits.h"
 
 #define CAPTURE_TAB_WORD_SIZE 128
-
-enum capture_tab_failure {
-    CAPTURE_TAB_FINE,
-    CAPTURE_TAB_INTERRUPTED,
-    CAPTURE_TAB_LATE,
-    CAPTURE_TAB_TOO_LARGE,
-    CAPTURE_TAB_RESTLESS, /* It went from page to page too often. */
-    CAPTURE_TAB_ENDED,    /* Chromium or the proxy is gone. */
-    CAPTURE_TAB_ERROR     /* See error. */
-};
 
 /* The document that the tab shows. */
 struct capture_tab_page {
@@ -40,9 +29,9 @@ struct capture_tab {
     struct capture_proxy proxy;
     struct capture_chromium chromium;
     struct capture_devtools devtools;
-    struct cli_watch watch;
-    uint64_t deadline_ms; /* By capture_fetch_now_ms. */
-    enum capture_tab_failure failure;
+    struct capture_job *job;
+    uint64_t deadline_ms;                /* By capture_fetch_now_ms. */
+    enum capture_reason failure;         /* CAPTURE_FAILED: interrupted. */
     char error[CAPTURE_TAB_WORD_SIZE];   /* In Chromium's words. */
     char product[CAPTURE_TAB_WORD_SIZE]; /* "Chrome/120.0.6099.71" */
     char frame[CAPTURE_TAB_WORD_SIZE];
@@ -55,9 +44,8 @@ struct capture_tab {
 };
 
 /* Starts the proxy and the program, and opens an empty tab. tab is zeros but
- * for its deadline; close it in any case. Reports why it returns false. */
-bool capture_tab_open(struct capture_tab *tab, const char *program,
-                      bool allows_private);
+ * for its job and deadline; close it in any case. */
+void capture_tab_open(struct capture_tab *tab, const char *program);
 void capture_tab_close(struct capture_tab *tab);
 
 /* Runs a command; takes params, which may be NULL. The result is valid until
@@ -69,7 +57,7 @@ const json_t *capture_tab_call(struct capture_tab *tab, const char *method,
 void capture_tab_step(struct capture_tab *tab);
 
 /* Notes a failure unless there was one before. */
-void capture_tab_fail(struct capture_tab *tab, enum capture_tab_failure failure,
+void capture_tab_fail(struct capture_tab *tab, enum capture_reason failure,
                       const char *error);
 
 #endif

@@ -5,11 +5,11 @@
 #ifndef ASSAY_WORKFLOW_CAPTURE_WEB_ARCHIVE_H
 #define ASSAY_WORKFLOW_CAPTURE_WEB_ARCHIVE_H
 
-#include "save_page.h"
+#include "save.h"
 
-/* Reads the regular file at fd, whichever of the two formats it has. Keeps the
- * page of --url, or all pages; with --all, every copy or every document. */
-enum cli_exit capture_web_archive(const struct capture_keeper *keeper,
-                                  const char *path, int fd);
+/* Reads the regular file at fd, whichever of the two formats it has. Saves the
+ * page at said.url, or else all pages. */
+enum capture_reason capture_web_archive(struct capture_job *job,
+                                        const char *path, int fd);
 
 #endif

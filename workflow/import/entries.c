@@ -201,7 +201,7 @@ void import_entries_make(struct import_job *job,
     for (size_t i = 0; i < table->row_count && import_job_goes_on(job); i++) {
         job->entries[i].row = &table->rows[i];
         make(&maker, &job->entries[i]);
-        cli_progress_show(&job->progress, i, table->row_count, "checks read");
+        job->done_count = i;
     }
     fmt_dictionary_clear(&maker.team_words);
     if (job->map.is_own) {

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "job.h"
 
-#include "cli/interrupt.h"
-
 #include <stdlib.h>
 
 struct import_job *import_job_new(void)
@@ -34,9 +32,8 @@ void import_job_free(struct import_job *job)
 
 bool import_job_goes_on(struct import_job *job)
 {
-    if (cli_interrupt_has_come()) {
-        fmt_table_fail(&job->table, ASSAY_E_STOPPED);
-    }
+    fmt_table_fail(&job->table, store_watch_tell(job->watch, job->done_count,
+                                                 job->table.row_count));
     return job->table.err == ASSAY_OK;
 }
 

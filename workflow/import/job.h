@@ -14,12 +14,12 @@
 #define ASSAY_WORKFLOW_IMPORT_JOB_H
 
 #include "../stored_check.h"
-#include "cli/terminal/progress.h"
 #include "formats/quote/fold.h"
 #include "formats/tables/map.h"
 #include "protocol/id_table.h"
 #include "store/desk/imports.h"
 #include "store/transfer/lsn_set.h"
+#include "store/watch.h"
 
 /* What becomes of a row. */
 enum import_row_status {
@@ -93,14 +93,16 @@ struct import_job {
     struct store_lsn_set undone; /* Records of imports that were taken back. */
     struct workflow_check held;
     struct fmt_folded folded;
-    struct cli_progress progress;
+    const struct store_watch
+        *watch; /* Counts the rows of each step. Optional. */
+    size_t done_count;
 };
 
 /* NULL if memory ran out. */
 struct import_job *import_job_new(void);
 void import_job_free(struct import_job *job);
 
-/* Whether there was neither an error nor Ctrl-C. */
+/* Whether there was neither an error nor a stop by the watch. */
 bool import_job_goes_on(struct import_job *job);
 
 /* The slot of a key, which is made if there is none; NULL if memory ran out. */

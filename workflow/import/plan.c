@@ -210,18 +210,14 @@ void import_plan_make(struct import_job *job, struct store_view *view)
     struct assay_profile profile = {.signoffs = 0};
 
     fmt_table_fail(&job->table, store_team_profile(view, &job->team, &profile));
-    cli_progress_begin(&job->progress);
     import_entries_make(job, &profile);
     import_duplicates_settle(job);
     import_known_find(job, view);
-    cli_progress_end(&job->progress);
-    cli_progress_begin(&job->progress);
     for (size_t i = 0; i < count && import_job_goes_on(job); i++) {
         match_exactly(job, view, &job->entries[i]);
-        cli_progress_show(&job->progress, i, count, "checks compared");
+        job->done_count = i;
     }
     for (size_t i = 0; i < count && import_job_goes_on(job); i++) {
         finish(job, view, &job->entries[i]);
     }
-    cli_progress_end(&job->progress);
 }

@@ -1,0 +1,176 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "sign_capture.h"
+
+#include "../interrupt.h"
+#include "../report.h"
+#include "../write/record_builder.h"
+#include "formats/text/display.h"
+#include "messages.h"
+#include "workflow/capture/live_page.h"
+#include "workflow/capture/web_archive.h"
+
+#include <stdio.h>
+
+struct run {
+    struct cli_context *context;
+    const struct cli_signer *signer;
+    bool is_file;
+    struct cli_watch watch;
+    struct cli_builder builder;
+    struct assay_id ids[CAPTURE_PART_COUNT];
+    enum cli_exit code;
+};
+
+static enum cli_exit build(struct run *run, const struct capture_saved *saved,
+                           size_t part)
+{
+    struct cli_builder *builder = &run->builder;
+
+    cli_builder_begin(builder, ASSAY_KIND_CAPTURE);
+    if (part != CAPTURE_DOCUMENT) {
+        (void)cli_builder_about(builder, ASSAY_REL_BELONGS_TO,
+                                &run->ids[CAPTURE_DOCUMENT]);
+    }
+    assay_capture_write(&saved->parts[part], builder->salt, &builder->writer);
+    return cli_builder_end(builder);
+}
+
+static enum cli_exit print_unsigned(struct run *run,
+                                    const struct capture_saved *saved)
+{
+    const struct assay_bytes *body = &run->builder.store.body;
+
+    for (size_t part = 0; part < CAPTURE_PART_COUNT; part++) {
+        const enum cli_exit code =
+            saved->has[part] ? build(run, saved, part) : CLI_DONE;
+
+        if (code != CLI_DONE) {
+            return code;
+        }
+        for (size_t i = 0; saved->has[part] && i < body->len; i++) {
+            (void)printf("%s%02x", part > 0 && i == 0 ? " " : "",
+                         body->data[i]);
+        }
+    }
+    (void)putchar('\n');
+    return cli_report_output();
+}
+
+static enum cli_exit print_id(const struct assay_id *id)
+{
+    char text[ASSAY_ID_TEXT_MAX];
+
+    assay_id_format(ASSAY_ID_CAPTURE, id->hash, text);
+    (void)puts(text);
+    return cli_report_output();
+}
+
+static void describe(const struct run *run, const struct capture_saved *saved)
+{
+    static const char *const names[] = {
+        [CAPTURE_WARC] = "the server's answers as a WARC file",
+        [CAPTURE_PICTURE] = "a picture of the page"};
+    const struct assay_capture *document = &saved->parts[CAPTURE_DOCUMENT];
+    char id[ASSAY_ID_TEXT_MAX];
+    char size[FMT_SIZE_MAX];
+
+    fmt_size(document->size, size);
+    cli_note("Saved %.*s: %s, %.*s.", (int)document->url.len,
+             document->url.data, size, (int)document->media_type.len,
+             document->media_type.data);
+    for (size_t part = CAPTURE_WARC; part < CAPTURE_PART_COUNT; part++) {
+        if (saved->has[part] && !saved->is_one_of_many) {
+            fmt_id_short(ASSAY_ID_CAPTURE, run->ids[part].hash, 0, id);
+            fmt_size(saved->parts[part].size, size);
+            cli_note("Saved %s: %s, %s.", names[part], size, id);
+        }
+    }
+}
+
+/* Signs all parts, or none. */
+static enum cli_exit sign(struct run *run, const struct capture_saved *saved)
+{
+    struct cli_context *context = run->context;
+    struct store_batch *batch = NULL;
+    enum assay_err err =
+        store_batch_begin(context->ledger, context->now_s, &batch);
+
+    for (size_t part = 0; err == ASSAY_OK && part < CAPTURE_PART_COUNT;
+         part++) {
+        if (!saved->has[part]) {
+            continue;
+        }
+        enum cli_exit code = build(run, saved, part);
+        if (code == CLI_DONE) {
+            code = cli_signer_put(context, batch, run->signer,
+                                  &run->builder.store, &run->ids[part]);
+        }
+        if (code != CLI_DONE) {
+            store_batch_abort(batch);
+            return code;
+        }
+    }
+    err = err == ASSAY_OK ? store_batch_commit(batch) : err;
+    if (err != ASSAY_OK) {
+        return cli_report_err(store_ledger_dir(context->ledger), err, NULL);
+    }
+    if (!run->is_file) {
+        describe(run, saved);
+    }
+    return print_id(&run->ids[CAPTURE_DOCUMENT]);
+}
+
+static bool take(void *context, const struct capture_saved *saved)
+{
+    const struct assay_bytes url = saved->parts[CAPTURE_DOCUMENT].url;
+    struct run *run = context;
+
+    cli_watch_end(&run->watch);
+    if (saved->earlier != NULL) {
+        cli_note("%.*s was saved before.", (int)url.len, url.data);
+        run->code = print_id(saved->earlier);
+    } else {
+        run->code = run->signer->secret != NULL ? sign(run, saved)
+                                                : print_unsigned(run, saved);
+    }
+    return run->code == CLI_DONE;
+}
+
+static void show_note(void *context, enum capture_note note,
+                      const char *subject, uint64_t number)
+{
+    struct run *run = context;
+
+    cli_watch_end(&run->watch);
+    cli_capture_note(note, subject, number);
+}
+
+enum cli_exit cli_capture_run(struct cli_context *context,
+                              const struct cli_signer *signer,
+                              struct capture_job job,
+                              struct cli_capture_input input)
+{
+    struct run run = {.context = context,
+                      .signer = signer,
+                      .is_file = input.fd >= 0 && !input.is_web_archive};
+    enum capture_reason reason;
+
+    job.ledger = context->ledger;
+    job.team = signer->team;
+    job.now_s = context->now_s;
+    job.watch = &run.watch.store;
+    job.context = &run;
+    job.note = show_note;
+    job.take = take;
+    cli_watch_begin(&run.watch, run.is_file ? "bytes stored" : "bytes read");
+    if (run.is_file) {
+        reason = capture_save_file(&job, input.name, input.fd);
+    } else {
+        reason = input.is_web_archive
+                     ? capture_web_archive(&job, input.name, input.fd)
+                     : capture_live_page(&job, input.name);
+    }
+    cli_watch_end(&run.watch);
+    return reason == CAPTURE_NOT_TAKEN ? run.code
+                                       : cli_capture_report(&job, reason);
+}

@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * sign_capture.h - runs a capture, and signs and prints what it has saved.
+ */
+#ifndef ASSAY_CLI_CAPTURE_SIGN_CAPTURE_H
+#define ASSAY_CLI_CAPTURE_SIGN_CAPTURE_H
+
+#include "../write/signer.h"
+#include "workflow/capture/job.h"
+
+struct cli_capture_input {
+    const char *name; /* Of a file, or a web address. */
+    int fd;           /* -1 for an address. */
+    bool is_web_archive;
+};
+
+/* job has the options. If the signer has no secret, the bodies of the records
+ * are printed for another program to sign. */
+enum cli_exit cli_capture_run(struct cli_context *context,
+                              const struct cli_signer *signer,
+                              struct capture_job job,
+                              struct cli_capture_input input);
+
+#endif

@@ -1,0 +1,155 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "image_search.h"
+
+#include "../query/hits.h"
+#include "store/refs.h"
+
+#define LIMIT_DEFAULT 5
+
+struct listing {
+    struct search_filter filter;
+    struct search_hits *hits;
+    size_t limit;
+    struct assay_id asked;  /* The capture that was asked for, or zeros. */
+    struct search_hit copy; /* The picture at hand, without a claim. */
+    bool has_claim;
+};
+
+static bool is_listed(const struct search_hits *hits,
+                      const struct assay_id *claim)
+{
+    for (size_t i = 0; i < hits->count; i++) {
+        const struct store_chain *chain = hits->list[i].chain;
+
+        for (size_t at = 0; chain != NULL && at <= chain->joined_count; at++) {
+            if (assay_id_equal(&store_chain_at(chain, at)->item.id, claim)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* Adds a claim, or that of a source. */
+static enum assay_err add_claim(struct listing *listing, struct store_row *row)
+{
+    const struct search_filter *filter = &listing->filter;
+    const struct store_chain_options options = {
+        .own_teams = filter->asker->own_teams,
+        .own_team_count = filter->asker->own_team_count};
+    const struct assay_id *on = assay_record_about(&row->record, ASSAY_REL_ON);
+    const struct assay_id *claim = on != NULL ? on : &row->record.id;
+    struct search_hit hit = listing->copy;
+    struct store_item item;
+    enum assay_err err = store_item_fill(filter->view, row, false, &item);
+
+    if (err != ASSAY_OK || !search_filter_reads(filter, &item)) {
+        return err;
+    }
+    listing->has_claim = true;
+    if (!is_listed(listing->hits, claim)) {
+        err = store_chain_walk(filter->view, NULL, claim, &options, &hit.chain);
+    }
+    if (search_filter_pass(filter, &hit) == 0) {
+        store_chain_free(hit.chain);
+        return err == ASSAY_E_NOT_FOUND || err == ASSAY_E_AUTH ? ASSAY_OK : err;
+    }
+    hit.record = listing->copy.record;
+    hit.record_kind = ASSAY_KIND_CAPTURE;
+    listing->hits->list[listing->hits->count++] = hit;
+    return ASSAY_OK;
+}
+
+static enum assay_err add_claims(struct listing *listing,
+                                 const struct assay_id *capture)
+{
+    struct store_row row;
+    enum assay_err err = ASSAY_OK;
+
+    for (uint64_t kind = ASSAY_KIND_CLAIM; kind <= ASSAY_KIND_SOURCE; kind++) {
+        uint64_t lsn = 0;
+
+        while (err == ASSAY_OK && listing->hits->count < listing->limit) {
+            err = store_refs_next(listing->filter.view, capture, kind, &lsn,
+                                  &row);
+            err = err == ASSAY_OK ? add_claim(listing, &row) : err;
+        }
+        err = err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+    }
+    return err;
+}
+
+/* Whether a picture that no claim names passes the query's filters. */
+static bool passes_alone(const struct listing *listing,
+                         const struct store_item *item)
+{
+    const struct search_query *query = listing->filter.query;
+
+    return !assay_id_equal(&item->id, &listing->asked) && query->rating == 0 &&
+           query->standings == 0 &&
+           query->topic.len + query->speaker.len + query->lang.len == 0 &&
+           search_filter_has_team(&listing->filter, item) &&
+           search_filter_has_date(&listing->filter, listing->copy.published_s);
+}
+
+static enum assay_err add_copy(struct listing *listing,
+                               const struct search_copy *copy, bool takes_bare)
+{
+    struct store_row row;
+    struct store_item item;
+    enum assay_err err =
+        store_view_by_lsn(listing->filter.view, copy->lsn, &row);
+
+    if (err == ASSAY_OK) {
+        err = store_item_fill(listing->filter.view, &row, false, &item);
+    }
+    if (err != ASSAY_OK || !search_filter_reads(&listing->filter, &item)) {
+        return err;
+    }
+    listing->has_claim = false;
+    listing->copy =
+        (struct search_hit){.record = item.id,
+                            .record_kind = ASSAY_KIND_CAPTURE,
+                            .snippet.field = SEARCH_FIELD_PICTURE,
+                            .published_s = row.record.payload.time_s,
+                            .likeness = (double)copy->likeness};
+    err = add_claims(listing, &item.id);
+
+    const struct assay_id *page =
+        assay_record_about(&row.record, ASSAY_REL_BELONGS_TO);
+    if (err == ASSAY_OK && page != NULL) {
+        err = add_claims(listing, page);
+    }
+    if (err == ASSAY_OK && takes_bare && !listing->has_claim &&
+        passes_alone(listing, &item)) {
+        err = assay_capture_read(row.record.body, &listing->copy.page, NULL);
+        listing->hits->list[listing->hits->count++] = listing->copy;
+    }
+    return err;
+}
+
+/* Goes through the copies twice: claims come before bare pictures. */
+enum assay_err search_image_hits(const struct search_filter *filter,
+                                 const struct search_copies *found,
+                                 const struct assay_id *asked,
+                                 struct search_hits **hits_out)
+{
+    const struct search_copy *copies = (const void *)found->list.data;
+    const size_t count = found->list.len / sizeof(*copies);
+    const size_t limit =
+        filter->query->limit == 0 ? LIMIT_DEFAULT : filter->query->limit;
+    struct listing listing = {
+        .filter = *filter, .limit = limit, .asked = *asked};
+    enum assay_err err = search_hits_new(filter->query, limit, &listing.hits);
+
+    if (err == ASSAY_OK) {
+        listing.hits->is_similar = true;
+    }
+    for (size_t i = 0;
+         err == ASSAY_OK && i < 2 * count && listing.hits->count < limit; i++) {
+        err =
+            add_copy(&listing, &copies[i < count ? i : i - count], i >= count);
+    }
+    *hits_out = listing.hits;
+    return err;
+}

@@ -1,0 +1,241 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "save.h"
+
+#include "fetch.h"
+#include "formats/input/media_type.h"
+#include "formats/warc/content_coding.h"
+#include "formats/warc/warc_write.h"
+
+#include "protocol/reading/ascii.h"
+#include "protocol/text.h"
+#include "store/captures/capture_stage.h"
+
+/* A body of a capture that has a media type alone. */
+#define PROBE_SIZE 1024
+
+/* A page on its way into the ledger. */
+struct saving {
+    const struct capture_job *job;
+    const struct capture_web_page *page;
+    struct capture_saved saved;
+};
+
+static enum assay_err put_staged(void *context, struct assay_bytes bytes)
+{
+    return store_capture_stage_add(context, bytes);
+}
+
+/* Writes what is to be captured. */
+typedef enum assay_err (*write_fn)(const struct saving *saving,
+                                   struct store_capture_stage *stage);
+
+static enum assay_err write_document(const struct saving *saving,
+                                     struct store_capture_stage *stage)
+{
+    return fmt_unpack(saving->page->document, ASSAY_CAPTURE_MAX, put_staged,
+                      stage);
+}
+
+static enum assay_err write_warc(const struct saving *saving,
+                                 struct store_capture_stage *stage)
+{
+    struct fmt_warc_writer writer = {
+        .put = put_staged, .context = stage, .time_s = saving->job->now_s};
+    enum assay_err err = fmt_warc_write_info(&writer, capture_fetch_agent());
+
+    for (size_t index = 0;
+         err == ASSAY_OK && index < saving->page->answer_count; index++) {
+        err = fmt_warc_write_exchange(&writer, &saving->page->answers[index]);
+    }
+    return err;
+}
+
+static enum assay_err write_picture(const struct saving *saving,
+                                    struct store_capture_stage *stage)
+{
+    return store_capture_stage_add(stage, saving->page->picture);
+}
+
+/* Stores bytes, and notes in capture which they are. */
+static enum assay_err store_bytes(const struct saving *saving, write_fn write,
+                                  struct assay_capture *capture)
+{
+    struct store_capture_info info;
+    struct store_capture_stage stage = STORE_CAPTURE_STAGE_NONE;
+    enum assay_err err = store_capture_stage_begin(saving->job->ledger, &stage);
+
+    if (err == ASSAY_OK) {
+        err = write(saving, &stage);
+    }
+    if (err == ASSAY_OK) {
+        store_capture_stage_finish(&stage, &info);
+        err = store_capture_stage_keep(&stage, &info);
+    }
+    store_capture_stage_drop(&stage);
+    if (err == ASSAY_OK) {
+        capture->size = info.size;
+        memcpy(capture->sha256, info.sha256, sizeof(capture->sha256));
+    }
+    return err;
+}
+
+/* Whether a record may hold a media type: what a server sends can be anything.
+ */
+static bool is_type(struct assay_bytes type)
+{
+    static const uint8_t salt[ASSAY_SALT_SIZE];
+    const struct assay_capture probe = {.media_type = type};
+    uint8_t body[PROBE_SIZE];
+    struct assay_capture read;
+    struct assay_cbor_writer writer;
+    struct assay_fault fault;
+
+    if (type.len == 0 || type.len > ASSAY_NAME_MAX) {
+        return false;
+    }
+    assay_cbor_writer_init(&writer, body, sizeof(body));
+    assay_capture_write(&probe, salt, &writer);
+    return assay_capture_read((struct assay_bytes){body, writer.len}, &read,
+                              &fault) == ASSAY_OK;
+}
+
+/* Where nobody has named the media type, the name and the bytes tell it. */
+static enum assay_err guess_type(const struct capture_job *job,
+                                 const char *name,
+                                 struct assay_capture *capture)
+{
+    struct assay_bytes bytes;
+
+    if (capture->media_type.data != NULL) {
+        return ASSAY_OK;
+    }
+    enum assay_err err =
+        store_captures_get(job->ledger, capture->sha256, &bytes);
+    if (err == ASSAY_OK) {
+        const char *type = fmt_media_type(name, bytes);
+
+        capture->media_type = assay_bytes_of(type);
+        if (fmt_media_is_encoding_unclear(type, bytes)) {
+            job->note(job->context, CAPTURE_NOTE_UNCLEAR_ENCODING,
+                      name[0] != '\0' ? name : (const char *)capture->url.data,
+                      0);
+        }
+        store_captures_release(bytes);
+    }
+    return err;
+}
+
+static enum assay_err store_all(struct saving *saving)
+{
+    static const write_fn writers[CAPTURE_PART_COUNT] = {
+        write_document, write_warc, write_picture};
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t part = 0; err == ASSAY_OK && part < CAPTURE_PART_COUNT;
+         part++) {
+        if (saving->saved.has[part]) {
+            err =
+                store_bytes(saving, writers[part], &saving->saved.parts[part]);
+        }
+    }
+    return err == ASSAY_OK ? guess_type(saving->job, "", saving->saved.parts)
+                           : err;
+}
+
+static bool is_title(struct assay_bytes title)
+{
+    return title.len > 0 && title.len <= ASSAY_TITLE_MAX &&
+           assay_ascii_until(title, 0, "\t\n") == title.len &&
+           assay_text_check(title, NULL) == ASSAY_OK;
+}
+
+/* Fills in all that the records say but for their bytes. */
+static void describe(struct saving *saving, const struct assay_capture *said)
+{
+    const struct capture_web_page *page = saving->page;
+    struct assay_capture *document = &saving->saved.parts[CAPTURE_DOCUMENT];
+    struct assay_capture *warc = &saving->saved.parts[CAPTURE_WARC];
+    struct assay_capture *picture = &saving->saved.parts[CAPTURE_PICTURE];
+    const struct assay_bytes sent_type = fmt_http_field(
+        assay_buffer_bytes(&page->document->head), "content-type");
+
+    *document = *said;
+    document->url = assay_buffer_bytes(&page->document->url);
+    document->tool = assay_bytes_of(page->tool);
+    if (page->media_type != NULL) {
+        document->media_type = assay_bytes_of(page->media_type);
+    } else if (said->media_type.data == NULL && is_type(sent_type)) {
+        document->media_type = sent_type;
+    }
+    if (said->title.data == NULL && is_title(page->title)) {
+        document->title = page->title;
+    }
+    document->has_captured_at = true;
+    document->captured_at_s = page->document->time_s;
+    *picture = *document;
+    picture->media_type = assay_bytes_of("image/png");
+    if (page->answer_count > 0) {
+        const struct fmt_exchange *last =
+            &page->answers[page->answer_count - 1];
+
+        *warc = *document;
+        warc->media_type = assay_bytes_of("application/warc");
+        warc->url = assay_buffer_bytes(&last->url);
+        warc->captured_at_s = last->time_s;
+        /* A browser's document did not come with these answers. */
+        if (last != page->document) {
+            warc->tool = assay_bytes_of(capture_fetch_agent());
+        }
+    }
+}
+
+enum capture_reason capture_save_page(struct capture_job *job,
+                                      const struct capture_web_page *page)
+{
+    const char *url = (const char *)page->document->url.data;
+    struct saving saving = {
+        job,
+        page,
+        {.has = {true, page->answer_count > 0, page->picture.len > 0},
+         .is_one_of_many = page->is_one_of_many}};
+
+    describe(&saving, &job->said);
+    enum assay_err err = store_all(&saving);
+    if (err == ASSAY_E_LIMIT) {
+        return capture_fail(job, CAPTURE_UNPACKED_TOO_LARGE, url, "");
+    }
+    if (err != ASSAY_OK) {
+        return err == ASSAY_E_VERSION
+                   ? capture_fail(job, CAPTURE_UNKNOWN_CODING, url, "")
+                   : capture_fail_err(job, url, err);
+    }
+    for (size_t i = 0; i + 1 < page->answer_count; i++) {
+        job->note(job->context, CAPTURE_NOTE_REDIRECT,
+                  (const char *)page->answers[i].url.data,
+                  fmt_http_status(assay_buffer_bytes(&page->answers[i].head)));
+    }
+    return capture_deliver(job, &saving.saved);
+}
+
+enum capture_reason capture_save_file(struct capture_job *job, const char *name,
+                                      int fd)
+{
+    struct capture_saved saved = {.has = {true}, .parts = {job->said}};
+    struct assay_capture *file = &saved.parts[CAPTURE_DOCUMENT];
+    struct store_capture_info info;
+
+    store_ledger_watch(job->ledger, job->watch);
+    enum assay_err err =
+        store_captures_put(job->ledger, fd, ASSAY_CAPTURE_MAX, &info);
+    store_ledger_watch(job->ledger, NULL);
+    if (err == ASSAY_E_LIMIT) {
+        return capture_fail(job, CAPTURE_FILE_TOO_LARGE, name, "");
+    }
+    if (err == ASSAY_OK) {
+        file->size = info.size;
+        memcpy(file->sha256, info.sha256, sizeof(file->sha256));
+        err = guess_type(job, name, file);
+    }
+    return err == ASSAY_OK ? capture_deliver(job, &saved)
+                           : capture_fail_err(job, name, err);
+}
