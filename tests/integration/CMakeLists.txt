@@ -83,6 +83,8 @@ assay_script_test(NAME node_start
   COMMAND "${ASSAY_PYTHON3}" node_start.py)
 assay_script_test(NAME node_sync
   COMMAND "${ASSAY_PYTHON3}" node_sync.py TIMEOUT 600)
+assay_script_test(NAME layers COMMAND "${ASSAY_PYTHON3}"
+  "${PROJECT_SOURCE_DIR}/tools/check_layers.py" "${PROJECT_BINARY_DIR}")
 assay_script_test(NAME purity COMMAND sh purity.sh $<TARGET_FILE:assay_protocol>)
 assay_script_test(NAME systemd COMMAND sh systemd.sh systemd_steps.sh
   LABELS slow)

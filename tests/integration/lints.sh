@@ -20,7 +20,8 @@ new_tree()
         "$work/tree/tests/unit" "$work/tree/docs/engineers"
     cd "$work/tree"
     git init -q .
-    cp "$tools/check_source.sh" "$tools/check_quotes.py" tools/
+    cp "$tools/check_source.sh" "$tools/check_quotes.py" "$tools/layers.txt" \
+        tools/
     printf '%s\n' "$licence" '#ifndef ASSAY_PROTOCOL_A_H' \
         '#define ASSAY_PROTOCOL_A_H' 'int assay_a(void);' '#endif' \
         >protocol/a.h
@@ -73,14 +74,14 @@ in_source "an upward arrow" protocol '#include "store/ledger.h"' \
     'protocol/ must not include from store/'
 in_source "a long way home" store '#include "store/ledger.h"' \
     'inside store/ an include is plain: "ledger.h"'
-in_source "a long way to the next room" protocol/rules \
+in_source "a long way to the next subfolder" protocol/rules \
     '#include "protocol/record/a.h"' \
     'inside protocol/ an include is plain: "../record/a.h"'
-in_source "a room above" protocol/rules '#include "../sync/a.h"' \
+in_source "a subfolder above" protocol/rules '#include "../sync/a.h"' \
     'protocol/rules/ must not include from protocol/sync/'
-in_source "a room above the folder's own files" store '#include "chain/a.h"' \
+in_source "a subfolder above the folder's own files" store '#include "chain/a.h"' \
     'store/ must not include from store/chain/'
-in_source "the folder's own files above a room" node/net '#include "../a.h"' \
+in_source "the folder's own files above a subfolder" node/net '#include "../a.h"' \
     'node/net/ must not include from node/'
 in_source "a climb" store '#include "../protocol/a.h"' \
     'an include that climbs out of its folder with ..'
@@ -92,6 +93,10 @@ in_source "LMDB outside the store" cli '#include <lmdb.h>' \
     'only store/ includes <lmdb.h>'
 in_source "an impure header" protocol '#include <pthread.h>' \
     'protocol/ is pure and does not include <pthread.h>'
+in_source "a child of one's own" cli 'x = fork();' \
+    'fork(): children are run by system/process.h'
+in_source "a library that uses a program" workflow '#include "cli/report.h"' \
+    'workflow/ must not include from cli/'
 in_source "a banned function" store 'int x = (int)strlen("a") + atoi (y);' \
     'atoi(): cannot tell an error from zero'
 in_source "plain assert" store 'assert(x > 0);' \
@@ -119,6 +124,33 @@ printf '%s\n' "$licence" '/* "strcpy(a)' ' * atoi(b) */' \
     'goto out;' >store/b.c
 expect_clean "words in comments and strings" tools/check_source.sh
 
+# in_symbols NAME FOLDER CODE OUTPUT: FOLDER/b.c is built beside cli/a.c.
+in_symbols()
+{
+    new_tree
+    mkdir -p "$2" cli
+    cp "$tools/check_layers.py" tools/
+    echo 'int cli_a(void) { return 1; }' >cli/a.c
+    echo "$3" >"$2/b.c"
+    printf '%s\n' 'cmake_minimum_required(VERSION 3.25)' 'project(a C)' \
+        "add_library(a cli/a.c $2/b.c)" >CMakeLists.txt
+    cmake -G Ninja -B build -D CMAKE_EXPORT_COMPILE_COMMANDS=ON >/dev/null
+    cmake --build build >/dev/null
+    expect "$1" check_layers "$4"
+}
+
+check_layers()
+{
+    tools/check_layers.py build
+}
+
+in_symbols "a call upward without an include" cli/terminal \
+    'int cli_a(void); int b(void) { return cli_a(); }' \
+    'cli/terminal/b.c: cli_a: cli/terminal/ must not use cli/a.c'
+in_symbols "a library that prints" workflow \
+    'int puts(const char *); int b(void) { return puts("b"); }' \
+    'workflow/b.c: puts: only programs print'
+
 in_source "a command in another's file" cli \
     'const struct cli_command cli_cmd_team_found = {' \
     'the command belongs in cmd_team.c'
@@ -142,15 +174,15 @@ expect "a long file" tools/check_source.sh \
     'store/b.c:801: longer than 800 lines'
 
 new_tree
-printf '%s\n' "$licence" >store/left_out.c
+printf '%s\n' "$licence" >tests/unit/left_out.c
 expect "a file outside the build" tools/check_source.sh \
-    'store/left_out.c:1: no CMakeLists.txt names it'
+    'tests/unit/left_out.c:1: no CMakeLists.txt names it'
 
 new_tree
 mkdir store/attic
 printf '%s\n' "$licence" >store/attic/b.c
-expect "a room that nobody planned" tools/check_source.sh \
-    'store/attic/b.c:1: attic/ has no place among the rooms of store/'
+expect "a subfolder that nobody planned" tools/check_source.sh \
+    'store/attic/b.c:1: attic/ has no place among the subfolders of store/'
 
 new_tree
 sed 's/PROTOCOL_A_H/PROTOCOL_B_H/' protocol/a.h >a.new
