@@ -8,6 +8,24 @@
 #include "options.h"
 #include "report.h"
 
+static const struct cli_option global_options[] = {
+    {"ledger", "DIR",
+     "the ledger's folder (default: $ASSAY_LEDGER, or the one in your home "
+     "folder)",
+     false, false},
+    {"as", "KEY", "the name of the key to sign with", false, false},
+    {"team", "TEAM", "the team to sign for, by name or id", false, false},
+    {"json", NULL, "print JSON instead of text, if the command can", false,
+     false},
+    {"help", NULL, "show how to use the command", false, false},
+    {0},
+};
+
+const struct cli_option *cli_options_global(void)
+{
+    return global_options;
+}
+
 const char *cli_args_value_at(const struct cli_args *args, const char *name,
                               size_t index)
 {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * command.h - what a command is. commands.c holds the one table, from which
+ * command.h - what a command is. commands/table.c has the one table, from which
  * parser, help, man page and completions come.
  */
 #ifndef ASSAY_CLI_COMMAND_H
@@ -34,93 +34,17 @@ struct cli_command {
                          const struct cli_args *args);
 };
 
-/* The table; *count_out commands, those of one name side by side. */
-const struct cli_command *const *cli_commands(size_t *count_out);
+/* A command's place in the table. */
+struct cli_listed {
+    const struct cli_command *command;
+    const char *group; /* The heading above it in the help. */
+    bool is_common;    /* assay --help explains it. */
+};
 
-/* All commands, those of one name side by side. The entry of each is defined in
- * cmd_<name>.c, or in cmd_<name>_<sub>.c where those of one name are long. */
-/* clang-format off */
-#define CLI_COMMAND_MAP(X) \
-    X(backup) \
-    X(capture) \
-    X(carry) \
-    X(chain) \
-    X(challenge) \
-    X(check) \
-    X(claim_add) \
-    X(claim_correct) \
-    X(completion) \
-    X(desk_add) \
-    X(desk_code) \
-    X(desk_list) \
-    X(desk_open) \
-    X(desk_remove) \
-    X(endorse) \
-    X(erase) \
-    X(erasures_export) \
-    X(erasures_import) \
-    X(erasures_list) \
-    X(export) \
-    X(follow) \
-    X(help) \
-    X(hide) \
-    X(import) \
-    X(imports_list) \
-    X(imports_show) \
-    X(init) \
-    X(key_export) \
-    X(key_import) \
-    X(key_list) \
-    X(key_new) \
-    X(key_passphrase) \
-    X(key_show) \
-    X(link) \
-    X(list) \
-    X(load) \
-    X(log) \
-    X(matches) \
-    X(name_remove) \
-    X(name_set) \
-    X(open) \
-    X(peer_add) \
-    X(peer_remove) \
-    X(peers) \
-    X(prove) \
-    X(publish) \
-    X(restore) \
-    X(retract) \
-    X(room_confirm) \
-    X(room_list) \
-    X(room_omit) \
-    X(room_release) \
-    X(room_reports) \
-    X(room_show) \
-    X(search) \
-    X(show) \
-    X(similar) \
-    X(site) \
-    X(source_add) \
-    X(stats) \
-    X(status) \
-    X(sync) \
-    X(team_found) \
-    X(team_list) \
-    X(team_member) \
-    X(team_profile) \
-    X(team_revoke) \
-    X(team_rotate) \
-    X(team_show) \
-    X(team_vouch) \
-    X(trust_add) \
-    X(trust_list) \
-    X(trust_remove) \
-    X(verdict_add) \
-    X(verdict_review) \
-    X(verify)
-/* clang-format on */
-
-#define CLI_COMMAND_DECLARE(name)                                              \
-    extern const struct cli_command cli_cmd_##name;
-CLI_COMMAND_MAP(CLI_COMMAND_DECLARE)
+/* All commands; those of one group, and of one name, stand side by side. */
+struct cli_commands {
+    const struct cli_listed *all;
+    size_t count;
+};
 
 #endif

@@ -13,11 +13,15 @@
 /* Columns of an example in the manual page, which is indented twice. */
 #define MAN_WIDTH 66
 
-static void print_name(FILE *out, const struct cli_command *command)
+#define NAME_SIZE 64
+
+static const char *name_of(const struct cli_command *command,
+                           char name_out[NAME_SIZE])
 {
-    (void)fprintf(out, "assay %s%s%s", command->name,
-                  command->sub == NULL ? "" : " ",
-                  command->sub == NULL ? "" : command->sub);
+    (void)snprintf(name_out, NAME_SIZE, "%s%s%s", command->name,
+                   command->sub == NULL ? "" : " ",
+                   command->sub == NULL ? "" : command->sub);
+    return name_out;
 }
 
 /* Words of ASCII text, wrapped; later lines begin at the indent. */
@@ -69,12 +73,13 @@ static void print_example(FILE *out, const char *example, const char *indent,
     (void)fputc('\n', out);
 }
 
-/* What must be given: the arguments, and the options without which it will
- * not do. */
+/* What must be typed: the name, the arguments and the required options. */
 static void print_needed(FILE *out, const struct cli_command *command)
 {
-    (void)fprintf(out, "%s%s", command->arguments[0] == '\0' ? "" : " ",
-                  command->arguments);
+    char name[NAME_SIZE];
+
+    (void)fprintf(out, "assay %s%s%s", name_of(command, name),
+                  command->arguments[0] == '\0' ? "" : " ", command->arguments);
     for (const struct cli_option *at = command->options;
          at != NULL && at->name != NULL; at++) {
         if (at->is_required) {
@@ -98,22 +103,59 @@ static void print_option(FILE *out, const struct cli_option *option)
     print_wrapped(out, option->help, INDENT, INDENT);
 }
 
-void cli_help_print(FILE *out)
+static void print_groups(FILE *out, const struct cli_commands *commands,
+                         bool only_common)
 {
-    size_t count = 0;
-    const struct cli_command *const *all = cli_commands(&count);
+    const char *group = "";
 
     (void)fputs("assay - a ledger of signed fact-checks\n\n"
-                "Usage: assay [--ledger DIR] COMMAND ...\n\n",
+                "Usage: assay [--ledger DIR] COMMAND ...\n"
+                "To begin, open the desk app in your browser: assay desk\n",
                 out);
-    for (size_t i = 0; i < count; i++) {
-        char name[64];
+    for (size_t i = 0; i < commands->count; i++) {
+        const struct cli_listed *row = &commands->all[i];
+        char name[NAME_SIZE];
 
-        (void)snprintf(name, sizeof(name), "%s%s%s", all[i]->name,
-                       all[i]->sub == NULL ? "" : " ",
-                       all[i]->sub == NULL ? "" : all[i]->sub);
-        (void)fprintf(out, "  %-18s  ", name);
-        print_wrapped(out, all[i]->summary, 22, 22);
+        if (only_common && !row->is_common) {
+            continue;
+        }
+        if (strcmp(group, row->group) != 0) {
+            group = row->group;
+            (void)fprintf(out, "\n%s:\n", group);
+        }
+        (void)fprintf(out, "  %-18s  ", name_of(row->command, name));
+        print_wrapped(out, row->command->summary, 22, 22);
+    }
+}
+
+/* The names of the commands that are not common; none is split. */
+static void print_others(FILE *out, const struct cli_commands *commands)
+{
+    const char *before = "\nOther commands, which \"assay help\" describes:";
+    size_t column = WIDTH;
+
+    for (size_t i = 0; i < commands->count; i++) {
+        char name[NAME_SIZE];
+
+        if (commands->all[i].is_common) {
+            continue;
+        }
+        const size_t len = strlen(name_of(commands->all[i].command, name)) + 2;
+        const bool fits = column + len <= WIDTH;
+
+        (void)fprintf(out, "%s%s%s", before, fits ? " " : "\n  ", name);
+        column = (fits ? column : 1) + len;
+        before = ",";
+    }
+    (void)fputc('\n', out);
+}
+
+void cli_help_print(FILE *out, const struct cli_commands *commands,
+                    bool is_short)
+{
+    print_groups(out, commands, is_short);
+    if (is_short) {
+        print_others(out, commands);
     }
     (void)fputs("\nFor details and an example, type: assay help COMMAND\nFor "
                 "the version, type: assay --version\n",
@@ -130,7 +172,6 @@ static void print_usage(FILE *out, const struct cli_command *command)
         return;
     }
     (void)fputs("Usage: ", usage);
-    print_name(usage, command);
     print_needed(usage, command);
     if (command->options != NULL && command->options->name != NULL) {
         (void)fputs(" [options]", usage);
@@ -178,18 +219,19 @@ void cli_help_print_command(FILE *out, const struct cli_command *command)
         out);
 }
 
-size_t cli_help_print_named(FILE *out, const char *name, const char *sub)
+size_t cli_help_print_named(FILE *out, const struct cli_commands *commands,
+                            const char *name, const char *sub)
 {
-    size_t count = 0;
     size_t found = 0;
-    const struct cli_command *const *all = cli_commands(&count);
 
-    for (size_t i = 0; i < count; i++) {
-        if (strcmp(all[i]->name, name) == 0 &&
+    for (size_t i = 0; i < commands->count; i++) {
+        const struct cli_command *command = commands->all[i].command;
+
+        if (strcmp(command->name, name) == 0 &&
             (sub == NULL ||
-             (all[i]->sub != NULL && strcmp(all[i]->sub, sub) == 0))) {
+             (command->sub != NULL && strcmp(command->sub, sub) == 0))) {
             (void)fputs(found++ > 0 ? "\n----\n\n" : "", out);
-            cli_help_print_command(out, all[i]);
+            cli_help_print_command(out, command);
         }
     }
     return found;
@@ -225,7 +267,6 @@ static void put_scdoc_command(FILE *out, const struct cli_command *command)
 {
     /* A heading is taken as it is, markup or not. */
     (void)fputs("## ", out);
-    print_name(out, command);
     print_needed(out, command);
     (void)fputs("\n\n", out);
     put_escaped(out, command->summary);
@@ -243,10 +284,8 @@ static void put_scdoc_command(FILE *out, const struct cli_command *command)
     (void)fputs("```\n\n", out);
 }
 
-void cli_help_print_scdoc(FILE *out)
+void cli_help_print_scdoc(FILE *out, const struct cli_commands *commands)
 {
-    size_t count = 0;
-    const struct cli_command *const *all = cli_commands(&count);
 
     (void)fputs("assay(1)\n\n# NAME\n\nassay - a ledger of signed "
                 "fact-checks\n\n# SYNOPSIS\n\n*assay* [*--ledger* _DIR_] "
@@ -267,8 +306,8 @@ void cli_help_print_scdoc(FILE *out)
         "too long. If the text cannot be signed, it is kept in a file, and a "
         "message names the file.\n\n",
         out);
-    for (size_t i = 0; i < count; i++) {
-        put_scdoc_command(out, all[i]);
+    for (size_t i = 0; i < commands->count; i++) {
+        put_scdoc_command(out, commands->all[i].command);
     }
     (void)fputs(
         "# EXIT STATUS\n\n0 done; 1 nothing found, or the answer is no; 2 "

@@ -9,17 +9,19 @@
 
 #include "command.h"
 
-/* All commands, a line each. */
-void cli_help_print(FILE *out);
+/* The commands in groups. If is_short, the rarer ones are only named. */
+void cli_help_print(FILE *out, const struct cli_commands *commands,
+                    bool is_short);
 
 /* One command: usage, options, an example, exit codes. */
 void cli_help_print_command(FILE *out, const struct cli_command *command);
 
 /* The same for every command of that name, or for the one with that second
  * word (may be NULL). Returns how many there are. */
-size_t cli_help_print_named(FILE *out, const char *name, const char *sub);
+size_t cli_help_print_named(FILE *out, const struct cli_commands *commands,
+                            const char *name, const char *sub);
 
 /* The manual page's source for scdoc(5). */
-void cli_help_print_scdoc(FILE *out);
+void cli_help_print_scdoc(FILE *out, const struct cli_commands *commands);
 
 #endif

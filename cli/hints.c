@@ -19,9 +19,9 @@ struct hint {
 /* For records, also after "claim", "source" or "verdict". */
 static const struct hint record_hints[] = {
     {"edit change correct fix modify update",
-     "A signed record cannot be changed. To replace a verdict: assay verdict "
-     "add CLAIM --supersedes VERDICT. To withdraw a record: assay retract "
-     "RECORD"},
+     "A signed record cannot be changed. To reword a claim: assay claim "
+     "correct CLAIM. To replace a verdict: assay verdict add CLAIM "
+     "--supersedes VERDICT. To withdraw a record: assay retract RECORD"},
     {"undo withdraw revert",
      "To withdraw a record of your team: assay retract RECORD"},
     {"delete remove rm del",
@@ -116,18 +116,18 @@ static const char *advice_in_group(const char *name, const char *sub)
 
 /* The word that was probably meant: a command's first word or, with a group,
  * the second word of one of its commands. NULL where none is near. */
-static const char *nearest_word(const char *group, const char *typed)
+static const char *nearest_word(const struct cli_commands *commands,
+                                const char *group, const char *typed)
 {
-    size_t count = 0;
-    const struct cli_command *const *all = cli_commands(&count);
     const char *nearest = NULL;
     size_t best = CLI_NO_TYPO;
 
-    for (size_t i = 0; i < count; i++) {
-        const char *word = group == NULL ? all[i]->name : all[i]->sub;
+    for (size_t i = 0; i < commands->count; i++) {
+        const struct cli_command *command = commands->all[i].command;
+        const char *word = group == NULL ? command->name : command->sub;
 
         if (word == NULL ||
-            (group != NULL && strcmp(group, all[i]->name) != 0)) {
+            (group != NULL && strcmp(group, command->name) != 0)) {
             continue;
         }
         size_t distance = cli_options_typo(typed, word);
@@ -140,7 +140,8 @@ static const char *nearest_word(const char *group, const char *typed)
 }
 
 /* "team" alone, or with a word that no command of the group has. */
-static void report_group(const char *name, const char *sub)
+static void report_group(const struct cli_commands *commands, const char *name,
+                         const char *sub)
 {
     if (sub == NULL || sub[0] == '-') {
         cli_report("\"%s\" needs another word after it. See: assay help %s",
@@ -148,7 +149,7 @@ static void report_group(const char *name, const char *sub)
         return;
     }
     const char *advice = advice_in_group(name, sub);
-    const char *nearest = nearest_word(name, sub);
+    const char *nearest = nearest_word(commands, name, sub);
 
     if (advice != NULL) {
         cli_report("there is no command \"%s %s\". %s", name, sub, advice);
@@ -161,9 +162,10 @@ static void report_group(const char *name, const char *sub)
     }
 }
 
-enum cli_exit cli_hint_command(const char *name, const char *sub)
+enum cli_exit cli_hint_command(const struct cli_commands *commands,
+                               const char *name, const char *sub)
 {
-    const char *nearest = nearest_word(NULL, name);
+    const char *nearest = nearest_word(commands, NULL, name);
     const char *advice = advice_on_record(name);
 
     if (advice == NULL) {
@@ -171,7 +173,7 @@ enum cli_exit cli_hint_command(const char *name, const char *sub)
                            sizeof(other_hints) / sizeof(other_hints[0]));
     }
     if (nearest != NULL && strcmp(nearest, name) == 0) {
-        report_group(name, sub);
+        report_group(commands, name, sub);
     } else if (advice != NULL) {
         cli_report("there is no command \"%s\". %s", name, advice);
     } else if (nearest != NULL) {
@@ -223,11 +225,10 @@ static void report_address(const char *url, uint64_t kind)
                    "get its id: assay capture %s",
                    url, url);
     } else {
-        cli_report("%s is a web address, and an id is needed here. To see ids: "
-                   "assay %s. To add a claim from that page: assay claim add "
-                   "--url %s",
-                   url, cli_hint_list(kind == 0 ? ASSAY_KIND_CLAIM : kind),
-                   url);
+        cli_report("%s is a web address, and an id is needed here. To find its "
+                   "claims: assay search '%s'. To add a claim from that page: "
+                   "assay claim add --url %s",
+                   url, url, url);
     }
 }
 

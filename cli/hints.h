@@ -13,7 +13,8 @@
 /* Reports that there is no command of this name, and names the one that does
  * the job, has a similar name, or belongs to the same group. sub is the second
  * word, or NULL. */
-enum cli_exit cli_hint_command(const char *name, const char *sub);
+enum cli_exit cli_hint_command(const struct cli_commands *commands,
+                               const char *name, const char *sub);
 
 /* Reports that text is not the id of a record and what to type instead. err is
  * what assay_id_parse said of it. kind is that of the record that is needed; 0:

@@ -8,6 +8,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "commands/table.h"
 #include "context.h"
 #include "erasing.h"
 #include "help.h"
@@ -52,14 +53,14 @@ static void take_options(struct cli_context *context,
 
 static const struct cli_command *find_command(const char *name, const char *sub)
 {
-    size_t count = 0;
-    const struct cli_command *const *all = cli_commands(&count);
 
-    for (size_t i = 0; i < count; i++) {
-        if (strcmp(all[i]->name, name) == 0 &&
-            (all[i]->sub == NULL ||
-             (sub != NULL && strcmp(all[i]->sub, sub) == 0))) {
-            return all[i];
+    for (size_t i = 0; i < cli_commands.count; i++) {
+        const struct cli_command *command = cli_commands.all[i].command;
+
+        if (strcmp(command->name, name) == 0 &&
+            (command->sub == NULL ||
+             (sub != NULL && strcmp(command->sub, sub) == 0))) {
+            return command;
         }
     }
     return NULL;
@@ -149,20 +150,21 @@ static enum cli_exit run(struct cli_context *context, struct line *line,
         return CLI_DONE;
     }
     if (at == argc) {
-        cli_help_print(stdout);
+        cli_help_print(stdout, &cli_commands, true);
         return cli_args_has(&args, "help") ? CLI_DONE : CLI_USAGE;
     }
     const char *sub = at + 1 < argc ? argv[at + 1] : NULL;
     const struct cli_command *command = find_command(argv[at], sub);
     const int word_count = command != NULL && command->sub != NULL ? 2 : 1;
     if (is_desk_alone(argc - at, argv + at)) {
-        command = &cli_cmd_desk_open;
+        command = find_command("desk", "open");
     }
     if (command == NULL) {
         return asks_for_help(argc - at - 1, argv + at + 1) &&
-                       cli_help_print_named(stdout, argv[at], NULL) > 0
+                       cli_help_print_named(stdout, &cli_commands, argv[at],
+                                            NULL) > 0
                    ? CLI_DONE
-                   : cli_hint_command(argv[at], sub);
+                   : cli_hint_command(&cli_commands, argv[at], sub);
     }
     at += word_count;
     if (!cli_args_parse(command, argc - at, argv + at, &args)) {

@@ -7,11 +7,13 @@
 #include "../choices.h"
 #include "../options.h"
 #include "../report.h"
+#include "table.h"
 
 /* Whether a command is the first of its name in the table. */
-static bool is_first(const struct cli_command *const *all, size_t index)
+static bool is_first(const struct cli_listed *all, size_t index)
 {
-    return index == 0 || strcmp(all[index]->name, all[index - 1]->name) != 0;
+    return index == 0 ||
+           strcmp(all[index].command->name, all[index - 1].command->name) != 0;
 }
 
 static bool has_options(const struct cli_option *table)
@@ -85,17 +87,18 @@ static void bash_words(const struct cli_command *command)
 }
 
 /* The words behind each name. */
-static void bash_subs(const struct cli_command *const *all, size_t count)
+static void bash_subs(const struct cli_listed *all, size_t count)
 {
     (void)fputs("    case \"$target\" in\n", stdout);
     for (size_t i = 0; i < count; i++) {
-        if (all[i]->sub == NULL || !is_first(all, i)) {
+        if (all[i].command->sub == NULL || !is_first(all, i)) {
             continue;
         }
-        (void)printf("        %s) subs='", all[i]->name);
-        for (size_t j = i; j < count && strcmp(all[j]->name, all[i]->name) == 0;
+        (void)printf("        %s) subs='", all[i].command->name);
+        for (size_t j = i; j < count && strcmp(all[j].command->name,
+                                               all[i].command->name) == 0;
              j++) {
-            (void)printf("%s%s", j == i ? "" : " ", all[j]->sub);
+            (void)printf("%s%s", j == i ? "" : " ", all[j].command->sub);
         }
         (void)fputs("' ;;\n", stdout);
     }
@@ -103,32 +106,32 @@ static void bash_subs(const struct cli_command *const *all, size_t count)
 }
 
 /* The options behind each command, and the words. */
-static void bash_cases(const struct cli_command *const *all, size_t count)
+static void bash_cases(const struct cli_listed *all, size_t count)
 {
     (void)fputs("    case \"$name $sub\" in\n", stdout);
     for (size_t i = 0; i < count; i++) {
-        if (!has_options(all[i]->options)) {
+        if (!has_options(all[i].command->options)) {
             continue;
         }
-        (void)printf("        '%s %s'%s) options+='", all[i]->name,
-                     all[i]->sub == NULL ? "" : all[i]->sub,
-                     all[i]->sub == NULL ? "*" : "");
-        bash_options(all[i]->options);
+        (void)printf("        '%s %s'%s) options+='", all[i].command->name,
+                     all[i].command->sub == NULL ? "" : all[i].command->sub,
+                     all[i].command->sub == NULL ? "*" : "");
+        bash_options(all[i].command->options);
         (void)fputs("' ;;\n", stdout);
     }
     (void)fputs("    esac\n    case \"$name $sub\" in\n", stdout);
     for (size_t i = 0; i < count; i++) {
-        bash_words(all[i]);
+        bash_words(all[i].command);
     }
     (void)fputs("    esac\n", stdout);
 }
 
 /* Whether a command before this one has an option of that name. */
-static bool is_seen(const struct cli_command *const *all, size_t index,
+static bool is_seen(const struct cli_listed *all, size_t index,
                     const char *name)
 {
     for (size_t i = 0; i < index; i++) {
-        for (const struct cli_option *at = all[i]->options;
+        for (const struct cli_option *at = all[i].command->options;
              at != NULL && at->name != NULL; at++) {
             if (strcmp(at->name, name) == 0) {
                 return true;
@@ -139,11 +142,11 @@ static bool is_seen(const struct cli_command *const *all, size_t index,
 }
 
 /* Calls visit once for each name of options that take a value. */
-static void each_value(const struct cli_command *const *all, size_t count,
+static void each_value(const struct cli_listed *all, size_t count,
                        void (*visit)(const struct cli_option *option))
 {
     for (size_t i = 0; i < count; i++) {
-        for (const struct cli_option *at = all[i]->options;
+        for (const struct cli_option *at = all[i].command->options;
              at != NULL && at->name != NULL; at++) {
             if (at->value != NULL && !is_seen(all, i, at->name)) {
                 visit(at);
@@ -174,7 +177,7 @@ static void bash_free(const struct cli_option *option)
     }
 }
 
-static void bash_values(const struct cli_command *const *all, size_t count)
+static void bash_values(const struct cli_listed *all, size_t count)
 {
     (void)fputs("    case \"$before\" in\n"
                 "        -o | --output | --ledger) COMPREPLY=($(compgen -f -- "
@@ -250,7 +253,7 @@ static const char bash_end[] =
     "}\n"
     "complete -o filenames -F _assay assay\n";
 
-static void print_bash(const struct cli_command *const *all, size_t count)
+static void print_bash(const struct cli_listed *all, size_t count)
 {
     (void)fputs("# bash completion for assay; made by: assay completion bash\n",
                 stdout);
@@ -265,7 +268,7 @@ static void print_bash(const struct cli_command *const *all, size_t count)
     (void)fputs("' names='", stdout);
     for (size_t i = 0; i < count; i++) {
         if (is_first(all, i)) {
-            (void)printf(" %s", all[i]->name);
+            (void)printf(" %s", all[i].command->name);
         }
     }
     (void)fputs("'\n", stdout);
@@ -312,28 +315,30 @@ static void zsh_options(const struct cli_option *table)
 }
 
 /* The words behind one name, with what each does. */
-static void zsh_subs(const struct cli_command *const *all, size_t count,
-                     size_t first)
+static void zsh_subs(const struct cli_listed *all, size_t count, size_t first)
 {
-    (void)printf("        %s)\n            words_behind=(", all[first]->name);
-    for (size_t i = first;
-         i < count && strcmp(all[i]->name, all[first]->name) == 0; i++) {
-        (void)printf("\n                '%s:", all[i]->sub);
-        put_zsh(all[i]->summary);
+    (void)printf("        %s)\n            words_behind=(",
+                 all[first].command->name);
+    for (size_t i = first; i < count && strcmp(all[i].command->name,
+                                               all[first].command->name) == 0;
+         i++) {
+        (void)printf("\n                '%s:", all[i].command->sub);
+        put_zsh(all[i].command->summary);
         (void)fputs("'", stdout);
     }
     (void)fputs("\n            )\n            ;;\n", stdout);
 }
 
-static void zsh_names(const struct cli_command *const *all, size_t count)
+static void zsh_names(const struct cli_listed *all, size_t count)
 {
     (void)fputs("    names=(", stdout);
     for (size_t i = 0; i < count; i++) {
         if (!is_first(all, i)) {
             continue;
         }
-        (void)printf("\n        '%s:", all[i]->name);
-        put_zsh(all[i]->sub == NULL ? all[i]->summary : "(several commands)");
+        (void)printf("\n        '%s:", all[i].command->name);
+        put_zsh(all[i].command->sub == NULL ? all[i].command->summary
+                                            : "(several commands)");
         (void)fputs("'", stdout);
     }
     (void)fputs("\n    )\n", stdout);
@@ -403,7 +408,7 @@ static const char zsh_begin[] =
     "    words[2,at-1]=()\n"
     "    ((CURRENT -= at - 2))\n";
 
-static void print_zsh(const struct cli_command *const *all, size_t count)
+static void print_zsh(const struct cli_listed *all, size_t count)
 {
     (void)fputs(zsh_begin, stdout);
     zsh_names(all, count);
@@ -420,7 +425,7 @@ static void print_zsh(const struct cli_command *const *all, size_t count)
                 "    case $words[2] in\n",
                 stdout);
     for (size_t i = 0; i < count; i++) {
-        if (all[i]->sub != NULL && is_first(all, i)) {
+        if (all[i].command->sub != NULL && is_first(all, i)) {
             zsh_subs(all, count, i);
         }
     }
@@ -436,7 +441,7 @@ static void print_zsh(const struct cli_command *const *all, size_t count)
                 "    case $command in\n",
                 stdout);
     for (size_t i = 0; i < count; i++) {
-        zsh_case(all[i]);
+        zsh_case(all[i].command);
     }
     (void)fputs("    esac\n}\n_assay \"$@\"\n", stdout);
 }
@@ -445,14 +450,12 @@ static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
     const char *shell = cli_args_positional(args, 0);
-    size_t count = 0;
-    const struct cli_command *const *all = cli_commands(&count);
 
     (void)context;
     if (strcmp(shell, "bash") == 0) {
-        print_bash(all, count);
+        print_bash(cli_commands.all, cli_commands.count);
     } else if (strcmp(shell, "zsh") == 0) {
-        print_zsh(all, count);
+        print_zsh(cli_commands.all, cli_commands.count);
     } else {
         cli_report("there is no completion for \"%s\", only for bash and zsh.",
                    shell);

@@ -2,7 +2,7 @@
 /* assay help: how commands are used. */
 #include "../help.h"
 #include "../hints.h"
-#include <string.h>
+#include "table.h"
 
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
@@ -11,15 +11,17 @@ static enum cli_exit run(struct cli_context *context,
 
     (void)context;
     if (cli_args_has(args, "scdoc")) {
-        cli_help_print_scdoc(stdout);
+        cli_help_print_scdoc(stdout, &cli_commands);
         return CLI_DONE;
     }
     if (name == NULL) {
-        cli_help_print(stdout);
+        cli_help_print(stdout, &cli_commands, false);
         return CLI_DONE;
     }
-    if (cli_help_print_named(stdout, name, cli_args_positional(args, 1)) == 0) {
-        return cli_hint_command(name, cli_args_positional(args, 1));
+    if (cli_help_print_named(stdout, &cli_commands, name,
+                             cli_args_positional(args, 1)) == 0) {
+        return cli_hint_command(&cli_commands, name,
+                                cli_args_positional(args, 1));
     }
     return CLI_DONE;
 }

@@ -222,6 +222,23 @@ static enum assay_err walk(struct cli_page *page, const struct filter *filter)
     return err;
 }
 
+static const struct cli_option options[] = {
+    {"topic", "TOPIC", "only claims with this topic", false, false},
+    {"speaker", "NAME",
+     "only claims by this speaker, shown as by \"assay search\"", false, false},
+    {"sort", "newest|spread|speaker",
+     "sort and show claims as \"assay search\" does", false, false},
+    {"rating", "RATING", "only verdicts with this rating", false, false},
+    {"stance", "supports|refutes|context", "only sources with this stance",
+     false, false},
+    {"since", "TIME", "only records from this date on", false, false},
+    {"until", "TIME", "only records before this date", false, false},
+    {"limit", "N", "records per page (default: 50)", false, false},
+    {"after", "N", "show the next page; the last line of a page gives N", false,
+     false},
+    {0},
+};
+
 static enum cli_exit list_waiting(const struct cli_context *context,
                                   const struct cli_args *args,
                                   struct store_view *view)
@@ -230,8 +247,8 @@ static enum cli_exit list_waiting(const struct cli_context *context,
     struct assay_id team;
     struct cli_page page;
 
-    for (const struct cli_option *option = cli_cmd_list.options;
-         option->name != NULL; option++) {
+    for (const struct cli_option *option = options; option->name != NULL;
+         option++) {
         if (cli_args_has(args, option->name)) {
             cli_report("--%s doesn't work with the list of what is waiting.",
                        option->name);
@@ -255,8 +272,8 @@ static enum cli_exit list_stale(struct cli_context *context,
                                 const struct cli_args *args,
                                 struct store_view *view)
 {
-    for (const struct cli_option *option = cli_cmd_list.options;
-         option->name != NULL; option++) {
+    for (const struct cli_option *option = options; option->name != NULL;
+         option++) {
         if (cli_args_has(args, option->name) &&
             strcmp(option->name, "limit") != 0 &&
             strcmp(option->name, "after") != 0) {
@@ -335,23 +352,6 @@ static enum cli_exit run(struct cli_context *context,
                ? list_sorted(context, args)
                : list_records(context, args);
 }
-
-static const struct cli_option options[] = {
-    {"topic", "TOPIC", "only claims with this topic", false, false},
-    {"speaker", "NAME",
-     "only claims by this speaker, shown as by \"assay search\"", false, false},
-    {"sort", "newest|spread|speaker",
-     "sort and show claims as \"assay search\" does", false, false},
-    {"rating", "RATING", "only verdicts with this rating", false, false},
-    {"stance", "supports|refutes|context", "only sources with this stance",
-     false, false},
-    {"since", "TIME", "only records from this date on", false, false},
-    {"until", "TIME", "only records before this date", false, false},
-    {"limit", "N", "records per page (default: 50)", false, false},
-    {"after", "N", "show the next page; the last line of a page gives N", false,
-     false},
-    {0},
-};
 
 const struct cli_command cli_cmd_list = {
     .name = "list",

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "cli/command.h"
+#include "cli/commands/table.h"
 #include "cli/help.h"
 #include "cli/options.h"
 #include "testing.h"
@@ -22,38 +23,42 @@ static bool is_option_of(const struct cli_option *table, const char *name,
 /* Help, parser, completions and the manual page take the table as it is. */
 static void every_row_says_what_help_needs(void **state)
 {
-    size_t count = 0;
-    const struct cli_command *const *all = cli_commands(&count);
+    const size_t count = cli_commands.count;
+    const struct cli_listed *all = cli_commands.all;
     (void)state;
 
     assert_true(count > 0);
     for (size_t i = 0; i < count; i++) {
-        assert_non_null(all[i]->name);
-        assert_non_null(all[i]->summary);
-        assert_non_null(all[i]->arguments);
-        assert_non_null(all[i]->example);
-        assert_non_null(all[i]->run);
-        assert_int_equal(strncmp(all[i]->example, "assay ", 6), 0);
-        assert_int_equal(all[i]->summary[strlen(all[i]->summary) - 1], '.');
-        assert_true(all[i]->positional_min <= all[i]->positional_max);
+        assert_non_null(all[i].command->name);
+        assert_non_null(all[i].command->summary);
+        assert_non_null(all[i].command->arguments);
+        assert_non_null(all[i].command->example);
+        assert_non_null(all[i].command->run);
+        assert_int_equal(strncmp(all[i].command->example, "assay ", 6), 0);
+        assert_int_equal(
+            all[i].command->summary[strlen(all[i].command->summary) - 1], '.');
+        assert_true(all[i].command->positional_min <=
+                    all[i].command->positional_max);
     }
 }
 
-/* main.c and the completions look for commands of one name side by side. */
-static void rows_are_sorted_and_differ(void **state)
+/* Help and the completions rely on it. */
+static void groups_and_names_stand_once(void **state)
 {
-    size_t count = 0;
-    const struct cli_command *const *all = cli_commands(&count);
+    const struct cli_listed *rows = cli_commands.all;
     (void)state;
 
-    for (size_t i = 1; i < count; i++) {
-        int order = strcmp(all[i - 1]->name, all[i]->name);
+    for (size_t i = 1; i < cli_commands.count; i++) {
+        const struct cli_command *command = rows[i].command;
 
-        assert_true(order <= 0);
-        if (order == 0) {
-            assert_non_null(all[i - 1]->sub);
-            assert_non_null(all[i]->sub);
-            assert_true(strcmp(all[i - 1]->sub, all[i]->sub) < 0);
+        for (size_t j = 0; j < i; j++) {
+            if (strcmp(rows[j].group, rows[i].group) == 0) {
+                assert_string_equal(rows[i - 1].group, rows[i].group);
+            }
+            if (strcmp(rows[j].command->name, command->name) == 0) {
+                assert_string_equal(rows[i - 1].command->name, command->name);
+                assert_string_not_equal(rows[j].command->sub, command->sub);
+            }
         }
     }
 }
@@ -61,12 +66,12 @@ static void rows_are_sorted_and_differ(void **state)
 /* An option of a command must not hide one that all commands have. */
 static void options_have_names_of_their_own(void **state)
 {
-    size_t count = 0;
-    const struct cli_command *const *all = cli_commands(&count);
+    const size_t count = cli_commands.count;
+    const struct cli_listed *all = cli_commands.all;
     (void)state;
 
     for (size_t i = 0; i < count; i++) {
-        for (const struct cli_option *at = all[i]->options;
+        for (const struct cli_option *at = all[i].command->options;
              at != NULL && at->name != NULL; at++) {
             assert_non_null(at->help);
             assert_false(
@@ -79,19 +84,19 @@ static void options_have_names_of_their_own(void **state)
 /* The options in an example are the command's own. */
 static void examples_use_options_that_there_are(void **state)
 {
-    size_t count = 0;
-    const struct cli_command *const *all = cli_commands(&count);
+    const size_t count = cli_commands.count;
+    const struct cli_listed *all = cli_commands.all;
     (void)state;
 
     for (size_t i = 0; i < count; i++) {
-        const char *at = all[i]->example;
+        const char *at = all[i].command->example;
 
         while ((at = strstr(at, " --")) != NULL) {
             at += 3;
             size_t len = strspn(at, "abcdefghijklmnopqrstuvwxyz-");
-            if (!is_option_of(all[i]->options, at, len) &&
+            if (!is_option_of(all[i].command->options, at, len) &&
                 !is_option_of(cli_options_global(), at, len)) {
-                fail_msg("no such option: %s", all[i]->example);
+                fail_msg("no such option: %s", all[i].command->example);
             }
         }
     }
@@ -122,12 +127,12 @@ static void check_width(const struct cli_command *command)
 
 static void help_fits_a_terminal(void **state)
 {
-    size_t count = 0;
-    const struct cli_command *const *all = cli_commands(&count);
+    const size_t count = cli_commands.count;
+    const struct cli_listed *all = cli_commands.all;
     (void)state;
 
     for (size_t i = 0; i < count; i++) {
-        check_width(all[i]);
+        check_width(all[i].command);
     }
 }
 
@@ -141,7 +146,7 @@ static void examples_fit_the_manual_page(void **state)
     (void)state;
 
     assert_non_null(out);
-    cli_help_print_scdoc(out);
+    cli_help_print_scdoc(out, &cli_commands);
     rewind(out);
     while (fgets(line, sizeof(line), out) != NULL) {
         is_example = strcmp(line, "```\n") == 0 ? !is_example : is_example;
@@ -158,7 +163,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_row_says_what_help_needs),
-        cmocka_unit_test(rows_are_sorted_and_differ),
+        cmocka_unit_test(groups_and_names_stand_once),
         cmocka_unit_test(options_have_names_of_their_own),
         cmocka_unit_test(examples_use_options_that_there_are),
         cmocka_unit_test(help_fits_a_terminal),

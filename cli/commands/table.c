@@ -1,0 +1,102 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "table.h"
+
+#define DESK "Work in the browser, and share drafts"
+#define TEAM "Set up a desk on the command line"
+#define FIND "Find what is known"
+#define WRITE "Write and publish a check"
+#define FILES "Bring checks in and out"
+#define OTHERS "Work with other desks"
+#define ROOM "Show checks to readers"
+#define UPKEEP "Look after a ledger and its node"
+#define HELP "Get help"
+
+/* In the order of the help: name, group, is_common. Each is defined in
+ * cmd_<name>.c, or in cmd_<name>_<sub>.c where those of one name are long. */
+/* clang-format off */
+#define CLI_COMMAND_MAP(X) \
+    X(desk_open, DESK, true) \
+    X(desk_code, DESK, false) \
+    X(desk_add, DESK, false) \
+    X(desk_list, DESK, false) \
+    X(desk_remove, DESK, false) \
+    X(init, TEAM, true) \
+    X(key_new, TEAM, true) \
+    X(key_list, TEAM, false) \
+    X(key_show, TEAM, false) \
+    X(key_export, TEAM, false) \
+    X(key_import, TEAM, false) \
+    X(key_passphrase, TEAM, false) \
+    X(team_found, TEAM, true) \
+    X(team_member, TEAM, true) \
+    X(team_list, TEAM, false) \
+    X(team_show, TEAM, false) \
+    X(team_profile, TEAM, false) \
+    X(team_revoke, TEAM, false) \
+    X(team_rotate, TEAM, false) \
+    X(team_vouch, TEAM, false) \
+    X(name_set, TEAM, false) \
+    X(name_remove, TEAM, false) \
+    X(search, FIND, true) \
+    X(similar, FIND, true) \
+    X(chain, FIND, true) \
+    X(list, FIND, true) \
+    X(show, FIND, false) \
+    X(log, FIND, false) \
+    X(stats, FIND, false) \
+    X(capture, WRITE, true) \
+    X(claim_add, WRITE, true) \
+    X(claim_correct, WRITE, false) \
+    X(source_add, WRITE, true) \
+    X(verdict_add, WRITE, true) \
+    X(verdict_review, WRITE, false) \
+    X(endorse, WRITE, true) \
+    X(publish, WRITE, true) \
+    X(retract, WRITE, true) \
+    X(import, FILES, true) \
+    X(imports_list, FILES, false) \
+    X(imports_show, FILES, false) \
+    X(export, FILES, false) \
+    X(load, FILES, false) \
+    X(prove, FILES, true) \
+    X(verify, FILES, true) \
+    X(trust_add, OTHERS, true) \
+    X(trust_list, OTHERS, false) \
+    X(trust_remove, OTHERS, false) \
+    X(sync, OTHERS, true) \
+    X(matches, OTHERS, false) \
+    X(link, OTHERS, false) \
+    X(challenge, OTHERS, false) \
+    X(carry, OTHERS, false) \
+    X(open, ROOM, true) \
+    X(site, ROOM, false) \
+    X(hide, ROOM, false) \
+    X(room_list, ROOM, false) \
+    X(room_show, ROOM, false) \
+    X(room_omit, ROOM, false) \
+    X(room_release, ROOM, false) \
+    X(room_confirm, ROOM, false) \
+    X(room_reports, ROOM, false) \
+    X(status, UPKEEP, false) \
+    X(peers, UPKEEP, false) \
+    X(peer_add, UPKEEP, false) \
+    X(peer_remove, UPKEEP, false) \
+    X(follow, UPKEEP, false) \
+    X(backup, UPKEEP, false) \
+    X(restore, UPKEEP, false) \
+    X(check, UPKEEP, false) \
+    X(erase, UPKEEP, false) \
+    X(erasures_list, UPKEEP, false) \
+    X(erasures_export, UPKEEP, false) \
+    X(erasures_import, UPKEEP, false) \
+    X(help, HELP, false) \
+    X(completion, HELP, false)
+/* clang-format on */
+
+#define DECLARE(name, ...) extern const struct cli_command cli_cmd_##name;
+CLI_COMMAND_MAP(DECLARE)
+
+#define ROW(name, group, is_common) {&cli_cmd_##name, group, is_common},
+static const struct cli_listed all[] = {CLI_COMMAND_MAP(ROW)};
+
+const struct cli_commands cli_commands = {all, sizeof(all) / sizeof(all[0])};

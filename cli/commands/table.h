@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * table.h - the one table of commands.
+ */
+#ifndef ASSAY_CLI_COMMANDS_TABLE_H
+#define ASSAY_CLI_COMMANDS_TABLE_H
+
+#include "../command.h"
+
+extern const struct cli_commands cli_commands;
+
+#endif
