@@ -179,8 +179,10 @@ static enum cli_exit run(struct cli_context *context,
     const bool is_repair = cli_args_has(args, "repair");
     enum cli_exit code;
 
-    if (!is_repair && cli_args_has(args, "from")) {
-        cli_report("--from works only with --repair. See: assay help check");
+    if (!is_repair &&
+        (cli_args_has(args, "from") || cli_args_has(args, "reset-times"))) {
+        cli_report("--%s works only with --repair. See: assay help check",
+                   cli_args_has(args, "from") ? "from" : "reset-times");
         return CLI_USAGE;
     }
     cli_progress_begin(&told.progress);
@@ -195,6 +197,8 @@ static const struct cli_option options[] = {
     {"repair", NULL, "copy what is undamaged to a new database", false, false},
     {"from", "NODE@HOST:PORT",
      "with --repair: fetch lost records from this node", false, false},
+    {"reset-times", NULL, "with --repair: set future times of arrival to now",
+     false, false},
     CLI_CLIENT_OPTION,
     {0},
 };

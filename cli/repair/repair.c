@@ -111,13 +111,16 @@ static enum cli_exit copy(struct repair *repair)
 {
     const struct store_check_hooks hooks = {repair, hold_problem,
                                             show_progress};
+    const uint64_t latest_s = cli_args_has(repair->node.args, "reset-times")
+                                  ? repair->node.context->now_s
+                                  : UINT64_MAX;
     struct assay_fault fault = {0, NULL};
     enum assay_err err;
 
     cli_interrupt_catch();
     cli_progress_begin(&repair->progress);
-    err = store_repair_folder(repair->node.folder, &hooks, &repair->repaired,
-                              &fault);
+    err = store_repair_times(repair->node.folder, latest_s, &hooks,
+                             &repair->repaired, &fault);
     cli_progress_end(&repair->progress);
     cli_interrupt_release();
     return err == ASSAY_OK ? CLI_DONE

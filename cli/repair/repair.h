@@ -16,7 +16,7 @@ struct cli_repaired {
     char old_name[STORE_REPAIR_NAME_MAX];
 };
 
-/* Repairs the ledger in folder, with the options --from and --control. The
+/* Repairs the ledger in folder, with the options of assay check. The
  * hooks hear only of what is still lost in the end. Not CLI_DONE: the reason
  * was said; the new database may be in place all the same. */
 enum cli_exit cli_repair(struct cli_context *context,

@@ -65,7 +65,14 @@ enum assay_err store_repair_folder(const char *dir,
                                    struct store_repaired *repaired_out,
                                    struct assay_fault *fault_out);
 
-/* The same for an open ledger without views and batches, which then has the new
+/* The same, and each time of arrival after latest_s becomes latest_s. */
+ASSAY_MUST_CHECK
+enum assay_err store_repair_times(const char *dir, uint64_t latest_s,
+                                  const struct store_check_hooks *hooks,
+                                  struct store_repaired *repaired_out,
+                                  struct assay_fault *fault_out);
+
+/* Repairs an open ledger without views and batches, which then has the new
  * database. Where that cannot be opened, the ledger can only be closed. */
 ASSAY_MUST_CHECK
 enum assay_err store_repair(struct store_ledger *ledger,

@@ -34,6 +34,7 @@ struct repairing {
     struct store_meta noted; /* The old counters; zeros where unreadable. */
     bool takes_late_notes;   /* Which notes are being copied. */
     uint64_t last_lsn;       /* The last that was seen, also of lost records. */
+    uint64_t latest_s;       /* No time of arrival stays later. */
     struct store_repaired result;
 };
 
@@ -281,11 +282,12 @@ static enum assay_err put_record(struct repairing *repair,
 {
     struct store_batch *batch = repair->batch;
     const uint64_t last_lsn = batch->meta.last_lsn;
+    const uint64_t time_s = time_of(repair, find);
     uint64_t lsn = 0;
     bool has_new_body = false;
     enum assay_err err;
 
-    batch->now_s = time_of(repair, find);
+    batch->now_s = time_s < repair->latest_s ? time_s : repair->latest_s;
     batch->meta.last_lsn = find->lsn - 1;
     err = store_batch_put(batch, record, &lsn, &has_new_body);
     if (err == ASSAY_OK) {
@@ -454,12 +456,13 @@ static enum assay_err build(struct repairing *repair,
     return err == ASSAY_OK ? check_new(repair, report_out) : err;
 }
 
-enum assay_err store_repair_folder(const char *dir,
-                                   const struct store_check_hooks *hooks,
-                                   struct store_repaired *repaired_out,
-                                   struct assay_fault *fault_out)
+enum assay_err store_repair_times(const char *dir, uint64_t latest_s,
+                                  const struct store_check_hooks *hooks,
+                                  struct store_repaired *repaired_out,
+                                  struct assay_fault *fault_out)
 {
-    struct repairing repair = {.checking = {.hooks = hooks}};
+    struct repairing repair = {.checking = {.hooks = hooks},
+                               .latest_s = latest_s};
     struct store_swap swap;
     enum assay_err err = store_swap_begin(dir, &swap, fault_out);
 
@@ -484,6 +487,14 @@ enum assay_err store_repair_folder(const char *dir,
         free(repair.result.losses);
     }
     return err;
+}
+
+enum assay_err store_repair_folder(const char *dir,
+                                   const struct store_check_hooks *hooks,
+                                   struct store_repaired *repaired_out,
+                                   struct assay_fault *fault_out)
+{
+    return store_repair_times(dir, UINT64_MAX, hooks, repaired_out, fault_out);
 }
 
 /* Lets an open ledger go on with the new database. */
