@@ -189,8 +189,20 @@ static enum node_exit listen_all(struct node *node)
     return NODE_EXIT_DONE;
 }
 
+/* Whether the node has no key yet, though the ledger names desk nodes. */
+static bool may_replace_desk_node(struct store_ledger *ledger)
+{
+    struct store_key_info key;
+    struct store_stats stats;
+
+    return store_node_key_find(ledger, &key) == ASSAY_E_NOT_FOUND &&
+           store_ledger_stats(ledger, &stats) == ASSAY_OK &&
+           stats.by_kind[ASSAY_KIND_DESK] > 0;
+}
+
 static enum node_exit open_key(struct node *node)
 {
+    const bool may_replace = may_replace_desk_node(node->ledger);
     struct assay_bytes passphrase = ASSAY_BYTES_NONE;
     struct node_secret_text *text = NULL;
     enum assay_err err = node_passphrase_read(&text, &passphrase);
@@ -205,6 +217,12 @@ static enum node_exit open_key(struct node *node)
         return fail(node, "node.key", err);
     }
     assay_id_format(ASSAY_ID_NODE, node->key->pair.key.bytes, node->id);
+    if (may_replace) {
+        node_log_event(
+            &node->log, NODE_LOG_WARN, "new-node-key", "advice",
+            "If this was a desk node, its old key still gets drafts. An editor "
+            "runs: assay desk remove OLD; assay desk add NEW");
+    }
     return NODE_EXIT_DONE;
 }
 

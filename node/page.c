@@ -18,6 +18,8 @@ static const struct {
     {"listening, listen-skipped",
      "The node accepts peers at this address, or skipped a default address "
      "that this machine does not have."},
+    {"new-node-key", "The node has made a key. An older one gets drafts until "
+                     "assay desk remove."},
     {"files-limited", "The system's limit on open files allows fewer "
                       "connections than the configuration."},
     {"peer-open, peer-closed",
