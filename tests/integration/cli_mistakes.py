@@ -36,12 +36,24 @@ def exists(command):
     return False
 
 
+def the_first_help_is_short_and_names_everything(folder, start):
+    short, whole = (subprocess.check_output([ASSAY, word], text=True)
+                    for word in ("--help", "help"))
+    row = re.compile(r"^  ([a-z]+(?: [a-z]+)?)  ", re.M)
+    common = row.findall(short)
+    others = re.split(r",\s+", short.split(":\n  ")[-1].split("\n\n")[0])
+    check(15 <= len(common) <= 25, common)
+    check(sorted(common + others) == sorted(row.findall(whole)), others)
+    check(max(map(len, (short + whole).splitlines())) <= 80, "too wide")
+
+
 def a_word_for_another_command_leads_there(folder, start):
     desk = Desk(folder)
     for words, command in (
             ("edit", "assay verdict add"), ("edit", "assay retract"),
             ("undo", "assay retract"), ("delete", "assay erase"),
             ("share", "assay endorse"), ("share", "assay sync"),
+            ("correct", "assay claim correct"),
             ("find", "assay search WORDS"),
             ("claim list", "assay list claims"),
             ("source list", "assay list sources"),
@@ -74,6 +86,7 @@ def a_wrong_id_is_explained(folder, start):
             (desk.claim[:-1] + last, "There is a typo in"),
             ("claim1qqqq", "Give at least 8 characters after claim1."),
             ("https://a.example/post", "assay claim add --url"),
+            ("https://a.example/?a&b", "assay search 'https://a.example/?a&b'"),
             ("harbour", "assay list claims")):
         check(said.lower() in desk.message("chain", text).lower(), text)
     path = os.path.join(folder, "page.html")
@@ -114,6 +127,7 @@ def a_refused_node_knows_whom_to_ask(folder, start):
 
 if __name__ == "__main__":
     main([
+        the_first_help_is_short_and_names_everything,
         a_word_for_another_command_leads_there,
         a_misspelt_command_is_recognised,
         a_wrong_id_is_explained,
