@@ -13,8 +13,8 @@ static bool is_seen(struct cli_batch_signer *writer,
 {
     if (row->record.body.data == NULL && writer->code == CLI_DONE) {
         cli_report("the texts of this import haven't all reached this ledger. "
-                   "If this ledger isn't part of the desk yet, run \"assay "
-                   "desk add\". Then: assay sync");
+                   "If this ledger isn't a desk node yet, run \"assay desk "
+                   "add\". Then: assay sync");
         writer->code = CLI_REFUSED;
     }
     return writer->code == CLI_DONE;

@@ -42,7 +42,7 @@ static enum cli_exit run(struct cli_context *context,
         return CLI_ENVIRONMENT;
     }
     cli_note("%s contains only the records. To back up the saved pages and the "
-             "keys as well, copy the folders captures and keys from %s.",
+             "keys as well, copy captures, keys and node.key from %s.",
              path, store_ledger_dir(context->ledger));
     return CLI_DONE;
 }

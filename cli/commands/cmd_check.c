@@ -205,7 +205,7 @@ static const struct cli_option options[] = {
 
 const struct cli_command cli_cmd_check = {
     .name = "check",
-    .summary = "Check the whole ledger for damage.",
+    .summary = "Test the ledger's integrity, or repair it.",
     .arguments = "",
     .options = options,
     .details =

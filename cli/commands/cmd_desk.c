@@ -135,7 +135,7 @@ static enum cli_exit find_naming(struct store_view *view,
         return cli_report_err("the desk", err, NULL);
     }
     if (taking->count == 0) {
-        cli_report("this node is not part of the desk. See: assay desk list");
+        cli_report("this is not a desk node. See: assay desk list");
         return CLI_NO;
     }
     return CLI_DONE;
@@ -283,15 +283,15 @@ static const struct cli_option options[] = {{0}};
 const struct cli_command cli_cmd_desk_add = {
     .name = "desk",
     .sub = "add",
-    .summary = "Give a node access to your team's unpublished checks.",
+    .summary = "Give a node access to your team's drafts.",
     .arguments = "[NODE]",
     .positional_max = 1,
     .options = options,
     .details = "Without NODE, the command adds this ledger. Each member runs "
                "it once, and somebody adds the team's server by its node1... "
-               "id. Drafts and members' names travel only between nodes of the "
-               "desk, so these have to connect to each other directly.\n\nA "
-               "node leaves the desk when the member who added it is revoked.",
+               "id. Drafts and members' names travel only between desk nodes, "
+               "so these have to connect to each other directly.\n\nA node "
+               "leaves the desk when the member who added it is revoked.",
     .example = "assay desk add",
     .run = run_add,
 };
@@ -299,7 +299,7 @@ const struct cli_command cli_cmd_desk_add = {
 const struct cli_command cli_cmd_desk_code = {
     .name = "desk",
     .sub = "code",
-    .summary = "Print a one-time code that creates a desk on this node.",
+    .summary = "Print a setup code that creates a desk on this node.",
     .arguments = "",
     .options = options,
     .details = "Whoever has the code can found one team from a browser, within "
@@ -312,7 +312,7 @@ const struct cli_command cli_cmd_desk_code = {
 const struct cli_command cli_cmd_desk_list = {
     .name = "desk",
     .sub = "list",
-    .summary = "List the nodes that can read unpublished checks.",
+    .summary = "List the nodes that can read drafts.",
     .arguments = "",
     .options = options,
     .details = "The list is for your own teams, or for --team TEAM.",
@@ -323,7 +323,7 @@ const struct cli_command cli_cmd_desk_list = {
 const struct cli_command cli_cmd_desk_remove = {
     .name = "desk",
     .sub = "remove",
-    .summary = "Stop sending unpublished checks to a node.",
+    .summary = "Stop sending drafts to a node.",
     .arguments = "[NODE]",
     .positional_max = 1,
     .options = options,

@@ -224,8 +224,7 @@ static enum cli_exit run_open(struct cli_context *context,
 
 static const struct cli_option options[] = {
     {"peer", "NODE@HOST:PORT",
-     "another node of the desk, remembered for next time (repeatable)", false,
-     true},
+     "another desk node, remembered for next time (repeatable)", false, true},
     {"forget-peers", NULL, "forget the remembered nodes", false, false},
     {"listen", "HOST:PORT",
      "accept connections from other nodes at this address", false, false},
@@ -238,7 +237,7 @@ static const struct cli_option options[] = {
 const struct cli_command cli_cmd_desk_open = {
     .name = "desk",
     .sub = "open",
-    .summary = "Work in the browser. \"assay desk\" does the same.",
+    .summary = "Open the desk app. \"assay desk\" does the same.",
     .arguments = "",
     .options = options,
     .details = "The command creates a ledger if there is none, and runs a node "

@@ -68,7 +68,7 @@ static void write_entry(struct cli_term *term, const struct shown *shown)
 
     fmt_id_short(shown->type, entry->id.hash, 0, id);
     cli_put(term, CLI_BOLD, id);
-    cli_put(term, CLI_PLAIN, shown->is_held ? "" : " (not held here)");
+    cli_put(term, CLI_PLAIN, shown->is_held ? "" : " (not stored here)");
     put_time(term, labels[entry->order], entry->at_s);
     if (entry->has_by) {
         fmt_id_short(ASSAY_ID_RECORD, entry->by.hash, 0, id);

@@ -378,7 +378,7 @@ const struct cli_command cli_cmd_key_export = {
     .options = export_options,
     .details = "The file contains the secret key, protected by its passphrase "
                "if it has one. An existing file is not overwritten. " WHICH_KEY,
-    .example = "assay key export ann.next-qxyz9k2m -o /media/stick/next.key",
+    .example = "assay key export ann.next-qxyz9k2m -o /media/stick/spare.key",
     .run = run_export,
 };
 const struct cli_command cli_cmd_key_import = {
@@ -389,7 +389,7 @@ const struct cli_command cli_cmd_key_import = {
     .positional_min = 1,
     .positional_max = 1,
     .options = import_options,
-    .example = "assay key import /media/stick/next.key",
+    .example = "assay key import /media/stick/spare.key",
     .run = run_import,
 };
 const struct cli_command cli_cmd_key_passphrase = {

@@ -250,7 +250,7 @@ static enum cli_exit list_waiting(const struct cli_context *context,
     for (const struct cli_option *option = options; option->name != NULL;
          option++) {
         if (cli_args_has(args, option->name)) {
-            cli_report("--%s doesn't work with the list of what is waiting.",
+            cli_report("--%s doesn't work with the list of drafts.",
                        option->name);
             return CLI_USAGE;
         }
@@ -363,13 +363,12 @@ const struct cli_command cli_cmd_list = {
     .details =
         "The newest arrivals come first. --team TEAM shows only that team's "
         "records. --since and --until compare the day on which a verdict was "
-        "published, or else when a record was signed. TIME "
-        "is a date such as 2025-10-09 (midnight UTC), a time such as "
-        "2025-10-09T08:00:00Z, or seconds since 1970.\n\nWithdrawn and invalid "
-        "records are listed too, and marked.\n\n\"assay list waiting\" shows "
-        "the checks that are not published yet, for whom they wait, and since "
-        "when. \"assay list stale\" shows your verdicts that rest on a check "
-        "which was replaced or withdrawn.",
+        "published, or else when a record was signed. TIME is a date such as "
+        "2025-10-09 (midnight UTC), a time such as 2025-10-09T08:00:00Z, or "
+        "seconds since 1970.\n\nWithdrawn and invalid records are listed too, "
+        "and marked.\n\n\"assay list waiting\" shows the drafts, for whom they "
+        "wait, and since when. \"assay list stale\" shows your verdicts that "
+        "rest on a check which was replaced or withdrawn.",
     .example = "assay list verdicts --rating false --since 2025-10-01",
     .run = run,
 };

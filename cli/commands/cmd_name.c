@@ -200,8 +200,8 @@ static enum cli_exit run_remove(struct cli_context *context,
     }
     if (code == CLI_DONE) {
         cli_note("The name is erased here, and other nodes erase it when they "
-                 "hear of this. If the membership had a public name, nodes of "
-                 "the first release keep it. So do files that were given out.");
+                 "hear of this. Files that were given out keep it, and so may "
+                 "outdated nodes.");
     }
     cli_signer_clear(&signer);
     return code;

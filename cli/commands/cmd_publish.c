@@ -148,7 +148,7 @@ static enum cli_exit run(struct cli_context *context,
 
 const struct cli_command cli_cmd_publish = {
     .name = "publish",
-    .summary = "Publish a check that waits in your desk.",
+    .summary = "Publish a draft.",
     .arguments = "RECORD",
     .positional_min = 1,
     .positional_max = 1,
@@ -157,14 +157,14 @@ const struct cli_command cli_cmd_publish = {
         "If your team's verdicts need a sign-off, its claims, sources, saved "
         "pages and verdicts stay in the desk until the last sign-off publishes "
         "them. Other teams publish as they write, unless they run \"assay team "
-        "profile --hold yes\". The desk is your ledger and the nodes in "
+        "profile --hold yes\". Drafts are in your ledger and on the nodes in "
         "\"assay desk list\".\n\nThis command publishes what needs no further "
         "sign-off. A claim or verdict goes out with its sources, saved pages "
         "and approvals. Withdrawn and replaced drafts stay in the desk. "
         "Publishing can't be undone.\n\nWith --at, the command prints the id "
-        "of a schedule; \"assay retract\" cancels it. A node of the desk has "
-        "to run at that hour.\n\nWith the id of an import, the command "
-        "publishes all its checks.",
+        "of a schedule; \"assay retract\" cancels it. A desk node has to run "
+        "at that hour.\n\nWith the id of an import, the command publishes all "
+        "its checks.",
     .example = "assay publish claim1qqqqqqqq",
     .run = run,
 };

@@ -72,8 +72,8 @@ static enum cli_exit restore(struct cli_context *context,
         (void)cli_report_err(path, err, &fault);
         code = CLI_ENVIRONMENT;
     } else {
-        cli_note("The records were restored to %s. If you also copied the "
-                 "folders captures and keys, put them there now. To check the "
+        cli_note("The records were restored to %s. If you also copied "
+                 "captures, keys and node.key, put them there now. To test the "
                  "ledger: assay --ledger %s check",
                  folder, folder);
         if (!cli_args_has(args, "erasures")) {

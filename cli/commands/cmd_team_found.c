@@ -77,8 +77,8 @@ const struct cli_command cli_cmd_team_found = {
     .arguments = "",
     .options = options,
     .details = "Prints the team's id, which never changes. It also creates a "
-               "recovery key, NAME.next-TEAM, which can replace the root key. "
-               "If you work alone, create a team of one.",
+               "spare key, NAME.next-TEAM, which can replace the root key. If "
+               "you work alone, create a team of one.",
     .example = "assay team found --name \"Harbor Desk\" --as ann",
     .run = run,
 };

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * assay team rotate - puts the next root key in the place of the one before.
+ * assay team rotate - puts the spare key in the place of the one before.
  *
  * The further key is made before the record that commits to it is written,
  * and files are renamed after it; whatever a crash leaves, no key is lost, and
@@ -22,7 +22,7 @@ struct rotation {
     struct store_log root;      /* The root that ends. */
     struct store_key_info next; /* The key that it committed to. */
     size_t root_count;          /* Roots that could be meant. */
-    size_t held_count;          /* Those whose next key is here. */
+    size_t held_count;          /* Those whose spare key is here. */
     char base[CLI_KEY_NAME_SIZE];
 };
 
@@ -130,13 +130,13 @@ static enum cli_exit judge(const struct rotation *rotation)
         return CLI_USAGE;
     }
     if (rotation->root_count > 0) {
-        cli_report("the recovery key of the team is not here. It was created "
-                   "with the root key, as NAME.next-TEAM. To bring it back: "
-                   "assay key import FILE");
+        cli_report("the spare key of the team is not here. It was created with "
+                   "the root key, as NAME.next-TEAM. To bring it back: assay "
+                   "key import FILE");
         return CLI_REFUSED;
     }
-    cli_report("no key here is a team's root key or recovery key. See: assay "
-               "team list");
+    cli_report(
+        "no key here is a team's root key or spare key. See: assay team list");
     return CLI_REFUSED;
 }
 
@@ -331,15 +331,15 @@ static const struct cli_option options[] = {
 const struct cli_command cli_cmd_team_rotate = {
     .name = "team",
     .sub = "rotate",
-    .summary = "Replace your team's root key with the recovery key.",
+    .summary = "Replace your team's root key with the spare key.",
     .arguments = "",
     .options = options,
     .details =
-        "For a lost or stolen root key. The recovery key, NAME.next-TEAM, "
-        "signs; bring it here first with \"assay key import\". It takes the "
-        "name of the old key, which is kept as NAME.old-1 (unless it also "
-        "signs for another team), and a new recovery key is created. Records "
-        "that the old key signed after --last become invalid.",
+        "For a lost or stolen root key. The spare key, NAME.next-TEAM, signs; "
+        "bring it here first with \"assay key import\". It takes the name of "
+        "the old key, which is kept as NAME.old-1 (unless it also signs for "
+        "another team), and a new spare key is created. Records that the old "
+        "key signed after --last become invalid.",
     .example = "assay team rotate --note \"A laptop was stolen.\"",
     .run = run,
 };

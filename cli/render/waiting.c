@@ -94,7 +94,7 @@ enum assay_err cli_waiting_list(struct cli_page *page,
                                 const struct assay_id *team)
 {
     page->if_empty = "Nothing waits in this ledger. Colleagues' drafts reach "
-                     "it only if it is part of the desk. See: assay desk list";
+                     "it only if it is a desk node. See: assay desk list";
     return web_waiting_each(page->view, team, WEB_WAITING_IMPORTS, put_entry,
                             page);
 }

@@ -106,9 +106,9 @@ static enum cli_exit make(struct cli_context *context, bool asks,
     enum assay_err err;
 
     if (asks) {
-        code = cli_input_passphrase(
-            "Passphrase for the recovery key (may be empty)",
-            CLI_PASSPHRASE_NEW, &passphrase, &len);
+        code =
+            cli_input_passphrase("Passphrase for the spare key (may be empty)",
+                                 CLI_PASSPHRASE_NEW, &passphrase, &len);
     }
     if (code != CLI_DONE) {
         return code;
@@ -131,10 +131,9 @@ enum cli_exit cli_root_keys_make(struct cli_context *context,
     enum assay_err err;
 
     if (strlen(base) + ENDING_LEN > STORE_KEY_NAME_MAX) {
-        cli_report(
-            "the key name \"%s\" is too long, because the team's recovery key "
-            "adds %zu characters to it. Choose a shorter name.",
-            base, ENDING_LEN);
+        cli_report("the key name \"%s\" is too long, because the team's spare "
+                   "key adds %zu characters to it. Choose a shorter name.",
+                   base, ENDING_LEN);
         return CLI_REFUSED;
     }
     err = find_free(context->ledger, base, ".after-", name);
@@ -178,10 +177,9 @@ void cli_root_keys_keep(struct cli_context *context, const char *base,
         (void)cli_report_err("a key file cannot be renamed", err, NULL);
         memcpy(name, after, strlen(after) + 1);
     }
-    cli_note("%s is the team's recovery key. With it, you can replace the root "
-             "key if that is lost or stolen. Move it off this computer:\n"
-             "  assay%s%s key export %s -o FILE\n"
-             "  rm %s/keys/%s.key",
+    cli_note("%s is the team's spare key. With it, you can replace the root "
+             "key if that is lost or stolen. Move it off this computer:\n  "
+             "assay%s%s key export %s -o FILE\n  rm %s/keys/%s.key",
              name, context->ledger_option != NULL ? " --ledger " : "",
              context->ledger_option != NULL ? context->ledger_option : "", name,
              store_ledger_dir(context->ledger), name);
@@ -238,7 +236,7 @@ void cli_root_keys_advance(struct cli_context *context, const char *base,
     bool used = false;
     enum assay_err err = ASSAY_OK;
 
-    /* It may have that name already, where two teams shared their next key. */
+    /* It may have that name already, where two teams shared their spare key. */
     if (strcmp(base, next) != 0) {
         err = is_used(context->ledger, base, &used);
     }

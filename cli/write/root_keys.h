@@ -9,7 +9,7 @@
  *   NAME.old-1 ...  was replaced
  *   NAME.after-1    is on its way to be NAME.next-TEAM
  *
- * Names are for people: a next key is found by the hash that its team has
+ * Names are for people: a spare key is found by the hash that its team has
  * committed to. NAME.next, as older ledgers call it, is as good.
  */
 #ifndef ASSAY_CLI_WRITE_ROOT_KEYS_H
@@ -30,7 +30,7 @@ enum cli_exit cli_root_keys_make(struct cli_context *context,
 
 #define CLI_ROOT_KEYS_OPTION                                                   \
     {                                                                          \
-        "no-passphrase", NULL, "store the recovery key without a passphrase",  \
+        "no-passphrase", NULL, "store the spare key without a passphrase",     \
             false, false                                                       \
     }
 

@@ -41,10 +41,9 @@ static enum cli_exit check_seen(const struct store_row *row)
 {
     return row->record.body.data != NULL
                ? CLI_DONE
-               : refuse(row,
-                        "is not published, and its text hasn't reached this "
-                        "ledger. If this ledger isn't part of the desk yet, "
-                        "run \"assay desk add\". Then: assay sync");
+               : refuse(row, "is not published, and its text hasn't reached "
+                             "this ledger. If this ledger isn't a desk node "
+                             "yet, run \"assay desk add\". Then: assay sync");
 }
 
 static enum cli_exit check_kept(const struct store_row *row,

@@ -106,7 +106,7 @@ enum cli_exit cli_visibility_mark(struct cli_context *context,
         return CLI_REFUSED;
     }
     if (draft->about_count == ASSAY_LIST_MAX) {
-        cli_report("an unpublished record can refer to at most %d others.",
+        cli_report("a draft can refer to at most %d others.",
                    ASSAY_LIST_MAX - 1);
         return CLI_REFUSED;
     }

@@ -103,7 +103,7 @@ BEFORE = {
     "imports list": "assay import checks.csv --own",
     "imports show": "id=$(assay import checks.csv --own | sed -n '$s/.* //p')",
     "key new": "rm .local/share/assay/keys/ann.key",
-    "key import": "assay key export ann -o stick/next.key && "
+    "key import": "assay key export ann -o stick/spare.key && "
                   "rm .local/share/assay/keys/ann.key",
     "desk list": "assay desk add",
     "desk remove": "assay desk add",
