@@ -5,22 +5,27 @@
 # sample thread, the others answer, and all three end up with the same records.
 # However it ends, it stops its nodes and deletes its files.
 #
-#   demo.sh [--keep] PATH-OF-ASSAY PATH-OF-ASSAYD
+#   demo.sh [--keep] [--long] PATH-OF-ASSAY PATH-OF-ASSAYD
 #
-# On a terminal, Harbor's reading room stays open until Ctrl-C.
+# On a terminal, Harbor's reading room and desk app stay open until Ctrl-C.
 # With --keep, the nodes keep running in their folder if all went well.
 set -eu
 
 keep=
-if [ "${1-}" = --keep ]; then
-    keep=yes
+story=short
+while [ $# -gt 2 ]; do
+    case $1 in
+    --keep) keep=yes ;;
+    --long) story=long ;;
+    *) break ;;
+    esac
     shift
-fi
+done
 if [ $# -ne 2 ]; then
-    echo "usage: demo.sh [--keep] PATH-OF-ASSAY PATH-OF-ASSAYD" >&2
+    echo "usage: demo.sh [--keep] [--long] PATH-OF-ASSAY PATH-OF-ASSAYD" >&2
     exit 2
 fi
-assay=$1
+assay=$(realpath -s "$1")
 assayd=$2
 here=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
 
@@ -112,15 +117,6 @@ await()
     done
 }
 
-forget_node()
-{
-    rest=
-    for pid in $running; do
-        test "$pid" = "$1" || rest="$rest $pid"
-    done
-    running=$rest
-}
-
 # ------------------------------------------------------------- how it looks
 
 say()
@@ -172,28 +168,20 @@ at()
     "$assay" --ledger "$scratch/$where" "$@"
 }
 
-# The same, and prints the command. Its notes are shown only if it fails.
-try()
+# The same, but its notes are shown only if it fails.
+quietly()
 {
-    print_command "$@"
     at "$@" 2>"$scratch/notes" || {
         cat "$scratch/notes" >&2
         fail "that command was refused"
     }
 }
 
-# The same with a text on standard input, into $id: write TEXT NEWSROOM WORD...
-write()
+# The same, and prints the command.
+try()
 {
-    text=$1
-    shift
     print_command "$@"
-    printf '%s\n' "$text" | fold -s -w 74 | sed 's/^/  > /; s/ *$//'
-    id=$(printf '%s\n' "$text" | at "$@" 2>"$scratch/notes") || {
-        cat "$scratch/notes" >&2
-        fail "that command was refused"
-    }
-    printf '%s\n' "$id"
+    quietly "$@"
 }
 
 # The first letters of an id, which are enough for a command.
@@ -272,39 +260,6 @@ await_count()
     done
 }
 
-# A chain as JSON, in a form to compare: each line with its record, sorted since
-# a newsroom lists records as it received them. What differs between them is
-# left out: when a record was received, its number there, and whether the saved
-# page is there.
-facts_of()
-{
-    at "$1" --json chain "$2" >"$scratch/chain.json" || return 1
-    awk '
-        /^ ? ? ? ?[^ ]/ { about = "" }
-        /^ *"id": / { about = $2 }
-        /^ *"(received|lsn|quote_offset)":/ || /^ *"state": "/ { next }
-        { sub(/,$/, ""); print about, $0 }
-    ' "$scratch/chain.json" | LC_ALL=C sort
-}
-
-# Whether all newsrooms have the same chain of a claim.
-agree_on()
-{
-    facts_of harbor "$1" >"$scratch/harbor.facts" &&
-        facts_of coast "$1" >"$scratch/coast.facts" &&
-        facts_of valley "$1" >"$scratch/valley.facts" &&
-        cmp -s "$scratch/harbor.facts" "$scratch/coast.facts" &&
-        cmp -s "$scratch/harbor.facts" "$scratch/valley.facts"
-}
-
-show_standing()
-{
-    for newsroom in $newsrooms; do
-        printf '  %-7s ' "$newsroom"
-        at "$newsroom" chain "$1" | sed -n 's/.*Overall: //p'
-    done
-}
-
 # ------------------------------------------------------------- what happens
 
 tmp=${TMPDIR:-/tmp}
@@ -313,168 +268,45 @@ if [ "${#tmp}" -gt 60 ]; then
 fi
 scratch=$(mktemp -d "$tmp/assay-demo.XXXXXX")
 
-say "1. Three newsrooms. Each has a ledger, and desks with keys to sign with."
-tell "Harbor has two desks. All desks here are samples."
-# new_desk NEWSROOM KEY NAME
-new_desk()
+# shellcheck source=/dev/null
+. "$here/story_$story.sh"
+
+# A path as it is typed where the demonstration was started.
+typed()
 {
-    try "$1" key new --name "$2"
-    try "$1" team found --name "$3" --as "$2" >"$scratch/shown"
-    cat "$scratch/shown"
-    tail -n 1 "$scratch/shown" >"$scratch/$2.team"
+    printf '%s\n' "${1#"$PWD"/}" | sed 's|[^A-Za-z0-9_./+-]|\\&|g'
 }
-for name in $newsrooms; do
-    try "$name" init
-done
-new_desk harbor harbor "Harbor Desk (sample)"
-new_desk harbor inland "Inland Desk (sample)"
-new_desk coast coast "Coast Desk (sample)"
-new_desk valley valley "Valley Desk (sample)"
 
-say "2. Each newsroom says whose verdicts count there: those of all four desks."
-tell "They have told each other their teams' ids, on the telephone or in print."
-trust()
+show_hints()
 {
-    for desk in harbor inland coast valley; do
-        team=$(cat "$scratch/$desk.team")
-        if ! at "$1" team list | grep -q "$team  *own "; then
-            try "$1" trust add "$team"
-        fi
-    done
-}
-trust harbor
-trust coast >"$scratch/shown"
-trust valley >"$scratch/shown"
-tell "Coast and Valley do the same, each with the desks that are not its own."
-
-say "3. Each newsroom starts a node. Coast dials Harbor, Valley dials both."
-tell "Their connections are encrypted. Ids are shortened here."
-start_node harbor
-start_node coast harbor
-start_node valley harbor coast
-await_count 4
-tell "All three know all four desks now."
-
-say "4. Harbor loads a thread from a forum, with nine claims made in it."
-print_command harbor load manifest.json
-at harbor load "$here/rare-earths-thread/manifest.json" \
-    >"$scratch/ids" 2>"$scratch/notes" || {
-    cat "$scratch/notes" >&2
-    fail "the thread was refused"
-}
-cat "$scratch/ids"
-await_count "$(count_records harbor)"
-tell "All three newsrooms now have the thread, the claims, their sources and" \
-    "the verdicts. Each has checked every signature itself."
-
-claim=$(id_of ai-roi-95)
-source=$(id_of fortune-mit)
-say "5. Coast adds a verdict of its own, and Valley challenges it."
-write "The study exists, and it says of about 95% of the pilots in it that they \
-brought no return that could be measured. Companies are another matter." \
-    coast verdict add "$claim" --rating mixed --cite "$source" --rationale -
-verdict=$(short "$id")
-await_record "$id"
-echo
-write "\"Mixed\" reads as if half of the claim were right. The study is about \
-pilots of generative AI; it says nothing of all companies, nor of all AI." \
-    valley challenge "$verdict" --cite "$source" --reason -
-await_record "$id"
-
-say "6. Do the three newsrooms agree? We compare the chain of each claim there."
-print_command NEWSROOM chain CLAIM --json
-for key in asml-magnets ai-roi-95 mountain-pass; do
-    await "the newsrooms had different chains of $key" \
-        agree_on "$(id_of "$key")"
-    printf '  the same at harbor, coast and valley: %s\n' "$key"
-done
-tell "They have the same records and the same result. (Not compared: when each" \
-    "received a record, its number there, and whether the saved page is there.)" \
-    "Three teams now have a verdict on $claim:"
-show_standing "$claim"
-
-say "7. The evidence chains of three claims, each at another newsroom."
-show_chain()
-{
-    print_command "$1" chain "$(id_of "$2")"
-    at "$1" chain "$(id_of "$2")"
-    echo
-}
-show_chain harbor asml-magnets
-show_chain coast ai-roi-95
-show_chain valley mountain-pass
-
-say "8. Valley's node stops. Meanwhile, Coast revises its verdict."
-end_nodes "$(ready valley pid)"
-forget_node "$(ready valley pid)"
-tell "Valley's node has stopped: its last line is" \
-    "$(tail -n 1 "$scratch/valley.log" | sed 's/.*\(event=[a-z-]*\).*/\1/')."
-write "The challenge is right. The figure is one of pilots, and the claim makes \
-it one of companies, which misleads." \
-    coast verdict add "$claim" --rating misleading --supersedes "$verdict" \
-    --cite "$source" --rationale -
-revised=$id
-await "harbor did not get $(short "$revised")" has_record harbor "$revised"
-if has_record valley "$revised" || agree_on "$claim"; then
-    fail "valley has what was written while its node was stopped"
-fi
-show_standing "$claim"
-
-say "9. Valley's node starts again, and asks for what it missed."
-start_node valley harbor coast
-await_record "$revised"
-await "the newsrooms had different chains of $claim" agree_on "$claim"
-tell "The same at harbor, coast and valley:"
-show_standing "$claim"
-
-say "10. Each claim has a proof: a small file that anyone can check alone."
-# prove NEWSROOM CLAIM
-prove()
-{
-    print_command "$1" prove "$(id_of "$2")" -o "$2.proof"
-    at "$1" prove "$(id_of "$2")" -o "$scratch/$2.proof" 2>"$scratch/notes" ||
-        fail "$2 was not proven"
-    print_command anyone verify "$2.proof"
-    at nobody verify "$scratch/$2.proof" >"$scratch/$2.shown" ||
-        fail "the proof of $2 was not accepted"
-    printf '  %s bytes: ' "$(wc -c <"$scratch/$2.proof")"
-    sed -n 's/^What desks found: //p' "$scratch/$2.shown"
-}
-prove harbor asml-magnets
-prove coast ai-roi-95
-prove valley mountain-pass
-tell "That needed no ledger and no node. The last one in full:"
-echo
-cat "$scratch/mountain-pass.shown"
-
-show_room()
-{
-    say "Harbor's reading room is open, for browsers on this machine:"
-    room=$(at harbor open --port 0 --no-browser 2>"$scratch/notes") ||
-        fail "the reading room did not open"
-    printf '  %s\n' "$room"
-}
-
-if [ -z "$keep" ]; then
-    cat <<'END'
-
-What to try next:
-  ./run --keep                       the same, and the three nodes keep running
-With a ledger of your own:
-  assay init                         once; then as in step 1
-  assay list claims --topic ai       what there is
-  assay chain claim1... --json       the same chain for programs
-  assay chain claim1... --dot | dot -Tsvg -o chain.svg
-  assay open                         its pages, in the browser
-  assayd                             its node; then as in step 3
-  assay help                         every command, each with an example
-END
-    if [ -n "$is_watched" ]; then
-        show_room
-        echo "Ctrl-C stops the three nodes and deletes their ledgers."
-        wait "$(ready harbor pid)" || fail "a node has ended by itself"
+    say "Try it yourself (./run --long shows every step):"
+    echo "  $(typed "$assay") desk      # a desk of your own, in the browser"
+    if [ -n "$keep$is_watched" ]; then
+        ln -s "$assay" "$scratch/assay"
+        echo "  cd $(typed "$scratch")"
+        echo "  ./assay --ledger valley chain $(id_of ai-roi-95)"
+        echo "  ./assay --ledger coast peers"
     fi
-    echo "The three nodes stop now, and their ledgers are deleted."
+}
+
+# show_addresses HOW-LONG-THEY-WORK
+show_addresses()
+{
+    room=$(quietly harbor open --port 0 --no-browser)
+    setup_code=$(quietly harbor desk code)
+    say "$1"
+    echo "  room      $room"
+    echo "  desk app  ${room}desk/#token=$setup_code"
+}
+
+show_hints
+if [ -z "$keep" ]; then
+    if [ -n "$is_watched" ]; then
+        show_addresses "Open at Harbor, until Ctrl-C deletes the three ledgers:"
+        wait "$(ready harbor pid)" || fail "a node has ended by itself"
+    else
+        show_addresses "These close now; ./run --keep leaves them open:"
+    fi
     exit 0
 fi
 
@@ -500,26 +332,6 @@ $(for name in $newsrooms; do echo "stop $name $(ready "$name" pid)"; done)
 rm -rf -- "$scratch"
 END
 
-show_room
-say "The three nodes keep running, in $scratch:"
-for name in $newsrooms; do
-    printf '  %-7s %s, process %s, log in %s.log\n' "$name" \
-        "$(ready "$name" listen)" "$(ready "$name" pid)" "$name"
-    printf '          %s\n' "$(ready "$name" node)"
-done
-cat <<END
-
-What to try next:
-  assay=$assay
-  cd $scratch
-  \$assay --ledger coast status             the state of a node
-  \$assay --ledger coast peers              its connections
-  \$assay --ledger valley follow            new records (Ctrl-C ends it)
-  \$assay --ledger coast claim add --text "..." --url https://example.org/
-                                           in another window, meanwhile
-  \$assay --ledger valley chain $claim
-  \$assay help                              every command, each with an example
-To stop the nodes and delete their ledgers:
-  sh $scratch/stop.sh
-END
+echo "  sh stop.sh      # stops the nodes, and deletes their ledgers and logs"
+show_addresses "The three nodes keep running. Open at Harbor:"
 running='' scratch='' # clean_up has nothing to do.

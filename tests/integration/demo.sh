@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
-# The demonstration itself: three newsrooms come to hold the same, three claims
+# The long demonstration: three newsrooms come to hold the same, three claims
 # of the real thread, end to end, and nothing left behind.
 set -eu
 
@@ -9,8 +9,9 @@ trap 'rm -rf -- "$scratch"' EXIT
 TMPDIR=$scratch/tmp
 export TMPDIR
 mkdir "$TMPDIR"
+cd "$ASSAY_BINARY_DIR"
 
-"$ASSAY_SOURCE_DIR/samples/demo.sh" "$ASSAY_BIN" "$ASSAYD_BIN" \
+"$ASSAY_SOURCE_DIR/samples/demo.sh" --long "$ASSAY_BIN" "$ASSAYD_BIN" \
     >"$scratch/out" </dev/null
 
 fail()
@@ -47,12 +48,6 @@ shows 'Challenged by Valley Desk (sample)'
 test "$(grep -cE '^  [0-9]{4,5} bytes: ' "$scratch/out")" -eq 3 ||
     fail "the proofs of three claims are not there, or are large"
 shows 'This is the proof of one claim.'
-
-# A reader who has seen it is told how to go on.
-shows 'What to try next: ./run --keep the same, and the three nodes keep running'
-shows 'assay init once; then as in step 1'
-shows 'assay chain claim1... --json the same chain for programs'
-shows 'assay help every command, each with an example'
 
 # Where a standing is shown at all three: agreed, valley behind, and agreed.
 grep -E '^  (harbor|coast|valley) +the ratings .* \(3 teams\)' "$scratch/out" |

@@ -6,7 +6,6 @@ Nothing here sleeps: a signal is sent once the demonstration says where it is.
 """
 
 import fcntl
-import http.client
 import os
 import re
 import select
@@ -17,10 +16,12 @@ import subprocess
 import sys
 import tempfile
 import termios
+import urllib.request
 
 ASSAY = os.environ["ASSAY_BIN"]
 ASSAYD = os.environ["ASSAYD_BIN"]
 SOURCE = os.environ["ASSAY_SOURCE_DIR"]
+BUILD = os.environ["ASSAY_BINARY_DIR"]
 DEMO = os.path.join(SOURCE, "samples", "demo.sh")
 PATIENCE_S = 120
 
@@ -45,7 +46,7 @@ class Demo:
             [program, *arguments], stdin=stdin,
             stdout=stdin if is_watched else subprocess.PIPE,
             stderr=subprocess.PIPE, text=True,
-            env=environment, start_new_session=True,
+            env=environment, cwd=BUILD, start_new_session=True,
             preexec_fn=lambda: fcntl.ioctl(0, termios.TIOCSCTTY, 0))
         os.close(stdin)
         self.out = self.process.stdout or open(self.terminal, encoding="utf-8")
@@ -109,7 +110,7 @@ def a_signal_ends_all_of_it(folder, start):
     for number, (where, how, is_group) in enumerate(cases):
         case = os.path.join(folder, str(number))
         os.mkdir(case)
-        demo = start(case, ASSAY, ASSAYD)
+        demo = start(case, "--long", ASSAY, ASSAYD)
         demo.read_until(where)
         if is_group:
             os.killpg(demo.process.pid, how)
@@ -129,7 +130,7 @@ def nobody_reads_any_more(folder, start):
 
 
 def a_node_that_ends_by_itself_is_told(folder, start):
-    demo = start(folder, ASSAY, ASSAYD)
+    demo = start(folder, "--long", ASSAY, ASSAYD)
     demo.read_until("4.")
     nodes = [pid for pid, words in demo.left().items() if words[0] == ASSAYD]
     check(len(nodes) == 3, f"{len(nodes)} nodes run")
@@ -150,32 +151,67 @@ def a_node_that_does_not_start_is_told(folder, start):
     demo.check_gone()
 
 
-def kept_nodes_go_on_until_they_are_stopped(folder, start):
+def get(address):
+    opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+    with opener.open(address, timeout=PATIENCE_S) as answer:
+        return answer.read().decode()
+
+
+def check_desk_app(address):
+    """It is served, and offers to create a desk."""
+    check("<script" in get(address) and "#token=" in address, address)
+    hello = get(urllib.request.Request(
+        address.split("#")[0] + "api/hello", b"{}",
+        {"Assay-Session": "none", "Content-Type": "application/json"}))
+    check(re.search(r'"may_found": *true', hello), hello)
+
+
+def check_addresses(lines):
+    room, desk_app = (line.split()[-1] for line in lines[-2:])
+    check("Mountain Pass" in get(room), "the room is empty")
+    check_desk_app(desk_app)
+
+
+def the_short_story_fits_a_screen(folder, start):
+    demo = start(folder, ASSAY, ASSAYD)
+    out, _ = demo.end(0)
+    lines = out.splitlines()
+    check(len(lines) <= 65 and max(map(len, lines)) <= 80, out)
+    story = ["valley +node1", "Not published", "now at valley: MISLEADING",
+             "ASML uses", "quote found", "MOSTLY TRUE", "supports.*asml.com",
+             "95% of US", "refutes.*fortune.com", "MISLEADING · Coast",
+             "Mountain Pass", "MOSTLY FALSE", r"\[magnets\]",
+             "proof of one claim", r"\(3 teams\)", "/desk/"]
+    check(re.search(".*".join(story), out, re.DOTALL), out)
+    demo.check_gone()
+
+
+def the_hints_work_as_typed(folder, start):
     demo = start(folder, "--keep", ASSAY, ASSAYD)
     out, _ = demo.end(0)
     nodes = demo.left()
     check(len(nodes) == 3, f"{len(nodes)} nodes run")
-    where = re.search(r"cd (\S+/assay-demo\.\S+)", out).group(1)
-    for name in ("harbor", "coast", "valley"):
-        status = subprocess.run(
-            [ASSAY, "--ledger", os.path.join(where, name), "status"],
-            capture_output=True, text=True, timeout=PATIENCE_S, check=True)
-        at = re.search(r"listens on +(\S+)", status.stdout).group(1)
-        check(f"{name:7} {at}, process" in out, out)
-    stop = re.search(r"^  (sh .+/stop\.sh)$", out, re.MULTILINE).group(1)
-    subprocess.run(stop.split(), timeout=PATIENCE_S, check=True)
+    check_addresses(out.splitlines())
+    _, desk, *hints = out.split("Try it")[1].split("\n\n")[0].splitlines()
+    printed = subprocess.check_output(["sh", "-ec", "\n".join(hints)], text=True,
+                                      cwd=BUILD, timeout=PATIENCE_S)
+    check("95% of US" in printed and printed.count("node1") == 2, printed)
     for pid in nodes:
         wait_for_end(pid)
     demo.check_gone()
 
+    with subprocess.Popen(["sh", "-c", "exec" + desk], cwd=BUILD, text=True,
+                          env={"HOME": folder, "PATH": os.defpath},
+                          stdout=subprocess.PIPE) as process:
+        try:
+            check_desk_app(process.stdout.readline().strip())
+        finally:
+            process.terminate()
+
 
 def on_a_terminal_the_room_stays_open(folder, start):
     demo = start(folder, ASSAY, ASSAYD, is_watched=True)
-    said = demo.read_until("Ctrl-C stops")[-2]
-    client = http.client.HTTPConnection(
-        re.search(r"http://(127\.0\.0\.1:\d+)/", said)[1], timeout=PATIENCE_S)
-    client.request("GET", "/api/v1/changes")
-    check(b"Mountain Pass" in client.getresponse().read(), "the room is empty")
+    check_addresses(demo.read_until("  desk app"))
     os.write(demo.terminal, b"\x03")
     demo.end(128 + signal.SIGINT)
     demo.check_gone()
@@ -269,7 +305,8 @@ if __name__ == "__main__":
         nobody_reads_any_more,
         a_node_that_ends_by_itself_is_told,
         a_node_that_does_not_start_is_told,
-        kept_nodes_go_on_until_they_are_stopped,
+        the_short_story_fits_a_screen,
+        the_hints_work_as_typed,
         on_a_terminal_the_room_stays_open,
         wrong_options_are_refused,
         a_signal_ends_the_build,

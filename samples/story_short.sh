@@ -1,0 +1,80 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck disable=SC2154 # demo.sh sets the variables.
+#
+# The story on one screen.
+
+# Like try, but prints only some lines: excerpt SED-SCRIPT NEWSROOM WORD...
+excerpt()
+{
+    script=$1
+    shift
+    print_command "$@"
+    quietly "$@" >"$scratch/shown"
+    sed -n -E "$script" "$scratch/shown"
+}
+
+# Leaves the chain in the file "shown": chain_has NEWSROOM CLAIM PATTERN
+chain_has()
+{
+    at "$1" chain "$(id_of "$2")" >"$scratch/shown" &&
+        grep -q "$3" "$scratch/shown"
+}
+
+# The claim, its quote, the current verdicts, and the sites of their sources.
+short_chain()
+{
+    print_command "$1" chain "$(id_of "$2")"
+    await "$1 did not get the saved page" chain_has "$1" "$2" '✓ quote'
+    awk '
+        /^entered by/ { is_below = 1 }
+        NR > 1 && !is_below { print }
+        /Earlier verdicts|Sources that no/ { exit }
+        sub(/.*✓ quote/, "✓ quote") { print "  " $0 }
+        /· verdict1/ { sub(/.*─ /, ""); print "  " $0 }
+        /· source1/ && !/shown above/ {
+            sub(/.*─ /, "")
+            getline address
+            split(address, part, "/")
+            print "    " $0 " · " part[3]
+        }' "$scratch/shown"
+}
+
+say "1. Three newsrooms run a node each. Harbor loads a real forum thread."
+. "$here/story_setup.sh" >/dev/null
+for name in $newsrooms; do
+    printf '  %-7s %s... on %s has %s records\n' "$name" \
+        "$(short "$(ready "$name" node)")" "$(ready "$name" listen)" \
+        "$(count_records "$name")"
+done
+
+say "2. At Coast, Ben writes a verdict. It is a draft until his editor approves."
+claim=$(id_of ai-roi-95)
+quietly coast key new --name ben >/dev/null
+quietly coast team member ben --name Ben --role checker --signoffs 1 \
+    --as coast >/dev/null
+excerpt '' coast verdict add "$claim" --as ben --rating misleading \
+    --cite "$(id_of fortune-mit)" --rationale "The study is of pilots only."
+grep 'Not published' "$scratch/notes"
+excerpt '' coast endorse "$(short "$(cat "$scratch/shown")")" --as coast
+
+verdict='MISLEADING · Coast.*'
+for name in harbor valley; do
+    await "$name lacked the verdict" chain_has "$name" ai-roi-95 "$verdict"
+    echo "  now at $name: $(grep -o "$verdict" "$scratch/shown")"
+done
+
+say "3. The evidence chains of three claims, in short."
+short_chain harbor asml-magnets
+short_chain valley ai-roi-95
+short_chain coast mountain-pass
+
+say "4. Has this been checked?"
+excerpt 1,3p valley search magnets
+
+say "5. A proof is a small file that anyone can verify, without a ledger."
+(
+    cd "$scratch" || exit
+    try valley prove "$claim" -o ai.proof
+    excerpt '1,2p; /^What desks found/p' anyone verify ai.proof
+)
