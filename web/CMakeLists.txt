@@ -3,11 +3,27 @@
 
 # The files of assets/ are built in, so that a program needs nothing beside it.
 file(GLOB_RECURSE assets CONFIGURE_DEPENDS assets/*)
+
+# Two scripts are built in with all that they import: a page on a disk can't
+# import modules, and thirty requests would take longer than checking a proof.
+# The reader of saved pages stays apart, since few proofs need it.
+set(entries verify/browser.js verify/view/file.js)
+set(bundled "${CMAKE_CURRENT_BINARY_DIR}/bundled")
+list(TRANSFORM entries PREPEND "${bundled}/" OUTPUT_VARIABLE bundles)
+add_custom_command(OUTPUT ${bundles}
+  COMMAND "${ASSAY_ESBUILD}" ${entries} --bundle --format=esm
+    --external:*/sighting.js --legal-comments=inline --log-level=warning
+    "--banner:js=// SPDX-License-Identifier: Apache-2.0 AND MIT"
+    --outbase=. "--outdir=${bundled}"
+  WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}/assets"
+  DEPENDS ${assets} VERBATIM)
+
 set(embed "${PROJECT_SOURCE_DIR}/cmake/AssayEmbed.cmake")
 add_custom_command(OUTPUT asset_bytes.c
   COMMAND "${CMAKE_COMMAND}" -D "FOLDER=${CMAKE_CURRENT_SOURCE_DIR}/assets"
-    -D "FILES=${assets}" -D OUTPUT=asset_bytes.c -P "${embed}"
-  DEPENDS ${assets} "${embed}" VERBATIM)
+    -D "FILES=${assets}" -D "BUNDLED=${bundled}" -D "ENTRIES=${entries}"
+    -D OUTPUT=asset_bytes.c -P "${embed}"
+  DEPENDS ${assets} ${bundles} "${embed}" VERBATIM)
 add_library(assay_assets STATIC asset_bytes.c)
 target_include_directories(assay_assets PRIVATE "${PROJECT_SOURCE_DIR}")
 set_target_properties(assay_assets PROPERTIES

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * assets.h - the files of web/assets/, which are built into the programs.
+ * web/CMakeLists.txt names the scripts that come bundled with their imports.
  */
 #ifndef ASSAY_WEB_ASSETS_H
 #define ASSAY_WEB_ASSETS_H

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "testing.h"
+#include "web/assets.h"
 #include "web/html/html.h"
 #include "web/pages/parts.h"
 
@@ -87,6 +88,23 @@ static void every_message_is_found(void **state)
     }
 }
 
+static void bundles_keep_licences_and_fit_into_a_page(void **state)
+{
+    const char *const paths[] = {"verify/browser.js", "verify/view/file.js"};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof(paths) / sizeof(paths[0]); i++) {
+        const char *script = (const char *)web_asset_find(paths[i])->bytes.data;
+
+        assert_non_null(strstr(script, "noble-ed25519 - MIT License"));
+        assert_non_null(strstr(script, "noble-hashes - MIT License"));
+        assert_null(strstr(script, "\nimport "));
+        /* These would change where the page's parser ends the script. */
+        assert_null(strstr(script, "</script"));
+        assert_null(strstr(script, "<!--"));
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -95,6 +113,7 @@ int main(void)
         cmocka_unit_test(excerpt_ends_at_a_word_or_a_letter),
         cmocka_unit_test(dates_and_numbers_follow_the_language),
         cmocka_unit_test(every_message_is_found),
+        cmocka_unit_test(bundles_keep_licences_and_fit_into_a_page),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -2,7 +2,6 @@
 #include "file.h"
 
 #include "../assets.h"
-#include "../html/bundle.h"
 #include "../html/finding.h"
 #include "../room/proof.h"
 #include "claim.h"
@@ -171,7 +170,7 @@ static enum assay_err write_file(struct web_page *page,
     }
     add_asset(&parts->style, "room.css");
     add_asset(&parts->style, "verify/view/view.css");
-    web_bundle("verify/view/file.js", &parts->script);
+    add_asset(&parts->script, "verify/view/file.js");
     write_head(page, chain, parts);
     WEB_HTML(&page->html, "<body class='file'>\n");
     write_main(page, chain, parts);

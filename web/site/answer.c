@@ -4,7 +4,6 @@
 #include "../api/api.h"
 #include "../assets.h"
 #include "../desk/desk.h"
-#include "../html/bundle.h"
 #include "../pages/answer.h"
 #include "../problem.h"
 #include "../query.h"
@@ -53,12 +52,7 @@ static enum assay_err answer_asset(const struct web_request *request,
     response->status = 200;
     response->media_type = media_type_of(asset->path);
     response->exposure = WEB_ASSET;
-    /* Thirty requests would take longer than the check itself. */
-    if (strcmp(asset->path, "verify/browser.js") == 0) {
-        web_bundle(asset->path, &response->body);
-    } else {
-        assay_buffer_add(&response->body, asset->bytes);
-    }
+    assay_buffer_add(&response->body, asset->bytes);
     return ASSAY_OK;
 }
 
