@@ -6,7 +6,7 @@ set(folder "${CMAKE_INSTALL_LIBDIR}/cmake/assay")
 configure_package_config_file("${PROJECT_SOURCE_DIR}/cmake/assayConfig.cmake.in"
   "${PROJECT_BINARY_DIR}/assayConfig.cmake" INSTALL_DESTINATION "${folder}")
 write_basic_package_version_file(
-  "${PROJECT_BINARY_DIR}/assayConfigVersion.cmake" COMPATIBILITY SameMinorVersion)
+  "${PROJECT_BINARY_DIR}/assayConfigVersion.cmake" COMPATIBILITY SameMajorVersion)
 install(EXPORT assay NAMESPACE assay:: FILE assayTargets.cmake
   DESTINATION "${folder}" COMPONENT library)
 install(FILES "${PROJECT_BINARY_DIR}/assayConfig.cmake"

@@ -15,6 +15,7 @@ set(CPACK_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS
   WORLD_READ WORLD_EXECUTE)
 
 set(debian "${PROJECT_SOURCE_DIR}/packaging/debian")
+set(CPACK_PROJECT_CONFIG_FILE "${debian}/version.cmake")
 set(CPACK_PRE_BUILD_SCRIPTS "${debian}/finish.cmake")
 set(CPACK_PACKAGE_CONTACT "The Assay maintainers <maintainers@assay.example>")
 set(CPACK_PACKAGE_DESCRIPTION_SUMMARY

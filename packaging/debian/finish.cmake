@@ -4,6 +4,13 @@
 find_program(gzip gzip REQUIRED)
 find_program(strip strip REQUIRED)
 
+# Leave only today's packages in the build folder, so that assay_*.deb names one.
+file(GLOB earlier "${CPACK_PACKAGE_DIRECTORY}/assay_*.deb"
+  "${CPACK_PACKAGE_DIRECTORY}/libassay-dev_*.deb")
+if(earlier AND EXISTS "${CPACK_PACKAGE_DIRECTORY}/CMakeCache.txt")
+  file(REMOVE ${earlier})
+endif()
+
 # The date is that of $SOURCE_DATE_EPOCH where it is set.
 string(TIMESTAMP date "%a, %d %b %Y %H:%M:%S +0000" UTC)
 

@@ -82,7 +82,7 @@ if [ ! -e "$bare" ]; then
     making=$!
 fi
 echo "-- make the packages"
-rm -f build/package/*.deb
+quietly versions "$here/versions.sh"
 quietly packages cmake --workflow --preset package
 lintian --allow-root --fail-on error,warning build/package/*.deb
 echo "-- build a program with the library"
@@ -100,9 +100,9 @@ cp -a "$bare" "$work/root"
 cp "$here/steps.sh" "$work/root"
 cp build/package/assay_*.deb "$work/root/new.deb"
 cp build/package/libassay-dev_*.deb "$work/root/dev.deb"
-# The version that is upgraded differs in its number alone.
+# The version that is upgraded differs only in the time of its commit.
 dpkg-deb -R "$work/root/new.deb" "$work/old"
-sed -i 's/^Version: .*/Version: 0.0.1/' "$work/old/DEBIAN/control"
+sed -i '/^Version: /s/+[0-9]*/+1700000000/' "$work/old/DEBIAN/control"
 dpkg-deb -b "$work/old" "$work/root/old.deb" >/dev/null
 # A system that is thrown away need not wait for the disk.
 echo force-unsafe-io >"$work/root/etc/dpkg/dpkg.cfg.d/unsafe-io"

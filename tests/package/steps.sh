@@ -94,6 +94,8 @@ rm "$ledger/ready"
 
 say "upgrade"
 echo '; ours' >>$conf
+dpkg --compare-versions "$(dpkg-deb -f /new.deb Version)" gt \
+    "$(dpkg-deb -f /old.deb Version)" || fail "the version does not rise"
 install /new.deb
 [ "$(dpkg-query -W -f '${Version}' assay)" = \
     "$(dpkg-deb -f /new.deb Version)" ] || fail "it is still the old version"

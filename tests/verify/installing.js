@@ -52,7 +52,13 @@ test("the package installs from a git address", () => {
     run("git", "-C", "repo", ...words);
   }
   assert.equal(install(`git+file://${scratch}/repo`), "single");
-  assert.equal(json("package.json").version, json(PACKAGE, "package.json").version);
+});
+
+test("the package has the version of the programs", () => {
+  for (const folder of [".", PACKAGE]) {
+    const { version } = json(folder, "package.json");
+    assert.equal(`assay ${version}`, run(process.env.ASSAY_BIN, "--version"));
+  }
 });
 
 test("assay-verify says what it found, also in its exit status", () => {

@@ -12,6 +12,7 @@ if(ASSAY_GIT)
     GIT_REPOSITORY "${ASSAY_GIT}" GIT_TAG "${ASSAY_COMMIT}")
   FetchContent_MakeAvailable(assay)
 else()
+  # Programs that were written for 0.1 must find later versions.
   find_package(assay 0.1 REQUIRED)
 endif()
 
