@@ -9,6 +9,8 @@
 #include "../terminal/lines.h"
 #include "formats/text/display.h"
 
+#define VERSION_SIZE 32
+
 /* Whether the node is asked about its peers for people or for programs. */
 struct listing {
     struct fmt_doc doc;
@@ -34,11 +36,25 @@ static const char *state_name(uint64_t state)
     }
 }
 
+/* The version in "assayd 0.2.0"; false for other programs. A stranger chooses
+ * the text, so only digits and dots are taken from it. */
+static bool version_of(struct assay_bytes agent, char version_out[VERSION_SIZE])
+{
+    char text[VERSION_SIZE];
+
+    (void)snprintf(text, sizeof(text), "%.*s", (int)agent.len,
+                   agent.len > 0 ? (const char *)agent.data : "");
+    /* Only 0.1.0 gives its name alone. */
+    return sscanf(strcmp(text, "assayd") == 0 ? "assayd 0.1.0" : text,
+                  "assayd %31[0-9.]", version_out) == 1;
+}
+
 static void add_json(struct listing *listing,
                      const struct assay_control_peer *peer)
 {
     struct fmt_doc *doc = &listing->doc;
     json_t *object = fmt_doc_object(doc);
+    char version[VERSION_SIZE];
 
     fmt_doc_put_word(doc, object, "state", state_name(peer->state));
     fmt_doc_put_id(doc, object, "node", ASSAY_ID_NODE,
@@ -54,6 +70,8 @@ static void add_json(struct listing *listing,
     fmt_doc_put_number(doc, object, "bytes_out", peer->bytes_out);
     fmt_doc_put_number(doc, object, "score", peer->score);
     fmt_doc_put_text(doc, object, "agent", peer->agent);
+    fmt_doc_put_word(doc, object, "version",
+                     version_of(peer->agent, version) ? version : NULL);
     fmt_doc_add(doc, listing->list, object);
 }
 
@@ -61,6 +79,7 @@ static void print_peer(const struct assay_control_peer *peer)
 {
     const bool is_away = peer->state == ASSAY_CONTROL_PEER_AWAY;
     char node[ASSAY_ID_TEXT_MAX] = "an unknown node";
+    char version[VERSION_SIZE];
     char in[FMT_NUMBER_MAX];
     char out[FMT_NUMBER_MAX];
 
@@ -73,6 +92,9 @@ static void print_peer(const struct assay_control_peer *peer)
                  is_away ? "not connected" : state_name(peer->state),
                  peer->is_static ? ", permanent" : "",
                  peer->is_synced ? ", in step" : "");
+    if (version_of(peer->agent, version)) {
+        (void)printf("version %s, ", version);
+    }
     if (!is_away) {
         (void)printf("%s records in, %s out, ", in, out);
     }

@@ -12,7 +12,7 @@
 #include <stdlib.h>
 
 /* How we call ourselves. */
-#define AGENT "assayd"
+#define AGENT "assayd " ASSAY_VERSION
 
 /* Lines about strangers that are logged, at once and a second. A connection
  * costs a stranger next to nothing, and thousands a second would fill a disk.

@@ -533,6 +533,24 @@ def only_what_a_neighbour_follows_is_told(folder, start):
     node.end()
 
 
+def only_a_version_is_shown_of_a_programs_name(folder, start):
+    for index, (agent, version) in enumerate([
+            ("assayd 1.20.3, in step \u202e%s", "1.20.3"), ("", None),
+            ("assayd " + "9" * 57, "9" * 24), ("another 1.0", None)]):
+        node = start(nodes.new_ledger(folder, str(index)), "--allow", "open")
+        session = connect(node, [], Ledger(),
+                          type("Named", (Session,), {"agent": agent}))
+        node.wait("peer-open")
+        words = "--ledger", node.ledger, "peers"
+        (peer,) = nodes.document(nodes.run(*words, "--json"))["peers"]
+        nodes.check(peer["version"] == version, peer)
+        text = nodes.run(*words)
+        nodes.check(f"version {version}, 0 records" in text if version
+                    else "version" not in text, text)
+        session.end()
+        node.end()
+
+
 if __name__ == "__main__":
     sys.exit(nodes.main([
         read_all,
@@ -546,4 +564,5 @@ if __name__ == "__main__":
         records_go_from_neighbour_to_neighbour,
         a_body_that_one_holds_back_comes_from_others,
         only_what_a_neighbour_follows_is_told,
+        only_a_version_is_shown_of_a_programs_name,
     ]))

@@ -143,13 +143,15 @@ class Ledger:
 class Session:
     """One connection, from the handshake to the last word."""
 
+    agent = "sync_client.py"
+
     def __init__(self, stream, channel, teams, ledger):
         self.stream, self.channel = stream, channel
         self.ledger, self.teams = ledger, set(teams)
         self.follows = xor(self.prf(0, b"t", team) for team in teams)
         root, count = self.root(0)
         self.say(HELLO, [1], int(time.time()), os.urandom(8), self.follows,
-                 root, count, {1: "sync_client.py"})
+                 root, count, {1: self.agent})
         # It may be closed for its key alone, which is known before a hello.
         self.hello = self.hear(HELLO, CLOSE)
         assert self.hello[0] == CLOSE or self.hello[1] == [1]
