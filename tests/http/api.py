@@ -3,6 +3,7 @@
 
 import hashlib
 import re
+import urllib.parse
 
 import cbor2
 
@@ -31,6 +32,17 @@ def a_chain_is_that_of_the_command_line(api, claim):
         api.get(f"claims/{wrong}/chain.json", 400)
     proof = api.room.file("proof", api.get(f"claims/{claim}/proof"))
     same(nodes.document(nodes.run("verify", proof, "--json"))["proof_of"], claim)
+
+
+def a_page_links_its_json(room, claim):
+    for query in "", "?as_of=4000000000":
+        page = f"/de/claim/{claim}/{query}"
+        (link,) = re.findall(
+            r'<link rel="alternate" type="application/json" href="(.*?)"',
+            room.ask(page).data.decode())
+        path = urllib.parse.urljoin(page, link)
+        same(path, f"/api/v1/claims/{claim}/chain.json{query}")
+        same(room.ask(path).status, 200)
 
 
 def records_are_as_signed(api, record):
@@ -112,6 +124,7 @@ def the_sample_thread_is_served(folder, start):
     verdict = next(one["id"] for one in changes_come_once_and_in_order(api) if
                    one["kind"] == "verdict" and one["speaker"]["team"] == team)
     a_chain_is_that_of_the_command_line(api, ids["ai-roi-95"])
+    a_page_links_its_json(api.room, ids["ai-roi-95"])
     records_are_as_signed(api, verdict)
     reviews_come_in_pages(api, team, verdict)
     a_saved_page_is_released_and_never_runs(api)

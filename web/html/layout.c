@@ -56,6 +56,17 @@ static void write_assets(struct web_page *page, const struct web_head *head)
         WEB_HTML(html, "team/{}/", web_id(ASSAY_ID_TEAM, head->team));
     }
     WEB_HTML(html, "feed.atom'>\n");
+    if (head->claim != NULL) {
+        WEB_HTML(html,
+                 "<link rel='alternate' type='application/json' "
+                 "href='{/}api/v1/claims/{}/chain.json",
+                 web_id(ASSAY_ID_CLAIM, head->claim));
+        uint64_t as_of_s = store_view_as_of(page->visit->view);
+        if (as_of_s != STORE_NOW) {
+            WEB_HTML(html, "?as_of={}", web_digits(as_of_s));
+        }
+        WEB_HTML(html, "'>\n");
+    }
 }
 
 static void write_masthead(struct web_page *page)

@@ -27,6 +27,7 @@ struct web_head {
     struct web_value title;
     struct web_value description; /* For link previews; may be zeros. */
     const struct assay_id *team;  /* Whose feed to offer; NULL: the room's. */
+    const struct assay_id *claim; /* Whose JSON to offer; may be NULL. */
     bool is_unlisted;             /* Not for search engines. */
 };
 

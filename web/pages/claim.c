@@ -27,6 +27,7 @@ static void begin(struct web_page *page, const struct store_chain *chain)
     struct web_head head = {
         .title = web_text(assay_buffer_bytes(&title)),
         .description = web_word("claim.unchecked", NULL),
+        .claim = &chain->item.id,
         .is_unlisted = chain->as_of_s != STORE_NOW || chain->item.is_retracted,
     };
     if (chain->joint.standing == ASSAY_STANDING_CONTESTED) {
