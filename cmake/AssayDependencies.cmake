@@ -12,6 +12,7 @@ pkg_check_modules(JANSSON REQUIRED IMPORTED_TARGET jansson>=2.14)
 pkg_check_modules(ON_DEMAND REQUIRED libcurl>=7.87 zlib libbrotlidec libzstd
   libzip>=1.7 libseccomp>=2.5 gdlib)
 pkg_check_modules(SQLITE REQUIRED sqlite3>=3.40)
+pkg_check_modules(ICU REQUIRED icu-i18n)
 find_path(ASSAY_STEMMER_INCLUDE libstemmer.h REQUIRED)
 pkg_check_modules(IDN2 REQUIRED IMPORTED_TARGET libidn2>=2.3)
 pkg_check_modules(UV REQUIRED IMPORTED_TARGET libuv>=1.44)

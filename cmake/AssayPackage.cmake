@@ -29,9 +29,10 @@ set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SHLIBDEPS ON)
 # dpkg-shlibdeps doesn't see the libraries that are loaded on demand.
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_DEPENDS
   "adduser, libbrotli1, libcurl4 (>= 7.87), libzstd1, zlib1g")
+string(REGEX MATCH "^[0-9]+" icu "${ICU_VERSION}")
 string(APPEND CPACK_DEBIAN_PROGRAMS_PACKAGE_DEPENDS
   ", libsqlite3-0 (>= 3.40), libstemmer0d (>= 2.2)"
-  ", libseccomp2, libzip4 | libzip5")
+  ", libicu${icu}, libseccomp2, libzip4 | libzip5")
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_RECOMMENDS "ca-certificates, libgd3")
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SUGGESTS
   "chromium, poppler-utils, xdg-utils")

@@ -30,6 +30,7 @@ set_target_properties(assay_assets PROPERTIES
   EXPORT_COMPILE_COMMANDS OFF C_CLANG_TIDY "")
 
 assay_library(assay_web)
+target_include_directories(assay_web SYSTEM PRIVATE ${ICU_INCLUDE_DIRS})
 target_link_libraries(assay_web
   PRIVATE assay_assets
   PUBLIC assay_workflow)

@@ -4,17 +4,54 @@
 #include "web/html/html.h"
 #include "web/pages/parts.h"
 
+#include <pthread.h>
+#include <stdlib.h>
+
 #include <jansson.h>
 
-static void expect(const char *tag, struct web_value value, const char *wanted)
+static void expect_in(struct web_language language, struct web_value value,
+                      const char *wanted)
 {
     struct assay_buffer out = {0};
-    struct web_html html = {.out = &out, .language = web_language_find(tag)};
+    struct web_html html = {.out = &out, .language = language};
 
     WEB_HTML(&html, "{}", value);
     assay_buffer_add_byte(&out, 0);
     assert_string_equal((const char *)out.data, wanted);
     assay_buffer_clear(&out);
+}
+
+static void expect(const char *tag, struct web_value value, const char *wanted)
+{
+    expect_in(web_language_find(tag), value, wanted);
+}
+
+static void *say_one_check(void *out)
+{
+    struct web_html html = {.out = out, .language = web_language_find("de")};
+
+    WEB_HTML(&html, "{}", WEB_SAY("claim.checks", web_count(1)));
+    assay_buffer_add_byte(out, 0);
+    return NULL;
+}
+
+/* This test comes first, while nothing is loaded. */
+static void threads_share_the_first_use(void **state)
+{
+    enum { COUNT = 4 };
+    struct assay_buffer out[COUNT] = {0};
+    pthread_t threads[COUNT];
+
+    (void)state;
+    for (size_t i = 0; i < COUNT; i++) {
+        assert_int_equal(
+            pthread_create(&threads[i], NULL, say_one_check, &out[i]), 0);
+    }
+    for (size_t i = 0; i < COUNT; i++) {
+        assert_int_equal(pthread_join(threads[i], NULL), 0);
+        assert_string_equal((const char *)out[i].data, "Eine Prüfung");
+        assay_buffer_clear(&out[i]);
+    }
 }
 
 static void text_is_escaped(void **state)
@@ -64,14 +101,38 @@ static void dates_and_numbers_follow_the_language(void **state)
     expect("de", WEB_SAY("claim.checks", web_count(1)), "Eine Prüfung");
 }
 
+static void counts_choose_the_same_forms_as_in_javascript(void **state)
+{
+    json_t *all = json_load_file(ASSAY_TEST_VECTORS "/plurals.json", 0, NULL);
+    struct web_language language = {0};
+    json_t *example = NULL;
+    const char *count = NULL;
+    json_t *text = NULL;
+
+    (void)state;
+    assert_non_null(all);
+    json_object_foreach(all, language.tag, example)
+    {
+        language.messages = json_object_get(example, "messages");
+        json_object_foreach(json_object_get(example, "texts"), count, text)
+        {
+            expect_in(language,
+                      WEB_SAY("days", web_count(strtoull(count, NULL, 10))),
+                      json_string_value(text));
+        }
+    }
+    json_decref(all);
+}
+
 static void every_message_is_found(void **state)
 {
     struct web_language language;
 
     (void)state;
     for (size_t i = 0; web_language_at(i, &language); i++) {
-        json_t *all = json_loadb((const char *)language.messages.data,
-                                 language.messages.len, 0, NULL);
+        struct assay_bytes file = web_asset_find(language.asset)->bytes;
+        json_t *all = json_loadb((const char *)file.data, file.len,
+                                 JSON_REJECT_DUPLICATES, NULL);
 
         assert_non_null(all);
         for (void *at = json_object_iter(all); at != NULL;
@@ -108,10 +169,12 @@ static void bundles_keep_licences_and_fit_into_a_page(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(threads_share_the_first_use),
         cmocka_unit_test(text_is_escaped),
         cmocka_unit_test(only_web_addresses_become_links),
         cmocka_unit_test(excerpt_ends_at_a_word_or_a_letter),
         cmocka_unit_test(dates_and_numbers_follow_the_language),
+        cmocka_unit_test(counts_choose_the_same_forms_as_in_javascript),
         cmocka_unit_test(every_message_is_found),
         cmocka_unit_test(bundles_keep_licences_and_fit_into_a_page),
     };

@@ -75,11 +75,3 @@ test("assay-verify says what it found, also in its exit status", () => {
     assert.equal(result.status, status);
   }
 });
-
-test("each language of the room has all messages of the view", () => {
-  const shape = (name) => Object.entries(json(PACKAGE, "view", name))
-    .map(([key, text]) => [key, text.match(/\{\w+\}|</g)]);
-  for (const name of fs.readdirSync(join(SOURCE, "web/assets/messages"))) {
-    assert.deepEqual(shape(name), shape("en.json"));
-  }
-});

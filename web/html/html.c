@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "html.h"
 
+#include "plural.h"
 #include "protocol/check.h"
 #include "value.h"
 
@@ -38,8 +39,12 @@ static struct assay_bytes pattern_of(const struct web_html *html,
 {
     const struct web_value *count =
         value_named(message->values, assay_bytes_of("count"));
-    const char *variant =
-        count != NULL && count->number == 1 ? "one" : message->variant;
+    const char *variant = message->variant;
+    char category[WEB_PLURAL_SIZE];
+    if (count != NULL) {
+        web_plural_category(html->language.tag, count->number, category);
+        variant = category;
+    }
     struct assay_bytes pattern = ASSAY_BYTES_NONE;
     if (variant != NULL) {
         char key[KEY_SIZE];

@@ -70,8 +70,8 @@ struct web_value web_id(enum assay_id_type type, const struct assay_id *id);
 struct web_value web_word(const char *key, const char *variant);
 
 /* A message with values. Its placeholders name a value by type: {text}, {name},
- * {count}, {date}, and {word} for a web_word. With a count of 1, "key.one" is
- * taken if it exists. The result lives until the end of the block. */
+ * {count}, {date}, and {word} for a web_word. A count chooses its plural form,
+ * such as "key.few". The result lives until the end of the block. */
 #define WEB_SAY(key, ...)                                                      \
     web_say(key, (const struct web_value[]){__VA_ARGS__, {0}})
 struct web_value web_say(const char *key, const struct web_value *values);

@@ -121,7 +121,7 @@ static void write_scripts(struct web_html *html, const struct parts *parts)
     (void)snprintf(words, sizeof(words), "verify/view/%s.json",
                    html->language.tag);
     WEB_HTML(html, "<script type='application/json' id='room-words'>");
-    assay_buffer_add(html->out, html->language.messages);
+    add_asset(html->out, html->language.asset);
     WEB_HTML(html,
              "</script>\n<script type='application/json' id='check-words'>");
     add_asset(html->out, words);

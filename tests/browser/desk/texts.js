@@ -9,13 +9,7 @@ import { difference } from "../../../web/assets/desk/show/difference.js";
 import { check, source } from "../harness.js";
 import { messagesOf } from "./person.js";
 
-const [en, de] = ["en", "de"].map((lang) => messagesOf("desk/messages", lang));
-
-await check("both languages have the same messages and placeholders", () => {
-  const shape = (all) =>
-    Object.entries(all).map(([key, text]) => [key, new Set(text.match(/{\w+}/g))]);
-  assert.deepEqual(shape(de), shape(en));
-});
+const en = messagesOf("desk/messages", "en");
 
 await check("every error of the API has a message", () => {
   const page = fs.readFileSync(join(source, "docs/engineers/desk-api.md"), "utf8");

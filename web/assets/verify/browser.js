@@ -6,7 +6,8 @@
 import { PROOF_MAX } from "./proof.js";
 import { check } from "./view/check.js";
 import { download, proofUrl } from "./view/download.js";
-import { element, speaker } from "./view/words.js";
+import { translator } from "./view/messages.js";
+import { element } from "./view/words.js";
 
 /** @import { Capture } from "./quotes.js" */
 
@@ -53,7 +54,7 @@ export async function show(section) {
   if (!proof) {
     throw new Error("The room no longer shows this claim.");
   }
-  const say = speaker({ ...roomWords, ...ownWords });
+  const say = translator(lang, { ...roomWords, ...ownWords });
 
   /** @param {number} allowance */
   const run = async (allowance) => {

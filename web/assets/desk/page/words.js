@@ -2,6 +2,7 @@
 //
 // Messages and dates in the member's language. The desk's message files add
 // to those of the reading room.
+import { translator } from "../../verify/view/messages.js";
 import { h, tame } from "./dom.js";
 import { preferred } from "./local.js";
 
@@ -34,16 +35,12 @@ export const has = (key) => Object.hasOwn(messages, key);
 const isolate = (text) =>
   /[\u0590-\uffff]/.test(text) ? `\u2068${tame(text)}\u2069` : text;
 
-/**
- * @param {string} key
- * @param {Record<string, unknown>} values For the {placeholders}.
- */
-export function t(key, values = {}) {
+const translate = translator(language, messages, isolate);
+
+/** @type {typeof translate} */
+export function t(key, values) {
   if (!has(key)) reportError(new Error(`There is no message "${key}".`));
-  const text = (values.count === 1 && messages[`${key}.one`]) || messages[key];
-  return (text ?? key).replace(/{(\w+)}/g, (_, name) =>
-    isolate(String(values[name] ?? "")),
-  );
+  return translate(key, values);
 }
 
 /** @type {(key: string, values?: Record<string, unknown>) => HTMLElement} */

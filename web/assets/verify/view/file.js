@@ -7,7 +7,8 @@ import { verify } from "../index.js";
 import { PROOF_MAX } from "../proof.js";
 import { check } from "./check.js";
 import { download, proofUrl } from "./download.js";
-import { findingWords, isolated, speaker } from "./words.js";
+import { translator } from "./messages.js";
+import { findingWords, isolated } from "./words.js";
 
 /** @import { Chain } from "../index.js" */
 
@@ -15,7 +16,7 @@ import { findingWords, isolated, speaker } from "./words.js";
 const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
 const section = byId("check");
-const say = speaker({
+const say = translator(document.documentElement.lang, {
   ...JSON.parse(byId("room-words").textContent),
   ...JSON.parse(byId("check-words").textContent),
 });

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// Messages, elements, and the words in which the room says what desks found.
+// Elements, and the words in which the room says what desks found.
 import { RATINGS } from "../kinds.js";
 
 /** @import { Entry } from "../entries.js" */
 /** @import { Chain } from "../index.js" */
-/** @typedef {ReturnType<typeof speaker>} Say */
+/** @typedef {ReturnType<typeof import("./messages.js").translator>} Say */
 
 // Characters that could make a text read as another. Pages spell them out.
 const SPELLED_OUT = /[\u2029-\u202e\u2066-\u2069\ufffe\uffff]/g;
@@ -22,18 +22,6 @@ export const harmless = (text) =>
  * @param {string} text
  */
 export const isolated = (text) => `\u2068${harmless(text)}\u2069`;
-
-/**
- * Returns a function that fills in a message. With a count of 1, it takes
- * "key.one" if that exists.
- * @param {Record<string, string>} messages
- * @returns {(key: string, values?: Record<string, string | number>) => string}
- */
-export const speaker = (messages) => (key, values = {}) =>
-  ((values.count === 1 && messages[`${key}.one`]) || messages[key]).replace(
-    /\{(\w+)\}/g,
-    (_, name) => String(values[name]),
-  );
 
 /**
  * Strings become text, never markup.
