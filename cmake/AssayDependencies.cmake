@@ -7,6 +7,10 @@ pkg_check_modules(SODIUM REQUIRED IMPORTED_TARGET libsodium>=1.0.18)
 pkg_check_modules(NETTLE REQUIRED IMPORTED_TARGET nettle>=3.4)
 pkg_check_modules(CBOR REQUIRED IMPORTED_TARGET libcbor>=0.8.0)
 pkg_check_modules(LMDB REQUIRED IMPORTED_TARGET lmdb>=0.9.24)
+if(NOT ASSAY_PROGRAMS)
+  return()
+endif()
+
 pkg_check_modules(JANSSON REQUIRED IMPORTED_TARGET jansson>=2.14)
 # Not linked: system/library.h loads them when a command needs them.
 pkg_check_modules(ON_DEMAND REQUIRED libcurl>=7.87 zlib libbrotlidec libzstd

@@ -3,6 +3,9 @@
 # use the store have nothing more to link.
 add_library(assay_files OBJECT arena.c files.c)
 target_link_libraries(assay_files PRIVATE assay_options assay_protocol)
+if(NOT ASSAY_PROGRAMS)
+  return()
+endif()
 
 add_library(assay_system STATIC
   library.c process.c program.c sandbox.c temporary.c)

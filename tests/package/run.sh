@@ -65,7 +65,10 @@ embed()
     GIT_CONFIG_GLOBAL=$work/gitconfig cmake -G Ninja -S "$here/embed" \
         -B "$work/fetched" -D "ASSAY_GIT=file://$root" \
         -D "ASSAY_COMMIT=$(git rev-parse HEAD)" &&
-        cmake --build "$work/fetched" --target embed || return 1
+        cmake --build "$work/fetched" || return 1
+    # It has not even looked for what only the programs need.
+    ! grep -E 'esbuild|icu-i18n|jansson|libzip|seccomp|gdlib' \
+        "$work/fetched/CMakeCache.txt" || return 1
 
     build/package/cli/assay --ledger "$work/ledger" init || return 1
     for program in embed found/embed fetched/embed; do
