@@ -4,15 +4,7 @@
 #include <string.h>
 
 #include "protocol/kind.h"
-#include "protocol/kinds/verdict.h"
-
-static void put_ratings(FILE *out)
-{
-    for (int i = 1; i <= ASSAY_RATING_COUNT; i++) {
-        (void)fprintf(out, "%s%s", i == 1 ? "" : " ",
-                      assay_rating_name((enum assay_rating)i));
-    }
-}
+#include "protocol/kinds/ratings.h"
 
 static void put_relations(FILE *out)
 {
@@ -38,7 +30,7 @@ static bool are_words(const char *called)
 bool cli_choices_put(FILE *out, const char *called)
 {
     if (strcmp(called, "RATING") == 0) {
-        put_ratings(out);
+        (void)fputs(ASSAY_RATING_MAP(ASSAY_RATING_NAME, " ", " "), out);
         return true;
     }
     if (strstr(called, "RELATION") != NULL) {
@@ -54,20 +46,6 @@ bool cli_choices_put(FILE *out, const char *called)
         }
     }
     return true;
-}
-
-const char *cli_choices_ratings(char *out)
-{
-    size_t len = 0;
-
-    for (int i = 1; i <= ASSAY_RATING_COUNT && len < CLI_RATINGS_MAX; i++) {
-        len += (size_t)snprintf(out + len, CLI_RATINGS_MAX - len, "%s%s",
-                                i == 1                    ? ""
-                                : i == ASSAY_RATING_COUNT ? " or "
-                                                          : ", ",
-                                assay_rating_name((enum assay_rating)i));
-    }
-    return out;
 }
 
 bool cli_choices_are_keys(const char *called)

@@ -9,17 +9,10 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-/* Room for the names of all ratings in a sentence. */
-#define CLI_RATINGS_MAX 256
-
 /* Writes the words that may stand for what is called so (an option's value, or
  * a command's arguments), with a space between two. False, and nothing, where
  * it stands for anything. */
 bool cli_choices_put(FILE *out, const char *called);
-
-/* Writes all ratings, "true, mostly-true, ... or outdated", into out, which has
- * room for CLI_RATINGS_MAX bytes. Returns out. */
-const char *cli_choices_ratings(char *out);
 
 /* Whether a key of the keyring is what is called so. */
 bool cli_choices_are_keys(const char *called);

@@ -7,6 +7,7 @@
 #include "options.h"
 #include "report.h"
 
+#include "formats/url/split.h"
 #include "protocol/reading/ascii.h"
 
 #include <langinfo.h>
@@ -56,9 +57,7 @@ static bool is_meant_as_address(const char *value)
     const struct assay_bytes text = fmt_chars_trimmed(assay_bytes_of(value));
     const size_t pos = assay_ascii_at(text, 0) == '<' ? 1 : 0;
 
-    return assay_ascii_has(text, pos, "http://") ||
-           assay_ascii_has(text, pos, "https://") ||
-           assay_ascii_has(text, pos, "www.");
+    return fmt_url_begins(text, pos) || assay_ascii_has(text, pos, "www.");
 }
 
 /* Where words may stand, an address is one word that begins like one. */
@@ -70,7 +69,8 @@ static bool is_url(const char *called, const char *value)
     return strstr(called, "URL") != NULL;
 }
 
-/* Paths stay as they are: any byte can be part of one. */
+/* Paths stay as they are: any byte can be part of one. So does an address to
+ * fetch that has a password: without it, the server would send another page. */
 static bool is_path(const char *called, const char *value)
 {
     if (strstr(called, "FILE") == NULL && strstr(called, "DIR") == NULL) {
@@ -78,7 +78,8 @@ static bool is_path(const char *called, const char *value)
     }
     return strchr(called, '|') == NULL || access(value, F_OK) == 0 ||
            (strstr(called, "URL") != NULL && strstr(called, "TEXT") == NULL &&
-            !is_meant_as_address(value));
+            (!is_meant_as_address(value) ||
+             fmt_url_split(assay_bytes_of(value)).user.len > 0));
 }
 
 /* The locale's old code page, if bytes can be in that; else NULL. */

@@ -5,6 +5,7 @@
 #include "files.h"
 #include "formats/text/characters.h"
 #include "formats/text/encoding.h"
+#include "protocol/kinds/ratings.h"
 #include "protocol/reading/ascii.h"
 
 #include <errno.h>
@@ -24,8 +25,8 @@ static const char introduction[] =
     "published,\n"
     "#   desk, speaker, said (when), appearances (where), title, rationale,\n"
     "#   sources, topics, language; or skip.\n"
-    "# A word is: true, mostly-true, mixed, misleading, mostly-false, false,\n"
-    "#   unproven, satire, outdated; or skip, to leave its rows out.\n"
+    "# A word is: " ASSAY_RATING_NAMES ";\n"
+    "#   or skip, to leave its rows out.\n"
     "\n";
 
 static void add_line(struct assay_buffer *text, const char *kind,

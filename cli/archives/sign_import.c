@@ -174,8 +174,8 @@ static enum import_source_state find_source(const struct signing *signing,
 static void add_source(struct signing *signing,
                        const struct fmt_check_source *given)
 {
-    const struct assay_id key =
-        import_identity_of_source(&signing->claim, given->url);
+    const struct assay_id key = import_identity_of_source(
+        &signing->claim, given->url, IMPORT_FORM_CURRENT);
     const struct assay_source source = {
         .place.url = given->url, .stance = given->stance, .note = given->note};
     struct assay_id id;
@@ -239,7 +239,7 @@ static struct assay_id sign_report(const struct signing *signing)
 
     if (texts[FMT_CHECK_DESK].len == 0) {
         texts[FMT_CHECK_DESK] = import_cells_shorten(
-            table, import_identity_site(texts[FMT_CHECK_URL]), ASSAY_NAME_MAX);
+            table, fmt_url_site(texts[FMT_CHECK_URL]), ASSAY_NAME_MAX);
     }
     if (texts[FMT_CHECK_WORD].len == 0) {
         texts[FMT_CHECK_WORD] = assay_bytes_of(assay_rating_name(check.rating));

@@ -2,6 +2,7 @@
 #include "undo_import.h"
 
 #include "../terminal/progress.h"
+#include "formats/url/clean.h"
 #include "import_records.h"
 #include "store/chain/chain.h"
 #include "store/refs.h"
@@ -46,6 +47,7 @@ static bool is_needed(struct cli_batch_signer *writer,
 static void restore(struct cli_batch_signer *writer,
                     const struct cli_import_record *retraction)
 {
+    char url[ASSAY_URL_MAX + 1];
     struct assay_source source;
     struct store_stage stage;
     struct store_row claim;
@@ -64,6 +66,7 @@ static void restore(struct cli_batch_signer *writer,
                      store_stage_find(retraction->view, on, &claim, &stage)) &&
         !stage.is_dropped) {
         cli_builder_begin(&writer->builder, ASSAY_KIND_SOURCE);
+        source.place.url = fmt_url_without_user(source.place.url, url);
         assay_source_write(&source, writer->builder.salt,
                            &writer->builder.writer);
         (void)cli_batch_about(writer, ASSAY_REL_ON, on);

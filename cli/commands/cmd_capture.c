@@ -5,7 +5,7 @@
 #include "../report.h"
 #include "../write/input.h"
 #include "../write/record_builder.h"
-#include "protocol/text.h"
+#include "formats/url/split.h"
 #include "workflow/capture/fetch.h"
 
 #include <errno.h>
@@ -104,7 +104,7 @@ static const char *find_job(const struct cli_args *args, enum job *job_out)
                               cli_args_has(args, "open") ? "open" : "text");
     }
     *job_out = JOB_FILE;
-    if (assay_text_is_url(assay_bytes_of(word))) {
+    if (fmt_url_begins(assay_bytes_of(word), 0)) {
         *job_out = cli_args_has(args, "browser") ? JOB_BROWSER : JOB_FETCH;
     }
     return word;

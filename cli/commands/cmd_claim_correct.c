@@ -2,6 +2,7 @@
 #include "../report.h"
 #include "../write/sign_publication.h"
 #include "../write/statement.h"
+#include "formats/url/clean.h"
 #include "web/item_id.h"
 
 #include <stdio.h>
@@ -23,6 +24,7 @@ static const struct cli_option options[] = {
 
 struct correction {
     struct assay_id old_id;
+    char urls[ASSAY_LIST_MAX][ASSAY_URL_MAX + 1];
     struct assay_buffer old_body; /* The claim borrows from it. */
     struct assay_claim claim;
     struct assay_note note;
@@ -77,6 +79,11 @@ static enum cli_exit read_old(const struct cli_statement *statement,
                   ? ASSAY_E_NOMEM
                   : assay_claim_read(assay_buffer_bytes(&correction->old_body),
                                      &correction->claim, NULL);
+    }
+    for (size_t i = 0; i < correction->claim.place_count; i++) {
+        struct assay_place *place = &correction->claim.places[i];
+
+        place->url = fmt_url_without_user(place->url, correction->urls[i]);
     }
     store_chain_free(old);
     return err == ASSAY_OK ? code

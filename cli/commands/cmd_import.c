@@ -13,6 +13,7 @@
 #include "../archives/import_file.h"
 #include "../interrupt.h"
 #include "../report.h"
+#include "protocol/kinds/ratings.h"
 #include "store/transfer/fresh.h"
 #include "store/transfer/transfer.h"
 
@@ -281,8 +282,7 @@ const struct cli_command cli_cmd_import = {
         "read. A sheet needs a claim and a rating in each row. Further fields "
         "are url (of the article), published, desk, speaker, said (when), "
         "appearances (where), title, rationale, sources, topics and language. "
-        "Ratings are true, mostly-true, mixed, misleading, mostly-false, "
-        "false, unproven, satire and outdated. In place of a field or rating, "
+        "A rating is " ASSAY_RATING_NAMES ". In place of a field or rating, "
         "skip leaves a column or rows out.\n\n"
         "Checks on the site in your team's profile, or all with --own, become "
         "your verdicts, dated as published. Others become evidence of what "

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "../choices.h"
 #include "../report.h"
 #include "../write/sign_publication.h"
 #include "../write/statement.h"
 
 #include "protocol/date.h"
+#include "protocol/kinds/ratings.h"
 #include "protocol/kinds/verdict.h"
 #include "store/chain/chain.h"
 #include "web/item_id.h"
@@ -54,12 +54,10 @@ static enum cli_exit read_options(const struct cli_args *args,
                                   struct assay_verdict *verdict)
 {
     const char *rating = cli_args_value(args, "rating");
-    char ratings[CLI_RATINGS_MAX];
 
     verdict->rating = assay_rating_by_name(assay_bytes_of(rating));
     if (verdict->rating == 0) {
-        cli_report("--rating must be %s, not %s.", cli_choices_ratings(ratings),
-                   rating);
+        cli_report("--rating must be %s, not %s.", ASSAY_RATING_NAMES, rating);
         return CLI_USAGE;
     }
     if (cli_args_has(args, "beside") && cli_args_has(args, "supersedes")) {
@@ -410,8 +408,7 @@ const struct cli_command cli_cmd_verdict_add = {
     .positional_min = 1,
     .positional_max = 1,
     .options = options,
-    .details = "Ratings: true, mostly-true, mixed, misleading, mostly-false, "
-               "false, unproven, satire, outdated.\n\nA new verdict replaces "
+    .details = "Ratings: " ASSAY_RATING_NAMES ".\n\nA new verdict replaces "
                "your team's earlier verdicts and drafts on the claim, unless "
                "you add --beside. Say what changed with --correction or "
                "--update.\n\nIf you rely on another team's check, name it with "

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What names what in a manifest, and the rules that no table of fields says. */
-#include "../choices.h"
 #include "manifest_internal.h"
 
 #include "protocol/check.h"
 #include "protocol/kind_row.h"
+#include "protocol/kinds/ratings.h"
 
 #include <stdlib.h>
 
@@ -312,11 +312,10 @@ static void check_verdict(struct cli_manifest_reader *reader,
     verdict->rating =
         assay_rating_by_name(assay_bytes_of(verdict->rating_name));
     if (verdict->rating == 0) {
-        char ratings[CLI_RATINGS_MAX];
         size_t mark = cli_manifest_enter(reader, "rating", CLI_MANIFEST_NONE);
 
         cli_manifest_fail(reader, ASSAY_E_MALFORMED, "it must be %s",
-                          cli_choices_ratings(ratings));
+                          ASSAY_RATING_NAMES);
         cli_manifest_leave(reader, mark);
     }
     resolve_list(reader, names, "cites", ASSAY_KIND_SOURCE, &verdict->cites);

@@ -4,6 +4,7 @@
 #include "../interrupt.h"
 #include "../report.h"
 #include "formats/input/sniff.h"
+#include "formats/url/split.h"
 #include "search/similar/image_search.h"
 #include "store/chain/picture.h"
 #include "system/files.h"
@@ -28,7 +29,7 @@ static bool is_named_like_picture(const char *text)
 
     if (ending == NULL ||
         (strchr(text, ' ') != NULL && access(text, F_OK) != 0) ||
-        strstr(text, "://") != NULL ||
+        fmt_url_begins(assay_bytes_of(text), 0) ||
         strncmp(text, "www.", strlen("www.")) == 0) {
         return false;
     }

@@ -3,6 +3,7 @@
 
 #include "../terminal/term.h"
 #include "chain_words.h"
+#include "formats/url/split.h"
 #include "render_tree.h"
 #include "web/item_id.h"
 
@@ -141,20 +142,13 @@ static void write_name(FILE *out, const struct assay_id *id)
     (void)fputc('"', out);
 }
 
-static bool begins_with(struct assay_bytes text, const char *start)
-{
-    size_t len = strlen(start);
-
-    return text.len > len && memcmp(text.data, start, len) == 0;
-}
-
 /* Where the box leads to in a picture that can be clicked: whole, while the
  * label has the address in lines. */
 static void write_url(FILE *out, struct assay_bytes url)
 {
     static const char unsafe[] = "\"\\<>";
 
-    if (!begins_with(url, "https://") && !begins_with(url, "http://")) {
+    if (!fmt_url_begins(url, 0)) {
         return;
     }
     (void)fputs(", URL=\"", out);

@@ -7,6 +7,7 @@
 
 #include "spelling.h"
 
+#include "formats/url/split.h"
 #include "protocol/text.h"
 
 #include <inttypes.h>
@@ -122,21 +123,6 @@ static bool set_blank(struct cli_cells *cells, uint32_t code_point,
     return true;
 }
 
-static bool begins_url(struct assay_bytes text, size_t start)
-{
-    static const char *const schemes[] = {"https://", "http://"};
-
-    for (size_t i = 0; i < sizeof(schemes) / sizeof(schemes[0]); i++) {
-        size_t len = strlen(schemes[i]);
-
-        if (text.len - start > len &&
-            memcmp(text.data + start, schemes[i], len) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* Whether a character that is no blank is of a web address. Those go over the
  * end of a terminal's line, so what could look there like a line of ours ends
  * them: beyond ASCII only letters and digits go on. */
@@ -144,7 +130,7 @@ static bool is_of_url(const struct cli_cells *cells, size_t start,
                       uint32_t code_point)
 {
     if (!cells->is_in_url) {
-        return begins_url(cells->text, start);
+        return fmt_url_begins(cells->text, start);
     }
     return code_point < ASCII_END || iswalnum((wint_t)code_point) != 0;
 }

@@ -3,6 +3,7 @@
 
 #include "../text/characters.h"
 #include "../url/clean.h"
+#include "../url/split.h"
 #include "protocol/reading/ascii.h"
 
 #define SEPARATORS ",;|"
@@ -37,12 +38,6 @@ static void *keep_items(struct fmt_table *table, const void *items, size_t size,
     return kept == NULL ? NULL : memcpy(kept, items, *count * size);
 }
 
-static bool begins_address(struct assay_bytes text, size_t pos)
-{
-    return assay_ascii_has(text, pos, "http://") ||
-           assay_ascii_has(text, pos, "https://");
-}
-
 /* The address of an archived page has another inside, but behind a slash. */
 static size_t address_end(struct assay_bytes line, size_t begin)
 {
@@ -53,7 +48,7 @@ static size_t address_end(struct assay_bytes line, size_t begin)
     while (end < line.len && line.data[end] != closer &&
            !is_one_of(line.data[end], " \t\"<>") &&
            !(is_one_of(line.data[end], SEPARATORS) &&
-             (begins_address(line, end + 1) ||
+             (fmt_url_begins(line, end + 1) ||
               assay_ascii_at(line, end + 1) == ' '))) {
         end++;
     }
@@ -94,7 +89,7 @@ static void add_addresses(struct sources *sources, struct assay_bytes line)
                                       .is_cited = true};
 
     for (size_t pos = 0; pos < line.len; pos++) {
-        if (begins_address(line, pos)) {
+        if (fmt_url_begins(line, pos)) {
             const size_t end = address_end(line, pos);
 
             source.url = assay_ascii_slice(line, pos, end);

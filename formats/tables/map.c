@@ -2,6 +2,7 @@
 #include "map.h"
 
 #include "../text/characters.h"
+#include "protocol/kinds/ratings.h"
 #include "protocol/reading/ascii.h"
 
 static bool read_column(struct fmt_map *map, struct assay_bytes name,
@@ -38,10 +39,9 @@ static bool read_word(struct fmt_map *map, struct assay_bytes word,
         rating = FMT_MAP_OPEN;
     }
     if (rating == 0) {
-        return fmt_remark_set(
-            remark,
-            "has an unknown rating. Use true, mostly-true, mixed, misleading, "
-            "mostly-false, false, unproven, satire, outdated or skip.");
+        return fmt_remark_set(remark,
+                              "has an unknown rating. Use " ASSAY_RATING_NAMES
+                              "; or skip.");
     }
     fmt_dictionary_put(&map->words, word, rating);
     return true;

@@ -5,6 +5,7 @@
 
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
+#include "split.h"
 
 #include <idn2.h>
 #include <stdio.h>
@@ -27,14 +28,14 @@ static void add(struct url *url, const char *part, size_t len)
 }
 
 /* Percent-encodes what RFC 3986 doesn't allow, as RFC 3987 section 3.1 does. */
-static void add_encoded(struct url *url, const char *part, size_t len)
+static void add_encoded(struct url *url, struct assay_bytes part)
 {
-    for (size_t i = 0; i < len; i++) {
-        uint8_t byte = (uint8_t)part[i];
+    for (size_t i = 0; i < part.len; i++) {
+        const uint8_t byte = part.data[i];
         char code[sizeof("%00")];
 
-        if (byte < ASCII_END && strchr("\"<>\\^`{|}", byte) == NULL) {
-            add(url, part + i, 1);
+        if (byte > ' ' && byte <= '~' && strchr("\"<>\\^`{|}", byte) == NULL) {
+            add(url, (const char *)&byte, 1);
         } else {
             (void)snprintf(code, sizeof(code), "%%%02X", byte);
             add(url, code, strlen(code));
@@ -144,23 +145,6 @@ static bool begins_with_host(const char *text)
            !is_file_name((struct assay_bytes){(const uint8_t *)text, len});
 }
 
-/* Returns what follows the scheme; NULL if text is no web address. */
-static char *add_scheme(struct url *url, char *text)
-{
-    const struct assay_bytes typed = assay_bytes_of(text);
-
-    if (assay_ascii_has(typed, 0, "http://") ||
-        assay_ascii_has(typed, 0, "https://")) {
-        size_t len = strcspn(text, "/") + 2;
-
-        add(url, text, len);
-        return text + len;
-    }
-    text += assay_ascii_has(typed, 0, "//") ? 2 : 0;
-    add(url, "https://", strlen("https://"));
-    return begins_with_host(text) ? text : NULL;
-}
-
 static bool add_host(struct url *url, const char *host)
 {
     char *ascii = NULL;
@@ -180,38 +164,36 @@ static bool add_host(struct url *url, const char *host)
     return is_name;
 }
 
-/* [ userinfo "@" ] host [ ":" port ]. An IPv6 address is ASCII, so it comes out
- * the same wherever it is split. */
-static bool add_authority(struct url *url, char *authority)
+/* An IPv6 address is ASCII, so it comes out the same wherever it is split. */
+static bool add_host_and_port(struct url *url, struct assay_bytes given)
 {
-    char *at = strchr(authority, '@');
-    char *host = at == NULL ? authority : at + 1;
-    char *port = strchr(host, ':');
+    char host[ASSAY_URL_MAX + 1];
 
-    add_encoded(url, authority, (size_t)(host - authority));
+    (void)snprintf(host, sizeof(host), "%.*s", (int)given.len, given.data);
+    char *port = strchr(host, ':');
     if (port != NULL) {
         *port++ = '\0';
     }
-    bool is_host = add_host(url, host);
+    bool is_host = given.len < sizeof(host) && add_host(url, host);
     if (port != NULL) {
         fmt_chars_narrow(port);
+        is_host = is_host && strchr(port, '@') == NULL;
         add(url, ":", 1);
         add(url, port, strlen(port));
     }
     return is_host;
 }
 
-static bool add_rest(struct url *url, char *rest)
+/* Leaves the user out. False if the host is not valid. */
+static bool add_parts(struct url *url, const struct fmt_url *parts)
 {
-    char *path = rest + strcspn(rest, "/?#");
-    char first = *path;
-
-    *path = '\0';
+    add_encoded(url, parts->scheme.len > 0 ? parts->scheme
+                                           : assay_bytes_of("https://"));
+    const bool is_host = add_host_and_port(url, parts->host);
+    add_encoded(url, parts->rest);
     /* Browsers and libraries disagree on the host where it has a backslash. */
-    bool is_host = strchr(rest, '\\') == NULL && add_authority(url, rest);
-    *path = first;
-    add_encoded(url, path, strlen(path));
-    return is_host;
+    return is_host &&
+           assay_ascii_until(parts->user, 0, "\\") == parts->user.len;
 }
 
 bool fmt_url_clean(char *text, char url_out[ASSAY_URL_MAX + 1],
@@ -229,13 +211,14 @@ bool fmt_url_clean(char *text, char url_out[ASSAY_URL_MAX + 1],
     if (!is_one_word(text, remark) || !is_visible(text, remark)) {
         return false;
     }
-    char *rest = add_scheme(&url, text);
-    if (rest == NULL) {
+    text += strncmp(text, "//", 2) == 0 ? 2 : 0;
+    const struct fmt_url parts = fmt_url_split(assay_bytes_of(text));
+    if (parts.scheme.len == 0 && !begins_with_host(text)) {
         return fmt_remark_set(remark,
                               "is not an http or https URL. Give a web "
                               "address, such as https://example.org/page");
     }
-    bool is_host = add_rest(&url, rest);
+    bool is_host = add_parts(&url, &parts);
     if (url.len > ASSAY_URL_MAX) {
         return fmt_remark_set(remark,
                               "has %zu bytes when encoded, but an address can "
@@ -247,6 +230,46 @@ bool fmt_url_clean(char *text, char url_out[ASSAY_URL_MAX + 1],
         return fmt_remark_set(remark, "has no valid host name or port. Copy "
                                       "the address from the browser.");
     }
+    if (parts.user.len > 0) {
+        (void)fmt_remark_set(remark,
+                             "has a user name or password, which was left out: "
+                             "anybody could read it in the record.");
+    }
     memcpy(url_out, url.text, url.len + 1);
     return true;
+}
+
+enum assay_err fmt_url_encode(struct assay_bytes text, bool keeps_fragment,
+                              struct assay_buffer *url_out)
+{
+    struct fmt_url parts =
+        fmt_url_split(keeps_fragment ? text : fmt_url_cut(&text, "#"));
+    struct url url = {.len = 0};
+
+    /* Without a scheme it is a relative link, whose "@" ends no user. */
+    add_encoded(&url, parts.scheme.len > 0 ? parts.scheme : parts.user);
+    add_encoded(&url, parts.host);
+    add_encoded(&url, parts.rest);
+    url_out->len = 0;
+    if (url.len > ASSAY_URL_MAX) {
+        return ASSAY_E_LIMIT;
+    }
+    assay_buffer_add(
+        url_out, (struct assay_bytes){(const uint8_t *)url.text, url.len + 1});
+    url_out->len = url_out->has_failed ? 0 : url.len;
+    return assay_buffer_err(url_out);
+}
+
+struct assay_bytes fmt_url_without_user(struct assay_bytes url,
+                                        char copy[ASSAY_URL_MAX + 1])
+{
+    const struct fmt_url parts = fmt_url_split(url);
+
+    if (parts.user.len == 0) {
+        return url;
+    }
+    (void)snprintf(copy, ASSAY_URL_MAX + 1, "%.*s%.*s", (int)parts.scheme.len,
+                   url.data, (int)(parts.host.len + parts.rest.len),
+                   parts.host.data);
+    return assay_bytes_of(copy);
 }

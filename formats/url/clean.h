@@ -1,17 +1,31 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * clean.h - web addresses as people copy them.
+ * clean.h - makes web addresses fit for a record. A user name and password are
+ * always left out. tests/vectors/urls.json has the examples, also for the desk
+ * app's core/address.js.
  */
 #ifndef ASSAY_FORMATS_URL_CLEAN_H
 #define ASSAY_FORMATS_URL_CLEAN_H
 
 #include "../text/remark.h"
-
+#include "protocol/buffer.h"
 #include "protocol/limits.h"
 
-/* Writes the address as assay_text_is_url wants it; one that is so already
- * stays the same to the byte. Uses text up. False: remark has the reason. */
+/* For an address as people copy it. What is valid already stays the same to the
+ * byte. Uses text up. remark says why it returns false, or what was left
+ * out. */
 bool fmt_url_clean(char *text, char url_out[ASSAY_URL_MAX + 1],
                    struct fmt_remark *remark);
+
+/* For an address or link from a server or a web archive. Replaces url_out; a
+ * zero follows its bytes. ASSAY_E_LIMIT beyond ASSAY_URL_MAX, ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK enum assay_err fmt_url_encode(struct assay_bytes text,
+                                               bool keeps_fragment,
+                                               struct assay_buffer *url_out);
+
+/* For an address that a new record takes from an older one. Returns url, or
+ * else what it has written to copy. */
+struct assay_bytes fmt_url_without_user(struct assay_bytes url,
+                                        char copy[ASSAY_URL_MAX + 1]);
 
 #endif

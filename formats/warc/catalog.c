@@ -5,6 +5,8 @@
 #include "digest.h"
 #include "warc_read.h"
 
+#include "../url/clean.h"
+#include "../url/split.h"
 #include "protocol/hash.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
@@ -33,12 +35,12 @@ static bool make_key(struct assay_bytes text,
     struct assay_buffer buffer = {0};
     struct assay_hasher hasher;
     uint8_t hash[ASSAY_HASH_SIZE];
-    bool is_url = fmt_http_url(text, false, &buffer) == ASSAY_OK &&
+    bool is_url = fmt_url_encode(text, false, &buffer) == ASSAY_OK &&
                   assay_text_is_url(assay_buffer_bytes(&buffer));
 
     if (is_url) {
         struct assay_bytes url = assay_buffer_bytes(&buffer);
-        size_t path = assay_ascii_until(url, strlen("https://"), "/?");
+        size_t path = url.len - fmt_url_split(url).rest.len;
 
         for (size_t pos = 0; pos < path; pos++) {
             buffer.data[pos] = (uint8_t)assay_ascii_lower(buffer.data[pos]);
@@ -375,7 +377,7 @@ enum assay_err fmt_catalog_load(const struct fmt_entry *entry,
                 ->server[strspn(exchange->server, "0123456789abcdefABCDEF.:")] =
                 '\0';
         }
-        err = fmt_http_url(without_urn(record.url), false, &exchange->url);
+        err = fmt_url_encode(without_urn(record.url), false, &exchange->url);
     }
     if (err == ASSAY_OK && entry->is_revisit) {
         err = load_record(entry->original, &bytes, &record);

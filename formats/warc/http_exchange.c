@@ -63,35 +63,6 @@ bool fmt_http_is_html(struct assay_bytes type)
            fmt_http_is(type, "application/xhtml+xml");
 }
 
-enum assay_err fmt_http_url(struct assay_bytes url, bool keeps_fragment,
-                            struct assay_buffer *url_out)
-{
-    static const char digits[] = "0123456789ABCDEF";
-    uint8_t text[ASSAY_URL_MAX + 4];
-    size_t len = 0;
-
-    for (size_t pos = 0; pos < url.len && len <= ASSAY_URL_MAX; pos++) {
-        uint8_t byte = url.data[pos];
-
-        if (byte == '#' && !keeps_fragment) {
-            break;
-        }
-        if (byte > ' ' && byte < 0x7f && strchr("\"<>\\^`{|}", byte) == NULL) {
-            text[len++] = byte;
-        } else {
-            text[len++] = '%';
-            text[len++] = (uint8_t)digits[byte >> 4U];
-            text[len++] = (uint8_t)digits[byte & 15U];
-        }
-    }
-    text[len] = 0;
-    url_out->len = 0;
-    enum assay_err err = fmt_buffer_add(
-        url_out, (struct assay_bytes){text, len + 1}, ASSAY_URL_MAX + 1);
-    url_out->len = err == ASSAY_OK ? len : 0;
-    return err;
-}
-
 static bool is_line_end(struct assay_bytes line)
 {
     return assay_ascii_has(line, 0, "\r\n") || assay_ascii_has(line, 0, "\n");

@@ -16,7 +16,7 @@
 
 /* Zeros are an empty one. End it with fmt_exchange_clear. */
 struct fmt_exchange {
-    struct assay_buffer url;          /* From fmt_http_url. */
+    struct assay_buffer url;          /* From fmt_url_encode. */
     uint64_t time_s;                  /* When the answer came; Unix time. */
     char server[FMT_HTTP_SERVER_MAX]; /* Its address; "" where not known. */
     struct assay_buffer request;      /* Its head; empty where not known. */
@@ -34,13 +34,6 @@ bool fmt_http_is(struct assay_bytes value, const char *word);
 
 /* Whether a media type is that of HTML or XHTML. */
 bool fmt_http_is_html(struct assay_bytes type);
-
-/* Replaces url_out by an address with percent encoding for what no address may
- * hold. A zero follows its bytes. ASSAY_E_LIMIT beyond ASSAY_URL_MAX,
- * ASSAY_E_NOMEM. */
-ASSAY_MUST_CHECK
-enum assay_err fmt_http_url(struct assay_bytes url, bool keeps_fragment,
-                            struct assay_buffer *url_out);
 
 /* The length of a message's head with its empty line; 0 if no head ends within
  * FMT_HTTP_HEAD_MAX bytes. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "hosts.h"
 
+#include "formats/url/split.h"
 #include "protocol/reading/ascii.h"
 
 #include <strings.h>
@@ -46,7 +47,7 @@ bool node_hosts_have(const struct node_config_http *config,
     const struct assay_bytes name = name_of(host);
 
     return is_same(name, assay_bytes_of(own_address)) ||
-           is_same(name, name_of(node_hosts_of_url(config->url))) ||
+           is_same(name, name_of(fmt_url_host(assay_bytes_of(config->url)))) ||
            assay_ascii_is(name, "localhost") ||
            assay_ascii_is(name, "127.0.0.1") || assay_ascii_is(name, "::1") ||
            is_listed(&config->hosts, name) || is_listed(&config->listen, name);
@@ -62,19 +63,8 @@ bool node_hosts_is_cross_site(const struct node_config_http *config,
         return strcmp(site, "same-origin") != 0 && strcmp(site, "none") != 0;
     }
     /* Without TLS, browsers send only Origin. */
-    return origin != NULL && !is_same(node_hosts_of_url(origin), host) &&
-           !is_same(node_hosts_of_url(origin), node_hosts_of_url(config->url));
-}
-
-struct assay_bytes node_hosts_of_url(const char *url)
-{
-    const struct assay_bytes text = assay_bytes_of(url);
-
-    if (!assay_ascii_has(text, 0, "http://") &&
-        !assay_ascii_has(text, 0, "https://")) {
-        return ASSAY_BYTES_NONE;
-    }
-    const size_t from = assay_ascii_until(text, 0, ":") + strlen("://");
-
-    return assay_ascii_slice(text, from, assay_ascii_until(text, from, "/?#"));
+    return origin != NULL &&
+           !is_same(fmt_url_host(assay_bytes_of(origin)), host) &&
+           !is_same(fmt_url_host(assay_bytes_of(origin)),
+                    fmt_url_host(assay_bytes_of(config->url)));
 }

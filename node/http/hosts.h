@@ -19,7 +19,4 @@ bool node_hosts_is_cross_site(const struct node_config_http *config,
                               struct assay_bytes host,
                               struct web_pairs headers);
 
-/* What stands between "://" and the path; empty if the text is no URL. */
-struct assay_bytes node_hosts_of_url(const char *url);
-
 #endif

@@ -2,6 +2,7 @@
 #include "request.h"
 
 #include "../process/clock.h"
+#include "formats/url/split.h"
 #include "hosts.h"
 #include "protocol/reading/ascii.h"
 
@@ -55,7 +56,8 @@ static bool is_ambiguous(struct web_pairs headers)
 
 static struct node_refusal read_target(struct node_request *request)
 {
-    const struct assay_bytes host = node_hosts_of_url(request->target);
+    const struct assay_bytes host =
+        fmt_url_host(assay_bytes_of(request->target));
     char *path = strdup(host.len > 0 ? (const char *)host.data + host.len
                                      : request->target);
 

@@ -3,6 +3,7 @@
 
 #include "../date.h"
 #include "fields.h"
+#include "ratings.h"
 
 enum {
     VERDICT_RATING = 1,
@@ -21,18 +22,10 @@ enum { CHANGE_CAUSE = 1, CHANGE_WHAT = 2 };
  * (outdated)." */
 static const struct {
     const char *name;
-    int side; /* 1: true, -1: false, 0: neither. */
+    int side;
 } ratings[] = {
-    [ASSAY_RATING_TRUE] = {"true", 1},
-    [ASSAY_RATING_MOSTLY_TRUE] = {"mostly-true", 1},
-    [ASSAY_RATING_MIXED] = {"mixed", 0},
-    [ASSAY_RATING_MISLEADING] = {"misleading", -1},
-    [ASSAY_RATING_MOSTLY_FALSE] = {"mostly-false", -1},
-    [ASSAY_RATING_FALSE] = {"false", -1},
-    [ASSAY_RATING_UNPROVEN] = {"unproven", 0},
-    [ASSAY_RATING_SATIRE] = {"satire", 0},
-    [ASSAY_RATING_OUTDATED] = {"outdated", 0},
-};
+#define ROW(rating, name, side) [rating] = {name, side},
+    ASSAY_RATING_MAP(ROW, , )};
 _Static_assert(sizeof(ratings) / sizeof(ratings[0]) == ASSAY_RATING_COUNT + 1,
                "every rating has a row");
 

@@ -16,7 +16,7 @@
 #define SEARCH_INDEX_FOLDER "search"
 
 /* An index of any other format is made again. */
-#define SEARCH_INDEX_FORMAT "1"
+#define SEARCH_INDEX_FORMAT "2"
 
 /* Counters of the ledger that change whenever text leaves it. */
 struct search_removals {

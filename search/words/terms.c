@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "terms.h"
 
+#include "formats/url/split.h"
+#include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 #include "system/array.h"
 #include "url_terms.h"
@@ -128,20 +130,15 @@ static bool begins_word_of_tag(struct assay_bytes tag, size_t pos)
 /* Posts often have a link right behind a word. */
 static size_t len_before_link(struct assay_bytes run)
 {
-    static const char *const starts[] = {"http://", "https://", "pic.twitter.",
-                                         "pic.x."};
 
     if (memchr(run.data, '/', run.len) == NULL) {
         return run.len;
     }
     for (size_t pos = 0; pos < run.len; pos++) {
-        for (size_t i = 0; i < sizeof(starts) / sizeof(starts[0]); i++) {
-            const size_t len = strlen(starts[i]);
-
-            if (len <= run.len - pos &&
-                memcmp(run.data + pos, starts[i], len) == 0) {
-                return pos;
-            }
+        if (fmt_url_begins(run, pos) ||
+            assay_ascii_has(run, pos, "pic.twitter.") ||
+            assay_ascii_has(run, pos, "pic.x.")) {
+            return pos;
         }
     }
     return search_address_is(run) ? 0 : run.len;

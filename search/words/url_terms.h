@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * url_terms.h - recognises a web address in the forms in which people share it.
+ * url_terms.h - a web address as terms of the index.
  */
 #ifndef ASSAY_SEARCH_WORDS_URL_TERMS_H
 #define ASSAY_SEARCH_WORDS_URL_TERMS_H

@@ -21,6 +21,24 @@ def a_changed_row_supersedes_and_an_old_file_does_not(folder, _):
     same(desk.column("sources"), [row(1)["Sources"]])
 
 
+def a_shared_address_changes_no_verdict(folder, _):
+    desk = Newsroom(folder)
+    desk.takes(sheet([row(1)]), new=1)
+    for url in ("https://harbor.example/1?mc_cid=1", "https://m.harbor.example/1"):
+        desk.takes(sheet([row(1, URL=url)]), unchanged=1)
+
+
+def a_password_in_an_address_is_never_signed(folder, _):
+    desk = Newsroom(folder)
+    url = "https://ann:madeup@harbor.example/"
+    desk.takes(sheet([row(1, URL=url + "1", Sources=url + "2")]), new=1)
+    done = desk.attempt("claim", "add", "--text", "Boats fly.", "--url", url)
+    check(done.returncode == 0 and "password" in done.stderr, done)
+    desk.run("capture", desk.save("Boats fly."), "--url", url)
+    same(desk.column("url"), [row(1)["URL"]])
+    same(desk.has({"madeup"}), set())
+
+
 def an_edited_claim_or_address_stays_one_check(folder, _):
     desk = Newsroom(folder)
     cells = row(1, URL="")
@@ -89,6 +107,8 @@ def two_imports_at_once_add_nothing_twice(folder, _):
 if __name__ == "__main__":
     new.main([
         a_changed_row_supersedes_and_an_old_file_does_not,
+        a_shared_address_changes_no_verdict,
+        a_password_in_an_address_is_never_signed,
         an_edited_claim_or_address_stays_one_check,
         a_richer_form_completes_a_check_once,
         what_the_desk_removed_or_corrected_stays_so,

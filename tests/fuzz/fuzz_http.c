@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What the HTTP server reads of a request itself, behind libmicrohttpd. */
+#include "formats/url/split.h"
 #include "node/http/headers.h"
 #include "node/http/hosts.h"
 #include "node/http/target.h"
@@ -18,7 +19,7 @@ static void read_headers(const char *text)
 
     (void)node_headers_coding(text);
     (void)node_headers_have_tag(text, assay_bytes_of("\"a\""));
-    (void)node_hosts_of_url(text);
+    (void)fmt_url_host(assay_bytes_of(text));
     if (node_headers_range(text, &part) == 206) {
         ASSAY_CHECK(part.len > 0 && part.data >= whole.data &&
                     part.data + part.len <= whole.data + whole.len);

@@ -27,9 +27,11 @@ assay_released_test(NAME release_peers COMMAND "${ASSAY_PYTHON3}" peers.py)
 assay_released_test(NAME release_records
   COMMAND "${ASSAY_PYTHON3}" story.py)
 
-# That release had no desk app.
+# That release had no desk app, and no import of checks.
 list(REMOVE_ITEM ASSAY_RELEASES d3d3196)
 assay_released_test(NAME release_desk_calls LABELS slow TIMEOUT 600
   COMMAND sh desk_calls.sh)
 assay_released_test(NAME release_browser_profile LABELS slow TIMEOUT 600
   COMMAND sh ../browser/run.sh browser_profile.mjs)
+assay_released_test(NAME release_import_marks
+  COMMAND "${ASSAY_PYTHON3}" import_marks.py)

@@ -1,8 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """The paths of web/api/api.c, with their parameters and answers."""
 
+import json
+import pathlib
+
 import schemas
 
+VECTORS = pathlib.Path(__file__).resolve().parents[2] / "tests/vectors"
+RATINGS = json.loads((VECTORS / "ratings.json").read_text())["ratings"]
 TEXT = {"type": "string"}
 NUMBER = {"type": "integer", "minimum": 0}
 ID = {"type": "string", "pattern": schemas.ID}
@@ -32,8 +37,7 @@ PARAMETERS = {
     "speaker": query("speaker", "Who made the claim."),
     "lang": query("lang", "The claim's language; pt also finds pt-BR."),
     "rating": query("rating", "Of a current verdict; with team, that team's.",
-                    words("true mostly-true mixed misleading mostly-false "
-                          "false unproven satire outdated")),
+                    words(" ".join(dict(RATINGS)))),
     "standing": query("standing", "What the verdicts amount to.",
                       words("checked none single agreed close contested")),
     "since": query("since", "Published at or after this time: " + TIME),

@@ -55,10 +55,7 @@ enum assay_err web_desk_fetch(struct web_desk_call *call)
                                  NULL};
 
     /* The command would take any other word for a file or an option. */
-    if (url == NULL ||
-        (strncmp(url, "https://", 8) != 0 && strncmp(url, "http://", 7) != 0) ||
-        strlen(url) > ASSAY_URL_MAX ||
-        !assay_text_is_url(assay_bytes_of(url))) {
+    if (url == NULL || !assay_text_is_url(assay_bytes_of(url))) {
         return web_desk_refuse(
             call, WEB_INVALID,
             "This is not a web address that begins with https:// or http://.");

@@ -2,6 +2,7 @@
 #include "session.h"
 
 #include "../json/team.h"
+#include "formats/url/split.h"
 #include "protocol/key.h"
 #include "store/teams/access_entries.h"
 #include "store/teams/hosted.h"
@@ -51,11 +52,12 @@ static bool read_token(const struct web_desk *desk, struct assay_bytes text,
 static bool is_own_origin(const struct web_desk_call *call, const char *origin)
 {
     const char *host = web_pairs_get(call->request->headers, "Host");
-    const char *rest = origin == NULL ? NULL : strstr(origin, "://");
+    const struct fmt_url url = fmt_url_split(assay_bytes_of(origin));
 
-    return rest != NULL && ((host != NULL && strcmp(rest + 3, host) == 0) ||
-                            (strncmp(call->url, origin, strlen(origin)) == 0 &&
-                             call->url[strlen(origin)] == '/'));
+    return origin != NULL && url.scheme.len > 0 &&
+           ((host != NULL && strcmp(origin + url.scheme.len, host) == 0) ||
+            (strncmp(call->url, origin, strlen(origin)) == 0 &&
+             call->url[strlen(origin)] == '/'));
 }
 
 bool web_session_read(const struct web_desk *desk,

@@ -75,23 +75,6 @@ bool web_id_read(struct assay_bytes text, enum assay_id_type type,
     return true;
 }
 
-struct assay_bytes web_url_host(struct assay_bytes url)
-{
-    if (!assay_text_is_url(url)) {
-        return ASSAY_BYTES_NONE;
-    }
-    size_t from = strlen(url.data[4] == ':' ? "http://" : "https://");
-    size_t to = from;
-    for (; to < url.len && strchr("/?#", url.data[to]) == NULL; to++) {
-        /* https://paper.example@other.example/ leads to other.example. */
-        from = url.data[to] == '@' ? to + 1 : from;
-    }
-    if (to - from > 4 && memcmp(url.data + from, "www.", 4) == 0) {
-        from += 4;
-    }
-    return (struct assay_bytes){url.data + from, to - from};
-}
-
 void web_part_headline(struct web_page *page, const struct store_chain *chain,
                        size_t len_max)
 {

@@ -25,9 +25,6 @@ void web_part_desk(struct web_page *page, const struct store_item *item);
 bool web_id_read(struct assay_bytes text, enum assay_id_type type,
                  struct assay_id *id_out);
 
-/* "example.org" of an address. */
-struct assay_bytes web_url_host(struct assay_bytes url);
-
 /* The claim's sentence in quotation marks, cut at len_max. Its finding always
  * comes first. The element around both should have dir="auto". */
 void web_part_headline(struct web_page *page, const struct store_chain *chain,

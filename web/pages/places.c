@@ -3,6 +3,7 @@
 
 #include "../html/finding.h"
 #include "../room/passage.h"
+#include "formats/url/split.h"
 #include "parts.h"
 #include "protocol/reading/reading.h"
 
@@ -119,7 +120,7 @@ struct assay_bytes web_place_url(const struct store_place *place)
 struct web_value web_place_title(const struct store_place *place)
 {
     struct assay_bytes url = web_place_url(place);
-    struct assay_bytes shown = web_url_host(url);
+    struct assay_bytes shown = fmt_url_site(url);
     if (place->about.title.len > 0) {
         return web_excerpt(place->about.title, TITLE_LEN_MAX);
     }
@@ -147,7 +148,7 @@ void web_place_link(struct web_page *page, const struct store_place *place)
              web_url(url), web_place_title(place));
     if (place->about.title.len > 0) {
         WEB_HTML(&page->html, " <small>{}</small>",
-                 web_text(web_url_host(url)));
+                 web_text(fmt_url_site(url)));
     }
 }
 

@@ -3,6 +3,7 @@
 
 #include "../html/finding.h"
 #include "../room/domain.h"
+#include "formats/url/split.h"
 #include "lists.h"
 #include "parts.h"
 #include "store/teams/grants.h"
@@ -41,7 +42,7 @@ static void write_about(struct web_page *page, const struct assay_id *team,
     if (profile->url.len > 0) {
         WEB_HTML(html,
                  "<li><small>{team.site}</small><a href='{}'>{}</a></li>\n",
-                 web_url(profile->url), web_text(web_url_host(profile->url)));
+                 web_url(profile->url), web_text(fmt_url_site(profile->url)));
     }
     if (profile->langs.count > 0) {
         WEB_HTML(html, "<li><small>{team.languages}</small>");

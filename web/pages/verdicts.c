@@ -4,6 +4,7 @@
 #include "../html/finding.h"
 #include "../room/domain.h"
 #include "citations.h"
+#include "formats/url/split.h"
 #include "objections.h"
 #include "parts.h"
 #include "protocol/reading/ascii.h"
@@ -156,7 +157,7 @@ static void write_reasons(struct web_page *page,
         WEB_HTML(&page->html, "<p class='small'><a href='{}'>{}</a></p>",
                  web_url(verdict->review_url),
                  WEB_SAY("verdict.article",
-                         web_text(web_url_host(verdict->review_url))));
+                         web_text(fmt_url_site(verdict->review_url))));
     }
     if (change != NULL) {
         WEB_HTML(&page->html, "<div class='notice'><b>{}</b>",

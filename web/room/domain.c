@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "domain.h"
 
+#include "formats/url/split.h"
 #include "protocol/reading/ascii.h"
+#include "protocol/text.h"
 #include "store/teams/choices.h"
 #include "store/teams/profile.h"
 
@@ -20,23 +22,15 @@ static struct assay_bytes url_of(struct store_view *view,
  * read as famous.example. */
 static struct web_domain split(struct assay_bytes url)
 {
-    const char *scheme =
-        assay_ascii_has(url, 0, "https://") ? "https://" : "http://";
-    struct web_domain domain = {0};
-    size_t begin = strlen(scheme);
-    size_t end = begin;
+    const struct assay_bytes host = fmt_url_host(url);
 
-    if (url.data == NULL || !assay_ascii_has(url, 0, scheme)) {
-        return domain;
+    if (!assay_text_is_url(url) || host.len == 0 ||
+        assay_ascii_until(host, 0, "%~") < host.len) {
+        return (struct web_domain){0};
     }
-    for (; end < url.len && strchr("/?#", url.data[end]) == NULL; end++) {
-        if (url.data[end] > 'z' || strchr("@\\%", url.data[end]) != NULL) {
-            return domain;
-        }
-    }
-    domain.origin = (struct assay_bytes){url.data, end};
-    domain.host = (struct assay_bytes){url.data + begin, end - begin};
-    return domain;
+    return (struct web_domain){
+        .origin = {url.data, url.len - fmt_url_split(url).rest.len},
+        .host = host};
 }
 
 struct web_domain web_domain_of(struct store_view *view,

@@ -3,6 +3,7 @@
 
 #include "tab.h"
 
+#include "formats/url/clean.h"
 #include "protocol/text.h"
 
 #include <sodium.h>
@@ -94,7 +95,7 @@ static void take_page(struct capture_tab *tab, struct capture_shot *shot)
     add(tab, assay_bytes_of(capture_devtools_text(result, "data")),
         &shot->page.body);
     shot->page.time_s = (uint64_t)time(NULL);
-    if (fmt_http_url(assay_bytes_of(tab->page.url), true, &shot->page.url) !=
+    if (fmt_url_encode(assay_bytes_of(tab->page.url), true, &shot->page.url) !=
             ASSAY_OK ||
         !assay_text_is_url(assay_buffer_bytes(&shot->page.url))) {
         capture_tab_fail(

@@ -4,6 +4,8 @@
 #include "libcurl.h"
 #include "public_address.h"
 
+#include "formats/url/clean.h"
+#include "formats/url/split.h"
 #include "protocol/check.h"
 #include "protocol/text.h"
 
@@ -148,7 +150,6 @@ static void set_rules(const struct client *client)
     SET(client, CURLOPT_PROTOCOLS_STR, "http,https");
     SET(client, CURLOPT_HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1);
     SET(client, CURLOPT_PROXY, "");
-    SET(client, CURLOPT_DISALLOW_USERNAME_IN_URL, 1L);
     SET(client, CURLOPT_NOSIGNAL, 1L);
     /* Some pages redirect to themselves until a cookie comes back. */
     SET(client, CURLOPT_COOKIEFILE, "");
@@ -229,9 +230,6 @@ static enum capture_reason fail(const struct transfer *transfer, CURLcode code,
         return capture_fail(job, CAPTURE_PRIVATE_ADDRESS, url,
                             transfer->closed);
     }
-    if (code == CURLE_LOGIN_DENIED) {
-        return capture_fail(job, CAPTURE_PASSWORD_IN_URL, "", "");
-    }
     return capture_fail(job, CAPTURE_UNREACHABLE, url,
                         transfer->why[0] == '\0' ? transfer->phrase
                                                  : transfer->why);
@@ -248,8 +246,11 @@ static enum capture_reason begin_exchange(struct capture_job *job,
     }
     struct fmt_exchange *exchange = &visit->exchanges[visit->count++];
     enum assay_err err =
-        fmt_http_url(assay_bytes_of(url), false, &exchange->url);
+        fmt_url_encode(assay_bytes_of(url), false, &exchange->url);
 
+    if (fmt_url_split(assay_bytes_of(url)).user.len > 0) {
+        return CAPTURE_PASSWORD_IN_URL;
+    }
     if (err == ASSAY_E_NOMEM) {
         return capture_fail_err(job, url, err);
     }

@@ -2,6 +2,7 @@
 #include "web_archive.h"
 
 #include "archived_page.h"
+#include "formats/url/clean.h"
 #include "formats/warc/wacz.h"
 #include "libcurl.h"
 
@@ -150,7 +151,7 @@ static enum capture_reason follow(struct capture_archived *archived,
     if (err != ASSAY_OK) {
         return capture_archived_fail(archived, err);
     }
-    if (fmt_http_url(
+    if (fmt_url_encode(
             fmt_http_field(assay_buffer_bytes(&redirect->head), "location"),
             false, &link) == ASSAY_OK) {
         next = capture_curl_resolve(&lib, *url, (const char *)link.data);

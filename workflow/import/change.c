@@ -2,9 +2,11 @@
 #include "change.h"
 
 #include "entries.h"
+#include "formats/url/clean.h"
 #include "identity.h"
 #include "known_checks.h"
 #include "protocol/reading/ascii.h"
+#include "protocol/text.h"
 
 #define ELLIPSIS "\u2026"
 
@@ -38,8 +40,7 @@ static bool has_more(const struct fmt_check_texts *list,
 
         for (size_t k = 0; !is_held && k < held->count; k++) {
             is_held = are_addresses
-                          ? import_identity_same_address(list->items[i],
-                                                         held->items[k])
+                          ? fmt_url_is_same(list->items[i], held->items[k])
                           : assay_bytes_equal(list->items[i], held->items[k]);
         }
         if (!is_held) {
@@ -125,6 +126,9 @@ static bool has_new_source(struct import_job *job, struct store_view *view,
 
 static struct assay_bytes keep(struct import_job *job, struct assay_bytes text)
 {
+    char url[ASSAY_URL_MAX + 1];
+
+    text = assay_text_is_url(text) ? fmt_url_without_user(text, url) : text;
     return text.len > 0 ? assay_bytes_of(fmt_table_keep(&job->table, text))
                         : ASSAY_BYTES_NONE;
 }
@@ -163,18 +167,18 @@ struct import_change import_change_of(struct import_job *job,
         has_more(&check->appearances, &held->appearances, true);
     change.of_claim |= is_strict && (change.adds_detail ||
                                      differs(job, check, FMT_CHECK_CLAIM_LANG));
-    change.of_finding = (check->is_verdict && !held->is_verdict) ||
-                        rating_of(job, entry) != held->rating ||
-                        differs(job, check, FMT_CHECK_WORD) ||
-                        adds(job, check, FMT_CHECK_PUBLISHED) ||
-                        !begins_alike(check->texts[FMT_CHECK_PUBLISHED],
-                                      held->texts[FMT_CHECK_PUBLISHED]) ||
-                        (url.len > 0 && !import_identity_same_address(
-                                            url, held->texts[FMT_CHECK_URL])) ||
-                        (is_strict && !held->is_verdict &&
-                         differs(job, check, FMT_CHECK_DESK)) ||
-                        has_new_rationale(job, entry, is_strict) ||
-                        has_new_source(job, view, check);
+    change.of_finding =
+        (check->is_verdict && !held->is_verdict) ||
+        rating_of(job, entry) != held->rating ||
+        differs(job, check, FMT_CHECK_WORD) ||
+        adds(job, check, FMT_CHECK_PUBLISHED) ||
+        !begins_alike(check->texts[FMT_CHECK_PUBLISHED],
+                      held->texts[FMT_CHECK_PUBLISHED]) ||
+        (url.len > 0 && !fmt_url_is_same(url, held->texts[FMT_CHECK_URL])) ||
+        (is_strict && !held->is_verdict &&
+         differs(job, check, FMT_CHECK_DESK)) ||
+        has_new_rationale(job, entry, is_strict) ||
+        has_new_source(job, view, check);
     return change;
 }
 
@@ -201,5 +205,5 @@ void import_change_merge(struct import_job *job, struct import_entry *entry)
     }
     merge_list(job, &check->topics, &held->topics);
     merge_list(job, &check->appearances, &held->appearances);
-    import_identity_keys(job, check, entry->keys);
+    import_identity_keys(job, check, IMPORT_FORM_CURRENT, entry->keys);
 }

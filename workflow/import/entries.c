@@ -25,10 +25,10 @@ static bool is_own(const struct maker *maker, const struct import_entry *entry)
     const struct assay_bytes url = entry->check.texts[FMT_CHECK_URL];
     struct assay_bytes sites = assay_buffer_bytes(&job->map.own_sites);
     bool is_ours =
-        job->map.is_own || import_identity_same_site(url, maker->team_url);
+        job->map.is_own || fmt_url_is_same_site(url, maker->team_url);
 
     while (!is_ours && sites.len > 0) {
-        is_ours = import_identity_same_site(url, assay_ascii_line(&sites));
+        is_ours = fmt_url_is_same_site(url, assay_ascii_line(&sites));
     }
     return is_ours &&
            strcmp(fmt_table_cell(&job->table, entry->row, FMT_FIELD_RECORD),
@@ -139,7 +139,7 @@ static void make(const struct maker *maker, struct import_entry *entry)
     entry->check.is_verdict = is_own(maker, entry);
     rate(maker, entry);
     make_rationale(job, entry);
-    import_identity_keys(job, &entry->check, entry->keys);
+    import_identity_keys(job, &entry->check, IMPORT_FORM_CURRENT, entry->keys);
 }
 
 /* A collection that is given with --own would make others' findings ours. */
@@ -158,8 +158,7 @@ static void refuse_collection(struct import_job *job)
             continue;
         }
         first = first != NULL ? first : texts;
-        if (!import_identity_same_site(first[FMT_CHECK_URL],
-                                       texts[FMT_CHECK_URL]) &&
+        if (!fmt_url_is_same_site(first[FMT_CHECK_URL], texts[FMT_CHECK_URL]) &&
             !import_identity_same_text(job, first[FMT_CHECK_DESK],
                                        texts[FMT_CHECK_DESK])) {
             fmt_table_refuse(&job->table,

@@ -45,45 +45,48 @@ static struct assay_id end(struct assay_hasher *hasher)
 
 static void add_unescaped(struct assay_hasher *hasher, struct assay_bytes part)
 {
-    for (size_t pos = 0; pos < part.len; pos++) {
-        int byte = part.data[pos];
-
-        if (byte == '%' && pos + 2 < part.len &&
-            assay_ascii_hex(part.data[pos + 1]) >= 0 &&
-            assay_ascii_hex(part.data[pos + 2]) >= 0) {
-            byte = assay_ascii_hex(part.data[pos + 1]) * 16 +
-                   assay_ascii_hex(part.data[pos + 2]);
-            pos += 2;
-        }
-        add_byte(hasher, byte);
+    for (size_t pos = 0; pos < part.len;) {
+        add_byte(hasher, fmt_url_next_byte(part, &pos));
     }
     add_byte(hasher, 0);
 }
 
-/* The fragment counts: it tells the checks of one page apart. */
-static struct assay_id address_key(struct assay_bytes url)
+static bool is_left_out(struct assay_bytes pair, enum import_key_form form)
 {
-    const struct assay_bytes site = import_identity_site(url);
-    const size_t path =
-        site.len > 0 ? (size_t)(site.data - url.data) + site.len : 0;
-    size_t pos = assay_ascii_until(url, path, "?#");
-    const bool has_slash = pos > path && url.data[pos - 1] == '/';
+    return form == IMPORT_FORM_OLD_UNTRACKED
+               ? fmt_url_is_tracking(pair)
+               : assay_ascii_has(pair, 0, "utm_") ||
+                     assay_ascii_has(pair, 0, "fbclid=") ||
+                     assay_ascii_has(pair, 0, "gclid=");
+}
+
+static struct assay_id address_key(struct assay_bytes url,
+                                   enum import_key_form form)
+{
     struct assay_hasher hasher;
 
+    if (form == IMPORT_FORM_CURRENT) {
+        return fmt_url_key(url, FMT_URL_CITATION);
+    }
+    const struct fmt_url parts = fmt_url_split(url);
+    struct assay_bytes site =
+        assay_ascii_slice(url, parts.scheme.len, url.len - parts.rest.len);
+    struct assay_bytes rest = parts.rest;
+    struct assay_bytes path = fmt_url_cut(&rest, "?#");
+
+    (void)fmt_url_skip(&site, "www.");
+    path.len -= path.len > 0 && path.data[path.len - 1] == '/';
     begin(&hasher, "address");
     for (size_t i = 0; i < site.len; i++) {
         add_byte(&hasher, assay_ascii_lower(site.data[i]));
     }
-    add_unescaped(&hasher, assay_ascii_slice(url, path, pos - has_slash));
-    while (++pos < url.len) {
-        const size_t stop = assay_ascii_until(url, pos, "&#");
+    add_unescaped(&hasher, path);
+    while (rest.len > 0) {
+        const struct assay_bytes pair = fmt_url_cut(&rest, "&#");
 
-        if (!assay_ascii_has(url, pos, "utm_") &&
-            !assay_ascii_has(url, pos, "fbclid=") &&
-            !assay_ascii_has(url, pos, "gclid=")) {
-            add_unescaped(&hasher, assay_ascii_slice(url, pos, stop));
+        if (!is_left_out(pair, form)) {
+            add_unescaped(&hasher, pair);
         }
-        pos = stop;
     }
     return end(&hasher);
 }
@@ -141,36 +144,6 @@ static struct assay_id mark_pieces(struct assay_bytes text, uint8_t bit,
     return end(&digits);
 }
 
-struct assay_bytes import_identity_site(struct assay_bytes url)
-{
-    const size_t scheme = assay_ascii_until(url, 0, ":/");
-    size_t pos =
-        assay_ascii_has(url, scheme, "://") ? scheme + strlen("://") : 0;
-
-    pos += assay_ascii_has(url, pos, "www.") ? strlen("www.") : 0;
-    return assay_ascii_slice(url, pos, assay_ascii_until(url, pos, "/?#"));
-}
-
-bool import_identity_same_site(struct assay_bytes a, struct assay_bytes b)
-{
-    a = import_identity_site(a);
-    b = import_identity_site(b);
-    bool is_same = a.len > 0 && a.len == b.len;
-    for (size_t i = 0; is_same && i < a.len; i++) {
-        is_same = assay_ascii_lower(a.data[i]) == assay_ascii_lower(b.data[i]);
-    }
-    return is_same;
-}
-
-bool import_identity_same_address(struct assay_bytes a, struct assay_bytes b)
-{
-    if (assay_bytes_equal(a, b)) {
-        return true;
-    }
-    const struct assay_id keys[] = {address_key(a), address_key(b)};
-    return assay_id_equal(&keys[0], &keys[1]);
-}
-
 bool import_identity_same_text(struct import_job *job, struct assay_bytes a,
                                struct assay_bytes b)
 {
@@ -199,11 +172,13 @@ bool import_identity_is_close(struct import_job *job, struct assay_bytes a,
 }
 
 void import_identity_keys(struct import_job *job, const struct fmt_check *check,
+                          enum import_key_form form,
                           struct assay_id keys_out[IMPORT_KEY_COUNT])
 {
     struct assay_hasher hasher;
 
-    keys_out[IMPORT_KEY_ADDRESS] = address_key(check->texts[FMT_CHECK_URL]);
+    keys_out[IMPORT_KEY_ADDRESS] =
+        address_key(check->texts[FMT_CHECK_URL], form);
     keys_out[IMPORT_KEY_WORDING] = text_key(job, check->texts[FMT_CHECK_CLAIM]);
     begin(&hasher, "check");
     add_id(&hasher, &job->team);
@@ -234,9 +209,10 @@ struct assay_id import_identity_of_claim(const struct fmt_check *check)
 }
 
 struct assay_id import_identity_of_source(const struct assay_id *claim,
-                                          struct assay_bytes url)
+                                          struct assay_bytes url,
+                                          enum import_key_form form)
 {
-    const struct assay_id address = address_key(url);
+    const struct assay_id address = address_key(url, form);
     struct assay_hasher hasher;
 
     begin(&hasher, "source");

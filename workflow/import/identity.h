@@ -8,14 +8,17 @@
 #ifndef ASSAY_WORKFLOW_IMPORT_IDENTITY_H
 #define ASSAY_WORKFLOW_IMPORT_IDENTITY_H
 
+#include "formats/url/compare.h"
 #include "job.h"
 
-/* The host of an address or the name of a site, without "www.". Borrows. */
-struct assay_bytes import_identity_site(struct assay_bytes url);
-bool import_identity_same_site(struct assay_bytes a, struct assay_bytes b);
-
-/* Ignores the scheme, "www.", a last slash, escapes and tracking parameters. */
-bool import_identity_same_address(struct assay_bytes a, struct assay_bytes b);
+/* How a key has its address. Version 0.1 wrote its marks in the old form, and
+ * they can't be converted, so a mark is looked up in each form. */
+enum import_key_form {
+    IMPORT_FORM_CURRENT,
+    IMPORT_FORM_OLD,
+    IMPORT_FORM_OLD_UNTRACKED, /* For a row that has gained tracking since. */
+    IMPORT_FORM_COUNT
+};
 
 /* Ignores capitals, spacing, the style of quotation marks and dashes, and
  * quotation marks and full stops around the text. */
@@ -27,12 +30,14 @@ bool import_identity_is_close(struct import_job *job, struct assay_bytes a,
                               struct assay_bytes b);
 
 void import_identity_keys(struct import_job *job, const struct fmt_check *check,
+                          enum import_key_form form,
                           struct assay_id keys_out[IMPORT_KEY_COUNT]);
 
 /* The key of all that a claim's record says, to the byte. */
 struct assay_id import_identity_of_claim(const struct fmt_check *check);
 
 struct assay_id import_identity_of_source(const struct assay_id *claim,
-                                          struct assay_bytes url);
+                                          struct assay_bytes url,
+                                          enum import_key_form form);
 
 #endif

@@ -45,7 +45,6 @@ enum import_key {
 /* A verdict, or a source that reports a check. */
 struct import_known {
     uint64_t lsn;
-    struct assay_id key; /* IMPORT_KEY_CHECK */
     struct import_known *next[IMPORT_KEY_COUNT];
     bool is_live; /* Neither withdrawn nor replaced. */
     bool is_ours;

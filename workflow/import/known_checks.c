@@ -60,9 +60,8 @@ static void add_held(struct import_job *job, bool is_ours)
     if (known == NULL) {
         return;
     }
-    import_identity_keys(job, &held->check, keys);
+    import_identity_keys(job, &held->check, IMPORT_FORM_CURRENT, keys);
     *known = (struct import_known){.lsn = held->row.lsn,
-                                   .key = keys[IMPORT_KEY_CHECK],
                                    .is_live =
                                        !held->is_withdrawn && !held->has_newer,
                                    .is_ours = is_ours,
@@ -123,6 +122,22 @@ static enum import_source_state state_of(struct import_job *job,
                                                    : IMPORT_SOURCE_GONE;
 }
 
+static bool find_mark(struct import_job *job, struct store_view *view,
+                      const struct fmt_check *check,
+                      struct store_mark_value *mark_out)
+{
+    struct assay_id keys[IMPORT_KEY_COUNT];
+
+    for (unsigned form = 0; form < IMPORT_FORM_COUNT; form++) {
+        import_identity_keys(job, check, form, keys);
+        if (has_found(job, store_import_find_mark(view, &keys[IMPORT_KEY_CHECK],
+                                                  mark_out))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void import_known_find(struct import_job *job, struct store_view *view)
 {
     struct assay_id team = {{0}};
@@ -157,22 +172,28 @@ bool import_known_read(struct import_job *job, struct store_view *view,
     return job->table.err == ASSAY_OK;
 }
 
-bool import_known_is_from_file(struct import_job *job, struct store_view *view,
-                               const struct import_known *known)
+bool import_known_is_from_file(struct import_job *job, struct store_view *view)
 {
     struct store_mark_value mark;
 
-    return has_found(job, store_import_find_mark(view, &known->key, &mark)) &&
+    return find_mark(job, view, &job->held.check, &mark) &&
            assay_id_equal(&mark.record, &job->held.row.record.id) &&
            memcmp(mark.origin, job->origin, sizeof(mark.origin)) == 0;
 }
 
 bool import_known_is_erased(struct import_job *job, struct store_view *view,
-                            const struct assay_id *key)
+                            const struct import_entry *entry)
 {
+    const struct assay_bytes cell =
+        assay_bytes_of(fmt_table_cell(&job->table, entry->row, FMT_FIELD_URL));
+    struct fmt_check check = entry->check;
     struct store_mark_value mark;
 
-    return has_found(job, store_import_find_mark(view, key, &mark)) &&
+    /* An old mark was made with the password that the cell may have. */
+    check.texts[FMT_CHECK_URL] = cell;
+    return (find_mark(job, view, &entry->check, &mark) ||
+            (fmt_url_split(cell).user.len > 0 &&
+             find_mark(job, view, &check, &mark))) &&
            has_found(job,
                      store_view_by_id(view, &mark.record, &job->held.row)) &&
            !has_found(job, workflow_check_read(view, &job->held));
@@ -184,25 +205,27 @@ enum import_source_state import_known_source(struct import_job *job,
                                              struct assay_bytes url,
                                              struct assay_id *id_out)
 {
-    const struct assay_id key = import_identity_of_source(claim, url);
     enum import_source_state state = IMPORT_SOURCE_NEW;
     struct store_mark_value mark;
     struct assay_source source;
     struct store_row row;
     uint64_t cursor = 0;
 
-    if (has_found(job, store_import_find_mark(view, &key, &mark)) &&
-        has_found(job, store_view_by_id(view, &mark.record, &row))) {
-        *id_out = mark.record;
-        return state_of(job, view, &row, true);
+    for (unsigned form = 0; form < IMPORT_FORM_COUNT; form++) {
+        const struct assay_id key = import_identity_of_source(claim, url, form);
+
+        if (has_found(job, store_import_find_mark(view, &key, &mark)) &&
+            has_found(job, store_view_by_id(view, &mark.record, &row))) {
+            *id_out = mark.record;
+            return state_of(job, view, &row, true);
+        }
     }
     while (state == IMPORT_SOURCE_NEW &&
            has_found(job, store_refs_next(view, claim, ASSAY_KIND_SOURCE,
                                           &cursor, &row))) {
         if (row.record.body.data != NULL &&
             assay_source_read(row.record.body, &source, NULL) == ASSAY_OK &&
-            import_identity_same_address(
-                url, workflow_check_address(view, &source.place))) {
+            fmt_url_is_same(url, workflow_check_address(view, &source.place))) {
             *id_out = row.record.id;
             state = state_of(job, view, &row, false);
         }

@@ -21,12 +21,11 @@ bool import_known_read(struct import_job *job, struct store_view *view,
                        const struct import_known *known);
 
 /* Whether the check in job->held came from the file that is imported now. */
-bool import_known_is_from_file(struct import_job *job, struct store_view *view,
-                               const struct import_known *known);
+bool import_known_is_from_file(struct import_job *job, struct store_view *view);
 
 /* Whether a check came in before, and its words were erased since. */
 bool import_known_is_erased(struct import_job *job, struct store_view *view,
-                            const struct assay_id *key);
+                            const struct import_entry *entry);
 
 enum import_source_state {
     IMPORT_SOURCE_NEW,

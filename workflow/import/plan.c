@@ -54,7 +54,7 @@ static void compare(struct import_job *job, struct store_view *view,
         return;
     }
     const bool is_strict =
-        job->is_forced || import_known_is_from_file(job, view, known);
+        job->is_forced || import_known_is_from_file(job, view);
     const struct import_change change =
         import_change_of(job, view, entry, is_strict);
 
@@ -101,7 +101,7 @@ static void match_exactly(struct import_job *job, struct store_view *view,
     if (entry->status != IMPORT_ROW_STATUS_NEW) {
         return;
     }
-    if (!job->is_forced && import_known_is_erased(job, view, key)) {
+    if (!job->is_forced && import_known_is_erased(job, view, entry)) {
         keep_out(entry);
     } else if (is_signed && !entry->check.is_verdict) {
         set_status(entry, IMPORT_ROW_STATUS_HERE, NULL);
@@ -152,8 +152,7 @@ static struct import_known *find_edited(struct import_job *job,
          i++, known = known->next[shared]) {
         if (known->is_matched || !import_known_read(job, view, known) ||
             !is_edit(job, &entry->check, shared,
-                     job->is_forced ||
-                         import_known_is_from_file(job, view, known))) {
+                     job->is_forced || import_known_is_from_file(job, view))) {
             continue;
         }
         if (found != NULL) {

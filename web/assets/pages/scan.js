@@ -2,6 +2,7 @@
 //
 // Search in static files: reads the list of all claims, the newest first, until
 // it has enough matches.
+import { pageKey } from "./address.js";
 import { loadPage } from "./load.js";
 
 // A text of this many words is a post. It matches a claim if it has this share
@@ -19,28 +20,16 @@ function wordsOf(text) {
 }
 
 /**
- * An address without what varies when it is shared; "" for other text.
- * @param {string} text
- */
-function addressOf(text) {
-  if (!/^https?:\/\/\S+$/i.test(text)) return "";
-  return text
-    .replace(/^https?:\/\/(www\.|m\.)?|#.*/gi, "")
-    .replace(/[?&](utm_\w+|fbclid|gclid)=[^&]*/g, "")
-    .replace(/\/$/, "");
-}
-
-/**
  * @param {string} text
  * @returns {(entry: Element) => boolean}
  */
 function matcher(text) {
-  const address = addressOf(text.trim());
+  const address = pageKey(text.trim());
   const words = wordsOf(text);
   return (entry) => {
     if (address) {
       const places = entry.querySelector("[hidden]")?.textContent ?? "";
-      return places.split(" ").some((place) => addressOf(place) === address);
+      return places.split(" ").some((place) => pageKey(place) === address);
     }
     const all = wordsOf(entry.textContent).join(" ");
     if (words.every((word) => all.includes(word))) return words.length > 0;

@@ -51,10 +51,18 @@ export const RELATION = {
 // In these lists, the first word has the number 1.
 export const ROLES = ["checker", "editor", "archivist"];
 export const STANCES = ["supports", "refutes", "context"];
-export const RATINGS = [
-  "true", "mostly-true", "mixed", "misleading", "mostly-false", "false",
-  "unproven", "satire", "outdated",
-];
+/**
+ * Each rating's side: 1 true, -1 false, 0 neither (records.md, 9.4).
+ * @type {Record<string, number>}
+ */
+export const RATING_SIDES = {
+  "true": 1, "mostly-true": 1, "mixed": 0, "misleading": -1, "mostly-false": -1,
+  "false": -1, "unproven": 0, "satire": 0, "outdated": 0,
+};
+export const RATINGS = Object.keys(RATING_SIDES);
+/** The groups of ratings that don't contradict each other. */
+export const SIDES =
+  [1, -1].map((side) => RATINGS.filter((name) => RATING_SIDES[name] === side));
 
 /** @type {Map<number | bigint, string>} */
 const NAMES = new Map(Object.entries(KIND).map(([name, n]) => [n, name]));

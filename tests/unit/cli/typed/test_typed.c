@@ -158,51 +158,12 @@ static void each_wrong_date_has_its_reason(void **state)
     }
 }
 
-static void an_address_is_encoded(void **state)
+static void an_empty_or_long_address_is_refused(void **state)
 {
-    static const char *const cases[][2] = {
-        {"HTTP://u:p@A.example:80/../%7e?#",
-         "HTTP://u:p@A.example:80/../%7e?#"},
-        {"http://[::1]:8/", "http://[::1]:8/"},
-        {"a.example:8/@ann\u00a0\r\n", "https://a.example:8/@ann"},
-        {"a.example/ب\u200cب", "https://a.example/%D8%A8%E2%80%8C%D8%A8"},
-        {"//a.example", "https://a.example"},
-        {"<http://a.example/>", "http://a.example/"},
-        {"\u200fhttp://a.example/\u200e", "http://a.example/"},
-        {"Bücher.example/ä?a|b", "https://xn--bcher-kva.example/%C3%A4?a%7Cb"},
-        {"faß.example", "https://xn--fa-hia.example"},
-        {"例え。テスト/１", "https://xn--r8jz45g.xn--zckzah/%EF%BC%91"},
-        {"ｈｔｔｐ：／／ａ．ｅｘａｍｐｌｅ／１", "http://a.example/1"}};
-    (void)state;
-
-    for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
-        gives(FMT_TEXT_URL, cases[i][0], cases[i][1]);
-    }
-}
-
-static void each_wrong_address_has_its_reason(void **state)
-{
-    static const char *const cases[][2] = {
-        {"javascript:a.b()", "http or https"},
-        {"ftp://a.example", "http or https"},
-        {"ann.lee@a.example", "http or https"},
-        {"page.html", "http or https"},
-        {"../page", "http or https"},
-        {"", "http or https"},
-        {"http://a.example http://b.example", "one address"},
-        {"http://a.example/a b", "%20"},
-        {"http://a.example/\033", "control"},
-        {"a.example/a\u200bb", "U+200B"},
-        {"http://", "host"},
-        {"http://a.example:x", "port"},
-        {"http://a.example\\@b.example", "host"},
-        {"http://a.example＠b.example/", "host"}};
     char wide[ASSAY_URL_MAX / 2] = "a.example/";
     (void)state;
 
-    for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
-        refuses(FMT_TEXT_URL, cases[i][0], cases[i][1]);
-    }
+    refuses(FMT_TEXT_URL, "", "http or https");
     memset(wide + strlen(wide), '|', 1000);
     refuses(FMT_TEXT_URL, wide, "3018 bytes when encoded");
 }
@@ -268,8 +229,7 @@ int main(void)
         cmocka_unit_test(a_time_is_turned_into_utc),
         cmocka_unit_test(what_strftime_writes_is_read_back),
         cmocka_unit_test(each_wrong_date_has_its_reason),
-        cmocka_unit_test(an_address_is_encoded),
-        cmocka_unit_test(each_wrong_address_has_its_reason),
+        cmocka_unit_test(an_empty_or_long_address_is_refused),
         cmocka_unit_test(codes_lose_what_keyboards_add),
         cmocka_unit_test(a_text_keeps_all_but_its_ends_and_line_ends),
         cmocka_unit_test(a_value_fits_up_to_its_limit),

@@ -6,6 +6,7 @@ import { toUtf8 } from "../../verify/bytes.js";
 import * as strict from "../../verify/fields.js";
 import { parseId } from "../../verify/id.js";
 import { unlessRefused } from "../../verify/refusal.js";
+import { cleanAddress } from "./address.js";
 import { DeskError } from "./error.js";
 
 /** @typedef {string | null | undefined} Typed */
@@ -55,22 +56,12 @@ const checked = (read) => (field, typed) =>
 export const date = checked(strict.date);
 export const language = checked(strict.language);
 
-/** @param {string} typed */
-function address(typed) {
-  const lacksScheme = /^[^\s/:@]+\.[^\s/:@]+(:\d+)?(\/|$)/.test(typed);
-  try {
-    const parsed = new URL(lacksScheme ? `https://${typed}` : typed);
-    // A password in an address would be published with it.
-    parsed.username = parsed.password = "";
-    return parsed.href.replace(/[ "<>\\^`{|}]/g, encodeURIComponent);
-  } catch {
-    return typed;
-  }
-}
-
 /** @type {Convert} */
-export const url = (field, typed) =>
-  checked(strict.url)(field, verbatim(field, address(clean(typed)), URL_MAX));
+export function url(field, typed) {
+  if (!typed?.trim()) return undefined;
+  const address = verbatim(field, cleanAddress(typed), URL_MAX);
+  return checked(strict.url)(field, required(field, address));
+}
 
 /**
  * The number of a word; the first is 1.

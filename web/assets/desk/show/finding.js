@@ -2,6 +2,7 @@
 //
 // Ratings and lists of claims, as the reading room shows them: what desks
 // found stands before the claim, in the same line.
+import { SIDES } from "../../verify/kinds.js";
 import { byline, h, said } from "../page/dom.js";
 import { day, t, when } from "../page/words.js";
 import { notesOf } from "../session.js";
@@ -10,12 +11,6 @@ import { notesOf } from "../session.js";
 
 const EXCERPT_MAX = 240;
 const LONG_HEADLINE = 90;
-
-// Ratings that don't contradict each other (records.md, 9.4).
-const CLOSE = [
-  ["true", "mostly-true"],
-  ["misleading", "mostly-false", "false"],
-];
 
 /** @type {(team: Json, rating: string) => string | undefined} */
 export const ownWord = (team, rating) =>
@@ -33,7 +28,7 @@ export const badge = (rating, word) =>
 export function finding(verdicts) {
   const ratings = new Set(verdicts.map((each) => (each.body ?? each).rating));
   if (ratings.size < 2) return badge([...ratings][0], verdicts[0]?.word);
-  const range = CLOSE.map((side) => side.filter((r) => ratings.has(r))).find(
+  const range = SIDES.map((side) => side.filter((r) => ratings.has(r))).find(
     (found) => found.length === ratings.size,
   );
   if (!range) return h("span", "finding differ", t("finding.contested"));

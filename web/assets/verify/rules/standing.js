@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // What the verdicts amount to (records.md, 9.4 and 9.7).
-import { KIND, RELATION } from "../kinds.js";
+import { KIND, RELATION, SIDES } from "../kinds.js";
 import { named } from "../payload.js";
 import { joinedClaims } from "./joining.js";
 
@@ -10,10 +10,6 @@ import { joinedClaims } from "./joining.js";
 /** @typedef {"none" | "single" | "agreed" | "close" | "contested"} Standing */
 
 const BASIS_STEPS_MAX = 8;
-const SIDES = [
-  ["true", "mostly-true"],
-  ["misleading", "mostly-false", "false"],
-];
 
 /** @type {(ratings: string[]) => Standing} */
 function weigh(ratings) {

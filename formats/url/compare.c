@@ -1,0 +1,165 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "compare.h"
+
+#include "protocol/hash.h"
+#include "protocol/reading/ascii.h"
+
+#include <sodium.h>
+#include <strings.h>
+
+static struct assay_bytes plain_host(struct assay_bytes host)
+{
+    (void)(fmt_url_skip(&host, "www.") || fmt_url_skip(&host, "m.") ||
+           fmt_url_skip(&host, "mobile."));
+    return host;
+}
+
+static struct assay_bytes parameter(struct assay_bytes query, const char *start)
+{
+    while (query.len > 0) {
+        struct assay_bytes pair = fmt_url_cut(&query, "&");
+
+        if (fmt_url_skip(&pair, start)) {
+            return pair;
+        }
+    }
+    return query;
+}
+
+/* The number of a post on X, or the code of a video on YouTube, is all that
+ * counts of its address. Returns the place in it: "photo/2", or a time. */
+static struct assay_bytes reduce_to_post(struct fmt_url *url)
+{
+    struct assay_bytes path = url->path;
+    struct assay_bytes post = ASSAY_BYTES_NONE;
+    const bool is_x = assay_ascii_is(url->host, "x.com") ||
+                      assay_ascii_is(url->host, "twitter.com");
+
+    while (is_x && path.len > 0 && post.len == 0) {
+        if (assay_ascii_is(fmt_url_cut(&path, "/"), "status")) {
+            post = fmt_url_cut(&path, "/");
+        }
+    }
+    if (assay_ascii_is(url->host, "youtu.be")) {
+        post = path;
+    } else if (assay_ascii_is(url->host, "youtube.com")) {
+        post = fmt_url_skip(&path, "shorts/") || fmt_url_skip(&path, "embed/")
+                   ? path
+                   : parameter(url->query, "v=");
+    }
+    if (post.len == 0) {
+        return post;
+    }
+    const struct assay_bytes place = is_x ? path : parameter(url->query, "t=");
+    *url = (struct fmt_url){.host = assay_bytes_of(is_x ? "x.com" : "youtu.be"),
+                            .path = post};
+    return place;
+}
+
+static void hash_part(struct assay_hasher *hasher, struct assay_bytes part,
+                      bool is_caseless)
+{
+    for (size_t pos = 0; pos < part.len;) {
+        uint8_t byte = fmt_url_next_byte(part, &pos);
+
+        byte = is_caseless ? (uint8_t)assay_ascii_lower(byte) : byte;
+        assay_hasher_add(hasher, (struct assay_bytes){&byte, 1});
+    }
+    assay_hasher_add(hasher, assay_bytes_of("\n"));
+}
+
+/* The parameters are added up, so that their order makes no difference. */
+static void hash_query(struct assay_hasher *whole, struct assay_bytes query)
+{
+    uint8_t sum[ASSAY_HASH_SIZE] = {0};
+    uint8_t hash[ASSAY_HASH_SIZE];
+    struct assay_hasher hasher;
+
+    while (query.len > 0) {
+        const struct assay_bytes pair = fmt_url_cut(&query, "&");
+
+        if (!fmt_url_is_tracking(pair)) {
+            assay_hasher_init(&hasher);
+            hash_part(&hasher, pair, false);
+            assay_hasher_end(&hasher, hash);
+            sodium_add(sum, hash, sizeof(sum));
+        }
+    }
+    assay_hasher_add(whole, (struct assay_bytes){sum, sizeof(sum)});
+}
+
+struct assay_id fmt_url_key(struct assay_bytes text, enum fmt_url_scope scope)
+{
+    struct assay_bytes copy;
+    struct fmt_url url = fmt_url_original(text, &copy);
+    const struct assay_bytes fragment = url.fragment;
+    struct assay_hasher hasher;
+    struct assay_id key;
+
+    url.host = plain_host(url.host);
+    while (url.path.len > 0 && url.path.data[url.path.len - 1] == '/') {
+        url.path.len--;
+    }
+    /* Other fragments are places in one page. */
+    if (!fmt_url_skip(&url.fragment, "/") &&
+        !fmt_url_skip(&url.fragment, "!")) {
+        url.fragment.len = 0;
+    }
+    const struct assay_bytes place = reduce_to_post(&url);
+    assay_hasher_init(&hasher);
+    hash_part(&hasher, url.host, true);
+    hash_part(&hasher, url.path, false);
+    hash_part(&hasher, url.fragment, false);
+    hash_query(&hasher, url.query);
+    if (scope == FMT_URL_CITATION) {
+        hash_part(&hasher, copy, false);
+        hash_part(&hasher, place, false);
+        hash_query(&hasher, fragment);
+    }
+    assay_hasher_end(&hasher, key.hash);
+    return key;
+}
+
+bool fmt_url_is_same(struct assay_bytes a, struct assay_bytes b)
+{
+    if (assay_bytes_equal(a, b)) {
+        return true;
+    }
+    const struct assay_id keys[] = {fmt_url_key(a, FMT_URL_CITATION),
+                                    fmt_url_key(b, FMT_URL_CITATION)};
+    return assay_id_equal(&keys[0], &keys[1]);
+}
+
+bool fmt_url_is_same_site(struct assay_bytes a, struct assay_bytes b)
+{
+    a = plain_host(fmt_url_split(a).host);
+    b = plain_host(fmt_url_split(b).host);
+    return a.len > 0 && a.len == b.len &&
+           strncasecmp((const char *)a.data, (const char *)b.data, a.len) == 0;
+}
+
+struct fmt_url fmt_url_original(struct assay_bytes text,
+                                struct assay_bytes *copy_out)
+{
+    struct fmt_url url = fmt_url_split(text);
+    const bool is_copy = assay_ascii_is(url.host, "web.archive.org") &&
+                         fmt_url_skip(&url.rest, "/web/");
+
+    *copy_out = is_copy ? fmt_url_cut(&url.rest, "/") : ASSAY_BYTES_NONE;
+    return is_copy ? fmt_url_split(url.rest) : url;
+}
+
+bool fmt_url_is_tracking(struct assay_bytes pair)
+{
+    static const char *const starts[] = {
+        "utm_",     "fbclid=",         "gclid=",        "igsh",    "mibextid=",
+        "ref_src=", "__cft__",         "__tn__=",       "__xts__", "mc_cid=",
+        "mc_eid=",  "is_from_webapp=", "sender_device="};
+
+    for (size_t i = 0; i < sizeof(starts) / sizeof(starts[0]); i++) {
+        if (assay_ascii_has(pair, 0, starts[i])) {
+            return true;
+        }
+    }
+    return pair.len == 0;
+}

@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * compare.h - when two web addresses are the same. The scheme, a user, "www.",
+ * "m.", a last slash, escapes, tracking parameters and the order of the others
+ * make no difference.
+ *
+ * The search index and the marks of imports store these keys.
+ * tests/vectors/urls.json has the examples, also for pages/address.js.
+ */
+#ifndef ASSAY_FORMATS_URL_COMPARE_H
+#define ASSAY_FORMATS_URL_COMPARE_H
+
+#include "protocol/id.h"
+#include "split.h"
+
+enum fmt_url_scope {
+    /* To find a page. Its copies in the Wayback Machine are the same page. */
+    FMT_URL_PAGE,
+    /* To cite one. The copy, a fragment and a video's minute count, too. */
+    FMT_URL_CITATION
+};
+
+struct assay_id fmt_url_key(struct assay_bytes text, enum fmt_url_scope scope);
+
+/* Whether two addresses are the same citation. */
+bool fmt_url_is_same(struct assay_bytes a, struct assay_bytes b);
+
+/* Each is an address or the name of a site. */
+bool fmt_url_is_same_site(struct assay_bytes a, struct assay_bytes b);
+
+/* Splits an address; of a copy in the Wayback Machine, that of the original.
+ * *copy_out is then the copy's date, and else empty. */
+struct fmt_url fmt_url_original(struct assay_bytes text,
+                                struct assay_bytes *copy_out);
+
+/* Whether a parameter, such as "fbclid=1", says nothing about the page. */
+bool fmt_url_is_tracking(struct assay_bytes pair);
+
+#endif

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// The examples of test_examples.c, for the JavaScript.
+import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
+import { test } from "node:test";
+
+import { url } from "../../web/assets/desk/core/input.js";
+import { RATINGS, RATING_SIDES } from "../../web/assets/verify/kinds.js";
+
+const at = (path) => new URL(`../../${path}`, import.meta.url);
+const load = (path) => JSON.parse(readFileSync(at(path)));
+const urls = load("tests/vectors/urls.json");
+
+test("addresses are cleaned or refused", () => {
+  for (const [typed, cleaned] of urls.cleaned) {
+    assert.equal(url("url", typed), cleaned);
+  }
+  for (const [typed] of urls.refused) {
+    assert.throws(() => url("url", typed), /missing or wrong/, typed);
+  }
+});
+
+test("addresses are the same page", async () => {
+  // Node would not take a file of that folder for a module.
+  const source = readFileSync(at("web/assets/pages/address.js"), "base64");
+  const { pageKey } = await import(`data:text/javascript;base64,${source}`);
+  for (const [a, page] of urls.compared) {
+    for (const [b, other] of urls.compared) {
+      assert.equal(pageKey(a) === pageKey(b), page === other, `${a} and ${b}`);
+    }
+  }
+});
+
+test("ratings have their order, sides and words", () => {
+  const { ratings } = load("tests/vectors/ratings.json");
+  assert.deepEqual(Object.entries(RATING_SIDES), ratings);
+  for (const file of readdirSync(at("web/assets/messages"))) {
+    const words = load(`web/assets/messages/${file}`);
+    for (const name of RATINGS) {
+      assert.ok(words[`rating.${name}`] && words[`rated.${name}`], file + name);
+    }
+  }
+});

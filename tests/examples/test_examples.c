@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "formats/url/clean.h"
+#include "formats/url/compare.h"
+#include "protocol/kinds/verdict.h"
+#include "testing.h"
+#include "vectors.h"
+
+static json_t *load(const char *file, const char *list)
+{
+    json_t *all = vectors_load(file);
+    json_t *rows = json_incref(json_object_get(all, list));
+
+    json_decref(all);
+    assert_true(json_array_size(rows) > 0);
+    return rows;
+}
+
+static const char *cell(const json_t *rows, size_t row, size_t column)
+{
+    return json_string_value(json_array_get(json_array_get(rows, row), column));
+}
+
+static void expect_cleaning(const char *list, bool is_accepted)
+{
+    json_t *rows = load("urls.json", list);
+
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        char *typed = strdup(cell(rows, i, 0));
+        char url[ASSAY_URL_MAX + 1] = "";
+        struct fmt_remark remark = {""};
+
+        if (fmt_url_clean(typed, url, &remark) != is_accepted ||
+            (is_accepted ? strcmp(url, cell(rows, i, 1)) != 0
+                         : strstr(remark.words, cell(rows, i, 1)) == NULL)) {
+            fail_msg("%s: %s %s", cell(rows, i, 0), url, remark.words);
+        }
+        free(typed);
+    }
+    json_decref(rows);
+}
+
+static void addresses_are_cleaned_or_refused_with_a_reason(void **state)
+{
+    (void)state;
+    expect_cleaning("cleaned", true);
+    expect_cleaning("refused", false);
+}
+
+/* Two addresses have the same key if they have the same label in a column. */
+static void expect_keys(enum fmt_url_scope scope, size_t column)
+{
+    json_t *rows = load("urls.json", "compared");
+
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        for (size_t k = 0; k < i; k++) {
+            struct assay_id a =
+                fmt_url_key(assay_bytes_of(cell(rows, i, 0)), scope);
+            struct assay_id b =
+                fmt_url_key(assay_bytes_of(cell(rows, k, 0)), scope);
+
+            if (assay_id_equal(&a, &b) !=
+                (strcmp(cell(rows, i, column), cell(rows, k, column)) == 0)) {
+                fail_msg("%s and %s", cell(rows, i, 0), cell(rows, k, 0));
+            }
+        }
+    }
+    json_decref(rows);
+}
+
+static void addresses_are_the_same_page_or_citation(void **state)
+{
+    (void)state;
+    expect_keys(FMT_URL_PAGE, 1);
+    expect_keys(FMT_URL_CITATION, 2);
+}
+
+static void an_address_from_a_web_archive_loses_its_password(void **state)
+{
+    struct assay_buffer url = {0};
+
+    (void)state;
+    assert_int_equal(
+        fmt_url_encode(assay_bytes_of("http://ann:madeup@a.example/a b#c"),
+                       false, &url),
+        ASSAY_OK);
+    assert_string_equal((const char *)url.data, "http://a.example/a%20b");
+    assert_int_equal(
+        fmt_url_encode(assay_bytes_of("photo@2x.png"), false, &url), ASSAY_OK);
+    assert_string_equal((const char *)url.data, "photo@2x.png");
+    assay_buffer_clear(&url);
+}
+
+static void ratings_have_their_numbers_and_sides(void **state)
+{
+    json_t *rows = load("ratings.json", "ratings");
+
+    (void)state;
+    assert_int_equal(json_array_size(rows), ASSAY_RATING_COUNT);
+    for (unsigned i = 0; i < ASSAY_RATING_COUNT; i++) {
+        const json_t *side = json_array_get(json_array_get(rows, i), 1);
+
+        assert_string_equal(assay_rating_name(i + 1), cell(rows, i, 0));
+        assert_int_equal(assay_rating_side(i + 1),
+                         (int)json_number_value(side));
+    }
+    json_decref(rows);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(addresses_are_cleaned_or_refused_with_a_reason),
+        cmocka_unit_test(addresses_are_the_same_page_or_citation),
+        cmocka_unit_test(an_address_from_a_web_archive_loses_its_password),
+        cmocka_unit_test(ratings_have_their_numbers_and_sides),
+    };
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Makes a typed web address fit for a record, as formats/url/clean.c does.
+
+const ENDS = /^[\s\p{DI}]+|[\s\p{DI}]+$/gu;
+const REFUSED = /[ \p{Cc}\p{Cs}\p{Zl}\p{Zp}]|(?![\p{Join_C}\p{VS}])\p{DI}/u;
+const PARTS = /^(?:\/\/)?(https?:\/\/)?([^/?#\\]*@)?([^/?#:]*)([^/?#]*)(.*)/i;
+const FILE_NAME = /.\.(html?|jpg|mhtml|pdf|php|png|txt)$/i;
+
+/** @param {string} host */
+function asciiHost(host) {
+  if (/[\\@]/.test(host)) return "";
+  try {
+    return /[^!-~]/.test(host) ? new URL(`http://${host}`).host : host;
+  } catch {
+    return "";
+  }
+}
+
+/**
+ * The address without a user and password; "" for other text.
+ * @param {string} typed
+ */
+export function cleanAddress(typed) {
+  let text = typed.replace(ENDS, "").replace(/^<(.*)>$|^"(.*)"$/, "$1$2").trim();
+  if (!/[/?#]/.test(text) && text.includes("．")) text = text.normalize("NFKC");
+  const [, scheme, user, host = "", port = "", rest = ""] = PARTS.exec(text) ?? [];
+  // Without a scheme, only a dot tells a host from any other word.
+  const isHost = !user && /^[^.。]+[.。]./.test(host) && !FILE_NAME.test(host);
+  if (REFUSED.test(text) || !(scheme || isHost)) return "";
+  const path = rest.replace(/[^!-~]|["<>\\^`{|}]/gu, encodeURIComponent);
+  const number = port.normalize("NFKC");
+  if (number.includes("@")) return "";
+  return (scheme ?? "https://") + asciiHost(host) + number + path;
+}

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// When two web addresses name the same page, as in formats/url/compare.c.
+
+const WAYBACK = /^https?:\/\/web\.archive\.org\/web\/[^/]*\//i;
+const START = /^(https?:\/\/)?([^/?#]*@)?(www\.|m\.|mobile\.)?/i;
+const PARTS = /^([^/?#]*)([^?#]*)\??([^#]*)(?:#[/!](.*))?/;
+const POST = /^(?:x|twitter)\.com\/(?:[^?#]*?\/)?status\/([^/?#]+)/i;
+const VIDEO =
+  /^youtu(?:\.be\/|be\.com\/(?:shorts\/|embed\/|[^#]*?[?&]v=))([^/?&#]+)/i;
+const TRACKING = new RegExp(
+  "^($|utm_|igsh|__cft__|__xts__|(fbclid|gclid|mibextid|ref_src|__tn__|" +
+    "mc_[ce]id|is_from_webapp|sender_device)=)", "i");
+
+/** @type {(part: string) => string} */
+const decoded = (part) =>
+  unescape(String.fromCharCode(...new TextEncoder().encode(part)));
+
+/**
+ * The same text for all addresses of a page; "" for other text.
+ * @param {string} text
+ */
+export function pageKey(text) {
+  if (!/^(https?:\/\/|www\.)\S{1,4096}$/i.test(text)) return "";
+  const plain = text.replace(WAYBACK, "").replace(START, "");
+  const post = (POST.exec(plain) ?? VIDEO.exec(plain))?.[1];
+  const [, host = "", path = "", query = "", route = ""] = PARTS.exec(plain) ?? [];
+  const kept = query.split("&").filter((pair) => !TRACKING.test(pair));
+  const parts = [host.toLowerCase(), path.replace(/\/+$/, ""), route];
+  return post ?? [...parts.map(decoded), ...kept.map(decoded).sort()].join("\n");
+}
