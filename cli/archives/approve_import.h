@@ -12,9 +12,8 @@
 void cli_import_approve(struct cli_batch_signer *writer,
                         const struct assay_id *import, const char *note);
 
-/* Publishes the checks that were not withdrawn, with their claims and sources;
- * or returns how many verdicts lack a sign-off. */
-size_t cli_import_publish(struct cli_batch_signer *writer,
-                          const struct assay_id *import);
+/* Publishes the checks. False if a verdict lacks a sign-off. */
+bool cli_import_publish(struct cli_batch_signer *writer,
+                        const struct assay_id *import);
 
 #endif

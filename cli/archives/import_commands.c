@@ -134,7 +134,7 @@ static enum cli_exit release(struct cli_batch_signer *writer,
     if (request->action == CLI_IMPORT_ENDORSE) {
         cli_import_approve(writer, &request->import, request->text.value);
     }
-    const size_t lacking = cli_import_publish(writer, &request->import);
+    const bool is_lacking = !cli_import_publish(writer, &request->import);
     const enum cli_exit code = cli_batch_end(writer);
 
     if (code != CLI_DONE) {
@@ -143,10 +143,10 @@ static enum cli_exit release(struct cli_batch_signer *writer,
     if (writer->count > 0) {
         cli_note("Approved %zu verdict%s.%s", writer->count,
                  writer->count == 1 ? "" : "s",
-                 lacking > 0
+                 is_lacking
                      ? " The import needs another editor's sign-off, too."
                      : "");
-    } else if (lacking > 0) {
+    } else if (is_lacking) {
         cli_report("the import needs another sign-off, which will publish it. "
                    "An editor runs: assay endorse %s",
                    cli_args_positional(request->args, 0));

@@ -3,14 +3,61 @@
 
 #include "../terminal/progress.h"
 #include "formats/url/clean.h"
-#include "import_records.h"
 #include "store/chain/chain.h"
+#include "store/desk/imports.h"
+#include "store/desk/stage.h"
 #include "store/refs.h"
+#include "store/transfer/lsn_set.h"
+
+/* Valid until the writer signs. */
+struct part {
+    struct store_view *view;
+    struct store_row row;
+    struct store_stage stage;
+    struct assay_id on; /* Zeros for a claim. */
+};
+
+/* Lists the records from the last to the first. */
+static void list_parts(struct cli_batch_signer *writer,
+                       const struct assay_id *import,
+                       struct store_lsn_set *parts)
+{
+    struct store_view *view =
+        writer->code == CLI_DONE ? store_batch_view(writer->batch) : NULL;
+    struct store_row last;
+
+    if (view == NULL ||
+        !cli_batch_ok(writer, store_view_by_id(view, import, &last)) ||
+        !cli_batch_ok(writer,
+                      store_lsn_set_init(parts, store_view_last_lsn(view)))) {
+        return;
+    }
+    struct store_row row = last;
+    while (cli_batch_ok(writer, store_import_step(view, &last.record, &row))) {
+        (void)cli_batch_ok(writer, store_lsn_set_add(parts, row.lsn));
+    }
+}
+
+static bool read_part(struct cli_batch_signer *writer, uint64_t lsn,
+                      struct part *part_out)
+{
+    struct store_view *view = store_batch_view(writer->batch);
+
+    if (!cli_batch_ok(writer, store_view_by_lsn(view, lsn, &part_out->row))) {
+        return false;
+    }
+    const struct assay_id *on =
+        assay_record_about(&part_out->row.record, ASSAY_REL_ON);
+    part_out->view = view;
+    part_out->on = on != NULL ? *on : (struct assay_id){{0}};
+    return cli_batch_ok(writer,
+                        store_stage_of(view, &part_out->row, &part_out->stage));
+}
 
 /* Whether a check that is not withdrawn names the part. The import's own
  * checks were withdrawn before. */
 static bool is_named_by(struct cli_batch_signer *writer,
-                        const struct cli_import_record *part, uint64_t kind)
+                        const struct part *part, uint64_t kind)
 {
     struct store_item item;
     struct store_row row;
@@ -29,8 +76,7 @@ static bool is_named_by(struct cli_batch_signer *writer,
     return false;
 }
 
-static bool is_needed(struct cli_batch_signer *writer,
-                      const struct cli_import_record *part)
+static bool is_needed(struct cli_batch_signer *writer, const struct part *part)
 {
     const struct assay_record *record = &part->row.record;
 
@@ -45,7 +91,7 @@ static bool is_needed(struct cli_batch_signer *writer,
 
 /* A retraction is final, so the source that it withdrew is signed anew. */
 static void restore(struct cli_batch_signer *writer,
-                    const struct cli_import_record *retraction)
+                    const struct part *retraction)
 {
     char url[ASSAY_URL_MAX + 1];
     struct assay_source source;
@@ -78,8 +124,8 @@ static void restore(struct cli_batch_signer *writer,
     }
 }
 
-static void withdraw(struct cli_batch_signer *writer,
-                     struct cli_import_record *part, struct cli_undo *undo)
+static void withdraw(struct cli_batch_signer *writer, struct part *part,
+                     struct cli_undo *undo)
 {
     const struct assay_id id = part->row.record.id;
     struct store_item item;
@@ -106,20 +152,19 @@ void cli_undo_import(struct cli_batch_signer *writer,
 {
     struct store_lsn_set parts = {.count = 0};
     struct cli_progress progress;
-    struct cli_import_record part;
-    struct cli_import_record newer;
+    struct part part;
+    struct part newer;
 
-    cli_import_records_find(writer, import, &parts);
+    list_parts(writer, import, &parts);
     cli_batch_note(writer, ASSAY_KIND_RETRACT, import, undo->reason);
     (void)cli_batch_sign(writer);
     cli_progress_begin(&progress);
-    for (size_t i = 0; i < parts.count &&
-                       cli_import_records_read(writer, parts.list[i], &part);
-         i++) {
+    for (size_t i = 0;
+         i < parts.count && read_part(writer, parts.list[i], &part); i++) {
         if (part.row.record.payload.kind != ASSAY_KIND_RETRACT) {
             withdraw(writer, &part, undo);
         } else if (i + 1 < parts.count &&
-                   cli_import_records_read(writer, parts.list[i + 1], &newer) &&
+                   read_part(writer, parts.list[i + 1], &newer) &&
                    !newer.stage.is_dropped) {
             /* The version that replaced the source was signed just before. */
             restore(writer, &part);

@@ -9,20 +9,20 @@
 
 #include "../args.h"
 #include "signer.h"
-#include "store/transfer/lsn_set.h"
+#include "workflow/publish/publish_draft.h"
 
 /* Reads --at into the context. */
 enum cli_exit cli_publication_options(struct cli_context *context,
                                       const struct cli_args *args);
 
-/* Publishes exactly these records, which the caller has checked. */
+/* Signs the publish records of a plan that has no obstacle. */
 enum cli_exit cli_publication_release(struct cli_context *context,
                                       struct store_batch *batch,
                                       const struct cli_signer *signer,
-                                      const struct store_lsn_set *bundle,
+                                      struct publish_plan *plan,
                                       struct assay_id *publish_out);
 
-/* Publishes a waiting record and what goes with it (store/transfer/bundle.h).
+/* Publishes a waiting record and what goes with it (workflow/publish/bundle.h).
  */
 enum cli_exit cli_publication_put(struct cli_context *context,
                                   struct store_batch *batch,

@@ -1,16 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * visibility.h - decides which new records wait in the desk, and tells people
- * who can read what they wrote.
+ * visibility.h - tells people who can read what they wrote.
  */
 #ifndef ASSAY_CLI_WRITE_VISIBILITY_H
 #define ASSAY_CLI_WRITE_VISIBILITY_H
 
 #include "signer.h"
 
-/* Adds held-for to a draft if it has to wait, and released-by for other teams'
- * records that it names. Refuses a draft whose envelope alone would change what
- * others see. */
+/* Runs publish_mark, and prints why it refuses a record. */
 enum cli_exit cli_visibility_mark(struct cli_context *context,
                                   struct store_view *view,
                                   const struct cli_signer *signer,

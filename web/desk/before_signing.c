@@ -5,10 +5,8 @@
 #include "entries.h"
 #include "protocol/rules/holding.h"
 #include "store/chain/picture.h"
-#include "store/desk/schedule.h"
-#include "store/desk/stage.h"
 #include "store/teams/profile.h"
-#include "store/transfer/bundle.h"
+#include "workflow/publish/publish_draft.h"
 
 /* Records of a log in one answer. */
 #define PAGE_MAX 100
@@ -55,67 +53,6 @@ static enum assay_err add_record(struct web_desk_call *call,
                    has_picture ? other.hash : NULL);
     fmt_doc_add(&call->doc, list, entry);
     return web_desk_walked(err);
-}
-
-/* What a record cites and quotes has to be here: it would stay behind
- * otherwise. */
-static bool is_whole(struct store_view *view, const struct assay_record *record)
-{
-    struct store_row named;
-
-    for (size_t i = 0; i < record->payload.about_count; i++) {
-        const struct assay_about *about = &record->payload.about[i];
-
-        if (about->relation <= ASSAY_REL_CITES &&
-            store_view_by_id(view, &about->id, &named) != ASSAY_OK) {
-            return false;
-        }
-    }
-    return record->body.data != NULL;
-}
-
-static enum assay_err put_parts(struct web_desk_call *call,
-                                const struct assay_record *subject)
-{
-    json_t *list = web_desk_list(call, call->out, "records");
-    struct store_lsn_set bundle = {.count = 0};
-    struct store_row row;
-    bool are_whole = true;
-    enum assay_err err =
-        store_lsn_set_init(&bundle, store_view_last_lsn(call->view));
-
-    if (err == ASSAY_OK) {
-        err = store_bundle_gather(call->view, &call->me.team, subject, &bundle);
-    }
-    for (size_t i = 0; err == ASSAY_OK && i < bundle.count; i++) {
-        err = store_view_by_lsn(call->view, bundle.list[i], &row);
-        if (err == ASSAY_OK) {
-            are_whole = are_whole && is_whole(call->view, &row.record);
-            fmt_doc_add(&call->doc, list, web_entry(call, &row));
-        }
-    }
-    fmt_doc_put_bool(&call->doc, call->out, "is_whole", are_whole);
-    store_lsn_set_clear(&bundle);
-    return err;
-}
-
-static enum assay_err put_approvals(struct web_desk_call *call,
-                                    const struct store_row *row)
-{
-    struct store_approvals approvals = {.count = 0};
-    struct store_stage stage;
-    enum assay_err err = store_stage_of(call->view, row, &stage);
-
-    if (err == ASSAY_OK && !stage.is_dropped &&
-        row->record.payload.kind == ASSAY_KIND_VERDICT) {
-        err = store_stage_approvals(call->view, &row->record.id, stage.author,
-                                    &approvals);
-    }
-    fmt_doc_put_number(&call->doc, call->out, "signoffs_lacking",
-                       approvals.lacking);
-    fmt_doc_put_bool(&call->doc, call->out, "has_approved",
-                     store_approvals_have(&approvals, &call->me));
-    return err;
 }
 
 enum assay_err web_desk_end(struct web_desk_call *call)
@@ -177,19 +114,28 @@ enum assay_err web_desk_records(struct web_desk_call *call)
 
 enum assay_err web_desk_bundle(struct web_desk_call *call)
 {
-    struct store_schedule schedule;
+    struct publish_plan plan = {0};
     struct store_row row;
     enum assay_err err = web_desk_row(call, &row);
 
     if (err != ASSAY_OK) {
         return err;
     }
-    const struct assay_id *on = assay_record_about(&row.record, ASSAY_REL_ON);
-    err = store_schedule_find(call->view, on != NULL ? on : &row.record.id,
-                              &call->me, &schedule);
-    fmt_doc_put_bool(&call->doc, call->out, "is_scheduled", err == ASSAY_OK);
-    if (web_desk_walked(err) == ASSAY_OK) {
-        err = put_approvals(call, &row);
+    err = publish_draft(call->view, &call->me, &row.record.id, &plan);
+    fmt_doc_put_bool(&call->doc, call->out, "is_scheduled",
+                     plan.schedule.state != STORE_SCHEDULE_OVER);
+    fmt_doc_put_number(&call->doc, call->out, "signoffs_lacking",
+                       plan.approvals.lacking);
+    fmt_doc_put_bool(&call->doc, call->out, "has_approved",
+                     store_approvals_have(&plan.approvals, &call->me));
+    json_t *list = web_desk_list(call, call->out, "records");
+    for (size_t i = 0; err == ASSAY_OK && i < plan.records.count; i++) {
+        err = store_view_by_lsn(call->view, plan.records.list[i], &row);
+        if (err == ASSAY_OK) {
+            fmt_doc_add(&call->doc, list, web_entry(call, &row));
+        }
     }
-    return err == ASSAY_OK ? put_parts(call, &row.record) : err;
+    fmt_doc_put_bool(&call->doc, call->out, "is_whole", !plan.is_incomplete);
+    store_lsn_set_clear(&plan.records);
+    return err;
 }

@@ -1,0 +1,95 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "mark_new_record.h"
+
+#include "protocol/rules/holding.h"
+#include "store/desk/stage.h"
+
+/* What the records that a new one names mean for it. */
+struct named {
+    bool has_draft;
+    bool has_publish;
+    bool replaces_public;
+};
+
+static bool is_part_of_check(enum assay_kind kind)
+{
+    return kind == ASSAY_KIND_CAPTURE || kind == ASSAY_KIND_CLAIM ||
+           kind == ASSAY_KIND_SOURCE || kind == ASSAY_KIND_VERDICT;
+}
+
+/* Whoever fetches another team's record for a new one's sake needs the publish
+ * record, too. Without it the words would wait there. */
+static void name_release(struct store_view *view,
+                         const struct assay_record *other,
+                         struct store_draft *record)
+{
+    struct assay_about about = {.relation = ASSAY_REL_RELEASED_BY};
+    struct assay_validity *validity = NULL;
+
+    if (record->about_count + 1 < ASSAY_LIST_MAX &&
+        store_view_validity(view, &validity) == ASSAY_OK &&
+        assay_holding_release(store_view_logs(view), validity, other,
+                              &about.id) == ASSAY_OK) {
+        record->about[record->about_count++] = about;
+    }
+}
+
+static enum assay_err look_at(struct store_view *view,
+                              const struct assay_id *team,
+                              const struct assay_about *about,
+                              struct store_draft *record, struct named *named)
+{
+    struct store_stage stage = {.waits = false};
+    struct store_row row;
+    enum assay_err err = store_view_by_id(view, &about->id, &row);
+
+    if (err == ASSAY_OK && assay_holding_is_marked(&row.record) &&
+        !assay_kind_is_authority(row.record.payload.kind)) {
+        err = store_stage_of(view, &row, &stage);
+    }
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    named->has_publish |= row.record.payload.kind == ASSAY_KIND_PUBLISH;
+    named->has_draft |= stage.waits;
+    named->replaces_public |=
+        about->relation == ASSAY_REL_SUPERSEDES && !stage.waits;
+    if (!stage.waits && stage.author != NULL &&
+        !assay_id_equal(&stage.author->team, team)) {
+        name_release(view, &row.record, record);
+    }
+    return ASSAY_OK;
+}
+
+enum assay_err publish_mark(struct store_view *view,
+                            const struct publish_author *author,
+                            struct store_draft *record,
+                            enum publish_mark *mark_out)
+{
+    const bool is_of_check = is_part_of_check(record->kind);
+    struct named named = {0};
+
+    for (size_t i = 0, count = record->about_count; i < count; i++) {
+        enum assay_err err =
+            look_at(view, &author->team, &record->about[i], record, &named);
+
+        if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
+            return err;
+        }
+    }
+    if (record->kind == ASSAY_KIND_RETRACT && named.has_publish) {
+        *mark_out = PUBLISH_MARK_UNDOES_PUBLISHING;
+    } else if (!named.has_draft && !(author->makes_drafts && is_of_check)) {
+        *mark_out =
+            is_of_check ? PUBLISH_MARK_PUBLIC_CHECK : PUBLISH_MARK_PUBLIC;
+    } else if (named.replaces_public && !author->may_replace) {
+        *mark_out = PUBLISH_MARK_REPLACES_PUBLIC;
+    } else if (record->about_count == ASSAY_LIST_MAX) {
+        *mark_out = PUBLISH_MARK_NAMES_TOO_MANY;
+    } else {
+        record->about[record->about_count++] =
+            (struct assay_about){ASSAY_REL_HELD_FOR, author->team};
+        *mark_out = PUBLISH_MARK_DRAFT;
+    }
+    return ASSAY_OK;
+}

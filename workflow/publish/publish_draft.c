@@ -1,0 +1,182 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "publish_draft.h"
+
+#include "bundle.h"
+#include "protocol/kinds/plan.h"
+#include "protocol/rules/holding.h"
+
+#include <sodium.h>
+
+/* Ids in one publish record. A neighbour may get each of these records twice,
+ * and 64 repeats in a row count against the sender. */
+#define RELEASES_MAX 60
+
+static void check_kept(struct publish_plan *plan,
+                       const struct assay_record *record,
+                       const struct store_stage *stage)
+{
+    publish_refuse_if(plan, stage->is_dropped, PUBLISH_DROPPED, record);
+    publish_refuse_if(plan, record->body.data == NULL, PUBLISH_TEXT_MISSING,
+                      record);
+}
+
+/* A verdict takes its claim along; other records wait for what they are on. */
+static enum assay_err check_on(struct store_view *view, bool is_verdict,
+                               struct publish_plan *plan)
+{
+    struct store_stage stage;
+    struct store_row row;
+    enum assay_err err = store_stage_find(view, &plan->check, &row, &stage);
+
+    if (err == ASSAY_OK && stage.waits) {
+        publish_refuse_if(plan, !is_verdict, PUBLISH_ON_A_DRAFT, &row.record);
+        check_kept(plan, &row.record, &stage);
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+static enum assay_err check_subject(struct store_view *view,
+                                    const struct assay_authority *by,
+                                    const struct assay_record *record,
+                                    const struct store_stage *stage,
+                                    struct publish_plan *plan)
+{
+    const struct assay_id *on = assay_record_about(record, ASSAY_REL_ON);
+    const bool is_verdict = record->payload.kind == ASSAY_KIND_VERDICT;
+    const bool is_empty = plan->records.count == 0;
+
+    publish_refuse_if(plan, is_empty && !stage->waits, PUBLISH_ALREADY_PUBLIC,
+                      record);
+    publish_refuse_if(plan, is_empty && !stage->is_dropped, PUBLISH_OTHER_TEAM,
+                      record);
+    check_kept(plan, record, stage);
+    plan->check = on != NULL ? *on : record->id;
+    enum assay_err err =
+        store_schedule_find(view, &plan->check, by, &plan->schedule);
+    publish_refuse_if(plan, err == ASSAY_OK, PUBLISH_SCHEDULED, record);
+    err = err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+    if (err == ASSAY_OK && is_verdict && !stage->is_dropped) {
+        err = store_stage_approvals(view, &record->id, stage->author,
+                                    &plan->approvals);
+    }
+    publish_refuse_if(plan, plan->approvals.lacking > 0, PUBLISH_NEEDS_SIGNOFF,
+                      record);
+    return err == ASSAY_OK && on != NULL ? check_on(view, is_verdict, plan)
+                                         : err;
+}
+
+static void check_whole(struct store_view *view,
+                        const struct assay_record *record,
+                        struct publish_plan *plan)
+{
+    const bool lacks_text = record->body.data == NULL;
+    bool lacks_record = false;
+    struct store_row named;
+
+    for (size_t i = 0; i < record->payload.about_count; i++) {
+        const struct assay_about *about = &record->payload.about[i];
+
+        lacks_record |= about->relation <= ASSAY_REL_CITES &&
+                        store_view_by_id(view, &about->id, &named) != ASSAY_OK;
+    }
+    publish_refuse_if(plan, lacks_record, PUBLISH_RECORD_MISSING, record);
+    publish_refuse_if(plan, lacks_text, PUBLISH_TEXT_MISSING, record);
+    plan->is_incomplete |= lacks_record || lacks_text;
+}
+
+enum assay_err publish_draft(struct store_view *view,
+                             const struct assay_authority *by,
+                             const struct assay_id *id,
+                             struct publish_plan *plan)
+{
+    struct store_stage stage;
+    struct store_row row;
+    enum assay_err err = store_stage_find(view, id, &row, &stage);
+
+    if (err == ASSAY_OK) {
+        err = store_lsn_set_init(&plan->records, store_view_last_lsn(view));
+    }
+    if (err == ASSAY_OK) {
+        err =
+            publish_bundle_gather(view, &by->team, &row.record, &plan->records);
+    }
+    if (err == ASSAY_OK) {
+        err = check_subject(view, by, &row.record, &stage, plan);
+    }
+    for (size_t i = 0; err == ASSAY_OK && i < plan->records.count; i++) {
+        err = store_view_by_lsn(view, plan->records.list[i], &row);
+        if (err == ASSAY_OK) {
+            check_whole(view, &row.record, plan);
+        }
+    }
+    publish_refuse_if(plan, err == ASSAY_OK && !assay_holding_may_release(by),
+                      PUBLISH_NOT_ALLOWED, &row.record);
+    return err;
+}
+
+enum assay_err publish_after_signoff(struct store_view *view,
+                                     const struct assay_authority *by,
+                                     const struct assay_id *verdict,
+                                     struct publish_plan *plan)
+{
+    struct store_stage stage;
+    struct store_row row;
+    enum assay_err err = store_stage_find(view, verdict, &row, &stage);
+
+    if (err != ASSAY_OK || !stage.waits) {
+        return err;
+    }
+    check_kept(plan, &row.record, &stage);
+    if (!stage.is_dropped) {
+        err = store_stage_approvals(view, verdict, stage.author,
+                                    &plan->approvals);
+    }
+    const bool is_last = plan->approvals.count > 0 &&
+                         plan->approvals.lacking == 0 &&
+                         by->role == ASSAY_ROLE_EDITOR;
+    return is_last ? publish_draft(view, by, verdict, plan) : err;
+}
+
+enum assay_err publish_next_record(struct store_view *view,
+                                   const struct publish_plan *plan,
+                                   size_t *next, struct store_draft *record)
+{
+    struct store_row row;
+
+    record->about_count = 0;
+    while (*next < plan->records.count && record->about_count < RELEASES_MAX) {
+        enum assay_err err =
+            store_view_by_lsn(view, plan->records.list[(*next)++], &row);
+
+        if (err != ASSAY_OK) {
+            return err;
+        }
+        record->about[record->about_count++] =
+            (struct assay_about){ASSAY_REL_RELEASES, row.record.id};
+    }
+    return ASSAY_OK;
+}
+
+enum assay_err publish_write_schedule(struct store_view *view, uint64_t lsn,
+                                      uint64_t at_s,
+                                      struct assay_cbor_writer *writer)
+{
+    struct assay_plan plan = {.at_s = at_s};
+    uint8_t salt[ASSAY_SALT_SIZE];
+    struct store_row row;
+
+    while (lsn < store_view_last_lsn(view)) {
+        enum assay_err err = plan.count == ASSAY_PLAN_MAX
+                                 ? ASSAY_E_LIMIT
+                                 : store_view_by_lsn(view, ++lsn, &row);
+
+        if (err != ASSAY_OK) {
+            return err;
+        }
+        plan.items[plan.count++] =
+            (struct assay_plan_item){row.record.envelope, row.record.body};
+    }
+    randombytes_buf(salt, sizeof(salt));
+    assay_plan_write(&plan, salt, writer);
+    return ASSAY_OK;
+}
