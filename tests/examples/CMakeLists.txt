@@ -3,3 +3,4 @@
 assay_test(NAME examples_c SOURCES test_examples.c
   LIBS assay_formats assay_vectors)
 assay_script_test(NAME examples_js COMMAND node examples.mjs)
+assay_script_test(NAME examples_publishing COMMAND node publishing.mjs)

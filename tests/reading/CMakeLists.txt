@@ -19,5 +19,4 @@ assay_script_test(NAME reading_js LABELS slow
     "${PROJECT_SOURCE_DIR}")
 assay_script_test(NAME reading_quotes LABELS slow
   COMMAND "${ASSAY_PYTHON3}" -B quotes.py)
-assay_test(NAME reading_confined SOURCES test_confined.c LIBS assay_cli)
 assay_test(NAME reading_sighting SOURCES test_sighting.c LIBS assay_protocol)

@@ -1,18 +1,17 @@
 # SPDX-License-Identifier: Apache-2.0
 # One test a source file of cli/, in alphabetical order.
 assay_test(NAME args SOURCES test_args.c LIBS assay_cli)
+assay_test(NAME cells SOURCES test_cells.c LIBS assay_cli)
 assay_test(NAME commands SOURCES test_commands.c LIBS assay_cli)
 assay_test(NAME diag SOURCES test_diag.c LIBS assay_cli)
-assay_test(NAME draft SOURCES test_draft.c listen.c listen.h LIBS assay_cli)
-assay_test(NAME exchange SOURCES test_exchange.c LIBS assay_cli)
 assay_test(NAME fields SOURCES test_fields.c LIBS assay_cli)
 assay_test(NAME input SOURCES test_input.c listen.c listen.h LIBS assay_cli)
 assay_test(NAME interrupt SOURCES test_interrupt.c LIBS assay_cli)
 assay_test(NAME json SOURCES test_json.c LIBS assay_cli)
 assay_test(NAME manifest SOURCES test_manifest.c LIBS assay_cli)
-assay_test(NAME media_type SOURCES test_media_type.c LIBS assay_cli)
 assay_test(NAME paging SOURCES test_paging.c listen.c listen.h LIBS assay_cli)
-assay_test(NAME reach SOURCES test_reach.c LIBS assay_cli)
+assay_test(NAME record_builder SOURCES test_record_builder.c listen.c listen.h
+  LIBS assay_cli)
 assay_test(NAME render_dot SOURCES test_render_dot.c sample_chain.c sample_chain.h
   LIBS assay_cli)
 assay_test(NAME render_json
@@ -21,4 +20,3 @@ assay_test(NAME render_tree
   SOURCES test_render_tree.c sample_chain.c sample_chain.h LIBS assay_cli)
 assay_test(NAME report SOURCES test_report.c listen.c listen.h LIBS assay_cli)
 assay_test(NAME scratch SOURCES test_scratch.c LIBS assay_cli assay_folders)
-add_subdirectory(typed)

@@ -1,0 +1,2 @@
+# SPDX-License-Identifier: Apache-2.0
+assay_test(NAME sandbox SOURCES test_sandbox.c LIBS assay_system)
