@@ -3,6 +3,9 @@
  * ascii.h - reading the ASCII syntax of markup and headers, whatever the locale
  * is. Results borrow from the arguments. Words are given in lower case and
  * match in any case. Not installed.
+ *
+ * Signed quotes depend on these functions. Other folders use them, too, but
+ * must never change what they return.
  */
 #ifndef ASSAY_PROTOCOL_READING_ASCII_H
 #define ASSAY_PROTOCOL_READING_ASCII_H
