@@ -9,11 +9,12 @@ import socket
 import struct
 import subprocess
 import sys
+import threading
 
 import island
 import web
 from desk import Desk
-from nodes import check, main, run
+from nodes import PATIENCE_S, check, main, run
 
 MIB = 1024 * 1024
 BROWSER = ("--browser", "--timeout", "600")
@@ -43,6 +44,23 @@ const call = new RTCPeerConnection({iceServers: [{urls: "stun:10.0.0.1:PORT"},
 call.createDataChannel("a");
 call.setLocalDescription().then(() => fetch("/release"));
 </script>"""
+
+# Each part is at a host of its own. More hosts are only hinted at than Chromium
+# has connections.
+SCATTERED = """<script>for (let i = 0; i < 150; i++) {
+  document.write(`<link rel=preconnect href="http://hint${i}.test:PORT">`);
+}</script><img src="/held"><img src="/moved">
+<iframe src="http://frame.test:PORT/frame"></iframe>
+<script src="/ask?page"></script><script>
+new Worker("/ask?worker");
+new SharedWorker("/ask?shared");
+navigator.serviceWorker.register("/ask?service");
+</script>"""
+ASKING = """{
+const who = (self.document?.currentScript.src ?? location.href).split("?")[1];
+new WebSocket(`ws://ann:madeup@${who}-socket.test:PORT/part`);
+(self.importScripts ?? fetch)(`http://${who}-http.test:PORT/part`);
+}"""
 
 
 def html(text, **fields):
@@ -87,6 +105,41 @@ def a_page_is_kept_as_its_scripts_left_it(folder, _start):
         check(place["picture"] == picture["id"], place)
     check(set(island.asked) == {"news.test"}, island.asked)
     check_nothing_is_left(desk)
+
+
+def only_hosts_that_the_page_asks_are_contacted(folder, _start):
+    hosts = {"frame.test", "moved.test"} | {
+        f"{who}-{how}.test" for how in ("http", "socket")
+        for who in ("page", "frame", "inner", "worker", "shared", "service")}
+    island.names.update({host: ["127.0.0.1"] for host in hosts})
+    island.asked.clear()
+    desk = Desk(folder)  # Service workers need the loopback, or TLS.
+    port, complete = str(desk.web.port), threading.Event()
+
+    def missing():
+        requests = "".join(desk.web.requests)
+        return [host for host in hosts if f"Host: {host}" not in requests]
+
+    def script(text):
+        return web.answer(text.encode(), Content_Type="text/javascript")
+
+    def part(connection):
+        if not missing():
+            complete.set()
+        script("")(connection)
+
+    desk.web.answers.update({
+        "/": html(SCATTERED.replace("PORT", port)),
+        "/ask": script(ASKING.replace("PORT", port)),
+        "/frame": html('<script src="/ask?frame"></script>'
+                       '<script>new Worker("/ask?inner")</script>'),
+        "/held": lambda _: complete.wait(PATIENCE_S / 2),
+        "/moved": web.redirect(desk.web.url("/part", "moved.test")),
+        "/part": part,
+    })
+    desk.capture("/", *BROWSER)
+    check(not missing(), missing())
+    check(set(island.asked) == hosts, set(island.asked) - hosts)
 
 
 def no_request_reaches_a_private_address(folder, _start):
@@ -207,6 +260,7 @@ if __name__ == "__main__":
     island.enter()
     main([
         a_page_is_kept_as_its_scripts_left_it,
+        only_hosts_that_the_page_asks_are_contacted,
         no_request_reaches_a_private_address,
         the_second_look_up_is_judged_too,
         an_interrupt_leaves_nothing,

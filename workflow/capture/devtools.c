@@ -4,11 +4,15 @@
 #include "protocol/reading/ascii.h"
 
 #include <errno.h>
+#include <poll.h>
 #include <stdlib.h>
 #include <sys/socket.h>
 
 #define PIECE_SIZE 65536
 #define ESCAPE_LEN 6 /* A backslash, "u" and four digits. */
+
+/* Commands are short, and Chromium reads them on a thread of its own. */
+#define STUCK_MS 10000
 
 enum half { HALF_NONE, HALF_HIGH, HALF_LOW };
 
@@ -45,19 +49,19 @@ static void mend_surrogates(uint8_t *data, size_t len)
 }
 
 enum assay_err capture_devtools_send(struct capture_devtools *devtools,
-                                     const char *method, json_t *params)
+                                     const char *session, const char *method,
+                                     json_t *params)
 {
-    json_t *command =
-        json_pack("{si ss so* ss*}", "id", ++devtools->last_id, "method",
-                  method, "params", params, "sessionId",
-                  devtools->session[0] == '\0' ? NULL : devtools->session);
+    json_t *command = json_pack("{si ss so* ss*}", "id", ++devtools->last_id,
+                                "method", method, "params", params, "sessionId",
+                                session[0] == '\0' ? NULL : session);
     char *text = json_dumps(command, JSON_COMPACT);
     enum assay_err err = ASSAY_E_NOMEM;
 
     if (text != NULL) {
         size_t len = strlen(text) + 1;
 
-        /* Commands are short: the socket is full only if Chromium is stuck. */
+        (void)poll(&(struct pollfd){devtools->fd, POLLOUT, 0}, 1, STUCK_MS);
         err = send(devtools->fd, text, len, MSG_DONTWAIT | MSG_NOSIGNAL) ==
                       (ssize_t)len
                   ? ASSAY_OK

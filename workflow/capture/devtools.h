@@ -16,18 +16,19 @@
 /* Begin with fd and zeros; clear input at the end. */
 struct capture_devtools {
     int fd;
-    char session[64]; /* The tab that commands go to; "": the browser. */
-    int last_id;      /* Of the last command. */
+    int last_id; /* Of the last command. */
     struct assay_buffer input;
     size_t taken_len;    /* Of input: messages that were handed out, */
     size_t searched_len; /* and how far no further end was found. */
 };
 
-/* Sends a command; takes params, which may be NULL. ASSAY_E_IO, ASSAY_E_NOMEM.
+/* Sends a command to a session, or with "" to the browser; takes params, which
+ * may be NULL. ASSAY_E_IO, ASSAY_E_NOMEM.
  */
 ASSAY_MUST_CHECK
 enum assay_err capture_devtools_send(struct capture_devtools *devtools,
-                                     const char *method, json_t *params);
+                                     const char *session, const char *method,
+                                     json_t *params);
 
 /* Reads what has arrived, without waiting. ASSAY_E_IO if Chromium has ended,
  * ASSAY_E_LIMIT, ASSAY_E_NOMEM. */

@@ -8,6 +8,7 @@
 
 #include <arpa/inet.h>
 #include <errno.h>
+#include <jansson.h>
 #include <netdb.h>
 #include <poll.h>
 #include <pthread.h>
@@ -24,6 +25,10 @@
 /* How long an address may stay silent before the name's next one is tried. */
 #define NEXT_ADDRESS_S 3
 
+/* Pages full of advertisements ask a few hundred. */
+#define HOSTS_MAX 10000
+
+#define HOST_POLL_MS 10
 #define PIECE_SIZE 16384
 
 enum {
@@ -46,6 +51,8 @@ struct server {
     int news_fd;
     atomic_size_t connection_count;
     atomic_size_t size;
+    pthread_mutex_t hosts_lock;
+    json_t *hosts; /* Its keys are the allowed hosts. */
 };
 
 struct connection {
@@ -180,10 +187,27 @@ static void relay(struct connection *connection, int web)
     }
 }
 
+/* A connection can be here before the report of its request. */
+static bool wait_until_allowed(const struct connection *connection)
+{
+    struct server *server = connection->server;
+    struct pollfd browser = {connection->browser, POLLIN, 0};
+    bool is_allowed = false;
+
+    do {
+        (void)pthread_mutex_lock(&server->hosts_lock);
+        is_allowed = json_object_get(server->hosts, connection->host) != NULL;
+        (void)pthread_mutex_unlock(&server->hosts_lock);
+    } while (!is_allowed && poll(&browser, 1, HOST_POLL_MS) == 0);
+    return is_allowed;
+}
+
 static void *serve_connection(void *context)
 {
     struct connection *connection = context;
-    int web = read_request(connection) ? dial(connection) : -1;
+    int web = read_request(connection) && wait_until_allowed(connection)
+                  ? dial(connection)
+                  : -1;
     /* The reply names our end of the connection as 0.0.0.0, port 0. */
     const uint8_t reply[10] = {SOCKS_VERSION,
                                (uint8_t)(web < 0 ? SOCKS_FAILURE : 0), 0, 1};
@@ -217,17 +241,38 @@ static void take_connection(struct server *server, int fd)
     free(connection);
 }
 
+/* False when the process that started the proxy is gone. */
+static bool take_host(struct server *server)
+{
+    char host[UINT8_MAX + 1] = "";
+
+    if (recv(server->news_fd, host, UINT8_MAX, 0) <= 0) {
+        return false;
+    }
+    (void)pthread_mutex_lock(&server->hosts_lock);
+    if (json_object_size(server->hosts) < HOSTS_MAX) {
+        (void)json_object_set_new(server->hosts, host, json_true());
+    }
+    (void)pthread_mutex_unlock(&server->hosts_lock);
+    return true;
+}
+
 /* The proxy's process has its listener as its input, and the socket for news as
  * its output. */
 static int serve(void *allows_private)
 {
     struct server server = {.allows_private = *(bool *)allows_private,
-                            .news_fd = STDOUT_FILENO};
+                            .news_fd = STDOUT_FILENO,
+                            .hosts_lock = PTHREAD_MUTEX_INITIALIZER,
+                            .hosts = json_object()};
     struct pollfd ends[] = {{STDIN_FILENO, POLLIN, 0},
                             {STDOUT_FILENO, POLLIN, 0}};
 
-    while (poll(ends, 2, -1) > 0 && ends[1].revents == 0) {
-        take_connection(&server, accept(STDIN_FILENO, NULL, NULL));
+    while (poll(ends, 2, -1) > 0 &&
+           (ends[1].revents == 0 || take_host(&server))) {
+        if (ends[0].revents != 0) {
+            take_connection(&server, accept(STDIN_FILENO, NULL, NULL));
+        }
     }
     _exit(0); /* Its threads still use server. */
 }
@@ -276,6 +321,14 @@ bool capture_proxy_open(bool allows_private, struct capture_proxy *proxy_out)
     *proxy_out =
         (struct capture_proxy){.pid = pid, .port = port, .news_fd = ends[0]};
     return true;
+}
+
+void capture_proxy_allow(const struct capture_proxy *proxy,
+                         struct assay_bytes host)
+{
+    if (host.len > 0 && host.len <= UINT8_MAX) {
+        (void)send(proxy->news_fd, host.data, host.len, MSG_NOSIGNAL);
+    }
 }
 
 bool capture_proxy_update(struct capture_proxy *proxy)

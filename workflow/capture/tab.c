@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "tab.h"
 
+#include "requests.h"
+
 #include <errno.h>
 #include <poll.h>
 #include <stdio.h>
@@ -114,9 +116,9 @@ static void on_lifecycle(struct capture_tab *tab, const json_t *params)
 static void on_dialog(struct capture_tab *tab, const json_t *params)
 {
     (void)params;
-    check(tab,
-          capture_devtools_send(&tab->devtools, "Page.handleJavaScriptDialog",
-                                json_pack("{sb}", "accept", false)));
+    check(tab, capture_devtools_send(&tab->devtools, tab->session,
+                                     "Page.handleJavaScriptDialog",
+                                     json_pack("{sb}", "accept", false)));
 }
 
 static void on_crash(struct capture_tab *tab, const json_t *params)
@@ -149,8 +151,10 @@ static void take_message(struct capture_tab *tab, json_t *message)
         tab->answer = message;
         return;
     }
+    check(tab, capture_requests_take(&tab->devtools, &tab->proxy, message));
     for (size_t i = 0; i < sizeof(events) / sizeof(events[0]); i++) {
-        if (has(message, "method", events[i].method)) {
+        if (has(message, "method", events[i].method) &&
+            has(message, "sessionId", tab->session)) {
             events[i].take(tab, json_object_get(message, "params"));
         }
     }
@@ -167,6 +171,9 @@ static void attach(struct capture_tab *tab)
                    tab->proxy.port);
     const json_t *result = capture_tab_call(tab, "Browser.getVersion", NULL);
     COPY(tab->product, result, "product");
+    if (result != NULL) {
+        check(tab, capture_requests_watch(&tab->devtools));
+    }
     result = capture_tab_call(tab, "Target.createBrowserContext",
                               json_pack("{ss ss}", "proxyServer", proxy,
                                         "proxyBypassList", "<-loopback>"));
@@ -181,14 +188,11 @@ static void attach(struct capture_tab *tab)
     result = capture_tab_call(
         tab, "Target.attachToTarget",
         json_pack("{ss sb}", "targetId", tab->frame, "flatten", true));
-    COPY(tab->devtools.session, result, "sessionId");
+    COPY(tab->session, result, "sessionId");
     (void)capture_tab_call(tab, "Inspector.enable", NULL);
     (void)capture_tab_call(tab, "Page.enable", NULL);
     (void)capture_tab_call(tab, "Page.setLifecycleEventsEnabled",
                            json_pack("{sb}", "enabled", true));
-    (void)capture_tab_call(
-        tab, "Network.enable",
-        json_pack("{si si}", "maxTotalBufferSize", 0, "maxPostDataSize", 1));
 }
 
 void capture_tab_open(struct capture_tab *tab, const char *program)
@@ -222,7 +226,8 @@ const json_t *capture_tab_call(struct capture_tab *tab, const char *method,
         json_decref(params);
         return NULL;
     }
-    check(tab, capture_devtools_send(&tab->devtools, method, params));
+    check(tab,
+          capture_devtools_send(&tab->devtools, tab->session, method, params));
     int id = tab->devtools.last_id;
     while (tab->failure == CAPTURE_OK &&
            json_integer_value(json_object_get(tab->answer, "id")) != id) {

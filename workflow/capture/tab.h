@@ -34,6 +34,7 @@ struct capture_tab {
     enum capture_reason failure;         /* CAPTURE_FAILED: interrupted. */
     char error[CAPTURE_TAB_WORD_SIZE];   /* In Chromium's words. */
     char product[CAPTURE_TAB_WORD_SIZE]; /* "Chrome/120.0.6099.71" */
+    char session[CAPTURE_TAB_WORD_SIZE]; /* "" until the tab is open. */
     char frame[CAPTURE_TAB_WORD_SIZE];
     struct capture_tab_page page;
     unsigned page_count;  /* Documents that it has shown. */
