@@ -29,11 +29,13 @@ set(ASSAY_EXTRA_TESTS
   cli_forks
   cli_interrupt
   cli_keys_teams
+  cli_mistakes
   cli_records
   cli_rotate_kill
   cli_secrets
   demo_ends
   desk_guards
+  desk_hostile
   desk_work
   environment
   erasure_lasting
@@ -52,7 +54,10 @@ set(ASSAY_EXTRA_TESTS
   node_names
   node_sync
   proof_size
+  prove
+  reconcile_cost
   reconcile_random
+  release_stored_d3d3196
   repair
   room_choices
   search_index
