@@ -7,9 +7,12 @@
 import { pathToFileURL } from "node:url";
 import { toUSVString } from "node:util";
 
-// That decoder needs this method for UTF-16, and Node 18 lacks it.
+// That decoder needs these methods, and Node 18 lacks them.
 String.prototype.toWellFormed ??= function () {
   return toUSVString(this);
+};
+String.prototype.isWellFormed ??= function () {
+  return toUSVString(this) === this;
 };
 
 const { TextDecoder } = await import("@exodus/bytes/encoding.js");
