@@ -9,6 +9,7 @@ set(ASSAY_EXTRA_TESTS
   cli_reading
   install
   lints
+  manual_recipes
   systemd
   verify_js_package
 
@@ -20,6 +21,7 @@ set(ASSAY_EXTRA_TESTS
 
   # These take long.
   browser_desk_full
+  browser_guide
   browser_pages
   browser_verify
   chain_pages

@@ -22,8 +22,8 @@ test="binutils chromium chromium-sandbox iproute2 libcmocka-dev libnss3-tools
     openssl poppler-utils python3 python3-cbor2 python3-cryptography
     python3-feedparser python3-jsonschema python3-pil python3-zstandard
     util-linux"
-extra="clang clang-tidy firefox-esr fonts-noto-core git graphviz make systemd
-    systemd-container wget zsh"
+extra="clang clang-tidy debootstrap dpkg-dev file firefox-esr fonts-noto-core
+    git graphviz make systemd systemd-container wget zsh"
 lint="git clang clang-format clang-tidy libclang-rt-dev llvm python3
     python3-pyflakes shellcheck wrk"
 packaging="binutils ccache debootstrap dpkg-dev file git lintian util-linux"

@@ -10,6 +10,8 @@ foreach(script IN LISTS scripts)
 endforeach()
 set_property(TEST browser_desk APPEND PROPERTY LABELS tsan)
 
+assay_script_test(NAME browser_guide LABELS slow TIMEOUT 600
+  COMMAND sh run.sh guide_pictures.js)
 assay_script_test(NAME browser_desk_full LABELS slow TIMEOUT 1500
   COMMAND sh run.sh desk_test.js --full)
 assay_script_test(NAME browser_desk_firefox LABELS slow TIMEOUT 900

@@ -86,6 +86,7 @@ assay_script_test(NAME node_sync
 assay_script_test(NAME layers COMMAND "${ASSAY_PYTHON3}"
   "${PROJECT_SOURCE_DIR}/tools/check_layers.py" "${PROJECT_BINARY_DIR}")
 assay_script_test(NAME purity COMMAND sh purity.sh $<TARGET_FILE:assay_protocol>)
+# Skipped where container.sh can start no container.
 assay_script_test(NAME systemd COMMAND sh systemd.sh systemd_steps.sh
   LABELS slow)
 # Installing writes the unit into the build's folder first.

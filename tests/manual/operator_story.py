@@ -1,0 +1,381 @@
+# SPDX-License-Identifier: Apache-2.0
+"""An operator follows every recipe, on the machine that server.sh boots.
+
+Root runs the service. Eva's desk works there in the browser. Ann edits Harbor
+Desk on the command line, Ida runs a partner's node, and there is a thief; each
+of these three is a user with a ledger.
+"""
+import json
+import re
+import struct
+import subprocess
+from pathlib import Path
+
+from recipes import append, block, follow, running, sh, until, unused, write
+
+LEDGER = Path("/var/lib/assay")
+CONF = "/etc/assay/assayd.conf"
+FILES = "/var/backups/assay"
+PARTNER = {"HOST": "inland.example", "PORT": "7118"}
+EDITOR = f"node {Path(__file__).parent}/editor.mjs"
+
+PUBLIC = "Magnets need rare earths."
+DRAFT = "The mayor owns the ferry."
+HIDDEN = "A pupil broke the window."
+ERASED = "A neighbour forged the will."
+CONTACT = "Call me at 5550123"
+PAGE = "<p>All about magnets."
+
+ids = {}
+
+
+def get(path):
+    return sh(f"curl -sS 'https://desk.example/{path}'")
+
+
+def holds(folder, text):
+    assert Path(folder).is_dir(), folder
+    return subprocess.call(["grep", "-rqsF", text, folder]) == 0
+
+
+def node_id(user="root"):
+    return sh("assay status", user).split()[0]
+
+
+def service(name):
+    return sh(f"systemctl show --value --property {name} assayd")
+
+
+def journal():
+    return sh("journalctl --sync; journalctl -o cat -u assayd")
+
+
+def sync(user):
+    sh(f"assay sync {node_id()}@desk.example:7117", user)
+
+
+def claim(text, user="ann", place="--url https://example.org/"):
+    return sh(f"assay claim add --text '{text}' {place}", user)
+
+
+def nothing_is_lost_or_shown():
+    assert node_id() == ids["node"]
+    assert DRAFT in sh(EDITOR)
+    claims = get("list/")
+    assert PUBLIC in claims
+    assert not any(text in claims for text in (DRAFT, HIDDEN, ERASED))
+    assert get(f"api/v1/captures/{ids['page']}/bytes") == PAGE
+    assert "Court order" in sh("assay erasures list")
+    sync("ann")  # She still has the erased text.
+    assert holds(LEDGER, HIDDEN) and not holds(LEDGER, ERASED)
+
+
+def start_authority():
+    """Pebble, the test server of Let's Encrypt, issues the certificate."""
+    append("/etc/hosts", "127.0.0.1 localhost desk.example inland.example\n")
+    sh("openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost "
+       "-keyout /root/pebble.key -out /root/pebble.crt 2>&1")
+    append("/root/pebble.json", json.dumps({"pebble": {
+        "listenAddress": "127.0.0.1:14000", "httpPort": 80,
+        "managementListenAddress": "127.0.0.1:15000",
+        "certificate": "/root/pebble.crt", "privateKey": "/root/pebble.key"}}))
+    sh("systemd-run -E PEBBLE_VA_NOSLEEP=1 -E PEBBLE_WFE_NONCEREJECT=0 "
+       "pebble -config /root/pebble.json")
+    root = "/usr/local/share/ca-certificates/pebble.crt"
+    sh(f"curl -sk --retry 7 --retry-connrefused -o {root} "
+       "https://127.0.0.1:15000/roots/0; update-ca-certificates")
+    append("/root/.profile", f"export NODE_EXTRA_CA_CERTS={root}\n")
+    append("/etc/letsencrypt/cli.ini", "\n".join([
+        "", "server = https://127.0.0.1:14000/dir", "no-verify-ssl = true",
+        "agree-tos = true", "register-unsafely-without-email = true"]))
+
+
+def set_up_the_server():
+    sh("cp /steps/old.deb assay_0.deb")
+    follow("server", "apt-get install")
+    follow("server", 'echo "alias')
+    write("server", "[http]")
+    follow("server", "systemctl enable")
+    ids["node"] = node_id()
+    start_authority()
+    write("server", "server {")
+    follow("server", "certbot")
+    assert "Harbor Checks" in sh("curl -sSL http://desk.example/")
+    assert "<script" in get("desk/")
+    code = follow("server", "assay desk code")
+    assert DRAFT in sh(f"{EDITOR} {code} '{DRAFT}'")
+    write("server", "#!/bin/sh")
+    follow("server", "install -d")
+    assert "assay-backup" in sh("run-parts --test /etc/cron.daily")
+
+
+def found_desks():
+    for user in "ann", "ida", "thief":
+        sh(f"useradd -m -s /bin/bash {user}")
+        sh("assay init", user)
+    for user, name in ("ann", "Harbor Desk"), ("ida", "Inland Desk"):
+        sh(f"assay key new --name {user}", user)
+        ids[user] = sh(f"assay team found --name '{name}' "
+                       "--url https://desk.example", user)
+    ids["page"] = sh(f"echo -n '{PAGE}' >a.html; assay capture a.html", "ann")
+    ids[PUBLIC] = claim(PUBLIC, place=f"--capture {ids['page']}")
+    sh(f"assay verdict add {ids[PUBLIC]} --rating true --rationale Yes.", "ann")
+    ids.update({text: claim(text) for text in (HIDDEN, ERASED)})
+    with running(block("http", "assay open"), "ann") as printed:
+        address = until(lambda: printed(r"http://\S+/"))[0]
+        assert PUBLIC in sh(f"curl -sS {address}")
+    sh(f"assay team profile --hold yes; assay desk add {ids['node']}\n"
+       "assay desk add", "ann")
+
+
+def connect_a_partner():
+    with running(block("operations", "assayd --sample"), "ida") as printed:
+        line = until(lambda: printed(".*event=listening.*"))[0]
+        assert (re.findall(r"\w+=", line) ==
+                re.findall(r"\w+=", block("operations", "time=")))
+        until(lambda: printed("event=ready"))
+        PARTNER["NODE"] = node_id("ida")
+    head, peers, allow = block("operations", "[network]").splitlines(True)
+    append("/home/ida/assayd.conf",
+           head + allow.replace("node1...", ids["node"]))
+    append(CONF, head + peers.replace("node1...", PARTNER["NODE"])
+           .replace("7117", PARTNER["PORT"]))
+    sh("systemd-run --uid ida -p Type=notify assayd --listen 127.0.0.1:7118 "
+       "--config /home/ida/assayd.conf")
+    follow("operations", "systemctl reload")
+    follow("operations", "assay trust add", team=ids["ida"])
+    until(lambda: "Inland Desk" in sh("assay team list"))
+
+    # Open to all, so that only the desk's records can keep the thief out.
+    append(CONF, "allow = open\n")
+    sh(f"systemctl reload assayd; assay trust add {ids['ann']}")
+    with running(block("operations", "assay status", **PARTNER)) as printed:
+        def is_followed():
+            claim("Wheat is dear.", "ida")
+            return printed("claim1")
+        until(is_followed)
+        assert printed("In step")
+    sync("ann")
+
+
+def choose_what_the_room_shows():
+    for start, is_shown in ("--reason", False), ("--undo", True), ("--r", False):
+        follow("room", f"assay hide claim1... {start}", claim=ids[HIDDEN])
+        assert (HIDDEN in get("list/")) == is_shown
+    assert get(f"api/v1/captures/{ids['page']}/bytes") != PAGE
+    follow("room", "assay room release", capture=ids["page"])
+    follow("room", "install -d")
+    assert [holds("/var/www/checks", text)
+            for text in (PUBLIC, HIDDEN, DRAFT)] == [True, False, False]
+    until(lambda: PUBLIC in follow("http", "curl"))
+    assert (json.loads(get("api/v1/claims?limit=0")) ==
+            json.loads(block("http", '{"type"')))
+
+    sh("sed -i '/location . {/i location /.well-known/ { return 200 %s; }' "
+       "/etc/nginx/conf.d/assay.conf; systemctl restart nginx" % ids["ann"])
+    # The desk's site is on the loopback.
+    sh(block("room", "assay room confirm").strip() + " --allow-private")
+    assert "desk.example" in sh("assay room list")
+
+    sh(f"assay room show {ids['ann']} --ours")
+    sh(f"curl -fsS -d team={ids['ann']} --data-urlencode 'text={CONTACT}' "
+       f"https://desk.example/claim/{ids[PUBLIC]}/report/")
+    assert holds(LEDGER, CONTACT)
+
+
+def erase():
+    def in_files(start, **values):
+        sh(f"cd {FILES}\n" + block("erasing", start, **values))
+
+    sh(f"assay backup {FILES}/march.mdb")
+    in_files("assay erase", claim=ids[ERASED])
+    sh(f"assay backup {FILES}/june.mdb")
+    assert holds(FILES, ERASED)
+    in_files("assay --ledger NEW")
+    assert holds(f"{FILES}/NEW", PUBLIC) and not holds(f"{FILES}/NEW", ERASED)
+
+    sh(f"assay trust add {ids['ann']}", "ida")
+    sh("assay export --all -o /tmp/all; chmod a+r /tmp/all", "ann")
+    sh("assay import /tmp/all", "ida")
+    assert holds("/home/ida", ERASED)
+    sh(f"install -o ida {FILES}/erasures.list /home/ida")
+    follow("erasing", "assay erasures import", "ida")
+    until(lambda: not holds("/home/ida", ERASED))
+
+    own = claim("A slip of the pen.", "ida")
+    sync("ida")
+    assert holds(LEDGER, "A slip of the pen.")
+    follow("erasing", "assay retract", "ida", claim=own)
+    sync("ida")
+    until(lambda: "A slip of the pen." not in sh(f"assay show {own}"))
+
+
+def watch_metrics():
+    append(CONF, block("operations", "[metrics]"))
+    metrics = sh("systemctl restart assayd; curl -sS 127.0.0.1:9117/metrics")
+    assert "assayd_ledger_blocked 0" in metrics
+
+
+def upgrade():
+    assert "Usage: assay search" in follow("upgrading", "assay --version")
+    before = service("MainPID")
+    sh("rm assay_0.deb; cp /steps/assay_*.deb .")
+    follow("upgrading", "/etc/cron.daily")
+    assert service("MainPID") != before
+
+
+def replace_a_stolen_node_key():
+    def thief_gets(text):
+        draft = claim(text)
+        sync("ann")
+        sync("thief")
+        return text in sh(f"assay show {draft}", "thief")
+
+    def replace_key():
+        return follow("operations", "rm /var/lib/assay/node.key").split()[0]
+
+    old = ids["node"]
+    sh(f"install -o thief -m 600 {LEDGER}/node.key ~thief/.local/share/assay")
+    sh(f"assay trust add {ids['ann']}", "thief")
+    assert "new-node-key" not in journal()
+
+    # A new key alone is not enough.
+    sh(f"assay desk add {replace_key()}", "ann")
+    assert "new-node-key" in journal()
+    assert thief_gets("The harbour is for sale.")
+    sh(f"cp ~thief/.local/share/assay/node.key {LEDGER}\n"
+       "systemctl restart assayd")
+
+    follow("operations", "assay desk remove", "ann", OLD=old)
+    ids["node"] = replace_key()
+    follow("operations", "assay desk add", "ann", NEW=ids["node"])
+    assert not thief_gets("The bridge is closed.")
+    assert holds(LEDGER, "The bridge is closed.")
+
+
+def repair_damage():
+    def damage():
+        sh("systemctl stop assayd")
+        database = LEDGER / "db/data.mdb"
+        database.write_bytes(database.read_bytes().replace(
+            PUBLIC.encode(), b"x" * len(PUBLIC)))
+
+    def is_whole():
+        return PUBLIC in sh(f"assay show {ids[PUBLIC]}")
+
+    sh(f"assay export --all -o {FILES}/ledger.assay")
+    damage()
+    *failing, fetch = block("operations", "assay check  ",
+                            **PARTNER).splitlines()
+    for line in failing:
+        sh(f"set +e; {line}\ntest $? = 1")
+    assert not is_whole()
+    sh(fetch)
+    assert is_whole()
+    for line in block("operations", "assay sync", **PARTNER).splitlines():
+        damage()
+        sh("! assay check --repair")
+        sh(line)
+        assert is_whole()
+    sh("systemctl start assayd")
+
+
+def repair_the_clock():
+    def is_there_as_of_tomorrow(text):
+        record = claim(text, "ida")
+        sync("ida")
+        day = sh("date -u -d '+2 days' +%F")
+        return text in get(f"api/v1/claims/{record}/chain.json?as_of={day}")
+
+    claim("Written while the clock was ahead.")
+    sh("assay export --all -o /tmp/ahead; chmod a+r /tmp/ahead", "ann")
+    Path("/tmp/clock").write_bytes(struct.pack("=q", 5 * 365 * 86400))
+    sh("LD_PRELOAD=/steps/set_clock.so ASSAY_TEST_CLOCK=/tmp/clock "
+       "ASAN_OPTIONS=verify_asan_link_order=0 assay import /tmp/ahead")
+    sh("assay check --repair")
+    assert not is_there_as_of_tomorrow("Rye is cheap.")
+    follow("operations", "assay check --repair --reset")
+    assert is_there_as_of_tomorrow("Oats are cheap.")
+
+
+def use_the_socket_unit():
+    follow("operations", "systemctl stop assayd.service")
+    sh("systemctl stop assayd.service")
+    sh(f"assay sync {ids['node']}@desk.example:7117", "ann")
+    assert service("ActiveState") == "active"
+    follow("operations", "systemctl stop assayd.socket")
+
+
+def remove_everything():
+    follow("operations", "apt-get remove")
+    assert holds(LEDGER, PUBLIC) and not Path(CONF).exists()
+    sh(f"rm -r {LEDGER}; deluser --system assay")
+
+
+def get_a_new_server():
+    """On it, the user assay has another number."""
+    number = sh("id -u assay")
+    remove_everything()
+    sh(f"useradd --system --uid {number} other{number}")
+    follow("server", "apt-get install")
+
+
+def move():
+    follow("operations", "systemctl disable")
+    get_a_new_server()
+    follow("operations", "tar -C / -xf")
+    assert holds(LEDGER, CONTACT)
+
+
+def back_up_and_restore():
+    sh(f"rm -r {FILES}")
+    follow("server", "install -d")
+    assert not holds(FILES, CONTACT) and not holds(FILES, "SQLite format")
+    assert not sh(f"find {FILES} -perm /077")
+    [report] = json.loads(sh("assay room reports --json"))["reports"]
+    assert CONTACT in follow("room", "assay room reports", REPORT=report["id"])
+    assert not holds(LEDGER, CONTACT)
+    get_a_new_server()
+    follow("operations", "chown")
+
+
+def protect_the_node_key():
+    setting = Path("/etc/systemd/system/assayd.service.d/override.conf")
+    append(setting, block("operations", "[Service]"))
+    sh("umask 077; echo right >/etc/assay/passphrase; systemctl daemon-reload")
+    follow("operations", "rm /var/lib/assay/node.key")
+    sh("echo wrong >/etc/assay/passphrase; ! systemctl restart assayd")
+    setting.unlink()
+
+
+def do_without_the_package():
+    remove_everything()
+    sh("apt-get install cmake")
+    follow("operations", "cmake --install")
+    follow("operations", "useradd")
+    assert node_id().startswith("node1")
+    follow("operations", "xargs rm")
+    assert not sh("find /usr/local -type f -path '*assay*'")
+
+
+def main():
+    set_up_the_server()
+    found_desks()
+    connect_a_partner()
+    choose_what_the_room_shows()
+    for step in (erase, watch_metrics, upgrade, repair_damage,
+                 replace_a_stolen_node_key, repair_the_clock,
+                 use_the_socket_unit, move, back_up_and_restore):
+        step()
+        nothing_is_lost_or_shown()
+    protect_the_node_key()
+    do_without_the_package()
+    assert not unused, f"no test follows these blocks: {unused}"
+
+
+if __name__ == "__main__":
+    try:
+        main()
+    except AssertionError:
+        subprocess.run(["journalctl", "-n20", "-u", "assayd"], check=False)
+        raise
