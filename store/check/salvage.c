@@ -327,6 +327,11 @@ static enum assay_err add_copy(void *context,
     if (held == NULL ? salvage->is_complete : held->state == STORE_FIND_WHOLE) {
         return ASSAY_OK;
     }
+    /* A copy from before the text arrived would hide that the text is lost. */
+    if (held != NULL && held->state == STORE_FIND_NO_TEXT &&
+        row.body.len == 0) {
+        return ASSAY_OK;
+    }
     judge(&row, &copy);
     if (held == NULL) {
         return copy.state == STORE_FIND_LOST ? ASSAY_OK : add(salvage, &copy);
