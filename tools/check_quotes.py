@@ -6,8 +6,8 @@ A comment of the form
 
     /* RECORDS 4.1: "A decoder MUST reject a version it does not know." */
 
-quotes section 4.1 of docs/engineers/records.md. The words between the quotation marks
-must stand in that section's own text, up to its next heading. White space
+quotes section 4.1 of docs/engineers/records.md. The words between the quotation
+marks must stand in that section's own text, up to its next heading. White space
 counts as one blank, and Markdown's marks for code and emphasis count for
 nothing. Where numbers are defined directly behind such a comment, they must be
 among those that it quotes: 65,519 for "#define MAX 65519", and 10 (s) or 10000

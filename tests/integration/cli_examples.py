@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Every example of "assay help" runs as it stands, in a home that has what it
 speaks of: only ids, addresses and the folder of a stick are put in. What the
-commands print as JSON there has, all together, every object of docs/engineers/json.md."""
+commands print as JSON there has, all together, every object of
+docs/engineers/json.md."""
 import os
 import re
 import shutil

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Runs the commands of docs/fact-checkers/command-line.md in their order, as its readers do: each
-person has a computer, and where the page says claim1... the id that was printed
-last is put in. Also compares the example in README.md with what Assay prints."""
+"""Runs the commands of docs/fact-checkers/command-line.md in their order, as
+its readers do: each person has a computer, and where the page says claim1...
+the id that was printed last is put in. Also compares the example in README.md
+with what Assay prints."""
 import os
 import re
 import subprocess

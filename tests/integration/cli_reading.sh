@@ -31,8 +31,8 @@ expect()
         fail "no '$word': assay $*"
 }
 
-# json EXPRESSION ARGUMENTS: what it prints has the form of docs/engineers/json.md, is
-# ASCII, and the expression over it (d) is true.
+# json EXPRESSION ARGUMENTS: what it prints has the form of
+# docs/engineers/json.md, is ASCII, and the expression over it (d) is true.
 json()
 {
     expression=$1

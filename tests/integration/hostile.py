@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """A peer that does as it likes, for the scripts that hold a node against it.
 
-It speaks docs/engineers/protocol.md with the channel of tests/interop and the encoder
-there, so that nothing of ours helps it to behave.
+It speaks docs/engineers/protocol.md with the channel of tests/interop and the
+encoder there, so that nothing of ours helps it to behave.
 """
 
 import hashlib

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""json_form.py FILE JSON.MD EXPRESSION: a document has the form of docs/engineers/json.md
-and the expression over it (d) is true.
+"""json_form.py FILE JSON.MD EXPRESSION: a document has the form of
+docs/engineers/json.md and the expression over it (d) is true.
 
 Ids stand in both spellings, which name the same bytes; times are RFC 3339 or
 a far number; and every object has the members that the page's last table gives

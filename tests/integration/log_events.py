@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""docs/operators/operations.md explains every event that the node's log can have, and no
-others."""
+"""docs/operators/operations.md explains every event that the node's log can
+have, and no others."""
 import os
 import re
 import sys

@@ -1,10 +1,10 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# The unit under a real systemd: what docs/operators/operations.md tells an operator to
-# type on a fresh machine is typed on one, a container that has this machine's
-# /usr, little else, and no network. Skipped where none can be started, which
-# needs root and systemd-nspawn(1).
+# The unit under a real systemd: what docs/operators/operations.md tells an
+# operator to type on a fresh machine is typed on one, a container that has this
+# machine's /usr, little else, and no network. Skipped where none can be
+# started, which needs root and systemd-nspawn(1).
 #
 #   systemd.sh STEPS      the script that is run there
 set -eu

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A reader of CDDL (RFC 8610), as much of it as docs/engineers/records.cddl uses.
+"""A reader of CDDL (RFC 8610), as much of it as docs/engineers/records.cddl
+uses.
 
 parse() turns a text into rules; Schema.matches() says whether a value decoded
 by cbor2 is what a rule describes. A construct that is not known is an error,

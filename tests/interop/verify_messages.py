@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Holds docs/engineers/protocol.cddl and our codecs of messages against each other.
+"""Holds docs/engineers/protocol.cddl and our codecs of messages against each
+other.
 
 usage: verify_messages.py READ_MESSAGES
 

@@ -4,10 +4,11 @@
 
     verify_proofs.py MAKE_PROOFS
 
-proofs.py and judging.py, written from docs/engineers/records.md, must say of each claim's
-proof what our whole ledger says of the claim, its verdicts and all other records
-of the proof. Of old, tampered and drawn proofs they must say what our library
-says, and refuse the same ones. Logs must link back as the page asks for.
+proofs.py and judging.py, written from docs/engineers/records.md, must say of
+each claim's proof what our whole ledger says of the claim, its verdicts and all
+other records of the proof. Of old, tampered and drawn proofs they must say what
+our library says, and refuse the same ones. Logs must link back as the page asks
+for.
 """
 import json
 import subprocess

@@ -6,9 +6,9 @@
 
 Records that our library made are taken apart here with cbor2, encoded again by
 this file's own deterministic encoder, hashed, verified with python-cryptography,
-held against docs/engineers/records.cddl and compared field by field with what our readers
-made of them. Then records are made and signed here, and our library must open
-them to the same ids, and refuse those that break a rule.
+held against docs/engineers/records.cddl and compared field by field with what
+our readers made of them. Then records are made and signed here, and our library
+must open them to the same ids, and refuse those that break a rule.
 """
 import hashlib
 import json

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The public gets the words that docs/operators/room.md promises, and no others."""
+"""The public gets the words that docs/operators/room.md promises, and no
+others."""
 
 import json
 

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""assay search and assay similar, as docs/fact-checkers/search.md describes them."""
+"""assay search and assay similar, as docs/fact-checkers/search.md describes
+them."""
 
 import json
 import os

@@ -66,8 +66,8 @@ REVIEW = having({"@type": {"const": "ClaimReview"}, "url": TEXT,
 FEED = having({"@type": {"const": "DataFeed"}, "dataFeedElement":
                schemas.array(having({"item": schemas.array(REVIEW)}))})
 
-# Path, name, summary, parameters, and the answer: a shape of docs/engineers/json.md, a
-# schema of JSON-LD, or media types.
+# Path, name, summary, parameters, and the answer: a shape of
+# docs/engineers/json.md, a schema of JSON-LD, or media types.
 OPERATIONS = [
     ("claims", "listClaims", "List and search claims",
      "q url team topic speaker lang rating standing since until sort limit "

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// A node's channel (docs/engineers/protocol.md, section 1) over a socket, by noise-c,
-// which shares no code with ours. Written from the document alone.
+// A node's channel (docs/engineers/protocol.md, section 1) over a socket, by
+// noise-c, which shares no code with ours. Written from the document alone.
 //
 //     const noise = await channel.load();
 //     const peer = await channel.dial(noise, host, port);

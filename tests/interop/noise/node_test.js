@@ -3,7 +3,8 @@
 //     node node_test.js ASSAY ASSAYD FOLDER
 //
 // noise-c against a node that runs: the handshake, both hellos, a ping and the
-// way to part, from docs/engineers/protocol.md alone. The ledger is made in FOLDER.
+// way to part, from docs/engineers/protocol.md alone. The ledger is made in
+// FOLDER.
 "use strict";
 
 const assert = require("assert").strict;

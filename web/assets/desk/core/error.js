@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// The one error of the desk's client. docs/engineers/desk-api.md lists the codes.
+// The one error of the desk's client. docs/engineers/desk-api.md lists the
+// codes.
 
 export class DeskError extends Error {
   /**

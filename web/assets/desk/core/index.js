@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// The desk's client: docs/engineers/desk-api.md describes each function. It uses no DOM.
+// The desk's client: docs/engineers/desk-api.md describes each function. It
+// uses no DOM.
 import { KIND, RELATION } from "../../verify/kinds.js";
 import * as captures from "./captures.js";
 import * as drafts from "./drafts.js";
