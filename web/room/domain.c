@@ -39,7 +39,7 @@ struct web_domain web_domain_of(struct store_view *view,
     struct web_domain domain = split(url_of(view, team));
     struct store_choice choice;
 
-    if (domain.origin.len > 0 &&
+    if (domain.origin.data != NULL &&
         store_choice_get(view, STORE_CHOICE_DOMAIN, team, &choice) ==
             ASSAY_OK &&
         assay_bytes_equal(choice.value, domain.origin)) {
