@@ -6,6 +6,7 @@
 #include "protocol/check.h"
 #include "protocol/key.h"
 #include "rows.h"
+#include "system/array.h"
 
 #include <stdlib.h>
 
@@ -153,32 +154,7 @@ enum assay_err store_log_next_row(struct store_view *view, uint64_t log_lsn,
 struct lsns {
     uint64_t *items;
     size_t count;
-    size_t cap;
 };
-
-static enum assay_err add_lsn(struct lsns *lsns, uint64_t lsn)
-{
-    if (lsns->count == lsns->cap) {
-        size_t cap = lsns->cap * 2 + 64;
-        uint64_t *grown = realloc(lsns->items, cap * sizeof(*grown));
-
-        if (grown == NULL) {
-            return ASSAY_E_NOMEM;
-        }
-        lsns->items = grown;
-        lsns->cap = cap;
-    }
-    lsns->items[lsns->count++] = lsn;
-    return ASSAY_OK;
-}
-
-static int compare_lsns(const void *a, const void *b)
-{
-    const uint64_t *first = a;
-    const uint64_t *second = b;
-
-    return (*first > *second) - (*first < *second);
-}
 
 static enum assay_err list_lsns(struct store_view *view, uint64_t log_lsn,
                                 struct lsns *lsns)
@@ -189,18 +165,19 @@ static enum assay_err list_lsns(struct store_view *view, uint64_t log_lsn,
     while (err == ASSAY_OK) {
         err = next_in_log(view, log_lsn, &at);
         if (err == ASSAY_OK) {
-            err = add_lsn(lsns, at.lsn);
+            err = SYSTEM_ARRAY_PUSH(lsns->items, lsns->count, &at.lsn);
         }
     }
     if (err == ASSAY_E_NOT_FOUND && lsns->count > 0) {
-        qsort(lsns->items, lsns->count, sizeof(*lsns->items), compare_lsns);
+        qsort(lsns->items, lsns->count, sizeof(*lsns->items),
+              system_array_compare_u64);
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
 enum assay_err store_log_rewind(struct store_view *view, struct store_log *log)
 {
-    struct lsns lsns = {NULL, 0, 0};
+    struct lsns lsns = {NULL, 0};
     struct store_log walked = *log;
     struct store_row row;
     enum assay_err err = list_lsns(view, log->log_lsn, &lsns);

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # What the store uses is built into the store's library, so that programs which
 # use the store have nothing more to link.
-add_library(assay_files OBJECT arena.c files.c)
+add_library(assay_files OBJECT arena.c array.c files.c)
 target_link_libraries(assay_files PRIVATE assay_options assay_protocol)
 if(NOT ASSAY_PROGRAMS)
   return()

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * array.h - a buffer as a growing array of one type.
+ * array.h - growing arrays of one type: a pointer with a count, or a buffer.
  */
 #ifndef ASSAY_SYSTEM_ARRAY_H
 #define ASSAY_SYSTEM_ARRAY_H
@@ -8,6 +8,17 @@
 #include "protocol/buffer.h"
 
 #include <stdlib.h>
+
+/* Appends a copy of *item to items, which began as NULL and has grown only
+ * here. The caller frees items, and may lower count. ASSAY_E_NOMEM. The
+ * conditional makes the compiler compare the two types. */
+#define SYSTEM_ARRAY_PUSH(items, count, item)                                  \
+    system_array_push(&(items), &(count), true ? (item) : (items),             \
+                      sizeof(*(items)))
+
+ASSAY_MUST_CHECK
+enum assay_err system_array_push(void *items_pointer, size_t *count,
+                                 const void *item, size_t size);
 
 #define SYSTEM_ARRAY_ADD(buffer, item)                                         \
     assay_buffer_add((buffer), (struct assay_bytes){(const uint8_t *)&(item),  \

@@ -6,6 +6,7 @@
 #include "../write/statement.h"
 #include "../write/team.h"
 #include "store/log.h"
+#include "system/array.h"
 
 /* A key has a grant for each role it was ever given; more is no team's life. */
 #define ENDINGS_MAX 64
@@ -61,20 +62,12 @@ static bool is_meant(const struct target *target, const struct store_log *log)
 static enum assay_err add_ending(struct endings *endings,
                                  const struct store_log *log)
 {
-    struct ending *grown;
+    const struct ending ending = {.log = *log, .grant = {.target = log->grant}};
 
     if (endings->count == ENDINGS_MAX) {
         return ASSAY_E_LIMIT;
     }
-    grown =
-        realloc(endings->items, (endings->count + 1) * sizeof(*endings->items));
-    if (grown == NULL) {
-        return ASSAY_E_NOMEM;
-    }
-    endings->items = grown;
-    grown[endings->count++] =
-        (struct ending){.log = *log, .grant = {.target = log->grant}};
-    return ASSAY_OK;
+    return SYSTEM_ARRAY_PUSH(endings->items, endings->count, &ending);
 }
 
 /* Collects the members' grants that are meant and stand; a root's is only

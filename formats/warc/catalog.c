@@ -10,6 +10,7 @@
 #include "protocol/hash.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
+#include "system/array.h"
 
 #include <stdlib.h>
 
@@ -116,19 +117,7 @@ static enum assay_err add_entry(struct fmt_catalog *catalog,
                                  "holds more than 1,000,000 documents. Split "
                                  "it into smaller archives");
     }
-    if (catalog->count == catalog->cap) {
-        size_t cap = catalog->cap == 0 ? 64 : catalog->cap * 2;
-        struct fmt_entry *entries =
-            realloc(catalog->entries, cap * sizeof(*entries));
-
-        if (entries == NULL) {
-            return ASSAY_E_NOMEM;
-        }
-        catalog->entries = entries;
-        catalog->cap = cap;
-    }
-    catalog->entries[catalog->count++] = *entry;
-    return ASSAY_OK;
+    return SYSTEM_ARRAY_PUSH(catalog->entries, catalog->count, entry);
 }
 
 static enum assay_err add_record(void *context, struct fmt_warc_record *record)
@@ -171,19 +160,14 @@ static enum assay_err add_record(void *context, struct fmt_warc_record *record)
     return add_entry(catalog, &entry);
 }
 
-static int compare_numbers(uint64_t a, uint64_t b)
-{
-    return (a > b) - (a < b);
-}
-
 static int by_url(const void *left, const void *right)
 {
     const struct fmt_entry *a = left;
     const struct fmt_entry *b = right;
     int order = memcmp(a->url_key, b->url_key, sizeof(a->url_key));
 
-    order = order != 0 ? order : compare_numbers(a->time_s, b->time_s);
-    return order != 0 ? order : compare_numbers(a->number, b->number);
+    order = order != 0 ? order : system_array_order(a->time_s, b->time_s);
+    return order != 0 ? order : system_array_order(a->number, b->number);
 }
 
 /* Originals come before their revisits. */
@@ -193,8 +177,9 @@ static int by_payload(const void *left, const void *right)
     const struct fmt_entry *b = right;
     int order = memcmp(a->payload_key, b->payload_key, sizeof(a->payload_key));
 
-    order = order != 0 ? order : compare_numbers(a->is_revisit, b->is_revisit);
-    return order != 0 ? order : compare_numbers(a->number, b->number);
+    order =
+        order != 0 ? order : system_array_order(a->is_revisit, b->is_revisit);
+    return order != 0 ? order : system_array_order(a->number, b->number);
 }
 
 static void find_originals(struct fmt_catalog *catalog)

@@ -44,7 +44,6 @@ struct fmt_catalog {
     struct fmt_reader reader;
     struct fmt_entry *entries;
     size_t count;
-    size_t cap;
     json_t *titles;
     size_t title_count;
     char software[FMT_CATALOG_SOFTWARE_MAX + 1]; /* Its writer; may be "". */

@@ -5,15 +5,13 @@
 #include "protocol/check.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
+#include "system/array.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
 
 /* How much of a bad value is shown again. */
 #define SHOWN_MAX 72
-
-/* Items that a list has room for at first; a power of two. */
-#define LIST_ROOM_MIN 8
 
 /* Says in the fault's text that a value breaks a rule; ASSAY_E_MALFORMED. */
 static enum assay_err refuse(struct node_config_fault *fault_out,
@@ -231,24 +229,10 @@ size_t node_config_item_size(const struct node_config_key *key)
     }
 }
 
-/* Adds an item. The room doubles when it is used up. */
 static enum assay_err append(struct node_list *list, const void *item,
                              size_t size)
 {
-    size_t count = list->count;
-
-    if (count == 0 || (count >= LIST_ROOM_MIN && (count & (count - 1)) == 0)) {
-        size_t room = count == 0 ? LIST_ROOM_MIN : count * 2;
-        void *items = realloc(list->items, room * size);
-
-        if (items == NULL) {
-            return ASSAY_E_NOMEM;
-        }
-        list->items = items;
-    }
-    memcpy((char *)list->items + count * size, item, size);
-    list->count++;
-    return ASSAY_OK;
+    return system_array_push(&list->items, &list->count, item, size);
 }
 
 static enum assay_err read_team(struct assay_bytes word,

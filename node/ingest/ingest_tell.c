@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Reports results, and forgets the records of peers that have left. */
 #include "ingest_internal.h"
+#include "system/array.h"
 
 #include <stdlib.h>
 
@@ -77,15 +78,10 @@ void node_ingest_catch_up(struct node_ingest *ingest)
 
 void node_ingest_forget(struct node_ingest *ingest, uint64_t source)
 {
-    uint64_t *sources =
-        realloc(ingest->forgotten,
-                (ingest->forgotten_count + 1) * sizeof(*ingest->forgotten));
-
-    if (sources == NULL) {
+    if (SYSTEM_ARRAY_PUSH(ingest->forgotten, ingest->forgotten_count,
+                          &source) != ASSAY_OK) {
         return; /* Its early records stay; their memory is limited. */
     }
-    ingest->forgotten = sources;
-    sources[ingest->forgotten_count++] = source;
     if (!ingest->is_writing) {
         node_ingest_catch_up(ingest);
     }

@@ -7,6 +7,7 @@
 #include "protocol/rules/holding.h"
 #include "store/desk/schedule.h"
 #include "store/teams/hosted.h"
+#include "system/array.h"
 
 #include <stdlib.h>
 
@@ -59,14 +60,6 @@ static bool releases(struct store_view *view, const struct assay_id *publish,
            assay_id_equal(&first, publish);
 }
 
-static int compare_lsns(const void *a, const void *b)
-{
-    const uint64_t first = *(const uint64_t *)a;
-    const uint64_t second = *(const uint64_t *)b;
-
-    return (first > second) - (first < second);
-}
-
 void node_publishing_send(const struct node_publishing *publishing,
                           const struct assay_record *publish, uint64_t source)
 {
@@ -87,7 +80,7 @@ void node_publishing_send(const struct node_publishing *publishing,
             lsns[count++] = row.lsn;
         }
     }
-    qsort(lsns, count, sizeof(lsns[0]), compare_lsns);
+    qsort(lsns, count, sizeof(lsns[0]), system_array_compare_u64);
     for (size_t i = 0; i < count; i++) {
         if (store_view_by_lsn(view, lsns[i], &row) == ASSAY_OK) {
             send_released(publishing->links, &row.record.id, source);

@@ -6,6 +6,7 @@
 #include "../frontier.h"
 #include "../teams/lost.h"
 #include "check_internal.h"
+#include "system/array.h"
 
 static enum assay_err note_log(void *context,
                                const struct store_reader_entry *entry)
@@ -26,19 +27,7 @@ static enum assay_err note_log(void *context,
 enum assay_err store_losses_add(struct store_repaired *repaired,
                                 const struct store_loss *loss)
 {
-    const size_t count = repaired->loss_count;
-
-    if ((count & (count + 1)) == 0) { /* Full at 0, 1, 3, 7 ... */
-        struct store_loss *losses =
-            realloc(repaired->losses, (2 * count + 1) * sizeof(*losses));
-
-        if (losses == NULL) {
-            return ASSAY_E_NOMEM;
-        }
-        repaired->losses = losses;
-    }
-    repaired->losses[repaired->loss_count++] = *loss;
-    return ASSAY_OK;
+    return SYSTEM_ARRAY_PUSH(repaired->losses, repaired->loss_count, loss);
 }
 
 enum assay_err store_losses_note_record(struct store_view *view,

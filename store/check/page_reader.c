@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "protocol/limits.h"
+#include "system/array.h"
 #include "system/files.h"
 
 /* The form of a page: a header, then where each node is. Numbers are the
@@ -43,8 +44,6 @@
 #define PAGE_SIZE_MIN 4096U
 #define PAGE_SIZE_MAX 32768U
 
-#define PENDING_MIN 64
-
 /* Longer keys are not ours; nor are longer values. */
 #define KEY_MAX 512
 #define VALUE_MAX (ASSAY_RECORD_MAX + 1024)
@@ -73,7 +72,6 @@ struct walk {
     const struct store_reader_visitor *visitor;
     uint64_t *pending; /* Pages that are still to be visited. */
     size_t pending_count;
-    size_t pending_capacity;
     uint64_t pages_left; /* Damage can make a circle. */
     uint64_t count;
     bool is_damaged;
@@ -240,19 +238,8 @@ static enum assay_err add_page(struct walk *walk, uint64_t number)
         walk->is_damaged = true;
         return ASSAY_OK;
     }
-    if (walk->pending_count == walk->pending_capacity) {
-        size_t capacity = 2 * walk->pending_capacity + PENDING_MIN;
-        uint64_t *pending = realloc(walk->pending, capacity * sizeof(*pending));
-
-        if (pending == NULL) {
-            return ASSAY_E_NOMEM;
-        }
-        walk->pending = pending;
-        walk->pending_capacity = capacity;
-    }
     walk->pages_left--;
-    walk->pending[walk->pending_count++] = number;
-    return ASSAY_OK;
+    return SYSTEM_ARRAY_PUSH(walk->pending, walk->pending_count, &number);
 }
 
 /* An entry with one value, or with several. */

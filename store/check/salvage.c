@@ -6,9 +6,9 @@
 
 #include "../rows.h"
 #include "protocol/check.h"
+#include "system/array.h"
 
 #define PROGRESS_EVERY 1000
-#define CAPACITY_MIN 1024
 
 /* Single wrong bits are rare. Where there is more damage than this, mending
  * would take minutes and help little. */
@@ -17,20 +17,7 @@
 static enum assay_err add(struct store_salvage *salvage,
                           const struct store_find *find)
 {
-    if (salvage->count == salvage->capacity) {
-        size_t capacity =
-            salvage->capacity == 0 ? CAPACITY_MIN : 2 * salvage->capacity;
-        struct store_find *finds =
-            realloc(salvage->finds, capacity * sizeof(*finds));
-
-        if (finds == NULL) {
-            return ASSAY_E_NOMEM;
-        }
-        salvage->finds = finds;
-        salvage->capacity = capacity;
-    }
-    salvage->finds[salvage->count++] = *find;
-    return ASSAY_OK;
+    return SYSTEM_ARRAY_PUSH(salvage->finds, salvage->count, find);
 }
 
 static uint64_t first_bytes(const struct assay_id *id)
@@ -142,28 +129,23 @@ read_table(struct store_salvage *salvage, enum store_table table,
     return err;
 }
 
-static int compare_numbers(uint64_t a, uint64_t b)
-{
-    return (a > b) - (a < b);
-}
-
 /* The best copy of a record comes first. */
 static int compare_copies(const struct store_find *a,
                           const struct store_find *b)
 {
-    int order = compare_numbers(b->state, a->state);
+    int order = system_array_order(b->state, a->state);
 
-    return order != 0 ? order : compare_numbers(a->rank, b->rank);
+    return order != 0 ? order : system_array_order(a->rank, b->rank);
 }
 
 static int compare_ids(const void *left, const void *right)
 {
     const struct store_find *a = left;
     const struct store_find *b = right;
-    int order = compare_numbers(a->id, b->id);
+    int order = system_array_order(a->id, b->id);
 
     if (order == 0) {
-        order = compare_numbers(a->lsn, b->lsn);
+        order = system_array_order(a->lsn, b->lsn);
     }
     return order != 0 ? order : compare_copies(a, b);
 }
@@ -173,18 +155,18 @@ static int compare_lsns(const void *left, const void *right)
 {
     const struct store_find *a = left;
     const struct store_find *b = right;
-    int order = compare_numbers(a->lsn, b->lsn);
+    int order = system_array_order(a->lsn, b->lsn);
 
     if (order == 0) {
-        order = compare_numbers(a->state == STORE_FIND_LOST,
-                                b->state == STORE_FIND_LOST);
+        order = system_array_order(a->state == STORE_FIND_LOST,
+                                   b->state == STORE_FIND_LOST);
     }
     if (order == 0) {
-        order = compare_numbers(a->other_lsn != 0, b->other_lsn != 0);
+        order = system_array_order(a->other_lsn != 0, b->other_lsn != 0);
     }
     if (order == 0 && a->state == STORE_FIND_LOST) {
         /* The row is damaged, so the index knows the id better. */
-        order = compare_numbers(b->is_listed, a->is_listed);
+        order = system_array_order(b->is_listed, a->is_listed);
     }
     return order != 0 ? order : compare_copies(a, b);
 }

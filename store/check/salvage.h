@@ -37,7 +37,6 @@ struct store_salvage {
     struct store_reader *reader;
     struct store_find *finds; /* In the order of their LSNs. */
     size_t count;
-    size_t capacity;
     size_t sorted; /* So many are in the order of their ids. */
     uint8_t rank;
     bool is_complete; /* What finds lacks was not in the ledger. */

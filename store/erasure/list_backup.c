@@ -5,6 +5,7 @@
 #include "../check/page_reader.h"
 #include "../rows.h"
 #include "../write/batch_internal.h"
+#include "system/array.h"
 
 #include <stdlib.h>
 
@@ -18,7 +19,6 @@ struct reading {
     struct store_erasures *list;
     struct gap *gaps;
     size_t count;
-    size_t cap;
 };
 
 static int compare_gaps(const void *a, const void *b)
@@ -45,18 +45,7 @@ static enum assay_err visit_row(void *context,
         return ASSAY_E_CORRUPT;
     }
     memcpy(&gap.lsn, entry->key.data, sizeof(gap.lsn));
-    if (reading->count == reading->cap) {
-        const size_t cap = 2 * reading->cap + 1;
-        struct gap *grown = realloc(reading->gaps, cap * sizeof(gap));
-
-        if (grown == NULL) {
-            return ASSAY_E_NOMEM;
-        }
-        reading->gaps = grown;
-        reading->cap = cap;
-    }
-    reading->gaps[reading->count++] = gap;
-    return ASSAY_OK;
+    return SYSTEM_ARRAY_PUSH(reading->gaps, reading->count, &gap);
 }
 
 static enum assay_err add_note(struct reading *reading, uint64_t lsn,

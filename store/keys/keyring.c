@@ -3,6 +3,7 @@
 
 #include "keyfile.h"
 #include "protocol/check.h"
+#include "system/array.h"
 #include "system/files.h"
 
 #include <dirent.h>
@@ -205,28 +206,7 @@ static int compare_infos(const void *a, const void *b)
 struct key_list {
     struct store_key_info *infos;
     size_t count;
-    size_t cap;
 };
-
-static enum assay_err grow(struct key_list *keys)
-{
-    size_t cap = keys->cap == 0 ? 16 : keys->cap * 2;
-    struct store_key_info *infos = NULL;
-
-    if (keys->count < keys->cap) {
-        return ASSAY_OK;
-    }
-    if (cap > KEYS_MAX) {
-        return ASSAY_E_LIMIT;
-    }
-    infos = realloc(keys->infos, cap * sizeof(*infos));
-    if (infos == NULL) {
-        return ASSAY_E_NOMEM;
-    }
-    keys->infos = infos;
-    keys->cap = cap;
-    return ASSAY_OK;
-}
 
 static enum assay_err list_files(DIR *list, struct key_list *keys)
 {
@@ -234,17 +214,19 @@ static enum assay_err list_files(DIR *list, struct key_list *keys)
     enum assay_err err = ASSAY_OK;
 
     while (err == ASSAY_OK && (entry = readdir(list)) != NULL) {
+        struct store_key_info info;
         size_t len = strlen(entry->d_name);
 
         if (entry->d_name[0] == '.' || len <= SUFFIX_LEN ||
             strcmp(entry->d_name + len - SUFFIX_LEN, SUFFIX) != 0) {
             continue;
         }
-        err = grow(keys);
+        if (keys->count == KEYS_MAX) {
+            return ASSAY_E_LIMIT;
+        }
+        err = describe(dirfd(list), entry->d_name, len - SUFFIX_LEN, &info);
         if (err == ASSAY_OK) {
-            err = describe(dirfd(list), entry->d_name, len - SUFFIX_LEN,
-                           &keys->infos[keys->count]);
-            keys->count++;
+            err = SYSTEM_ARRAY_PUSH(keys->infos, keys->count, &info);
         }
     }
     return err;
@@ -254,7 +236,7 @@ enum assay_err store_keyring_list(struct store_ledger *ledger,
                                   struct store_key_info **infos_out,
                                   size_t *count_out)
 {
-    struct key_list keys = {NULL, 0, 0};
+    struct key_list keys = {NULL, 0};
     int folder = -1;
     enum assay_err err = open_keys(ledger, false, &folder);
 

@@ -8,6 +8,7 @@
 #include "../write/batch_internal.h"
 #include "drop_plan.h"
 #include "lost.h"
+#include "system/array.h"
 
 #include <stdlib.h>
 
@@ -116,25 +117,13 @@ static enum assay_err gather(struct drop *drop,
     struct store_row row;
     uint64_t *lsns = NULL;
     size_t count = 0;
-    size_t room = 0;
-    enum assay_err err = store_log_next_row(view, log->log_lsn, &cursor, &row);
+    enum assay_err err = ASSAY_OK;
 
     while (err == ASSAY_OK) {
-        if (row.record.payload.seq > log->keep_seq) {
-            if (count == room) {
-                uint64_t *grown =
-                    realloc(lsns, (room * 2 + 64) * sizeof(*lsns));
-
-                if (grown == NULL) {
-                    err = ASSAY_E_NOMEM;
-                    break;
-                }
-                lsns = grown;
-                room = room * 2 + 64;
-            }
-            lsns[count++] = row.lsn;
-        }
         err = store_log_next_row(view, log->log_lsn, &cursor, &row);
+        if (err == ASSAY_OK && row.record.payload.seq > log->keep_seq) {
+            err = SYSTEM_ARRAY_PUSH(lsns, count, &row.lsn);
+        }
     }
     if (err != ASSAY_E_NOT_FOUND) {
         free(lsns);

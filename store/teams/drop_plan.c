@@ -4,6 +4,7 @@
 #include "../entry.h"
 #include "../rows.h"
 #include "drop.h"
+#include "system/array.h"
 
 #include <stdlib.h>
 
@@ -42,21 +43,18 @@ static size_t find_grant(const struct store_drop_plan *plan,
 static enum assay_err add_log(struct store_drop_plan *plan,
                               const struct store_log *log)
 {
-    struct store_drop_log *grown =
-        realloc(plan->logs, (plan->log_count + 1) * sizeof(*grown));
-
-    if (grown == NULL) {
-        return ASSAY_E_NOMEM;
-    }
-    plan->logs = grown;
-    grown[plan->log_count] = (struct store_drop_log){
+    const struct store_drop_log entry = {
         .log_lsn = log->log_lsn,
         .grant = log->grant,
         .is_root = log->is_root,
         .parent = plan->log_count,
         .prior = plan->log_count,
     };
-    plan->log_count++;
+    enum assay_err err = SYSTEM_ARRAY_PUSH(plan->logs, plan->log_count, &entry);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
     plan->record_count += log->record_count;
     return plan->record_count > STORE_DROP_MAX ? ASSAY_E_LIMIT : ASSAY_OK;
 }

@@ -6,6 +6,7 @@
 #include "../log.h"
 #include "hosted.h"
 #include "lost.h"
+#include "system/array.h"
 #include "trust.h"
 
 #include <stdlib.h>
@@ -16,7 +17,6 @@ struct gathering {
     struct assay_id *ids;
     size_t count;
     size_t settled;
-    size_t room;
 };
 
 static int compare_ids(const void *a, const void *b)
@@ -70,19 +70,7 @@ static enum assay_err gather(struct gathering *gathering,
     if (gathering->count == STORE_TEAMS_MAX) {
         return ASSAY_OK; /* Whoever comes now is left out. */
     }
-    if (gathering->count == gathering->room) {
-        size_t room = gathering->room == 0 ? 64 : gathering->room * 2;
-        struct assay_id *ids =
-            realloc(gathering->ids, room * sizeof(gathering->ids[0]));
-
-        if (ids == NULL) {
-            return ASSAY_E_NOMEM;
-        }
-        gathering->ids = ids;
-        gathering->room = room;
-    }
-    gathering->ids[gathering->count++] = *team;
-    return ASSAY_OK;
+    return SYSTEM_ARRAY_PUSH(gathering->ids, gathering->count, team);
 }
 
 static enum assay_err gather_if_in_force(struct store_view *view,

@@ -18,7 +18,6 @@ struct store_lsn_set {
     uint8_t *bits;
     uint64_t *list;
     size_t count;
-    size_t cap;
 };
 
 /* Makes an empty set for LSNs up to last_lsn. ASSAY_E_NOMEM. */

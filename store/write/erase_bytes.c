@@ -14,6 +14,7 @@
 #include "../local.h"
 #include "batch_internal.h"
 #include "protocol/kinds/capture.h"
+#include "system/array.h"
 
 bool store_erase_bytes_of(const struct assay_record *record,
                           uint8_t sha256_out[ASSAY_HASH_SIZE])
@@ -69,20 +70,6 @@ static enum assay_err is_needed(struct store_batch *batch,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
-static enum assay_err add_drop(struct store_batch *batch,
-                               const struct store_batch_drop *drop)
-{
-    struct store_batch_drop *grown =
-        realloc(batch->drops, (batch->drop_count + 1) * sizeof(*batch->drops));
-
-    if (grown == NULL) {
-        return ASSAY_E_NOMEM;
-    }
-    batch->drops = grown;
-    grown[batch->drop_count++] = *drop;
-    return ASSAY_OK;
-}
-
 /* Plans the removal, or takes the note away. */
 static enum assay_err decide(struct store_batch *batch,
                              const struct store_batch_drop *drop)
@@ -94,7 +81,7 @@ static enum assay_err decide(struct store_batch *batch,
         return err;
     }
     if (!needed && store_captures_has(batch->view.ledger, drop->sha256)) {
-        return add_drop(batch, drop);
+        return SYSTEM_ARRAY_PUSH(batch->drops, batch->drop_count, drop);
     }
     return store_local_del(
         &batch->view, STORE_LOCAL_DROP,

@@ -9,22 +9,15 @@
 #include "erase_aside.h"
 #include "erase_list.h"
 #include "protocol/rules/names.h"
+#include "system/array.h"
 
 static enum assay_err add_request(struct store_batch *batch,
                                   const struct assay_id *target,
                                   const struct assay_id *by)
 {
-    struct store_erase_request *grown = realloc(
-        batch->requests, (batch->request_count + 1) * sizeof(*batch->requests));
+    const struct store_erase_request request = {.target = *target, .by = *by};
 
-    if (grown == NULL) {
-        return ASSAY_E_NOMEM;
-    }
-    batch->requests = grown;
-    batch->requests[batch->request_count].target = *target;
-    batch->requests[batch->request_count].by = *by;
-    batch->request_count++;
-    return ASSAY_OK;
+    return SYSTEM_ARRAY_PUSH(batch->requests, batch->request_count, &request);
 }
 
 bool store_erase_wanted_key(const struct store_row *row,
