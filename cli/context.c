@@ -77,6 +77,14 @@ enum cli_exit cli_context_open(struct cli_context *context,
     return code;
 }
 
+enum cli_exit cli_context_err(const struct cli_context *context,
+                              enum assay_err err)
+{
+    return err == ASSAY_OK
+               ? CLI_DONE
+               : cli_report_err(store_ledger_dir(context->ledger), err, NULL);
+}
+
 enum cli_exit cli_context_view(struct cli_context *context, uint64_t as_of_s,
                                struct store_view **view_out)
 {
@@ -87,9 +95,25 @@ enum cli_exit cli_context_view(struct cli_context *context, uint64_t as_of_s,
         return code;
     }
     err = store_view_begin(context->ledger, as_of_s, view_out);
-    return err == ASSAY_OK
-               ? CLI_DONE
-               : cli_report_err(store_ledger_dir(context->ledger), err, NULL);
+    return cli_context_err(context, err);
+}
+
+enum cli_exit cli_context_batch(const struct cli_context *context,
+                                struct store_batch **batch_out)
+{
+    return cli_context_err(
+        context, store_batch_begin(context->ledger, context->now_s, batch_out));
+}
+
+enum cli_exit cli_context_batch_end(const struct cli_context *context,
+                                    struct store_batch *batch,
+                                    enum cli_exit code)
+{
+    if (code == CLI_DONE) {
+        return cli_context_err(context, store_batch_commit(batch));
+    }
+    store_batch_abort(batch);
+    return code;
 }
 
 static void list_candidates(struct store_view *view, const char *text,

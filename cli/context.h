@@ -10,6 +10,7 @@
 #include "store/keys/keyring.h"
 #include "store/ledger.h"
 #include "store/view.h"
+#include "store/write/batch.h"
 
 /* What a command was asked to publish, and who can read what it wrote. */
 struct cli_publishing {
@@ -41,9 +42,24 @@ char *cli_context_folder(const struct cli_context *context);
 enum cli_exit cli_context_open(struct cli_context *context,
                                enum store_mode mode);
 
+/* Reports an error of the open ledger and returns its exit code. CLI_DONE for
+ * ASSAY_OK. */
+enum cli_exit cli_context_err(const struct cli_context *context,
+                              enum assay_err err);
+
 /* Opens it and begins a view; end it with store_view_end. */
 enum cli_exit cli_context_view(struct cli_context *context, uint64_t as_of_s,
                                struct store_view **view_out);
+
+/* Begins a batch in the open ledger; end it with cli_context_batch_end. */
+enum cli_exit cli_context_batch(const struct cli_context *context,
+                                struct store_batch **batch_out);
+
+/* Commits if code is CLI_DONE. Otherwise aborts the batch, which may be NULL,
+ * and returns code. */
+enum cli_exit cli_context_batch_end(const struct cli_context *context,
+                                    struct store_batch *batch,
+                                    enum cli_exit code);
 
 /*
  * The record that a whole or short text form means. kind is what it must be

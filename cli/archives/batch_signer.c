@@ -28,11 +28,7 @@ enum cli_exit cli_batch_end(struct cli_batch_signer *writer)
         store_batch_abort(writer->batch);
         return writer->code;
     }
-    enum assay_err err = store_batch_commit(writer->batch);
-    return err == ASSAY_OK
-               ? CLI_DONE
-               : cli_report_err(store_ledger_dir(writer->context->ledger), err,
-                                NULL);
+    return cli_context_batch_end(writer->context, writer->batch, CLI_DONE);
 }
 
 bool cli_batch_ok(struct cli_batch_signer *writer, enum assay_err err)

@@ -92,27 +92,22 @@ static enum cli_exit sign(struct run *run, const struct capture_saved *saved)
 {
     struct cli_context *context = run->context;
     struct store_batch *batch = NULL;
-    enum assay_err err =
-        store_batch_begin(context->ledger, context->now_s, &batch);
+    enum cli_exit code = cli_context_batch(context, &batch);
 
-    for (size_t part = 0; err == ASSAY_OK && part < CAPTURE_PART_COUNT;
+    for (size_t part = 0; code == CLI_DONE && part < CAPTURE_PART_COUNT;
          part++) {
         if (!saved->has[part]) {
             continue;
         }
-        enum cli_exit code = build(run, saved, part);
+        code = build(run, saved, part);
         if (code == CLI_DONE) {
             code = cli_signer_put(context, batch, run->signer,
                                   &run->builder.store, &run->ids[part]);
         }
-        if (code != CLI_DONE) {
-            store_batch_abort(batch);
-            return code;
-        }
     }
-    err = err == ASSAY_OK ? store_batch_commit(batch) : err;
-    if (err != ASSAY_OK) {
-        return cli_report_err(store_ledger_dir(context->ledger), err, NULL);
+    code = cli_context_batch_end(context, batch, code);
+    if (code != CLI_DONE) {
+        return code;
     }
     if (!run->is_file) {
         describe(run, saved);

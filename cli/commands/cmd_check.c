@@ -128,7 +128,7 @@ static enum cli_exit check(struct cli_context *context,
         return CLI_ENVIRONMENT;
     }
     if (err != ASSAY_OK) {
-        return cli_report_err(store_ledger_dir(context->ledger), err, NULL);
+        return cli_context_err(context, err);
     }
     code = print(&report, false, told);
     if (report.problems > 0 && told->problems == NULL) {

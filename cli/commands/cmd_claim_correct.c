@@ -214,20 +214,14 @@ static enum cli_exit save(struct cli_statement *statement)
     struct store_batch *batch = NULL;
     struct assay_id claim;
     char text[ASSAY_ID_TEXT_MAX];
-    enum assay_err err =
-        store_batch_begin(context->ledger, context->now_s, &batch);
+    enum cli_exit code = cli_context_batch(context, &batch);
 
-    if (err == ASSAY_OK) {
-        enum cli_exit code = put_both(statement, batch, &claim);
-
-        if (code != CLI_DONE) {
-            store_batch_abort(batch);
-            return code;
-        }
-        err = store_batch_commit(batch);
+    if (code == CLI_DONE) {
+        code = put_both(statement, batch, &claim);
     }
-    if (err != ASSAY_OK) {
-        return cli_report_err(store_ledger_dir(context->ledger), err, NULL);
+    code = cli_context_batch_end(context, batch, code);
+    if (code != CLI_DONE) {
+        return code;
     }
     assay_id_format(ASSAY_ID_CLAIM, claim.hash, text);
     (void)printf("%s\n", text);

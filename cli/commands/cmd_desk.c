@@ -8,6 +8,7 @@
 #include "protocol/rules/holding.h"
 #include "store/keys/node_key.h"
 #include "store/teams/access_entries.h"
+#include "store/write/batch_end.h"
 
 #include <stdlib.h>
 
@@ -264,11 +265,7 @@ static enum cli_exit run_code(struct cli_context *context,
     if (err == ASSAY_OK) {
         err = store_access_issue_code(batch, secret);
     }
-    if (err == ASSAY_OK) {
-        err = store_batch_commit(batch);
-    } else {
-        store_batch_abort(batch);
-    }
+    err = store_batch_end(batch, err);
     if (err != ASSAY_OK) {
         return cli_report_err("saving the code", err, NULL);
     }

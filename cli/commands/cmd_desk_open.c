@@ -31,22 +31,13 @@ static enum cli_exit change(struct opening *opening, change_fn how)
     struct store_batch *batch = NULL;
     enum cli_exit code = cli_context_open(context, STORE_WRITE);
 
-    if (code != CLI_DONE) {
-        return code;
+    if (code == CLI_DONE) {
+        code = cli_context_batch(context, &batch);
     }
-    enum assay_err err =
-        store_batch_begin(context->ledger, context->now_s, &batch);
-    if (err == ASSAY_OK) {
-        err = how(batch, opening);
+    if (code == CLI_DONE) {
+        code = cli_context_err(context, how(batch, opening));
     }
-    if (err == ASSAY_OK) {
-        err = store_batch_commit(batch);
-    } else {
-        store_batch_abort(batch);
-    }
-    return err == ASSAY_OK
-               ? CLI_DONE
-               : cli_report_err(store_ledger_dir(context->ledger), err, NULL);
+    return cli_context_batch_end(context, batch, code);
 }
 
 static enum assay_err host(struct store_batch *batch, struct opening *opening)

@@ -6,6 +6,7 @@
 #include "../write/targets.h"
 
 #include "store/captures/captures.h"
+#include "store/write/batch_end.h"
 #include "store/write/erase_list.h"
 
 #include <stdlib.h>
@@ -74,14 +75,8 @@ static enum cli_exit change(struct cli_context *context,
                   : store_batch_erase(batch, &targets->ids[i], NULL, reason);
         err = err == ASSAY_E_EXISTS ? ASSAY_OK : err; /* Done meanwhile. */
     }
-    if (err == ASSAY_OK) {
-        err = store_batch_commit(batch);
-        batch = NULL; /* Commit frees it, also when it fails. */
-    }
-    store_batch_abort(batch);
-    return err == ASSAY_OK
-               ? CLI_DONE
-               : cli_report_err(store_ledger_dir(context->ledger), err, NULL);
+    err = store_batch_end(batch, err);
+    return cli_context_err(context, err);
 }
 
 /* Bytes go with the body once that is durable, where they can. */

@@ -195,7 +195,7 @@ static enum cli_exit take(struct cli_context *context,
         err = store_ledger_stats(context->ledger, &after);
     }
     if (err != ASSAY_OK) {
-        return cli_report_err(store_ledger_dir(context->ledger), err, NULL);
+        return cli_context_err(context, err);
     }
     cli_note("Erased texts in this ledger: %" PRIu64 " before, %" PRIu64
              " now. See: assay erasures list",

@@ -85,15 +85,13 @@ static enum cli_exit publish(struct cli_context *context,
 {
     struct store_batch *batch = NULL;
     struct assay_id id;
-    enum assay_err err =
-        store_batch_begin(context->ledger, context->now_s, &batch);
+    enum cli_exit code = cli_context_batch(context, &batch);
 
-    if (err != ASSAY_OK) {
-        return cli_report_err(store_ledger_dir(context->ledger), err, NULL);
+    if (code != CLI_DONE) {
+        return code;
     }
     uint64_t lsn = store_view_last_lsn(store_batch_view(batch));
-    enum cli_exit code =
-        cli_publication_put(context, batch, signer, subject, &id);
+    code = cli_publication_put(context, batch, signer, subject, &id);
     if (code != CLI_DONE) {
         store_batch_abort(batch);
         return code;

@@ -172,29 +172,21 @@ static enum cli_exit write_all(struct cli_context *context,
     struct store_batch *batch = NULL;
     char first[ASSAY_ID_TEXT_MAX] = "";
     struct assay_id id;
-    enum assay_err err =
-        store_batch_begin(context->ledger, context->now_s, &batch);
+    enum cli_exit code = cli_context_batch(context, &batch);
 
-    for (size_t i = 0; err == ASSAY_OK && i < targets->count; i++) {
-        enum cli_exit code = draft_one(withdrawal, &targets->ids[i], reason);
-
+    for (size_t i = 0; code == CLI_DONE && i < targets->count; i++) {
+        code = draft_one(withdrawal, &targets->ids[i], reason);
         if (code == CLI_DONE) {
             code = cli_signer_put(context, batch, &withdrawal->signer,
                                   &withdrawal->builder.store, &id);
         }
-        if (code != CLI_DONE) {
-            store_batch_abort(batch);
-            return code;
-        }
-        if (i == 0) {
+        if (code == CLI_DONE && i == 0) {
             assay_id_format(ASSAY_ID_RECORD, id.hash, first);
         }
     }
-    if (err == ASSAY_OK) {
-        err = store_batch_commit(batch);
-    }
-    if (err != ASSAY_OK) {
-        return cli_report_err(store_ledger_dir(context->ledger), err, NULL);
+    code = cli_context_batch_end(context, batch, code);
+    if (code != CLI_DONE) {
+        return code;
     }
     (void)printf("%s\n", first);
     (void)fflush(stdout);

@@ -94,7 +94,7 @@ static enum cli_exit run(struct cli_context *context,
     }
     err = store_ledger_stats(context->ledger, &stats);
     if (err != ASSAY_OK) {
-        return cli_report_err(store_ledger_dir(context->ledger), err, NULL);
+        return cli_context_err(context, err);
     }
     if (context->json) {
         return print_json(&stats);

@@ -217,26 +217,17 @@ static enum cli_exit write_all(struct cli_context *context,
 {
     struct store_batch *batch = NULL;
     struct assay_id ids[ENDINGS_MAX];
-    enum cli_exit code = CLI_DONE;
-    enum assay_err err =
-        store_batch_begin(context->ledger, context->now_s, &batch);
+    enum cli_exit code = cli_context_batch(context, &batch);
 
-    if (err != ASSAY_OK) {
-        return cli_report_err(store_ledger_dir(context->ledger), err, NULL);
-    }
     for (size_t i = 0; code == CLI_DONE && i < endings->count; i++) {
         struct store_draft draft = {.kind = ASSAY_KIND_REVOKE,
                                     .grant = &endings->items[i].grant};
 
         code = cli_team_put_note(context, batch, signer, &draft, note, &ids[i]);
     }
+    code = cli_context_batch_end(context, batch, code);
     if (code != CLI_DONE) {
-        store_batch_abort(batch);
         return code;
-    }
-    err = store_batch_commit(batch);
-    if (err != ASSAY_OK) {
-        return cli_report_err(store_ledger_dir(context->ledger), err, NULL);
     }
     for (size_t i = 0; i < endings->count; i++) {
         cli_team_print_id(ASSAY_KIND_REVOKE, &ids[i]);

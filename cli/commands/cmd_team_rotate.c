@@ -235,25 +235,18 @@ static enum cli_exit write_rotate(struct cli_context *context,
     struct store_draft draft = {.kind = ASSAY_KIND_ROTATE, .grant = grant};
     struct store_batch *batch = NULL;
     struct assay_id id;
-    enum cli_exit code;
-    enum assay_err err =
-        store_batch_begin(context->ledger, context->now_s, &batch);
+    enum cli_exit code = cli_context_batch(context, &batch);
 
-    if (err == ASSAY_OK) {
-        err = take_heads(batch, &signer->grant, grant);
+    if (code == CLI_DONE) {
+        code =
+            cli_context_err(context, take_heads(batch, &signer->grant, grant));
     }
-    if (err != ASSAY_OK) {
-        store_batch_abort(batch);
-        return cli_report_err(store_ledger_dir(context->ledger), err, NULL);
+    if (code == CLI_DONE) {
+        code = cli_team_put_note(context, batch, signer, &draft, note, &id);
     }
-    code = cli_team_put_note(context, batch, signer, &draft, note, &id);
+    code = cli_context_batch_end(context, batch, code);
     if (code != CLI_DONE) {
-        store_batch_abort(batch);
         return code;
-    }
-    err = store_batch_commit(batch);
-    if (err != ASSAY_OK) {
-        return cli_report_err(store_ledger_dir(context->ledger), err, NULL);
     }
     cli_team_print_id(ASSAY_KIND_ROTATE, &id);
     return CLI_DONE;

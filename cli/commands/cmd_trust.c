@@ -11,6 +11,7 @@
 #include "store/teams/drop.h"
 #include "store/teams/follows.h"
 #include "store/teams/trust.h"
+#include "store/write/batch_end.h"
 
 /* A team that is not held yet can be trusted by its whole id. */
 static enum cli_exit find_team(struct cli_context *context, const char *text,
@@ -45,11 +46,7 @@ static enum cli_exit change(struct cli_context *context, const char *text,
     err = store_batch_begin(context->ledger, context->now_s, &batch);
     if (err == ASSAY_OK) {
         err = how(batch, &team);
-        if (err == ASSAY_OK) {
-            err = store_batch_commit(batch);
-        } else {
-            store_batch_abort(batch);
-        }
+        err = store_batch_end(batch, err);
     }
     if (err == ASSAY_E_EXISTS || err == ASSAY_E_NOT_FOUND) {
         cli_report("%s %s", text, already);
@@ -132,11 +129,7 @@ static enum assay_err drop_some(struct cli_context *context,
         *count_out = 0;
         err = ASSAY_OK;
     }
-    if (err != ASSAY_OK) {
-        store_batch_abort(batch);
-        return err;
-    }
-    return store_batch_commit(batch);
+    return store_batch_end(batch, err);
 }
 
 static enum cli_exit drop_all(struct cli_context *context,

@@ -303,22 +303,13 @@ static enum cli_exit put_all(struct cli_load *load, struct store_batch *batch)
 
 enum cli_exit cli_load_records(struct cli_load *load)
 {
-    struct store_ledger *ledger = load->context->ledger;
     struct store_batch *batch = NULL;
-    enum assay_err err =
-        store_batch_begin(ledger, load->context->now_s, &batch);
+    enum cli_exit code = cli_context_batch(load->context, &batch);
 
-    if (err != ASSAY_OK) {
-        return cli_report_err(store_ledger_dir(ledger), err, NULL);
+    if (code != CLI_DONE) {
+        return code;
     }
-    enum cli_exit exit_code = put_all(load, batch);
+    code = put_all(load, batch);
     cli_progress_end(&load->watch.progress);
-    if (exit_code != CLI_DONE) {
-        store_batch_abort(batch);
-        return exit_code;
-    }
-    err = store_batch_commit(batch);
-    return err == ASSAY_OK
-               ? CLI_DONE
-               : cli_report_err(store_ledger_dir(ledger), err, NULL);
+    return cli_context_batch_end(load->context, batch, code);
 }

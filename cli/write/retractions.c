@@ -24,9 +24,8 @@ enum cli_exit cli_retractions_write(struct cli_context *context,
     if (code != CLI_DONE) {
         return code;
     }
-    enum assay_err err =
-        store_batch_begin(context->ledger, context->now_s, &batch);
-    for (size_t i = 0; err == ASSAY_OK && i < taking->count; i++) {
+    code = cli_context_batch(context, &batch);
+    for (size_t i = 0; code == CLI_DONE && i < taking->count; i++) {
         struct store_draft draft = {
             .kind = ASSAY_KIND_RETRACT,
             .about = {{ASSAY_REL_ON, taking->ids[i]},
@@ -35,16 +34,10 @@ enum cli_exit cli_retractions_write(struct cli_context *context,
 
         code = cli_team_put_note(context, batch, signer, &draft, taking->reason,
                                  &taking->ids[i]);
-        if (code != CLI_DONE) {
-            store_batch_abort(batch);
-            return code;
-        }
     }
-    if (err == ASSAY_OK) {
-        err = store_batch_commit(batch);
-    }
-    if (err != ASSAY_OK) {
-        return cli_report_err(store_ledger_dir(context->ledger), err, NULL);
+    code = cli_context_batch_end(context, batch, code);
+    if (code != CLI_DONE) {
+        return code;
     }
     for (size_t i = 0; i < taking->count; i++) {
         cli_team_print_id(ASSAY_KIND_RETRACT, &taking->ids[i]);

@@ -2,6 +2,7 @@
 #include "room_choice.h"
 
 #include "../report.h"
+#include "store/write/batch_end.h"
 
 enum cli_exit cli_choice_find(struct cli_context *context, const char *text,
                               uint64_t kind, struct assay_id *id_out)
@@ -32,11 +33,7 @@ enum cli_exit cli_choose(struct cli_context *context,
     if (err == ASSAY_OK) {
         err = value == NULL ? store_choice_remove(batch, list, id)
                             : store_choice_put(batch, list, id, *value);
-        if (err == ASSAY_OK) {
-            err = store_batch_commit(batch);
-        } else {
-            store_batch_abort(batch);
-        }
+        err = store_batch_end(batch, err);
     }
     if (err == ASSAY_E_NOT_FOUND) {
         return CLI_NO;

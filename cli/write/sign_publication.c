@@ -7,6 +7,7 @@
 #include "protocol/kinds/team.h"
 #include "protocol/rules/holding.h"
 #include "record_builder.h"
+#include "store/write/batch_end.h"
 #include "visibility.h"
 
 static enum cli_exit exit_of(enum assay_err err)
@@ -69,11 +70,7 @@ static enum assay_err store_alone(struct store_ledger *ledger,
         err = store_author_write(batch, draft, signer->secret->bytes, id_out,
                                  NULL);
     }
-    if (err != ASSAY_OK) {
-        store_batch_abort(batch);
-        return err;
-    }
-    return store_batch_commit(batch);
+    return store_batch_end(batch, err);
 }
 
 static enum cli_exit schedule(const struct cli_context *context,
@@ -227,8 +224,5 @@ enum cli_exit cli_publication_commit(struct cli_context *context,
     if (context->publishing.at_s != 0) {
         return schedule(context, batch, signer, after_lsn, id);
     }
-    enum assay_err err = store_batch_commit(batch);
-    return err == ASSAY_OK
-               ? CLI_DONE
-               : cli_report_err(store_ledger_dir(context->ledger), err, NULL);
+    return cli_context_batch_end(context, batch, CLI_DONE);
 }

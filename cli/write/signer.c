@@ -365,14 +365,13 @@ enum cli_exit cli_signer_write(struct cli_context *context,
     struct store_batch *batch = NULL;
     char text[ASSAY_ID_TEXT_MAX];
     struct assay_id id;
-    enum assay_err err =
-        store_batch_begin(context->ledger, context->now_s, &batch);
+    enum cli_exit code = cli_context_batch(context, &batch);
 
-    if (err != ASSAY_OK) {
-        return cli_report_err(store_ledger_dir(context->ledger), err, NULL);
+    if (code != CLI_DONE) {
+        return code;
     }
     uint64_t lsn = store_view_last_lsn(store_batch_view(batch));
-    enum cli_exit code = cli_signer_put(context, batch, signer, draft, &id);
+    code = cli_signer_put(context, batch, signer, draft, &id);
     if (code != CLI_DONE) {
         store_batch_abort(batch);
         return code;

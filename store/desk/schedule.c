@@ -4,6 +4,7 @@
 #include "../lists.h"
 #include "../refs.h"
 #include "../write/batch.h"
+#include "../write/batch_end.h"
 #include "protocol/kinds/plan.h"
 #include "stage.h"
 
@@ -203,9 +204,5 @@ enum assay_err store_schedule_keep(struct store_ledger *ledger,
                   ? put_plan(batch, &row.record)
                   : ASSAY_E_NOT_FOUND;
     }
-    if (err != ASSAY_OK) {
-        store_batch_abort(batch);
-        return err;
-    }
-    return store_batch_commit(batch);
+    return store_batch_end(batch, err);
 }

@@ -2,6 +2,7 @@
 #include "tidy.h"
 
 #include "../captures/incoming.h"
+#include "../write/batch_end.h"
 #include "../write/batch_internal.h"
 #include "../write/erase_aside.h"
 #include "../write/erase_list.h"
@@ -17,15 +18,6 @@
 /* Most readers end within milliseconds, and writers wait meanwhile. */
 #define READER_WAIT_NS 10000000
 #define READER_WAITS 25
-
-static enum assay_err end_batch(struct store_batch *batch, enum assay_err err)
-{
-    if (err == ASSAY_OK) {
-        return store_batch_commit(batch);
-    }
-    store_batch_abort(batch);
-    return err;
-}
 
 static enum assay_err take_some(struct store_batch *batch,
                                 const struct store_erasures *list, size_t *at)
@@ -56,7 +48,7 @@ enum assay_err store_tidy_take(struct store_ledger *ledger,
 
         err = store_batch_begin(ledger, now_s, &batch);
         if (err == ASSAY_OK) {
-            err = end_batch(batch, take_some(batch, list, &at));
+            err = store_batch_end(batch, take_some(batch, list, &at));
         }
     }
     return err;
@@ -210,5 +202,5 @@ enum assay_err store_tidy(struct store_ledger *ledger,
     if (err == ASSAY_OK) {
         err = wipe(batch);
     }
-    return end_batch(batch, err);
+    return store_batch_end(batch, err);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "hosted.h"
 
+#include "../write/batch_end.h"
 #include "access_entries.h"
 #include "trust.h"
 
@@ -75,11 +76,7 @@ enum assay_err store_hosted_configure(struct store_ledger *ledger,
         access = access_of(STORE_ACCESS_CONFIGURED, teams[i].bytes);
         err = store_access_put(batch, &access);
     }
-    if (err != ASSAY_OK) {
-        store_batch_abort(batch);
-        return err;
-    }
-    return store_batch_commit(batch);
+    return store_batch_end(batch, err);
 }
 
 enum assay_err store_hosted_next(struct store_view *view, struct assay_id *team)
