@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A view as the rules see it, and what a short id could mean. */
+#include "view_rules.h"
+
 #include "entry.h"
 #include "protocol/check.h"
 #include "refs.h"
@@ -91,6 +93,18 @@ enum assay_err store_view_validity(struct store_view *view,
     }
     *validity_out = view->validity;
     return ASSAY_OK;
+}
+
+enum assay_err
+store_view_authority(struct store_view *view, const struct assay_id *grant,
+                     const struct assay_authority **authority_out)
+{
+    struct assay_validity *validity = NULL;
+    enum assay_err err = store_view_validity(view, &validity);
+
+    return err == ASSAY_OK
+               ? assay_validity_authority(validity, grant, authority_out)
+               : err;
 }
 
 /* Whether a held record is what the prefix means. */

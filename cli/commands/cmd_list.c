@@ -10,6 +10,7 @@
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/verdict.h"
 #include "store/lists.h"
+#include "store/view_rules.h"
 
 /* What is listed, and which records of it. */
 struct filter {
@@ -160,16 +161,12 @@ static enum assay_err is_of_team(struct store_view *view,
                                  const struct assay_id *team, bool *is_out)
 {
     const struct assay_authority *authority = NULL;
-    struct assay_validity *validity = NULL;
-    enum assay_err err = store_view_validity(view, &validity);
+    enum assay_err err = store_view_authority(
+        view,
+        assay_kind_is_root(record->payload.kind) ? &record->id
+                                                 : &record->payload.auth,
+        &authority);
 
-    if (err == ASSAY_OK) {
-        err = assay_validity_authority(validity,
-                                       assay_kind_is_root(record->payload.kind)
-                                           ? &record->id
-                                           : &record->payload.auth,
-                                       &authority);
-    }
     if (err == ASSAY_OK) {
         *is_out = authority != NULL && assay_id_equal(&authority->team, team);
     }

@@ -6,6 +6,7 @@
 #include "../write/team.h"
 #include "protocol/key.h"
 #include "store/log.h"
+#include "store/view_rules.h"
 
 /* The key of a member: a whole key1..., as it was sent, or one held here. */
 static enum cli_exit take_key(struct cli_context *context, const char *text,
@@ -49,20 +50,18 @@ static enum assay_err warn_of_others(struct store_view *view,
                                      const struct assay_key *key)
 {
     const struct store_log_query query = {team, key};
-    struct assay_validity *validity = NULL;
     struct store_log log;
     uint64_t after = 0;
-    enum assay_err err = store_view_validity(view, &validity);
+    enum assay_err err = ASSAY_OK;
 
     while (err == ASSAY_OK) {
         const struct assay_authority *authority = NULL;
 
         err = store_log_next_of(view, &query, &after, &log);
         if (err == ASSAY_OK) {
-            err = assay_validity_authority(validity, &log.grant, &authority);
+            err = store_view_authority(view, &log.grant, &authority);
         }
-        if (err == ASSAY_OK && authority != NULL && authority->is_in_force &&
-            !authority->is_ended) {
+        if (err == ASSAY_OK && store_authority_may_sign(authority)) {
             cli_note("This key already signs for the team, as %s. Both roles "
                      "are valid now. To end the old one: assay team revoke",
                      authority->is_root ? "its root"

@@ -6,6 +6,7 @@
 #include "../write/statement.h"
 #include "../write/team.h"
 #include "store/log.h"
+#include "store/view_rules.h"
 #include "system/array.h"
 
 /* A key has a grant for each role it was ever given; more is no team's life. */
@@ -78,10 +79,9 @@ static enum assay_err collect(struct store_view *view,
                               struct endings *endings, size_t *root_count)
 {
     const struct store_log_query query = {.team = team};
-    struct assay_validity *validity = NULL;
     struct store_log log;
     uint64_t after = 0;
-    enum assay_err err = store_view_validity(view, &validity);
+    enum assay_err err = ASSAY_OK;
 
     while (err == ASSAY_OK) {
         const struct assay_authority *authority = NULL;
@@ -90,9 +90,8 @@ static enum assay_err collect(struct store_view *view,
         if (err != ASSAY_OK || !is_meant(target, &log)) {
             continue;
         }
-        err = assay_validity_authority(validity, &log.grant, &authority);
-        if (err != ASSAY_OK || authority == NULL || !authority->is_in_force ||
-            authority->is_ended) {
+        err = store_view_authority(view, &log.grant, &authority);
+        if (err != ASSAY_OK || !store_authority_may_sign(authority)) {
             continue;
         }
         if (log.is_root) {

@@ -15,6 +15,7 @@
 #include "../write/team.h"
 #include "protocol/key.h"
 #include "store/log.h"
+#include "store/view_rules.h"
 
 struct rotation {
     struct store_key_info *keys;
@@ -97,10 +98,9 @@ static enum assay_err consider(struct rotation *rotation,
 static enum assay_err search(struct rotation *rotation, struct store_view *view,
                              const char *as, const struct assay_id *team)
 {
-    struct assay_validity *validity = NULL;
     struct store_log log;
     uint64_t after = 0;
-    enum assay_err err = store_view_validity(view, &validity);
+    enum assay_err err = ASSAY_OK;
 
     while (err == ASSAY_OK) {
         const struct assay_authority *authority = NULL;
@@ -110,9 +110,8 @@ static enum assay_err search(struct rotation *rotation, struct store_view *view,
             (team != NULL && !assay_id_equal(team, &log.team))) {
             continue;
         }
-        err = assay_validity_authority(validity, &log.grant, &authority);
-        if (err == ASSAY_OK && authority != NULL && authority->is_in_force &&
-            !authority->is_ended) {
+        err = store_view_authority(view, &log.grant, &authority);
+        if (err == ASSAY_OK && store_authority_may_sign(authority)) {
             err = consider(rotation, view, as, &log);
         }
     }

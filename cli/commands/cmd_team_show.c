@@ -9,6 +9,7 @@
 #include "formats/text/display.h"
 #include "store/teams/grants.h"
 #include "store/teams/trust.h"
+#include "store/view_rules.h"
 #include "web/json/team.h"
 
 /* What is shown of a team before its members. */
@@ -125,7 +126,7 @@ static void put_seat(struct cli_term *term, const struct store_team_grant *seat,
                      bool is_last)
 {
     const struct assay_authority *authority = seat->authority;
-    bool holds = authority->is_in_force && !authority->is_ended;
+    bool holds = store_authority_may_sign(authority);
 
     cli_node_begin(term, is_last);
     if (authority->is_root) {

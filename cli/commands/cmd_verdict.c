@@ -7,6 +7,7 @@
 #include "protocol/kinds/ratings.h"
 #include "protocol/kinds/verdict.h"
 #include "store/chain/chain.h"
+#include "store/view_rules.h"
 #include "web/item_id.h"
 
 /* Somewhere on earth it is tomorrow already. */
@@ -158,14 +159,12 @@ static bool picks_ours(void *context, const struct store_row *row)
 {
     const struct cli_statement *statement = context;
     const struct assay_authority *by = NULL;
-    struct assay_validity *validity = NULL;
 
     if (row->record.payload.kind != ASSAY_KIND_VERDICT) {
         return row->record.payload.kind != ASSAY_KIND_SOURCE;
     }
-    return store_view_validity(statement->view, &validity) == ASSAY_OK &&
-           assay_validity_authority(validity, &row->record.payload.auth, &by) ==
-               ASSAY_OK &&
+    return store_view_authority(statement->view, &row->record.payload.auth,
+                                &by) == ASSAY_OK &&
            by != NULL && assay_id_equal(&by->team, &statement->signer.team);
 }
 

@@ -7,6 +7,7 @@
 
 #include "protocol/kinds/team.h"
 #include "protocol/text.h"
+#include "store/view_rules.h"
 
 void cli_builder_begin(struct cli_builder *builder, enum assay_kind kind)
 {
@@ -118,13 +119,9 @@ static enum cli_exit find_authority(struct store_view *view,
                                     const struct assay_id *grant,
                                     const struct assay_authority **by_out)
 {
-    struct assay_validity *validity = NULL;
     const struct assay_authority *by = NULL;
-    enum assay_err err = store_view_validity(view, &validity);
+    enum assay_err err = store_view_authority(view, grant, &by);
 
-    if (err == ASSAY_OK) {
-        err = assay_validity_authority(validity, grant, &by);
-    }
     if (err != ASSAY_OK) {
         return cli_report_err("looking up the signer", err, NULL);
     }

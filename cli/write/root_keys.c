@@ -8,6 +8,7 @@
 #include "../report.h"
 #include "input.h"
 #include "store/log.h"
+#include "store/view_rules.h"
 
 /* Names with a number: a rotation each. */
 #define NUMBER_MAX 1000
@@ -190,10 +191,9 @@ static enum assay_err may_speak(struct store_view *view,
                                 const struct assay_key *key, bool *may_out)
 {
     const struct store_log_query query = {.key = key};
-    struct assay_validity *validity = NULL;
     struct store_log log;
     uint64_t after = 0;
-    enum assay_err err = store_view_validity(view, &validity);
+    enum assay_err err = ASSAY_OK;
 
     *may_out = false;
     while (err == ASSAY_OK && !*may_out) {
@@ -201,10 +201,9 @@ static enum assay_err may_speak(struct store_view *view,
 
         err = store_log_next_of(view, &query, &after, &log);
         if (err == ASSAY_OK) {
-            err = assay_validity_authority(validity, &log.grant, &authority);
+            err = store_view_authority(view, &log.grant, &authority);
         }
-        *may_out = err == ASSAY_OK && authority != NULL &&
-                   authority->is_in_force && !authority->is_ended;
+        *may_out = err == ASSAY_OK && store_authority_may_sign(authority);
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }

@@ -15,6 +15,7 @@
 #include "store/teams/follows.h"
 #include "store/teams/profile.h"
 #include "store/teams/trust.h"
+#include "store/view_rules.h"
 #include "visibility.h"
 
 /* One grant that could sign. */
@@ -77,10 +78,9 @@ static enum assay_err search_key(struct store_view *view,
                                  struct search *search)
 {
     const struct store_log_query query = {search->team, &key->key};
-    struct assay_validity *validity = NULL;
     struct store_log log;
     uint64_t after = 0;
-    enum assay_err err = store_view_validity(view, &validity);
+    enum assay_err err = ASSAY_OK;
 
     while (err == ASSAY_OK) {
         const struct assay_authority *authority = NULL;
@@ -89,9 +89,8 @@ static enum assay_err search_key(struct store_view *view,
         if (err != ASSAY_OK || (search->needs_root && !log.is_root)) {
             continue;
         }
-        err = assay_validity_authority(validity, &log.grant, &authority);
-        if (err != ASSAY_OK || authority == NULL || !authority->is_in_force ||
-            authority->is_ended) {
+        err = store_view_authority(view, &log.grant, &authority);
+        if (err != ASSAY_OK || !store_authority_may_sign(authority)) {
             continue;
         }
         if (is_meant(view, search, &log.team)) {

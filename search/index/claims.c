@@ -7,6 +7,7 @@
 #include "store/desk/gate.h"
 #include "store/refs.h"
 #include "store/rows.h"
+#include "store/view_rules.h"
 #include "system/array.h"
 
 /* Beyond this many links and verdicts, a group could have any standing. */
@@ -70,13 +71,9 @@ static bool read_verdict(const struct store_row *row,
 static uint32_t team_facet(struct work *work, const struct store_row *row)
 {
     const struct assay_authority *author = NULL;
-    struct assay_validity *validity = NULL;
-    enum assay_err err = store_view_validity(work->view, &validity);
+    enum assay_err err = store_view_authority(
+        work->view, assay_record_log(&row->record), &author);
 
-    if (err == ASSAY_OK) {
-        err = assay_validity_authority(validity, assay_record_log(&row->record),
-                                       &author);
-    }
     if (err == ASSAY_E_AUTH || !search_index_found(work->index, err) ||
         author == NULL) {
         return SEARCH_FACET_ALL;

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "../refs.h"
+#include "../view_rules.h"
 #include "protocol/id_table.h"
 #include "protocol/rules/ancestry.h"
 
@@ -326,13 +327,9 @@ static enum assay_err leave_first(struct store_view *view,
 static enum assay_err is_in_force(struct store_view *view,
                                   const struct assay_id *grant, bool *out)
 {
-    struct assay_validity *validity = NULL;
     const struct assay_authority *authority = NULL;
-    enum assay_err err = store_view_validity(view, &validity);
+    enum assay_err err = store_view_authority(view, grant, &authority);
 
-    if (err == ASSAY_OK) {
-        err = assay_validity_authority(validity, grant, &authority);
-    }
     *out = err == ASSAY_OK && authority != NULL && authority->is_in_force;
     return err == ASSAY_E_AUTH ? ASSAY_OK : err;
 }

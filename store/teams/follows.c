@@ -4,6 +4,7 @@
 #include "../keys/keyring.h"
 #include "../lists.h"
 #include "../log.h"
+#include "../view_rules.h"
 #include "hosted.h"
 #include "lost.h"
 #include "system/array.h"
@@ -77,13 +78,9 @@ static enum assay_err gather_if_in_force(struct store_view *view,
                                          const struct store_log *log,
                                          struct gathering *gathering)
 {
-    struct assay_validity *validity = NULL;
     const struct assay_authority *authority = NULL;
-    enum assay_err err = store_view_validity(view, &validity);
+    enum assay_err err = store_view_authority(view, &log->grant, &authority);
 
-    if (err == ASSAY_OK) {
-        err = assay_validity_authority(validity, &log->grant, &authority);
-    }
     return err == ASSAY_OK && authority != NULL && authority->is_in_force
                ? gather(gathering, &log->team)
                : err;

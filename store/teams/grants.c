@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "grants.h"
 
+#include "../view_rules.h"
 #include "profile.h"
 #include "protocol/rules/names.h"
 
@@ -34,17 +35,13 @@ enum assay_err store_team_grants_root(struct store_view *view,
                                       const struct assay_authority **root_out,
                                       size_t *rotation_count_out)
 {
-    struct assay_validity *validity = NULL;
     struct assay_id *roots = NULL;
     size_t count = 0;
     enum assay_err err = store_team_roots(view, team, &roots, &count);
 
     if (err == ASSAY_OK) {
-        err = store_view_validity(view, &validity);
-    }
-    if (err == ASSAY_OK) {
         *rotation_count_out = count - 1;
-        err = assay_validity_authority(validity, &roots[count - 1], root_out);
+        err = store_view_authority(view, &roots[count - 1], root_out);
     }
     free(roots);
     return err == ASSAY_OK && *root_out == NULL ? ASSAY_E_NOT_FOUND : err;

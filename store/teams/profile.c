@@ -2,6 +2,7 @@
 #include "profile.h"
 
 #include "../log.h"
+#include "../view_rules.h"
 #include "protocol/rules/profile.h"
 
 #include <stdlib.h>
@@ -83,7 +84,6 @@ enum assay_err store_team_holds(struct store_view *view,
                                 const struct assay_id *team, bool *holds_out)
 {
     const struct store_log_query query = {.team = team};
-    struct assay_validity *validity = NULL;
     struct assay_profile profile;
     struct store_log log;
     uint64_t after = 0;
@@ -93,15 +93,14 @@ enum assay_err store_team_holds(struct store_view *view,
         return err;
     }
     bool holds = profile.has_hold ? profile.holds : profile.signoffs > 0;
-    err = store_view_validity(view, &validity);
     while (err == ASSAY_OK && !profile.has_hold && !holds) {
         const struct assay_authority *member = NULL;
 
         err = store_log_next_of(view, &query, &after, &log);
         if (err == ASSAY_OK && log.signoffs > 0) {
-            err = assay_validity_authority(validity, &log.grant, &member);
+            err = store_view_authority(view, &log.grant, &member);
         }
-        holds = member != NULL && member->is_in_force && !member->is_ended;
+        holds = store_authority_may_sign(member);
     }
     if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
         return err;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "author.h"
 
+#include "../view_rules.h"
 #include "batch_internal.h"
 #include "protocol/check.h"
 #include "protocol/key.h"
@@ -83,19 +84,14 @@ static enum assay_err check_grant(struct store_batch *batch,
                                   const struct assay_id *grant,
                                   const uint8_t *public_key)
 {
-    struct assay_validity *validity = NULL;
     const struct assay_authority *authority = NULL;
     enum assay_err err =
-        store_view_validity(store_batch_view(batch), &validity);
+        store_view_authority(store_batch_view(batch), grant, &authority);
 
-    if (err == ASSAY_OK) {
-        err = assay_validity_authority(validity, grant, &authority);
-    }
     if (err != ASSAY_OK) {
         return err;
     }
-    return authority != NULL && authority->is_in_force &&
-                   !authority->is_ended &&
+    return store_authority_may_sign(authority) &&
                    memcmp(authority->key.bytes, public_key, ASSAY_KEY_SIZE) == 0
                ? ASSAY_OK
                : ASSAY_E_AUTH;

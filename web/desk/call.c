@@ -2,6 +2,7 @@
 #include "call.h"
 
 #include "store/desk/gate.h"
+#include "store/view_rules.h"
 
 #include <sodium.h>
 
@@ -29,13 +30,9 @@ static const struct assay_authority *authority_of(struct store_view *view,
                                                   const struct assay_id *grant)
 {
     const struct assay_authority *authority = NULL;
-    struct assay_validity *validity = NULL;
 
-    return store_view_validity(view, &validity) == ASSAY_OK &&
-                   assay_validity_authority(validity, grant, &authority) ==
-                       ASSAY_OK
-               ? authority
-               : NULL;
+    return store_view_authority(view, grant, &authority) == ASSAY_OK ? authority
+                                                                     : NULL;
 }
 
 static bool may_read(void *context, const struct store_row *row)
@@ -149,6 +146,5 @@ const struct assay_authority *web_desk_signer(const struct web_desk_call *call,
 {
     const struct assay_authority *signer = authority_of(call->unmasked, grant);
 
-    return signer != NULL && signer->is_in_force && !signer->is_ended ? signer
-                                                                      : NULL;
+    return store_authority_may_sign(signer) ? signer : NULL;
 }

@@ -7,6 +7,7 @@
 #include "store/lists.h"
 #include "store/log.h"
 #include "store/refs.h"
+#include "store/view_rules.h"
 #include "workflow/publish/bundle.h"
 
 /* What goes out with an earlier entry gets none of its own. */
@@ -39,7 +40,7 @@ static enum assay_err find_editors(struct store_view *view,
         if (err == ASSAY_OK && log.role == ASSAY_ROLE_EDITOR) {
             err = assay_validity_authority(validity, &log.grant, &editor);
         }
-        if (editor == NULL || !editor->is_in_force || editor->is_ended ||
+        if (!store_authority_may_sign(editor) ||
             assay_validity_same_person(editor, author) ||
             store_approvals_have(&entry->approvals, editor)) {
             continue;
