@@ -86,11 +86,10 @@ static bool look_up(struct search *search, const struct import_entry *entry)
 
 static void look_up_all(struct search *search)
 {
-    const struct cli_look look = cli_look_of(stdout);
     struct import_job *job = search->job;
     bool goes_on = true;
 
-    cli_term_open(&search->term, stdout, &look);
+    cli_term_open(&search->term, stdout, NULL);
     for (size_t i = 0;
          goes_on && i < job->table.row_count && import_job_goes_on(job); i++) {
         goes_on = job->entries[i].status != IMPORT_ROW_STATUS_NEW ||

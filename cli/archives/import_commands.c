@@ -3,6 +3,7 @@
 
 #include "../erasing.h"
 #include "../report.h"
+#include "../terminal/lines.h"
 #include "../write/statement.h"
 #include "../write/team.h"
 #include "approve_import.h"
@@ -115,7 +116,7 @@ static enum cli_exit take_back(struct cli_batch_signer *writer,
     if (code != CLI_DONE) {
         return code;
     }
-    cli_team_print_id(ASSAY_KIND_RETRACT, &writer->first);
+    cli_print_id(assay_id_type_of_kind(ASSAY_KIND_RETRACT), writer->first.hash);
     cli_note("The import was taken back. Records withdrawn: %zu.",
              undo.withdrawn_count);
     if (undo.kept_count > 0) {

@@ -243,13 +243,12 @@ static void put_next_steps(const struct cli_summary *summary, size_t written)
 
 void cli_summary_print(const struct cli_summary *summary)
 {
-    const struct cli_look look = cli_look_of(stdout);
     struct printer printer = {.summary = summary, .job = summary->job};
     const size_t *counts = summary->job->counts;
     const size_t written =
         counts[IMPORT_ROW_STATUS_NEW] + counts[IMPORT_ROW_STATUS_CHANGED];
 
-    cli_term_open(&printer.term, stdout, &look);
+    cli_term_open(&printer.term, stdout, NULL);
     put_counts(&printer);
     if (summary->is_dry || written + counts[IMPORT_ROW_STATUS_REFUSED] > 0) {
         put_columns(&printer, true);

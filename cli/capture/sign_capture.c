@@ -3,6 +3,7 @@
 
 #include "../interrupt.h"
 #include "../report.h"
+#include "../terminal/lines.h"
 #include "../write/record_builder.h"
 #include "formats/text/display.h"
 #include "messages.h"
@@ -58,10 +59,7 @@ static enum cli_exit print_unsigned(struct run *run,
 
 static enum cli_exit print_id(const struct assay_id *id)
 {
-    char text[ASSAY_ID_TEXT_MAX];
-
-    assay_id_format(ASSAY_ID_CAPTURE, id->hash, text);
-    (void)puts(text);
+    cli_print_id(ASSAY_ID_CAPTURE, id->hash);
     return cli_report_output();
 }
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../report.h"
+#include "../terminal/lines.h"
 #include "../write/sign_publication.h"
 #include "../write/statement.h"
 #include "formats/url/clean.h"
@@ -213,7 +214,6 @@ static enum cli_exit save(struct cli_statement *statement)
     struct cli_context *context = statement->context;
     struct store_batch *batch = NULL;
     struct assay_id claim;
-    char text[ASSAY_ID_TEXT_MAX];
     enum cli_exit code = cli_context_batch(context, &batch);
 
     if (code == CLI_DONE) {
@@ -223,8 +223,7 @@ static enum cli_exit save(struct cli_statement *statement)
     if (code != CLI_DONE) {
         return code;
     }
-    assay_id_format(ASSAY_ID_CLAIM, claim.hash, text);
-    (void)printf("%s\n", text);
+    cli_print_id(ASSAY_ID_CLAIM, claim.hash);
     return CLI_DONE;
 }
 

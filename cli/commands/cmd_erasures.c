@@ -49,12 +49,9 @@ static void look_up(struct cli_context *context, struct store_view *view,
 
 static void put_time(struct cli_term *term, const char *label, uint64_t time_s)
 {
-    char words[FMT_TIME_MAX];
-
-    fmt_time_words(time_s, words);
     cli_dot(term);
     cli_put(term, CLI_PLAIN, label);
-    cli_put_glued(term, CLI_PLAIN, words);
+    cli_put_time(term, CLI_PLAIN, time_s);
 }
 
 static void write_entry(struct cli_term *term, const struct shown *shown)
@@ -66,8 +63,7 @@ static void write_entry(struct cli_term *term, const struct shown *shown)
     const struct store_erased *entry = &shown->entry;
     char id[ASSAY_ID_TEXT_MAX];
 
-    fmt_id_short(shown->type, entry->id.hash, 0, id);
-    cli_put(term, CLI_BOLD, id);
+    cli_put_id(term, CLI_BOLD, shown->type, entry->id.hash, 0);
     cli_put(term, CLI_PLAIN, shown->is_held ? "" : " (not stored here)");
     put_time(term, labels[entry->order], entry->at_s);
     if (entry->has_by) {
@@ -128,14 +124,13 @@ static enum cli_exit print_text(struct cli_context *context,
                                 struct store_view *view,
                                 const struct store_erasures *list)
 {
-    const struct cli_look look = cli_look_of(stdout);
     struct cli_term term;
     struct shown shown;
 
     if (list->len == 0) {
         cli_note("Nothing was erased in this ledger.");
     }
-    cli_term_open(&term, stdout, &look);
+    cli_term_open(&term, stdout, NULL);
     for (size_t at = 0; store_erasures_next(list, &at, &shown.entry);) {
         look_up(context, view, &shown);
         write_entry(&term, &shown);

@@ -15,11 +15,6 @@ static struct assay_bytes bytes_of(const char *data, size_t len)
     return (struct assay_bytes){(const uint8_t *)data, len};
 }
 
-static void format_key(const struct assay_key *key, char *out)
-{
-    assay_id_format(ASSAY_ID_KEY, key->bytes, out);
-}
-
 static void report_name(const char *name)
 {
     cli_report(
@@ -32,7 +27,6 @@ static enum cli_exit run_new(struct cli_context *context,
 {
     const char *name = cli_args_value(args, "name");
     struct store_key_info info;
-    char text[ASSAY_ID_TEXT_MAX];
     char *passphrase = NULL;
     size_t len = 0;
     enum cli_exit code = cli_context_open(context, STORE_WRITE);
@@ -61,8 +55,7 @@ static enum cli_exit run_new(struct cli_context *context,
     if (err != ASSAY_OK) {
         return cli_context_keys_err(context, name, err);
     }
-    format_key(&info.key, text);
-    (void)printf("%s\n", text);
+    cli_print_id(ASSAY_ID_KEY, info.key.bytes);
     if (!info.is_encrypted) {
         cli_note("The key has no passphrase. Anyone who can read its file can "
                  "sign with it.");
@@ -133,7 +126,7 @@ static void print_line(const struct store_key_info *info)
         print_unusable(info);
         return;
     }
-    format_key(&info->key, text);
+    assay_id_format(ASSAY_ID_KEY, info->key.bytes, text);
     if (cli_is_terminal(stdout)) {
         (void)printf("%-20s  %s\n  %s\n", info->name, kind, text);
     } else {
@@ -250,7 +243,6 @@ static enum cli_exit run_import(struct cli_context *context,
     const char *path = cli_args_positional(args, 0);
     const char *name = cli_args_value(args, "name");
     struct store_key_info info;
-    char text[ASSAY_ID_TEXT_MAX];
     enum cli_exit code = cli_context_open(context, STORE_WRITE);
 
     if (code != CLI_DONE) {
@@ -261,8 +253,7 @@ static enum cli_exit run_import(struct cli_context *context,
     if (err != ASSAY_OK) {
         return say_not_imported(path, name, err);
     }
-    format_key(&info.key, text);
-    (void)printf("%s\n", text);
+    cli_print_id(ASSAY_ID_KEY, info.key.bytes);
     cli_note("The key was imported as %s.", info.name);
     return CLI_DONE;
 }

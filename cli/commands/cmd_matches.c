@@ -75,11 +75,10 @@ static enum assay_err find_next(struct session *session,
 static void write_pair(const struct session *session,
                        const struct search_match *match)
 {
-    const struct cli_look look = cli_look_of(stdout);
     struct search_hit hits[] = {match->claim, *match->other};
     struct cli_term term;
 
-    cli_term_open(&term, stdout, &look);
+    cli_term_open(&term, stdout, NULL);
     if (session->pair_count > 1) {
         cli_gap_line(&term);
     }

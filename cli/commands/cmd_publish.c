@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../archives/import_commands.h"
 #include "../report.h"
+#include "../terminal/lines.h"
 #include "../write/sign_publication.h"
 #include "../write/team.h"
 #include "store/desk/stage.h"
@@ -98,7 +99,7 @@ static enum cli_exit publish(struct cli_context *context,
     }
     code = cli_publication_commit(context, batch, signer, lsn, &id);
     if (code == CLI_DONE) {
-        cli_team_print_id(ASSAY_KIND_PUBLISH, &id);
+        cli_print_id(assay_id_type_of_kind(ASSAY_KIND_PUBLISH), id.hash);
     }
     return code;
 }

@@ -123,10 +123,9 @@ static void print_list(struct cli_term *term, const char *heading,
 
 static void print_all(const json_t *document)
 {
-    struct cli_look look = cli_look_of(stdout);
     struct cli_term term;
 
-    cli_term_open(&term, stdout, &look);
+    cli_term_open(&term, stdout, NULL);
     print_list(&term, "Teams", json_object_get(document, "teams"), print_team);
     print_list(&term, "Hidden", json_object_get(document, "hidden"),
                print_record);

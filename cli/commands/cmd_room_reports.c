@@ -25,10 +25,9 @@ static void print_report(struct cli_term *term, const json_t *report)
 
 static void print_reports(const json_t *list)
 {
-    struct cli_look look = cli_look_of(stdout);
     struct cli_term term;
 
-    cli_term_open(&term, stdout, &look);
+    cli_term_open(&term, stdout, NULL);
     for (size_t index = 0; index < json_array_size(list); index++) {
         print_report(&term, json_array_get(list, index));
     }

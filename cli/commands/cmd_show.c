@@ -35,11 +35,10 @@ static enum assay_err write_raw(const struct assay_record *record)
 static enum assay_err write_text(struct store_view *view,
                                  const struct store_item *item)
 {
-    struct cli_look look = cli_look_of(stdout);
     struct cli_term term;
     enum assay_err err;
 
-    cli_term_open(&term, stdout, &look);
+    cli_term_open(&term, stdout, NULL);
     err = cli_record_text(&term, view, item);
     cli_term_close(&term);
     return err;

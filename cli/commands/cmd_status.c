@@ -54,10 +54,7 @@ static void print_text(const char *what, struct assay_bytes text)
 
 static void print_plain(const struct assay_control_status *status)
 {
-    char node[ASSAY_ID_TEXT_MAX];
-
-    assay_id_format(ASSAY_ID_NODE, status->node.bytes, node);
-    (void)printf("%s\n", node);
+    cli_print_id(ASSAY_ID_NODE, status->node.bytes);
     print_text("ledger", status->ledger);
     print_text("version", status->version);
     (void)printf("  %-26s %" PRIu64 " h %" PRIu64 " min\n", "up",

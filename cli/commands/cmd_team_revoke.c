@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "../report.h"
+#include "../terminal/lines.h"
 #include "../write/statement.h"
 #include "../write/team.h"
 #include "store/log.h"
@@ -229,7 +230,7 @@ static enum cli_exit write_all(struct cli_context *context,
         return code;
     }
     for (size_t i = 0; i < endings->count; i++) {
-        cli_team_print_id(ASSAY_KIND_REVOKE, &ids[i]);
+        cli_print_id(assay_id_type_of_kind(ASSAY_KIND_REVOKE), ids[i].hash);
     }
     return CLI_DONE;
 }

@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "../report.h"
+#include "../terminal/lines.h"
 #include "../write/root_keys.h"
 #include "../write/statement.h"
 #include "../write/team.h"
@@ -247,7 +248,7 @@ static enum cli_exit write_rotate(struct cli_context *context,
     if (code != CLI_DONE) {
         return code;
     }
-    cli_team_print_id(ASSAY_KIND_ROTATE, &id);
+    cli_print_id(assay_id_type_of_kind(ASSAY_KIND_ROTATE), id.hash);
     return CLI_DONE;
 }
 

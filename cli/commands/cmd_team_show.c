@@ -224,11 +224,10 @@ static enum cli_exit print_json(struct store_view *view,
 static enum cli_exit print_text(struct store_view *view,
                                 const struct portrait *portrait)
 {
-    struct cli_look look = cli_look_of(stdout);
     struct cli_term term;
     enum assay_err err;
 
-    cli_term_open(&term, stdout, &look);
+    cli_term_open(&term, stdout, NULL);
     put_portrait(&term, portrait);
     err = show_seats(view, &portrait->team, &term);
     cli_term_close(&term);

@@ -155,10 +155,9 @@ static enum cli_exit add_standard_input(struct cli_search *search)
 
 static void write_page(const struct search_hits *hits)
 {
-    const struct cli_look look = cli_look_of(stdout);
     struct cli_term term;
 
-    cli_term_open(&term, stdout, &look);
+    cli_term_open(&term, stdout, NULL);
     cli_hits_write(&term, hits);
     if (hits->next[0] != '\0') {
         cli_gap_line(&term);
@@ -173,13 +172,12 @@ static void write_page(const struct search_hits *hits)
 static void write_hint(const struct search_hits *hits,
                        const struct assay_id *claim)
 {
-    const struct cli_look look = cli_look_of(stderr);
     char id[ASSAY_ID_TEXT_MAX];
     struct cli_term term;
     size_t count = 0;
 
     fmt_id_short(ASSAY_ID_CLAIM, claim->hash, 0, id);
-    cli_term_open(&term, stderr, &look);
+    cli_term_open(&term, stderr, NULL);
     for (size_t i = 0; i < hits->count; i++) {
         const struct search_hit *hit = &hits->list[i];
 

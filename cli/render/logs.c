@@ -38,8 +38,7 @@ static void write_head(struct cli_term *term, struct store_view *view,
     if (name.data != NULL) {
         cli_put_text(term, CLI_PLAIN, name, CLI_LINE);
     } else {
-        fmt_id_short(ASSAY_ID_TEAM, log->team.hash, 0, id);
-        cli_put(term, CLI_PLAIN, id);
+        cli_put_id(term, CLI_PLAIN, ASSAY_ID_TEAM, log->team.hash, 0);
     }
     cli_putf(term, CLI_PLAIN, log->is_root ? " (root key)" : " (%s)",
              assay_role_name(log->role));

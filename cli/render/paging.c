@@ -37,8 +37,6 @@ bool cli_paging_number(const struct cli_args *args, const char *name,
 enum cli_exit cli_page_begin(struct cli_page *page, struct store_view *view,
                              const struct cli_args *args, bool is_json)
 {
-    const struct cli_look look = cli_look_of(stdout);
-
     *page = (struct cli_page){.view = view,
                               .limit = CLI_PAGE_DEFAULT,
                               .if_empty = "No matching records."};
@@ -52,7 +50,7 @@ enum cli_exit cli_page_begin(struct cli_page *page, struct store_view *view,
             return cli_report_err("the list", ASSAY_E_NOMEM, NULL);
         }
     }
-    cli_term_open(&page->term, stdout, &look);
+    cli_term_open(&page->term, stdout, NULL);
     return CLI_DONE;
 }
 

@@ -125,19 +125,16 @@ static struct assay_bytes subject_of(struct store_view *view,
 static void put_target(struct cli_term *term, struct store_view *view,
                        const struct assay_id *id)
 {
-    char text[ASSAY_ID_TEXT_MAX];
     struct store_row row;
 
     if (store_view_by_id(view, id, &row) != ASSAY_OK) {
-        fmt_id_short(ASSAY_ID_RECORD, id->hash, 0, text);
-        cli_put(term, CLI_PLAIN, text);
+        cli_put_id(term, CLI_PLAIN, ASSAY_ID_RECORD, id->hash, 0);
         cli_put(term, CLI_WARN, " (missing here)");
         return;
     }
     const char *word = word_of(&row.record);
-    fmt_id_short(assay_id_type_of_kind(row.record.payload.kind), id->hash, 0,
-                 text);
-    cli_put(term, CLI_PLAIN, text);
+    cli_put_id(term, CLI_PLAIN, assay_id_type_of_kind(row.record.payload.kind),
+               id->hash, 0);
     if (word != NULL) {
         cli_putf(term, CLI_PLAIN, " (%s)", word);
     }
@@ -193,7 +190,6 @@ void cli_record_subject(struct cli_term *term, struct store_view *view,
 static void put_team(struct cli_term *term, const struct store_item *item)
 {
     const struct assay_authority *authority = item->validity.authority;
-    char id[ASSAY_ID_TEXT_MAX];
 
     if (authority == NULL) {
         cli_put(term, CLI_WARN, "\u25cb ");
@@ -205,8 +201,7 @@ static void put_team(struct cli_term *term, const struct store_item *item)
         cli_put(term, CLI_PLAIN,
                 shown.len < item->team_name.len ? "\u2026" : "");
     } else {
-        fmt_id_short(ASSAY_ID_TEAM, authority->team.hash, 0, id);
-        cli_put(term, CLI_PLAIN, id);
+        cli_put_id(term, CLI_PLAIN, ASSAY_ID_TEAM, authority->team.hash, 0);
     }
 }
 
@@ -215,7 +210,6 @@ static void put_date(struct cli_term *term, const struct store_item *item)
 {
     const struct assay_record *record = &item->row->record;
     struct assay_verdict verdict;
-    char when[FMT_TIME_MAX];
 
     if (item->rating != 0 &&
         assay_verdict_read(record->body, &verdict, NULL) == ASSAY_OK &&
@@ -223,8 +217,7 @@ static void put_date(struct cli_term *term, const struct store_item *item)
         cli_put_glued(term, CLI_PLAIN, "published ");
         cli_put_text(term, CLI_PLAIN, verdict.published, CLI_LINE);
     } else {
-        fmt_time_words(record->payload.time_s, when);
-        cli_put_glued(term, CLI_PLAIN, when);
+        cli_put_time(term, CLI_PLAIN, record->payload.time_s);
     }
 }
 

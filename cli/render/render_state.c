@@ -11,23 +11,6 @@ static bool is_set(const struct assay_id *id)
     return !assay_id_equal(id, &zero);
 }
 
-static void put_id(struct cli_term *term, enum assay_id_type type,
-                   const struct assay_id *id, size_t id_chars)
-{
-    char text[ASSAY_ID_TEXT_MAX];
-
-    fmt_id_short(type, id->hash, id_chars, text);
-    cli_put(term, CLI_PLAIN, text);
-}
-
-static void put_time(struct cli_term *term, uint64_t time_s)
-{
-    char text[FMT_TIME_MAX];
-
-    fmt_time_words(time_s, text);
-    cli_put_glued(term, CLI_PLAIN, text);
-}
-
 /* Begins the sentence on who signed: "signed for TEAM by NAME". */
 static void put_signature(struct cli_term *term,
                           enum store_signature_state signature)
@@ -57,7 +40,8 @@ static void put_team(struct cli_term *term, const struct store_item *item,
     if (item->team_name.data != NULL) {
         cli_put_text(term, CLI_PLAIN, item->team_name, CLI_LINE);
     } else {
-        put_id(term, ASSAY_ID_TEAM, &item->validity.authority->team, id_chars);
+        cli_put_id(term, CLI_PLAIN, ASSAY_ID_TEAM,
+                   item->validity.authority->team.hash, id_chars);
     }
 }
 
@@ -106,7 +90,8 @@ static void put_validity(struct cli_term *term, const struct store_item *item,
                assay_validity_phrase(item->validity.state));
     if (is_set(&item->validity.cut_by)) {
         cli_put(term, CLI_PLAIN, " (");
-        put_id(term, ASSAY_ID_RECORD, &item->validity.cut_by, id_chars);
+        cli_put_id(term, CLI_PLAIN, ASSAY_ID_RECORD, item->validity.cut_by.hash,
+                   id_chars);
         cli_put(term, CLI_PLAIN, ")");
     }
 }
@@ -127,9 +112,10 @@ static void put_retraction(struct cli_term *term, const struct store_item *item,
     }
     put_marked(term, CLI_BAD, "\u2717 ", "retracted");
     cli_put(term, CLI_PLAIN, " ");
-    put_time(term, item->retracted_s);
+    cli_put_time(term, CLI_PLAIN, item->retracted_s);
     cli_put(term, CLI_PLAIN, " (");
-    put_id(term, ASSAY_ID_RECORD, &item->retracted_by, id_chars);
+    cli_put_id(term, CLI_PLAIN, ASSAY_ID_RECORD, item->retracted_by.hash,
+               id_chars);
     cli_put(term, CLI_PLAIN, ")");
     put_reason(term, item->retract_reason);
 }
@@ -139,7 +125,7 @@ static void put_review(struct cli_term *term, const struct assay_review *review)
     if (review->is_open) {
         put_marked(term, CLI_WARN, "! ", "under review since");
         cli_put(term, CLI_PLAIN, " ");
-        put_time(term, review->time_s);
+        cli_put_time(term, CLI_PLAIN, review->time_s);
         put_reason(term, review->reason);
     }
 }
@@ -150,11 +136,12 @@ static void put_erasure(struct cli_term *term, const struct store_item *item,
     put_marked(term, CLI_WARN, "\u25cb ", "its text was erased here");
     if (item->erasure.at_s > 0) {
         cli_put(term, CLI_PLAIN, " ");
-        put_time(term, item->erasure.at_s);
+        cli_put_time(term, CLI_PLAIN, item->erasure.at_s);
     }
     if (item->erasure.has_by) {
         cli_put(term, CLI_PLAIN, ", as ");
-        put_id(term, ASSAY_ID_RECORD, &item->erasure.by, id_chars);
+        cli_put_id(term, CLI_PLAIN, ASSAY_ID_RECORD, item->erasure.by.hash,
+                   id_chars);
         cli_put(term, CLI_PLAIN, " requested");
     }
     put_reason(term, item->erasure.reason);
@@ -256,7 +243,7 @@ void cli_render_state(struct cli_term *term, const struct store_item *item,
     put_signature(term, item->signature);
     put_speaker(term, item, id_chars);
     cli_dot(term);
-    put_time(term, item->row->record.payload.time_s);
+    cli_put_time(term, CLI_PLAIN, item->row->record.payload.time_s);
     cli_end(term);
     cli_render_faults(term, item, id_chars);
 }

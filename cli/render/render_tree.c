@@ -83,15 +83,13 @@ static void write_claim(struct cli_tree *tree)
 {
     const struct store_chain *chain = tree->chain;
     struct cli_term *term = &tree->term;
-    char time[FMT_TIME_MAX];
 
     cli_put(term, CLI_BOLD, "CLAIM ");
     cli_tree_id(tree, &chain->item);
     if (chain->as_of_s != STORE_NOW) {
-        fmt_time_words(chain->as_of_s, time);
         cli_dot(term);
         cli_put(term, CLI_WARN, "as known here on ");
-        cli_put_glued(term, CLI_WARN, time);
+        cli_put_time(term, CLI_WARN, chain->as_of_s);
     }
     cli_end(term);
     cli_tree_says(tree, CLI_BOLD, "", chain->claim.text);

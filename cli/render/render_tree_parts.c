@@ -10,10 +10,7 @@
 void cli_tree_named(struct cli_tree *tree, enum assay_id_type type,
                     const struct assay_id *id)
 {
-    char text[ASSAY_ID_TEXT_MAX];
-
-    fmt_id_short(type, id->hash, tree->id_chars, text);
-    cli_put(&tree->term, CLI_DIM, text);
+    cli_put_id(&tree->term, CLI_DIM, type, id->hash, tree->id_chars);
 }
 
 void cli_tree_id(struct cli_tree *tree, const struct store_item *item)
@@ -84,7 +81,6 @@ static void write_capture(struct cli_tree *tree,
 {
     struct cli_term *term = &tree->term;
     char number[FMT_NUMBER_MAX];
-    char time[FMT_TIME_MAX];
 
     if (place->capture == NULL) {
         return;
@@ -108,10 +104,9 @@ static void write_capture(struct cli_tree *tree,
         cli_put_text(term, CLI_PLAIN, place->about.published, CLI_LINE);
     }
     if (place->about.has_captured_at) {
-        fmt_time_words(place->about.captured_at_s, time);
         cli_dot(term);
         cli_put(term, CLI_PLAIN, "captured ");
-        cli_put_glued(term, CLI_PLAIN, time);
+        cli_put_time(term, CLI_PLAIN, place->about.captured_at_s);
     }
     cli_end(term);
 }

@@ -20,18 +20,24 @@ static void put(struct cli_term *term, struct assay_bytes text)
 
 void cli_term_line(FILE *out, struct assay_bytes text)
 {
-    const struct cli_look look = cli_look_of(out);
     struct cli_term term;
 
-    cli_term_open(&term, out, &look);
+    cli_term_open(&term, out, NULL);
     term.look.width = UNWRAPPED;
     put(&term, text);
     cli_term_close(&term);
 }
 
+void cli_print_id(enum assay_id_type type, const uint8_t *bytes)
+{
+    char text[ASSAY_ID_TEXT_MAX];
+
+    assay_id_format(type, bytes, text);
+    (void)puts(text);
+}
+
 void cli_term_entry(FILE *out, const char *head, struct assay_bytes text)
 {
-    const struct cli_look look = cli_look_of(out);
     struct cli_term term;
 
     if (!cli_is_terminal(out)) {
@@ -40,7 +46,7 @@ void cli_term_entry(FILE *out, const char *head, struct assay_bytes text)
         return;
     }
     (void)fprintf(out, "%s\n%*s", head, INDENT, "");
-    cli_term_open(&term, out, &look);
+    cli_term_open(&term, out, NULL);
     term.look.width -= INDENT;
     put(&term, text);
     cli_term_close(&term);

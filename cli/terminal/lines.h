@@ -14,6 +14,9 @@
  * bytes: says that it is not known. */
 void cli_term_line(FILE *out, struct assay_bytes text);
 
+/* Writes a whole id as a line of standard output. */
+void cli_print_id(enum assay_id_type type, const uint8_t *bytes);
+
 /*
  * Writes one entry of a list. On a terminal text goes below head, two columns
  * in and wrapped, so that a head with a whole id keeps to 80 columns; else it

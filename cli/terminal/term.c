@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "term.h"
 
+#include "formats/text/display.h"
 #include "protocol/check.h"
 #include "protocol/text.h"
 
@@ -302,8 +303,8 @@ void cli_term_open(struct cli_term *term, FILE *out,
 {
     memset(term, 0, sizeof(*term));
     term->out = out;
-    term->look = *look;
-    term->look.width = width_within(look->width);
+    term->look = look != NULL ? *look : cli_look_of(out);
+    term->look.width = width_within(term->look.width);
     cli_charset_open(&term->charset);
 }
 
@@ -372,6 +373,23 @@ void cli_putf(struct cli_term *term, enum cli_style style, const char *format,
     if (len > 0) {
         cli_put(term, style, words);
     }
+}
+
+void cli_put_id(struct cli_term *term, enum cli_style style,
+                enum assay_id_type type, const uint8_t *bytes, size_t chars)
+{
+    char text[ASSAY_ID_TEXT_MAX];
+
+    fmt_id_short(type, bytes, chars, text);
+    cli_put(term, style, text);
+}
+
+void cli_put_time(struct cli_term *term, enum cli_style style, uint64_t time_s)
+{
+    char text[FMT_TIME_MAX];
+
+    fmt_time_words(time_s, text);
+    cli_put_glued(term, style, text);
 }
 
 static void add_cell(struct cli_term *term, enum cli_style style,

@@ -10,6 +10,7 @@
 #define ASSAY_CLI_TERMINAL_TERM_H
 
 #include "cells.h"
+#include "protocol/id.h"
 
 #include <stdio.h>
 
@@ -80,7 +81,8 @@ struct cli_look cli_look_of(FILE *out);
 /* Whether out is a terminal: for programs one entry of a list is one line. */
 bool cli_is_terminal(FILE *out);
 
-/* Begins and ends; the text's width is kept within bounds. */
+/* Begins and ends; the text's width is kept within bounds. A look of NULL is
+ * cli_look_of(out). */
 void cli_term_open(struct cli_term *term, FILE *out,
                    const struct cli_look *look);
 void cli_term_close(struct cli_term *term);
@@ -97,6 +99,13 @@ void cli_put_glued(struct cli_term *term, enum cli_style style,
 /* The same as cli_put, made by printf from what is our own. */
 __attribute__((format(printf, 3, 4))) void
 cli_putf(struct cli_term *term, enum cli_style style, const char *format, ...);
+
+/* Adds an id; chars as for fmt_id_short. */
+void cli_put_id(struct cli_term *term, enum cli_style style,
+                enum assay_id_type type, const uint8_t *bytes, size_t chars);
+
+/* Adds a time, within which no line ends. */
+void cli_put_time(struct cli_term *term, enum cli_style style, uint64_t time_s);
 
 /* Adds text from a record, a file or a person. */
 void cli_put_text(struct cli_term *term, enum cli_style style,

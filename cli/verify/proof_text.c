@@ -29,13 +29,11 @@ struct telling {
 static void put_team(struct cli_term *term, enum cli_style style,
                      const struct assay_proof_item *item)
 {
-    char id[ASSAY_ID_TEXT_MAX];
-
     if (item->team_name.data != NULL) {
         cli_put_text(term, style, item->team_name, CLI_LINE);
     } else if (item->validity.authority != NULL) {
-        fmt_id_short(ASSAY_ID_TEAM, item->validity.authority->team.hash, 0, id);
-        cli_put(term, style, id);
+        cli_put_id(term, style, ASSAY_ID_TEAM,
+                   item->validity.authority->team.hash, 0);
     } else {
         cli_put(term, style, "an unknown team");
     }
@@ -46,7 +44,6 @@ static void write_signer(struct cli_term *term,
                          const struct assay_proof_item *item)
 {
     const struct assay_authority *authority = item->validity.authority;
-    char time[FMT_TIME_MAX];
 
     cli_put(term, CLI_GOOD, "\u2713 ");
     cli_put(term, CLI_PLAIN, "signed for ");
@@ -62,9 +59,8 @@ static void write_signer(struct cli_term *term,
         cli_put_text(term, CLI_PLAIN, item->member_name, CLI_LINE);
         cli_putf(term, CLI_PLAIN, ", %s", assay_role_name(authority->role));
     }
-    fmt_time_words(item->record->payload.time_s, time);
     cli_dot(term);
-    cli_put_glued(term, CLI_PLAIN, time);
+    cli_put_time(term, CLI_PLAIN, item->record->payload.time_s);
     cli_end(term);
 }
 

@@ -29,10 +29,6 @@ void cli_verify_mark(struct cli_term *term, enum cli_step step);
 void cli_verify_count(struct cli_term *term, enum cli_step step, uint64_t count,
                       const char *one, const char *many);
 
-/* Adds an id; chars as fmt_id_short takes them. */
-void cli_verify_id(struct cli_term *term, enum assay_id_type type,
-                   const uint8_t *bytes, size_t chars);
-
 /* Of a file: adds a fault; puts what it is ("proof", "record", "ledger") and
  * what became of its records. */
 void cli_verify_add_fault(struct fmt_doc *doc, json_t *faults, uint64_t offset,

@@ -36,7 +36,7 @@ static void report_wrong(struct output *output, const struct store_row *row,
     cli_watch_end(&output->watch);
     if (output->faults == NULL) {
         cli_verify_mark(&output->term, CLI_STEP_BAD);
-        cli_verify_id(&output->term, type, row->record.id.hash, 0);
+        cli_put_id(&output->term, CLI_PLAIN, type, row->record.id.hash, 0);
         cli_putf(&output->term, CLI_PLAIN, ": %s", assay_err_phrase(err));
         cli_end(&output->term);
     } else if (json_array_size(output->faults) < CLI_VERIFY_FAULTS_MAX) {
@@ -140,11 +140,10 @@ static void write_tally(struct cli_term *term, const struct tally *tally)
 static enum assay_err verify_for_people(struct store_view *view,
                                         struct tally *tally)
 {
-    const struct cli_look look = cli_look_of(stdout);
     struct output output = {.faults = NULL};
     enum assay_err err;
 
-    cli_term_open(&output.term, stdout, &look);
+    cli_term_open(&output.term, stdout, NULL);
     err = walk(view, &output, tally);
     if (err == ASSAY_OK) {
         write_tally(&output.term, tally);

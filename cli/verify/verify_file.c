@@ -153,7 +153,7 @@ static enum assay_err find_teams(struct store_view *view,
 static void write_standing(struct cli_term *term,
                            const struct store_chain *chain)
 {
-    cli_verify_id(term, ASSAY_ID_CLAIM, chain->item.id.hash, 0);
+    cli_put_id(term, CLI_PLAIN, ASSAY_ID_CLAIM, chain->item.id.hash, 0);
     cli_put(term, CLI_PLAIN, ": ");
     cli_joint_words(term, CLI_BOLD, &chain->joint);
     if (chain->joined_count > 0) {
@@ -263,7 +263,8 @@ static enum assay_err tell_proved(struct output *output,
         put_proved(output, ASSAY_ID_RECORD, proved);
         if (output->document == NULL) {
             cli_put(&output->term, CLI_BAD, "\u2717 ");
-            cli_verify_id(&output->term, ASSAY_ID_RECORD, proved->hash, 0);
+            cli_put_id(&output->term, CLI_PLAIN, ASSAY_ID_RECORD, proved->hash,
+                       0);
             cli_put(&output->term, CLI_PLAIN, " was refused; see above");
             cli_end(&output->term);
         }
@@ -372,7 +373,6 @@ static enum assay_err tell_people(struct output *output,
                                   struct store_ledger *ledger,
                                   const struct store_import_report *report)
 {
-    const struct cli_look look = cli_look_of(stdout);
     struct cli_term *term = &output->term;
     struct cli_bodiless bodiless;
     enum assay_err err = cli_bodiless_count(ledger, &bodiless);
@@ -380,7 +380,7 @@ static enum assay_err tell_people(struct output *output,
     if (err != ASSAY_OK) {
         return err;
     }
-    cli_term_open(term, stdout, &look);
+    cli_term_open(term, stdout, NULL);
     write_report(term, report, &bodiless);
     if (report->records > 0) {
         err = write_claims(output, ledger, report);

@@ -88,7 +88,6 @@ static void write_limits(struct cli_term *term, const struct assay_proof *proof)
 
 static enum cli_exit tell_people(const struct assay_proof *proof)
 {
-    const struct cli_look look = cli_look_of(stdout);
     struct cli_bodiless bodiless;
     struct cli_term term;
     enum assay_err err = cli_bodiless_of_proof(proof, &bodiless);
@@ -96,7 +95,7 @@ static enum cli_exit tell_people(const struct assay_proof *proof)
     if (err != ASSAY_OK) {
         return cli_report_err("the proof", err, NULL);
     }
-    cli_term_open(&term, stdout, &look);
+    cli_term_open(&term, stdout, NULL);
     write_counts(&term, proof, &bodiless);
     err = cli_proof_tell(&term, proof);
     write_limits(&term, proof);

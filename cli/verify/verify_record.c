@@ -74,15 +74,6 @@ void cli_verify_count(struct cli_term *term, enum cli_step step, uint64_t count,
     }
 }
 
-void cli_verify_id(struct cli_term *term, enum assay_id_type type,
-                   const uint8_t *bytes, size_t chars)
-{
-    char text[ASSAY_ID_TEXT_MAX];
-
-    fmt_id_short(type, bytes, chars, text);
-    cli_put(term, CLI_PLAIN, text);
-}
-
 static void step(struct verifier *verifier, const char *check,
                  enum cli_step outcome, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
@@ -186,9 +177,10 @@ static void show_grant(struct verifier *verifier, const struct store_row *row,
 
     cli_node_begin(term, kind == ASSAY_KIND_FOUND);
     cli_verify_mark(term, outcome_of(is_signed && state == ASSAY_STANDS));
-    cli_verify_id(term, assay_id_type_of_kind(kind), row->record.id.hash, 0);
+    cli_put_id(term, CLI_PLAIN, assay_id_type_of_kind(kind),
+               row->record.id.hash, 0);
     cli_putf(term, CLI_PLAIN, " (%s), signed by ", assay_kind_name(kind));
-    cli_verify_id(term, ASSAY_ID_KEY, row->record.key.bytes, 0);
+    cli_put_id(term, CLI_PLAIN, ASSAY_ID_KEY, row->record.key.bytes, 0);
     cli_putf(term, CLI_PLAIN, ": signature %s, %s", is_signed ? "good" : "BAD",
              assay_validity_phrase(state));
     cli_end(term);
@@ -358,15 +350,15 @@ static enum assay_err check_all(struct verifier *verifier,
 static enum assay_err verify_for_people(struct verifier *verifier,
                                         const struct store_item *item)
 {
-    const struct cli_look look = cli_look_of(stdout);
     const uint64_t kind = item->row->record.payload.kind;
     struct cli_term *term = &verifier->term;
     enum assay_err err;
 
-    cli_term_open(term, stdout, &look);
+    cli_term_open(term, stdout, NULL);
     cli_put(term, CLI_BOLD, assay_kind_name(kind));
     cli_put(term, CLI_PLAIN, " ");
-    cli_verify_id(term, assay_id_type_of_kind(kind), item->id.hash, WHOLE);
+    cli_put_id(term, CLI_PLAIN, assay_id_type_of_kind(kind), item->id.hash,
+               WHOLE);
     cli_end(term);
     err = check_all(verifier, item);
     if (err == ASSAY_OK) {

@@ -2,6 +2,7 @@
 #include "retractions.h"
 
 #include "../report.h"
+#include "../terminal/lines.h"
 #include "team.h"
 
 enum assay_err cli_retractions_add(struct cli_retractions *taking,
@@ -40,7 +41,8 @@ enum cli_exit cli_retractions_write(struct cli_context *context,
         return code;
     }
     for (size_t i = 0; i < taking->count; i++) {
-        cli_team_print_id(ASSAY_KIND_RETRACT, &taking->ids[i]);
+        cli_print_id(assay_id_type_of_kind(ASSAY_KIND_RETRACT),
+                     taking->ids[i].hash);
     }
     return CLI_DONE;
 }

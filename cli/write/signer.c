@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "../report.h"
+#include "../terminal/lines.h"
 #include "input.h"
 #include "protocol/check.h"
 #include "sign_publication.h"
@@ -362,7 +363,6 @@ enum cli_exit cli_signer_write(struct cli_context *context,
                                struct assay_id *id_out)
 {
     struct store_batch *batch = NULL;
-    char text[ASSAY_ID_TEXT_MAX];
     struct assay_id id;
     enum cli_exit code = cli_context_batch(context, &batch);
 
@@ -379,11 +379,10 @@ enum cli_exit cli_signer_write(struct cli_context *context,
     if (code != CLI_DONE) {
         return code;
     }
-    assay_id_format(context->publishing.at_s != 0
-                        ? ASSAY_ID_RECORD
-                        : assay_id_type_of_kind((uint64_t)draft->kind),
-                    id.hash, text);
-    (void)printf("%s\n", text);
+    cli_print_id(context->publishing.at_s != 0
+                     ? ASSAY_ID_RECORD
+                     : assay_id_type_of_kind((uint64_t)draft->kind),
+                 id.hash);
     if (id_out != NULL) {
         *id_out = id;
     }

@@ -73,7 +73,6 @@ enum cli_exit cli_targets_find(struct cli_targets *targets,
 static bool show(const struct cli_targets *targets, struct store_view *view,
                  const char *heading)
 {
-    const struct cli_look look = cli_look_of(stderr);
     const bool has_named =
         targets->count > 0 && assay_id_equal(&targets->ids[0], &targets->named);
     size_t at = has_named ? 1 : 0;
@@ -85,7 +84,7 @@ static bool show(const struct cli_targets *targets, struct store_view *view,
         return false;
     }
     cli_note("%s", heading);
-    cli_term_open(&term, stderr, &look);
+    cli_term_open(&term, stderr, NULL);
     for (; at < targets->count && at < SHOWN_MAX; at++) {
         if (store_view_by_id(view, &targets->ids[at], &row) == ASSAY_OK &&
             store_item_fill(view, &row, false, &item) == ASSAY_OK) {

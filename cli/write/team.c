@@ -98,11 +98,3 @@ enum cli_exit cli_team_write_note(struct cli_context *context,
     free(body);
     return code;
 }
-
-void cli_team_print_id(uint64_t kind, const struct assay_id *id)
-{
-    char text[ASSAY_ID_TEXT_MAX];
-
-    assay_id_format(assay_id_type_of_kind(kind), id->hash, text);
-    (void)printf("%s\n", text);
-}

@@ -34,7 +34,4 @@ enum cli_exit cli_team_put_note(struct cli_context *context,
                                 struct store_draft *draft, const char *text,
                                 struct assay_id *id_out);
 
-/* Prints the id of a record of that kind, alone on its line. */
-void cli_team_print_id(uint64_t kind, const struct assay_id *id);
-
 #endif
