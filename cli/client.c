@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "report.h"
+#include "system/files.h"
 
 /* Where a node's socket is in its ledger's folder. */
 #define SOCKET "/control.sock"
@@ -39,11 +40,7 @@ static char *find_path(struct cli_context *context, const struct cli_args *args)
     if (folder == NULL) {
         return NULL;
     }
-    size_t size = strlen(folder) + sizeof(SOCKET);
-    path = malloc(size);
-    if (path != NULL) {
-        (void)snprintf(path, size, "%s" SOCKET, folder);
-    }
+    path = system_files_join(folder, SOCKET);
     free(folder);
     return path;
 }

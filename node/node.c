@@ -13,6 +13,7 @@
 #include "ready.h"
 #include "requests.h"
 #include "store/where.h"
+#include "system/files.h"
 
 #include <signal.h>
 #include <stdlib.h>
@@ -595,7 +596,7 @@ static enum node_exit run(const struct node_options *options,
     }
     store_node_key_free(node->key);
     store_ledger_close(node->ledger);
-    node_unlock(node->lock_fd);
+    system_files_close(node->lock_fd);
     *config = node->config; /* It may have been reloaded. */
     free(node->dir);
     free(node);

@@ -13,6 +13,7 @@
 #include "environment.h"
 #include "making.h"
 #include "protocol/check.h"
+#include "system/files.h"
 
 /* A new ledger's map. It is address space only: the file is as large as it
  * needs to be. The file names the size, which grows with the records. */
@@ -40,17 +41,6 @@ static const struct table_form table_forms[STORE_TABLE_COUNT] = {
     [STORE_LOCAL] = {"local", 0},
     [STORE_META] = {"meta", 0},
 };
-
-static char *db_path(const char *dir)
-{
-    size_t size = strlen(dir) + sizeof("/db");
-    char *path = malloc(size);
-
-    if (path != NULL) {
-        (void)snprintf(path, size, "%s/db", dir);
-    }
-    return path;
-}
 
 enum assay_err store_meta_get(struct store_ledger *ledger, MDB_txn *txn,
                               struct store_meta *meta_out)
@@ -175,7 +165,7 @@ static enum assay_err find_database(const struct store_ledger *ledger)
 static enum assay_err open_database(struct store_ledger *ledger,
                                     uint64_t map_size, bool create)
 {
-    char *path = db_path(ledger->dir);
+    char *path = system_files_join(ledger->dir, "/db");
     enum assay_err err = path == NULL ? ASSAY_E_NOMEM : ASSAY_OK;
 
     if (err == ASSAY_OK && !create) {

@@ -1,20 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "where.h"
 
+#include "system/files.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-static char *join(const char *folder, const char *rest)
-{
-    size_t size = strlen(folder) + strlen(rest) + 1;
-    char *path = malloc(size);
-
-    if (path != NULL) {
-        (void)snprintf(path, size, "%s%s", folder, rest);
-    }
-    return path;
-}
 
 enum assay_err store_where(const char *named, char **dir_out)
 {
@@ -25,11 +16,11 @@ enum assay_err store_where(const char *named, char **dir_out)
     char *dir = NULL;
 
     if (ledger != NULL && ledger[0] != '\0') {
-        dir = join(ledger, "");
+        dir = system_files_join(ledger, "");
     } else if (data != NULL && data[0] == '/') {
-        dir = join(data, "/assay");
+        dir = system_files_join(data, "/assay");
     } else if (home != NULL && home[0] == '/') {
-        dir = join(home, "/.local/share/assay");
+        dir = system_files_join(home, "/.local/share/assay");
     } else {
         return ASSAY_E_NOT_FOUND;
     }

@@ -10,6 +10,7 @@
 #include <poll.h>
 #include <sodium.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <sys/file.h>
 #include <unistd.h>
 
@@ -53,6 +54,17 @@ enum assay_err system_files_err(int number)
     }
 }
 
+char *system_files_join(const char *path, const char *ending)
+{
+    size_t size = strlen(path) + strlen(ending) + 1;
+    char *joined = malloc(size);
+
+    if (joined != NULL) {
+        (void)snprintf(joined, size, "%s%s", path, ending);
+    }
+    return joined;
+}
+
 static enum assay_err open_folder(int parent, const char *name, int *folder_out)
 {
     int folder =
@@ -87,14 +99,29 @@ enum assay_err system_files_folder(int parent, const char *name, bool make,
     return open_folder(parent, name, folder_out);
 }
 
+enum assay_err system_files_subfolder(const char *path, const char *name,
+                                      bool make, int *folder_out)
+{
+    int parent = -1;
+    enum assay_err err = open_folder(AT_FDCWD, path, &parent);
+
+    if (err == ASSAY_OK) {
+        err = system_files_folder(parent, name, make, folder_out);
+    }
+    system_files_close(parent);
+    return err;
+}
+
 enum assay_err system_files_list(int parent, const char *name, DIR **list_out)
 {
     int folder = -1;
     enum assay_err err = open_folder(parent, name, &folder);
 
-    if (err != ASSAY_OK) {
-        return err;
-    }
+    return err == ASSAY_OK ? system_files_entries(folder, list_out) : err;
+}
+
+enum assay_err system_files_entries(int folder, DIR **list_out)
+{
     *list_out = fdopendir(folder);
     if (*list_out == NULL) {
         system_files_close(folder);
@@ -175,6 +202,26 @@ enum assay_err system_files_wait(int fd, const int stop_fds[2])
                                                               : ASSAY_OK;
 }
 
+enum assay_err system_files_read_some(int fd, const int stop_fds[2],
+                                      uint8_t *out, size_t cap, size_t *len_out)
+{
+    ssize_t got = -1;
+
+    do {
+        enum assay_err err = system_files_wait(fd, stop_fds);
+
+        if (err != ASSAY_OK) {
+            return err;
+        }
+        got = read(fd, out, cap);
+    } while (got < 0 && (errno == EINTR || errno == EAGAIN));
+    if (got < 0) {
+        return system_files_err(errno);
+    }
+    *len_out = (size_t)got;
+    return ASSAY_OK;
+}
+
 enum assay_err system_files_read(int fd, uint8_t *out, size_t cap,
                                  size_t *len_out)
 {
@@ -213,18 +260,14 @@ enum assay_err system_files_load(int fd, size_t len_max, int stop_fd,
         return ASSAY_E_LIMIT;
     }
     while (!content->has_failed) {
-        enum assay_err err = system_files_wait(fd, stop_fds);
-        const ssize_t got =
-            err == ASSAY_OK ? read(fd, piece, sizeof(piece)) : 0;
+        size_t len = 0;
+        enum assay_err err =
+            system_files_read_some(fd, stop_fds, piece, sizeof(piece), &len);
 
-        if (got == 0) {
+        if (len == 0) {
             return err;
         }
-        if (got < 0 && errno != EINTR && errno != EAGAIN) {
-            return system_files_err(errno);
-        }
-        assay_buffer_add(
-            content, (struct assay_bytes){piece, got > 0 ? (size_t)got : 0});
+        assay_buffer_add(content, (struct assay_bytes){piece, len});
         if (content->len > len_max) {
             content->len = len_max;
             return ASSAY_E_LIMIT;
@@ -301,13 +344,8 @@ void system_aside_sweep(int folder)
 {
     const struct dirent *entry = NULL;
     DIR *list = NULL;
-    int fd = openat(folder, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 
-    if (fd >= 0) {
-        list = fdopendir(fd);
-    }
-    if (list == NULL) {
-        system_files_close(fd);
+    if (system_files_list(folder, ".", &list) != ASSAY_OK) {
         return;
     }
     while ((entry = readdir(list)) != NULL) {

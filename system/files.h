@@ -34,6 +34,10 @@ enum system_aside_mode { SYSTEM_ASIDE_NEW, SYSTEM_ASIDE_REPLACE };
 /* What the system's error number means to a caller. */
 enum assay_err system_files_err(int number);
 
+/* path and ending as one string, which the caller frees; NULL without memory.
+ */
+char *system_files_join(const char *path, const char *ending);
+
 /*
  * Opens the folder name below parent (AT_FDCWD: the current one), itself no
  * symlink; makes it with mode 0700 where make is true and it is missing.
@@ -44,9 +48,18 @@ ASSAY_MUST_CHECK
 enum assay_err system_files_folder(int parent, const char *name, bool make,
                                    int *folder_out);
 
+/* The same below the folder at path, which is no symlink either. */
+ASSAY_MUST_CHECK
+enum assay_err system_files_subfolder(const char *path, const char *name,
+                                      bool make, int *folder_out);
+
 /* Opens such a folder to read its entries; end it with closedir. */
 ASSAY_MUST_CHECK
 enum assay_err system_files_list(int parent, const char *name, DIR **list_out);
+
+/* The same for an open folder. Takes the descriptor, also when it fails. */
+ASSAY_MUST_CHECK
+enum assay_err system_files_entries(int folder, DIR **list_out);
 
 /* Opens the folder that holds path; *name_out is the rest of path, borrowed
  * from it. ASSAY_E_LIMIT (longer than a path can be), ASSAY_E_MALFORMED (it
@@ -67,6 +80,12 @@ enum assay_err system_files_open(int folder, const char *name, int *fd_out,
  * file is always ready; a pipe may never be. */
 ASSAY_MUST_CHECK
 enum assay_err system_files_wait(int fd, const int stop_fds[2]);
+
+/* Waits like that, then reads once; *len_out is 0 at the end. */
+ASSAY_MUST_CHECK
+enum assay_err system_files_read_some(int fd, const int stop_fds[2],
+                                      uint8_t *out, size_t cap,
+                                      size_t *len_out);
 
 /* Reads until cap bytes are there or the file ends. */
 ASSAY_MUST_CHECK

@@ -50,22 +50,16 @@ static enum assay_err copy_rest(int from, int to)
 {
     uint8_t buffer[COPY_SIZE];
     struct cli_watch watch;
-    ssize_t got = 1;
+    size_t len = 1;
     enum assay_err err = ASSAY_OK;
 
     cli_watch_begin(&watch, NULL);
     const int stop_fds[] = {store_watch_stop_fd(&watch.store), -1};
-    while (err == ASSAY_OK && got != 0) {
-        err = system_files_wait(from, stop_fds);
-        if (err != ASSAY_OK) {
-            break;
-        }
-        got = read(from, buffer, sizeof(buffer));
-        if (got > 0) {
-            err = system_files_write(to,
-                                     (struct assay_bytes){buffer, (size_t)got});
-        } else if (got < 0 && errno != EINTR) {
-            err = ASSAY_E_IO;
+    while (err == ASSAY_OK && len > 0) {
+        err = system_files_read_some(from, stop_fds, buffer, sizeof(buffer),
+                                     &len);
+        if (err == ASSAY_OK) {
+            err = system_files_write(to, (struct assay_bytes){buffer, len});
         }
     }
     cli_watch_end(&watch);

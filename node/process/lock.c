@@ -46,10 +46,3 @@ enum assay_err node_lock(const char *dir, int *fd_out)
     *fd_out = fd;
     return ASSAY_OK;
 }
-
-void node_unlock(int fd)
-{
-    if (fd >= 0) {
-        (void)close(fd);
-    }
-}

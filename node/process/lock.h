@@ -13,7 +13,4 @@
 ASSAY_MUST_CHECK
 enum assay_err node_lock(const char *dir, int *fd_out);
 
-/* Gives it back; accepts -1. The file stays. */
-void node_unlock(int fd);
-
 #endif

@@ -26,14 +26,21 @@ store_capture_name(const uint8_t sha256[ASSAY_HASH_SIZE])
 enum assay_err store_captures_folder(struct store_ledger *ledger, bool make,
                                      int *folder_out)
 {
-    int root = -1;
-    enum assay_err err =
-        system_files_folder(AT_FDCWD, store_ledger_dir(ledger), false, &root);
+    return system_files_subfolder(store_ledger_dir(ledger), "captures", make,
+                                  folder_out);
+}
+
+enum assay_err store_capture_bucket(struct store_ledger *ledger,
+                                    const struct store_capture_name *name,
+                                    bool make, int *folder_out)
+{
+    int captures = -1;
+    enum assay_err err = store_captures_folder(ledger, make, &captures);
 
     if (err == ASSAY_OK) {
-        err = system_files_folder(root, "captures", make, folder_out);
+        err = system_files_folder(captures, name->folder, make, folder_out);
     }
-    system_files_close(root);
+    system_files_close(captures);
     return err;
 }
 

@@ -71,6 +71,12 @@ ASSAY_MUST_CHECK
 enum assay_err store_captures_folder(struct store_ledger *ledger, bool make,
                                      int *folder_out);
 
+/* The same for the folder in it that holds the file of a name. */
+ASSAY_MUST_CHECK
+enum assay_err store_capture_bucket(struct store_ledger *ledger,
+                                    const struct store_capture_name *name,
+                                    bool make, int *folder_out);
+
 /* Opens DIR/incoming; makes it where make is true. A file there is named by its
  * whole hash. */
 ASSAY_MUST_CHECK

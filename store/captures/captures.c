@@ -13,48 +13,12 @@
 /* Hashed and copied so much at a time. */
 #define CHUNK_SIZE ((size_t)64 * 1024)
 
-/* Opens the folder that holds the bytes. */
-static enum assay_err open_bucket(struct store_ledger *ledger,
-                                  const struct store_capture_name *name,
-                                  int *folder_out)
-{
-    int captures = -1;
-    enum assay_err err = store_captures_folder(ledger, false, &captures);
-
-    if (err == ASSAY_OK) {
-        err = system_files_folder(captures, name->folder, false, folder_out);
-    }
-    system_files_close(captures);
-    return err;
-}
-
-/* Reads once, when there is something; *len_out 0 at the end. */
-static enum assay_err read_some(int fd, const struct store_watch *watch,
-                                uint8_t *chunk, size_t *len_out)
-{
-    const int stop_fds[2] = {store_watch_stop_fd(watch), -1};
-    ssize_t got = -1;
-
-    do {
-        enum assay_err err = system_files_wait(fd, stop_fds);
-
-        if (err != ASSAY_OK) {
-            return err;
-        }
-        got = read(fd, chunk, CHUNK_SIZE);
-    } while (got < 0 && (errno == EINTR || errno == EAGAIN));
-    if (got < 0) {
-        return system_files_err(errno);
-    }
-    *len_out = (size_t)got;
-    return ASSAY_OK;
-}
-
 /* Adds what is left of fd, up to max_bytes, to a stage. */
 static enum assay_err copy_in(int fd, uint64_t max_bytes,
                               const struct store_watch *watch,
                               struct store_capture_stage *stage)
 {
+    const int stop_fds[2] = {store_watch_stop_fd(watch), -1};
     size_t len = 0;
     enum assay_err err = ASSAY_OK;
     uint8_t *chunk = malloc(CHUNK_SIZE);
@@ -63,7 +27,7 @@ static enum assay_err copy_in(int fd, uint64_t max_bytes,
         return ASSAY_E_NOMEM;
     }
     do {
-        err = read_some(fd, watch, chunk, &len);
+        err = system_files_read_some(fd, stop_fds, chunk, CHUNK_SIZE, &len);
         if (err == ASSAY_OK && len > max_bytes - stage->size) {
             err = ASSAY_E_LIMIT;
         }
@@ -137,7 +101,7 @@ enum assay_err store_captures_get(struct store_ledger *ledger,
     struct stat status;
     int bucket = -1;
     int fd = -1;
-    enum assay_err err = open_bucket(ledger, &name, &bucket);
+    enum assay_err err = store_capture_bucket(ledger, &name, false, &bucket);
 
     if (err == ASSAY_OK) {
         err = system_files_open(bucket, name.file, &fd, &status);
@@ -174,7 +138,7 @@ bool store_captures_has(struct store_ledger *ledger,
     struct stat status;
     int bucket = -1;
 
-    if (open_bucket(ledger, &name, &bucket) != ASSAY_OK) {
+    if (store_capture_bucket(ledger, &name, false, &bucket) != ASSAY_OK) {
         return false;
     }
     bool is_there =
@@ -189,7 +153,7 @@ enum assay_err store_captures_drop(struct store_ledger *ledger,
 {
     struct store_capture_name name = store_capture_name(sha256);
     int bucket = -1;
-    enum assay_err err = open_bucket(ledger, &name, &bucket);
+    enum assay_err err = store_capture_bucket(ledger, &name, false, &bucket);
 
     /* The cache goes first, so that a crash leaves no text without its capture,
      * and again last, since a reader may have filled it in between. */

@@ -66,19 +66,6 @@ static bool is_dots(const char *name)
     return strcmp(name, ".") == 0 || strcmp(name, "..") == 0;
 }
 
-/* Lists an open folder and takes the descriptor; NULL, with *err_out set,
- * where it cannot. */
-static DIR *list_folder(int fd, enum assay_err *err_out)
-{
-    DIR *list = fdopendir(fd);
-
-    if (list == NULL) {
-        *err_out = system_files_err(errno);
-        system_files_close(fd);
-    }
-    return list;
-}
-
 static enum assay_err walk_bucket(struct walk *walk, int captures,
                                   const char *folder)
 {
@@ -93,7 +80,7 @@ static enum assay_err walk_bucket(struct walk *walk, int captures,
         visit(walk, "", folder, ASSAY_E_CORRUPT);
         return ASSAY_OK;
     }
-    list = list_folder(fd, &err);
+    err = system_files_entries(fd, &list);
     if (list == NULL) {
         return err;
     }
@@ -125,7 +112,7 @@ enum assay_err store_captures_verify(struct store_ledger *ledger,
         return ASSAY_OK;
     }
     if (err == ASSAY_OK) {
-        list = list_folder(captures, &err);
+        err = system_files_entries(captures, &list);
     }
     if (list == NULL) {
         return err;

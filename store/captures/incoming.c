@@ -28,15 +28,8 @@ struct store_incoming {
 enum assay_err store_incoming_folder(struct store_ledger *ledger, bool make,
                                      int *folder_out)
 {
-    int root = -1;
-    enum assay_err err =
-        system_files_folder(AT_FDCWD, store_ledger_dir(ledger), false, &root);
-
-    if (err == ASSAY_OK) {
-        err = system_files_folder(root, "incoming", make, folder_out);
-    }
-    system_files_close(root);
-    return err;
+    return system_files_subfolder(store_ledger_dir(ledger), "incoming", make,
+                                  folder_out);
 }
 
 /* Hashes what is there, up to its end. */
@@ -134,14 +127,10 @@ enum assay_err store_incoming_add(struct store_incoming *incoming,
 static enum assay_err place(struct store_incoming *incoming)
 {
     struct store_capture_name name = store_capture_name(incoming->sha256);
-    int captures = -1;
     int bucket = -1;
     enum assay_err err =
-        store_captures_folder(incoming->ledger, true, &captures);
+        store_capture_bucket(incoming->ledger, &name, true, &bucket);
 
-    if (err == ASSAY_OK) {
-        err = system_files_folder(captures, name.folder, true, &bucket);
-    }
     if (err == ASSAY_OK &&
         renameat(incoming->folder, incoming->name, bucket, name.file) != 0) {
         err = system_files_err(errno);
@@ -151,7 +140,6 @@ static enum assay_err place(struct store_incoming *incoming)
         err = system_files_sync(bucket);
     }
     system_files_close(bucket);
-    system_files_close(captures);
     return err;
 }
 

@@ -10,22 +10,11 @@
 #include <sodium.h>
 #include <unistd.h>
 
-static DIR *list_folder(int fd, enum assay_err *err_out)
-{
-    DIR *list = fdopendir(fd);
-
-    if (list == NULL) {
-        *err_out = system_files_err(errno);
-        system_files_close(fd);
-    }
-    return list;
-}
-
 /* Adds the sizes of a folder's files; takes the descriptor. */
 static enum assay_err add_sizes(int fd, uint64_t *size)
 {
-    enum assay_err err = ASSAY_OK;
-    DIR *list = list_folder(fd, &err);
+    DIR *list = NULL;
+    enum assay_err err = system_files_entries(fd, &list);
     const struct dirent *entry = NULL;
 
     if (list == NULL) {
@@ -52,7 +41,7 @@ static enum assay_err add_captures(struct store_ledger *ledger, uint64_t *size)
     enum assay_err err = store_captures_folder(ledger, false, &captures);
 
     if (err == ASSAY_OK) {
-        list = list_folder(captures, &err);
+        err = system_files_entries(captures, &list);
     }
     while (list != NULL && err == ASSAY_OK && (entry = readdir(list)) != NULL) {
         int bucket = -1;
@@ -112,7 +101,7 @@ enum assay_err store_incoming_prune(struct store_ledger *ledger)
     enum assay_err err = store_incoming_folder(ledger, false, &folder);
 
     if (err == ASSAY_OK) {
-        list = list_folder(folder, &err);
+        err = system_files_entries(folder, &list);
     }
     if (list == NULL) {
         return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;

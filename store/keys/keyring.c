@@ -34,21 +34,16 @@ static enum assay_err open_keys(struct store_ledger *ledger, bool make,
                                 int *folder_out)
 {
     struct stat info;
-    int root = -1;
     int folder = -1;
     enum assay_err err =
-        system_files_folder(AT_FDCWD, store_ledger_dir(ledger), false, &root);
+        system_files_subfolder(store_ledger_dir(ledger), "keys", make, &folder);
 
-    if (err == ASSAY_OK) {
-        err = system_files_folder(root, "keys", make, &folder);
-    }
     if (err == ASSAY_OK && fstat(folder, &info) != 0) {
         err = system_files_err(errno);
     }
     if (err == ASSAY_OK && !store_keyfile_is_private(&info)) {
         err = ASSAY_E_UNSAFE;
     }
-    system_files_close(root);
     if (err != ASSAY_OK) {
         system_files_close(folder);
         return err;
@@ -237,6 +232,7 @@ enum assay_err store_keyring_list(struct store_ledger *ledger,
                                   size_t *count_out)
 {
     struct key_list keys = {NULL, 0};
+    DIR *list = NULL;
     int folder = -1;
     enum assay_err err = open_keys(ledger, false, &folder);
 
@@ -245,13 +241,10 @@ enum assay_err store_keyring_list(struct store_ledger *ledger,
         *count_out = 0;
         return ASSAY_OK;
     }
-    if (err != ASSAY_OK) {
-        return err;
+    if (err == ASSAY_OK) {
+        err = system_files_entries(folder, &list);
     }
-    DIR *list = fdopendir(folder);
-    if (list == NULL) {
-        err = system_files_err(errno);
-        system_files_close(folder);
+    if (err != ASSAY_OK) {
         return err;
     }
     err = list_files(list, &keys);

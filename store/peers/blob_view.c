@@ -13,18 +13,13 @@ static enum assay_err open_capture(struct store_ledger *ledger,
 {
     struct store_capture_name name = store_capture_name(sha256);
     struct stat info = {0};
-    int captures = -1;
     int bucket = -1;
-    enum assay_err err = store_captures_folder(ledger, false, &captures);
+    enum assay_err err = store_capture_bucket(ledger, &name, false, &bucket);
 
-    if (err == ASSAY_OK) {
-        err = system_files_folder(captures, name.folder, false, &bucket);
-    }
     if (err == ASSAY_OK) {
         err = system_files_open(bucket, name.file, fd_out, &info);
     }
     system_files_close(bucket);
-    system_files_close(captures);
     if (err == ASSAY_OK) {
         *size_out = info.st_size > 0 ? (uint64_t)info.st_size : 0;
     }

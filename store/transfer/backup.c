@@ -57,23 +57,6 @@ static void *run_copy(void *context)
     return NULL;
 }
 
-static enum assay_err write_all(int fd, const uint8_t *data, size_t len)
-{
-    while (len > 0) {
-        ssize_t put = write(fd, data, len);
-
-        if (put < 0 && errno == EINTR) {
-            continue;
-        }
-        if (put <= 0) {
-            return store_err_from_errno(put < 0 ? errno : EIO);
-        }
-        data += put;
-        len -= (size_t)put;
-    }
-    return ASSAY_OK;
-}
-
 /* Copies until from ends; total is what will come, in bytes, or 0. */
 static enum assay_err copy(int from, int to, const struct store_watch *watch,
                            uint64_t total)
@@ -92,7 +75,7 @@ static enum assay_err copy(int from, int to, const struct store_watch *watch,
             err = got < 0 ? store_err_from_errno(errno) : ASSAY_OK;
             break;
         }
-        err = write_all(to, chunk, (size_t)got);
+        err = system_files_write(to, (struct assay_bytes){chunk, (size_t)got});
         done += (size_t)got;
         if (err == ASSAY_OK) {
             err = store_watch_tell(watch, done, done > total ? 0 : total);

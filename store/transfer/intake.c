@@ -52,18 +52,12 @@ static enum assay_err read_more(struct store_intake *intake)
     memmove(intake->buffer, intake->buffer + intake->begin, left);
     intake->begin = 0;
     intake->end = left;
-    enum assay_err err = system_files_wait(intake->fd, stop_fds);
-    if (err != ASSAY_OK) {
-        return err;
-    }
-    ssize_t got = read(intake->fd, intake->buffer + left, BUFFER_SIZE - left);
-    if (got < 0) {
-        return errno == EINTR || errno == EAGAIN ? ASSAY_OK
-                                                 : system_files_err(errno);
-    }
-    intake->end += (size_t)got;
-    intake->has_ended = got == 0;
-    return ASSAY_OK;
+    size_t len = 0;
+    enum assay_err err = system_files_read_some(
+        intake->fd, stop_fds, intake->buffer + left, BUFFER_SIZE - left, &len);
+    intake->end += len;
+    intake->has_ended = err == ASSAY_OK && len == 0;
+    return err;
 }
 
 /* The next event. It is MORE only at the end of the file. */
