@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "query.h"
 
+#include "formats/text/characters.h"
 #include "protocol/date.h"
 #include "protocol/text.h"
 
@@ -14,11 +15,7 @@ bool web_query_number(const char *text, uint64_t *number_out)
     if (text == NULL || text[0] == '\0') {
         return true;
     }
-    if (strlen(text) > DIGITS_MAX || text[strspn(text, "0123456789")] != '\0') {
-        return false;
-    }
-    *number_out = strtoull(text, NULL, 10);
-    return true;
+    return fmt_chars_number(assay_bytes_of(text), DIGITS_MAX, number_out);
 }
 
 bool web_query_time(const char *text, uint64_t *time_s_out)

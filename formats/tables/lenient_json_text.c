@@ -1,16 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "lenient_json_text.h"
 
+#include "../text/characters.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/references.h"
 
 #define REPLACEMENT 0xfffd
 #define UNIT_LEN 6 /* Of an escape with four digits. */
-
-static bool is_one_of(int byte, const char *set)
-{
-    return byte > 0 && strchr(set, byte) != NULL;
-}
 
 /* The first quotation mark after pos that is not escaped; else the end. */
 static size_t next_mark(struct assay_bytes json, size_t pos)
@@ -37,11 +33,12 @@ static bool follows_value(struct assay_bytes json, size_t pos, bool is_in_list)
 {
     if (assay_ascii_at(json, pos) == ',') {
         pos = next_token(json, pos);
-        if (is_in_list || is_one_of(assay_ascii_at(json, pos), "{,")) {
+        if (is_in_list ||
+            fmt_chars_is_one_of(assay_ascii_at(json, pos), "{,")) {
             return true;
         }
     }
-    return pos == json.len || is_one_of(json.data[pos], "}]") ||
+    return pos == json.len || fmt_chars_is_one_of(json.data[pos], "}]") ||
            assay_ascii_has(json, pos, "//") ||
            assay_ascii_has(json, pos, "/*") || begins_key(json, pos);
 }
@@ -59,9 +56,11 @@ find_end(struct assay_bytes json, size_t begin, bool is_in_list, size_t *end)
             return FMT_LENIENT_JSON_KEY;
         }
         if (has_colon &&
-            is_one_of(assay_ascii_at(json, next_token(json, next)), "\"{[")) {
+            fmt_chars_is_one_of(assay_ascii_at(json, next_token(json, next)),
+                                "\"{[")) {
             /* The string has run into the next key. */
-            for (*end = last; is_one_of(json.data[*end - 1], "{}[], \t\r\n");) {
+            for (*end = last;
+                 fmt_chars_is_one_of(json.data[*end - 1], "{}[], \t\r\n");) {
                 --*end;
             }
             return FMT_LENIENT_JSON_UNCLOSED;
@@ -94,7 +93,7 @@ static size_t add_escape(struct assay_bytes raw, size_t pos,
     const int letter = assay_ascii_at(raw, pos + 1);
     const int32_t unit = unit_at(raw, pos);
 
-    if (is_one_of(letter, letters)) {
+    if (fmt_chars_is_one_of(letter, letters)) {
         assay_buffer_add_byte(
             text, (uint8_t)meanings[strchr(letters, letter) - letters]);
         return pos + 2;

@@ -18,11 +18,6 @@ struct sources {
     bool is_whole;
 };
 
-static bool is_one_of(int byte, const char *set)
-{
-    return byte > 0 && strchr(set, byte) != NULL;
-}
-
 static bool is_printed_list(struct assay_bytes cell)
 {
     return assay_ascii_has(cell, 0, "['") || assay_ascii_has(cell, 0, "[\"") ||
@@ -46,8 +41,8 @@ static size_t address_end(struct assay_bytes line, size_t begin)
     size_t end = begin;
 
     while (end < line.len && line.data[end] != closer &&
-           !is_one_of(line.data[end], " \t\"<>") &&
-           !(is_one_of(line.data[end], SEPARATORS) &&
+           !fmt_chars_is_one_of(line.data[end], " \t\"<>") &&
+           !(fmt_chars_is_one_of(line.data[end], SEPARATORS) &&
              (fmt_url_begins(line, end + 1) ||
               assay_ascii_at(line, end + 1) == ' '))) {
         end++;

@@ -27,4 +27,13 @@ void fmt_chars_lower(char *text);
 /* Replaces each of the ASCII characters in from. */
 void fmt_chars_replace(char *text, const char *from, char to);
 
+/* Reads a text of 1 to digits_max ASCII digits; digits_max is at most 19. */
+bool fmt_chars_number(struct assay_bytes text, size_t digits_max,
+                      uint64_t *number_out);
+
+static inline bool fmt_chars_is_one_of(int byte, const char *set)
+{
+    return byte > 0 && strchr(set, byte) != NULL;
+}
+
 #endif

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "encoding.h"
 
+#include "characters.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 
@@ -26,22 +27,17 @@ static const struct assay_charset *charset_of(const char *label)
     return assay_charset_find(assay_bytes_of(label));
 }
 
-static bool is_one_of(int byte, const char *set)
-{
-    return byte > 0 && strchr(set, byte) != NULL;
-}
-
 /* These take bytes of windows-1252. */
 static bool is_accented_capital(int byte)
 {
     return (byte >= 0xc0 && byte <= 0xde && byte != 0xd7) ||
-           is_one_of(byte, "\x8a\x8c\x8e\x9f");
+           fmt_chars_is_one_of(byte, "\x8a\x8c\x8e\x9f");
 }
 
 static bool is_accented(int byte)
 {
     return is_accented_capital(byte) || (byte >= 0xdf && byte != 0xf7) ||
-           is_one_of(byte, "\x9a\x9c\x9e");
+           fmt_chars_is_one_of(byte, "\x9a\x9c\x9e");
 }
 
 static bool is_letter(int byte)
@@ -59,8 +55,9 @@ static bool is_plausible_at(struct assay_bytes bytes, size_t pos)
 
     /* Bytes that are unassigned or hardly used, and the UTF-8 of Latin letters
      * and of punctuation. */
-    if (is_one_of(byte, "\x81\x83\x8d\x8f\x90\x9d\xff") ||
-        (is_one_of(byte, "\xc2\xc3\xe2") && after >= 0x80 && after < 0xc0)) {
+    if (fmt_chars_is_one_of(byte, "\x81\x83\x8d\x8f\x90\x9d\xff") ||
+        (fmt_chars_is_one_of(byte, "\xc2\xc3\xe2") && after >= 0x80 &&
+         after < 0xc0)) {
         return false;
     }
     if (is_accented_capital(byte)) {
@@ -68,7 +65,7 @@ static bool is_plausible_at(struct assay_bytes bytes, size_t pos)
     }
     /* Words hold apostrophes, dashes and spaces, but no other signs. */
     return is_accented(byte) || !is_letter(before) || !is_letter(after) ||
-           is_one_of(byte, "\x85\x91\x92\x96\x97\xa0\xad\xb4\xb7");
+           fmt_chars_is_one_of(byte, "\x85\x91\x92\x96\x97\xa0\xad\xb4\xb7");
 }
 
 static size_t line_at(struct assay_bytes text, size_t pos)
@@ -95,7 +92,7 @@ static void remark_on_guess(struct assay_bytes text, struct fmt_remark *remark)
     }
     size_t end = begin;
     for (int i = 0; i < EXAMPLE_MAX && end < text.len &&
-                    !is_one_of(text.data[end], " \"\r\n");
+                    !fmt_chars_is_one_of(text.data[end], " \"\r\n");
          i++) {
         (void)assay_text_next(text, &end);
     }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "http_exchange.h"
 
+#include "../text/characters.h"
 #include "protocol/limits.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/headers.h"
@@ -129,19 +130,7 @@ enum assay_err fmt_http_unchunk(struct assay_bytes body,
 
 bool fmt_http_number(struct assay_bytes value, uint64_t *number_out)
 {
-    uint64_t number = 0;
-
-    if (value.len == 0 || value.len > DIGITS_MAX) {
-        return false;
-    }
-    for (size_t pos = 0; pos < value.len; pos++) {
-        if (!isdigit(value.data[pos])) {
-            return false;
-        }
-        number = number * 10 + (unsigned)(value.data[pos] - '0');
-    }
-    *number_out = number;
-    return true;
+    return fmt_chars_number(value, DIGITS_MAX, number_out);
 }
 
 bool fmt_http_is_whole(unsigned status)

@@ -2,6 +2,7 @@
 /* One value of a configuration: from text into its field. */
 #include "config_internal.h"
 
+#include "formats/text/characters.h"
 #include "protocol/check.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
@@ -58,19 +59,8 @@ static bool is_word(struct assay_bytes text, const char *word)
 
 static bool read_number(struct assay_bytes text, uint64_t *number_out)
 {
-    uint64_t number = 0;
-
-    if (text.len == 0 || text.len > 16) {
-        return false; /* 16 digits are above every maximum. */
-    }
-    for (size_t i = 0; i < text.len; i++) {
-        if (text.data[i] < '0' || text.data[i] > '9') {
-            return false;
-        }
-        number = number * 10 + (uint64_t)(text.data[i] - '0');
-    }
-    *number_out = number;
-    return true;
+    /* 16 digits are above every maximum. */
+    return fmt_chars_number(text, 16, number_out);
 }
 
 /* How far a unit's letter shifts; 0 for none of them. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "endpoint.h"
 
+#include "formats/text/characters.h"
 #include "protocol/check.h"
 
 #include <stdio.h>
@@ -41,18 +42,10 @@ static bool is_host(struct assay_bytes host, bool is_bracketed)
 static bool read_port(struct assay_bytes text, bool zero_port,
                       uint16_t *port_out)
 {
-    uint32_t port = 0;
+    uint64_t port = 0;
 
-    if (text.len == 0 || text.len > 5) {
-        return false;
-    }
-    for (size_t i = 0; i < text.len; i++) {
-        if (text.data[i] < '0' || text.data[i] > '9') {
-            return false;
-        }
-        port = port * 10 + (uint32_t)(text.data[i] - '0');
-    }
-    if (port > UINT16_MAX || (port == 0 && !zero_port)) {
+    if (!fmt_chars_number(text, 5, &port) || port > UINT16_MAX ||
+        (port == 0 && !zero_port)) {
         return false;
     }
     *port_out = (uint16_t)port;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "network.h"
 
+#include "formats/text/characters.h"
 #include "protocol/reading/ascii.h"
 
 #include <arpa/inet.h>
@@ -9,16 +10,10 @@ static const struct node_network all_v4 = {{[10] = 0xff, [11] = 0xff}, 96};
 
 static bool add_bits(struct assay_bytes digits, struct node_network *network)
 {
-    unsigned count = 0;
+    uint64_t count = 0;
 
-    if (digits.len == 0 || digits.len > 3) {
+    if (!fmt_chars_number(digits, 3, &count)) {
         return false;
-    }
-    for (size_t i = 0; i < digits.len; i++) {
-        if (digits.data[i] < '0' || digits.data[i] > '9') {
-            return false;
-        }
-        count = count * 10 + (unsigned)(digits.data[i] - '0');
     }
     count += network->bit_count;
     network->bit_count = (uint8_t)count;
