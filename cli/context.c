@@ -208,6 +208,19 @@ enum cli_exit cli_context_record(struct store_view *view, const char *text,
     return code;
 }
 
+enum cli_exit cli_context_row(struct store_view *view, const char *text,
+                              uint64_t kind, struct store_row *row_out)
+{
+    struct assay_id id;
+    enum cli_exit code = cli_context_record(view, text, kind, &id);
+
+    if (code != CLI_DONE) {
+        return code;
+    }
+    enum assay_err err = store_view_by_id(view, &id, row_out);
+    return err == ASSAY_OK ? CLI_DONE : cli_report_err(text, err, NULL);
+}
+
 static bool is_team_id(const char *text)
 {
     return strncmp(text, "team1", 5) == 0 || strncmp(text, "TEAM1", 5) == 0;

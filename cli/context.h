@@ -70,6 +70,10 @@ enum cli_exit cli_context_batch_end(const struct cli_context *context,
 enum cli_exit cli_context_record(struct store_view *view, const char *text,
                                  uint64_t kind, struct assay_id *id_out);
 
+/* The same, with its row, which borrows from the view. */
+enum cli_exit cli_context_row(struct store_view *view, const char *text,
+                              uint64_t kind, struct store_row *row_out);
+
 /* The team that a team1... form or an exact name means. */
 enum cli_exit cli_context_team(struct store_view *view, const char *text,
                                struct assay_id *team_out);

@@ -2,6 +2,7 @@
 #include "frontier.h"
 
 #include "protocol/check.h"
+#include "system/array.h"
 
 #define VALUE_MAX                                                              \
     (sizeof(struct store_frontier) +                                           \
@@ -82,12 +83,8 @@ enum assay_err store_frontier_put(struct store_view *view,
 static bool is_prev(const struct assay_record *record,
                     const struct assay_id *id)
 {
-    for (size_t i = 0; i < record->payload.prev_count; i++) {
-        if (assay_id_equal(&record->payload.prev[i], id)) {
-            return true;
-        }
-    }
-    return false;
+    return system_array_has_id(record->payload.prev, record->payload.prev_count,
+                               id);
 }
 
 enum assay_err store_frontier_extend(struct store_log *log,

@@ -6,6 +6,7 @@
 #include "protocol/kinds/capture.h"
 #include "protocol/kinds/claim.h"
 #include "rows.h"
+#include "system/array.h"
 
 typedef enum assay_err (*visit_fn)(void *context,
                                    const struct store_entry *entry);
@@ -15,10 +16,8 @@ typedef enum assay_err (*visit_fn)(void *context,
 static size_t add_named(struct assay_id *ids, size_t count,
                         const struct assay_id *id)
 {
-    for (size_t i = 0; i < count; i++) {
-        if (assay_id_equal(&ids[i], id)) {
-            return count;
-        }
+    if (system_array_has_id(ids, count, id)) {
+        return count;
     }
     ids[count] = *id;
     return count + 1;

@@ -2,6 +2,7 @@
 #include "local.h"
 
 #include "protocol/check.h"
+#include "rows.h"
 
 static MDB_val make_key(enum store_local_tag tag, struct assay_bytes key,
                         uint8_t bytes[STORE_KEY_MAX])
@@ -61,22 +62,17 @@ enum assay_err store_local_next(struct store_view *view,
     uint8_t bytes[STORE_KEY_MAX];
     MDB_val key = make_key(tag, from, bytes);
     MDB_val val;
-    MDB_cursor *cursor = NULL;
-    int code =
-        mdb_cursor_open(view->txn, view->ledger->tables[STORE_LOCAL], &cursor);
+    enum assay_err err =
+        store_table_seek(view, STORE_LOCAL, MDB_SET_RANGE, &key, &val);
 
-    if (code == 0) {
-        code = mdb_cursor_get(cursor, &key, &val, MDB_SET_RANGE);
-    }
-    if (code == 0 &&
+    if (err == ASSAY_OK &&
         (key.mv_size == 0 || *(const uint8_t *)key.mv_data != (uint8_t)tag)) {
-        code = MDB_NOTFOUND;
+        err = ASSAY_E_NOT_FOUND;
     }
-    if (code == 0) {
+    if (err == ASSAY_OK) {
         *key_out = (struct assay_bytes){(const uint8_t *)key.mv_data + 1,
                                         key.mv_size - 1};
         *value_out = (struct assay_bytes){val.mv_data, val.mv_size};
     }
-    mdb_cursor_close(cursor);
-    return store_err_from_mdb(code);
+    return err;
 }

@@ -40,20 +40,12 @@ enum assay_err store_log_next(struct store_view *view, uint64_t *after_log_lsn,
 {
     uint64_t from = *after_log_lsn + 1;
     MDB_val key = store_val(&from, sizeof(from));
-    MDB_cursor *cursor = NULL;
     uint64_t log_lsn = 0;
-    int code = mdb_cursor_open(view->txn, view->ledger->tables[STORE_FRONTIER],
-                               &cursor);
+    enum assay_err err =
+        store_table_seek(view, STORE_FRONTIER, MDB_SET_RANGE, &key, NULL);
 
-    if (code == 0) {
-        code = mdb_cursor_get(cursor, &key, NULL, MDB_SET_RANGE);
-    }
-    if (code == 0) {
-        memcpy(&log_lsn, key.mv_data, sizeof(log_lsn));
-    }
-    mdb_cursor_close(cursor);
-    enum assay_err err = store_err_from_mdb(code);
     if (err == ASSAY_OK) {
+        memcpy(&log_lsn, key.mv_data, sizeof(log_lsn));
         err = get_log(view, log_lsn, log_out);
     }
     if (err == ASSAY_OK) {

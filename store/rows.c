@@ -133,6 +133,20 @@ enum assay_err store_row_get(struct store_view *view, uint64_t lsn,
                : err;
 }
 
+enum assay_err store_table_seek(struct store_view *view, enum store_table table,
+                                MDB_cursor_op where, MDB_val *key,
+                                MDB_val *val_out)
+{
+    MDB_cursor *cursor = NULL;
+    int code = mdb_cursor_open(view->txn, view->ledger->tables[table], &cursor);
+
+    if (code == 0) {
+        code = mdb_cursor_get(cursor, key, val_out, where);
+    }
+    mdb_cursor_close(cursor);
+    return store_err_from_mdb(code);
+}
+
 /* Whether the row is the record's: two can be made that share their first
  * bytes, so the whole id decides. */
 static bool is_record(struct store_view *view, uint64_t lsn,

@@ -42,6 +42,13 @@ ASSAY_MUST_CHECK
 enum assay_err store_row_get(struct store_view *view, uint64_t lsn,
                              struct store_raw_row *row_out);
 
+/* The first entry of a table from *key on (MDB_SET_RANGE), or its last one
+ * (MDB_LAST). Borrows from the view; val_out may be NULL. ASSAY_E_NOT_FOUND. */
+ASSAY_MUST_CHECK
+enum assay_err store_table_seek(struct store_view *view, enum store_table table,
+                                MDB_cursor_op where, MDB_val *key,
+                                MDB_val *val_out);
+
 /* Writes a row behind all others, in the transaction of view. Its parts lie
  * anywhere but in the table. ASSAY_E_LIMIT where a number is too large. */
 ASSAY_MUST_CHECK

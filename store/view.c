@@ -82,14 +82,9 @@ static enum assay_err find_row_from(struct store_view *view, uint64_t *lsn,
     struct store_raw_row row;
     MDB_val key = store_val(lsn, sizeof(*lsn));
     MDB_val val = {0, NULL};
-    MDB_cursor *cursor = NULL;
-    int code = mdb_cursor_open(view->txn, view->ledger->tables[STORE_RECORDS],
-                               &cursor);
+    enum assay_err err =
+        store_table_seek(view, STORE_RECORDS, MDB_SET_RANGE, &key, &val);
 
-    if (code == 0) {
-        code = mdb_cursor_get(cursor, &key, &val, MDB_SET_RANGE);
-    }
-    enum assay_err err = store_err_from_mdb(code);
     if (err == ASSAY_OK) {
         err = store_row_read((struct assay_bytes){val.mv_data, val.mv_size},
                              &row);
@@ -98,7 +93,6 @@ static enum assay_err find_row_from(struct store_view *view, uint64_t *lsn,
         memcpy(lsn, key.mv_data, sizeof(*lsn));
         *received_s_out = row.received_s;
     }
-    mdb_cursor_close(cursor);
     return err;
 }
 

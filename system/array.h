@@ -6,6 +6,7 @@
 #define ASSAY_SYSTEM_ARRAY_H
 
 #include "protocol/buffer.h"
+#include "protocol/id.h"
 
 #include <stdlib.h>
 
@@ -58,6 +59,17 @@ system_array_unique(struct assay_buffer *buffer, size_t size,
     }
     buffer->len = len;
     return len / size;
+}
+
+static inline bool system_array_has_id(const struct assay_id *ids, size_t count,
+                                       const struct assay_id *id)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (assay_id_equal(&ids[i], id)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 #endif

@@ -160,17 +160,12 @@ static enum cli_exit write_copy(struct copy *copy)
 static enum cli_exit find_capture(struct store_view *view, const char *text,
                                   struct assay_capture *capture_out)
 {
-    struct assay_id id;
     struct store_row row;
     enum cli_exit exit_code =
-        cli_context_record(view, text, ASSAY_KIND_CAPTURE, &id);
+        cli_context_row(view, text, ASSAY_KIND_CAPTURE, &row);
 
     if (exit_code != CLI_DONE) {
         return exit_code;
-    }
-    enum assay_err err = store_view_by_id(view, &id, &row);
-    if (err != ASSAY_OK) {
-        return cli_report_err(text, err, NULL);
     }
     if (row.record.body.data == NULL ||
         assay_capture_read(row.record.body, capture_out, NULL) != ASSAY_OK) {

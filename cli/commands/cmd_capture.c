@@ -188,11 +188,8 @@ static enum cli_exit open_unsigned(struct cli_context *context,
                                    struct assay_id *team_out)
 {
     struct store_view *view = NULL;
-    enum cli_exit exit_code = cli_context_open(context, STORE_WRITE);
+    enum cli_exit exit_code = cli_builder_view(context, &view);
 
-    if (exit_code == CLI_DONE) {
-        exit_code = cli_context_view(context, STORE_NOW, &view);
-    }
     if (exit_code == CLI_DONE && context->team_option != NULL) {
         exit_code = cli_context_team(view, context->team_option, team_out);
     }

@@ -14,16 +14,11 @@ static const struct cli_option options[] = {
 static enum cli_exit read_target(struct store_view *view, const char *text,
                                  struct cli_builder *builder)
 {
-    struct assay_id id;
     struct store_row row;
-    enum cli_exit exit_code = cli_context_record(view, text, 0, &id);
+    enum cli_exit exit_code = cli_context_row(view, text, 0, &row);
 
     if (exit_code != CLI_DONE) {
         return exit_code;
-    }
-    enum assay_err err = store_view_by_id(view, &id, &row);
-    if (err != ASSAY_OK) {
-        return cli_report_err(text, err, NULL);
     }
     uint64_t kind = row.record.payload.kind;
     if (!assay_kind_replies_to(ASSAY_KIND_CHALLENGE, kind)) {
@@ -32,7 +27,7 @@ static enum cli_exit read_target(struct store_view *view, const char *text,
             text, assay_kind_name(kind));
         return CLI_USAGE;
     }
-    return cli_builder_about(builder, ASSAY_REL_ON, &id);
+    return cli_builder_about(builder, ASSAY_REL_ON, &row.record.id);
 }
 
 static enum cli_exit aim(struct cli_statement *statement)

@@ -84,16 +84,9 @@ static enum cli_exit find_and_show(const struct cli_context *context,
 {
     const char *text = cli_args_positional(args, 0);
     struct store_row row;
-    struct assay_id id;
-    enum cli_exit code = cli_context_record(view, text, 0, &id);
-    enum assay_err err;
+    enum cli_exit code = cli_context_row(view, text, 0, &row);
 
-    if (code != CLI_DONE) {
-        return code;
-    }
-    err = store_view_by_id(view, &id, &row);
-    return err == ASSAY_OK ? show(context, args, view, &row)
-                           : cli_report_err(text, err, NULL);
+    return code == CLI_DONE ? show(context, args, view, &row) : code;
 }
 
 static enum cli_exit run(struct cli_context *context,

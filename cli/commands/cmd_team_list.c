@@ -9,18 +9,8 @@
 #include "store/chain/chain.h"
 #include "store/lists.h"
 #include "store/teams/trust.h"
+#include "system/array.h"
 #include "web/json/team.h"
-
-static bool is_own(const struct assay_id *teams, size_t count,
-                   const struct assay_id *team)
-{
-    for (size_t i = 0; i < count; i++) {
-        if (assay_id_equal(&teams[i], team)) {
-            return true;
-        }
-    }
-    return false;
-}
 
 static const char *how_counted(struct store_view *view,
                                const struct assay_id *team, bool own)
@@ -44,8 +34,9 @@ struct teams {
 static void add_team(struct teams *teams, const struct assay_id *team)
 {
     struct assay_bytes name = store_team_name(teams->view, team);
-    const char *counted = how_counted(
-        teams->view, team, is_own(teams->own, teams->own_count, team));
+    const char *counted =
+        how_counted(teams->view, team,
+                    system_array_has_id(teams->own, teams->own_count, team));
     char text[ASSAY_ID_TEXT_MAX];
     char head[ASSAY_ID_TEXT_MAX + 16];
 

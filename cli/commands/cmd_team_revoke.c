@@ -145,17 +145,11 @@ static enum cli_exit take_last(struct store_view *view, const char *text,
                                struct endings *endings)
 {
     struct store_row row;
-    struct assay_id id;
     struct ending *ending;
-    enum assay_err err;
-    enum cli_exit code = cli_context_record(view, text, 0, &id);
+    enum cli_exit code = cli_context_row(view, text, 0, &row);
 
     if (code != CLI_DONE) {
         return code;
-    }
-    err = store_view_by_id(view, &id, &row);
-    if (err != ASSAY_OK) {
-        return cli_report_err(text, err, NULL);
     }
     ending = ending_of(endings, assay_record_log(&row.record));
     if (ending == NULL) {
@@ -165,7 +159,7 @@ static enum cli_exit take_last(struct store_view *view, const char *text,
     if (ending->grant.last_count == ASSAY_LAST_MAX) {
         return cli_report_err("--last", ASSAY_E_LIMIT, NULL);
     }
-    ending->grant.last[ending->grant.last_count++] = id;
+    ending->grant.last[ending->grant.last_count++] = row.record.id;
     return CLI_DONE;
 }
 

@@ -11,6 +11,7 @@
 
 #include "../report.h"
 #include "../terminal/lines.h"
+#include "../write/record_builder.h"
 #include "../write/root_keys.h"
 #include "../write/statement.h"
 #include "../write/team.h"
@@ -189,15 +190,12 @@ static enum cli_exit take_lasts(struct store_view *view,
     for (size_t i = 0; i < count; i++) {
         const char *text = cli_args_value_at(args, "last", i);
         struct store_row row;
-        enum cli_exit code = cli_context_record(view, text, 0, &grant->last[i]);
+        enum cli_exit code = cli_context_row(view, text, 0, &row);
 
         if (code != CLI_DONE) {
             return code;
         }
-        enum assay_err err = store_view_by_id(view, &grant->last[i], &row);
-        if (err != ASSAY_OK) {
-            return cli_report_err(text, err, NULL);
-        }
+        grant->last[i] = row.record.id;
         if (!assay_id_equal(assay_record_log(&row.record), &root->grant)) {
             cli_report("%s was not signed by the old root key.", text);
             return CLI_REFUSED;
@@ -258,11 +256,8 @@ static enum cli_exit prepare(struct cli_context *context,
                              struct assay_grant *grant)
 {
     struct store_view *view = NULL;
-    enum cli_exit code = cli_context_open(context, STORE_WRITE);
+    enum cli_exit code = cli_builder_view(context, &view);
 
-    if (code == CLI_DONE) {
-        code = cli_context_view(context, STORE_NOW, &view);
-    }
     if (code == CLI_DONE) {
         code = find(context, view, rotation);
     }

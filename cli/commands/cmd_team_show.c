@@ -10,6 +10,7 @@
 #include "store/teams/grants.h"
 #include "store/teams/trust.h"
 #include "store/view_rules.h"
+#include "system/array.h"
 #include "web/json/team.h"
 
 /* What is shown of a team before its members. */
@@ -182,10 +183,8 @@ static enum cli_exit find_standing(struct cli_context *context,
 
     portrait->counts_as =
         store_trust_has(view, &portrait->team) ? "trusted" : "other";
-    for (size_t i = 0; i < count; i++) {
-        if (assay_id_equal(&own[i], &portrait->team)) {
-            portrait->counts_as = "own";
-        }
+    if (system_array_has_id(own, count, &portrait->team)) {
+        portrait->counts_as = "own";
     }
     free(own);
     return code;

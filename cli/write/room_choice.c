@@ -2,17 +2,15 @@
 #include "room_choice.h"
 
 #include "../report.h"
+#include "record_builder.h"
 #include "store/write/batch_end.h"
 
 enum cli_exit cli_choice_find(struct cli_context *context, const char *text,
                               uint64_t kind, struct assay_id *id_out)
 {
     struct store_view *view = NULL;
-    enum cli_exit code = cli_context_open(context, STORE_WRITE);
+    enum cli_exit code = cli_builder_view(context, &view);
 
-    if (code == CLI_DONE) {
-        code = cli_context_view(context, STORE_NOW, &view);
-    }
     if (code == CLI_DONE) {
         code = kind == ASSAY_KIND_FOUND
                    ? cli_context_team(view, text, id_out)

@@ -3,6 +3,7 @@
 
 #include "store/log.h"
 #include "store/refs.h"
+#include "system/array.h"
 
 #include <stdlib.h>
 
@@ -77,12 +78,8 @@ static bool find_reason(const struct node_reasons *reasons,
 
 static void note_spent(struct node_named *named, const struct assay_id *team)
 {
-    for (size_t i = 0; i < named->spent_count; i++) {
-        if (assay_id_equal(&named->spent[i], team)) {
-            return;
-        }
-    }
-    if (named->spent_count < NODE_SPENT_MAX) {
+    if (named->spent_count < NODE_SPENT_MAX &&
+        !system_array_has_id(named->spent, named->spent_count, team)) {
         named->spent[named->spent_count++] = *team;
     }
 }

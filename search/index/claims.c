@@ -163,12 +163,9 @@ static void join(struct group *group, const struct assay_id *claim)
     if (++group->record_count > GROUP_RECORDS_MAX || claim == NULL) {
         return;
     }
-    for (size_t i = 0; i < group->claim_count; i++) {
-        if (assay_id_equal(&group->claims[i], claim)) {
-            return;
-        }
+    if (!system_array_has_id(group->claims, group->claim_count, claim)) {
+        group->claims[group->claim_count++] = *claim;
     }
-    group->claims[group->claim_count++] = *claim;
 }
 
 static void read_links(struct work *work)

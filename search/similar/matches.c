@@ -3,6 +3,7 @@
 
 #include "../query/filter.h"
 #include "store/teams/trust.h"
+#include "system/array.h"
 
 /* Claims that are looked at: those of the same desk, and those that are decided
  * on, take up places, too. */
@@ -28,12 +29,9 @@ static bool accepts(void *context, const struct assay_record *link,
     const struct search *search = context;
 
     (void)link;
-    for (size_t i = 0; i < search->asker->own_team_count; i++) {
-        if (assay_id_equal(&search->asker->own_teams[i], &by->team)) {
-            return true;
-        }
-    }
-    return store_trust_has(search->view, &by->team);
+    return system_array_has_id(search->asker->own_teams,
+                               search->asker->own_team_count, &by->team) ||
+           store_trust_has(search->view, &by->team);
 }
 
 /* The name of the desk from whose archive a claim came, else its team's id. */

@@ -4,6 +4,7 @@
 #include "../teams/trust.h"
 #include "chain_walk.h"
 #include "protocol/check.h"
+#include "system/array.h"
 
 #include <stdlib.h>
 
@@ -152,21 +153,11 @@ struct assay_bytes store_chain_note(const struct store_item *item)
     return note.text;
 }
 
-static bool is_own(const struct store_chain_options *options,
-                   const struct assay_id *team)
-{
-    for (size_t i = 0; i < options->own_team_count; i++) {
-        if (assay_id_equal(&options->own_teams[i], team)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 bool store_chain_accepts(const struct store_chain_walk *walk,
                          const struct assay_id *team)
 {
-    return is_own(walk->options, team) ||
+    return system_array_has_id(walk->options->own_teams,
+                               walk->options->own_team_count, team) ||
            (!walk->options->ignores_trust && store_trust_has(walk->view, team));
 }
 

@@ -205,20 +205,14 @@ static enum assay_err find_last(struct store_checking *checking)
     struct store_view *view = checking->view;
     uint64_t noted = store_view_last_lsn(view);
     uint64_t last = 0;
-    MDB_cursor *cursor = NULL;
     MDB_val key;
-    int code = mdb_cursor_open(view->txn, view->ledger->tables[STORE_RECORDS],
-                               &cursor);
+    enum assay_err err =
+        store_table_seek(view, STORE_RECORDS, MDB_LAST, &key, NULL);
 
-    if (code == 0) {
-        code = mdb_cursor_get(cursor, &key, NULL, MDB_LAST);
-    }
-    if (code == 0) {
+    if (err == ASSAY_OK) {
         memcpy(&last, key.mv_data, sizeof(last));
-    }
-    mdb_cursor_close(cursor);
-    if (code != 0 && code != MDB_NOTFOUND) {
-        return store_err_from_mdb(code);
+    } else if (err != ASSAY_E_NOT_FOUND) {
+        return err;
     }
     if (last > noted) {
         store_check_say(checking, last,

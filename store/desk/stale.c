@@ -4,17 +4,7 @@
 #include "../chain/chain.h"
 #include "../lists.h"
 #include "../refs.h"
-
-static bool is_among(const struct assay_id *team, const struct assay_id *teams,
-                     size_t count)
-{
-    for (size_t i = 0; i < count; i++) {
-        if (assay_id_equal(team, &teams[i])) {
-            return true;
-        }
-    }
-    return false;
-}
+#include "system/array.h"
 
 static enum assay_err judge(struct store_view *view,
                             const struct assay_id *teams, size_t team_count,
@@ -27,7 +17,8 @@ static enum assay_err judge(struct store_view *view,
 
     if (err != ASSAY_OK || item.validity.state != ASSAY_STANDS ||
         item.is_retracted || !assay_basis_has_changed(&item.basis) ||
-        !is_among(&item.validity.authority->team, teams, team_count)) {
+        !system_array_has_id(teams, team_count,
+                             &item.validity.authority->team)) {
         return err;
     }
     err = store_view_validity(view, &validity);

@@ -7,6 +7,7 @@
 #include "../view_rules.h"
 #include "protocol/id_table.h"
 #include "protocol/rules/ancestry.h"
+#include "system/array.h"
 
 /* Records between the last good ones of several revocations that are looked
  * at, and revocations of one grant that are. A log that would need more is
@@ -267,13 +268,8 @@ static bool is_whole(const struct walk *walk)
     for (const struct ending *ending = walk->endings; ending != NULL;
          ending = ending->next) {
         for (size_t i = 0; i < walk->log->head_count; i++) {
-            bool is_last = false;
-
-            for (size_t j = 0; j < ending->last_count; j++) {
-                is_last = is_last || assay_id_equal(&ending->last[j],
-                                                    &walk->log->heads[i].id);
-            }
-            if (!is_last) {
+            if (!system_array_has_id(ending->last, ending->last_count,
+                                     &walk->log->heads[i].id)) {
                 return false;
             }
         }

@@ -187,26 +187,17 @@ static enum assay_err drop_logs(struct drop *drop, bool are_roots)
 static enum assay_err restore_time(struct store_batch *batch)
 {
     struct store_raw_row raw;
-    MDB_cursor *cursor = NULL;
     MDB_val key;
     uint64_t lsn = 0;
-    int code = mdb_cursor_open(
-        batch->view.txn, batch->view.ledger->tables[STORE_RECORDS], &cursor);
+    enum assay_err err =
+        store_table_seek(&batch->view, STORE_RECORDS, MDB_LAST, &key, NULL);
 
-    if (code == 0) {
-        code = mdb_cursor_get(cursor, &key, NULL, MDB_LAST);
-    }
-    if (code == 0) {
-        memcpy(&lsn, key.mv_data, sizeof(lsn));
-    }
-    mdb_cursor_close(cursor);
-    if (code == MDB_NOTFOUND) {
+    if (err == ASSAY_E_NOT_FOUND) {
         batch->meta.last_received_s = 0;
         return ASSAY_OK;
     }
-    enum assay_err err = store_err_from_mdb(code);
-
     if (err == ASSAY_OK) {
+        memcpy(&lsn, key.mv_data, sizeof(lsn));
         err = store_row_get(&batch->view, lsn, &raw);
     }
     if (err == ASSAY_OK) {

@@ -222,6 +222,23 @@ enum assay_err store_evidence_byline(struct store_view *view,
     return err == ASSAY_E_NOT_FOUND || err == ASSAY_E_AUTH ? ASSAY_OK : err;
 }
 
+enum assay_err store_evidence_rotations(struct store_view *view,
+                                        const struct assay_id *root,
+                                        struct store_lsn_set *evidence)
+{
+    struct store_row row;
+    uint64_t cursor = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK) {
+        err = store_refs_next(view, root, ASSAY_KIND_ROTATE, &cursor, &row);
+        if (err == ASSAY_OK) {
+            err = store_lsn_set_add(evidence, cursor);
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
 enum assay_err store_evidence_release(struct store_view *view,
                                       const struct assay_record *record,
                                       struct store_lsn_set *evidence)

@@ -27,6 +27,13 @@ enum assay_err store_evidence_byline(struct store_view *view,
                                      const struct assay_id *grant,
                                      struct store_lsn_set *evidence);
 
+/* Adds every rotate record that names a root grant: they decide which root is
+ * in force. */
+ASSAY_MUST_CHECK
+enum assay_err store_evidence_rotations(struct store_view *view,
+                                        const struct assay_id *root,
+                                        struct store_lsn_set *evidence);
+
 /* Adds the publish record that released a record, if there is one. */
 ASSAY_MUST_CHECK
 enum assay_err store_evidence_release(struct store_view *view,

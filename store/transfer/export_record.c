@@ -73,25 +73,6 @@ static enum assay_err want_last_good(struct selection *selection,
     return err;
 }
 
-/* Adds the root grants that a rotation made after this one. */
-static enum assay_err add_rotations(struct selection *selection,
-                                    const struct assay_id *grant)
-{
-    struct store_row row;
-    uint64_t cursor = 0;
-    enum assay_err err = store_refs_next(selection->view, grant,
-                                         ASSAY_KIND_ROTATE, &cursor, &row);
-
-    while (err == ASSAY_OK) {
-        err = store_lsn_set_add(&selection->roots, cursor);
-        if (err == ASSAY_OK) {
-            err = store_refs_next(selection->view, grant, ASSAY_KIND_ROTATE,
-                                  &cursor, &row);
-        }
-    }
-    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
-}
-
 /* Wants a root's own record and its whole log. */
 static enum assay_err want_root(struct selection *selection, uint64_t lsn)
 {
@@ -103,7 +84,8 @@ static enum assay_err want_root(struct selection *selection, uint64_t lsn)
         err = store_lsn_set_add(&selection->wanted, lsn);
     }
     if (err == ASSAY_OK) {
-        err = add_rotations(selection, &row.record.id);
+        err = store_evidence_rotations(selection->view, &row.record.id,
+                                       &selection->roots);
     }
     while (err == ASSAY_OK) {
         err = store_log_next_row(selection->view, lsn, &cursor, &row);

@@ -42,25 +42,6 @@ static enum assay_err add_id(struct maker *maker, const struct assay_id *id)
     return err == ASSAY_OK ? store_lsn_set_add(&maker->records, row.lsn) : err;
 }
 
-/* Adds every rotate record that names a root grant: they decide which root is
- * in force. */
-static enum assay_err add_rotations(struct maker *maker,
-                                    const struct assay_id *root)
-{
-    struct store_row row;
-    uint64_t cursor = 0;
-    enum assay_err err = ASSAY_OK;
-
-    while (err == ASSAY_OK) {
-        err = store_refs_next(maker->view, root, ASSAY_KIND_ROTATE, &cursor,
-                              &row);
-        if (err == ASSAY_OK) {
-            err = store_lsn_set_add(&maker->records, cursor);
-        }
-    }
-    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
-}
-
 /* Adds the record that says what a team is called. */
 static enum assay_err add_name(struct maker *maker, const struct assay_id *team)
 {
@@ -125,7 +106,8 @@ static enum assay_err add_authority(struct maker *maker, uint64_t lsn)
         err = store_evidence_byline(maker->view, &record->id, &maker->records);
     }
     if (err == ASSAY_OK && assay_kind_is_root(record->payload.kind)) {
-        err = add_rotations(maker, &record->id);
+        err =
+            store_evidence_rotations(maker->view, &record->id, &maker->records);
     }
     if (err == ASSAY_OK && record->payload.kind == ASSAY_KIND_ROTATE) {
         err = add_id(maker, &record->payload.auth);
