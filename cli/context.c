@@ -12,7 +12,6 @@
 #include "report.h"
 #include "store/chain/chain.h"
 #include "store/lists.h"
-#include "store/log.h"
 #include "store/teams/follows.h"
 #include "store/where.h"
 

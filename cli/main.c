@@ -14,7 +14,6 @@
 #include "help.h"
 #include "hints.h"
 #include "interrupt.h"
-#include "options.h"
 #include "protocol/key.h"
 #include "render/stale.h"
 #include "report.h"

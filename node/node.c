@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "node.h"
 
-#include "net/net.h"
 #include "once.h"
 #include "operator/metrics.h"
 #include "process/clock.h"

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "frontier.h"
 
-#include "protocol/check.h"
 #include "system/array.h"
 
 #define VALUE_MAX                                                              \

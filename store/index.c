@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "index.h"
 
-#include "protocol/check.h"
-#include "protocol/key.h"
 #include "protocol/kinds/capture.h"
 #include "protocol/kinds/claim.h"
 #include "rows.h"

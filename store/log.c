@@ -4,7 +4,6 @@
 #include "entry.h"
 #include "frontier.h"
 #include "protocol/check.h"
-#include "protocol/key.h"
 #include "rows.h"
 #include "system/array.h"
 

@@ -3,7 +3,6 @@
 #include "view_rules.h"
 
 #include "entry.h"
-#include "protocol/check.h"
 #include "refs.h"
 #include "rows.h"
 

@@ -3,9 +3,7 @@
 
 #include "system/files.h"
 
-#include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 enum assay_err store_where(const char *named, char **dir_out)
 {

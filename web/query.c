@@ -5,8 +5,6 @@
 #include "protocol/date.h"
 #include "protocol/text.h"
 
-#include <stdlib.h>
-
 /* So many digits always fit into 63 bits. */
 #define DIGITS_MAX 18
 

@@ -5,7 +5,6 @@
 #include "../report.h"
 #include "../terminal/lines.h"
 #include "../write/statement.h"
-#include "../write/team.h"
 #include "approve_import.h"
 #include "protocol/rules/holding.h"
 #include "store/desk/stage.h"

@@ -10,7 +10,6 @@
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/declaration.h"
 #include "protocol/reading/headers.h"
-#include "store/chain/chain.h"
 #include "system/files.h"
 #include "system/process.h"
 

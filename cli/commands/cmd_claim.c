@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../query/search_options.h"
-#include "../report.h"
 #include "../write/statement.h"
 
 #include "protocol/kinds/claim.h"

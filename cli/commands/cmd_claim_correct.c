@@ -6,8 +6,6 @@
 #include "formats/url/clean.h"
 #include "web/item_id.h"
 
-#include <stdio.h>
-
 static const struct cli_option options[] = {
     {"text", "TEXT", "the better wording (- reads standard input)", false,
      false},

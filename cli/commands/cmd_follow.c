@@ -8,7 +8,6 @@
 #include "../render/json.h"
 #include "../report.h"
 #include "../terminal/lines.h"
-#include "../write/input.h"
 #include "formats/text/display.h"
 #include "protocol/kind.h"
 

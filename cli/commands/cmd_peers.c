@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* assay peers: whom the node of this ledger speaks with. */
-#include <inttypes.h>
 #include <stdio.h>
 
 #include "../client.h"

@@ -4,7 +4,6 @@
 
 #include "../context.h"
 #include "../render/json.h"
-#include "../report.h"
 #include "protocol/kind.h"
 
 static enum cli_exit print_json(const struct store_stats *stats)

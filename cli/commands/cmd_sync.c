@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* assay sync: bring the ledger in step with a node's. */
-#include <inttypes.h>
 #include <stdio.h>
 
 #include "../client.h"

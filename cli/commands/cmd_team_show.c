@@ -6,7 +6,6 @@
 #include "../report.h"
 #include "../terminal/term.h"
 #include "../write/team.h"
-#include "formats/text/display.h"
 #include "store/teams/grants.h"
 #include "store/teams/trust.h"
 #include "store/view_rules.h"

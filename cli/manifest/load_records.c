@@ -8,9 +8,6 @@
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/team.h"
 #include "protocol/kinds/verdict.h"
-#include "store/write/batch.h"
-
-#include <stdio.h>
 
 void cli_load_place(const struct cli_load *load,
                     const struct cli_manifest_place *from,

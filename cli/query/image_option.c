@@ -9,7 +9,6 @@
 #include "store/chain/picture.h"
 #include "system/files.h"
 
-#include <errno.h>
 #include <fcntl.h>
 #include <strings.h>
 #include <unistd.h>

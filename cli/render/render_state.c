@@ -2,7 +2,6 @@
 #include "render_tree.h"
 
 #include "chain_words.h"
-#include "formats/text/display.h"
 
 static bool is_set(const struct assay_id *id)
 {

@@ -2,10 +2,8 @@
 #include "render_tree.h"
 
 #include "chain_words.h"
-#include "formats/text/display.h"
 #include "render_tree_parts.h"
 
-#include <inttypes.h>
 #include <stdlib.h>
 
 /* Which verdicts a section lists. */

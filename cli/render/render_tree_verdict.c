@@ -2,7 +2,6 @@
 #include "render_tree_parts.h"
 
 #include "chain_words.h"
-#include "formats/text/display.h"
 
 #include <inttypes.h>
 

@@ -4,8 +4,6 @@
 #include <stdlib.h>
 
 #include "../render/chain_words.h"
-#include "formats/text/display.h"
-#include "protocol/check.h"
 #include "protocol/kind_row.h"
 #include "protocol/kinds/capture.h"
 #include "protocol/kinds/claim.h"

@@ -5,7 +5,6 @@
 #include "system/files.h"
 #include "system/temporary.h"
 
-#include <errno.h>
 #include <stdlib.h>
 #include <unistd.h>
 

@@ -5,7 +5,6 @@
 #include "../render/record_text.h"
 #include "../report.h"
 #include "bodiless.h"
-#include "formats/text/display.h"
 #include "scratch.h"
 #include "store/chain/chain.h"
 #include "store/lists.h"

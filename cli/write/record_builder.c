@@ -2,11 +2,9 @@
 #include "record_builder.h"
 
 #include "../report.h"
-#include "input.h"
 #include "protocol/kinds/team.h"
 
 #include "protocol/kinds/team.h"
-#include "protocol/text.h"
 #include "store/view_rules.h"
 
 void cli_builder_begin(struct cli_builder *builder, enum assay_kind kind)
@@ -66,18 +64,6 @@ enum cli_exit cli_builder_link(struct cli_builder *builder,
     assay_note_write(&(struct assay_note){note}, builder->salt,
                      &builder->writer);
     return cli_builder_end(builder);
-}
-
-enum cli_exit cli_builder_write(struct cli_context *context,
-                                const struct cli_signer *signer,
-                                struct cli_builder *builder)
-{
-    enum cli_exit exit_code = cli_builder_end(builder);
-
-    if (exit_code != CLI_DONE) {
-        return exit_code;
-    }
-    return cli_signer_write(context, signer, &builder->store, NULL);
 }
 
 enum cli_exit cli_builder_view(struct cli_context *context,

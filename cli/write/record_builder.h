@@ -42,11 +42,6 @@ enum cli_exit cli_builder_link(struct cli_builder *builder,
                                const struct assay_id *other,
                                struct assay_bytes note);
 
-/* Ends the record, lets signer sign it, writes it and prints its id. */
-enum cli_exit cli_builder_write(struct cli_context *context,
-                                const struct cli_signer *signer,
-                                struct cli_builder *builder);
-
 /* Opens the ledger for writing and begins a view of all of it. */
 enum cli_exit cli_builder_view(struct cli_context *context,
                                struct store_view **view_out);

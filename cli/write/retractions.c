@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "retractions.h"
 
-#include "../report.h"
 #include "../terminal/lines.h"
 #include "team.h"
 

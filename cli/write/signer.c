@@ -11,7 +11,6 @@
 #include "input.h"
 #include "protocol/check.h"
 #include "sign_publication.h"
-#include "store/chain/chain.h"
 #include "store/log.h"
 #include "store/teams/follows.h"
 #include "store/teams/profile.h"

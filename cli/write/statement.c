@@ -2,7 +2,6 @@
 #include "statement.h"
 
 #include "../report.h"
-#include "editor.h"
 #include "input.h"
 
 #include "protocol/kinds/team.h"

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "display.h"
 
-#include "protocol/kind.h"
-
 #include <inttypes.h>
 #include <stdio.h>
 #include <time.h>

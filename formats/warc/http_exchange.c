@@ -2,7 +2,6 @@
 #include "http_exchange.h"
 
 #include "../text/characters.h"
-#include "protocol/limits.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/headers.h"
 

@@ -4,7 +4,6 @@
 #include "protocol/check.h"
 #include "protocol/hash.h"
 
-#include <inttypes.h>
 #include <sodium.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -15,9 +14,6 @@
 
 #define UUID_SIZE 16
 #define DATE_MAX 32
-
-/* "sha256:" and hexadecimal digits. */
-#define DIGEST_MAX (8 + 2 * ASSAY_HASH_SIZE)
 
 static const struct assay_bytes line_end = {(const uint8_t *)"\r\n", 2};
 

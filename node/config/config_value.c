@@ -9,7 +9,6 @@
 #include "system/array.h"
 
 #include <inttypes.h>
-#include <stdlib.h>
 
 /* How much of a bad value is shown again. */
 #define SHOWN_MAX 72

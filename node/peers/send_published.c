@@ -2,7 +2,6 @@
 #include "send_published.h"
 
 #include "../process/clock.h"
-#include "protocol/gossip/broadcast.h"
 #include "protocol/messages/gossip.h"
 #include "protocol/rules/holding.h"
 #include "store/desk/schedule.h"

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "membership.h"
 
-#include "../check.h"
 #include "membership_internal.h"
 
 #include <stdlib.h>

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "control.h"
 
-#include "../check.h"
-
 /* Fields of the messages, types left out. */
 #define STATUS_FIELDS 17
 #define PEER_FIELDS 13

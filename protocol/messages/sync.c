@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "sync.h"
 
-#include "../check.h"
-
 /* Fields of each message behind its type. */
 #define FOLLOWS_FIELDS 3
 #define ROOT_FIELDS 5

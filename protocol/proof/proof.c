@@ -3,7 +3,6 @@
 
 #include "../buffer.h"
 #include "../check.h"
-#include "../kinds/team.h"
 #include "../rules/endorsement.h"
 #include "../rules/names.h"
 #include "../rules/profile.h"

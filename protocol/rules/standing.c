@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "standing.h"
 
-#include "../check.h"
-
 #include <stdlib.h>
 
 /* A place in the order of team and id. */

@@ -5,8 +5,6 @@
  */
 #include "session_internal.h"
 
-#include "../check.h"
-
 _Static_assert(ASSAY_SYNC_DIGEST_SIZE == ASSAY_SYNC_HASH_SIZE,
                "a hello carries what a root message does");
 

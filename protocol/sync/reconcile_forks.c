@@ -3,7 +3,6 @@
  * Logs with forks: three heads messages a log, after which each side knows
  * which of its own and of the other's points both hold.
  */
-#include "../check.h"
 #include "reconcile_internal.h"
 
 #include <stdlib.h>

@@ -4,7 +4,6 @@
  * grants are in it, and in order of arrival everything stands behind what it
  * names: either way prev and auth come first.
  */
-#include "../check.h"
 #include "reconcile_internal.h"
 
 #include <stdlib.h>

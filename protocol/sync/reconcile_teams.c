@@ -5,7 +5,6 @@
  * has changed. Either may be one of teams that are left out. The peer's is not
  * kept, but what it makes of ours: as both ascend, one pass does.
  */
-#include "../check.h"
 #include "reconcile_internal.h"
 
 #include <stdlib.h>

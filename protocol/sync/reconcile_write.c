@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The messages of what differs in a slice, cut where one is full. */
-#include "../check.h"
 #include "reconcile_internal.h"
 
 #include <stdlib.h>

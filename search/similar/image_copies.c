@@ -9,8 +9,6 @@
 #include "store/lists.h"
 #include "system/array.h"
 
-#include <stdlib.h>
-
 /* Count this up whenever fingerprints change. */
 #define CACHE_QUESTION "picture print 1"
 

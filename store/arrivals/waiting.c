@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "waiting.h"
 
-#include "protocol/check.h"
-
 #include <sodium.h>
 #include <stdlib.h>
 

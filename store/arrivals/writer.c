@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "writer.h"
 
-#include "protocol/check.h"
-
 /* Forgets the results of a batch. Its settled waiters are freed if it is
  * durable, and else are awake for the next batch. */
 static void clear_results(struct store_writer *writer, bool is_durable)

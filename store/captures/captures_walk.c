@@ -5,7 +5,6 @@
 #include "protocol/check.h"
 
 #include <dirent.h>
-#include <errno.h>
 #include <sodium.h>
 #include <stdio.h>
 

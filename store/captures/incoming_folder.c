@@ -5,7 +5,6 @@
 #include "incoming.h"
 
 #include <dirent.h>
-#include <errno.h>
 #include <fcntl.h>
 #include <sodium.h>
 #include <unistd.h>

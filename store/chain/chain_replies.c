@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../refs.h"
 #include "chain_walk.h"
-#include "protocol/check.h"
 #include "protocol/kind_row.h"
 
 /* Rows of a list that are kept, in scratch memory, before it is known how long

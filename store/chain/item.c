@@ -2,8 +2,6 @@
 #include "item.h"
 
 #include "../log.h"
-#include "../refs.h"
-#include "../rows.h"
 #include "../teams/profile.h"
 #include "protocol/check.h"
 #include "protocol/kinds/body.h"

@@ -1,9 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "losses.h"
 
-#include <stdlib.h>
-
-#include "../frontier.h"
 #include "../teams/lost.h"
 #include "check_internal.h"
 #include "system/array.h"

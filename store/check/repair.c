@@ -1,13 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Copies what a damaged database still has into a new one. */
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "../desk/imports.h"
 #include "../entry.h"
 #include "../erased.h"
-#include "../index.h"
 #include "../local.h"
 #include "../rows.h"
 #include "../teams/lost.h"

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "../rows.h"
-#include "protocol/check.h"
 #include "system/array.h"
 
 #define PROGRESS_EVERY 1000

@@ -5,7 +5,6 @@
 
 #include "../endings.h"
 #include "../internal.h"
-#include "../rows.h"
 #include "standing_log.h"
 
 /* Logs of which is remembered what stands; beyond, it is found anew. */

@@ -3,7 +3,6 @@
 
 #include "../captures/captures.h"
 #include "../internal.h"
-#include "protocol/check.h"
 #include "protocol/kinds/capture.h"
 #include "sequence.h"
 #include "system/files.h"

@@ -5,7 +5,6 @@
 #include "protocol/check.h"
 #include "sequence.h"
 
-#include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
 #include <unistd.h>

@@ -8,7 +8,6 @@
 
 #include "../desk/gate.h"
 #include "../internal.h"
-#include "../refs.h"
 #include "evidence.h"
 #include "protocol/id_table.h"
 #include "protocol/proof/proof_write.h"

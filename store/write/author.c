@@ -4,7 +4,6 @@
 #include "../view_rules.h"
 #include "batch_internal.h"
 #include "protocol/check.h"
-#include "protocol/key.h"
 #include "protocol/kinds/body.h"
 #include "protocol/record/envelope.h"
 #include "protocol/record/links.h"

@@ -10,7 +10,6 @@
 #include "batch_internal.h"
 #include "erase_aside.h"
 #include "erase_list.h"
-#include "protocol/check.h"
 #include "protocol/kinds/plan.h"
 
 /* A note's value: time, 1 or 0, the retraction's id or zeros, the reason. */

@@ -7,7 +7,6 @@
  * later batch takes the note away, once the file is gone or another capture
  * names it. Whatever is killed in between, the bytes go with the next commit.
  */
-#include <stdlib.h>
 
 #include "../captures/cache.h"
 #include "../lists.h"

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What retractions ask to erase. Which of them count is decided when a batch
  * ends, and anew whenever that may have changed. */
-#include <stdlib.h>
 
 #include "../local.h"
 #include "../rows.h"

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "before_signing.h"
 
-#include "../json/record.h"
 #include "entries.h"
 #include "protocol/rules/holding.h"
 #include "store/chain/picture.h"
