@@ -38,13 +38,6 @@ void cli_tree_where(struct cli_tree *tree, const struct store_place *place);
 /* Writes the quote, and whether it was found. */
 void cli_tree_place(struct cli_tree *tree, const struct store_place *place);
 
-/* Whether a verdict counts in the joint standing. */
-static inline bool cli_tree_counts(const struct store_chain_verdict *verdict)
-{
-    return verdict->part == ASSAY_PART_CHECK ||
-           verdict->part == ASSAY_PART_REPEAT;
-}
-
 /* Each writes nodes below the current one. */
 void cli_tree_standing(struct cli_tree *tree, bool is_last);
 void cli_tree_verdict(struct cli_tree *tree,

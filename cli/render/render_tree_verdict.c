@@ -2,6 +2,7 @@
 #include "render_tree_parts.h"
 
 #include "chain_words.h"
+#include "web/json/chain.h"
 
 #include <inttypes.h>
 
@@ -57,7 +58,7 @@ static void write_status(struct cli_tree *tree,
         cli_dot(term);
         cli_put(term, CLI_WARN, "\u25cb ");
         cli_put(term, CLI_PLAIN, "not counted here");
-    } else if (verdict->is_current && !cli_tree_counts(verdict)) {
+    } else if (verdict->is_current && !web_verdict_counts(verdict)) {
         cli_dot(term);
         cli_put(term, CLI_WARN, "\u25cb ");
         cli_put(term, CLI_PLAIN,

@@ -5,6 +5,7 @@
 
 #include "../html/finding.h"
 #include "../html/layout.h"
+#include "../json/chain.h"
 #include "../room/search.h"
 #include "formats/text/display.h"
 
@@ -72,12 +73,6 @@ static void write_verdict(struct web_html *xml,
         web_excerpt(verdict->verdict.rationale, RATIONALE_LEN_MAX));
 }
 
-static bool counts(const struct store_chain_verdict *verdict)
-{
-    return verdict->part == ASSAY_PART_CHECK ||
-           verdict->part == ASSAY_PART_REPEAT;
-}
-
 static void write_content(struct web_html *xml, const struct store_chain *whole)
 {
     size_t count = 0;
@@ -89,7 +84,8 @@ static void write_content(struct web_html *xml, const struct store_chain *whole)
         const struct store_chain *chain = store_chain_at(whole, i);
 
         for (size_t at = 0; at < chain->verdict_count; at++) {
-            if (counts(&chain->verdicts[at]) && count++ < VERDICTS_MAX) {
+            if (web_verdict_counts(&chain->verdicts[at]) &&
+                count++ < VERDICTS_MAX) {
                 write_verdict(xml, &chain->verdicts[at]);
             }
         }

@@ -23,4 +23,11 @@ enum assay_err web_chain_write(const struct store_chain *chain, FILE *out);
 /* What the checks of a claim and of those joined to it amount to. */
 json_t *web_joint_json(struct fmt_doc *doc, const struct assay_joint *joint);
 
+/* Whether a verdict counts in the joint standing. */
+static inline bool web_verdict_counts(const struct store_chain_verdict *verdict)
+{
+    return verdict->part == ASSAY_PART_CHECK ||
+           verdict->part == ASSAY_PART_REPEAT;
+}
+
 #endif

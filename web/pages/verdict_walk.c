@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "verdict_walk.h"
 
+#include "../json/chain.h"
+
 bool web_verdict_next(struct web_verdict_walk *walk)
 {
     while (walk->chain_index <= walk->whole->joined_count) {
@@ -27,12 +29,6 @@ bool web_verdict_next_current(struct web_verdict_walk *walk)
         }
     }
     return false;
-}
-
-bool web_verdict_counts(const struct store_chain_verdict *verdict)
-{
-    return verdict->part == ASSAY_PART_CHECK ||
-           verdict->part == ASSAY_PART_REPEAT;
 }
 
 size_t web_verdict_teams(const struct store_chain *chain, size_t max,

@@ -22,8 +22,6 @@ struct web_verdict_walk {
 bool web_verdict_next(struct web_verdict_walk *walk);
 bool web_verdict_next_current(struct web_verdict_walk *walk);
 
-bool web_verdict_counts(const struct store_chain_verdict *verdict);
-
 /* Writes the first current verdict of each team, max at most; returns how many.
  */
 size_t web_verdict_teams(const struct store_chain *chain, size_t max,

@@ -2,6 +2,7 @@
 #include "verdicts.h"
 
 #include "../html/finding.h"
+#include "../json/chain.h"
 #include "../room/domain.h"
 #include "citations.h"
 #include "formats/url/split.h"
