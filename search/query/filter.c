@@ -361,7 +361,6 @@ uint64_t search_filter_pass(const struct search_filter *filter,
     }
     const struct dating dating = dating_of(filter, chain);
     hit->record = chain->item.id;
-    hit->record_kind = ASSAY_KIND_CLAIM;
     hit->published_s = dating.date;
     hit->spread = spread_of(chain);
     return dating.lsn;

@@ -150,7 +150,6 @@ static bool take(const struct best *best, struct search_hit *hit)
         return false;
     }
     hit->record = best->record->id;
-    hit->record_kind = best->record->payload.kind;
     if (best->address.field != SEARCH_FIELD_NONE) {
         hit->snippet = (struct search_snippet){.field = best->address.field,
                                                .text = best->address.text};
@@ -305,7 +304,6 @@ struct search_position search_matcher_capture(struct search_matcher *matcher,
     struct store_item item;
 
     hit->record = capture->record.id;
-    hit->record_kind = ASSAY_KIND_CAPTURE;
     hit->published_s = capture->record.payload.time_s;
     if (!filter->query->with_pages ||
         !search_sql_ok(&filter->index->sql,

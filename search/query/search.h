@@ -104,7 +104,6 @@ struct search_hit {
     /* Captures are not checked. NULL for a saved page. */
     struct store_chain *chain;
     struct assay_id record; /* The record that the snippet is from. */
-    uint64_t record_kind;
     struct search_snippet snippet;
     /* Of the newest current verdict (of the team and rating, if asked for),
      * else of another desk's check, else of the claim. */

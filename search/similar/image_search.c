@@ -55,7 +55,6 @@ static enum assay_err add_claim(struct listing *listing, struct store_row *row)
         return err == ASSAY_E_NOT_FOUND || err == ASSAY_E_AUTH ? ASSAY_OK : err;
     }
     hit.record = listing->copy.record;
-    hit.record_kind = ASSAY_KIND_CAPTURE;
     listing->hits->list[listing->hits->count++] = hit;
     return ASSAY_OK;
 }
@@ -109,7 +108,6 @@ static enum assay_err add_copy(struct listing *listing,
     listing->has_claim = false;
     listing->copy =
         (struct search_hit){.record = item.id,
-                            .record_kind = ASSAY_KIND_CAPTURE,
                             .snippet.field = SEARCH_FIELD_PICTURE,
                             .published_s = row.record.payload.time_s,
                             .likeness = (double)copy->likeness};
