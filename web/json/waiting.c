@@ -40,7 +40,7 @@ static enum assay_err find_editors(struct store_view *view,
         if (err == ASSAY_OK && log.role == ASSAY_ROLE_EDITOR) {
             err = assay_validity_authority(validity, &log.grant, &editor);
         }
-        if (!store_authority_may_sign(editor) ||
+        if (editor == NULL || !store_authority_may_sign(editor) ||
             assay_validity_same_person(editor, author) ||
             store_approvals_have(&entry->approvals, editor)) {
             continue;
