@@ -10,14 +10,19 @@
 #define DIRECTORY_MAX ((uint64_t)FMT_ZIP_MEMBERS_MAX * 1024)
 #define PIECE_SIZE 32768
 
+/* clang-format off */
 #define ZIP_MAP(X)                                                             \
     X(zip_discard)                                                             \
     X(zip_fclose)                                                              \
     X(zip_fopen_index)                                                         \
     X(zip_fread)                                                               \
-    X(zip_get_name) X(zip_open_from_source) X(zip_source_free)                 \
-        X(zip_source_function_create) X(zip_source_seek_compute_offset)        \
-            X(zip_stat_index)
+    X(zip_get_name)                                                            \
+    X(zip_open_from_source)                                                    \
+    X(zip_source_free)                                                         \
+    X(zip_source_function_create)                                              \
+    X(zip_source_seek_compute_offset)                                          \
+    X(zip_stat_index)
+/* clang-format on */
 
 struct fmt_zip {
     struct {
