@@ -17,6 +17,7 @@
 struct url {
     char text[ASSAY_URL_MAX + 1];
     size_t len;
+    bool had_user;
 };
 
 static void add(struct url *url, const char *part, size_t len)
@@ -41,6 +42,40 @@ static void add_encoded(struct url *url, struct assay_bytes part)
             add(url, code, strlen(code));
         }
     }
+}
+
+/* Adds what follows the host. The path of an archived copy has the address of
+ * the original, whose user is left out, too. */
+static void add_rest(struct url *url, const struct fmt_url *parts)
+{
+    const struct assay_bytes rest = parts->rest;
+    size_t from = 0;
+
+    url->had_user = parts->scheme.len > 0 && parts->user.len > 0;
+    for (size_t at = 1; at <= parts->path.len && at < ASSAY_URL_MAX; at++) {
+        if (rest.data[at - 1] == '/' && fmt_url_begins(rest, at)) {
+            const struct fmt_url inner =
+                fmt_url_split(assay_ascii_slice(rest, at, rest.len));
+
+            add_encoded(url,
+                        assay_ascii_slice(rest, from, at + inner.scheme.len));
+            from = at + inner.scheme.len + inner.user.len;
+            url->had_user |= inner.user.len > 0;
+        }
+    }
+    add_encoded(url, assay_ascii_slice(rest, from, rest.len));
+}
+
+static struct url encoded(struct assay_bytes text)
+{
+    const struct fmt_url parts = fmt_url_split(text);
+    struct url url = {.len = 0};
+
+    /* Without a scheme it is a relative link, whose "@" ends no user. */
+    add_encoded(&url, parts.scheme.len > 0 ? parts.scheme : parts.user);
+    add_encoded(&url, parts.host);
+    add_rest(&url, &parts);
+    return url;
 }
 
 static bool is_ascii(const char *text)
@@ -190,7 +225,7 @@ static bool add_parts(struct url *url, const struct fmt_url *parts)
     add_encoded(url, parts->scheme.len > 0 ? parts->scheme
                                            : assay_bytes_of("https://"));
     const bool is_host = add_host_and_port(url, parts->host);
-    add_encoded(url, parts->rest);
+    add_rest(url, parts);
     /* Browsers and libraries disagree on the host where it has a backslash. */
     return is_host &&
            assay_ascii_until(parts->user, 0, "\\") == parts->user.len;
@@ -230,10 +265,9 @@ bool fmt_url_clean(char *text, char url_out[ASSAY_URL_MAX + 1],
         return fmt_remark_set(remark, "has no valid host name or port. Copy "
                                       "the address from the browser.");
     }
-    if (parts.user.len > 0) {
-        (void)fmt_remark_set(remark,
-                             "has a user name or password, which was left out: "
-                             "anybody could read it in the record.");
+    if (url.had_user) {
+        (void)fmt_remark_set(
+            remark, "has a user name or password, which was left out.");
     }
     memcpy(url_out, url.text, url.len + 1);
     return true;
@@ -242,14 +276,9 @@ bool fmt_url_clean(char *text, char url_out[ASSAY_URL_MAX + 1],
 enum assay_err fmt_url_encode(struct assay_bytes text, bool keeps_fragment,
                               struct assay_buffer *url_out)
 {
-    struct fmt_url parts =
-        fmt_url_split(keeps_fragment ? text : fmt_url_cut(&text, "#"));
-    struct url url = {.len = 0};
+    const struct url url =
+        encoded(keeps_fragment ? text : fmt_url_cut(&text, "#"));
 
-    /* Without a scheme it is a relative link, whose "@" ends no user. */
-    add_encoded(&url, parts.scheme.len > 0 ? parts.scheme : parts.user);
-    add_encoded(&url, parts.host);
-    add_encoded(&url, parts.rest);
     url_out->len = 0;
     if (url.len > ASSAY_URL_MAX) {
         return ASSAY_E_LIMIT;
@@ -260,16 +289,17 @@ enum assay_err fmt_url_encode(struct assay_bytes text, bool keeps_fragment,
     return assay_buffer_err(url_out);
 }
 
+bool fmt_url_has_user(struct assay_bytes text)
+{
+    return encoded(text).had_user;
+}
+
 struct assay_bytes fmt_url_without_user(struct assay_bytes url,
                                         char copy[ASSAY_URL_MAX + 1])
 {
-    const struct fmt_url parts = fmt_url_split(url);
+    const struct url bare = encoded(url);
 
-    if (parts.user.len == 0) {
-        return url;
-    }
-    (void)snprintf(copy, ASSAY_URL_MAX + 1, "%.*s%.*s", (int)parts.scheme.len,
-                   url.data, (int)(parts.host.len + parts.rest.len),
-                   parts.host.data);
-    return assay_bytes_of(copy);
+    return bare.had_user
+               ? assay_bytes_of(memcpy(copy, bare.text, sizeof(bare.text)))
+               : url;
 }

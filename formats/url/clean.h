@@ -23,6 +23,8 @@ ASSAY_MUST_CHECK enum assay_err fmt_url_encode(struct assay_bytes text,
                                                bool keeps_fragment,
                                                struct assay_buffer *url_out);
 
+bool fmt_url_has_user(struct assay_bytes text);
+
 /* For an address that a new record takes from an older one. Returns url, or
  * else what it has written to copy. */
 struct assay_bytes fmt_url_without_user(struct assay_bytes url,

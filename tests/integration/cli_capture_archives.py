@@ -81,6 +81,10 @@ def pages_are_chosen(folder, _start):
     check("no copy of" in said and SITE + "/\n" in said, said)
     said = take(desk, archive, "--url", SITE + "/loop", code=3)[1]
     check("20 redirects" in said, said)
+    login = response("/in", b"", "Location: https://ann:madeup@a.example/",
+                     status=302)
+    said = take(desk, login, "--url", SITE + "/in", code=3)[1]
+    check("password" in said, said)
 
 
 def digests_and_codings_of_all_writers_are_read(folder, _start):

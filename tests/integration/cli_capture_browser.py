@@ -204,6 +204,9 @@ def hostile_pages_are_left(folder, _start):
     desk = Desk(folder, {
         "/loop": html("<script>location.reload()</script>"),
         "/gone": go_to("/404"), "/404": html("Gone.", status="404 Not Found"),
+        "/login": html('<script>location = location.href.replace("//", '
+                       '"//ann:madeup@").replace("login", "in")</script>'),
+        "/in": html("Welcome."),
         "/inside": go_to("http://office.test/"),
         "/endless": reading("/e"), "/e": web.for_ever(bytes(MIB)),
         "/bomb": reading("/b"), "/b": web.answer(
@@ -211,7 +214,7 @@ def hostile_pages_are_left(folder, _start):
         "/busy": html("<script>for (;;);</script>"),
     }, host=island.PUBLIC)
     for path, words in (("/loop", "20 redirects"), ("/gone", "answered 404"),
-                        ("/inside", "--allow-private"),
+                        ("/inside", "--allow-private"), ("/login", "password"),
                         ("/endless", "too large"), ("/bomb", "too large")):
         said = desk.capture(path, *BROWSER, private=False, code=3)[1]
         check(words in said, said)

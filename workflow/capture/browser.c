@@ -95,6 +95,9 @@ static void take_page(struct capture_tab *tab, struct capture_shot *shot)
     add(tab, assay_bytes_of(capture_devtools_text(result, "data")),
         &shot->page.body);
     shot->page.time_s = (uint64_t)time(NULL);
+    if (fmt_url_has_user(assay_bytes_of(tab->page.url))) {
+        capture_tab_fail(tab, CAPTURE_PASSWORD_IN_URL, "");
+    }
     if (fmt_url_encode(assay_bytes_of(tab->page.url), true, &shot->page.url) !=
             ASSAY_OK ||
         !assay_text_is_url(assay_buffer_bytes(&shot->page.url))) {

@@ -248,7 +248,7 @@ static enum capture_reason begin_exchange(struct capture_job *job,
     enum assay_err err =
         fmt_url_encode(assay_bytes_of(url), false, &exchange->url);
 
-    if (fmt_url_split(assay_bytes_of(url)).user.len > 0) {
+    if (fmt_url_has_user(assay_bytes_of(url))) {
         return CAPTURE_PASSWORD_IN_URL;
     }
     if (err == ASSAY_E_NOMEM) {

@@ -151,9 +151,12 @@ static enum capture_reason follow(struct capture_archived *archived,
     if (err != ASSAY_OK) {
         return capture_archived_fail(archived, err);
     }
-    if (fmt_url_encode(
-            fmt_http_field(assay_buffer_bytes(&redirect->head), "location"),
-            false, &link) == ASSAY_OK) {
+    const struct assay_bytes location =
+        fmt_http_field(assay_buffer_bytes(&redirect->head), "location");
+    if (fmt_url_has_user(location)) {
+        return CAPTURE_PASSWORD_IN_URL;
+    }
+    if (fmt_url_encode(location, false, &link) == ASSAY_OK) {
         next = capture_curl_resolve(&lib, *url, (const char *)link.data);
     }
     assay_buffer_clear(&link);

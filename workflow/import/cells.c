@@ -4,7 +4,7 @@
 #include "formats/input/typed_value.h"
 #include "formats/tables/list_cells.h"
 #include "formats/text/characters.h"
-#include "formats/url/split.h"
+#include "formats/url/clean.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 
@@ -147,8 +147,7 @@ static struct assay_bytes url_of(const struct reader *reader)
     struct fmt_check_texts found;
     struct fmt_remark reason;
 
-    if (text.len == 0 ||
-        (assay_text_is_url(text) && fmt_url_split(text).user.len == 0)) {
+    if (text.len == 0 || (assay_text_is_url(text) && !fmt_url_has_user(text))) {
         return text;
     }
     if (assay_ascii_has(text, 0, "=hyperlink(") &&

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "known_checks.h"
 
+#include "formats/url/clean.h"
 #include "identity.h"
 #include "store/desk/stage.h"
 #include "store/lists.h"
@@ -192,8 +193,7 @@ bool import_known_is_erased(struct import_job *job, struct store_view *view,
     /* An old mark was made with the password that the cell may have. */
     check.texts[FMT_CHECK_URL] = cell;
     return (find_mark(job, view, &entry->check, &mark) ||
-            (fmt_url_split(cell).user.len > 0 &&
-             find_mark(job, view, &check, &mark))) &&
+            (fmt_url_has_user(cell) && find_mark(job, view, &check, &mark))) &&
            has_found(job,
                      store_view_by_id(view, &mark.record, &job->held.row)) &&
            !has_found(job, workflow_check_read(view, &job->held));

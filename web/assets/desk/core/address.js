@@ -5,6 +5,7 @@
 const ENDS = /^[\s\p{DI}]+|[\s\p{DI}]+$/gu;
 const REFUSED = /[ \p{Cc}\p{Cs}\p{Zl}\p{Zp}]|(?![\p{Join_C}\p{VS}])\p{DI}/u;
 const PARTS = /^(?:\/\/)?(https?:\/\/)?([^/?#\\]*@)?([^/?#:]*)([^/?#]*)(.*)/i;
+const INNER_USER = /(?<=\/https?:\/\/)[^/]*@/gi;
 const FILE_NAME = /.\.(html?|jpg|mhtml|pdf|php|png|txt)$/i;
 
 /** @param {string} host */
@@ -28,7 +29,9 @@ export function cleanAddress(typed) {
   // Without a scheme, only a dot tells a host from any other word.
   const isHost = !user && /^[^.。]+[.。]./.test(host) && !FILE_NAME.test(host);
   if (REFUSED.test(text) || !(scheme || isHost)) return "";
-  const path = rest.replace(/[^!-~]|["<>\\^`{|}]/gu, encodeURIComponent);
+  const path = rest
+    .replace(/^[^?#]*/, (part) => part.replace(INNER_USER, ""))
+    .replace(/[^!-~]|["<>\\^`{|}]/gu, encodeURIComponent);
   const number = port.normalize("NFKC");
   if (number.includes("@")) return "";
   return (scheme ?? "https://") + asciiHost(host) + number + path;
