@@ -170,8 +170,10 @@ static enum assay_err add_source(struct store_view *view, struct store_row *row,
         return err;
     }
     const struct fmt_check_source found = {
-        workflow_check_address(view, &source.place), source.note, source.stance,
-        is_cited || !held->check.is_verdict};
+        .url = workflow_check_address(view, &source.place),
+        .note = source.note,
+        .stance = source.stance,
+        .is_cited = is_cited || !held->check.is_verdict};
     err = store_stage_of(view, row, &stage);
     if (err == ASSAY_OK && !stage.is_dropped && found.url.data != NULL &&
         (is_cited || assay_id_equal(&stage.author->team,

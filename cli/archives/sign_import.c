@@ -149,23 +149,24 @@ static struct assay_id sign_source(const struct signing *signing,
 }
 
 /* A verdict can cite the sources of its claim's earlier wording. */
-static enum import_source_state find_source(const struct signing *signing,
-                                            struct assay_bytes url,
-                                            struct assay_id *id_out)
+static enum import_source_state
+find_source(const struct signing *signing, const struct fmt_check_source *given,
+            struct assay_id *id_out)
 {
     const struct import_entry *entry = signing->entry;
     struct store_view *view = store_batch_view(signing->writer->batch);
     enum import_source_state state = IMPORT_SOURCE_NEW;
 
     if (!signing->is_claim_fresh) {
-        state = import_known_source(signing->job, view, &signing->claim, url,
+        state = import_known_source(signing->job, view, &signing->claim, given,
                                     id_out);
     }
     if (state != IMPORT_SOURCE_NEW || entry->known == NULL ||
         entry->keeps_claim) {
         return state;
     }
-    state = import_known_source(signing->job, view, &entry->claim, url, id_out);
+    state =
+        import_known_source(signing->job, view, &entry->claim, given, id_out);
     return state == IMPORT_SOURCE_HELD && !entry->check.is_verdict
                ? IMPORT_SOURCE_NEW
                : state;
@@ -179,8 +180,7 @@ static void add_source(struct signing *signing,
     const struct assay_source source = {
         .place.url = given->url, .stance = given->stance, .note = given->note};
     struct assay_id id;
-    const enum import_source_state state =
-        find_source(signing, given->url, &id);
+    const enum import_source_state state = find_source(signing, given, &id);
 
     if (state == IMPORT_SOURCE_DRAFT) {
         return;

@@ -36,6 +36,7 @@ struct fmt_check_source {
     struct assay_bytes note;
     enum assay_stance stance;
     bool is_cited;
+    struct assay_bytes url_with_user; /* If the file gave it with one. */
 };
 
 /* Borrows all its texts and lists. */

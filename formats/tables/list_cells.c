@@ -73,6 +73,10 @@ static void add_source(struct sources *sources, struct fmt_check_source source)
             return;
         }
     }
+    if (fmt_url_has_user(source.url)) {
+        source.url_with_user =
+            assay_bytes_of(fmt_table_keep(sources->table, source.url));
+    }
     source.url =
         assay_bytes_of(fmt_table_keep(sources->table, assay_bytes_of(url)));
     sources->items[sources->count++] = source;

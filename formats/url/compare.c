@@ -27,7 +27,8 @@ static struct assay_bytes parameter(struct assay_bytes query, const char *start)
 }
 
 /* The number of a post on X, or the code of a video on YouTube, is all that
- * counts of its address. Returns the place in it: "photo/2", or a time. */
+ * counts of its address. Returns the place in it: "photo/2", or the query,
+ * which may name a time or a comment. */
 static struct assay_bytes reduce_to_post(struct fmt_url *url)
 {
     struct assay_bytes path = url->path;
@@ -50,7 +51,7 @@ static struct assay_bytes reduce_to_post(struct fmt_url *url)
     if (post.len == 0) {
         return post;
     }
-    const struct assay_bytes place = is_x ? path : parameter(url->query, "t=");
+    const struct assay_bytes place = is_x ? path : url->query;
     *url = (struct fmt_url){.host = assay_bytes_of(is_x ? "x.com" : "youtu.be"),
                             .path = post};
     return place;
@@ -88,6 +89,16 @@ static void hash_query(struct assay_hasher *whole, struct assay_bytes query)
     assay_hasher_add(whole, (struct assay_bytes){sum, sizeof(sum)});
 }
 
+static void hash_place(struct assay_hasher *hasher, struct assay_bytes place)
+{
+    static const char *const names[] = {
+        "photo/", "video/", "t=", "start=", "end=", "lc="};
+
+    for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
+        hash_part(hasher, parameter(place, names[i]), false);
+    }
+}
+
 struct assay_id fmt_url_key(struct assay_bytes text, enum fmt_url_scope scope)
 {
     struct assay_bytes copy;
@@ -113,7 +124,7 @@ struct assay_id fmt_url_key(struct assay_bytes text, enum fmt_url_scope scope)
     hash_query(&hasher, url.query);
     if (scope == FMT_URL_CITATION) {
         hash_part(&hasher, copy, false);
-        hash_part(&hasher, place, false);
+        hash_place(&hasher, place);
         hash_query(&hasher, fragment);
     }
     assay_hasher_end(&hasher, key.hash);

@@ -30,10 +30,13 @@ def erased_checks_stay_out(folder, _):
 
 
 def a_file_is_known_again_and_its_erased_source_stays_out(folder, _):
-    desk, ids = imported_by_release(folder, [row(1)])
-    desk.run("erase", ids[1], "--reason", "Court order.")
-    desk.takes(sheet([row(1, Claim="Boats cost nothing.")]), changed=1)
-    same(desk.has({row(1)["Sources"]}), set())
+    rows = [row(1), row(2, Sources=SECRET)]
+    desk, ids = imported_by_release(folder, rows)
+    for source in ids[1::3]:
+        desk.run("erase", source, "--reason", "Court order.")
+    rows[0]["Claim"] = "Boats cost nothing."
+    desk.takes(sheet(rows), changed=1, unchanged=1)
+    same(desk.has({row(1)["Sources"], "harbor.example/9"}), set())
 
 
 def a_correction_drops_a_password(folder, _):

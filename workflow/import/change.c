@@ -116,7 +116,7 @@ static bool has_new_source(struct import_job *job, struct store_view *view,
 
     for (size_t i = 0; i < check->source_count; i++) {
         if (import_known_source(job, view, &job->held.claim_id,
-                                check->sources[i].url,
+                                &check->sources[i],
                                 &unused) == IMPORT_SOURCE_NEW) {
             return true;
         }

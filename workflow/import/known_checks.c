@@ -199,11 +199,11 @@ bool import_known_is_erased(struct import_job *job, struct store_view *view,
            !has_found(job, workflow_check_read(view, &job->held));
 }
 
-enum import_source_state import_known_source(struct import_job *job,
-                                             struct store_view *view,
-                                             const struct assay_id *claim,
-                                             struct assay_bytes url,
-                                             struct assay_id *id_out)
+enum import_source_state
+import_known_source(struct import_job *job, struct store_view *view,
+                    const struct assay_id *claim,
+                    const struct fmt_check_source *given,
+                    struct assay_id *id_out)
 {
     enum import_source_state state = IMPORT_SOURCE_NEW;
     struct store_mark_value mark;
@@ -212,7 +212,10 @@ enum import_source_state import_known_source(struct import_job *job,
     uint64_t cursor = 0;
 
     for (unsigned form = 0; form < IMPORT_FORM_COUNT; form++) {
-        const struct assay_id key = import_identity_of_source(claim, url, form);
+        const bool had_user =
+            form != IMPORT_FORM_CURRENT && given->url_with_user.len > 0;
+        const struct assay_id key = import_identity_of_source(
+            claim, had_user ? given->url_with_user : given->url, form);
 
         if (has_found(job, store_import_find_mark(view, &key, &mark)) &&
             has_found(job, store_view_by_id(view, &mark.record, &row))) {
@@ -225,7 +228,8 @@ enum import_source_state import_known_source(struct import_job *job,
                                           &cursor, &row))) {
         if (row.record.body.data != NULL &&
             assay_source_read(row.record.body, &source, NULL) == ASSAY_OK &&
-            fmt_url_is_same(url, workflow_check_address(view, &source.place))) {
+            fmt_url_is_same(given->url,
+                            workflow_check_address(view, &source.place))) {
             *id_out = row.record.id;
             state = state_of(job, view, &row, false);
         }

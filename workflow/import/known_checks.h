@@ -35,10 +35,10 @@ enum import_source_state {
 };
 
 /* Looks for the source with an address among those of a claim. */
-enum import_source_state import_known_source(struct import_job *job,
-                                             struct store_view *view,
-                                             const struct assay_id *claim,
-                                             struct assay_bytes url,
-                                             struct assay_id *id_out);
+enum import_source_state
+import_known_source(struct import_job *job, struct store_view *view,
+                    const struct assay_id *claim,
+                    const struct fmt_check_source *given,
+                    struct assay_id *id_out);
 
 #endif
