@@ -247,7 +247,7 @@ static enum assay_err load_record(struct fmt_span span,
         span.len == 0 ? ASSAY_E_NOT_FOUND : fmt_span_load(span, bytes);
 
     if (err == ASSAY_OK) {
-        cli_warc_split(assay_buffer_bytes(bytes), record_out);
+        fmt_warc_split(assay_buffer_bytes(bytes), record_out);
     }
     return err;
 }
@@ -262,7 +262,7 @@ void fmt_catalog_clear(struct fmt_catalog *catalog)
 enum assay_err fmt_catalog_add(struct fmt_catalog *catalog,
                                struct fmt_span file)
 {
-    return cli_warc_read(&catalog->reader, file, add_record, catalog);
+    return fmt_warc_read(&catalog->reader, file, add_record, catalog);
 }
 
 enum assay_err fmt_catalog_add_title(struct fmt_catalog *catalog,

@@ -52,7 +52,7 @@ struct fmt_catalog {
 
 void fmt_catalog_clear(struct fmt_catalog *catalog);
 
-/* Adds the records of a WARC file; errors as cli_warc_read. */
+/* Adds the records of a WARC file; errors as fmt_warc_read. */
 ASSAY_MUST_CHECK
 enum assay_err fmt_catalog_add(struct fmt_catalog *catalog,
                                struct fmt_span file);

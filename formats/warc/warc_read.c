@@ -118,7 +118,7 @@ static enum assay_err take_record(struct walk *walk, uint64_t pos, size_t len)
         bytes = assay_buffer_bytes(&walk->large);
     }
     if (err == ASSAY_OK) {
-        cli_warc_split(bytes, &record);
+        fmt_warc_split(bytes, &record);
         err = check_digests(
             walk, assay_ascii_slice(bytes, record.fields.len, len), &record);
     }
@@ -191,7 +191,7 @@ static enum assay_err walk_records(struct walk *walk)
     return file->err != ASSAY_OK ? file->err : err;
 }
 
-enum assay_err cli_warc_read(struct fmt_reader *reader, struct fmt_span file,
+enum assay_err fmt_warc_read(struct fmt_reader *reader, struct fmt_span file,
                              fmt_warc_visit_fn visit, void *context)
 {
     struct walk walk = {.reader = reader,
@@ -217,7 +217,7 @@ enum assay_err cli_warc_read(struct fmt_reader *reader, struct fmt_span file,
     return err;
 }
 
-void cli_warc_split(struct assay_bytes bytes, struct fmt_warc_record *record)
+void fmt_warc_split(struct assay_bytes bytes, struct fmt_warc_record *record)
 {
     struct assay_bytes fields = {bytes.data, fmt_http_head_len(bytes)};
     struct assay_bytes block = assay_ascii_slice(bytes, fields.len, bytes.len);

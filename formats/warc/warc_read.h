@@ -31,11 +31,11 @@ typedef enum assay_err (*fmt_warc_visit_fn)(void *context,
 /* Visits the sound records and names the others. ASSAY_E_MALFORMED if the file
  * has no record; the errors of the reader, of reading and of visit. */
 ASSAY_MUST_CHECK
-enum assay_err cli_warc_read(struct fmt_reader *reader, struct fmt_span file,
+enum assay_err fmt_warc_read(struct fmt_reader *reader, struct fmt_span file,
                              fmt_warc_visit_fn visit, void *context);
 
 /* Fills the bytes of a record from those of its span. */
-void cli_warc_split(struct assay_bytes bytes, struct fmt_warc_record *record);
+void fmt_warc_split(struct assay_bytes bytes, struct fmt_warc_record *record);
 
 /* Adds a record's body to out, without its transfer coding. ASSAY_E_TRUNCATED,
  * ASSAY_E_NOMEM. */

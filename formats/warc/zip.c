@@ -93,22 +93,26 @@ static zip_int64_t serve(void *context, void *data, zip_uint64_t len,
     }
 }
 
-static bool spool(struct fmt_zip *zip, size_t index)
+/* Returns the length if the checksum is right, else -1. */
+static int64_t read_member(struct fmt_zip *zip, size_t index, bool spools)
 {
     zip_file_t *member = zip->lib.zip_fopen_index(zip->archive, index, 0);
     uint8_t piece[PIECE_SIZE];
     zip_int64_t len = -1;
+    int64_t size = 0;
 
     if (member == NULL) {
-        return false;
+        return -1;
     }
     while (zip->err == ASSAY_OK &&
            (len = zip->lib.zip_fread(member, piece, sizeof(piece))) > 0 &&
            zip->err == ASSAY_OK) {
-        zip->err = fmt_reader_spool(zip->reader,
-                                    (struct assay_bytes){piece, (size_t)len});
+        const struct assay_bytes bytes = {piece, (size_t)len};
+
+        zip->err = spools ? fmt_reader_spool(zip->reader, bytes) : ASSAY_OK;
+        size += len;
     }
-    return zip->lib.zip_fclose(member) == 0 && len == 0;
+    return zip->lib.zip_fclose(member) == 0 && len == 0 ? size : -1;
 }
 
 enum assay_err fmt_zip_open(struct fmt_reader *reader, struct fmt_span file,
@@ -154,20 +158,23 @@ const char *fmt_zip_name(const struct fmt_zip *zip, size_t index)
 enum assay_err fmt_zip_read(struct fmt_zip *zip, size_t index,
                             struct fmt_span *span_out, const char **why_out)
 {
-    const struct fmt_span *all = &zip->reader->spool;
-    const uint64_t start = all->len;
+    const struct fmt_span *spool = &zip->reader->spool;
     zip_stat_t about = {0};
 
     (void)zip->lib.zip_stat_index(zip->archive, index, 0, &about);
+    const bool is_packed = about.comp_method != ZIP_CM_STORE;
     if (about.encryption_method != ZIP_EM_NONE) {
         *why_out = "it is encrypted";
-    } else if (about.comp_method != ZIP_CM_STORE &&
-               about.comp_method != ZIP_CM_DEFLATE) {
+    } else if (is_packed && about.comp_method != ZIP_CM_DEFLATE) {
         *why_out = "it is packed with another method than deflate";
-    } else if (!spool(zip, index) || all->len - start != about.size) {
+    } else if (about.size > INT64_MAX ||
+               read_member(zip, index, is_packed) != (int64_t)about.size) {
         *why_out = "it does not match its length or checksum";
     } else {
-        *span_out = fmt_span_part(*all, start, about.size);
+        /* A stored member stays in the file, where reading has just ended. */
+        *span_out = fmt_span_part(
+            is_packed ? *spool : zip->file,
+            (is_packed ? spool->len : zip->pos) - about.size, about.size);
         return zip->err;
     }
     return zip->err != ASSAY_OK ? zip->err : ASSAY_E_MALFORMED;

@@ -22,7 +22,10 @@ static enum assay_err read_zip(struct fmt_catalog *catalog,
         const char *why = NULL;
 
         if (fmt_zip_read(zip, i, &span, &why) == ASSAY_OK) {
-            ASSAY_CHECK(span.offset + span.len == catalog->reader.spool.len);
+            ASSAY_CHECK(span.fd == file.fd
+                            ? span.offset + span.len <= file.offset + file.len
+                            : span.offset + span.len ==
+                                  catalog->reader.spool.len);
         } else {
             ASSAY_CHECK(why != NULL || catalog->reader.refusal != NULL);
         }

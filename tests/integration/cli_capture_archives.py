@@ -162,6 +162,9 @@ def a_wacz_file_gives_title_and_picture(folder, _start):
     for archive in (zip64, wacz(members), wacz(members, (), zipfile.ZIP_DEFLATED)):
         documents, said = take(desk, archive)
         check(documents == [b"a"] and "Skipped" not in said, said)
+    # Stored members are read where they are.
+    desk.run("--wacz", desk.write("stored", wacz({"archive/a.warc": A})),
+             TMPDIR=os.path.join(folder, "missing"))
     page, _, picture = desk.captures()
     check(page["body"]["title"] == "Ä" and desk.bytes(picture) == PNG, page)
 
