@@ -33,13 +33,32 @@ struct task {
 /* The network, other processes, and the changes to files that Landlock lets
  * through. A filter works for every user and in containers; namespaces
  * don't. */
-static const char *const denied_to_programs[] = {
-    "socket", "socketpair",       "io_uring_setup",
-    "ptrace", "process_vm_readv", "process_vm_writev",
-    "keyctl", "truncate",         "chmod",
-    "fchmod", "fchmodat",         "chown",
-    "lchown", "fchown",           "fchownat",
-    NULL};
+static const char *const denied_to_programs[] = {"socket",
+                                                 "socketpair",
+                                                 "io_uring_setup",
+                                                 "ptrace",
+                                                 "process_vm_readv",
+                                                 "process_vm_writev",
+                                                 "pidfd_send_signal",
+                                                 "kill",
+                                                 "tkill",
+                                                 "tgkill",
+                                                 "rt_sigqueueinfo",
+                                                 "rt_tgsigqueueinfo",
+                                                 "fork",
+                                                 "vfork",
+                                                 "clone",
+                                                 "clone3",
+                                                 "keyctl",
+                                                 "truncate",
+                                                 "chmod",
+                                                 "fchmod",
+                                                 "fchmodat",
+                                                 "chown",
+                                                 "lchown",
+                                                 "fchown",
+                                                 "fchownat",
+                                                 NULL};
 
 static const char *const allowed_to_functions[] = {
     "write",       "brk",        "mmap",  "mmap2",
@@ -64,13 +83,17 @@ static bool filter_calls(const struct task *task, const char *const *names,
 {
     const uint32_t actions[] = {SCMP_ACT_ERRNO(EPERM), SCMP_ACT_ALLOW};
     scmp_filter_ctx filter = task->lib.seccomp_init(actions[!allows]);
+    const struct scmp_arg_cmp to_others = {0, SCMP_CMP_NE, (uint64_t)getpid(),
+                                           0};
     bool is_made = filter != NULL;
 
     for (; is_made && *names != NULL; names++) {
         const int call = task->lib.seccomp_syscall_resolve_name(*names);
+        /* A program may signal itself, as abort() does. */
+        const unsigned condition_count = strstr(*names, "kill") != NULL;
 
-        is_made =
-            task->lib.seccomp_rule_add(filter, actions[allows], call, 0) == 0;
+        is_made = task->lib.seccomp_rule_add(filter, actions[allows], call,
+                                             condition_count, to_others) == 0;
     }
     return is_made && task->lib.seccomp_load(filter) == 0;
 }

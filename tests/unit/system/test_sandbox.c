@@ -34,6 +34,15 @@ static void a_program_gets_no_socket(void **state)
            "permissionerror");
 }
 
+static void a_program_signals_and_starts_no_other(void **state)
+{
+    (void)state;
+    expect("import os; os.kill(os.getpid(), 0)", 100, ASSAY_OK, NULL);
+    expect("import os; os.kill(os.getppid(), 0)", 100, ASSAY_E_MALFORMED,
+           "permissionerror");
+    expect("import os; os.fork()", 100, ASSAY_E_MALFORMED, "permissionerror");
+}
+
 static void a_program_cannot_reach_a_key(void **state)
 {
     static const char *const tries[] = {"open(key)",
@@ -107,6 +116,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_program_gets_no_socket),
+        cmocka_unit_test(a_program_signals_and_starts_no_other),
         cmocka_unit_test(a_program_cannot_reach_a_key),
         cmocka_unit_test(a_program_inherits_no_file_and_no_variable),
         cmocka_unit_test(a_function_can_only_write_its_output),
