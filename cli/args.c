@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "args.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "command.h"
+#include "formats/text/characters.h"
 #include "options.h"
 #include "report.h"
 
@@ -57,6 +59,23 @@ const char *cli_args_value(const struct cli_args *args, const char *name)
 bool cli_args_has(const struct cli_args *args, const char *name)
 {
     return cli_args_count(args, name) > 0;
+}
+
+bool cli_args_number(const struct cli_args *args, const char *name,
+                     uint64_t min, uint64_t max, uint64_t *number_out)
+{
+    const char *text = cli_args_value(args, name);
+    uint64_t number = *number_out;
+
+    if (text != NULL &&
+        (!fmt_chars_number(assay_bytes_of(text), FMT_DIGITS_MAX, &number) ||
+         number < min || number > max)) {
+        cli_report("--%s needs a number from %" PRIu64 " to %" PRIu64 ".", name,
+                   min, max);
+        return false;
+    }
+    *number_out = number;
+    return true;
 }
 
 const char *cli_args_positional(const struct cli_args *args, size_t index)

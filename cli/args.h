@@ -7,6 +7,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 #define CLI_ARGS_MAX 256
 
@@ -45,6 +46,11 @@ bool cli_args_has(const struct cli_args *args, const char *name);
 
 /* The index-th positional argument; NULL if there are fewer. */
 const char *cli_args_positional(const struct cli_args *args, size_t index);
+
+/* Reads an option's last value as a decimal number, and leaves *number_out if
+ * there is none. Prints the error and returns false if it is out of bounds. */
+bool cli_args_number(const struct cli_args *args, const char *name,
+                     uint64_t min, uint64_t max, uint64_t *number_out);
 
 struct cli_command;
 

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The one place where codes of LMDB and of the system become ours. */
+/* Codes of LMDB become ours. For a ledger, a few of the system's mean
+ * something else than for a file. */
 #include <errno.h>
 #include <sys/statvfs.h>
 
 #include "internal.h"
+#include "system/files.h"
 
 /* LMDB writes so much at once at most, some 64 pages and large values. */
 #define WRITE_MAX (UINT64_C(1) << 20)
@@ -11,33 +13,18 @@
 enum assay_err store_err_from_errno(int code)
 {
     switch (code) {
-    case 0:
-        return ASSAY_OK;
-    case ENOENT:
     case ENOTDIR:
         return ASSAY_E_NOT_FOUND;
-    case EEXIST:
     case ENOTEMPTY:
         return ASSAY_E_EXISTS;
-    case EACCES:
-    case EPERM:
-        return ASSAY_E_ACCESS;
-    case EROFS:
-        return ASSAY_E_READONLY;
-    case ENOSPC:
-    case EDQUOT:
-    case EFBIG:
-        return ASSAY_E_FULL;
-    case ENOMEM:
-        return ASSAY_E_NOMEM;
-    case ELOOP:
-        return ASSAY_E_UNSAFE;
     case EMFILE:
     case ENFILE:
     case EAGAIN:
         return ASSAY_E_BUSY;
-    default:
+    case ENAMETOOLONG:
         return ASSAY_E_IO;
+    default:
+        return system_files_err(code);
     }
 }
 

@@ -214,8 +214,8 @@ static enum cli_exit write_capture(struct cli_context *context,
             cli_builder_option(args, "title", FMT_TEXT_TITLE, &capture->title);
     }
     if (exit_code == CLI_DONE &&
-        !cli_paging_number(args, "timeout", 1, CAPTURE_FETCH_TIMEOUT_MAX_S,
-                           &timeout_s)) {
+        !cli_args_number(args, "timeout", 1, CAPTURE_FETCH_TIMEOUT_MAX_S,
+                         &timeout_s)) {
         exit_code = CLI_USAGE;
     }
     if (exit_code == CLI_DONE && signs) {

@@ -16,22 +16,6 @@
 /* Entries of a list that one page may have: memory stays bounded. */
 #define PAGE_MAX 1000
 
-static bool take_number(const char *name, const char *text, uint64_t max,
-                        uint64_t *out)
-{
-    char *end = NULL;
-
-    if (text == NULL) {
-        return true;
-    }
-    *out = strtoull(text, &end, 10);
-    if (*end != '\0' || end == text || text[0] == '-' || *out > max) {
-        cli_report("--%s must be a number up to %" PRIu64 ".", name, max);
-        return false;
-    }
-    return true;
-}
-
 /* The pages to begin with: malloc'ed, one for each --after. */
 static enum cli_exit take_after(const struct cli_args *args,
                                 struct store_chain_options *options,
@@ -44,8 +28,12 @@ static enum cli_exit take_after(const struct cli_args *args,
         return cli_report_err("memory", ASSAY_E_NOMEM, NULL);
     }
     for (size_t i = 0; i < count; i++) {
-        if (!take_number("after", cli_args_value_at(args, "after", i),
-                         UINT64_MAX - 1, &after[i])) {
+        const struct cli_args one = {
+            .names = {"after"},
+            .values = {cli_args_value_at(args, "after", i)},
+            .option_count = 1};
+
+        if (!cli_args_number(&one, "after", 0, INT64_MAX, &after[i])) {
             free(after);
             return CLI_USAGE;
         }
@@ -183,8 +171,8 @@ static enum cli_exit run(struct cli_context *context,
     if (as_of != NULL) {
         code = cli_input_time(as_of, &as_of_s);
     }
-    if (code == CLI_DONE && !take_number("limit", cli_args_value(args, "limit"),
-                                         PAGE_MAX, &limit)) {
+    if (code == CLI_DONE &&
+        !cli_args_number(args, "limit", 0, PAGE_MAX, &limit)) {
         code = CLI_USAGE;
     }
     if (code == CLI_DONE) {

@@ -38,37 +38,16 @@ static enum cli_exit print_plain(const struct assay_control_record *record)
     return cli_report_output();
 }
 
-/* --after, a number; what comes from now on where it is not given. */
-static bool read_after(const struct cli_args *args, uint64_t *after_out)
-{
-    const char *text = cli_args_value(args, "after");
-    char *end = NULL;
-
-    *after_out = UINT64_MAX;
-    if (text == NULL) {
-        return true;
-    }
-    if (text[0] >= '0' && text[0] <= '9') {
-        *after_out = strtoull(text, &end, 10);
-    }
-    if (end == NULL || *end != '\0') {
-        cli_report("--after must be the number of a record, as this command "
-                   "prints it, not \"%s\".",
-                   text);
-        return false;
-    }
-    return true;
-}
-
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    struct assay_control request = {.type = ASSAY_CONTROL_FOLLOW};
+    struct assay_control request = {.type = ASSAY_CONTROL_FOLLOW,
+                                    .as.after_lsn = UINT64_MAX};
     struct assay_control answer = {.type = ASSAY_CONTROL_FAILED};
     struct cli_client *client = NULL;
     enum cli_exit code = CLI_DONE;
 
-    if (!read_after(args, &request.as.after_lsn)) {
+    if (!cli_args_number(args, "after", 0, INT64_MAX, &request.as.after_lsn)) {
         return CLI_USAGE;
     }
     code = cli_client_open(context, args, false, &client);

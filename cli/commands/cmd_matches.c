@@ -276,8 +276,8 @@ static enum cli_exit run(struct cli_context *context,
     session.asks = !context->json && !cli_args_has(args, "list") &&
                    cli_is_terminal(stdin) && cli_is_terminal(stdout);
     session.limit = session.asks ? UINT64_MAX : LIMIT_DEFAULT;
-    if (!cli_paging_number(args, "limit", 1, CLI_PAGE_MAX, &session.limit) ||
-        !cli_paging_number(args, "after", 0, INT64_MAX, &session.lsn)) {
+    if (!cli_args_number(args, "limit", 1, CLI_PAGE_MAX, &session.limit) ||
+        !cli_args_number(args, "after", 0, INT64_MAX, &session.lsn)) {
         return CLI_USAGE;
     }
     if (session.asks) {

@@ -71,7 +71,7 @@ static enum cli_exit read_options(const struct cli_args *args,
     uint64_t limit = 0;
 
     if (!read_choices(args, query) ||
-        !cli_paging_number(args, "limit", 1, SEARCH_LIMIT_MAX, &limit)) {
+        !cli_args_number(args, "limit", 1, SEARCH_LIMIT_MAX, &limit)) {
         return CLI_USAGE;
     }
     query->limit = (size_t)limit;

@@ -6,33 +6,9 @@
 #include "record_text.h"
 #include "web/json/record.h"
 
-#include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
-
-bool cli_paging_number(const struct cli_args *args, const char *name,
-                       uint64_t min, uint64_t max, uint64_t *number_out)
-{
-    const int base = 10;
-    const char *text = cli_args_value(args, name);
-    unsigned long long number;
-    char *end = NULL;
-
-    if (text == NULL) {
-        return true;
-    }
-    errno = 0;
-    number = strtoull(text, &end, base);
-    if (text[0] < '0' || text[0] > '9' || *end != '\0' || errno != 0 ||
-        number < min || number > max) {
-        cli_report("--%s needs a number from %" PRIu64 " to %" PRIu64 ".", name,
-                   min, max);
-        return false;
-    }
-    *number_out = number;
-    return true;
-}
 
 enum cli_exit cli_page_begin(struct cli_page *page, struct store_view *view,
                              const struct cli_args *args, bool is_json)
@@ -40,8 +16,8 @@ enum cli_exit cli_page_begin(struct cli_page *page, struct store_view *view,
     *page = (struct cli_page){.view = view,
                               .limit = CLI_PAGE_DEFAULT,
                               .if_empty = "No matching records."};
-    if (!cli_paging_number(args, "limit", 1, CLI_PAGE_MAX, &page->limit) ||
-        !cli_paging_number(args, "after", 0, UINT64_MAX - 1, &page->after)) {
+    if (!cli_args_number(args, "limit", 1, CLI_PAGE_MAX, &page->limit) ||
+        !cli_args_number(args, "after", 0, UINT64_MAX - 1, &page->after)) {
         return CLI_USAGE;
     }
     if (is_json) {

@@ -26,11 +26,6 @@ struct cli_page {
     struct cli_term term;
 };
 
-/* The value of an option that is a decimal number from min to max; left as it
- * is where the option was not given. False: said what was wrong. */
-bool cli_paging_number(const struct cli_args *args, const char *name,
-                       uint64_t min, uint64_t max, uint64_t *number_out);
-
 /* Reads the options and begins. The page must be ended, unless this fails. */
 enum cli_exit cli_page_begin(struct cli_page *page, struct store_view *view,
                              const struct cli_args *args, bool is_json);

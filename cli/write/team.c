@@ -11,22 +11,13 @@
 bool cli_team_signoffs(const struct cli_args *args, bool *is_given_out,
                        uint32_t *signoffs_out)
 {
-    const char *text = cli_args_value(args, "signoffs");
-    char *end = NULL;
+    uint64_t count = *signoffs_out;
+    const bool is_right =
+        cli_args_number(args, "signoffs", 0, ASSAY_SIGNOFFS_MAX, &count);
 
-    *is_given_out = text != NULL;
-    if (text == NULL) {
-        return true;
-    }
-    unsigned long value = strtoul(text, &end, 10);
-    if (text[0] < '0' || text[0] > '9' || *end != '\0' ||
-        value > ASSAY_SIGNOFFS_MAX) {
-        cli_report("--signoffs must be a number from 0 to %d.",
-                   ASSAY_SIGNOFFS_MAX);
-        return false;
-    }
-    *signoffs_out = (uint32_t)value;
-    return true;
+    *is_given_out = cli_args_has(args, "signoffs");
+    *signoffs_out = (uint32_t)count;
+    return is_right;
 }
 
 enum cli_exit cli_team_draft(const struct assay_profile *profile,

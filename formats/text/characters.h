@@ -27,7 +27,10 @@ void fmt_chars_lower(char *text);
 /* Replaces each of the ASCII characters in from. */
 void fmt_chars_replace(char *text, const char *from, char to);
 
-/* Reads a text of 1 to digits_max ASCII digits; digits_max is at most 19. */
+/* As many as always fit into 64 bits. */
+#define FMT_DIGITS_MAX 19
+
+/* Reads a text of 1 to digits_max ASCII digits. */
 bool fmt_chars_number(struct assay_bytes text, size_t digits_max,
                       uint64_t *number_out);
 

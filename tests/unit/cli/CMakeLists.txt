@@ -9,7 +9,8 @@ assay_test(NAME input SOURCES test_input.c listen.c listen.h LIBS assay_cli)
 assay_test(NAME interrupt SOURCES test_interrupt.c LIBS assay_cli)
 assay_test(NAME json SOURCES test_json.c LIBS assay_cli)
 assay_test(NAME manifest SOURCES test_manifest.c LIBS assay_cli)
-assay_test(NAME paging SOURCES test_paging.c listen.c listen.h LIBS assay_cli)
+assay_test(NAME number_options SOURCES test_number_options.c listen.c listen.h
+  LIBS assay_cli)
 assay_test(NAME record_builder SOURCES test_record_builder.c listen.c listen.h
   LIBS assay_cli)
 assay_test(NAME render_dot SOURCES test_render_dot.c sample_chain.c sample_chain.h

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "cli/render/paging.h"
+#include "cli/args.h"
 
 #include "listen.h"
 #include "testing.h"
@@ -19,7 +19,7 @@ static bool read_limit(const char *value, uint64_t *number_out, char said[256])
     }
     *number_out = 7;
     listen_begin(&listening);
-    bool is_right = cli_paging_number(&args, "limit", 1, 100, number_out);
+    bool is_right = cli_args_number(&args, "limit", 1, 100, number_out);
     listen_end(&listening, said, 256);
     return is_right;
 }
