@@ -160,3 +160,20 @@ enum assay_err store_view_by_prefix(struct store_view *view,
     *count_out = count;
     return ASSAY_OK;
 }
+
+enum assay_err store_view_next_signer(struct store_view *view,
+                                      const struct store_log_query *query,
+                                      uint64_t *after_log_lsn,
+                                      const struct assay_authority **signer_out)
+{
+    struct store_log log;
+    enum assay_err err;
+
+    do {
+        err = store_log_next_of(view, query, after_log_lsn, &log);
+        if (err == ASSAY_OK) {
+            err = store_view_authority(view, &log.grant, signer_out);
+        }
+    } while (err == ASSAY_OK && !store_authority_may_sign(*signer_out));
+    return err;
+}

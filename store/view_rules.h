@@ -5,7 +5,7 @@
 #ifndef ASSAY_STORE_VIEW_RULES_H
 #define ASSAY_STORE_VIEW_RULES_H
 
-#include "view.h"
+#include "log.h"
 
 /* Whether new records may be signed under an authority, which may be NULL. */
 static inline bool
@@ -19,5 +19,11 @@ ASSAY_MUST_CHECK
 enum assay_err
 store_view_authority(struct store_view *view, const struct assay_id *grant,
                      const struct assay_authority **authority_out);
+
+/* As store_log_next_of, for the grants under which records may be signed. */
+ASSAY_MUST_CHECK
+enum assay_err store_view_next_signer(
+    struct store_view *view, const struct store_log_query *query,
+    uint64_t *after_log_lsn, const struct assay_authority **signer_out);
 
 #endif

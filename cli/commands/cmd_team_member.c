@@ -49,23 +49,16 @@ static enum assay_err warn_of_others(struct store_view *view,
                                      const struct assay_key *key)
 {
     const struct store_log_query query = {team, key};
-    struct store_log log;
+    const struct assay_authority *authority = NULL;
     uint64_t after = 0;
-    enum assay_err err = ASSAY_OK;
+    enum assay_err err;
 
-    while (err == ASSAY_OK) {
-        const struct assay_authority *authority = NULL;
-
-        err = store_log_next_of(view, &query, &after, &log);
-        if (err == ASSAY_OK) {
-            err = store_view_authority(view, &log.grant, &authority);
-        }
-        if (err == ASSAY_OK && store_authority_may_sign(authority)) {
-            cli_note("This key already signs for the team, as %s. Both roles "
-                     "are valid now. To end the old one: assay team revoke",
-                     authority->is_root ? "its root"
-                                        : assay_role_name(authority->role));
-        }
+    while ((err = store_view_next_signer(view, &query, &after, &authority)) ==
+           ASSAY_OK) {
+        cli_note("This key already signs for the team, as %s. Both roles "
+                 "are valid now. To end the old one: assay team revoke",
+                 authority->is_root ? "its root"
+                                    : assay_role_name(authority->role));
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }

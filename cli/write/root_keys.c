@@ -191,20 +191,11 @@ static enum assay_err may_speak(struct store_view *view,
                                 const struct assay_key *key, bool *may_out)
 {
     const struct store_log_query query = {.key = key};
-    struct store_log log;
+    const struct assay_authority *signer = NULL;
     uint64_t after = 0;
-    enum assay_err err = ASSAY_OK;
+    enum assay_err err = store_view_next_signer(view, &query, &after, &signer);
 
-    *may_out = false;
-    while (err == ASSAY_OK && !*may_out) {
-        const struct assay_authority *authority = NULL;
-
-        err = store_log_next_of(view, &query, &after, &log);
-        if (err == ASSAY_OK) {
-            err = store_view_authority(view, &log.grant, &authority);
-        }
-        *may_out = err == ASSAY_OK && store_authority_may_sign(authority);
-    }
+    *may_out = err == ASSAY_OK;
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 

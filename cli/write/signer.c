@@ -78,22 +78,16 @@ static enum assay_err search_key(struct store_view *view,
                                  struct search *search)
 {
     const struct store_log_query query = {search->team, &key->key};
-    struct store_log log;
+    const struct assay_authority *authority = NULL;
     uint64_t after = 0;
-    enum assay_err err = ASSAY_OK;
+    enum assay_err err;
 
-    while (err == ASSAY_OK) {
-        const struct assay_authority *authority = NULL;
-
-        err = store_log_next_of(view, &query, &after, &log);
-        if (err != ASSAY_OK || (search->needs_root && !log.is_root)) {
+    while ((err = store_view_next_signer(view, &query, &after, &authority)) ==
+           ASSAY_OK) {
+        if (search->needs_root && !authority->is_root) {
             continue;
         }
-        err = store_view_authority(view, &log.grant, &authority);
-        if (err != ASSAY_OK || !store_authority_may_sign(authority)) {
-            continue;
-        }
-        if (is_meant(view, search, &log.team)) {
+        if (is_meant(view, search, &authority->team)) {
             consider(search, key, authority);
         } else {
             search->has_unasked = true;

@@ -3,15 +3,14 @@
 
 #include "../refs.h"
 #include "protocol/rules/endorsement.h"
+#include "system/array.h"
 
-#include <stdlib.h>
-
-#define FIRST_CAP 16
+#define FIRST_CAP 4
 
 static enum assay_err grow_endorsers(struct system_arena *scratch,
                                      struct store_chain_endorsers *endorsers)
 {
-    size_t cap = endorsers->cap == 0 ? FIRST_CAP / 4 : endorsers->cap * 2;
+    size_t cap = endorsers->cap == 0 ? FIRST_CAP : endorsers->cap * 2;
     struct assay_signoff *signoffs =
         system_arena_alloc_array(scratch, cap, sizeof(*signoffs));
     uint64_t *lsns = system_arena_alloc_array(scratch, cap, sizeof(*lsns));
@@ -182,45 +181,25 @@ static enum assay_err make_finding(struct store_chain_walk *walk,
     return store_chain_is_accepted(walk, item, &finding->is_accepted);
 }
 
-static enum assay_err grow_findings(struct store_chain_findings *findings)
-{
-    size_t cap = findings->cap == 0 ? FIRST_CAP : findings->cap * 2;
-    struct assay_finding *list =
-        realloc(findings->list, cap * sizeof(*findings->list));
-    struct store_chain_seen *seen;
-
-    if (list == NULL) {
-        return ASSAY_E_NOMEM;
-    }
-    findings->list = list;
-    seen = realloc(findings->seen, cap * sizeof(*findings->seen));
-    if (seen == NULL) {
-        return ASSAY_E_NOMEM;
-    }
-    findings->seen = seen;
-    findings->cap = cap;
-    return ASSAY_OK;
-}
-
 /* Takes the verdict of an item into account; whether it is kept is up to the
  * caller. */
 static enum assay_err see(struct store_chain_walk *walk,
                           const struct store_item *item,
                           struct store_chain_findings *findings)
 {
-    struct assay_finding *finding;
-    struct store_chain_seen *seen;
-    enum assay_err err = ASSAY_OK;
+    const struct store_chain_seen first = {.lsn = item->row->lsn};
+    const struct assay_finding none = {.rating = 0};
+    size_t counts[] = {findings->count, findings->count};
+    enum assay_err err = SYSTEM_ARRAY_PUSH(findings->seen, counts[0], &first);
 
-    if (findings->count == findings->cap) {
-        err = grow_findings(findings);
+    if (err == ASSAY_OK) {
+        err = SYSTEM_ARRAY_PUSH(findings->list, counts[1], &none);
     }
     if (err != ASSAY_OK) {
         return err;
     }
-    finding = &findings->list[findings->count];
-    seen = &findings->seen[findings->count];
-    *seen = (struct store_chain_seen){.lsn = item->row->lsn};
+    struct assay_finding *finding = &findings->list[findings->count];
+    struct store_chain_seen *seen = &findings->seen[findings->count];
     seen->is_listed = store_filter_picks(walk->options->filter, item->row);
     err = make_finding(walk, item, finding);
     finding->is_accepted = finding->is_accepted && seen->is_listed;

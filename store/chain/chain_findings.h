@@ -34,7 +34,6 @@ struct store_chain_findings {
     struct assay_finding *list;
     struct store_chain_seen *seen;
     size_t count;
-    size_t cap;
 };
 
 /* Finds all verdicts on the claim. The lists are malloc'ed, also on failure;

@@ -376,7 +376,7 @@ static enum assay_err add_voices(struct store_chain_walk *walk,
 
 enum assay_err store_chain_verdicts(struct store_chain_walk *walk)
 {
-    struct store_chain_findings findings = {NULL, NULL, 0, 0};
+    struct store_chain_findings findings = {NULL, NULL, 0};
     enum assay_err err = store_chain_find(walk, &findings);
 
     if (err == ASSAY_OK) {

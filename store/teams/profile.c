@@ -85,7 +85,6 @@ enum assay_err store_team_holds(struct store_view *view,
 {
     const struct store_log_query query = {.team = team};
     struct assay_profile profile;
-    struct store_log log;
     uint64_t after = 0;
     enum assay_err err = store_team_profile(view, team, &profile);
 
@@ -96,11 +95,8 @@ enum assay_err store_team_holds(struct store_view *view,
     while (err == ASSAY_OK && !profile.has_hold && !holds) {
         const struct assay_authority *member = NULL;
 
-        err = store_log_next_of(view, &query, &after, &log);
-        if (err == ASSAY_OK && log.signoffs > 0) {
-            err = store_view_authority(view, &log.grant, &member);
-        }
-        holds = store_authority_may_sign(member);
+        err = store_view_next_signer(view, &query, &after, &member);
+        holds = err == ASSAY_OK && member->signoffs > 0;
     }
     if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
         return err;

@@ -28,7 +28,6 @@ static enum assay_err find_editors(struct store_view *view,
     const struct assay_authority *author = entry->item.validity.authority;
     const struct store_log_query query = {.team = &author->team};
     struct assay_validity *validity = NULL;
-    struct store_log log;
     uint64_t after = 0;
     enum assay_err err = store_view_validity(view, &validity);
 
@@ -36,11 +35,8 @@ static enum assay_err find_editors(struct store_view *view,
         const struct assay_authority *editor = NULL;
         struct assay_bytes name = ASSAY_BYTES_NONE;
 
-        err = store_log_next_of(view, &query, &after, &log);
-        if (err == ASSAY_OK && log.role == ASSAY_ROLE_EDITOR) {
-            err = assay_validity_authority(validity, &log.grant, &editor);
-        }
-        if (editor == NULL || !store_authority_may_sign(editor) ||
+        err = store_view_next_signer(view, &query, &after, &editor);
+        if (err != ASSAY_OK || editor->role != ASSAY_ROLE_EDITOR ||
             assay_validity_same_person(editor, author) ||
             store_approvals_have(&entry->approvals, editor)) {
             continue;
