@@ -31,6 +31,7 @@ static const struct hint record_hints[] = {
      "To approve a colleague's verdict for publication: assay endorse VERDICT. "
      "To send records to another node: assay sync NODE@HOST:PORT"},
     {"find", "To find a claim: assay search WORDS"},
+    {"proof", "To write a claim's proof: assay prove CLAIM"},
     {"approve sign signoff", "To approve a verdict: assay endorse VERDICT"},
     {"object dispute reply", "To object to a record: assay challenge RECORD"},
 };

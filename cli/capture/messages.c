@@ -4,6 +4,8 @@
 #include "../report.h"
 #include "protocol/buffer.h"
 #include "protocol/check.h"
+#include "workflow/capture/fetch.h"
+#include "workflow/capture/proxy.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -11,6 +13,12 @@
 #define NO_WEB_PAGE                                                            \
     " is not the address of a web page: it must begin with http:// or "        \
     "https:// and have at most 2048 characters."
+
+_Static_assert(ASSAY_URL_MAX == 2048 && ASSAY_CAPTURE_MAX == 64 << 20 &&
+                   CAPTURE_FETCH_REDIRECTS_MAX == 20 &&
+                   CAPTURE_FETCH_SIZE_MAX == 56 << 20 &&
+                   CAPTURE_PROXY_SIZE_MAX == 256 << 20,
+               "the sentences name these limits");
 
 /* $1 is the subject, and $2 the detail or number. */
 static const struct {

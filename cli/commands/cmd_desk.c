@@ -284,11 +284,12 @@ const struct cli_command cli_cmd_desk_add = {
     .arguments = "[NODE]",
     .positional_max = 1,
     .options = options,
-    .details = "Without NODE, the command adds this ledger. Each member runs "
-               "it once, and somebody adds the team's server by its node1... "
-               "id. Drafts and members' names travel only between desk nodes, "
-               "so these have to connect to each other directly.\n\nA node "
-               "leaves the desk when the member who added it is revoked.",
+    .details =
+        "Without NODE, the command adds this ledger. Each member runs "
+        "it once, and somebody adds the team's server by its node1... "
+        "id. Drafts and members' names travel only between desk nodes, "
+        "so these have to connect to each other directly.\n\nA node stops "
+        "being a desk node when the member who added it is revoked.",
     .example = "assay desk add",
     .run = run_add,
 };

@@ -91,13 +91,13 @@ static void print_peer(const struct assay_control_peer *peer)
                  is_away ? "not connected" : state_name(peer->state),
                  peer->is_static ? ", permanent" : "",
                  peer->is_synced ? ", in step" : "");
-    if (version_of(peer->agent, version)) {
-        (void)printf("version %s, ", version);
-    }
     if (!is_away) {
         (void)printf("%s records in, %s out, ", in, out);
     }
     cli_term_line(stdout, peer->at);
+    if (version_of(peer->agent, version)) {
+        (void)printf("  version %s\n", version);
+    }
 }
 
 static enum cli_exit list(struct cli_client *client, struct listing *listing)

@@ -179,8 +179,9 @@ void cli_root_keys_keep(struct cli_context *context, const char *base,
         memcpy(name, after, strlen(after) + 1);
     }
     cli_note("%s is the team's spare key. With it, you can replace the root "
-             "key if that is lost or stolen. Move it off this computer:\n  "
-             "assay%s%s key export %s -o FILE\n  rm %s/keys/%s.key",
+             "key if that is lost or stolen. Move it off this computer, into a "
+             "new file:\n  "
+             "assay%s%s key export %s -o FILE &&\n  rm %s/keys/%s.key",
              name, context->ledger_option != NULL ? " --ledger " : "",
              context->ledger_option != NULL ? context->ledger_option : "", name,
              store_ledger_dir(context->ledger), name);

@@ -545,7 +545,7 @@ def only_a_version_is_shown_of_a_programs_name(folder, start):
         (peer,) = nodes.document(nodes.run(*words, "--json"))["peers"]
         nodes.check(peer["version"] == version, peer)
         text = nodes.run(*words)
-        nodes.check(f"version {version}, 0 records" in text if version
+        nodes.check(f"\n  version {version}" in text if version
                     else "version" not in text, text)
         session.end()
         node.end()

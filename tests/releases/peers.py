@@ -15,7 +15,7 @@ def each_program_asks_each_node(folder, start):
         version = partner.run("--version").split()[1]
         words = "--ledger", node.ledger, "peers"
         text = new.run(*words)
-        new.check(f"version {version}," in text, text)
+        new.check(f"  version {version}" in text, text)
         (peer,) = new.document(new.run(*words, "--json"))["peers"]
         new.check(peer["version"] == version, peer)
         (same,) = json.loads(old.run(*words, "--json"))["peers"]
