@@ -24,8 +24,10 @@ export function pageKey(text) {
   if (!/^(https?:\/\/|www\.)\S{1,4096}$/i.test(text)) return "";
   const plain = text.replace(WAYBACK, "").replace(START, "");
   const post = (POST.exec(plain) ?? VIDEO.exec(plain))?.[1];
-  const [, host = "", path = "", query = "", route = ""] = PARTS.exec(plain) ?? [];
+  const [, host = "", path = "", query = "", route = ""] =
+    PARTS.exec(plain) ?? [];
   const kept = query.split("&").filter((pair) => !TRACKING.test(pair));
   const parts = [host.toLowerCase(), path.replace(/\/+$/, ""), route];
-  return post ?? [...parts.map(decoded), ...kept.map(decoded).sort()].join("\n");
+  const pairs = kept.map(decoded).sort();
+  return post ?? [...parts.map(decoded), ...pairs].join("\n");
 }

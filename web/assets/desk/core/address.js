@@ -5,6 +5,7 @@
 const ENDS = /^[\s\p{DI}]+|[\s\p{DI}]+$/gu;
 const REFUSED = /[ \p{Cc}\p{Cs}\p{Zl}\p{Zp}]|(?![\p{Join_C}\p{VS}])\p{DI}/u;
 const PARTS = /^(?:\/\/)?(https?:\/\/)?([^/?#\\]*@)?([^/?#:]*)([^/?#]*)(.*)/i;
+const WRAPPED = /^<(.*)>$|^"(.*)"$/;
 const INNER_USER = /(?<=\/https?:\/\/)[^/]*@/gi;
 const FILE_NAME = /.\.(html?|jpg|mhtml|pdf|php|png|txt)$/i;
 
@@ -23,9 +24,10 @@ function asciiHost(host) {
  * @param {string} typed
  */
 export function cleanAddress(typed) {
-  let text = typed.replace(ENDS, "").replace(/^<(.*)>$|^"(.*)"$/, "$1$2").trim();
+  let text = typed.replace(ENDS, "").replace(WRAPPED, "$1$2").trim();
   if (!/[/?#]/.test(text) && text.includes("．")) text = text.normalize("NFKC");
-  const [, scheme, user, host = "", port = "", rest = ""] = PARTS.exec(text) ?? [];
+  const [, scheme, user, host = "", port = "", rest = ""] =
+    PARTS.exec(text) ?? [];
   // Without a scheme, only a dot tells a host from any other word.
   const isHost = !user && /^[^.。]+[.。]./.test(host) && !FILE_NAME.test(host);
   if (REFUSED.test(text) || !(scheme || isHost)) return "";
