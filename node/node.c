@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "node.h"
 
-#include "once.h"
 #include "operator/metrics.h"
 #include "process/clock.h"
 #include "process/files.h"
@@ -12,6 +11,7 @@
 #include "ready.h"
 #include "requests.h"
 #include "store/where.h"
+#include "sync_once.h"
 #include "system/files.h"
 
 #include <signal.h>
@@ -278,7 +278,7 @@ static void on_once_synced(void *context, const struct node_sync_result *result)
     if (node->exit != NODE_EXIT_DONE) {
         return; /* Why it ends was said. */
     }
-    node_once_print(node, result);
+    node_sync_once_print(node, result);
     if (result->why != NULL) {
         node_stop(node);
     }

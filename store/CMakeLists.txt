@@ -42,5 +42,5 @@ install(TARGETS assay_store EXPORT assay
     COMPONENT library)
 
 # For nftw.
-set_source_files_properties(making.c PROPERTIES
+set_source_files_properties(new_database.c PROPERTIES
   COMPILE_DEFINITIONS _XOPEN_SOURCE=700)

@@ -98,7 +98,7 @@ enum store_local_tag {
 /* The longest key of the table of this ledger's own. */
 #define STORE_KEY_MAX 64
 
-struct store_endings;
+struct store_ended_logs;
 struct store_kept;
 struct store_own_teams_cache;
 
@@ -113,7 +113,7 @@ struct store_ledger {
     /* Held by a thread while it waits to change the map. */
     pthread_mutex_t turnstile;
     uint64_t headroom; /* Bytes that the map has free when a batch begins. */
-    struct store_endings *endings;       /* What views showed; endings.h. */
+    struct store_ended_logs *ended_logs; /* What views showed; ended_logs.h. */
     _Atomic(struct store_view *) rested; /* What the last view learnt. */
     const struct store_watch *watch;     /* Lent; NULL where nobody watches. */
     uint64_t lift_count; /* Erasures that the batches of this process lifted. */

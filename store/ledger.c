@@ -8,9 +8,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "endings.h"
+#include "ended_logs.h"
 #include "environment.h"
-#include "making.h"
+#include "new_database.h"
 #include "protocol/check.h"
 #include "system/files.h"
 
@@ -201,7 +201,7 @@ void store_ledger_close(struct store_ledger *ledger)
     }
     (void)pthread_rwlock_destroy(&ledger->map_lock);
     (void)pthread_mutex_destroy(&ledger->turnstile);
-    store_endings_free(ledger->endings);
+    store_ended_logs_free(ledger->ended_logs);
     free(ledger->own_teams);
     free(ledger->dir);
     free(ledger);
@@ -225,7 +225,7 @@ static enum assay_err new_ledger(const char *dir, enum store_mode mode,
     ledger->dir_fd = -1;
     ledger->dir = strdup(dir);
     err = ledger->dir == NULL ? ASSAY_E_NOMEM
-                              : store_endings_new(&ledger->endings);
+                              : store_ended_logs_new(&ledger->ended_logs);
     if (err == ASSAY_OK) {
         err = store_folder_open(dir, &ledger->dir_fd, fault_out);
     }
@@ -252,17 +252,17 @@ static enum assay_err make_database(const char *dir)
 
 enum assay_err store_ledger_init(const char *dir, struct assay_fault *fault_out)
 {
-    struct store_making making;
-    enum assay_err err = store_making_begin(dir, &making, fault_out);
+    struct store_new_database database;
+    enum assay_err err = store_new_database_begin(dir, &database, fault_out);
 
     if (err != ASSAY_OK) {
         return err;
     }
-    err = make_database(making.path);
+    err = make_database(database.path);
     if (err == ASSAY_OK) {
-        err = store_making_place(&making);
+        err = store_new_database_place(&database);
     }
-    store_making_end(&making);
+    store_new_database_end(&database);
     return err;
 }
 

@@ -3,7 +3,7 @@
 
 #include "net.h"
 #include "protocol/check.h"
-#include "spare.h"
+#include "refuser.h"
 
 #include <fcntl.h>
 #include <netdb.h>
@@ -17,7 +17,7 @@
 
 struct listener {
     uv_tcp_t tcp;
-    struct node_spare spare;
+    struct node_refuser refuser;
     struct node_listeners *all;
     bool is_bound; /* Else it was skipped. */
     struct node_endpoint wanted;
@@ -57,7 +57,7 @@ static void on_close(uv_handle_t *handle)
 {
     struct listener *listener = handle->data;
 
-    node_spare_end(&listener->spare, on_ended, listener->all);
+    node_refuser_end(&listener->refuser, on_ended, listener->all);
 }
 
 void node_listeners_close(struct node_listeners *listeners)
@@ -88,7 +88,7 @@ static int begin(struct node_listeners *all, uv_loop_t *loop)
     if (number == 0) {
         listener->all = all;
         listener->tcp.data = listener;
-        node_spare_begin(&listener->spare, (uv_stream_t *)&listener->tcp);
+        node_refuser_begin(&listener->refuser, (uv_stream_t *)&listener->tcp);
         all->open++;
     }
     return number;
@@ -214,7 +214,7 @@ static void on_connection(uv_stream_t *server, int status)
     /* If it failed before we took it, the other side tries again. */
     if (status == 0 && listener->all->accept != NULL) {
         listener->all->accept(listener->all->context, server);
-        node_spare_refuse(&listener->spare);
+        node_refuser_refuse(&listener->refuser);
     }
 }
 

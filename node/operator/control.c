@@ -2,7 +2,7 @@
 #include "control.h"
 
 #include "../net/net.h"
-#include "../net/spare.h"
+#include "../net/refuser.h"
 #include "control_socket.h"
 #include "protocol/check.h"
 #include "store/view.h"
@@ -36,7 +36,7 @@ struct client {
 
 struct node_control {
     uv_pipe_t pipe;
-    struct node_spare spare;
+    struct node_refuser refuser;
     struct store_ledger *ledger;
     struct node_control_hooks hooks;
     struct client *clients;
@@ -361,7 +361,7 @@ static void on_connection(uv_stream_t *server, int status)
 
     if (status == 0 && !control->is_closing) {
         take_client(control, server);
-        node_spare_refuse(&control->spare);
+        node_refuser_refuse(&control->refuser);
     }
 }
 
@@ -378,7 +378,7 @@ static enum assay_err listen_at(uv_loop_t *loop, struct node_control *control,
     ASSAY_CHECK(uv_pipe_init(loop, &control->pipe, 0) == 0);
     control->pipe.data = control;
     control->is_pipe_open = true;
-    node_spare_begin(&control->spare, (uv_stream_t *)&control->pipe);
+    node_refuser_begin(&control->refuser, (uv_stream_t *)&control->pipe);
     int number = uv_pipe_open(&control->pipe, fd);
 
     if (number != 0) {
@@ -416,7 +416,7 @@ enum assay_err node_control_open(uv_loop_t *loop, struct store_ledger *ledger,
     return ASSAY_OK;
 }
 
-static void on_spare_ended(void *context)
+static void on_refuser_ended(void *context)
 {
     struct node_control *control = context;
 
@@ -428,7 +428,7 @@ static void on_pipe_closed(uv_handle_t *handle)
 {
     struct node_control *control = handle->data;
 
-    node_spare_end(&control->spare, on_spare_ended, control);
+    node_refuser_end(&control->refuser, on_refuser_ended, control);
 }
 
 void node_control_close(struct node_control *control)

@@ -503,13 +503,13 @@ static enum assay_err reopen(struct store_ledger *ledger)
         ledger->dir, ledger->mode, 0, ledger->headroom, &fresh, NULL);
 
     if (err == ASSAY_OK) {
-        struct store_endings *endings = ledger->endings;
+        struct store_ended_logs *ended_logs = ledger->ended_logs;
 
         ledger->env = fresh->env;
         memcpy(ledger->tables, fresh->tables, sizeof(ledger->tables));
-        ledger->endings = fresh->endings;
+        ledger->ended_logs = fresh->ended_logs;
         fresh->env = NULL;
-        fresh->endings = endings;
+        fresh->ended_logs = ended_logs;
         store_ledger_close(fresh);
     }
     return err;

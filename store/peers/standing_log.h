@@ -23,7 +23,7 @@ enum store_extent {
 /*
  * Takes the heads of a log, as stored, to those of what stands. Where the log
  * is cut, record_count stays that of all that is stored. Only for logs that
- * endings.h concerns; it costs some look-ups, and for a log that several
+ * ended_logs.h concerns; it costs some look-ups, and for a log that several
  * revocations cut differently a walk between their last good records. Errors
  * are the view's and ASSAY_E_NOMEM.
  */

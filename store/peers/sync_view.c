@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "../endings.h"
+#include "../ended_logs.h"
 #include "../internal.h"
 #include "standing_log.h"
 
@@ -61,8 +61,8 @@ static enum assay_err judge(struct store_sync_view *sync, struct store_log *log)
     enum store_extent extent = STORE_LOG_WHOLE;
     enum assay_err err = ASSAY_OK;
 
-    if (store_endings_concern(sync->view->ledger->endings, &log->grant,
-                              &log->team)) {
+    if (store_ended_logs_concern(sync->view->ledger->ended_logs, &log->grant,
+                                 &log->team)) {
         err = store_standing_log(sync->view, log, &extent);
     }
     return err == ASSAY_OK ? note(sync, log, extent) : err;
@@ -125,7 +125,7 @@ static enum assay_err recall(struct store_sync_view *sync, uint64_t number,
     uint64_t at = number - 1;
     enum assay_err err = ASSAY_OK;
 
-    if (store_endings_are_empty(sync->view->ledger->endings)) {
+    if (store_ended_logs_are_empty(sync->view->ledger->ended_logs)) {
         *known_out = (struct known){number, STORE_LOG_WHOLE, UINT64_MAX, NULL};
         return ASSAY_OK;
     }
@@ -256,7 +256,7 @@ enum assay_err store_sync_view_begin(struct store_ledger *ledger,
     }
     err = store_view_begin(ledger, STORE_NOW, &sync->view);
     if (err == ASSAY_OK) {
-        err = store_endings_update(ledger->endings, sync->view);
+        err = store_ended_logs_update(ledger->ended_logs, sync->view);
     }
     if (err != ASSAY_OK) {
         store_sync_view_end(sync);

@@ -11,7 +11,7 @@
 #include "../erasure/tidy.h"
 #include "../erasure/wipe.h"
 #include "../internal.h"
-#include "../making.h"
+#include "../new_database.h"
 #include "../workers.h"
 #include "protocol/check.h"
 #include "restore.h"
@@ -189,16 +189,16 @@ static enum assay_err copy_back(const char *path, const char *dir,
 }
 
 /* Erasures keep their own times, so the batches need no clock. */
-static enum assay_err obey_lists(const struct store_making *making,
+static enum assay_err obey_lists(const struct store_new_database *database,
                                  const struct store_erasures *given)
 {
     struct store_erasures kept = {NULL, 0, 0};
     struct store_ledger *ledger = NULL;
     enum assay_err err =
-        store_erasures_of_path(&kept, making->folder, STORE_ERASURES_FOLDER);
+        store_erasures_of_path(&kept, database->folder, STORE_ERASURES_FOLDER);
 
     if (err == ASSAY_OK || err == ASSAY_E_NOT_FOUND || err == ASSAY_E_CORRUPT) {
-        err = store_ledger_open(making->path, STORE_WRITE, &ledger, NULL);
+        err = store_ledger_open(database->path, STORE_WRITE, &ledger, NULL);
     }
     if (err == ASSAY_OK) {
         err = store_tidy_take(ledger, given, 0);
@@ -216,25 +216,25 @@ enum assay_err store_restore_erased(const char *path, const char *dir,
                                     const struct store_watch *watch,
                                     struct assay_fault *fault_out)
 {
-    struct store_making making;
+    struct store_new_database database;
     struct stat status;
     enum assay_err err;
 
     if (stat(path, &status) != 0) {
         return store_err_from_errno(errno);
     }
-    err = store_making_begin(dir, &making, fault_out);
+    err = store_new_database_begin(dir, &database, fault_out);
     if (err != ASSAY_OK) {
         return err;
     }
-    err = copy_back(path, making.path, watch);
+    err = copy_back(path, database.path, watch);
     if (err == ASSAY_OK) {
-        err = obey_lists(&making, erasures);
+        err = obey_lists(&database, erasures);
     }
     if (err == ASSAY_OK) {
-        err = store_making_place(&making);
+        err = store_new_database_place(&database);
     }
-    store_making_end(&making);
+    store_new_database_end(&database);
     return err;
 }
 

@@ -7,10 +7,10 @@
 
 #include "../captures/capture_stage.h"
 #include "../captures/captures.h"
-#include "../making.h"
+#include "../new_database.h"
 
 struct store_fresh {
-    struct store_making making;
+    struct store_new_database database;
     struct store_ledger *ledger;
     enum assay_err err; /* Of moving the saved pages. */
 };
@@ -20,7 +20,7 @@ struct store_fresh {
 static bool move_page(void *context, const char *path, enum assay_err state)
 {
     struct store_fresh *fresh = context;
-    const int top = fresh->making.folder;
+    const int top = fresh->database.folder;
     char name[STORE_CAPTURE_FOLDER_LEN + 1] = "";
     int captures = -1;
     int bucket = -1;
@@ -49,17 +49,18 @@ enum assay_err store_fresh_open(const char *dir, struct store_fresh **fresh_out,
 {
     struct store_fresh *fresh = calloc(1, sizeof(*fresh));
     enum assay_err err =
-        fresh == NULL ? ASSAY_E_NOMEM
-                      : store_making_begin(dir, &fresh->making, fault_out);
+        fresh == NULL
+            ? ASSAY_E_NOMEM
+            : store_new_database_begin(dir, &fresh->database, fault_out);
 
     if (err != ASSAY_OK) {
         free(fresh);
         return err;
     }
-    err = store_ledger_init(fresh->making.path, fault_out);
+    err = store_ledger_init(fresh->database.path, fault_out);
     if (err == ASSAY_OK) {
-        err = store_ledger_open(fresh->making.path, STORE_WRITE, &fresh->ledger,
-                                fault_out);
+        err = store_ledger_open(fresh->database.path, STORE_WRITE,
+                                &fresh->ledger, fault_out);
     }
     if (err != ASSAY_OK) {
         store_fresh_close(fresh);
@@ -83,14 +84,14 @@ enum assay_err store_fresh_place(struct store_fresh *fresh)
     if (err == ASSAY_OK) {
         err = fresh->err;
     }
-    return err == ASSAY_OK ? store_making_place(&fresh->making) : err;
+    return err == ASSAY_OK ? store_new_database_place(&fresh->database) : err;
 }
 
 void store_fresh_close(struct store_fresh *fresh)
 {
     if (fresh != NULL) {
         store_ledger_close(fresh->ledger);
-        store_making_end(&fresh->making);
+        store_new_database_end(&fresh->database);
         free(fresh);
     }
 }

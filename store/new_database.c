@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "making.h"
+#include "new_database.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -73,16 +73,16 @@ static int remove_entry(const char *path, const struct stat *status, int type,
     return 0;
 }
 
-static void remove_aside(const struct store_making *making)
+static void remove_aside(const struct store_new_database *database)
 {
-    (void)nftw(making->path, remove_entry, DEPTH_MAX, FTW_DEPTH | FTW_PHYS);
+    (void)nftw(database->path, remove_entry, DEPTH_MAX, FTW_DEPTH | FTW_PHYS);
 }
 
 /* Waits while another process makes a ledger there. Where the file system has
  * no such locks, nobody waits. */
-static enum assay_err begin_aside(const struct store_making *making)
+static enum assay_err begin_aside(const struct store_new_database *database)
 {
-    const int folder = making->folder;
+    const int folder = database->folder;
     enum assay_err err;
 
     if (flock(folder, LOCK_EX) != 0 && errno == EINTR) {
@@ -92,58 +92,57 @@ static enum assay_err begin_aside(const struct store_making *making)
     if (err != ASSAY_OK) {
         return err;
     }
-    remove_aside(making); /* Of a process that was killed. */
+    remove_aside(database); /* Of a process that was killed. */
     return mkdirat(folder, ASIDE, 0700) == 0 &&
                    mkdirat(folder, ASIDE "/db", 0700) == 0
                ? ASSAY_OK
                : store_err_from_errno(errno);
 }
 
-enum assay_err store_making_begin(const char *dir,
-                                  struct store_making *making_out,
-                                  struct assay_fault *fault_out)
+enum assay_err store_new_database_begin(const char *dir,
+                                        struct store_new_database *database_out,
+                                        struct assay_fault *fault_out)
 {
-    struct store_making making = {.dir = dir, .folder = -1};
+    struct store_new_database database = {.dir = dir, .folder = -1};
     struct stat status;
     enum assay_err err;
 
-    if (snprintf(making.path, sizeof(making.path), "%s/%s", dir, ASIDE) >=
-        (int)sizeof(making.path)) {
+    if (snprintf(database.path, sizeof(database.path), "%s/%s", dir, ASIDE) >=
+        (int)sizeof(database.path)) {
         return ASSAY_E_LIMIT;
     }
-    making.is_new = stat(dir, &status) != 0;
+    database.is_new = stat(dir, &status) != 0;
     err = store_folder_make(dir);
     if (err == ASSAY_OK) {
-        err = store_folder_open(dir, &making.folder, fault_out);
+        err = store_folder_open(dir, &database.folder, fault_out);
     }
     if (err != ASSAY_OK) {
         return err;
     }
-    err = begin_aside(&making);
+    err = begin_aside(&database);
     if (err != ASSAY_OK) {
         /* Without the lock, what lies aside is another process's. */
         if (err == ASSAY_E_STOPPED) {
-            system_files_close(making.folder);
+            system_files_close(database.folder);
         } else {
-            store_making_end(&making);
+            store_new_database_end(&database);
         }
         return err;
     }
-    *making_out = making;
+    *database_out = database;
     return ASSAY_OK;
 }
 
-enum assay_err store_making_place(struct store_making *making)
+enum assay_err store_new_database_place(struct store_new_database *database)
 {
-    const int folder = making->folder;
-    int database = -1;
-    enum assay_err err =
-        system_files_folder(folder, ASIDE "/db", false, &database);
+    const int folder = database->folder;
+    int fd = -1;
+    enum assay_err err = system_files_folder(folder, ASIDE "/db", false, &fd);
 
     if (err == ASSAY_OK) {
-        err = system_files_sync(database);
+        err = system_files_sync(fd);
     }
-    system_files_close(database);
+    system_files_close(fd);
     if (err != ASSAY_OK) {
         return err;
     }
@@ -158,16 +157,16 @@ enum assay_err store_making_place(struct store_making *making)
         (void)renameat(folder, "db", folder, ASIDE "/db");
         return err;
     }
-    making->is_new = false;
+    database->is_new = false;
     return ASSAY_OK;
 }
 
-void store_making_end(struct store_making *making)
+void store_new_database_end(struct store_new_database *database)
 {
-    remove_aside(making);
-    if (making->is_new) {
-        (void)rmdir(making->dir);
+    remove_aside(database);
+    if (database->is_new) {
+        (void)rmdir(database->dir);
     }
-    system_files_close(making->folder);
-    making->folder = -1;
+    system_files_close(database->folder);
+    database->folder = -1;
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * endings.h - a memory of which logs can have lost records: those of grants
+ * ended_logs.h - a memory of which logs can have lost records: those of grants
  * that some revocation names, and those of teams with a rotation. All others
  * are whole, without asking the rules. Not installed.
  *
@@ -8,32 +8,32 @@
  * grows; a view may find in it what is younger than itself, which costs a
  * look at the rules and nothing else.
  */
-#ifndef ASSAY_STORE_ENDINGS_H
-#define ASSAY_STORE_ENDINGS_H
+#ifndef ASSAY_STORE_ENDED_LOGS_H
+#define ASSAY_STORE_ENDED_LOGS_H
 
 #include "view.h"
 
-struct store_endings;
+struct store_ended_logs;
 
 ASSAY_MUST_CHECK
-enum assay_err store_endings_new(struct store_endings **endings_out);
+enum assay_err store_ended_logs_new(struct store_ended_logs **endings_out);
 
 /* Accepts NULL. */
-void store_endings_free(struct store_endings *endings);
+void store_ended_logs_free(struct store_ended_logs *ended_logs);
 
 /* Takes in what the view shows and was not seen before: each revoke and
  * rotate record once in the life of the ledger. Errors are the view's, and
  * ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
-enum assay_err store_endings_update(struct store_endings *endings,
-                                    struct store_view *view);
+enum assay_err store_ended_logs_update(struct store_ended_logs *ended_logs,
+                                       struct store_view *view);
 
 /* Whether nothing was ended anywhere. */
-bool store_endings_are_empty(struct store_endings *endings);
+bool store_ended_logs_are_empty(struct store_ended_logs *ended_logs);
 
 /* Whether a log of that grant and team can have lost records. */
-bool store_endings_concern(struct store_endings *endings,
-                           const struct assay_id *grant,
-                           const struct assay_id *team);
+bool store_ended_logs_concern(struct store_ended_logs *ended_logs,
+                              const struct assay_id *grant,
+                              const struct assay_id *team);
 
 #endif

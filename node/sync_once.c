@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "once.h"
+#include "sync_once.h"
 
 #include "node.h"
 
@@ -32,7 +32,8 @@ static void tell_if_alone(const struct node *node)
     }
 }
 
-void node_once_print(struct node *node, const struct node_sync_result *result)
+void node_sync_once_print(struct node *node,
+                          const struct node_sync_result *result)
 {
     const struct assay_control_progress *progress = &result->progress;
     char id[ASSAY_ID_TEXT_MAX];
