@@ -40,6 +40,12 @@ fi
 # No command may ask a question: nobody would see it.
 exec </dev/null
 
+# The stories look for signs such as ✓, which need UTF-8. A fresh system has no
+# locale set.
+if [ "$(locale charmap 2>/dev/null)" != UTF-8 ]; then
+    export LC_ALL=C.UTF-8
+fi
+
 # Ledgers of their own, away from any that the user has.
 unset ASSAY_LEDGER ASSAY_PASSPHRASE_FILE ASSAY_NEW_PASSPHRASE_FILE
 scratch=

@@ -67,6 +67,12 @@ width=$(grep -v '[a-z]1[a-z0-9]\{50\}\|https*://' "$scratch/out" | wc -L)
 if [ "$width" -gt 80 ]; then
     fail "a line has $width columns"
 fi
+
+# The short story, on a system without a locale.
+LC_ALL=C "$ASSAY_SOURCE_DIR/samples/demo.sh" "$ASSAY_BIN" "$ASSAYD_BIN" \
+    >"$scratch/out" </dev/null
+shows 'now at valley: MISLEADING'
+
 if [ -n "$(ls -A "$TMPDIR")" ]; then
     fail "the demonstration left something behind"
 fi
