@@ -19,6 +19,29 @@ static void update(struct search_index *index, void *context)
     store_view_end(view);
 }
 
+/* A vacuum copies the index, with its drafts. SQLite would put the copy into
+ * /var/tmp, which may lie outside an encrypted volume. */
+static void vacuum(struct search_index *index)
+{
+    struct assay_buffer script = {0};
+
+    assay_buffer_add(&script,
+                     assay_bytes_of("PRAGMA temp_store_directory = '"));
+    for (const char *at = store_ledger_dir(index->ledger); *at != '\0'; at++) {
+        if (*at == '\'') {
+            assay_buffer_add_byte(&script, '\'');
+        }
+        assay_buffer_add_byte(&script, (uint8_t)*at);
+    }
+    assay_buffer_add(&script,
+                     assay_bytes_of("/" SEARCH_INDEX_FOLDER "'; VACUUM"));
+    assay_buffer_add_byte(&script, 0);
+    if (search_sql_ok(&index->sql, assay_buffer_err(&script))) {
+        search_sql_script(&index->sql, (const char *)script.data);
+    }
+    assay_buffer_clear(&script);
+}
+
 /* Deleted words stay in the segments of FTS5 until they are merged, in unused
  * parts of pages until a vacuum, and in the log until it is truncated. */
 static void wipe(struct search_index *index, void *context)
@@ -32,7 +55,7 @@ static void wipe(struct search_index *index, void *context)
     search_postings_prune(index);
     search_index_save(index);
     search_sql_end(sql);
-    search_sql_script(sql, "VACUUM");
+    vacuum(index);
     if (search_sql_value(search_sql_begin(
             sql, "PRAGMA wal_checkpoint(TRUNCATE)", NULL, 0)) != 0) {
         (void)search_sql_ok(sql, ASSAY_E_BUSY);

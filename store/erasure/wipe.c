@@ -6,6 +6,7 @@
 
 #include <errno.h>
 #include <stdlib.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #define HEAD sizeof(struct store_page_head)
@@ -232,6 +233,27 @@ static enum assay_err see_tree(struct wiping *wiping, size_t root)
     return err;
 }
 
+/* A commit that failed may have left pages behind the last one. */
+static enum assay_err zero_tail(const struct wiping *wiping)
+{
+    struct stat file;
+
+    if (fstat(wiping->fd, &file) != 0) {
+        return system_files_err(errno);
+    }
+    for (size_t at = wiping->page_count * wiping->page_size;
+         at < (size_t)file.st_size; at += wiping->page_size) {
+        const size_t left = (size_t)file.st_size - at;
+        const size_t len = left < wiping->page_size ? left : wiping->page_size;
+        const ssize_t put = pwrite(wiping->fd, wiping->zeros, len, (off_t)at);
+
+        if (put != (ssize_t)len) {
+            return system_files_err(put < 0 ? errno : EIO);
+        }
+    }
+    return fdatasync(wiping->fd) == 0 ? ASSAY_OK : system_files_err(errno);
+}
+
 static enum assay_err write_zeros(const struct wiping *wiping)
 {
     for (size_t number = 0; number < wiping->page_count; number++) {
@@ -245,7 +267,7 @@ static enum assay_err write_zeros(const struct wiping *wiping)
             return system_files_err(put < 0 ? errno : EIO);
         }
     }
-    return fdatasync(wiping->fd) == 0 ? ASSAY_OK : system_files_err(errno);
+    return zero_tail(wiping);
 }
 
 static enum assay_err wipe(struct wiping *wiping,

@@ -168,10 +168,18 @@ def wrong_lists_are_refused(folder, _):
     check(not os.path.exists(ledger.path), "something was restored")
 
 
+def pages_that_a_failed_write_left_behind_the_last(folder, _):
+    desk = Desk(folder).add_check()
+    with open(f"{desk.path}/db/data.mdb", "ab") as file:
+        file.write(bytes(1 << 20) + SECRET.encode().ljust(5000))
+    desk("erase", desk.claim, "--all", "--reason", "Order 12/34")
+    desk.expect_clean()
+
+
 new.main([
     a_sync_with_five_peers, an_import_also_after_the_team_was_dropped,
     a_repair_that_loses_the_list_in_the_database, a_restore_of_an_older_backup,
     a_restore_from_before_the_record_and_its_retraction,
     a_move_to_another_machine, a_running_node_that_wrote_the_text,
-    wrong_lists_are_refused,
+    wrong_lists_are_refused, pages_that_a_failed_write_left_behind_the_last,
 ])
