@@ -118,6 +118,7 @@ static const struct relation_word relation_words[] = {
     {ASSAY_REL_RELEASES, "releases"},
     {ASSAY_REL_RELEASED_BY, "released-by"},
     {ASSAY_REL_REVIEWS, "reviews"},
+    {ASSAY_REL_EDITED_FROM, "edited-from"},
     {ASSAY_REL_SAME_AS, "same-as"},
     {ASSAY_REL_CONTRADICTS, "contradicts"},
     {ASSAY_REL_PART_OF, "part-of"},

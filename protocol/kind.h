@@ -49,6 +49,7 @@ enum assay_relation {
     ASSAY_REL_RELEASES = 9,     /* A waiting record that it publishes. */
     ASSAY_REL_RELEASED_BY = 10, /* What published a record that it names. */
     ASSAY_REL_REVIEWS = 12,     /* The verdict that it puts under review. */
+    ASSAY_REL_EDITED_FROM = 13, /* The capture of which it is a copy. */
     ASSAY_REL_SAME_AS = 16,     /* The kinds of link; 16 to 31 are theirs. */
     ASSAY_REL_CONTRADICTS = 17,
     ASSAY_REL_PART_OF = 18,

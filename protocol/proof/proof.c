@@ -4,6 +4,7 @@
 #include "../buffer.h"
 #include "../check.h"
 #include "../rules/endorsement.h"
+#include "../rules/holding.h"
 #include "../rules/names.h"
 #include "../rules/profile.h"
 #include "../rules/retraction.h"
@@ -144,6 +145,7 @@ static enum assay_err find(const struct assay_proof *proof,
     const struct assay_proof_item *item = &verdict->item;
     const struct assay_authority *authority = item->validity.authority;
     struct assay_finding *finding = &verdict->finding;
+    bool defers = false;
     enum assay_err err;
 
     *finding = (struct assay_finding){
@@ -163,7 +165,12 @@ static enum assay_err find(const struct assay_proof *proof,
     err =
         assay_endorsement_count(&proof->set.view, proof->validity, &finding->id,
                                 authority, &verdict->signoff_count);
-    finding->is_published = verdict->signoff_count >= authority->signoffs;
+    if (err == ASSAY_OK) {
+        err = assay_holding_defers(&proof->set.view, proof->validity,
+                                   item->record, &defers);
+    }
+    finding->is_published =
+        verdict->signoff_count >= authority->signoffs && !defers;
     return err;
 }
 
@@ -173,7 +180,8 @@ static enum assay_err find_word_and_basis(const struct assay_proof *proof,
 {
     struct assay_profile_now now;
     enum assay_err err =
-        assay_profile_find(&proof->set.view, proof->validity, &of->team, &now);
+        assay_profile_find_at(&proof->set.view, proof->validity, &of->team,
+                              verdict->item.record->payload.time_s, &now);
 
     if (err != ASSAY_OK) {
         return err;

@@ -72,6 +72,50 @@ enum assay_err assay_holding_waits(const struct assay_log_view *view,
     return ASSAY_OK;
 }
 
+/* A proof has no publish record for words that it has. */
+static enum assay_err waits_in(const struct assay_log_view *view,
+                               struct assay_validity *validity,
+                               const struct assay_record *record,
+                               bool *waits_out)
+{
+    *waits_out = false;
+    return view->load_step != NULL && record->body.data != NULL
+               ? ASSAY_OK
+               : assay_holding_waits(view, validity, record, waits_out);
+}
+
+/* RECORDS 12.1: "A verdict that waits MUST count as not published if it names
+ * with supersedes a held record that does not wait." */
+enum assay_err assay_holding_defers(const struct assay_log_view *view,
+                                    struct assay_validity *validity,
+                                    const struct assay_record *verdict,
+                                    bool *defers_out)
+{
+    const struct assay_payload *payload = &verdict->payload;
+    struct assay_record old;
+    bool waits = false;
+    bool old_waits = true;
+    enum assay_err err =
+        assay_record_about(verdict, ASSAY_REL_SUPERSEDES) == NULL
+            ? ASSAY_OK
+            : waits_in(view, validity, verdict, &waits);
+
+    for (size_t i = 0;
+         err == ASSAY_OK && waits && old_waits && i < payload->about_count;
+         i++) {
+        if (payload->about[i].relation == ASSAY_REL_SUPERSEDES) {
+            err = view->load(view->context, &payload->about[i].id, &old);
+            err = err == ASSAY_OK ? waits_in(view, validity, &old, &old_waits)
+                                  : err;
+            err = err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+        }
+    }
+    if (err == ASSAY_OK) {
+        *defers_out = !old_waits;
+    }
+    return err;
+}
+
 static bool read_node(const struct assay_record *record,
                       struct assay_key *key_out)
 {

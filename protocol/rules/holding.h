@@ -32,6 +32,14 @@ enum assay_err assay_holding_waits(const struct assay_log_view *view,
                                    const struct assay_record *record,
                                    bool *waits_out);
 
+/* Whether a verdict waits and names one that doesn't with supersedes. It then
+ * counts as not published, whatever sign-offs it has. */
+ASSAY_MUST_CHECK
+enum assay_err assay_holding_defers(const struct assay_log_view *view,
+                                    struct assay_validity *validity,
+                                    const struct assay_record *verdict,
+                                    bool *defers_out);
+
 /* A node of a desk. */
 struct assay_desk_node {
     uint64_t cursor; /* Begin with 0. */

@@ -22,6 +22,7 @@ struct origins {
 struct search {
     const struct assay_log_view *view;
     struct assay_validity *validity;
+    uint64_t until_s;
     size_t root; /* As in a place. */
     struct origins origins;
     struct assay_profile profile;
@@ -101,7 +102,8 @@ static enum assay_err lay_root(struct search *search,
     while (err == ASSAY_OK) {
         err = view->next_naming(view->context, root, ASSAY_KIND_PROFILE,
                                 &cursor, &record);
-        if (err != ASSAY_OK || !assay_id_equal(&record.payload.auth, root)) {
+        if (err != ASSAY_OK || !assay_id_equal(&record.payload.auth, root) ||
+            record.payload.time_s > search->until_s) {
             continue;
         }
         err = assay_validity_of(search->validity, &record, &result);
@@ -139,7 +141,17 @@ enum assay_err assay_profile_find(const struct assay_log_view *view,
                                   const struct assay_id *team,
                                   struct assay_profile_now *now_out)
 {
-    struct search search = {.view = view, .validity = validity};
+    return assay_profile_find_at(view, validity, team, UINT64_MAX, now_out);
+}
+
+enum assay_err assay_profile_find_at(const struct assay_log_view *view,
+                                     struct assay_validity *validity,
+                                     const struct assay_id *team,
+                                     uint64_t time_s,
+                                     struct assay_profile_now *then_out)
+{
+    struct search search = {
+        .view = view, .validity = validity, .until_s = time_s};
     struct assay_id grant;
     enum assay_err err = assay_validity_root(validity, team, &grant);
 
@@ -149,9 +161,9 @@ enum assay_err assay_profile_find(const struct assay_log_view *view,
     if (err != ASSAY_OK) {
         return err;
     }
-    now_out->profile = search.profile;
+    then_out->profile = search.profile;
     for (size_t i = 0; i <= ASSAY_RATING_COUNT; i++) {
-        now_out->word_from[i] = search.origins.words[i].id;
+        then_out->word_from[i] = search.origins.words[i].id;
     }
     return ASSAY_OK;
 }

@@ -25,4 +25,13 @@ enum assay_err assay_profile_find(const struct assay_log_view *view,
                                   const struct assay_id *team,
                                   struct assay_profile_now *now_out);
 
+/* The same from the founding record and the profiles that state a time up to
+ * time_s. It gives the word for a verdict of that time that has no label. */
+ASSAY_MUST_CHECK
+enum assay_err assay_profile_find_at(const struct assay_log_view *view,
+                                     struct assay_validity *validity,
+                                     const struct assay_id *team,
+                                     uint64_t time_s,
+                                     struct assay_profile_now *then_out);
+
 #endif

@@ -3,6 +3,7 @@
 
 #include "../kinds/team.h"
 #include "endorsement.h"
+#include "holding.h"
 #include "retraction.h"
 
 struct search {
@@ -145,13 +146,17 @@ enum assay_err assay_review_is_superseded(const struct assay_log_view *view,
 
     while (err == ASSAY_OK && !is_superseded) {
         size_t count = 0;
+        bool defers = false;
 
         err = find_next(&search, ASSAY_KIND_VERDICT, ASSAY_REL_SUPERSEDES);
         if (err == ASSAY_OK &&
             (claim == NULL || assay_record_is_on(&search.found, claim))) {
             err = assay_endorsement_count(view, validity, &search.found.id,
                                           search.by, &count);
-            is_superseded = count >= search.by->signoffs;
+            err = err == ASSAY_OK ? assay_holding_defers(view, validity,
+                                                         &search.found, &defers)
+                                  : err;
+            is_superseded = count >= search.by->signoffs && !defers;
         }
     }
     if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND) {

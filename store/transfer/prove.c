@@ -55,20 +55,33 @@ static enum assay_err add_name(struct maker *maker, const struct assay_id *team)
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
-/* Adds the records that give a team's words for the ratings. */
+/* Adds the records that give a team's words for the ratings at a time. */
 static enum assay_err add_words(struct maker *maker,
-                                const struct assay_id *team)
+                                const struct assay_id *team, uint64_t time_s)
 {
-    struct assay_profile_now now;
-    enum assay_err err = assay_profile_find(store_view_logs(maker->view),
-                                            maker->validity, team, &now);
+    struct assay_profile_now then;
+    enum assay_err err = assay_profile_find_at(
+        store_view_logs(maker->view), maker->validity, team, time_s, &then);
 
     for (size_t i = 1; err == ASSAY_OK && i <= ASSAY_RATING_COUNT; i++) {
-        if (now.profile.words[i].data != NULL) {
-            err = add_id(maker, &now.word_from[i]);
+        if (then.profile.words[i].data != NULL) {
+            err = add_id(maker, &then.word_from[i]);
         }
     }
     return err;
+}
+
+static enum assay_err add_words_of(struct maker *maker,
+                                   const struct assay_record *verdict)
+{
+    const struct assay_authority *author = NULL;
+    enum assay_err err = assay_validity_authority(
+        maker->validity, assay_record_log(verdict), &author);
+
+    if (err != ASSAY_OK || author == NULL) {
+        return err == ASSAY_E_AUTH ? ASSAY_OK : err;
+    }
+    return add_words(maker, &author->team, verdict->payload.time_s);
 }
 
 /* Adds the records that end a grant. */
@@ -115,7 +128,13 @@ static enum assay_err add_authority(struct maker *maker, uint64_t lsn)
         err = add_name(maker, &record->id);
     }
     if (err == ASSAY_OK && record->payload.kind == ASSAY_KIND_FOUND) {
-        err = add_words(maker, &record->id);
+        err = add_words(maker, &record->id, UINT64_MAX);
+    }
+    if (err == ASSAY_OK && record->payload.kind == ASSAY_KIND_VERDICT) {
+        err = add_words_of(maker, record);
+    }
+    if (err == ASSAY_OK && record->body.data == NULL) {
+        err = store_evidence_release(maker->view, record, &maker->records);
     }
     return err;
 }

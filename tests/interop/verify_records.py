@@ -49,7 +49,7 @@ RELATIONS = {
     1: "on", 2: "capture", 3: "cites", 4: "supersedes", 5: "erases",
     6: "rests-on", 7: "belongs-to",
     8: "held-for", 9: "releases", 10: "released-by",
-    12: "reviews",
+    12: "reviews", 13: "edited-from",
     16: "same-as", 17: "contradicts", 18: "part-of", 19: "translation-of",
     20: "repeats", 21: "replaces", 22: "apart",
 }

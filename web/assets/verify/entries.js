@@ -16,7 +16,18 @@ import { memberName, profileOf } from "./rules/names.js";
  * @param {Rules} rules
  * @param {SignedRecord} verdict
  */
+function wordOf(rules, verdict) {
+  const { label, rating } = rules.bodyOf(verdict) ?? {};
+  const team = rules.authorOf(verdict)?.team;
+  return label ?? (team && profileOf(rules, team, verdict.time).words[rating]);
+}
+
+/**
+ * @param {Rules} rules
+ * @param {SignedRecord} verdict
+ */
 const judgeVerdict = (rules, verdict) => ({
+  word: wordOf(rules, verdict),
   signoffs: rules.signoffsOf(verdict),
   signoffsNeeded: rules.authorOf(verdict)?.signoffs ?? 0,
   isPublished: rules.isPublished(verdict),

@@ -39,6 +39,7 @@ export const RELATION = {
   releases: 9,
   releasedBy: 10,
   reviews: 12,
+  editedFrom: 13,
   sameAs: 16,
   contradicts: 17,
   partOf: 18,

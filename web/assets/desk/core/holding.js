@@ -47,7 +47,7 @@ export async function mark(batch, draft, mustWait = false) {
     mustWait ||
     INSIDE.includes(draft.kind) ||
     (PARTS.includes(draft.kind) && holds(batch)) ||
-    entries.some(waits);
+    entries.some((one, i) => waits(one) && about[i][0] !== RELATION.editedFrom);
   const whole = { ...draft, about };
   return {
     draft: isHeld ? heldFor(whole, me.team) : whole,

@@ -92,7 +92,13 @@ export class Rules extends Authority {
   /** @param {SignedRecord} verdict */
   isPublished(verdict) {
     const needed = this.authorOf(verdict)?.signoffs ?? Infinity;
-    return this.signoffsOf(verdict) >= needed;
+    // A correction that waits leaves the published verdict as it is (12.1).
+    const defers =
+      this.isWaiting(verdict) &&
+      named(verdict, RELATION.supersedes)
+        .flatMap((id) => this.proof.records.get(id) ?? [])
+        .some((old) => !this.isWaiting(old));
+    return this.signoffsOf(verdict) >= needed && !defers;
   }
 
   /**

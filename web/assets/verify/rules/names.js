@@ -25,10 +25,13 @@ const inLog = (rules, { id }, kind) =>
  * A team's name, and its own words for ratings.
  * @param {Rules} rules
  * @param {Team} team
+ * @param {number} [time] As they were then.
  * @returns {{name?: string, words: Record<string, string>}}
  */
-export function profileOf(rules, { roots }) {
-  const later = roots.flatMap((root) => inLog(rules, root, KIND.profile));
+export function profileOf(rules, { roots }, time = Infinity) {
+  const later = roots
+    .flatMap((root) => inLog(rules, root, KIND.profile))
+    .filter((profile) => profile.time <= time);
   const profiles = [roots[0], ...later].map((each) => fieldsOf(each) ?? {});
   return {
     name: profiles.findLast((profile) => profile.name)?.name,

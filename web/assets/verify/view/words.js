@@ -37,8 +37,8 @@ export function element(name, attributes, ...children) {
 }
 
 /** @type {(say: Say, verdict: Entry) => string} */
-export const ratingWord = (say, { body, team }) =>
-  body?.label ?? team?.words[body?.rating] ?? say(`rating.${body?.rating}`);
+export const ratingWord = (say, { body, word }) =>
+  word ?? say(`rating.${body?.rating}`);
 
 /** @param {Chain} chain */
 export function countedVerdicts({ records, joint }) {
