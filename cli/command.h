@@ -15,7 +15,8 @@ enum cli_exit {
     CLI_REFUSED = 3,       /* The input is refused. */
     CLI_ENVIRONMENT = 4,   /* No ledger, no space, no permission. */
     CLI_INTERRUPTED = 130, /* As the shell says it: interrupt.h. */
-    CLI_UNREAD = 141       /* The same: whoever read the output has gone. */
+    CLI_UNREAD = 141,      /* The same: whoever read the output has gone. */
+    CLI_TRIED = 256 /* Never an exit code: a dry run has reached its write. */
 };
 
 struct cli_context;
@@ -33,6 +34,13 @@ struct cli_command {
     enum cli_exit (*run)(struct cli_context *context,
                          const struct cli_args *args);
 };
+
+/* A command with these options shows its effect (write/confirm.h). */
+/* clang-format off */
+#define CLI_EFFECT_OPTIONS \
+    {"dry-run", NULL, "only show what would change", false, false}, \
+    {"yes", NULL, "don't ask on a terminal", false, false}
+/* clang-format on */
 
 /* A command's place in the table. */
 struct cli_listed {

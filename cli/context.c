@@ -14,6 +14,7 @@
 #include "store/lists.h"
 #include "store/teams/follows.h"
 #include "store/where.h"
+#include "web/effect/effect.h"
 
 /* How many of several that could be meant are listed. */
 #define CANDIDATES_MAX 10
@@ -100,14 +101,52 @@ enum cli_exit cli_context_view(struct cli_context *context, uint64_t as_of_s,
 enum cli_exit cli_context_batch(const struct cli_context *context,
                                 struct store_batch **batch_out)
 {
-    return cli_context_err(
-        context, store_batch_begin(context->ledger, context->now_s, batch_out));
+    enum assay_err err =
+        store_batch_begin(context->ledger, context->now_s, batch_out);
+
+    if (err == ASSAY_OK && context->effect.is_dry_run) {
+        store_trial_mark(*batch_out);
+    }
+    return cli_context_err(context, err);
 }
 
-enum cli_exit cli_context_batch_end(const struct cli_context *context,
+enum cli_exit cli_context_effect(struct cli_context *context,
+                                 struct store_batch *batch)
+{
+    struct cli_effect *effect = &context->effect;
+    const struct web_room room = {.ledger = context->ledger};
+    const struct web_effect_request request = {
+        .room = &room,
+        .subject = effect->has_subject ? &effect->subject : NULL,
+        .at_s = context->publishing.at_s};
+    struct store_trial trial;
+
+    if (!effect->is_wanted) {
+        return CLI_DONE;
+    }
+    enum assay_err err = store_trial_begin(batch, &trial);
+    if (err == ASSAY_OK) {
+        err = web_effect_of(&trial, &request, &effect->found);
+    }
+    store_trial_end(&trial);
+    if (err != ASSAY_OK) {
+        return cli_context_err(context, err);
+    }
+    if (effect->agreed != NULL && !json_equal(effect->agreed, effect->found)) {
+        cli_report("something has changed since you were asked, so nothing was "
+                   "saved. Run the command again.");
+        return CLI_REFUSED;
+    }
+    return effect->is_dry_run ? CLI_TRIED : CLI_DONE;
+}
+
+enum cli_exit cli_context_batch_end(struct cli_context *context,
                                     struct store_batch *batch,
                                     enum cli_exit code)
 {
+    if (code == CLI_DONE) {
+        code = cli_context_effect(context, batch);
+    }
     if (code == CLI_DONE) {
         return cli_context_err(context, store_batch_commit(batch));
     }

@@ -12,6 +12,8 @@
 #include "store/view.h"
 #include "store/write/batch.h"
 
+#include <jansson.h>
+
 /* What a command was asked to publish, and who can read what it wrote. */
 struct cli_publishing {
     bool is_asked;         /* --publish or --at */
@@ -23,6 +25,17 @@ struct cli_publishing {
     bool is_warned;  /* The ledger's owner knows that records stay public. */
 };
 
+/* What a command's write changes for readers and partners. */
+struct cli_effect {
+    bool is_wanted;
+    bool
+        is_dry_run; /* No key is unlocked, no text asked for, nothing stored. */
+    bool has_subject;
+    struct assay_id subject;
+    json_t *agreed; /* Owned: what the user has said yes to, or NULL. */
+    json_t *found;  /* Owned: of the batch that ended last, or NULL. */
+};
+
 struct cli_context {
     const char *ledger_option;   /* --ledger, or NULL. */
     const char *as_option;       /* --as, or NULL: the key that signs. */
@@ -31,6 +44,7 @@ struct cli_context {
     struct store_ledger *ledger; /* Opened by cli_context_open; main closes. */
     uint64_t now_s;              /* Unix time when the command began. */
     struct cli_publishing publishing;
+    struct cli_effect effect;
 };
 
 /* The folder of the ledger: --ledger, $ASSAY_LEDGER, $XDG_DATA_HOME/assay or
@@ -55,9 +69,14 @@ enum cli_exit cli_context_view(struct cli_context *context, uint64_t as_of_s,
 enum cli_exit cli_context_batch(const struct cli_context *context,
                                 struct store_batch **batch_out);
 
-/* Commits if code is CLI_DONE. Otherwise aborts the batch, which may be NULL,
- * and returns code. */
-enum cli_exit cli_context_batch_end(const struct cli_context *context,
+/* Finds the effect of a batch, if the command shows it. CLI_TRIED in a dry run,
+ * and CLI_REFUSED if the user has agreed to another. */
+enum cli_exit cli_context_effect(struct cli_context *context,
+                                 struct store_batch *batch);
+
+/* Commits if code and cli_context_effect are CLI_DONE. Otherwise aborts the
+ * batch, which may be NULL, and returns that code. */
+enum cli_exit cli_context_batch_end(struct cli_context *context,
                                     struct store_batch *batch,
                                     enum cli_exit code);
 

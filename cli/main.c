@@ -20,6 +20,7 @@
 #include "spool.h"
 #include "store/guard.h"
 #include "values.h"
+#include "write/confirm.h"
 #include "write/input.h"
 #include "write/visibility.h"
 
@@ -113,7 +114,7 @@ static enum cli_exit run_command(struct cli_context *context,
         struct cli_spool spool;
 
         cli_spool_begin(&spool, command);
-        code = command->run(context, args);
+        code = cli_confirm_run(context, command, args);
         if (code != CLI_INTERRUPTED && code != CLI_ENVIRONMENT) {
             cli_erasing_finish(context);
         }

@@ -158,6 +158,7 @@ struct store_view {
     uint64_t commits; /* What it shows; also while it rests. */
     size_t learnt;    /* Records that the rules have read. */
     bool is_batch;    /* Its transaction is a batch's, which ends it. */
+    bool is_trial;    /* It shows a commit that may never come. */
     bool is_doubted;  /* Its rows are being checked, and not believed. */
     struct store_filter mask; /* With one, its transaction is borrowed. */
     uint64_t as_of_s;

@@ -2,8 +2,11 @@
 #include "stored_check.h"
 
 #include "protocol/reading/ascii.h"
+#include "protocol/rules/review.h"
 #include "store/desk/gate.h"
 #include "store/desk/stage.h"
+#include "store/fact_check/verdicts.h"
+#include "store/fact_check/wordings.h"
 #include "store/log.h"
 #include "store/refs.h"
 
@@ -74,7 +77,7 @@ static void take_claim(struct store_view *view, struct workflow_check *held)
     check->texts[FMT_CHECK_CLAIM_LANG] = claim->lang;
     check->topics =
         (struct fmt_check_texts){claim->topics.items, claim->topics.count};
-    check->appearances.items = held->appearances;
+    check->appearances = (struct fmt_check_texts){held->appearances, 0};
     for (size_t i = 0; i < claim->place_count; i++) {
         const struct assay_bytes url =
             workflow_check_address(view, &claim->places[i]);
@@ -102,7 +105,8 @@ static enum assay_err read_claim(struct store_view *view,
         return ASSAY_E_NOT_FOUND;
     }
     take_claim(view, held);
-    held->is_withdrawn = stage.is_dropped || held->item.is_retracted ||
+    held->is_withdrawn = (stage.is_dropped && !stage.is_replaced) ||
+                         held->item.is_retracted ||
                          held->item.validity.state != ASSAY_STANDS;
     err = store_gate_shows(view, STORE_ANYBODY, &row.record, &held->is_public);
     return err == ASSAY_OK && held->is_public
@@ -112,45 +116,30 @@ static enum assay_err read_claim(struct store_view *view,
 }
 
 /* The newer verdict may be on a better wording of the claim. */
-static enum assay_err weigh_newer(struct store_view *view,
-                                  struct store_row *newer,
-                                  struct workflow_check *held)
-{
-    struct store_approvals approvals;
-    struct store_item item;
-    enum assay_err err = store_item_fill(view, newer, false, &item);
-
-    if (err != ASSAY_OK || item.validity.state != ASSAY_STANDS ||
-        item.is_retracted ||
-        !assay_id_equal(&item.validity.authority->team,
-                        &held->item.validity.authority->team)) {
-        return err;
-    }
-    err = store_stage_approvals(view, &item.id, item.validity.authority,
-                                &approvals);
-    held->has_newer = true;
-    held->is_replaced = err == ASSAY_OK && approvals.lacking == 0;
-    return err;
-}
-
 static enum assay_err weigh_verdict(struct store_view *view,
                                     struct workflow_check *held)
 {
-    const struct assay_id *id = &held->item.id;
+    const struct assay_authority *author = held->item.validity.authority;
+    struct assay_validity *validity = NULL;
     struct store_approvals approvals;
     struct store_row row;
     uint64_t cursor = 0;
-    enum assay_err err = store_stage_approvals(
-        view, id, held->item.validity.authority, &approvals);
+    enum assay_err err =
+        store_stage_approvals(view, &held->item.id, author, &approvals);
 
     held->check.texts[FMT_CHECK_DESK] = held->item.team_name;
     held->is_public &= err == ASSAY_OK && approvals.lacking == 0;
-    while (err == ASSAY_OK && !held->is_replaced) {
-        err = store_refs_next(view, id, ASSAY_KIND_VERDICT, &cursor, &row);
-        if (err == ASSAY_OK &&
-            assay_record_names(&row.record, ASSAY_REL_SUPERSEDES, id)) {
-            err = weigh_newer(view, &row, held);
-        }
+    if (err == ASSAY_OK) {
+        err = store_verdicts_newer(view, &held->item, &cursor, &row);
+        held->has_newer = err == ASSAY_OK;
+    }
+    if (err == ASSAY_OK) {
+        err = store_view_validity(view, &validity);
+    }
+    if (err == ASSAY_OK) {
+        err = assay_review_is_superseded(store_view_logs(view), validity,
+                                         &held->row.record, author, NULL,
+                                         &held->is_replaced);
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
@@ -185,8 +174,9 @@ static enum assay_err add_source(struct store_view *view, struct store_row *row,
     return err;
 }
 
-/* A verdict on a corrected claim cites sources of the earlier wording. */
+/* A verdict may cite the sources of another claim. */
 static enum assay_err add_cited_elsewhere(struct store_view *view,
+                                          const struct assay_joined *wordings,
                                           struct workflow_check *held)
 {
     const struct assay_payload *payload = &held->row.record.payload;
@@ -194,13 +184,72 @@ static enum assay_err add_cited_elsewhere(struct store_view *view,
     enum assay_err err = ASSAY_OK;
 
     for (size_t i = 0; err == ASSAY_OK && i < payload->about_count; i++) {
-        if (payload->about[i].relation == ASSAY_REL_CITES &&
+        const bool is_source =
+            payload->about[i].relation == ASSAY_REL_CITES &&
             store_view_by_id(view, &payload->about[i].id, &row) == ASSAY_OK &&
-            row.record.payload.kind == ASSAY_KIND_SOURCE &&
-            !assay_record_is_on(&row.record, &held->claim_id)) {
+            row.record.payload.kind == ASSAY_KIND_SOURCE;
+        const struct assay_id *on =
+            is_source ? assay_record_about(&row.record, ASSAY_REL_ON) : NULL;
+
+        if (on != NULL &&
+            assay_joining_index(wordings, on) == wordings->count) {
             err = add_source(view, &row, held);
         }
     }
+    return err;
+}
+
+static enum assay_err add_sources_on(struct store_view *view,
+                                     const struct assay_id *claim,
+                                     struct workflow_check *held)
+{
+    struct store_row row;
+    uint64_t cursor = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK) {
+        err = store_refs_next(view, claim, ASSAY_KIND_SOURCE, &cursor, &row);
+        if (err == ASSAY_OK && assay_record_is_on(&row.record, claim)) {
+            err = add_source(view, &row, held);
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+static bool is_published(void *view, const struct store_row *row)
+{
+    bool shows = false;
+
+    return store_gate_shows(view, STORE_ANYBODY, &row->record, &shows) ==
+               ASSAY_OK &&
+           shows;
+}
+
+/* Most checks never changed, and are not worth the walk over a chain. */
+static enum assay_err read_notice(struct store_view *view, bool is_reworded,
+                                  struct workflow_check *held)
+{
+    const struct assay_id *team = &held->item.validity.authority->team;
+    const struct store_chain_options options = {.own_teams = team,
+                                                .own_team_count = 1,
+                                                .ignores_trust = true,
+                                                .filter = {is_published, view}};
+    struct store_event notice = {.kind = STORE_EVENT_NONE};
+    struct store_chain *chain = NULL;
+    enum assay_err err = ASSAY_OK;
+
+    if (is_reworded || held->item.review.is_open ||
+        assay_record_about(&held->row.record, ASSAY_REL_SUPERSEDES) != NULL) {
+        err = store_chain_walk(view, NULL, &held->claim_id, &options, &chain);
+    }
+    if (chain != NULL) {
+        notice = store_history_notice(chain, team);
+    }
+    held->notice = notice.kind == STORE_EVENT_RETRACTED ? STORE_EVENT_CHANGED
+                                                        : notice.kind;
+    held->notice_s = notice.time_s;
+    held->notice_text = notice.text;
+    store_chain_free(chain);
     return err;
 }
 
@@ -249,25 +298,40 @@ enum assay_err workflow_check_read(struct store_view *view,
                                                      : err;
 }
 
-enum assay_err workflow_check_read_sources(struct store_view *view,
-                                           struct workflow_check *held)
+enum assay_err workflow_check_reword(struct store_view *view,
+                                     struct workflow_check *held,
+                                     struct store_wordings *wordings_out)
 {
-    struct store_row row;
-    uint64_t cursor = 0;
+    const struct assay_id signed_id = held->claim_id;
+    enum assay_err err =
+        store_wordings_find(view, &signed_id, STORE_FOR_PUBLIC, wordings_out);
+
+    if (err != ASSAY_OK || assay_id_equal(&wordings_out->current, &signed_id)) {
+        return err;
+    }
+    held->claim_id = wordings_out->current;
+    return read_claim(view, held);
+}
+
+enum assay_err workflow_check_complete(struct store_view *view,
+                                       struct workflow_check *held)
+{
+    struct store_wordings wordings;
+    enum assay_err err = workflow_check_reword(view, held, &wordings);
 
     held->sources.len = 0;
-    enum assay_err err = add_cited_elsewhere(view, held);
-    while (err == ASSAY_OK) {
-        err = store_refs_next(view, &held->claim_id, ASSAY_KIND_SOURCE, &cursor,
-                              &row);
-        if (err == ASSAY_OK &&
-            assay_record_is_on(&row.record, &held->claim_id)) {
-            err = add_source(view, &row, held);
-        }
+    if (err == ASSAY_OK) {
+        err = read_notice(view, wordings.all.count > 1, held);
+    }
+    if (err == ASSAY_OK) {
+        err = add_cited_elsewhere(view, &wordings.all, held);
+    }
+    for (size_t i = 0; err == ASSAY_OK && i < wordings.all.count; i++) {
+        err = add_sources_on(view, &wordings.all.claims[i].id, held);
     }
     held->check.sources = (void *)held->sources.data;
     held->check.source_count = held->sources.len / sizeof(*held->check.sources);
-    return err == ASSAY_E_NOT_FOUND ? assay_buffer_err(&held->sources) : err;
+    return err == ASSAY_OK ? assay_buffer_err(&held->sources) : err;
 }
 
 enum assay_err workflow_check_next(struct store_view *view,

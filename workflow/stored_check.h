@@ -10,7 +10,8 @@
 #include "formats/tables/fact_check.h"
 #include "formats/text/display.h"
 #include "protocol/buffer.h"
-#include "store/chain/chain.h"
+#include "store/fact_check/history.h"
+#include "store/fact_check/wordings.h"
 
 /* A check in the ledger. Begin with zeros, read any number of checks into it,
  * and don't move it. Texts borrow from the view. */
@@ -25,6 +26,10 @@ struct workflow_check {
     bool is_replaced;  /* By a verdict that has its sign-offs. */
     bool has_newer;    /* The same, or by a draft. */
     struct assay_bytes appearances[ASSAY_LIST_MAX];
+    /* Of a check that was completed: its review, or else its last change. */
+    enum store_event_kind notice;
+    uint64_t notice_s;
+    struct assay_bytes notice_text;
     char signed_on[FMT_TIME_MAX];
     struct assay_buffer sources;
 };
@@ -35,10 +40,19 @@ ASSAY_MUST_CHECK
 enum assay_err workflow_check_read(struct store_view *view,
                                    struct workflow_check *held);
 
-/* Adds the published sources that the check cites or its team has given. */
+/* Puts the claim's current wording in place of the one that the check is on.
+ * ASSAY_E_NOT_FOUND if the view doesn't give its body. */
 ASSAY_MUST_CHECK
-enum assay_err workflow_check_read_sources(struct store_view *view,
-                                           struct workflow_check *held);
+enum assay_err workflow_check_reword(struct store_view *view,
+                                     struct workflow_check *held,
+                                     struct store_wordings *wordings_out);
+
+/* Makes a check that was read what readers get today: with the claim's current
+ * wording, its notice, and the published sources that it cites or its team has
+ * given. ASSAY_E_NOT_FOUND as above. */
+ASSAY_MUST_CHECK
+enum assay_err workflow_check_complete(struct store_view *view,
+                                       struct workflow_check *held);
 
 /* Reads a team's next check, log by log, after the record at *cursor_lsn (begin
  * with 0). ASSAY_E_NOT_FOUND at the end. */

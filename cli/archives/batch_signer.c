@@ -11,9 +11,8 @@
 
 void cli_batch_begin(struct cli_batch_signer *writer)
 {
-    if (cli_batch_ok(writer, store_batch_begin(writer->context->ledger,
-                                               writer->context->now_s,
-                                               &writer->batch))) {
+    writer->code = cli_context_batch(writer->context, &writer->batch);
+    if (writer->code == CLI_DONE) {
         store_batch_widen(writer->batch);
         cli_interrupt_catch();
     }

@@ -72,17 +72,13 @@ static void inherit(struct signing *signing, struct store_view *view)
     /* From the end, so that citations are the first to find no room. */
     for (size_t i = payload->about_count; i > 0; i--) {
         const struct assay_about *about = &payload->about[i - 1];
-        /* A draft that is never approved supersedes nothing. */
-        const bool is_pending =
-            about->relation == ASSAY_REL_SUPERSEDES && !held->is_public;
         const bool is_basis = about->relation == ASSAY_REL_CITES ||
                               about->relation == ASSAY_REL_RESTS_ON;
 
-        if (is_pending ||
-            (is_basis &&
-             cli_batch_ok(signing->writer,
-                          store_stage_find(view, &about->id, &row, &stage)) &&
-             !stage.is_dropped)) {
+        if (is_basis &&
+            cli_batch_ok(signing->writer,
+                         store_stage_find(view, &about->id, &row, &stage)) &&
+            !stage.is_dropped) {
             name(signing, about->relation, &about->id);
         }
     }

@@ -6,8 +6,8 @@
 #include "store/chain/chain.h"
 #include "store/desk/imports.h"
 #include "store/desk/stage.h"
+#include "store/lsn_set.h"
 #include "store/refs.h"
-#include "store/transfer/lsn_set.h"
 
 /* Valid until the writer signs. */
 struct part {

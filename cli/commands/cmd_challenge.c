@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../report.h"
 #include "../write/statement.h"
+#include "formats/text/display.h"
 #include "protocol/kind_row.h"
+#include "store/desk/schedule.h"
 
 static const struct cli_option options[] = {
     {"reason", "TEXT",
@@ -30,17 +32,43 @@ static enum cli_exit read_target(struct store_view *view, const char *text,
     return cli_builder_about(builder, ASSAY_REL_ON, &row.record.id);
 }
 
+static void warn_of_hour(const struct cli_statement *statement)
+{
+    const struct assay_id *target = &statement->builder.store.about[0].id;
+    const struct assay_authority us = {.team = statement->signer.team};
+    struct store_schedule schedule;
+    struct store_row row;
+    char when[FMT_TIME_MAX];
+    char id[ASSAY_ID_TEXT_MAX];
+
+    if (store_view_by_id(statement->view, target, &row) != ASSAY_OK) {
+        return;
+    }
+    const struct assay_id *on = assay_record_about(&row.record, ASSAY_REL_ON);
+    if (store_schedule_find(statement->view, on != NULL ? on : target, &us,
+                            &schedule) == ASSAY_OK &&
+        schedule.state == STORE_SCHEDULE_SET) {
+        fmt_time_words(schedule.at_s, when);
+        fmt_id_short(ASSAY_ID_RECORD, schedule.id.hash, 0, id);
+        cli_note("An objection doesn't stop this check from going out at %s. "
+                 "To stop it: assay retract %s",
+                 when, id);
+    }
+}
+
 static enum cli_exit aim(struct cli_statement *statement)
 {
     enum cli_exit exit_code =
         read_target(statement->view, cli_args_positional(statement->args, 0),
                     &statement->builder);
 
-    return exit_code == CLI_DONE
-               ? cli_builder_about_options(&statement->builder, statement->view,
-                                           statement->args, "cite",
-                                           ASSAY_KIND_SOURCE, ASSAY_REL_CITES)
-               : exit_code;
+    if (exit_code != CLI_DONE) {
+        return exit_code;
+    }
+    warn_of_hour(statement);
+    return cli_builder_about_options(&statement->builder, statement->view,
+                                     statement->args, "cite", ASSAY_KIND_SOURCE,
+                                     ASSAY_REL_CITES);
 }
 
 static enum cli_exit run(struct cli_context *context,

@@ -4,6 +4,7 @@
 #include "../write/sign_publication.h"
 #include "../write/statement.h"
 #include "formats/url/clean.h"
+#include "store/fact_check/wordings.h"
 #include "web/item_id.h"
 
 static const struct cli_option options[] = {
@@ -19,10 +20,15 @@ static const struct cli_option options[] = {
     {"note", "TEXT", "tell readers what was wrong", false, false},
     {"publish", NULL, "if your team keeps drafts: publish at once", false,
      false},
+    CLI_EFFECT_OPTIONS,
     {NULL, NULL, NULL, false, false}};
 
 struct correction {
     struct assay_id old_id;
+    bool is_draft;   /* The old wording. */
+    bool has_public; /* A wording that readers have. */
+    struct assay_id public_id;
+    bool strands_verdict; /* A draft verdict stays behind on the old wording. */
     char urls[ASSAY_LIST_MAX][ASSAY_URL_MAX + 1];
     struct assay_buffer old_body; /* The claim borrows from it. */
     struct assay_claim claim;
@@ -59,6 +65,21 @@ static enum cli_exit check_old(const struct cli_statement *statement,
     return CLI_DONE;
 }
 
+static enum assay_err read_stage(struct store_view *view,
+                                 const struct store_chain *old,
+                                 struct correction *correction)
+{
+    enum assay_err err =
+        store_wordings_public(view, &old->item.id, &correction->public_id);
+
+    correction->is_draft = old->item.is_waiting;
+    correction->has_public = err == ASSAY_OK;
+    correction->strands_verdict = correction->is_draft &&
+                                  old->verdict_count > 0 &&
+                                  !old->verdicts[0].item.is_retracted;
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
 /* Fills the new claim with what the old one says. */
 static enum cli_exit read_old(const struct cli_statement *statement,
                               struct correction *correction)
@@ -83,6 +104,9 @@ static enum cli_exit read_old(const struct cli_statement *statement,
         struct assay_place *place = &correction->claim.places[i];
 
         place->url = fmt_url_without_user(place->url, correction->urls[i]);
+    }
+    if (code == CLI_DONE && err == ASSAY_OK) {
+        err = read_stage(statement->view, old, correction);
     }
     store_chain_free(old);
     return err == ASSAY_OK ? code
@@ -181,30 +205,68 @@ static enum cli_exit aim(struct cli_statement *statement)
     return code;
 }
 
-static enum cli_exit put_both(struct cli_statement *statement,
+static enum cli_exit put_link(struct cli_statement *statement,
                               struct store_batch *batch,
-                              struct assay_id *claim_out)
+                              const struct assay_id *claim,
+                              const struct assay_id *old,
+                              struct assay_bytes note)
+{
+    struct assay_id id;
+    enum cli_exit code = cli_builder_link(&statement->builder, claim,
+                                          ASSAY_REL_REPLACES, old, note);
+
+    return code == CLI_DONE
+               ? cli_signer_put(statement->context, batch, &statement->signer,
+                                &statement->builder.store, &id)
+               : code;
+}
+
+/* The note is for readers of a published wording. On the link to a draft it
+ * could go out, and tell what was taken out of that draft. */
+static enum cli_exit put_all(struct cli_statement *statement,
+                             struct store_batch *batch,
+                             struct assay_id *claim_out)
 {
     const struct correction *correction = statement->said;
     struct cli_context *context = statement->context;
-    struct cli_builder *builder = &statement->builder;
     struct assay_id id;
     enum cli_exit code = cli_signer_put(context, batch, &statement->signer,
-                                        &builder->store, claim_out);
+                                        &statement->builder.store, claim_out);
     const bool waits = context->publishing.held_count > 0;
 
-    if (code == CLI_DONE) {
-        code = cli_builder_link(builder, claim_out, ASSAY_REL_REPLACES,
-                                &correction->old_id, correction->note.text);
+    if (code == CLI_DONE && correction->is_draft) {
+        code = put_link(statement, batch, claim_out, &correction->old_id,
+                        ASSAY_BYTES_NONE);
     }
-    if (code == CLI_DONE) {
-        code = cli_signer_put(context, batch, &statement->signer,
-                              &builder->store, &id);
+    if (code == CLI_DONE && correction->has_public) {
+        code = put_link(statement, batch, claim_out, &correction->public_id,
+                        correction->note.text);
     }
-    return code == CLI_DONE && waits && cli_args_has(statement->args, "publish")
-               ? cli_publication_put(context, batch, &statement->signer,
-                                     claim_out, &id)
-               : code;
+    if (code != CLI_DONE || !waits ||
+        !cli_args_has(statement->args, "publish")) {
+        return code;
+    }
+    code =
+        cli_publication_put(context, batch, &statement->signer, claim_out, &id);
+    context->effect.subject = correction->old_id;
+    return code;
+}
+
+static void tell(const struct correction *correction,
+                 const struct assay_id *claim)
+{
+    char id[ASSAY_ID_TEXT_MAX];
+
+    fmt_id_short(ASSAY_ID_CLAIM, claim->hash, 0, id);
+    if (!correction->has_public && correction->note.text.len > 0) {
+        cli_note(
+            "Readers never saw the old wording, so the note was left out.");
+    }
+    if (correction->strands_verdict) {
+        cli_note("The verdict is on the old wording, which stays in the desk. "
+                 "Give it again: assay verdict add %s",
+                 id);
+    }
 }
 
 static enum cli_exit save(struct cli_statement *statement)
@@ -215,13 +277,14 @@ static enum cli_exit save(struct cli_statement *statement)
     enum cli_exit code = cli_context_batch(context, &batch);
 
     if (code == CLI_DONE) {
-        code = put_both(statement, batch, &claim);
+        code = put_all(statement, batch, &claim);
     }
     code = cli_context_batch_end(context, batch, code);
     if (code != CLI_DONE) {
         return code;
     }
     cli_print_id(ASSAY_ID_CLAIM, claim.hash);
+    tell(statement->said, &claim);
     return CLI_DONE;
 }
 
@@ -251,7 +314,8 @@ const struct cli_command cli_cmd_claim_correct = {
     .options = options,
     .details = "Adds a claim that takes the old one's place, and prints its "
                "id. Both stay visible, and the verdicts on either count for "
-               "both. If the meaning changes, add a separate claim "
+               "both. A draft's old words are never published. If the meaning "
+               "changes, add a separate claim "
                "instead.\n\nWhat you leave out stays as it was. A new place "
                "replaces all old places, and --topic replaces all old topics.",
     .example = "assay claim correct claim1qqqqqqqq --speaker \"B. Person\" "

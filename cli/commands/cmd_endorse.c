@@ -8,6 +8,7 @@ static const struct cli_option options[] = {
     {"note", "TEXT", "a note for readers", false, false},
     {"at", "TIME", "with the last sign-off: publish at this time", false,
      false},
+    CLI_EFFECT_OPTIONS,
     {NULL, NULL, NULL, false, false}};
 
 /* A sign-off is another person's of the same team. */

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../erasing.h"
 #include "../report.h"
-#include "../write/input.h"
-#include "../write/record_builder.h"
+#include "../write/statement.h"
 #include "../write/targets.h"
 
+#include "protocol/rules/holding.h"
 #include "store/captures/captures.h"
-#include "store/write/batch_end.h"
 #include "store/write/erase_list.h"
 
 #include <stdlib.h>
@@ -18,6 +17,7 @@ static const struct cli_option options[] = {
     {"all", NULL, "also the records that belong to it", false, false},
     {"undo", NULL, "lift your erasure, so that the text can come back", false,
      false},
+    CLI_EFFECT_OPTIONS,
     {NULL, NULL, NULL, false, false}};
 
 static bool applies(const void *args, struct store_view *view,
@@ -42,10 +42,8 @@ static enum cli_exit find_targets(struct cli_context *context,
         code = cli_context_record(view, text, 0, &targets->named);
     }
     if (code == CLI_DONE) {
-        code = cli_targets_find(targets, view,
-                                cli_args_has(args, "all")
-                                    ? STORE_DEPENDENTS_ALL
-                                    : STORE_DEPENDENTS_COPIES);
+        code =
+            cli_targets_find(context, targets, view, cli_args_has(args, "all"));
     }
     store_view_end(view);
     if (code != CLI_DONE || targets->count > 0) {
@@ -66,17 +64,19 @@ static enum cli_exit change(struct cli_context *context,
                             struct assay_bytes reason)
 {
     struct store_batch *batch = NULL;
-    enum assay_err err =
-        store_batch_begin(context->ledger, context->now_s, &batch);
+    enum assay_err err = ASSAY_OK;
+    enum cli_exit code = cli_context_batch(context, &batch);
 
+    if (code != CLI_DONE) {
+        return code;
+    }
     for (size_t i = 0; i < targets->count && err == ASSAY_OK; i++) {
         err = is_undo
                   ? store_erase_list_lift(batch, &targets->ids[i], reason)
                   : store_batch_erase(batch, &targets->ids[i], NULL, reason);
         err = err == ASSAY_E_EXISTS ? ASSAY_OK : err; /* Done meanwhile. */
     }
-    err = store_batch_end(batch, err);
-    return cli_context_err(context, err);
+    return cli_context_batch_end(context, batch, cli_context_err(context, err));
 }
 
 /* Bytes go with the body once that is durable, where they can. */
@@ -103,17 +103,39 @@ static void tell_of_bytes(struct cli_context *context,
     }
 }
 
-static enum cli_exit tell(struct cli_context *context,
-                          struct cli_targets *targets, bool is_undo)
+/* An operator's erasure is in no record, so it doesn't travel. */
+static void tell_of_nodes(struct cli_context *context,
+                          const struct assay_id *id)
+{
+    struct assay_desk_node node = {.cursor = 0};
+    struct assay_validity *validity = NULL;
+    struct store_view *view = NULL;
+    struct store_item item;
+    struct store_row row;
+
+    if (cli_context_view(context, STORE_NOW, &view) == CLI_DONE &&
+        store_item_find(view, id, &row, &item) == ASSAY_OK &&
+        item.validity.authority != NULL &&
+        store_view_validity(view, &validity) == ASSAY_OK &&
+        assay_desk_next(store_view_logs(view), validity,
+                        &item.validity.authority->team, &node) == ASSAY_OK) {
+        cli_note("Only this ledger was changed. For your desk's other nodes, "
+                 "see: assay help erasures export");
+    }
+    store_view_end(view);
+}
+
+static void tell(struct cli_context *context, const struct cli_targets *targets,
+                 bool is_undo)
 {
     if (is_undo) {
         cli_note("The text can come back now, from a file or a node that has "
                  "it, unless a retraction erases it.");
-        return cli_targets_tell(context, targets, "allow");
+        return;
     }
     tell_of_bytes(context, targets);
+    tell_of_nodes(context, &targets->named);
     cli_erasing_warn(context);
-    return cli_targets_tell(context, targets, "erase");
 }
 
 static enum cli_exit run(struct cli_context *context,
@@ -128,14 +150,14 @@ static enum cli_exit run(struct cli_context *context,
     enum cli_exit code = find_targets(context, args, &targets);
 
     if (code == CLI_DONE) {
-        code = cli_input_text(args, &reason);
+        code = cli_statement_text(context, args, &reason);
     }
     if (code == CLI_DONE) {
         code = change(context, &targets, is_undo, assay_bytes_of(reason.value));
     }
     code = cli_input_text_end(&reason, code);
     if (code == CLI_DONE) {
-        code = tell(context, &targets, is_undo);
+        tell(context, &targets, is_undo);
     }
     free(targets.ids);
     return code;

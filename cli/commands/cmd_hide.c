@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../report.h"
 #include "../write/room_choice.h"
+#include "store/fact_check/wordings.h"
 #include "web/item_id.h"
 #include "web/room/visit.h"
 
@@ -9,7 +10,7 @@
 
 /* A corrected or joined claim may have the same words. */
 static void warn_of_joined(struct cli_context *context,
-                           const struct assay_id *id)
+                           const struct assay_id *id, bool takes_all)
 {
     const struct web_room room = {.ledger = context->ledger};
     const struct store_chain_options options = {0};
@@ -19,16 +20,46 @@ static void warn_of_joined(struct cli_context *context,
     if (web_visit_begin(&visit, &room, STORE_NOW) == ASSAY_OK &&
         web_visit_chain(&visit, id, &options, &chain) == ASSAY_OK) {
         for (size_t index = 1; index <= chain->joined_count; index++) {
+            const struct store_chain *joined = store_chain_at(chain, index);
             char other[ASSAY_ID_TEXT_MAX];
 
-            web_item_id(&store_chain_at(chain, index)->item, 0, other);
-            cli_note("Another version of this claim stays visible. To hide it, "
-                     "too: assay hide %s",
-                     other);
+            web_item_id(&joined->item, 0, other);
+            if (!joined->item.is_waiting &&
+                !(takes_all && store_wordings_have(chain, joined))) {
+                cli_note(
+                    "Another version of this claim stays visible. To hide it, "
+                    "too: assay hide %s",
+                    other);
+            }
         }
     }
     store_chain_free(chain);
     web_visit_end(&visit);
+}
+
+/* reason NULL shows them again. CLI_NO if none was hidden. */
+static enum cli_exit choose_wordings(struct cli_context *context,
+                                     const struct assay_id *id,
+                                     const struct assay_bytes *reason)
+{
+    struct store_wordings wordings;
+    struct store_view *view = NULL;
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
+    enum cli_exit result = CLI_NO;
+
+    if (code == CLI_DONE) {
+        code = cli_context_err(
+            context, store_wordings_find(view, id, STORE_FOR_DESK, &wordings));
+    }
+    store_view_end(view);
+    for (size_t i = 0; code == CLI_DONE && i < wordings.all.count; i++) {
+        const enum cli_exit one = cli_choose(
+            context, STORE_CHOICE_HIDDEN, &wordings.all.claims[i].id, reason);
+
+        result = one == CLI_DONE ? CLI_DONE : result;
+        code = one == CLI_NO ? CLI_DONE : one;
+    }
+    return code == CLI_DONE ? result : code;
 }
 
 static enum cli_exit run(struct cli_context *context,
@@ -37,6 +68,7 @@ static enum cli_exit run(struct cli_context *context,
     const char *text = cli_args_positional(args, 0);
     struct assay_bytes reason = assay_bytes_of(cli_args_value(args, "reason"));
     bool undoes = cli_args_has(args, "undo");
+    const bool takes_all = cli_args_has(args, "all");
     struct assay_id id;
     enum cli_exit code;
 
@@ -44,15 +76,17 @@ static enum cli_exit run(struct cli_context *context,
         cli_report("--reason is too long. Keep it to %d bytes.", REASON_MAX);
         return CLI_REFUSED;
     }
-    code = cli_choice_find(context, text, 0, &id);
+    code =
+        cli_choice_find(context, text, takes_all ? ASSAY_KIND_CLAIM : 0, &id);
     if (code != CLI_DONE) {
         return code;
     }
     if (!undoes) {
-        warn_of_joined(context, &id);
+        warn_of_joined(context, &id, takes_all);
     }
-    code =
-        cli_choose(context, STORE_CHOICE_HIDDEN, &id, undoes ? NULL : &reason);
+    code = takes_all ? choose_wordings(context, &id, undoes ? NULL : &reason)
+                     : cli_choose(context, STORE_CHOICE_HIDDEN, &id,
+                                  undoes ? NULL : &reason);
     if (code == CLI_NO) {
         cli_report("%s is not hidden. See: assay room list", text);
     } else if (code == CLI_DONE) {
@@ -68,6 +102,7 @@ static enum cli_exit run(struct cli_context *context,
 static const struct cli_option options[] = {
     {"reason", "WORDS", "a note for yourself; readers don't see it", false,
      false},
+    {"all", NULL, "a claim in all its wordings", false, false},
     {"undo", NULL, "show the record again", false, false},
     {0}};
 

@@ -136,6 +136,7 @@ static enum cli_exit run_one(struct cli_context *context,
 static const struct cli_option options[] = {
     {"at", "TIME", "publish at this time, such as 2035-10-09T06:00:00Z", false,
      false},
+    CLI_EFFECT_OPTIONS,
     {0},
 };
 

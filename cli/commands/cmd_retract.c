@@ -5,8 +5,10 @@
 #include "../write/statement.h"
 #include "../write/targets.h"
 #include "protocol/kind_row.h"
+#include "store/fact_check/verdicts.h"
 #include "store/refs.h"
 #include "store/write/erase_aside.h"
+#include "system/array.h"
 #include "web/item_id.h"
 
 #include <stdio.h>
@@ -18,6 +20,7 @@ static const struct cli_option options[] = {
      false},
     {"erase", NULL, "ask all ledgers to remove its text, too", false, false},
     {"all", NULL, "also withdraw the records that belong to it", false, false},
+    CLI_EFFECT_OPTIONS,
     {NULL, NULL, NULL, false, false}};
 
 struct withdrawal {
@@ -26,6 +29,8 @@ struct withdrawal {
     bool erases;
     bool takes_all;
     struct cli_targets targets;
+    struct assay_id *revived; /* Withdrawn too, but not erased. */
+    size_t revived_count;
     struct cli_builder builder;
 };
 
@@ -106,11 +111,8 @@ static enum cli_exit say_withdrawn(struct store_view *view,
     struct store_item item;
     char text[ASSAY_ID_TEXT_MAX];
     char by_text[ASSAY_ID_TEXT_MAX];
-    enum assay_err err = store_view_by_id(view, id, &row);
+    enum assay_err err = store_item_find(view, id, &row, &item);
 
-    if (err == ASSAY_OK) {
-        err = store_item_fill(view, &row, false, &item);
-    }
     if (err != ASSAY_OK) {
         return cli_report_err("reading the record", err, NULL);
     }
@@ -119,6 +121,36 @@ static enum cli_exit say_withdrawn(struct store_view *view,
     cli_report("%s was already withdrawn, by %s. Nothing was saved.", text,
                by_text);
     return CLI_NO;
+}
+
+/* A verdict that was corrected must not count again because its correction,
+ * which was replaced in turn, is withdrawn. */
+static enum cli_exit add_revived(struct cli_context *context,
+                                 struct store_view *view,
+                                 struct withdrawal *withdrawal)
+{
+    struct store_lsn_set revived = {0};
+    struct store_item item;
+    struct store_row row;
+    enum assay_err err =
+        store_lsn_set_init(&revived, store_view_last_lsn(view));
+
+    if (err == ASSAY_OK) {
+        err =
+            store_verdicts_revived(view, &withdrawal->targets.named, &revived);
+    }
+    for (size_t i = 0; err == ASSAY_OK && i < revived.count; i++) {
+        err = store_view_by_lsn(view, revived.list[i], &row);
+        if (err == ASSAY_OK) {
+            err = store_item_fill(view, &row, false, &item);
+        }
+        if (err == ASSAY_OK && applies(withdrawal, view, &item)) {
+            err = SYSTEM_ARRAY_PUSH(withdrawal->revived,
+                                    withdrawal->revived_count, &item.id);
+        }
+    }
+    store_lsn_set_clear(&revived);
+    return cli_context_err(context, err);
 }
 
 static enum cli_exit aim(struct cli_context *context, const char *text,
@@ -135,20 +167,21 @@ static enum cli_exit aim(struct cli_context *context, const char *text,
         code = check_allowed(view, withdrawal);
     }
     if (code == CLI_DONE) {
-        code =
-            cli_targets_find(targets, view,
-                             withdrawal->takes_all ? STORE_DEPENDENTS_ALL
-                                                   : STORE_DEPENDENTS_COPIES);
+        code = cli_targets_find(context, targets, view, withdrawal->takes_all);
     }
     if (code == CLI_DONE && targets->count == 0) {
         code = say_withdrawn(view, &targets->named);
+    }
+    if (code == CLI_DONE && !withdrawal->takes_all) {
+        code = add_revived(context, view, withdrawal);
     }
     store_view_end(view);
     return code;
 }
 
 static enum cli_exit draft_one(struct withdrawal *withdrawal,
-                               const struct assay_id *id, const char *reason)
+                               const struct assay_id *id, const char *reason,
+                               bool erases)
 {
     const struct assay_note note = {.text = assay_bytes_of(reason)};
     struct cli_builder *builder = &withdrawal->builder;
@@ -157,7 +190,7 @@ static enum cli_exit draft_one(struct withdrawal *withdrawal,
     cli_builder_begin(builder, ASSAY_KIND_RETRACT);
     assay_note_write(&note, builder->salt, &builder->writer);
     code = cli_builder_about(builder, ASSAY_REL_ON, id);
-    if (code == CLI_DONE && withdrawal->erases) {
+    if (code == CLI_DONE && erases) {
         code = cli_builder_about(builder, ASSAY_REL_ERASES, id);
     }
     return code == CLI_DONE ? cli_builder_end(builder) : code;
@@ -174,8 +207,15 @@ static enum cli_exit write_all(struct cli_context *context,
     struct assay_id id;
     enum cli_exit code = cli_context_batch(context, &batch);
 
-    for (size_t i = 0; code == CLI_DONE && i < targets->count; i++) {
-        code = draft_one(withdrawal, &targets->ids[i], reason);
+    for (size_t i = 0;
+         code == CLI_DONE && i < targets->count + withdrawal->revived_count;
+         i++) {
+        code = i < targets->count
+                   ? draft_one(withdrawal, &targets->ids[i], reason,
+                               withdrawal->erases)
+                   : draft_one(withdrawal,
+                               &withdrawal->revived[i - targets->count],
+                               "A later verdict has replaced it.", false);
         if (code == CLI_DONE) {
             code = cli_signer_put(context, batch, &withdrawal->signer,
                                   &withdrawal->builder.store, &id);
@@ -193,13 +233,11 @@ static enum cli_exit write_all(struct cli_context *context,
     return CLI_DONE;
 }
 
-static enum cli_exit tell(struct cli_context *context, const char *text,
-                          struct withdrawal *withdrawal)
+static void tell(struct cli_context *context, const char *text,
+                 struct withdrawal *withdrawal)
 {
     const bool is_aside =
         store_erase_aside_has(context->ledger, &withdrawal->targets.ids[0]);
-    enum cli_exit code =
-        cli_targets_tell(context, &withdrawal->targets, "withdraw");
 
     if (withdrawal->takes_all && withdrawal->by.role != ASSAY_ROLE_EDITOR) {
         cli_note("Only your own records were withdrawn. An editor can withdraw "
@@ -214,7 +252,6 @@ static enum cli_exit tell(struct cli_context *context, const char *text,
                  "here now: assay erase %s%s",
                  text, withdrawal->takes_all ? " --all" : "");
     }
-    return code;
 }
 
 static enum cli_exit run_one(struct cli_context *context,
@@ -240,10 +277,11 @@ static enum cli_exit run_one(struct cli_context *context,
     }
     code = cli_input_text_end(&reason, code);
     if (code == CLI_DONE) {
-        code = tell(context, text, &withdrawal);
+        tell(context, text, &withdrawal);
     }
     cli_signer_clear(&withdrawal.signer);
     free(withdrawal.targets.ids);
+    free(withdrawal.revived);
     return code;
 }
 
@@ -265,10 +303,11 @@ const struct cli_command cli_cmd_retract = {
         "The record stays, marked as retracted. Its author and the team's "
         "editors can withdraw it. With --erase, its text is removed here, and "
         "other ledgers are asked to do the same. The saved copy of a page is "
-        "deleted, too, unless another capture uses it.\n\nThe command lists "
-        "what belongs to the record: your team's verdicts, sign-offs and "
-        "objections on it, and the sources and saved pages that nothing else "
-        "uses. --all withdraws these too. With the id of an import, the "
+        "deleted, too, unless another capture uses it.\n\n--all also withdraws "
+        "what belongs to it: a claim's other wordings, your team's verdicts, "
+        "sign-offs and answers, and the sources and saved pages that nothing "
+        "else uses. The command shows what changes for readers, and what "
+        "stays. With the id of an import, the "
         "command withdraws all its checks.",
     .example = "assay retract claim1qqqqqqqq --reason \"Entered twice.\"",
     .run = run};

@@ -217,7 +217,8 @@ static enum cli_exit write_all(struct cli_context *context,
         struct store_draft draft = {.kind = ASSAY_KIND_REVOKE,
                                     .grant = &endings->items[i].grant};
 
-        code = cli_team_put_note(context, batch, signer, &draft, note, &ids[i]);
+        code =
+            cli_team_put_ending(context, batch, signer, &draft, note, &ids[i]);
     }
     code = cli_context_batch_end(context, batch, code);
     if (code != CLI_DONE) {
@@ -280,6 +281,7 @@ static const struct cli_option options[] = {
      "invalidate everything that the key signed, except records up to a --last",
      false, false},
     {"note", "TEXT", "the reason, which everyone can read", false, false},
+    CLI_EFFECT_OPTIONS,
     {0},
 };
 
@@ -294,7 +296,9 @@ const struct cli_command cli_cmd_team_revoke = {
     .details = "The key can no longer sign for the team. To end only one of "
                "its roles, give the id of that member record. Records up to "
                "the last good one stay valid; all later ones become invalid, "
-               "whatever date they carry. This cannot be undone.",
+               "whatever date they carry. What one command wrote stays "
+               "together, and so does a set hour with its check. This cannot "
+               "be undone; --dry-run shows which checks would change.",
     .example = "assay team revoke ben --last verdict1qxyz9k2m",
     .run = run,
 };

@@ -240,7 +240,7 @@ static enum cli_exit write_rotate(struct cli_context *context,
             cli_context_err(context, take_heads(batch, &signer->grant, grant));
     }
     if (code == CLI_DONE) {
-        code = cli_team_put_note(context, batch, signer, &draft, note, &id);
+        code = cli_team_put_ending(context, batch, signer, &draft, note, &id);
     }
     code = cli_context_batch_end(context, batch, code);
     if (code != CLI_DONE) {
@@ -274,7 +274,7 @@ static enum cli_exit run(struct cli_context *context,
     struct rotation rotation = {.keys = NULL};
     struct cli_signer signer = {.secret = NULL};
     struct assay_grant grant = {.last_count = 0};
-    struct store_key_info after;
+    struct store_key_info after = {0};
     struct cli_text note = {.option = "note"};
     enum cli_exit code = prepare(context, args, &rotation, &grant);
 
@@ -284,7 +284,7 @@ static enum cli_exit run(struct cli_context *context,
     if (code == CLI_DONE) {
         code = cli_statement_read(context, &signer, args, &note);
     }
-    if (code == CLI_DONE) {
+    if (code == CLI_DONE && !context->effect.is_dry_run) {
         code = cli_root_keys_make(context, args, rotation.base, &after);
     }
     if (code == CLI_DONE) {
@@ -313,6 +313,7 @@ static const struct cli_option options[] = {
      false, true},
     {"note", "TEXT", "the reason, which everyone can read", false, false},
     CLI_ROOT_KEYS_OPTION,
+    CLI_EFFECT_OPTIONS,
     {0},
 };
 

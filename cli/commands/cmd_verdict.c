@@ -6,7 +6,7 @@
 #include "protocol/date.h"
 #include "protocol/kinds/ratings.h"
 #include "protocol/kinds/verdict.h"
-#include "store/chain/chain.h"
+#include "store/fact_check/wordings.h"
 #include "store/view_rules.h"
 #include "web/item_id.h"
 
@@ -20,6 +20,9 @@ struct said {
     struct assay_verdict verdict;
     size_t replaced_count; /* Earlier verdicts that the signer did not name, */
     struct assay_id replaced; /* and the first of them. */
+    /* A correction keeps the word of its verdict, if the rating stays. */
+    enum assay_rating kept_rating;
+    char kept_word[ASSAY_NAME_MAX + 1];
 };
 
 static const struct cli_option options[] = {
@@ -48,6 +51,7 @@ static const struct cli_option options[] = {
     {"review-url", "URL", "the web address of the published article", false,
      false},
     {"lang", "TAG", "the language of the rationale", false, false},
+    CLI_EFFECT_OPTIONS,
     {NULL, NULL, NULL, false, false}};
 
 static enum cli_exit read_options(const struct cli_args *args,
@@ -168,24 +172,6 @@ static bool picks_ours(void *context, const struct store_row *row)
            by != NULL && assay_id_equal(&by->team, &statement->signer.team);
 }
 
-/* Whether a joined claim is the first one, or an earlier wording of it. */
-static bool leads_to(const struct store_chain *first,
-                     const struct store_chain *claim)
-{
-    for (size_t step = 0;
-         claim != first && claim->is_replaced && step < first->joined_count;
-         step++) {
-        const struct assay_id *next = &claim->replaced_by;
-
-        for (size_t i = 0; i <= first->joined_count; i++) {
-            if (assay_id_equal(&store_chain_at(first, i)->item.id, next)) {
-                claim = store_chain_at(first, i);
-            }
-        }
-    }
-    return claim == first;
-}
-
 /* Replaces an earlier verdict of the team, or says that it stays. */
 static enum cli_exit take_earlier(struct cli_statement *statement,
                                   const struct store_chain_verdict *earlier,
@@ -195,6 +181,12 @@ static enum cli_exit take_earlier(struct cli_statement *statement,
     struct said *said = statement->said;
     char text[ASSAY_ID_TEXT_MAX];
 
+    if (is_same_claim && earlier->is_current &&
+        earlier->part != ASSAY_PART_NONE && item->word.len > 0) {
+        said->kept_rating = item->rating;
+        (void)snprintf(said->kept_word, sizeof(said->kept_word), "%.*s",
+                       (int)item->word.len, item->word.data);
+    }
     if (item->validity.state != ASSAY_STANDS || item->is_retracted ||
         earlier->is_superseded ||
         (earlier->is_current && earlier->part == ASSAY_PART_NONE &&
@@ -236,13 +228,15 @@ static enum cli_exit take_all_earlier(struct cli_statement *statement,
         return cli_report_err("reading the claim's verdicts", err, NULL);
     }
     if (first->is_replaced) {
-        fmt_id_short(ASSAY_ID_CLAIM, first->replaced_by.hash, 0, text);
+        fmt_id_short(ASSAY_ID_CLAIM,
+                     store_wordings_current(first, first)->item.id.hash, 0,
+                     text);
         cli_note("This claim has a corrected wording. See: assay chain %s",
                  text);
     }
     for (size_t at = 0; at <= first->joined_count; at++) {
         const struct store_chain *chain = store_chain_at(first, at);
-        const bool is_same_claim = leads_to(first, chain);
+        const bool is_same_claim = store_wordings_have(first, chain);
 
         for (size_t i = 0; code == CLI_DONE && i < chain->verdict_count; i++) {
             code = take_earlier(statement, &chain->verdicts[i], is_same_claim);
@@ -362,6 +356,11 @@ static void write_body(struct cli_statement *statement, const char *text)
     struct said *said = statement->said;
     struct assay_verdict *verdict = &said->verdict;
 
+    if (verdict->label.len == 0 && verdict->rating == said->kept_rating) {
+        verdict->label = assay_bytes_of(said->kept_word);
+    }
+    verdict->label =
+        cli_signer_label(&statement->signer, verdict->rating, verdict->label);
     verdict->rationale = assay_bytes_of(text);
     assay_verdict_write(verdict, statement->builder.salt,
                         &statement->builder.writer);

@@ -146,7 +146,8 @@ static enum cli_exit put_verdict(struct cli_load *load,
     const bool is_update = from->update != NULL;
     const struct assay_verdict verdict = {
         .rating = from->rating,
-        .label = assay_bytes_of(from->label),
+        .label = cli_signer_label(cli_load_signer(load, from->team, NULL),
+                                  from->rating, assay_bytes_of(from->label)),
         .lang = assay_bytes_of(from->lang),
         .rationale = assay_bytes_of(from->rationale),
         .review_url = assay_bytes_of(from->review_url),

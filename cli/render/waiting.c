@@ -2,6 +2,7 @@
 #include "waiting.h"
 
 #include "record_text.h"
+#include "store/fact_check/wordings.h"
 #include "web/item_id.h"
 #include "web/json/waiting.h"
 
@@ -18,10 +19,33 @@ static void put_schedule(struct cli_term *term,
                  when);
     } else {
         cli_putf(term, CLI_WARN,
-                 "won't go out at %s: a part was withdrawn or replaced", when);
+                 "won't go out at %s: a part was withdrawn or replaced, or its "
+                 "author's key has ended",
+                 when);
     }
     cli_end(term);
     cli_putf(term, CLI_PLAIN, "to cancel: assay retract %s", id);
+}
+
+/* The current wording, if the record is a verdict on a draft that was reworded:
+ * that verdict never goes out. */
+static bool find_new_wording(struct store_view *view,
+                             const struct assay_record *record,
+                             char id[ASSAY_ID_TEXT_MAX])
+{
+    const struct assay_id *on = assay_record_about(record, ASSAY_REL_ON);
+    struct store_wordings wordings;
+    struct store_stage stage;
+    struct store_row claim;
+
+    if (record->payload.kind != ASSAY_KIND_VERDICT ||
+        store_stage_find(view, on, &claim, &stage) != ASSAY_OK ||
+        !stage.waits || !stage.is_replaced ||
+        store_wordings_find(view, on, STORE_FOR_DESK, &wordings) != ASSAY_OK) {
+        return false;
+    }
+    fmt_id_short(ASSAY_ID_CLAIM, wordings.current.hash, 0, id);
+    return true;
 }
 
 static void put_reason(struct cli_term *term, const struct web_waiting *entry)
@@ -58,6 +82,7 @@ static void put_text(struct cli_page *page, const struct web_waiting *entry)
 {
     struct cli_term *term = &page->term;
     char since[FMT_TIME_MAX];
+    char claim[ASSAY_ID_TEXT_MAX];
 
     fmt_time_words(entry->item.row->record.payload.time_s, since);
     cli_record_subject(term, page->view, &entry->item);
@@ -71,7 +96,15 @@ static void put_text(struct cli_page *page, const struct web_waiting *entry)
     cli_putf(term, CLI_PLAIN, "%zu record%s", entry->record_count,
              entry->record_count == 1 ? "" : "s");
     cli_end(term);
-    put_reason(term, entry);
+    if (find_new_wording(page->view, &entry->item.row->record, claim)) {
+        cli_putf(
+            term, CLI_WARN,
+            "is on an earlier wording; sign it again: assay verdict add %s",
+            claim);
+        cli_end(term);
+    } else {
+        put_reason(term, entry);
+    }
     cli_node_end(term);
 }
 

@@ -23,6 +23,9 @@ static enum cli_exit refuse(const struct publish_plan *plan)
             "belongs to another team, which alone can publish it.",
         [PUBLISH_DROPPED] = "was withdrawn, erased or replaced, so it can't be "
                             "published. See: assay list waiting",
+        [PUBLISH_REWORDED] =
+            "was reworded, and its old words stay in the desk. A verdict has "
+            "to be on the new wording. See: assay list waiting",
         [PUBLISH_TEXT_MISSING] =
             "is not published, and its text hasn't reached this ledger. If "
             "this ledger isn't a desk node yet, run \"assay desk add\". "
@@ -125,6 +128,8 @@ static enum cli_exit publish(struct cli_context *context,
     }
     if (code == CLI_DONE) {
         context->publishing.check = plan.check;
+        context->effect.subject = plan.check;
+        context->effect.has_subject = plan.records.count > 0;
         code = plan.reason != PUBLISH_OK
                    ? refuse(&plan)
                    : cli_publication_release(context, batch, signer, &plan,
@@ -221,8 +226,10 @@ enum cli_exit cli_publication_commit(struct cli_context *context,
                                      const struct cli_signer *signer,
                                      uint64_t after_lsn, struct assay_id *id)
 {
-    if (context->publishing.at_s != 0) {
-        return schedule(context, batch, signer, after_lsn, id);
+    if (context->publishing.at_s == 0) {
+        return cli_context_batch_end(context, batch, CLI_DONE);
     }
-    return cli_context_batch_end(context, batch, CLI_DONE);
+    const enum cli_exit code = cli_context_effect(context, batch);
+    return code == CLI_DONE ? schedule(context, batch, signer, after_lsn, id)
+                            : cli_context_batch_end(context, batch, code);
 }

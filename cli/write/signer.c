@@ -219,15 +219,25 @@ static enum cli_exit find(struct cli_context *context, const char *team,
     return code;
 }
 
-static enum cli_exit find_holding(struct cli_context *context,
+static enum cli_exit read_profile(struct cli_context *context,
                                   struct cli_signer *signer)
 {
+    struct assay_profile profile = {0};
     struct store_view *view = NULL;
     enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
     enum assay_err err = ASSAY_OK;
 
     if (code == CLI_DONE) {
         err = store_team_holds(view, &signer->team, &signer->does_team_hold);
+    }
+    if (code == CLI_DONE && err == ASSAY_OK) {
+        err = store_team_profile(view, &signer->team, &profile);
+    }
+    for (size_t i = 1; i <= ASSAY_RATING_COUNT; i++) {
+        if (profile.words[i].len > 0) {
+            memcpy(signer->words[i], profile.words[i].data,
+                   profile.words[i].len);
+        }
     }
     store_view_end(view);
     return err == ASSAY_OK ? code : cli_report_err("the team", err, NULL);
@@ -252,7 +262,7 @@ static enum cli_exit choose(struct cli_context *context, const char *team,
             .is_root = search.best.authority.is_root,
             .signoffs = search.best.authority.signoffs,
         };
-        code = find_holding(context, signer_out);
+        code = read_profile(context, signer_out);
     }
     return code;
 }
@@ -287,6 +297,20 @@ enum cli_exit cli_signer_key(struct cli_context *context, const char *name,
     return code;
 }
 
+/* A dry run needs the ids of records, which no signature is part of. */
+static enum cli_exit pretend(struct cli_signer *signer)
+{
+    signer->secret = sodium_malloc(sizeof(*signer->secret));
+    if (signer->secret == NULL) {
+        return cli_report_err("memory", ASSAY_E_NOMEM, NULL);
+    }
+    uint8_t *bytes = signer->secret->bytes;
+    randombytes_buf(bytes, ASSAY_SECRET_SIZE);
+    memcpy(bytes + ASSAY_SECRET_SIZE - ASSAY_KEY_SIZE, signer->key.key.bytes,
+           ASSAY_KEY_SIZE);
+    return CLI_DONE;
+}
+
 enum cli_exit cli_signer_unlock(struct cli_context *context,
                                 struct cli_signer *signer)
 {
@@ -297,6 +321,9 @@ enum cli_exit cli_signer_unlock(struct cli_context *context,
 
     if (signer->secret != NULL) {
         return CLI_DONE;
+    }
+    if (context->effect.is_dry_run) {
+        return pretend(signer);
     }
     if (signer->key.is_encrypted) {
         (void)snprintf(prompt, sizeof(prompt), "Passphrase for the key %s",
@@ -320,6 +347,15 @@ void cli_signer_clear(struct cli_signer *signer)
 {
     store_secret_free(signer->secret);
     signer->secret = NULL;
+}
+
+struct assay_bytes cli_signer_label(const struct cli_signer *signer,
+                                    enum assay_rating rating,
+                                    struct assay_bytes label)
+{
+    return label.len > 0 || signer->words[rating][0] == '\0'
+               ? label
+               : assay_bytes_of(signer->words[rating]);
 }
 
 void cli_signer_salt(uint8_t salt_out[ASSAY_SALT_SIZE])

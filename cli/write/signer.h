@@ -8,6 +8,7 @@
 #define ASSAY_CLI_WRITE_SIGNER_H
 
 #include "../context.h"
+#include "protocol/kinds/verdict.h"
 #include "store/write/author.h"
 
 struct cli_signer {
@@ -16,8 +17,10 @@ struct cli_signer {
     struct assay_id team;
     enum assay_role role;
     bool is_root;
-    uint32_t signoffs;           /* That its verdicts need. */
-    bool does_team_hold;         /* New checks wait until they are published. */
+    uint32_t signoffs;   /* That its verdicts need. */
+    bool does_team_hold; /* New checks wait until they are published. */
+    /* The team's own word for each rating; empty where it has none. */
+    char words[ASSAY_RATING_COUNT + 1][ASSAY_NAME_MAX + 1];
     struct store_secret *secret; /* NULL until it is unlocked. */
 };
 
@@ -47,6 +50,12 @@ enum cli_exit cli_signer_unlock(struct cli_context *context,
                                 struct cli_signer *signer);
 
 void cli_signer_clear(struct cli_signer *signer);
+
+/* What a verdict is signed with: the label, or else the team's word; or none.
+ */
+struct assay_bytes cli_signer_label(const struct cli_signer *signer,
+                                    enum assay_rating rating,
+                                    struct assay_bytes label);
 
 /* A fresh salt for a body. */
 void cli_signer_salt(uint8_t salt_out[ASSAY_SALT_SIZE]);

@@ -19,11 +19,8 @@ static enum cli_exit tell_state(struct store_view *view,
     struct store_row row;
     struct store_item item;
     char text[ASSAY_ID_TEXT_MAX];
-    enum assay_err err = store_view_by_id(view, id, &row);
+    enum assay_err err = store_item_find(view, id, &row, &item);
 
-    if (err == ASSAY_OK) {
-        err = store_item_fill(view, &row, false, &item);
-    }
     if (err != ASSAY_OK) {
         /* A corrected claim may keep a capture that is not here. */
         return err == ASSAY_E_NOT_FOUND
@@ -161,6 +158,18 @@ static enum cli_exit aim(struct cli_statement *statement,
     return exit_code;
 }
 
+enum cli_exit cli_statement_text(const struct cli_context *context,
+                                 const struct cli_args *args,
+                                 struct cli_text *text)
+{
+    if (!context->effect.is_dry_run || cli_input_is_given(args, text)) {
+        return cli_input_text(args, text);
+    }
+    text->value = strdup("(not written yet)");
+    return text->value != NULL ? CLI_DONE
+                               : cli_report_err("memory", ASSAY_E_NOMEM, NULL);
+}
+
 enum cli_exit cli_statement_read(struct cli_context *context,
                                  struct cli_signer *signer,
                                  const struct cli_args *args,
@@ -176,7 +185,7 @@ enum cli_exit cli_statement_read(struct cli_context *context,
         exit_code = cli_signer_unlock(context, signer);
     }
     if (exit_code == CLI_DONE && !is_given) {
-        exit_code = cli_input_text(args, text);
+        exit_code = cli_statement_text(context, args, text);
     }
     return exit_code;
 }

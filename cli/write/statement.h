@@ -29,6 +29,11 @@ enum cli_exit cli_statement_read(struct cli_context *context,
                                  const struct cli_args *args,
                                  struct cli_text *text);
 
+/* Reads a text alone. A dry run asks for none, and takes a stand-in. */
+enum cli_exit cli_statement_text(const struct cli_context *context,
+                                 const struct cli_args *args,
+                                 struct cli_text *text);
+
 /* What a command makes. */
 struct cli_statement_form {
     enum assay_kind kind;

@@ -8,7 +8,6 @@
 
 #include "../context.h"
 #include "store/chain/chain.h"
-#include "store/transfer/dependents.h"
 
 struct cli_targets {
     struct assay_id named;
@@ -20,15 +19,11 @@ struct cli_targets {
     size_t count;
 };
 
-/* Finds the records to which the command applies, in place of those found
- * before. CLI_REFUSED where they are more than one batch takes. */
-enum cli_exit cli_targets_find(struct cli_targets *targets,
-                               struct store_view *view,
-                               enum store_dependents which);
-
-/* After the command: lists on standard error what went with the named record,
- * and offers --all for what else belongs to it. verb is "withdraw" or such. */
-enum cli_exit cli_targets_tell(struct cli_context *context,
-                               struct cli_targets *targets, const char *verb);
+/* Finds the records to which the command applies, and makes the named one the
+ * subject of its effect. CLI_REFUSED where they are more than one batch takes.
+ */
+enum cli_exit cli_targets_find(struct cli_context *context,
+                               struct cli_targets *targets,
+                               struct store_view *view, bool takes_all);
 
 #endif

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "../report.h"
+#include "store/desk/last_good.h"
 
 /* A note's body: a salt, a text and their heads. */
 #define NOTE_MAX (ASSAY_TEXT_MAX + 64)
@@ -87,4 +88,18 @@ enum cli_exit cli_team_write_note(struct cli_context *context,
     draft->body = ASSAY_BYTES_NONE;
     free(body);
     return code;
+}
+
+enum cli_exit cli_team_put_ending(struct cli_context *context,
+                                  struct store_batch *batch,
+                                  const struct cli_signer *signer,
+                                  struct store_draft *draft, const char *text,
+                                  struct assay_id *id_out)
+{
+    const enum assay_err err =
+        store_last_good_complete(store_batch_view(batch), draft->grant);
+
+    return err == ASSAY_OK
+               ? cli_team_put_note(context, batch, signer, draft, text, id_out)
+               : cli_report_err("--last", err, NULL);
 }

@@ -34,4 +34,12 @@ enum cli_exit cli_team_put_note(struct cli_context *context,
                                 struct store_draft *draft, const char *text,
                                 struct assay_id *id_out);
 
+/* The same for a revocation or rotation, whose last good records it completes
+ * (store/desk/last_good.h). */
+enum cli_exit cli_team_put_ending(struct cli_context *context,
+                                  struct store_batch *batch,
+                                  const struct cli_signer *signer,
+                                  struct store_draft *draft, const char *text,
+                                  struct assay_id *id_out);
+
 #endif

@@ -78,7 +78,7 @@ void cli_visibility_warn(struct cli_context *context)
 {
     int folder = -1;
 
-    if (context->publishing.is_warned ||
+    if (context->publishing.is_warned || context->effect.is_dry_run ||
         system_files_folder(AT_FDCWD, store_ledger_dir(context->ledger), false,
                             &folder) != ASSAY_OK) {
         return;

@@ -103,11 +103,18 @@ static void count_verdict(struct group *group, enum assay_rating rating)
     group->ratings |= 1U << (unsigned)rating;
 }
 
+static bool has_retraction(struct work *work, const struct store_row *row)
+{
+    struct store_row retraction;
+    uint64_t cursor = 0;
+
+    return next_about(work, &row->record.id, ASSAY_KIND_RETRACT, &cursor,
+                      &retraction);
+}
+
 static void take_verdict(struct work *work, const struct store_row *row)
 {
     struct assay_verdict verdict = {.rating = 0};
-    struct store_row retraction;
-    uint64_t cursor = 0;
 
     if (read_verdict(row, &verdict)) {
         count_verdict(&work->group, verdict.rating);
@@ -116,11 +123,9 @@ static void take_verdict(struct work *work, const struct store_row *row)
     }
     add_dated(work, row, search_listing_date(row, verdict.published),
               verdict.rating);
-    if (assay_record_about(&row->record, ASSAY_REL_SUPERSEDES) != NULL ||
-        next_about(work, &row->record.id, ASSAY_KIND_RETRACT, &cursor,
-                   &retraction)) {
-        work->is_corrected = true;
-    }
+    work->is_corrected |=
+        assay_record_about(&row->record, ASSAY_REL_SUPERSEDES) != NULL ||
+        has_retraction(work, row);
 }
 
 static void read_checks(struct work *work)
@@ -178,6 +183,8 @@ static void read_links(struct work *work)
         uint64_t lsn = 0;
 
         join(&work->group, other);
+        work->is_corrected |=
+            assay_record_about(&row.record, ASSAY_REL_REPLACES) != NULL;
         if (other != NULL &&
             search_index_found(work->index,
                                store_lsn_of(work->view, other, &lsn))) {
@@ -313,7 +320,7 @@ static void refresh(struct work *work, struct assay_buffer *again)
     }
     work->dated.len = work->listings.len = work->linked.len = 0;
     work->repeat_count = 0;
-    work->is_corrected = false;
+    work->is_corrected = has_retraction(work, &work->row);
     work->group = (struct group){.claims = {record->id}, .claim_count = 1};
     work->date = search_listing_date(&work->row, ASSAY_BYTES_NONE);
     search_wording_begin(&work->wording, &work->claim);

@@ -19,7 +19,7 @@ enum search_facet {
     SEARCH_FACET_CHECKED,    /* With joined claims, it has a verdict, */
     SEARCH_FACET_SEVERAL,    /* two verdicts, */
     SEARCH_FACET_DIFFERING,  /* two ratings. */
-    SEARCH_FACET_CORRECTED,  /* A verdict was superseded or retracted. */
+    SEARCH_FACET_CORRECTED,  /* Claim or verdict: replaced or retracted. */
     SEARCH_FACET_BY_SPREAD,  /* The key is its spread. */
     SEARCH_FACET_BY_SPEAKER, /* The key is a hash of its speaker; 0: nobody. */
     SEARCH_FACET_TEAM,

@@ -2,6 +2,7 @@
 #include "filter.h"
 
 #include "../index/listings.h"
+#include "store/fact_check/wordings.h"
 #include "system/array.h"
 
 #include <strings.h>
@@ -123,16 +124,29 @@ static bool was_taken_back(const struct search_filter *filter,
 {
     return is_asked_for(filter, verdict) && !verdict->item.is_waiting &&
            verdict->item.validity.state == ASSAY_STANDS &&
-           (verdict->is_superseded || verdict->item.is_retracted) &&
+           (verdict->is_superseded || verdict->item.is_retracted ||
+            (verdict->is_current && verdict->part == ASSAY_PART_NONE)) &&
            shows(filter, verdict->item.row);
 }
 
+/* The current wording stands for the check. A change of the claim counts once
+ * readers have had a verdict on it. */
 static bool is_corrected(const struct search_filter *filter,
-                         const struct store_chain *chain)
+                         const struct store_chain *whole)
 {
-    for (size_t i = 0; i < chain->verdict_count; i++) {
-        if (was_taken_back(filter, &chain->verdicts[i])) {
-            return true;
+    const bool has_changed =
+        whole->item.is_retracted || store_wordings_first(whole, whole) != whole;
+
+    for (size_t at = 0; !whole->is_replaced && at <= whole->joined_count;
+         at++) {
+        const struct store_chain *chain = store_chain_at(whole, at);
+
+        for (size_t i = 0; i < chain->verdict_count; i++) {
+            if (store_wordings_have(whole, chain) &&
+                (was_taken_back(filter, &chain->verdicts[i]) ||
+                 (has_changed && is_asked_for(filter, &chain->verdicts[i])))) {
+                return true;
+            }
         }
     }
     return false;

@@ -56,7 +56,7 @@ struct store_item {
 
     /* Of a verdict: */
     enum assay_rating rating; /* 0 if it can't be read. */
-    struct assay_bytes word;  /* Its label, else its team's word; or none. */
+    struct assay_bytes word;  /* Its label, else its team's word then. */
     struct assay_basis basis;
     struct assay_bytes basis_team_name;
 };
@@ -250,6 +250,14 @@ store_chain_at(const struct store_chain *chain, size_t index)
 ASSAY_MUST_CHECK
 enum assay_err store_item_fill(struct store_view *view, struct store_row *row,
                                bool verify_signature,
+                               struct store_item *item_out);
+
+/* The same by id, without checking the signature; ASSAY_E_NOT_FOUND. id may not
+ * lie in *row_out. */
+ASSAY_MUST_CHECK
+enum assay_err store_item_find(struct store_view *view,
+                               const struct assay_id *id,
+                               struct store_row *row_out,
                                struct store_item *item_out);
 
 /* The name of a team now: the last standing profile's, else the founding

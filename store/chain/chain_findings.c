@@ -3,6 +3,7 @@
 
 #include "../refs.h"
 #include "protocol/rules/endorsement.h"
+#include "protocol/rules/holding.h"
 #include "system/array.h"
 
 #define FIRST_CAP 4
@@ -219,8 +220,14 @@ static enum assay_err see_signoffs(struct store_chain_walk *walk,
     struct store_chain_seen *seen = &findings->seen[findings->count];
     enum assay_err err =
         store_chain_signoffs(walk, item, seen->item != NULL, seen);
+    bool defers = false;
 
-    finding->is_published = item->validity.authority != NULL &&
+    if (err == ASSAY_OK && item->is_waiting) {
+        err = assay_holding_defers(store_view_logs(walk->view),
+                                   walk->memo->validity, &item->row->record,
+                                   &defers);
+    }
+    finding->is_published = item->validity.authority != NULL && !defers &&
                             seen->signoffs_count >= seen->signoffs_needed;
     findings->count++;
     return err;

@@ -1,8 +1,25 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "chain_walk.h"
+#include "protocol/rules/holding.h"
 
 /* Entries of a list that the joined claims have together, at most. */
 #define JOINED_ENTRIES_MAX 256
+
+/* A wording that was replaced before it was published has no words for readers,
+ * but the sources on it are the check's. */
+static bool is_replaced_draft(struct store_chain_walk *walk,
+                              const struct assay_record *link,
+                              const struct assay_id *claim)
+{
+    bool waits = false;
+
+    return assay_record_names(link, ASSAY_REL_REPLACES, claim) &&
+           store_view_by_id(walk->view, claim, &walk->named) == ASSAY_OK &&
+           assay_holding_waits(store_view_logs(walk->view),
+                               walk->memo->validity, &walk->named.record,
+                               &waits) == ASSAY_OK &&
+           waits;
+}
 
 static bool accepts(void *context, const struct assay_record *link,
                     const struct assay_authority *by)
@@ -14,7 +31,8 @@ static bool accepts(void *context, const struct assay_record *link,
     return store_chain_accepts(walk, &by->team) &&
            assay_joining_relation(link, on, &other) != 0 &&
            store_chain_picks(walk, &link->id) && store_chain_picks(walk, on) &&
-           store_chain_picks(walk, &other);
+           (store_chain_picks(walk, &other) ||
+            is_replaced_draft(walk, link, &other));
 }
 
 static struct store_chain *chain_at(struct store_chain *first, size_t index)

@@ -7,6 +7,7 @@
 #include "protocol/kinds/body.h"
 #include "protocol/rules/holding.h"
 #include "protocol/rules/names.h"
+#include "protocol/rules/profile.h"
 #include "protocol/rules/retraction.h"
 #include "protocol/rules/team_name.h"
 
@@ -201,14 +202,31 @@ static enum assay_err find_speaker(struct store_view *view,
                            : err;
 }
 
-static void set_speaker(struct store_item *item, const struct speaker *speaker)
+static enum assay_err set_speaker(struct store_view *view,
+                                  struct store_item *item,
+                                  const struct speaker *speaker)
 {
-    if (item->word.data == NULL) {
-        item->word = speaker->team->words[item->rating];
-    }
+    struct assay_validity *validity = NULL;
+    struct assay_profile_now then;
+
     item->team_name = speaker->team->name;
     item->member_name = speaker->member_name;
     item->is_log_forked = speaker->is_log_forked;
+    /* A team that has no word now never had one. */
+    if (item->word.data != NULL ||
+        speaker->team->words[item->rating].data == NULL) {
+        return ASSAY_OK;
+    }
+    enum assay_err err = store_view_validity(view, &validity);
+    if (err == ASSAY_OK) {
+        err = assay_profile_find_at(store_view_logs(view), validity,
+                                    &item->validity.authority->team,
+                                    item->row->record.payload.time_s, &then);
+    }
+    if (err == ASSAY_OK) {
+        item->word = then.profile.words[item->rating];
+    }
+    return err;
 }
 
 enum assay_err store_item_fill(struct store_view *view, struct store_row *row,
@@ -230,12 +248,23 @@ enum assay_err store_item_fill(struct store_view *view, struct store_row *row,
         if (err == ASSAY_OK) {
             err = find_speaker(view, item.validity.authority, &speaker);
         }
-        set_speaker(&item, &speaker);
+        err = err == ASSAY_OK ? set_speaker(view, &item, &speaker) : err;
     }
     if (err == ASSAY_OK) {
         *item_out = item;
     }
     return err;
+}
+
+enum assay_err store_item_find(struct store_view *view,
+                               const struct assay_id *id,
+                               struct store_row *row_out,
+                               struct store_item *item_out)
+{
+    enum assay_err err = store_view_by_id(view, id, row_out);
+
+    return err == ASSAY_OK ? store_item_fill(view, row_out, false, item_out)
+                           : err;
 }
 
 static void free_memo(struct store_kept *kept)
@@ -318,8 +347,7 @@ static enum assay_err recall_speaker(struct store_item_memo *memo,
                 STORE_LEARNT_MAX + 1; /* Too much for the next view. */
         }
     }
-    set_speaker(item, speaker);
-    return ASSAY_OK;
+    return set_speaker(memo->view, item, speaker);
 }
 
 enum assay_err store_item_fill_by(struct store_item_memo *memo,

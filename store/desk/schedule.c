@@ -6,7 +6,9 @@
 #include "../write/batch.h"
 #include "../write/batch_end.h"
 #include "protocol/kinds/plan.h"
+#include "protocol/record/grant.h"
 #include "stage.h"
+#include "system/array.h"
 
 /* Stops the schedule if a record of its plan releases something dropped. */
 static enum assay_err check_released(struct store_view *view,
@@ -29,6 +31,34 @@ static enum assay_err check_released(struct store_view *view,
         }
     }
     return ASSAY_OK;
+}
+
+/* Stops the schedule if the last record of its plan would fall. */
+static enum assay_err check_stands(struct store_view *view,
+                                   const struct assay_record *last,
+                                   struct store_schedule *schedule)
+{
+    struct assay_validity *validity = NULL;
+    struct assay_grant grant;
+    struct store_row row;
+    struct assay_id by;
+    enum assay_err err = store_view_validity(view, &validity);
+
+    for (size_t at = 0; err == ASSAY_OK; at++) {
+        err = assay_validity_ending(validity, &last->payload.auth, at, &by);
+        if (err == ASSAY_OK) {
+            err = store_view_by_id(view, &by, &row);
+        }
+        if (err == ASSAY_OK) {
+            err = assay_grant_read(row.record.payload.kind,
+                                   row.record.payload.grant, &grant, NULL);
+        }
+        if (err == ASSAY_OK &&
+            !system_array_has_id(grant.last, grant.last_count, &last->id)) {
+            schedule->state = STORE_SCHEDULE_STOPPED;
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
 static enum assay_err judge_plan(struct store_view *view,
@@ -56,7 +86,7 @@ static enum assay_err judge_plan(struct store_view *view,
             err = check_released(view, &row.record.payload, schedule);
         }
     }
-    return err;
+    return err == ASSAY_OK ? check_stands(view, &row.record, schedule) : err;
 }
 
 enum assay_err store_schedule_of(struct store_view *view,
@@ -181,8 +211,8 @@ static enum assay_err put_plan(struct store_batch *batch,
 }
 
 /* RECORDS 12.3: "A node that has the plan MUST store all its records in one
- * step once time has come, unless the schedule or a record that the plan
- * releases is dropped." */
+ * step once time has come, unless they would fall, or the schedule or a record
+ * that the plan releases is dropped." */
 enum assay_err store_schedule_keep(struct store_ledger *ledger,
                                    const struct assay_id *id, uint64_t now_s)
 {

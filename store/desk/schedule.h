@@ -11,7 +11,7 @@
 enum store_schedule_state {
     STORE_SCHEDULE_OVER, /* Carried out, cancelled, or without a plan. */
     STORE_SCHEDULE_SET,
-    STORE_SCHEDULE_STOPPED /* A record that it would publish was dropped. */
+    STORE_SCHEDULE_STOPPED /* A part was dropped, or its author's key ended. */
 };
 
 struct store_schedule {

@@ -2,31 +2,29 @@
 #include "stage.h"
 
 #include "../chain/chain.h"
+#include "../fact_check/verdicts.h"
+#include "../fact_check/wordings.h"
 #include "../refs.h"
 #include "protocol/rules/endorsement.h"
 
-/* Whether a newer verdict of the team replaces this one, if only as a draft. */
+/* Whether a newer verdict or wording replaces a record, if only as a draft. A
+ * published claim keeps its place. */
 static enum assay_err find_newer(struct store_view *view,
-                                 const struct store_item *verdict,
-                                 bool *is_found)
+                                 const struct store_item *item, bool *is_found)
 {
-    struct store_item item;
+    const uint64_t kind = item->row->record.payload.kind;
+    struct store_wordings wordings;
     struct store_row row;
-    uint64_t cursor = 0;
-    enum assay_err err = ASSAY_OK;
+    uint64_t lsn = 0;
+    enum assay_err err = ASSAY_E_NOT_FOUND;
 
-    while (err == ASSAY_OK && !*is_found) {
-        err = store_refs_next(view, &verdict->id, ASSAY_KIND_VERDICT, &cursor,
-                              &row);
-        if (err == ASSAY_OK) {
-            err = store_item_fill(view, &row, false, &item);
-        }
-        *is_found = err == ASSAY_OK && item.validity.state == ASSAY_STANDS &&
-                    !item.is_retracted &&
-                    assay_record_names(&row.record, ASSAY_REL_SUPERSEDES,
-                                       &verdict->id) &&
-                    assay_id_equal(&item.validity.authority->team,
-                                   &verdict->validity.authority->team);
+    if (kind == ASSAY_KIND_VERDICT) {
+        err = store_verdicts_newer(view, item, &lsn, &row);
+        *is_found = err == ASSAY_OK;
+    } else if (kind == ASSAY_KIND_CLAIM && item->is_waiting) {
+        err = store_wordings_find(view, &item->id, STORE_FOR_DESK, &wordings);
+        *is_found =
+            err == ASSAY_OK && !assay_id_equal(&wordings.current, &item->id);
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
@@ -42,14 +40,16 @@ enum assay_err store_stage_of(struct store_view *view,
     if (err != ASSAY_OK) {
         return err;
     }
-    bool is_dropped = item.validity.state != ASSAY_STANDS ||
-                      item.is_retracted || row->is_erased;
-    if (row->record.payload.kind == ASSAY_KIND_VERDICT) {
-        err = find_newer(view, &item, &is_dropped);
+    const bool is_gone = item.validity.state != ASSAY_STANDS ||
+                         item.is_retracted || row->is_erased;
+    bool is_replaced = false;
+    if (!is_gone) {
+        err = find_newer(view, &item, &is_replaced);
     }
     if (err == ASSAY_OK) {
-        *stage_out = (struct store_stage){item.validity.authority,
-                                          item.is_waiting, is_dropped};
+        *stage_out =
+            (struct store_stage){item.validity.authority, item.is_waiting,
+                                 is_gone || is_replaced, is_replaced};
     }
     return err;
 }

@@ -42,6 +42,9 @@ enum assay_err store_own_teams_cached(struct store_ledger *ledger,
                                       struct store_view *view,
                                       struct store_teams *teams_out)
 {
+    if (view->is_trial) {
+        return store_own_teams(ledger, view, teams_out);
+    }
     /* A thread that finds the memo taken makes another. */
     struct store_own_teams_cache *memo =
         atomic_exchange(&ledger->own_teams, NULL);

@@ -5,8 +5,8 @@
 #ifndef ASSAY_STORE_TRANSFER_EVIDENCE_H
 #define ASSAY_STORE_TRANSFER_EVIDENCE_H
 
+#include "../lsn_set.h"
 #include "../view.h"
-#include "lsn_set.h"
 
 /*
  * Adds a record and all that bears on it to an empty set, the record first:

@@ -124,6 +124,9 @@ static enum assay_err find_end(struct store_batch *batch,
 static enum assay_err verify(struct store_batch *batch,
                              const struct assay_record *record)
 {
+    if (batch->is_trial) {
+        return ASSAY_OK;
+    }
     if (!batch->is_wide) {
         return assay_record_check(record);
     }

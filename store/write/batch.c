@@ -408,6 +408,7 @@ enum assay_err store_batch_commit(struct store_batch *batch)
     struct store_ledger *ledger = batch->view.ledger;
     enum assay_err err = store_recheck_finish(&batch->recheck);
 
+    ASSAY_CHECK(!batch->is_trial);
     if (err == ASSAY_OK) {
         err = store_erase_follow(batch);
     }

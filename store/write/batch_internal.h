@@ -34,6 +34,7 @@ struct store_batch {
     uint64_t now_s;
     uint64_t put_count;
     bool is_wide;
+    bool is_trial;
     struct store_recheck recheck;
     struct store_batch_logs *logs;
     struct store_erase_request *requests;

@@ -124,7 +124,7 @@ enum assay_err store_erase_aside_keep(struct store_batch *batch,
     enum assay_err err =
         store_log_find(&batch->view, assay_record_log(record), &log);
 
-    if (err != ASSAY_OK || record->body.data == NULL ||
+    if (err != ASSAY_OK || record->body.data == NULL || batch->is_trial ||
         (!is_member(&batch->view, &log.team) &&
          !is_desk_node(&batch->view, &log.team))) {
         return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
@@ -193,7 +193,7 @@ enum assay_err store_erase_aside_return(struct store_batch *batch,
         err = store_batch_fill(batch, row.lsn, (struct assay_bytes){body, len},
                                &is_new);
     }
-    if (err == ASSAY_OK) {
+    if (err == ASSAY_OK && !batch->is_trial) {
         err = return_page(batch->view.ledger, id);
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;

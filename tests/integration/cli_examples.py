@@ -200,6 +200,10 @@ def every_object_is_as_documented(folder, start):
     json("list claims")
     json("erasures list")
     json("list waiting")
+    json("retract {claim1} --as ann --dry-run".format(**ids))
+    schedule = next(record for record in json("log")["records"]
+                    if record["kind"] == "schedule")
+    json(f"retract {schedule['id']} --as ann --dry-run")
     json("log ann")
     json("chain " + ids["claim1"])
     json("verify " + ids["claim1"])

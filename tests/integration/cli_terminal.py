@@ -239,7 +239,7 @@ class Editors:
 
         # erase asks in the same way, and signs nothing.
         code, seen, left = self.run("EDITOR", write + 'echo Law. >"$1"',
-                                    "erase", self.claim)
+                                    "erase", self.claim, typed=b"y\n")
         assert (code, left) == (0, []), (code, seen, left)
 
 

@@ -2,6 +2,10 @@
 # What waits in a desk stays there, and what is published reaches everybody.
 assay_script_test(NAME publishing_commands
   COMMAND "${ASSAY_PYTHON3}" -B commands.py)
+assay_script_test(NAME publishing_corrections
+  COMMAND "${ASSAY_PYTHON3}" -B corrections.py)
+assay_script_test(NAME publishing_effects
+  COMMAND "${ASSAY_PYTHON3}" -B effects.py)
 assay_script_test(NAME publishing_kills
   COMMAND "${ASSAY_PYTHON3}" -B kills.py)
 assay_released_test(NAME publishing_network

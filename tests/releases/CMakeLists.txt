@@ -35,3 +35,4 @@ assay_released_test(NAME release_browser_profile LABELS slow TIMEOUT 600
   COMMAND sh ../browser/run.sh browser_profile.mjs)
 assay_released_test(NAME release_import_marks
   COMMAND "${ASSAY_PYTHON3}" import_marks.py)
+assay_released_test(NAME release_checks COMMAND "${ASSAY_PYTHON3}" checks.py)

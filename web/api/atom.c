@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The newest checks as Atom (RFC 4287). An entry is a claim, so that a
- * correction replaces the old finding in a feed reader. */
+/* The newest checks as Atom (RFC 4287). An entry is a check, so that a
+ * correction or retraction replaces the old finding in a feed reader. */
 #include "routes.h"
 
 #include "../html/finding.h"
@@ -8,8 +8,13 @@
 #include "../json/chain.h"
 #include "../room/search.h"
 #include "formats/text/display.h"
+#include "store/fact_check/wordings.h"
+#include "store/lists.h"
 
 #define ENTRIES_MAX 50
+
+/* The newest retractions that are looked at, and as many objections. */
+#define CHANGES_MAX 500
 
 /* The claim's page has the rest. */
 #define VERDICTS_MAX 8
@@ -20,32 +25,41 @@ static uint64_t later(uint64_t a_s, uint64_t b_s)
     return a_s > b_s ? a_s : b_s;
 }
 
-/* By receipt: an author can state any time. */
-static uint64_t changed_s(struct store_view *view,
-                          const struct store_item *item)
-{
-    struct store_row retraction;
+struct entry {
+    struct store_chain *chain;
+    uint64_t published_s;
+};
 
-    if (item->is_retracted &&
-        store_view_by_id(view, &item->retracted_by, &retraction) == ASSAY_OK) {
-        return retraction.received_s;
+struct feed {
+    struct web_visit *visit;
+    const struct assay_id *team;
+    struct entry entries[3 * ENTRIES_MAX]; /* New, retracted, under review. */
+    size_t count;
+};
+
+struct update {
+    struct store_view *view;
+    uint64_t last_s;
+};
+
+/* By receipt: an author can state any time. */
+static void note_event(void *context, const struct store_event *event)
+{
+    struct update *update = context;
+    struct store_row row;
+
+    if (store_view_by_id(update->view, &event->record, &row) == ASSAY_OK) {
+        update->last_s = later(update->last_s, row.received_s);
     }
-    return item->row->received_s;
 }
 
 static uint64_t updated_s(struct store_view *view,
                           const struct store_chain *whole)
 {
-    uint64_t last_s = changed_s(view, &whole->item);
+    struct update update = {view, 0};
 
-    for (size_t i = 0; i <= whole->joined_count; i++) {
-        const struct store_chain *chain = store_chain_at(whole, i);
-
-        for (size_t at = 0; at < chain->verdict_count; at++) {
-            last_s = later(last_s, changed_s(view, &chain->verdicts[at].item));
-        }
-    }
-    return last_s;
+    store_history_each(whole, note_event, &update);
+    return update.last_s;
 }
 
 static void write_time(struct web_html *xml, const char *element,
@@ -73,13 +87,20 @@ static void write_verdict(struct web_html *xml,
         web_excerpt(verdict->verdict.rationale, RATIONALE_LEN_MAX));
 }
 
-static void write_content(struct web_html *xml, const struct store_chain *whole)
+static void write_content(struct web_html *xml, const struct store_chain *whole,
+                          const struct store_event *notice)
 {
     size_t count = 0;
 
     WEB_HTML(
         xml,
         "<content type='xhtml'><div xmlns='http://www.w3.org/1999/xhtml'>\n");
+    if (notice->kind != STORE_EVENT_NONE) {
+        WEB_HTML(xml, "<p dir='auto'><strong>");
+        web_event_words(xml, notice);
+        WEB_HTML(xml, "</strong> {}</p>\n",
+                 web_excerpt(notice->text, RATIONALE_LEN_MAX));
+    }
     for (size_t i = 0; i <= whole->joined_count; i++) {
         const struct store_chain *chain = store_chain_at(whole, i);
 
@@ -94,26 +115,28 @@ static void write_content(struct web_html *xml, const struct store_chain *whole)
 }
 
 static void write_entry(struct web_html *xml, struct store_view *view,
-                        const struct search_hit *hit)
+                        const struct entry *entry)
 {
-    const struct store_chain *chain = hit->chain;
-    const struct web_value id = web_id(ASSAY_ID_CLAIM, &chain->item.id);
+    const struct store_chain *chain = entry->chain;
+    const struct store_event notice = store_history_notice(chain, NULL);
     const uint64_t last_s = updated_s(view, chain);
 
     WEB_HTML(xml, "<entry>\n<title>");
-    web_finding_title(xml, chain);
-    WEB_HTML(xml,
-             "</title>\n<id>assay:{}</id>\n<link type='text/html' "
-             "href='{/}claim/{}/'/>\n",
-             id, id);
+    web_finding_news(xml, chain);
+    WEB_HTML(
+        xml,
+        "</title>\n<id>assay:{}</id>\n<link type='text/html' "
+        "href='{/}claim/{}/'/>\n",
+        web_id(ASSAY_ID_CLAIM, &store_wordings_first(chain, chain)->item.id),
+        web_id(ASSAY_ID_CLAIM, &store_wordings_current(chain, chain)->item.id));
     write_time(xml, "published",
-               hit->published_s < last_s ? hit->published_s : last_s);
+               entry->published_s < last_s ? entry->published_s : last_s);
     write_time(xml, "updated", last_s);
     for (size_t i = 0; i < chain->claim.topics.count; i++) {
         WEB_HTML(xml, "<category term='{}'/>\n",
                  web_text(chain->claim.topics.items[i]));
     }
-    write_content(xml, chain);
+    write_content(xml, chain, &notice);
     WEB_HTML(xml, "</entry>\n");
 }
 
@@ -139,6 +162,125 @@ static void write_head(struct web_html *xml, const struct web_call *call,
              web_text(path), web_text(path), web_text(folder));
 }
 
+static bool has_claim(const struct store_chain *whole,
+                      const struct assay_id *id)
+{
+    for (size_t i = 0; i <= whole->joined_count; i++) {
+        if (assay_id_equal(&store_chain_at(whole, i)->item.id, id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether subscribers may have an entry for a claim: it had a verdict, or was
+ * reworded and has lost that link. */
+static bool was_in_feed(const struct store_chain *chain,
+                        const struct assay_id *team)
+{
+    for (size_t i = 0; i < chain->verdict_count; i++) {
+        const struct assay_authority *by =
+            chain->verdicts[i].item.validity.authority;
+
+        if (chain->verdicts[i].is_published && by != NULL &&
+            (team == NULL || assay_id_equal(&by->team, team))) {
+            return true;
+        }
+    }
+    for (size_t i = 0; chain->item.is_retracted && i < chain->link_count; i++) {
+        if (chain->links[i].relation == ASSAY_REL_REPLACES &&
+            !chain->links[i].is_outward) {
+            return team == NULL ||
+                   assay_id_equal(&chain->item.validity.authority->team, team);
+        }
+    }
+    return false;
+}
+
+/* Adds the check whose claim or verdict a record is on, unless it is there. */
+static enum assay_err add_subject(struct feed *feed, struct store_row *row)
+{
+    const struct store_chain_options options = {0};
+    struct store_chain *chain = NULL;
+    enum assay_err err =
+        web_visit_shows(feed->visit, row) ? ASSAY_OK : ASSAY_E_NOT_FOUND;
+
+    for (int depth = 0;
+         err == ASSAY_OK && row->record.payload.kind != ASSAY_KIND_CLAIM;
+         depth++) {
+        const struct assay_id *on =
+            assay_record_about(&row->record, ASSAY_REL_ON);
+        const struct assay_id id = on != NULL ? *on : row->record.id;
+
+        err = depth == 0 || (depth == 1 &&
+                             row->record.payload.kind == ASSAY_KIND_VERDICT)
+                  ? store_view_by_id(feed->visit->view, &id, row)
+                  : ASSAY_E_NOT_FOUND;
+    }
+    for (size_t i = 0; err == ASSAY_OK && i < feed->count; i++) {
+        err = has_claim(feed->entries[i].chain, &row->record.id)
+                  ? ASSAY_E_NOT_FOUND
+                  : ASSAY_OK;
+    }
+    if (err == ASSAY_OK) {
+        err = web_visit_chain(feed->visit, &row->record.id, &options, &chain);
+    }
+    if (err == ASSAY_OK && was_in_feed(chain, feed->team)) {
+        feed->entries[feed->count++] =
+            (struct entry){chain, row->record.payload.time_s};
+    } else {
+        store_chain_free(chain);
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+/* A feed reader keeps an entry that merely disappears. So the newest
+ * retractions and reviews bring their checks back, also those whose words were
+ * erased. */
+static enum assay_err add_changed(struct feed *feed, enum assay_kind kind)
+{
+    const struct store_list_query query = {
+        .list = STORE_LIST_KIND, .kind = kind, .newest_first = true};
+    const size_t count_max = feed->count + ENTRIES_MAX;
+    struct store_row row;
+    uint64_t cursor = 0;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0;
+         err == ASSAY_OK && i < CHANGES_MAX && feed->count < count_max; i++) {
+        err = store_list_next(feed->visit->view, &query, &cursor, &row);
+        if (err == ASSAY_OK &&
+            (kind == ASSAY_KIND_RETRACT ||
+             assay_record_about(&row.record, ASSAY_REL_REVIEWS) != NULL)) {
+            err = add_subject(feed, &row);
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+static enum assay_err write_entries(struct web_call *call,
+                                    const struct feed *feed, const char *way_up)
+{
+    const char *url = call->visit->room->url;
+    struct web_html xml = {.out = &call->response->body,
+                           .language = web_language_find(NULL),
+                           .root = url == NULL ? way_up : url,
+                           .is_text_only = true};
+    uint64_t last_s = 0;
+
+    write_head(&xml, call, feed->team);
+    for (size_t i = 0; i < feed->count; i++) {
+        last_s =
+            later(last_s, updated_s(call->visit->view, feed->entries[i].chain));
+    }
+    write_time(&xml, "updated", last_s);
+    for (size_t i = 0; i < feed->count; i++) {
+        write_entry(&xml, call->visit->view, &feed->entries[i]);
+    }
+    return web_call_bytes(call, "application/atom+xml; charset=utf-8",
+                          assay_bytes_of("</feed>\n"));
+}
+
 static enum assay_err write_feed(struct web_call *call,
                                  const struct assay_id *team,
                                  const char *way_up)
@@ -148,31 +290,30 @@ static enum assay_err write_feed(struct web_call *call,
                                        .sort = SEARCH_SORT_NEWEST,
                                        .is_joined_once = true,
                                        .limit = ENTRIES_MAX};
-    const char *url = call->visit->room->url;
-    struct web_html xml = {.out = &call->response->body,
-                           .language = web_language_find(NULL),
-                           .root = url == NULL ? way_up : url,
-                           .is_text_only = true};
+    struct feed feed = {.visit = call->visit, .team = team};
     struct search_hits *hits = NULL;
-    uint64_t last_s = 0;
-    const enum assay_err err = web_visit_search(call->visit, &query, &hits);
+    enum assay_err err = web_visit_search(call->visit, &query, &hits);
 
     if (err != ASSAY_OK) {
         return err;
     }
-    write_head(&xml, call, team);
     for (size_t i = 0; i < hits->count; i++) {
-        last_s =
-            later(last_s, updated_s(call->visit->view, hits->list[i].chain));
-    }
-    write_time(&xml, "updated", last_s);
-    for (size_t i = 0; i < hits->count; i++) {
-        write_entry(&xml, call->visit->view, &hits->list[i]);
+        feed.entries[feed.count++] =
+            (struct entry){hits->list[i].chain, hits->list[i].published_s};
     }
     call->response->is_partial = hits->is_behind;
+    err = add_changed(&feed, ASSAY_KIND_RETRACT);
+    if (err == ASSAY_OK) {
+        err = add_changed(&feed, ASSAY_KIND_CHALLENGE);
+    }
+    if (err == ASSAY_OK) {
+        err = write_entries(call, &feed, way_up);
+    }
+    while (feed.count > hits->count) {
+        store_chain_free(feed.entries[--feed.count].chain);
+    }
     search_hits_free(hits);
-    return web_call_bytes(call, "application/atom+xml; charset=utf-8",
-                          assay_bytes_of("</feed>\n"));
+    return err;
 }
 
 enum assay_err web_api_feed(struct web_call *call)

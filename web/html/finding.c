@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "finding.h"
 
+#include "store/fact_check/wordings.h"
+
 /* More than any preview shows. */
 #define TITLE_LEN_MAX 400
 
@@ -122,4 +124,32 @@ void web_finding_title(struct web_html *html, const struct store_chain *chain)
         chain->claim.text.len > 0
             ? WEB_SAY("quoted", web_excerpt(chain->claim.text, TITLE_LEN_MAX))
             : web_word("text.gone", NULL));
+}
+
+void web_finding_news(struct web_html *html, const struct store_chain *chain)
+{
+    const struct store_chain current = store_wordings_as_current(chain);
+    const struct store_event notice = store_history_notice(chain, NULL);
+
+    web_finding_title(html, &current);
+    if (notice.kind != STORE_EVENT_NONE) {
+        WEB_HTML(html, " – ");
+        web_event_words(html, &notice);
+    }
+}
+
+struct web_value web_event_day(const struct store_event *event)
+{
+    return event->date.len > 0 ? web_date(event->date) : web_day(event->time_s);
+}
+
+void web_event_words(struct web_html *html, const struct store_event *event)
+{
+    if (event->kind == STORE_EVENT_REVIEW) {
+        WEB_HTML(html, "{}", WEB_SAY("verdict.review", web_event_day(event)));
+    } else {
+        WEB_HTML(html, "{}, {}",
+                 web_word("change", store_event_name(event->kind)),
+                 web_event_day(event));
+    }
 }

@@ -7,7 +7,7 @@
 #define ASSAY_WEB_HTML_FINDING_H
 
 #include "html.h"
-#include "store/chain/chain.h"
+#include "store/fact_check/history.h"
 
 struct web_finding {
     enum assay_standing standing;
@@ -38,5 +38,15 @@ void web_rating_badge(struct web_html *html, enum assay_rating rating,
 /* Writes the finding and then the claim, without elements: for titles, link
  * previews and feeds. A long claim is cut. */
 void web_finding_title(struct web_html *html, const struct store_chain *chain);
+
+/* The same for a check as it is today: with the current wording, and with a
+ * review or the last change. */
+void web_finding_news(struct web_html *html, const struct store_chain *chain);
+
+/* The day of an event, in words. */
+struct web_value web_event_day(const struct store_event *event);
+
+/* Writes a change with its day: "Corrected (our error), 3 May 2025". */
+void web_event_words(struct web_html *html, const struct store_event *event);
 
 #endif

@@ -114,7 +114,7 @@ static const char *reason_of(const struct web_waiting *entry)
 }
 
 /* Whether a record may still go out: nothing does that is on a dropped draft.
- */
+ * What is on a reworded one is still somebody's work. */
 static bool is_alive(struct store_view *view, const struct store_row *row)
 {
     const struct assay_id *on = assay_record_about(&row->record, ASSAY_REL_ON);
@@ -128,7 +128,7 @@ static bool is_alive(struct store_view *view, const struct store_row *row)
     }
     return on == NULL ||
            store_stage_find(view, on, &target, &stage) != ASSAY_OK ||
-           !stage.waits || !stage.is_dropped;
+           !stage.waits || !stage.is_dropped || stage.is_replaced;
 }
 
 static enum assay_err add(const struct walk *walk, struct store_row *row,

@@ -3,6 +3,7 @@
 
 #include "../html/finding.h"
 #include "parts.h"
+#include "store/fact_check/wordings.h"
 #include "verdict_walk.h"
 
 /* With these, a card stays below 10 KB with its style and script. */
@@ -16,7 +17,7 @@ static void write_verdict(struct web_page *page,
     struct web_html *html = &page->html;
     const struct store_chain_verdict *verdict = walk->verdict;
     const struct store_item *item = &verdict->item;
-    const char *change = web_verdict_change(walk->chain, verdict);
+    const struct store_event event = store_history_of(walk->whole, verdict);
     WEB_HTML(html, "<li><bdi>{}</bdi> ",
              web_excerpt(web_item_desk(page, item).bytes, NAME_LEN_MAX));
     web_rating_badge(html, verdict->verdict.rating,
@@ -26,22 +27,38 @@ static void write_verdict(struct web_page *page,
     if (item->review.is_open) {
         WEB_HTML(html, "<b>{}</b>",
                  WEB_SAY("verdict.review", web_day(item->review.time_s)));
-    } else if (change != NULL) {
-        WEB_HTML(html, "<b>{}</b>, {}", web_word("change", change),
-                 web_verdict_date(verdict));
+    } else if (event.kind != STORE_EVENT_PUBLISHED) {
+        WEB_HTML(html, "<b>{}</b>, {}",
+                 web_word("change", store_event_name(event.kind)),
+                 web_event_day(&event));
     } else {
-        WEB_HTML(html, "{}", web_verdict_date(verdict));
+        WEB_HTML(html, "{}", web_event_day(&event));
     }
     WEB_HTML(html, "</small></li>\n");
 }
 
+/* What the lines of the verdicts don't tell. */
+static void write_change(struct web_html *html, const struct store_event *event)
+{
+    if (event->kind == STORE_EVENT_REWORDED ||
+        event->kind == STORE_EVENT_WITHDRAWN ||
+        event->kind == STORE_EVENT_RETRACTED) {
+        WEB_HTML(html, "<li><small><b>");
+        web_event_words(html, event);
+        WEB_HTML(html, "</b></small></li>\n");
+    }
+}
+
+/* An article keeps the address of the wording that it was written about. */
 static void write_check(struct web_page *page, const struct store_chain *chain)
 {
     struct web_html *html = &page->html;
+    const struct store_chain current = store_wordings_as_current(chain);
+    const struct store_event last = store_history_notice(chain, NULL);
     struct web_verdict_walk walk = {.whole = chain};
     size_t count = 0;
     WEB_HTML(html, "<h1 dir='auto'>");
-    web_part_headline(page, chain, CLAIM_LEN_MAX);
+    web_part_headline(page, &current, CLAIM_LEN_MAX);
     WEB_HTML(html, "</h1>\n<ul>");
     while (web_verdict_next_current(&walk)) {
         if (count++ < DESKS_MAX) {
@@ -52,9 +69,10 @@ static void write_check(struct web_page *page, const struct store_chain *chain)
         WEB_HTML(html, "<li>{}</li>",
                  WEB_SAY("more.left", web_count(count - DESKS_MAX)));
     }
+    write_change(html, &last);
     WEB_HTML(html,
              "</ul><a href='{~}claim/{}/' target='_blank'>{card.more}</a>",
-             web_item_address(&chain->item));
+             web_item_address(&current.item));
 }
 
 void web_card_page(struct web_page *page, const struct store_chain *chain)

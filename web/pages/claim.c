@@ -9,6 +9,7 @@
 #include "places.h"
 #include "related.h"
 #include "sources.h"
+#include "store/fact_check/wordings.h"
 #include "tools.h"
 #include "verdict_walk.h"
 #include "verdicts.h"
@@ -45,6 +46,7 @@ static void write_notices(struct web_page *page,
 {
     struct web_html *html = &page->html;
     const struct store_item *item = &chain->item;
+    const struct store_chain *first = store_wordings_first(chain, chain);
     if (chain->as_of_s != STORE_NOW) {
         char time[FMT_TIME_MAX];
         fmt_time_words(chain->as_of_s, time);
@@ -66,7 +68,13 @@ static void write_notices(struct web_page *page,
         WEB_HTML(html,
                  "<p class='notice'><b>{claim.replaced}</b> "
                  "<a href='{~}claim/{}/'>{claim.new-wording}</a></p>\n",
-                 web_id(ASSAY_ID_CLAIM, &chain->replaced_by));
+                 web_item_address(&store_wordings_current(chain, chain)->item));
+    } else if (first != chain) {
+        WEB_HTML(html,
+                 "<p class='notice'><b>{change.reworded}</b>, {}. "
+                 "<a href='{~}claim/{}/'>{claim.first-wording}</a></p>\n",
+                 web_day(item->row->record.payload.time_s),
+                 web_item_address(&first->item));
     }
 }
 

@@ -36,7 +36,8 @@ static void add(struct history *history, const struct store_row *row,
                 struct event event)
 {
     size_t at = history->count;
-    event.time_s = assay_verdict_dated_s(&row->record);
+    event.time_s =
+        event.time_s != 0 ? event.time_s : row->record.payload.time_s;
     event.lsn = row->lsn;
     event.received_s = row->received_s;
     for (; at > 0 && is_later(&event, &history->events[at - 1]); at--) {
@@ -47,13 +48,19 @@ static void add(struct history *history, const struct store_row *row,
     history->total++;
 }
 
-static void add_by_id(struct history *history, const struct assay_id *id,
-                      struct event event)
+static void add_event(void *context, const struct store_event *event)
 {
+    struct history *history = context;
     struct web_page *page = history->page;
     struct store_row row;
-    if (web_page_is_ok(page, store_view_by_id(page->visit->view, id, &row))) {
-        add(history, &row, event);
+    if (web_page_is_ok(
+            page, store_view_by_id(page->visit->view, &event->record, &row))) {
+        add(history, &row,
+            (struct event){.kind = store_event_name(event->kind),
+                           .by = event->of,
+                           .rating = event->of->rating,
+                           .date = event->date,
+                           .time_s = event->time_s});
     }
 }
 
@@ -75,28 +82,6 @@ static void add_objections(struct history *history, const struct store_item *to,
             add(history, &answer, (struct event){.kind = "answered", .by = to});
         }
     }
-}
-
-static void add_verdict(struct history *history,
-                        const struct web_verdict_walk *walk)
-{
-    const struct store_chain_verdict *verdict = walk->verdict;
-    const struct store_item *item = &verdict->item;
-    const char *change = web_verdict_change(walk->chain, verdict);
-    add(history, item->row,
-        (struct event){.kind = change != NULL ? change : "published",
-                       .by = item,
-                       .rating = verdict->verdict.rating,
-                       .date = verdict->verdict.published});
-    if (item->is_retracted) {
-        add_by_id(history, &item->retracted_by,
-                  (struct event){.kind = "retracted", .by = item});
-    }
-    if (item->review.is_open) {
-        add_by_id(history, &item->review.mark,
-                  (struct event){.kind = "review", .by = item});
-    }
-    add_objections(history, item, &verdict->challenges);
 }
 
 static void write_event(struct web_page *page, const struct event *event,
@@ -139,14 +124,11 @@ void web_history_write(struct web_page *page, const struct store_chain *whole)
     const struct store_item *claim = &whole->item;
     struct history history = {.page = page};
     struct web_verdict_walk walk = {.whole = whole};
-    add(&history, claim->row, (struct event){.kind = "entered", .by = claim});
-    if (claim->is_retracted) {
-        add_by_id(&history, &claim->retracted_by,
-                  (struct event){.kind = "withdrawn", .by = claim});
-    }
+    store_history_each(whole, add_event, &history);
     add_objections(&history, claim, &whole->challenges);
     while (web_verdict_next(&walk)) {
-        add_verdict(&history, &walk);
+        add_objections(&history, &walk.verdict->item,
+                       &walk.verdict->challenges);
     }
 
     WEB_HTML(html, "<h2>{history}</h2><ol class='way' reversed>\n");

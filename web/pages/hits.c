@@ -101,8 +101,7 @@ static void write_facts(struct web_page *page, const struct search_hit *hit)
     struct web_html *html = &page->html;
     const struct store_chain_verdict *verdicts[DESKS_MAX + 1];
     size_t count = web_verdict_teams(hit->chain, DESKS_MAX + 1, verdicts);
-    struct web_verdict_walk walk = {.whole = hit->chain};
-    const char *change = NULL;
+    const struct store_event notice = store_history_notice(hit->chain, NULL);
     WEB_HTML(html, "<small>");
     for (size_t i = 0; i < count; i++) {
         WEB_HTML(html, "{}{}",
@@ -112,11 +111,10 @@ static void write_facts(struct web_page *page, const struct search_hit *hit)
     }
     write_other_check(html, hit->chain);
     WEB_HTML(html, "{}", web_day(hit->published_s));
-    while (change == NULL && web_verdict_next_current(&walk)) {
-        change = web_verdict_change(walk.chain, walk.verdict);
-    }
-    if (change != NULL) {
-        WEB_HTML(html, " · <b>{}</b>", web_word("change", change));
+    if (notice.kind != STORE_EVENT_NONE) {
+        WEB_HTML(html, " · <b>");
+        web_event_words(html, &notice);
+        WEB_HTML(html, "</b>");
     }
     if (hit->chain->claim.speaker.len > 0) {
         WEB_HTML(html, " · {claim.said-by} {}",

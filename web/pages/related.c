@@ -68,7 +68,9 @@ void web_related_write(struct web_page *page, const struct store_chain *whole)
         web_section_begin(page, "claim.related", "claims minor");
     size_t count = 0;
     for (size_t i = 0; i < whole->joined_count; i++) {
-        write_joined(page, whole, &whole->joined[i]);
+        if (!whole->joined[i].item.is_waiting) {
+            write_joined(page, whole, &whole->joined[i]);
+        }
     }
     for (size_t i = 0; i < whole->link_count; i++) {
         const struct store_chain_link *link = &whole->links[i];

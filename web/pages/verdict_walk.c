@@ -58,23 +58,3 @@ struct web_value web_verdict_date(const struct store_chain_verdict *verdict)
                ? web_date(verdict->verdict.published)
                : web_day(verdict->item.row->record.payload.time_s);
 }
-
-const char *web_verdict_change(const struct store_chain *chain,
-                               const struct store_chain_verdict *verdict)
-{
-    const struct assay_record *record = &verdict->item.row->record;
-    if (assay_record_about(record, ASSAY_REL_SUPERSEDES) == NULL) {
-        return NULL;
-    }
-    if (verdict->verdict.change.cause != ASSAY_CAUSE_NONE) {
-        return assay_cause_name(verdict->verdict.change.cause);
-    }
-    /* A replaced draft is no change to readers, and is not in the chain. */
-    for (size_t i = 0; i < chain->verdict_count; i++) {
-        if (assay_record_names(record, ASSAY_REL_SUPERSEDES,
-                               &chain->verdicts[i].item.id)) {
-            return "changed";
-        }
-    }
-    return NULL;
-}

@@ -7,7 +7,7 @@
 #define ASSAY_WEB_PAGES_VERDICT_WALK_H
 
 #include "../html/html.h"
-#include "store/chain/chain.h"
+#include "store/fact_check/history.h"
 
 /* Begin with whole and zeros. */
 struct web_verdict_walk {
@@ -29,10 +29,5 @@ size_t web_verdict_teams(const struct store_chain *chain, size_t max,
 
 /* The day of publication, else that of signing. */
 struct web_value web_verdict_date(const struct store_chain_verdict *verdict);
-
-/* The variant of a message for a verdict that replaces another: "error",
- * "new-facts" or "changed". NULL for a first verdict. */
-const char *web_verdict_change(const struct store_chain *chain,
-                               const struct store_chain_verdict *verdict);
 
 #endif

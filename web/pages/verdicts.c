@@ -149,7 +149,8 @@ static void write_reasons(struct web_page *page,
                           const struct web_verdict_walk *walk)
 {
     const struct assay_verdict *verdict = &walk->verdict->verdict;
-    const char *change = web_verdict_change(walk->chain, walk->verdict);
+    const struct store_event change =
+        store_history_of(walk->whole, walk->verdict);
     WEB_HTML(&page->html,
              "<p class='prose' dir='auto' lang='{}' "
              "data-field='rationale'>{}</p>\n",
@@ -160,9 +161,10 @@ static void write_reasons(struct web_page *page,
                  WEB_SAY("verdict.article",
                          web_text(fmt_url_site(verdict->review_url))));
     }
-    if (change != NULL) {
-        WEB_HTML(&page->html, "<div class='notice'><b>{}</b>",
-                 web_word("change", change));
+    if (change.kind != STORE_EVENT_PUBLISHED) {
+        WEB_HTML(&page->html, "<div class='notice'><b>{}</b> <small>{}</small>",
+                 web_word("change", store_event_name(change.kind)),
+                 web_event_day(&change));
         web_part_prose(page, "change", verdict->change.what);
         WEB_HTML(&page->html, "</div>\n");
     }

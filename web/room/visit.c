@@ -16,17 +16,22 @@ static bool shows(void *choice, const struct store_row *row)
            web_choice_shows(choice, &row->record);
 }
 
-enum assay_err web_visit_begin(struct web_visit *visit,
-                               const struct web_room *room, uint64_t as_of_s)
+static enum assay_err begin(struct web_visit *visit,
+                            const struct web_room *room,
+                            struct store_view *lent, uint64_t as_of_s)
 {
     struct web_choice *choice = calloc(1, sizeof(*choice));
     enum assay_err err = ASSAY_E_NOMEM;
 
-    *visit = (struct web_visit){.room = room, .choice = choice};
+    *visit = (struct web_visit){
+        .room = room, .choice = choice, .is_lent = lent != NULL};
     /* Today's choices and revocations hold for a look at the past, too. */
     if (choice != NULL) {
         choice->ledger = room->ledger;
-        err = store_view_begin(room->ledger, STORE_NOW, &choice->view);
+        choice->view = lent;
+        err = lent != NULL
+                  ? ASSAY_OK
+                  : store_view_begin(room->ledger, STORE_NOW, &choice->view);
     }
     if (err == ASSAY_OK) {
         err = store_view_mask(choice->view, as_of_s,
@@ -39,11 +44,24 @@ enum assay_err web_visit_begin(struct web_visit *visit,
     return err;
 }
 
+enum assay_err web_visit_begin(struct web_visit *visit,
+                               const struct web_room *room, uint64_t as_of_s)
+{
+    return begin(visit, room, NULL, as_of_s);
+}
+
+enum assay_err web_visit_begin_on(struct web_visit *visit,
+                                  const struct web_room *room,
+                                  struct store_view *view)
+{
+    return begin(visit, room, view, STORE_NOW);
+}
+
 void web_visit_end(struct web_visit *visit)
 {
     store_view_end(visit->view);
     if (visit->choice != NULL) {
-        store_view_end(visit->choice->view);
+        store_view_end(visit->is_lent ? NULL : visit->choice->view);
         web_choice_clear(visit->choice);
         free(visit->choice);
     }

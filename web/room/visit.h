@@ -18,11 +18,18 @@ struct web_visit {
     /* Gives a record's body only if the public may read it. */
     struct store_view *view;
     struct web_choice *choice;
+    bool is_lent; /* The ledger's view is the caller's. */
 };
 
 ASSAY_MUST_CHECK
 enum assay_err web_visit_begin(struct web_visit *visit,
                                const struct web_room *room, uint64_t as_of_s);
+
+/* The same over a view with all bodies, which outlives the visit. */
+ASSAY_MUST_CHECK
+enum assay_err web_visit_begin_on(struct web_visit *visit,
+                                  const struct web_room *room,
+                                  struct store_view *view);
 void web_visit_end(struct web_visit *visit);
 
 /* The first failure of the visit. The room shows nothing after it, so send an

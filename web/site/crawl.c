@@ -98,6 +98,8 @@ static void add_roots(struct crawl *crawl)
         }
     }
     add(crawl, "/", assay_bytes_of(""), "");
+    /* A desk links its corrections from its own site, however few they are. */
+    add(crawl, "/corrections/", assay_bytes_of(""), "");
 }
 
 /* A plain web server would not keep a saved page from running. */

@@ -108,7 +108,7 @@ static json_t *rating_of(struct markup *markup)
     const struct fmt_check *check = &markup->held.check;
     const char *name = assay_rating_name(check->rating);
     struct fmt_doc *doc = &markup->doc;
-    struct assay_bytes word = check->texts[FMT_CHECK_WORD];
+    const struct assay_bytes word = markup->held.item.word;
     json_t *rating = thing(doc, "Rating");
     char plain[ASSAY_NAME_MAX];
 
@@ -117,7 +117,6 @@ static json_t *rating_of(struct markup *markup)
          dash = strchr(dash, '-')) {
         *dash = ' ';
     }
-    word = word.len > 0 ? word : markup->profile.words[check->rating];
     const bool is_plain = word.len == 0 || assay_ascii_is(word, plain);
     plain[0] = (char)(plain[0] - 'a' + 'A');
     put(doc, rating, "alternateName",
@@ -150,6 +149,23 @@ static void put_url(struct markup *markup, json_t *object)
     }
 }
 
+static void put_notice(struct fmt_doc *doc, json_t *review,
+                       const struct workflow_check *held)
+{
+    if (held->notice == STORE_EVENT_NONE) {
+        return;
+    }
+    fmt_doc_put_time(doc, review, "dateModified", held->notice_s);
+    if (held->notice == STORE_EVENT_REVIEW) {
+        fmt_doc_put_word(doc, review, "creativeWorkStatus", "Under review");
+        return;
+    }
+    json_t *correction = thing(doc, "CorrectionComment");
+    fmt_doc_put_time(doc, correction, "datePublished", held->notice_s);
+    put(doc, correction, "text", held->notice_text);
+    fmt_doc_put(doc, review, "correction", correction);
+}
+
 static json_t *review_of(struct markup *markup)
 {
     const struct fmt_check *check = &markup->held.check;
@@ -159,6 +175,7 @@ static json_t *review_of(struct markup *markup)
 
     put_url(markup, review);
     put(doc, review, "datePublished", check->texts[FMT_CHECK_PUBLISHED]);
+    put_notice(doc, review, &markup->held);
     fmt_doc_put(doc, review, "author", desk_of(markup));
     put(doc, review, "claimReviewed", check->texts[FMT_CHECK_CLAIM]);
     fmt_doc_put(doc, review, "itemReviewed", claim_of(doc, check));
@@ -210,8 +227,11 @@ static enum assay_err add_elements(struct store_view *view,
         if (page->limit != 0 && json_array_size(elements) == page->limit) {
             return ASSAY_OK;
         }
-        err = workflow_check_read_sources(view, &markup->held);
-        fmt_doc_add(&markup->doc, elements, element_of(markup));
+        err = workflow_check_complete(view, &markup->held);
+        if (err == ASSAY_OK) {
+            fmt_doc_add(&markup->doc, elements, element_of(markup));
+        }
+        err = err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
     }
     page->next = 0;
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
@@ -258,7 +278,7 @@ enum assay_err export_claimreview(struct store_view *view,
         err = workflow_check_read(view, held);
     }
     if (err == ASSAY_OK) {
-        err = goes_out(held) ? workflow_check_read_sources(view, held)
+        err = goes_out(held) ? workflow_check_complete(view, held)
                              : ASSAY_E_NOT_FOUND;
     }
     if (err == ASSAY_OK) {

@@ -46,6 +46,19 @@ static void write_cell(const struct fmt_check *check, size_t field,
     }
 }
 
+/* Two columns that an import passes over. */
+static void put_notice(const struct workflow_check *held,
+                       struct assay_buffer *out)
+{
+    char time[FMT_TIME_MAX] = "";
+
+    if (held->notice != STORE_EVENT_NONE) {
+        (void)fmt_time_rfc3339(held->notice_s, time);
+    }
+    fmt_csv_put(out, assay_bytes_of(store_event_name(held->notice)), ',');
+    fmt_csv_put(out, assay_bytes_of(time), '\n');
+}
+
 /* Without a check, the row is the header. A title is part of the rationale. */
 static void put_row(const struct fmt_check *check, struct assay_buffer *out)
 {
@@ -60,8 +73,7 @@ static void put_row(const struct fmt_check *check, struct assay_buffer *out)
                 &cell, assay_bytes_of(fmt_field_name((enum fmt_field)field)));
         }
         if (field != FMT_FIELD_TITLE) {
-            fmt_csv_put(out, assay_buffer_bytes(&cell),
-                        field == FMT_FIELD_RECORD ? '\n' : ',');
+            fmt_csv_put(out, assay_buffer_bytes(&cell), ',');
         }
     }
     assay_buffer_clear_for(&cell, out);
@@ -71,6 +83,8 @@ void export_csv_header(struct assay_buffer *out)
 {
     fmt_csv_begin(out);
     put_row(NULL, out);
+    fmt_csv_put(out, assay_bytes_of("assay-notice"), ',');
+    fmt_csv_put(out, assay_bytes_of("assay-notice-at"), '\n');
 }
 
 enum assay_err export_csv_team(struct store_view *view,
@@ -84,9 +98,13 @@ enum assay_err export_csv_team(struct store_view *view,
     while (err == ASSAY_OK) {
         err = workflow_check_next(view, team, &cursor, &held);
         if (err == ASSAY_OK && workflow_check_is_current(&held)) {
-            err = workflow_check_read_sources(view, &held);
-            put_row(&held.check, out);
-            ++*count;
+            err = workflow_check_complete(view, &held);
+            if (err == ASSAY_OK) {
+                put_row(&held.check, out);
+                put_notice(&held, out);
+                ++*count;
+            }
+            err = err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
         }
     }
     workflow_check_clear(&held);

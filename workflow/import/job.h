@@ -18,7 +18,7 @@
 #include "formats/tables/map.h"
 #include "protocol/id_table.h"
 #include "store/desk/imports.h"
-#include "store/transfer/lsn_set.h"
+#include "store/lsn_set.h"
 #include "store/watch.h"
 
 /* What becomes of a row. */
@@ -46,7 +46,8 @@ enum import_key {
 struct import_known {
     uint64_t lsn;
     struct import_known *next[IMPORT_KEY_COUNT];
-    bool is_live; /* Neither withdrawn nor replaced. */
+    bool is_live;     /* Neither withdrawn nor replaced. */
+    bool is_reworded; /* It is known by the claim's newer wording. */
     bool is_ours;
     bool is_verdict;
     bool is_matched; /* The file has a row for it. */

@@ -51,7 +51,7 @@ static void offer_claim(struct import_job *job)
     }
 }
 
-static void add_held(struct import_job *job, bool is_ours)
+static void add_held(struct import_job *job, bool is_ours, bool is_reworded)
 {
     const struct workflow_check *held = &job->held;
     struct import_known *known =
@@ -66,9 +66,11 @@ static void add_held(struct import_job *job, bool is_ours)
                                    .is_live =
                                        !held->is_withdrawn && !held->has_newer,
                                    .is_ours = is_ours,
+                                   .is_reworded = is_reworded,
                                    .is_verdict = held->check.is_verdict};
     const bool may_change = is_ours && known->is_live;
-    for (size_t i = 0; i < (may_change ? IMPORT_KEY_COUNT : 1); i++) {
+    for (size_t i = 0; i < (may_change && !is_reworded ? IMPORT_KEY_COUNT : 1);
+         i++) {
         struct import_slot *slot = import_job_slot(job, &keys[i]);
 
         if (slot != NULL) {
@@ -76,8 +78,23 @@ static void add_held(struct import_job *job, bool is_ours)
             slot->known = known;
         }
     }
-    if (may_change && held->is_public) {
+    if (may_change && held->is_public && !is_reworded) {
         offer_claim(job);
+    }
+}
+
+/* An export has the current wording of a claim, and the desk's sheet the old.
+ */
+static void add_reworded(struct import_job *job, struct store_view *view,
+                         bool is_ours)
+{
+    const struct assay_id signed_id = job->held.claim_id;
+    struct store_wordings wordings;
+
+    if (workflow_check_is_current(&job->held) &&
+        has_found(job, workflow_check_reword(view, &job->held, &wordings)) &&
+        !assay_id_equal(&wordings.current, &signed_id)) {
+        add_held(job, is_ours, true);
     }
 }
 
@@ -96,7 +113,8 @@ static void find_of_team(struct import_job *job, struct store_view *view,
                                held->check.texts[FMT_CHECK_URL].len > 0;
 
         if (is_ours ? !is_undone : is_signed) {
-            add_held(job, is_ours);
+            add_held(job, is_ours, false);
+            add_reworded(job, view, is_ours);
         }
     }
 }
@@ -166,10 +184,15 @@ bool import_known_read(struct import_job *job, struct store_view *view,
                        const struct import_known *known)
 {
     enum assay_err err = store_view_by_lsn(view, known->lsn, &job->held.row);
+    struct store_wordings wordings;
 
-    fmt_table_fail(&job->table, err == ASSAY_OK
-                                    ? workflow_check_read(view, &job->held)
-                                    : err);
+    if (err == ASSAY_OK) {
+        err = workflow_check_read(view, &job->held);
+    }
+    if (err == ASSAY_OK && known->is_reworded) {
+        err = workflow_check_reword(view, &job->held, &wordings);
+    }
+    fmt_table_fail(&job->table, err);
     return job->table.err == ASSAY_OK;
 }
 

@@ -2,6 +2,7 @@
 #include "bundle.h"
 
 #include "store/desk/stage.h"
+#include "store/fact_check/wordings.h"
 #include "store/refs.h"
 
 struct gathering {
@@ -77,6 +78,53 @@ static enum assay_err add_naming(const struct gathering *gathering,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
+/* Adds the links by which the wordings replace each other. */
+static enum assay_err add_rewordings(const struct gathering *gathering,
+                                     const struct assay_joined *wordings)
+{
+    struct store_row row;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < wordings->count; i++) {
+        const struct assay_joined_claim *claim = &wordings->claims[i];
+        uint64_t cursor = 0;
+
+        while (err == ASSAY_OK && claim->is_replaced) {
+            err = store_refs_next(gathering->view, &claim->id, ASSAY_KIND_LINK,
+                                  &cursor, &row);
+            if (err == ASSAY_OK &&
+                assay_record_names(&row.record, ASSAY_REL_REPLACES,
+                                   &claim->id)) {
+                err = add(gathering, &row.record.id, ASSAY_KIND_LINK);
+            }
+        }
+        err = err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+    }
+    return err;
+}
+
+/* The current wording takes along the sources on the earlier ones. Readers find
+ * these by the links, without the words of a draft that was replaced. */
+static enum assay_err add_earlier(const struct gathering *gathering,
+                                  const struct assay_id *claim)
+{
+    const size_t count = gathering->bundle->count;
+    struct store_wordings wordings;
+    enum assay_err err =
+        store_wordings_find(gathering->view, claim, STORE_FOR_DESK, &wordings);
+
+    if (err != ASSAY_OK || !assay_id_equal(&wordings.current, claim)) {
+        return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+    }
+    for (size_t i = 1; err == ASSAY_OK && i < wordings.all.count; i++) {
+        err = add_naming(gathering, &wordings.all.claims[i].id,
+                         ASSAY_KIND_SOURCE);
+    }
+    return err == ASSAY_OK && gathering->bundle->count > count
+               ? add_rewordings(gathering, &wordings.all)
+               : err;
+}
+
 static enum assay_err add_claim(const struct gathering *gathering,
                                 const struct assay_id *claim)
 {
@@ -85,8 +133,10 @@ static enum assay_err add_claim(const struct gathering *gathering,
     if (err == ASSAY_OK) {
         err = add_naming(gathering, claim, ASSAY_KIND_SOURCE);
     }
-    return err == ASSAY_OK ? add_naming(gathering, claim, ASSAY_KIND_LINK)
-                           : err;
+    if (err == ASSAY_OK) {
+        err = add_naming(gathering, claim, ASSAY_KIND_LINK);
+    }
+    return err == ASSAY_OK ? add_earlier(gathering, claim) : err;
 }
 
 /* Adds what a record of the bundle cites and quotes, and its parts. */

@@ -5,7 +5,7 @@
 #ifndef ASSAY_WORKFLOW_PUBLISH_BUNDLE_H
 #define ASSAY_WORKFLOW_PUBLISH_BUNDLE_H
 
-#include "store/transfer/lsn_set.h"
+#include "store/lsn_set.h"
 #include "store/view.h"
 
 /*
@@ -13,7 +13,8 @@
  * waits and is not dropped:
  *
  *   any record  itself, what it cites and quotes, and the parts of those pages
- *   a claim     also its sources, and its links to published claims
+ *   a claim     also its links to published claims, and the sources on it
+ *               and on its earlier wordings
  *   a verdict   also its approvals, and all that goes with its claim
  *
  * Never another verdict or another claim. The view's errors; ASSAY_E_NOMEM.

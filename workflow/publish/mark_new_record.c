@@ -3,6 +3,7 @@
 
 #include "protocol/rules/holding.h"
 #include "store/desk/stage.h"
+#include "store/fact_check/verdicts.h"
 
 /* What the records that a new one names mean for it. */
 struct named {
@@ -51,7 +52,7 @@ static enum assay_err look_at(struct store_view *view,
         return err;
     }
     named->has_publish |= row.record.payload.kind == ASSAY_KIND_PUBLISH;
-    named->has_draft |= stage.waits;
+    named->has_draft |= stage.waits && about->relation != ASSAY_REL_EDITED_FROM;
     named->replaces_public |=
         about->relation == ASSAY_REL_SUPERSEDES && !stage.waits;
     if (!stage.waits && stage.author != NULL &&
@@ -68,11 +69,13 @@ enum assay_err publish_mark(struct store_view *view,
 {
     const bool is_of_check = is_part_of_check(record->kind);
     struct named named = {0};
+    enum assay_err err = store_verdicts_name_ancestors(view, record);
 
+    if (err != ASSAY_OK) {
+        return err;
+    }
     for (size_t i = 0, count = record->about_count; i < count; i++) {
-        enum assay_err err =
-            look_at(view, &author->team, &record->about[i], record, &named);
-
+        err = look_at(view, &author->team, &record->about[i], record, &named);
         if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
             return err;
         }

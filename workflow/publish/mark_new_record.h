@@ -25,8 +25,9 @@ enum publish_mark {
     PUBLISH_MARK_NAMES_TOO_MANY
 };
 
-/* Adds held-for to an unsigned record if it is a draft, and released-by for
- * other teams' records that it names. The view's errors; ASSAY_E_NOMEM. */
+/* Adds held-for to an unsigned record if it is a draft, released-by for other
+ * teams' records that it names, and a verdict's earlier versions. The view's
+ * errors; ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK enum assay_err
 publish_mark(struct store_view *view, const struct publish_author *author,
              struct store_draft *record, enum publish_mark *mark_out);

@@ -8,13 +8,14 @@
 
 #include "store/desk/schedule.h"
 #include "store/desk/stage.h"
-#include "store/transfer/lsn_set.h"
+#include "store/lsn_set.h"
 
 enum publish_reason {
     PUBLISH_OK,
     PUBLISH_ALREADY_PUBLIC,
     PUBLISH_OTHER_TEAM,
     PUBLISH_DROPPED,        /* Withdrawn, erased or replaced. */
+    PUBLISH_REWORDED,       /* A draft claim that has a newer wording. */
     PUBLISH_TEXT_MISSING,   /* Nobody approves or publishes a text unseen. */
     PUBLISH_RECORD_MISSING, /* One that it cites or quotes would stay behind. */
     PUBLISH_ON_A_DRAFT,     /* What it is on has to be published first. */

@@ -15,6 +15,9 @@ static void check_kept(struct publish_plan *plan,
                        const struct assay_record *record,
                        const struct store_stage *stage)
 {
+    publish_refuse_if(
+        plan, stage->is_replaced && record->payload.kind == ASSAY_KIND_CLAIM,
+        PUBLISH_REWORDED, record);
     publish_refuse_if(plan, stage->is_dropped, PUBLISH_DROPPED, record);
     publish_refuse_if(plan, record->body.data == NULL, PUBLISH_TEXT_MISSING,
                       record);

@@ -6,8 +6,8 @@
  * The list may be walked by index while the set grows: what is added is looked
  * at in its turn.
  */
-#ifndef ASSAY_STORE_TRANSFER_LSN_SET_H
-#define ASSAY_STORE_TRANSFER_LSN_SET_H
+#ifndef ASSAY_STORE_LSN_SET_H
+#define ASSAY_STORE_LSN_SET_H
 
 #include "protocol/err.h"
 

@@ -1,0 +1,203 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "effect_text.h"
+
+#include "formats/text/json_writer.h"
+#include "record_text.h"
+#include "web/effect/effect.h"
+
+/* More entries of a group are only counted. */
+#define SHOWN_MAX 20
+
+struct group {
+    const char *word; /* A change, or a reason to stay. */
+    const char *planned;
+    const char *done; /* NULL: it is not shown again. */
+    const char *advice;
+};
+
+static const struct group changes[] = {
+    {"published",
+     "Readers and partners would get these records, for good:", NULL, NULL},
+    {"withdrawn", "These records would be withdrawn:",
+     "These records were withdrawn:", NULL},
+    {"erased", "The text of these records would be erased:",
+     "The text of these records was erased:", NULL},
+    {"voided",
+     "These records would become invalid:", "These records are invalid now:",
+     "Their text stays in every ledger that has it. To remove a text from this "
+     "one: assay erase RECORD"},
+    {"unpublished",
+     "These records would be drafts again:", "These records are drafts again:",
+     "Partners keep the text that they have. To publish again, see: assay list "
+     "waiting"},
+    {"restored",
+     "These records would be restored:", "These records were restored:", NULL},
+    {0}};
+
+static const struct group reasons[] = {
+    {"left-out", "These records belong to it and would stay:",
+     "These records belong to it and were not changed:",
+     "To take them along, add --all. A colleague's record needs an editor."},
+    {"shared", "These would stay, because other records use them:",
+     "These stay, because other records use them:",
+     "To remove one anyway, run the command with its id."},
+    {"other-desk", "These would stay, because they are another desk's:",
+     "These stay, because they are another desk's:",
+     "Ask that desk, or take one off your own pages: assay hide RECORD"},
+    {"draft", "These drafts would stay in the desk:",
+     "These drafts stay in the desk:", NULL},
+    {0}};
+
+struct writer {
+    struct cli_term term;
+    struct store_view *view;
+    const json_t *effect;
+    bool is_planned;
+};
+
+static void say(struct writer *writer, const char *text)
+{
+    cli_put(&writer->term, CLI_PLAIN, text);
+    cli_end(&writer->term);
+}
+
+static void say_rest(struct writer *writer, size_t count)
+{
+    if (count > SHOWN_MAX) {
+        cli_putf(&writer->term, CLI_PLAIN, "There are %s%zu more.",
+                 json_is_true(json_object_get(writer->effect, "has_more"))
+                     ? "at least "
+                     : "",
+                 count - SHOWN_MAX);
+        cli_end(&writer->term);
+    }
+}
+
+static void write_record(struct writer *writer, const json_t *entry,
+                         const char *key)
+{
+    struct assay_id_prefix prefix;
+    struct store_item item;
+    struct store_row row;
+    struct assay_id id;
+
+    if (assay_id_parse(fmt_doc_text(entry, key), &prefix, NULL) != ASSAY_OK) {
+        return;
+    }
+    memcpy(id.hash, prefix.bytes, sizeof(id.hash));
+    if (store_item_find(writer->view, &id, &row, &item) == ASSAY_OK) {
+        /* What goes out for good is shown with its words. */
+        const bool goes_out = item.is_waiting && writer->is_planned &&
+                              json_object_get(entry, "change") != NULL;
+
+        (goes_out ? cli_record_lines : cli_record_subject)(&writer->term,
+                                                           writer->view, &item);
+    }
+}
+
+static void write_groups(struct writer *writer, const char *list,
+                         const char *key, const struct group *group)
+{
+    const json_t *entries = json_object_get(writer->effect, list);
+
+    for (; group->word != NULL; group++) {
+        const char *heading = writer->is_planned ? group->planned : group->done;
+        size_t count = 0;
+
+        for (size_t i = 0; heading != NULL && i < json_array_size(entries);
+             i++) {
+            const json_t *entry = json_array_get(entries, i);
+
+            if (!assay_bytes_equal(fmt_doc_text(entry, key),
+                                   assay_bytes_of(group->word))) {
+                continue;
+            }
+            if (count == 0) {
+                say(writer, heading);
+            }
+            if (count++ < SHOWN_MAX) {
+                write_record(writer, entry, "id");
+            }
+        }
+        say_rest(writer, count);
+        if (count > 0 && group->advice != NULL) {
+            say(writer, group->advice);
+        }
+    }
+}
+
+static void write_headline(struct writer *writer, const char *label,
+                           struct assay_bytes headline)
+{
+    cli_putf(&writer->term, CLI_DIM, "%s ", label);
+    cli_put_text(&writer->term, CLI_PLAIN,
+                 headline.data != NULL ? headline : assay_bytes_of("no page"),
+                 CLI_LINE);
+    cli_end(&writer->term);
+}
+
+static void write_checks(struct writer *writer)
+{
+    const json_t *checks = json_object_get(writer->effect, "checks");
+
+    for (size_t i = 0; i < json_array_size(checks) && i < SHOWN_MAX; i++) {
+        const json_t *check = json_array_get(checks, i);
+
+        cli_putf(&writer->term, CLI_BOLD, "The page of %.14s",
+                 json_string_value(json_object_get(check, "claim")));
+        cli_end(&writer->term);
+        /* Afterwards, the old headline may have words that were erased. */
+        if (writer->is_planned) {
+            write_headline(writer, "now:", fmt_doc_text(check, "before"));
+        }
+        write_headline(writer, writer->is_planned ? "then:" : "now:",
+                       fmt_doc_text(check, "after"));
+    }
+    say_rest(writer, json_array_size(checks));
+}
+
+static void write_schedules(struct writer *writer)
+{
+    const json_t *schedules = json_object_get(writer->effect, "schedules");
+
+    for (size_t i = 0; i < json_array_size(schedules) && i < SHOWN_MAX; i++) {
+        const json_t *entry = json_array_get(schedules, i);
+        const bool goes_out = json_is_true(json_object_get(entry, "goes_out"));
+
+        cli_putf(&writer->term, CLI_PLAIN, "This check %s %s go out at %s:",
+                 writer->is_planned ? "would" : "will",
+                 goes_out ? "still" : "not",
+                 json_string_value(json_object_get(entry, "at")));
+        cli_end(&writer->term);
+        write_record(writer, entry, "on");
+    }
+    say_rest(writer, json_array_size(schedules));
+}
+
+void cli_effect_text(FILE *out, struct store_view *view, const json_t *effect,
+                     enum cli_effect_form form)
+{
+    struct writer writer = {.view = view,
+                            .effect = effect,
+                            .is_planned = form == CLI_EFFECT_PLANNED};
+    const char *at = json_string_value(json_object_get(effect, "at"));
+
+    cli_term_open(&writer.term, out, NULL);
+    if (writer.is_planned && web_effect_is_empty(effect)) {
+        say(&writer, "No headline and no stored record would change.");
+    } else if (writer.is_planned && at != NULL) {
+        cli_putf(&writer.term, CLI_PLAIN, "At %s:", at);
+        cli_end(&writer.term);
+    }
+    if (form != CLI_EFFECT_STAYS) {
+        write_checks(&writer);
+        write_schedules(&writer);
+        write_groups(&writer, "records", "change", changes);
+    }
+    write_groups(&writer, "stays", "reason", reasons);
+    if (json_integer_value(json_object_get(effect, "report_count")) > 0) {
+        say(&writer, "Readers' reports on it stay. To delete them, see: assay "
+                     "room reports");
+    }
+    cli_term_close(&writer.term);
+}

@@ -1,0 +1,148 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "confirm.h"
+
+#include "../render/effect_text.h"
+#include "../render/json.h"
+#include "../report.h"
+#include "../terminal/term.h"
+#include "protocol/reading/ascii.h"
+#include "web/effect/effect.h"
+
+static bool has_option(const struct cli_command *command, const char *name)
+{
+    for (const struct cli_option *option = command->options;
+         option != NULL && option->name != NULL; option++) {
+        if (strcmp(option->name, name) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A script that reads the id, or gives a text, is not asked. */
+static bool asks(const struct cli_args *args)
+{
+    return !cli_args_has(args, "yes") && cli_is_terminal(stdin) &&
+           cli_is_terminal(stdout) && cli_is_terminal(stderr);
+}
+
+/* A verdict or wording has an effect to show only if it is to be published. */
+static bool has_effect(const struct cli_command *command,
+                       const struct cli_args *args)
+{
+    return has_option(command, "yes") &&
+           (!has_option(command, "publish") || cli_args_has(args, "publish") ||
+            cli_args_has(args, "at") || cli_args_has(args, "dry-run"));
+}
+
+static enum cli_exit show(struct cli_context *context, FILE *out,
+                          enum cli_effect_form form)
+{
+    struct store_view *view = NULL;
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
+
+    if (code == CLI_DONE) {
+        cli_effect_text(out, view, context->effect.found, form);
+    }
+    store_view_end(view);
+    return code;
+}
+
+static enum cli_exit dry_run(struct cli_context *context,
+                             const struct cli_command *command,
+                             const struct cli_args *args)
+{
+    context->effect.is_dry_run = true;
+    const enum cli_exit code = command->run(context, args);
+    context->effect.is_dry_run = false;
+    context->publishing = (struct cli_publishing){0};
+    return code;
+}
+
+static enum cli_exit tell_only(struct cli_context *context,
+                               const struct cli_command *command,
+                               const struct cli_args *args)
+{
+    struct fmt_doc doc = {false};
+    enum cli_exit code = dry_run(context, command, args);
+
+    if (code != CLI_TRIED) {
+        return code;
+    }
+    if (context->json) {
+        return cli_doc_print(&doc, json_incref(context->effect.found));
+    }
+    code = show(context, stdout, CLI_EFFECT_PLANNED);
+    (void)fflush(stdout);
+    cli_note("This was a dry run. Nothing was saved.");
+    return code;
+}
+
+static enum cli_exit ask(struct cli_context *context)
+{
+    char line[64];
+    enum cli_exit code = show(context, stderr, CLI_EFFECT_PLANNED);
+
+    if (code != CLI_DONE) {
+        return code;
+    }
+    (void)fputs("Go ahead (y/n)? ", stderr);
+    const struct assay_bytes answer =
+        assay_ascii_trim(assay_bytes_of(fgets(line, sizeof(line), stdin)));
+    if (!assay_ascii_is(answer, "y") && !assay_ascii_is(answer, "yes")) {
+        cli_note("%sNothing was saved.", feof(stdin) ? "\n" : "");
+        return CLI_NO;
+    }
+    return CLI_DONE;
+}
+
+static enum cli_exit agree(struct cli_context *context,
+                           const struct cli_command *command,
+                           const struct cli_args *args)
+{
+    struct cli_effect *effect = &context->effect;
+    enum cli_exit code = dry_run(context, command, args);
+
+    if (code == CLI_TRIED) {
+        code = web_effect_is_empty(effect->found) ? CLI_DONE : ask(context);
+    }
+    effect->agreed = effect->found;
+    effect->found = NULL;
+    return code;
+}
+
+static enum cli_exit run(struct cli_context *context,
+                         const struct cli_command *command,
+                         const struct cli_args *args)
+{
+    enum cli_exit code = asks(args) ? agree(context, command, args) : CLI_DONE;
+
+    if (code == CLI_DONE) {
+        code = command->run(context, args);
+    }
+    if (code != CLI_DONE || context->effect.found == NULL) {
+        return code;
+    }
+    /* Who has seen the question, or has published, knows the rest. */
+    const bool is_known = context->effect.agreed != NULL ||
+                          has_option(command, "at") ||
+                          has_option(command, "publish");
+    return show(context, stderr, is_known ? CLI_EFFECT_STAYS : CLI_EFFECT_DONE);
+}
+
+enum cli_exit cli_confirm_run(struct cli_context *context,
+                              const struct cli_command *command,
+                              const struct cli_args *args)
+{
+    if (!has_effect(command, args)) {
+        return command->run(context, args);
+    }
+    context->effect.is_wanted = true;
+    const enum cli_exit code =
+        (cli_args_has(args, "dry-run") ? tell_only : run)(context, command,
+                                                          args);
+    json_decref(context->effect.agreed);
+    json_decref(context->effect.found);
+    context->effect = (struct cli_effect){0};
+    return code;
+}

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * confirm.h - shows what a command would change for readers and partners: for
+ * --dry-run, as a question on a terminal, and afterwards.
+ */
+#ifndef ASSAY_CLI_WRITE_CONFIRM_H
+#define ASSAY_CLI_WRITE_CONFIRM_H
+
+#include "../context.h"
+
+/* Runs a command. One that has CLI_EFFECT_OPTIONS may run twice, first as a dry
+ * run, and so must change nothing but by its batch. */
+enum cli_exit cli_confirm_run(struct cli_context *context,
+                              const struct cli_command *command,
+                              const struct cli_args *args);
+
+#endif

@@ -1,0 +1,55 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * history.h - what has happened to a check in public, read from its chain. Not
+ * installed.
+ */
+#ifndef ASSAY_STORE_FACT_CHECK_HISTORY_H
+#define ASSAY_STORE_FACT_CHECK_HISTORY_H
+
+#include "../chain/chain.h"
+
+enum store_event_kind {
+    STORE_EVENT_NONE,
+    STORE_EVENT_ENTERED,
+    STORE_EVENT_PUBLISHED,
+    /* The rest change what readers were told. Of the claim: */
+    STORE_EVENT_REWORDED,
+    STORE_EVENT_WITHDRAWN,
+    /* Of a verdict: */
+    STORE_EVENT_CHANGED, /* Replaced without a stated cause. */
+    STORE_EVENT_ERROR,
+    STORE_EVENT_NEW_FACTS,
+    STORE_EVENT_RETRACTED,
+    STORE_EVENT_REVIEW
+};
+
+/* Borrows from the chain. */
+struct store_event {
+    enum store_event_kind kind;
+    const struct store_item *of;
+    struct assay_id record;  /* That made it happen. */
+    uint64_t time_s;         /* When that was signed, */
+    struct assay_bytes date; /* or the date that a first verdict states. */
+    struct assay_bytes text; /* The desk's explanation; may be none. */
+};
+
+/* "entered", "published", "reworded" and so on; NULL for none. */
+const char *store_event_name(enum store_event_kind kind);
+
+/* The publication of a verdict: a first one, or one that replaces another. */
+struct store_event store_history_of(const struct store_chain *whole,
+                                    const struct store_chain_verdict *verdict);
+
+typedef void (*store_event_fn)(void *context, const struct store_event *event);
+
+/* Visits the events of a claim's wordings, and of the verdicts on it and on the
+ * claims joined to it, in no order. */
+void store_history_each(const struct store_chain *whole, store_event_fn visit,
+                        void *context);
+
+/* What readers must know besides the finding: an open review, or else the last
+ * change. Only of one team unless team is NULL. Zeros if there is neither. */
+struct store_event store_history_notice(const struct store_chain *whole,
+                                        const struct assay_id *team);
+
+#endif

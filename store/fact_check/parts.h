@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * parts.h - the records that make up a check, or a part of one: what goes with
+ * a record that is withdrawn or erased, and what stays. Not installed.
+ */
+#ifndef ASSAY_STORE_FACT_CHECK_PARTS_H
+#define ASSAY_STORE_FACT_CHECK_PARTS_H
+
+#include "../lsn_set.h"
+#include "../view.h"
+
+enum store_parts_reach {
+    /* Other captures of a captured page: its archive, its picture, its
+       original. */
+    STORE_PARTS_COPIES,
+    /* Also a claim's other wordings, a verdict's earlier versions, all replies
+     * and answers, and the sources and captures. */
+    STORE_PARTS_ALL
+};
+
+/* Begin with zeros, and clear it in any case. */
+struct store_parts {
+    struct store_lsn_set own; /* The record first, then its team's parts. */
+    struct store_lsn_set
+        shared; /* Its team's, but used by a record that stays. */
+    struct store_lsn_set others; /* Other teams' replies and material. */
+};
+
+/* ASSAY_E_NOT_FOUND, ASSAY_E_NOMEM and the view's errors. */
+ASSAY_MUST_CHECK
+enum assay_err store_parts_gather(struct store_view *view,
+                                  const struct assay_id *id,
+                                  enum store_parts_reach reach,
+                                  struct store_parts *parts);
+
+void store_parts_clear(struct store_parts *parts);
+
+#endif

@@ -1,0 +1,153 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "verdicts.h"
+
+#include "../refs.h"
+#include "protocol/rules/review.h"
+
+/* For held-for, and the publish records of what it cites. */
+#define ROOM_LEFT 8
+
+static bool is_upheld(const struct store_item *item)
+{
+    return item->validity.state == ASSAY_STANDS && !item->is_retracted;
+}
+
+static bool supersedes(const struct store_draft *verdict,
+                       const struct assay_id *id)
+{
+    for (size_t i = 0; i < verdict->about_count; i++) {
+        if (verdict->about[i].relation == ASSAY_REL_SUPERSEDES &&
+            assay_id_equal(&verdict->about[i].id, id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void inherit(struct store_draft *verdict,
+                    const struct assay_payload *old)
+{
+    for (size_t i = 0; i < old->about_count &&
+                       verdict->about_count + ROOM_LEFT < ASSAY_LIST_MAX;
+         i++) {
+        if (old->about[i].relation == ASSAY_REL_SUPERSEDES &&
+            !supersedes(verdict, &old->about[i].id)) {
+            verdict->about[verdict->about_count++] = old->about[i];
+        }
+    }
+}
+
+enum assay_err store_verdicts_name_ancestors(struct store_view *view,
+                                             struct store_draft *verdict)
+{
+    struct store_item item;
+    struct store_row row;
+
+    /* The list grows while it is read. */
+    for (size_t i = 0; i < verdict->about_count; i++) {
+        enum assay_err err =
+            verdict->about[i].relation == ASSAY_REL_SUPERSEDES
+                ? store_item_find(view, &verdict->about[i].id, &row, &item)
+                : ASSAY_E_NOT_FOUND;
+
+        if (err == ASSAY_OK && is_upheld(&item)) {
+            inherit(verdict, &row.record.payload);
+        } else if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
+            return err;
+        }
+    }
+    return ASSAY_OK;
+}
+
+/* Adds a verdict that only the retracted one names, or those in the set. */
+static enum assay_err add_if_revived(struct store_view *view,
+                                     const struct assay_id *id,
+                                     uint64_t retracted_lsn,
+                                     struct store_lsn_set *revived)
+{
+    struct store_item item;
+    struct store_row row;
+    struct store_row newer;
+    uint64_t lsn = 0;
+    enum assay_err err = store_item_find(view, id, &row, &item);
+
+    if (err != ASSAY_OK || !is_upheld(&item) || item.is_waiting) {
+        return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+    }
+    do {
+        err = store_verdicts_newer(view, &item, &lsn, &newer);
+    } while (err == ASSAY_OK &&
+             (lsn == retracted_lsn || store_lsn_set_has(revived, lsn)));
+    return err == ASSAY_E_NOT_FOUND ? store_lsn_set_add(revived, row.lsn) : err;
+}
+
+static enum assay_err add_revived_by(struct store_view *view,
+                                     const struct assay_payload *payload,
+                                     uint64_t retracted_lsn,
+                                     struct store_lsn_set *revived)
+{
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < payload->about_count; i++) {
+        if (payload->about[i].relation == ASSAY_REL_SUPERSEDES) {
+            err = add_if_revived(view, &payload->about[i].id, retracted_lsn,
+                                 revived);
+        }
+    }
+    return err;
+}
+
+enum assay_err store_verdicts_revived(struct store_view *view,
+                                      const struct assay_id *verdict,
+                                      struct store_lsn_set *revived)
+{
+    struct assay_validity *validity = NULL;
+    struct store_item item;
+    struct store_row row;
+    bool is_replaced = false;
+    enum assay_err err = store_item_find(view, verdict, &row, &item);
+
+    if (err == ASSAY_OK) {
+        err = store_view_validity(view, &validity);
+    }
+    if (err == ASSAY_OK && is_upheld(&item)) {
+        err = assay_review_is_superseded(store_view_logs(view), validity,
+                                         &row.record, item.validity.authority,
+                                         NULL, &is_replaced);
+    }
+    if (err != ASSAY_OK || !is_replaced) {
+        return err;
+    }
+    const uint64_t lsn = row.lsn;
+    err = add_revived_by(view, &row.record.payload, lsn, revived);
+    for (size_t at = 0; err == ASSAY_OK && at < revived->count; at++) {
+        err = store_view_by_lsn(view, revived->list[at], &row);
+        if (err == ASSAY_OK) {
+            err = add_revived_by(view, &row.record.payload, lsn, revived);
+        }
+    }
+    return err;
+}
+
+enum assay_err store_verdicts_newer(struct store_view *view,
+                                    const struct store_item *verdict,
+                                    uint64_t *after_lsn,
+                                    struct store_row *row_out)
+{
+    struct store_item item;
+    enum assay_err err;
+
+    do {
+        err = store_refs_next(view, &verdict->id, ASSAY_KIND_VERDICT, after_lsn,
+                              row_out);
+        if (err == ASSAY_OK) {
+            err = store_item_fill(view, row_out, false, &item);
+        }
+    } while (err == ASSAY_OK &&
+             !(is_upheld(&item) &&
+               assay_record_names(&row_out->record, ASSAY_REL_SUPERSEDES,
+                                  &verdict->id) &&
+               assay_id_equal(&item.validity.authority->team,
+                              &verdict->validity.authority->team)));
+    return err;
+}

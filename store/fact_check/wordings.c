@@ -1,0 +1,167 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "wordings.h"
+
+#include "../log.h"
+#include "protocol/rules/holding.h"
+
+struct asking {
+    struct store_view *view;
+    struct assay_validity *validity;
+    struct assay_id team;
+    enum store_reader reader;
+};
+
+static enum assay_err find_team(struct store_view *view,
+                                const struct assay_id *id,
+                                struct assay_id *team_out)
+{
+    struct store_row row;
+    struct store_log log;
+    enum assay_err err = store_view_by_id(view, id, &row);
+
+    if (err == ASSAY_OK) {
+        err = store_log_find(view, assay_record_log(&row.record), &log);
+    }
+    if (err == ASSAY_OK) {
+        *team_out = log.team;
+    }
+    return err;
+}
+
+static bool is_public(const struct asking *asking,
+                      const struct assay_record *record)
+{
+    bool waits = true;
+
+    return assay_holding_waits(store_view_logs(asking->view), asking->validity,
+                               record, &waits) == ASSAY_OK &&
+           !waits;
+}
+
+static bool rewords(void *context, const struct assay_record *link,
+                    const struct assay_authority *by)
+{
+    const struct asking *asking = context;
+    const struct assay_id *old = assay_record_about(link, ASSAY_REL_REPLACES);
+    struct assay_id team;
+
+    return old != NULL && assay_id_equal(&by->team, &asking->team) &&
+           find_team(asking->view, old, &team) == ASSAY_OK &&
+           assay_id_equal(&team, &asking->team) &&
+           (asking->reader == STORE_FOR_DESK || is_public(asking, link));
+}
+
+/* Where replacements lead into a circle, a claim stays as it is. */
+static struct assay_id current_of(const struct assay_joined *all)
+{
+    size_t at = 0;
+
+    for (size_t step = 0; step < all->count && at < all->count; step++) {
+        if (!all->claims[at].is_replaced) {
+            return all->claims[at].id;
+        }
+        at = assay_joining_index(all, &all->claims[at].replaced_by);
+    }
+    return all->claims[0].id;
+}
+
+enum assay_err store_wordings_find(struct store_view *view,
+                                   const struct assay_id *claim,
+                                   enum store_reader reader,
+                                   struct store_wordings *wordings_out)
+{
+    struct asking asking = {.view = view, .reader = reader};
+    enum assay_err err = find_team(view, claim, &asking.team);
+
+    if (err == ASSAY_OK) {
+        err = store_view_validity(view, &asking.validity);
+    }
+    const struct assay_asker asker = {store_view_logs(view), asking.validity,
+                                      rewords, &asking};
+    if (err == ASSAY_OK) {
+        err = assay_joining_find(&asker, claim, &wordings_out->all);
+    }
+    if (err == ASSAY_OK) {
+        wordings_out->current = current_of(&wordings_out->all);
+    }
+    return err;
+}
+
+enum assay_err store_wordings_public(struct store_view *view,
+                                     const struct assay_id *claim,
+                                     struct assay_id *public_out)
+{
+    struct asking asking = {.view = view};
+    struct store_wordings wordings;
+    struct store_row row;
+    enum assay_err err =
+        store_wordings_find(view, claim, STORE_FOR_DESK, &wordings);
+
+    if (err == ASSAY_OK) {
+        err = store_view_validity(view, &asking.validity);
+    }
+    for (size_t i = 0; err == ASSAY_OK && i < wordings.all.count; i++) {
+        err = store_view_by_id(view, &wordings.all.claims[i].id, &row);
+        if (err == ASSAY_OK && is_public(&asking, &row.record)) {
+            err = store_wordings_find(view, &row.record.id, STORE_FOR_PUBLIC,
+                                      &wordings);
+            *public_out = wordings.current;
+            return err;
+        }
+    }
+    return err == ASSAY_OK ? ASSAY_E_NOT_FOUND : err;
+}
+
+const struct store_chain *
+store_wordings_current(const struct store_chain *whole,
+                       const struct store_chain *claim)
+{
+    const struct store_chain *at = claim;
+
+    for (size_t step = 0; at->is_replaced && step < whole->joined_count;
+         step++) {
+        const struct assay_id *next = &at->replaced_by;
+
+        for (size_t i = 0; i <= whole->joined_count; i++) {
+            if (assay_id_equal(&store_chain_at(whole, i)->item.id, next)) {
+                at = store_chain_at(whole, i);
+            }
+        }
+    }
+    return at->is_replaced ? claim : at;
+}
+
+struct store_chain store_wordings_as_current(const struct store_chain *whole)
+{
+    const struct store_chain *current = store_wordings_current(whole, whole);
+    struct store_chain shown = *whole;
+
+    shown.item = current->item;
+    shown.claim = current->claim;
+    return shown;
+}
+
+const struct store_chain *store_wordings_first(const struct store_chain *whole,
+                                               const struct store_chain *claim)
+{
+    const struct store_chain *current = store_wordings_current(whole, claim);
+    const struct store_chain *first = current;
+
+    for (size_t i = 0; i <= whole->joined_count; i++) {
+        const struct store_chain *other = store_chain_at(whole, i);
+
+        if (other->is_replaced && !other->item.is_waiting &&
+            store_wordings_current(whole, other) == current &&
+            (first == current || other->item.row->lsn < first->item.row->lsn)) {
+            first = other;
+        }
+    }
+    return first;
+}
+
+bool store_wordings_have(const struct store_chain *whole,
+                         const struct store_chain *claim)
+{
+    return store_wordings_current(whole, claim) ==
+           store_wordings_current(whole, whole);
+}

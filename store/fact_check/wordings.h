@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * wordings.h - the wordings of one check: the claims that a team has linked
+ * with "replaces". Not installed.
+ */
+#ifndef ASSAY_STORE_FACT_CHECK_WORDINGS_H
+#define ASSAY_STORE_FACT_CHECK_WORDINGS_H
+
+#include "../chain/chain.h"
+
+enum store_reader { STORE_FOR_PUBLIC, STORE_FOR_DESK };
+
+struct store_wordings {
+    struct assay_joined all; /* The first is the one that was asked for. */
+    struct assay_id current;
+};
+
+/* Finds the wordings of a claim; drafts count only for the desk. The view's
+ * errors, ASSAY_E_NOMEM, and ASSAY_E_NOT_FOUND if the claim is not held. */
+ASSAY_MUST_CHECK
+enum assay_err store_wordings_find(struct store_view *view,
+                                   const struct assay_id *claim,
+                                   enum store_reader reader,
+                                   struct store_wordings *wordings_out);
+
+/* Finds the newest wording that is published; ASSAY_E_NOT_FOUND. */
+ASSAY_MUST_CHECK
+enum assay_err store_wordings_public(struct store_view *view,
+                                     const struct assay_id *claim,
+                                     struct assay_id *public_out);
+
+/* The same answers from a chain that was walked. claim is whole itself, or one
+ * of its joined claims. */
+const struct store_chain *
+store_wordings_current(const struct store_chain *whole,
+                       const struct store_chain *claim);
+
+/* A copy of whole, with all its verdicts, under the current wording: for a
+ * headline. It borrows from whole. */
+struct store_chain store_wordings_as_current(const struct store_chain *whole);
+
+/* The wording that was published first. Its id names the check for good. */
+const struct store_chain *store_wordings_first(const struct store_chain *whole,
+                                               const struct store_chain *claim);
+
+/* Whether a joined claim is whole's own, in any wording. */
+bool store_wordings_have(const struct store_chain *whole,
+                         const struct store_chain *claim);
+
+#endif

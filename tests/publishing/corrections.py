@@ -1,0 +1,136 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Corrections reach every place where a check is shown."""
+
+import csv
+import io
+import json
+import pathlib
+import re
+import shutil
+import time
+
+from desk import Check, Desk, Ledger, check, new, until
+
+URL = "https://harbor.example/"
+TODAY = re.compile(r"\d{1,2} [A-Z][a-z]+ 20[2-9]\d")
+
+
+def page(desk, path):
+    site = pathlib.Path(desk.path + ".site")
+    desk.run("site", str(site), "--url", URL)
+    return (site / path).read_text(encoding="utf-8")
+
+
+def text_of(markup):
+    return " ".join(re.sub("<[^>]*>", "", markup).split())
+
+
+def rows(desk):
+    text = desk.run("export", "--csv", "--team", desk.team).lstrip("\ufeff")
+    return list(csv.DictReader(io.StringIO(text)))
+
+
+def review_of(desk, verdict):
+    return json.loads(desk.run("export", "--claimreview", verdict, "--url", URL))
+
+
+def everywhere(desk, claim, words):
+    for path in f"card/{claim}/index.html", "index.html", "feed.atom":
+        text = text_of(page(desk, path))
+        check(re.search(rf"{re.escape(words)}.{{1,7}}{TODAY.pattern}", text), (path, text))
+
+
+def each_change_is_shown_with_its_day(folder, _):
+    desk = Desk(folder, ())
+    old = desk.claim("The mayor says so.")
+    verdict = desk.judge(old, "false", "No.", "--published", "2019-01-02")
+    check(rows(desk)[0]["assay-notice"] == "", rows(desk))
+    desk.by("ben", "claim", "correct", old, "--text", "A blogger says so.")
+    everywhere(desk, old, "Claim corrected")
+    check(review_of(desk, verdict)["claimReviewed"] == "A blogger says so.", "ClaimReview")
+
+    desk.by("cyd", "verdict", "review", verdict, "--reason", "New figures.")
+    everywhere(desk, old, "Under review")
+    check(review_of(desk, verdict)["creativeWorkStatus"] == "Under review", "ClaimReview")
+    check(rows(desk)[0]["assay-notice"] == "review", rows(desk))
+
+    second = desk.judge(old, "true", "Yes.", "--correction", "We misread.",
+                        "--published", "2019-01-02")
+    everywhere(desk, old, "Corrected (our error)")
+    check(review_of(desk, second)["correction"]["text"] == "We misread.", "ClaimReview")
+    check([row["assay-notice"] for row in rows(desk)] == ["error"], rows(desk))
+
+    desk.by("cyd", "retract", old, "--all", "--erase", "--reason", "A minor.")
+    feed = page(desk, "feed.atom")
+    check(f"<id>assay:{old}<" in feed and "<title>Withdrawn" in feed, feed)
+    check("says so" not in feed and rows(desk) == [], feed)
+
+
+def an_export_of_a_reworded_check_is_known_again(folder, _):
+    desk = Desk(folder, ())
+    claim = desk.claim("The mayor says so.")
+    desk.judge(claim, "false", "No.")
+    files = [pathlib.Path(folder, name) for name in ("old.csv", "new.csv")]
+    desk.run("export", "--csv", "-o", str(files[0]))
+    desk.by("ben", "claim", "correct", claim, "--text", "Tickets cost nothing.")
+    desk.run("export", "--csv", "-o", str(files[1]))
+    for file in files:
+        said = desk.ask("--as", "ben", "import", str(file), "--own")
+        check(said["unchanged"] == 1, said)
+
+
+def a_verdict_on_a_reworded_draft_is_signed_again(folder, _):
+    desk = Desk(folder, ("--signoffs", "1"))
+    one = Check(desk, "a")
+    claim = desk.by("ben", "claim", "correct", one.claim, "--text", "A pupil.")
+    said = " ".join(desk.run("list", "waiting").split())
+    check(f"assay verdict add {claim[:14]}" in said and "sign-off" not in said, said)
+    refused = desk.attempt("--as", "cyd", "endorse", one.verdict)
+    check(refused.returncode != 0, refused)
+
+
+def crossed_signoffs_leave_the_old_verdict(folder, _):
+    desk = Desk(folder, ("--signoffs", "2"))
+    one = Check(desk, "a")
+    for key in "cyd", "harbor":
+        desk.by(key, "endorse", one.verdict)
+    second = desk.judge(one.claim, "true", "Yes.")
+    laptop = Ledger(folder, "laptop")
+    shutil.copytree(desk.path, laptop.path, dirs_exist_ok=True)
+    desk.by("cyd", "endorse", second)
+    laptop.by("harbor", "endorse", second)
+    desk.run("import", laptop.export("export", "--all", "--unpublished"))
+    reader = desk.reader("reader")
+    for rating in "false", "true":
+        reader.run("import", desk.export())
+        check(desk.ratings(one.claim) == reader.ratings(one.claim) == [rating], rating)
+        check(f"<title>{rating.title()} " in page(reader, f"claim/{one.claim}/index.html"), rating)
+        proof = desk.ask("verify", desk.export("prove", one.claim))
+        check(f'"rating": "{rating}"' in json.dumps(proof), proof)
+        desk.attempt("--as", "cyd", "publish", second)
+
+
+def a_verdict_keeps_its_word(folder, _):
+    desk = Desk(folder, ())
+    claim = desk.claim("Crime has halved.")
+    plain = desk.judge(claim, "false", "No.")
+    began = int(time.time())
+    until(lambda: int(time.time()) > began, "the next second")
+    desk.by("harbor", "team", "profile", "--word", "false=Lie")
+    check(desk.ask("show", plain)["word"] is None, "an old verdict took the new word")
+    check("Lie" not in desk.run("verify", desk.export("prove", claim)), "in the proof")
+    signed = desk.judge(claim, "false", "Really not.")
+    desk.by("harbor", "team", "profile", "--word", "false=Wrong")
+    corrected = desk.judge(claim, "false", "Really, no.")
+    for verdict in signed, corrected:
+        check(desk.ask("show", verdict)["body"]["label"] == "Lie", "the word is not signed")
+
+
+if __name__ == "__main__":
+    new.main([
+        each_change_is_shown_with_its_day,
+        an_export_of_a_reworded_check_is_known_again,
+        a_verdict_on_a_reworded_draft_is_signed_again,
+        crossed_signoffs_leave_the_old_verdict,
+        a_verdict_keeps_its_word,
+    ])

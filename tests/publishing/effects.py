@@ -1,0 +1,156 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The effect of a write is shown before it is signed."""
+
+import os
+import pathlib
+import pty
+import select
+import subprocess
+import urllib.request
+
+from desk import Check, Desk, check, new
+
+
+def published(desk, tag):
+    """A check, and the sign-off that published it."""
+    one = Check(desk, tag)
+    return one, desk.by("cyd", "endorse", one.verdict)
+
+
+def tried(desk, key, *words):
+    return desk.ask("--as", key, *words, "--dry-run")
+
+
+def changes(effect):
+    return {each["id"]: each["change"] for each in effect["records"]}
+
+
+def on_terminal(desk, words, answer, meanwhile=lambda: None):
+    """Answers the question, if there is one. The exit code, and the screen."""
+    ours, theirs = pty.openpty()
+    process = subprocess.Popen([new.ASSAY, "--ledger", desk.path, *words],
+                               stdin=theirs, stdout=theirs, stderr=theirs)
+    os.close(theirs)
+    screen = ""
+    try:
+        while select.select([ours], [], [], new.PATIENCE_S)[0]:
+            screen += os.read(ours, 4096).decode(errors="replace")
+            if screen.endswith("(y/n)? "):
+                meanwhile()
+                os.write(ours, answer)
+    except OSError:
+        pass  # The command has ended.
+    os.close(ours)
+    return process.wait(new.PATIENCE_S), screen
+
+
+def a_dry_run_needs_no_secret_and_leaves_nothing(folder, _):
+    desk = Desk(folder)
+    one, _ = published(desk, "a")
+    secret = pathlib.Path(folder, "secret")
+    secret.write_text("a pass phrase\n", encoding="utf-8")
+    secret.chmod(0o600)
+    done = desk.attempt("key", "passphrase", "cyd",
+                        env=dict(os.environ, ASSAY_NEW_PASSPHRASE_FILE=str(secret)))
+    check(done.returncode == 0, done)
+
+    def files():
+        return {path: path.read_bytes() for path in pathlib.Path(desk.path).rglob("*")
+                if path.is_file() and path.name != "lock.mdb"}
+
+    before = files()
+    effect = tried(desk, "cyd", "retract", one.claim, "--all", "--erase")
+    check(changes(effect)[one.source] == "erased", effect)
+    check(effect["checks"][0]["after"].startswith("Withdrawn"), effect)
+    check(changes(tried(desk, "cyd", "erase", one.verdict)) == {one.verdict: "erased"},
+          "an operator's erasure")
+    check(tried(desk, "harbor", "team", "rotate")["checks"] == [], "a rotation")
+    check(files() == before, "a dry run has changed a file")
+
+
+def a_terminal_is_asked_first(folder, _):
+    desk = Desk(folder)
+    one = Check(desk, "a")
+    words = "--as", "cyd", "endorse", one.verdict
+    for answer in b"n\n", b"\n", b"\x04":
+        code, screen = on_terminal(desk, words, answer)
+        check(code == 1 and "a-source" in screen and "no page" in screen, screen)
+
+    def add_source():
+        desk.by("ben", "source", "add", one.claim, "--stance", "context",
+                "--url", "https://a.example/unseen")
+
+    code, screen = on_terminal(desk, words, b"y\n", add_source)
+    check(code == 3 and "has changed" in screen, screen)
+    check(one.verdict in desk.waiting(), "it was published unseen")
+    code, screen = on_terminal(desk, words, b"y\n")
+    check(code == 0 and not desk.waiting(), screen)
+    words = "--as", "cyd", "retract", one.verdict, "--reason", "No.", "--yes"
+    code, screen = on_terminal(desk, words, b"n\n")
+    check(code == 0 and "(y/n)" not in screen and "retracted" in screen, screen)
+
+
+def a_revocation_names_what_it_takes_down(folder, _):
+    desk = Desk(folder)
+    kept, signoff = published(desk, "a")
+    lost, _ = published(desk, "b")
+    later = Check(desk, "c")
+    schedule = desk.by("cyd", "endorse", later.verdict, "--at", "2099-01-01")
+    effect = tried(desk, "harbor", "team", "revoke", "cyd", "--last", signoff)
+    check([(each["claim"], each["after"]) for each in effect["checks"]] ==
+          [(lost.claim, None)], effect)
+    check([(each["id"], each["goes_out"]) for each in effect["schedules"]] ==
+          [(schedule, False)], effect)
+    check(changes(effect)[lost.source] == "unpublished", effect)
+    said = desk.attempt("--as", "harbor", "team", "revoke", "cyd", "--last", signoff).stderr
+    check(lost.claim[:14] in said and kept.claim[:14] not in said, said)
+    check(desk.ratings(kept.claim) == ["false"], "a write was cut in two")
+
+
+def a_rotation_names_what_it_takes_down(folder, _):
+    desk = Desk(folder)
+    one, _ = published(desk, "a")
+    ben = desk.ask("show", one.claim)["log"]
+    effect = tried(desk, "harbor", "team", "rotate", "--last", ben)
+    check([each["claim"] for each in effect["checks"]] == [one.claim], effect)
+
+
+def an_objection_mentions_the_hour(folder, _):
+    desk = Desk(folder)
+    one = Check(desk, "a")
+    schedule = desk.by("cyd", "endorse", one.verdict, "--at", "2099-01-01")
+    said = desk.attempt("--as", "harbor", "challenge", one.verdict, "--reason", "Wait.")
+    check("2099-01-01" in said.stderr and schedule[:14] in said.stderr, said)
+
+
+def erasing_lists_what_stays(folder, start):
+    desk = Desk(folder)
+    one, _ = published(desk, "a")
+    address = start(desk.path, "--http", "127.0.0.1:0").ready()["http"][0]
+    opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+    opener.open(f"http://{address}/claim/{one.claim}/report/",
+                f"team={desk.team}&text=Wrong.".encode(), new.PATIENCE_S).close()
+    new.new_team(desk.path, "Valley")
+    objection = desk.by("valley", "challenge", one.verdict, "--reason", "Old.",
+                        "--cite", one.source)
+    answer = desk.by("cyd", "carry", objection, "--note", "We asked.")
+    words = "retract", one.claim, "--erase", "--reason", "A minor."
+    reasons = {each["id"]: each["reason"] for each in tried(desk, "cyd", *words)["stays"]}
+    check([reasons[id] for id in (one.verdict, answer, one.source, objection)] ==
+          ["left-out", "left-out", "shared", "other-desk"], reasons)
+    said = desk.attempt("--as", "cyd", *words, "--all").stderr
+    check(one.source[:14] in said and objection[:14] in said, said)
+    check("assay room reports" in said, said)
+    check("a-claim" not in said, "the erased words were printed")
+    check(desk.ask("show", answer)["state"]["body"] == "erased", "the answer stays")
+
+
+if __name__ == "__main__":
+    new.main([
+        a_dry_run_needs_no_secret_and_leaves_nothing,
+        a_terminal_is_asked_first,
+        a_revocation_names_what_it_takes_down,
+        a_rotation_names_what_it_takes_down,
+        an_objection_mentions_the_hour,
+        erasing_lists_what_stays,
+    ])

@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * comparison.h - the state of one comparison of a ledger before and after a
+ * batch, for the files of this folder.
+ */
+#ifndef ASSAY_WEB_EFFECT_COMPARISON_H
+#define ASSAY_WEB_EFFECT_COMPARISON_H
+
+#include "../room/visit.h"
+#include "effect.h"
+#include "store/fact_check/parts.h"
+
+struct web_effect_side {
+    struct store_view *view; /* With all bodies. */
+    struct web_visit visit;
+};
+
+struct web_comparison {
+    const struct web_effect_request *request;
+    struct web_effect_side before;
+    struct web_effect_side after;
+    struct fmt_doc doc;
+    json_t *effect;
+    struct store_lsn_set records; /* That may have changed. */
+    struct store_lsn_set claims;  /* Whose checks may have. */
+    bool has_erased;
+    bool has_withdrawn;
+    bool has_released;
+};
+
+/* Adds an entry to one of the effect's lists and lends it. NULL if the list is
+ * full, which the effect then says. */
+static inline json_t *web_effect_entry(struct web_comparison *comparison,
+                                       const char *name)
+{
+    json_t *list = json_object_get(comparison->effect, name);
+
+    if (json_array_size(list) == WEB_EFFECT_LIST_MAX) {
+        fmt_doc_put_bool(&comparison->doc, comparison->effect, "has_more",
+                         true);
+        return NULL;
+    }
+    fmt_doc_add(&comparison->doc, list, fmt_doc_object(&comparison->doc));
+    return json_array_get(list, json_array_size(list) - 1);
+}
+
+/* Each fills a list, in this order. */
+ASSAY_MUST_CHECK enum assay_err
+web_effect_records(struct web_comparison *comparison);
+ASSAY_MUST_CHECK enum assay_err
+web_effect_checks(struct web_comparison *comparison);
+ASSAY_MUST_CHECK enum assay_err
+web_effect_stays(struct web_comparison *comparison,
+                 const struct store_parts *parts);
+
+#endif

@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * effect.h - what a batch would change for readers and partners, found by the
+ * real rules. The command line and the desk app show it before a signature.
+ */
+#ifndef ASSAY_WEB_EFFECT_EFFECT_H
+#define ASSAY_WEB_EFFECT_EFFECT_H
+
+#include "../room/room.h"
+#include "formats/text/json_writer.h"
+#include "store/write/trial.h"
+
+/* Entries of each list. An import has more, and nobody reads them all. */
+#define WEB_EFFECT_LIST_MAX 1000
+
+struct web_effect_request {
+    const struct web_room *room;
+    const char *lang; /* Of the headlines; NULL: English. */
+    /* The record that is published, withdrawn or erased; may be NULL. */
+    const struct assay_id *subject;
+    uint64_t at_s; /* The hour for which the batch is planned, or 0. */
+};
+
+/* Makes an assay-effect/1 (docs/engineers/json.md), which the caller owns. It
+ * has the words of the writing team's drafts. The views' errors; ASSAY_E_NOMEM.
+ */
+ASSAY_MUST_CHECK
+enum assay_err web_effect_of(const struct store_trial *trial,
+                             const struct web_effect_request *request,
+                             json_t **effect_out);
+
+/* Whether readers or partners would notice nothing. */
+bool web_effect_is_empty(const json_t *effect);
+
+#endif

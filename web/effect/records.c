@@ -1,0 +1,276 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Which stored records a batch changes, and which parts of the subject stay. */
+#include "../json/record.h"
+#include "../room/reports.h"
+#include "comparison.h"
+#include "store/log.h"
+#include "store/view_rules.h"
+
+/* An answer to an objection to a verdict on a claim is three steps deep. */
+#define DEPTH_MAX 4
+
+static enum assay_err item_at(struct store_view *view, uint64_t lsn,
+                              struct store_row *row,
+                              struct store_item *item_out)
+{
+    enum assay_err err = store_view_by_lsn(view, lsn, row);
+
+    return err == ASSAY_OK ? store_item_fill(view, row, false, item_out) : err;
+}
+
+static bool stands(const struct store_item *item)
+{
+    return item->validity.state == ASSAY_STANDS;
+}
+
+/* The weightiest change of a record; NULL for none. */
+static const char *change_of(const struct store_item *before,
+                             const struct store_item *after)
+{
+    if (after->row->is_erased && !before->row->is_erased) {
+        return "erased";
+    }
+    if (stands(before) && !stands(after)) {
+        return "voided";
+    }
+    if (after->is_retracted && !before->is_retracted) {
+        return "withdrawn";
+    }
+    if (before->is_waiting != after->is_waiting) {
+        return after->is_waiting ? "unpublished" : "published";
+    }
+    const bool is_back = stands(before) != stands(after) ||
+                         before->is_retracted != after->is_retracted ||
+                         before->row->is_erased != after->row->is_erased;
+    return is_back ? "restored" : NULL;
+}
+
+/* Notes the records that one names, and the claim that it bears on. */
+static enum assay_err touch(struct web_comparison *comparison,
+                            const struct store_row *changed)
+{
+    const struct assay_payload *payload = &changed->record.payload;
+    struct store_view *view = comparison->after.view;
+    struct store_row row;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < payload->about_count; i++) {
+        err = store_view_by_id(view, &payload->about[i].id, &row);
+        if (err == ASSAY_OK) {
+            err = store_lsn_set_add(&comparison->records, row.lsn);
+        }
+        err = err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+    }
+    row = *changed;
+    for (int depth = 0; err == ASSAY_OK && depth < DEPTH_MAX; depth++) {
+        const struct assay_id *on =
+            assay_record_about(&row.record, ASSAY_REL_ON);
+
+        if (on == NULL) {
+            return row.record.payload.kind == ASSAY_KIND_CLAIM
+                       ? store_lsn_set_add(&comparison->claims, row.lsn)
+                       : ASSAY_OK;
+        }
+        const struct assay_id subject = *on;
+        err = store_view_by_id(view, &subject, &row);
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+static enum assay_err add_log_if_changed(struct web_comparison *comparison,
+                                         const struct store_log *log)
+{
+    const struct assay_authority *before = NULL;
+    const struct assay_authority *after = NULL;
+    struct store_log_cursor cursor = {0, 0};
+    struct store_row row;
+    enum assay_err err =
+        store_view_authority(comparison->before.view, &log->grant, &before);
+
+    if (err == ASSAY_OK) {
+        err = store_view_authority(comparison->after.view, &log->grant, &after);
+    }
+    if (err != ASSAY_OK ||
+        (store_authority_may_sign(before) && store_authority_may_sign(after))) {
+        return err;
+    }
+    while (err == ASSAY_OK &&
+           (err = store_log_next_row(comparison->before.view, log->log_lsn,
+                                     &cursor, &row)) == ASSAY_OK) {
+        err = store_lsn_set_add(&comparison->records, row.lsn);
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+/* A revocation or rotation reaches whole logs. */
+static enum assay_err add_ended_logs(struct web_comparison *comparison,
+                                     const struct assay_record *ending)
+{
+    struct store_log own;
+    struct store_log log;
+    uint64_t after = 0;
+    enum assay_err err =
+        store_log_find(comparison->before.view, &ending->payload.auth, &own);
+    const struct store_log_query query = {.team = &own.team};
+
+    while (err == ASSAY_OK &&
+           (err = store_log_next_of(comparison->before.view, &query, &after,
+                                    &log)) == ASSAY_OK) {
+        err = add_log_if_changed(comparison, &log);
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+static enum assay_err add_new(struct web_comparison *comparison)
+{
+    struct store_row row = {.lsn =
+                                store_view_last_lsn(comparison->before.view)};
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = store_view_next(comparison->after.view, row.lsn, &row)) ==
+               ASSAY_OK) {
+        const uint64_t kind = row.record.payload.kind;
+
+        err = kind == ASSAY_KIND_REVOKE || kind == ASSAY_KIND_ROTATE
+                  ? add_ended_logs(comparison, &row.record)
+                  : touch(comparison, &row);
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+static void list(struct web_comparison *comparison, const char *name,
+                 const char *word, struct store_view *view,
+                 const struct store_item *item)
+{
+    json_t *entry = web_effect_entry(comparison, name);
+
+    if (entry != NULL) {
+        fmt_doc_put_word(&comparison->doc, entry,
+                         strcmp(name, "stays") == 0 ? "reason" : "change",
+                         word);
+        web_record_put_whole(&comparison->doc, entry, view, item);
+    }
+}
+
+static enum assay_err compare_record(struct web_comparison *comparison,
+                                     uint64_t lsn)
+{
+    struct store_row rows[2];
+    struct store_item before;
+    struct store_item after;
+    enum assay_err err =
+        item_at(comparison->before.view, lsn, &rows[0], &before);
+
+    if (err == ASSAY_OK) {
+        err = item_at(comparison->after.view, lsn, &rows[1], &after);
+    }
+    const char *change = err == ASSAY_OK ? change_of(&before, &after) : NULL;
+    if (change == NULL) {
+        return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err; /* It is new. */
+    }
+    comparison->has_erased |= strcmp(change, "erased") == 0;
+    comparison->has_withdrawn |= strcmp(change, "withdrawn") == 0;
+    comparison->has_released |= strcmp(change, "published") == 0;
+    list(comparison, "records", change, comparison->before.view, &before);
+    return touch(comparison, after.row);
+}
+
+enum assay_err web_effect_records(struct web_comparison *comparison)
+{
+    enum assay_err err = add_new(comparison);
+
+    /* The set grows while it is read. */
+    for (size_t i = 0; err == ASSAY_OK && i < comparison->records.count; i++) {
+        err = compare_record(comparison, comparison->records.list[i]);
+    }
+    return err;
+}
+
+/* Whether the batch leaves a record as somebody might not expect. */
+static bool is_left(const struct web_comparison *comparison,
+                    const struct store_item *item)
+{
+    const uint64_t kind = item->row->record.payload.kind;
+
+    if (item->row->record.body.data == NULL || kind == ASSAY_KIND_NOTE ||
+        kind == ASSAY_KIND_DRAFT || kind == ASSAY_KIND_RETRACT) {
+        return false;
+    }
+    if (comparison->has_erased) {
+        return true;
+    }
+    return !item->is_retracted && stands(item) &&
+           (comparison->has_withdrawn ||
+            (comparison->has_released && item->is_waiting));
+}
+
+static enum assay_err list_left(struct web_comparison *comparison,
+                                struct store_view *view,
+                                const struct store_lsn_set *parts,
+                                const char *reason)
+{
+    struct store_item item;
+    struct store_row row;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < parts->count; i++) {
+        err = item_at(view, parts->list[i], &row, &item);
+        if (err == ASSAY_OK && is_left(comparison, &item)) {
+            list(comparison, "stays", reason, view, &item);
+        }
+    }
+    return err;
+}
+
+/* A reader's report may repeat the words of a claim that is erased. */
+static enum assay_err count_reports(struct web_comparison *comparison,
+                                    const struct store_lsn_set *own)
+{
+    struct store_view *view = comparison->after.view;
+    json_t *reports = fmt_doc_list(&comparison->doc);
+    struct assay_id_prefix claim;
+    struct store_item item;
+    struct store_row row;
+    struct assay_id id;
+    size_t count = 0;
+    enum assay_err err = item_at(view, own->list[0], &row, &item);
+
+    if (err == ASSAY_OK && item.validity.authority != NULL) {
+        err = web_reports_list(comparison->request->room->ledger,
+                               &item.validity.authority->team, reports);
+    }
+    for (size_t i = 0; i < json_array_size(reports); i++) {
+        if (assay_id_parse(fmt_doc_text(json_array_get(reports, i), "claim"),
+                           &claim, NULL) == ASSAY_OK) {
+            memcpy(id.hash, claim.bytes, sizeof(id.hash));
+            count += store_view_by_id(view, &id, &row) == ASSAY_OK &&
+                     row.is_erased && store_lsn_set_has(own, row.lsn);
+        }
+    }
+    fmt_doc_put_number(&comparison->doc, comparison->effect, "report_count",
+                       count);
+    json_decref(reports);
+    return err;
+}
+
+enum assay_err web_effect_stays(struct web_comparison *comparison,
+                                const struct store_parts *parts)
+{
+    const bool removes = comparison->has_erased || comparison->has_withdrawn;
+    struct store_view *view = comparison->after.view;
+    enum assay_err err = list_left(comparison, view, &parts->own,
+                                   removes ? "left-out" : "draft");
+
+    if (err == ASSAY_OK) {
+        err = list_left(comparison, view, &parts->shared,
+                        removes ? "shared" : "draft");
+    }
+    if (err == ASSAY_OK && comparison->has_erased && parts->own.count > 0) {
+        err = count_reports(comparison, &parts->own);
+    }
+    /* The room's view has no drafts and names of a neighbour desk. */
+    return err == ASSAY_OK ? list_left(comparison, comparison->after.visit.view,
+                                       &parts->others, "other-desk")
+                           : err;
+}
