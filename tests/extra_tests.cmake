@@ -38,6 +38,7 @@ set(ASSAY_EXTRA_TESTS
   demo_ends
   desk_guards
   desk_hostile
+  newsroom
   desk_work
   environment
   erasure_lasting

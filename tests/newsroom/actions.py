@@ -1,0 +1,277 @@
+# SPDX-License-Identifier: Apache-2.0
+"""What people do in a week. Each action changes the world and the model.
+
+An action takes a number that picks among what it could do, and does nothing if
+there is nothing. So any part of a week is a week."""
+
+import json
+import time
+
+from audit import Snapshot, check_dry_run
+from model import RATINGS, Check, Text, Verdict
+from world import expect
+
+WEIGHTS = {}
+
+
+def action(weight, fits=None):
+    """With fits, the action gets an open check for which that holds."""
+    def register(function):
+        def run(self, number):
+            if not fits:
+                return function(self, number)
+            checks = [each for each in self.model.checks
+                      if not each.is_closed and fits(each)]
+            return checks and function(self, checks[number % len(checks)], number)
+        WEIGHTS[function.__name__] = weight
+        return run
+    return register
+
+
+def is_free(check):
+    return not check.schedule
+
+
+def is_public(check):
+    return check.public_wordings()
+
+
+def rating_of(number):
+    return list(RATINGS)[number // 7 % len(RATINGS)]
+
+
+class Week:
+    def __init__(self, world, model):
+        self.world = world
+        self.model = model
+        self.office = world.office
+        self.sheet = None  # The imported check, and its texts at that time.
+        self.imported = []
+
+    def text(self, **more):
+        return Text(self.model.marker(), **more)
+
+    def foreseen(self, key, *words):
+        """Runs a command after its dry run, and compares the two."""
+        world = self.world
+        if not world.can_try:
+            return self.office.by(key, *words)
+        world.settle()
+        before = Snapshot(world)
+        effect = self.office.ask("--as", key, *words, "--dry-run")
+        expect(Snapshot(world).states == before.states, "a dry run has written")
+        id = self.office.by(key, *words)
+        if not effect["at"]:
+            check_dry_run(effect, before, Snapshot(world))
+        return id
+
+    def edit(self, *words, is_foreseen=True):
+        """A command of the editor."""
+        run = self.foreseen if is_foreseen else self.office.by
+        self.world.last_written = run(self.world.editor, *words)
+        return self.world.last_written
+
+    def cancel(self, check):
+        if check.schedule:
+            self.edit("retract", check.schedule, "--reason", "Later.")
+            check.schedule = None
+
+    @action(4)
+    def add(self, number):
+        wording = self.text()
+        wording.id = self.office.by("ben", "claim", "add", "--text", f"{wording.marker}.")
+        check = Check(wording)
+        self.model.checks.append(check)
+        self.add_source(check)
+        self.add_verdict(check, number)
+
+    def add_source(self, check):
+        source = self.text()
+        page = self.world.folder / "page.txt"
+        page.write_text(f"It says {source.marker}. No more.", encoding="utf-8")
+        capture = self.office.by("ben", "capture", str(page))
+        source.id = self.office.by(
+            "ben", "source", "add", check.wordings[-1].id, "--stance", "refutes",
+            "--capture", capture, "--quote", f"It says {source.marker}.")
+        check.sources.append((source, check.wordings[-1]))
+
+    def add_verdict(self, check, number):
+        rating = rating_of(number)
+        last = check.standing()[-1:]
+        kept = last[0].word if last and last[0].rating == rating else None
+        if kept == RATINGS[rating]:
+            kept = None
+        verdict = Verdict(self.model.marker(), "harbor", rating, check.wordings[-1],
+                          kept or self.model.words.get(rating))
+        verdict.id = self.office.by(
+            "ben", "verdict", "add", verdict.wording.id, "--rating", rating,
+            "--rationale", f"{verdict.marker}.")
+        check.drafts.append(verdict)
+        check.pending = verdict
+        check.planned = []
+
+    @action(1, is_free)
+    def source(self, check, _):
+        self.add_source(check)
+
+    @action(4, lambda check: True)
+    def judge(self, check, number):
+        self.add_verdict(check, number)
+
+    @action(4, lambda check: is_free(check) or not check.wordings[-1].is_public)
+    def reword(self, check, number):
+        wording = self.text()
+        words = "claim", "correct", check.wordings[-1].id, "--text", f"{wording.marker}."
+        if not check.wordings[-1].is_public and check.wordings[-1] in check.planned:
+            check.planned = []
+        check.wordings.append(wording)
+        if number % 2 and is_public(check) and is_free(check):
+            wording.id = self.edit(*words, "--publish")
+            check.publish(check.going_with(wording))
+        else:
+            wording.id = self.office.by("ben", *words)
+
+    @action(8, lambda check: check.pending and not check.planned)
+    def approve(self, check, number):
+        verdict = check.pending
+        self.cancel(check)
+        going = [verdict, *check.going_with(verdict.wording)]
+        if check.is_stale(verdict):
+            self.office.attempt("--as", self.world.editor, "endorse", verdict.id)
+        elif number % 4 == 0:
+            check.schedule = self.edit("endorse", verdict.id, "--at", self.world.next_hour())
+            check.planned = going
+        elif number % 4 == 1:
+            answer = self.world.in_browser("approve", verdict.wording.id, verdict.id)
+            expect("value" in answer, "the client can't approve", answer)
+            check.publish(going)
+        else:
+            self.edit("endorse", verdict.id)
+            check.publish(going)
+
+    @action(2, lambda check: check.planned)
+    def hour(self, *_):
+        self.world.pass_hour()
+        for check in self.model.checks:
+            if check.planned:
+                check.publish(check.planned)
+                check.schedule, check.planned = None, []
+
+    @action(1, is_public)
+    def join(self, check, number):
+        others = [each for each in self.model.checks if is_public(each) and
+                  not each.is_closed and each not in check.joined]
+        if others:
+            other = others[number // 7 % len(others)]
+            self.edit("link", check.public_wordings()[-1].id, "same-as",
+                      other.public_wordings()[-1].id, is_foreseen=False)
+            both = check.joined + other.joined
+            for each in both:
+                each.joined = both
+
+    @action(1, lambda check: is_public(check) and not check.theirs)
+    def partner_judges(self, check, number):
+        verdict = Verdict(self.model.marker(), "valley", rating_of(number),
+                          check.public_wordings()[-1])
+        self.world.settle()
+        verdict.id = self.world.valley.run(
+            "verdict", "add", verdict.wording.id, "--rating", verdict.rating,
+            "--rationale", f"{verdict.marker}.")
+        verdict.is_public = True
+        check.theirs.append(verdict)
+
+    @action(1, Check.standing)
+    def object(self, check, _):
+        objection, answer = self.text(is_public=True), self.text(is_public=True)
+        self.world.settle()
+        objection.id = self.world.valley.run(
+            "challenge", check.standing()[-1].id, "--reason", f"{objection.marker}.")
+        self.world.settle()
+        answer.id = self.edit("carry", objection.id, "--note", f"{answer.marker}.",
+                              is_foreseen=False)
+        check.theirs.append(objection)
+        check.answers.append(answer)
+
+    @action(2, lambda check: check.standing() and is_free(check))
+    def withdraw(self, check, number):
+        verdict = check.standing()[number // 7 % len(check.standing())]
+        erases = number % 2 == 1
+        self.edit("retract", verdict.id, "--reason", "Wrong.", *["--erase"] * erases)
+        verdict.is_withdrawn, verdict.is_erased = True, erases
+
+    @action(1, lambda check: is_free(check) and len(check.joined) == 1)
+    def erase(self, check, number):
+        wording = check.wordings[number // 7 % len(check.wordings)]
+        if number % 2:
+            self.edit("retract", wording.id, "--all", "--reason", "A minor.")
+        self.edit("retract", wording.id, "--all", "--erase", "--reason", "A minor.")
+        for text in check.own_texts():
+            text.is_erased = True
+        check.is_closed = True
+
+    @action(1, lambda check: is_public(check) and is_free(check) and len(check.joined) == 1)
+    def hide(self, check, _):
+        self.world.settle()
+        wordings = check.public_wordings()
+        if self.world.can_try:
+            self.world.server.run("hide", wordings[0].id, "--all")
+        else:
+            for wording in wordings:
+                self.world.server.run("hide", wording.id)
+        for text in check.own_texts() + check.theirs:
+            text.is_hidden = True
+        check.is_closed = True
+
+    @action(2)
+    def revoke(self, _):
+        """The editor leaves, and all her work is kept."""
+        world = self.world
+        if world.last_written:
+            world.settle()
+            self.foreseen("harbor", "team", "revoke", world.editor, "--last", world.last_written)
+            world.hire_editor()
+
+    @action(1)
+    def choose_word(self, number):
+        """Older verdicts keep their word."""
+        rating = rating_of(number)
+        self.model.words[rating] = f"Word {number}"
+        began = int(time.time())
+        while int(time.time()) == began:
+            time.sleep(0.05)
+        self.office.by("harbor", "team", "profile", "--word", f"{rating}=Word {number}")
+
+    @action(1)
+    def take_in(self, number):
+        """An import, or the same row with another rating and a mended claim."""
+        check = self.sheet
+        if check and (check.is_closed or check.schedule or check.own_texts() != self.imported or
+                      len(check.standing()) != len(check.verdicts)):
+            return
+        wording = self.text()
+        rating = rating_of(number)
+        verdict = Verdict(self.model.marker(), "harbor", rating, wording)
+        file = self.world.folder / "sheet.csv"
+        file.write_text(f"Claim,Rating,URL,Explanation\n{wording.marker}.,{verdict.word},"
+                        f"https://harbor.example/1,{verdict.marker}.\n", encoding="utf-8")
+        done = json.loads(self.office.by("harbor", "--json", "import", str(file), "--own",
+                                         *["--publish"] * bool(check)))
+        if done["is_waiting"]:
+            self.foreseen("harbor", "publish", done["import"])
+        for record in self.world.records(self.office).values():
+            for text in wording, verdict:
+                if f"{text.marker}." in json.dumps(record["body"]):
+                    text.id = record["id"]
+        if check:
+            check.wordings.append(wording)
+        else:
+            check = self.sheet = Check(wording)
+            self.model.checks.append(check)
+        check.drafts.append(verdict)
+        check.publish([wording, verdict])
+        self.imported = check.own_texts()
+
+    @action(1)
+    def restart(self, number):
+        world = self.world
+        world.restart((world.office, world.server, world.valley)[number % 3])

@@ -1,0 +1,78 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Plays random weeks of two desks with the real programs.
+
+    weeks.py FIRST LAST [--all]
+
+Each seed gives a week. The first that fails is cut down to the shortest sequence
+that shows the same fault. With --all, all weeks are played and their faults only
+counted."""
+
+import collections
+import random
+import sys
+import tempfile
+
+from actions import WEIGHTS, Week
+from audit import audit
+from model import Model
+from world import Fault, World
+
+STEPS = 16
+STEPS_BETWEEN_AUDITS = 8
+
+
+def week_of(seed):
+    """Some weeks lack some actions, so that the others meet more often."""
+    chance = random.Random(seed)
+    names = [name for name in WEIGHTS if WEIGHTS[name] > 2 or chance.random() < 0.6]
+    chosen = chance.choices(names, [WEIGHTS[name] for name in names], k=STEPS - 2)
+    return [(name, chance.randrange(1000)) for name in ["add", "approve", *chosen]]
+
+
+def play(steps):
+    """The fault of these steps; None if they pass."""
+    with tempfile.TemporaryDirectory(prefix="assay-week.") as folder:
+        world = World(folder)
+        try:
+            world.open()
+            week = Week(world, Model())
+            for count, (name, number) in enumerate(steps, 1):
+                getattr(week, name)(number)
+                if count % STEPS_BETWEEN_AUDITS == 0 or count == len(steps):
+                    audit(world, week.model)
+        except Fault as fault:
+            return fault.args
+        except AssertionError as why:
+            return "a command failed", str(why)[:400]
+        finally:
+            world.close()
+    return None
+
+
+def shortest(steps, fault):
+    at = len(steps)
+    while at > 0:
+        at -= 1
+        fewer = steps[:at] + steps[at + 1:]
+        found = play(fewer)
+        if found and found[0] == fault[0]:
+            steps, fault = fewer, found
+    return steps, fault
+
+
+def main(first, last, *options):
+    faults = collections.Counter()
+    for seed in range(int(first), int(last) + 1):
+        fault = play(week_of(seed))
+        if fault and "--all" not in options:
+            steps, fault = shortest(week_of(seed), fault)
+            sys.exit(f"week {seed}: {fault}\nafter {steps}")
+        if fault:
+            print(f"week {seed}: {fault}", flush=True)
+            faults[fault[0]] += 1
+    print(f"{int(last) - int(first) + 1} weeks, faults: {dict(faults) or 'none'}")
+    sys.exit(bool(faults))
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:])

@@ -1,0 +1,178 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Three nodes: Harbor's office and its server, and the partner Valley."""
+
+import json
+import os
+import pathlib
+import subprocess
+import sys
+import time
+import urllib.error
+import urllib.request
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "publishing"))
+from desk import Clock, Ledger, found_in, new, until  # noqa: E402
+
+__all__ = ["found_in", "until"]
+DAY_S = 86400
+URL = "https://harbor.example/"
+
+
+class Fault(Exception):
+    """Its first argument names the kind of fault."""
+
+
+def expect(condition, kind, *details):
+    if not condition:
+        raise Fault(kind, *details)
+
+
+class World:
+    def __init__(self, folder):
+        self.folder = pathlib.Path(folder)
+        self.config = self.folder / "server.conf"
+        self.nodes = []
+        self.client = None
+        self.clock = Clock(folder)
+        self.ahead_s = 0
+        self.office, self.server, self.valley = (
+            Ledger(folder, name) for name in ("office", "server", "valley"))
+        self.can_try = "--dry-run" in self.office.run("help", "publish")
+        self.editor = None
+        self.editor_count = 0
+        self.last_written = None  # The id that the editor was given last.
+
+    def open(self):
+        office = self.office
+        office.run("key", "new", "--name", "harbor")
+        self.team = office.run("team", "found", "--name", "Harbor",
+                               "--signoffs", "1")
+        self.partner = new.new_team(self.valley.path, "Valley")
+        for ledger in office, self.server, self.valley:
+            new.trust(ledger.path, *{self.team, self.partner})
+        self.admit("ben", "checker")
+        self.hire_editor()
+        self.config.write_text(
+            f"[http]\nlisten = 127.0.0.1:0\nwrite = {self.team}\n"
+            "requests-per-second = 10000\n", encoding="utf-8")
+        for ledger in office, self.server, self.valley:
+            self.start(ledger)
+        office.by("harbor", "desk", "add")
+        office.by("harbor", "desk", "add", self.server.node.id)
+        self.settle()
+
+    def close(self):
+        if self.client:
+            self.client.kill()
+            self.client.communicate()
+        for node in self.nodes:
+            node.kill()
+
+    def start(self, ledger):
+        if ledger is self.server:
+            ledger.node = new.Node(ledger.path, "--allow=open", "--config",
+                                   str(self.config), env=self.clock.env)
+        else:
+            ledger.node = new.Node(ledger.path, "--allow=open")
+        self.nodes.append(ledger.node)
+        ledger.node.ready()
+        for other in self.office, self.server, self.valley:
+            if other is not ledger and other.node:
+                ledger.run("peer", "add", other.node.address())
+
+    def restart(self, ledger):
+        ledger.node.kill()
+        os.remove(ledger.node.ready_file)
+        self.start(ledger)
+
+    def admit(self, name, role):
+        self.office.run("key", "new", "--name", name)
+        self.office.by("harbor", "team", "member", name, "--name", name,
+                       "--role", role)
+
+    def hire_editor(self):
+        self.editor_count += 1
+        self.editor = f"cyd{self.editor_count}"
+        self.last_written = None
+        self.admit(self.editor, "editor")
+
+    def next_hour(self):
+        at_s = time.time() + self.ahead_s + DAY_S
+        return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(at_s))
+
+    def pass_hour(self):
+        """Only the server's clock gets there."""
+        self.settle()
+        self.ahead_s += 2 * DAY_S
+        self.clock.shift(self.ahead_s)
+        until(lambda: all(entry["waits_for"] != "hour" for entry in
+                          self.json(self.server, "list", "waiting")["records"]),
+              "the hour")
+        self.settle()
+
+    def json(self, ledger, *words):
+        done = ledger.attempt("--json", *words)
+        expect(done.stdout, "command", words, done.stderr)
+        return json.loads(done.stdout)
+
+    def records(self, ledger):
+        return {each["id"]: each for each in
+                self.json(ledger, "log", "--limit", "1000")["records"]}
+
+    def is_settled(self):
+        office, server, valley = map(
+            self.records, (self.office, self.server, self.valley))
+        if not office.keys() == server.keys() == valley.keys():
+            return False
+        for id, record in office.items():
+            bodies = [each[id]["state"]["body"] for each in (office, server)]
+            if not record["state"]["is_waiting"]:
+                bodies.append(valley[id]["state"]["body"])
+            if "missing" in bodies and "held" in bodies:
+                return False
+        return True
+
+    def settle(self):
+        """Waits until all have all records, and the words that they may have."""
+        began = time.monotonic()
+        synced = began
+        while not self.is_settled():
+            expect(time.monotonic() - began < new.PATIENCE_S, "never in step")
+            if time.monotonic() - synced > 0.5:
+                # Nodes compare by themselves only now and then.
+                synced = time.monotonic()
+                for ledger in self.server, self.valley:
+                    ledger.attempt("sync", self.office.node.address())
+            time.sleep(0.01)
+
+    def site(self, ledger):
+        folder = pathlib.Path(ledger.path + ".site")
+        ledger.run("site", str(folder), "--url", URL)
+        return folder
+
+    def get(self, path):
+        url = f"http://{self.server.node.ready()['http'][0]}/{path}"
+        opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+        try:
+            with opener.open(url, timeout=new.PATIENCE_S) as answer:
+                return answer.read().decode(errors="replace")
+        except urllib.error.HTTPError as refusal:
+            expect(refusal.code < 500, "server error", path)
+            return refusal.read().decode()
+
+    def in_browser(self, name, *arguments):
+        """Calls the desk's client as Dee, an editor who works at the server."""
+        if not self.client:
+            self.client = subprocess.Popen(
+                ["node", "client.mjs"], cwd=os.path.dirname(__file__) or ".",
+                stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+            key = json.loads(self.client.stdout.readline())
+            self.grant = self.office.by("harbor", "team", "member", key, "--name",
+                                        "Dee", "--role", "editor")
+        self.settle()
+        url = f"http://{self.server.node.ready()['http'][0]}/desk/api/"
+        print(json.dumps([url, self.grant, name, arguments]),
+              file=self.client.stdin, flush=True)
+        answer = json.loads(self.client.stdout.readline())
+        self.settle()
+        return answer
