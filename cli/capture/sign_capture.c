@@ -29,8 +29,11 @@ static enum cli_exit build(struct run *run, const struct capture_saved *saved,
 
     cli_builder_begin(builder, ASSAY_KIND_CAPTURE);
     if (part != CAPTURE_DOCUMENT) {
+        const size_t owner =
+            part == CAPTURE_SCREEN ? CAPTURE_PICTURE : CAPTURE_DOCUMENT;
+
         (void)cli_builder_about(builder, ASSAY_REL_BELONGS_TO,
-                                &run->ids[CAPTURE_DOCUMENT]);
+                                &run->ids[owner]);
     }
     assay_capture_write(&saved->parts[part], builder->salt, &builder->writer);
     return cli_builder_end(builder);
@@ -67,7 +70,8 @@ static void describe(const struct run *run, const struct capture_saved *saved)
 {
     static const char *const names[] = {
         [CAPTURE_WARC] = "the server's answers as a WARC file",
-        [CAPTURE_PICTURE] = "a picture of the page"};
+        [CAPTURE_PICTURE] = "a picture of the page",
+        [CAPTURE_SCREEN] = "its first screen, for readers"};
     const struct assay_capture *document = &saved->parts[CAPTURE_DOCUMENT];
     char id[ASSAY_ID_TEXT_MAX];
     char size[FMT_SIZE_MAX];

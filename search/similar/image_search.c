@@ -78,6 +78,47 @@ static enum assay_err add_claims(struct listing *listing,
     return err;
 }
 
+/* Adds the claims of a picture's page. A first screen is two steps from it. */
+static enum assay_err add_claims_of_page(struct listing *listing,
+                                         const struct assay_record *picture)
+{
+    const struct assay_id *owner =
+        assay_record_about(picture, ASSAY_REL_BELONGS_TO);
+    struct store_row row;
+
+    if (owner == NULL) {
+        return ASSAY_OK;
+    }
+    enum assay_err err = add_claims(listing, owner);
+    if (err == ASSAY_OK) {
+        err = store_view_by_id(listing->filter.view, owner, &row);
+    }
+    if (err != ASSAY_OK) {
+        return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+    }
+    owner = assay_record_about(&row.record, ASSAY_REL_BELONGS_TO);
+    return owner == NULL ? ASSAY_OK : add_claims(listing, owner);
+}
+
+/* An edited copy may look nothing like its original. */
+static enum assay_err add_claims_of_edits(struct listing *listing,
+                                          const struct assay_id *original)
+{
+    struct store_row row;
+    uint64_t lsn = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK) {
+        err = store_refs_next(listing->filter.view, original,
+                              ASSAY_KIND_CAPTURE, &lsn, &row);
+        if (err == ASSAY_OK &&
+            assay_record_names(&row.record, ASSAY_REL_EDITED_FROM, original)) {
+            err = add_claims(listing, &row.record.id);
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
 /* Whether a picture that no claim names passes the query's filters. */
 static bool passes_alone(const struct listing *listing,
                          const struct store_item *item)
@@ -112,11 +153,11 @@ static enum assay_err add_copy(struct listing *listing,
                             .published_s = row.record.payload.time_s,
                             .likeness = (double)copy->likeness};
     err = add_claims(listing, &item.id);
-
-    const struct assay_id *page =
-        assay_record_about(&row.record, ASSAY_REL_BELONGS_TO);
-    if (err == ASSAY_OK && page != NULL) {
-        err = add_claims(listing, page);
+    if (err == ASSAY_OK) {
+        err = add_claims_of_page(listing, &row.record);
+    }
+    if (err == ASSAY_OK) {
+        err = add_claims_of_edits(listing, &item.id);
     }
     if (err == ASSAY_OK && takes_bare && !listing->has_claim &&
         passes_alone(listing, &item)) {

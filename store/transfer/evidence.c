@@ -63,12 +63,14 @@ static enum assay_err add_named(struct gathering *all,
     return ASSAY_OK;
 }
 
-/* Adds the picture that the chain names beside a captured page. */
+/* Adds the picture that the chain names beside a captured page, and its first
+ * screen. */
 static enum assay_err add_picture(struct gathering *all, struct store_row *page)
 {
     struct store_item item;
     struct store_row row;
     struct assay_id picture;
+    struct assay_id screen;
     enum assay_err err = store_item_fill(all->view, page, false, &item);
 
     if (err == ASSAY_OK) {
@@ -76,6 +78,15 @@ static enum assay_err add_picture(struct gathering *all, struct store_row *page)
     }
     if (err == ASSAY_OK) {
         err = store_view_by_id(all->view, &picture, &row);
+    }
+    if (err == ASSAY_OK) {
+        err = add_picked(all, &row);
+    }
+    if (err == ASSAY_OK) {
+        err = store_picture_find_screen(all->view, &picture, &screen);
+    }
+    if (err == ASSAY_OK) {
+        err = store_view_by_id(all->view, &screen, &row);
     }
     if (err == ASSAY_OK) {
         err = add_picked(all, &row);

@@ -89,7 +89,7 @@ def a_page_is_kept_as_its_scripts_left_it(folder, _start):
     }, host=island.PUBLIC, certificate=own)
     id = desk.capture(desk.web.url("/", "news.test"), *BROWSER, private=False,
                       SSL_CERT_FILE=own)[0]
-    page, warc, picture = desk.captures()
+    page, warc, picture, _ = desk.captures()
     body = page["body"]
     check(body["url"] == desk.web.url("/news#today", "news.test"), body)
     check(body["title"] == "Fähre ⛴ 🙂" and "Chrome/" in body["tool"], body)
@@ -237,7 +237,7 @@ def a_long_page_that_never_rests_is_kept(folder, _start):
     said = desk.capture("/", "--browser")[1]
     check("still loading" in said and "top 16384 pixels" in said, said)
     types = [capture["body"]["media_type"] for capture in desk.captures()]
-    check(types == ["multipart/related", "image/png"], types)
+    check(types == ["multipart/related", "image/png", "image/png"], types)
 
 
 def an_opened_page_runs_and_loads_nothing(folder, _start):

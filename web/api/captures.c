@@ -3,33 +3,11 @@
 #include "routes.h"
 
 #include "../problem.h"
+#include "../room/page_picture.h"
 #include "formats/input/sniff.h"
-#include "store/refs.h"
 
 /* An answer is made in memory. Nodes fetch no larger file by default. */
 #define CAPTURE_MAX ((uint64_t)64 << 20)
-
-/* Whether a capture shows where a claim was made, which readers need to see. */
-static bool shows_claim(struct web_visit *visit, struct store_row *capture)
-{
-    const struct assay_id *page =
-        assay_record_about(&capture->record, ASSAY_REL_BELONGS_TO);
-    struct store_row claim;
-    struct store_item item;
-    uint64_t after = 0;
-
-    if (store_item_fill(visit->view, capture, false, &item) != ASSAY_OK ||
-        item.is_retracted) {
-        return false;
-    }
-    while (page != NULL && store_refs_next(visit->view, page, ASSAY_KIND_CLAIM,
-                                           &after, &claim) == ASSAY_OK) {
-        if (claim.record.body.data != NULL && web_visit_shows(visit, &claim)) {
-            return true;
-        }
-    }
-    return false;
-}
 
 static enum assay_err send_file(struct web_call *call, bool is_picture)
 {
@@ -46,7 +24,7 @@ static enum assay_err send_file(struct web_call *call, bool is_picture)
         return ASSAY_E_NOT_FOUND;
     }
     if (!web_visit_releases(call->visit, &call->id) &&
-        !(is_picture && shows_claim(call->visit, &row))) {
+        !(is_picture && web_page_picture_is_public(call->visit, &call->id))) {
         web_problem(call->response, 403,
                     "The desk has not released this saved page. The claim's "
                     "proof has the quoted passage.");

@@ -2,6 +2,7 @@
 #include "places.h"
 
 #include "../html/finding.h"
+#include "../room/page_picture.h"
 #include "../room/passage.h"
 #include "formats/url/split.h"
 #include "parts.h"
@@ -77,7 +78,8 @@ static void write_saved(struct web_page *page, const struct store_place *place)
 
 /* The picture of the saved page, or a released capture that is a picture. */
 static const struct assay_id *picture_of(struct web_page *page,
-                                         const struct store_place *place)
+                                         const struct store_place *place,
+                                         struct assay_id *shown)
 {
     static const char *const types[] = {"image/png", "image/jpeg", "image/webp",
                                         "image/gif"};
@@ -91,7 +93,10 @@ static const struct assay_id *picture_of(struct web_page *page,
             return &place->capture->id;
         }
     }
-    return place->has_picture ? &place->picture : NULL;
+    return place->has_picture &&
+                   web_page_picture_choose(page->visit, &place->picture, shown)
+               ? shown
+               : NULL;
 }
 
 /* The finding is part of the frame, so that a screenshot has it, too. */
@@ -100,7 +105,8 @@ static void write_picture(struct web_page *page,
                           const struct store_place *place)
 {
     struct web_finding finding = web_finding_of(chain);
-    const struct assay_id *picture = picture_of(page, place);
+    struct assay_id shown;
+    const struct assay_id *picture = picture_of(page, place, &shown);
     if (page->is_file || picture == NULL) {
         return;
     }

@@ -5,6 +5,7 @@
 
 #include "formats/url/clean.h"
 #include "protocol/text.h"
+#include "store/chain/picture.h"
 
 #include <sodium.h>
 #include <stdio.h>
@@ -107,18 +108,12 @@ static void take_page(struct capture_tab *tab, struct capture_shot *shot)
     }
 }
 
-/* Returns whether the picture shows the page down to its end. */
-static bool take_picture(struct capture_tab *tab, struct capture_shot *shot)
+static void take_top(struct capture_tab *tab, double height,
+                     struct assay_buffer *out)
 {
-    const json_t *result = capture_tab_call(tab, "Page.getLayoutMetrics", NULL);
-    double height = json_number_value(
-        capture_devtools_get(result, "cssContentSize.height"));
-    bool is_whole = height <= PICTURE_HEIGHT_MAX;
-    json_t *clip =
-        json_pack("{si si si sf si}", "x", 0, "y", 0, "width", WIDTH, "height",
-                  is_whole ? height : PICTURE_HEIGHT_MAX, "scale", 1);
-
-    result = capture_tab_call(
+    json_t *clip = json_pack("{si si si sf si}", "x", 0, "y", 0, "width", WIDTH,
+                             "height", height, "scale", 1);
+    const json_t *result = capture_tab_call(
         tab, "Page.captureScreenshot",
         json_pack("{so sb}", "clip", clip, "captureBeyondViewport", true));
     const char *text = capture_devtools_text(result, "data");
@@ -130,8 +125,22 @@ static bool take_picture(struct capture_tab *tab, struct capture_shot *shot)
                           sodium_base64_VARIANT_ORIGINAL) != 0) {
         len = 0;
     }
-    add(tab, (struct assay_bytes){png, len}, &shot->picture);
+    add(tab, (struct assay_bytes){png, len}, out);
     free(png);
+}
+
+/* Returns whether the picture shows the page down to its end. */
+static bool take_picture(struct capture_tab *tab, struct capture_shot *shot)
+{
+    const json_t *result = capture_tab_call(tab, "Page.getLayoutMetrics", NULL);
+    double height = json_number_value(
+        capture_devtools_get(result, "cssContentSize.height"));
+    bool is_whole = height <= PICTURE_HEIGHT_MAX;
+
+    take_top(tab, is_whole ? height : PICTURE_HEIGHT_MAX, &shot->picture);
+    if (!store_picture_fits_screen(assay_buffer_bytes(&shot->picture))) {
+        take_top(tab, HEIGHT, &shot->screen);
+    }
     return is_whole;
 }
 
@@ -210,4 +219,5 @@ void capture_shot_clear(struct capture_shot *shot)
 {
     fmt_exchange_clear(&shot->page);
     assay_buffer_clear(&shot->picture);
+    assay_buffer_clear(&shot->screen);
 }

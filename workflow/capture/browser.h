@@ -14,6 +14,7 @@
 struct capture_shot {
     struct fmt_exchange page;    /* Its address, time, and MHTML as the body. */
     struct assay_buffer picture; /* PNG. */
+    struct assay_buffer screen;  /* Its top; empty if it fits a screen. */
     char title[ASSAY_TITLE_MAX + 2]; /* One that was cut off is too long. */
     char tool[ASSAY_NAME_MAX + 1];
 };

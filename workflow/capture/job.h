@@ -66,15 +66,18 @@ enum capture_note {
     CAPTURE_NOTE_COUNT
 };
 
-/* The document, which is quoted; the server's answers; a picture. */
+/* The document, which is quoted; the server's answers; a picture; the first
+ * screen of a tall picture. */
 enum capture_part {
     CAPTURE_DOCUMENT,
     CAPTURE_WARC,
     CAPTURE_PICTURE,
+    CAPTURE_SCREEN,
     CAPTURE_PART_COUNT
 };
 
-/* The bodies of one page's records. All others belong to the document's. */
+/* The bodies of one page's records. The first screen belongs to the picture,
+ * and all others to the document. */
 struct capture_saved {
     bool has[CAPTURE_PART_COUNT];
     struct assay_capture parts[CAPTURE_PART_COUNT];

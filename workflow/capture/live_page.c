@@ -53,6 +53,7 @@ static enum capture_reason save_shown(struct capture_job *job,
             .answers = visit->exchanges,
             .answer_count = was_sent ? visit->count : 0,
             .picture = assay_buffer_bytes(&shot.picture),
+            .screen = assay_buffer_bytes(&shot.screen),
         };
 
         reason = capture_save_page(job, &page);

@@ -56,6 +56,12 @@ static enum assay_err write_picture(const struct saving *saving,
     return store_capture_stage_add(stage, saving->page->picture);
 }
 
+static enum assay_err write_screen(const struct saving *saving,
+                                   struct store_capture_stage *stage)
+{
+    return store_capture_stage_add(stage, saving->page->screen);
+}
+
 /* Stores bytes, and notes in capture which they are. */
 static enum assay_err store_bytes(const struct saving *saving, write_fn write,
                                   struct assay_capture *capture)
@@ -128,7 +134,7 @@ static enum assay_err guess_type(const struct capture_job *job,
 static enum assay_err store_all(struct saving *saving)
 {
     static const write_fn writers[CAPTURE_PART_COUNT] = {
-        write_document, write_warc, write_picture};
+        write_document, write_warc, write_picture, write_screen};
     enum assay_err err = ASSAY_OK;
 
     for (size_t part = 0; err == ASSAY_OK && part < CAPTURE_PART_COUNT;
@@ -174,6 +180,7 @@ static void describe(struct saving *saving, const struct assay_capture *said)
     document->captured_at_s = page->document->time_s;
     *picture = *document;
     picture->media_type = assay_bytes_of("image/png");
+    saving->saved.parts[CAPTURE_SCREEN] = *picture;
     if (page->answer_count > 0) {
         const struct fmt_exchange *last =
             &page->answers[page->answer_count - 1];
@@ -196,7 +203,8 @@ enum capture_reason capture_save_page(struct capture_job *job,
     struct saving saving = {
         job,
         page,
-        {.has = {true, page->answer_count > 0, page->picture.len > 0},
+        {.has = {true, page->answer_count > 0, page->picture.len > 0,
+                 page->screen.len > 0},
          .is_one_of_many = page->is_one_of_many}};
 
     describe(&saving, &job->said);

@@ -18,6 +18,7 @@ struct capture_web_page {
     const struct fmt_exchange *answers; /* Redirects, then the last answer. */
     size_t answer_count;                /* 0: there is no WARC file. */
     struct assay_bytes picture;         /* PNG, or no bytes. */
+    struct assay_bytes screen;          /* The same, for its first screen. */
     bool is_one_of_many;
 };
 
