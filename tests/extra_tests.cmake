@@ -23,6 +23,7 @@ set(ASSAY_EXTRA_TESTS
   browser_desk_full
   browser_guide
   browser_pages
+  browser_private
   browser_verify
   chain_pages
   check

@@ -113,6 +113,21 @@ static const char *reason_of(const struct web_waiting *entry)
     return entry->approvals.lacking > 0 ? "signoff" : "publish";
 }
 
+/* The original of an edited copy waits for nothing: it stays in the desk. */
+static bool has_edited_copy(struct store_view *view, const struct assay_id *id)
+{
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    while (store_refs_next(view, id, ASSAY_KIND_CAPTURE, &lsn, &row) ==
+           ASSAY_OK) {
+        if (assay_record_names(&row.record, ASSAY_REL_EDITED_FROM, id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Whether a record may still go out: nothing does that is on a dropped draft.
  * What is on a reworded one is still somebody's work. */
 static bool is_alive(struct store_view *view, const struct store_row *row)
@@ -122,6 +137,9 @@ static bool is_alive(struct store_view *view, const struct store_row *row)
     struct store_stage stage;
     struct store_row target;
 
+    if (row->record.payload.kind == ASSAY_KIND_CAPTURE) {
+        return !has_edited_copy(view, &row->record.id);
+    }
     if (row->record.payload.kind == ASSAY_KIND_SCHEDULE) {
         return store_schedule_of(view, row, &schedule) != ASSAY_OK ||
                schedule.state != STORE_SCHEDULE_OVER;

@@ -114,10 +114,11 @@ export async function takingIn({ inland, ida }) {
   const placeOf = (claim) => inland.ledger.json("chain", claim).claim.places[0];
 
   await step("a page that can't be saved can still be checked", async () => {
-    await takeIn(ida, `Buses are free on Sundays. ${site}gone`);
+    await takeIn(ida, `${site}gone`);
     await ida.sees("error.capture-failed");
     await ida.look("unsaved");
     await ida.press("intake.unsaved");
+    await ida.fill({ "quote.claim": "Buses are free on Sundays." });
     assert.equal(placeOf(await startCheck(ida)).url, `${site}gone`);
   });
 
@@ -139,7 +140,7 @@ export async function takingIn({ inland, ida }) {
 
   await step("a dropped picture is saved, and known again", async () => {
     await dropPicture();
-    await ida.page.waitForFunction(() => document.images[0]?.naturalWidth > 0);
+    await ida.page.locator("canvas").waitFor();
     await ida.fill({ "quote.claim": "The picture shows the town hall." });
     const { archived } = placeOf(await startCheck(ida));
     assert.equal(archived.media_type, "image/png");

@@ -5,10 +5,13 @@
 import { fieldsOf } from "../../verify/body.js";
 import { fromHex, toBinary, toHex } from "../../verify/bytes.js";
 import { decode } from "../../verify/cbor.js";
+import { formatId } from "../../verify/id.js";
 import { KIND, RELATION } from "../../verify/kinds.js";
+import { named } from "../../verify/payload.js";
 import { asMap } from "../../verify/shapes.js";
 import { heldFor, naming } from "./drafts.js";
 import { expect, need } from "./error.js";
+import { recordOf } from "./evidence.js";
 import { holds } from "./holding.js";
 import * as input from "./input.js";
 import { entryOf } from "./member.js";
@@ -20,6 +23,7 @@ import { inTurn, write } from "./turns.js";
  * @typedef {object} FileOptions
  * @property {string} [name]
  * @property {string} [url]
+ * @property {string} [type] The media type, if the caller knows it.
  * @property {(done: number, total: number) => void} [onProgress] In bytes.
  */
 
@@ -56,13 +60,23 @@ function readPage(line) {
   });
 }
 
-/** @type {(by: Member, wish: unknown, parts: Fields[]) => Promise<string>} */
-const signPage = (member, wish, parts) =>
-  write(member, ["capture", wish], async (batch) => {
+/**
+ * @param {Member} member
+ * @param {unknown} wish
+ * @param {Fields[]} parts
+ * @param {{isOriginal?: boolean, copyOf?: string}} role
+ * @returns {Promise<string>}
+ */
+const signPage = (member, wish, parts, role = {}) =>
+  write(member, ["capture", wish, ...Object.values(role)], async (batch) => {
+    const isHeld = role.isOriginal || holds(batch);
     for (const body of parts) {
-      const about = naming(RELATION.belongsTo, batch.records[0]?.id);
+      const about = [
+        ...naming(RELATION.belongsTo, batch.records[0]?.id),
+        ...naming(RELATION.editedFrom, role.copyOf),
+      ];
       const draft = { kind: KIND.capture, body, about };
-      await batch.sign(holds(batch) ? heldFor(draft, member.me.team) : draft);
+      await batch.sign(isHeld ? heldFor(draft, member.me.team) : draft);
     }
     return batch.records[0].id;
   });
@@ -75,6 +89,9 @@ const signPage = (member, wish, parts) =>
 const upload = ({ call, me }, file, isArchive, { onProgress }) =>
   inTurn(`assay-upload-${me.key}`, async () => {
     const { size } = file;
+    const max = isArchive ? ARCHIVE_MAX : FILE_MAX;
+    need(size > 0, "invalid", "The file is empty.");
+    need(size <= max, "too-long", `The limit is ${max >> 20} MiB.`);
     for (let at = 0; at < size; at += PART_SIZE) {
       await call(`upload?offset=${at}`, file.slice(at, at + PART_SIZE));
       onProgress?.(Math.min(at + PART_SIZE, size), size);
@@ -84,7 +101,7 @@ const upload = ({ call, me }, file, isArchive, { onProgress }) =>
   });
 
 /** @type {(file: Blob, name: string) => Promise<boolean>} */
-const isWebArchive = async (file, name) =>
+export const isWebArchive = async (file, name) =>
   /\.(wacz(\.zip)?|warc(\.gz)?)$/i.test(name) ||
   toBinary(new Uint8Array(await file.slice(0, 7).arrayBuffer())) === "WARC/1.";
 
@@ -96,33 +113,77 @@ export async function captureUrl(member, typed) {
 }
 
 /**
- * The file's name tells its type. It is not signed: it may name a source.
+ * Stores a file, and gives the fields that say which bytes it has. Its name
+ * tells its type. The name is not signed: it may name a source.
+ * @param {Member} member
+ * @param {Blob & {name?: string}} file
+ * @param {FileOptions} options
+ * @returns {Promise<Fields>}
+ */
+async function storeFile(member, file, options) {
+  const name = options.name ?? file.name ?? "";
+  const [found] = readPage((await upload(member, file, false, options))[0]);
+  const hash = await hashOf(await file.arrayBuffer());
+  expect(found[4] instanceof Uint8Array && toHex(found[4]) === hash);
+  const type = TYPES[/\.(\w{3,5})$/.exec(name.toLowerCase())?.[1] ?? ""];
+  return { 2: options.type ?? type ?? found[2], 3: file.size, 4: found[4] };
+}
+
+/**
  * @param {Member} member
  * @param {Blob & {name?: string}} file
  * @param {FileOptions} options
  */
 export async function captureFile(member, file, options = {}) {
-  const name = options.name ?? file.name ?? "";
   const url = input.url("url", options.url);
-  const isArchive = await isWebArchive(file, name);
-  const max = isArchive ? ARCHIVE_MAX : FILE_MAX;
-  need(file.size > 0, "invalid", "The file is empty.");
-  need(file.size <= max, "too-long", `The limit is ${max >> 20} MiB.`);
-  const lines = await upload(member, file, isArchive, options);
-  if (!isArchive) {
-    const [found] = readPage(lines[0]);
-    const hash = await hashOf(await file.arrayBuffer());
-    expect(found[4] instanceof Uint8Array && toHex(found[4]) === hash);
-    const type = TYPES[/\.(\w{3,5})$/.exec(name.toLowerCase())?.[1] ?? ""];
-    const body = { 1: url, 2: type ?? found[2], 3: file.size, 4: found[4] };
+  if (!(await isWebArchive(file, options.name ?? file.name ?? ""))) {
+    const body = { 1: url, ...(await storeFile(member, file, options)) };
     return [await signPage(member, body, [body])];
   }
   const ids = [];
-  for (const line of lines) {
+  for (const line of await upload(member, file, true, options)) {
     const isKept = line.startsWith("capture1");
     ids.push(isKept ? line : await signPage(member, line, readPage(line)));
   }
   return ids;
+}
+
+/**
+ * Saves a file that stays in the desk, also if the team holds no drafts.
+ * @param {Member} member
+ * @param {Blob & {name?: string}} file
+ * @param {Omit<FileOptions, "url">} options
+ */
+export async function keepOriginal(member, file, options = {}) {
+  const body = await storeFile(member, file, options);
+  return signPage(member, body, [body], { isOriginal: true });
+}
+
+/** @type {(member: Member, id: string) => Promise<Fields>} */
+async function bytesFieldsOf({ call }, id) {
+  const record = recordOf(await entryOf(call, id));
+  const isHere = record.kind === KIND.capture && record.body;
+  need(isHere, "not-found", "The original is not on this node.");
+  const fields = asMap(decode(isHere));
+  return { 2: fields.get(2), 3: fields.get(3), 4: fields.get(4) };
+}
+
+/**
+ * Saves what goes out in place of an original (records.md, 12.6).
+ * @param {Member} member
+ * @param {string} original
+ * @param {Blob} [file] Without one, the original's bytes go out as they are.
+ * @param {{url?: string, title?: string}} origin
+ */
+export async function signCopy(member, original, file, origin = {}) {
+  const url = input.url("from", origin.url);
+  const title = input.name("from", origin.title);
+  const whole = await bytesFieldsOf(member, original);
+  const bytes = file
+    ? await storeFile(member, file, { type: file.type || undefined })
+    : whole;
+  const body = { 1: url, ...bytes, 7: title };
+  return signPage(member, body, [body], { copyOf: original });
 }
 
 /** @type {(member: Member, id: string) => Promise<Uint8Array<ArrayBuffer>>} */
@@ -138,7 +199,9 @@ export async function captureBytes({ call }, id) {
  * @param {string} id
  */
 export async function captureText({ call }, id) {
-  const { body, picture } = await entryOf(call, id);
+  const entry = await entryOf(call, id);
+  const { body, picture } = entry;
+  const [original] = named(recordOf(entry), RELATION.editedFrom);
   const { output } = await call("text", { id });
   return {
     id,
@@ -147,5 +210,6 @@ export async function captureText({ call }, id) {
     url: body.url,
     media_type: body.media_type,
     picture: /^image\/(png|jpeg|gif|webp)/.test(body.media_type) ? id : picture,
+    original: original ? formatId("capture", original) : null,
   };
 }

@@ -56,6 +56,8 @@ function writing(member) {
   return {
     captureUrl: captures.captureUrl.bind(null, member),
     captureFile: captures.captureFile.bind(null, member),
+    keepOriginal: captures.keepOriginal.bind(null, member),
+    signCopy: captures.signCopy.bind(null, member),
     place: place.bind(null, member),
     claim: saying(drafts.claim),
     source: saying(drafts.source),

@@ -8,6 +8,7 @@ import { t } from "../page/words.js";
 
 /** @typedef {{exact: string, prefix: string, suffix: string}} Quote */
 /** @typedef {[start: number, end: number]} Span In the whole text. */
+/** @typedef {(quote: Quote, span: Span) => void} OnPick */
 
 // Browsers slow down on more text; a search moves this window.
 const WINDOW = 100_000;
@@ -25,7 +26,7 @@ class Picker {
 
   /**
    * @param {string} text
-   * @param {(quote: Quote) => void} onPick
+   * @param {OnPick} onPick
    */
   constructor(text, onPick) {
     this.text = text;
@@ -141,12 +142,13 @@ class Picker {
     /** @type {(a: number, b: number) => string} Without half characters. */
     const around = (a, b) => this.text.slice(a, b).replace(/\p{Cs}/gu, "");
     const prefix = around(Math.max(start - CONTEXT, 0), start);
-    this.onPick({ exact, prefix, suffix: around(end, end + CONTEXT) });
+    const suffix = around(end, end + CONTEXT);
+    this.onPick({ exact, prefix, suffix }, this.span);
     return range;
   }
 }
 
-/** @type {(lines: string[], onPick: (quote: Quote) => void) => unknown} */
+/** @type {(lines: string[], onPick: OnPick) => unknown} */
 export function quotePicker(lines, onPick) {
   const picker = new Picker(lines.join("\n"), onPick);
   const status = h("p", { class: "small", role: "status" });

@@ -2,6 +2,8 @@
 //
 // Saving pages and files, and showing them. A saved page never runs here: only
 // its text and its picture are shown.
+import { isWebArchive } from "../core/captures.js";
+import { ignoring } from "../core/error.js";
 import { button, download, folded, quietButton } from "../page/controls.js";
 import { tell } from "../page/dialog.js";
 import { acts, h } from "../page/dom.js";
@@ -14,19 +16,22 @@ import { quotePicker } from "./picker.js";
 const PICTURE = /^image\/(png|jpeg|webp|gif)$/;
 
 /**
- * Gives the ids of the saved pages.
+ * Saves the page at an address, or the pages of a web archive. Any other file
+ * becomes an original, which stays in the desk.
  * @param {Desk} desk
  * @param {{url?: string, file?: File}} what
  * @param {(text: string) => void} progress
- * @returns {Promise<string[]>}
+ * @returns {Promise<{pages: string[], original?: string}>}
  */
 export async function save(desk, { url, file }, progress) {
   progress(t("saved.busy"));
-  if (!file) return [await desk.captureUrl(url ?? "")];
+  if (!file) return { pages: [await desk.captureUrl(url ?? "")] };
   /** @type {(done: number, total: number) => void} */
   const onProgress = (done, total) =>
     progress(t("saved.progress", { percent: Math.floor(100 * done / total) }));
-  return desk.captureFile(file, { name: file.name, url, onProgress });
+  return (await isWebArchive(file, file.name))
+    ? { pages: await desk.captureFile(file, { onProgress }) }
+    : { pages: [], original: await desk.keepOriginal(file, { onProgress }) };
 }
 
 /** @type {(desk: Desk, id: string) => HTMLElement} */
@@ -56,14 +61,29 @@ export function savedView(desk, saved, onPick) {
   ];
 }
 
-/** @type {(desk: Desk, id: string) => Promise<void>} */
-async function openSaved(desk, id) {
+/**
+ * Another desk's original is not here.
+ * @type {(desk: Desk, id: string) => Promise<unknown>}
+ */
+async function originalButton(desk, id) {
+  const entry = await desk.record(id).catch(ignoring("not-found"));
+  const open = () => openSaved(desk, id, "saved.original");
+  return entry?.body?.sha256 && button("saved.original.open", open);
+}
+
+/** @type {(desk: Desk, id: string, title?: string) => Promise<void>} */
+async function openSaved(desk, id, title = "saved.copy") {
   const saved = await desk.captureText(id);
-  const ending = saved.media_type.match(/\/(pdf|png|jpeg|webp|gif|mp4)$/)?.[1];
+  const { original, media_type: type } = saved;
+  const ending = type.match(/\/(pdf|png|jpeg|webp|gif|mp4)$/)?.[1];
   const fetchFile = async () =>
     download(`saved.${ending ?? "bin"}`, await desk.captureBytes(id));
+  const tools = acts(
+    original && (await originalButton(desk, original)),
+    button("saved.fetch", fetchFile),
+  );
   const view = savedView(desk, saved, () => {});
-  tell("saved.copy", {}, view, acts(button("saved.fetch", fetchFile)));
+  tell(title, {}, original && say("saved.edited"), view, tools);
 }
 
 /** @type {(desk: Desk, place: Json) => unknown} */

@@ -7,23 +7,20 @@ import { acceptFiles, form } from "../page/form.js";
 import { keepUnsent } from "../page/local.js";
 import { go } from "../page/stage.js";
 import { problem } from "../page/words.js";
+import { firstChoices } from "../show/copy.js";
 import { save } from "../show/saved.js";
+import { PLAIN_TEXT } from "../show/text-copy.js";
 import { similarTo } from "./similar.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 
-// A longer text is a post: it is saved, and the claim is quoted from it.
-const CLAIM_MAX = 280;
-
 /**
- * Splits off an address at the start or end, as "share" buttons put it.
+ * An address within a message says nothing about where the message is from.
  * @param {string} pasted
  */
-function split(pasted) {
-  const words = pasted.replace(/^www\.\S+$/, "https://$&").split(/(\s+)/);
-  const at = [0, words.length - 1].find((i) => isAddress(words[i]));
-  const url = at === undefined ? undefined : words.splice(at, 1)[0];
-  return { url, text: words.join("").trim() };
+function bareAddress(pasted) {
+  const url = pasted.replace(/^www\.\S+$/, "https://$&");
+  return isAddress(url) ? url : undefined;
 }
 
 /** @param {KeyboardEvent} event Enter sends; Shift and Enter breaks a line. */
@@ -41,22 +38,27 @@ export function intake(desk) {
   /** @type {import("../page/form.js").Plan["send"]} */
   async function send(values, progress) {
     if (!values.text && !values.file) throw problem("nothing", "text");
-    const { url, text } = split(values.text);
-    const isPost = !values.file && text.length > CLAIM_MAX;
-    const file = isPost ? new File([text], "post.txt") : values.file;
-    /** @type {string[]} */
-    let pages = [];
+    const { text, file } = values;
+    const url = bareAddress(text);
+    /** @type {Awaited<ReturnType<typeof save>>} */
+    let saved = { pages: [] };
     try {
       if (file || (url && !values.unsaved)) {
-        pages = await save(desk, { url, file }, progress);
+        saved = await save(desk, { url, file }, progress);
       }
     } catch (/** @type {any} */ error) {
       unsaved.hidden = Boolean(file) || error.code !== "capture-failed";
       box.file.value = "";
       throw error;
     }
+    const originals = saved.original ? [firstChoices(saved.original, url)] : [];
+    if (text && !url) {
+      const message = new Blob([text]);
+      const kept = await desk.keepOriginal(message, { type: PLAIN_TEXT });
+      originals.push(firstChoices(kept));
+    }
     const id = crypto.randomUUID();
-    if (!keepUnsent(`taken/${id}`, { pages, url, text: isPost ? "" : text })) {
+    if (!keepUnsent(`taken/${id}`, { pages: saved.pages, url, originals })) {
       throw problem("no-storage");
     }
     go(`quote=${id}`);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The screen that turns what was taken in into a claim.
+import { blackOut } from "../core/blackout.js";
 import {
   REQUIRED, folded, input, labelled, languageField, quietButton, submit,
   textarea,
@@ -12,6 +13,7 @@ import {
 } from "../page/local.js";
 import { go, showTrouble } from "../page/stage.js";
 import { language, problem, section, t } from "../page/words.js";
+import { copyMaker, discardOriginal } from "../show/copy.js";
 import { guide } from "../show/guide.js";
 import { savedView } from "../show/saved.js";
 import { placeLink } from "../show/verdict.js";
@@ -20,31 +22,53 @@ import { samePicture, similarTo } from "./similar.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Desk} Desk */
+/** @typedef {Awaited<ReturnType<typeof copyMaker>>} Maker */
+/**
+ * @typedef {object} Work
+ * @property {string} name Under which the browser keeps it.
+ * @property {Json} taken What intake.js has kept, and the choices since.
+ * @property {Maker[]} makers One for each original.
+ */
 
-/** @type {(desk: Desk, taken: Json, values: Json) => Promise<string>} */
-async function writeClaim(desk, { page, quote, url }, values) {
-  const place = page ? await desk.place(page, quote) : url && { url };
+/** @type {(desk: Desk, work: Work) => Promise<any[]>} */
+async function placesOf(desk, { name, taken, makers }) {
+  const { page, quote, url } = taken;
+  const places = page ? [await desk.place(page, quote)] : [];
+  for (const maker of makers) {
+    places.push(await maker.place());
+    keepUnsent(name, taken);
+  }
+  return places.length === 0 && url ? [{ url }] : places;
+}
+
+/** @type {(desk: Desk, work: Work, values: Json) => Promise<string>} */
+async function writeClaim(desk, work, values) {
+  const places = await placesOf(desk, work);
   const { text, lang, speaker, said } = values;
   const topics = [...new Set(`${values.topics}`.split(/\s*,\s*/))];
   prefer("writes-in", lang);
   return desk.claim({
     ...{ text, lang, speaker, said },
     topics: topics.filter(Boolean),
-    places: place ? [place] : [],
+    places,
   });
 }
 
-/** @type {(desk: Desk, name: string, taken: Json) => HTMLFormElement} */
-function claimForm(desk, name, taken) {
+/** @type {(desk: Desk, work: Work) => HTMLFormElement} */
+function claimForm(desk, work) {
+  const { name, taken, makers } = work;
   /** @param {Json} values */
   async function send(values) {
-    taken.claim ??= await writeClaim(desk, taken, values);
+    taken.claim ??= await writeClaim(desk, work, values);
     keepUnsent(name, taken);
     await takeOn(desk, taken.claim, values.hours);
     dropUnsent(name);
     go(`judge=${taken.claim}`);
   }
-  function discard() {
+  async function discard() {
+    for (const { choices } of taken.claim ? [] : makers) {
+      await discardOriginal(desk, choices);
+    }
     dropUnsent(name);
     go("today");
   }
@@ -52,6 +76,7 @@ function claimForm(desk, name, taken) {
   return form(
     { send, keep: `${name}/form`, values: { text: taken.text, lang } },
     textarea("text", "quote.claim", REQUIRED),
+    makers.map((maker) => maker.outgoing),
     input("speaker", "quote.speaker"),
     hoursField(),
     folded(
@@ -62,6 +87,24 @@ function claimForm(desk, name, taken) {
     ),
     acts(submit("quote.do"), quietButton("quote.discard", discard)),
   );
+}
+
+/**
+ * A chosen quote is the claim's text until the member words it otherwise.
+ * Blacked-out words leave it in any case.
+ * @type {(work: Work, field: HTMLTextAreaElement) => void}
+ */
+function suggest({ name, taken, makers }, field) {
+  const all = [taken.quote?.exact, ...makers.map((one) => one.suggestion())];
+  const words = all.find(Boolean) ?? "";
+  const isOwn = field.value && field.value !== taken.suggested;
+  const hidden = makers.flatMap(({ choices }) => choices.hidden);
+  const next = blackOut(isOwn ? field.value : words, hidden);
+  if (!isOwn) taken.suggested = next;
+  keepUnsent(name, taken);
+  if (next === field.value) return;
+  field.value = next;
+  field.dispatchEvent(new Event("input", { bubbles: true }));
 }
 
 /**
@@ -83,24 +126,18 @@ async function pageChooser(desk, taken, open) {
 }
 
 /**
- * The saved page. A chosen quote becomes the claim's text, too, until the
- * member words the claim otherwise.
  * @param {Desk} desk
- * @param {string} name
- * @param {Json} taken
- * @param {HTMLTextAreaElement} text
+ * @param {Work} work
+ * @param {HTMLTextAreaElement} text The claim's.
  */
-async function pageView(desk, name, taken, text) {
+async function pageView(desk, work, text) {
+  const { taken } = work;
   const view = h("div");
   const chosen = h("blockquote", { dir: "auto", "aria-live": "polite" });
   /** @param {Json} [quote] */
   function pick(quote) {
-    if (!text.value || text.value === taken.quote?.exact) {
-      text.value = quote?.exact ?? "";
-      text.dispatchEvent(new Event("input", { bubbles: true }));
-    }
     taken.quote = quote;
-    keepUnsent(name, taken);
+    suggest(work, text);
     fill(chosen, tame(quote?.exact));
   }
   /** @param {string} id */
@@ -118,6 +155,12 @@ async function pageView(desk, name, taken, text) {
   return section("saved.copy", chooser, view, chosen);
 }
 
+/** @type {(desk: Desk, maker: Maker) => unknown} */
+const originalView = (desk, { original, kind, choices }) =>
+  kind === "picture"
+    ? section("saved.picture", original, samePicture(desk, choices.id))
+    : section("saved.original", original);
+
 /**
  * @param {import("../session.js").Session} session
  * @param {string} id Of what intake.js has kept.
@@ -126,13 +169,24 @@ export async function quoteScreen({ desk }, id) {
   const name = `taken/${id}`;
   const taken = unsent(name);
   if (!taken) throw problem("taken");
-  const claim = claimForm(desk, name, taken);
-  const page = taken.pages[0] && await pageView(desk, name, taken, claim.text);
+  /** @type {Work} */
+  const work = { name, taken, makers: [] };
+  const changed = () => suggest(work, claim.text);
+  for (const choices of taken.originals ?? []) {
+    work.makers.push(await copyMaker(desk, choices, changed));
+  }
+  const claim = claimForm(desk, work);
+  changed();
+  const views = [
+    taken.pages[0] && (await pageView(desk, work, claim.text)),
+    ...work.makers.map((maker) => originalView(desk, maker)),
+  ].filter(Boolean);
   const parts = [section("quote.form", claim), similarTo(desk, claim)];
-  const hasText = page && page.querySelector(".saved-page");
+  const hasText = views.some((view) => view.querySelector(".saved-page"));
+  const [wide, rail] = views.length > 0 ? [views, parts] : parts;
   return [
     guide("quote"),
     h("h1", "", t(hasText ? "quote.select" : "quote.word")),
-    columns(page || parts[0], page ? parts : parts[1], "halves"),
+    columns(wide, rail, "halves"),
   ];
 }

@@ -10,6 +10,7 @@ import { acts, fill, h, tame } from "../page/dom.js";
 import { acceptFiles, form } from "../page/form.js";
 import { refresh, whisper } from "../page/stage.js";
 import { problem, t } from "../page/words.js";
+import { copyMaker, discardOriginal, firstChoices } from "../show/copy.js";
 import { save, savedButton, savedView } from "../show/saved.js";
 import { sourceList } from "../show/verdict.js";
 import { mayWithdraw, withdraw } from "./withdraw.js";
@@ -36,6 +37,23 @@ async function askForPassage(desk, capture) {
   return place;
 }
 
+/**
+ * Gives nothing, and erases the original, if the member cancels.
+ * @type {(desk: Desk, original: string, from: string) => Promise<any>}
+ */
+async function askForCopy(desk, original, from) {
+  const choices = firstChoices(original, from);
+  const maker = await copyMaker(desk, choices, () => {});
+  /** @type {Promise<unknown> | undefined} */
+  let place;
+  const send = () => (place = maker.place());
+  if (await ask("edited.source", { send }, maker.original, maker.outgoing)) {
+    return place;
+  }
+  await place?.catch(() => {}); // The dialog has shown the error.
+  return discardOriginal(desk, choices);
+}
+
 function stanceButtons() {
   const buttons = STANCES.map((value) =>
     submit(`source.${value}`, { name: "stance", value }),
@@ -51,14 +69,23 @@ function stanceButtons() {
 export function sourceForm(desk, { id: claim, sources, ours }) {
   /** @type {Map<unknown, string>} A retry uses the same saved page. */
   const captures = new Map();
+  /** @type {Map<unknown, unknown>} And the same copy of a file. */
+  const copies = new Map();
 
   /** @type {(values: Json, tell: (text: string) => void) => Promise<any>} */
   async function placeOf({ url, file, unsaved, passage }, progress) {
     if (unsaved && !file) return { url };
-    const capture =
-      captures.get(file ?? url) ??
-      (await save(desk, { url, file }, progress))[0];
-    captures.set(file ?? url, capture);
+    if (copies.get(file)) return copies.get(file);
+    let capture = captures.get(file ?? url);
+    if (!capture) {
+      const { pages, original } = await save(desk, { url, file }, progress);
+      if (original) {
+        copies.set(file, await askForCopy(desk, original, url));
+        return copies.get(file);
+      }
+      [capture] = pages;
+      captures.set(file ?? url, capture);
+    }
     return passage ? askForPassage(desk, capture) : desk.place(capture);
   }
 

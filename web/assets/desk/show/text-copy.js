@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Makes the copy of a text: its quote or all of it, with words blacked out.
+import {
+  BAR, blackOut, contactsIn, overlap, quoteOf, spansOf, wholeWords,
+} from "../core/blackout.js";
+import { button, labelled } from "../page/controls.js";
+import { acts, fill, h, tame } from "../page/dom.js";
+import { whisper } from "../page/stage.js";
+import { problem, t } from "../page/words.js";
+import { quotePicker } from "./picker.js";
+
+/** @import { Span } from "../core/blackout.js" */
+/** @import { Choices, Editor } from "./copy.js" */
+
+// A message up to this length is offered as the claim, too.
+const CLAIM_MAX = 280;
+const SHOWN_MAX = 100_000;
+const CONTACTS_MAX = 12;
+const WORDS_MAX = 2000;
+
+export const PLAIN_TEXT = "text/plain; charset=utf-8";
+
+/** @type {(key: string, words: string, click: () => void) => HTMLElement} */
+const wordsButton = (key, words, click) =>
+  h("button", { type: "button", class: "quiet", click }, t(key, { words }));
+
+/** @implements {Editor} */
+export class TextCopy {
+  shares = ["quote", "text", "nothing"];
+  kind = "text";
+
+  /**
+   * @param {string[]} lines
+   * @param {Choices} choices
+   * @param {() => void} changed
+   */
+  constructor(lines, choices, changed) {
+    this.text = lines.join("\n");
+    this.choices = choices;
+    this.changed = changed;
+    this.contacts = contactsIn(this.text);
+    this.original = quotePicker(lines, (_, span) => {
+      choices.span = wholeWords(this.text, span);
+      changed();
+    });
+    this.field = h("input", { dir: "auto", maxlength: WORDS_MAX });
+    this.status = h("p", { class: "small", role: "status" });
+    this.preview = h("div", {
+      class: "outgoing",
+      dir: "auto",
+      tabindex: 0,
+      role: "region",
+      "aria-label": t("edited.preview"),
+    });
+    this.found = h("div", { role: "status" });
+    this.undo = h("div", "acts");
+    this.tools = [this.preview, this.found, this.wordsField(), this.undo];
+    this.followSelection();
+  }
+
+  wordsField() {
+    const act = () => this.hideTyped();
+    this.field.addEventListener("keydown", (event) => {
+      if (event.key !== "Enter" || event.isComposing) return;
+      event.preventDefault();
+      act();
+    });
+    const field = labelled("edited.words", this.field);
+    const row = h("div", "black-out", field, button("edited.hide", act));
+    return [row, this.status];
+  }
+
+  /** Words that are selected in the preview appear in the field. */
+  followSelection() {
+    const listen = () => {
+      const selection = getSelection();
+      const range = selection?.rangeCount ? selection.getRangeAt(0) : undefined;
+      const node = this.preview.firstChild;
+      if (!this.preview.isConnected) {
+        document.removeEventListener("selectionchange", listen);
+      } else if (range && !range.collapsed && node) {
+        if (!this.preview.contains(range.commonAncestorContainer)) return;
+        const shown = `${node.textContent}`;
+        const [start, end] = wholeWords(shown, [
+          range.startContainer === node ? range.startOffset : 0,
+          range.endContainer === node ? range.endOffset : shown.length,
+        ]);
+        this.field.value = shown.slice(start, end).replace(/\s+/g, " ").trim();
+      }
+    };
+    this.preview.addEventListener("selectstart", () =>
+      document.addEventListener("selectionchange", listen),
+    );
+  }
+
+  hideTyped() {
+    const pieces = this.field.value.split(BAR).map((piece) => piece.trim());
+    const known = pieces.filter((piece) => spansOf(this.text, [piece]).length);
+    fill(this.status, known.length === 0 && t("edited.words.absent"));
+    if (known.length === 0) return;
+    this.field.value = "";
+    this.setHidden([...this.choices.hidden, ...known]);
+    whisper(t("edited.hidden"));
+  }
+
+  /** @param {string[]} all */
+  setHidden(all) {
+    const hadFocus = [this.found, this.undo].some((part) =>
+      part.contains(document.activeElement));
+    this.choices.hidden = [...new Set(all)];
+    this.changed();
+    if (hadFocus) this.preview.focus({ preventScroll: true });
+  }
+
+  /** @returns {Span | undefined} */
+  get quoted() {
+    return this.choices.share === "nothing" ? undefined : this.choices.span;
+  }
+
+  /** @returns {Span | undefined} What is offered as the claim. */
+  get claimed() {
+    const { length } = this.text;
+    const isClaim = length <= CLAIM_MAX && this.choices.share !== "nothing";
+    return this.quoted ?? (isClaim ? [0, length] : undefined);
+  }
+
+  /** @param {Span | undefined} span */
+  quoteAt(span) {
+    return span && quoteOf(this.text, this.choices.hidden, span);
+  }
+
+  suggestion() {
+    return this.quoteAt(this.claimed)?.exact ?? "";
+  }
+
+  outgoing() {
+    return this.choices.share === "text"
+      ? blackOut(this.text, this.choices.hidden)
+      : this.quoteAt(this.quoted)?.exact ?? "";
+  }
+
+  /** The phone numbers and mail addresses of which something would go out. */
+  openContacts() {
+    const isWhole = this.choices.share === "text";
+    const { claimed } = this;
+    const bars = spansOf(this.text, this.choices.hidden);
+    const open = this.contacts
+      .filter((span) => isWhole || (claimed && overlap(span, claimed)))
+      .filter(([start, end]) => !bars.some(([a, b]) => a <= start && end <= b));
+    return [...new Set(open.map((span) => this.text.slice(...span)))];
+  }
+
+  contactsNotice() {
+    const open = this.openContacts();
+    /** @param {string[]} more */
+    const hide = (more) => this.setHidden([...this.choices.hidden, ...more]);
+    const each = open.slice(0, CONTACTS_MAX).map((words) =>
+      wordsButton("edited.hide.words", words, () => hide([words])));
+    const all = open.length > 1 && button("edited.hide.all", () => hide(open));
+    const notice = h("p", "", t("edited.contacts", { count: open.length }));
+    return open.length > 0 && h("div", "contacts", notice, acts(each, all));
+  }
+
+  draw() {
+    const text = this.outgoing();
+    const { hidden } = this.choices;
+    const rest = text.length > SHOWN_MAX && h("p", "small", t("edited.long"));
+    this.preview.hidden = !text;
+    fill(this.preview, tame(text.slice(0, SHOWN_MAX)), rest);
+    fill(this.found, this.contactsNotice());
+    fill(this.undo, hidden.map((words) =>
+      wordsButton("edited.unhide", words, () =>
+        this.setHidden(hidden.filter((other) => other !== words)))));
+    return text !== "";
+  }
+
+  checkDone() {
+    if (this.field.value.trim()) throw problem("words-left");
+  }
+
+  async make() {
+    const quote = this.quoteAt(this.quoted);
+    return {
+      file: new Blob([this.outgoing()], { type: PLAIN_TEXT }),
+      quote: this.choices.share === "text" ? quote : { exact: quote?.exact },
+    };
+  }
+}
