@@ -1,24 +1,45 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+#include "../refs.h"
 #include "chain_walk.h"
 #include "protocol/rules/holding.h"
 
 /* Entries of a list that the joined claims have together, at most. */
 #define JOINED_ENTRIES_MAX 256
 
-/* A wording that was replaced before it was published has no words for readers,
- * but the sources on it are the check's. */
+/* Whether a claim is a draft that a link which the reader gets replaces. */
 static bool is_replaced_draft(struct store_chain_walk *walk,
-                              const struct assay_record *link,
                               const struct assay_id *claim)
 {
     bool waits = false;
+    uint64_t cursor = 0;
 
-    return assay_record_names(link, ASSAY_REL_REPLACES, claim) &&
-           store_view_by_id(walk->view, claim, &walk->named) == ASSAY_OK &&
-           assay_holding_waits(store_view_logs(walk->view),
-                               walk->memo->validity, &walk->named.record,
-                               &waits) == ASSAY_OK &&
-           waits;
+    if (store_view_by_id(walk->view, claim, &walk->named) != ASSAY_OK ||
+        assay_holding_waits(store_view_logs(walk->view), walk->memo->validity,
+                            &walk->named.record, &waits) != ASSAY_OK) {
+        return false;
+    }
+    while (waits && store_refs_next(walk->view, claim, ASSAY_KIND_LINK, &cursor,
+                                    &walk->named) == ASSAY_OK) {
+        const struct assay_id link = walk->named.record.id;
+
+        if (assay_record_names(&walk->named.record, ASSAY_REL_REPLACES,
+                               claim) &&
+            store_chain_picks(walk, &link)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A wording that was replaced before it was published has no words for readers,
+ * but the sources on it are the check's. */
+static bool may_join(struct store_chain_walk *walk,
+                     const struct assay_record *link,
+                     const struct assay_id *claim)
+{
+    return store_chain_picks(walk, claim) ||
+           (assay_record_about(link, ASSAY_REL_REPLACES) != NULL &&
+            is_replaced_draft(walk, claim));
 }
 
 static bool accepts(void *context, const struct assay_record *link,
@@ -30,9 +51,8 @@ static bool accepts(void *context, const struct assay_record *link,
 
     return store_chain_accepts(walk, &by->team) &&
            assay_joining_relation(link, on, &other) != 0 &&
-           store_chain_picks(walk, &link->id) && store_chain_picks(walk, on) &&
-           (store_chain_picks(walk, &other) ||
-            is_replaced_draft(walk, link, &other));
+           store_chain_picks(walk, &link->id) && may_join(walk, link, on) &&
+           may_join(walk, link, &other);
 }
 
 static struct store_chain *chain_at(struct store_chain *first, size_t index)

@@ -20,6 +20,14 @@ from world import Fault, World
 STEPS = 16
 STEPS_BETWEEN_AUDITS = 8
 
+# Sequences that few weeks have. They are played with week 1.
+RARE = [
+    [("add", 110), ("reword", 101), ("reword", 346), ("judge", 512), ("approve", 963)],
+    [("add", 65), ("approve", 554), ("reword", 544), ("erase", 463)],
+    [("add", 1), ("approve", 2), ("reword", 2), ("reword", 2), ("judge", 9), ("approve", 2)],
+    [("add", 1), ("approve", 2), ("reword", 2), ("source", 1), ("reword", 1)],
+]
+
 
 def week_of(seed):
     """Some weeks lack some actions, so that the others meet more often."""
@@ -62,10 +70,11 @@ def shortest(steps, fault):
 
 def main(first, last, *options):
     faults = collections.Counter()
-    for seed in range(int(first), int(last) + 1):
-        fault = play(week_of(seed))
+    weeks = [(seed, week_of(seed)) for seed in range(int(first), int(last) + 1)]
+    for seed, week in [(1, each) for each in RARE if first == "1"] + weeks:
+        fault = play(week)
         if fault and "--all" not in options:
-            steps, fault = shortest(week_of(seed), fault)
+            steps, fault = shortest(week, fault)
             sys.exit(f"week {seed}: {fault}\nafter {steps}")
         if fault:
             print(f"week {seed}: {fault}", flush=True)

@@ -78,15 +78,15 @@ static void list_check(struct web_comparison *comparison,
 /* Notes all wordings as done, and gives the oldest. */
 static enum assay_err take_wordings(struct store_view *view,
                                     struct store_lsn_set *done,
-                                    struct store_row *claim)
+                                    struct store_row *claim,
+                                    struct store_wordings *wordings)
 {
-    struct store_wordings wordings;
     struct store_row row;
     enum assay_err err =
-        store_wordings_find(view, &claim->record.id, STORE_FOR_DESK, &wordings);
+        store_wordings_find(view, &claim->record.id, STORE_FOR_DESK, wordings);
 
-    for (size_t i = 0; err == ASSAY_OK && i < wordings.all.count; i++) {
-        err = store_view_by_id(view, &wordings.all.claims[i].id, &row);
+    for (size_t i = 0; err == ASSAY_OK && i < wordings->all.count; i++) {
+        err = store_view_by_id(view, &wordings->all.claims[i].id, &row);
         if (err == ASSAY_OK && row.lsn < claim->lsn) {
             *claim = row;
         }
@@ -95,17 +95,27 @@ static enum assay_err take_wordings(struct store_view *view,
     return err;
 }
 
+/* A draft that loses its link to a published wording takes no page along. */
+static bool is_cut_off(const struct store_wordings *wordings,
+                       const struct state *before, const struct state *after)
+{
+    return before->has_page && !after->has_page &&
+           assay_joining_index(&wordings->all, &before->page) ==
+               wordings->all.count;
+}
+
 static enum assay_err compare_check(struct web_comparison *comparison,
                                     uint64_t lsn, struct store_lsn_set *done)
 {
     struct state before = {0};
     struct state after = {0};
+    struct store_wordings wordings;
     struct store_row claim;
     struct store_row stored;
     enum assay_err err = store_view_by_lsn(comparison->after.view, lsn, &claim);
 
     if (err == ASSAY_OK) {
-        err = take_wordings(comparison->after.view, done, &claim);
+        err = take_wordings(comparison->after.view, done, &claim, &wordings);
     }
     if (err == ASSAY_OK) {
         err = read_state(comparison, &comparison->before, &claim.record.id,
@@ -115,7 +125,7 @@ static enum assay_err compare_check(struct web_comparison *comparison,
         err = read_state(comparison, &comparison->after, &claim.record.id,
                          &after);
     }
-    if (err == ASSAY_OK) {
+    if (err == ASSAY_OK && !is_cut_off(&wordings, &before, &after)) {
         /* A new record's id is not known before it is signed. */
         const bool is_stored =
             after.has_page &&
