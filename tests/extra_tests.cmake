@@ -25,6 +25,7 @@ set(ASSAY_EXTRA_TESTS
   browser_pages
   browser_private
   browser_verify
+  browser_verify_texts
   chain_pages
   check
   cli_capture_archives

@@ -3,6 +3,7 @@
 
 #include "../report.h"
 #include "../terminal/term.h"
+#include "formats/quote/cut.h"
 #include "formats/quote/difference.h"
 
 #include "protocol/reading/ascii.h"
@@ -10,7 +11,6 @@
 
 #include <stdio.h>
 #include <unictype.h>
-#include <unistr.h>
 
 /* Bytes that are shown on each side of a place, and of a long quote's ends. */
 #define CONTEXT_LEN 24
@@ -104,29 +104,6 @@ static bool is_digit_at(struct assay_bytes text, size_t pos)
     return pos < text.len && uc_is_digit(text.data[pos]);
 }
 
-/* Whether a digit is at pos, or a point or comma between digits. */
-static bool is_in_number(struct assay_bytes text, size_t pos)
-{
-    return is_digit_at(text, pos) ||
-           (pos > 0 && (text.data[pos] == '.' || text.data[pos] == ',') &&
-            is_digit_at(text, pos - 1) && is_digit_at(text, pos + 1));
-}
-
-static bool is_cut_at(struct assay_bytes text, size_t pos)
-{
-    ucs4_t before = 0;
-    ucs4_t after = 0;
-
-    if (pos == 0 || pos >= text.len) {
-        return false;
-    }
-    (void)u8_prev(&before, text.data + pos, text.data);
-    (void)u8_mbtouc(&after, text.data + pos, text.len - pos);
-    return (is_in_number(text, pos - 1) && is_in_number(text, pos)) ||
-           (uc_is_lower(before) && uc_is_lower(after)) ||
-           (uc_is_upper(before) && uc_is_property_cased(after));
-}
-
 /* Asks until the answer is a number up to count; 0 for no answer. */
 static size_t ask(size_t count)
 {
@@ -206,7 +183,7 @@ enum cli_exit cli_advice_not_in_source(const struct cli_quoter *quoter,
 void cli_advice_if_cut(const struct cli_quoter *quoter, struct assay_bytes text,
                        struct fmt_range exact)
 {
-    if (is_cut_at(text, exact.begin) || is_cut_at(text, exact.end)) {
+    if (fmt_quote_is_cut(text, exact)) {
         cli_note("%s: the quote cuts a word or number in two. Check that you "
                  "meant this.",
                  quoter->where);

@@ -83,10 +83,29 @@ static void put_count(struct cli_term *term, enum cli_style style, size_t count,
     }
 }
 
+static const char *sentence_of(const struct assay_joint *joint)
+{
+    switch (joint->standing) {
+    case ASSAY_STANDING_NONE:
+        return "no verdict counts yet";
+    case ASSAY_STANDING_SINGLE:
+        return "one team has checked this";
+    case ASSAY_STANDING_AGREED:
+        return "the ratings agree";
+    case ASSAY_STANDING_CLOSE:
+        return "the ratings differ in degree, not in direction";
+    case ASSAY_STANDING_CONTESTED:
+        return assay_joint_summary(joint).contradicts
+                   ? "the ratings contradict each other"
+                   : "the ratings differ";
+    }
+    return "unknown";
+}
+
 void cli_joint_words(struct cli_term *term, enum cli_style style,
                      const struct assay_joint *joint)
 {
-    const char *sentence = cli_standing_sentence(joint->standing);
+    const char *sentence = sentence_of(joint);
 
     if (joint->repeat_count == 0) {
         cli_put(term, style, sentence);
@@ -140,23 +159,6 @@ void cli_check_words(struct cli_term *term,
     cli_dot(term);
     cli_put(term, CLI_DIM, "reported, not counted");
     cli_end(term);
-}
-
-const char *cli_standing_sentence(enum assay_standing standing)
-{
-    switch (standing) {
-    case ASSAY_STANDING_NONE:
-        return "no verdict counts yet";
-    case ASSAY_STANDING_SINGLE:
-        return "one team has checked this";
-    case ASSAY_STANDING_AGREED:
-        return "the ratings agree";
-    case ASSAY_STANDING_CLOSE:
-        return "the ratings differ in degree, not in direction";
-    case ASSAY_STANDING_CONTESTED:
-        return "the ratings contradict each other";
-    }
-    return "unknown";
 }
 
 struct assay_text_quote cli_place_words(const struct assay_place *place)

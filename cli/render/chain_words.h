@@ -42,9 +42,6 @@ const char *cli_basis_trouble(const struct assay_basis *basis);
 void cli_check_words(struct cli_term *term,
                      const struct assay_desk_check *check);
 
-/* What all current verdicts on a claim amount to: "the ratings agree". */
-const char *cli_standing_sentence(enum assay_standing standing);
-
 /* The words that a place quotes, in whichever form it has them. */
 struct assay_text_quote cli_place_words(const struct assay_place *place);
 

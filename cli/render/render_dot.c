@@ -3,6 +3,7 @@
 
 #include "../terminal/term.h"
 #include "chain_words.h"
+#include "formats/quote/cut.h"
 #include "formats/url/split.h"
 #include "render_tree.h"
 #include "web/item_id.h"
@@ -252,7 +253,8 @@ static const char *place_mark(const struct store_place *place)
     }
     switch (place->state) {
     case STORE_PLACE_FOUND:
-        return "quote found";
+        return fmt_edges_cut(place->edges) ? "quote cuts a word or number"
+                                           : "quote found";
     case STORE_PLACE_ABSENT:
         return "quote NOT FOUND";
     case STORE_PLACE_AMBIGUOUS:

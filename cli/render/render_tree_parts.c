@@ -2,6 +2,7 @@
 #include "render_tree_parts.h"
 
 #include "chain_words.h"
+#include "formats/quote/cut.h"
 #include "protocol/kind_row.h"
 #include "web/item_id.h"
 
@@ -211,6 +212,9 @@ static void write_place_state(struct cli_tree *tree,
     if (place->sight == ASSAY_UNSEEN) {
         words = (struct place_words){
             CLI_WARN, "! ", "only in the page's source, not shown to readers"};
+    } else if (fmt_edges_cut(place->edges)) {
+        words = (struct place_words){
+            CLI_WARN, "! ", "quote found, but it cuts a word or number in two"};
     }
     cli_put(&tree->term, words.style, words.mark);
     cli_put(&tree->term, words.style == CLI_BAD ? CLI_BAD : CLI_PLAIN,

@@ -73,15 +73,26 @@ static void count_checks(struct assay_voice *voices, size_t count,
             (last != NULL && compare_checks(last, &voices[i]) == 0)) {
             continue;
         }
+        joint->origin_count +=
+            last == NULL || !assay_id_equal(&last->origin, &voices[i].origin);
         last = &voices[i];
         joint->check_count++;
         joint->ratings[last->rating]++;
     }
 }
 
+/* Adds up the checks on each side: false, neither, true. */
+static void count_sides(const struct assay_joint *joint, size_t sides[3])
+{
+    for (int rating = 1; rating <= ASSAY_RATING_COUNT; rating++) {
+        sides[assay_rating_side((enum assay_rating)rating) + 1] +=
+            joint->ratings[rating];
+    }
+}
+
 static enum assay_standing standing_of(const struct assay_joint *joint)
 {
-    size_t sides[3] = {0}; /* False, neither, true. */
+    size_t sides[3] = {0};
 
     if (joint->check_count < 2) {
         return joint->check_count == 0 ? ASSAY_STANDING_NONE
@@ -91,9 +102,8 @@ static enum assay_standing standing_of(const struct assay_joint *joint)
         if (joint->ratings[rating] == joint->check_count) {
             return ASSAY_STANDING_AGREED;
         }
-        sides[assay_rating_side((enum assay_rating)rating) + 1] +=
-            joint->ratings[rating];
     }
+    count_sides(joint, sides);
     return sides[0] == joint->check_count || sides[2] == joint->check_count
                ? ASSAY_STANDING_CLOSE
                : ASSAY_STANDING_CONTESTED;
@@ -135,6 +145,19 @@ struct assay_joint assay_joint_of(struct assay_voice *voices, size_t count,
     count_checks(voices, count, &joint);
     joint.standing = standing_of(&joint);
     return joint;
+}
+
+struct assay_summary assay_joint_summary(const struct assay_joint *joint)
+{
+    size_t sides[3] = {0};
+
+    count_sides(joint, sides);
+    return (struct assay_summary){
+        .desk_count = joint->team_count < joint->origin_count
+                          ? joint->team_count
+                          : joint->origin_count,
+        .contradicts = sides[0] > 0 && sides[2] > 0,
+    };
 }
 
 const char *assay_part_name(enum assay_part part)

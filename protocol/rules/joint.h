@@ -35,6 +35,7 @@ struct assay_joint {
     size_t repeat_count; /* Those of them that only repeat. */
     size_t stale_count;  /* Verdicts that are left out as stale. */
     size_t ratings[ASSAY_RATING_COUNT + 1]; /* Checks, by enum assay_rating. */
+    size_t origin_count; /* Who made the checks: one may have made several. */
 };
 
 struct assay_voice assay_joint_voice(const struct assay_finding *finding,
@@ -45,6 +46,14 @@ struct assay_voice assay_joint_voice(const struct assay_finding *finding,
  * those that give way. joined may be NULL for one claim alone. */
 struct assay_joint assay_joint_of(struct assay_voice *voices, size_t count,
                                   const struct assay_joined *joined);
+
+/* What a headline may say beyond the standing. */
+struct assay_summary {
+    size_t desk_count; /* The origins, but no more than the teams. */
+    bool contradicts;  /* A check is on the true side, and one on the false. */
+};
+
+struct assay_summary assay_joint_summary(const struct assay_joint *joint);
 
 /* "check", "repeat", "stale"; NULL for none. */
 const char *assay_part_name(enum assay_part part);

@@ -4,12 +4,13 @@
 #include "../reading/document.h"
 #include "../reading/reading.h"
 #include "../reading/tokenizer.h"
+#include "../text.h"
 
-/* Whether pieces of the source, one after another, are in the text. Tags and
+/* Looks for pieces of the source, one after another, in the text. Tags and
  * comments stay in them, since they are shown as part of the quote. */
-static bool is_in_text(const struct assay_page *page,
-                       const struct assay_bytes *pieces, size_t count,
-                       struct assay_buffer *scratch)
+static struct assay_quote_result
+find_pieces(const struct assay_page *page, const struct assay_bytes *pieces,
+            size_t count, struct assay_buffer *scratch, size_t *len_out)
 {
     struct assay_lines words = {0};
     struct assay_lines text = {0};
@@ -21,11 +22,28 @@ static bool is_in_text(const struct assay_page *page,
     assay_lines_add(&words, assay_buffer_bytes(scratch));
     assay_lines_add(&text, page->text); /* As one line. */
     struct assay_text_quote quote = {.exact = assay_buffer_bytes(&words.text)};
-    size_t found =
-        assay_sighting_in_text(assay_buffer_bytes(&text.text), &quote).count;
+    struct assay_quote_result result =
+        assay_sighting_in_text(assay_buffer_bytes(&text.text), &quote);
+    *len_out = quote.exact.len;
     assay_buffer_clear_for(&words.text, scratch);
     assay_buffer_clear_for(&text.text, scratch);
-    return found > 0;
+    return result;
+}
+
+static bool is_in_text(const struct assay_page *page,
+                       const struct assay_bytes *pieces, size_t count,
+                       struct assay_buffer *scratch)
+{
+    size_t len = 0;
+
+    return find_pieces(page, pieces, count, scratch, &len).count > 0;
+}
+
+static bool is_of_page(const struct assay_text_quote *quote,
+                       const struct assay_page *page)
+{
+    return quote->rule == ASSAY_READING_RULE &&
+           memcmp(quote->root, page->root, sizeof(page->root)) == 0;
 }
 
 static enum assay_sight sight_of_bytes(const struct assay_page *page,
@@ -69,8 +87,7 @@ enum assay_err assay_sighting_check(const struct assay_page *page,
         if (result.count > 0) {
             sight = sight_of_bytes(page, place, &scratch);
         }
-    } else if (quote->rule == ASSAY_READING_RULE &&
-               memcmp(quote->root, page->root, sizeof(page->root)) == 0) {
+    } else if (is_of_page(quote, page)) {
         result = assay_sighting_in_text(page->text, quote);
     }
     enum assay_err err = assay_buffer_err(&scratch);
@@ -80,4 +97,52 @@ enum assay_err assay_sighting_check(const struct assay_page *page,
     }
     assay_buffer_clear(&scratch);
     return err;
+}
+
+enum assay_err assay_sighting_locate(const struct assay_page *page,
+                                     const struct assay_place *place,
+                                     struct assay_text_span *span_out)
+{
+    struct assay_quote_result result = {.state = ASSAY_QUOTE_ABSENT};
+    struct assay_buffer scratch = {0};
+    size_t len = place->text_quote.exact.len;
+
+    if (is_of_page(&place->text_quote, page)) {
+        result = assay_sighting_in_text(page->text, &place->text_quote);
+    } else if (assay_quote_find(page->bytes, place, false).count > 0) {
+        result = find_pieces(page, &place->exact, 1, &scratch, &len);
+    }
+    enum assay_err err = assay_buffer_err(&scratch);
+    if (err == ASSAY_OK) {
+        *span_out =
+            result.state == ASSAY_QUOTE_FOUND
+                ? (struct assay_text_span){result.offset, result.offset + len}
+                : (struct assay_text_span){0, 0};
+    }
+    assay_buffer_clear(&scratch);
+    return err;
+}
+
+/* Steps back to the start of a character, and returns it. */
+static uint32_t step_back(struct assay_bytes text, size_t *pos)
+{
+    size_t at = *pos - 1;
+
+    while (at > 0 && *pos - at < 4 && (text.data[at] & 0xc0U) == 0x80) {
+        at--;
+    }
+    *pos = at;
+    return assay_text_next(text, &at);
+}
+
+struct assay_edge assay_sighting_edge(struct assay_bytes text, size_t pos)
+{
+    struct assay_edge edge = {{0, 0}, {0, 0}};
+    size_t back = pos;
+
+    for (size_t i = 0; i < 2; i++) {
+        edge.before[i] = back > 0 ? step_back(text, &back) : 0;
+        edge.after[i] = pos < text.len ? assay_text_next(text, &pos) : 0;
+    }
+    return edge;
 }

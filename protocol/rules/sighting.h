@@ -43,4 +43,26 @@ enum assay_err assay_sighting_check(const struct assay_page *page,
                                     const struct assay_place *place,
                                     struct assay_sighting *sighting_out);
 
+/* Bytes of a page's text. */
+struct assay_text_span {
+    size_t begin;
+    size_t end;
+};
+
+/* Where a reader sees the quote of a place, in whichever form it was signed.
+ * Zeros unless its words are in the text exactly once. ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err assay_sighting_locate(const struct assay_page *page,
+                                     const struct assay_place *place,
+                                     struct assay_text_span *span_out);
+
+/* Two characters on each side of a position, the nearer one first. 0 beyond
+ * the text. */
+struct assay_edge {
+    uint32_t before[2];
+    uint32_t after[2];
+};
+
+struct assay_edge assay_sighting_edge(struct assay_bytes text, size_t pos);
+
 #endif

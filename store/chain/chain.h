@@ -97,6 +97,9 @@ struct store_place {
     struct store_pdf_check pdf; /* NOT_TEXT. */
     bool has_picture;        /* The capture's team has a picture of the page. */
     struct assay_id picture; /* Its capture. */
+
+    /* FOUND and seen: where the quote begins and ends. Else zeros. */
+    struct assay_edge edges[2];
 };
 
 /* What a list of the chain leaves out behind its page. */

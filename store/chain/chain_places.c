@@ -13,6 +13,13 @@ struct chain_capture {
     struct assay_id picture;
 };
 
+/* What the cache keeps of a quote that was found. */
+struct answer {
+    uint64_t sight;
+    uint64_t offset;
+    struct assay_edge edges[2];
+};
+
 static enum assay_err find_capture(struct store_chain_walk *walk,
                                    const struct assay_id *id,
                                    struct chain_capture **capture_out)
@@ -84,6 +91,27 @@ static enum store_place_state state_of(const struct store_place *place,
                : STORE_PLACE_NOT_TEXT;
 }
 
+/* By the text that readers see. Words that are there several times are told
+ * apart only in the bytes. */
+static enum assay_err find_edges(const struct assay_page *page,
+                                 struct store_place *place)
+{
+    struct assay_bytes text = page->text;
+    struct assay_text_span span = {0, 0};
+    enum assay_err err = assay_sighting_locate(page, &place->place, &span);
+
+    if (span.end == 0) {
+        text = page->bytes;
+        span.begin = place->quote_offset;
+        span.end = span.begin + place->place.exact.len;
+    }
+    if (err == ASSAY_OK) {
+        place->edges[0] = assay_sighting_edge(text, span.begin);
+        place->edges[1] = assay_sighting_edge(text, span.end);
+    }
+    return err;
+}
+
 static enum assay_err look_for_quote(struct store_chain_walk *walk,
                                      struct store_place *place)
 {
@@ -107,6 +135,10 @@ static enum assay_err look_for_quote(struct store_chain_walk *walk,
         place->sight = sighting.sight;
         place->quote_offset = sighting.offset;
     }
+    if (err == ASSAY_OK && place->state == STORE_PLACE_FOUND &&
+        place->sight != ASSAY_UNSEEN) {
+        err = find_edges(page, place);
+    }
     return err;
 }
 
@@ -115,14 +147,15 @@ static bool recall(const struct store_cache_slot *slot,
                    struct store_place *place)
 {
     struct assay_buffer kept = {0};
-    uint64_t answer[2];
+    struct answer answer;
     bool is_known = store_cache_get(slot, &kept) && kept.len == sizeof(answer);
 
     if (is_known) {
-        memcpy(answer, kept.data, sizeof(answer));
+        memcpy(&answer, kept.data, sizeof(answer));
         place->state = STORE_PLACE_FOUND;
-        place->sight = (enum assay_sight)answer[0];
-        place->quote_offset = answer[1];
+        place->sight = (enum assay_sight)answer.sight;
+        place->quote_offset = answer.offset;
+        memcpy(place->edges, answer.edges, sizeof(place->edges));
     }
     assay_buffer_clear(&kept);
     return is_known;
@@ -142,9 +175,11 @@ static enum assay_err check_quote(struct store_chain_walk *walk,
         err = look_for_quote(walk, place);
     }
     if (err == ASSAY_OK && place->state == STORE_PLACE_FOUND) {
-        const uint64_t answer[2] = {place->sight, place->quote_offset};
+        const struct answer answer = {place->sight,
+                                      place->quote_offset,
+                                      {place->edges[0], place->edges[1]}};
 
-        store_cache_put(&slot, (struct assay_bytes){(const uint8_t *)answer,
+        store_cache_put(&slot, (struct assay_bytes){(const uint8_t *)&answer,
                                                     sizeof(answer)});
     }
     return err;

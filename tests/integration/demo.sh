@@ -51,12 +51,12 @@ shows 'This is the proof of one claim.'
 
 # Where a standing is shown at all three: agreed, valley behind, and agreed.
 grep -E '^  (harbor|coast|valley) +the ratings .* \(3 teams\)' "$scratch/out" |
-    awk '{print $1, $4}' >"$scratch/standings"
-for word in contradict differ differ; do
+    awk '{print $1, / in degree/ ? "degree" : $4}' >"$scratch/standings"
+for word in differ degree degree; do
     echo "harbor $word"
     echo "coast $word"
     echo "valley $word"
-done | sed '6s/differ/contradict/' | cmp -s - "$scratch/standings" ||
+done | sed '6s/degree/differ/' | cmp -s - "$scratch/standings" ||
     fail "the newsrooms' standings are not those that were written"
 
 if grep -q "$(printf '\033')" "$scratch/out"; then

@@ -90,8 +90,10 @@ class Check:
             return words == ("Verdict retracted" if was_checked
                              else "Not checked yet")
         if len(desks) == 1:
-            return "desks" not in words.lower() and (
-                len(ratings) > 1 or words in {each.word for each in verdicts})
+            if len(ratings) == 1:
+                return words in {each.word for each in verdicts}
+            return words == ("One desk, contradicting verdicts" if "true" in ratings
+                             else "One desk: mostly false to false")
         if "true" in ratings and len(ratings) > 1:
             return words == "Desks differ"
         return words.startswith("2 desks: ")

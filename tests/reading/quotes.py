@@ -165,7 +165,13 @@ def the_cache_never_changes_an_answer(folder, _start):
 def a_cut_word_or_number_gets_a_warning(folder, _start):
     desk = Desk(folder)
     desk.save(b"<p>It cost 25 million, an illegal sum of 1.7 billion.")
-    desk.quote("5 million", says=["cuts a word", "cost 2[5 million]"])
+    cut = desk.quote("5 million", says=["cuts a word", "cost 2[5 million]"])
+    for _ in "read", "recalled":
+        desk.expect(cut, state="found", is_cut=True)
+    chain = desk.run("chain", cut)
+    check("! quote found, but it cuts a word" in chain, chain)
+    desk.expect(desk.quote("7 billion", "--in-source"), is_cut=True)
+    desk.expect(desk.quote("an illegal sum"), is_cut=False)
     desk.quote("LEGAL sum", says=["il[legal sum]"])
     desk.quote("of 1", "--prefix", "sum ", says=["[of 1].7"])
     whole = subprocess.run(desk.command("25 million"), capture_output=True, check=True)

@@ -9,7 +9,9 @@ import { bodyOf } from "../../web/assets/verify/body.js";
 import { concat, fromHex, toHex } from "../../web/assets/verify/bytes.js";
 import { encode } from "../../web/assets/verify/cbor-write.js";
 import { decode } from "../../web/assets/verify/cbor.js";
+import { locate } from "../../web/assets/verify/cut.js";
 import { isPrimeOrder, verifySignature } from "../../web/assets/verify/ed25519.js";
+import { summaryOf } from "../../web/assets/verify/headline.js";
 import { idOf, parseId } from "../../web/assets/verify/id.js";
 import { kindName } from "../../web/assets/verify/kinds.js";
 import { openRecord } from "../../web/assets/verify/record.js";
@@ -68,5 +70,21 @@ test("records of every kind have their ids and can be read", () => {
     assert.throws(() => parseId(`x${vector.text}`), /typo/);
     assert.equal(kindName(record.kind), vector.kind);
     assert.ok(bodyOf(record), name);
+  }
+});
+
+test("headlines count desks and contradictions as the examples say", () => {
+  for (const { verdicts, desks, contradicts } of load("headlines.json")) {
+    const voices = verdicts.map(([team, rating, origin = team]) => (
+      { team, rating, origin }
+    ));
+    assert.deepEqual(summaryOf(voices), { desks, contradicts }, `${verdicts}`);
+  }
+});
+
+test("quotes cut words and numbers as the examples say", () => {
+  for (const [prefix, exact, suffix, isCut] of load("cuts.json")) {
+    const text = prefix + exact + suffix;
+    assert.equal(locate(text, { prefix, exact, suffix }).isCut, isCut, text);
   }
 });

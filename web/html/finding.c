@@ -48,11 +48,19 @@ static const char *why_none(const struct web_finding *finding)
     return finding->has_other_check ? "elsewhere" : "none";
 }
 
+static const char *how_contested(const struct web_finding *finding)
+{
+    if (finding->summary.desk_count > 1) {
+        return "contested";
+    }
+    return finding->summary.contradicts ? "contradictory" : "unsettled";
+}
+
 struct web_finding web_finding_of(const struct store_chain *chain)
 {
     struct web_finding finding = {
         .standing = chain->joint.standing,
-        .check_count = chain->joint.check_count,
+        .summary = assay_joint_summary(&chain->joint),
         .is_withdrawn = chain->item.is_retracted,
     };
     for (size_t i = 0; i <= chain->joined_count; i++) {
@@ -76,14 +84,15 @@ void web_finding_words(struct web_html *html, const struct web_finding *finding)
     } else if (finding->standing == ASSAY_STANDING_NONE) {
         WEB_HTML(html, "{}", web_word("finding", why_none(finding)));
     } else if (finding->standing == ASSAY_STANDING_CONTESTED) {
-        WEB_HTML(html, "{finding.contested}");
+        WEB_HTML(html, "{}", web_word("finding", how_contested(finding)));
     } else if (finding->standing == ASSAY_STANDING_SINGLE) {
         WEB_HTML(html, "{}",
                  finding->word.len > 0 ? web_text(finding->word)
                                        : web_word("rating", rating));
     } else {
         WEB_HTML(html, "{}",
-                 WEB_SAY("finding.agreed", web_count(finding->check_count),
+                 WEB_SAY("finding.agreed",
+                         web_count(finding->summary.desk_count),
                          web_word("rated", rating)));
         if (finding->last_rating != finding->rating) {
             WEB_HTML(
@@ -91,6 +100,13 @@ void web_finding_words(struct web_html *html, const struct web_finding *finding)
                 web_word("rated", assay_rating_name(finding->last_rating)));
         }
     }
+}
+
+struct web_value web_finding_dispute(const struct store_chain *chain)
+{
+    return web_word("claim", assay_joint_summary(&chain->joint).desk_count > 1
+                                 ? "contested"
+                                 : "unsettled");
 }
 
 void web_finding_badge(struct web_html *html, const struct web_finding *finding)

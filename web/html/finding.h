@@ -11,7 +11,7 @@
 
 struct web_finding {
     enum assay_standing standing;
-    size_t check_count;
+    struct assay_summary summary;
     enum assay_rating rating; /* The first of those given; 0 without any. */
     enum assay_rating last_rating;
     struct assay_bytes word; /* A single desk's own word; may be none. */
@@ -30,6 +30,9 @@ void web_finding_words(struct web_html *html,
 /* The same in an element that has the finding's colour and sign. */
 void web_finding_badge(struct web_html *html,
                        const struct web_finding *finding);
+
+/* A sentence that stands for the reasons of a contested claim. */
+struct web_value web_finding_dispute(const struct store_chain *chain);
 
 /* The badge of one rating, in a desk's own word if there is one. */
 void web_rating_badge(struct web_html *html, enum assay_rating rating,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "chain.h"
 
+#include "formats/quote/cut.h"
 #include "record.h"
 
 #define FORMAT "assay-chain/1"
@@ -90,6 +91,7 @@ static void put_sight(struct fmt_doc *doc, json_t *object,
         found_in = "pdf";
     }
     fmt_doc_put_text(doc, object, "found_in", assay_bytes_of(found_in));
+    fmt_doc_put_bool(doc, object, "is_cut", fmt_edges_cut(place->edges));
     fmt_doc_put_text(doc, object, "pdf_reader",
                      assay_bytes_of(place->pdf.reader[0] != '\0'
                                         ? place->pdf.reader

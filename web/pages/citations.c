@@ -4,38 +4,82 @@
 #include "parts.h"
 #include "places.h"
 
-const enum assay_stance web_stances[WEB_STANCE_COUNT] = {
-    ASSAY_STANCE_REFUTES, ASSAY_STANCE_SUPPORTS, ASSAY_STANCE_CONTEXT};
-
 static void write_citation(struct web_page *page,
                            const struct store_chain_source *source)
 {
+    struct web_value id = web_item_address(&source->item);
     if (!web_item_speaks(&source->item)) {
-        WEB_HTML(&page->html, "<li>{source.withdrawn}</li>");
+        WEB_HTML(&page->html, "<li data-record='{}'>{source.withdrawn}</li>",
+                 id);
         return;
     }
     WEB_HTML(&page->html,
-             "<li><span>{}</span> <a href='#{}' dir='auto'>{}</a></li>\n",
-             web_word("stance", assay_stance_name(source->source.stance)),
-             web_item_address(&source->item), web_place_title(&source->place));
+             "<li data-record='{}'><span>{}</span> "
+             "<a href='#{}' dir='auto'>{}</a></li>\n",
+             id, web_word("stance", assay_stance_name(source->source.stance)),
+             id, web_place_title(&source->place));
 }
 
-void web_citations_write(struct web_page *page, const struct store_chain *chain,
+/* A source on one claim is also in the chain of a verdict that cites it. */
+static bool came_before(const struct web_source_walk *walk)
+{
+    for (size_t at = 0; at < walk->chain_index; at++) {
+        const struct store_chain *chain = store_chain_at(walk->whole, at);
+        for (size_t i = 0; i < chain->source_count; i++) {
+            if (assay_id_equal(&chain->sources[i].item.id,
+                               &walk->source->item.id)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static bool next_of_any_stance(struct web_source_walk *walk)
+{
+    while (walk->chain_index <= walk->whole->joined_count) {
+        const struct store_chain *chain =
+            store_chain_at(walk->whole, walk->chain_index);
+        if (walk->index < chain->source_count) {
+            walk->source = &chain->sources[walk->index++];
+            return true;
+        }
+        walk->chain_index++;
+        walk->index = 0;
+    }
+    walk->chain_index = 0;
+    return false;
+}
+
+bool web_source_next(struct web_source_walk *walk)
+{
+    static const enum assay_stance stances[] = {
+        ASSAY_STANCE_REFUTES, ASSAY_STANCE_SUPPORTS, ASSAY_STANCE_CONTEXT};
+    while (walk->stance_index < sizeof(stances) / sizeof(stances[0])) {
+        if (!next_of_any_stance(walk)) {
+            walk->stance_index++;
+        } else if (walk->source->source.stance == stances[walk->stance_index] &&
+                   (walk->citing == NULL ||
+                    assay_record_names(walk->citing, ASSAY_REL_CITES,
+                                       &walk->source->item.id)) &&
+                   !came_before(walk)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void web_citations_write(struct web_page *page, const struct store_chain *whole,
                          const struct store_item *citing)
 {
     const struct assay_record *record = &citing->row->record;
+    struct web_source_walk walk = {.whole = whole, .citing = record};
     if (assay_record_about(record, ASSAY_REL_CITES) == NULL) {
         return;
     }
     WEB_HTML(&page->html, "<ul class='sources' aria-label='{claim.sources}'>");
-    for (size_t stance = 0; stance < WEB_STANCE_COUNT; stance++) {
-        for (size_t i = 0; i < chain->source_count; i++) {
-            const struct store_chain_source *source = &chain->sources[i];
-            if (source->source.stance == web_stances[stance] &&
-                assay_record_names(record, ASSAY_REL_CITES, &source->item.id)) {
-                write_citation(page, source);
-            }
-        }
+    while (web_source_next(&walk)) {
+        write_citation(page, walk.source);
     }
     WEB_HTML(&page->html, "</ul>\n");
 }

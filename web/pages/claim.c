@@ -2,6 +2,7 @@
 #include "claim.h"
 
 #include "../html/finding.h"
+#include "../room/domain.h"
 #include "formats/text/display.h"
 #include "history.h"
 #include "objections.h"
@@ -17,6 +18,7 @@
 /* A longer claim is set in smaller type. */
 #define LARGE_LEN_MAX 130
 #define DESCRIPTION_LEN_MAX 280
+#define CONFIRMED_MAX 100
 
 static void begin(struct web_page *page, const struct store_chain *chain)
 {
@@ -32,7 +34,7 @@ static void begin(struct web_page *page, const struct store_chain *chain)
         .is_unlisted = chain->as_of_s != STORE_NOW || chain->item.is_retracted,
     };
     if (chain->joint.standing == ASSAY_STANDING_CONTESTED) {
-        head.description = web_word("claim.contested", NULL);
+        head.description = web_finding_dispute(chain);
     } else if (web_verdict_next_current(&walk)) {
         head.description =
             web_excerpt(walk.verdict->verdict.rationale, DESCRIPTION_LEN_MAX);
@@ -41,12 +43,53 @@ static void begin(struct web_page *page, const struct store_chain *chain)
     assay_buffer_clear_for(&title, page->html.out);
 }
 
+/* Whether a link is a desk's correction of this wording, or its correction to
+ * this wording. A draft that was reworded is no news to readers. */
+static bool rewords(const struct store_chain *chain,
+                    const struct store_chain_link *link)
+{
+    const struct store_item *old =
+        link->is_outward ? &link->other : &chain->item;
+    return link->relation == ASSAY_REL_REPLACES &&
+           link->is_outward != chain->is_replaced &&
+           web_item_speaks(&link->item) && link->other.is_held &&
+           !link->other.is_waiting && old->validity.authority != NULL &&
+           assay_id_equal(&old->validity.authority->team,
+                          &link->item.validity.authority->team);
+}
+
+static void write_rewording(struct web_page *page,
+                            const struct store_chain *chain)
+{
+    struct web_html *html = &page->html;
+    const struct store_chain *first = store_wordings_first(chain, chain);
+    if (chain->is_replaced) {
+        WEB_HTML(html,
+                 "<div class='notice'><b>{claim.replaced}</b> "
+                 "<a href='{~}claim/{}/'>{claim.new-wording}</a>",
+                 web_item_address(&store_wordings_current(chain, chain)->item));
+    } else if (first != chain) {
+        WEB_HTML(html,
+                 "<div class='notice'><b>{change.reworded}</b>, {}. "
+                 "<a href='{~}claim/{}/'>{claim.first-wording}</a>",
+                 web_day(chain->item.row->record.payload.time_s),
+                 web_item_address(&first->item));
+    } else {
+        return;
+    }
+    for (size_t i = 0; i < chain->link_count; i++) {
+        if (rewords(chain, &chain->links[i])) {
+            web_part_prose(page, chain->links[i].note);
+        }
+    }
+    WEB_HTML(html, "</div>\n");
+}
+
 static void write_notices(struct web_page *page,
                           const struct store_chain *chain)
 {
     struct web_html *html = &page->html;
     const struct store_item *item = &chain->item;
-    const struct store_chain *first = store_wordings_first(chain, chain);
     if (chain->as_of_s != STORE_NOW) {
         char time[FMT_TIME_MAX];
         fmt_time_words(chain->as_of_s, time);
@@ -64,18 +107,7 @@ static void write_notices(struct web_page *page,
     if (item->validity.state != ASSAY_STANDS) {
         WEB_HTML(html, "<p class='notice'><b>{claim.invalid}</b></p>\n");
     }
-    if (chain->is_replaced) {
-        WEB_HTML(html,
-                 "<p class='notice'><b>{claim.replaced}</b> "
-                 "<a href='{~}claim/{}/'>{claim.new-wording}</a></p>\n",
-                 web_item_address(&store_wordings_current(chain, chain)->item));
-    } else if (first != chain) {
-        WEB_HTML(html,
-                 "<p class='notice'><b>{change.reworded}</b>, {}. "
-                 "<a href='{~}claim/{}/'>{claim.first-wording}</a></p>\n",
-                 web_day(item->row->record.payload.time_s),
-                 web_item_address(&first->item));
-    }
+    write_rewording(page, chain);
 }
 
 static void write_topics(struct web_page *page,
@@ -99,7 +131,7 @@ static void write_headline(struct web_page *page,
 {
     struct web_html *html = &page->html;
     const struct assay_claim *claim = &chain->claim;
-    WEB_HTML(html, "<header data-record='{}'>", web_item_address(&chain->item));
+    WEB_HTML(html, "<header>");
     write_topics(page, &claim->topics);
     WEB_HTML(html, "<h1 dir='auto' class='{}' data-standing='{}'>",
              web_string(claim->text.len > LARGE_LEN_MAX ? "long" : ""),
@@ -107,10 +139,8 @@ static void write_headline(struct web_page *page,
     web_part_headline(page, chain, SIZE_MAX);
     WEB_HTML(html, "</h1>\n<p class='said facts'>");
     if (claim->speaker.len > 0) {
-        WEB_HTML(html,
-                 "<span>{claim.said-by} "
-                 "<bdi data-field='speaker'>{}</bdi></span> ",
-                 web_text(claim->speaker));
+        WEB_HTML(html, "<span>{claim.said-by} {}</span> ",
+                 web_name(claim->speaker));
     }
     if (claim->said.len > 0) {
         WEB_HTML(html, "<span>{}</span> ", web_date(claim->said));
@@ -146,10 +176,32 @@ static void write_evidence(struct web_page *page,
     web_places_write(page, chain);
     web_sources_write(page, chain);
     web_verdicts_write_past(page, chain);
+    WEB_HTML(&page->html, "<section id='related'>");
     web_related_write(page, chain);
+    WEB_HTML(&page->html, "</section>\n");
     if (!page->is_file) {
         web_tools_write_check(page, chain);
     }
+}
+
+/* No proof has this, so it stands outside the part that readers can check. */
+static void write_confirmed(struct web_page *page,
+                            const struct store_chain *chain)
+{
+    const struct store_chain_verdict *verdicts[CONFIRMED_MAX];
+    size_t count = web_verdict_teams(chain, CONFIRMED_MAX, verdicts);
+    struct web_section section = web_section_begin(page, "team.about", "rows");
+    for (size_t i = 0; i < count; i++) {
+        const struct store_item *item = &verdicts[i]->item;
+        struct web_domain domain =
+            web_domain_of(page->visit->view, &item->validity.authority->team);
+        if (domain.confirmed_s != 0) {
+            WEB_HTML(&page->html, "<li>{}<small>{}</small></li>",
+                     web_item_desk(page, item),
+                     WEB_SAY("team.confirmed", web_text(domain.host)));
+        }
+    }
+    web_section_end(page, &section);
 }
 
 void web_claim_page(struct web_page *page, const struct store_chain *chain)
@@ -173,6 +225,7 @@ void web_claim_write(struct web_page *page, const struct store_chain *chain)
     write_evidence(page, chain);
     WEB_HTML(&page->html, "</div>\n<aside>");
     web_history_write(page, chain);
+    write_confirmed(page, chain);
     if (!page->is_file) {
         web_tools_write(page, chain);
     }

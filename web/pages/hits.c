@@ -73,7 +73,7 @@ static void write_teaser(struct web_html *html, const struct store_chain *chain)
 {
     struct web_verdict_walk walk = {.whole = chain};
     if (chain->joint.standing == ASSAY_STANDING_CONTESTED) {
-        WEB_HTML(html, "<p>{claim.contested}</p>");
+        WEB_HTML(html, "<p>{}</p>", web_finding_dispute(chain));
     } else if (web_verdict_next_current(&walk)) {
         const struct assay_verdict *verdict = &walk.verdict->verdict;
         WEB_HTML(html, "<p dir='auto' lang='{}'>{}</p>",

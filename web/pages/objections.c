@@ -18,17 +18,23 @@ static void write_answer(struct web_page *page,
                  "<b>{objection.answer}</b> <small>{}</small>",
                  web_id(ASSAY_ID_RECORD, &row.record.id),
                  web_day(row.record.payload.time_s));
-        web_part_prose(page, "note", text);
+        web_part_prose(page, text);
         WEB_HTML(&page->html, "</div>");
     }
 }
 
 /* Whether it comes from whoever made the claim. */
-static bool is_response(const struct store_chain *chain,
+static bool is_response(const struct store_chain *whole,
                         const struct store_reply *reply)
 {
-    return chain->claim.speaker.len > 0 &&
-           assay_bytes_equal(chain->claim.speaker, reply->item.team_name);
+    for (size_t i = 0; i <= whole->joined_count; i++) {
+        struct assay_bytes speaker = store_chain_at(whole, i)->claim.speaker;
+        if (speaker.len > 0 &&
+            assay_bytes_equal(speaker, reply->item.team_name)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 bool web_objection_is_shown(const struct store_reply *reply)
@@ -39,7 +45,7 @@ bool web_objection_is_shown(const struct store_reply *reply)
 }
 
 void web_objections_write(struct web_page *page,
-                          const struct store_chain *chain,
+                          const struct store_chain *whole,
                           const struct store_replies *challenges)
 {
     for (size_t i = 0; i < challenges->count; i++) {
@@ -50,14 +56,14 @@ void web_objections_write(struct web_page *page,
         WEB_HTML(&page->html, "<div class='objection' data-record='{}'><b>{} ",
                  web_item_address(&reply->item),
                  web_word("objection",
-                          is_response(chain, reply) ? "response" : "by"));
+                          is_response(whole, reply) ? "response" : "by"));
         web_part_desk(page, &reply->item);
         WEB_HTML(&page->html, "</b> <small>{}</small>",
                  web_day(reply->item.row->record.payload.time_s));
-        web_part_prose(page, "reason", reply->text);
-        web_citations_write(page, chain, &reply->item);
+        web_part_prose(page, reply->text);
+        web_citations_write(page, whole, &reply->item);
         write_answer(page, &reply->item);
         WEB_HTML(&page->html, "</div>\n");
     }
-    web_part_more(page, chain, &challenges->more);
+    web_part_more(page, whole, &challenges->more);
 }

@@ -11,7 +11,7 @@
 bool web_objection_is_shown(const struct store_reply *reply);
 
 void web_objections_write(struct web_page *page,
-                          const struct store_chain *chain,
+                          const struct store_chain *whole,
                           const struct store_replies *challenges);
 
 #endif

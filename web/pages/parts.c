@@ -57,9 +57,6 @@ void web_part_desk(struct web_page *page, const struct store_item *item)
         WEB_HTML(&page->html, " href='{~}team/{}/'",
                  web_id(ASSAY_ID_TEAM, &author->team));
     }
-    if (item->team_name.len > 0) {
-        WEB_HTML(&page->html, " data-field='team'");
-    }
     WEB_HTML(&page->html, ">{}</a>", web_item_desk(page, item));
 }
 
@@ -85,20 +82,22 @@ void web_part_headline(struct web_page *page, const struct store_chain *chain,
         WEB_HTML(&page->html, " <i>{text.gone}</i>");
         return;
     }
-    WEB_HTML(&page->html, "&nbsp;<q lang='{}'", web_text(claim->lang));
-    if (len_max == SIZE_MAX) {
-        WEB_HTML(&page->html, " data-field='text'");
-    }
-    WEB_HTML(&page->html, ">{}</q>", web_excerpt(claim->text, len_max));
+    WEB_HTML(&page->html, "&nbsp;<q lang='{}'>{}</q>", web_text(claim->lang),
+             web_excerpt(claim->text, len_max));
 }
 
-void web_part_prose(struct web_page *page, const char *field,
-                    struct assay_bytes text)
+void web_part_prose(struct web_page *page, struct assay_bytes text)
 {
     if (text.len > 0) {
-        WEB_HTML(&page->html,
-                 "<p class='prose' dir='auto' data-field='{}'>{}</p>\n",
-                 web_string(field), web_text(text));
+        WEB_HTML(&page->html, "<p class='prose' dir='auto'>{}</p>\n",
+                 web_text(text));
+    }
+}
+
+void web_part_edited(struct web_page *page, const struct assay_record *capture)
+{
+    if (assay_record_about(capture, ASSAY_REL_EDITED_FROM) != NULL) {
+        WEB_HTML(&page->html, " <b>{saved.edited}</b>");
     }
 }
 

@@ -30,10 +30,11 @@ bool web_id_read(struct assay_bytes text, enum assay_id_type type,
 void web_part_headline(struct web_page *page, const struct store_chain *chain,
                        size_t len_max);
 
-/* A paragraph with a record's text, if there is one. "Check it yourself"
- * compares it with this field of the signed record. */
-void web_part_prose(struct web_page *page, const char *field,
-                    struct assay_bytes text);
+/* A paragraph with a record's text, if there is one. */
+void web_part_prose(struct web_page *page, struct assay_bytes text);
+
+/* A space and a sentence, if a capture is an edited copy. */
+void web_part_edited(struct web_page *page, const struct assay_record *capture);
 
 /* A link to the rest of a list of the chain, if the list was cut. */
 void web_part_more(struct web_page *page, const struct store_chain *chain,

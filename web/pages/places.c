@@ -24,23 +24,25 @@ static bool has_bytes(const struct store_place *place)
            place->state != STORE_PLACE_NO_BYTES;
 }
 
-static bool write_passage(struct web_page *page,
-                          const struct store_place *place)
+/* Returns the variant of the message "quote"; NULL without a passage. */
+static const char *write_passage(struct web_page *page,
+                                 const struct store_place *place)
 {
     struct web_passage passage;
     page->passage_count++;
     if (!web_page_is_ok(page, web_passage_open(page->visit, place, &passage))) {
-        return false;
+        return NULL;
     }
     WEB_HTML(&page->html,
-             "<blockquote dir='auto' data-field='passage'>{}{}"
-             "<mark data-field='quote'>{}</mark>{}{}</blockquote>\n",
+             "<blockquote dir='auto'>{}{}"
+             "<mark>{}</mark>{}{}</blockquote>\n",
              web_string(passage.is_cut_before ? "… " : ""),
              web_text(passage.before), web_text(passage.quote),
              web_text(passage.after),
              web_string(passage.is_cut_after ? " …" : ""));
+    const char *state = passage.splits_word ? "cut" : "found";
     web_passage_close(&passage);
-    return true;
+    return state;
 }
 
 /* Returns the variant of the message "quote" that says what is known. */
@@ -50,11 +52,11 @@ static const char *write_quote(struct web_page *page,
     bool can_look = has_bytes(place) &&
                     assay_reading_has_text(place->about.media_type) &&
                     page->passage_count < PASSAGES_MAX;
-    if (can_look && write_passage(page, place)) {
-        return "found";
+    const char *state = can_look ? write_passage(page, place) : NULL;
+    if (state != NULL) {
+        return state;
     }
-    WEB_HTML(&page->html,
-             "<blockquote dir='auto' data-field='quote'>{}</blockquote>\n",
+    WEB_HTML(&page->html, "<blockquote dir='auto'>{}</blockquote>\n",
              web_text(quote_of(&place->place)));
     return can_look ? "absent" : "unchecked";
 }
@@ -65,8 +67,8 @@ static void write_saved(struct web_page *page, const struct store_place *place)
     uint64_t saved_s = place->about.has_captured_at
                            ? place->about.captured_at_s
                            : capture->row->record.payload.time_s;
-    WEB_HTML(&page->html, "<span data-record='{}'>{}</span>",
-             web_item_address(capture), WEB_SAY("saved.on", web_day(saved_s)));
+    WEB_HTML(&page->html, "{}", WEB_SAY("saved.on", web_day(saved_s)));
+    web_part_edited(page, &capture->row->record);
     if (!web_item_speaks(capture)) {
         WEB_HTML(&page->html, " <b>{saved.withdrawn}</b>");
     } else if (has_bytes(place) &&
@@ -185,8 +187,7 @@ void web_places_write(struct web_page *page, const struct store_chain *chain)
     }
     WEB_HTML(&page->html, "<h2 id='said'>{claim.where}</h2>\n");
     for (size_t i = 0; i < chain->place_count; i++) {
-        WEB_HTML(&page->html, "<figure data-record='{}'><figcaption>",
-                 web_item_address(&chain->item));
+        WEB_HTML(&page->html, "<figure><figcaption>");
         if (quote_of(&chain->places[i].place).len > 0) {
             web_finding_badge(&page->html, &finding);
             WEB_HTML(&page->html, " {claim.said-in} ");

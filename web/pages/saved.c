@@ -98,11 +98,11 @@ static void write_page(struct web_page *page, const struct assay_record *record,
     web_page_begin(page,
                    &(struct web_head){.title = web_word("saved.title", NULL),
                                       .is_unlisted = true});
-    WEB_HTML(html,
-             "<h1>{saved.title}</h1><p class='said'>{}</p>\n"
-             "<div class='columns'><div>"
-             "<p class='notice pinned'><b>{saved.warning}</b></p>",
+    WEB_HTML(html, "<h1>{saved.title}</h1><p class='said'>{}",
              WEB_SAY("saved.on", web_day(saved_s)));
+    web_part_edited(page, record);
+    WEB_HTML(html, "</p>\n<div class='columns'><div>"
+                   "<p class='notice pinned'><b>{saved.warning}</b></p>");
     if (capture->title.len > 0) {
         WEB_HTML(html, "<h2 dir='auto'>{}</h2>\n", web_text(capture->title));
     }

@@ -10,9 +10,11 @@ static void write_other_check(struct web_page *page,
                               const struct store_chain_source *source)
 {
     const struct assay_desk_check *check = &source->source.check;
+    struct web_value id = web_item_address(&source->item);
     WEB_HTML(
-        &page->html, "<div class='objection'><b><a href='#{}'>{}</a></b>",
-        web_item_address(&source->item),
+        &page->html,
+        "<div class='objection' data-record='{}'><b><a href='#{}'>{}</a></b>",
+        id, id,
         WEB_SAY("source.check", web_name(check->desk), web_text(check->word)));
     if (check->date.len > 0) {
         WEB_HTML(&page->html, " <small>{}</small>", web_date(check->date));
@@ -21,48 +23,39 @@ static void write_other_check(struct web_page *page,
              WEB_SAY("source.unsigned", web_item_desk(page, &source->item)));
 }
 
-static void write_source(struct web_page *page, const struct store_chain *chain,
+static void write_source(struct web_page *page, const struct store_chain *whole,
                          const struct store_chain_source *source)
 {
     struct web_value id = web_item_address(&source->item);
     WEB_HTML(&page->html,
              "<li id='{}' data-record='{}'>"
-             "<span data-field='stance'>{}</span><div>",
+             "<span>{}</span><div>",
              id, id,
              web_word("stance", assay_stance_name(source->source.stance)));
     web_place_link(page, &source->place);
     WEB_HTML(&page->html, " <small>· {}</small>",
              WEB_SAY("source.by", web_item_desk(page, &source->item)));
-    web_part_prose(page, "note", source->source.note);
+    web_part_prose(page, source->source.note);
     web_place_quote(page, &source->place);
-    web_objections_write(page, chain, &source->challenges);
+    web_objections_write(page, whole, &source->challenges);
     WEB_HTML(&page->html, "</div></li>\n");
-}
-
-static void write_stance(struct web_page *page, const struct store_chain *chain,
-                         enum assay_stance stance)
-{
-    for (size_t i = 0; i < chain->source_count; i++) {
-        const struct store_chain_source *source = &chain->sources[i];
-        if (source->source.stance == stance && web_item_speaks(&source->item)) {
-            write_source(page, chain, source);
-        }
-    }
 }
 
 void web_sources_write(struct web_page *page, const struct store_chain *whole)
 {
     struct web_section section =
         web_section_begin(page, "claim.sources", "sources all");
-    for (size_t stance = 0; stance < WEB_STANCE_COUNT; stance++) {
-        for (size_t i = 0; i <= whole->joined_count; i++) {
-            write_stance(page, store_chain_at(whole, i), web_stances[stance]);
+    struct web_source_walk walk = {.whole = whole};
+    while (web_source_next(&walk)) {
+        if (web_item_speaks(&walk.source->item)) {
+            write_source(page, whole, walk.source);
         }
     }
     web_section_end(page, &section);
     for (size_t i = 0; i <= whole->joined_count; i++) {
         const struct store_chain *chain = store_chain_at(whole, i);
-        web_part_more(page, chain, &chain->source_more);
+        web_part_more(page, chain->item.is_waiting ? whole : chain,
+                      &chain->source_more);
     }
 }
 

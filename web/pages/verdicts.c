@@ -3,7 +3,6 @@
 
 #include "../html/finding.h"
 #include "../json/chain.h"
-#include "../room/domain.h"
 #include "citations.h"
 #include "formats/url/split.h"
 #include "objections.h"
@@ -13,16 +12,6 @@
 #include "verdict_walk.h"
 
 #define WORDING_LEN_MAX 240
-
-static void write_rating(struct web_page *page,
-                         const struct store_chain_verdict *verdict)
-{
-    enum assay_rating rating = verdict->verdict.rating;
-    WEB_HTML(&page->html, " <span data-field='rating' data-value='{}'>",
-             web_string(assay_rating_name(rating)));
-    web_rating_badge(&page->html, rating, verdict->item.word);
-    WEB_HTML(&page->html, "</span>");
-}
 
 static void write_approvals(struct web_page *page,
                             const struct store_chain_verdict *verdict)
@@ -50,7 +39,6 @@ static void write_byline(struct web_page *page,
     struct web_html *html = &page->html;
     const struct store_item *item = &verdict->item;
     const struct assay_authority *author = item->validity.authority;
-    struct web_domain domain = web_domain_of(page->visit->view, &author->team);
     WEB_HTML(html, "<p class='small'>");
     const char *rating = assay_rating_name(verdict->verdict.rating);
     if (item->word.len > 0 && !assay_ascii_is(item->word, rating)) {
@@ -66,10 +54,6 @@ static void write_byline(struct web_page *page,
         WEB_HTML(html, " · {}",
                  WEB_SAY("verdict.signed",
                          web_day(item->row->record.payload.time_s)));
-    }
-    if (domain.confirmed_s != 0) {
-        WEB_HTML(html, " · {}",
-                 WEB_SAY("team.confirmed", web_text(domain.host)));
     }
     WEB_HTML(html, "</p>\n");
 }
@@ -136,7 +120,8 @@ static void write_endorsements(struct web_page *page,
         const struct store_reply *reply = &replies->list[i];
         if (web_item_speaks(&reply->item) &&
             (!reply->counts || reply->text.len > 0)) {
-            WEB_HTML(&page->html, "<p class='small'>{} {}</p>",
+            WEB_HTML(&page->html, "<p class='small' data-record='{}'>{} {}</p>",
+                     web_item_address(&reply->item),
                      WEB_SAY(reply->counts ? "verdict.note" : "verdict.agrees",
                              web_item_desk(page, &reply->item)),
                      web_name(reply->text));
@@ -151,9 +136,7 @@ static void write_reasons(struct web_page *page,
     const struct assay_verdict *verdict = &walk->verdict->verdict;
     const struct store_event change =
         store_history_of(walk->whole, walk->verdict);
-    WEB_HTML(&page->html,
-             "<p class='prose' dir='auto' lang='{}' "
-             "data-field='rationale'>{}</p>\n",
+    WEB_HTML(&page->html, "<p class='prose' dir='auto' lang='{}'>{}</p>\n",
              web_text(verdict->lang), web_text(verdict->rationale));
     if (verdict->review_url.len > 0) {
         WEB_HTML(&page->html, "<p class='small'><a href='{}'>{}</a></p>",
@@ -165,12 +148,12 @@ static void write_reasons(struct web_page *page,
         WEB_HTML(&page->html, "<div class='notice'><b>{}</b> <small>{}</small>",
                  web_word("change", store_event_name(change.kind)),
                  web_event_day(&change));
-        web_part_prose(page, "change", verdict->change.what);
+        web_part_prose(page, verdict->change.what);
         WEB_HTML(&page->html, "</div>\n");
     }
     write_origin(page, walk);
     write_endorsements(page, walk);
-    web_citations_write(page, walk->chain, &walk->verdict->item);
+    web_citations_write(page, walk->whole, &walk->verdict->item);
 }
 
 static void write_verdict(struct web_page *page,
@@ -181,9 +164,6 @@ static void write_verdict(struct web_page *page,
     struct web_value id = web_item_address(&verdict->item);
     bool has_words = verdict->item.body == STORE_BODY_HELD;
     WEB_HTML(html, "<article id='{}' data-record='{}'", id, id);
-    if (verdict->is_current) {
-        WEB_HTML(html, " data-current");
-    }
     if (!web_verdict_counts(verdict)) {
         WEB_HTML(html, " class='past{}'",
                  web_string(verdict->is_superseded || verdict->item.is_retracted
@@ -193,7 +173,8 @@ static void write_verdict(struct web_page *page,
     WEB_HTML(html, "><h3>");
     web_part_desk(page, &verdict->item);
     if (has_words) {
-        write_rating(page, verdict);
+        WEB_HTML(html, " ");
+        web_rating_badge(html, verdict->verdict.rating, verdict->item.word);
     }
     WEB_HTML(html, "</h3>\n");
     write_byline(page, verdict);
@@ -203,7 +184,7 @@ static void write_verdict(struct web_page *page,
     } else {
         WEB_HTML(html, "<p><i>{text.gone}</i></p>");
     }
-    web_objections_write(page, walk->chain, &verdict->challenges);
+    web_objections_write(page, walk->whole, &verdict->challenges);
     WEB_HTML(html, "</article>\n");
 }
 

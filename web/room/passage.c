@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "passage.h"
 
+#include "formats/quote/cut.h"
 #include "protocol/reading/ascii.h"
-#include "protocol/reading/lines.h"
 #include "protocol/reading/reading.h"
-#include "protocol/reading/tokenizer.h"
 #include "store/captures/page.h"
 
 /* With fewer bytes beside a quote, the neighbouring line is shown, too. */
@@ -167,37 +166,6 @@ static void add_path(struct assay_bytes text, const struct layout *layout,
     }
 }
 
-/* Empty unless the words are in the text exactly once. */
-static struct span find_once(struct assay_bytes text,
-                             const struct assay_text_quote *quote)
-{
-    struct assay_quote_result result = assay_sighting_in_text(text, quote);
-
-    return result.state == ASSAY_QUOTE_FOUND
-               ? (struct span){result.offset, result.offset + quote->exact.len}
-               : (struct span){0, 0};
-}
-
-/* Where the words of a quote of the bytes are in the text. */
-static struct span find_decoded(struct assay_bytes text,
-                                struct assay_bytes exact,
-                                struct assay_buffer *out)
-{
-    struct assay_buffer decoded = {0};
-    struct assay_lines words = {0};
-    struct assay_lines one_line = {0};
-
-    assay_html_decode(exact, ASSAY_HTML_DATA, &decoded);
-    assay_lines_add(&words, assay_buffer_bytes(&decoded));
-    assay_lines_add(&one_line, text);
-    struct assay_text_quote quote = {.exact = assay_buffer_bytes(&words.text)};
-    struct span span = find_once(assay_buffer_bytes(&one_line.text), &quote);
-    assay_buffer_clear_for(&decoded, out);
-    assay_buffer_clear_for(&words.text, out);
-    assay_buffer_clear_for(&one_line.text, out);
-    return span;
-}
-
 static void cut_out(const struct assay_page *page,
                     const struct assay_place *place, struct assay_buffer *out)
 {
@@ -206,12 +174,12 @@ static void cut_out(const struct assay_page *page,
     bool has_root = quote->rule == ASSAY_READING_RULE &&
                     memcmp(quote->root, page->root, sizeof(page->root)) == 0;
     struct layout layout = {.line_count = 0};
+    struct assay_text_span found = {0, 0};
 
-    if (has_root) {
-        layout.quote = find_once(text, quote);
-    } else if (assay_quote_find(page->bytes, place, false).count > 0) {
-        layout.quote = find_decoded(text, place->exact, out);
+    if (assay_sighting_locate(page, place, &found) != ASSAY_OK) {
+        out->has_failed = true;
     }
+    layout.quote = (struct span){found.begin, found.end};
     if (layout.quote.end > 0) {
         choose_shown(text, &layout);
     }
@@ -269,6 +237,9 @@ static enum assay_err unpack(struct web_passage *passage)
         assay_ascii_slice(rest, at.quote.begin - base, at.quote.end - base);
     passage->after =
         assay_ascii_slice(rest, at.quote.end - base, at.shown.end - base);
+    passage->splits_word = fmt_quote_is_cut(
+        assay_ascii_slice(rest, 0, at.kept.end - base),
+        (struct fmt_range){at.quote.begin - base, at.quote.end - base});
     passage->is_cut_before = at.is_cut_before != 0;
     passage->is_cut_after = at.is_cut_after != 0;
     if (at.line_count > 0) {

@@ -24,6 +24,7 @@ struct web_passage {
     struct assay_bytes after;
     bool is_cut_before; /* In the middle of a paragraph: show an ellipsis. */
     bool is_cut_after;
+    bool splits_word; /* The quote begins or ends inside a word or number. */
 
     /* The whole lines in which these three lie. None if they can't be proved:
      * the lines are too long, or the quote has no root. */

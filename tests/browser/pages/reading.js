@@ -21,7 +21,7 @@ async function checkClaims(page, { ledger, ids }) {
     assert.match(await preview.getAttribute("content"), headline);
   });
   await check("a correction says why, and keeps the old verdict", async () => {
-    await has(page, ".verdicts .notice", /Corrected \(our error\)We first/);
+    await has(page, ".verdicts .notice", /Corrected \(our error\) \d+ \w+ \d{4}We first/);
     await has(page, ".past", /Mixed.*Objection from Valley.*answer.*is right/);
     await has(page, ".way", /corrected.*answered.*objected.*claim was made/);
   });
@@ -117,9 +117,9 @@ async function checkChanges(page, { ledger, as, ids }) {
 }
 
 async function checkLists(page, { ids }) {
-  await check("the front page says where desks differ", async () => {
+  await check("the front page says where verdicts differ", async () => {
     await page.goto("");
-    await has(page, "aside", /Where desks differ Desks differ Cargo/);
+    await has(page, "aside", /Where verdicts differ Desks differ Cargo/);
   });
   await check("the search takes words, an address or a post", async () => {
     const post = "Wow, they say that cargo at our port doubled in ten years!";

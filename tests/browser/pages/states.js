@@ -66,6 +66,7 @@ async function checkDesks({ url, ledger, as, ids }) {
     await runBesideServer(ledger, ...words);
     await says(page, /The site 127.0.0.1\S* confirmed on/);
     await says(`${url}teams/`, /Coast.*Harbor.*Valley.*name confirmed by/);
+    await says(`${url}claim/${ids.usual}/`, /How it came about.*name confirmed by/);
   });
   await check("a revoked key is listed, and its verdict is gone", async () => {
     const { grants } = ledger.json("team", "show", ids.Valley);

@@ -41,7 +41,7 @@ const lies = (ids) => [
 const REWORDINGS = [
   swap(REASON, "All is well."),
   swap(`>${CLAIM}</q>`, ">The ferry is empty.</q>"),
-  swap('data-field="rationale">Coast', ">Nobody"),
+  swap(">Coast read", ">Nobody read"),
   swap("Dear neighbours", "Dear fools"),
   swap("town.example/speech", "other.example/"),
   (bytes) => Buffer.from(String(bytes).replace(">False<", ">True<")),

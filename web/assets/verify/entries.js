@@ -5,22 +5,12 @@ import { isMalformed } from "./body.js";
 import { remembered } from "./collections.js";
 import { formatId, idOf } from "./id.js";
 import { KIND, kindName } from "./kinds.js";
-import { memberName, profileOf } from "./rules/names.js";
+import { memberName, profileOf, wordOf } from "./rules/names.js";
 
 /** @import { SignedRecord } from "./record.js" */
 /** @import { Author, Team } from "./rules/authority.js" */
 /** @import { Rules } from "./rules/counting.js" */
 /** @typedef {ReturnType<typeof entriesOf>[number]} Entry */
-
-/**
- * @param {Rules} rules
- * @param {SignedRecord} verdict
- */
-function wordOf(rules, verdict) {
-  const { label, rating } = rules.bodyOf(verdict) ?? {};
-  const team = rules.authorOf(verdict)?.team;
-  return label ?? (team && profileOf(rules, team, verdict.time).words[rating]);
-}
 
 /**
  * @param {Rules} rules

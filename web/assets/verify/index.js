@@ -3,6 +3,7 @@
 // @assay/verify: checks the proof of a claim, in a browser or in Node. The
 // rules are those of docs/engineers/records.md; each file names its section.
 import { entriesOf } from "./entries.js";
+import { headlineOf } from "./headline.js";
 import { idOf, parseId } from "./id.js";
 import { problemsOfQuotes, problemsOfRecords } from "./problems.js";
 import { readProof } from "./proof.js";
@@ -42,12 +43,16 @@ async function judge(proof, { loadCapture, onProgress }) {
   }
   const rules = new Rules(proof);
   const claim = /** @type {SignedRecord} */ (proof.records.get(proof.claim));
-  const { claims, verdicts, ...joint } = jointOf(rules, claim);
+  const joint = jointOf(rules, claim);
+  const { standing, ratings, claims, verdicts } = joint;
   const joined = claims.map(({ id }) => id);
   const chain = {
     claim: idOf(claim),
     standing: standingOf(rules, claim),
-    joint: { ...joint, claims: claims.map(idOf), verdicts: verdicts.map(idOf) },
+    joint: {
+      standing, ratings, claims: claims.map(idOf), verdicts: verdicts.map(idOf),
+    },
+    headline: headlineOf(rules, joint),
     records: entriesOf(rules),
     ...(await checkQuotes(rules, joined, loadCapture)),
   };

@@ -12,7 +12,7 @@ import { subjectOf } from "./rules/counting.js";
  * @typedef {object} Problem
  * @property {RefusalCode | "other-claim" | "no-authority" | "root-fork" |
  *   "names-missing" | "capture-changed" | "passage-changed" | "quote-absent" |
- *   "quote-unseen" | "quote-unchecked"} code
+ *   "quote-unseen" | "quote-unchecked" | "quote-cut"} code
  * @property {boolean} isFailure If not, something is only left open.
  * @property {string} [record]
  * @property {string} [rule] The rule of the format that was broken.
@@ -57,7 +57,7 @@ export function* problemsOfQuotes({ captures, quotes }) {
   for (const { id } of captures.filter(({ state }) => state === "changed")) {
     yield { code: "capture-changed", isFailure: true, record: id };
   }
-  for (const { state, record, counts } of quotes) {
+  for (const { state, record, counts, isCut } of quotes) {
     if (state === "changed") {
       yield { code: "passage-changed", isFailure: true, record };
     } else if (counts && state === "absent") {
@@ -66,6 +66,8 @@ export function* problemsOfQuotes({ captures, quotes }) {
       yield { code: "quote-unseen", isFailure: false, record };
     } else if (counts && state === "unchecked") {
       yield { code: "quote-unchecked", isFailure: false, record };
+    } else if (counts && isCut) {
+      yield { code: "quote-cut", isFailure: false, record };
     }
   }
 }

@@ -5,6 +5,7 @@
 import { placesOf } from "./body.js";
 import { toHex } from "./bytes.js";
 import { indexBy } from "./collections.js";
+import { locate } from "./cut.js";
 import { sha256 } from "./hash.js";
 import { formatId, idOf } from "./id.js";
 import { KIND } from "./kinds.js";
@@ -27,12 +28,15 @@ import { asBytes, asHex, asList, asNumber, asText, asTuple } from "./shapes.js";
  *
  * @typedef {object} Quote
  * @property {string} record The claim or source that quotes.
+ * @property {number} place Which of its places, from 0.
  * @property {string} capture
  * @property {string} exact
  * @property {boolean} counts The record is upheld, and bears on the claim.
  * @property {"unchecked" | "in-passage" | "in-page" | "only-in-source" |
  *   "absent" | "changed"} state
  * @property {string} [context] Checked text that has the quote.
+ * @property {[number, number]} [span] Where in that text, if only once.
+ * @property {boolean} [isCut] It begins or ends inside a word or number.
  */
 
 const PATH_MAX = 64; // Two hashes on each level of the tree.
@@ -53,15 +57,16 @@ function readPassage(value) {
 /**
  * @param {Body} place
  * @param {ReturnType<typeof readPassage> | undefined} passage
- * @returns {Pick<Quote, "state" | "context">}
+ * @returns {Pick<Quote, "state" | "context" | "span" | "isCut">}
  */
 function findInPassage({ textQuote }, passage) {
   if (!passage || textQuote?.rule !== 1) {
     return { state: "unchecked" };
   }
   const { root, prefix = "", exact, suffix = "" } = textQuote;
-  return passage.root === root && passage.text.includes(prefix + exact + suffix)
-    ? { state: "in-passage", context: passage.text }
+  const context = passage.text;
+  return passage.root === root && context.includes(prefix + exact + suffix)
+    ? { state: "in-passage", context, ...locate(context, textQuote) }
     : { state: "changed" };
 }
 
@@ -78,6 +83,7 @@ function quotedPlaces(rules, claims) {
       const isEvidence = claims.includes(subjectOf(record) ?? record.id);
       const quote = {
         record: idOf(record),
+        place: index,
         capture: formatId("capture", place.capture),
         exact,
         counts: isEvidence && rules.isUpheld(record),

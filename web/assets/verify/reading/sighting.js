@@ -2,6 +2,7 @@
 //
 // Finds quotes in a whole saved page (records.md, 5.3).
 import { toBinary, toUtf8 } from "../bytes.js";
+import { locate } from "../cut.js";
 import { rootOf } from "../merkle.js";
 import { decodeHTML } from "../vendor/entities/decode.js";
 import { isUtf8 } from "./encodings.js";
@@ -10,7 +11,10 @@ import { characters } from "./syntax.js";
 
 /** @import { Body } from "../body.js" */
 /** @import { Quote } from "../quotes.js" */
-/** @typedef {Pick<Quote, "state" | "context"> | undefined} Sighting */
+/**
+ * @typedef {Pick<Quote, "state" | "context" | "span" | "isCut"> | undefined}
+ *   Sighting
+ */
 
 /** @param {Body} quote */
 const wordsOf = ({ prefix = "", exact, suffix = "" }) =>
@@ -29,6 +33,17 @@ export function finderFor(type, page) {
   }
   const root = rootOf(text);
 
+  // Words that are in the text several times are told apart only in the bytes.
+  /** @type {(place: Body, seen: string) => ReturnType<typeof locate>} */
+  const locateSeen = (place, seen) => {
+    const { span, isCut } = place.textQuote?.root === root
+      ? locate(text, place.textQuote)
+      : locate(characters(text), { exact: seen });
+    return span
+      ? { span, isCut }
+      : { span, isCut: locate(new TextDecoder().decode(page), place).isCut };
+  };
+
   /** @type {(place: Body) => Sighting} */
   const inBytes = (place) => {
     if (!bytes.includes(toBinary(toUtf8(wordsOf(place))))) {
@@ -38,7 +53,7 @@ export function finderFor(type, page) {
     const seen = collapse(characters(decodeHTML(place.exact)));
     return formatOf(type) === "plain" ||
       (seen !== "" && characters(text).includes(seen))
-      ? { state: "in-page", context: text }
+      ? { state: "in-page", context: text, ...locateSeen(place, seen) }
       : { state: "only-in-source" };
   };
 
@@ -50,7 +65,7 @@ export function finderFor(type, page) {
       return undefined;
     }
     return quote.root === root && text.includes(wordsOf(quote))
-      ? { state: "in-page", context: text }
+      ? { state: "in-page", context: text, ...locate(text, quote) }
       : { state: "absent" };
   };
 

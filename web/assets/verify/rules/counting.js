@@ -2,7 +2,7 @@
 //
 // What counts: retractions, sign-offs and newer verdicts (records.md, 9).
 import { bodyOf } from "../body.js";
-import { indexBy, remembered } from "../collections.js";
+import { byId, indexBy, remembered } from "../collections.js";
 import { KIND, RELATION, isAuthorityKind } from "../kinds.js";
 import { named } from "../payload.js";
 import { extrasOf } from "../proof.js";
@@ -59,15 +59,26 @@ export class Rules extends Authority {
     return !this.uncounted.has(this.authorOf(record)?.team.id ?? "");
   }
 
-  /** @type {(record: SignedRecord) => boolean} */
-  isRetracted = remembered((record) => {
+  /**
+   * Of the retractions that count, the one with the smallest id.
+   * @type {(record: SignedRecord) => SignedRecord | undefined}
+   */
+  retractionOf = remembered((record) => {
     const person = this.authorOf(record)?.person;
     const mayBe = !isAuthorityKind(record.kind) && record.kind !== KIND.retract;
-    return mayBe && this.repliesTo(record.id, KIND.retract)
+    return (mayBe ? this.repliesTo(record.id, KIND.retract) : [])
       .filter((r) => this.stateOf(r) === "stands" && this.isSameTeam(r, record))
-      .map((retraction) => this.authorOf(retraction))
-      .some((by) => by?.role === "editor" || by?.person === person);
+      .sort(byId)
+      .find((retraction) => {
+        const by = this.authorOf(retraction);
+        return by?.role === "editor" || by?.person === person;
+      });
   });
+
+  /** @param {SignedRecord} record */
+  isRetracted(record) {
+    return this.retractionOf(record) !== undefined;
+  }
 
   /** @param {SignedRecord} record */
   isUpheld(record) {
@@ -81,13 +92,25 @@ export class Rules extends Authority {
       .filter((r) => this.isSameTeam(r, verdict) && this.isUpheld(r));
   }
 
-  /** @type {(verdict: SignedRecord) => number} */
-  signoffsOf = remembered((verdict) => {
+  /**
+   * The sign-offs that count: each other editor's with the smallest id.
+   * @type {(verdict: SignedRecord) => SignedRecord[]}
+   */
+  approvalsOf = remembered((verdict) => {
+    /** @param {SignedRecord} record */
+    const personOf = (record) => this.authorOf(record)?.person;
     const replies = this.#editorsReplies(verdict, KIND.endorse);
-    const persons = new Set(replies.map((r) => this.authorOf(r)?.person));
-    persons.delete(this.authorOf(verdict)?.person);
-    return persons.size;
+    const first = new Map(
+      [...replies].sort(byId).reverse().map((each) => [personOf(each), each]),
+    );
+    first.delete(personOf(verdict));
+    return replies.filter((each) => first.get(personOf(each)) === each);
   });
+
+  /** @param {SignedRecord} verdict */
+  signoffsOf(verdict) {
+    return this.approvalsOf(verdict).length;
+  }
 
   /** @param {SignedRecord} verdict */
   isPublished(verdict) {
@@ -126,10 +149,15 @@ export class Rules extends Authority {
    * @param {SignedRecord} record
    */
   isWaiting(record) {
-    if (record.body || named(record, RELATION.heldFor).length === 0) {
-      return false;
+    return !record.body && !this.isReleased(record);
+  }
+
+  /** @param {SignedRecord} record */
+  isReleased(record) {
+    if (named(record, RELATION.heldFor).length === 0) {
+      return true;
     }
-    return !this.naming(record.id, KIND.publish)
+    return this.naming(record.id, KIND.publish)
       .filter((p) => named(p, RELATION.releases).includes(record.id))
       .filter((p) => this.stateOf(p) === "stands" && this.isSameTeam(p, record))
       .map((publish) => this.authorOf(publish))
@@ -147,12 +175,19 @@ export class Rules extends Authority {
     );
   }
 
+  /**
+   * Of the marks that put a verdict under review, the one with the smallest id.
+   * @param {SignedRecord} verdict
+   */
+  reviewOf(verdict) {
+    const isOver = this.isRetracted(verdict) || this.isSuperseded(verdict);
+    return (isOver ? [] : this.#editorsReplies(verdict, KIND.challenge))
+      .sort(byId)
+      .find((mark) => named(mark, RELATION.reviews).includes(verdict.id));
+  }
+
   /** @param {SignedRecord} verdict */
   isUnderReview(verdict) {
-    const isMarked = this.#editorsReplies(verdict, KIND.challenge).some(
-      (mark) => named(mark, RELATION.reviews).includes(verdict.id),
-    );
-    const isOver = this.isRetracted(verdict) || this.isSuperseded(verdict);
-    return isMarked && !isOver;
+    return this.reviewOf(verdict) !== undefined;
   }
 }

@@ -39,6 +39,16 @@ export function profileOf(rules, { roots }, time = Infinity) {
   };
 }
 
+/**
+ * A verdict's own word for its rating, else its team's word at the time.
+ * @type {(rules: Rules, verdict: SignedRecord) => string | undefined}
+ */
+export function wordOf(rules, verdict) {
+  const { label, rating } = rules.bodyOf(verdict) ?? {};
+  const team = rules.authorOf(verdict)?.team;
+  return label ?? (team && profileOf(rules, team, verdict.time).words[rating]);
+}
+
 /** @type {(rules: Rules, author: Author) => string | undefined} */
 export function memberName(rules, { grant, isRoot }) {
   const given = isRoot ? undefined : fieldsOf(grant)?.name;

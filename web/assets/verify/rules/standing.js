@@ -8,6 +8,8 @@ import { joinedClaims } from "./joining.js";
 /** @import { SignedRecord } from "../record.js" */
 /** @import { Rules } from "./counting.js" */
 /** @typedef {"none" | "single" | "agreed" | "close" | "contested"} Standing */
+/** @typedef {ReturnType<typeof jointOf>} Joint */
+/** @typedef {{team?: string, origin?: string, rating: string}} Voice */
 
 const BASIS_STEPS_MAX = 8;
 
@@ -28,6 +30,27 @@ const currentOn = (rules, { id }) =>
   rules.repliesTo(id, KIND.verdict).filter((each) => rules.isCurrent(each));
 
 /**
+ * The other team's verdict that one rests on; only its id if it isn't there.
+ * @param {Rules} rules
+ * @param {SignedRecord} verdict
+ * @param {string | undefined} rating That a repeat has.
+ */
+function stepFrom(rules, verdict, rating) {
+  const [id] = named(verdict, RELATION.restsOn);
+  const record = rules.proof.records.get(id);
+  if (id && !(record && rules.authorOf(record))) {
+    return { id, isRepeat: true, holds: true };
+  }
+  if (record?.kind !== KIND.verdict || rules.isSameTeam(record, verdict)) {
+    return undefined;
+  }
+  const isRepeat = (rules.bodyOf(record)?.rating ?? rating) === rating;
+  const holds =
+    rules.isUpheld(record) && rules.correctionsOf(record).length === 0;
+  return { id, record, isRepeat, holds };
+}
+
+/**
  * Whose check a verdict is or repeats. Undefined if that check was taken back.
  * @type {(rules: Rules, verdict: SignedRecord) => string | undefined}
  */
@@ -35,24 +58,30 @@ function originOf(rules, verdict) {
   const rating = rules.bodyOf(verdict)?.rating;
   let at = verdict;
   for (let step = 0; step < BASIS_STEPS_MAX; step++) {
-    const [id] = named(at, RELATION.restsOn);
-    const basis = rules.proof.records.get(id);
-    if (id && !(basis && rules.authorOf(basis))) {
-      return id;
-    }
-    if (
-      basis?.kind !== KIND.verdict ||
-      rules.isSameTeam(basis, at) ||
-      (rules.bodyOf(basis)?.rating ?? rating) !== rating
-    ) {
+    const basis = stepFrom(rules, at, rating);
+    if (!basis?.isRepeat) {
       break;
     }
-    if (!rules.isUpheld(basis) || rules.correctionsOf(basis).length > 0) {
-      return undefined;
+    if (!basis.record || !basis.holds) {
+      return basis.holds ? basis.id : undefined;
     }
-    at = basis;
+    at = basis.record;
   }
   return rules.authorOf(at)?.team.id;
+}
+
+/**
+ * What a verdict rests on, if on anything.
+ * @param {Rules} rules
+ * @param {SignedRecord} verdict
+ */
+export function basisOf(rules, verdict) {
+  const basis = stepFrom(rules, verdict, rules.bodyOf(verdict)?.rating);
+  return basis && {
+    record: basis.record,
+    isRepeat: basis.isRepeat,
+    hasChanged: !basis.holds || !originOf(rules, verdict),
+  };
 }
 
 /**
@@ -60,7 +89,7 @@ function originOf(rules, verdict) {
  * @param {ReturnType<typeof joinedClaims>} joined
  * @param {SignedRecord} claim
  */
-function successorsOf(joined, claim) {
+export function successorsOf(joined, claim) {
   /** @type {SignedRecord[]} */
   const all = [];
   for (let next = joined.get(claim); next; next = joined.get(next)) {
@@ -95,13 +124,16 @@ export function jointOf(rules, first) {
       (verdict) => !moved.has(teamOf(verdict)) && originOf(rules, verdict),
     );
   });
-  /** @type {Map<string, string>} */
-  const checks = new Map();
-  for (const verdict of verdicts) {
-    const rating = rules.bodyOf(verdict)?.rating;
-    checks.set(`${originOf(rules, verdict)} ${rating}`, rating);
-  }
+  /** @type {Voice[]} */
+  const voices = verdicts.map((verdict) => ({
+    team: teamOf(verdict)?.id,
+    origin: originOf(rules, verdict),
+    rating: rules.bodyOf(verdict)?.rating,
+  }));
+  const checks = new Map(
+    voices.map(({ origin, rating }) => [`${origin} ${rating}`, rating]),
+  );
   const ratings = [...checks.values()];
   const claims = [...joined.keys()];
-  return { standing: weigh(ratings), ratings, claims, verdicts };
+  return { standing: weigh(ratings), ratings, claims, verdicts, voices };
 }

@@ -2,12 +2,12 @@
 //
 // Checks a proof and the page around it, and shows the result.
 import { verify } from "../index.js";
-import { comparePage } from "./compare.js";
+import { comparer } from "./compare.js";
 import { badge, listSteps, outcomeOf } from "./steps.js";
 import { element } from "./words.js";
 
 /** @import { LoadCapture } from "../quotes.js" */
-/** @import { Difference } from "./compare.js" */
+/** @import { Difference } from "./match.js" */
 /** @import { Say } from "./words.js" */
 
 // A long proof lets the browser paint after so many signatures.
@@ -26,9 +26,13 @@ function raiseAlarm(say, page, problems) {
 
 /**
  * @param {HTMLElement} section Gets the result, in place of an earlier one.
- * @param {{say: Say, proof: Uint8Array, loadCapture?: LoadCapture}} given
+ * @param {object} given
+ * @param {Say} given.say
+ * @param {Uint8Array} given.proof
+ * @param {LoadCapture} [given.loadCapture]
+ * @param {boolean} [given.isFile] The page is that of `assay prove --html`.
  */
-export async function check(section, { say, proof, loadCapture }) {
+export async function check(section, { say, proof, loadCapture, isFile }) {
   const page = section.closest("main") ?? document.body;
   const bar = element("progress", { "aria-label": say("result.busy") });
   const result = element("div", { class: "check-result" }, bar);
@@ -49,7 +53,14 @@ export async function check(section, { say, proof, loadCapture }) {
       }
     },
   });
-  const differences = chain ? comparePage(say, chain, page) : [];
+  const compare = chain && comparer(proof, chain.quotes, {
+    say,
+    root: section.dataset.root ?? "",
+    language: document.documentElement.lang,
+    isFile: !!isFile,
+  });
+  const isLater = new URLSearchParams(location.search).has("after");
+  const differences = compare?.(page, isLater) ?? [];
   const problems = [...report.problems, ...differences];
   const outcome = outcomeOf(problems);
   const summary = element(
@@ -57,6 +68,7 @@ export async function check(section, { say, proof, loadCapture }) {
     { class: "check-summary", tabindex: "-1" },
     badge(outcome, say(`result.${outcome}`)),
     ` ${say(`result.${outcome}.text`)}`,
+    outcome === "passed" ? ` ${say("result.covered")}` : "",
   );
   const tool = element("code", {}, "assay verify claim.proof");
   const limits = element("p", { class: "small" }, say("result.limits"), tool);

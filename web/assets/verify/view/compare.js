@@ -1,165 +1,118 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// Compares the words on a claim's page with the signed ones. The page marks
-// them with data-record and data-field (docs/fact-checkers/verifier.md).
-import { placesOf } from "../body.js";
-import { indexBy } from "../collections.js";
-import {
-  countedVerdicts, findingWords, harmless, ratingWord,
-} from "./words.js";
+// Compares a claim's page with what its proof says that it must show
+// (docs/fact-checkers/verifier.md).
+import { indexBy, remembered } from "../collections.js";
+import { idOf } from "../id.js";
+import { KIND, RELATION } from "../kinds.js";
+import { named } from "../payload.js";
+import { readProof } from "../proof.js";
+import { Rules } from "../rules/counting.js";
+import { expectedOn } from "./expected/claim.js";
+import { Page } from "./expected/page.js";
+import { match } from "./match.js";
+import { readPage } from "./shown.js";
 
-/** @import { Entry } from "../entries.js" */
-/** @import { Chain } from "../index.js" */
 /** @import { Quote } from "../quotes.js" */
-/** @import { Say } from "./words.js" */
-/**
- * @typedef {object} Difference
- * @property {string} code
- * @property {boolean} isFailure
- * @property {string} [record]
- * @property {Element} [at]
- * @property {string} [signed] What should stand there.
- */
+/** @import { SignedRecord } from "../record.js" */
+/** @import { Setting } from "./expected/page.js" */
+/** @import { Difference } from "./match.js" */
 
-/** @param {string} text */
-const plain = (text) => harmless(text).replace(/\s+/g, " ").trim();
+// A page is looked for among so many earlier states, fewer in a long proof.
+const STATES_MAX = 128;
+const RECORDS_MAX = 50_000;
 
-/** @param {Element} at */
-const recordAt = (at) =>
-  at.closest("[data-record]")?.getAttribute("data-record") ?? "";
+/** @param {Difference[]} differences */
+const fails = (differences) => differences.some(({ isFailure }) => isFailure);
+
+/** @type {(code: string) => Difference} */
+const gap = (code) => ({ code, isFailure: false });
 
 /**
- * The texts that may stand in a field.
- * @type {(say: Say, entry: Entry, field: string) => (string | undefined)[]}
+ * The rules before the last records came. A room's proof has its records in
+ * the order of their arrival.
+ * @type {(rules: Rules, count: number) => Rules}
  */
-function signedTexts(say, entry, field) {
-  const { body, team } = entry;
-  switch (field) {
-    case "team":
-      return [team?.name];
-    case "rating":
-      return [body?.rating && ratingWord(say, entry)];
-    case "stance":
-      return [body?.stance && say(`stance.${body.stance}`)];
-    case "change":
-      return [body?.change?.what];
-    case "quote":
-      return placesOf(body).map((place) => (place.textQuote ?? place).exact);
-    default:
-      return [body?.[field]];
-  }
+function rulesWithout(rules, count) {
+  /** @param {SignedRecord[]} list */
+  const rulesOf = (list) => new Rules({
+    ...rules.proof,
+    records: new Map(list.map((record) => [record.id, record])),
+  });
+  const records = [...rules.proof.records.values()].slice(0, -count);
+  const then = rulesOf(records);
+  return rulesOf(records.map((each) =>
+    (then.isReleased(each) || !rules.isReleased(each)
+      ? each
+      : { ...each, body: null })));
 }
 
-/**
- * Whether the text around a quote is right, or cannot be checked. The report
- * has a problem of its own for a quote without checked text.
- * @type {(at: Element, quotes: Quote[]) => boolean}
- */
-function fitsPassage(at, quotes) {
-  const shown = plain(at.textContent.replace(/^… | …$/g, ""));
-  return quotes.some(
-    ({ context }) => !context || plain(context).includes(shown),
-  );
-}
-
-/** @type {(say: Say, chain: Chain, page: Element) => Generator<Difference>} */
-function* compareFields(say, chain, page) {
-  const entries = new Map(chain.records.map((entry) => [entry.id, entry]));
-  const quotesOf = indexBy(chain.quotes, ({ record }) => [record]);
-  for (const at of page.querySelectorAll("[data-field]")) {
-    const [record, field] = [recordAt(at), at.getAttribute("data-field") ?? ""];
-    const entry = entries.get(record);
-    if (!entry) {
-      continue;
-    }
-    const texts = signedTexts(say, entry, field)
-      .filter((text) => typeof text === "string");
-    // A page decodes the character references in a quote of HTML's bytes.
-    const isDecoded = field === "quote" && placesOf(entry.body).some(
-      ({ exact, textQuote }) => !textQuote && exact?.includes("&"),
-    );
-    const isRight =
-      texts.map(plain).includes(plain(at.textContent)) ||
-      ((field === "passage" || isDecoded) && fitsPassage(at, quotesOf(record)));
-    if (!isRight) {
-      yield { code: "words", isFailure: true, record, at, signed: texts[0] };
-    }
-  }
-}
-
-/** @type {(chain: Chain, page: Element) => Generator<Difference>} */
-function* compareRecords(chain, page) {
-  const entries = new Map(chain.records.map((entry) => [entry.id, entry]));
-  const all = [...page.querySelectorAll("[data-record]")];
-  for (const at of all) {
-    const record = recordAt(at);
-    const entry = entries.get(record);
-    if (!entry) {
-      yield { code: "unproved", isFailure: true, record, at };
-    } else if (!isShownRightly(entry, at)) {
-      yield { code: "state", isFailure: true, record, at };
-    } else if (lacksMarks(entry, at)) {
-      yield { code: "words", isFailure: true, record, at };
-    }
-  }
-  const shown = new Set(all.map(recordAt));
-  for (const { id } of countedVerdicts(chain)) {
-    if (!shown.has(id)) {
-      yield { code: "unshown", isFailure: false, record: id };
-    }
-  }
+/** @param {Rules} rules */
+function earlierStates({ proof: { records, claim } }) {
+  const later = records.size - 1 - [...records.keys()].indexOf(claim);
+  const length = Math.min(later, STATES_MAX, RECORDS_MAX / records.size);
+  return Array.from({ length }, (_, i) => i + 1);
 }
 
 /**
- * A page must not escape the comparison by leaving its main words unmarked.
- * @type {(entry: Entry, at: Element) => boolean}
+ * Whether the page has words of a record that its desk has erased. No state
+ * of the proof can be compared with such a page.
+ * @type {(rules: Rules, main: Element) => boolean}
  */
-function lacksMarks({ body, verdict }, at) {
-  const needed = [
-    ...(verdict ? ["rating", "rationale"] : []),
-    ...(at.querySelector("h1") ? ["text"] : []),
-  ];
-  return needed.some((f) => body && !at.querySelector(`[data-field=${f}]`));
+function showsErased(rules, main) {
+  /** @param {SignedRecord} record */
+  const wordsAt = (record) => {
+    const part = `[data-record="${idOf(record)}"]`;
+    const own = record.kind === KIND.verdict ? `${part} > .prose` : part;
+    return record.id === rules.proof.claim ? "h1 q" : own;
+  };
+  return [...rules.proof.records.values()].some((record) => {
+    const retraction = !record.body && rules.retractionOf(record);
+    return retraction && named(retraction, RELATION.erases).length > 0 &&
+      main.querySelector(wordsAt(record));
+  });
 }
 
 /**
- * Only claims, captures and verdicts stay on a page once they no longer count.
- * @type {(entry: Entry, at: Element) => boolean}
+ * A page that leads to more entries, or is a later one, may lack records.
+ * @type {(differences: Difference[], isLater: boolean) => Difference[]}
  */
-function isShownRightly({ kind, state, isRetracted, verdict }, at) {
-  return verdict
-    ? verdict.isCurrent === at.hasAttribute("data-current")
-    : /claim|capture/.test(kind) || (state === "stands" && !isRetracted);
+function allowForCuts(differences, isLater) {
+  const isCut = isLater || differences.some(({ code }) => code === "unshown");
+  const rest = differences.filter(({ code }) =>
+    code !== "unshown" && code !== "record-left-out");
+  return isCut && rest.length < differences.length
+    ? [...rest, gap("unshown")]
+    : differences;
 }
 
-/** @type {(chain: Chain, page: Element) => Generator<Difference>} */
-function* compareLinks({ records }, page) {
-  const root = page.querySelector("[data-root]")?.getAttribute("data-root");
-  const places = records.flatMap(({ body }) => [body, ...placesOf(body)]);
-  const signed = new Set(places.map((place) => place?.url));
-  for (const at of page.querySelectorAll("[data-record] a[href]")) {
-    const href = at.getAttribute("href") ?? "";
-    const isInRoom = href.startsWith("#") || (root && href.startsWith(root));
-    if (!isInRoom && !signed.has(href)) {
-      yield { code: "link", isFailure: true, record: recordAt(at), at };
+/**
+ * Returns a function that lists how a page differs from a proof.
+ * @param {Uint8Array} proof It has been verified, and had these quotes.
+ * @param {Quote[]} quotes
+ * @param {Omit<Setting, "quotesOf">} setting
+ * @returns {(main: Element, isLater?: boolean) => Difference[]}
+ */
+export function comparer(proof, quotes, setting) {
+  const rules = new Rules(readProof(proof));
+  const quotesOf = indexBy(quotes, ({ record }) => [record]);
+  const expectedWithout = remembered((/** @type {number} */ count) => {
+    const then = count > 0 ? rulesWithout(rules, count) : rules;
+    return expectedOn(new Page(then, { ...setting, quotesOf }));
+  });
+  return (main, isLater = false) => {
+    const shown = readPage(main);
+    /** @param {number} count */
+    const compare = (count) =>
+      allowForCuts(match(expectedWithout(count), shown), isLater);
+    const differences = compare(0);
+    if (!fails(differences)) {
+      return differences;
     }
-  }
+    if (showsErased(rules, main)) {
+      return [gap("erased")];
+    }
+    const isOlder = earlierStates(rules).some((n) => !fails(compare(n)));
+    return isOlder ? [gap("older")] : differences;
+  };
 }
-
-/** @type {(say: Say, chain: Chain, page: Element) => Generator<Difference>} */
-function* compareHeadline(say, chain, page) {
-  const at = page.querySelector("h1 .finding") ?? undefined;
-  const right = findingWords(say, chain);
-  const isOfClaim = at && recordAt(at) === chain.claim;
-  if (!isOfClaim || !right.map(plain).includes(plain(at.textContent))) {
-    yield { code: "headline", isFailure: true, at, signed: right[0] };
-  }
-}
-
-/** @type {(say: Say, chain: Chain, page: Element) => Difference[]} */
-export const comparePage = (say, chain, page) => [
-  ...compareHeadline(say, chain, page),
-  ...compareRecords(chain, page),
-  ...compareFields(say, chain, page),
-  ...compareLinks(chain, page),
-];

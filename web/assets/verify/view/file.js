@@ -47,10 +47,10 @@ async function fetchNews(then) {
   if (!ok || !now) {
     return { news: "wrong" };
   }
-  const [word] = findingWords(say, now);
+  const [word] = findingWords(say, now.headline);
   const isSame =
     contentOf(now) === contentOf(then) &&
-    findingWords(say, then).includes(word);
+    findingWords(say, then.headline).includes(word);
   return { news: isSame ? "none" : "changed", word };
 }
 
@@ -62,7 +62,7 @@ async function showNews(then) {
   byId("news").dataset.news = news;
 }
 
-check(section, { say, proof: ownProof() }).then(({ chain }) => {
+check(section, { say, proof: ownProof(), isFile: true }).then(({ chain }) => {
   if (chain && section.dataset.root) {
     showNews(chain);
     addEventListener("online", () => showNews(chain));

@@ -7,7 +7,7 @@ import {
 
 /** @import { Entry } from "../entries.js" */
 /** @import { Chain } from "../index.js" */
-/** @import { Difference } from "./compare.js" */
+/** @import { Difference } from "./match.js" */
 /** @import { Say } from "./words.js" */
 /** @typedef {(say: Say, chain: Chain) => (string | Element)[]} Tell */
 
@@ -65,7 +65,7 @@ function tellFinding(say, chain) {
   const rest = verdicts.filter((verdict) => !past.includes(verdict));
   const outside = rest.filter(({ team }) => team?.isCounted === false);
   return [
-    element("b", {}, isolated(findingWords(say, chain)[0])),
+    element("b", {}, isolated(findingWords(say, chain.headline)[0])),
     ...counted,
     ...ifAny(say, "did.past", past),
     ...ifAny(say, "did.wordless", rest.filter(({ body }) => !body)),
@@ -84,10 +84,11 @@ const STEPS = [
     (say, { records }) => ifAny(say, "did.signatures", records)],
   ["authority", ["no-authority", "root-fork", "names-missing"], tellAuthority],
   ["quotes", ["capture-changed", "passage-changed", "quote-absent",
-    "quote-unseen", "quote-unchecked"], tellQuotes],
+    "quote-unseen", "quote-unchecked", "quote-cut"], tellQuotes],
   ["finding", [], tellFinding],
-  ["page", ["headline", "words", "link", "state", "unproved", "unshown"],
-    (say) => [say("did.page")]],
+  ["page", ["headline", "words", "link", "state", "unproved", "left-out",
+    "record-left-out", "unshown", "passage-unshown", "passage-unproved",
+    "older", "erased"], () => []],
 ];
 
 /** @type {(say: Say, problem: Difference) => Element} */

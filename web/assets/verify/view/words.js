@@ -1,20 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Elements, and the words in which the room says what desks found.
-import { RATINGS } from "../kinds.js";
+import { RATINGS, RATING_SIDES } from "../kinds.js";
 
 /** @import { Entry } from "../entries.js" */
+/** @import { Headline } from "../headline.js" */
 /** @import { Chain } from "../index.js" */
 /** @typedef {ReturnType<typeof import("./messages.js").translator>} Say */
 
 // Characters that could make a text read as another. Pages spell them out.
-const SPELLED_OUT = /[\u2029-\u202e\u2066-\u2069\ufffe\uffff]/g;
+const SPELLED_OUT = /[\x7f-\x9f\u2029-\u202e\u2066-\u2069\ufffe\uffff]/g;
 
 /** @param {string} text */
 export const harmless = (text) =>
   text.replace(
     SPELLED_OUT,
-    (c) => `[U+${c.charCodeAt(0).toString(16).toUpperCase()}]`,
+    (c) => `[U+${c.charCodeAt(0).toString(16).toUpperCase().padStart(4, "0")}]`,
   );
 
 /**
@@ -37,8 +38,8 @@ export function element(name, attributes, ...children) {
 }
 
 /** @type {(say: Say, verdict: Entry) => string} */
-export const ratingWord = (say, { body, word }) =>
-  word ?? say(`rating.${body?.rating}`);
+export const ratingWord = (say, { body, verdict }) =>
+  verdict?.word ?? say(`rating.${body?.rating}`);
 
 /** @param {Chain} chain */
 export function countedVerdicts({ records, joint }) {
@@ -46,41 +47,52 @@ export function countedVerdicts({ records, joint }) {
   return records.filter(({ id }) => ids.has(id));
 }
 
-/** @type {(chain: Chain) => string[]} */
-function reasonsForNone({ records }) {
-  const reasons = ["none"];
-  if (records.some((each) => each.kind === "verdict" && each.isRetracted)) {
-    reasons.push("retracted");
-  }
-  if (records.some(({ body }) => body?.check)) {
-    reasons.push("elsewhere");
-  }
-  return reasons;
-}
+/** @param {Headline} headline */
+const ratingsOf = ({ ratings }) =>
+  RATINGS.filter((rating) => ratings.includes(rating));
 
 /**
  * Each right headline, as web/html/finding.c words it. One check may stand in a
- * desk's own word, and the lack of any may come with a reason.
- * @type {(say: Say, chain: Chain) => string[]}
+ * desk's own word.
+ * @type {(say: Say, headline: Headline) => string[]}
  */
-export function findingWords(say, chain) {
-  const { standing, ratings } = chain.joint;
-  const [first, ...others] = RATINGS.filter((each) => ratings.includes(each));
-  if (chain.records.find(({ id }) => id === chain.claim)?.isRetracted) {
+export function findingWords(say, headline) {
+  const { standing, desks, contradicts } = headline;
+  const [first, ...others] = ratingsOf(headline);
+  if (headline.isWithdrawn) {
     return [say("finding.withdrawn")];
   }
   if (standing === "none") {
-    return reasonsForNone(chain).map((reason) => say(`finding.${reason}`));
+    return headline.reasonsForNone.map((reason) => say(`finding.${reason}`));
   }
   if (standing === "contested") {
-    return [say("finding.contested")];
+    const alone = contradicts ? "contradictory" : "unsettled";
+    return [say(`finding.${desks > 1 ? "contested" : alone}`)];
   }
   if (standing === "single") {
-    const own = countedVerdicts(chain).map((each) => ratingWord(say, each));
-    return [...own, say(`rating.${first}`)];
+    return [...headline.ownWords, say(`rating.${first}`)];
   }
   const word = say(`rated.${first}`);
-  const from = say("finding.agreed", { count: ratings.length, word });
+  const from = say("finding.agreed", { count: desks, word });
   const last = others.at(-1);
   return [last ? `${from} ${say("finding.to")} ${say(`rated.${last}`)}` : from];
+}
+
+/**
+ * The class that gives a rating its colour and sign.
+ * @param {string} rating
+ */
+export const ratingSign = (rating) =>
+  (rating === "mixed" || rating === "misleading"
+    ? rating
+    : ["false", "open", "true"][RATING_SIDES[rating] + 1]);
+
+/** @param {Headline} headline */
+export function findingSign(headline) {
+  if (headline.isWithdrawn || headline.standing === "none") {
+    return "open";
+  }
+  return headline.standing === "contested"
+    ? "differ"
+    : ratingSign(ratingsOf(headline)[0]);
 }

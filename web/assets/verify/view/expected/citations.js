@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Which sources a claim's page has, and the lists of those that are cited.
+import { mustBeShown, publishedVerdicts } from "../../headline.js";
+import { idOf } from "../../id.js";
+import { KIND, RELATION } from "../../kinds.js";
+import { named } from "../../payload.js";
+import { link } from "./page.js";
+import { titleOf } from "./places.js";
+
+/** @import { SignedRecord } from "../../record.js" */
+/** @import { List, Page } from "./page.js" */
+
+/** @type {(page: Page) => Map<SignedRecord, {isOptional: boolean}>} */
+function findSources(page) {
+  const { rules, joint: { claims } } = page;
+  /** @param {SignedRecord[]} verdicts */
+  const citedBy = (verdicts) =>
+    page.held(verdicts.flatMap((each) => named(each, RELATION.cites)));
+  const verdicts = publishedVerdicts(rules, claims);
+  const needed = new Set([
+    ...claims.flatMap(({ id }) => rules.repliesTo(id, KIND.source)),
+    ...citedBy(verdicts.filter((each) => mustBeShown(rules, each))),
+  ]);
+  return new Map([...needed, ...citedBy(verdicts)]
+    .filter((each) => each.kind === KIND.source && rules.bodyOf(each))
+    .map((source) => [source, { isOptional: !needed.has(source) }]));
+}
+
+/** @type {WeakMap<Page, ReturnType<typeof findSources>>} */
+const known = new WeakMap();
+
+/** @param {Page} page */
+export function sourcesOf(page) {
+  const found = known.get(page) ?? findSources(page);
+  known.set(page, found);
+  return found;
+}
+
+/** @type {(page: Page, citing: SignedRecord) => List} */
+export function citations(page, citing) {
+  const { rules, say } = page;
+  const all = sourcesOf(page);
+  const cited = page.held(named(citing, RELATION.cites));
+  const parts = cited.filter((source) => all.has(source)).map((source) => {
+    const id = idOf(source);
+    const body = rules.bodyOf(source) ?? {};
+    const line = page.speaks(source)
+      ? `${say(`stance.${body.stance}`)} ${link(`#${id}`, titleOf(page, body))}`
+      : say("source.withdrawn");
+    return { id, items: [line], ...all.get(source) };
+  });
+  return { parts };
+}

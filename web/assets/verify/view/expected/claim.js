@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// All that a claim's page must show, from its first line to its last.
+import { toUtf8 } from "../../bytes.js";
+import { KIND, RELATION } from "../../kinds.js";
+import { named } from "../../payload.js";
+import { joinedClaims } from "../../rules/joining.js";
+import { successorsOf } from "../../rules/standing.js";
+import { marked, tidy } from "../shown.js";
+import { objections } from "./objections.js";
+import { join, link, optional, required, signed } from "./page.js";
+import { places } from "./places.js";
+import { reportedChecks, sources } from "./sources.js";
+import { currentVerdicts, pastVerdicts } from "./verdicts.js";
+
+/** @import { SignedRecord } from "../../record.js" */
+/** @import { Item, Page } from "./page.js" */
+
+/** @type {(page: Page) => Item} */
+function fileNotice(page) {
+  const { say, setting, claim } = page;
+  const rest = join([
+    setting.root && page.claimLink(claim, say("claim.today")),
+    link("#check", say("check")),
+  ], " · ");
+  return setting.isFile && required((shown) => {
+    const [text] = /\d{4}-\d\d-\d\d \d\d:\d\d UTC/.exec(shown) ?? [];
+    const start = `${say("file.as-of", { text })} ${say("file.since")}`;
+    return shown === tidy(`${start} ${rest}`);
+  });
+}
+
+/**
+ * The notes of the links by which a desk corrected the claim, or to the claim.
+ * @type {(page: Page, isReplaced: boolean) => string[]}
+ */
+function rewordingNotes(page, isReplaced) {
+  const { rules, claim } = page;
+  return rules.naming(claim.id, KIND.link).flatMap((each) => {
+    const [old] = page.held(named(each, RELATION.replaces));
+    const [better] = page.held(named(each, RELATION.on));
+    const [own, other] = isReplaced ? [old, better] : [better, old];
+    const rewords = own === claim && other && !rules.isWaiting(other) &&
+      page.speaks(each) && rules.isSameTeam(each, old);
+    return rewords ? signed(rules.bodyOf(each)?.note) : [];
+  });
+}
+
+/** @type {(page: Page) => Item[]} */
+function rewording(page) {
+  const { rules, say, claim } = page;
+  const joined = joinedClaims(rules, claim);
+  /** @param {SignedRecord} wording */
+  const currentOf = (wording) => successorsOf(joined, wording).at(-1);
+  if (joined.get(claim)) {
+    const next = page.claimLink(
+      currentOf(claim) ?? claim, say("claim.new-wording"));
+    return [`${say("claim.replaced")} ${next}`, ...rewordingNotes(page, true)];
+  }
+  const first = [...rules.proof.records.values()].find((each) =>
+    currentOf(each) === claim && !rules.isWaiting(each));
+  return first
+    ? [
+      `${say("change.reworded")}, ${page.day(claim.time)}. ` +
+        page.claimLink(first, say("claim.first-wording")),
+      ...rewordingNotes(page, false),
+    ]
+    : [];
+}
+
+/** @type {(page: Page) => Item[]} */
+function notices(page) {
+  const { rules, say, claim } = page;
+  const retraction = rules.retractionOf(claim);
+  const name = page.deskName(claim);
+  return [
+    fileNotice(page),
+    retraction && join([
+      say("claim.withdrawn", { name, date: page.day(retraction.time) }),
+      signed(rules.bodyOf(retraction)?.reason),
+    ]),
+    rules.stateOf(claim) !== "stands" && say("claim.invalid"),
+    ...rewording(page),
+  ];
+}
+
+/** @param {string} text */
+const asQuery = (text) =>
+  [...toUtf8(text)].map((byte) => {
+    const letter = String.fromCharCode(byte);
+    const hex = byte.toString(16).toUpperCase().padStart(2, "0");
+    return /[a-zA-Z0-9.-]/.test(letter) ? letter : `%${hex}`;
+  }).join("");
+
+/** @type {(page: Page) => Item[]} */
+function header(page) {
+  const { say } = page;
+  const { text, speaker, said, topics = [], places: where = [] } =
+    page.rules.bodyOf(page.claim) ?? {};
+  /** @param {string} topic */
+  const search = (topic) =>
+    page.roomLink(`search/?topic=${asQuery(topic)}`, signed(topic));
+  const words = signed(text ?? say("text.gone"));
+  const headlines = page.findings.map((finding) => `${finding} ${words}`);
+  return [
+    required([search, signed].map((write) =>
+      join([say("card.title"), ...topics.map(write)]))),
+    { ...required(headlines), code: "headline" },
+    join([
+      speaker && `${say("claim.said-by")} ${signed(speaker)}`,
+      said && page.date(said),
+      where.length > 0 && link("#said", say("claim.where")),
+      link("#check", say("check.short")),
+    ]),
+  ];
+}
+
+/** @type {(page: Page) => Item[]} */
+export function expectedOn(page) {
+  const outside = page.setting.isFile
+    ? ["related", "aside", "check"]
+    : ["related", "check", "aside"];
+  return [
+    ...notices(page),
+    ...header(page),
+    ...currentVerdicts(page),
+    reportedChecks(page),
+    ...objections(page, page.claim, page.say("claim.objections")),
+    ...places(page),
+    ...sources(page),
+    pastVerdicts(page),
+    ...outside.map((name) => optional(marked(`outside ${name}`))),
+  ];
+}

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Objections to a claim, a verdict or a source, with the desk's answers.
+import { idOf } from "../../id.js";
+import { KIND, RELATION } from "../../kinds.js";
+import { named } from "../../payload.js";
+import { citations } from "./citations.js";
+import { signed } from "./page.js";
+
+/** @import { SignedRecord } from "../../record.js" */
+/** @import { Item, List, Page } from "./page.js" */
+
+/** @type {(page: Page, objection: SignedRecord, to: SignedRecord) => List} */
+function answer(page, objection, to) {
+  const { rules, say } = page;
+  const last = rules.repliesTo(objection.id, KIND.carry)
+    .filter((each) => rules.isUpheld(each) && rules.isSameTeam(each, to))
+    .filter((each) => rules.bodyOf(each)?.note)
+    .sort((a, b) => a.time - b.time)
+    .slice(-1);
+  const parts = last.map((each) => ({
+    id: idOf(each),
+    items: [
+      `${say("objection.answer")} ${page.day(each.time)}`,
+      signed(rules.bodyOf(each)?.note),
+    ],
+  }));
+  return { parts };
+}
+
+/** @type {(page: Page, objection: SignedRecord) => string} */
+function title(page, objection) {
+  const isResponse = page.joint.claims.some((claim) =>
+    signed(page.rules.bodyOf(claim)?.speaker) === page.deskName(objection));
+  const words = page.say(isResponse ? "objection.response" : "objection.by");
+  return `${words} ${page.deskLink(objection)} ${page.day(objection.time)}`;
+}
+
+/** @type {(page: Page, to: SignedRecord, heading?: string) => Item[]} */
+export function objections(page, to, heading) {
+  const parts = page.rules.repliesTo(to.id, KIND.challenge)
+    .filter((each) => named(each, RELATION.reviews).length === 0)
+    .filter((each) => page.speaks(each))
+    .map((each) => ({
+      id: idOf(each),
+      items: [
+        title(page, each),
+        signed(page.rules.bodyOf(each)?.reason),
+        citations(page, each),
+        answer(page, each, to),
+      ],
+    }));
+  return [{ heading, parts }, ...page.more()];
+}

@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// The form in which this folder says what a claim's page must show, and what
+// its files share. They follow the files of web/pages/.
+import { toUtf8 } from "../../bytes.js";
+import { headlineOf } from "../../headline.js";
+import { formatId, idOf } from "../../id.js";
+import { profileOf } from "../../rules/names.js";
+import { jointOf } from "../../rules/standing.js";
+import { literal, marked, tidy, unmarked } from "../shown.js";
+import { findingSign, findingWords, harmless } from "../words.js";
+
+/** @import { Quote } from "../../quotes.js" */
+/** @import { SignedRecord } from "../../record.js" */
+/** @import { Rules } from "../../rules/counting.js" */
+/** @import { Say } from "../words.js" */
+/**
+ * A line: its text, several texts that are all right, or a test.
+ * @typedef {string | string[] | ((shown: string) => boolean)} Line
+ *
+ * Lines that follow each other. With a gap, they leave something open.
+ * @typedef {{lines: Line[], gap?: string}} Option
+ *
+ * What stands for one record.
+ * @typedef {{id: string, items: Item[], look?: string, isOptional?: boolean}}
+ *   Part
+ *
+ * Parts in any order. An empty list has no heading.
+ * @typedef {{parts: Part[], heading?: string}} List
+ * @typedef {{options: Option[], code?: string, record?: string}} Choice
+ * @typedef {string | false | undefined | Choice | List} Item
+ *
+ * @typedef {object} Setting
+ * @property {Say} say
+ * @property {string} root The address of the room. Empty in a file without one.
+ * @property {string} language
+ * @property {boolean} isFile
+ * @property {(record: string) => Quote[]} quotesOf
+ */
+
+// An excerpt ends at a space if one is this near to its limit.
+const WORD_MAX = 30;
+// A list is cut after so many entries; joined claims share the second number.
+const [LIST_MAX, JOINED_LIST_MAX] = [100, 256];
+
+/** A signed text, as a page writes it. @param {string} [text] */
+export const signed = (text = "") => literal(harmless(text));
+
+/** @type {(href: string, text: string) => string} */
+export const link = (href, text) => marked(`link ${href}`, text);
+
+/** @type {(...lines: Line[]) => Choice} */
+export const required = (...lines) => ({ options: [{ lines }] });
+
+/** @type {(...lines: Line[]) => Choice} */
+export const optional = (...lines) => ({ options: [{ lines }, { lines: [] }] });
+
+/** @type {(parts: (string | false | undefined)[], by?: string) => string} */
+export const join = (parts, by = " ") => parts.filter(Boolean).join(by);
+
+/** @param {number} byte */
+export const beginsCharacter = (byte) => (byte & 0xc0) !== 0x80;
+
+/** @param {Uint8Array} bytes */
+export const fromBytes = (bytes) => new TextDecoder().decode(bytes);
+
+/** @type {(text: string, bytesMax: number) => string} */
+export function excerpt(text, bytesMax) {
+  const bytes = toUtf8(text);
+  if (bytes.length <= bytesMax) {
+    return signed(text);
+  }
+  let end = bytesMax;
+  while (end > 0 && bytes[end] !== 32 &&
+    (bytesMax - end < WORD_MAX || !beginsCharacter(bytes[end]))) {
+    end--;
+  }
+  return `${signed(fromBytes(bytes.subarray(0, end)))} …`;
+}
+
+/** @param {string} url */
+export const siteOf = (url) =>
+  /^[^/]*\/\/(?:[^/?#]*@)?(?:www\.)?([^/?#]*)/i.exec(url)?.[1] ?? "";
+
+/** One claim of a proof, with the words and addresses of its page. */
+export class Page {
+  /**
+   * @param {Rules} rules
+   * @param {Setting} setting
+   */
+  constructor(rules, setting) {
+    const { records, claim } = rules.proof;
+    this.rules = rules;
+    this.setting = setting;
+    this.say = setting.say;
+    this.claim = /** @type {SignedRecord} */ (records.get(claim));
+    this.joint = jointOf(rules, this.claim);
+    const headline = headlineOf(rules, this.joint);
+    this.findings = findingWords(this.say, headline).map((words) =>
+      marked(`finding ${findingSign(headline)}`, signed(words)));
+    const share = Math.floor(JOINED_LIST_MAX / this.joint.claims.length);
+    this.mayBeCut = records.size > Math.min(LIST_MAX, share);
+  }
+
+  /** @param {SignedRecord} record */
+  speaks(record) {
+    return this.rules.isUpheld(record) && !!this.rules.bodyOf(record);
+  }
+
+  /** @type {(ids: string[]) => SignedRecord[]} */
+  held(ids) {
+    return ids.flatMap((id) => this.rules.proof.records.get(id) ?? []);
+  }
+
+  /** @type {(path: string, text: string) => string} */
+  roomLink(path, text) {
+    const { root, language } = this.setting;
+    const folder = language === "en" ? "" : `${language}/`;
+    return root ? link(root + folder + path, text) : text;
+  }
+
+  /** @type {(claim: SignedRecord, text: string) => string} */
+  claimLink(claim, text) {
+    return this.roomLink(`claim/${idOf(claim)}/`, text);
+  }
+
+  /** @param {SignedRecord} [record] */
+  deskName(record) {
+    const team = record && this.rules.authorOf(record)?.team;
+    const name = team && profileOf(this.rules, team).name;
+    return signed(name ?? this.say("team.unnamed"));
+  }
+
+  /** @param {SignedRecord} record */
+  deskLink(record) {
+    const team = this.rules.authorOf(record)?.team;
+    const name = this.deskName(record);
+    return team && this.rules.isAccepted(record)
+      ? this.roomLink(`team/${formatId("team", team.id)}/`, name)
+      : name;
+  }
+
+  /** @param {string} date A year, a month, a day or a time. */
+  date(date) {
+    const [year, month, day] = date.slice(0, 10).split("-");
+    const values = { year, month: this.say(`month.${month}`), day: +day };
+    return month ? this.say(day ? "date.day" : "date.month", values) : year;
+  }
+
+  /** @param {number} time */
+  day(time) {
+    const date = new Date(time * 1000).toJSON() ?? "";
+    return /^\d{4}-/.test(date) ? this.date(date) : "?";
+  }
+
+  /**
+   * Where a list may end with the number of its other entries.
+   * @returns {Item[]}
+   */
+  more(times = 1) {
+    const isMore = (/** @type {string} */ shown) => {
+      const count = Number(unmarked(shown).replace(/\D/g, ""));
+      const [, query] = /\/(\?after=\d+)/.exec(shown) ?? [];
+      const next = this.joint.claims.map((claim) => this.roomLink(
+        `claim/${idOf(claim)}/${query}`, this.say("more.show", { count })));
+      const bare = shown.replace(/(?<=\d)\D(?=\d{3}\b)/g, "");
+      return [this.say("more.left", { count }), ...next].map(tidy)
+        .includes(bare);
+    };
+    const options = [{ lines: [isMore], gap: "unshown" }, { lines: [] }];
+    return this.mayBeCut ? Array(times).fill({ options }) : [];
+  }
+}

@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Where a claim was made or a source is: its link, its quote and its copy.
+import { placesOf } from "../../body.js";
+import { idOf } from "../../id.js";
+import { KIND, RELATION } from "../../kinds.js";
+import { named } from "../../payload.js";
+import { marked, splitAtQuote } from "../shown.js";
+import {
+  excerpt, join, link, optional, required, signed, siteOf,
+} from "./page.js";
+import { passageOf } from "./passage.js";
+
+/** @import { Body } from "../../body.js" */
+/** @import { SignedRecord } from "../../record.js" */
+/** @import { Item, Page } from "./page.js" */
+
+const TITLE_MAX = 160;
+const ADDRESS_MAX = 48;
+
+/** @type {(page: Page, place: Body) => {record?: SignedRecord, about: Body}} */
+function captureOf({ rules }, place) {
+  const record = rules.proof.records.get(place.capture);
+  const about = record?.kind === KIND.capture && rules.bodyOf(record);
+  return about ? { record, about } : { about: {} };
+}
+
+/** @type {(page: Page, place: Body) => string} */
+export function titleOf(page, place) {
+  const { about } = captureOf(page, place);
+  const url = place.url ?? about.url ?? "";
+  const site = siteOf(url);
+  if (about.title) {
+    return excerpt(about.title, TITLE_MAX);
+  }
+  const rest = site + url.replace(/^[^/]*\/\/[^/?#]*/, "");
+  const hasShortPath =
+    rest.length <= ADDRESS_MAX && rest.length > site.length + 1;
+  return site ? (hasShortPath ? rest : site) : page.say("saved.title");
+}
+
+/** @type {(page: Page, place: Body) => string} */
+export function placeLink(page, place) {
+  const { about } = captureOf(page, place);
+  const url = place.url ?? about.url;
+  const title = titleOf(page, place);
+  return url ? join([link(url, title), about.title && siteOf(url)]) : title;
+}
+
+/**
+ * The line under a quote. Whether a room offers its copy is the room's choice.
+ * @type {(page: Page, place: Body, states: string[]) => string[]}
+ */
+function footLines(page, place, states) {
+  const { say } = page;
+  const { record, about } = captureOf(page, place);
+  const saved = record && join([
+    say("saved.on", { date: page.day(about.capturedAt ?? record.time) }),
+    named(record, RELATION.editedFrom).length > 0 && say("saved.edited"),
+    !page.speaks(record) && say("saved.withdrawn"),
+  ]);
+  const offer = record && page.speaks(record) &&
+    page.roomLink(`saved/${idOf(record)}/`, say("saved.read"));
+  return states
+    .map((state) => join([state && say(`quote.${state}`), saved]))
+    .flatMap((line) => [line, join([line, offer])]);
+}
+
+/**
+ * Whether a passage marks the signed words. A page decodes the character
+ * references in a quote of HTML's bytes.
+ * @type {(exact: string) => (shown: string) => boolean}
+ */
+const marks = (exact) => (shown) => {
+  const [, quote] = splitAtQuote(shown) ?? [];
+  const source = exact.replaceAll("<", "&lt;");
+  const { body } = new DOMParser().parseFromString(source, "text/html");
+  /** @param {string} text */
+  const bare = (text) => signed(text).replace(/\s+/g, " ").trim();
+  return [exact, body.textContent].map(bare).includes(quote?.trim());
+};
+
+/** @type {(page: Page, record: SignedRecord, index: number) => Item} */
+export function quoteAt(page, record, index) {
+  const place = placesOf(page.rules.bodyOf(record))[index];
+  const { exact } = place.textQuote ?? place;
+  /** @param {string[]} states */
+  const foot = (...states) => footLines(page, place, states);
+  if (!exact) {
+    return !!captureOf(page, place).record && required(foot(""));
+  }
+  const id = idOf(record);
+  const quote = page.setting.quotesOf(id).find((each) => each.place === index);
+  if (quote?.context && quote.span) {
+    const passage = passageOf(quote.context, quote.span);
+    const lines = [passage, foot(quote.isCut ? "cut" : "found")];
+    const without = [signed(exact), foot("unchecked")];
+    const options = [{ lines }, { lines: without, gap: "passage-unshown" }];
+    return { options, record: id };
+  }
+  const states = quote ? ["unchecked", "absent"] : ["unchecked"];
+  const alone = [signed(exact), foot(...states)];
+  const lines = [marks(exact), foot("found", "cut")];
+  const hasProblem = quote?.state === "changed" ||
+    (quote?.counts && quote.state === "unchecked");
+  const unproved = { lines, gap: hasProblem ? undefined : "passage-unproved" };
+  const options = [{ lines: alone }, ...(quote ? [unproved] : [])];
+  return { options, record: id };
+}
+
+/** @type {(page: Page, whole: SignedRecord) => SignedRecord[]} */
+const partsOf = (page, whole) =>
+  page.rules.naming(whole.id, KIND.capture)
+    .filter((each) => named(each, RELATION.belongsTo).includes(whole.id))
+    .filter((each) => page.speaks(each) && page.rules.isSameTeam(each, whole));
+
+/** @type {(page: Page, place: Body) => Item} */
+function picture(page, place) {
+  const { root, isFile } = page.setting;
+  const { record } = captureOf(page, place);
+  if (!record || isFile) {
+    return false;
+  }
+  const pictures = partsOf(page, record);
+  const screens = pictures.flatMap((each) => partsOf(page, each));
+  const alt = page.say("saved.picture");
+  return optional(page.findings, [record, ...pictures, ...screens].map((each) =>
+    marked(`picture ${root}api/v1/captures/${idOf(each)}/picture ${alt}`)));
+}
+
+/** @type {(page: Page) => Item[]} */
+export function places(page) {
+  const { say, claim } = page;
+  const all = placesOf(page.rules.bodyOf(claim));
+  return [
+    all.length > 0 && say("claim.where"),
+    ...all.flatMap((place, index) => [
+      (place.textQuote ?? place).exact
+        ? required(page.findings.map((finding) =>
+          join([finding, say("claim.said-in"), placeLink(page, place)])))
+        : placeLink(page, place),
+      quoteAt(page, claim, index),
+      picture(page, place),
+    ]),
+  ];
+}

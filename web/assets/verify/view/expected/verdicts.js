@@ -1,0 +1,215 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// The verdicts on a claim's page.
+import { byId } from "../../collections.js";
+import { mustBeShown, publishedVerdicts } from "../../headline.js";
+import { idOf } from "../../id.js";
+import { KIND, RELATION } from "../../kinds.js";
+import { named } from "../../payload.js";
+import { subjectOf } from "../../rules/counting.js";
+import { memberName, wordOf } from "../../rules/names.js";
+import { basisOf } from "../../rules/standing.js";
+import { marked } from "../shown.js";
+import { ratingSign } from "../words.js";
+import { citations } from "./citations.js";
+import { objections } from "./objections.js";
+import {
+  excerpt, join, link, optional, required, signed, siteOf,
+} from "./page.js";
+
+/** @import { SignedRecord } from "../../record.js" */
+/** @import { Item, List, Page, Part } from "./page.js" */
+/** @typedef {(page: Page, verdict: SignedRecord) => Item[]} Lines */
+
+const WORDING_MAX = 240;
+
+/** @type {(page: Page, record: SignedRecord) => string} */
+function signerOf({ rules }, record) {
+  const author = rules.authorOf(record);
+  return signed(author && memberName(rules, author));
+}
+
+/** @type {(page: Page, verdict: SignedRecord) => string | false} */
+function approvals(page, verdict) {
+  const all = page.rules.approvalsOf(verdict);
+  const names = join(all.map((each) => signerOf(page, each)), ", ");
+  return all.length > 0 && join([
+    page.say("verdict.approved", { count: all.length }),
+    names && `(${names})`,
+  ]);
+}
+
+/** @type {(page: Page, verdict: SignedRecord) => string} */
+function byline(page, verdict) {
+  const { rules, say } = page;
+  const { rating, published } = rules.bodyOf(verdict) ?? {};
+  const word = wordOf(rules, verdict)
+    ?.replace(/[A-Z]/g, (letter) => letter.toLowerCase());
+  const name = signerOf(page, verdict);
+  const role = rules.authorOf(verdict)?.role;
+  const day = page.day(verdict.time);
+  return join([
+    !!word && word !== rating &&
+      say("verdict.means", { word: say(`rated.${rating}`) }),
+    published ? page.date(published) : day,
+    name
+      ? say("verdict.by-name", { name })
+      : say(role === "archivist" ? "verdict.by" : `verdict.by.${role}`),
+    approvals(page, verdict),
+    published && say("verdict.signed", { date: day }),
+  ], " · ");
+}
+
+/** @type {Lines} */
+function state(page, verdict) {
+  const { rules, say } = page;
+  /** @type {(key: string, record: SignedRecord) => Item[]} */
+  const notice = (key, record) => [
+    say(key, { date: page.day(record.time) }),
+    signed(rules.bodyOf(record)?.reason),
+  ];
+  const retraction = rules.retractionOf(verdict);
+  const [newer] = rules.correctionsOf(verdict)
+    .filter((each) => subjectOf(each) === subjectOf(verdict))
+    .sort(byId);
+  const review = rules.reviewOf(verdict);
+  if (retraction) {
+    return notice("verdict.retracted", retraction);
+  }
+  if (newer) {
+    return [link(`#${idOf(newer)}`, say("verdict.replaced"))];
+  }
+  if (review) {
+    return notice("verdict.review", review);
+  }
+  if (basisOf(rules, verdict)?.hasChanged) {
+    return [say("verdict.stale")];
+  }
+  return [!rules.isAccepted(verdict) && say("verdict.outside")];
+}
+
+/** @type {Lines} */
+function change(page, verdict) {
+  const { rules, say } = page;
+  const { cause, what } = rules.bodyOf(verdict)?.change ?? {};
+  const ids = named(verdict, RELATION.supersedes);
+  const words = say(`change.${cause ?? "changed"}`);
+  const line = `${words} ${page.day(verdict.time)}`;
+  if (ids.length === 0) {
+    return [];
+  }
+  if (cause) {
+    return [line, signed(what)];
+  }
+  const older = page.held(ids).filter((each) =>
+    each.kind === KIND.verdict && rules.isPublished(each) &&
+    !rules.isWaiting(each) &&
+    page.joint.claims.some(({ id }) => id === subjectOf(each)));
+  return older.some((each) => mustBeShown(rules, each))
+    ? [line]
+    : [older.length > 0 && optional(line)];
+}
+
+/** @type {Lines} */
+function origin(page, verdict) {
+  const { rules, say } = page;
+  const { record, isRepeat } = basisOf(rules, verdict) ?? {};
+  const isNamed = record && mustBeShown(rules, record);
+  const names = [page.deskName(record), ...(isNamed ? [] : [page.deskName()])];
+  const key = isRepeat ? "verdict.repeats" : "verdict.rests";
+  const [claim] = page.held(named(verdict, RELATION.on));
+  const text = claim !== page.claim && rules.bodyOf(claim)?.text;
+  return [
+    isRepeat !== undefined && required(names.map((name) => say(key, { name }))),
+    text && join([
+      say("verdict.wording"),
+      page.claimLink(claim, excerpt(text, WORDING_MAX)),
+    ]),
+  ];
+}
+
+/** @type {(page: Page, verdict: SignedRecord) => List} */
+function endorsements(page, verdict) {
+  const { rules, say } = page;
+  const counted = rules.approvalsOf(verdict);
+  const all = rules.repliesTo(verdict.id, KIND.endorse);
+  const parts = all.filter((each) => page.speaks(each)).flatMap((each) => {
+    const note = signed(rules.bodyOf(each)?.note);
+    const counts = counted.includes(each);
+    const name = page.deskName(each);
+    const words = say(counts ? "verdict.note" : "verdict.agrees", { name });
+    const part = { id: idOf(each), items: [`${words} ${note}`] };
+    return counts && !note ? [] : part;
+  });
+  return { parts };
+}
+
+/** @type {Lines} */
+function reasons(page, verdict) {
+  const { rationale, url } = page.rules.bodyOf(verdict) ?? {};
+  return [
+    signed(rationale),
+    url && link(url, page.say("verdict.article", { text: siteOf(url) })),
+    ...change(page, verdict),
+    ...origin(page, verdict),
+    endorsements(page, verdict),
+    ...page.more(),
+    citations(page, verdict),
+  ];
+}
+
+/** @type {(page: Page, verdict: SignedRecord) => Part} */
+function partOf(page, verdict) {
+  const { rules, say } = page;
+  const rating = rules.bodyOf(verdict)?.rating;
+  const word = signed(wordOf(rules, verdict) ?? say(`rating.${rating}`));
+  const isOver = rules.isRetracted(verdict) || rules.isSuperseded(verdict);
+  const isPast = !page.joint.verdicts.includes(verdict);
+  return {
+    id: idOf(verdict),
+    look: join([isPast && "past", isOver && "struck"]),
+    isOptional: !mustBeShown(rules, verdict),
+    items: [
+      join([
+        page.deskLink(verdict),
+        rating && marked(`finding ${ratingSign(rating)}`, word),
+      ]),
+      byline(page, verdict),
+      ...state(page, verdict),
+      ...(rating ? reasons(page, verdict) : [say("text.gone")]),
+      ...objections(page, verdict),
+    ],
+  };
+}
+
+/** @type {(page: Page) => string[]} */
+function heading({ rules, say, joint }) {
+  /** @param {SignedRecord[]} verdicts */
+  const teamsOf = (verdicts) =>
+    new Set(verdicts.map((each) => rules.authorOf(each)?.team)).size;
+  const own = joint.verdicts.filter((each) => !basisOf(rules, each)?.isRepeat);
+  const count = teamsOf(joint.verdicts);
+  const repeats = count - teamsOf(own);
+  if (count === 0) {
+    return [say("claim.found-none"), say("claim.unchecked")];
+  }
+  const checks = say("claim.checks", { count: joint.ratings.length });
+  return repeats > 0
+    ? [`${checks}, ${say("claim.repeats", { count: repeats })}`]
+    : [say("claim.found", { count })];
+}
+
+/** @type {(page: Page) => Item[]} */
+export const currentVerdicts = (page) => [
+  ...heading(page),
+  { parts: page.joint.verdicts.map((verdict) => partOf(page, verdict)) },
+  ...page.more(page.joint.claims.length),
+];
+
+/** @type {(page: Page) => List} */
+export const pastVerdicts = (page) => ({
+  heading: page.say("claim.past"),
+  parts: publishedVerdicts(page.rules, page.joint.claims)
+    .filter((verdict) => !page.joint.verdicts.includes(verdict))
+    .map((verdict) => partOf(page, verdict)),
+});

@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Reads a claim's page as lines of text, with marks for links, findings and
+// quotes. Nothing in the page can switch the reading off: what the verifier
+// doesn't know, or what may hide text, becomes a mark that matches nothing.
+
+/**
+ * A line, or the lines of the element that shows a record.
+ * @typedef {object} Shown
+ * @property {Element} at
+ * @property {string} [text]
+ * @property {string} [record]
+ * @property {string} [look] Its classes that say it no longer counts.
+ * @property {Shown[]} [inner]
+ */
+
+const [OPEN, MIDDLE, CLOSE] = ["\uFDD0", "\uFDD1", "\uFDD2"];
+const MARKS = /[\uFDD0-\uFDD2]/g;
+const BLOCKS =
+  "article,blockquote,div,figcaption,figure,h1,h2,h3,header,li,p,ul";
+const KNOWN = `${BLOCKS},a,b,bdi,i,img,mark,q,small,span`;
+const CONCEALING = "[hidden],[style],[popover],[aria-hidden]," +
+  "[aria-label]:not(ul),:is(.past,.struck):not([data-record])";
+// Other classes of the style sheet could hide or cover text.
+const CLASSES = new Set(`absent acts all check-wrong columns cut differ facts
+  false finding found kicker long misleading mixed notice objection open past
+  picture prose said small sources struck tools true unchecked
+  verdicts`.split(/\s+/));
+const OUTSIDE = "section#related,section#check,aside";
+
+/** @type {(mark: string, text?: string) => string} */
+export const marked = (mark, text = "") => OPEN + mark + MIDDLE + text + CLOSE;
+
+/** @param {string} line */
+export const unmarked = (line) =>
+  line.replace(/\uFDD0.*?\uFDD1|\uFDD2/g, "");
+
+/** A text that can't pass for a mark. @param {string} text */
+export const literal = (text) => text.replace(MARKS, "\uFFFD");
+
+/** @param {string} line */
+export const tidy = (line) => line.replace(/\s+/g, " ").trim();
+
+/**
+ * What stands before, in and behind the marked quote of a line.
+ * @param {string} line
+ */
+export const splitAtQuote = (line) =>
+  /^([^\uFDD0]*)\uFDD0quote\uFDD1([^\uFDD0]*)\uFDD2([^\uFDD0]*)$/
+    .exec(line)?.slice(1);
+
+/** @type {(at: Element, wanted: (name: string) => boolean) => string} */
+const classesOf = (at, wanted) => [...at.classList].filter(wanted).join(" ");
+
+/** @param {Element} at */
+function markOf(at) {
+  if (at.matches(".finding")) {
+    return classesOf(at, (name) => name !== "check-wrong");
+  }
+  if (at.matches("img")) {
+    return `picture ${at.getAttribute("src")} ${at.getAttribute("alt")}`;
+  }
+  if (at.matches("a[href]")) {
+    return `link ${at.getAttribute("href")}`;
+  }
+  return at.matches("mark") ? "quote" : undefined;
+}
+
+/** @param {Element} at */
+const isForeign = (at) =>
+  !at.matches(KNOWN) || at.matches(CONCEALING) || at.matches("a.finding") ||
+  classesOf(at, (name) => !CLASSES.has(name)) !== "" ||
+  (at.matches("[id][data-record]") && at.id !== at.getAttribute("data-record"));
+
+/** @type {(node: Node) => string} */
+function inlineText(node) {
+  if (!(node instanceof Element)) {
+    return node instanceof Text ? literal(node.data) : "";
+  }
+  if (isForeign(node) || node.matches(BLOCKS)) {
+    return marked("foreign");
+  }
+  const text = [...node.childNodes].map(inlineText).join("");
+  const mark = markOf(node);
+  return mark ? marked(literal(mark), text) : text;
+}
+
+/** @type {(at: Element) => Shown[]} */
+function readBlock(at) {
+  const record = at.getAttribute("data-record");
+  if (at.matches(OUTSIDE)) {
+    return [{ at, text: marked(`outside ${at.id || at.localName}`) }];
+  }
+  if (isForeign(at) || markOf(at)) {
+    return [{ at, text: marked("foreign") }];
+  }
+  const look = classesOf(at, (name) => name === "past" || name === "struck");
+  return record ? [{ at, record, look, inner: readPage(at) }] : readPage(at);
+}
+
+/** @type {(at: Element) => Shown[]} */
+export function readPage(at) {
+  /** @type {Shown[]} */
+  const all = [];
+  let line = "";
+  const endLine = () => {
+    if (tidy(line)) {
+      all.push({ at, text: tidy(line) });
+    }
+    line = "";
+  };
+  for (const node of at.childNodes) {
+    if (node instanceof Element && node.matches(`${BLOCKS},${OUTSIDE}`)) {
+      endLine();
+      all.push(...readBlock(node));
+    } else {
+      line += inlineText(node);
+    }
+  }
+  endLine();
+  return all;
+}
