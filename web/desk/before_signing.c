@@ -4,11 +4,17 @@
 #include "entries.h"
 #include "protocol/rules/holding.h"
 #include "store/chain/picture.h"
+#include "store/desk/last_good.h"
+#include "store/fact_check/parts.h"
+#include "store/fact_check/verdicts.h"
 #include "store/teams/profile.h"
 #include "workflow/publish/publish_draft.h"
 
 /* Records of a log in one answer. */
 #define PAGE_MAX 100
+
+/* One write has no room for the retractions of more. */
+#define PARTS_MAX 256
 
 static enum assay_err find_log(struct web_desk_call *call,
                                struct store_log *log_out)
@@ -52,6 +58,77 @@ static enum assay_err add_record(struct web_desk_call *call,
                    has_picture ? other.hash : NULL);
     fmt_doc_add(&call->doc, list, entry);
     return web_desk_walked(err);
+}
+
+static enum assay_err put_rewordings(struct web_desk_call *call,
+                                     const struct assay_record *record)
+{
+    const struct assay_id *on = assay_record_about(record, ASSAY_REL_ON);
+    struct store_wordings wordings;
+    enum assay_err err =
+        web_entries_wordings(call, on != NULL ? on : &record->id, &wordings);
+
+    if (err == ASSAY_OK) {
+        web_entries_put_rewordings(call, &wordings);
+    }
+    return web_desk_walked(err);
+}
+
+/* Notes and drafts need no retraction: they are erased with their record. */
+static enum assay_err put_parts(struct web_desk_call *call, const char *name,
+                                const struct store_lsn_set *set)
+{
+    json_t *list = web_desk_list(call, call->out, name);
+    struct store_row row;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < set->count; i++) {
+        err = store_view_by_lsn(call->view, set->list[i], &row);
+        if (err == ASSAY_OK && row.record.payload.kind != ASSAY_KIND_NOTE &&
+            row.record.payload.kind != ASSAY_KIND_DRAFT) {
+            fmt_doc_add(&call->doc, list, web_entry(call, &row));
+            err = json_array_size(list) > PARTS_MAX ? ASSAY_E_LIMIT : ASSAY_OK;
+        }
+    }
+    return err;
+}
+
+static enum assay_err put_revived(struct web_desk_call *call,
+                                  const struct assay_record *record)
+{
+    struct store_lsn_set revived = {0};
+    enum assay_err err =
+        store_lsn_set_init(&revived, store_view_last_lsn(call->view));
+
+    if (err == ASSAY_OK && record->payload.kind == ASSAY_KIND_VERDICT) {
+        err = store_verdicts_revived(call->view, &record->id, &revived);
+    }
+    if (err == ASSAY_OK) {
+        err = put_parts(call, "revived", &revived);
+    }
+    store_lsn_set_clear(&revived);
+    return err;
+}
+
+static enum assay_err read_last(struct web_desk_call *call,
+                                struct assay_grant *grant)
+{
+    const json_t *ids = json_object_get(call->in, "last");
+    struct store_row row;
+    enum assay_err err =
+        json_array_size(ids) > ASSAY_LAST_MAX ? ASSAY_E_LIMIT : ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < json_array_size(ids); i++) {
+        err = web_desk_id(json_array_get(ids, i), grant->last[i].hash);
+        if (err == ASSAY_OK) {
+            err = store_view_by_id(call->view, &grant->last[i], &row);
+        }
+        if (err == ASSAY_OK && !web_desk_is_ours(call, &row.record)) {
+            err = ASSAY_E_MALFORMED;
+        }
+        grant->last_count++;
+    }
+    return err;
 }
 
 enum assay_err web_desk_end(struct web_desk_call *call)
@@ -120,7 +197,10 @@ enum assay_err web_desk_bundle(struct web_desk_call *call)
     if (err != ASSAY_OK) {
         return err;
     }
-    err = publish_draft(call->view, &call->me, &row.record.id, &plan);
+    err = put_rewordings(call, &row.record);
+    if (err == ASSAY_OK) {
+        err = publish_draft(call->view, &call->me, &row.record.id, &plan);
+    }
     fmt_doc_put_bool(&call->doc, call->out, "is_scheduled",
                      plan.schedule.state != STORE_SCHEDULE_OVER);
     fmt_doc_put_number(&call->doc, call->out, "signoffs_lacking",
@@ -136,5 +216,44 @@ enum assay_err web_desk_bundle(struct web_desk_call *call)
     }
     fmt_doc_put_bool(&call->doc, call->out, "is_whole", !plan.is_incomplete);
     store_lsn_set_clear(&plan.records);
+    return err;
+}
+
+enum assay_err web_desk_parts(struct web_desk_call *call)
+{
+    const bool takes_all = json_is_true(json_object_get(call->in, "all"));
+    struct store_parts parts = {0};
+    struct store_row row;
+    enum assay_err err = web_desk_row(call, &row);
+
+    if (err == ASSAY_OK && !web_desk_is_ours(call, &row.record)) {
+        return web_desk_refuse(call, WEB_FORBIDDEN,
+                               "You can't withdraw another desk's record.");
+    }
+    if (err == ASSAY_OK) {
+        err = store_parts_gather(
+            call->view, &row.record.id,
+            takes_all ? STORE_PARTS_ALL : STORE_PARTS_COPIES, &parts);
+    }
+    if (err == ASSAY_OK) {
+        err = put_parts(call, "records", &parts.own);
+    }
+    store_parts_clear(&parts);
+    return err == ASSAY_OK ? put_revived(call, &row.record) : err;
+}
+
+enum assay_err web_desk_last_good(struct web_desk_call *call)
+{
+    struct assay_grant grant = {.last_count = 0};
+    enum assay_err err = read_last(call, &grant);
+
+    if (err == ASSAY_OK) {
+        err = store_last_good_complete(call->view, &grant);
+    }
+    fmt_doc_put_ids(&call->doc, call->out, "last");
+    for (size_t i = 0; err == ASSAY_OK && i < grant.last_count; i++) {
+        fmt_doc_add_id(&call->doc, call->out, "last", ASSAY_ID_RECORD,
+                       grant.last[i].hash);
+    }
     return err;
 }

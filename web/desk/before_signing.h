@@ -13,5 +13,7 @@ enum assay_err web_desk_end(struct web_desk_call *call);
 enum assay_err web_desk_log(struct web_desk_call *call);
 enum assay_err web_desk_records(struct web_desk_call *call);
 enum assay_err web_desk_bundle(struct web_desk_call *call);
+enum assay_err web_desk_parts(struct web_desk_call *call);
+enum assay_err web_desk_last_good(struct web_desk_call *call);
 
 #endif

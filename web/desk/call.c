@@ -21,6 +21,7 @@ static const struct {
     [WEB_REVOKED] = {403, "revoked"},
     [WEB_FORBIDDEN] = {403, "forbidden"},
     [WEB_STALE] = {409, "stale"},
+    [WEB_CHANGED] = {409, "changed"},
     [WEB_BUSY] = {429, "busy"},
     [WEB_CAPTURE_FAILED] = {422, "capture-failed"},
     [WEB_FAILED] = {500, "failed"},
@@ -76,6 +77,18 @@ void web_desk_end_view(struct web_desk_call *call)
     store_view_end(call->unmasked);
     call->view = NULL;
     call->unmasked = NULL;
+}
+
+enum assay_err web_desk_begin_batch(struct web_desk_call *call)
+{
+    enum assay_err err = store_batch_begin(call->desk->ledger,
+                                           call->request->now_s, &call->batch);
+
+    if (err == ASSAY_OK) {
+        call->view = store_batch_view(call->batch);
+        call->unmasked = call->view;
+    }
+    return err;
 }
 
 enum assay_err web_desk_id(const json_t *text, uint8_t *bytes_out)

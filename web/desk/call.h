@@ -37,6 +37,7 @@ enum web_refusal {
     WEB_REVOKED,
     WEB_FORBIDDEN,
     WEB_STALE,
+    WEB_CHANGED,
     WEB_BUSY,
     WEB_CAPTURE_FAILED,
     WEB_FAILED
@@ -44,7 +45,7 @@ enum web_refusal {
 
 struct web_desk_call {
     struct web_desk *desk;
-    const char *url;
+    const struct web_room *room;
     const struct web_request *request;
     struct web_response *response;
     json_t *in;
@@ -76,6 +77,9 @@ static inline enum assay_err web_desk_refuse(struct web_desk_call *call,
 /* Begins and ends the view of a call that reads. Ending twice does no harm. */
 enum assay_err web_desk_begin_view(struct web_desk_call *call);
 void web_desk_end_view(struct web_desk_call *call);
+
+/* Begins the call's batch, whose view becomes the call's. */
+enum assay_err web_desk_begin_batch(struct web_desk_call *call);
 
 /* Reads the 32 bytes of a whole id or key; ASSAY_E_MALFORMED. */
 enum assay_err web_desk_id(const json_t *text, uint8_t *bytes_out);

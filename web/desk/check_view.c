@@ -3,6 +3,8 @@
 
 #include "../json/chain.h"
 #include "entries.h"
+#include "protocol/kinds/ratings.h"
+#include "store/teams/profile.h"
 #include "workflow/export/claimreview.h"
 
 /* A member has to see all sources before they are published. */
@@ -15,6 +17,78 @@ static void add_notes(struct web_desk_call *call, const struct assay_id *on,
     web_entries_add_draft(call, on, list);
 }
 
+static void put_notes(struct web_desk_call *call,
+                      const struct store_chain *whole,
+                      const struct store_wordings *wordings)
+{
+    json_t *notes = web_desk_list(call, call->out, "notes");
+
+    for (size_t at = whole->joined_count + 1; at-- > 0;) {
+        const struct store_chain *chain = store_chain_at(whole, at);
+
+        if (assay_joining_index(&wordings->all, &chain->item.id) >=
+            wordings->all.count) {
+            continue;
+        }
+        for (size_t i = 0; i < chain->verdict_count; i++) {
+            add_notes(call, &chain->verdicts[i].item.id, notes);
+        }
+        add_notes(call, &chain->item.id, notes);
+    }
+}
+
+/* A new verdict is signed with the team's word for its rating. */
+static enum assay_err put_words(struct web_desk_call *call)
+{
+    struct assay_profile profile = {0};
+    json_t *words = fmt_doc_object(&call->doc);
+    enum assay_err err =
+        store_team_profile(call->view, &call->me.team, &profile);
+
+    for (int i = 1; err == ASSAY_OK && i <= ASSAY_RATING_COUNT; i++) {
+        if (profile.words[i].len > 0) {
+            fmt_doc_put_text(&call->doc, words,
+                             assay_rating_name((enum assay_rating)i),
+                             profile.words[i]);
+        }
+    }
+    fmt_doc_put(&call->doc, call->out, "words", words);
+    return err;
+}
+
+static enum assay_err put_wordings(struct web_desk_call *call,
+                                   const struct store_wordings *wordings)
+{
+    struct assay_id published;
+    struct store_row row;
+    enum assay_err err = store_view_by_id(call->view, &wordings->current, &row);
+
+    /* For another desk's claim, the answer would come from its drafts. */
+    if (err == ASSAY_OK) {
+        err = web_desk_is_ours(call, &row.record)
+                  ? store_wordings_public(call->view, &wordings->current,
+                                          &published)
+                  : ASSAY_E_NOT_FOUND;
+    }
+    fmt_doc_put_id(&call->doc, call->out, "current", ASSAY_ID_CLAIM,
+                   wordings->current.hash);
+    fmt_doc_put_id(&call->doc, call->out, "last_published", ASSAY_ID_CLAIM,
+                   err == ASSAY_OK ? published.hash : NULL);
+    web_entries_put_rewordings(call, wordings);
+    return web_desk_walked(err);
+}
+
+static enum assay_err find_wordings(struct web_desk_call *call,
+                                    struct store_wordings *wordings_out)
+{
+    struct assay_id claim;
+    enum assay_err err =
+        web_desk_id(json_object_get(call->in, "id"), claim.hash);
+
+    return err == ASSAY_OK ? web_entries_wordings(call, &claim, wordings_out)
+                           : err;
+}
+
 enum assay_err web_desk_chain(struct web_desk_call *call)
 {
     const struct store_chain_options options = {.page_max = PAGE_MAX,
@@ -22,26 +96,37 @@ enum assay_err web_desk_chain(struct web_desk_call *call)
                                                 .own_teams = &call->me.team,
                                                 .own_team_count = 1};
     struct store_chain *chain = NULL;
-    struct assay_id claim;
-    enum assay_err err =
-        web_desk_id(json_object_get(call->in, "id"), claim.hash);
+    struct store_wordings wordings;
+    enum assay_err err = find_wordings(call, &wordings);
 
     if (err == ASSAY_OK) {
-        err = store_chain_walk(call->view, call->desk->ledger, &claim, &options,
-                               &chain);
+        err = store_chain_walk(call->view, call->desk->ledger,
+                               &wordings.all.claims[0].id, &options, &chain);
     }
     if (err != ASSAY_OK) {
         return err;
     }
     json_decref(call->out);
     call->out = web_chain_json(&call->doc, chain);
-    json_t *notes = web_desk_list(call, call->out, "notes");
-    for (size_t i = 0; i < chain->verdict_count; i++) {
-        add_notes(call, &chain->verdicts[i].item.id, notes);
-    }
-    add_notes(call, &claim, notes);
+    put_notes(call, chain, &wordings);
     store_chain_free(chain);
-    return web_entries_put_waiting(call, &claim);
+    err = put_wordings(call, &wordings);
+    if (err == ASSAY_OK) {
+        err = put_words(call);
+    }
+    return err == ASSAY_OK ? web_entries_put_waiting(call, &wordings) : err;
+}
+
+enum assay_err web_desk_versions(struct web_desk_call *call)
+{
+    json_t *list = web_desk_list(call, call->out, "drafts");
+    struct store_wordings wordings;
+    enum assay_err err = find_wordings(call, &wordings);
+
+    for (size_t i = err == ASSAY_OK ? wordings.all.count : 0; i-- > 0;) {
+        web_entries_add_drafts(call, &wordings.all.claims[i].id, list);
+    }
+    return err;
 }
 
 enum assay_err web_desk_notes(struct web_desk_call *call)
@@ -58,7 +143,7 @@ enum assay_err web_desk_notes(struct web_desk_call *call)
 
 enum assay_err web_desk_markup(struct web_desk_call *call)
 {
-    const struct export_review_address address = {.room_url = call->url};
+    const struct export_review_address address = {.room_url = call->room->url};
     struct store_row row;
     json_t *markup = NULL;
     enum assay_err err = web_desk_row(call, &row);

@@ -9,6 +9,7 @@
 
 /* The calls of these names. */
 enum assay_err web_desk_chain(struct web_desk_call *call);
+enum assay_err web_desk_versions(struct web_desk_call *call);
 enum assay_err web_desk_notes(struct web_desk_call *call);
 enum assay_err web_desk_markup(struct web_desk_call *call);
 

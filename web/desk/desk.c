@@ -9,6 +9,7 @@
 #include "overview.h"
 #include "session.h"
 #include "similar.h"
+#include "trial.h"
 #include "write_records.h"
 
 #include <sodium.h>
@@ -29,6 +30,7 @@ static const struct route {
     {"chain", web_desk_chain, 0},
     {"close-report", web_desk_close_report, 0},
     {"decline", web_desk_decline, WRITES},
+    {"effect", web_desk_effect, 0},
     {"end", web_desk_end, 0},
     {"fetch", web_desk_fetch, 0},
     {"found", web_desk_found, OPEN | WRITES},
@@ -37,12 +39,14 @@ static const struct route {
     {"invitation", web_desk_invitation, OPEN},
     {"invite", web_desk_invite, WRITES},
     {"join", web_desk_join, OPEN | WRITES},
+    {"last-good", web_desk_last_good, 0},
     {"log", web_desk_log, 0},
     {"login", web_desk_login, OPEN},
     {"markup", web_desk_markup, 0},
     {"matches", web_desk_matches, 0},
     {"notes", web_desk_notes, 0},
     {"overview", web_desk_overview, 0},
+    {"parts", web_desk_parts, 0},
     {"pictured", web_desk_pictured, 0},
     {"records", web_desk_records, 0},
     {"save", web_desk_save, 0},
@@ -50,6 +54,7 @@ static const struct route {
     {"text", web_desk_text, 0},
     {"upload", web_desk_upload, RAW},
     {"version", web_desk_version, 0},
+    {"versions", web_desk_versions, 0},
     {"write", web_desk_write, WRITES},
 };
 
@@ -91,14 +96,14 @@ static enum assay_err enter(struct web_desk_call *call,
 static enum assay_err run_in_batch(struct web_desk_call *call,
                                    web_desk_fn answer)
 {
-    enum assay_err err = store_batch_begin(call->desk->ledger,
-                                           call->request->now_s, &call->batch);
+    const json_t *agreed = json_object_get(call->in, "agreed");
+    enum assay_err err = answer == web_desk_write && agreed != NULL
+                             ? web_desk_begin_agreed(call, agreed)
+                             : web_desk_begin_batch(call);
 
     if (err != ASSAY_OK) {
         return err;
     }
-    call->view = store_batch_view(call->batch);
-    call->unmasked = call->view;
     err = answer(call);
     if (err != ASSAY_OK || call->doc.has_failed) {
         store_batch_abort(call->batch);
@@ -202,16 +207,16 @@ void web_desk_free(struct web_desk *desk)
     }
 }
 
-void web_desk_answer(struct web_desk *desk, const char *url,
+void web_desk_answer(const struct web_room *room,
                      const struct web_request *request,
                      struct web_response *response)
 {
     struct web_desk_call call = {
-        .desk = desk,
-        .url = url,
+        .desk = room->desk,
+        .room = room,
         .request = request,
         .response = response,
-        .caller = {.callers = &desk->callers, .now_s = request->now_s}};
+        .caller = {.callers = &room->desk->callers, .now_s = request->now_s}};
 
     response->status = 200;
     response->exposure = WEB_PRIVATE;

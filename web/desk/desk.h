@@ -7,6 +7,7 @@
 #define ASSAY_WEB_DESK_DESK_H
 
 #include "../request.h"
+#include "../room/room.h"
 #include "protocol/id.h"
 #include "store/ledger.h"
 
@@ -25,9 +26,9 @@ enum assay_err web_desk_new(struct store_ledger *ledger,
 void web_desk_stop(struct web_desk *desk);
 void web_desk_free(struct web_desk *desk);
 
-/* url is the room's public address. Works on any thread that has no view open,
- * and may block for a minute. */
-void web_desk_answer(struct web_desk *desk, const char *url,
+/* Answers for the room's desk. Works on any thread that has no view open, and
+ * may block for a minute. */
+void web_desk_answer(const struct web_room *room,
                      const struct web_request *request,
                      struct web_response *response);
 

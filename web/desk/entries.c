@@ -11,7 +11,7 @@
 /* From an answer to its objection, to the verdict, to the claim. */
 #define STEPS_TO_CLAIM 3
 
-/* Notes in one list; older ones are left out. */
+/* Notes or drafts in one list; older ones are left out. */
 #define NOTES_MAX 200
 
 /* Waiting checks in one list; later ones show when these are done. */
@@ -19,7 +19,7 @@
 
 struct waiting_list {
     struct web_desk_call *call;
-    const struct assay_id *claim;
+    const struct store_wordings *wordings;
     json_t *list;
 };
 
@@ -82,6 +82,49 @@ static bool next_on(struct web_desk_call *call, const struct assay_id *on,
     return err == ASSAY_OK;
 }
 
+static void add_all_on(struct web_desk_call *call, const struct assay_id *on,
+                       enum assay_kind kind, json_t *list)
+{
+    struct store_row row = {.lsn = 0};
+
+    while (next_on(call, on, kind, &row)) {
+        if (json_array_size(list) >= NOTES_MAX) {
+            (void)json_array_remove(list, 0);
+        }
+        fmt_doc_add(&call->doc, list, whole(call, &row));
+    }
+}
+
+/* Says how an entry stands to the wordings of its claim. Returns whether it is
+ * a verdict that can't go out, because its draft claim was reworded. */
+static bool put_wording(struct web_desk_call *call, json_t *entry,
+                        const struct store_row *row, struct store_row *claim)
+{
+    const uint64_t kind = row->record.payload.kind;
+    struct store_wordings wordings;
+    struct store_stage stage;
+    struct assay_id published;
+
+    if (claim == NULL ||
+        web_entries_wordings(call, &claim->record.id, &wordings) != ASSAY_OK) {
+        return false;
+    }
+    const bool is_stranded =
+        kind == ASSAY_KIND_VERDICT &&
+        store_stage_of(call->view, claim, &stage) == ASSAY_OK &&
+        stage.is_replaced;
+    if (!assay_id_equal(&wordings.current, &claim->record.id)) {
+        fmt_doc_put(&call->doc, entry, "wording",
+                    web_entry_of(call, &wordings.current));
+    }
+    fmt_doc_put_bool(&call->doc, entry, "is_stranded", is_stranded);
+    fmt_doc_put_bool(&call->doc, entry, "is_rewording",
+                     kind == ASSAY_KIND_CLAIM && wordings.all.count > 1 &&
+                         store_wordings_public(call->view, &claim->record.id,
+                                               &published) == ASSAY_OK);
+    return is_stranded;
+}
+
 static void add_waiting(void *context, const struct web_waiting *waiting)
 {
     const struct waiting_list *to = context;
@@ -91,14 +134,19 @@ static void add_waiting(void *context, const struct web_waiting *waiting)
     if (json_array_size(to->list) == WAITING_MAX) {
         return;
     }
-    if (to->claim != NULL && !(move_to_claim(call->view, &claim) &&
-                               assay_id_equal(&claim.record.id, to->claim))) {
+    const bool has_claim = move_to_claim(call->view, &claim);
+    if (to->wordings != NULL &&
+        !(has_claim &&
+          assay_joining_index(&to->wordings->all, &claim.record.id) <
+              to->wordings->all.count)) {
         return;
     }
     json_t *entry = web_entry(call, waiting->item.row);
+    const bool is_stranded =
+        put_wording(call, entry, waiting->item.row, has_claim ? &claim : NULL);
     web_waiting_put(&call->doc, entry, waiting);
     fmt_doc_put_bool(&call->doc, entry, "may_approve",
-                     waiting->approvals.lacking > 0 &&
+                     waiting->approvals.lacking > 0 && !is_stranded &&
                          call->me.role == ASSAY_ROLE_EDITOR &&
                          !assay_validity_same_person(
                              &call->me, waiting->item.validity.authority) &&
@@ -181,8 +229,13 @@ json_t *web_entry_of_chain(struct web_desk_call *call,
     for (size_t i = 0; i < chain->joined_count; i++) {
         add_verdicts(call, &chain->joined[i], verdicts);
     }
-    web_entries_add_notes(call, &chain->item.id,
-                          web_desk_list(call, entry, "notes"));
+    json_t *notes = web_desk_list(call, entry, "notes");
+    for (size_t i = chain->joined_count + 1; i-- > 0;) {
+        if (store_wordings_have(chain, store_chain_at(chain, i))) {
+            web_entries_add_notes(call, &store_chain_at(chain, i)->item.id,
+                                  notes);
+        }
+    }
     return entry;
 }
 
@@ -215,14 +268,7 @@ bool web_entry_is_live(struct web_desk_call *call, struct store_row *row)
 void web_entries_add_notes(struct web_desk_call *call,
                            const struct assay_id *on, json_t *list)
 {
-    struct store_row row = {.lsn = 0};
-
-    while (next_on(call, on, ASSAY_KIND_NOTE, &row)) {
-        if (json_array_size(list) >= NOTES_MAX) {
-            (void)json_array_remove(list, 0);
-        }
-        fmt_doc_add(&call->doc, list, whole(call, &row));
-    }
+    add_all_on(call, on, ASSAY_KIND_NOTE, list);
 }
 
 void web_entries_add_draft(struct web_desk_call *call,
@@ -248,20 +294,65 @@ void web_entries_add_draft(struct web_desk_call *call,
     }
 }
 
-enum assay_err web_entries_put_waiting(struct web_desk_call *call,
-                                       const struct assay_id *claim)
+void web_entries_add_drafts(struct web_desk_call *call,
+                            const struct assay_id *on, json_t *list)
 {
-    struct waiting_list to = {call, claim,
-                              web_desk_list(call, call->out, "waiting")};
-    struct store_row row;
+    add_all_on(call, on, ASSAY_KIND_DRAFT, list);
+}
 
-    if (claim == NULL) {
-        return web_waiting_each(call->view, &call->me.team, WEB_WAITING_CHECKS,
-                                add_waiting, &to);
-    }
+enum assay_err web_entries_wordings(struct web_desk_call *call,
+                                    const struct assay_id *claim,
+                                    struct store_wordings *wordings_out)
+{
+    struct store_row row;
     enum assay_err err = store_view_by_id(call->view, claim, &row);
-    return err == ASSAY_OK ? web_waiting_on(call->view, &row, add_waiting, &to)
-                           : err;
+
+    return err == ASSAY_OK
+               ? store_wordings_find(call->view, claim,
+                                     web_desk_is_ours(call, &row.record)
+                                         ? STORE_FOR_DESK
+                                         : STORE_FOR_PUBLIC,
+                                     wordings_out)
+               : err;
+}
+
+void web_entries_put_rewordings(struct web_desk_call *call,
+                                const struct store_wordings *wordings)
+{
+    json_t *list = web_desk_list(call, call->out, "rewordings");
+
+    for (size_t i = 0; i < wordings->all.count; i++) {
+        const struct assay_id *claim = &wordings->all.claims[i].id;
+        struct store_row row;
+        uint64_t cursor = 0;
+        enum assay_err err;
+
+        while ((err = store_refs_next(call->view, claim, ASSAY_KIND_LINK,
+                                      &cursor, &row)) == ASSAY_OK) {
+            const struct assay_id *old =
+                assay_record_about(&row.record, ASSAY_REL_REPLACES);
+
+            if (old != NULL && assay_record_is_on(&row.record, claim) &&
+                assay_joining_index(&wordings->all, old) <
+                    wordings->all.count &&
+                web_entry_is_live(call, &row)) {
+                fmt_doc_add(&call->doc, list, whole(call, &row));
+            }
+        }
+        call->doc.has_failed |= web_desk_walked(err) != ASSAY_OK;
+    }
+}
+
+enum assay_err web_entries_put_waiting(struct web_desk_call *call,
+                                       const struct store_wordings *wordings)
+{
+    struct waiting_list to = {call, wordings,
+                              web_desk_list(call, call->out, "waiting")};
+
+    return wordings == NULL
+               ? web_waiting_each(call->view, &call->me.team,
+                                  WEB_WAITING_CHECKS, add_waiting, &to)
+               : web_waiting_on(call->view, wordings, add_waiting, &to);
 }
 
 void web_entries_finish(struct web_desk_call *call)

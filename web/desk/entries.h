@@ -7,7 +7,7 @@
 #define ASSAY_WEB_DESK_ENTRIES_H
 
 #include "call.h"
-#include "store/chain/chain.h"
+#include "store/fact_check/wordings.h"
 
 /* A whole record, with the claim that it bears on. */
 json_t *web_entry(struct web_desk_call *call, struct store_row *row);
@@ -32,9 +32,22 @@ void web_entries_add_notes(struct web_desk_call *call,
 void web_entries_add_draft(struct web_desk_call *call,
                            const struct assay_id *on, json_t *list);
 
-/* Puts what waits: on one claim, or with NULL on any. */
+/* Adds the desk's newest drafts on a record, oldest first. */
+void web_entries_add_drafts(struct web_desk_call *call,
+                            const struct assay_id *on, json_t *list);
+
+/* Finds a claim's wordings. Only the member's own desk's drafts count. */
+enum assay_err web_entries_wordings(struct web_desk_call *call,
+                                    const struct assay_id *claim,
+                                    struct store_wordings *wordings_out);
+
+/* Puts the links by which the wordings replace each other. */
+void web_entries_put_rewordings(struct web_desk_call *call,
+                                const struct store_wordings *wordings);
+
+/* Puts what waits: on one check, or with NULL on any. */
 enum assay_err web_entries_put_waiting(struct web_desk_call *call,
-                                       const struct assay_id *claim);
+                                       const struct store_wordings *wordings);
 
 /* Gives each record in out its signed bytes, so that the browser need not
  * believe the JSON, and each challenge its answer. */

@@ -76,6 +76,22 @@ static enum assay_err touch_log(struct store_view *view,
     return web_desk_walked(err);
 }
 
+/* Keeps each check once, in its current wording. */
+static struct recent current_of(struct web_desk_call *call,
+                                const struct recent *touched)
+{
+    struct recent current = {.count = 0};
+    struct store_wordings wordings;
+
+    for (size_t i = 0; i < touched->count; i++) {
+        if (web_entries_wordings(call, &touched->list[i].claim, &wordings) ==
+            ASSAY_OK) {
+            touch(&current, &wordings.current, touched->list[i].lsn);
+        }
+    }
+    return current;
+}
+
 static enum assay_err put_claims(struct web_desk_call *call)
 {
     const struct store_log_query query = {.team = &call->me.team};
@@ -90,6 +106,7 @@ static enum assay_err put_claims(struct web_desk_call *call)
         err = store_log_next_of(call->view, &query, &after, &log);
         err = err == ASSAY_OK ? touch_log(call->view, &log, &recent) : err;
     }
+    recent = current_of(call, &recent);
     for (size_t i = 0; i < recent.count; i++) {
         if (store_view_by_id(call->view, &recent.list[i].claim, &row) ==
                 ASSAY_OK &&

@@ -56,8 +56,8 @@ static bool is_own_origin(const struct web_desk_call *call, const char *origin)
 
     return origin != NULL && url.scheme.len > 0 &&
            ((host != NULL && strcmp(origin + url.scheme.len, host) == 0) ||
-            (strncmp(call->url, origin, strlen(origin)) == 0 &&
-             call->url[strlen(origin)] == '/'));
+            (strncmp(call->room->url, origin, strlen(origin)) == 0 &&
+             call->room->url[strlen(origin)] == '/'));
 }
 
 bool web_session_read(const struct web_desk *desk,

@@ -3,9 +3,11 @@
 
 #include "invitations.h"
 #include "protocol/kinds/body.h"
+#include "protocol/rules/holding.h"
 #include "store/desk/stage.h"
 #include "store/teams/access_entries.h"
 #include "store/teams/hosted.h"
+#include "store/write/trial.h"
 
 /* Records in one call. Other writers wait while their signatures are checked.
  */
@@ -30,11 +32,10 @@ static enum assay_err refuse_record(struct web_desk_call *call,
         call, err == ASSAY_E_LIMIT ? WEB_TOO_LONG : WEB_INVALID, detail);
 }
 
-static enum assay_err read_posted(struct web_desk_call *call, size_t index,
+static enum assay_err read_posted(struct web_desk_call *call,
+                                  const json_t *pair, bool is_trial,
                                   struct posted *posted)
 {
-    const json_t *pair =
-        json_array_get(json_object_get(call->in, "records"), index);
     const struct assay_bytes envelope = web_desk_base64(
         json_array_get(pair, 0), posted->envelope, sizeof(posted->envelope));
     const struct assay_bytes body = web_desk_base64(
@@ -45,7 +46,8 @@ static enum assay_err read_posted(struct web_desk_call *call, size_t index,
         return ASSAY_E_MALFORMED;
     }
     enum assay_err err =
-        assay_record_open(envelope, body, &posted->record, &fault);
+        is_trial ? assay_record_parse(envelope, body, &posted->record, &fault)
+                 : assay_record_open(envelope, body, &posted->record, &fault);
     if (err == ASSAY_OK) {
         err = assay_body_check(&posted->record, &fault);
     }
@@ -95,6 +97,25 @@ static enum assay_err check_place(struct web_desk_call *call,
     return ASSAY_OK;
 }
 
+/* Where a team keeps no drafts, its sources are public from the start, and
+ * their authors can still remove them. */
+static bool takes_down(struct store_view *view,
+                       const struct assay_record *record)
+{
+    const struct assay_id *on = assay_record_about(record, ASSAY_REL_ON);
+    struct store_stage stage;
+    struct store_row row;
+
+    if (record->payload.kind != ASSAY_KIND_RETRACT || on == NULL ||
+        store_stage_find(view, on, &row, &stage) != ASSAY_OK || stage.waits) {
+        return false;
+    }
+    const uint64_t kind = row.record.payload.kind;
+    return kind == ASSAY_KIND_CLAIM || kind == ASSAY_KIND_VERDICT ||
+           ((kind == ASSAY_KIND_SOURCE || kind == ASSAY_KIND_CAPTURE) &&
+            assay_holding_is_marked(&row.record));
+}
+
 static enum assay_err check_author(struct web_desk_call *call,
                                    const struct assay_record *record)
 {
@@ -107,6 +128,11 @@ static enum assay_err check_author(struct web_desk_call *call,
         return web_desk_refuse(
             call, WEB_FORBIDDEN,
             "The key may not sign this record for your desk.");
+    }
+    if (by->role != ASSAY_ROLE_EDITOR && takes_down(call->view, record)) {
+        return web_desk_refuse(
+            call, WEB_FORBIDDEN,
+            "Only an editor can take down what is published.");
     }
     return kind == ASSAY_KIND_ROTATE ? ASSAY_OK : check_place(call, record);
 }
@@ -135,11 +161,12 @@ static enum assay_err put(struct web_desk_call *call,
 }
 
 /* A record that is held was sent again after a lost answer. */
-static enum assay_err take(struct web_desk_call *call, size_t index)
+static enum assay_err take(struct web_desk_call *call, const json_t *pair,
+                           bool is_trial)
 {
     struct posted posted;
     struct store_row held;
-    enum assay_err err = read_posted(call, index, &posted);
+    enum assay_err err = read_posted(call, pair, is_trial, &posted);
 
     if (err == ASSAY_OK) {
         err = store_view_by_id(call->view, &posted.record.id, &held);
@@ -196,19 +223,33 @@ static enum assay_err check_outcome(struct web_desk_call *call,
     return web_desk_walked(err);
 }
 
-enum assay_err web_desk_write(struct web_desk_call *call)
+static enum assay_err take_all(struct web_desk_call *call,
+                               const json_t *records, bool is_trial)
 {
-    const size_t count = json_array_size(json_object_get(call->in, "records"));
+    const size_t count = json_array_size(records);
     const uint64_t after_lsn = store_view_last_lsn(call->view);
 
     if (count == 0 || count > RECORDS_MAX) {
         return count == 0 ? ASSAY_E_MALFORMED : ASSAY_E_LIMIT;
     }
-    enum assay_err err = web_desk_spend(call, WEB_COST_RECORD, count);
+    enum assay_err err =
+        is_trial ? ASSAY_OK : web_desk_spend(call, WEB_COST_RECORD, count);
     for (size_t i = 0; err == ASSAY_OK && i < count; i++) {
-        err = take(call, i);
+        err = take(call, json_array_get(records, i), is_trial);
     }
     return err == ASSAY_OK ? check_outcome(call, after_lsn) : err;
+}
+
+enum assay_err web_desk_write(struct web_desk_call *call)
+{
+    return take_all(call, json_object_get(call->in, "records"), false);
+}
+
+enum assay_err web_desk_write_unsigned(struct web_desk_call *call,
+                                       const json_t *records)
+{
+    store_trial_mark(call->batch);
+    return take_all(call, records, true);
 }
 
 enum assay_err web_desk_found(struct web_desk_call *call)
@@ -217,7 +258,9 @@ enum assay_err web_desk_found(struct web_desk_call *call)
     struct store_access code = store_access_named(
         STORE_ACCESS_CODE, secret.len > 0 ? secret : assay_bytes_of(""));
     struct posted found;
-    enum assay_err err = read_posted(call, 0, &found);
+    enum assay_err err = read_posted(
+        call, json_array_get(json_object_get(call->in, "records"), 0), false,
+        &found);
 
     if (err != ASSAY_OK || found.record.payload.kind != ASSAY_KIND_FOUND) {
         return err == ASSAY_OK ? ASSAY_E_MALFORMED : err;

@@ -13,4 +13,9 @@
 enum assay_err web_desk_write(struct web_desk_call *call);
 enum assay_err web_desk_found(struct web_desk_call *call);
 
+/* Puts records into the call's batch without checking their signatures. The
+ * batch can then only be aborted. */
+enum assay_err web_desk_write_unsigned(struct web_desk_call *call,
+                                       const json_t *records);
+
 #endif

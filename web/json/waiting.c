@@ -128,6 +128,16 @@ static bool has_edited_copy(struct store_view *view, const struct assay_id *id)
     return false;
 }
 
+static bool is_replaced_draft(struct store_view *view,
+                              const struct assay_id *id)
+{
+    struct store_stage stage;
+    struct store_row row;
+
+    return id != NULL && store_stage_find(view, id, &row, &stage) == ASSAY_OK &&
+           stage.waits && stage.is_replaced;
+}
+
 /* Whether a record may still go out: nothing does that is on a dropped draft.
  * What is on a reworded one is still somebody's work. */
 static bool is_alive(struct store_view *view, const struct store_row *row)
@@ -143,6 +153,13 @@ static bool is_alive(struct store_view *view, const struct store_row *row)
     if (row->record.payload.kind == ASSAY_KIND_SCHEDULE) {
         return store_schedule_of(view, row, &schedule) != ASSAY_OK ||
                schedule.state != STORE_SCHEDULE_OVER;
+    }
+    /* A link to or from a draft's old wording never goes out by itself. */
+    if (row->record.payload.kind == ASSAY_KIND_LINK &&
+        (is_replaced_draft(view, on) ||
+         is_replaced_draft(
+             view, assay_record_about(&row->record, ASSAY_REL_REPLACES)))) {
+        return false;
     }
     return on == NULL ||
            store_stage_find(view, on, &target, &stage) != ASSAY_OK ||
@@ -329,15 +346,24 @@ enum assay_err web_waiting_each(struct store_view *view,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
-enum assay_err web_waiting_on(struct store_view *view, struct store_row *claim,
+enum assay_err web_waiting_on(struct store_view *view,
+                              const struct store_wordings *wordings,
                               web_waiting_fn visit, void *context)
 {
     const struct walk walk = {view, visit, context};
     struct store_lsn_set shown = {.count = 0};
     enum assay_err err = store_lsn_set_init(&shown, store_view_last_lsn(view));
 
-    if (err == ASSAY_OK) {
-        err = add_around(&walk, claim, &shown);
+    /* The current wording comes first, since it takes the others' sources. */
+    for (size_t i = 0; err == ASSAY_OK && i <= wordings->all.count; i++) {
+        struct store_row claim;
+
+        err = store_view_by_id(
+            view, i == 0 ? &wordings->current : &wordings->all.claims[i - 1].id,
+            &claim);
+        if (err == ASSAY_OK) {
+            err = add_around(&walk, &claim, &shown);
+        }
     }
     store_lsn_set_clear(&shown);
     return err;

@@ -8,6 +8,7 @@
 #include "record.h"
 #include "store/desk/schedule.h"
 #include "store/desk/stage.h"
+#include "store/fact_check/wordings.h"
 
 /* Editors that an entry names. */
 #define WEB_EDITORS_MAX 32
@@ -34,10 +35,11 @@ enum assay_err web_waiting_each(struct store_view *view,
                                 enum web_waiting_unit unit,
                                 web_waiting_fn visit, void *context);
 
-/* The same for a claim and what names it, without reading the desk's other
- * checks. */
+/* The same for a claim's wordings and what names them, without reading the
+ * desk's other checks. */
 ASSAY_MUST_CHECK
-enum assay_err web_waiting_on(struct store_view *view, struct store_row *claim,
+enum assay_err web_waiting_on(struct store_view *view,
+                              const struct store_wordings *wordings,
                               web_waiting_fn visit, void *context);
 
 /* Puts the members that assay-waiting/1 adds to a whole record. */

@@ -125,7 +125,7 @@ void web_answer(const struct web_room *room, const struct web_request *request,
     } else if (is_below(request, ASSETS)) {
         err = answer_asset(request, response);
     } else if (room->desk != NULL && web_is_desk_call(request)) {
-        web_desk_answer(room->desk, room->url, request, response);
+        web_desk_answer(room, request, response);
     } else if (room->desk != NULL && is_below(request, "/desk")) {
         err = answer_app(request, response);
     } else {
