@@ -18,6 +18,8 @@ const PEOPLE = [
 const url = "https://stats.example/";
 const at = Math.floor(Date.now() / 1000) + 86400;
 const desk = await newDesk("Harbor");
+let wordingCount = 0;
+const newWording = () => `Boats${++wordingCount}.`;
 
 async function inBrowser(...person) {
   const member = await hire(desk, ...person);
@@ -28,6 +30,7 @@ async function inBrowser(...person) {
     source: (claim) => member.source({ claim, stance: "refutes", place: { url } }),
     verdict: async (claim) =>
       (await member.verdict({ claim, rating: "false", rationale: "No." })).id,
+    reword: (claim) => member.reword(claim, { text: newWording() }),
     approve: member.approve,
     publish: member.publish,
     schedule: async (id) => (await member.publish(id, { at })).schedule,
@@ -44,6 +47,7 @@ async function atCommandLine(name, role, signoffs) {
     claim: () => run("claim add --text Boats."),
     source: (id) => run(`source add ${id} --stance refutes --url ${url}`),
     verdict: (id) => run(`verdict add ${id} --rating false --rationale No.`),
+    reword: (id) => run(`claim correct ${id} --text ${newWording()}`),
     approve: (id) => run(`endorse ${id}`),
     publish: (id) => run(`publish ${id}`),
     schedule: (id) => run(`publish ${id} --at ${at}`),

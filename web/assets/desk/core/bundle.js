@@ -8,6 +8,7 @@ import { KIND, RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
 import { expect, need } from "./error.js";
 import { recordOf } from "./evidence.js";
+import { endsOf, wordingsOf } from "./wordings.js";
 
 /** @import { SignedRecord } from "../../verify/record.js" */
 /** @import { Json } from "./evidence.js" */
@@ -24,21 +25,29 @@ export function checkSeen({ seen }, record) {
 /**
  * @param {SignedRecord} part
  * @param {SignedRecord} whole A record that is published.
+ * @param {Set<string>} wordings Those of the check's claim.
  */
-function goesWith(part, whole) {
+function goesWith(part, whole, wordings) {
   const isVerdict = whole.kind === KIND.verdict;
   const claim = isVerdict ? named(whole, on)[0] : whole.id;
   const isCheck = isVerdict || whole.kind === KIND.claim;
+  /** @param {string} id */
+  const isWording = (id) =>
+    id === claim || (wordings.has(claim) && wordings.has(id));
   switch (part.kind) {
     case KIND.claim:
       return part.id === claim;
     case KIND.source:
       return (
-        (isCheck && named(part, on).includes(claim)) ||
+        (isCheck && named(part, on).some(isWording)) ||
         named(whole, cites).includes(part.id)
       );
     case KIND.link:
-      return isCheck && part.about.some(({ id }) => id === claim);
+      return (
+        isCheck &&
+        (part.about.some(({ id }) => id === claim) ||
+          endsOf(part).filter(isWording).length === 2)
+      );
     case KIND.endorse:
       return named(part, on).includes(whole.id);
     case KIND.capture:
@@ -63,9 +72,13 @@ export function releasesOf(member, entry, bundle) {
   /** @type {SignedRecord[]} */
   const parts = bundle.records.map(recordOf);
   const reached = [recordOf(entry)];
+  const [claim = reached[0].id] = named(reached[0], on);
+  const wordings = wordingsOf(claim, bundle.rewordings ?? []);
   for (const part of parts) {
     // The node lists each part after the record that takes it along.
-    expect(reached.some((one) => one.id === part.id || goesWith(part, one)));
+    expect(
+      reached.some((r) => r.id === part.id || goesWith(part, r, wordings)),
+    );
     reached.push(part);
     const isBare =
       part.kind === KIND.endorse && part.body && !bodyOf(part)?.note;

@@ -29,7 +29,8 @@ import * as input from "./input.js";
  *   topics?: string[], places?: Place[]}} Claim
  * @typedef {{claim: string, stance: string, place: Place, note?: Typed}} Source
  * @typedef {{claim: string, rating: string, rationale: string, label?: Typed,
- *   lang?: Typed, url?: Typed, cites?: Ids, supersedes?: Ids, restsOn?: Ids,
+ *   lang?: Typed, url?: Typed, published?: Typed, cites?: Ids,
+ *   supersedes?: Ids, restsOn?: Ids,
  *   change?: {cause: string, what: string} | null}} Verdict
  * @typedef {{name?: Typed, url?: Typed, contact?: Typed, signoffs?: number,
  *   words?: Record<string, string>}} Profile
@@ -81,6 +82,12 @@ export const reply = (kind, on, text, more = []) => ({
   about: [[RELATION.on, input.hex(on)], ...more],
 });
 
+/** @type {(id: string, reason: Typed, erase?: boolean) => Draft} */
+export function retraction(id, reason, erase = false) {
+  const erases = erase ? naming(RELATION.erases, id) : [];
+  return reply(KIND.retract, id, words("reason", reason), erases);
+}
+
 /** @type {(claim: Claim) => Draft} */
 export function claim({ topics = [], places = [], ...said }) {
   const names = new Set(topics.map((topic) => input.name("topics", topic)));
@@ -98,13 +105,21 @@ export function claim({ topics = [], places = [], ...said }) {
   };
 }
 
+/**
+ * The fields of a source that say how it bears on the claim.
+ * @type {(stance: string, note: Typed) => Fields}
+ */
+export const bearing = (stance, note) => ({
+  6: input.choice("stance", stance, STANCES),
+  7: input.text("note", note),
+});
+
 /** @type {(source: Source) => Draft} */
 export const source = (said) => ({
   kind: KIND.source,
   body: {
     ...placeFields(said.place),
-    6: input.choice("stance", said.stance, STANCES),
-    7: input.text("note", said.note),
+    ...bearing(said.stance, said.note),
   },
   about: [
     ...naming(RELATION.on, said.claim),
@@ -121,6 +136,7 @@ export const verdict = ({ change, ...said }) => ({
     3: input.language("lang", said.lang),
     4: words("rationale", said.rationale),
     5: input.url("url", said.url),
+    6: input.date("published", said.published),
     ...(change && {
       7: mapOf({
         1: input.choice("cause", change.cause, ["error", "new-facts"]),
@@ -136,15 +152,17 @@ export const verdict = ({ change, ...said }) => ({
   ],
 });
 
-/** @type {(on: string, relation: string, other: string) => Draft} */
-export function link(on, relation, other) {
+/**
+ * @type {(on: string, relation: string, other: string, note?: Typed) => Draft}
+ */
+export function link(on, relation, other, note) {
   const number = input.choice("relation", relation, [
     "same-as", "contradicts", "part-of", "translation-of", "repeats",
     "replaces", "apart",
   ]);
   input.required("other", on === other ? undefined : other);
   const more = naming(RELATION.sameAs - 1 + number, other);
-  return reply(KIND.link, on, undefined, more);
+  return reply(KIND.link, on, input.text("note", note), more);
 }
 
 /** @type {(type: string, on: string, value: unknown) => Draft} */

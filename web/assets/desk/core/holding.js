@@ -3,9 +3,11 @@
 // Decides which new records wait in the desk (records.md, 12.1).
 import { formatId } from "../../verify/id.js";
 import { KIND, RELATION, isAuthorityKind } from "../../verify/kinds.js";
+import { named } from "../../verify/payload.js";
 import { LIST_MAX } from "../../verify/shapes.js";
 import { heldFor, naming } from "./drafts.js";
 import { need } from "./error.js";
+import { recordOf } from "./evidence.js";
 import { hex } from "./input.js";
 import { entriesOf } from "./member.js";
 import { write } from "./turns.js";
@@ -58,19 +60,39 @@ export async function mark(batch, draft, mustWait = false) {
 }
 
 /**
- * Refuses what readers would ignore (records.md, 9.2 and 9.5).
+ * Whether withdrawing a record takes down what is published. Where a team keeps
+ * no drafts, its sources are public from the start, and still their authors'.
+ * @param {Json} entry
+ */
+const isPublished = (entry) =>
+  !waits(entry) &&
+  (["claim", "verdict"].includes(entry.kind) ||
+    (["source", "capture"].includes(entry.kind) &&
+      named(recordOf(entry), RELATION.heldFor).length > 0));
+
+/** @param {Json} entry */
+export const isFinal = (entry) =>
+  isAuthorityKind(entry.kind_number) ||
+  ["publish", "retract"].includes(entry.kind);
+
+/**
+ * @param {{team: string, role: string, key: string}} me
+ * @param {Json} entry Or a record in brief.
+ */
+export const mayRetract = (me, entry) =>
+  entry.speaker?.team === me.team &&
+  (me.role === "editor" ||
+    (hex(entry.key) === hex(me.key) && !isPublished(entry)));
+
+/**
+ * Refuses what readers would ignore (records.md, 9.2 and 9.5), or the node.
  * @type {(member: Member, draft: Draft, on: Json) => void}
  */
 function checkRight({ me }, { kind, about }, on) {
-  const isOurs = on?.speaker?.team === me.team;
-  const isEditor = isOurs && me.role === "editor";
+  const isEditor = on?.speaker?.team === me.team && me.role === "editor";
   if (kind === KIND.retract) {
-    const isFinal =
-      isAuthorityKind(on.kind_number) ||
-      ["publish", "retract"].includes(on.kind);
-    const isOwn = isOurs && hex(on.key) === hex(me.key);
-    need(!isFinal, "invalid", "This kind of record can't be withdrawn.");
-    need(isEditor || isOwn, "forbidden", "Ask its author or an editor.");
+    need(!isFinal(on), "invalid", "This kind of record can't be withdrawn.");
+    need(mayRetract(me, on), "forbidden", "Ask an editor of its desk.");
   }
   if (about.some(([relation]) => relation === RELATION.reviews)) {
     need(isEditor, "forbidden", "Only an editor of its desk can do this.");
@@ -78,12 +100,18 @@ function checkRight({ me }, { kind, about }, on) {
 }
 
 /**
+ * Signs a record that the member may write, and returns its id.
+ * @type {(batch: Batch, draft: Draft) => Promise<string>}
+ */
+export async function add(batch, draft) {
+  const marked = await mark(batch, draft);
+  checkRight(batch.member, draft, marked.named(RELATION.on)[0]);
+  return batch.sign(marked.draft);
+}
+
+/**
  * Writes one record, and returns its id.
  * @type {(member: Member, draft: Draft) => Promise<string>}
  */
 export const say = (member, draft) =>
-  write(member, draft, async (batch) => {
-    const marked = await mark(batch, draft);
-    checkRight(member, draft, marked.named(RELATION.on)[0]);
-    return batch.sign(marked.draft);
-  });
+  write(member, draft, (batch) => add(batch, draft));

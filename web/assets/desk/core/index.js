@@ -5,6 +5,8 @@
 import { KIND, RELATION } from "../../verify/kinds.js";
 import * as captures from "./captures.js";
 import * as drafts from "./drafts.js";
+import { editSource, reword } from "./editing.js";
+import { need } from "./error.js";
 import { say } from "./holding.js";
 import { answerTo, askToJoin, grantsOf } from "./joining.js";
 import { entryOf, readGrant } from "./member.js";
@@ -15,12 +17,17 @@ import { asRoot, found, revoke } from "./team.js";
 import { acceptLoss } from "./turns.js";
 import * as views from "./views.js";
 import { Wire } from "./wire.js";
+import { withdraw } from "./withdrawing.js";
 
 export { DeskError } from "./error.js";
+export { mayRetract } from "./holding.js";
+export { blankSigner } from "./rehearsal.js";
 
 /** @import { Member, Memory } from "./member.js" */
+/** @import { Rehearsal, Trial } from "./rehearsal.js" */
 /** @import { Ending } from "./team.js" */
 /** @typedef {import("./seal.js").Signer} Signer */
+/** @typedef {ReturnType<typeof acting>} Acts */
 /** @typedef {ReturnType<typeof connect>} DeskNode */
 /** @typedef {Awaited<ReturnType<DeskNode["login"]>>} Desk */
 
@@ -36,6 +43,7 @@ const reading = (member) => ({
   similar: views.similar.bind(null, member),
   matches: views.matches.bind(null, member),
   notes: views.notes.bind(null, member),
+  versions: views.versions.bind(null, member),
   signedBy: views.signedBy.bind(null, member),
   captureText: captures.captureText.bind(null, member),
   captureBytes: captures.captureBytes.bind(null, member),
@@ -66,14 +74,15 @@ function writing(member) {
     verdict: judge.bind(null, member),
     approve: approve.bind(null, member),
     publish: publish.bind(null, member),
+    reword: reword.bind(null, member),
+    editSource: editSource.bind(null, member),
+    withdraw: withdraw.bind(null, member),
     /**
      * @param {string} id
      * @param {string} reason
      */
-    retract: async (id, reason, { erase = false } = {}) => {
-      const erases = erase ? naming(RELATION.erases, id) : [];
-      return reasoned(KIND.retract, id, reason, erases);
-    },
+    retract: async (id, reason, { erase = false } = {}) =>
+      say(member, drafts.retraction(id, reason, erase)),
     /** @type {(id: string, why: string, ids?: string[]) => Promise<string>} */
     challenge: async (id, reason, cites) =>
       reasoned(KIND.challenge, id, reason, naming(RELATION.cites, cites)),
@@ -117,6 +126,36 @@ const managing = (member) => ({
 });
 
 /**
+ * The calls that sign one write and do nothing else, so they can be tried.
+ * @param {Member} member
+ */
+function acting(member) {
+  const { verdict, approve, publish, reword, editSource, withdraw, retract } =
+    writing(member);
+  const { revoke } = managing(member);
+  return {
+    verdict, approve, publish, reword, editSource, withdraw, retract, revoke,
+  };
+}
+
+/** @param {Member} member */
+const trying = (member) => ({
+  /**
+   * @param {(acts: Acts) => Promise<unknown>} act
+   * @param {{lang?: string, page?: boolean}} [options]
+   */
+  async effect(act, options) {
+    /** @type {Rehearsal} */
+    const rehearsal = { ...options };
+    await act(acting({ ...member, rehearsal }));
+    need(rehearsal.trial, "invalid", "There is nothing to try.");
+    return rehearsal.trial;
+  },
+  /** @param {Trial} agreed */
+  agreeing: (agreed) => acting({ ...member, agreed }),
+});
+
+/**
  * @param {URL | string} url The node's /desk/api/.
  * @param {{memory?: Memory, send?: typeof fetch}} options
  */
@@ -140,7 +179,12 @@ export function connect(url, options = {}) {
       const call = wire.as(signer, grant);
       const me = await readGrant(call, grant, signer.publicKey);
       const member = { call, memory, signer, me, seen: new Set() };
-      return { ...reading(member), ...writing(member), ...managing(member) };
+      return {
+        ...reading(member),
+        ...writing(member),
+        ...managing(member),
+        ...trying(member),
+      };
     },
   };
 }

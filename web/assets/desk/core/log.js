@@ -77,6 +77,10 @@ export class Batch {
     this.holds = holds;
     /** @type {Sealed[]} */
     this.records = [];
+    /** @type {Sealed[] | undefined} What has the effect, if records don't. */
+    this.tried = undefined;
+    /** @type {{subject?: string, claim?: string, at?: number}} For a trial. */
+    this.aim = {};
   }
 
   /** @type {(seq: number) => Promise<Head[]>} */

@@ -10,6 +10,7 @@ import { hex } from "./input.js";
 import { keyOf } from "./seal.js";
 
 /** @import { Json } from "./evidence.js" */
+/** @import { Rehearsal, Trial } from "./rehearsal.js" */
 /** @import { Signer } from "./seal.js" */
 /** @import { Call } from "./wire.js" */
 /** @typedef {Pick<Storage, "getItem" | "setItem" | "removeItem">} Memory */
@@ -22,6 +23,8 @@ import { keyOf } from "./seal.js";
  * @property {Grant} me
  * @property {Set<string>} seen What a chain has shown or this client wrote.
  * @property {boolean} [holds] Whether the last overview said that drafts wait.
+ * @property {Rehearsal} [rehearsal] Then a write is only tried.
+ * @property {Trial} [agreed] Then a write has this effect, or fails.
  */
 
 /** @type {(call: Call, ids: string[]) => Promise<Json[]>} */

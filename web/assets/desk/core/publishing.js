@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Judging, approving and publishing, now or at a set hour (records.md, 12).
+import { fromHex } from "../../verify/bytes.js";
 import { formatId } from "../../verify/id.js";
 import { KIND, RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
@@ -9,9 +10,11 @@ import * as drafts from "./drafts.js";
 import { need } from "./error.js";
 import { recordOf } from "./evidence.js";
 import { mark, waits } from "./holding.js";
-import { text } from "./input.js";
+import { hex, text } from "./input.js";
 import { entryOf } from "./member.js";
+import { blankBatch } from "./rehearsal.js";
 import { now } from "./seal.js";
+import { succeeding, withAncestors } from "./succession.js";
 import { write } from "./turns.js";
 
 /** @import { Json } from "./evidence.js" */
@@ -42,6 +45,15 @@ const checkApproved = (isApproved) =>
   need(isApproved, "needs-signoff", "The verdict needs another approval.");
 
 /**
+ * Says what a trial of the batch is about. Another desk's claim is no subject.
+ * @type {(batch: Batch, claim: Json | null, part?: string) => void}
+ */
+export function aimAt(batch, claim, part) {
+  const isOurs = claim?.speaker?.team === batch.member.me.team;
+  batch.aim = { subject: isOurs ? claim.id : part, claim: claim?.id };
+}
+
+/**
  * What a record is on, which names its check. A verdict takes its claim along;
  * other records wait for what they are on.
  * @type {(member: Member, entry: Json) => Promise<string>}
@@ -62,7 +74,7 @@ async function checkOf({ call }, entry) {
  * @type {(batch: Batch, ids: string[],
  *   of: Hour & {id: string, check: string}) => Promise<Outcome>}
  */
-async function release(batch, ids, { id, check, at }) {
+export async function release(batch, ids, { id, check, at }) {
   const { me } = batch.member;
   const left = [...new Set(ids)];
   need(me.may_publish, "forbidden", "You can't publish. Ask an editor.");
@@ -76,7 +88,9 @@ async function release(batch, ids, { id, check, at }) {
     return outcome(id, true);
   }
   need(at > now(), "past", "This hour is over. Choose a later one.");
-  const plan = batch.records.splice(0).map(({ item }) => item);
+  batch.tried = batch.records.splice(0);
+  batch.aim.at = Math.ceil(at);
+  const plan = batch.tried.map(({ item }) => item);
   need(plan.length <= PLAN_MAX, "too-long", "The check is too large for this.");
   const draft = drafts.heldFor(drafts.reply(KIND.schedule, check), me.team);
   const body = { 2: [Math.ceil(at), plan] };
@@ -84,19 +98,56 @@ async function release(batch, ids, { id, check, at }) {
   return { id, is_published: false, schedule };
 }
 
+/** @param {Member} member */
+const isTried = ({ rehearsal, agreed }) => Boolean(rehearsal ?? agreed);
+
 /**
- * A team's second verdict on a claim replaces its first.
- * @type {(member: Member, claim: string) => Promise<string[]>}
+ * Adds to a trial the approvals that are still lacking, and the publication:
+ * whoever comes earlier sees the page, too. That takes enough editors.
+ * @type {(batch: Batch, ids: string[],
+ *   of: {verdict: string, lacking: number, keys: string[]}) => Promise<void>}
  */
-async function earlierOn(member, claim) {
-  /** @type {{verdicts: Json[]}} */
-  const { verdicts } = await member.call("chain", { id: claim });
-  const ours = verdicts
-    .flatMap((verdict) => (verdict.is_superseded ? [] : verdict.record))
-    .filter(({ state }) => state.stands && !state.retraction && !state.erasure)
-    .filter(({ speaker }) => speaker.team === member.me.team);
-  ours.forEach((record) => checkSeen(member, recordOf(record)));
-  return ours.map(({ id }) => id);
+async function imagineApproved(batch, ids, { verdict, lacking, keys }) {
+  const { member } = batch;
+  /** @type {Json[]} */
+  const grants = (await member.call("overview")).team.grants;
+  const able = grants
+    .filter(({ state, role }) => state === "in-force" && role === "editor")
+    .filter(({ key }) => key !== member.me.key && !keys.includes(key))
+    .sort((a, b) => a.is_root - b.is_root);
+  const editors = [...new Map(able.map((one) => [one.key, one])).values()];
+  if (editors.length < lacking) return;
+  const approval = drafts.reply(KIND.endorse, verdict);
+  const released = [...ids];
+  batch.tried = [...batch.records];
+  for (const [index, { grant, key }] of editors.slice(0, lacking).entries()) {
+    const me = { ...member.me, grant, key, may_publish: true };
+    const other = await blankBatch({ ...member, me }, fromHex(hex(key)));
+    released.push(await other.sign(drafts.heldFor(approval, me.team)));
+    if (index === lacking - 1) {
+      await release(other, released, { id: verdict, check: verdict });
+    }
+    batch.tried.push(...other.records);
+  }
+}
+
+/**
+ * The ids that go out with a verdict that is not stored yet.
+ * @type {(member: Member, id: string, claim: Json, cited: Json[]) =>
+ *   Promise<string[]>}
+ */
+async function goingWith(member, id, claim, cited) {
+  if (waits(claim)) {
+    checkKept(claim);
+  }
+  const ids = [id];
+  for (const part of [claim, ...cited.filter(waits)]) {
+    if (!ids.includes(part.id)) {
+      const bundle = await member.call("bundle", { id: part.id });
+      ids.push(...releasesOf(member, part, bundle));
+    }
+  }
+  return ids;
 }
 
 /**
@@ -107,35 +158,32 @@ export const judge = (member, said) =>
   write(member, ["judge", said], async (batch) => {
     const { call, me } = member;
     const hasHour = typeof said.at === "number";
-    const supersedes = said.supersedes ?? (await earlierOn(member, said.claim));
-    const draft = drafts.verdict({ ...said, supersedes });
+    const chain = await call("chain", { id: said.claim });
+    const draft = drafts.verdict(succeeding(member, chain, said));
     const marked = await mark(batch, draft, hasHour);
     const [claim] = marked.named(RELATION.on);
     const old = marked.named(RELATION.supersedes);
     const areOurs = old.every((entry) => entry.speaker?.team === me.team);
     need(claim?.kind === "claim", "invalid", "A verdict needs a claim.");
     need(areOurs, "forbidden", "You can't replace another desk's verdict.");
-    const id = await batch.sign(marked.draft);
+    const id = await batch.sign(withAncestors(member, chain, marked.draft));
+    const parts = () =>
+      goingWith(member, id, claim, marked.named(RELATION.cites));
+    aimAt(batch, claim);
     if (!marked.isHeld) {
       return outcome(id, me.signoffs === 0);
     }
     if (!said.publish && !hasHour) {
       const canWait = me.signoffs > 0 || old.every(waits);
       need(canWait, "needs-publish", "Publish the correction, or set an hour.");
+      if (isTried(member) && me.signoffs > 0) {
+        const of = { verdict: id, lacking: me.signoffs, keys: [] };
+        await imagineApproved(batch, await parts(), of);
+      }
       return outcome(id, false);
     }
     checkApproved(me.signoffs === 0);
-    if (waits(claim)) {
-      checkKept(claim);
-    }
-    const ids = [id];
-    for (const part of [claim, ...marked.named(RELATION.cites).filter(waits)]) {
-      if (!ids.includes(part.id)) {
-        const bundle = await call("bundle", { id: part.id });
-        ids.push(...releasesOf(member, part, bundle));
-      }
-    }
-    return release(batch, ids, { id, check: claim.id, at: said.at });
+    return release(batch, await parts(), { id, check: claim.id, at: said.at });
   });
 
 /**
@@ -158,14 +206,24 @@ export const approve = (member, verdict, { note, at } = {}) =>
     const bundle = await call("bundle", { id: verdict });
     const lacking = bundle.signoffs_lacking;
     need(lacking > 0 && !bundle.has_approved, "already", "It was approved.");
-    if (!marked.isHeld || lacking > 1) {
-      checkApproved(typeof at !== "number");
+    aimAt(batch, entry.claim, verdict);
+    const isLast = marked.isHeld && lacking === 1;
+    checkApproved(isLast || typeof at !== "number");
+    if (!marked.isHeld || (!isLast && !isTried(member))) {
       return outcome(await batch.sign(marked.draft), lacking === 1);
     }
     const check = await checkOf(member, entry);
     const ids = releasesOf(member, entry, bundle);
     const id = await batch.sign(marked.draft);
-    return release(batch, [...ids, id], { id, check, at });
+    if (isLast) {
+      return release(batch, [...ids, id], { id, check, at });
+    }
+    const keys = [entry, ...bundle.records]
+      .filter((one) => one === entry || one.kind === "endorse")
+      .map(({ key }) => key);
+    const of = { verdict, lacking: lacking - 1, keys };
+    await imagineApproved(batch, [...ids, id], of);
+    return outcome(id, false);
   });
 
 /**
@@ -183,5 +241,6 @@ export const publish = (member, id, { at } = {}) =>
     need(bundle.records.length > 0, "already", "This is public already.");
     const ids = releasesOf(member, entry, bundle);
     checkApproved(bundle.signoffs_lacking === 0);
+    aimAt(batch, entry.claim, id);
     return release(batch, ids, { id, check: await checkOf(member, entry), at });
   });

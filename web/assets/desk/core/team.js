@@ -5,7 +5,7 @@ import { fromHex } from "../../verify/bytes.js";
 import { sha256 } from "../../verify/hash.js";
 import { KIND } from "../../verify/kinds.js";
 import * as drafts from "./drafts.js";
-import { expect, need } from "./error.js";
+import { expect, ignoring, need } from "./error.js";
 import { provenRecordOf } from "./evidence.js";
 import * as input from "./input.js";
 import { grantsOf } from "./joining.js";
@@ -111,6 +111,22 @@ async function lastGood(call, owner, last) {
 }
 
 /**
+ * Keeps whole the writes and set hours that the chosen records belong to.
+ * @type {(call: Call, owner: Grant, chosen: string[]) => Promise<string[]>}
+ */
+async function completed(call, owner, chosen) {
+  /** @type {{last: string[]}} */
+  const { last } = await call("last-good", { last: chosen });
+  expect(last.length >= chosen.length && (chosen.length > 0 || !last[0]));
+  for (const id of last) {
+    // The records of a set hour are not stored before it.
+    const entry = await entryOf(call, id).catch(ignoring("not-found"));
+    expect(!entry || provenRecordOf(entry).auth === hex(owner.grant));
+  }
+  return [...new Set(last)];
+}
+
+/**
  * A lost key loses all its grants in one write.
  * @param {Member} root
  * @param {string} key
@@ -125,7 +141,8 @@ export const revoke = (root, key, { last = {}, note } = {}) =>
     for (const { grant } of grants) {
       const owner = await readGrant(root.call, grant, fromHex(hex(key)));
       const chosen = Object.keys(last).find((id) => hex(id) === hex(grant));
-      const good = await lastGood(root.call, owner, chosen && last[chosen]);
+      const ends = await lastGood(root.call, owner, chosen && last[chosen]);
+      const good = await completed(root.call, owner, ends);
       await batch.sign({
         kind: KIND.revoke,
         body: { 1: input.text("note", note) },

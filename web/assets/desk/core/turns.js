@@ -9,6 +9,7 @@ import { hasCode, ignoring, need } from "./error.js";
 import { hex } from "./input.js";
 import { Batch, endOf } from "./log.js";
 import { entryOf } from "./member.js";
+import { agreement, rehearse } from "./rehearsal.js";
 import { now, posted } from "./seal.js";
 
 /** @import { Head } from "./log.js" */
@@ -82,7 +83,8 @@ async function attempt(member, wish, build) {
   const { id, seq } = batch.records[batch.records.length - 1];
   unsure.push({ id, time: now(), result });
   memory.setItem(item, JSON.stringify(unsure.slice(-ATTEMPTS_MAX)));
-  await call("write", { records: posted(batch.records) });
+  const records = posted(batch.records);
+  await call("write", { records, agreed: agreement(batch) });
   memory.removeItem(item);
   memory.setItem(nameOf(member), JSON.stringify({ id, seq }));
   batch.records.forEach((record) => seen.add(hex(record.id)));
@@ -101,7 +103,9 @@ export function write(member, wish, build) {
   return inTurn(nameOf(member), async () => {
     for (let count = 1; ; count++) {
       try {
-        return await attempt(member, hash, build);
+        return await (member.rehearsal
+          ? rehearse(member, member.rehearsal, build)
+          : attempt(member, hash, build));
       } catch (error) {
         if (!hasCode(error, "stale")) {
           throw error;

@@ -6,6 +6,7 @@ import { checkChain, checkEntry } from "./evidence.js";
 import { hex } from "./input.js";
 import { openRequest } from "./joining.js";
 import { now } from "./seal.js";
+import { ownParts } from "./wordings.js";
 
 /** @import { Json } from "./evidence.js" */
 /** @import { Member } from "./member.js" */
@@ -48,6 +49,7 @@ export async function overview(member) {
   const { nodes, waiting, objections, requests, claims, reports } = all;
   expect(all.team.id === me.team);
   [...nodes, ...waiting, ...objections].forEach(checkEntry);
+  waiting.forEach(({ wording }) => wording && checkEntry(wording));
   reports.forEach(({ claim }) => claim && checkEntry(claim));
   member.holds = all.holds !== false;
   return {
@@ -66,16 +68,25 @@ export async function overview(member) {
 /** @type {(member: Member, id: string) => Promise<Json>} */
 export async function chain({ call, seen }, id) {
   const answer = await call("chain", { id });
-  const shown = checkChain(answer);
   expect(hex(answer.claim.record.id) === hex(id));
-  answer.joined.forEach(checkChain);
+  const own = ownParts(answer);
+  const shown = [answer, ...answer.joined].flatMap((part) => {
+    const ids = checkChain(part);
+    return own.includes(part) ? ids : [];
+  });
+  answer.wordings = own.map(({ claim }) => claim.record.id);
   for (const entry of answer.waiting) {
-    expect(checkEntry(entry).claim?.id === answer.claim.record.id);
+    expect(answer.wordings.includes(checkEntry(entry).claim?.id));
   }
   answer.notes = notesIn(answer.notes);
   shown.forEach((each) => seen.add(each));
+  for (const link of answer.rewordings) seen.add(hex(link.id));
   return answer;
 }
+
+/** @type {(member: Member, id: string) => Promise<Json[]>} */
+export const versions = async ({ call }, id) =>
+  notesIn((await call("versions", { id })).drafts);
 
 /** @type {(member: Member, id: string) => Promise<Json[]>} */
 export const notes = async ({ call }, id) =>

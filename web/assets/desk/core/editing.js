@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// A record never changes. Editing signs a new one in its place, with all fields
+// that the member left alone.
+import { toHex } from "../../verify/bytes.js";
+import { decode } from "../../verify/cbor.js";
+import { encode } from "../../verify/cbor-write.js";
+import { formatId } from "../../verify/id.js";
+import { RELATION } from "../../verify/kinds.js";
+import { named } from "../../verify/payload.js";
+import { releasesOf } from "./bundle.js";
+import * as drafts from "./drafts.js";
+import { need } from "./error.js";
+import { recordOf } from "./evidence.js";
+import { add, mark, waits } from "./holding.js";
+import { entryOf } from "./member.js";
+import { aimAt, release } from "./publishing.js";
+import { write } from "./turns.js";
+
+/** @import { Json } from "./evidence.js" */
+/** @import { Typed } from "./input.js" */
+/** @import { Member } from "./member.js" */
+
+/**
+ * The entry of a record that the member's desk may edit.
+ * @type {(member: Member, id: string, kind: string) => Promise<Json>}
+ */
+async function editable({ call, me }, id, kind) {
+  const entry = await entryOf(call, id);
+  need(entry.kind === kind, "invalid", `This is not a ${kind}.`);
+  need(entry.speaker?.team === me.team, "forbidden", "It is another desk's.");
+  need(!entry.is_dropped, "dropped", "This was withdrawn or replaced.");
+  return entry;
+}
+
+/** @type {(entry: Json, changes: drafts.Fields) => drafts.Draft} */
+function changed(entry, changes) {
+  const { kind, body, about } = recordOf(entry);
+  need(body, "incomplete", "The text hasn't reached this node.");
+  const old = /** @type {Map<unknown, unknown>} */ (decode(body));
+  const before = Object.fromEntries(old);
+  const after = { ...before, ...changes };
+  const [a, b] = [before, after].map((f) => toHex(encode(drafts.mapOf(f))));
+  need(a !== b, "unchanged", "Nothing was changed.");
+  /** @type {number[]} */
+  const kept = [RELATION.on, RELATION.capture];
+  return {
+    kind: Number(kind),
+    body: after,
+    about: about
+      .filter(({ relation }) => kept.includes(Number(relation)))
+      .map(({ relation, id }) => [Number(relation), id]),
+  };
+}
+
+/**
+ * Gives the id of the new wording.
+ * @param {Member} member
+ * @param {string} claim
+ * @param {{text: string, speaker?: Typed, said?: Typed, note?: Typed}} said
+ */
+export const reword = (member, claim, said) =>
+  write(member, ["reword", claim, said], async (batch) => {
+    const old = await editable(member, claim, "claim");
+    const chain = await member.call("chain", { id: claim });
+    need(chain.current === old.id, "dropped", "This wording was replaced.");
+    const { 1: text, 3: speaker, 4: date } = drafts.claim(said).body;
+    const draft = changed(old, { 1: text, 3: speaker, 4: date });
+    const marked = await mark(batch, draft, waits(old));
+    const id = await batch.sign(marked.draft);
+    // A note on the link to a draft could tell what was taken out of it.
+    const links = waits(old) ? [drafts.link(id, "replaces", claim)] : [];
+    if (chain.last_published) {
+      links.push(drafts.link(id, "replaces", chain.last_published, said.note));
+    }
+    for (const link of links) {
+      const { team } = member.me;
+      await batch.sign(marked.isHeld ? drafts.heldFor(link, team) : link);
+    }
+    return id;
+  });
+
+/**
+ * @typedef {{stance: string, note?: Typed, place?: drafts.Place,
+ *   reason: string}} SourceEdit
+ * @type {(old: Json, claim: string, said: SourceEdit) => drafts.Draft}
+ */
+function editedSource(old, claim, { stance, note, place }) {
+  if (place) return drafts.source({ claim, stance, note, place });
+  return changed(old, drafts.bearing(stance, note));
+}
+
+/**
+ * Withdraws a source for a new one, whose id it gives. A published source is
+ * replaced in one step, so that the check is never without it.
+ * @param {Member} member
+ * @param {string} source
+ * @param {SourceEdit} said
+ */
+export const editSource = (member, source, said) =>
+  write(member, ["edit", source, said], async (batch) => {
+    const old = await editable(member, source, "source");
+    const [on] = named(recordOf(old), RELATION.on);
+    const claim = formatId("claim", on);
+    const draft = editedSource(old, claim, said);
+    const marked = await mark(batch, draft, waits(old));
+    await add(batch, drafts.retraction(source, said.reason));
+    const id = await batch.sign(marked.draft);
+    aimAt(batch, marked.named(RELATION.on)[0], source);
+    if (marked.isHeld && !waits(old)) {
+      const ids = [id];
+      for (const capture of marked.named(RELATION.capture).filter(waits)) {
+        const bundle = await member.call("bundle", { id: capture.id });
+        ids.push(...releasesOf(member, capture, bundle));
+      }
+      await release(batch, ids, { id, check: claim });
+    }
+    return id;
+  });

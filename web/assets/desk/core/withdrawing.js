@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Withdraws a record with what belongs to it (erasing.md). The node proposes
+// the parts; the client signs only for those of its own team.
+import { fromHex } from "../../verify/bytes.js";
+import { formatId } from "../../verify/id.js";
+import { retraction } from "./drafts.js";
+import { expect, need } from "./error.js";
+import { checkEntry, recordOf } from "./evidence.js";
+import { add, isFinal, mayRetract } from "./holding.js";
+import { hex } from "./input.js";
+import { readGrant } from "./member.js";
+import { write } from "./turns.js";
+
+/** @import { Json } from "./evidence.js" */
+/** @import { Member } from "./member.js" */
+
+const REPLACED = "A later verdict has replaced it.";
+
+/** @type {(member: Member, entries: Json[]) => Promise<void>} */
+async function checkOurs({ call, me }, entries) {
+  const records = entries.map(checkEntry).map(recordOf);
+  const keys = new Map(records.map(({ auth, key }) => [auth, key]));
+  for (const [auth, key] of keys) {
+    const by = await readGrant(call, formatId("record", auth), fromHex(key));
+    expect(by.team === me.team);
+  }
+}
+
+/**
+ * A second retraction says something only if it asks for the erasure.
+ * @type {(entry: Json, erase: boolean) => boolean}
+ */
+const isDue = ({ state }, erase) => !(erase ? state.erasure : state.retraction);
+
+/**
+ * Gives the id of the first retraction.
+ * @param {Member} member
+ * @param {string} id
+ * @param {string} reason
+ * @param {{erase?: boolean, all?: boolean, along?: string[]}} options
+ */
+export const withdraw = (member, id, reason, options = {}) =>
+  write(member, ["withdraw", id, reason, options], async (batch) => {
+    const { erase = false, all = false, along = [] } = options;
+    /** @type {{records: Json[], revived: Json[]}} */
+    const { records, revived } = await member.call("parts", { id, all });
+    const [first, ...parts] = records;
+    need(first && !isFinal(first), "invalid", "This can't be withdrawn.");
+    expect(hex(first.id) === hex(id));
+    await checkOurs(member, [...records, ...revived]);
+    need(mayRetract(member.me, first), "forbidden", "Ask an editor.");
+    /** @type {(entries: Json[], erases: boolean) => string[]} */
+    const due = (entries, erases) =>
+      entries
+        .filter((one) => !isFinal(one) && mayRetract(member.me, one))
+        .flatMap((one) => (isDue(one, erases) ? one.id : []));
+    const drafts = [
+      ...[...due([first, ...parts], erase), ...along].map((part) =>
+        retraction(part, reason, erase),
+      ),
+      ...due(all ? [] : revived, false).map((old) => retraction(old, REPLACED)),
+    ];
+    need(drafts.length > 0, "already", "This was withdrawn already.");
+    batch.aim = { subject: id };
+    for (const draft of drafts) await add(batch, draft);
+    return batch.records[0].id;
+  });

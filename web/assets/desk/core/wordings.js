@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// The wordings of one check: claims that signed links join with "replaces".
+import { KIND, RELATION } from "../../verify/kinds.js";
+import { named } from "../../verify/payload.js";
+import { expect } from "./error.js";
+import { checkEntry, recordOf } from "./evidence.js";
+
+/** @import { SignedRecord } from "../../verify/record.js" */
+/** @import { Json } from "./evidence.js" */
+
+/**
+ * The new and the old wording of a link; fewer for any other link.
+ * @param {SignedRecord} link
+ */
+export const endsOf = (link) =>
+  [RELATION.on, RELATION.replaces].flatMap((r) => named(link, r).slice(0, 1));
+
+/**
+ * The ids, in hex, of a claim and of all that the links join to it.
+ * @param {string} claim In hex.
+ * @param {Json[]} links The node's "rewordings".
+ */
+export function wordingsOf(claim, links) {
+  const records = links.map(checkEntry).map(recordOf);
+  expect(records.every((r) => r.kind === KIND.link && endsOf(r).length === 2));
+  const found = new Set([claim]);
+  // The set grows while it is read.
+  for (const id of found) {
+    for (const ends of records.map(endsOf)) {
+      if (ends.includes(id)) ends.forEach((end) => found.add(end));
+    }
+  }
+  return found;
+}
+
+/**
+ * The parts of a chain that are about the check itself, the claim first.
+ * @type {(chain: Json) => Json[]}
+ */
+export function ownParts(chain) {
+  /** @param {Json} part */
+  const idIn = (part) => recordOf(part.claim.record).id;
+  const wordings = wordingsOf(idIn(chain), chain.rewordings);
+  return [chain, ...chain.joined].filter((part) => wordings.has(idIn(part)));
+}
