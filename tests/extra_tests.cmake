@@ -20,6 +20,7 @@ set(ASSAY_EXTRA_TESTS
   vendored_js
 
   # These take long.
+  browser_desk_edits
   browser_desk_full
   browser_guide
   browser_pages
@@ -38,6 +39,7 @@ set(ASSAY_EXTRA_TESTS
   cli_rotate_kill
   cli_secrets
   demo_ends
+  desk_effects
   desk_guards
   desk_hostile
   newsroom

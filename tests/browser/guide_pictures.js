@@ -8,7 +8,7 @@ import { join } from "node:path";
 
 import { Person } from "./desk/person.js";
 import {
-  SENTENCE, acceptInvitation, approve, compareCodes, create, rate, site,
+  SENTENCE, acceptInvitation, compareCodes, create, rate, site,
   startCheck, startDesk, takeIn,
 } from "./desk/world.js";
 import { launch, scratch } from "./harness.js";
@@ -66,9 +66,10 @@ await ann.press("judge.send");
 await ann.sees("check.waiting");
 
 await ben.open(`claim=${claim}`);
-await ben.sees("approve.last");
+await ben.press("approve.last");
+await ben.shownPage.getByText(SENTENCE).first().waitFor();
 await picture(ben, "approve");
-await approve(ben, claim);
+await ben.confirm("publish");
 await ben.sees("share");
 
 await browser.close();

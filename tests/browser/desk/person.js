@@ -58,6 +58,11 @@ export class Person {
     return this.page.locator("dialog[open], body:not(:has(dialog[open]))");
   }
 
+  /** The page that the open dialog shows. */
+  get shownPage() {
+    return this.page.frameLocator("dialog[open] iframe");
+  }
+
   field(key) {
     return this.front.getByLabel(this.t(key), { exact: true });
   }

@@ -80,7 +80,6 @@ export async function checking(world) {
     await rate(ann, "false");
     await ann.field("judge.reasons").click();
     await ann.page.keyboard.insertText(REASONS);
-    await ann.page.locator(".preview").getByText(REASONS).waitFor();
     await ann.look("judge");
     await ann.press("judge.send");
     await ann.sees("waits.signoff.one", { names: ben.name });
@@ -103,6 +102,8 @@ export async function checking(world) {
     await ben.look("today");
     await ben.page.getByText(SENTENCE).click();
     await ben.press("approve.last");
+    await ben.shownPage.getByText(REASONS).first().waitFor();
+    await ben.sees("publish.files");
     await ben.look("publish");
     const start = Date.now();
     await ben.confirm("publish");

@@ -8,8 +8,14 @@ import { explain } from "./words.js";
 const reloads = new WeakMap();
 let nextNews = "";
 
-/** @param {string} text Says that something has worked. */
-export const announce = (text) => fill(byId("news"), text);
+/** @param {unknown} news Says that something has worked. */
+export const announce = (news) => fill(byId("news"), news);
+
+/** @param {unknown[]} news The same, where it must not be missed. */
+export function report(...news) {
+  announce(h("div", "effect", news));
+  scrollTo(0, 0);
+}
 
 /** @param {string} text Tells screen readers what others can see anyway. */
 export const whisper = (text) => fill(byId("whisper"), text);

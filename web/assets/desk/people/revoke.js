@@ -1,22 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Ending a key: when a laptop is lost, or a colleague leaves.
+import { fromHex } from "../../verify/bytes.js";
+import { parseId } from "../../verify/id.js";
+import { blankSigner } from "../core/index.js";
 import { choice, select, worded } from "../page/controls.js";
-import { has, t, when } from "../page/words.js";
+import { fill, h } from "../page/dom.js";
+import { report } from "../page/stage.js";
+import { explain, language, t, when } from "../page/words.js";
+import { notesOf } from "../session.js";
+import {
+  effectView, kindWord, schedulesView, wordsOf,
+} from "../show/effect.js";
 import { invite } from "./admit.js";
 import { askKeeper } from "./root.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 
-const EXCERPT_MAX = 60;
-
 /** @param {Json} entry */
-function describe({ kind, time, body, claim }) {
-  const what = t(has(`signed.${kind}`) ? `signed.${kind}` : "signed.other");
-  const text = body?.text ?? claim?.body?.text ?? body?.title;
-  const excerpt = [...(text ?? "")].slice(0, EXCERPT_MAX).join("");
-  return [when(time), what, excerpt].filter(Boolean).join(" · ");
-}
+const describe = (entry) =>
+  [when(entry.time), kindWord(entry.kind), wordsOf(entry)]
+    .filter(Boolean)
+    .join(" · ");
 
 /**
  * The records that no other follows. There are several after a set hour, whose
@@ -34,7 +39,7 @@ function endsOf(entries) {
  * @param {import("../session.js").Desk} desk
  * @param {Json} member Of membersOf().
  */
-export function lastGoodFields(desk, member) {
+function lastGoodFields(desk, member) {
   /** @param {string} grant */
   async function field(grant) {
     /** @type {Json[]} */
@@ -60,11 +65,52 @@ export const lastGood = (member, values) =>
   );
 
 /**
+ * The fields, with the effect of what is chosen in them. The revocation is not
+ * held to that effect: a thief could put it off by signing all the time.
+ * @param {import("../session.js").Desk} desk
+ * @param {Json} member
+ */
+export async function endingFields(desk, member) {
+  const { team } = await desk.overview();
+  const root = blankSigner(fromHex(parseId(team.root_key).hex));
+  const shown = h("div", { "aria-live": "polite" });
+  const fields = await lastGoodFields(desk, member);
+  /** @type {{box: HTMLElement, effect?: Json}} */
+  const ending = { box: h("div", { change: tryOut }, fields, shown) };
+  let turn = 0;
+  async function tryOut() {
+    const mine = ++turn;
+    const chosen = [...ending.box.querySelectorAll("select")];
+    const values = Object.fromEntries(chosen.map((s) => [s.name, s.value]));
+    const last = lastGood(member, values);
+    fill(shown, h("p", "small", t("form.busy")));
+    try {
+      const { effect } = await desk.effect(
+        (acts) => acts.revoke(root, member.key, { last }),
+        { lang: language },
+      );
+      if (mine !== turn) return;
+      ending.effect = effect;
+      fill(shown, effectView(effect));
+    } catch (error) {
+      if (mine === turn) fill(shown, h("p", "notice", explain(error)));
+    }
+  }
+  if (member.grants.length > 0) await tryOut();
+  return ending;
+}
+
+/**
  * @param {import("../session.js").Session} session
  * @param {Json} member
  */
 export async function revoke(session, member) {
   const { desk, overview } = session;
+  const words = { name: member.name };
+  const keepers = notesOf(overview, "keepers").at(-1)?.value?.names;
+  const isKeeper = Array.isArray(keepers) && keepers.includes(member.name);
+  const warning = () => isKeeper && h("p", "notice", t("revoke.keeper", words));
+  const ending = await endingFields(desk, member);
   let needsKey = false;
   /** @type {(root: import("./root.js").Root, values: Json) => Promise<void>} */
   async function send(root, values) {
@@ -72,12 +118,19 @@ export async function revoke(session, member) {
     await desk.revoke(root.signer, member.key, { last });
     needsKey = values.why === "lost" && member.key !== overview.me.key;
   }
-  await askKeeper(
+  const isSent = await askKeeper(
     session,
     "revoke",
-    { send, words: { name: member.name } },
+    { send, words },
     choice("why", "revoke.why", worded("revoke.why", ["lost", "left"])),
-    await lastGoodFields(desk, member),
+    h("div", "if-left", warning()),
+    ending.box,
+  );
+  if (!isSent) return;
+  report(
+    h("p", "", t("revoke.done", words), " ", t("revoke.stays")),
+    ending.effect && schedulesView(ending.effect),
+    !needsKey && warning(),
   );
   if (needsKey) await invite(session, member.role);
 }

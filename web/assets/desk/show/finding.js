@@ -31,16 +31,20 @@ export function finding(verdicts) {
   const range = SIDES.map((side) => side.filter((r) => ratings.has(r))).find(
     (found) => found.length === ratings.size,
   );
-  if (!range) return h("span", "finding differ", t("finding.contested"));
+  if (!range) {
+    const desks = new Set(verdicts.map((v) => (v.record ?? v).speaker?.team));
+    const key = desks.size > 1 ? "finding.contested" : "finding.one-desk";
+    return h("span", "finding differ", t(key));
+  }
   const keys = [`rating.${range[0]}`, "finding.to", `rated.${range.at(-1)}`];
   return badge(range[0], keys.map((key) => t(key)).join(" "));
 }
 
 /** @param {string | null | undefined} text */
-export function excerpt(text) {
+export function excerpt(text, max = EXCERPT_MAX) {
   const letters = [...(text ?? t("text.gone"))];
-  const end = letters.length > EXCERPT_MAX ? "…" : "";
-  return letters.slice(0, EXCERPT_MAX).join("") + end;
+  const end = letters.length > max ? "…" : "";
+  return letters.slice(0, max).join("") + end;
 }
 
 /** @type {(claim: Json | null, text?: string) => HTMLElement} */

@@ -77,17 +77,34 @@ export function verdictView(verdict, facts, ...more) {
 const edit = (tag, content) =>
   h(tag, "", h("span", "unseen", `${t(`changes.${tag}`)} `), content);
 
+/** @type {(old: string | null, now: string | null) => unknown} */
+const swap = (old, now) =>
+  old !== now &&
+  h("p", "", old && edit("del", said(old)), now && edit("ins", said(now)));
+
+/** @type {(old: string, now: string) => HTMLElement} */
+function textChanges(old, now) {
+  const text = difference(old, now).map(([kind, words]) =>
+    kind === "same" ? tame(words) : edit(kind, tame(words)),
+  );
+  return h("p", { class: "prose", dir: "auto" }, text);
+}
+
+/** @type {(before: Json, after: Json) => HTMLElement} Of two claims. */
+export const wordingChanges = (before, after) =>
+  h(
+    "div",
+    "changes",
+    h("b", "", t("changes.wording")),
+    textChanges(before.text ?? "", after.text ?? ""),
+    swap(before.speaker, after.speaker),
+    swap(before.said, after.said),
+  );
+
 /** @type {(before: Json, after: Json, sources: Json[]) => HTMLElement} */
 export function changesView(before, after, sources) {
-  /** @type {(old: string | null, now: string | null) => unknown} */
-  const swap = (old, now) =>
-    old !== now &&
-    h("p", "", old && edit("del", said(old)), now && edit("ins", said(now)));
   /** @param {Json} verdict */
   const word = (verdict) => verdict.word ?? t(`rating.${verdict.rating}`);
-  const text = difference(before.rationale, after.rationale).map(
-    ([kind, words]) => kind === "same" ? tame(words) : edit(kind, tame(words)),
-  );
   const cited = sources.map(({ record, place }) => {
     const [was, is] = [before, after].map((v) => v.cites.includes(record.id));
     return was !== is && h("p", "", edit(is ? "ins" : "del", placeLink(place)));
@@ -97,7 +114,7 @@ export function changesView(before, after, sources) {
     "changes",
     h("b", "", t("changes")),
     swap(word(before), word(after)),
-    h("p", { class: "prose", dir: "auto" }, text),
+    textChanges(before.rationale, after.rationale),
     swap(before.review_url, after.review_url),
     cited,
   );

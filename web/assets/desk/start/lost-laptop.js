@@ -14,7 +14,7 @@ import { section, t } from "../page/words.js";
 import {
   checkSaved, keyCard, makeIdentity, openRoot, passphraseFields, rootFields,
 } from "../people/keyforms.js";
-import { lastGood, lastGoodFields } from "../people/revoke.js";
+import { endingFields, lastGood } from "../people/revoke.js";
 import { membersOf, node } from "../session.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -60,7 +60,7 @@ async function keyScreen(keeper, member) {
       send: async (values) => show(await saveScreen(keeper, member, values)),
     },
     input("name", "key.name", FIRST),
-    await lastGoodFields(keeper.desk, member),
+    (await endingFields(keeper.desk, member)).box,
     passphraseFields(),
     acts(submit("form.next")),
   );

@@ -2,19 +2,22 @@
 //
 // What waits on a claim: approving, publishing, and setting an hour.
 import {
-  button, choice, hotkey, input, link, primary, quietButton, worded,
+  button, hotkey, link, primary, quietButton,
 } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
 import { acts, h, prose, said } from "../page/dom.js";
-import { eitherOf, has, problem, section, t, when } from "../page/words.js";
+import { eitherOf, section, t, when } from "../page/words.js";
+import { kindWord } from "../show/effect.js";
 import { authorOf } from "../show/finding.js";
 import { savedButton } from "../show/saved.js";
 import {
-  aside, changesView, sourceList, verdictView,
+  aside, changesView, sourceList, verdictView, wordingChanges,
 } from "../show/verdict.js";
 import { isLive } from "./check.js";
 import { sharedDraft } from "./draft.js";
+import { draftLinks } from "./edit.js";
 import { remarkButton } from "./inside.js";
+import { askToPublish, askWithPage } from "./publish.js";
 import { mayWithdraw, withdraw } from "./withdraw.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -27,6 +30,7 @@ const editorsOf = ({ editors }) =>
 
 /** @param {Json} entry Of the waiting ones. */
 export function waitsFor(entry) {
+  if (entry.is_stranded) return t("waits.stranded");
   const names = eitherOf(editorsOf(entry));
   const isStuck = entry.waits_for === "signoff" && !names;
   return t(isStuck ? "waits.nobody" : `waits.${entry.waits_for}`, {
@@ -36,37 +40,23 @@ export function waitsFor(entry) {
   });
 }
 
-/** @param {(at?: number) => Promise<unknown>} publish */
-export function askToPublish(publish) {
-  /** @param {Json} values */
-  function send({ time, hour }) {
-    if (time === "now") return publish();
-    if (!hour) throw problem("date", "hour");
-    return publish(new Date(hour).getTime() / 1000);
-  }
-  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
-  const times = worded("publish.time", ["now", "later"]);
-  const time = choice("time", "publish.time", times);
-  time.querySelector("input")?.setAttribute("data-start", "");
-  return ask(
-    "publish",
-    { send, values: { time: "now" } },
-    time,
-    h(
-      "div",
-      "if-later",
-      input("hour", "publish.hour", { type: "datetime-local" }),
-      h("p", "small", t("publish.zone", { zone })),
-    ),
-  );
-}
+/**
+ * A draft claim waits only for its verdict, unless it is planned or rewords a
+ * published one.
+ * @param {Json} entry
+ */
+export const needsDecision = (entry) =>
+  entry.kind !== "claim" || entry.schedule || entry.is_rewording;
 
 /** @type {(session: Session, entry: Json) => unknown} */
 function decision({ desk, overview }, entry) {
   const { id, schedule } = entry;
+  if (entry.is_stranded && !schedule) {
+    return link("approve.again", `#judge=${entry.claim.id}`, primary("e"));
+  }
   if (entry.may_approve) {
-    const last = () => askToPublish((at) => desk.approve(id, { at }));
-    const one = () => ask("approve", { send: () => desk.approve(id) });
+    const last = () => askToPublish(desk, (d, at) => d.approve(id, { at }));
+    const one = () => askWithPage(desk, "approve", (d) => d.approve(id));
     return entry.signoffs_lacking === 1 && entry.state.is_waiting
       ? button("approve.last", last, primary("a"))
       : button("approve.do", one, primary("a"));
@@ -76,7 +66,7 @@ function decision({ desk, overview }, entry) {
   }
   if (!overview.me.may_publish) return undefined;
   const send = () => desk.retract(schedule, t("unschedule.done"));
-  const publish = () => askToPublish((at) => desk.publish(id, { at }));
+  const publish = () => askToPublish(desk, (d, at) => d.publish(id, { at }));
   return schedule
     ? button("unschedule", () => ask("unschedule", { send }))
     : button("publish.open", publish, primary("p"));
@@ -94,10 +84,25 @@ function lastVersion({ ours }, entry) {
 const alsoGoesOut = ({ chain }, { endorsements }) =>
   [...endorsements, ...chain.links]
     .filter((item) => isLive(item) && item.record.state.is_waiting)
+    .filter(({ relation }) => relation !== "replaces")
     .map(({ record, note, other_text }) => {
-      const title = `${t(`signed.${record.kind}`)} · ${authorOf(record)}`;
+      const title = `${kindWord(record.kind)} · ${authorOf(record)}`;
       return aside(title, other_text, prose(note));
     });
+
+/** @param {Check} check How a draft wording differs from the published one. */
+function rewording({ chain, wordings }) {
+  const before = wordings.find((w) => w.record.id === chain.last_published);
+  /** @type {Json[]} */
+  const links = chain.rewordings;
+  const notes = links
+    .filter(({ state, body }) => state.is_waiting && body.note)
+    .map(({ body }) => aside(t("changed.error"), body.note));
+  return (
+    before &&
+    before !== chain.claim && [wordingChanges(before, chain.claim), notes]
+  );
+}
 
 /** @type {(session: Session, check: Check, entry: Json) => unknown} */
 function content({ desk }, check, entry) {
@@ -113,6 +118,7 @@ function content({ desk }, check, entry) {
       [said(authorOf(entry)), when(entry.time)],
       shown(check.sources),
       alsoGoesOut(check, verdict),
+      entry.claim.id === check.id && rewording(check),
       before && changesView(before, verdict, check.allSources),
     );
   }
@@ -120,9 +126,12 @@ function content({ desk }, check, entry) {
   if (plan?.at === Date.parse(entry.publish_at) / 1000) {
     return verdictView(plan.values, [], shown(check.sources));
   }
-  const key = `signed.${entry.kind}`;
+  if (entry.is_rewording) {
+    const sources = check.sources.filter((s) => s.record.state.is_waiting);
+    return [h("h3", "", t("reword.new")), rewording(check), shown(sources)];
+  }
   return [
-    h("h3", "", t(has(key) ? key : "signed.other")),
+    h("h3", "", kindWord(entry.kind)),
     shown(check.sources.filter(({ record }) => record.id === entry.id)) ||
       prose(entry.body?.reason ?? entry.body?.note),
   ];
@@ -132,6 +141,12 @@ function content({ desk }, check, entry) {
 export function waitingSection(session, check) {
   const { desk } = session;
   /** @param {Json} entry */
+  function discard(entry) {
+    const links = draftLinks(check).filter((it) => mayWithdraw(session, it));
+    const along = links.map(({ id }) => id);
+    return withdraw(desk, entry, entry.is_rewording ? { along } : {});
+  }
+  /** @param {Json} entry */
   const row = (entry) => [
     content(session, check, entry),
     h("p", "notice", waitsFor(entry)),
@@ -140,13 +155,14 @@ export function waitingSection(session, check) {
       !entry.schedule && [
         entry.kind === "verdict" && [
           remarkButton(desk, check),
-          link("approve.revise", `#judge=${check.id}`, hotkey("e")),
+          !entry.is_stranded &&
+            link("approve.revise", `#judge=${check.id}`, hotkey("e")),
         ],
         mayWithdraw(session, entry) &&
-          quietButton("discard.do", () => withdraw(desk, entry)),
+          quietButton("discard.do", () => discard(entry)),
       ],
     ),
   ];
-  const entries = check.waiting.filter((e) => e.kind !== "claim" || e.schedule);
+  const entries = check.waiting.filter(needsDecision);
   return section("check.waiting", entries.map(row));
 }

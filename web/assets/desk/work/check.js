@@ -17,32 +17,48 @@ const isPublic = (verdict) =>
   !verdict.is_superseded &&
   !verdict.record.state.is_waiting;
 
+/** @param {Json[]} items A cited source is listed with its verdict, too. */
+const unique = (items) =>
+  [...new Map(items.map((item) => [item.record.id, item])).values()];
+
 /**
+ * Opens a check in its current wording, with what is on the earlier ones.
  * @param {import("../session.js").Session} session
- * @param {string} id
+ * @param {string} wording
  */
-export async function loadCheck({ desk, overview }, id) {
-  const chain = await desk.chain(id);
+export async function loadCheck({ desk, overview }, wording) {
+  let chain = await desk.chain(wording);
+  if (chain.current !== chain.claim.record.id) {
+    chain = await desk.chain(chain.current);
+  }
+  /** @type {string} */
+  const id = chain.claim.record.id;
   /** @param {Json} item */
   const isOurs = ({ record }) => record.speaker?.team === overview.team.id;
   /** @type {Json[]} */
   const all = [chain, ...chain.joined];
+  const own = all.filter((e) => chain.wordings.includes(e.claim.record.id));
   /** @type {Json[]} */
   const verdicts = all.flatMap((evidence) => evidence.verdicts);
   /** @type {Json[]} */
-  const ours = chain.verdicts.filter(isOurs);
+  const ours = own.flatMap((evidence) => evidence.verdicts).filter(isOurs);
   /** @type {Json[]} */
   const waiting = chain.waiting;
-  /** @type {Json[]} */
-  const sources = chain.sources.filter(isOurs).filter(isLive);
+  const sources = unique(own.flatMap((evidence) => evidence.sources))
+    .filter(isOurs)
+    .filter(isLive)
+    .sort((a, b) => a.record.lsn - b.record.lsn);
   const published = ours.filter(isPublic);
-  if (chain.claim.record.state.erasure) dropUnsent(id);
+  for (const { record } of own.map(({ claim }) => claim)) {
+    if (record.state.erasure) dropUnsent(record.id);
+  }
   return {
     ...{ id, chain, waiting, sources, ours, published, isOurs },
+    /** @type {Json[]} The claim in all its wordings. */
+    wordings: own.map(({ claim }) => claim),
     drafts: ours.filter((v) => waiting.some((w) => w.id === v.record.id)),
     theirs: verdicts.filter((v) => isPublic(v) && !published.includes(v)),
-    /** @type {Json[]} */
-    allSources: all.flatMap((evidence) => evidence.sources),
+    allSources: unique(all.flatMap((evidence) => evidence.sources)),
   };
 }
 

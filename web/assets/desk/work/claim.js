@@ -18,16 +18,20 @@ import {
 } from "../show/verdict.js";
 import { waitingSection } from "./approve.js";
 import { citedBy, isLive, loadCheck } from "./check.js";
+import { editSourceButton, rewordButton } from "./edit.js";
 import {
-  askedSection, onItSection, remarkButton, remarkList,
+  askedSection, onItSection, remarkButton, remarkList, takeDownButton,
 } from "./inside.js";
 import { objectionsTo, replyButton } from "./objections.js";
-import { mayWithdraw, withdraw } from "./withdraw.js";
+import { mayWithdraw, removeButton, withdraw } from "./withdraw.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Session} Session */
 /** @typedef {import("./check.js").Check} Check */
 /** @typedef {(session: Session, check: Check, verdict: Json) => unknown} Of */
+
+/** @param {Check} check */
+const publicId = ({ id, chain }) => chain.last_published ?? id;
 
 /** @param {Json} verdict */
 const counts = ({ is_current, joint_part }) =>
@@ -74,15 +78,24 @@ function doubtButton({ desk, overview }, record) {
 /** @type {Of} */
 function ourRow(session, check, verdict) {
   const { record } = verdict;
+  const id = publicId(check);
   const tools = acts(
-    button("share", () => share(session, check.id, verdict), primary("u")),
+    button("share", () => share(session, id, verdict), primary("u")),
     check.drafts.length === 0 &&
       link("check.correct", `#judge=${check.id}`, hotkey("e")),
     doubtButton(session, record),
-    mayWithdraw(session, record) &&
-      quietButton("withdraw.do", () => withdraw(session.desk, record)),
+    removeButton(session, "withdraw.do", record) ||
+      takeDownButton(session.desk, check, verdict),
   );
   return verdictRow(session, check, verdict, tools);
+}
+
+/** @type {Of} */
+function earlierRow(session, check, verdict) {
+  const erase =
+    verdict.record.state.retraction &&
+    acts(removeButton(session, "withdraw.do", verdict.record));
+  return verdictRow(session, check, verdict, erase);
 }
 
 /** @type {Of} */
@@ -121,9 +134,31 @@ function verdicts(session, check) {
     waitingSection(session, check),
     isOpen && section("check.ours", say("check.none"), begin),
     section("check.published", rows(published, ourRow)),
-    earlier.length > 0 && folded("check.earlier", rows(earlier, verdictRow)),
+    earlier.length > 0 && folded("check.earlier", rows(earlier, earlierRow)),
     section("check.theirs", rows(theirs, theirRow)),
   ];
+}
+
+/** @type {(session: Session, place: Json) => unknown[]} */
+function copyButtons(session, place) {
+  const record = place.archived?.record;
+  return [
+    savedButton(session.desk, place),
+    record?.state && removeButton(session, "saved.remove", record),
+  ];
+}
+
+/** @type {(session: Session, check: Check) => unknown} */
+function material(session, { sources }) {
+  /** @param {Json} source */
+  const tools = (source) =>
+    acts(
+      editSourceButton(session, source),
+      removeButton(session, "source.remove", source.record),
+      source.place.capture && copyButtons(session, source.place),
+    );
+  const rows = sourceList(sources, tools);
+  return rows && folded("check.sources", rows);
 }
 
 /** @type {(session: Session, check: Check) => unknown} */
@@ -140,7 +175,7 @@ function origin(session, { chain: { claim, challenges } }) {
   const places = claim.places ?? [];
   return section(
     "check.origin",
-    places.map((p) => [figure(p), acts(savedButton(session.desk, p))]),
+    places.map((p) => [figure(p), acts(copyButtons(session, p))]),
     objectionsTo(session, claim.record, challenges),
   );
 }
@@ -154,13 +189,19 @@ function links(session, { chain }) {
     mayWithdraw(session, record) &&
       acts(quietButton("linked.undo", () => withdraw(session.desk, record))),
   ];
-  return section("linked", list("rows", chain.links.filter(isLive).map(row)));
+  const others = chain.links
+    .filter(isLive)
+    .filter((/** @type {Json} */ l) => !chain.wordings.includes(l.other.id));
+  return section("linked", list("rows", others.map(row)));
 }
 
 /** @type {(session: Session, check: Check) => unknown} */
 function rail(session, check) {
   const { desk } = session;
-  const { record } = check.chain.claim;
+  // A check with a draft wording is still published in an earlier one.
+  const shown = check.wordings.find(
+    ({ record }) => record.id === check.chain.last_published,
+  );
   const remark = check.drafts.length === 0 && acts(remarkButton(desk, check));
   return [
     elsewhere(check),
@@ -168,9 +209,10 @@ function rail(session, check) {
     check.published.length === 0 && onItSection(session, check),
     askedSection(desk, check),
     links(session, check),
-    mayWithdraw(session, record) &&
-      check.published.length === 0 &&
-      acts(quietButton("check.drop", () => withdraw(desk, record))),
+    acts(
+      rewordButton(session, check),
+      removeButton(session, "check.drop", (shown ?? check.chain.claim).record),
+    ),
   ];
 }
 
@@ -183,7 +225,7 @@ function draw(session, check) {
     ? "finding.withdrawn"
     : found.length === 0 && check.waiting.length > 0 && "judge";
   const mark = stage ? h("span", "finding", t(stage)) : finding(found);
-  const page = publicAddress(session.overview, "claim", check.id);
+  const page = publicAddress(session.overview, "claim", publicId(check));
   const facts = byline(
     claim.speaker && t("check.speaker", { name: claim.speaker }),
     claim.said && day(claim.said),
@@ -197,7 +239,7 @@ function draw(session, check) {
     headline(t("check.title"), mark, claim),
     h("p", "said", facts),
     columns(
-      [verdicts(session, check), origin(session, check)],
+      [verdicts, origin, material].map((part) => part(session, check)),
       rail(session, check),
     ),
   ];

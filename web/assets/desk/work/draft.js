@@ -2,11 +2,12 @@
 //
 // Keeps an unfinished verdict: in this browser with every key, and on the node
 // for the colleagues a little later. A draft names the verdicts that existed
-// when it was written, so it lapses once it has become a verdict.
+// when it was written, so it lapses once it has become a verdict. A form saves
+// only the fields that were changed in it, over the newest draft.
 import { button } from "../page/controls.js";
 import { acts, fill, h } from "../page/dom.js";
 import { setValues, valuesOf } from "../page/form.js";
-import { dropUnsent, keepUnsent, unsent } from "../page/local.js";
+import { dropUnsent, keepUnsent, unsent, unsentNames } from "../page/local.js";
 import { explain, t, when } from "../page/words.js";
 import { notesOf } from "../session.js";
 
@@ -21,16 +22,43 @@ const NEXT_MS = 30_000;
 export const baseOf = ({ ours }) =>
   ours.map(({ record }) => record.id.slice(-8)).sort().join();
 
-/** @param {Check} check */
-export const sharedDraft = (check) =>
-  notesOf(check.chain, "draft").find((n) => n.value.base === baseOf(check));
+/** @type {(check: Check, holder?: Json) => Json | undefined} */
+export const sharedDraft = (check, holder = check.chain) =>
+  notesOf(holder, "draft")
+    .filter(({ value }) => value.base === baseOf(check))
+    .at(-1);
+
+/**
+ * What the tabs of this browser have not shared yet, the newest first.
+ * @type {(check: Check) => Json[]}
+ */
+export const unsentDrafts = ({ wordings }) =>
+  unsentNames()
+    .filter((n) => wordings.some((w) => n.startsWith(`${w.record.id}/verdict`)))
+    .map((name) => ({ typedAt: Date.now(), ...unsent(name), name }))
+    .sort((a, b) => b.typedAt - a.typedAt);
+
+/** @type {(values: Json, names: Iterable<string>) => Json} */
+const pick = (values, names) =>
+  Object.fromEntries([...names].map((name) => [name, values[name]]));
+
+/** @type {(before: Json, after: Json) => string[]} */
+const differing = (before, after) =>
+  Object.keys(after).filter((name) => before[name] !== after[name]);
+
+/** @type {(local: Json, shared: Json | undefined) => boolean} */
+const isAhead = (local, shared) =>
+  !shared?.values?.rationale || local.typedAt >= (shared.typedAt ?? 0);
 
 export class Draft {
   status = h("p", "small");
   timer = 0;
   sharedAt = 0;
+  typedAt = 0;
   /** @type {Set<string>} The versions that this form has had. */
   known = new Set();
+  /** @type {Set<string>} The fields that have changed since it was shared. */
+  touched = new Set();
 
   /**
    * @param {import("../session.js").Desk} desk
@@ -41,29 +69,56 @@ export class Draft {
     this.desk = desk;
     this.live = live;
     this.form = form;
-    this.name = `${live.data.id}/verdict`;
+    this.name = this.newName();
+    const base = baseOf(live.data);
     const shared = sharedDraft(live.data);
-    const local = unsent(this.name);
-    if (local) {
-      this.known = new Set(local.known);
-      setValues(form, local.values);
+    const local = unsentDrafts(live.data).find(
+      (one) => (one.base ?? base) === base,
+    );
+    if (shared) {
+      const { value, name, time } = shared;
+      this.known.add(value.version);
+      setValues(form, value.values ?? {});
+      fill(this.status, t("draft.by", { name, time: when(time) }));
+    }
+    this.values = valuesOf(form);
+    if (local && isAhead(local, shared?.value)) {
+      const { values, touched = Object.keys(values) } = local;
+      setValues(form, pick(values, touched));
+      dropUnsent(local.name);
       this.keep();
-    } else if (shared) {
-      this.take(shared);
     }
     form.addEventListener("input", () => this.keep());
   }
 
-  /** @param {Json} note */
-  take({ value, name, time }) {
-    this.known.add(value.version);
-    setValues(this.form, value.values ?? {});
-    fill(this.status, t("draft.by", { name, time: when(time) }));
+  /** Each tab has its own place in the browser's storage. */
+  newName() {
+    return `${this.live.data.id}/verdict/${crypto.randomUUID()}`;
+  }
+
+  /**
+   * Puts another version into the form. The form's text stays a version.
+   * @param {Json} values
+   */
+  async take(values) {
+    if (this.touched.size > 0) await this.send();
+    this.name = this.newName();
+    setValues(this.form, values);
+    this.touched = new Set(Object.keys(this.values));
+    this.keep();
   }
 
   keep() {
-    const draft = { values: valuesOf(this.form), known: [...this.known] };
-    const isKept = keepUnsent(this.name, draft);
+    const values = valuesOf(this.form);
+    differing(this.values, values).forEach((name) => this.touched.add(name));
+    this.values = values;
+    this.typedAt = Date.now();
+    const isKept = keepUnsent(this.name, {
+      values,
+      base: baseOf(this.live.data),
+      touched: [...this.touched],
+      typedAt: this.typedAt,
+    });
     fill(this.status, t(isKept ? "draft.local" : "error.no-storage"));
     const wait = Math.max(FIRST_MS, this.sharedAt + NEXT_MS - Date.now());
     this.timer ||= setTimeout(this.share, wait);
@@ -80,20 +135,30 @@ export class Draft {
 
   share = () => this.send();
 
+  /** @param {Json} own The form's values. */
+  async overNewest(own) {
+    const { data } = this.live;
+    const changed = pick(own, this.touched);
+    const notes = await this.desk.notes(data.id);
+    const newest = sharedDraft(data, { notes }) ?? sharedDraft(data);
+    return { ...own, ...newest?.value.values, ...changed };
+  }
+
   /** @param {number} [at] The hour for which this text is being planned. */
   async send(at) {
-    const { data } = this.live;
-    const values = valuesOf(this.form);
+    const { name, typedAt, live: { data } } = this;
+    const own = valuesOf(this.form);
     const version = crypto.randomUUID();
     this.pause();
-    this.known.add(version);
     try {
-      const draft = { base: baseOf(data), version, values, at };
+      const values = at ? own : await this.overNewest(own);
+      if (differing(values, own).length === 0) this.known.add(version);
+      const draft = { base: baseOf(data), version, values, typedAt, at };
       await this.desk.note("draft", data.id, draft);
       this.sharedAt = Date.now();
-      const local = unsent(this.name)?.values ?? values;
-      if (JSON.stringify(local) !== JSON.stringify(values)) return;
-      dropUnsent(this.name);
+      if (differing(own, this.values).length > 0) return;
+      this.touched.clear();
+      dropUnsent(name);
       fill(this.status, t("draft.shared"));
     } catch (/** @type {any} */ error) {
       if (!this.form.isConnected) return;
@@ -108,15 +173,15 @@ export class Draft {
     dropUnsent(this.name);
   }
 
-  /** Offers a version from another browser; never overwrites unasked. */
+  /** Offers a version from another tab or browser; never overwrites unasked. */
   notice() {
     const note = sharedDraft(this.live.data);
     if (note && !this.known.has(note.value.version)) this.offered = note;
     const { offered } = this;
     if (!offered || this.known.has(offered.value.version)) return undefined;
-    const take = button("draft.take", () => {
-      this.take(offered);
-      this.form.dispatchEvent(new Event("input"));
+    const take = button("draft.take", async () => {
+      this.known.add(offered.value.version);
+      await this.take(offered.value.values ?? {});
       box.remove();
     });
     const words = { name: offered.name, time: when(offered.time) };

@@ -54,12 +54,44 @@ export function remarkButton(desk, { id, drafts }) {
   return button("remark", open, hotkey("r"));
 }
 
+/** @type {(desk: Desk, check: Check, verdict: Json) => HTMLElement} */
+export function takeDownButton(desk, { id }, { record }) {
+  const plan = {
+    keep: `${id}/take-down`,
+    /** @param {Json} values */
+    send: ({ text }) => desk.note("remark", id, { text, take_down: record.id }),
+  };
+  const field = () => textarea("text", "take-down.field", FIRST);
+  return quietButton("take-down", () => ask("take-down", plan, field()));
+}
+
+/**
+ * The remark that asks to take down a published verdict, until an editor has
+ * done so or has answered with a remark.
+ * @type {(team: Json, claim: Json) => Json | undefined}
+ */
+export function takeDownRequest({ grants }, claim) {
+  /** @param {Json} note */
+  const isByEditor = ({ key }) =>
+    grants.some(
+      (/** @type {Json} */ one) => one.key === key && one.role === "editor",
+    );
+  /** @param {Json} note */
+  const isOpen = ({ value }) =>
+    claim.verdicts.some((/** @type {Json} */ v) => v.id === value.take_down);
+  const last = notesOf(claim, "remark")
+    .filter((note) => isOpen(note) || isByEditor(note))
+    .at(-1);
+  return last && isOpen(last) ? last : undefined;
+}
+
 /** @param {Check} check */
 export const remarkList = ({ chain }) =>
   list(
     "rows",
     notesOf(chain, "remark").map(({ name, time, value }) => [
       byline(said(name ?? t("member")), when(time)),
+      value.take_down && h("mark", "", t("take-down.mark")),
       prose(String(value.text)),
     ]),
   );

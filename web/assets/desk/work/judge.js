@@ -3,22 +3,24 @@
 // The screen on which a verdict is written, revised or corrected.
 import { RATINGS } from "../../verify/kinds.js";
 import {
-  REQUIRED, choice, folded, hotkey, input, languageField, link, select, submit,
-  textarea, worded,
+  REQUIRED, button, choice, folded, hotkey, input, languageField, link, select,
+  submit, textarea, worded,
 } from "../page/controls.js";
-import { acts, columns, fill, h, said } from "../page/dom.js";
+import { acts, columns, h } from "../page/dom.js";
 import { form, valuesOf } from "../page/form.js";
 import { go, watch } from "../page/stage.js";
 import { language, problem, section, t } from "../page/words.js";
-import { badge, deskOf, headline, ownWord, quoted } from "../show/finding.js";
+import { badge, deskOf, headline, ownWord } from "../show/finding.js";
 import { guide } from "../show/guide.js";
-import { sourceList, verdictView } from "../show/verdict.js";
-import { askToPublish } from "./approve.js";
 import { loadCheck } from "./check.js";
 import { Draft, baseOf } from "./draft.js";
+import { rewordButton } from "./edit.js";
 import { askedSection, remarkList } from "./inside.js";
+import { askToPublish, showPage } from "./publish.js";
 import { ownSources, sourceForm } from "./sources.js";
+import { formValues, versionsButton } from "./versions.js";
 
+/** @typedef {import("../core/drafts.js").Verdict} Verdict */
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Session} Session */
 /** @typedef {import("./check.js").Check} Check */
@@ -30,21 +32,19 @@ const idsOf = (items) => items.map(({ record }) => record.id);
 function lastValues({ drafts, published, chain }) {
   const last = drafts[0] ?? published[0] ?? {};
   return {
-    rating: last.rating,
-    rationale: last.rationale,
-    url: last.review_url,
+    ...formValues(last),
     lang: last.lang ?? chain.claim.lang ?? language,
-    basis: last.rests_on?.id,
     cause: drafts[0]?.change_cause,
     what: drafts[0]?.change,
   };
 }
 
 /** @type {(team: Json, check: Check) => unknown[]} */
-function fields(team, { published, theirs, isOurs }) {
+function fields(team, { drafts, published, theirs, isOurs }) {
   /** @type {[string, unknown][]} */
   const words = RATINGS.map((rating) => {
-    const own = ownWord(team, rating);
+    const kept = [...drafts, ...published].find((v) => v.rating === rating);
+    const own = kept?.word ?? ownWord(team, rating);
     const standard = own && h("small", "", t(`rating.${rating}`));
     return [rating, [badge(rating, own), " ", standard]];
   });
@@ -75,6 +75,18 @@ function fields(team, { published, theirs, isOurs }) {
   ];
 }
 
+/** @type {(check: Check, values: Json) => Verdict} */
+function verdictOf(check, { rating, rationale, lang, url, ...values }) {
+  const { basis, cause, what } = values;
+  return {
+    ...{ claim: check.id, rating, rationale, lang, url },
+    cites: idsOf(check.sources),
+    supersedes: idsOf([...check.drafts, ...check.published]),
+    restsOn: basis || undefined,
+    change: cause && what ? { cause, what } : null,
+  };
+}
+
 /**
  * Gives whether the verdict was written.
  * @param {Session} session
@@ -83,37 +95,21 @@ function fields(team, { published, theirs, isOurs }) {
  * @param {Draft} draft
  */
 async function write({ desk, overview }, check, values, draft) {
-  const { rating, rationale, lang, url, cause, what } = values;
-  const verdict = {
-    ...{ claim: check.id, rating, rationale, lang, url },
-    cites: idsOf(check.sources),
-    supersedes: idsOf([...check.drafts, ...check.published]),
-    restsOn: values.basis || undefined,
-    change: cause && { cause, what },
-  };
+  const verdict = verdictOf(check, values);
   if (overview.me.signoffs > 0) return Boolean(await desk.verdict(verdict));
-  return askToPublish(async (at) => {
+  return askToPublish(desk, async (acts, at) => {
     // A planned verdict is stored only at its hour. The draft keeps its text.
     if (at) await draft.send(at);
-    await desk.verdict({ ...verdict, at, publish: !at });
+    await acts.verdict({ ...verdict, at, publish: !at });
   });
 }
 
-/** @type {(team: Json, check: Check, values: Json) => unknown[]} */
-function preview(team, { chain, sources }, values) {
-  const word = ownWord(team, values.rating);
-  const verdict = {
-    ...values,
-    word,
-    rationale: values.rationale || t("judge.blank"),
-    review_url: values.url,
-    change: values.what,
-    change_cause: values.cause,
-  };
-  return [
-    h("p", "headline", badge(values.rating, word), " ", quoted(chain.claim)),
-    verdictView(verdict, [said(team.name)], sourceList(sources)),
-  ];
+/** @type {(session: Session, check: Check, values: Json) => Promise<void>} */
+function preview({ desk, overview }, check, values) {
+  if (!values.rating || !values.rationale) throw problem("no-verdict");
+  const publish = overview.me.signoffs === 0;
+  const verdict = { ...verdictOf(check, values), publish };
+  return showPage(desk, (acts) => acts.verdict(verdict));
 }
 
 /**
@@ -150,39 +146,36 @@ function verdictForm(session, live, source) {
 
 /** @type {(session: Session, id: string) => Promise<unknown>} */
 export async function judgeScreen(session, id) {
-  const { desk, overview } = session;
+  const { desk } = session;
   const live = await watch(() => loadCheck(session, id));
   const source = sourceForm(desk, live.data);
   const [box, draft] = verdictForm(session, live, source);
-  const page = h("div", "preview");
-  function drawPreview() {
-    fill(page, preview(overview.team, live.data, valuesOf(box)));
-    return page;
-  }
+  const tools = acts(
+    button("judge.preview", () => preview(session, live.data, valuesOf(box))),
+    versionsButton(draft),
+  );
   /** @param {string} sentence */
   function addReason(sentence) {
     box.rationale.value = `${box.rationale.value}\n\n${sentence}`.trim();
     box.dispatchEvent(new Event("input"));
     box.rationale.focus();
   }
-  box.addEventListener("input", drawPreview);
   const title = t(live.data.published[0] ? "judge.correct" : "judge");
   const sources = live.part((check) => ownSources(session, check));
   const notice = live.part(() => draft.notice());
   return [
     guide("judge"),
-    headline(title, h("span", "finding", title), live.data.chain.claim),
+    live.part((check) => [
+      headline(title, h("span", "finding", title), check.chain.claim),
+      acts(rewordButton(session, check)),
+    ]),
     columns(
       [
         section("judge.sources", sources, source),
         live.part((check) => askedSection(desk, check, addReason)),
-        section("judge.verdict", notice, box, draft.status),
+        section("judge.verdict", notice, box, draft.status, tools),
       ],
-      [
-        live.part((check) => section("remarks", remarkList(check))),
-        section("judge.preview", live.part(drawPreview)),
-      ],
-      "halves",
+      live.part((check) => section("remarks", remarkList(check))),
     ),
   ];
 }

@@ -13,6 +13,7 @@ import { problem, t } from "../page/words.js";
 import { copyMaker, discardOriginal, firstChoices } from "../show/copy.js";
 import { save, savedButton, savedView } from "../show/saved.js";
 import { sourceList } from "../show/verdict.js";
+import { editSourceButton } from "./edit.js";
 import { mayWithdraw, withdraw } from "./withdraw.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -127,9 +128,10 @@ export function sourceForm(desk, { id: claim, sources, ours }) {
 
 /** @type {(session: import("../session.js").Session, c: Check) => unknown} */
 export const ownSources = (session, { sources }) =>
-  sourceList(sources, ({ record, place }) =>
+  sourceList(sources, ({ record, place, ...source }) =>
     acts(
       savedButton(session.desk, place),
+      editSourceButton(session, { record, place, ...source }),
       mayWithdraw(session, record) &&
         quietButton("source.remove", () => withdraw(session.desk, record)),
     ),

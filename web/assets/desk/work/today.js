@@ -12,7 +12,8 @@ import {
   authorOf, checkedRow, claimRow, excerpt, finding, publishedOn,
 } from "../show/finding.js";
 import { guide } from "../show/guide.js";
-import { waitsFor } from "./approve.js";
+import { needsDecision, waitsFor } from "./approve.js";
+import { takeDownRequest } from "./inside.js";
 import { intake } from "./intake.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -23,12 +24,28 @@ const COUNTED = { requests: "people", objections: "others", reports: "others" };
 /** @param {Json} entry What waits. */
 const waitingRow = (entry) =>
   claimRow(
-    entry.claim,
+    entry.wording,
     entry.kind === "verdict" && finding([entry]),
     said(authorOf(entry)),
     when(entry.time),
     entry.hasRemark ? h("mark", "", t("today.remark")) : waitsFor(entry),
   );
+
+/** @param {Json[]} entries */
+const oncePerCheck = (entries) =>
+  entries.filter(
+    (one, i) => entries.findIndex((e) => e.wording.id === one.wording.id) === i,
+  );
+
+/** @type {(team: Json, overview: Json) => unknown[]} */
+const takeDownRows = (team, { claims }) =>
+  claims.flatMap((/** @type {Json} */ claim) => {
+    const request = takeDownRequest(team, claim);
+    if (!request) return [];
+    const mark = h("mark", "", t("take-down.mark"));
+    const facts = [said(request.name ?? t("member")), when(request.time), mark];
+    return [claimRow(claim, finding(publishedOn(claim)), ...facts)];
+  });
 
 /** @param {Json} overview */
 function work({ me, team, ...overview }) {
@@ -37,21 +54,24 @@ function work({ me, team, ...overview }) {
   /** @type {Json[]} */
   const claims = overview.claims.filter(
     (/** @type {Json} */ { id, state }) =>
-      !state.retraction && !waiting.some((entry) => entry.claim.id === id),
+      !state.retraction && !waiting.some((entry) => entry.wording.id === id),
   );
   /** @param {Json} entry */
   const isMine = (entry) =>
-    entry.hasRemark
+    entry.hasRemark || entry.is_stranded
       ? entry.key === me.key
       : entry.may_approve || (entry.waits_for === "publish" && me.may_publish);
   /** @param {Json} claim */
   const isDone = (claim) =>
     publishedOn(claim).some(({ speaker }) => speaker.team === team.id);
+  const own = oncePerCheck(waiting.filter(isMine));
+  const others = oncePerCheck([...own, ...waiting]).slice(own.length);
   const open = [
-    ...waiting.filter((entry) => !isMine(entry)).map(waitingRow),
+    ...others.map(waitingRow),
     ...claims.filter((c) => !isDone(c)).map((claim) => checkedRow(claim)),
   ];
-  const mine = waiting.filter(isMine).map(waitingRow);
+  const requests = me.role === "editor" ? takeDownRows(team, overview) : [];
+  const mine = [...requests, ...own.map(waitingRow)];
   const isIdle = open.length + mine.length === 0;
   const done = claims.filter(isDone).map((claim) => checkedRow(claim));
   return [
@@ -95,16 +115,17 @@ async function load(desk) {
   const overview = await desk.overview();
   const waiting = [];
   for (const entry of overview.waiting) {
-    if (!entry.claim || (entry.kind === "claim" && !entry.schedule)) continue;
+    if (!entry.claim || !needsDecision(entry)) continue;
+    const wording = entry.wording ?? entry.claim;
     const claim = overview.claims.find(
-      (/** @type {Json} */ { id }) => id === entry.claim.id,
+      (/** @type {Json} */ { id }) => id === wording.id,
     );
     const last = notesOf(claim ?? {}, "remark").at(-1);
     const hasRemark =
       entry.waits_for === "signoff" &&
       last?.value.verdict === entry.id &&
       last?.key !== entry.key;
-    waiting.push({ ...entry, hasRemark });
+    waiting.push({ ...entry, wording, hasRemark });
   }
   return { ...overview, waiting };
 }

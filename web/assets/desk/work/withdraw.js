@@ -1,29 +1,93 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// Withdrawing a claim, a source or a verdict.
-import { FIRST, checkbox, textarea } from "../page/controls.js";
+// Withdrawing, discarding and erasing: each shows its effect first, and
+// afterwards what stays.
+import { mayRetract } from "../core/index.js";
+import { FIRST, checkbox, quietButton, textarea } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
-import { t } from "../page/words.js";
+import { h } from "../page/dom.js";
+import { report } from "../page/stage.js";
+import { has, language, t } from "../page/words.js";
+import { effectView, recordLine, staysView } from "../show/effect.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
+/** @typedef {import("../session.js").Desk} Desk */
+/** @typedef {import("../session.js").Session} Session */
+/** @typedef {{along?: string[]}} Wording The links of a draft wording. */
 
-/** @type {(s: import("../session.js").Session, record: Json) => boolean} */
-export const mayWithdraw = ({ overview: { me, team } }, record) =>
-  record.speaker?.team === team.id &&
-  !record.state.retraction &&
-  (me.role === "editor" || record.key === me.key);
+/** @type {(session: Session, record: Json) => boolean} */
+export const mayWithdraw = ({ overview }, record) =>
+  !record.state.retraction && mayRetract(overview.me, record);
 
-/** @type {(desk: import("../session.js").Desk, record: Json) => unknown} */
-export function withdraw(desk, { id, state }) {
+/**
+ * Whether the dialog offers to withdraw (false), to erase (true), or both.
+ * Erasing a draft's source or verdict would take the unfinished texts along.
+ * @type {(record: Json, wording: Wording) => boolean[]}
+ */
+function waysFor({ kind, state }, { along }) {
+  if (state.retraction) return [true];
+  const isPart = ["source", "verdict"].includes(kind);
+  const keepsText = kind === "link" || along || (state.is_waiting && isPart);
+  return keepsText ? [false] : [false, true];
+}
+
+/** @type {(record: Json, effect: Json, wording: Wording) => unknown[]} */
+function leftBy({ kind, state }, effect, { along }) {
+  if (along || (state.is_waiting && kind !== "claim")) return [];
+  const claim = kind === "verdict" && h("p", "", t("stays.claim"));
+  return [...staysView(effect), claim].filter(Boolean);
+}
+
+/** @type {(desk: Desk, record: Json, wording?: Wording) => Promise<void>} */
+export async function withdraw(desk, { id }, wording = {}) {
+  const record = await desk.record(id);
+  const { kind, state } = record;
+  const ways = waysFor(record, wording);
+  /** @param {boolean} erase */
+  const how = (erase) =>
+    ({ erase, all: erase || (kind === "claim" && !wording.along), ...wording });
+  /** @param {boolean} erase */
+  const tryOut = (erase) =>
+    desk.effect((d) => d.withdraw(id, t("discard.reason"), how(erase)), {
+      lang: language,
+    });
+  const trials = await Promise.all(ways.map(tryOut));
+  let chosen = 0;
   /** @param {Json} values */
-  const send = ({ reason = t("discard.reason"), erase }) =>
-    desk.retract(id, reason, { erase });
-  return state.is_waiting
-    ? ask("discard", { send })
-    : ask(
-        "withdraw",
-        { send, keep: `${id}/withdraw` },
-        textarea("reason", "withdraw.reason", FIRST),
-        checkbox("erase", "withdraw.erase"),
-      );
+  async function send({ reason = t("discard.reason"), erase }) {
+    chosen = erase ? 1 : 0;
+    await desk.agreeing(trials[chosen]).withdraw(id, reason, how(ways[chosen]));
+  }
+  const name = wording.along ? "thing.wording" : `thing.${kind}`;
+  const words = { thing: t(has(name) ? name : "thing.other") };
+  const stage = state.is_waiting ? "discard" : "withdraw";
+  const isSent = await ask(
+    state.retraction ? "erase" : stage,
+    { send, words, keep: `${id}/withdraw` },
+    h("p", "thing", recordLine(record)),
+    !state.is_waiting && textarea("reason", "withdraw.reason", FIRST),
+    ways.length > 1 && checkbox("erase", "withdraw.erase"),
+    trials.map(({ effect }, index) =>
+      h(
+        "div",
+        index === 0 ? "unless-erased" : "if-erased",
+        effectView(effect, leftBy(record, effect, wording)),
+      ),
+    ),
+  );
+  const left = leftBy(record, trials[chosen].effect, wording);
+  if (isSent && left.length > 0) report(h("p", "", t("stays")), left);
+}
+
+/**
+ * The button KEY that withdraws a record, or one that erases it afterwards.
+ * @type {(session: Session, key: string, record: Json) => unknown}
+ */
+export function removeButton({ desk, overview }, key, record) {
+  const { retraction, body } = record.state;
+  return (
+    body === "held" &&
+    mayRetract(overview.me, record) &&
+    quietButton(retraction ? "erase.do" : key, () => withdraw(desk, record))
+  );
 }

@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// An editor and a checker change their minds: two tabs, a reworded claim, an
+// edited source, and a check that is taken down.
+import assert from "node:assert/strict";
+
+import { Person } from "./desk/person.js";
+import {
+  acceptInvitation, approve, compareCodes, create, current, holdsWords, rate,
+  site, startCheck, startDesk, step, takeIn,
+} from "./desk/world.js";
+import { launch, screenshot } from "./harness.js";
+
+const FIRST = "An hour of work.";
+const browser = await launch();
+const harbor = await startDesk("Harbor Desk");
+const ann = await Person.arrive(browser, "Ann Lee");
+const viewport = { width: 390, height: 800 };
+const ben = await Person.arrive(browser, "Ben Ito", { lang: "de", viewport });
+let claim;
+
+const publicPage = async () =>
+  (await fetch(`${harbor.node.url}claim/${claim}/`)).text();
+const reasonsOf = (who) => who.field("judge.reasons").inputValue();
+
+async function look(who, name) {
+  await who.look(name);
+  await screenshot(who.page, `desk-edits-${name}`);
+}
+
+async function leave(who) {
+  const saved = who.page.waitForResponse(/api\/write/);
+  await who.press("judge.later");
+  await saved;
+}
+
+async function takeVersion(who, text) {
+  await who.press("versions");
+  const row = who.front.locator("li", { hasText: text }).first();
+  await row.waitFor();
+  await look(who, "versions");
+  await who.control("versions.take", row).click();
+  await row.waitFor({ state: "detached" });
+}
+
+await step("a desk has an editor and a checker", async () => {
+  await ann.page.goto(`${harbor.url}#token=${harbor.ledger.run("desk", "code")}`);
+  await create(ann, harbor, ben.name, 1);
+  await ann.press("today.alone", "invite");
+  await acceptInvitation(ben, ann);
+  await compareCodes(ben, ann);
+  await ann.press("admit.role.checker");
+  await ann.fill({ "root.code": harbor.codes[0] });
+  await ann.confirm("admit");
+  await ben.sees("today.title");
+  await takeIn(ben, "Kim Child sank the pier.");
+  claim = await startCheck(ben);
+});
+
+await step("a second tab leaves the reasons alone", async () => {
+  const page = await ben.page.context().newPage();
+  const tab = Object.assign(new Person(), ben, { page });
+  await page.goto(ben.page.url());
+  await tab.sees("judge.preview");
+  await ben.fill({ "judge.reasons": FIRST });
+  await leave(ben);
+  await rate(tab, "false");
+  await leave(tab);
+  await page.close();
+  await ben.open(`judge=${claim}`);
+  assert.equal(await reasonsOf(ben), FIRST);
+  assert.ok(await ben.page.locator("[value=false]").isChecked());
+});
+
+await step("a colleague's text is a version, and so is a discarded one", async () => {
+  await ann.open(`judge=${claim}`);
+  await ann.fill({ "judge.reasons": "Two words." });
+  await leave(ann);
+  await ben.open(`judge=${claim}`);
+  assert.equal(await reasonsOf(ben), "Two words.");
+  await takeVersion(ben, FIRST);
+  await ben.fill({ "judge.reasons": `${FIRST} And more.` });
+  await ben.press("judge.send", "discard.do");
+  await ben.sees("discard", { thing: ben.t("thing.verdict") });
+  await ben.confirm("discard");
+  await ben.press("check.judge");
+  await takeVersion(ben, "And more.");
+  assert.equal(await reasonsOf(ben), `${FIRST} And more.`);
+});
+
+await step("a source is edited, and its author sees the real page", async () => {
+  await ben.fill({ "source.url": `${site}timetable` });
+  await ben.press("source.supports", "edit-source.open", "source.refutes");
+  await ben.fill({ "source.note": "It lists the pier." });
+  await look(ben, "edit-source");
+  await ben.confirm("edit-source");
+  await ben.press("judge.preview");
+  await ben.shownPage.getByText("It lists the pier.").waitFor();
+  await ben.reads("/timetable");
+  await look(ben, "preview");
+  await ben.press("dialog.close", "judge.send");
+  await ben.sees("check.waiting");
+});
+
+await step("a reworded draft is published without its old words", async () => {
+  await ben.press("reword");
+  await ben.fill({ "quote.claim": "A child sank the peer." });
+  await ben.confirm("reword");
+  await ben.sees("waits.stranded");
+  await ben.press("approve.again", "judge.send");
+  await ben.sees("waits.signoff.one", { names: ann.name });
+  await approve(ann, claim);
+  const [{ id }] = harbor.ledger.json("list", "verdicts").records;
+  claim = harbor.ledger.json("show", id).about[0].id;
+  assert.match(await publicPage(), /sank the peer[^]*It lists the pier/);
+  assert.doesNotMatch(await publicPage(), /Kim/);
+});
+
+await step("a new wording of a published check waits for an editor", async () => {
+  await ben.press("reword");
+  await ben.fill({
+    "quote.claim": "A child sank the pier.",
+    "reword.said": "2025-03",
+    "reword.note": "A typing error.",
+  });
+  await look(ben, "reword");
+  await ben.confirm("reword");
+  await ann.open("today");
+  await ann.sees("today.mine");
+  assert.equal(await ann.page.getByText("A child sank").count(), 1);
+  await ann.page.getByText("A child sank the pier.").click();
+  await ann.sees("changes.wording");
+  await look(ann, "reworded");
+  await ann.press("publish.open");
+  await ann.shownPage.getByText("A typing error.").first().waitFor();
+  await look(ann, "real-page");
+  await ann.confirm("publish");
+  assert.match(await publicPage(), /sank the pier/);
+});
+
+await step("a published source is replaced in one step", async () => {
+  await ann.press("check.sources", "edit-source.open");
+  await ann.fill({ "source.note": "It lists two piers." });
+  await ann.press("edit-source.do");
+  await ann.shownPage.getByText("It lists two piers.").waitFor();
+  await ann.page.locator("dialog:has(iframe) .primary").click();
+  await ann.page.locator("dialog").first().waitFor({ state: "detached" });
+  assert.match(await publicPage(), /It lists two piers/);
+});
+
+await step("a checker asks, and an editor takes all of it down", async () => {
+  assert.equal(await ben.control("withdraw.do").count(), 0);
+  await ben.press("take-down");
+  await ben.fill({ "take-down.field": "The parents have called." });
+  await ben.confirm("take-down");
+  await ann.open("today");
+  await ann.sees("take-down.mark");
+  await ann.page.getByText("A child sank the pier.").first().click();
+  await ann.press("withdraw.do");
+  await ann.fill({ "withdraw.reason": "It concerns a child." });
+  await ann.confirm("withdraw");
+  await ann.sees("stays.claim");
+  await look(ann, "stays");
+  assert.deepEqual(current(harbor, claim), []);
+  await ann.press("check.drop", "withdraw.erase");
+  await ann.sees("effect.erased");
+  await ann.fill({ "withdraw.reason": "It concerns a child." });
+  await look(ann, "drop");
+  await ann.confirm("withdraw");
+  assert.doesNotMatch(await publicPage(), /sank|pier|hour of work/);
+  const captures = { ledger: { folder: `${harbor.ledger.folder}/captures` } };
+  assert.ok(!holdsWords(captures, "Ferries leave"));
+});
+
+await browser.close();
+await harbor.node.stop();

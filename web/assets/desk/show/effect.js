@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// What a write would change for readers and partners, and what it leaves.
+import { byline, h, list, said } from "../page/dom.js";
+import { has, language, t, when } from "../page/words.js";
+import { deskOf, excerpt } from "./finding.js";
+import { pageFrame } from "./page.js";
+import { savedButton } from "./saved.js";
+
+/** @typedef {import("../page/dom.js").Json} Json */
+/** @typedef {import("../session.js").Desk} Desk */
+/** @typedef {import("../core/rehearsal.js").Trial} Trial */
+
+const NAME_MAX = 90;
+const CHANGES = [
+  "erased", "voided", "withdrawn", "unpublished", "restored", "published",
+];
+const REASONS = ["left-out", "shared", "other-desk", "draft"];
+
+// Notes have JSON for a text, and the others say nothing to a journalist.
+const UNLISTED = ["note", "draft", "publish", "schedule"];
+
+/** @param {string} kind */
+export const kindWord = (kind) =>
+  t(has(`signed.${kind}`) ? `signed.${kind}` : "signed.other");
+
+/**
+ * The words by which a member knows a record.
+ * @param {Json} entry
+ * @returns {string}
+ */
+export function wordsOf({ kind, body, claim }) {
+  const own = UNLISTED.includes(kind) ? {} : (body ?? {});
+  const { text, rationale, title, url, reason, note } = own;
+  const words = text ?? rationale ?? title ?? url ?? reason ?? note;
+  return excerpt(words ?? claim?.body?.text ?? "", NAME_MAX);
+}
+
+/** @param {Json} entry */
+export const recordLine = (entry) => [
+  h("b", "", kindWord(entry.kind)),
+  " ",
+  said(wordsOf(entry)),
+  entry.reason === "other-desk" && [" · ", said(deskOf(entry))],
+];
+
+/** @type {(title: string, rows: unknown[], hint?: string) => unknown} */
+const group = (title, rows, hint) =>
+  rows.length > 0 &&
+  [h("h3", "", title), hint && h("p", "small", hint), list("rows", rows)];
+
+/** @type {(entries: Json[], member: string, value: string) => unknown[]} */
+const linesOf = (entries, member, value) =>
+  entries
+    .filter((one) => one[member] === value && !UNLISTED.includes(one.kind))
+    .map(recordLine);
+
+/** @param {Json} check */
+const checkRow = ({ before, after }) =>
+  [["effect.before", before], ["effect.after", after]].map(([key, text]) =>
+    h("p", "", h("b", "", t(key)), " ", said(text ?? t("effect.no-page"))),
+  );
+
+/** @param {Json} schedule */
+const scheduleRow = ({ on, at, goes_out }) =>
+  h(
+    "a",
+    { href: `#claim=${on}`, target: "_blank" },
+    t(goes_out ? "effect.kept" : "effect.stopped", { time: when(at) }),
+  );
+
+/** @param {Json} effect */
+export const schedulesView = ({ schedules }) =>
+  group(t("effect.schedules"), schedules.map(scheduleRow));
+
+/** @param {Json} effect What stays, why, and how to remove it. */
+export const staysView = ({ stays }) =>
+  REASONS.map((reason) =>
+    group(
+      t(`stays.${reason}`),
+      linesOf(stays, "reason", reason),
+      t(`stays.${reason}.hint`),
+    ),
+  ).filter(Boolean);
+
+/** @param {Json} effect */
+const moreView = ({ has_more }) =>
+  has_more && h("p", "notice", t("effect.more"));
+
+/** @type {(effect: Json, ...more: unknown[]) => HTMLElement} */
+export function effectView(effect, ...more) {
+  const groups = [
+    group(t("effect.checks"), effect.checks.map(checkRow)),
+    schedulesView(effect),
+    ...CHANGES.map((change) =>
+      group(t(`effect.${change}`), linesOf(effect.records, "change", change)),
+    ),
+  ];
+  const isEmpty = !groups.some(Boolean);
+  const nothing = isEmpty && h("p", "", t("effect.nothing"));
+  return h("div", "effect", groups, nothing, more, moreView(effect));
+}
+
+/** @param {number} size */
+const sizeOf = (size) =>
+  Math.ceil(size / 1000).toLocaleString(language, {
+    style: "unit",
+    unit: "kilobyte",
+  });
+
+/**
+ * The page as readers will have it, and every file that partners will get.
+ * @type {(desk: Desk, trial: Trial) => unknown[]}
+ */
+export function publicationView(desk, { effect, page }) {
+  /** @type {Json[]} */
+  const records = effect.records;
+  const files = records
+    .filter(({ kind, change }) => kind === "capture" && change === "published")
+    .map((entry) => [
+      said(wordsOf(entry) || t("saved.file")),
+      byline(entry.body.media_type, sizeOf(entry.body.size)),
+      savedButton(desk, { capture: entry.id }),
+    ]);
+  return [
+    page ? pageFrame(desk, page) : h("p", "notice", t("publish.no-page")),
+    h(
+      "div",
+      "effect files",
+      group(t("publish.files"), files, t("publish.files.hint")) ||
+        h("p", "", t("publish.no-files")),
+      moreView(effect),
+    ),
+  ];
+}

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Editing a claim's wording, speaker and date, and a source.
+import { STANCES } from "../../verify/kinds.js";
+import {
+  FIRST, REQUIRED, checkbox, choice, input, quietButton, textarea, worded,
+} from "../page/controls.js";
+import { ask } from "../page/dialog.js";
+import { h } from "../page/dom.js";
+import { problem, t } from "../page/words.js";
+import { isLive } from "./check.js";
+import { askWithPage } from "./publish.js";
+import { mayWithdraw } from "./withdraw.js";
+
+/** @typedef {import("../page/dom.js").Json} Json */
+/** @typedef {import("../session.js").Desk} Desk */
+/** @typedef {import("../session.js").Session} Session */
+/** @typedef {import("./check.js").Check} Check */
+
+const DATE = /^(\d{4}(-\d\d){0,2})?$/;
+
+/**
+ * The links of the current wording that are not published yet.
+ * @type {(check: Check) => Json[]}
+ */
+export const draftLinks = ({ id, chain }) =>
+  chain.rewordings.filter(
+    (/** @type {Json} */ { state, about }) =>
+      state.is_waiting && about[0].id === id,
+  );
+
+/** @type {(desk: Desk, check: Check) => Promise<boolean>} */
+function reword(desk, check) {
+  const { id, chain } = check;
+  const { text, speaker, said } = chain.claim;
+  const note = draftLinks(check).find(({ body }) => body.note)?.body.note;
+  /** @param {Json} values */
+  function send(values) {
+    if (!DATE.test(values.said)) throw problem("date", "said");
+    return desk.reword(id, { ...values, text: values.text });
+  }
+  return ask(
+    "reword",
+    { send, values: { text, speaker, said, note }, keep: `${id}/reword` },
+    h("p", "said", t(chain.last_published ? "reword.public" : "reword.draft")),
+    textarea("text", "quote.claim", FIRST),
+    input("speaker", "quote.speaker"),
+    input("said", "reword.said"),
+    chain.last_published && textarea("note", "reword.note", REQUIRED),
+  );
+}
+
+/** @type {(session: Session, check: Check) => unknown} */
+export const rewordButton = ({ desk }, check) =>
+  check.isOurs(check.chain.claim) &&
+  isLive(check.chain.claim) &&
+  quietButton("reword", () => reword(desk, check));
+
+/** @type {(desk: Desk, values: Json) => Promise<Json>} */
+const newPlace = async (desk, { url, unsaved }) =>
+  unsaved ? { url } : desk.place(await desk.captureUrl(url));
+
+/** @type {(desk: Desk, source: Json) => Promise<boolean>} */
+function editSource(desk, { record, stance, note, place }) {
+  const url = place.url ?? place.archived?.url ?? "";
+  /** @param {Json} values */
+  async function send(values) {
+    const isMoved = values.url !== url;
+    if (isMoved && !values.url) throw problem("url", "url");
+    const said = {
+      stance: values.stance,
+      note: values.note,
+      place: isMoved ? await newPlace(desk, values) : undefined,
+      reason: t("edit-source.reason"),
+    };
+    /** @type {import("./publish.js").Act} */
+    const act = (acts) => acts.editSource(record.id, said);
+    if (record.state.is_waiting) await act(desk);
+    else if (!(await askWithPage(desk, "replace-source", act))) {
+      throw problem("unsent");
+    }
+  }
+  return ask(
+    "edit-source",
+    { send, values: { url, stance, note }, keep: `${record.id}/edit` },
+    input("url", "edit-source.url", { type: "url" }),
+    checkbox("unsaved", "source.unsaved"),
+    choice("stance", "edit-source.stance", worded("source", STANCES)),
+    textarea("note", "source.note", { "data-start": true }),
+  );
+}
+
+/** @type {(session: Session, source: Json) => unknown} */
+export const editSourceButton = (session, source) =>
+  mayWithdraw(session, source.record) &&
+  quietButton("edit-source.open", () => editSource(session.desk, source));
