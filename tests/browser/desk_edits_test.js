@@ -7,7 +7,7 @@ import assert from "node:assert/strict";
 import { Person } from "./desk/person.js";
 import {
   acceptInvitation, approve, compareCodes, create, current, holdsWords, rate,
-  site, startCheck, startDesk, step, takeIn,
+  reasonsOf, site, startCheck, startDesk, step, takeIn,
 } from "./desk/world.js";
 import { launch, screenshot } from "./harness.js";
 
@@ -21,7 +21,6 @@ let claim;
 
 const publicPage = async () =>
   (await fetch(`${harbor.node.url}claim/${claim}/`)).text();
-const reasonsOf = (who) => who.field("judge.reasons").inputValue();
 
 async function look(who, name) {
   await who.look(name);
@@ -117,6 +116,7 @@ await step("a reworded draft is published without its old words", async () => {
 });
 
 await step("a new wording of a published check waits for an editor", async () => {
+  await ben.sees("share");
   await ben.press("reword");
   await ben.fill({
     "quote.claim": "A child sank the pier.",
@@ -130,9 +130,10 @@ await step("a new wording of a published check waits for an editor", async () =>
   assert.equal(await ann.page.getByText("A child sank").count(), 1);
   await ann.page.getByText("A child sank the pier.").click();
   await ann.sees("changes.wording");
+  await ann.reads("A typing error.");
   await look(ann, "reworded");
   await ann.press("publish.open");
-  await ann.shownPage.getByText("A typing error.").first().waitFor();
+  await ann.shownPage.getByText("March 2025").first().waitFor();
   await look(ann, "real-page");
   await ann.confirm("publish");
   assert.match(await publicPage(), /sank the pier/);
@@ -149,6 +150,7 @@ await step("a published source is replaced in one step", async () => {
 });
 
 await step("a checker asks, and an editor takes all of it down", async () => {
+  await ben.open(`claim=${claim}`);
   assert.equal(await ben.control("withdraw.do").count(), 0);
   await ben.press("take-down");
   await ben.fill({ "take-down.field": "The parents have called." });
@@ -167,6 +169,7 @@ await step("a checker asks, and an editor takes all of it down", async () => {
   await ann.fill({ "withdraw.reason": "It concerns a child." });
   await look(ann, "drop");
   await ann.confirm("withdraw");
+  await ann.sees("stays.none");
   assert.doesNotMatch(await publicPage(), /sank|pier|hour of work/);
   const captures = { ledger: { folder: `${harbor.ledger.folder}/captures` } };
   assert.ok(!holdsWords(captures, "Ferries leave"));

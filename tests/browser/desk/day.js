@@ -7,7 +7,7 @@ import { join } from "node:path";
 
 import { scratch, startNode, until } from "../harness.js";
 import {
-  SENTENCE, approve, current, rate, site, startCheck, step, takeIn,
+  SENTENCE, approve, current, rate, reasonsOf, site, startCheck, step, takeIn,
 } from "./world.js";
 
 const MARKUP = "<img src=x onerror=alert(1)></script> الجسر آمن تمامًا";
@@ -36,7 +36,7 @@ export async function surviving({ harbor, inland, ann, ben }) {
       args: [...harbor.args, "--peer", inland.node.peer],
     });
     await ann.page.goto(`${harbor.url}#judge=${claim}`);
-    await ann.reads("No inspection is on file.");
+    assert.equal(await reasonsOf(ann), "No inspection is on file.");
     await ann.sees("draft.shared");
   });
 
@@ -276,7 +276,7 @@ export async function planning({ inland, ann, ben, ida }) {
     await ida.press("unschedule");
     await ida.confirm("unschedule");
     await ida.press("check.judge");
-    await ida.reads("We counted them.");
+    assert.equal(await reasonsOf(ida), "We counted them.");
   });
 
   await step("the node publishes at the hour, while she works on", async () => {

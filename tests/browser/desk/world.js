@@ -118,6 +118,8 @@ export async function compareCodes(who, keeper) {
 export const rate = (who, rating) =>
   who.page.locator(`.ratings [value=${rating}]`).click();
 
+export const reasonsOf = (who) => who.field("judge.reasons").inputValue();
+
 /** Sends the claim's form, and returns the claim's id. */
 export async function startCheck(who) {
   await who.press("quote.do");

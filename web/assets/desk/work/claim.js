@@ -139,14 +139,10 @@ function verdicts(session, check) {
   ];
 }
 
-/** @type {(session: Session, place: Json) => unknown[]} */
-function copyButtons(session, place) {
-  const record = place.archived?.record;
-  return [
-    savedButton(session.desk, place),
-    record?.state && removeButton(session, "saved.remove", record),
-  ];
-}
+/** @type {(session: Session, place: Json) => unknown} */
+const removeCopyButton = (session, { archived }) =>
+  archived?.record.state &&
+  removeButton(session, "saved.remove", archived.record);
 
 /** @type {(session: Session, check: Check) => unknown} */
 function material(session, { sources }) {
@@ -155,7 +151,7 @@ function material(session, { sources }) {
     acts(
       editSourceButton(session, source),
       removeButton(session, "source.remove", source.record),
-      source.place.capture && copyButtons(session, source.place),
+      removeCopyButton(session, source.place),
     );
   const rows = sourceList(sources, tools);
   return rows && folded("check.sources", rows);
@@ -175,7 +171,10 @@ function origin(session, { chain: { claim, challenges } }) {
   const places = claim.places ?? [];
   return section(
     "check.origin",
-    places.map((p) => [figure(p), acts(copyButtons(session, p))]),
+    places.map((place) => [
+      figure(place),
+      acts(savedButton(session.desk, place), removeCopyButton(session, place)),
+    ]),
     objectionsTo(session, claim.record, challenges),
   );
 }
@@ -226,11 +225,12 @@ function draw(session, check) {
     : found.length === 0 && check.waiting.length > 0 && "judge";
   const mark = stage ? h("span", "finding", t(stage)) : finding(found);
   const page = publicAddress(session.overview, "claim", publicId(check));
+  const isInside = state.is_waiting && !check.chain.last_published;
   const facts = byline(
     claim.speaker && t("check.speaker", { name: claim.speaker }),
     claim.said && day(claim.said),
     ...(claim.topics ?? []).map(said),
-    state.is_waiting ? t("check.inside") : link("check.page", page),
+    isInside ? t("check.inside") : link("check.page", page),
   );
   const { key } = session.overview.me;
   if (check.published.some(({ record }) => record.key === key)) endGuide();

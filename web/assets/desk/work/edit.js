@@ -43,6 +43,8 @@ function reword(desk, check) {
     "reword",
     { send, values: { text, speaker, said, note }, keep: `${id}/reword` },
     h("p", "said", t(chain.last_published ? "reword.public" : "reword.draft")),
+    check.waiting.some(({ schedule }) => schedule) &&
+      h("p", "notice", t("reword.scheduled")),
     textarea("text", "quote.claim", FIRST),
     input("speaker", "quote.speaker"),
     input("said", "reword.said"),

@@ -6,7 +6,7 @@ import { mayRetract } from "../core/index.js";
 import { FIRST, checkbox, quietButton, textarea } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
 import { h } from "../page/dom.js";
-import { report } from "../page/stage.js";
+import { announce, report } from "../page/stage.js";
 import { has, language, t } from "../page/words.js";
 import { effectView, recordLine, staysView } from "../show/effect.js";
 
@@ -75,8 +75,10 @@ export async function withdraw(desk, { id }, wording = {}) {
       ),
     ),
   );
+  if (!isSent) return;
   const left = leftBy(record, trials[chosen].effect, wording);
-  if (isSent && left.length > 0) report(h("p", "", t("stays")), left);
+  if (left.length > 0) report(h("p", "", t("stays")), left);
+  else announce(t("stays.none"));
 }
 
 /**
