@@ -30,7 +30,7 @@ export function onKey(event) {
     if (key === "Enter" && !event.repeat) {
       target.closest("form")?.requestSubmit();
     }
-  } else if (document.querySelector("dialog")) {
+  } else if (document.querySelector("dialog[open]")) {
     return;
   } else if (target.matches(TYPED_IN)) {
     if (key === "Escape") target.blur();
