@@ -67,7 +67,7 @@ export async function overview(member) {
 
 /** @type {(member: Member, id: string) => Promise<Json>} */
 export async function chain({ call, seen }, id) {
-  const answer = await call("chain", { id });
+  const answer = await call("chain", { id, all_wordings: true });
   expect(hex(answer.claim.record.id) === hex(id));
   const own = ownParts(answer);
   const shown = [answer, ...answer.joined].flatMap((part) => {
