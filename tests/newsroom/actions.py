@@ -5,11 +5,10 @@ An action takes a number that picks among what it could do, and does nothing if
 there is nothing. So any part of a week is a week."""
 
 import json
-import time
 
 from audit import Snapshot, check_dry_run
 from model import RATINGS, Check, Text, Verdict
-from world import expect
+from world import expect, next_second
 
 WEIGHTS = {}
 
@@ -236,9 +235,7 @@ class Week:
         """Older verdicts keep their word."""
         rating = rating_of(number)
         self.model.words[rating] = f"Word {number}"
-        began = int(time.time())
-        while int(time.time()) == began:
-            time.sleep(0.05)
+        next_second()
         self.office.by("harbor", "team", "profile", "--word", f"{rating}=Word {number}")
 
     @action(1)

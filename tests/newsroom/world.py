@@ -11,9 +11,9 @@ import urllib.error
 import urllib.request
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "publishing"))
-from desk import Clock, Ledger, found_in, new, until  # noqa: E402
+from desk import Clock, Ledger, found_in, new, next_second, until  # noqa: E402
 
-__all__ = ["found_in", "until"]
+__all__ = ["found_in", "next_second", "until"]
 DAY_S = 86400
 URL = "https://harbor.example/"
 

@@ -7,9 +7,8 @@ import json
 import pathlib
 import re
 import shutil
-import time
 
-from desk import Check, Desk, Ledger, check, new, until
+from desk import Check, Desk, Ledger, check, new, next_second
 
 URL = "https://harbor.example/"
 TODAY = re.compile(r"\d{1,2} [A-Z][a-z]+ 20[2-9]\d")
@@ -89,6 +88,24 @@ def a_verdict_on_a_reworded_draft_is_signed_again(folder, _):
     check(refused.returncode != 0, refused)
 
 
+def the_note_of_a_replaced_correction_stays_inside(folder, _):
+    desk = Desk(folder, ("--signoffs", "1"))
+    one = Check(desk, "a")
+    desk.by("cyd", "endorse", one.verdict)
+    claim = desk.by("ben", "claim", "correct", one.claim, "--text", "Tim did.",
+                    "--note", "It was Tim.")
+    desk.by("ben", "source", "add", claim, "--stance", "context",
+            "--url", "https://school.example/")
+    claim = desk.by("ben", "claim", "correct", claim, "--text", "A pupil did.",
+                    "--note", "It was a pupil.")
+    desk.by("cyd", "publish", claim)
+    exported = pathlib.Path(folder, "all.records")
+    desk.run("export", "--all", "-o", str(exported))
+    data = exported.read_bytes()
+    check(b"Tim d" not in data and b"was Tim" not in data, "a draft is public")
+    check(b"was a pupil" in data and b"school.example" in data, "a part is missing")
+
+
 def crossed_signoffs_leave_the_old_verdict(folder, _):
     desk = Desk(folder, ("--signoffs", "2"))
     one = Check(desk, "a")
@@ -114,8 +131,7 @@ def a_verdict_keeps_its_word(folder, _):
     desk = Desk(folder, ())
     claim = desk.claim("Crime has halved.")
     plain = desk.judge(claim, "false", "No.")
-    began = int(time.time())
-    until(lambda: int(time.time()) > began, "the next second")
+    next_second()
     desk.by("harbor", "team", "profile", "--word", "false=Lie")
     check(desk.ask("show", plain)["word"] is None, "an old verdict took the new word")
     check("Lie" not in desk.run("verify", desk.export("prove", claim)), "in the proof")
@@ -131,6 +147,7 @@ if __name__ == "__main__":
         each_change_is_shown_with_its_day,
         an_export_of_a_reworded_check_is_known_again,
         a_verdict_on_a_reworded_draft_is_signed_again,
+        the_note_of_a_replaced_correction_stays_inside,
         crossed_signoffs_leave_the_old_verdict,
         a_verdict_keeps_its_word,
     ])

@@ -181,3 +181,8 @@ class Check:
                               "refutes", "--url",
                               f"https://a.example/{tag}-source")
         self.verdict = desk.judge(self.claim, "false", f"{tag}-verdict")
+
+
+def next_second():
+    """The programs' clock is coarse, and may be some milliseconds behind."""
+    time.sleep(1.1 - time.time() % 1)

@@ -78,10 +78,12 @@ static enum assay_err add_naming(const struct gathering *gathering,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
-/* Adds the links by which the wordings replace each other. */
+/* Adds the links that replace drafts. A link from such a draft to a published
+ * wording stays inside, with its note. */
 static enum assay_err add_rewordings(const struct gathering *gathering,
                                      const struct assay_joined *wordings)
 {
+    struct store_stage stage;
     struct store_row row;
     enum assay_err err = ASSAY_OK;
 
@@ -89,7 +91,8 @@ static enum assay_err add_rewordings(const struct gathering *gathering,
         const struct assay_joined_claim *claim = &wordings->claims[i];
         uint64_t cursor = 0;
 
-        while (err == ASSAY_OK && claim->is_replaced) {
+        err = store_stage_find(gathering->view, &claim->id, &row, &stage);
+        while (err == ASSAY_OK && stage.waits && stage.is_replaced) {
             err = store_refs_next(gathering->view, &claim->id, ASSAY_KIND_LINK,
                                   &cursor, &row);
             if (err == ASSAY_OK &&

@@ -261,7 +261,9 @@ export async function planning({ inland, ann, ben, ida }) {
     for (let i = 0; i < 2; i++) await ben.page.waitForResponse(/version/);
     await ben.press("publish.do");
     await ben.sees("error.changed");
-    await ben.press("dialog.cancel", "saved.copy");
+    await ben.press("dialog.cancel");
+    await ben.reads("/express");
+    await ben.press("saved.copy");
     await ben.reads("Book early.");
     await ben.look("saved");
   });
