@@ -33,7 +33,7 @@ export function finding(verdicts) {
   );
   if (!range) {
     const desks = new Set(verdicts.map((v) => (v.record ?? v).speaker?.team));
-    const key = desks.size > 1 ? "finding.contested" : "finding.one-desk";
+    const key = desks.size > 1 ? "finding.contested" : "finding.unsettled";
     return h("span", "finding differ", t(key));
   }
   const keys = [`rating.${range[0]}`, "finding.to", `rated.${range.at(-1)}`];
