@@ -90,13 +90,19 @@ static bool was_asked(struct store_view *view, const struct store_item *target)
 }
 
 /* A retraction is final: a second one says nothing new, unless it asks for the
- * erasure that none did before. */
+ * erasure that none did before. A sign-off goes along only to lose its remark.
+ */
 static bool applies(const void *context, struct store_view *view,
                     const struct store_item *item)
 {
     const struct withdrawal *withdrawal = context;
     const struct assay_authority *author = item->validity.authority;
 
+    if (item->row->record.payload.kind == ASSAY_KIND_ENDORSE &&
+        !withdrawal->erases &&
+        !assay_id_equal(&item->id, &withdrawal->targets.named)) {
+        return false;
+    }
     return author != NULL &&
            assay_validity_may_retract(&withdrawal->by, &item->row->record,
                                       author) &&

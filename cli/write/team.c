@@ -99,6 +99,12 @@ enum cli_exit cli_team_put_ending(struct cli_context *context,
     const enum assay_err err =
         store_last_good_complete(store_batch_view(batch), draft->grant);
 
+    if (err == ASSAY_E_LIMIT) {
+        cli_report("this key has set more hours than can be kept, %d at most. "
+                   "Cancel some first. See: assay list waiting",
+                   ASSAY_LAST_MAX - 1);
+        return CLI_REFUSED;
+    }
     return err == ASSAY_OK
                ? cli_team_put_note(context, batch, signer, draft, text, id_out)
                : cli_report_err("--last", err, NULL);

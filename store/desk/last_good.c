@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "last_good.h"
 
+#include "../fact_check/parts.h"
 #include "../lists.h"
 #include "../log.h"
 #include "protocol/kinds/plan.h"
@@ -40,10 +41,23 @@ static struct assay_bytes reason_of(const struct assay_record *record)
                : ASSAY_BYTES_NONE;
 }
 
+static bool retracts_part(struct store_view *view,
+                          const struct assay_record *next,
+                          const struct store_parts *parts)
+{
+    const struct assay_id *on = assay_record_about(next, ASSAY_REL_ON);
+    struct store_row row;
+
+    return on != NULL && parts->own.count > 0 &&
+           store_view_by_id(view, on, &row) == ASSAY_OK &&
+           store_lsn_set_has(&parts->own, row.lsn);
+}
+
 /* Whether one command writes both. A thief can state any time, so the second
  * has to be a part of the first. */
-static bool belongs_to(const struct assay_record *next,
-                       const struct assay_record *first)
+static bool belongs_to(struct store_view *view, const struct assay_record *next,
+                       const struct assay_record *first,
+                       const struct store_parts *retracted)
 {
     switch (next->payload.kind) {
     case ASSAY_KIND_PUBLISH:
@@ -55,25 +69,43 @@ static bool belongs_to(const struct assay_record *next,
         return assay_record_names(next, ASSAY_REL_BELONGS_TO, &first->id);
     default:
         return reason_of(first).len > 0 &&
-               assay_bytes_equal(reason_of(first), reason_of(next));
+               assay_bytes_equal(reason_of(first), reason_of(next)) &&
+               retracts_part(view, next, retracted);
     }
+}
+
+/* The parts of what a record retracts, if it does. */
+static enum assay_err find_retracted(struct store_view *view,
+                                     const struct assay_record *record,
+                                     struct store_parts *parts)
+{
+    const struct assay_id *on = assay_record_about(record, ASSAY_REL_ON);
+
+    return record->payload.kind == ASSAY_KIND_RETRACT && on != NULL
+               ? store_parts_gather(view, on, STORE_PARTS_ALL, parts)
+               : ASSAY_OK;
 }
 
 /* A large check has several publish records; the last releases the sign-off. */
 static enum assay_err move_to_end(struct store_view *view,
                                   struct assay_id *last)
 {
+    struct store_parts retracted = {0};
     struct store_row first;
     enum assay_err err = store_view_by_id(view, last, &first);
     struct store_row row = first;
 
+    if (err == ASSAY_OK) {
+        err = find_retracted(view, &first.record, &retracted);
+    }
     while (err == ASSAY_OK && (err = find_next(view, &row)) == ASSAY_OK) {
-        if (belongs_to(&row.record, &first.record)) {
+        if (belongs_to(view, &row.record, &first.record, &retracted)) {
             *last = row.record.id;
         } else if (row.record.payload.kind != ASSAY_KIND_PUBLISH) {
             break;
         }
     }
+    store_parts_clear(&retracted);
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 

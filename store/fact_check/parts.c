@@ -5,13 +5,13 @@
 #include "../log.h"
 #include "../refs.h"
 #include "protocol/kind_row.h"
-#include "wordings.h"
 
 struct gathering {
     struct store_view *view;
     struct store_parts *parts;
     struct assay_id team;
     enum store_parts_reach reach;
+    bool is_draft; /* Then nothing that is published goes along, but pages. */
 };
 
 /* A place among the records of all kinds that name one; begin with zeros. */
@@ -63,6 +63,15 @@ static enum assay_err is_used(const struct gathering *gathering,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
+static bool is_published_part(struct store_view *view, struct store_row row)
+{
+    struct store_item item;
+
+    return row.record.payload.kind != ASSAY_KIND_CAPTURE &&
+           store_item_fill(view, &row, false, &item) == ASSAY_OK &&
+           !item.is_waiting;
+}
+
 /* Puts a record into its set. A page's copies go with it, whoever uses them. */
 static enum assay_err add(const struct gathering *gathering,
                           const struct store_row *row)
@@ -79,6 +88,9 @@ static enum assay_err add(const struct gathering *gathering,
     if (!assay_id_equal(&log.team, &gathering->team)) {
         return store_lsn_set_add(&parts->others, row->lsn);
     }
+    if (gathering->is_draft && is_published_part(gathering->view, *row)) {
+        return ASSAY_OK;
+    }
     if (assay_record_about(&row->record, ASSAY_REL_BELONGS_TO) == NULL) {
         err = is_used(gathering, &row->record.id, &is_shared);
     }
@@ -88,13 +100,17 @@ static enum assay_err add(const struct gathering *gathering,
                : err;
 }
 
-static enum assay_err add_id(const struct gathering *gathering,
-                             const struct assay_id *id)
+/* A sign-off without a remark has no words to remove. It stays, since readers
+ * see the retraction only of a verdict that was approved. */
+static bool is_bare_signoff(const struct assay_record *record)
 {
-    struct store_row row;
-    enum assay_err err = store_view_by_id(gathering->view, id, &row);
+    struct assay_note note;
 
-    return err == ASSAY_OK ? add(gathering, &row) : err;
+    return record->payload.kind == ASSAY_KIND_ENDORSE &&
+           record->body.data != NULL &&
+           assay_note_read(ASSAY_KIND_ENDORSE, record->body, &note, NULL) ==
+               ASSAY_OK &&
+           note.text.len == 0;
 }
 
 static bool goes_with(const struct gathering *gathering,
@@ -108,7 +124,7 @@ static bool goes_with(const struct gathering *gathering,
                assay_record_names(part, ASSAY_REL_BELONGS_TO, &whole->id);
     }
     return gathering->reach == STORE_PARTS_ALL &&
-           assay_record_is_on(part, &whole->id) &&
+           assay_record_is_on(part, &whole->id) && !is_bare_signoff(part) &&
            (assay_kind_replies_to(kind, whole->payload.kind) ||
             kind == ASSAY_KIND_SCHEDULE);
 }
@@ -172,46 +188,76 @@ static enum assay_err add_named(const struct gathering *gathering,
     return ASSAY_OK;
 }
 
-/* Withdrawing a check retracts the links between its wordings, which still
- * belong together when it is erased later. */
-static enum assay_err add_withdrawn_wordings(const struct gathering *gathering,
-                                             const struct assay_id *claim)
+static bool was_retracted_before(struct store_view *view,
+                                 const struct store_item *first,
+                                 const struct store_item *second)
 {
-    struct store_item item;
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    if (first->is_retracted &&
+        store_view_by_id(view, &first->retracted_by, &row) == ASSAY_OK) {
+        lsn = row.lsn;
+    }
+    return lsn != 0 &&
+           store_view_by_id(view, &second->retracted_by, &row) == ASSAY_OK &&
+           lsn < row.lsn;
+}
+
+/* Wordings still belong together if their link went with one of them: when the
+ * check was withdrawn, or by a revocation. A link that was undone joins none.
+ */
+static bool holds_together(struct store_view *view,
+                           const struct store_item *link,
+                           const struct store_item *claim,
+                           const struct store_item *other)
+{
+    if (link->validity.state != ASSAY_STANDS) {
+        return other->validity.state != ASSAY_STANDS;
+    }
+    return !link->is_retracted ||
+           (other->is_retracted && (was_retracted_before(view, claim, link) ||
+                                    was_retracted_before(view, other, link)));
+}
+
+static bool is_own(const struct gathering *gathering,
+                   const struct assay_record *record)
+{
+    struct store_log log;
+
+    return store_log_find(gathering->view, assay_record_log(record), &log) ==
+               ASSAY_OK &&
+           assay_id_equal(&log.team, &gathering->team);
+}
+
+/* Adds the wordings next to a claim, also those that no longer count. */
+static enum assay_err add_wordings(const struct gathering *gathering,
+                                   struct store_row *claim)
+{
+    struct store_view *view = gathering->view;
+    const struct assay_id *id = &claim->record.id;
+    struct store_item items[3];
     struct store_row link;
     struct store_row row;
-    struct store_log log;
     struct assay_id other;
     uint64_t cursor = 0;
-    enum assay_err err = ASSAY_OK;
+    enum assay_err err = store_item_fill(view, claim, false, &items[0]);
 
     while (err == ASSAY_OK &&
-           (err = store_refs_next(gathering->view, claim, ASSAY_KIND_LINK,
-                                  &cursor, &link)) == ASSAY_OK) {
-        if (assay_joining_relation(&link.record, claim, &other) ==
+           (err = store_refs_next(view, id, ASSAY_KIND_LINK, &cursor, &link)) ==
+               ASSAY_OK) {
+        if (assay_joining_relation(&link.record, id, &other) ==
                 ASSAY_REL_REPLACES &&
-            store_log_find(gathering->view, assay_record_log(&link.record),
-                           &log) == ASSAY_OK &&
-            assay_id_equal(&log.team, &gathering->team) &&
-            store_item_find(gathering->view, &other, &row, &item) == ASSAY_OK &&
-            item.is_retracted) {
+            is_own(gathering, &link.record) &&
+            store_item_fill(view, &link, false, &items[1]) == ASSAY_OK &&
+            store_item_find(view, &other, &row, &items[2]) == ASSAY_OK &&
+            row.record.payload.kind == ASSAY_KIND_CLAIM &&
+            is_own(gathering, &row.record) &&
+            holds_together(view, &items[1], &items[0], &items[2])) {
             err = add(gathering, &row);
         }
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
-}
-
-static enum assay_err add_wordings(const struct gathering *gathering,
-                                   const struct assay_id *claim)
-{
-    struct store_wordings wordings;
-    enum assay_err err =
-        store_wordings_find(gathering->view, claim, STORE_FOR_DESK, &wordings);
-
-    for (size_t i = 1; err == ASSAY_OK && i < wordings.all.count; i++) {
-        err = add_id(gathering, &wordings.all.claims[i].id);
-    }
-    return err == ASSAY_OK ? add_withdrawn_wordings(gathering, claim) : err;
 }
 
 static enum assay_err look_at_all(const struct gathering *gathering)
@@ -230,7 +276,7 @@ static enum assay_err look_at_all(const struct gathering *gathering)
         }
         if (err == ASSAY_OK && gathering->reach == STORE_PARTS_ALL &&
             row.record.payload.kind == ASSAY_KIND_CLAIM) {
-            err = add_wordings(gathering, &row.record.id);
+            err = add_wordings(gathering, &row);
         }
     }
     /* The team may have replied to what others said. Their claims are theirs.
@@ -251,8 +297,9 @@ static enum assay_err begin(struct gathering *gathering,
     struct store_parts *parts = gathering->parts;
     const uint64_t last_lsn = store_view_last_lsn(gathering->view);
     struct store_row row;
+    struct store_item item;
     struct store_log log;
-    enum assay_err err = store_view_by_id(gathering->view, id, &row);
+    enum assay_err err = store_item_find(gathering->view, id, &row, &item);
 
     if (err == ASSAY_OK) {
         err = store_log_find(gathering->view, assay_record_log(&row.record),
@@ -262,6 +309,7 @@ static enum assay_err begin(struct gathering *gathering,
         return err;
     }
     gathering->team = log.team;
+    gathering->is_draft = item.is_waiting;
     if (store_lsn_set_init(&parts->own, last_lsn) != ASSAY_OK ||
         store_lsn_set_init(&parts->shared, last_lsn) != ASSAY_OK ||
         store_lsn_set_init(&parts->others, last_lsn) != ASSAY_OK ||

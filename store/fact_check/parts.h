@@ -14,7 +14,8 @@ enum store_parts_reach {
        original. */
     STORE_PARTS_COPIES,
     /* Also a claim's other wordings, a verdict's earlier versions, all replies
-     * and answers, and the sources and captures. */
+     * and answers, and the sources and captures. A draft takes along nothing
+     * that is published, but captures. */
     STORE_PARTS_ALL
 };
 

@@ -200,7 +200,8 @@ class Week:
 
     @action(1, lambda check: is_free(check) and len(check.joined) == 1)
     def erase(self, check, number):
-        wording = check.wordings[number // 7 % len(check.wordings)]
+        wordings = check.public_wordings() or check.wordings
+        wording = wordings[number // 7 % len(wordings)]
         if number % 2:
             self.edit("retract", wording.id, "--all", "--reason", "A minor.")
         self.edit("retract", wording.id, "--all", "--erase", "--reason", "A minor.")

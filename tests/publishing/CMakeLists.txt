@@ -6,6 +6,8 @@ assay_script_test(NAME publishing_corrections
   COMMAND "${ASSAY_PYTHON3}" -B corrections.py)
 assay_script_test(NAME publishing_effects
   COMMAND "${ASSAY_PYTHON3}" -B effects.py)
+assay_script_test(NAME publishing_parts
+  COMMAND "${ASSAY_PYTHON3}" -B parts.py)
 assay_script_test(NAME publishing_kills
   COMMAND "${ASSAY_PYTHON3}" -B kills.py)
 assay_released_test(NAME publishing_network

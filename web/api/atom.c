@@ -173,8 +173,8 @@ static bool has_claim(const struct store_chain *whole,
     return false;
 }
 
-/* Whether subscribers may have an entry for a claim: it had a verdict, or was
- * reworded and has lost that link. */
+/* Whether subscribers may have an entry for a claim: it had a verdict, or has
+ * lost the records that would tell, by a rewording or an erasure. */
 static bool was_in_feed(const struct store_chain *chain,
                         const struct assay_id *team)
 {
@@ -187,14 +187,14 @@ static bool was_in_feed(const struct store_chain *chain,
             return true;
         }
     }
-    for (size_t i = 0; chain->item.is_retracted && i < chain->link_count; i++) {
-        if (chain->links[i].relation == ASSAY_REL_REPLACES &&
-            !chain->links[i].is_outward) {
-            return team == NULL ||
-                   assay_id_equal(&chain->item.validity.authority->team, team);
-        }
+    bool may_have_lost = chain->item.body != STORE_BODY_HELD;
+    for (size_t i = 0; i < chain->link_count; i++) {
+        may_have_lost |= chain->links[i].relation == ASSAY_REL_REPLACES &&
+                         !chain->links[i].is_outward;
     }
-    return false;
+    return may_have_lost && chain->item.is_retracted &&
+           (team == NULL ||
+            assay_id_equal(&chain->item.validity.authority->team, team));
 }
 
 /* Adds the check whose claim or verdict a record is on, unless it is there. */

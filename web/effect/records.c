@@ -201,7 +201,7 @@ static bool is_left(const struct web_comparison *comparison,
         return true;
     }
     return !item->is_retracted && stands(item) &&
-           (comparison->has_withdrawn ||
+           ((comparison->has_withdrawn && kind != ASSAY_KIND_ENDORSE) ||
             (comparison->has_released && item->is_waiting));
 }
 

@@ -55,8 +55,10 @@ export const withdraw = (member, id, reason, options = {}) =>
       entries
         .filter((one) => !isFinal(one) && mayRetract(member.me, one))
         .flatMap((one) => (isDue(one, erases) ? one.id : []));
+    // A sign-off goes along only to lose its remark.
+    const going = parts.filter(({ kind }) => erase || kind !== "endorse");
     const drafts = [
-      ...[...due([first, ...parts], erase), ...along].map((part) =>
+      ...[...due([first, ...going], erase), ...along].map((part) =>
         retraction(part, reason, erase),
       ),
       ...due(all ? [] : revived, false).map((old) => retraction(old, REPLACED)),
