@@ -149,6 +149,21 @@ await step("a published source is replaced in one step", async () => {
   assert.match(await publicPage(), /It lists two piers/);
 });
 
+await step("a verdict on the new wording replaces the old one", async () => {
+  await ben.open(`judge=${claim}`);
+  await rate(ben, "misleading");
+  await ben.press("judge.cause.error");
+  await ben.fill({ "judge.what": "We were too harsh." });
+  await ben.press("judge.send");
+  await ben.sees("waits.signoff.one", { names: ann.name });
+  await approve(ann, claim);
+  for (const screen of [`claim=${claim}`, "today"]) {
+    await ann.open(screen);
+    await ann.page.locator(".finding", { hasText: /^Misleading$/ }).first().waitFor();
+    assert.equal(await ann.page.getByText("Misleading to false").count(), 0);
+  }
+});
+
 await step("a checker asks, and an editor takes all of it down", async () => {
   await ben.open(`claim=${claim}`);
   assert.equal(await ben.control("withdraw.do").count(), 0);
@@ -158,6 +173,11 @@ await step("a checker asks, and an editor takes all of it down", async () => {
   await ann.open("today");
   await ann.sees("take-down.mark");
   await ann.page.getByText("A child sank the pier.").first().click();
+  await ann.press("withdraw.do");
+  await ann.reads(/^False – “A child sank the pier/);
+  await ann.fill({ "withdraw.reason": "It concerns a child." });
+  await ann.confirm("withdraw");
+  await ann.page.locator("h1 .finding", { hasText: /^False$/ }).waitFor();
   await ann.press("withdraw.do");
   await ann.fill({ "withdraw.reason": "It concerns a child." });
   await ann.confirm("withdraw");
@@ -169,7 +189,7 @@ await step("a checker asks, and an editor takes all of it down", async () => {
   await ann.fill({ "withdraw.reason": "It concerns a child." });
   await look(ann, "drop");
   await ann.confirm("withdraw");
-  await ann.sees("stays.none");
+  await ann.sees("stays.aside");
   assert.doesNotMatch(await publicPage(), /sank|pier|hour of work/);
   const captures = { ledger: { folder: `${harbor.ledger.folder}/captures` } };
   assert.ok(!holdsWords(captures, "Ferries leave"));

@@ -196,14 +196,16 @@ await step("a whole text goes out without what is blacked out", async () => {
   await page.locator(".outgoing").dblclick({ position: { x: 100, y: 24 } });
   await until("the selection", () => ann.field("edited.words").inputValue());
   await ann.press("edited.hide");
-  await ann.fill({ "edited.from": "A family chat" });
+  await ann.fill({
+    "edited.from": "The chat of Zebulon", "quote.speaker": "Zebulon’s mother",
+  });
   assert.equal(await claimText(), `${BAR} ${BAR} forwards a lot.`);
   const shown = await page.locator(".outgoing").textContent();
   const claim = await startCheck(ann);
   const [place] = await publish(claim);
   assert.deepEqual(
     [`${place.bytes}`, place.state, place.url, place.body.title],
-    [shown, "found", null, "A family chat"],
+    [shown, "found", null, `The chat of ${BAR}`],
   );
   assert.ok(shown.includes("Forwarded many") && shown.endsWith(LINK));
   await staysInside(claim, "900123", "Zebulon", "MIA QUILL", "zeb@");

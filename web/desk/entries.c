@@ -58,7 +58,8 @@ static void add_verdicts(struct web_desk_call *call,
                          const struct store_chain *chain, json_t *list)
 {
     for (size_t i = 0; i < chain->verdict_count; i++) {
-        if (chain->verdicts[i].is_current) {
+        if (chain->verdicts[i].is_current &&
+            chain->verdicts[i].part != ASSAY_PART_NONE) {
             fmt_doc_add(&call->doc, list,
                         web_entry(call, chain->verdicts[i].item.row));
         }

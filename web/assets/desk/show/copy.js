@@ -2,6 +2,7 @@
 //
 // A pasted message or an uploaded file stays in the desk. Here its author makes
 // the copy that a claim or source names, and sees all that the copy says.
+import { blackOut } from "../core/blackout.js";
 import { choice, labelled, worded } from "../page/controls.js";
 import { fill, h, isAddress } from "../page/dom.js";
 import { say, t } from "../page/words.js";
@@ -91,9 +92,10 @@ async function signCopy(desk, choices, editor) {
   const { file, quote } = note
     ? { file: new Blob([note], { type: PLAIN_TEXT }), quote: undefined }
     : await editor.make();
-  const { id, from, signed } = choices;
+  const { id, signed } = choices;
+  const from = blackOut(choices.from, choices.hidden);
   const of = JSON.stringify({ ...choices, signed: null });
-  const origin = isAddress(from)
+  const origin = from === choices.from && isAddress(from)
     ? { url: from, title: note }
     : { title: from || note };
   if (signed?.of === of) return desk.place(signed.id, quote);

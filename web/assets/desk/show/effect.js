@@ -61,6 +61,10 @@ const checkRow = ({ before, after }) =>
     h("p", "", h("b", "", t(key)), " ", said(text ?? t("effect.no-page"))),
   );
 
+/** @param {Json[]} checks The wordings of a check may change alike. */
+const distinct = (checks) =>
+  [...new Map(checks.map((c) => [`${c.before}\n${c.after}`, c])).values()];
+
 /** @param {Json} schedule */
 const scheduleRow = ({ on, at, goes_out }) =>
   h(
@@ -90,7 +94,7 @@ const moreView = ({ has_more }) =>
 /** @type {(effect: Json, ...more: unknown[]) => HTMLElement} */
 export function effectView(effect, ...more) {
   const groups = [
-    group(t("effect.checks"), effect.checks.map(checkRow)),
+    group(t("effect.checks"), distinct(effect.checks).map(checkRow)),
     schedulesView(effect),
     ...CHANGES.map((change) =>
       group(t(`effect.${change}`), linesOf(effect.records, "change", change)),

@@ -10,11 +10,15 @@ import { dropUnsent } from "../page/local.js";
 export const isLive = ({ record: { state } }) =>
   state.stands && !state.retraction && state.body === "held";
 
+/** @param {Json} verdict One on a newer wording takes its place, too. */
+const isReplaced = ({ is_superseded, is_current, joint_part }) =>
+  is_superseded || (is_current && !joint_part);
+
 /** @param {Json} verdict */
 const isPublic = (verdict) =>
   isLive(verdict) &&
   verdict.is_published &&
-  !verdict.is_superseded &&
+  !isReplaced(verdict) &&
   !verdict.record.state.is_waiting;
 
 /** @param {Json[]} items A cited source is listed with its verdict, too. */

@@ -30,6 +30,10 @@ import { samePicture, similarTo } from "./similar.js";
  * @property {Maker[]} makers One for each original.
  */
 
+/** @param {Work} work */
+const hiddenIn = ({ makers }) =>
+  makers.flatMap(({ choices }) => choices.hidden);
+
 /** @type {(desk: Desk, work: Work) => Promise<any[]>} */
 async function placesOf(desk, { name, taken, makers }) {
   const { page, quote, url } = taken;
@@ -44,8 +48,10 @@ async function placesOf(desk, { name, taken, makers }) {
 /** @type {(desk: Desk, work: Work, values: Json) => Promise<string>} */
 async function writeClaim(desk, work, values) {
   const places = await placesOf(desk, work);
-  const { text, lang, speaker, said } = values;
-  const topics = [...new Set(`${values.topics}`.split(/\s*,\s*/))];
+  const { lang, said } = values;
+  const [text, speaker, listed] = [values.text, values.speaker, values.topics]
+    .map((typed) => blackOut(typed ?? "", hiddenIn(work)));
+  const topics = [...new Set(listed.split(/\s*,\s*/))];
   prefer("writes-in", lang);
   return desk.claim({
     ...{ text, lang, speaker, said },
@@ -94,12 +100,12 @@ function claimForm(desk, work) {
  * Blacked-out words leave it in any case.
  * @type {(work: Work, field: HTMLTextAreaElement) => void}
  */
-function suggest({ name, taken, makers }, field) {
+function suggest(work, field) {
+  const { name, taken, makers } = work;
   const all = [taken.quote?.exact, ...makers.map((one) => one.suggestion())];
   const words = all.find(Boolean) ?? "";
   const isOwn = field.value && field.value !== taken.suggested;
-  const hidden = makers.flatMap(({ choices }) => choices.hidden);
-  const next = blackOut(isOwn ? field.value : words, hidden);
+  const next = blackOut(isOwn ? field.value : words, hiddenIn(work));
   if (!isOwn) taken.suggested = next;
   keepUnsent(name, taken);
   if (next === field.value) return;

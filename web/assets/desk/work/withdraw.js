@@ -33,9 +33,13 @@ function waysFor({ kind, state }, { along }) {
 
 /** @type {(record: Json, effect: Json, wording: Wording) => unknown[]} */
 function leftBy({ kind, state }, effect, { along }) {
-  if (along || (state.is_waiting && kind !== "claim")) return [];
+  /** @param {Json} entry */
+  const isErased = ({ change }) => change === "erased";
+  const aside = effect.records.some(isErased) && h("p", "", t("stays.aside"));
+  const isDraftPart = along || (state.is_waiting && kind !== "claim");
   const claim = kind === "verdict" && h("p", "", t("stays.claim"));
-  return [...staysView(effect), claim].filter(Boolean);
+  const records = isDraftPart ? [] : [...staysView(effect), claim];
+  return [...records, aside].filter(Boolean);
 }
 
 /** @type {(desk: Desk, record: Json, wording?: Wording) => Promise<void>} */
