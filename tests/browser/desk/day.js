@@ -262,8 +262,7 @@ export async function planning({ inland, ann, ben, ida }) {
     await ben.press("publish.do");
     await ben.sees("error.changed");
     await ben.press("dialog.cancel");
-    await ben.reads("/express");
-    await ben.press("saved.copy");
+    await ben.control("saved.copy", ben.page.getByRole("article")).click();
     await ben.reads("Book early.");
     await ben.look("saved");
   });
