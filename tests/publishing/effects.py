@@ -8,7 +8,7 @@ import select
 import subprocess
 import urllib.request
 
-from desk import Check, Desk, check, new
+from desk import Check, Desk, check, new, next_second
 
 
 def published(desk, tag):
@@ -145,6 +145,19 @@ def erasing_lists_what_stays(folder, start):
     check(desk.ask("show", answer)["state"]["body"] == "erased", "the answer stays")
 
 
+def an_effect_is_the_same_each_time(folder, _):
+    """Of a verdict's two retractions, a random id decides which is shown."""
+    desk = Desk(folder, ("--signoffs", "1"))
+    one, _ = published(desk, "a")
+    desk.by("cyd", "retract", one.verdict, "--reason", "Wrong.")
+    next_second()
+    for id in one.claim, one.verdict:
+        words = "retract", id, "--all", "--erase", "--reason", "A minor."
+        effects = [tried(desk, "cyd", *words) for _ in range(12)]
+        check(len({each["digest"] for each in effects}) == 1,
+              {str(each["checks"]) for each in effects})
+
+
 if __name__ == "__main__":
     new.main([
         a_dry_run_needs_no_secret_and_leaves_nothing,
@@ -153,4 +166,5 @@ if __name__ == "__main__":
         a_rotation_names_what_it_takes_down,
         an_objection_mentions_the_hour,
         erasing_lists_what_stays,
+        an_effect_is_the_same_each_time,
     ])

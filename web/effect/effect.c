@@ -37,17 +37,21 @@ static enum assay_err hash_parts(const struct web_comparison *comparison,
     return err;
 }
 
-/* The digest covers the effect, and all that the check's page is made of. */
+/* The digest covers the effect, and all that the check's page is made of. An
+ * erasure may retract a record again. Random ids then decide which retraction
+ * is shown afterwards, so only its records are covered. */
 static enum assay_err put_digest(struct web_comparison *comparison,
                                  const struct store_parts *parts)
 {
     uint8_t digest[ASSAY_HASH_SIZE];
     struct assay_hasher hasher;
+    const json_t *covered = comparison->has_erased
+                                ? json_object_get(comparison->effect, "records")
+                                : comparison->effect;
 
     assay_hasher_init(&hasher);
     comparison->doc.has_failed |=
-        json_dump_callback(comparison->effect, add_to_hash, &hasher,
-                           JSON_COMPACT) != 0;
+        json_dump_callback(covered, add_to_hash, &hasher, JSON_COMPACT) != 0;
     enum assay_err err = hash_parts(comparison, &parts->own, true, &hasher);
     if (err == ASSAY_OK) {
         err = hash_parts(comparison, &parts->others, false, &hasher);
