@@ -239,7 +239,8 @@ static void membership_leaves_room_for_syncs(void **state)
     struct node_links *links = houses->list[0].peers->links;
     struct node_address other = houses->list[1].address;
 
-    other.at.port = 1; /* Nobody listens there. */
+    other.at.port = 1;        /* Nobody listens there. */
+    other.node.bytes[1] ^= 1; /* No stranger gets the partner's random id. */
     for (uint8_t i = 0; i <= NODE_DIALS_MAX; i++) {
         other.node.bytes[0] = i;
         assert_true(node_links_dial(links, &other, NODE_FOR_MEMBERS));
