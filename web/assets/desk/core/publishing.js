@@ -45,7 +45,8 @@ const checkApproved = (isApproved) =>
   need(isApproved, "needs-signoff", "The verdict needs another approval.");
 
 /**
- * Says what a trial of the batch is about. Another desk's claim is no subject.
+ * Sets the record whose parts a trial lists: the claim if it is ours, else our
+ * own part of the check.
  * @type {(batch: Batch, claim: Json | null, part?: string) => void}
  */
 export function aimAt(batch, claim, part) {
