@@ -45,7 +45,8 @@ _Static_assert(sizeof(struct node_endpoint) ==
                    NODE_HOST_MAX + 1 + sizeof(uint16_t),
                "an endpoint has padding");
 _Static_assert(sizeof(struct node_address) ==
-                   sizeof(struct node_endpoint) + ASSAY_KEY_SIZE,
+                   ASSAY_KEY_SIZE + sizeof(struct node_endpoint) +
+                       NODE_FOLDER_MAX + 1 + sizeof(uint8_t) + sizeof(bool),
                "an address has padding");
 
 bool node_config_is_same(const struct node_config *a,

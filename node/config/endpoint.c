@@ -2,6 +2,7 @@
 #include "endpoint.h"
 
 #include "formats/text/characters.h"
+#include "formats/url/split.h"
 #include "protocol/check.h"
 
 #include <stdio.h>
@@ -113,27 +114,95 @@ enum assay_err node_id_parse(struct assay_bytes text, struct assay_key *id_out,
     return ASSAY_OK;
 }
 
+static uint16_t usual_port(const struct node_address *address)
+{
+    return address->way == NODE_BY_HTTPS ? 443 : 80;
+}
+
+/* The folder goes into a request as it is. */
+static bool read_folder(struct assay_bytes path, struct node_address *address)
+{
+    if (path.len > 0 && path.data[path.len - 1] == '/') {
+        path.len--;
+    }
+    if (path.len >= NODE_FOLDER_MAX) {
+        return false;
+    }
+    for (size_t i = 0; i < path.len; i++) {
+        if (!is_in((char)path.data[i], NAME_LETTERS "/~%!$&'()*+,;=:@")) {
+            return false;
+        }
+    }
+    if (path.len > 0) {
+        memcpy(address->folder, path.data, path.len);
+        address->folder[path.len] = '/';
+    }
+    return true;
+}
+
+static enum assay_err read_room(struct assay_bytes text,
+                                struct node_address *address,
+                                struct assay_fault *fault_out)
+{
+    const struct fmt_url url = fmt_url_split(text);
+    const bool has_port = last_colon(url.host) < url.host.len &&
+                          url.host.data[url.host.len - 1] != ']';
+    char endpoint[NODE_ENDPOINT_TEXT_MAX + sizeof(":443")];
+
+    address->way =
+        url.scheme.len == strlen("https://") ? NODE_BY_HTTPS : NODE_BY_HTTP;
+    if (url.user.len > 0 || url.rest.len > url.path.len + 1 ||
+        url.host.len >= NODE_ENDPOINT_TEXT_MAX ||
+        !read_folder(url.path, address)) {
+        return refuse("must end with the address of a room, as in "
+                      "https://HOST/FOLDER/",
+                      fault_out);
+    }
+    size_t len = url.host.len;
+
+    memcpy(endpoint, url.host.data, len);
+    if (!has_port) {
+        len += (size_t)snprintf(endpoint + len, sizeof(endpoint) - len, ":%u",
+                                (unsigned)usual_port(address));
+    }
+    return node_endpoint_parse((struct assay_bytes){(uint8_t *)endpoint, len},
+                               false, &address->at, fault_out);
+}
+
 enum assay_err node_address_parse(struct assay_bytes text,
                                   struct node_address *address_out,
                                   struct assay_fault *fault_out)
 {
     const uint8_t *at = text.len == 0 ? NULL : memchr(text.data, '@', text.len);
-    struct node_address address;
-    enum assay_err err;
+    struct assay_key node;
 
     if (at == NULL) {
-        return refuse("must have the form NODE@HOST:PORT", fault_out);
+        return refuse("must have the form NODE@HOST:PORT or NODE@https://HOST/",
+                      fault_out);
     }
     size_t len = (size_t)(at - text.data);
-    err = node_id_parse((struct assay_bytes){text.data, len}, &address.node,
-                        fault_out);
-    if (err != ASSAY_OK) {
+    if (node_id_parse((struct assay_bytes){text.data, len}, &node, fault_out) !=
+        ASSAY_OK) {
         return refuse("must begin with a complete node id, as in "
                       "node1...@HOST:PORT",
                       fault_out);
     }
-    err = node_endpoint_parse((struct assay_bytes){at + 1, text.len - len - 1},
-                              false, &address.at, fault_out);
+    return node_address_place(&node,
+                              (struct assay_bytes){at + 1, text.len - len - 1},
+                              address_out, fault_out);
+}
+
+enum assay_err node_address_place(const struct assay_key *node,
+                                  struct assay_bytes text,
+                                  struct node_address *address_out,
+                                  struct assay_fault *fault_out)
+{
+    struct node_address address = {.node = *node};
+    const enum assay_err err =
+        fmt_url_begins(text, 0)
+            ? read_room(text, &address, fault_out)
+            : node_endpoint_parse(text, false, &address.at, fault_out);
+
     if (err == ASSAY_OK) {
         *address_out = address;
     }
@@ -151,14 +220,38 @@ void node_endpoint_format(const struct node_endpoint *endpoint,
     ASSAY_CHECK(len > 0 && len < NODE_ENDPOINT_TEXT_MAX);
 }
 
+void node_address_format_host(const struct node_address *address,
+                              char text_out[NODE_ENDPOINT_TEXT_MAX])
+{
+    node_endpoint_format(&address->at, text_out);
+    if (address->at.port == usual_port(address)) {
+        text_out[last_colon(assay_bytes_of(text_out))] = '\0';
+    }
+}
+
+void node_address_format_place(const struct node_address *address,
+                               char text_out[NODE_PLACE_TEXT_MAX])
+{
+    char host[NODE_ENDPOINT_TEXT_MAX];
+
+    if (address->way == NODE_BY_TCP) {
+        node_endpoint_format(&address->at, text_out);
+        return;
+    }
+    node_address_format_host(address, host);
+    (void)snprintf(text_out, NODE_PLACE_TEXT_MAX, "%s://%s/%s",
+                   address->way == NODE_BY_HTTPS ? "https" : "http", host,
+                   address->folder);
+}
+
 void node_address_format(const struct node_address *address,
                          char text_out[NODE_ADDRESS_TEXT_MAX])
 {
     char id[ASSAY_ID_TEXT_MAX];
-    char at[NODE_ENDPOINT_TEXT_MAX];
+    char at[NODE_PLACE_TEXT_MAX];
 
     assay_id_format(ASSAY_ID_NODE, address->node.bytes, id);
-    node_endpoint_format(&address->at, at);
+    node_address_format_place(address, at);
     int len = snprintf(text_out, NODE_ADDRESS_TEXT_MAX, "%s@%s", id, at);
-    ASSAY_CHECK(len > 0 && len < NODE_ADDRESS_TEXT_MAX);
+    ASSAY_CHECK(len > 0 && (size_t)len < NODE_ADDRESS_TEXT_MAX);
 }

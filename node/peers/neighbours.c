@@ -71,13 +71,14 @@ static void check(struct node_neighbours *neighbours, struct node_link *link)
 /* --- What membership asks for */
 
 /* An address as membership has it. A host such as [fe80::1%eth0] is of no use
- * to others and left out; it is found again when the node is dialled. */
+ * to others and left out, and so is a room, which messages cannot name; they
+ * are found again when the node is dialled. */
 static void to_peer(const struct node_address *address,
                     struct assay_peer *peer_out)
 {
     struct assay_bytes host = assay_bytes_of(address->at.host);
 
-    if (!assay_peer_host_is_ok(host)) {
+    if (address->way != NODE_BY_TCP || !assay_peer_host_is_ok(host)) {
         host = ASSAY_BYTES_NONE;
     }
     ASSAY_CHECK(assay_peer_set(&address->node, host, address->at.port,
@@ -91,7 +92,8 @@ static void dial(struct node_neighbours *neighbours,
     const struct kept *kept = find_kept(neighbours, &peer->key);
 
     memcpy(address.at.host, peer->host, peer->host_len);
-    if (peer->host_len == 0 && kept != NULL) {
+    if (kept != NULL && (peer->host_len == 0 ||
+                         node_endpoint_equal(&kept->address.at, &address.at))) {
         address = kept->address;
     }
     /* If it fails here, membership gives up the dial after ASSAY_DIAL_MS. */
@@ -270,7 +272,7 @@ enum assay_err node_neighbours_add(struct node_neighbours *neighbours,
     if (assay_key_equal(&address->node, &given->key->pair.key)) {
         return ASSAY_E_PEER;
     }
-    if (old != NULL && node_endpoint_equal(&old->address.at, &address->at)) {
+    if (old != NULL && node_address_equal(&old->address, address)) {
         return ASSAY_E_EXISTS;
     }
     if (old != NULL) {
@@ -313,8 +315,7 @@ static bool is_in(const struct node_list *peers,
     size_t index = 0;
 
     while (index < peers->count &&
-           !(assay_key_equal(&peers->addresses[index].node, &address->node) &&
-             node_endpoint_equal(&peers->addresses[index].at, &address->at))) {
+           !node_address_equal(&peers->addresses[index], address)) {
         index++;
     }
     return index < peers->count;

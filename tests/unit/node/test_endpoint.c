@@ -130,6 +130,41 @@ static void reads_an_address_by_its_node(void **state)
                      ASSAY_E_MALFORMED);
 }
 
+static void reads_the_address_of_a_room(void **state)
+{
+    static const char *const good[][2] = {
+        {"https://a.example", "https://a.example/"},
+        {"HTTPS://a.example:443/", "https://a.example/"},
+        {"https://a.example:80/b/c", "https://a.example:80/b/c/"},
+        {"http://[::1]/b%20c/", "http://[::1]/b%20c/"},
+        {"http://[::1]:8420/", "http://[::1]:8420/"}};
+    static const char *const bad[] = {
+        "https://",       "https://u@a/",    "https://a/?q",   "https://a/#f",
+        "https://a:0/",   "https://a:/",     "https://a/b c/", "https://a b/",
+        "https://a/\r\n", "https://a:70000", "wss://a/",       "https://::1/"};
+    const struct assay_key key = {{1}};
+    struct node_address address;
+    struct node_address again;
+    char text[NODE_ADDRESS_TEXT_MAX];
+    (void)state;
+
+    for (size_t i = 0; i < sizeof(good) / sizeof(good[0]); i++) {
+        assert_int_equal(node_address_place(&key, assay_bytes_of(good[i][0]),
+                                            &address, NULL),
+                         ASSAY_OK);
+        node_address_format(&address, text);
+        assert_string_equal(strchr(text, '@') + 1, good[i][1]);
+        assert_int_equal(node_address_parse(assay_bytes_of(text), &again, NULL),
+                         ASSAY_OK);
+        assert_true(node_address_equal(&address, &again));
+    }
+    for (size_t i = 0; i < sizeof(bad) / sizeof(bad[0]); i++) {
+        assert_int_equal(
+            node_address_place(&key, assay_bytes_of(bad[i]), &address, NULL),
+            ASSAY_E_MALFORMED);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -138,6 +173,7 @@ int main(void)
         cmocka_unit_test(takes_port_0_where_it_means_something),
         cmocka_unit_test(refuses_a_host_that_is_too_long),
         cmocka_unit_test(reads_an_address_by_its_node),
+        cmocka_unit_test(reads_the_address_of_a_room),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -41,6 +41,8 @@ assay_test(NAME ledger SOURCES test_ledger.c
 assay_test(NAME making SOURCES test_making.c
   LIBS assay_children assay_test_ledgers)
 assay_test(NAME node_key SOURCES test_node_key.c LIBS assay_store assay_folders)
+assay_test(NAME peer_state SOURCES test_peer_state.c
+  LIBS assay_store assay_folders)
 assay_test(NAME proof_size
   SOURCES ../../bench/bench_proof.c ../../bench/machine.c
   LIBS assay_histories assay_store TIMEOUT 600)
