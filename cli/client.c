@@ -11,10 +11,11 @@
 #include <unistd.h>
 
 #include "report.h"
+#include "store/contents.h"
 #include "system/files.h"
 
 /* Where a node's socket is in its ledger's folder. */
-#define SOCKET "/control.sock"
+#define SOCKET "/" STORE_PATH_CONTROL
 
 struct cli_client {
     int fd;

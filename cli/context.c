@@ -11,6 +11,7 @@
 #include "hints.h"
 #include "report.h"
 #include "store/chain/chain.h"
+#include "store/contents.h"
 #include "store/lists.h"
 #include "store/teams/follows.h"
 #include "store/where.h"
@@ -419,7 +420,8 @@ enum cli_exit cli_context_keys_err(const struct cli_context *context,
     struct stat info;
 
     if (err != ASSAY_E_UNSAFE ||
-        snprintf(path, sizeof(path), "%s/keys", dir) >= (int)sizeof(path) ||
+        snprintf(path, sizeof(path), "%s/" STORE_PATH_KEYS, dir) >=
+            (int)sizeof(path) ||
         lstat(path, &info) != 0) {
         return cli_report_err(name == NULL ? "the keys" : name, err, NULL);
     }

@@ -3,6 +3,7 @@
 
 #include "report.h"
 #include "search/index/maintenance.h"
+#include "store/contents.h"
 
 #include <dirent.h>
 #include <fcntl.h>
@@ -11,7 +12,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#define OLD_DATABASE "damaged-"
+#define OLD_DATABASE (&STORE_PATH_DAMAGED[sizeof(STORE_PATH_DB)])
 
 static void tidy(struct cli_context *context, enum store_tidy_mode mode)
 {
@@ -66,7 +67,7 @@ enum cli_exit cli_erasing_read(const char *path, struct store_erasures *list)
 {
     char inner[PATH_MAX];
     const int len =
-        snprintf(inner, sizeof(inner), "%s/" STORE_ERASURES_FOLDER, path);
+        snprintf(inner, sizeof(inner), "%s/" STORE_PATH_ERASURES, path);
     const bool is_ledger = len < (int)sizeof(inner) && access(inner, F_OK) == 0;
     enum assay_err err =
         store_erasures_of_path(list, AT_FDCWD, is_ledger ? inner : path);
@@ -97,7 +98,7 @@ void cli_erasing_warn(const struct cli_context *context)
     char path[PATH_MAX];
     DIR *folder = NULL;
 
-    (void)snprintf(path, sizeof(path), "%s/db",
+    (void)snprintf(path, sizeof(path), "%s/" STORE_PATH_DB,
                    store_ledger_dir(context->ledger));
     folder = opendir(path);
     if (folder == NULL) {

@@ -10,6 +10,7 @@
 #include "protocol/check.h"
 #include "ready.h"
 #include "requests.h"
+#include "store/contents.h"
 #include "store/where.h"
 #include "sync_once.h"
 #include "system/files.h"
@@ -341,7 +342,7 @@ static enum node_exit open_control(struct node *node)
                   ? snprintf(node->control_path, sizeof(node->control_path),
                              "%s", node->config.control)
                   : snprintf(node->control_path, sizeof(node->control_path),
-                             "%s/control.sock", node->dir);
+                             "%s/" STORE_PATH_CONTROL, node->dir);
     enum assay_err err = ASSAY_E_LIMIT;
 
     if (len > 0 && (size_t)len < sizeof(node->control_path)) {

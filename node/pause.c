@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "pause.h"
 
+#include "store/contents.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
@@ -38,12 +40,12 @@ enum assay_err node_pause_begin(struct node_pause *pause,
 
 void node_pause_wait(const char *dir)
 {
-    char path[NODE_PATH_MAX + sizeof("/db")];
+    char path[NODE_PATH_MAX + sizeof("/" STORE_PATH_DB)];
     int folder = -1;
 
     /* No loop runs, so a reload would end the process. */
     (void)signal(SIGHUP, SIG_IGN);
-    (void)snprintf(path, sizeof(path), "%s/db", dir);
+    (void)snprintf(path, sizeof(path), "%s/" STORE_PATH_DB, dir);
     folder = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (folder < 0) {
         return; /* Opening the ledger says what is wrong. */

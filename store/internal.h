@@ -10,6 +10,7 @@
 #include <pthread.h>
 #include <stdatomic.h>
 
+#include "contents.h"
 #include "ledger.h"
 #include "log.h"
 #include "view.h"
@@ -71,23 +72,6 @@ enum store_list_tag {
     STORE_TAG_KEY = 6,     /* first 8 bytes of a key: grants to it */
     STORE_TAG_GRANTS = 7,  /* LSN of the founding record: grants of a team */
     STORE_TAG_BODILESS = 8 /* nothing: records whose body is still to come */
-};
-
-/* Tags of the table of this ledger's own. */
-enum store_local_tag {
-    STORE_LOCAL_TRUST = 1,   /* team id -> since */
-    STORE_LOCAL_ERASURE = 2, /* lsn -> time, by, reason */
-    STORE_LOCAL_WANTED = 3,  /* id of a body that retractions ask to erase */
-    STORE_LOCAL_DROP = 4,    /* hash of captured bytes that may have to go */
-    STORE_LOCAL_LOST = 9, /* grant -> team, records in its log before damage */
-    STORE_LOCAL_ERASED = 10, /* id -> entry of the list of erasures */
-    STORE_LOCAL_WIPED = 11,  /* nothing -> changes of that list: all, wiped */
-    STORE_LOCAL_HIDDEN = 12, /* These four: id -> since, a value (choices.h) */
-    STORE_LOCAL_SHOWN = 13,
-    STORE_LOCAL_RELEASED = 14,
-    STORE_LOCAL_DOMAIN = 15,
-    STORE_LOCAL_IMPORTED = 16, /* hash -> record, file (desk/imports.h) */
-    STORE_LOCAL_ACCESS = 18    /* sort, name -> until, team, text (entries.h) */
 };
 
 /* Bytes that a number of a record, or of one in its log, has in indexes and

@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "contents.h"
 #include "ended_logs.h"
 #include "environment.h"
 #include "new_database.h"
@@ -154,7 +155,7 @@ static enum assay_err find_database(const struct store_ledger *ledger)
 {
     struct stat status;
 
-    if (fstatat(ledger->dir_fd, "db/data.mdb", &status, 0) != 0) {
+    if (fstatat(ledger->dir_fd, STORE_PATH_DATA, &status, 0) != 0) {
         return store_err_from_errno(errno);
     }
     return S_ISREG(status.st_mode) ? ASSAY_OK : ASSAY_E_CORRUPT;
@@ -164,7 +165,7 @@ static enum assay_err find_database(const struct store_ledger *ledger)
 static enum assay_err open_database(struct store_ledger *ledger,
                                     uint64_t map_size, bool create)
 {
-    char *path = system_files_join(ledger->dir, "/db");
+    char *path = system_files_join(ledger->dir, "/" STORE_PATH_DB);
     enum assay_err err = path == NULL ? ASSAY_E_NOMEM : ASSAY_OK;
 
     if (err == ASSAY_OK && !create) {
@@ -283,7 +284,7 @@ static enum assay_err say_damaged(enum assay_err err,
 static enum assay_err find_writable(const struct store_ledger *ledger)
 {
     if (ledger->mode == STORE_WRITE &&
-        faccessat(ledger->dir_fd, "db/data.mdb", W_OK, 0) != 0) {
+        faccessat(ledger->dir_fd, STORE_PATH_DATA, W_OK, 0) != 0) {
         return store_err_from_errno(errno);
     }
     return ASSAY_OK;
@@ -461,7 +462,7 @@ enum assay_err store_ledger_stats(struct store_ledger *ledger,
     if (err != ASSAY_OK) {
         return err;
     }
-    if (fstatat(ledger->dir_fd, "db/data.mdb", &status, 0) != 0) {
+    if (fstatat(ledger->dir_fd, STORE_PATH_DATA, &status, 0) != 0) {
         return store_err_from_errno(errno);
     }
     *stats_out = meta.stats;

@@ -39,6 +39,7 @@ enum assay_err store_local_put(struct store_view *view,
     MDB_val mdb_key = make_key(tag, key, bytes);
     MDB_val val = store_val(value.data, value.len);
 
+    ASSAY_CHECK(store_contents_of_tag(tag) != NULL);
     return store_err_from_mdb(mdb_put(
         view->txn, view->ledger->tables[STORE_LOCAL], &mdb_key, &val, 0));
 }

@@ -11,6 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "contents.h"
 #include "system/files.h"
 
 /* The lock on DIR says whose it is, so that one name is enough. */
@@ -23,20 +24,10 @@
 /* Folders within each other in a ledger. */
 #define DEPTH_MAX 4
 
-/* What a ledger may have kept beside its database (docs/engineers/store.md). */
 static bool is_ours(const char *name)
 {
-    static const char *const names[] = {
-        ".",        "..",           "aside",    "assayd.lock", "captures",
-        "db",       "control.sock", "erasures", "incoming",    "keys",
-        "node.key", "repairing",    "cache",    "told-public"};
-
-    for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
-        if (strcmp(name, names[i]) == 0) {
-            return true;
-        }
-    }
-    return strcmp(name, ASIDE) == 0;
+    return strcmp(name, ".") == 0 || strcmp(name, "..") == 0 ||
+           store_contents_allow(name);
 }
 
 /* Whether the folder holds no database and nothing else, so that a slip of the
@@ -45,7 +36,7 @@ static enum assay_err check_free(int folder)
 {
     const struct dirent *entry = NULL;
     struct stat status;
-    bool is_taken = fstatat(folder, "db/data.mdb", &status, 0) == 0 &&
+    bool is_taken = fstatat(folder, STORE_PATH_DATA, &status, 0) == 0 &&
                     status.st_size > EMPTY_SIZE_MAX;
     int copy = openat(folder, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     DIR *list = copy < 0 ? NULL : fdopendir(copy);
@@ -94,7 +85,7 @@ static enum assay_err begin_aside(const struct store_new_database *database)
     }
     remove_aside(database); /* Of a process that was killed. */
     return mkdirat(folder, ASIDE, 0700) == 0 &&
-                   mkdirat(folder, ASIDE "/db", 0700) == 0
+                   mkdirat(folder, ASIDE "/" STORE_PATH_DB, 0700) == 0
                ? ASSAY_OK
                : store_err_from_errno(errno);
 }
@@ -137,7 +128,8 @@ enum assay_err store_new_database_place(struct store_new_database *database)
 {
     const int folder = database->folder;
     int fd = -1;
-    enum assay_err err = system_files_folder(folder, ASIDE "/db", false, &fd);
+    enum assay_err err =
+        system_files_folder(folder, ASIDE "/" STORE_PATH_DB, false, &fd);
 
     if (err == ASSAY_OK) {
         err = system_files_sync(fd);
@@ -147,14 +139,14 @@ enum assay_err store_new_database_place(struct store_new_database *database)
         return err;
     }
     /* A folder replaces an empty one only. */
-    (void)unlinkat(folder, "db/data.mdb", 0);
-    (void)unlinkat(folder, "db/lock.mdb", 0);
-    if (renameat(folder, ASIDE "/db", folder, "db") != 0) {
+    (void)unlinkat(folder, STORE_PATH_DATA, 0);
+    (void)unlinkat(folder, STORE_PATH_DATA_LOCK, 0);
+    if (renameat(folder, ASIDE "/" STORE_PATH_DB, folder, STORE_PATH_DB) != 0) {
         return store_err_from_errno(errno);
     }
     err = system_files_sync(folder);
     if (err != ASSAY_OK) { /* The ledger would block the next try. */
-        (void)renameat(folder, "db", folder, ASIDE "/db");
+        (void)renameat(folder, STORE_PATH_DB, folder, ASIDE "/" STORE_PATH_DB);
         return err;
     }
     database->is_new = false;

@@ -14,6 +14,7 @@
 #include "../interrupt.h"
 #include "../report.h"
 #include "protocol/kinds/ratings.h"
+#include "store/contents.h"
 #include "store/transfer/fresh.h"
 #include "store/transfer/transfer.h"
 
@@ -155,7 +156,8 @@ static bool lacks_database(const char *folder)
 {
     char path[PATH_MAX];
 
-    return snprintf(path, sizeof(path), "%s/db", folder) < (int)sizeof(path) &&
+    return snprintf(path, sizeof(path), "%s/" STORE_PATH_DB, folder) <
+               (int)sizeof(path) &&
            access(path, F_OK) != 0 && errno == ENOENT;
 }
 

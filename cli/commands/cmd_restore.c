@@ -9,6 +9,7 @@
 #include "../erasing.h"
 #include "../interrupt.h"
 #include "../report.h"
+#include "store/contents.h"
 #include "store/transfer/restore.h"
 
 /* Says where the erasures came from, if no list was given. */
@@ -17,7 +18,7 @@ static void tell_of_erasures(const char *folder)
     struct store_erasures kept = {NULL, 0, 0};
     char path[PATH_MAX];
 
-    (void)snprintf(path, sizeof(path), "%s/" STORE_ERASURES_FOLDER, folder);
+    (void)snprintf(path, sizeof(path), "%s/" STORE_PATH_ERASURES, folder);
     enum assay_err err = store_erasures_of_path(&kept, AT_FDCWD, path);
     store_erasures_clear(&kept);
     if (err == ASSAY_OK) {

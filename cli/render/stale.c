@@ -2,6 +2,7 @@
 #include "stale.h"
 
 #include "../report.h"
+#include "store/contents.h"
 #include "store/desk/stale.h"
 #include "system/files.h"
 
@@ -10,7 +11,6 @@
 #include <unistd.h>
 
 /* In the ledger's folder: the LSN up to which its owner was told. */
-#define TOLD_FILE "told-stale"
 
 static enum assay_err fill_page(struct cli_page *page,
                                 const struct assay_id *teams, size_t count)
@@ -65,9 +65,9 @@ static int open_told(struct store_ledger *ledger)
 
     if (folder >= 0 && fstat(folder, &status) == 0 &&
         status.st_uid == geteuid()) {
-        fd =
-            openat(folder, TOLD_FILE, O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC,
-                   S_IRUSR | S_IWUSR);
+        fd = openat(folder, STORE_PATH_TOLD_STALE,
+                    O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC,
+                    S_IRUSR | S_IWUSR);
     }
     system_files_close(folder);
     return fd;

@@ -10,6 +10,7 @@
 
 #include "../report.h"
 #include "../run_assayd.h"
+#include "store/contents.h"
 
 /* A node gets a minute to stop, to start, and to find its peers again. */
 #define STEP_MS 20
@@ -40,7 +41,7 @@ static int open_in(const struct cli_local_node *node, const char *name)
 static bool has_left(const struct cli_local_node *node)
 {
     struct flock lock = {.l_type = F_WRLCK, .l_whence = SEEK_SET};
-    int fd = open_in(node, "assayd.lock");
+    int fd = open_in(node, STORE_PATH_NODE_LOCK);
 
     if (fd < 0) {
         return true;
@@ -99,7 +100,7 @@ enum cli_exit cli_local_node_pause(struct cli_local_node *node)
 {
     const struct assay_control request = {.type = ASSAY_CONTROL_PAUSE};
 
-    node->lock_fd = open_in(node, "db");
+    node->lock_fd = open_in(node, STORE_PATH_DB);
     if (node->lock_fd < 0 || flock(node->lock_fd, LOCK_EX | LOCK_NB) != 0 ||
         has_left(node) || !is_listening(node)) {
         return CLI_DONE; /* If anything is in its way, the repair says so. */

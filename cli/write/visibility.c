@@ -4,6 +4,7 @@
 #include "../report.h"
 #include "../terminal/term.h"
 #include "formats/text/display.h"
+#include "store/contents.h"
 #include "store/desk/stage.h"
 #include "system/files.h"
 #include "workflow/publish/mark_new_record.h"
@@ -11,7 +12,6 @@
 #include <fcntl.h>
 
 /* In the ledger's folder, once the warning was given. */
-#define TOLD_FILE "told-public"
 
 enum cli_exit cli_visibility_mark(struct cli_context *context,
                                   struct store_view *view,
@@ -84,8 +84,8 @@ void cli_visibility_warn(struct cli_context *context)
         return;
     }
     context->publishing.is_warned = true;
-    int fd = openat(folder, TOLD_FILE, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC,
-                    S_IRUSR | S_IWUSR);
+    int fd = openat(folder, STORE_PATH_TOLD_PUBLIC,
+                    O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, S_IRUSR | S_IWUSR);
     if (fd >= 0) {
         cli_note(
             "This record will be public and stay so: anybody who gets this "

@@ -3,6 +3,7 @@
 
 #include "protocol/check.h"
 #include "protocol/key.h"
+#include "store/contents.h"
 #include "store/teams/trust.h"
 
 #include <stdio.h>
@@ -115,7 +116,7 @@ static void on_timer(uv_timer_t *handle)
 static void start(struct node_follow *follow, uv_loop_t *loop)
 {
     char path[PATH_LEN_MAX];
-    int len = snprintf(path, sizeof(path), "%s/db/data.mdb",
+    int len = snprintf(path, sizeof(path), "%s/" STORE_PATH_DATA,
                        store_ledger_dir(follow->ledger));
 
     ASSAY_CHECK(uv_fs_event_init(loop, &follow->events) == 0);

@@ -2,6 +2,7 @@
 #include "lock.h"
 
 #include "../config/config.h"
+#include "store/contents.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -27,7 +28,7 @@ enum assay_err node_lock(const char *dir, int *fd_out)
 {
     char path[NODE_PATH_MAX];
     struct flock lock = {.l_type = F_WRLCK, .l_whence = SEEK_SET};
-    int len = snprintf(path, sizeof(path), "%s/assayd.lock", dir);
+    int len = snprintf(path, sizeof(path), "%s/" STORE_PATH_NODE_LOCK, dir);
     int fd = -1;
 
     if (len < 0 || (size_t)len >= sizeof(path)) {

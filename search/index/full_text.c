@@ -2,6 +2,7 @@
 #include "full_text.h"
 
 #include "../words/url_terms.h"
+#include "store/contents.h"
 #include "store/internal.h"
 #include "system/array.h"
 #include "system/files.h"
@@ -48,7 +49,8 @@ static uint64_t last_arrival_s(struct store_ledger *ledger)
     DIR *folder = NULL;
     time_t last_s = 0;
 
-    if (system_files_list(ledger->dir_fd, "captures", &folder) != ASSAY_OK) {
+    if (system_files_list(ledger->dir_fd, STORE_PATH_CAPTURES, &folder) !=
+        ASSAY_OK) {
         return 0;
     }
     while ((entry = readdir(folder)) != NULL) {

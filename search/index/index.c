@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "index.h"
 
+#include "store/contents.h"
 #include "store/internal.h"
 #include "system/files.h"
 
@@ -12,8 +13,8 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-#define DATABASE SEARCH_INDEX_FOLDER "/index.db"
-#define WIPED SEARCH_INDEX_FOLDER "/wiped"
+#define DATABASE STORE_PATH_SEARCH "/index.db"
+#define WIPED STORE_PATH_SEARCH "/wiped"
 #define PAGE_BYTES 4096
 #define IDLE_MAX 16
 #define ATTEMPTS 3
@@ -94,7 +95,7 @@ static enum assay_err err_of(int result)
 static enum assay_err lock_folder(struct store_ledger *ledger, int *folder)
 {
     const enum assay_err err =
-        system_files_folder(ledger->dir_fd, SEARCH_INDEX_FOLDER, true, folder);
+        system_files_folder(ledger->dir_fd, STORE_PATH_SEARCH, true, folder);
 
     return err == ASSAY_OK ? err_of(flock(*folder, LOCK_EX)) : err;
 }
@@ -314,7 +315,7 @@ bool search_index_found(struct search_index *index, enum assay_err err)
 
 bool search_index_exists(struct store_ledger *ledger)
 {
-    return faccessat(ledger->dir_fd, SEARCH_INDEX_FOLDER, F_OK, 0) == 0;
+    return faccessat(ledger->dir_fd, STORE_PATH_SEARCH, F_OK, 0) == 0;
 }
 
 enum assay_err search_index_delete(struct store_ledger *ledger)

@@ -9,11 +9,10 @@
 
 #include "../words/terms.h"
 #include "sql.h"
+#include "store/contents.h"
 #include "store/view.h"
 
 #include <sys/stat.h>
-
-#define SEARCH_INDEX_FOLDER "search"
 
 /* An index of any other format is made again. */
 #define SEARCH_INDEX_FORMAT "2"

@@ -2,6 +2,7 @@
 #include "maintenance.h"
 
 #include "postings.h"
+#include "store/contents.h"
 #include "store/internal.h"
 #include "system/files.h"
 
@@ -34,7 +35,7 @@ static void vacuum(struct search_index *index)
         assay_buffer_add_byte(&script, (uint8_t)*at);
     }
     assay_buffer_add(&script,
-                     assay_bytes_of("/" SEARCH_INDEX_FOLDER "'; VACUUM"));
+                     assay_bytes_of("/" STORE_PATH_SEARCH "'; VACUUM"));
     assay_buffer_add_byte(&script, 0);
     if (search_sql_ok(&index->sql, assay_buffer_err(&script))) {
         search_sql_script(&index->sql, (const char *)script.data);
@@ -100,7 +101,7 @@ enum assay_err search_index_wipe(struct store_ledger *ledger)
         return err;
     }
     /* A command and the node beside it both come here; the second one waits. */
-    const int lock = openat(ledger->dir_fd, SEARCH_INDEX_FOLDER "/wipe.lock",
+    const int lock = openat(ledger->dir_fd, STORE_PATH_SEARCH "/wipe.lock",
                             O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
     (void)flock(lock, LOCK_EX);
     err = wipe_if_due(ledger, &removals);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "cache.h"
 
+#include "../contents.h"
 #include "capture_stage.h"
 
 #include <dirent.h>
@@ -18,8 +19,8 @@ static enum assay_err open_folder(struct store_ledger *ledger, bool make,
                                   int *folder_out)
 {
     char path[PATH_MAX];
-    int len =
-        snprintf(path, sizeof(path), "%s/cache", store_ledger_dir(ledger));
+    int len = snprintf(path, sizeof(path), "%s/" STORE_PATH_CACHE,
+                       store_ledger_dir(ledger));
 
     if (len < 0 || (size_t)len >= sizeof(path)) {
         return ASSAY_E_NOT_FOUND;
@@ -36,7 +37,7 @@ static bool stat_capture(struct store_ledger *ledger,
 {
     struct store_capture_name name = store_capture_name(sha256);
     char path[PATH_MAX];
-    int len = snprintf(path, sizeof(path), "%s/captures/%s/%s",
+    int len = snprintf(path, sizeof(path), "%s/" STORE_PATH_CAPTURES "/%s/%s",
                        store_ledger_dir(ledger), name.folder, name.file);
 
     return len > 0 && (size_t)len < sizeof(path) &&

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "capture_stage.h"
 
+#include "../contents.h"
 #include "protocol/check.h"
 
 #include <fcntl.h>
@@ -26,8 +27,8 @@ store_capture_name(const uint8_t sha256[ASSAY_HASH_SIZE])
 enum assay_err store_captures_folder(struct store_ledger *ledger, bool make,
                                      int *folder_out)
 {
-    return system_files_subfolder(store_ledger_dir(ledger), "captures", make,
-                                  folder_out);
+    return system_files_subfolder(store_ledger_dir(ledger), STORE_PATH_CAPTURES,
+                                  make, folder_out);
 }
 
 enum assay_err store_capture_bucket(struct store_ledger *ledger,

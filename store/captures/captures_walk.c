@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "captures.h"
 
+#include "../contents.h"
 #include "capture_stage.h"
 #include "protocol/check.h"
 
@@ -22,8 +23,9 @@ struct walk {
 static void visit(struct walk *walk, const char *folder, const char *file,
                   enum assay_err state)
 {
-    int len = snprintf(walk->path, sizeof(walk->path), "captures/%s%s%s",
-                       folder, folder[0] == '\0' ? "" : "/", file);
+    int len =
+        snprintf(walk->path, sizeof(walk->path), STORE_PATH_CAPTURES "/%s%s%s",
+                 folder, folder[0] == '\0' ? "" : "/", file);
 
     ASSAY_CHECK(len > 0 && (size_t)len < sizeof(walk->path));
     if (!walk->visit(walk->context, walk->path, state)) {

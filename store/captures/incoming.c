@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "incoming.h"
 
+#include "../contents.h"
 #include "capture_stage.h"
 #include "protocol/check.h"
 
@@ -28,8 +29,8 @@ struct store_incoming {
 enum assay_err store_incoming_folder(struct store_ledger *ledger, bool make,
                                      int *folder_out)
 {
-    return system_files_subfolder(store_ledger_dir(ledger), "incoming", make,
-                                  folder_out);
+    return system_files_subfolder(store_ledger_dir(ledger), STORE_PATH_INCOMING,
+                                  make, folder_out);
 }
 
 /* Hashes what is there, up to its end. */

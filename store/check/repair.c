@@ -113,6 +113,9 @@ static bool is_note(enum store_local_tag tag, struct assay_bytes key,
     case STORE_LOCAL_IMPORTED:
         return key.len == STORE_MARK_KEY_SIZE &&
                value.len == sizeof(struct store_mark_value);
+    case STORE_LOCAL_UNDONE:
+    case STORE_LOCAL_HEARD:
+        return value.len >= time_len;
     case STORE_LOCAL_WIPED:
         return key.len == 0;
     case STORE_LOCAL_WANTED:

@@ -6,10 +6,10 @@
 #include <stdio.h>
 #include <unistd.h>
 
+#include "../contents.h"
 #include "../internal.h"
 #include "system/files.h"
 
-#define NEW_FOLDER "repairing"
 #define DATABASE "data.mdb"
 
 /* More old databases than this are not kept. */
@@ -36,10 +36,12 @@ static enum assay_err lock(struct store_swap *swap)
 /* What is left of a repair that was killed goes, too. */
 static void remove_new(const struct store_swap *swap)
 {
-    (void)unlinkat(swap->dir_fd, NEW_FOLDER "/db/" DATABASE, 0);
-    (void)unlinkat(swap->dir_fd, NEW_FOLDER "/db/lock.mdb", 0);
-    (void)unlinkat(swap->dir_fd, NEW_FOLDER "/db", AT_REMOVEDIR);
-    (void)unlinkat(swap->dir_fd, NEW_FOLDER, AT_REMOVEDIR);
+    (void)unlinkat(swap->dir_fd, STORE_PATH_REPAIRING "/" STORE_PATH_DATA, 0);
+    (void)unlinkat(swap->dir_fd, STORE_PATH_REPAIRING "/" STORE_PATH_DATA_LOCK,
+                   0);
+    (void)unlinkat(swap->dir_fd, STORE_PATH_REPAIRING "/" STORE_PATH_DB,
+                   AT_REMOVEDIR);
+    (void)unlinkat(swap->dir_fd, STORE_PATH_REPAIRING, AT_REMOVEDIR);
 }
 
 enum assay_err store_swap_begin(const char *dir, struct store_swap *swap_out,
@@ -50,12 +52,12 @@ enum assay_err store_swap_begin(const char *dir, struct store_swap *swap_out,
     *swap_out = (struct store_swap){
         .dir = dir, .dir_fd = -1, .db_fd = -1, .lock_fd = -1};
     if (snprintf(swap_out->new_dir, sizeof(swap_out->new_dir), "%s/%s", dir,
-                 NEW_FOLDER) >= (int)sizeof(swap_out->new_dir)) {
+                 STORE_PATH_REPAIRING) >= (int)sizeof(swap_out->new_dir)) {
         return ASSAY_E_LIMIT;
     }
     err = store_folder_open(dir, &swap_out->dir_fd, fault_out);
     if (err == ASSAY_OK) {
-        err = system_files_folder(swap_out->dir_fd, "db", false,
+        err = system_files_folder(swap_out->dir_fd, STORE_PATH_DB, false,
                                   &swap_out->db_fd);
     }
     if (err == ASSAY_OK &&
@@ -84,7 +86,8 @@ static enum assay_err keep_old(const struct store_swap *swap,
                                char name_out[STORE_REPAIR_NAME_MAX])
 {
     for (int i = 1; i <= OLD_MAX; i++) {
-        (void)snprintf(name_out, STORE_REPAIR_NAME_MAX, "db/damaged-%d.mdb", i);
+        (void)snprintf(name_out, STORE_REPAIR_NAME_MAX,
+                       STORE_PATH_DAMAGED "%d.mdb", i);
         if (linkat(swap->db_fd, DATABASE, swap->dir_fd, name_out, 0) == 0) {
             return ASSAY_OK;
         }
@@ -104,7 +107,8 @@ static enum assay_err renew_lock(const struct store_swap *swap)
     MDB_env *env = NULL;
     int code;
 
-    if (snprintf(path, sizeof(path), "%s/db", swap->dir) >= (int)sizeof(path)) {
+    if (snprintf(path, sizeof(path), "%s/" STORE_PATH_DB, swap->dir) >=
+        (int)sizeof(path)) {
         return ASSAY_E_LIMIT;
     }
     code = mdb_env_create(&env);
@@ -123,8 +127,8 @@ enum assay_err store_swap_place(struct store_swap *swap,
     if (err != ASSAY_OK) {
         return err;
     }
-    if (renameat(swap->dir_fd, NEW_FOLDER "/db/" DATABASE, swap->db_fd,
-                 DATABASE) != 0) {
+    if (renameat(swap->dir_fd, STORE_PATH_REPAIRING "/" STORE_PATH_DATA,
+                 swap->db_fd, DATABASE) != 0) {
         err = system_files_err(errno);
         (void)unlinkat(swap->dir_fd, old_name_out, 0);
         return err;

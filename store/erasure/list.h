@@ -7,9 +7,8 @@
 #ifndef ASSAY_STORE_ERASURE_LIST_H
 #define ASSAY_STORE_ERASURE_LIST_H
 
+#include "../contents.h"
 #include "../erased.h"
-
-#define STORE_ERASURES_FOLDER "erasures"
 
 /* Ten million erasures without reasons. */
 #define STORE_ERASURES_SIZE_MAX ((size_t)1 << 30)

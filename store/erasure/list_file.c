@@ -2,6 +2,7 @@
 /* Lists of erasures in files: a head, the hash of the entries, the entries. */
 #include "list.h"
 
+#include "../contents.h"
 #include "protocol/key.h"
 #include "system/files.h"
 
@@ -178,7 +179,7 @@ static enum assay_err remove_others(int dir_fd, const char *kept)
     const char *name = NULL;
     DIR *folder = NULL;
     enum assay_err err =
-        system_files_list(dir_fd, STORE_ERASURES_FOLDER, &folder);
+        system_files_list(dir_fd, STORE_PATH_ERASURES, &folder);
 
     if (err != ASSAY_OK) {
         return err;
@@ -205,7 +206,7 @@ enum assay_err store_erasures_save(const struct store_erasures *list,
     char name[NAME_SIZE];
     int folder = -1;
     enum assay_err err =
-        system_files_folder(dir_fd, STORE_ERASURES_FOLDER, true, &folder);
+        system_files_folder(dir_fd, STORE_PATH_ERASURES, true, &folder);
 
     assay_hash(bytes_of(list), hash);
     (void)sodium_bin2hex(name, sizeof(name), hash, NAME_HASH_SIZE);

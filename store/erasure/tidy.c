@@ -2,6 +2,7 @@
 #include "tidy.h"
 
 #include "../captures/incoming.h"
+#include "../contents.h"
 #include "../write/batch_end.h"
 #include "../write/batch_internal.h"
 #include "../write/erase_aside.h"
@@ -81,7 +82,7 @@ bool store_tidy_is_due(struct store_ledger *ledger, enum store_tidy_mode mode,
         return is_due;
     }
     return counts.changed > 0 ||
-           faccessat(ledger->dir_fd, STORE_ERASURES_FOLDER, F_OK, 0) == 0;
+           faccessat(ledger->dir_fd, STORE_PATH_ERASURES, F_OK, 0) == 0;
 }
 
 /* A damaged list in the folder must not keep the others from being obeyed. */
@@ -90,7 +91,7 @@ static enum assay_err merge(struct store_ledger *ledger, uint64_t now_s)
     struct store_erasures list = {NULL, 0, 0};
     struct store_view *view = NULL;
     enum assay_err err =
-        store_erasures_of_path(&list, ledger->dir_fd, STORE_ERASURES_FOLDER);
+        store_erasures_of_path(&list, ledger->dir_fd, STORE_PATH_ERASURES);
 
     if (err == ASSAY_OK || err == ASSAY_E_NOT_FOUND || err == ASSAY_E_CORRUPT) {
         err = store_view_begin(ledger, STORE_NOW, &view);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "keyring.h"
 
+#include "../contents.h"
 #include "keyfile.h"
 #include "protocol/check.h"
 #include "system/array.h"
@@ -35,8 +36,8 @@ static enum assay_err open_keys(struct store_ledger *ledger, bool make,
 {
     struct stat info;
     int folder = -1;
-    enum assay_err err =
-        system_files_subfolder(store_ledger_dir(ledger), "keys", make, &folder);
+    enum assay_err err = system_files_subfolder(store_ledger_dir(ledger),
+                                                STORE_PATH_KEYS, make, &folder);
 
     if (err == ASSAY_OK && fstat(folder, &info) != 0) {
         err = system_files_err(errno);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "node_key.h"
 
+#include "../contents.h"
 #include "keyfile.h"
 #include "system/files.h"
 
@@ -9,14 +10,13 @@
 
 _Static_assert(STORE_SEED_SIZE == ASSAY_NOISE_KEY_SIZE, "the seed is X25519's");
 
-#define FILE_NAME "node.key"
-
 /* The name inside the file. */
 #define KEY_NAME "node"
 
 static enum assay_err load(int folder, struct store_keyfile **file_out)
 {
-    return store_keyfile_load(folder, FILE_NAME, STORE_KEY_SPEAKS, file_out);
+    return store_keyfile_load(folder, STORE_PATH_NODE_KEY, STORE_KEY_SPEAKS,
+                              file_out);
 }
 
 /* Makes a key and its file. ASSAY_E_EXISTS where another process was faster. */
@@ -35,7 +35,8 @@ static enum assay_err make(int folder, struct assay_bytes passphrase,
             store_keyfile_seal(file, passphrase, store_keyfile_cost_default());
     }
     if (err == ASSAY_OK) {
-        err = store_keyfile_save(folder, FILE_NAME, file, SYSTEM_ASIDE_NEW);
+        err = store_keyfile_save(folder, STORE_PATH_NODE_KEY, file,
+                                 SYSTEM_ASIDE_NEW);
     }
     store_keyfile_free(file);
     return err;

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "../check/check.h"
+#include "../contents.h"
 #include "../erasure/tidy.h"
 #include "../erasure/wipe.h"
 #include "../internal.h"
@@ -167,7 +168,7 @@ static enum assay_err copy_back(const char *path, const char *dir,
     int to = -1;
     enum assay_err err = ASSAY_OK;
 
-    if (snprintf(target, sizeof(target), "%s/db/data.mdb", dir) >=
+    if (snprintf(target, sizeof(target), "%s/" STORE_PATH_DATA, dir) >=
         (int)sizeof(target)) {
         return ASSAY_E_LIMIT;
     }
@@ -195,7 +196,7 @@ static enum assay_err obey_lists(const struct store_new_database *database,
     struct store_erasures kept = {NULL, 0, 0};
     struct store_ledger *ledger = NULL;
     enum assay_err err =
-        store_erasures_of_path(&kept, database->folder, STORE_ERASURES_FOLDER);
+        store_erasures_of_path(&kept, database->folder, STORE_PATH_ERASURES);
 
     if (err == ASSAY_OK || err == ASSAY_E_NOT_FOUND || err == ASSAY_E_CORRUPT) {
         err = store_ledger_open(database->path, STORE_WRITE, &ledger, NULL);

@@ -7,6 +7,7 @@
 
 #include "../captures/capture_stage.h"
 #include "../captures/captures.h"
+#include "../contents.h"
 #include "../new_database.h"
 
 struct store_fresh {
@@ -27,8 +28,9 @@ static bool move_page(void *context, const char *path, enum assay_err state)
     enum assay_err err = state;
 
     if (err == ASSAY_OK) {
-        memcpy(name, path + strlen("captures/"), STORE_CAPTURE_FOLDER_LEN);
-        err = system_files_folder(top, "captures", true, &captures);
+        memcpy(name, path + strlen(STORE_PATH_CAPTURES "/"),
+               STORE_CAPTURE_FOLDER_LEN);
+        err = system_files_folder(top, STORE_PATH_CAPTURES, true, &captures);
     }
     if (err == ASSAY_OK) {
         err = system_files_folder(captures, name, true, &bucket);

@@ -2,6 +2,7 @@
 #include "erase_aside.h"
 
 #include "../captures/capture_stage.h"
+#include "../contents.h"
 #include "../keys/node_key.h"
 #include "../rows.h"
 #include "batch_internal.h"
@@ -15,14 +16,13 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#define FOLDER "aside"
 #define BODY ".body"
 #define PAGE ".page"
 #define HEX_LEN ((size_t)2 * ASSAY_ID_SIZE)
 
 /* A file's path in the ledger's folder. */
 struct path {
-    char text[sizeof(FOLDER) + HEX_LEN + sizeof(BODY)];
+    char text[sizeof(STORE_PATH_ASIDE) + HEX_LEN + sizeof(BODY)];
 };
 
 static struct path path_of(const struct assay_id *id, const char *ending)
@@ -31,7 +31,8 @@ static struct path path_of(const struct assay_id *id, const char *ending)
     struct path path;
 
     (void)sodium_bin2hex(hex, sizeof(hex), id->hash, ASSAY_ID_SIZE);
-    (void)snprintf(path.text, sizeof(path.text), FOLDER "/%s%s", hex, ending);
+    (void)snprintf(path.text, sizeof(path.text), STORE_PATH_ASIDE "/%s%s", hex,
+                   ending);
     return path;
 }
 
@@ -80,7 +81,7 @@ static enum assay_err write_file(struct store_ledger *ledger, struct path path,
     struct system_aside file = {.fd = -1};
     int folder = -1;
     enum assay_err err =
-        system_files_folder(ledger->dir_fd, FOLDER, true, &folder);
+        system_files_folder(ledger->dir_fd, STORE_PATH_ASIDE, true, &folder);
 
     if (err == ASSAY_OK) {
         err = system_aside_begin(folder, &file);
@@ -89,7 +90,8 @@ static enum assay_err write_file(struct store_ledger *ledger, struct path path,
         err = system_files_write(file.fd, bytes);
     }
     if (err == ASSAY_OK) {
-        err = system_aside_place(&file, folder, path.text + sizeof(FOLDER),
+        err = system_aside_place(&file, folder,
+                                 path.text + sizeof(STORE_PATH_ASIDE),
                                  SYSTEM_ASIDE_REPLACE);
     }
     system_aside_drop(&file);
@@ -244,7 +246,8 @@ bool store_erase_aside_is_due(struct store_view *view, uint64_t now_s)
 {
     DIR *list = NULL;
 
-    if (system_files_list(view->ledger->dir_fd, FOLDER, &list) != ASSAY_OK) {
+    if (system_files_list(view->ledger->dir_fd, STORE_PATH_ASIDE, &list) !=
+        ASSAY_OK) {
         return false;
     }
     const bool is_due = next_due(view, list, now_s) != NULL;
@@ -257,7 +260,7 @@ enum assay_err store_erase_aside_sweep(struct store_batch *batch)
     const char *name = NULL;
     DIR *list = NULL;
     enum assay_err err =
-        system_files_list(batch->view.ledger->dir_fd, FOLDER, &list);
+        system_files_list(batch->view.ledger->dir_fd, STORE_PATH_ASIDE, &list);
 
     if (err != ASSAY_OK) {
         return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
