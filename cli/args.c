@@ -16,7 +16,9 @@ static const struct cli_option global_options[] = {
      "folder)",
      false, false},
     {"as", "KEY", "the name of the key to sign with", false, false},
-    {"team", "TEAM", "the team to sign for, by name or id", false, false},
+    {"team", "TEAM",
+     "the team to sign for, or whose things to show, by name or id", false,
+     false},
     {"json", NULL, "print JSON instead of text, if the command can", false,
      false},
     {"help", NULL, "show how to use the command", false, false},
@@ -26,6 +28,13 @@ static const struct cli_option global_options[] = {
 const struct cli_option *cli_options_global(void)
 {
     return global_options;
+}
+
+bool cli_options_is_offered(const struct cli_command *command,
+                            const struct cli_option *option)
+{
+    return strcmp(option->name, "team") != 0 ||
+           (command != NULL && command->team == CLI_TEAM_HEEDED);
 }
 
 const char *cli_args_value_at(const struct cli_args *args, const char *name,

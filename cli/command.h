@@ -19,11 +19,22 @@ enum cli_exit {
     CLI_TRIED = 256 /* Never an exit code: a dry run has reached its write. */
 };
 
+/* What a command makes of --team. Help and completion offer the option only
+ * where it is heeded. */
+enum cli_team_use {
+    /* The command works on the whole ledger. It refuses the option, unless the
+     * team is the ledger's only desk. */
+    CLI_TEAM_REFUSED,
+    CLI_TEAM_HEEDED,  /* It reads team_option of its context. */
+    CLI_TEAM_NEEDLESS /* Its result is the same for every team. */
+};
+
 struct cli_context;
 
 struct cli_command {
-    const char *name;      /* "claim" */
-    const char *sub;       /* "add"; NULL where the name is all */
+    const char *name; /* "claim" */
+    const char *sub;  /* "add"; NULL where the name is all */
+    enum cli_team_use team;
     const char *summary;   /* One line, an imperative. */
     const char *arguments; /* "CLAIM RELATION CLAIM"; "" for none. */
     size_t positional_min;

@@ -198,7 +198,9 @@ void cli_help_print_command(FILE *out, const struct cli_command *command)
     }
     for (const struct cli_option *at = cli_options_global(); at->name != NULL;
          at++) {
-        print_option(out, at);
+        if (cli_options_is_offered(command, at)) {
+            print_option(out, at);
+        }
     }
     for (const struct cli_option *at = command->options;
          at != NULL && at->name != NULL; at++) {
@@ -279,6 +281,9 @@ static void put_scdoc_command(FILE *out, const struct cli_command *command)
          at != NULL && at->name != NULL; at++) {
         put_scdoc_option(out, at);
     }
+    if (command->team == CLI_TEAM_HEEDED) {
+        put_scdoc_option(out, cli_options_find(command, "team"));
+    }
     (void)fputs("Example:\n\n```\n", out);
     print_example(out, command->example, "", MAN_WIDTH, "\\\\");
     (void)fputs("```\n\n", out);
@@ -293,7 +298,9 @@ void cli_help_print_scdoc(FILE *out, const struct cli_commands *commands)
                 out);
     for (const struct cli_option *at = cli_options_global(); at->name != NULL;
          at++) {
-        put_scdoc_option(out, at);
+        if (cli_options_is_offered(NULL, at)) {
+            put_scdoc_option(out, at);
+        }
     }
     (void)fputs(
         "*--version*\n\tprint the version and exit (before any command)\n\n",

@@ -19,6 +19,7 @@
 #include "report.h"
 #include "spool.h"
 #include "store/guard.h"
+#include "team_option.h"
 #include "values.h"
 #include "write/confirm.h"
 #include "write/input.h"
@@ -176,6 +177,9 @@ static enum cli_exit run(struct cli_context *context, struct line *line,
     }
     code = cli_values_convert(&line->own, command, &args);
     take_options(context, &args);
+    if (code == CLI_DONE) {
+        code = cli_team_option_check(context, command);
+    }
     return code == CLI_DONE ? run_command(context, command, &args) : code;
 }
 

@@ -12,6 +12,11 @@
 /* --ledger, --as, --team, --json, --help; ends with a NULL name. */
 const struct cli_option *cli_options_global(void);
 
+/* Whether help and completion name a global option for a command. With NULL:
+ * for every command. */
+bool cli_options_is_offered(const struct cli_command *command,
+                            const struct cli_option *option);
+
 /* The option of a command, or the global one, with a name; else NULL. */
 const struct cli_option *cli_options_find(const struct cli_command *command,
                                           const char *name);

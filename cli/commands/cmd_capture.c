@@ -269,6 +269,7 @@ static enum cli_exit run(struct cli_context *context,
 const struct cli_command cli_cmd_capture = {
     .name = "capture",
     .sub = NULL,
+    .team = CLI_TEAM_HEEDED,
     .summary = "Save a copy of a page or file as evidence.",
     .arguments = "[FILE|URL]",
     .positional_min = 0,

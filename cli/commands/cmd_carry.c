@@ -30,6 +30,7 @@ static enum cli_exit run(struct cli_context *context,
 const struct cli_command cli_cmd_carry = {
     .name = "carry",
     .sub = NULL,
+    .team = CLI_TEAM_HEEDED,
     .summary = "Share another team's record with your followers.",
     .arguments = "RECORD",
     .positional_min = 1,

@@ -86,6 +86,7 @@ static enum cli_exit run(struct cli_context *context,
 const struct cli_command cli_cmd_challenge = {
     .name = "challenge",
     .sub = NULL,
+    .team = CLI_TEAM_HEEDED,
     .summary = "Object to a verdict, a source or a claim.",
     .arguments = "RECORD",
     .positional_min = 1,

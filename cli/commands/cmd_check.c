@@ -205,6 +205,7 @@ static const struct cli_option options[] = {
 
 const struct cli_command cli_cmd_check = {
     .name = "check",
+    .team = CLI_TEAM_NEEDLESS,
     .summary = "Test the ledger's integrity, or repair it.",
     .arguments = "",
     .options = options,

@@ -307,6 +307,7 @@ static enum cli_exit run(struct cli_context *context,
 const struct cli_command cli_cmd_claim_correct = {
     .name = "claim",
     .sub = "correct",
+    .team = CLI_TEAM_HEEDED,
     .summary = "Give a claim a better wording, speaker or place.",
     .arguments = "CLAIM",
     .positional_min = 1,

@@ -49,7 +49,9 @@ static void put_zsh(const char *text)
 static void bash_options(const struct cli_option *table)
 {
     for (; table != NULL && table->name != NULL; table++) {
-        (void)printf(" --%s", table->name);
+        if (cli_options_is_offered(NULL, table)) {
+            (void)printf(" --%s", table->name);
+        }
     }
 }
 
@@ -110,14 +112,16 @@ static void bash_cases(const struct cli_listed *all, size_t count)
 {
     (void)fputs("    case \"$name $sub\" in\n", stdout);
     for (size_t i = 0; i < count; i++) {
-        if (!has_options(all[i].command->options)) {
+        const bool heeds_team = all[i].command->team == CLI_TEAM_HEEDED;
+
+        if (!has_options(all[i].command->options) && !heeds_team) {
             continue;
         }
         (void)printf("        '%s %s'%s) options+='", all[i].command->name,
                      all[i].command->sub == NULL ? "" : all[i].command->sub,
                      all[i].command->sub == NULL ? "*" : "");
         bash_options(all[i].command->options);
-        (void)fputs("' ;;\n", stdout);
+        (void)fputs(heeds_team ? " --team' ;;\n" : "' ;;\n", stdout);
     }
     (void)fputs("    esac\n    case \"$name $sub\" in\n", stdout);
     for (size_t i = 0; i < count; i++) {
@@ -240,7 +244,7 @@ static const char bash_end[] =
     "    if [ -z \"$name\" ] && [[ $word != -* ]]; then\n"
     "        options=$names\n"
     "    elif [ -z \"$name\" ]; then\n"
-    "        options+=' --version'\n"
+    "        options+=' --team --version'\n"
     "    elif [ -n \"$subs\" ] && [ -z \"$sub\" ]; then\n"
     "        options=$subs\n"
     "    elif [[ $word != -* ]] && [ -n \"$words\" ]; then\n"
@@ -297,9 +301,13 @@ static void zsh_action(const char *called)
     free(words);
 }
 
-static void zsh_options(const struct cli_option *table)
+static void zsh_options(const struct cli_command *command,
+                        const struct cli_option *table)
 {
     for (; table != NULL && table->name != NULL; table++) {
+        if (!cli_options_is_offered(command, table)) {
+            continue;
+        }
         (void)printf(" \\\n                '%s--%s%s[",
                      table->may_repeat ? "*" : "", table->name,
                      table->value == NULL ? "" : "=");
@@ -367,8 +375,8 @@ static void zsh_case(const struct cli_command *command)
     (void)printf("        '%s%s%s')\n            _arguments", command->name,
                  command->sub == NULL ? "" : " ",
                  command->sub == NULL ? "" : command->sub);
-    zsh_options(command->options);
-    zsh_options(cli_options_global());
+    zsh_options(command, command->options);
+    zsh_options(command, cli_options_global());
     (void)fputs(" \\\n                \"*:argument:", stdout);
     zsh_words(command);
     (void)fputs("\"\n            ;;\n", stdout);
@@ -416,7 +424,7 @@ static void print_zsh(const struct cli_listed *all, size_t count)
                 "        compadd --",
                 stdout);
     bash_options(cli_options_global());
-    (void)fputs(" --version\n        return\n"
+    (void)fputs(" --team --version\n        return\n"
                 "    fi\n"
                 "    if ((CURRENT == 2)); then\n"
                 "        _describe command names\n"
@@ -468,6 +476,7 @@ static const struct cli_option options[] = {{0}};
 
 const struct cli_command cli_cmd_completion = {
     .name = "completion",
+    .team = CLI_TEAM_NEEDLESS,
     .summary = "Print the completion script for your shell.",
     .arguments = "bash|zsh",
     .positional_min = 1,

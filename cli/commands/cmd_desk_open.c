@@ -228,6 +228,7 @@ static const struct cli_option options[] = {
 const struct cli_command cli_cmd_desk_open = {
     .name = "desk",
     .sub = "open",
+    .team = CLI_TEAM_HEEDED,
     .summary = "Open the desk app. \"assay desk\" does the same.",
     .arguments = "",
     .options = options,

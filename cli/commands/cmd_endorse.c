@@ -83,6 +83,7 @@ static enum cli_exit run(struct cli_context *context,
 const struct cli_command cli_cmd_endorse = {
     .name = "endorse",
     .sub = NULL,
+    .team = CLI_TEAM_HEEDED,
     .summary = "Approve a colleague's verdict.",
     .arguments = "VERDICT",
     .positional_min = 1,

@@ -33,6 +33,7 @@ static const struct cli_option options[] = {
 
 const struct cli_command cli_cmd_help = {
     .name = "help",
+    .team = CLI_TEAM_NEEDLESS,
     .summary = "Show how to use a command, or list all commands.",
     .arguments = "[COMMAND [WORD]]",
     .positional_max = 2,

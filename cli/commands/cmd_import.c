@@ -271,6 +271,7 @@ static enum cli_exit run(struct cli_context *context,
 
 const struct cli_command cli_cmd_import = {
     .name = "import",
+    .team = CLI_TEAM_HEEDED,
     .summary = "Import ClaimReview, a spreadsheet or exported records.",
     .arguments = "FILE",
     .positional_min = 1,

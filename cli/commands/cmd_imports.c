@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../render/paging.h"
+#include "../team_option.h"
 #include "store/desk/imports.h"
 #include "store/lists.h"
 
@@ -14,7 +15,8 @@ static enum assay_err add(struct cli_page *page, struct store_row *row)
     return cli_page_add(page, row);
 }
 
-static enum assay_err add_imports(struct cli_page *page)
+static enum assay_err add_imports(struct cli_page *page,
+                                  const struct cli_team_filter *filter)
 {
     const struct store_list_query query = {.list = STORE_LIST_KIND,
                                            .kind = ASSAY_KIND_IMPORT,
@@ -25,8 +27,14 @@ static enum assay_err add_imports(struct cli_page *page)
 
     page->if_empty = "No imports. See: assay help import";
     while (err == ASSAY_OK) {
+        bool passes = false;
+
         err = store_list_next(page->view, &query, &cursor, &row);
         if (err == ASSAY_OK) {
+            err = cli_team_filter_passes(filter, page->view, &row.record,
+                                         &passes);
+        }
+        if (passes) {
             err = add(page, &row);
         }
     }
@@ -58,20 +66,24 @@ static enum cli_exit run(struct cli_context *context,
 {
     const char *text = cli_args_positional(args, 0);
     struct store_view *view = NULL;
+    struct cli_team_filter filter;
     struct cli_page page;
     struct assay_id id;
     enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
 
     if (code == CLI_DONE && text != NULL) {
         code = cli_context_record(view, text, ASSAY_KIND_IMPORT, &id);
+    } else if (code == CLI_DONE) {
+        code = cli_team_filter_read(context, view, &filter);
     }
     if (code == CLI_DONE) {
         code = cli_page_begin(&page, view, args, context->json);
     }
     if (code == CLI_DONE) {
-        code = cli_page_end(
-            &page, text != NULL ? add_checks(&page, &id) : add_imports(&page),
-            "assay-list/1");
+        code = cli_page_end(&page,
+                            text != NULL ? add_checks(&page, &id)
+                                         : add_imports(&page, &filter),
+                            "assay-list/1");
     }
     store_view_end(view);
     return code;
@@ -86,6 +98,7 @@ static const struct cli_option options[] = {
 const struct cli_command cli_cmd_imports_list = {
     .name = "imports",
     .sub = "list",
+    .team = CLI_TEAM_HEEDED,
     .summary = "List the imports of fact checks, the newest first.",
     .arguments = "",
     .options = options,
@@ -98,6 +111,7 @@ const struct cli_command cli_cmd_imports_list = {
 const struct cli_command cli_cmd_imports_show = {
     .name = "imports",
     .sub = "show",
+    .team = CLI_TEAM_NEEDLESS,
     .summary = "List the checks of one import.",
     .arguments = "RECORD",
     .positional_min = 1,

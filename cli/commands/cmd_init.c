@@ -40,6 +40,7 @@ static const struct cli_option options[] = {{0}};
 
 const struct cli_command cli_cmd_init = {
     .name = "init",
+    .team = CLI_TEAM_NEEDLESS,
     .summary = "Create a new, empty ledger.",
     .arguments = "",
     .options = options,

@@ -54,6 +54,7 @@ static enum cli_exit run(struct cli_context *context,
 const struct cli_command cli_cmd_link = {
     .name = "link",
     .sub = NULL,
+    .team = CLI_TEAM_HEEDED,
     .summary = "Link two claims, and say how they are related.",
     .arguments = "CLAIM RELATION CLAIM",
     .positional_min = 3,

@@ -5,6 +5,7 @@
 #include "../render/stale.h"
 #include "../render/waiting.h"
 #include "../report.h"
+#include "../team_option.h"
 #include "../write/input.h"
 #include "formats/text/characters.h"
 #include "protocol/kinds/source.h"
@@ -16,8 +17,7 @@
 struct filter {
     uint64_t kind;
     struct assay_bytes topic; /* None: any. */
-    bool has_team;
-    struct assay_id team;
+    struct cli_team_filter of;
     enum assay_rating rating; /* 0: any. */
     enum assay_stance stance; /* 0: any. */
     uint64_t since_s;
@@ -105,9 +105,8 @@ static enum cli_exit take_filter(const struct cli_context *context,
     if (code == CLI_DONE && until != NULL) {
         code = cli_input_time(until, &filter->until_s);
     }
-    if (code == CLI_DONE && context->team_option != NULL) {
-        filter->has_team = true;
-        code = cli_context_team(view, context->team_option, &filter->team);
+    if (code == CLI_DONE) {
+        code = cli_team_filter_read(context, view, &filter->of);
     }
     return code;
 }
@@ -129,9 +128,9 @@ static struct store_list_query query_of(struct store_view *view,
         if (store_list_next(view, &query, &cursor, &row) == ASSAY_E_NOT_FOUND) {
             query.text = fmt_chars_trimmed(filter->topic);
         }
-    } else if (filter->has_team && filter->kind == ASSAY_KIND_CLAIM) {
+    } else if (filter->of.is_set && filter->kind == ASSAY_KIND_CLAIM) {
         query.list = STORE_LIST_TEAM_CLAIMS;
-        query.id = filter->team;
+        query.id = filter->of.team;
     }
     return query;
 }
@@ -156,23 +155,6 @@ static bool has_stance(const struct assay_record *record,
            source.stance == stance;
 }
 
-static enum assay_err is_of_team(struct store_view *view,
-                                 const struct assay_record *record,
-                                 const struct assay_id *team, bool *is_out)
-{
-    const struct assay_authority *authority = NULL;
-    enum assay_err err = store_view_authority(
-        view,
-        assay_kind_is_root(record->payload.kind) ? &record->id
-                                                 : &record->payload.auth,
-        &authority);
-
-    if (err == ASSAY_OK) {
-        *is_out = authority != NULL && assay_id_equal(&authority->team, team);
-    }
-    return err;
-}
-
 static enum assay_err matches(struct store_view *view,
                               const struct filter *filter,
                               const struct assay_record *record,
@@ -187,8 +169,8 @@ static enum assay_err matches(struct store_view *view,
         time_s >= filter->since_s && time_s < filter->until_s &&
         (filter->rating == 0 || has_rating(record, filter->rating)) &&
         (filter->stance == 0 || has_stance(record, filter->stance));
-    if (*matches_out && filter->has_team) {
-        return is_of_team(view, record, &filter->team, matches_out);
+    if (*matches_out) {
+        return cli_team_filter_passes(&filter->of, view, record, matches_out);
     }
     return ASSAY_OK;
 }
@@ -352,6 +334,7 @@ static enum cli_exit run(struct cli_context *context,
 
 const struct cli_command cli_cmd_list = {
     .name = "list",
+    .team = CLI_TEAM_HEEDED,
     .summary = "List claims, verdicts, sources, captures or teams.",
     .arguments = "claims|verdicts|sources|captures|teams|waiting|stale",
     .positional_min = 1,

@@ -278,6 +278,7 @@ static enum cli_exit run(struct cli_context *context,
 const struct cli_command cli_cmd_load = {
     .name = "load",
     .sub = NULL,
+    .team = CLI_TEAM_HEEDED,
     .summary = "Add many records at once from a JSON file.",
     .arguments = "FILE",
     .positional_min = 1,

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../render/logs.h"
+#include "../team_option.h"
 
 static enum cli_exit take_whose(struct cli_context *context,
                                 struct store_view *view, const char *text,
@@ -20,7 +21,8 @@ static enum cli_exit take_whose(struct cli_context *context,
 }
 
 /* Everything here, the newest first. */
-static enum assay_err write_all(struct cli_page *page)
+static enum assay_err write_all(struct cli_page *page,
+                                const struct cli_team_filter *filter)
 {
     uint64_t lsn = store_view_last_lsn(page->view);
     struct store_row row;
@@ -30,8 +32,14 @@ static enum assay_err write_all(struct cli_page *page)
         lsn = page->after - 1;
     }
     while (err == ASSAY_OK && lsn > 0 && page->count < page->limit) {
+        bool passes = false;
+
         err = store_view_by_lsn(page->view, lsn, &row);
         if (err == ASSAY_OK) {
+            err = cli_team_filter_passes(filter, page->view, &row.record,
+                                         &passes);
+        }
+        if (passes) {
             err = cli_page_add(page, &row);
         }
         /* A repaired ledger may have gaps. */
@@ -47,19 +55,23 @@ static enum cli_exit run(struct cli_context *context,
 {
     const char *text = cli_args_positional(args, 0);
     struct cli_whose whose = {0};
+    struct cli_team_filter filter;
     struct cli_page page;
     struct store_view *view = NULL;
     enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
 
     if (code == CLI_DONE && text != NULL) {
         code = take_whose(context, view, text, &whose);
+    } else if (code == CLI_DONE) {
+        code = cli_team_filter_read(context, view, &filter);
     }
     if (code == CLI_DONE) {
         code = cli_page_begin(&page, view, args, context->json);
         if (code == CLI_DONE && text != NULL) {
             code = cli_logs_show(&page, &whose);
         } else if (code == CLI_DONE) {
-            code = cli_page_end(&page, write_all(&page), "assay-log/1");
+            code =
+                cli_page_end(&page, write_all(&page, &filter), "assay-log/1");
         }
     }
     store_view_end(view);
@@ -75,6 +87,7 @@ static const struct cli_option options[] = {
 
 const struct cli_command cli_cmd_log = {
     .name = "log",
+    .team = CLI_TEAM_HEEDED,
     .summary = "List all records, or those of one key or team.",
     .arguments = "[KEY|TEAM]",
     .positional_min = 0,
@@ -82,7 +95,8 @@ const struct cli_command cli_cmd_log = {
     .options = options,
     .details =
         "Without an argument, it lists all records, the newest arrivals "
-        "first.\n\nWith a key (a name from assay key list, or key1...) or a "
+        "first; with --team, only that team's.\n\nWith a key (a name from "
+        "assay key list, or key1...) or a "
         "team (team1... or its exact name), it lists what each member signed, "
         "in order. A log is marked as forked if its key was used in two "
         "places, and as frozen if that happened too often.",

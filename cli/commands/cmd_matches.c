@@ -5,6 +5,7 @@
 #include "../render/json.h"
 #include "../render/paging.h"
 #include "../report.h"
+#include "../team_option.h"
 #include "../terminal/key.h"
 #include "../write/record_builder.h"
 #include "search/similar/matches.h"
@@ -30,6 +31,7 @@ struct session {
     struct store_view *view; /* NULL while a person is asked. */
     struct search_asker asker;
     struct cli_signer signer;
+    struct cli_team_filter filter;
     bool asks;
     uint64_t limit;
     uint64_t lsn; /* The claims from here up are done; 0: none, or all. */
@@ -39,6 +41,26 @@ struct session {
     struct fmt_doc doc;
     json_t *list; /* NULL: for people. */
 };
+
+/* ASSAY_E_NOT_FOUND, with the pair cleared, if neither claim is the team's. */
+static enum assay_err keep_if_wanted(const struct session *session,
+                                     struct search_match *match)
+{
+    const struct search_hit *hits[] = {&match->claim, match->other};
+    enum assay_err err = ASSAY_OK;
+    bool passes = false;
+
+    for (size_t i = 0; i < 2 && err == ASSAY_OK && !passes; i++) {
+        err =
+            cli_team_filter_passes(&session->filter, session->view,
+                                   &hits[i]->chain->item.row->record, &passes);
+    }
+    if (passes) {
+        return ASSAY_OK;
+    }
+    search_match_clear(match);
+    return err == ASSAY_OK ? ASSAY_E_NOT_FOUND : err;
+}
 
 static enum assay_err find_next(struct session *session,
                                 struct search_match *match_out)
@@ -60,6 +82,9 @@ static enum assay_err find_next(struct session *session,
         if (err == ASSAY_OK) {
             err = search_match_find(session->view, &session->asker,
                                     &row.record.id, match_out);
+        }
+        if (err == ASSAY_OK) {
+            err = keep_if_wanted(session, match_out);
         }
         if (err != ASSAY_E_NOT_FOUND) {
             break;
@@ -161,6 +186,11 @@ static enum cli_exit begin_view(struct session *session,
     if (code == CLI_DONE) {
         code = cli_context_own_teams(session->context, session->view, own_out,
                                      &session->asker.own_team_count);
+    }
+    /* Where the command asks, --team says who signs the answers. */
+    if (code == CLI_DONE && !session->asks) {
+        code = cli_team_filter_read(session->context, session->view,
+                                    &session->filter);
     }
     session->asker.own_teams = *own_out;
     return code;
@@ -296,6 +326,7 @@ static enum cli_exit run(struct cli_context *context,
 
 const struct cli_command cli_cmd_matches = {
     .name = "matches",
+    .team = CLI_TEAM_HEEDED,
     .summary = "Join claims that several desks have checked.",
     .arguments = "",
     .options = options,

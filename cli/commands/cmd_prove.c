@@ -154,6 +154,7 @@ static const struct cli_option options[] = {
 
 const struct cli_command cli_cmd_prove = {
     .name = "prove",
+    .team = CLI_TEAM_NEEDLESS,
     .summary = "Write a claim and its signed verdicts to a small file.",
     .arguments = "CLAIM",
     .positional_min = 1,

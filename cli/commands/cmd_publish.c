@@ -148,6 +148,7 @@ static enum cli_exit run(struct cli_context *context,
 
 const struct cli_command cli_cmd_publish = {
     .name = "publish",
+    .team = CLI_TEAM_HEEDED,
     .summary = "Publish a draft.",
     .arguments = "RECORD",
     .positional_min = 1,

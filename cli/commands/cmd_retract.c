@@ -300,6 +300,7 @@ static enum cli_exit run(struct cli_context *context,
 const struct cli_command cli_cmd_retract = {
     .name = "retract",
     .sub = NULL,
+    .team = CLI_TEAM_HEEDED,
     .summary = "Withdraw a record of your team.",
     .arguments = "RECORD",
     .positional_min = 1,

@@ -2,14 +2,29 @@
 #include "../context.h"
 #include "../render/json.h"
 #include "../report.h"
+#include "../team_option.h"
 #include "../terminal/term.h"
+#include "protocol/buffer.h"
+#include "store/chain/chain.h"
+#include "store/lists.h"
 #include "web/room/reports.h"
 
-static void print_report(struct cli_term *term, const json_t *report)
+/* The desks whose reports are meant. */
+struct desks {
+    struct store_ledger *ledger;
+    struct store_view *view;
+    const struct assay_id *teams;
+    size_t count;
+};
+
+static void print_report(struct cli_term *term, struct assay_bytes desk,
+                         const json_t *report)
 {
     static const char *const details[] = {"time", "contact", "claim"};
 
     cli_put_text(term, CLI_BOLD, fmt_doc_text(report, "id"), CLI_LINE);
+    cli_dot(term);
+    cli_put_text(term, CLI_PLAIN, desk, CLI_LINE);
     for (size_t index = 0; index < sizeof(details) / sizeof(details[0]);
          index++) {
         cli_dot(term);
@@ -23,56 +38,57 @@ static void print_report(struct cli_term *term, const json_t *report)
     cli_node_end(term);
 }
 
-static void print_reports(const json_t *list)
+/* Prints the reports from the one at index on. */
+static void print_reports(struct assay_bytes desk, const json_t *list,
+                          size_t index)
 {
     struct cli_term term;
 
     cli_term_open(&term, stdout, NULL);
-    for (size_t index = 0; index < json_array_size(list); index++) {
-        print_report(&term, json_array_get(list, index));
+    for (; index < json_array_size(list); index++) {
+        print_report(&term, desk, json_array_get(list, index));
     }
     cli_term_close(&term);
-    if (json_array_size(list) == 0) {
-        cli_note("No open reports from readers.");
-    }
 }
 
-static enum cli_exit list_all(struct cli_context *context,
-                              const struct web_visit *visit)
+static enum cli_exit list_all(const struct desks *desks, bool is_json)
 {
     struct fmt_doc doc = {false};
     json_t *list = fmt_doc_list(&doc);
-    size_t count = 0;
-    const struct assay_id *teams = web_visit_teams(visit, &count);
-    enum assay_err err = web_visit_err(visit);
+    enum assay_err err = ASSAY_OK;
 
-    for (size_t index = 0; err == ASSAY_OK && index < count; index++) {
-        err = web_reports_list(context->ledger, &teams[index], list);
+    for (size_t index = 0; err == ASSAY_OK && index < desks->count; index++) {
+        const struct assay_id *team = &desks->teams[index];
+        const size_t before = json_array_size(list);
+
+        err = web_reports_list(desks->ledger, team, list);
+        if (!is_json) {
+            print_reports(store_team_name(desks->view, team), list, before);
+        }
     }
     enum cli_exit code = json_array_size(list) > 0 ? CLI_DONE : CLI_NO;
     if (err != ASSAY_OK) {
         code = cli_report_err("readers' reports", err, NULL);
-    } else if (context->json) {
+    } else if (is_json) {
         json_t *document = fmt_doc_begin(&doc, "assay-reports/1");
 
         fmt_doc_put(&doc, document, "reports", json_incref(list));
         enum cli_exit printed = cli_doc_print(&doc, document);
         code = printed == CLI_DONE ? code : printed;
-    } else {
-        print_reports(list);
+    } else if (code == CLI_NO) {
+        cli_note("No open reports from readers.");
     }
     json_decref(list);
     return code;
 }
 
-static enum cli_exit close_one(const struct web_visit *visit, const char *id)
+static enum cli_exit close_one(const struct desks *desks, const char *id)
 {
-    size_t count = 0;
-    const struct assay_id *teams = web_visit_teams(visit, &count);
     enum assay_err err = ASSAY_E_NOT_FOUND;
 
-    for (size_t index = 0; err == ASSAY_E_NOT_FOUND && index < count; index++) {
-        err = web_reports_close(visit->room->ledger, &teams[index], id);
+    for (size_t index = 0; err == ASSAY_E_NOT_FOUND && index < desks->count;
+         index++) {
+        err = web_reports_close(desks->ledger, &desks->teams[index], id);
     }
     if (err == ASSAY_E_NOT_FOUND) {
         cli_report("there is no open report \"%s\". See: assay room reports",
@@ -82,28 +98,49 @@ static enum cli_exit close_one(const struct web_visit *visit, const char *id)
     return err == ASSAY_OK ? CLI_DONE : cli_report_err(id, err, NULL);
 }
 
+/* Any team can have reports: one that a room showed once, too. */
+static enum assay_err find_teams(struct store_view *view,
+                                 struct assay_buffer *teams)
+{
+    const struct store_list_query query = {.list = STORE_LIST_KIND,
+                                           .kind = ASSAY_KIND_FOUND};
+    struct store_row row;
+    uint64_t cursor = 0;
+    enum assay_err err;
+
+    while ((err = store_list_next(view, &query, &cursor, &row)) == ASSAY_OK) {
+        assay_buffer_add(teams, (struct assay_bytes){row.record.id.hash,
+                                                     sizeof(row.record.id)});
+    }
+    return err == ASSAY_E_NOT_FOUND ? assay_buffer_err(teams) : err;
+}
+
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    size_t count = cli_args_count(args, "done");
-    struct web_visit visit;
-    enum cli_exit code = cli_context_open(context, STORE_READ);
+    const size_t count = cli_args_count(args, "done");
+    struct cli_team_filter filter = {.is_set = false};
+    struct assay_buffer all = {0};
+    struct desks desks = {.teams = &filter.team, .count = 1};
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &desks.view);
 
-    if (code != CLI_DONE) {
-        return code;
+    desks.ledger = context->ledger;
+    if (code == CLI_DONE) {
+        code = cli_team_filter_read(context, desks.view, &filter);
     }
-    const struct web_room room = {.ledger = context->ledger};
-    enum assay_err err = web_visit_begin(&visit, &room, STORE_NOW);
-    if (err != ASSAY_OK) {
-        return cli_report_err("the reading room", err, NULL);
+    if (code == CLI_DONE && !filter.is_set) {
+        code = cli_context_err(context, find_teams(desks.view, &all));
+        desks.teams = (const struct assay_id *)all.data;
+        desks.count = all.len / sizeof(struct assay_id);
     }
-    if (count == 0) {
-        code = list_all(context, &visit);
+    if (code == CLI_DONE && count == 0) {
+        code = list_all(&desks, context->json);
     }
     for (size_t index = 0; code == CLI_DONE && index < count; index++) {
-        code = close_one(&visit, cli_args_value_at(args, "done", index));
+        code = close_one(&desks, cli_args_value_at(args, "done", index));
     }
-    web_visit_end(&visit);
+    assay_buffer_clear(&all);
+    store_view_end(desks.view);
     return code;
 }
 
@@ -114,6 +151,7 @@ static const struct cli_option options[] = {
 const struct cli_command cli_cmd_room_reports = {
     .name = "room",
     .sub = "reports",
+    .team = CLI_TEAM_HEEDED,
     .summary = "List the mistakes that readers have reported.",
     .arguments = "",
     .options = options,

@@ -54,6 +54,7 @@ static enum cli_exit run(struct cli_context *context,
 
 const struct cli_command cli_cmd_search = {
     .name = "search",
+    .team = CLI_TEAM_HEEDED,
     .summary = "Find claims and saved pages by words or by a web address.",
     .arguments = "[WORDS...]",
     .positional_min = 0,

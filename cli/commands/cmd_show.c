@@ -122,6 +122,7 @@ static const struct cli_option options[] = {
 
 const struct cli_command cli_cmd_show = {
     .name = "show",
+    .team = CLI_TEAM_NEEDLESS,
     .summary = "Show one record in full, and check its signature.",
     .arguments = "RECORD",
     .positional_min = 1,

@@ -91,6 +91,7 @@ static enum cli_exit run(struct cli_context *context,
 
 const struct cli_command cli_cmd_similar = {
     .name = "similar",
+    .team = CLI_TEAM_HEEDED,
     .summary = "Find out whether a claim has been checked before.",
     .arguments = "TEXT|CLAIM|URL|FILE|CAPTURE...",
     .positional_min = 1,

@@ -79,6 +79,7 @@ static enum cli_exit run(struct cli_context *context,
 const struct cli_command cli_cmd_source_add = {
     .name = "source",
     .sub = "add",
+    .team = CLI_TEAM_HEEDED,
     .summary = "Add evidence for or against a claim.",
     .arguments = "CLAIM",
     .positional_min = 1,

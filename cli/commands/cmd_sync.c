@@ -106,6 +106,7 @@ static const struct cli_option options[] = {CLI_CLIENT_OPTION, {0}};
 
 const struct cli_command cli_cmd_sync = {
     .name = "sync",
+    .team = CLI_TEAM_NEEDLESS,
     .summary = "Exchange new records with another node now.",
     .arguments = "[NODE@HOST:PORT]",
     .positional_max = 1,

@@ -73,6 +73,7 @@ static const struct cli_option options[] = {
 const struct cli_command cli_cmd_team_found = {
     .name = "team",
     .sub = "found",
+    .team = CLI_TEAM_NEEDLESS,
     .summary = "Create a team. The key that signs becomes its root key.",
     .arguments = "",
     .options = options,

@@ -120,6 +120,7 @@ static const struct cli_option options[] = {{0}};
 const struct cli_command cli_cmd_team_list = {
     .name = "team",
     .sub = "list",
+    .team = CLI_TEAM_NEEDLESS,
     .summary = "List known teams, and whose verdicts count here.",
     .arguments = "",
     .options = options,

@@ -152,6 +152,7 @@ static const struct cli_option options[] = {
 const struct cli_command cli_cmd_team_member = {
     .name = "team",
     .sub = "member",
+    .team = CLI_TEAM_HEEDED,
     .summary = "Admit a member to your team.",
     .arguments = "KEY",
     .positional_min = 1,

@@ -100,6 +100,7 @@ static const struct cli_option options[] = {
 const struct cli_command cli_cmd_team_profile = {
     .name = "team",
     .sub = "profile",
+    .team = CLI_TEAM_HEEDED,
     .summary = "Change your team's name, contact or other details.",
     .arguments = "",
     .options = options,

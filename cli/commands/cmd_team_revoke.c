@@ -288,6 +288,7 @@ static const struct cli_option options[] = {
 const struct cli_command cli_cmd_team_revoke = {
     .name = "team",
     .sub = "revoke",
+    .team = CLI_TEAM_HEEDED,
     .summary = "Remove a member or a stolen key from your team.",
     .arguments = "KEY",
     .positional_min = 1,

@@ -320,6 +320,7 @@ static const struct cli_option options[] = {
 const struct cli_command cli_cmd_team_rotate = {
     .name = "team",
     .sub = "rotate",
+    .team = CLI_TEAM_HEEDED,
     .summary = "Replace your team's root key with the spare key.",
     .arguments = "",
     .options = options,

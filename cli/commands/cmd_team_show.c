@@ -255,6 +255,7 @@ static const struct cli_option options[] = {{0}};
 const struct cli_command cli_cmd_team_show = {
     .name = "team",
     .sub = "show",
+    .team = CLI_TEAM_NEEDLESS,
     .summary = "Show a team's details and members.",
     .arguments = "TEAM",
     .positional_min = 1,

@@ -38,6 +38,7 @@ static const struct cli_option options[] = {
 const struct cli_command cli_cmd_team_vouch = {
     .name = "team",
     .sub = "vouch",
+    .team = CLI_TEAM_HEEDED,
     .summary = "Vouch for another team that yours knows.",
     .arguments = "TEAM",
     .positional_min = 1,

@@ -401,6 +401,7 @@ static enum cli_exit run(struct cli_context *context,
 const struct cli_command cli_cmd_verdict_add = {
     .name = "verdict",
     .sub = "add",
+    .team = CLI_TEAM_HEEDED,
     .summary = "Give your team's verdict on a claim.",
     .arguments = "CLAIM",
     .positional_min = 1,

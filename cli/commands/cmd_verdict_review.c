@@ -155,6 +155,7 @@ static enum cli_exit run(struct cli_context *context,
 const struct cli_command cli_cmd_verdict_review = {
     .name = "verdict",
     .sub = "review",
+    .team = CLI_TEAM_HEEDED,
     .summary = "Mark a published verdict as under review.",
     .arguments = "VERDICT",
     .positional_min = 1,

@@ -81,6 +81,7 @@ static const struct cli_option options[] = {
 
 const struct cli_command cli_cmd_verify = {
     .name = "verify",
+    .team = CLI_TEAM_NEEDLESS,
     .summary = "Verify a record, an exported file or the whole ledger.",
     .arguments = "[RECORD|FILE]",
     .positional_min = 0,

@@ -78,8 +78,15 @@ static void put_reason(struct cli_term *term, const struct web_waiting *entry)
     }
 }
 
-static void put_text(struct cli_page *page, const struct web_waiting *entry)
+struct listing {
+    struct cli_page *page;
+    bool names_desk;
+};
+
+static void put_text(const struct listing *listing,
+                     const struct web_waiting *entry)
 {
+    struct cli_page *page = listing->page;
     struct cli_term *term = &page->term;
     char since[FMT_TIME_MAX];
     char claim[ASSAY_ID_TEXT_MAX];
@@ -88,6 +95,10 @@ static void put_text(struct cli_page *page, const struct web_waiting *entry)
     cli_record_subject(term, page->view, &entry->item);
     cli_node_begin(term, true);
     cli_putf(term, CLI_PLAIN, "since %s", since);
+    if (listing->names_desk) {
+        cli_dot(term);
+        cli_put_text(term, CLI_PLAIN, entry->item.team_name, CLI_LINE);
+    }
     if (entry->item.member_name.data != NULL) {
         cli_dot(term);
         cli_put_text(term, CLI_PLAIN, entry->item.member_name, CLI_LINE);
@@ -110,11 +121,12 @@ static void put_text(struct cli_page *page, const struct web_waiting *entry)
 
 static void put_entry(void *context, const struct web_waiting *entry)
 {
-    struct cli_page *page = context;
+    const struct listing *listing = context;
+    struct cli_page *page = listing->page;
 
     page->count++;
     if (page->list == NULL) {
-        put_text(page, entry);
+        put_text(listing, entry);
         return;
     }
     json_t *record = fmt_doc_object(&page->doc);
@@ -123,11 +135,38 @@ static void put_entry(void *context, const struct web_waiting *entry)
     fmt_doc_add(&page->doc, page->list, record);
 }
 
+struct mixing {
+    const struct assay_authority *first;
+    bool is_mixed;
+};
+
+static void note_team(void *context, const struct web_waiting *entry)
+{
+    struct mixing *mixing = context;
+    const struct assay_authority *by = entry->item.validity.authority;
+
+    if (mixing->first == NULL) {
+        mixing->first = by;
+    } else if (by != NULL && !assay_id_equal(&by->team, &mixing->first->team)) {
+        mixing->is_mixed = true;
+    }
+}
+
 enum assay_err cli_waiting_list(struct cli_page *page,
                                 const struct assay_id *team)
 {
+    struct mixing mixing = {NULL, false};
+
+    if (team == NULL && page->list == NULL) {
+        enum assay_err err = web_waiting_each(
+            page->view, NULL, WEB_WAITING_IMPORTS, note_team, &mixing);
+
+        if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
+            return err;
+        }
+    }
     page->if_empty = "Nothing waits in this ledger. Colleagues' drafts reach "
                      "it only if it is a desk node. See: assay desk list";
     return web_waiting_each(page->view, team, WEB_WAITING_IMPORTS, put_entry,
-                            page);
+                            &(struct listing){page, mixing.is_mixed});
 }

@@ -43,6 +43,8 @@ assay_script_test(NAME cli_rotate_kill
   COMMAND "${ASSAY_PYTHON3}" cli_rotate_kill.py LABELS slow TIMEOUT 600)
 assay_script_test(NAME cli_secrets
   COMMAND "${ASSAY_PYTHON3}" cli_secrets.py LABELS slow TIMEOUT 300)
+assay_script_test(NAME cli_team_option
+  COMMAND "${ASSAY_PYTHON3}" cli_team_option.py)
 assay_script_test(NAME cli_terminal
   COMMAND "${ASSAY_PYTHON3}" cli_terminal.py LABELS slow TIMEOUT 300)
 assay_script_test(NAME install

@@ -1,0 +1,96 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "team_option.h"
+
+#include "report.h"
+#include "store/teams/follows.h"
+#include "store/view_rules.h"
+
+#include <stdlib.h>
+
+static bool is_only_desk(struct store_ledger *ledger, struct store_view *view,
+                         const struct assay_id *team)
+{
+    struct store_teams own = {NULL, 0};
+    const bool is_only = store_own_teams(ledger, view, &own) == ASSAY_OK &&
+                         own.count == 1 && assay_id_equal(own.ids, team);
+
+    store_teams_clear(&own);
+    return is_only;
+}
+
+/* A ledger that can't be opened has no desk. */
+static enum cli_exit find_only_desk(const struct cli_context *context,
+                                    const char *folder, bool *is_only_out)
+{
+    struct store_ledger *ledger = NULL;
+    struct store_view *view = NULL;
+    struct assay_id team;
+    enum cli_exit code = CLI_DONE;
+
+    if (store_ledger_open(folder, STORE_READ, &ledger, NULL) == ASSAY_OK &&
+        store_view_begin(ledger, STORE_NOW, &view) == ASSAY_OK) {
+        code = cli_context_team(view, context->team_option, &team);
+        *is_only_out = code == CLI_DONE && is_only_desk(ledger, view, &team);
+    }
+    store_view_end(view);
+    store_ledger_close(ledger);
+    return code;
+}
+
+enum cli_exit cli_team_option_check(struct cli_context *context,
+                                    const struct cli_command *command)
+{
+    bool is_only = false;
+
+    if (context->team_option == NULL || command->team != CLI_TEAM_REFUSED) {
+        return CLI_DONE;
+    }
+    char *folder = cli_context_folder(context);
+    if (folder == NULL) {
+        return CLI_ENVIRONMENT;
+    }
+    const enum cli_exit code = find_only_desk(context, folder, &is_only);
+    free(folder);
+    if (code != CLI_DONE || is_only) {
+        return code;
+    }
+    cli_report("\"assay %s%s%s\" works on the whole ledger, and can't be "
+               "limited to one team. Nothing was done. If you mean the whole "
+               "ledger, leave out --team.",
+               command->name, command->sub == NULL ? "" : " ",
+               command->sub == NULL ? "" : command->sub);
+    return CLI_USAGE;
+}
+
+enum cli_exit cli_team_filter_read(const struct cli_context *context,
+                                   struct store_view *view,
+                                   struct cli_team_filter *filter_out)
+{
+    filter_out->is_set = context->team_option != NULL;
+    return filter_out->is_set
+               ? cli_context_team(view, context->team_option, &filter_out->team)
+               : CLI_DONE;
+}
+
+enum assay_err cli_team_filter_passes(const struct cli_team_filter *filter,
+                                      struct store_view *view,
+                                      const struct assay_record *record,
+                                      bool *passes_out)
+{
+    const struct assay_authority *authority = NULL;
+
+    if (!filter->is_set) {
+        *passes_out = true;
+        return ASSAY_OK;
+    }
+    enum assay_err err = store_view_authority(
+        view,
+        assay_kind_is_root(record->payload.kind) ? &record->id
+                                                 : &record->payload.auth,
+        &authority);
+    if (err == ASSAY_OK) {
+        *passes_out = authority != NULL &&
+                      assay_id_equal(&authority->team, &filter->team);
+    }
+    return err;
+}
