@@ -177,9 +177,17 @@ enum assay_err node_room_demand(struct node *node, struct assay_bytes address,
 enum assay_err node_room_host(struct node *node)
 {
     const struct node_list *teams = &node->config.http.write;
+    const uint64_t now_s = node_clock_wall_s();
+    const enum assay_err err =
+        store_hosted_set_address(node->ledger, node->config.http.url, now_s);
 
+    /* On a full disk the node still serves; links then lack its address. */
+    if (err != ASSAY_OK) {
+        node_log_event(&node->log, NODE_LOG_ERROR, "ledger-not-writable",
+                       "reason", assay_err_phrase(err));
+    }
     return store_hosted_configure(node->ledger, teams->keys, teams->count,
-                                  node_clock_wall_s());
+                                  now_s);
 }
 
 void node_room_configure(struct node *node)

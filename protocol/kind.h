@@ -16,6 +16,7 @@ enum assay_kind {
     ASSAY_KIND_REVOKE = 4,
     ASSAY_KIND_ROTATE = 5,
     ASSAY_KIND_VOUCH = 6,
+    ASSAY_KIND_ROSTER = 7,
     /* What is said. */
     ASSAY_KIND_CAPTURE = 16,
     ASSAY_KIND_CLAIM = 17,

@@ -80,7 +80,7 @@ enum store_list_tag {
 #define STORE_LSN_MAX ((UINT64_C(1) << 48) - 1)
 
 /* The longest key of the table of this ledger's own. */
-#define STORE_KEY_MAX 64
+#define STORE_KEY_MAX 80
 
 struct store_ended_logs;
 struct store_kept;

@@ -2,6 +2,7 @@
 #include "local.h"
 
 #include "protocol/check.h"
+#include "protocol/key.h"
 #include "rows.h"
 
 static MDB_val make_key(enum store_local_tag tag, struct assay_bytes key,
@@ -76,4 +77,29 @@ enum assay_err store_local_next(struct store_view *view,
         *value_out = (struct assay_bytes){val.mv_data, val.mv_size};
     }
     return err;
+}
+
+enum assay_err store_local_hash(struct store_view *view,
+                                enum store_local_tag tag,
+                                uint8_t hash[ASSAY_HASH_SIZE])
+{
+    uint8_t from[STORE_KEY_MAX] = {0};
+    uint8_t parts[3][ASSAY_HASH_SIZE];
+    struct assay_bytes key = {from, 0};
+    struct assay_bytes value;
+    enum assay_err err;
+
+    while ((err = store_local_next(view, tag, key, &key, &value)) == ASSAY_OK) {
+        if (key.len + 1 >= STORE_KEY_MAX) {
+            return ASSAY_E_CORRUPT;
+        }
+        memcpy(parts[0], hash, ASSAY_HASH_SIZE);
+        assay_hash(key, parts[1]);
+        assay_hash(value, parts[2]);
+        assay_hash((struct assay_bytes){parts[0], sizeof(parts)}, hash);
+        memcpy(from, key.data, key.len);
+        from[key.len] = 0;
+        key = (struct assay_bytes){from, key.len + 1};
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }

@@ -22,7 +22,7 @@ enum assay_err store_local_del(struct store_view *view,
                                enum store_local_tag tag,
                                struct assay_bytes key);
 
-/* The first key of a tag that is not below from (both of at most 48 bytes);
+/* The first key of a tag that is not below from (both of at most 79 bytes);
  * ASSAY_E_NOT_FOUND at the end. Lends both. */
 ASSAY_MUST_CHECK
 enum assay_err store_local_next(struct store_view *view,
@@ -30,5 +30,11 @@ enum assay_err store_local_next(struct store_view *view,
                                 struct assay_bytes from,
                                 struct assay_bytes *key_out,
                                 struct assay_bytes *value_out);
+
+/* Hashes all entries of a tag together with what hash has. */
+ASSAY_MUST_CHECK
+enum assay_err store_local_hash(struct store_view *view,
+                                enum store_local_tag tag,
+                                uint8_t hash[ASSAY_HASH_SIZE]);
 
 #endif

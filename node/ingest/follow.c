@@ -4,7 +4,7 @@
 #include "protocol/check.h"
 #include "protocol/key.h"
 #include "store/contents.h"
-#include "store/teams/trust.h"
+#include "store/teams/known_nodes.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -27,29 +27,6 @@ struct node_follow {
     uint8_t trust[ASSAY_HASH_SIZE];
 };
 
-/* A hash of the list of trusted teams, which is short. */
-static enum assay_err hash_trust(struct store_view *view,
-                                 uint8_t hash_out[ASSAY_HASH_SIZE])
-{
-    struct {
-        uint8_t so_far[ASSAY_HASH_SIZE];
-        struct assay_id team;
-    } step = {.team = {{0}}};
-    uint64_t since_s = 0;
-    enum assay_err err = store_trust_next(view, &step.team, &since_s);
-
-    while (err == ASSAY_OK) {
-        assay_hash((struct assay_bytes){(const uint8_t *)&step, sizeof(step)},
-                   step.so_far);
-        err = store_trust_next(view, &step.team, &since_s);
-    }
-    if (err != ASSAY_E_NOT_FOUND) {
-        return err;
-    }
-    memcpy(hash_out, step.so_far, ASSAY_HASH_SIZE);
-    return ASSAY_OK;
-}
-
 /* Reports what is new in a view. */
 static void look_at(struct node_follow *follow, struct store_view *view)
 {
@@ -58,7 +35,7 @@ static void look_at(struct node_follow *follow, struct store_view *view)
     uint8_t trust[ASSAY_HASH_SIZE];
 
     follow->lsn = last_lsn;
-    if (hash_trust(view, trust) == ASSAY_OK &&
+    if (store_known_nodes_digest(view, trust) == ASSAY_OK &&
         memcmp(trust, follow->trust, sizeof(trust)) != 0) {
         memcpy(follow->trust, trust, sizeof(trust));
         follow->hooks.trust(follow->hooks.context);
@@ -148,7 +125,7 @@ enum assay_err node_follow_new(uv_loop_t *loop, struct store_ledger *ledger,
     if (err == ASSAY_OK) {
         follow->lsn = store_view_last_lsn(view);
         follow->commits = store_view_commits(view);
-        err = hash_trust(view, follow->trust);
+        err = store_known_nodes_digest(view, follow->trust);
         store_view_end(view);
     }
     if (err != ASSAY_OK) {

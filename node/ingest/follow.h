@@ -25,7 +25,7 @@ struct node_follow_hooks {
      * They can be read from view. */
     void (*records)(void *context, struct store_view *view, uint64_t after_lsn,
                     uint64_t last_lsn);
-    /* The list of trusted teams has changed. */
+    /* Trusted or hosted teams, or their partners, have changed. */
     void (*trust)(void *context);
 };
 

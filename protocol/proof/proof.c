@@ -31,7 +31,8 @@ enum assay_err assay_proof_open(struct assay_bytes file,
         return ASSAY_E_NOMEM;
     }
     assay_proof_set_init(&proof->set);
-    err = assay_proof_read(file, &proof->set, &claim, fault_out);
+    err = assay_proof_read(file, ASSAY_KIND_CLAIM, &proof->set, &claim,
+                           fault_out);
     if (err == ASSAY_OK) {
         proof->claim = assay_proof_set_find(&proof->set, &claim);
         err = assay_validity_new(&proof->set.view, &proof->validity);

@@ -40,7 +40,7 @@ static void expect_word(struct assay_cbor_reader *reader, const char *expected,
 }
 
 static void read_begin(struct assay_cbor_reader *reader,
-                       struct assay_id *claim_out)
+                       struct assay_id *subject_out)
 {
     size_t at;
 
@@ -52,7 +52,7 @@ static void read_begin(struct assay_cbor_reader *reader,
     }
     expect_word(reader, ASSAY_PROOF_SUBJECT,
                 "a proof says first which claim it is about");
-    assay_cbor_read_fixed(reader, claim_out->hash, ASSAY_ID_SIZE);
+    assay_cbor_read_fixed(reader, subject_out->hash, ASSAY_ID_SIZE);
 }
 
 /* Opens a record of the file, and adds it. */
@@ -182,11 +182,17 @@ static void read_path(struct assay_cbor_reader *reader,
     }
 }
 
+/* What a proof is about. */
+struct subject {
+    struct assay_id id;
+    enum assay_kind kind;
+};
+
 static void read_end(struct assay_cbor_reader *reader,
                      const struct assay_proof_set *set,
-                     const struct assay_id *claim)
+                     const struct subject *subject)
 {
-    const struct assay_record *record = assay_proof_set_find(set, claim);
+    const struct assay_record *record = assay_proof_set_find(set, &subject->id);
     size_t at = reader->pos;
 
     /* RECORDS 10.1: "A proof MUST be refused as a whole where one of its
@@ -197,14 +203,15 @@ static void read_end(struct assay_cbor_reader *reader,
         fail(reader, at, ASSAY_E_MALFORMED,
              "the end mark has the number of records");
     }
-    if (record == NULL || record->payload.kind != ASSAY_KIND_CLAIM) {
+    if (record == NULL || record->payload.kind != subject->kind) {
         fail(reader, at, ASSAY_E_MALFORMED, "a proof holds its claim");
     }
 }
 
 /* Reads one item behind the first two; false at the end. */
 static bool read_item(struct assay_cbor_reader *reader,
-                      struct assay_proof_set *set, const struct assay_id *claim)
+                      struct assay_proof_set *set,
+                      const struct subject *subject)
 {
     struct assay_cbor_reader ahead = *reader;
     struct assay_bytes word;
@@ -216,7 +223,7 @@ static bool read_item(struct assay_cbor_reader *reader,
     }
     word = read_word(reader);
     if (assay_bytes_equal(word, assay_bytes_of(ASSAY_PROOF_END))) {
-        read_end(reader, set, claim);
+        read_end(reader, set, subject);
         return false;
     }
     if (assay_bytes_equal(word, assay_bytes_of(ASSAY_PROOF_PATH))) {
@@ -229,28 +236,28 @@ static bool read_item(struct assay_cbor_reader *reader,
     return true;
 }
 
-enum assay_err assay_proof_read(struct assay_bytes file,
+enum assay_err assay_proof_read(struct assay_bytes file, enum assay_kind kind,
                                 struct assay_proof_set *set,
-                                struct assay_id *claim_out,
+                                struct assay_id *subject_out,
                                 struct assay_fault *fault_out)
 {
     struct assay_cbor_reader reader;
-    struct assay_id claim;
+    struct subject subject = {.kind = kind};
     enum assay_err err;
 
     assay_cbor_reader_init(&reader, file);
     if (file.len > ASSAY_PROOF_MAX) {
         assay_cbor_fail(&reader, ASSAY_E_LIMIT, "a proof is 8 MiB at most");
     }
-    read_begin(&reader, &claim);
-    while (reader.err == ASSAY_OK && read_item(&reader, set, &claim)) {
+    read_begin(&reader, &subject.id);
+    while (reader.err == ASSAY_OK && read_item(&reader, set, &subject)) {
     }
     err = assay_cbor_reader_finish(&reader, fault_out);
     if (err == ASSAY_OK) {
         err = assay_proof_set_finish(set);
     }
     if (err == ASSAY_OK) {
-        *claim_out = claim;
+        *subject_out = subject.id;
     }
     return err;
 }

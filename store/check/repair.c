@@ -9,6 +9,7 @@
 #include "../local.h"
 #include "../rows.h"
 #include "../teams/lost.h"
+#include "../teams/partners.h"
 #include "../write/batch_internal.h"
 #include "check_internal.h"
 #include "losses.h"
@@ -110,6 +111,8 @@ static bool is_note(enum store_local_tag tag, struct assay_bytes key,
     case STORE_LOCAL_ACCESS:
         return key.len == 1 + ASSAY_ID_SIZE &&
                value.len >= time_len + ASSAY_ID_SIZE;
+    case STORE_LOCAL_PARTNERS:
+        return store_partner_read(key, value, &(struct store_partner){0});
     case STORE_LOCAL_IMPORTED:
         return key.len == STORE_MARK_KEY_SIZE &&
                value.len == sizeof(struct store_mark_value);

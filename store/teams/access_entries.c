@@ -12,6 +12,7 @@
 #define HEAD_SIZE (8 + ASSAY_ID_SIZE)
 
 #define DAY_S 86400
+#define WEEK_S 604800
 
 /* More open invitations than any desk has people. */
 #define TEAM_ENTRIES_MAX 256
@@ -100,6 +101,16 @@ enum assay_err store_access_issue_code(struct store_batch *batch,
 {
     struct store_access access = {.sort = STORE_ACCESS_CODE,
                                   .until_s = batch->now_s + DAY_S};
+
+    return store_access_issue(batch, &access, code_out);
+}
+
+enum assay_err store_access_issue_host_code(struct store_batch *batch,
+                                            char code_out[STORE_SECRET_SIZE])
+{
+    struct store_access access = {.sort = STORE_ACCESS_CODE,
+                                  .until_s = batch->now_s + WEEK_S,
+                                  .text = assay_bytes_of("host")};
 
     return store_access_issue(batch, &access, code_out);
 }

@@ -20,7 +20,9 @@ enum store_access_kind {
     STORE_ACCESS_INVITATION, /* Named by a secret; the text is a role. */
     STORE_ACCESS_REQUEST,    /* A key asks to join; the text is JSON. */
     STORE_ACCESS_CONFIGURED, /* Named by a team in [http] write. */
-    STORE_ACCESS_PEER        /* The text is an address for `assay desk`. */
+    STORE_ACCESS_PEER,       /* The text is an address for `assay desk`. */
+    STORE_ACCESS_ADDRESS,    /* Named by zeros; the text is [http] url. */
+    STORE_ACCESS_PRIVATE     /* Named by a team whose link may be private. */
 };
 
 struct store_access {
@@ -47,6 +49,12 @@ enum assay_err store_access_issue(struct store_batch *batch,
 ASSAY_MUST_CHECK
 enum assay_err store_access_issue_code(struct store_batch *batch,
                                        char code_out[STORE_SECRET_SIZE]);
+
+/* The same within a week, for a team that is hosted and not trusted. The text
+ * of such a code is not empty. */
+ASSAY_MUST_CHECK
+enum assay_err store_access_issue_host_code(struct store_batch *batch,
+                                            char code_out[STORE_SECRET_SIZE]);
 
 /* An entry with only its sort and the name that a secret gives it. */
 struct store_access store_access_named(enum store_access_kind sort,

@@ -7,82 +7,21 @@
 #include "../view_rules.h"
 #include "hosted.h"
 #include "lost.h"
-#include "system/array.h"
+#include "team_list.h"
+#include "ties.h"
 #include "trust.h"
 
 #include <stdlib.h>
 
-/* Teams while they are gathered: the first ones are settled, those behind are
- * in no order, and perhaps there several times. */
-struct gathering {
-    struct assay_id *ids;
-    size_t count;
-    size_t settled;
-};
-
-static int compare_ids(const void *a, const void *b)
-{
-    return memcmp(a, b, sizeof(struct assay_id));
-}
-
-/* Sorts, and drops what is there twice. */
-static void settle(struct gathering *gathering)
-{
-    size_t kept = 0;
-
-    if (gathering->settled == gathering->count) {
-        return;
-    }
-    qsort(gathering->ids, gathering->count, sizeof(gathering->ids[0]),
-          compare_ids);
-    for (size_t i = 1; i < gathering->count; i++) {
-        if (!assay_id_equal(&gathering->ids[kept], &gathering->ids[i])) {
-            gathering->ids[++kept] = gathering->ids[i];
-        }
-    }
-    gathering->count = kept + 1;
-    gathering->settled = gathering->count;
-}
-
-bool store_teams_have(const struct store_teams *teams,
-                      const struct assay_id *team)
-{
-    return teams->count > 0 && bsearch(team, teams->ids, teams->count,
-                                       sizeof(*team), compare_ids) != NULL;
-}
-
-void store_teams_clear(struct store_teams *teams)
-{
-    free(teams->ids);
-    *teams = (struct store_teams){NULL, 0};
-}
-
-static enum assay_err gather(struct gathering *gathering,
-                             const struct assay_id *team)
-{
-    const struct store_teams settled = {gathering->ids, gathering->settled};
-
-    if (store_teams_have(&settled, team)) {
-        return ASSAY_OK;
-    }
-    if (gathering->count == STORE_TEAMS_MAX) {
-        settle(gathering);
-    }
-    if (gathering->count == STORE_TEAMS_MAX) {
-        return ASSAY_OK; /* Whoever comes now is left out. */
-    }
-    return SYSTEM_ARRAY_PUSH(gathering->ids, gathering->count, team);
-}
-
 static enum assay_err gather_if_in_force(struct store_view *view,
                                          const struct store_log *log,
-                                         struct gathering *gathering)
+                                         struct store_team_list *list)
 {
     const struct assay_authority *authority = NULL;
     enum assay_err err = store_view_authority(view, &log->grant, &authority);
 
     return err == ASSAY_OK && authority != NULL && authority->is_in_force
-               ? gather(gathering, &log->team)
+               ? store_team_list_add(list, &log->team)
                : err;
 }
 
@@ -91,7 +30,7 @@ static enum assay_err gather_if_in_force(struct store_view *view,
  * root's log begins with such a record. */
 static enum assay_err gather_of_key(struct store_view *view,
                                     const struct assay_key *key,
-                                    struct gathering *gathering)
+                                    struct store_team_list *list)
 {
     const struct store_log_query query = {.key = key};
     struct store_log log;
@@ -101,14 +40,14 @@ static enum assay_err gather_of_key(struct store_view *view,
     while (err == ASSAY_OK) {
         err = store_log_next_of(view, &query, &after, &log);
         if (err == ASSAY_OK && log.head_count > 0) {
-            err = gather_if_in_force(view, &log, gathering);
+            err = gather_if_in_force(view, &log, list);
         }
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
 static enum assay_err gather_hosted(struct store_view *view,
-                                    struct gathering *gathering)
+                                    struct store_team_list *list)
 {
     struct assay_id team = {{0}};
     enum assay_err err = ASSAY_OK;
@@ -116,7 +55,7 @@ static enum assay_err gather_hosted(struct store_view *view,
     while (err == ASSAY_OK) {
         err = store_hosted_next(view, &team);
         if (err == ASSAY_OK) {
-            err = gather(gathering, &team);
+            err = store_team_list_add(list, &team);
         }
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
@@ -124,28 +63,28 @@ static enum assay_err gather_hosted(struct store_view *view,
 
 static enum assay_err gather_own(struct store_ledger *ledger,
                                  struct store_view *view,
-                                 struct gathering *gathering)
+                                 struct store_team_list *list)
 {
     struct store_key_info *keys = NULL;
     size_t key_count = 0;
     enum assay_err err = store_keyring_list(ledger, &keys, &key_count);
 
     for (size_t i = 0; err == ASSAY_OK && i < key_count; i++) {
-        err = gather_of_key(view, &keys[i].key, gathering);
+        err = gather_of_key(view, &keys[i].key, list);
     }
     free(keys);
-    return err == ASSAY_OK ? gather_hosted(view, gathering) : err;
+    return err == ASSAY_OK ? gather_hosted(view, list) : err;
 }
 
 static enum assay_err gather_trusted(struct store_view *view,
-                                     struct gathering *gathering)
+                                     struct store_team_list *list)
 {
     struct assay_id team = {{0}};
     uint64_t since_s = 0;
     enum assay_err err = store_trust_next(view, &team, &since_s);
 
     while (err == ASSAY_OK) {
-        err = gather(gathering, &team);
+        err = store_team_list_add(list, &team);
         if (err == ASSAY_OK) {
             err = store_trust_next(view, &team, &since_s);
         }
@@ -158,7 +97,7 @@ static enum assay_err gather_trusted(struct store_view *view,
 static enum assay_err gather_vouch(struct assay_validity *validity,
                                    const struct assay_record *record,
                                    const struct store_teams *from,
-                                   struct gathering *gathering)
+                                   struct store_team_list *list)
 {
     const struct assay_id *team = assay_record_about(record, ASSAY_REL_ON);
     struct assay_validity_result result;
@@ -168,22 +107,22 @@ static enum assay_err gather_vouch(struct assay_validity *validity,
         !store_teams_have(from, &result.authority->team)) {
         return err;
     }
-    return gather(gathering, team);
+    return store_team_list_add(list, team);
 }
 
 /* Adds those whom the teams gathered so far vouch for. */
 static enum assay_err gather_vouched(struct store_view *view,
-                                     struct gathering *gathering)
+                                     struct store_team_list *list)
 {
     struct store_list_query query = {.list = STORE_LIST_KIND,
                                      .kind = ASSAY_KIND_VOUCH};
     struct assay_validity *validity = NULL;
-    struct store_teams from = {NULL, gathering->count};
+    struct store_teams from = {NULL, list->count};
     struct store_row row;
     uint64_t cursor = 0;
     enum assay_err err = store_view_validity(view, &validity);
 
-    if (err != ASSAY_OK || gathering->count == 0) {
+    if (err != ASSAY_OK || list->count == 0) {
         return err;
     }
     /* The list grows meanwhile, and may move. */
@@ -191,11 +130,11 @@ static enum assay_err gather_vouched(struct store_view *view,
     if (from.ids == NULL) {
         return ASSAY_E_NOMEM;
     }
-    memcpy(from.ids, gathering->ids, from.count * sizeof(from.ids[0]));
+    memcpy(from.ids, list->ids, from.count * sizeof(from.ids[0]));
     while (err == ASSAY_OK) {
         err = store_list_next(view, &query, &cursor, &row);
         if (err == ASSAY_OK) {
-            err = gather_vouch(validity, &row.record, &from, gathering);
+            err = gather_vouch(validity, &row.record, &from, list);
         }
     }
     free(from.ids);
@@ -203,7 +142,7 @@ static enum assay_err gather_vouched(struct store_view *view,
 }
 
 static enum assay_err gather_lost(struct store_view *view,
-                                  struct gathering *gathering)
+                                  struct store_team_list *list)
 {
     struct store_lost_log log = {.record_count = 0};
     enum assay_err err = ASSAY_OK;
@@ -211,33 +150,43 @@ static enum assay_err gather_lost(struct store_view *view,
     while (err == ASSAY_OK) {
         err = store_lost_next(view, &log);
         if (err == ASSAY_OK) {
-            err = gather(gathering, &log.team);
+            err = store_team_list_add(list, &log.team);
         }
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
-}
-
-/* Hands over what was gathered, or frees it. */
-static enum assay_err finish(struct gathering *gathering, enum assay_err err,
-                             struct store_teams *teams_out)
-{
-    if (err != ASSAY_OK) {
-        free(gathering->ids);
-        return err;
-    }
-    settle(gathering);
-    *teams_out = (struct store_teams){gathering->ids, gathering->count};
-    return ASSAY_OK;
 }
 
 enum assay_err store_own_teams(struct store_ledger *ledger,
                                struct store_view *view,
                                struct store_teams *teams_out)
 {
-    struct gathering gathering = {.ids = NULL};
-    enum assay_err err = gather_own(ledger, view, &gathering);
+    struct store_team_list list = {.ids = NULL};
+    enum assay_err err = gather_own(ledger, view, &list);
 
-    return finish(&gathering, err, teams_out);
+    return store_team_list_finish(&list, err, teams_out);
+}
+
+static enum assay_err gather_tie(void *list, const struct store_tie *tie)
+{
+    return store_team_list_add(list, &tie->team);
+}
+
+/* The own teams, those that they count, and the keepers of their alliances. */
+static enum assay_err gather_with_partners(struct store_ledger *ledger,
+                                           struct store_view *view,
+                                           struct store_team_list *list)
+{
+    struct store_teams own = {NULL, 0};
+    enum assay_err err = store_own_teams(ledger, view, &own);
+
+    for (size_t i = 0; err == ASSAY_OK && i < own.count; i++) {
+        err = store_team_list_add(list, &own.ids[i]);
+    }
+    if (err == ASSAY_OK) {
+        err = store_ties_walk_all(view, &own, gather_tie, list);
+    }
+    store_teams_clear(&own);
+    return err;
 }
 
 enum assay_err store_followed_teams(struct store_ledger *ledger,
@@ -246,28 +195,28 @@ enum assay_err store_followed_teams(struct store_ledger *ledger,
                                     unsigned steps,
                                     struct store_teams *teams_out)
 {
-    struct gathering gathering = {.ids = NULL};
-    enum assay_err err = gather_own(ledger, view, &gathering);
+    struct store_team_list list = {.ids = NULL};
+    enum assay_err err = gather_with_partners(ledger, view, &list);
 
     if (err == ASSAY_OK) {
-        err = gather_trusted(view, &gathering);
+        err = gather_trusted(view, &list);
     }
     for (size_t i = 0; err == ASSAY_OK && i < more->count; i++) {
-        err = gather(&gathering, &more->ids[i]);
+        err = store_team_list_add(&list, &more->ids[i]);
     }
     for (unsigned step = 0; err == ASSAY_OK && step < steps; step++) {
         size_t count = 0;
 
-        settle(&gathering);
-        count = gathering.count;
-        err = gather_vouched(view, &gathering);
-        settle(&gathering);
-        if (gathering.count == count) {
+        store_team_list_settle(&list);
+        count = list.count;
+        err = gather_vouched(view, &list);
+        store_team_list_settle(&list);
+        if (list.count == count) {
             break; /* Nobody new, so nobody who vouches anew. */
         }
     }
     if (err == ASSAY_OK) {
-        err = gather_lost(view, &gathering);
+        err = gather_lost(view, &list);
     }
-    return finish(&gathering, err, teams_out);
+    return store_team_list_finish(&list, err, teams_out);
 }

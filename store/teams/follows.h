@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * follows.h - the teams whose records a ledger wants: those that it trusts,
- * its own, and those that they vouch for.
+ * its own with their partners and allies, and those that they vouch for.
  */
 #ifndef ASSAY_STORE_TEAMS_FOLLOWS_H
 #define ASSAY_STORE_TEAMS_FOLLOWS_H
@@ -27,11 +27,12 @@ enum assay_err store_own_teams(struct store_ledger *ledger,
                                struct store_teams *teams_out);
 
 /*
- * The own teams, the trusted ones and those of more, and the teams that all
- * these vouch for within steps steps (0: none), by vouches that stand. Where
- * there are too many, those stay that come first in this order, and of a step
- * those who were vouched for first here. Walks all vouches once a step. Errors
- * as above. Last come the teams of which a repair has lost records.
+ * The own teams with their partners and allies, the trusted ones and those of
+ * more, and the teams that all these vouch for within steps steps (0: none), by
+ * vouches that stand. Where there are too many, those stay that come first in
+ * this order, and of a step those who were vouched for first here. Walks all
+ * vouches once a step. Errors as above. Last come the teams of which a repair
+ * has lost records.
  */
 ASSAY_MUST_CHECK
 enum assay_err store_followed_teams(struct store_ledger *ledger,

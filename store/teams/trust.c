@@ -26,12 +26,17 @@ enum assay_err store_trust_add(struct store_batch *batch,
 enum assay_err store_trust_remove(struct store_batch *batch,
                                   const struct assay_id *team)
 {
-    const struct store_access hosted = {.sort = STORE_ACCESS_HOSTED,
-                                        .name = *team};
+    struct store_access hosted = {.sort = STORE_ACCESS_HOSTED, .name = *team};
     enum assay_err err =
         store_local_del(&batch->view, STORE_LOCAL_TRUST, key_of(team));
 
-    return err == ASSAY_OK ? store_access_remove(batch, &hosted) : err;
+    /* Without a text, the team was hosted and trusted in one step. */
+    if (err == ASSAY_OK &&
+        store_access_find(&batch->view, 0, &hosted) == ASSAY_OK &&
+        hosted.text.len == 0) {
+        err = store_access_remove(batch, &hosted);
+    }
+    return err;
 }
 
 enum assay_err store_trust_next(struct store_view *view,

@@ -11,6 +11,7 @@
 #include "evidence.h"
 #include "protocol/id_table.h"
 #include "protocol/proof/proof_write.h"
+#include "protocol/rules/alliance.h"
 #include "protocol/rules/path.h"
 #include "protocol/rules/profile.h"
 #include "protocol/rules/team_name.h"
@@ -24,6 +25,8 @@ struct shown {
 };
 
 struct maker {
+    enum assay_err (*add_subject)(struct maker *maker,
+                                  const struct assay_id *subject);
     const struct store_prove_options *options;
     struct store_view *view;
     struct assay_validity *validity;
@@ -139,10 +142,44 @@ static enum assay_err add_authority(struct maker *maker, uint64_t lsn)
     return err;
 }
 
-static enum assay_err gather(struct maker *maker, const struct assay_id *claim)
+static enum assay_err add_evidence(struct maker *maker,
+                                   const struct assay_id *claim)
 {
-    enum assay_err err = store_evidence_gather(
-        maker->view, claim, maker->options->filter, &maker->records);
+    return store_evidence_gather(maker->view, claim, maker->options->filter,
+                                 &maker->records);
+}
+
+/* Adds a desk record, and what gives its team's site and alliance. */
+static enum assay_err add_contact(struct maker *maker,
+                                  const struct assay_id *desk)
+{
+    const struct assay_log_view *logs = store_view_logs(maker->view);
+    struct assay_alliance alliance;
+    struct assay_profile_now now;
+    struct store_row row;
+    enum assay_err err = store_view_by_id(maker->view, desk, &row);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    const struct assay_id *team = assay_record_about(&row.record, ASSAY_REL_ON);
+
+    err = team == NULL ? ASSAY_E_AUTH
+                       : assay_profile_find(logs, maker->validity, team, &now);
+    if (err == ASSAY_OK && now.profile.url.data != NULL) {
+        err = add_id(maker, &now.url_from);
+    }
+    if (err == ASSAY_OK && assay_alliance_find(logs, maker->validity, team,
+                                               &alliance) == ASSAY_OK) {
+        err = add_id(maker, &alliance.record.id);
+    }
+    return err == ASSAY_OK ? add_id(maker, desk) : err;
+}
+
+static enum assay_err gather(struct maker *maker,
+                             const struct assay_id *subject)
+{
+    enum assay_err err = maker->add_subject(maker, subject);
 
     for (size_t at = 0; err == ASSAY_OK && at < maker->records.count; at++) {
         err = add_authority(maker, maker->records.list[at]);
@@ -343,7 +380,7 @@ static enum assay_err write_paths(struct maker *maker)
     return err;
 }
 
-static enum assay_err make(struct maker *maker, const struct assay_id *claim,
+static enum assay_err make(struct maker *maker, const struct assay_id *subject,
                            struct assay_bytes *file_out)
 {
     uint64_t last_lsn = store_view_last_lsn(maker->view);
@@ -356,7 +393,7 @@ static enum assay_err make(struct maker *maker, const struct assay_id *claim,
         err = store_lsn_set_init(&maker->steps, last_lsn);
     }
     if (err == ASSAY_OK) {
-        err = gather(maker, claim);
+        err = gather(maker, subject);
     }
     if (err == ASSAY_OK) {
         err = write_records(maker);
@@ -380,33 +417,17 @@ static enum assay_err check_claim(struct store_view *view,
     return err;
 }
 
-enum assay_err store_prove(struct store_view *view,
-                           const struct assay_id *claim,
-                           struct store_proof *proof_out)
+static enum assay_err prove(struct maker maker, const struct assay_id *subject,
+                            struct store_proof *proof_out)
 {
-    return store_prove_with(view, claim, &(struct store_prove_options){0},
-                            proof_out);
-}
-
-enum assay_err store_prove_with(struct store_view *view,
-                                const struct assay_id *claim,
-                                const struct store_prove_options *options,
-                                struct store_proof *proof_out)
-{
-    struct maker maker = {.options = options, .view = view};
     struct assay_bytes file = ASSAY_BYTES_NONE;
-    uint8_t *bytes = NULL;
-    enum assay_err err = check_claim(view, claim);
+    uint8_t *bytes = malloc(ASSAY_PROOF_MAX);
 
-    if (err != ASSAY_OK) {
-        return err;
-    }
-    bytes = malloc(ASSAY_PROOF_MAX);
     if (bytes == NULL) {
         return ASSAY_E_NOMEM;
     }
-    assay_proof_write_begin(&maker.writer, bytes, ASSAY_PROOF_MAX, claim);
-    err = make(&maker, claim, &file);
+    assay_proof_write_begin(&maker.writer, bytes, ASSAY_PROOF_MAX, subject);
+    enum assay_err err = make(&maker, subject, &file);
     if (err == ASSAY_OK) {
         *proof_out = (struct store_proof){bytes, file.len, maker.records.count,
                                           maker.steps.count};
@@ -420,6 +441,37 @@ enum assay_err store_prove_with(struct store_view *view,
         free(entry);
     }
     return err;
+}
+
+enum assay_err store_prove(struct store_view *view,
+                           const struct assay_id *claim,
+                           struct store_proof *proof_out)
+{
+    return store_prove_with(view, claim, &(struct store_prove_options){0},
+                            proof_out);
+}
+
+enum assay_err store_prove_with(struct store_view *view,
+                                const struct assay_id *claim,
+                                const struct store_prove_options *options,
+                                struct store_proof *proof_out)
+{
+    const struct maker maker = {
+        .add_subject = add_evidence, .options = options, .view = view};
+    enum assay_err err = check_claim(view, claim);
+
+    return err == ASSAY_OK ? prove(maker, claim, proof_out) : err;
+}
+
+enum assay_err store_prove_contact(struct store_view *view,
+                                   const struct assay_id *desk,
+                                   struct store_proof *proof_out)
+{
+    const struct store_prove_options options = {0};
+    const struct maker maker = {
+        .add_subject = add_contact, .options = &options, .view = view};
+
+    return prove(maker, desk, proof_out);
 }
 
 void store_proof_clear(struct store_proof *proof)

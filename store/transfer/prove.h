@@ -43,6 +43,12 @@ enum assay_err store_prove_with(struct store_view *view,
                                 const struct store_prove_options *options,
                                 struct store_proof *proof_out);
 
+/* The same for a desk record: what protocol/proof/contact.h checks. */
+ASSAY_MUST_CHECK
+enum assay_err store_prove_contact(struct store_view *view,
+                                   const struct assay_id *desk,
+                                   struct store_proof *proof_out);
+
 /* Accepts a zeroed proof. */
 void store_proof_clear(struct store_proof *proof);
 

@@ -10,13 +10,15 @@
 #include "store/teams/choices.h"
 #include "store/teams/follows.h"
 
-/* Set ledger and view, and leave the rest zero. */
+/* Set ledger, view and team, and leave the rest zero. */
 struct web_choice {
     struct store_ledger *ledger;
-    struct store_view *view; /* With all bodies. */
-    enum assay_err err;      /* The first failure. Nothing is shown after it. */
-    bool has_teams; /* They are read late: a cached answer needs none. */
+    struct store_view *view;     /* With all bodies. */
+    const struct assay_id *team; /* As in the room. */
+    enum assay_err err; /* The first failure. Nothing is shown after it. */
+    bool has_teams;     /* They are read late: a cached answer needs none. */
     struct store_teams own;
+    struct store_teams chosen; /* By the room's desks, and these themselves. */
     struct assay_buffer counted; /* Ids of the teams whose verdicts show. */
 };
 

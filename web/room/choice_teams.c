@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "choice.h"
 
+#include "store/teams/counted.h"
 #include "store/teams/own_teams_cache.h"
 #include "store/teams/trust.h"
 
@@ -9,6 +10,7 @@
 void web_choice_clear(struct web_choice *choice)
 {
     store_teams_clear(&choice->own);
+    store_teams_clear(&choice->chosen);
     assay_buffer_clear(&choice->counted);
 }
 
@@ -44,8 +46,10 @@ static unsigned shows_of(struct web_choice *choice, const struct assay_id *team)
                    ? 0
                    : entry.value.data[0] | ours;
     }
-    return ours != 0 || store_trust_has(choice->view, team) ? SHOWS_BOTH | ours
-                                                            : 0;
+    return store_teams_have(&choice->chosen, team) ||
+                   store_trust_has(choice->view, team)
+               ? SHOWS_BOTH | ours
+               : 0;
 }
 
 static void count_team(struct web_choice *choice, const struct assay_id *team)
@@ -69,17 +73,22 @@ static void read_teams(struct web_choice *choice)
     choice->has_teams = true;
     web_choice_is_ok(
         choice, store_own_teams_cached(choice->ledger, view, &choice->own));
-    for (size_t index = 0; index < choice->own.count; index++) {
-        count_team(choice, &choice->own.ids[index]);
+    web_choice_is_ok(
+        choice,
+        choice->team != NULL
+            ? store_counted_by_desk(view, choice->team, &choice->chosen)
+            : store_counted_at_home(view, &choice->own, &choice->chosen));
+    for (size_t index = 0; index < choice->chosen.count; index++) {
+        count_team(choice, &choice->chosen.ids[index]);
     }
     while (web_choice_is_ok(choice, store_trust_next(view, &team, &since_s))) {
-        if (!store_teams_have(&choice->own, &team)) {
+        if (!store_teams_have(&choice->chosen, &team)) {
             count_team(choice, &team);
         }
     }
     while (web_choice_is_ok(
         choice, store_choice_next(view, STORE_CHOICE_TEAM, &entry))) {
-        if (!store_teams_have(&choice->own, &entry.id) &&
+        if (!store_teams_have(&choice->chosen, &entry.id) &&
             !store_trust_has(view, &entry.id)) {
             count_team(choice, &entry.id);
         }

@@ -16,6 +16,7 @@ struct web_room {
     const char *url;       /* The public address, ending in a slash; or NULL. */
     bool is_static;        /* Written as files: no queries, no forms. */
     struct web_desk *desk; /* Only in a node. */
+    const struct assay_id *team; /* Whose room it is; NULL: the ledger's. */
 };
 
 #endif

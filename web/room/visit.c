@@ -28,6 +28,7 @@ static enum assay_err begin(struct web_visit *visit,
     /* Today's choices and revocations hold for a look at the past, too. */
     if (choice != NULL) {
         choice->ledger = room->ledger;
+        choice->team = room->team;
         choice->view = lent;
         err = lent != NULL
                   ? ASSAY_OK

@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * contact.h - checks a contact: a proof that a team has named a node as part of
+ * its desk (docs/engineers/records.md section 13.1). Like any proof, it can't
+ * show that the team hasn't taken that back since.
+ */
+#ifndef ASSAY_PROTOCOL_PROOF_CONTACT_H
+#define ASSAY_PROTOCOL_PROOF_CONTACT_H
+
+#include "../id.h"
+#include "../key.h"
+
+/* A full roster, and the records of some hundred rotations. */
+#define ASSAY_CONTACT_MAX ((size_t)256 << 10)
+
+/* The texts borrow from the proof. */
+struct assay_contact {
+    struct assay_id team;
+    struct assay_key node;
+    struct assay_bytes name;
+    struct assay_bytes site;     /* The url of its profile; or none. */
+    struct assay_bytes alliance; /* The name of the one it keeps; or none. */
+    size_t member_count;         /* Of that alliance. */
+};
+
+/* Checks every signature. ASSAY_E_AUTH if the records don't make the node part
+ * of the desk; else the errors of assay_proof_open. */
+ASSAY_MUST_CHECK
+enum assay_err assay_contact_open(struct assay_bytes proof,
+                                  struct assay_contact *contact_out);
+
+#endif

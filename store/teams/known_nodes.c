@@ -1,0 +1,196 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "known_nodes.h"
+
+#include "../local.h"
+#include "../refs.h"
+#include "access_entries.h"
+#include "hosted.h"
+#include "protocol/kinds/team.h"
+#include "protocol/rules/holding.h"
+#include "system/array.h"
+
+struct search {
+    struct store_view *view;
+    struct store_known_nodes *nodes;
+};
+
+static bool is_private(struct store_view *view, const struct assay_id *team)
+{
+    struct store_access access = {.sort = STORE_ACCESS_PRIVATE, .name = *team};
+
+    return store_access_find(view, 0, &access) == ASSAY_OK;
+}
+
+/* A later address replaces an earlier one. */
+static enum assay_err add(struct store_known_nodes *nodes,
+                          const struct assay_key *key,
+                          struct assay_bytes address, bool allows_private)
+{
+    const struct store_known_node blank = {.key = *key};
+    enum assay_err err = ASSAY_OK;
+    size_t at = 0;
+
+    while (at < nodes->count && !assay_key_equal(&nodes->list[at].key, key)) {
+        at++;
+    }
+    if (at == nodes->count) {
+        err = SYSTEM_ARRAY_PUSH(nodes->list, nodes->count, &blank);
+    }
+    if (err == ASSAY_OK && assay_address_is_right(address)) {
+        struct store_known_node *node = &nodes->list[at];
+
+        memset(node->address, 0, sizeof(node->address));
+        memcpy(node->address, address.data, address.len);
+        node->allows_private = allows_private;
+    }
+    return err;
+}
+
+static enum assay_err add_desk_nodes(const struct search *search,
+                                     const struct assay_id *team,
+                                     bool needs_address, bool allows_private)
+{
+    const size_t before = search->nodes->count;
+    struct assay_desk_node node = {.cursor = 0};
+    struct assay_validity *validity = NULL;
+    enum assay_err err = store_view_validity(search->view, &validity);
+
+    while (err == ASSAY_OK &&
+           search->nodes->count - before < STORE_TEAM_NODES_MAX) {
+        err = assay_desk_next(store_view_logs(search->view), validity, team,
+                              &node);
+        if (err != ASSAY_OK) {
+            break;
+        }
+        const struct assay_bytes address = assay_desk_address(&node.record);
+
+        if (address.data != NULL || !needs_address) {
+            err = add(search->nodes, &node.key, address, allows_private);
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+/* Whether the team's records show that a node was part of its desk, and is no
+ * longer. */
+static bool is_removed(struct store_view *view, const struct assay_id *team,
+                       const struct assay_key *key)
+{
+    struct assay_validity *validity = NULL;
+    const struct assay_authority *by = NULL;
+    struct assay_note note;
+    struct assay_key named;
+    struct store_row row;
+    uint64_t lsn = 0;
+    bool has = true;
+
+    if (store_view_validity(view, &validity) != ASSAY_OK ||
+        assay_desk_has_node(store_view_logs(view), validity, team, key, &has) !=
+            ASSAY_OK) {
+        return false;
+    }
+    while (!has && store_refs_next(view, team, ASSAY_KIND_DESK, &lsn, &row) ==
+                       ASSAY_OK) {
+        if (row.record.body.data != NULL &&
+            assay_note_read(ASSAY_KIND_DESK, row.record.body, &note, NULL) ==
+                ASSAY_OK &&
+            assay_desk_parse_node(note.text, &named) &&
+            assay_key_equal(&named, key) &&
+            assay_validity_authority(validity, assay_record_log(&row.record),
+                                     &by) == ASSAY_OK &&
+            by != NULL && assay_id_equal(&by->team, team)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static enum assay_err add_tie(void *context, const struct store_tie *tie)
+{
+    const struct search *search = context;
+    const bool allows_private = is_private(search->view, &tie->team) ||
+                                is_private(search->view, &tie->keeper);
+    enum assay_err err = ASSAY_OK;
+
+    if (!assay_key_equal(&tie->node, &(struct assay_key){{0}}) &&
+        !is_removed(search->view, &tie->team, &tie->node)) {
+        err = add(search->nodes, &tie->node, tie->address, allows_private);
+    }
+    return err == ASSAY_OK
+               ? add_desk_nodes(search, &tie->team, false, allows_private)
+               : err;
+}
+
+/* A member's laptop has no address, and needs the operator's `allow`. */
+static enum assay_err add_own(const struct search *search,
+                              const struct assay_id *team)
+{
+    const bool allows_private = is_private(search->view, team);
+    struct store_hosting hosting;
+    enum assay_err err = ASSAY_OK;
+
+    if (store_hosting_find(search->view, team, &hosting) == ASSAY_OK &&
+        hosting.state == STORE_HOSTING_ARRIVING) {
+        err =
+            add(search->nodes, &hosting.node, hosting.address, allows_private);
+    }
+    return err == ASSAY_OK ? add_desk_nodes(search, team, true, allows_private)
+                           : err;
+}
+
+enum assay_err store_known_nodes_add(struct store_view *view,
+                                     const struct store_tie *tie,
+                                     struct store_known_nodes *nodes)
+{
+    return add_tie(&(struct search){view, nodes}, tie);
+}
+
+enum assay_err store_known_nodes_find(struct store_ledger *ledger,
+                                      struct store_view *view,
+                                      struct store_known_nodes *nodes_out)
+{
+    struct store_known_nodes nodes = {NULL, 0};
+    struct search search = {view, &nodes};
+    struct store_teams own = {NULL, 0};
+    enum assay_err err = store_own_teams(ledger, view, &own);
+
+    for (size_t i = 0; err == ASSAY_OK && i < own.count; i++) {
+        err = add_own(&search, &own.ids[i]);
+    }
+    if (err == ASSAY_OK) {
+        err = store_ties_walk_all(view, &own, add_tie, &search);
+    }
+    store_teams_clear(&own);
+    if (err != ASSAY_OK) {
+        free(nodes.list);
+        return err;
+    }
+    *nodes_out = nodes;
+    return ASSAY_OK;
+}
+
+enum assay_err store_known_nodes_allow_private(struct store_batch *batch,
+                                               const struct assay_id *team)
+{
+    const struct store_access access = {.sort = STORE_ACCESS_PRIVATE,
+                                        .name = *team,
+                                        .team = *team,
+                                        .until_s = UINT64_MAX};
+
+    return store_access_put(batch, &access);
+}
+
+enum assay_err store_known_nodes_digest(struct store_view *view,
+                                        uint8_t digest_out[ASSAY_HASH_SIZE])
+{
+    static const enum store_local_tag tags[] = {
+        STORE_LOCAL_TRUST, STORE_LOCAL_ACCESS, STORE_LOCAL_PARTNERS};
+    enum assay_err err = ASSAY_OK;
+
+    memset(digest_out, 0, ASSAY_HASH_SIZE);
+    for (size_t i = 0; err == ASSAY_OK && i < sizeof(tags) / sizeof(tags[0]);
+         i++) {
+        err = store_local_hash(view, tags[i], digest_out);
+    }
+    return err;
+}

@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * known_nodes.h - the nodes that a ledger's desks work with, so that no
+ * configuration has to name them. Errors are the view's, the keyring's and
+ * ASSAY_E_NOMEM. Not installed.
+ */
+#ifndef ASSAY_STORE_TEAMS_KNOWN_NODES_H
+#define ASSAY_STORE_TEAMS_KNOWN_NODES_H
+
+#include "../write/batch.h"
+#include "ties.h"
+
+/* Of one team. Its members can name any number. */
+#define STORE_TEAM_NODES_MAX 32
+
+struct store_known_node {
+    struct assay_key key;
+    char address[ASSAY_ADDRESS_MAX + 1]; /* Of its room; empty: it calls us. */
+    bool allows_private; /* The address need not be a public one. */
+};
+
+/* Each node once. */
+struct store_known_nodes {
+    struct store_known_node *list; /* The caller frees it. */
+    size_t count;
+};
+
+/* Adds the nodes of a tie's team: its desk nodes, and the one from the link or
+ * the roster until the team's records are here and say better. */
+ASSAY_MUST_CHECK
+enum assay_err store_known_nodes_add(struct store_view *view,
+                                     const struct store_tie *tie,
+                                     struct store_known_nodes *nodes);
+
+/* The nodes of all ties of the own teams, and the own teams' other servers. */
+ASSAY_MUST_CHECK
+enum assay_err store_known_nodes_find(struct store_ledger *ledger,
+                                      struct store_view *view,
+                                      struct store_known_nodes *nodes_out);
+
+/* Lets the nodes of a team, and of its alliance, have private addresses. */
+ASSAY_MUST_CHECK
+enum assay_err store_known_nodes_allow_private(struct store_batch *batch,
+                                               const struct assay_id *team);
+
+/* A hash of the local entries on which these nodes and the followed teams
+ * depend. */
+ASSAY_MUST_CHECK
+enum assay_err store_known_nodes_digest(struct store_view *view,
+                                        uint8_t digest_out[ASSAY_HASH_SIZE]);
+
+#endif

@@ -1,0 +1,133 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "ties.h"
+
+#include "partners.h"
+
+struct walk {
+    struct store_view *view;
+    const struct assay_id *desk;
+    store_tie_fn visit;
+    void *context;
+};
+
+static enum assay_err visit_allies(const struct walk *walk,
+                                   const struct assay_id *keeper)
+{
+    struct assay_alliance alliance;
+    const struct assay_roster *roster = &alliance.roster;
+    enum assay_err err = store_alliance_find(walk->view, keeper, &alliance);
+
+    if (err != ASSAY_OK) {
+        return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+    }
+    const bool is_listed = assay_roster_entry_of(roster, walk->desk) != NULL;
+    const bool takes_part = is_listed || assay_id_equal(keeper, walk->desk);
+
+    for (size_t i = 0; takes_part && err == ASSAY_OK && i < roster->count;
+         i++) {
+        const struct assay_roster_entry *entry = &roster->entries[i];
+        const struct store_tie tie = {.sort = STORE_TIE_ALLY,
+                                      .team = entry->team,
+                                      .counts = is_listed,
+                                      .keeper = *keeper,
+                                      .node = entry->node,
+                                      .address = entry->address};
+
+        if (!assay_id_equal(&entry->team, walk->desk)) {
+            err = walk->visit(walk->context, &tie);
+        }
+    }
+    return err;
+}
+
+static enum assay_err visit_entry(const struct walk *walk,
+                                  const struct store_partner *entry)
+{
+    const bool is_partner = entry->sort == STORE_PARTNER;
+    const struct store_tie tie = {.sort = is_partner ? STORE_TIE_PARTNER
+                                                     : STORE_TIE_KEEPER,
+                                  .team = entry->team,
+                                  .counts = is_partner,
+                                  .keeper = entry->team,
+                                  .since_s = entry->time_s,
+                                  .node = entry->node,
+                                  .name = entry->name,
+                                  .address = entry->address};
+
+    if (assay_id_equal(&entry->team, walk->desk)) {
+        return ASSAY_OK;
+    }
+    enum assay_err err = walk->visit(walk->context, &tie);
+
+    return err != ASSAY_OK || is_partner ? err
+                                         : visit_allies(walk, &entry->team);
+}
+
+/* A desk's own entry, even an ended one, goes before the whole ledger's. */
+static bool is_overruled(const struct walk *walk,
+                         const struct store_partner *entry)
+{
+    struct store_partner own = *entry;
+
+    own.desk = *walk->desk;
+    return !assay_id_equal(&entry->desk, walk->desk) &&
+           store_partner_find_any(walk->view, &own) == ASSAY_OK;
+}
+
+static enum assay_err visit_entries(const struct walk *walk,
+                                    const struct assay_id *owner,
+                                    enum store_partner_sort sort)
+{
+    struct store_partner entry = {.desk = *owner, .sort = sort};
+    enum assay_err err;
+
+    while ((err = store_partner_next(walk->view, 0, &entry)) == ASSAY_OK) {
+        err = is_overruled(walk, &entry) ? ASSAY_OK : visit_entry(walk, &entry);
+        if (err != ASSAY_OK) {
+            return err;
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+enum assay_err store_ties_walk(struct store_view *view,
+                               const struct assay_id *desk, store_tie_fn visit,
+                               void *context)
+{
+    const struct walk walk = {view, desk, visit, context};
+    enum assay_err err = visit_entries(&walk, desk, STORE_PARTNER);
+
+    if (err == ASSAY_OK) {
+        err = visit_entries(&walk, desk, STORE_ALLIANCE);
+    }
+    if (err != ASSAY_OK || assay_id_equal(desk, STORE_EVERY_DESK)) {
+        return err;
+    }
+    err = visit_entries(&walk, STORE_EVERY_DESK, STORE_ALLIANCE);
+    return err == ASSAY_OK ? visit_allies(&walk, desk) : err;
+}
+
+enum assay_err store_ties_walk_all(struct store_view *view,
+                                   const struct store_teams *desks,
+                                   store_tie_fn visit, void *context)
+{
+    enum assay_err err =
+        store_ties_walk(view, STORE_EVERY_DESK, visit, context);
+
+    for (size_t i = 0; err == ASSAY_OK && i < desks->count; i++) {
+        err = store_ties_walk(view, &desks->ids[i], visit, context);
+    }
+    return err;
+}
+
+enum assay_err store_alliance_find(struct store_view *view,
+                                   const struct assay_id *keeper,
+                                   struct assay_alliance *alliance_out)
+{
+    struct assay_validity *validity = NULL;
+    enum assay_err err = store_view_validity(view, &validity);
+
+    return err == ASSAY_OK ? assay_alliance_find(store_view_logs(view),
+                                                 validity, keeper, alliance_out)
+                           : err;
+}
