@@ -22,6 +22,8 @@ pkg_check_modules(IDN2 REQUIRED IMPORTED_TARGET libidn2>=2.3)
 pkg_check_modules(UV REQUIRED IMPORTED_TARGET libuv>=1.44)
 pkg_check_modules(INIH REQUIRED IMPORTED_TARGET inih>=53)
 pkg_check_modules(MICROHTTPD REQUIRED IMPORTED_TARGET libmicrohttpd>=0.9.71)
+pkg_check_modules(OPENSSL REQUIRED IMPORTED_TARGET openssl>=3.0)
+find_library(ASSAY_WSLAY wslay REQUIRED)
 find_library(ASSAY_UNISTRING unistring REQUIRED)
 find_program(ASSAY_ESBUILD esbuild REQUIRED)
 

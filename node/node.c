@@ -14,6 +14,7 @@
 #include "store/where.h"
 #include "sync_once.h"
 #include "system/files.h"
+#include "workflow/capture/web_proxy.h"
 
 #include <signal.h>
 #include <stdlib.h>
@@ -609,6 +610,12 @@ enum node_exit node_run(const struct node_options *options,
     struct node_pause pause = {.is_asked = false};
     enum node_exit code;
 
+    /* The programs that fetch for the desk inherit it. No thread runs yet. */
+    if (config->proxy[0] != '\0' &&
+        setenv(CAPTURE_WEB_PROXY_VARIABLE, config->proxy, 1) != 0) {
+        node_say(options, "proxy", assay_err_phrase(ASSAY_E_NOMEM));
+        return NODE_EXIT_ENVIRONMENT;
+    }
     do {
         code = run(options, config, &pause);
     } while (code == NODE_EXIT_DONE && pause.is_asked);

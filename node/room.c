@@ -6,9 +6,12 @@
 #include "process/clock.h"
 #include "process/files.h"
 #include "store/teams/hosted.h"
+#include "system/files.h"
 #include "web/desk/desk.h"
 #include "web/problem.h"
 #include "web/site/answer.h"
+
+#include <stdlib.h>
 
 #define SECTION "http"
 
@@ -46,6 +49,37 @@ static void answer(void *context, const struct web_room *room,
     } else if (!node_loop_calls_run(node->room.loop_calls, write_overview,
                                     &overview)) {
         web_problem(response, 503, "The node is stopping.");
+    }
+}
+
+/* A node that has come in by a WebSocket, on its way to the node's loop. */
+struct visitor {
+    const struct node *node;
+    int fd;
+    struct node_network from;
+};
+
+static void accept_visitor(void *context)
+{
+    struct visitor *visitor = context;
+
+    node_peers_accept_web(visitor->node->peers, visitor->fd, &visitor->from);
+    free(visitor);
+}
+
+/* On the server's thread. */
+static void take_peer(void *context, int fd, const struct node_network *from)
+{
+    const struct node *node = context;
+    struct visitor *visitor = malloc(sizeof(*visitor));
+
+    if (visitor != NULL) {
+        *visitor = (struct visitor){node, fd, *from};
+    }
+    if (visitor == NULL ||
+        !node_loop_calls_post(node->room.loop_calls, accept_visitor, visitor)) {
+        system_files_close(fd);
+        free(visitor);
     }
 }
 
@@ -93,6 +127,7 @@ static enum assay_err start(struct node *node, struct node_sockets *kept,
                                        node->config.http.listen.count > 0,
                                    .log = node->log,
                                    .answer = answer,
+                                   .take_peer = take_peer,
                                    .context = node};
     enum assay_err err =
         node_config_copy(&room->config, &node->config, SECTION);

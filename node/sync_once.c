@@ -15,20 +15,22 @@ static void print_json(const struct assay_control_progress *progress,
     }
     (void)printf("\",\"is_synced\":%s,\"records_in\":%" PRIu64
                  ",\"records_out\":%" PRIu64 ",\"bytes_in\":%" PRIu64
-                 ",\"bytes_out\":%" PRIu64 "}\n",
+                 ",\"bytes_out\":%" PRIu64 ",\"shares_no_team\":%s}\n",
                  progress->is_synced ? "true" : "false", progress->records_in,
-                 progress->records_out, progress->bytes_in,
-                 progress->bytes_out);
+                 progress->records_out, progress->bytes_in, progress->bytes_out,
+                 progress->shares_no_team ? "true" : "false");
 }
 
 /* A node that follows nobody gets no records. */
-static void tell_if_alone(const struct node *node)
+static void tell_if_alone(const struct node *node, bool shares_no_team)
 {
     struct assay_control_status status = {.connections = 0};
 
     node_peers_status(node->peers, &status);
     if (!status.follows_all && status.teams == 0) {
         (void)fprintf(stderr, "%s\n", ASSAY_CONTROL_FOLLOWS_NOBODY);
+    } else if (shares_no_team) {
+        (void)fprintf(stderr, "%s\n", ASSAY_CONTROL_SHARES_NO_TEAM);
     }
 }
 
@@ -53,7 +55,7 @@ void node_sync_once_print(struct node *node,
     }
     (void)fflush(stdout);
     if (result->why == NULL) {
-        tell_if_alone(node);
+        tell_if_alone(node, progress->shares_no_team);
     } else {
         node->exit =
             result->is_unreached ? NODE_EXIT_ENVIRONMENT : NODE_EXIT_NO;

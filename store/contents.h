@@ -42,6 +42,7 @@ enum store_owner { STORE_OF_LEDGER, STORE_OF_DESK };
 #define STORE_PATH_UPLOADS "uploads"
 #define STORE_PATH_CONTROL "control.sock"
 #define STORE_PATH_NODE_LOCK "assayd.lock"
+#define STORE_PATH_PEER_STATES "peers.state"
 
 /* A path stands for all that is below it. One that ends in "-" stands for all
  * names that begin so. */
@@ -63,6 +64,7 @@ enum store_owner { STORE_OF_LEDGER, STORE_OF_DESK };
     X(STORE_PATH_ASIDE, STORE_DOOMED, STORE_OF_LEDGER)                         \
     X(STORE_PATH_REPAIRING, STORE_RUNNING, STORE_OF_LEDGER)                    \
     X(STORE_PATH_UPLOADS, STORE_RUNNING, STORE_OF_LEDGER)                      \
+    X(STORE_PATH_PEER_STATES, STORE_REMADE, STORE_OF_LEDGER)                   \
     X(STORE_PATH_CONTROL, STORE_RUNNING, STORE_OF_LEDGER)                      \
     X(STORE_PATH_NODE_LOCK, STORE_RUNNING, STORE_OF_LEDGER)
 

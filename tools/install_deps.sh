@@ -15,7 +15,7 @@ set -eu
 build="gcc libc6-dev cmake ninja-build pkg-config libsodium-dev nettle-dev
     liblmdb-dev libcbor-dev libjansson-dev libuv1-dev libinih-dev
     libmicrohttpd-dev libcurl4-openssl-dev zlib1g-dev libunistring-dev
-    libicu-dev libidn2-dev uthash-dev scdoc
+    libssl-dev libwslay-dev libicu-dev libidn2-dev uthash-dev scdoc
     libbrotli-dev libzstd-dev libsqlite3-dev libstemmer-dev
     esbuild libzip-dev libseccomp-dev libgd-dev"
 test="binutils chromium chromium-sandbox iproute2 libcmocka-dev libnss3-tools

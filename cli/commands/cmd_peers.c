@@ -71,7 +71,30 @@ static void add_json(struct listing *listing,
     fmt_doc_put_text(doc, object, "agent", peer->agent);
     fmt_doc_put_word(doc, object, "version",
                      version_of(peer->agent, version) ? version : NULL);
+    if (peer->heard_s > 0) {
+        fmt_doc_put_time(doc, object, "heard", peer->heard_s);
+    } else {
+        fmt_doc_put_null(doc, object, "heard");
+    }
+    fmt_doc_put_text(doc, object, "reason", peer->reason);
+    fmt_doc_put_text(doc, object, "why", peer->why);
+    fmt_doc_put_bool(doc, object, "shares_no_team", peer->shares_no_team);
     fmt_doc_add(doc, listing->list, object);
+}
+
+static void print_absence(const struct assay_control_peer *peer)
+{
+    char heard[FMT_TIME_MAX];
+
+    if (peer->why.len > 0) {
+        cli_term_entry(stdout, "  reason:", peer->why);
+    }
+    if (peer->heard_s > 0) {
+        fmt_time_words(peer->heard_s, heard);
+        (void)printf("  last heard %s\n", heard);
+    } else {
+        (void)printf("  never heard\n");
+    }
 }
 
 static void print_peer(const struct assay_control_peer *peer)
@@ -97,6 +120,13 @@ static void print_peer(const struct assay_control_peer *peer)
     cli_term_line(stdout, peer->at);
     if (version_of(peer->agent, version)) {
         (void)printf("  version %s\n", version);
+    }
+    if (peer->reason.len > 0) {
+        print_absence(peer);
+    }
+    if (peer->shares_no_team) {
+        (void)printf("  no team in common, so no records pass. See: assay "
+                     "trust add --help\n");
     }
 }
 

@@ -23,6 +23,8 @@ static enum cli_exit print_json(const struct assay_control_progress *progress)
     fmt_doc_put_number(&doc, document, "records_out", progress->records_out);
     fmt_doc_put_number(&doc, document, "bytes_in", progress->bytes_in);
     fmt_doc_put_number(&doc, document, "bytes_out", progress->bytes_out);
+    fmt_doc_put_bool(&doc, document, "shares_no_team",
+                     progress->shares_no_team);
     return cli_doc_print_line(&doc, document);
 }
 
@@ -42,7 +44,8 @@ static void print_plain(const struct assay_control_progress *progress)
 
 /* Where nobody is followed, being in step means nothing, and looks as if the
  * other side had nothing. */
-static enum cli_exit tell_if_alone(struct cli_client *client)
+static enum cli_exit tell_if_alone(struct cli_client *client,
+                                   bool shares_no_team)
 {
     struct assay_control request = {.type = ASSAY_CONTROL_ASK_STATUS};
     struct assay_control answer = {.type = ASSAY_CONTROL_FAILED};
@@ -52,6 +55,8 @@ static enum cli_exit tell_if_alone(struct cli_client *client)
         if (answer.type == ASSAY_CONTROL_STATUS &&
             !answer.as.status.follows_all && answer.as.status.teams == 0) {
             cli_note(ASSAY_CONTROL_FOLLOWS_NOBODY);
+        } else if (answer.type == ASSAY_CONTROL_STATUS && shares_no_team) {
+            cli_note(ASSAY_CONTROL_SHARES_NO_TEAM);
         }
     }
     return code;
@@ -59,7 +64,8 @@ static enum cli_exit tell_if_alone(struct cli_client *client)
 
 /* What the node says of each peer; the last word is its DONE or FAILED. */
 static enum cli_exit ask_node(struct cli_context *context,
-                              struct cli_client *client, const char *address)
+                              struct cli_client *client, const char *address,
+                              bool *shares_no_team_out)
 {
     struct assay_control request = {.type = ASSAY_CONTROL_SYNC,
                                     .as.address = assay_bytes_of(address)};
@@ -72,6 +78,8 @@ static enum cli_exit ask_node(struct cli_context *context,
                  "but the sync goes on.");
     }
     while (cli_client_more(client, &answer, &code)) {
+        *shares_no_team_out |= answer.type == ASSAY_CONTROL_PROGRESS &&
+                               answer.as.progress.shares_no_team;
         if (answer.type == ASSAY_CONTROL_PROGRESS && context->json) {
             code = print_json(&answer.as.progress);
         } else if (answer.type == ASSAY_CONTROL_PROGRESS) {
@@ -86,12 +94,13 @@ static enum cli_exit run(struct cli_context *context,
 {
     const char *address = cli_args_positional(args, 0);
     struct cli_client *client = NULL;
+    bool shares_no_team = false;
     enum cli_exit code = CLI_DONE;
 
     if (cli_client_open(context, args, address != NULL, &client) == CLI_DONE) {
-        code = ask_node(context, client, address);
+        code = ask_node(context, client, address, &shares_no_team);
         if (code == CLI_DONE) {
-            code = tell_if_alone(client);
+            code = tell_if_alone(client, shares_no_team);
         }
         cli_client_close(client);
         return code;
@@ -114,7 +123,9 @@ const struct cli_command cli_cmd_sync = {
     .details =
         "If a node is running for this ledger, the node does the work; without "
         "an address, it syncs with all its peers. If no node is running, you "
-        "must give an address. The exit code is 1 if the ledgers still differ, "
+        "must give an address: NODE@HOST:PORT, or NODE@https://HOST/ with the "
+        "address of that node's room. The exit code is 1 if the ledgers still "
+        "differ, "
         "and 4 if the other node cannot be reached.",
     .example = "assay sync node1qxy...@desk.example.org:7117",
     .run = run,

@@ -83,6 +83,7 @@ struct node_config {
     uint64_t connections_max;
     uint64_t connections_per_address;
     uint64_t handshake_s;
+    char proxy[NODE_TEXT_MAX];
 
     uint64_t accept;        /* enum node_accept */
     uint64_t vouched_steps; /* Of NODE_ACCEPT_VOUCHED. */
@@ -104,6 +105,7 @@ enum node_config_kind {
     NODE_CONFIG_SOCKET,
     NODE_CONFIG_TEXT,
     NODE_CONFIG_URL,
+    NODE_CONFIG_PROXY,
     NODE_CONFIG_HOSTS,    /* A list of host names. */
     NODE_CONFIG_NETWORKS, /* A list of IP addresses and ranges. */
     NODE_CONFIG_LISTEN,   /* A list of endpoints, port 0 allowed. */

@@ -35,7 +35,8 @@ static const struct node_config_key keys[] = {
      false, AT(listen), 0, 0, NULL},
     {"network", "peers", NODE_CONFIG_PEERS, "NODE@HOST:PORT...", "",
      "Nodes to stay connected with. The other side must prove that it has "
-     "NODE's key. A link-local address needs its interface, as in "
+     "NODE's key. NODE@https://HOST/ reaches a node at the address of its "
+     "room. A link-local address needs its interface, as in "
      "[fe80::1%eth0]:7117, and is never passed on to other nodes.",
      true, AT(peers), 0, 0, NULL},
     {"network", "allow", NODE_CONFIG_ALLOW, "NODE... | open", "",
@@ -58,6 +59,12 @@ static const struct node_config_key keys[] = {
     {"network", "handshake-seconds", NODE_CONFIG_NUMBER, "N", "10",
      "Seconds that a new peer has to prove its key.",
      true, AT(handshake_s), 1, 300, NULL},
+    {"network", "proxy", NODE_CONFIG_PROXY, "URL", "",
+     "An HTTP proxy for the way out, as http://USER:PASSWORD@HOST:PORT. It is "
+     "used to reach nodes at the address of their room, and to fetch pages and "
+     "links for the desk, except from the hosts in $no_proxy. Default: "
+     "$ASSAY_PROXY; for nodes, else $https_proxy.",
+     false, AT(proxy), 0, 0, NULL},
 
     {"policy", "accept", NODE_CONFIG_ACCEPT, "trusted | vouched:N | open",
      "trusted",

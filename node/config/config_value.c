@@ -7,6 +7,7 @@
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 #include "system/array.h"
+#include "workflow/capture/web_proxy.h"
 
 #include <inttypes.h>
 
@@ -157,7 +158,15 @@ static enum assay_err set_text(const struct node_config_key *key,
                                struct node_config_fault *fault_out)
 {
     const bool is_url = key->kind == NODE_CONFIG_URL && text.len > 0;
+    struct capture_web_proxy proxy;
 
+    /* The text may have a password, so the message leaves it out. */
+    if (key->kind == NODE_CONFIG_PROXY && text.len > 0 &&
+        (text.len >= NODE_TEXT_MAX - 1 ||
+         !capture_web_proxy_parse(text, &proxy))) {
+        return refuse(fault_out, assay_bytes_of("proxy"),
+                      "must have the form " CAPTURE_WEB_PROXY_FORM);
+    }
     if (text.len >= NODE_TEXT_MAX - 1) {
         return refuse(fault_out, text, "is too long");
     }
@@ -342,6 +351,7 @@ enum assay_err node_config_set(struct node_config *config,
                           fault_out);
     case NODE_CONFIG_TEXT:
     case NODE_CONFIG_URL:
+    case NODE_CONFIG_PROXY:
         return set_text(key, text, NODE_CONFIG_FIELD(config, key, char),
                         fault_out);
     case NODE_CONFIG_HOSTS:

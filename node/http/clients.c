@@ -22,6 +22,12 @@ static struct assay_bytes without_port(struct assay_bytes text)
                                  : assay_ascii_until(text, 0, "%"));
 }
 
+bool node_clients_host(struct assay_bytes address,
+                       struct node_network *host_out)
+{
+    return node_network_parse(without_port(address), host_out);
+}
+
 uint64_t node_clients_at(const struct node_clients *clients,
                          struct assay_bytes address)
 {
@@ -29,7 +35,7 @@ uint64_t node_clients_at(const struct node_clients *clients,
     struct node_network host = {{0}, 0};
     uint64_t client = 0;
 
-    if (!node_network_parse(without_port(address), &host)) {
+    if (!node_clients_host(address, &host)) {
         return UINT64_MAX; /* All that cannot be read is one client. */
     }
     for (size_t i = 0; i < proxies->count; i++) {
@@ -45,7 +51,8 @@ uint64_t node_clients_at(const struct node_clients *clients,
 /* Each proxy appends whom it heard from. Left of the last address that is not a
  * proxy stands whatever that client made up. */
 static uint64_t last_in(const struct node_clients *clients,
-                        struct assay_bytes list)
+                        struct assay_bytes list,
+                        struct assay_bytes *address_out)
 {
     uint64_t client = 0;
 
@@ -55,9 +62,25 @@ static uint64_t last_in(const struct node_clients *clients,
         while (from > 0 && list.data[from - 1] != ',') {
             from--;
         }
-        client = node_clients_at(
-            clients, assay_ascii_trim(assay_ascii_slice(list, from, list.len)));
+        *address_out =
+            assay_ascii_trim(assay_ascii_slice(list, from, list.len));
+        client = node_clients_at(clients, *address_out);
         list.len = from == 0 ? 0 : from - 1;
+    }
+    return client;
+}
+
+static uint64_t find_forwarded(const struct node_clients *clients,
+                               struct web_pairs headers,
+                               struct assay_bytes *address_out)
+{
+    uint64_t client = 0;
+
+    for (size_t i = headers.count; client == 0 && i > 0; i--) {
+        if (strcasecmp(headers.list[i - 1].name, "X-Forwarded-For") == 0) {
+            client = last_in(clients, assay_bytes_of(headers.list[i - 1].value),
+                             address_out);
+        }
     }
     return client;
 }
@@ -65,15 +88,19 @@ static uint64_t last_in(const struct node_clients *clients,
 uint64_t node_clients_forwarded(const struct node_clients *clients,
                                 struct web_pairs headers)
 {
-    uint64_t client = 0;
+    struct assay_bytes address;
 
-    for (size_t i = headers.count; client == 0 && i > 0; i--) {
-        if (strcasecmp(headers.list[i - 1].name, "X-Forwarded-For") == 0) {
-            client =
-                last_in(clients, assay_bytes_of(headers.list[i - 1].value));
-        }
-    }
-    return client;
+    return find_forwarded(clients, headers, &address);
+}
+
+bool node_clients_forwarded_host(const struct node_clients *clients,
+                                 struct web_pairs headers,
+                                 struct node_network *host_out)
+{
+    struct assay_bytes address;
+
+    return find_forwarded(clients, headers, &address) != 0 &&
+           node_clients_host(address, host_out);
 }
 
 bool node_clients_allow(struct node_clients *clients, uint64_t client,

@@ -29,6 +29,10 @@ struct node_clients {
     size_t sending_bytes[NODE_CLIENTS_SLOTS]; /* Of replies on their way. */
 };
 
+/* Reads an address, with or without a port. */
+bool node_clients_host(struct assay_bytes address,
+                       struct node_network *host_out);
+
 /* A number for the client at an address. 0 stands for a trusted proxy, which
  * has no limits of its own. */
 uint64_t node_clients_at(const struct node_clients *clients,
@@ -37,6 +41,11 @@ uint64_t node_clients_at(const struct node_clients *clients,
 /* The client that a trusted proxy names in X-Forwarded-For; 0 if none. */
 uint64_t node_clients_forwarded(const struct node_clients *clients,
                                 struct web_pairs headers);
+
+/* That client's address; false if there is none that can be read. */
+bool node_clients_forwarded_host(const struct node_clients *clients,
+                                 struct web_pairs headers,
+                                 struct node_network *host_out);
 
 /* Counts a request. False: the client has to wait. */
 bool node_clients_allow(struct node_clients *clients, uint64_t client,

@@ -3,6 +3,7 @@
 
 #include "../process/clock.h"
 #include "hosts.h"
+#include "peer_door.h"
 #include "web/problem.h"
 #include "web/site/answer.h"
 
@@ -186,6 +187,20 @@ static bool is_cached(struct node_exchange *exchange)
     return exchange->reply != NULL;
 }
 
+static bool let_peer_in(struct node_exchange *exchange)
+{
+    const struct node_refusal refusal = node_peer_door_open(exchange);
+
+    if (refusal.status != 0) {
+        return refuse(exchange, refusal);
+    }
+    exchange->step = NODE_AT_DOOR;
+    /* To cut this connection would cut the peer's, too. */
+    node_connection_enter(&exchange->connection, NODE_CONNECTION_WORKING,
+                          node_clock_ms());
+    return true;
+}
+
 static bool take_end(struct node_exchange *exchange)
 {
     const struct web_request *web = &exchange->request.web;
@@ -196,6 +211,9 @@ static bool take_end(struct node_exchange *exchange)
 
     if (refusal.status != 0) {
         return refuse(exchange, refusal);
+    }
+    if (node_peer_door_is_asked(&exchange->request)) {
+        return let_peer_in(exchange);
     }
     exchange->coding = web_pairs_get(web->headers, "Range") != NULL
                            ? NODE_IDENTITY
@@ -263,6 +281,7 @@ bool node_exchange_step(struct node_exchange *exchange, const char *method,
     case NODE_AT_WORK:
         return send_reply(exchange);
     case NODE_AT_END:
+    case NODE_AT_DOOR:
         break;
     }
     return false;

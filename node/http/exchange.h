@@ -31,7 +31,8 @@ enum node_exchange_step {
     NODE_AT_HEAD,
     NODE_AT_BODY,
     NODE_AT_WORK,
-    NODE_AT_END
+    NODE_AT_END,
+    NODE_AT_DOOR /* It becomes a WebSocket. */
 };
 
 /* Lives as long as its connection, for one request after the other. */
@@ -40,6 +41,7 @@ struct node_exchange {
     struct MHD_Connection *handle;
     struct node_connection connection;
     struct node_endpoint own_end;
+    struct node_network from;
 
     enum node_exchange_step step;
     struct node_request request;

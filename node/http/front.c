@@ -54,6 +54,7 @@ static struct node_exchange *begin_connection(struct node_front *front,
         MHD_get_connection_info(handle, MHD_CONNECTION_INFO_CLIENT_ADDRESS)
             ->client_addr,
         &peer);
+    (void)node_clients_host(assay_bytes_of(peer.host), &exchange->from);
     exchange->all = &front->exchanges;
     exchange->handle = handle;
     exchange->connection = (struct node_connection){
@@ -129,8 +130,9 @@ static struct MHD_Daemon *start_daemon(struct node_front *front,
                                        const struct node_config_http *config)
 {
     return MHD_start_daemon(
-        MHD_USE_EPOLL | MHD_USE_NO_LISTEN_SOCKET | MHD_ALLOW_SUSPEND_RESUME, 0,
-        NULL, NULL, on_request, NULL, MHD_OPTION_CONNECTION_LIMIT,
+        MHD_USE_EPOLL | MHD_USE_NO_LISTEN_SOCKET | MHD_ALLOW_SUSPEND_RESUME |
+            MHD_ALLOW_UPGRADE,
+        0, NULL, NULL, on_request, NULL, MHD_OPTION_CONNECTION_LIMIT,
         (unsigned)config->connections_max + CLOSING_MAX,
         MHD_OPTION_CONNECTION_TIMEOUT, (unsigned)config->request_s,
         MHD_OPTION_CONNECTION_MEMORY_LIMIT, CONNECTION_BYTES,

@@ -9,6 +9,7 @@
 #ifndef ASSAY_NODE_HTTP_FRONT_H
 #define ASSAY_NODE_HTTP_FRONT_H
 
+#include "../config/network.h"
 #include "../process/log.h"
 #include "web/request.h"
 #include "web/room/room.h"
@@ -20,6 +21,11 @@ typedef void (*node_answer_fn)(void *context, const struct web_room *room,
                                const struct web_request *request,
                                struct web_response *response);
 
+/* Takes a socket on which a WebSocket was opened; called on the server's own
+ * thread, which must not wait. */
+typedef void (*node_take_peer_fn)(void *context, int fd,
+                                  const struct node_network *from);
+
 /* What is served. Everything is borrowed, and constant while it is served. */
 struct node_site {
     const struct node_config_http *config;
@@ -27,6 +33,7 @@ struct node_site {
     bool is_public; /* Else the scripts of other sites may not even read. */
     struct node_log log;
     node_answer_fn answer;
+    node_take_peer_fn take_peer; /* NULL: nodes are refused. */
     void *context;
 };
 

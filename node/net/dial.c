@@ -5,7 +5,9 @@
 #include "net.h"
 #include "protocol/check.h"
 #include "protocol/gossip_limits.h"
+#include "workflow/capture/public_address.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 _Static_assert(NODE_DIAL_MS < ASSAY_DIAL_MS,
@@ -28,6 +30,7 @@ struct node_dial {
     struct node_lookup_found found;
     size_t next; /* The address to try next. */
     struct attempt *attempt;
+    bool only_public;
     bool is_over; /* done was called, or never will be. */
     int number;   /* libuv's error of the last try. */
 };
@@ -69,8 +72,14 @@ static void succeed(struct node_dial *dial)
 
 static void fail(struct node_dial *dial)
 {
+    struct node_failure failure = {.reason = dial->found.count == 0
+                                                 ? STORE_PEER_NAME_NOT_FOUND
+                                                 : STORE_PEER_UNREACHABLE};
+
+    (void)snprintf(failure.text, sizeof(failure.text), "%s",
+                   uv_strerror(dial->number));
     finish(dial);
-    dial->done(dial->context, NULL, uv_strerror(dial->number));
+    dial->done(dial->context, NULL, &failure);
 }
 
 static void try_next(struct node_dial *dial);
@@ -166,17 +175,23 @@ static void try_next(struct node_dial *dial)
 static void on_found(void *context, const struct node_lookup_found *found)
 {
     struct node_dial *dial = context;
+    struct node_failure failure;
 
     dial->lookup = NULL;
     dial->found = *found;
+    if (dial->only_public && !node_dial_keep_public(&dial->found, &failure) &&
+        dial->found.count == 0) {
+        finish(dial);
+        dial->done(dial->context, NULL, &failure);
+        return;
+    }
     dial->number = found->number != 0 ? found->number : UV_EAI_NONAME;
     try_next(dial);
 }
 
 enum assay_err node_dial_start(uv_loop_t *loop, struct node_resolver *resolver,
-                               const struct node_endpoint *at,
-                               node_dial_fn done, void *context,
-                               struct node_dial **dial_out)
+                               const struct node_address *to, node_dial_fn done,
+                               void *context, struct node_dial **dial_out)
 {
     struct node_dial *dial = calloc(1, sizeof(*dial));
     enum assay_err err;
@@ -187,7 +202,8 @@ enum assay_err node_dial_start(uv_loop_t *loop, struct node_resolver *resolver,
     dial->loop = loop;
     dial->done = done;
     dial->context = context;
-    err = node_resolver_ask(resolver, at, on_found, dial, &dial->lookup);
+    dial->only_public = to->only_public;
+    err = node_resolver_ask(resolver, &to->at, on_found, dial, &dial->lookup);
     if (err != ASSAY_OK) {
         free(dial);
         return err;
@@ -207,4 +223,28 @@ void node_dial_cancel(struct node_dial *dial)
         node_lookup_forget(dial->lookup);
     }
     finish(dial);
+}
+
+bool node_dial_keep_public(struct node_lookup_found *found,
+                           struct node_failure *failure_out)
+{
+    const size_t count = found->count;
+
+    found->count = 0;
+    for (size_t i = 0; i < count; i++) {
+        const struct sockaddr *address =
+            (const struct sockaddr *)&found->addresses[i];
+        char name[INET6_ADDRSTRLEN];
+
+        if (capture_address_is_public(address)) {
+            memmove(&found->addresses[found->count++], address,
+                    sizeof(found->addresses[0]));
+            continue;
+        }
+        capture_address_name(address, name, sizeof(name));
+        failure_out->reason = STORE_PEER_PRIVATE_ADDRESS;
+        (void)snprintf(failure_out->text, sizeof(failure_out->text),
+                       "%s is not a public address", name);
+    }
+    return found->count == count;
 }

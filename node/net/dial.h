@@ -8,6 +8,7 @@
 
 #include <uv.h>
 
+#include "failure.h"
 #include "resolver.h"
 
 /* How long a dial may take, with the lookup of the name: a little less than
@@ -21,20 +22,25 @@
 struct node_dial; /* Opaque. */
 
 /* The result. tcp is connected and malloc'ed, and the receiver's: end it with
- * node_net_close. NULL: the dial failed, and why (static) says what the system
- * said last. */
-typedef void (*node_dial_fn)(void *context, uv_tcp_t *tcp, const char *why);
+ * node_net_close. NULL: the dial failed. */
+typedef void (*node_dial_fn)(void *context, uv_tcp_t *tcp,
+                             const struct node_failure *failure);
 
-/* Begins to dial. done is called once, after this has returned, unless the dial
- * is cancelled; cancel it before the resolver is freed. ASSAY_E_NOMEM;
- * ASSAY_E_BUSY: too many names are being looked up. */
+/* Begins to dial the host and port of an address, under its rules. done is
+ * called once, after this has returned, unless the dial is cancelled; cancel it
+ * before the resolver is freed. ASSAY_E_NOMEM; ASSAY_E_BUSY: too many names are
+ * being looked up. */
 ASSAY_MUST_CHECK
 enum assay_err node_dial_start(uv_loop_t *loop, struct node_resolver *resolver,
-                               const struct node_endpoint *at,
-                               node_dial_fn done, void *context,
-                               struct node_dial **dial_out);
+                               const struct node_address *to, node_dial_fn done,
+                               void *context, struct node_dial **dial_out);
 
 /* Gives up a dial before done is called. */
 void node_dial_cancel(struct node_dial *dial);
+
+/* Drops the addresses that are not public. False, with the failure, if there
+ * was one. */
+bool node_dial_keep_public(struct node_lookup_found *found,
+                           struct node_failure *failure_out);
 
 #endif

@@ -7,9 +7,9 @@
 #include <sodium.h>
 #include <stdlib.h>
 
-static void on_closed(uv_handle_t *handle)
+static void on_part_closed(void *context)
 {
-    struct node_peer *peer = handle->data;
+    struct node_peer *peer = context;
 
     peer->open_handles--;
     if (peer->open_handles > 0) {
@@ -18,9 +18,19 @@ static void on_closed(uv_handle_t *handle)
     peer->hooks->gone(peer->context);
     assay_session_free(peer->session);
     assay_channel_free(peer->channel);
-    free(peer->tcp);
     free(peer);
 }
+
+static void on_timer_closed(uv_handle_t *handle)
+{
+    on_part_closed(handle->data);
+}
+
+static const struct node_wire_hooks wire_hooks = {.room = node_peer_room,
+                                                  .read = node_peer_on_read,
+                                                  .written =
+                                                      node_peer_on_written,
+                                                  .closed = on_part_closed};
 
 static void on_timer(uv_timer_t *timer)
 {
@@ -64,16 +74,18 @@ static void look_at_time(struct node_peer *peer)
             node_peer_tell(peer, &peer->events);
         }
     } else if (now_ms >= peer->limit_ms) {
-        node_peer_tell_over(peer, "the handshake took too long", true);
+        node_peer_tell_over(peer, STORE_PEER_UNREACHABLE,
+                            "the handshake took too long", true);
         node_peer_end(peer);
     }
 }
 
 static void close_handles(struct node_peer *peer)
 {
-    if (!uv_is_closing((uv_handle_t *)peer->tcp)) {
-        uv_close((uv_handle_t *)peer->tcp, on_closed);
-        uv_close((uv_handle_t *)&peer->timer, on_closed);
+    if (peer->wire != NULL) {
+        node_wire_close(peer->wire);
+        peer->wire = NULL;
+        uv_close((uv_handle_t *)&peer->timer, on_timer_closed);
     }
 }
 
@@ -127,14 +139,15 @@ enum assay_err node_peer_new(const struct node_peer_config *config,
     peer->is_paused = config->is_paused;
     peer->own = &config->own->key;
     peer->space = config->space;
-    peer->tcp = config->tcp;
-    peer->tcp->data = peer;
+    peer->wire = config->wire;
+    peer->wire->hooks = &wire_hooks;
+    peer->wire->context = peer;
     peer->is_dialled = config->is_dialled;
     peer->since_ms = node_clock_ms();
     peer->limit_ms = peer->since_ms + config->handshake_ms;
     peer->armed_ms = UINT64_MAX;
-    (void)node_net_peer(peer->tcp, &peer->at, &peer->origin);
-    (void)uv_tcp_nodelay(peer->tcp, 1);
+    peer->at = peer->wire->at;
+    peer->origin = peer->wire->origin;
     ASSAY_CHECK(uv_timer_init(config->loop, &peer->timer) == 0);
     peer->timer.data = peer;
     peer->open_handles = 2;
@@ -226,6 +239,16 @@ const struct node_net_origin *node_peer_origin(const struct node_peer *peer)
 uint64_t node_peer_since_ms(const struct node_peer *peer)
 {
     return peer->since_ms;
+}
+
+uint64_t node_peer_heard_ms(const struct node_peer *peer)
+{
+    return peer->heard_ms;
+}
+
+enum store_peer_reason node_peer_reason(const struct node_peer *peer)
+{
+    return peer->reason;
 }
 
 const struct assay_key *node_peer_key(const struct node_peer *peer)

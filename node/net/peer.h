@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * peer.h - one connection: a socket, the channel over it and the session in
+ * peer.h - one connection: a wire, the channel over it and the session in
  * that.
  *
  *   HANDSHAKE -> OPEN -> CLOSING -> DRAINING -> gone
@@ -15,9 +15,10 @@
 #ifndef ASSAY_NODE_NET_PEER_H
 #define ASSAY_NODE_NET_PEER_H
 
-#include "net.h"
+#include "failure.h"
 #include "protocol/channel/channel.h"
 #include "protocol/session/session.h"
+#include "wire.h"
 
 /* What is read at once and what is written at once: two frames each. */
 #define NODE_PEER_BUFFER ((size_t)2 * ASSAY_CHANNEL_FRAME_MAX)
@@ -26,7 +27,7 @@
 #define NODE_PEER_LINGER_MS 2000
 
 /* The longest reason for an end, as text. */
-#define NODE_PEER_WHY_MAX 320
+#define NODE_PEER_WHY_MAX STORE_PEER_TEXT_SIZE
 
 enum node_peer_state {
     NODE_PEER_HANDSHAKE,
@@ -69,7 +70,7 @@ struct node_peer_hooks {
 
 struct node_peer_config {
     uv_loop_t *loop;
-    uv_tcp_t *tcp; /* Connected, malloc'ed; taken on success. */
+    struct node_wire *wire; /* Taken on success. */
     bool is_dialled;
     const struct assay_noise_keypair *own; /* Borrowed while it lives. */
     const struct assay_key *expected;      /* Copied; NULL: anybody. */
@@ -128,6 +129,12 @@ void node_peer_stats(const struct node_peer *peer,
 const struct node_endpoint *node_peer_at(const struct node_peer *peer);
 const struct node_net_origin *node_peer_origin(const struct node_peer *peer);
 uint64_t node_peer_since_ms(const struct node_peer *peer);
+
+/* When its last message came. */
+uint64_t node_peer_heard_ms(const struct node_peer *peer);
+
+/* Why it is over, from when over is called. */
+enum store_peer_reason node_peer_reason(const struct node_peer *peer);
 
 /* The key that it has proven; NULL before. */
 const struct assay_key *node_peer_key(const struct node_peer *peer);

@@ -34,14 +34,19 @@ static void on_broken(struct node_peer *peer)
 
     (void)snprintf(why, sizeof(why), "channel: %s",
                    rule != NULL ? rule : assay_err_phrase(err));
-    node_peer_tell_over(peer, why, err != ASSAY_E_TRUNCATED);
+    node_peer_tell_over(peer,
+                        peer->state == NODE_PEER_HANDSHAKE
+                            ? STORE_PEER_WRONG_NODE
+                            : STORE_PEER_LOST,
+                        why, err != ASSAY_E_TRUNCATED);
     node_peer_end(peer);
 }
 
 /* The peer will say nothing more. */
 static void on_end(struct node_peer *peer)
 {
-    node_peer_tell_over(peer, "the peer closed the connection", false);
+    node_peer_tell_over(peer, STORE_PEER_LEFT, "the peer closed the connection",
+                        false);
     if (peer->state == NODE_PEER_DRAINING || peer->session == NULL) {
         node_peer_end(peer);
         return;
@@ -69,6 +74,7 @@ static void take_message(struct node_peer *peer, struct assay_bytes message)
     if (peer->state != NODE_PEER_OPEN) {
         return; /* It is late: nobody listens any more. */
     }
+    peer->heard_ms = node_clock_ms();
     view = peer->hooks->view_begin(peer->context);
     if (view == NULL) {
         node_peer_cut(peer, "the ledger cannot be read");
@@ -132,20 +138,18 @@ void node_peer_take_input(struct node_peer *peer)
     }
 }
 
-static void on_alloc(uv_handle_t *handle, size_t size, uv_buf_t *buffer)
+uv_buf_t node_peer_room(void *context)
 {
-    struct node_peer *peer = handle->data;
+    struct node_peer *peer = context;
 
-    (void)size;
-    *buffer = uv_buf_init((char *)peer->in + peer->in_len,
-                          (unsigned)(sizeof(peer->in) - peer->in_len));
+    return uv_buf_init((char *)peer->in + peer->in_len,
+                       (unsigned)(sizeof(peer->in) - peer->in_len));
 }
 
-static void on_read(uv_stream_t *stream, ssize_t len, const uv_buf_t *buffer)
+void node_peer_on_read(void *context, ssize_t len)
 {
-    struct node_peer *peer = stream->data;
+    struct node_peer *peer = context;
 
-    (void)buffer;
     if (len >= 0) {
         peer->in_len += (size_t)len;
     } else {
@@ -153,7 +157,7 @@ static void on_read(uv_stream_t *stream, ssize_t len, const uv_buf_t *buffer)
     }
     if (len < 0 || peer->in_len == sizeof(peer->in)) {
         peer->is_reading = false;
-        (void)uv_read_stop(stream);
+        (void)peer->wire->kind->set_reading(peer->wire, false);
     }
     peer->hooks->soon(peer->context);
 }
@@ -165,7 +169,7 @@ static void on_read_end(struct node_peer *peer)
         bool is_clean =
             peer->read_end == UV_EOF && assay_channel_eof(peer->channel);
 
-        node_peer_tell_over(peer,
+        node_peer_tell_over(peer, is_clean ? STORE_PEER_LEFT : STORE_PEER_LOST,
                             is_clean ? "the peer closed the connection"
                                      : uv_strerror(peer->read_end),
                             false);
@@ -188,10 +192,7 @@ void node_peer_steer(struct node_peer *peer)
         return;
     }
     peer->is_reading = wants;
-    if (!wants) {
-        (void)uv_read_stop((uv_stream_t *)peer->tcp);
-    } else if (uv_read_start((uv_stream_t *)peer->tcp, on_alloc, on_read) !=
-               0) {
+    if (peer->wire->kind->set_reading(peer->wire, wants) != 0) {
         node_peer_cut(peer, "the socket cannot be read");
     }
 }

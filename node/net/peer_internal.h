@@ -13,10 +13,8 @@ struct node_peer {
     const struct node_peer_hooks *hooks;
     void *context;
     const bool *is_paused;
-    uv_tcp_t *tcp;
+    struct node_wire *wire; /* NULL when it is closed. */
     uv_timer_t timer;
-    uv_write_t write;
-    uv_shutdown_t shutdown;
     enum node_peer_state state;
     bool is_dialled;
     bool is_reading;
@@ -27,7 +25,9 @@ struct node_peer {
     bool has_ended; /* Our last word was sealed. */
     bool has_told;  /* There is news for the owner since the last wake. */
     size_t open_handles;
+    enum store_peer_reason reason;
     uint64_t since_ms;
+    uint64_t heard_ms;
     uint64_t limit_ms; /* When the handshake, or the end, must be done. */
     uint64_t rest_ms;  /* It is not read before. */
     uint64_t armed_ms; /* What the timer is set to. */
@@ -57,7 +57,14 @@ void node_peer_take_input(struct node_peer *peer);
 /* Reads the socket exactly while there is room for what comes. */
 void node_peer_steer(struct node_peer *peer);
 
+/* Hooks of the wire. */
+uv_buf_t node_peer_room(void *context);
+void node_peer_on_read(void *context, ssize_t len);
+
 /* --- peer_out.c */
+
+/* A hook of the wire. */
+void node_peer_on_written(void *context, int status);
 
 /* What the handshake has to say. */
 void node_peer_pull_handshake(struct node_peer *peer);
@@ -71,8 +78,8 @@ void node_peer_flush(struct node_peer *peer);
 void node_peer_end(struct node_peer *peer);
 
 /* Tells the owner, once, that this peer is over. */
-void node_peer_tell_over(struct node_peer *peer, const char *why,
-                         bool is_fault);
+void node_peer_tell_over(struct node_peer *peer, enum store_peer_reason reason,
+                         const char *why, bool is_fault);
 
 /* The session has ended: what is left is written, within a while. */
 void node_peer_begin_to_close(struct node_peer *peer);

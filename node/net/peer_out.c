@@ -14,15 +14,9 @@ void node_peer_pull_handshake(struct node_peer *peer)
     }
 }
 
-static void on_shutdown(uv_shutdown_t *request, int status)
+void node_peer_on_written(void *context, int status)
 {
-    (void)request; /* Reading tells when the other side closes. */
-    (void)status;
-}
-
-static void on_written(uv_write_t *request, int status)
-{
-    struct node_peer *peer = request->data;
+    struct node_peer *peer = context;
 
     peer->is_writing = false;
     peer->out_len = 0;
@@ -30,7 +24,8 @@ static void on_written(uv_write_t *request, int status)
         return;
     }
     if (status != 0) {
-        node_peer_cut(peer, uv_strerror(status));
+        node_peer_tell_over(peer, STORE_PEER_LOST, uv_strerror(status), false);
+        node_peer_end(peer);
         return;
     }
     peer->hooks->soon(peer->context);
@@ -93,8 +88,7 @@ static void fill_end(struct node_peer *peer)
 static void begin_to_drain(struct node_peer *peer)
 {
     peer->state = NODE_PEER_DRAINING;
-    if (uv_shutdown(&peer->shutdown, (uv_stream_t *)peer->tcp, on_shutdown) !=
-        0) {
+    if (peer->wire->kind->shutdown(peer->wire) != 0) {
         node_peer_end(peer);
     }
 }
@@ -115,9 +109,7 @@ void node_peer_flush(struct node_peer *peer)
             uv_buf_init((char *)peer->out, (unsigned)peer->out_len);
 
         peer->is_writing = true;
-        peer->write.data = peer;
-        if (uv_write(&peer->write, (uv_stream_t *)peer->tcp, &buffer, 1,
-                     on_written) != 0) {
+        if (peer->wire->kind->write(peer->wire, buffer) != 0) {
             peer->is_writing = false;
             node_peer_cut(peer, "the socket cannot be written");
         }

@@ -15,10 +15,12 @@ void node_peer_end(struct node_peer *peer)
     }
 }
 
-void node_peer_tell_over(struct node_peer *peer, const char *why, bool is_fault)
+void node_peer_tell_over(struct node_peer *peer, enum store_peer_reason reason,
+                         const char *why, bool is_fault)
 {
     if (!peer->is_over) {
         peer->is_over = true;
+        peer->reason = reason;
         peer->has_told = true;
         peer->hooks->over(peer->context, why, is_fault);
     }
@@ -27,7 +29,7 @@ void node_peer_tell_over(struct node_peer *peer, const char *why, bool is_fault)
 void node_peer_cut(struct node_peer *peer, const char *why)
 {
     if (!peer->is_cut) {
-        node_peer_tell_over(peer, why, false);
+        node_peer_tell_over(peer, STORE_PEER_DROPPED, why, false);
         node_peer_end(peer);
     }
 }
@@ -63,6 +65,18 @@ static void write_why(const struct node_peer *peer,
         (int)text.len, text.len == 0 ? "" : (const char *)text.data);
 }
 
+static enum store_peer_reason reason_of(const struct assay_session_event *event)
+{
+    if (event->close.code == ASSAY_CLOSE_TIMEOUT) {
+        return STORE_PEER_LOST;
+    }
+    if (!event->by_peer) {
+        return STORE_PEER_DROPPED;
+    }
+    return event->close.code == ASSAY_CLOSE_REFUSED ? STORE_PEER_REFUSED
+                                                    : STORE_PEER_LEFT;
+}
+
 static void on_session_closed(struct node_peer *peer,
                               const struct assay_session_event *event)
 {
@@ -72,7 +86,7 @@ static void on_session_closed(struct node_peer *peer,
                     event->close.code != ASSAY_CLOSE_INTERNAL;
 
     write_why(peer, event, why);
-    node_peer_tell_over(peer, why, is_fault);
+    node_peer_tell_over(peer, reason_of(event), why, is_fault);
     node_peer_begin_to_close(peer);
 }
 

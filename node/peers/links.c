@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "links.h"
 
-#include "../net/dial.h"
+#include "../net/reach.h"
 #include "../process/clock.h"
 #include "protocol/check.h"
 #include "protocol/session/session_bucket.h"
@@ -30,7 +30,7 @@ struct own_link {
     struct assay_blob_view blobs;
     struct own_link *next;
     struct own_link *next_due; /* NULL: it has nothing to do. */
-    struct node_dial *dial;    /* While dialling. */
+    struct node_reach *dial;   /* While dialling. */
     enum node_link_state told; /* As the last event said. */
     bool is_compared;          /* Frontiers were compared once. */
 };
@@ -39,7 +39,7 @@ struct node_links {
     const struct node_given *given;
     struct store_sync_view *view; /* Lent to the peer that is awake. */
     struct node_costs *costs;
-    struct node_resolver *resolver;
+    struct node_reacher reacher;
     uint8_t nonce[ASSAY_HELLO_NONCE_SIZE];
     struct assay_follows follows;
     bool is_paused;
@@ -99,8 +99,10 @@ static void set_state(struct own_link *link, enum node_link_state state)
     make_due(link);
 }
 
-static void end(struct own_link *link, const char *why)
+static void end(struct own_link *link, enum store_peer_reason reason,
+                const char *why)
 {
+    link->shown.reason = reason;
     (void)snprintf(link->shown.why, sizeof(link->shown.why), "%s", why);
     set_state(link, NODE_LINK_OVER);
 }
@@ -179,7 +181,7 @@ static void on_over(void *context, const char *why, bool is_fault)
     node_link_log(&link->shown, is_fault ? NODE_LOG_WARN : NODE_LOG_INFO,
                   "peer-closed", why);
     add_stats(&link->links->ended, link);
-    end(link, why);
+    end(link, node_peer_reason(link->shown.peer), why);
 }
 
 static void on_gone(void *context)
@@ -223,12 +225,12 @@ static struct own_link *add_link(struct node_links *links,
 }
 
 /* Begins to speak over a connection; false without memory. */
-static bool begin(struct own_link *link, uv_tcp_t *tcp)
+static bool begin(struct own_link *link, struct node_wire *wire)
 {
     const struct node_links *links = link->links;
     struct node_peer_config config = {
         .loop = links->given->loop,
-        .tcp = tcp,
+        .wire = wire,
         .is_dialled = link->shown.purpose != NODE_FROM_OUTSIDE,
         .own = &links->given->key->pair,
         .expected = link->shown.node,
@@ -239,7 +241,7 @@ static bool begin(struct own_link *link, uv_tcp_t *tcp)
         .context = link};
 
     if (node_peer_new(&config, &link->shown.peer) != ASSAY_OK) {
-        node_net_close(tcp);
+        node_wire_close(wire);
         return false;
     }
     link->told = NODE_LINK_HANDSHAKE;
@@ -248,20 +250,21 @@ static bool begin(struct own_link *link, uv_tcp_t *tcp)
     return true;
 }
 
-void node_links_accept(struct node_links *links, uv_tcp_t *tcp)
+void node_links_accept(struct node_links *links, struct node_wire *wire)
 {
     struct own_link *link = add_link(links, NODE_FROM_OUTSIDE);
 
     if (link == NULL) {
-        node_net_close(tcp);
-    } else if (begin(link, tcp)) {
-        link->shown.address.at = *node_peer_at(link->shown.peer);
+        node_wire_close(wire);
+    } else if (begin(link, wire)) {
+        link->shown.address.at = wire->at;
+        link->shown.address.way = wire->is_web ? NODE_BY_HTTP : NODE_BY_TCP;
     } else {
-        end(link, "out of memory");
+        end(link, STORE_PEER_DROPPED, "out of memory");
     }
 }
 
-static void fail(struct own_link *link, const char *why)
+static void fail(struct own_link *link, const struct node_failure *failure)
 {
     struct node_log_line line;
     char text[NODE_ADDRESS_TEXT_MAX];
@@ -270,20 +273,23 @@ static void fail(struct own_link *link, const char *why)
     node_log_begin(&line, link->links->given->log, NODE_LOG_INFO,
                    "dial-failed");
     node_log_text(&line, "peer", text);
-    node_log_text(&line, "reason", why);
+    node_log_text(&line, "reason", failure->text);
     node_log_end(&line);
-    end(link, why);
+    end(link, failure->reason, failure->text);
 }
 
-static void on_dialled(void *context, uv_tcp_t *tcp, const char *why)
+static void on_dialled(void *context, struct node_wire *wire,
+                       const struct node_failure *failure)
 {
+    static const struct node_failure no_memory = {STORE_PEER_DROPPED,
+                                                  "out of memory"};
     struct own_link *link = context;
 
     link->dial = NULL;
-    if (tcp == NULL) {
-        fail(link, why);
-    } else if (!begin(link, tcp)) {
-        fail(link, "out of memory");
+    if (wire == NULL) {
+        fail(link, failure);
+    } else if (!begin(link, wire)) {
+        fail(link, &no_memory);
     }
 }
 
@@ -315,10 +321,9 @@ bool node_links_dial(struct node_links *links,
     }
     link->shown.address = *address;
     link->shown.node = &link->shown.address.node;
-    if (!may ||
-        node_dial_start(links->given->loop, links->resolver, &address->at,
-                        on_dialled, link, &link->dial) != ASSAY_OK) {
-        end(link, "too many connection attempts at once");
+    if (!may || node_reach_start(&links->reacher, address, on_dialled, link,
+                                 &link->dial) != ASSAY_OK) {
+        end(link, STORE_PEER_DROPPED, "too many connection attempts at once");
     }
     return true;
 }
@@ -342,14 +347,17 @@ static void on_hello(struct own_link *link, const struct assay_hello *hello)
     set_state(link, NODE_LINK_OPEN);
 }
 
-static void on_synced(struct own_link *link, bool is_equal)
+static void on_synced(struct own_link *link,
+                      const struct assay_session_event *said)
 {
+    const bool is_equal = said->is_equal;
     bool is_news = !link->is_compared || is_equal != link->shown.is_in_step;
 
     node_link_log(&link->shown, is_news ? NODE_LOG_INFO : NODE_LOG_DEBUG,
                   is_equal ? "peer-in-step" : "peer-differs", NULL);
     link->is_compared = true;
     link->shown.is_in_step = is_equal;
+    link->shown.shares_no_team = said->shares_no_team;
 }
 
 static void wake(struct node_links *links, struct own_link *link)
@@ -363,7 +371,7 @@ static void wake(struct node_links *links, struct own_link *link)
         if (said->list[i].type == ASSAY_SESSION_HELLO) {
             on_hello(link, &said->list[i].hello);
         } else if (said->list[i].type == ASSAY_SESSION_SYNCED) {
-            on_synced(link, said->list[i].is_equal);
+            on_synced(link, &said->list[i]);
         }
     }
 }
@@ -457,13 +465,14 @@ enum assay_err node_links_new(const struct node_given *given,
     enum assay_err err = ASSAY_E_NOMEM;
 
     if (links != NULL) {
-        err = node_resolver_new(given->loop, &links->resolver);
+        err = node_resolver_new(given->loop, &links->reacher.resolver);
     }
     if (err != ASSAY_OK) {
         free(links);
         return err;
     }
     links->given = given;
+    links->reacher.loop = given->loop;
     links->costs = costs;
     node_random(links->nonce, sizeof(links->nonce));
     assay_session_bucket_init(&links->lines, STRANGERS_LINES_RATE,
@@ -476,7 +485,8 @@ void node_links_free(struct node_links *links)
 {
     if (links != NULL) {
         ASSAY_CHECK(links->first == NULL);
-        node_resolver_free(links->resolver);
+        node_resolver_free(links->reacher.resolver);
+        node_authorities_clear(&links->reacher.authorities);
         free(links);
     }
 }
@@ -596,12 +606,21 @@ void node_link_close(struct node_link *link, enum assay_close_code code,
     struct own_link *closed = own(link);
 
     if (closed->dial != NULL) {
-        node_dial_cancel(closed->dial);
+        node_reach_cancel(closed->dial);
         closed->dial = NULL;
-        end(closed, text);
+        end(closed, STORE_PEER_DROPPED, text);
     } else if (link->peer != NULL) {
         node_peer_close(link->peer, code, text);
     }
+}
+
+uint64_t node_link_heard_s(const struct node_link *link)
+{
+    const uint64_t silent_ms =
+        link->peer == NULL ? 0
+                           : node_clock_ms() - node_peer_heard_ms(link->peer);
+
+    return node_clock_wall_s() - silent_ms / 1000;
 }
 
 void node_link_set_neighbour(struct node_link *link, bool is_neighbour)
@@ -645,6 +664,9 @@ void node_link_log(struct node_link *link, enum node_log_level level,
     }
     node_endpoint_format(node_peer_at(link->peer), text);
     node_log_text(&line, "at", text);
+    if (link->address.way != NODE_BY_TCP) {
+        node_log_text(&line, "by", "websocket");
+    }
     if (key != NULL) {
         char node[ASSAY_ID_TEXT_MAX];
 

@@ -71,9 +71,11 @@ struct node_link {
     struct node_address address;  /* As it was dialled, or as it is seen. */
     const struct assay_key *node; /* In address; NULL: not known yet. */
     bool is_in_step; /* Nothing differed when frontiers were last compared. */
+    bool shares_no_team;            /* Then no team was followed by both. */
     struct store_shown_pages pages; /* Its audience is for records, too. */
     char agent[ASSAY_HELLO_AGENT_MAX + 1];
-    char why[NODE_PEER_WHY_MAX]; /* Why it is over. */
+    enum store_peer_reason reason; /* Why it is over, and in words. */
+    char why[NODE_PEER_WHY_MAX];
 
     bool is_listed;   /* neighbours.c: the operator has listed the node. */
     uint64_t sync_ms; /* waits.c: until when a sync needs the link. UINT64_MAX
@@ -129,7 +131,7 @@ bool node_links_dial(struct node_links *links,
                      enum node_purpose purpose);
 
 /* Takes over a connection from outside. */
-void node_links_accept(struct node_links *links, uv_tcp_t *tcp);
+void node_links_accept(struct node_links *links, struct node_wire *wire);
 
 /* While paused, no records are read. */
 void node_links_pause(struct node_links *links, bool is_paused);
@@ -159,6 +161,9 @@ bool node_links_may_log(struct node_links *links);
 
 void node_link_close(struct node_link *link, enum assay_close_code code,
                      const char *text);
+
+/* When the last message came, in seconds since 1970. */
+uint64_t node_link_heard_s(const struct node_link *link);
 
 /* Makes an open link a neighbour, or no longer one. */
 void node_link_set_neighbour(struct node_link *link, bool is_neighbour);

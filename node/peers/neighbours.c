@@ -378,6 +378,18 @@ node_neighbours_kept_at(const struct node_neighbours *neighbours, size_t index)
                                           : NULL;
 }
 
+bool node_neighbours_is_kept(const struct node_neighbours *neighbours,
+                             const struct assay_key *node)
+{
+    const struct node_address *kept = NULL;
+    size_t index = 0;
+
+    do {
+        kept = node_neighbours_kept_at(neighbours, index++);
+    } while (kept != NULL && !assay_key_equal(&kept->node, node));
+    return kept != NULL;
+}
+
 /* --- Connections from outside */
 
 /* Which link is closed first to make room: one without a proven key, then the
@@ -464,29 +476,18 @@ static void log_refused(struct node_neighbours *neighbours,
 }
 
 void node_neighbours_accept(struct node_neighbours *neighbours,
-                            uv_stream_t *server)
+                            struct node_wire *wire)
 {
-    uv_tcp_t *tcp = node_net_accept(neighbours->given->loop, server);
-    struct node_endpoint at;
-    struct node_net_origin origin;
-    const char *limit = NULL;
+    const char *limit = limit_of(neighbours, &wire->origin);
 
-    if (tcp == NULL) {
-        return;
-    }
-    if (!node_net_peer(tcp, &at, &origin)) {
-        node_net_close(tcp); /* The other side has cut it. */
-        return;
-    }
-    limit = limit_of(neighbours, &origin);
     if (limit != NULL) {
         neighbours->turned_away++;
-        log_refused(neighbours, &at, limit);
-        node_net_close(tcp);
+        log_refused(neighbours, &wire->at, limit);
+        node_wire_close(wire);
         return;
     }
     neighbours->accepted++;
-    node_links_accept(neighbours->links, tcp);
+    node_links_accept(neighbours->links, wire);
 }
 
 /* --- Its life */

@@ -42,7 +42,7 @@ ASSAY_MUST_CHECK
 enum assay_err node_neighbours_remove(struct node_neighbours *neighbours,
                                       const struct assay_key *node);
 void node_neighbours_accept(struct node_neighbours *neighbours,
-                            uv_stream_t *server);
+                            struct node_wire *wire);
 
 /* What happens on links. A node that has proven its key and may not connect is
  * refused. */
@@ -62,6 +62,9 @@ uint64_t node_neighbours_work(struct node_neighbours *neighbours);
 /* The peers that the operator has listed; NULL behind the last. */
 const struct node_address *
 node_neighbours_kept_at(const struct node_neighbours *neighbours, size_t index);
+
+bool node_neighbours_is_kept(const struct node_neighbours *neighbours,
+                             const struct assay_key *node);
 
 void node_neighbours_count(const struct node_neighbours *neighbours,
                            struct node_neighbours_counts *counts_out);

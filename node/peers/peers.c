@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "peers_internal.h"
 
+#include "../net/web_wire.h"
 #include "../process/clock.h"
 #include "protocol/check.h"
 
@@ -12,6 +13,7 @@
 static void on_changed(const struct node_peers *peers, struct node_link *link,
                        enum node_link_state before)
 {
+    node_states_note(peers->states, link, before);
     switch (link->state) {
     case NODE_LINK_DIALLING:
     case NODE_LINK_HANDSHAKE:
@@ -54,6 +56,7 @@ static void on_said(const struct node_peers *peers, struct node_link *link,
     }
     node_records_said(peers->records, link, said);
     if (said->type == ASSAY_SESSION_SYNCED) {
+        node_states_note(peers->states, link, link->state);
         node_waits_synced(peers->waits, link,
                           said->is_equal ? NULL : "the records still differ");
     } else if (said->type == ASSAY_SESSION_BLOB) {
@@ -98,7 +101,7 @@ static void work(struct node_peers *peers)
     bool are_captures_idle = node_captures_are_idle(peers->captures);
     const uint64_t others_ms[] = {
         node_neighbours_work(peers->neighbours),
-        node_records_work(peers->records),
+        node_records_work(peers->records), node_states_work(peers->states),
         node_waits_work(peers->waits, are_captures_idle)};
 
     for (size_t i = 0; i < sizeof(others_ms) / sizeof(others_ms[0]); i++) {
@@ -163,6 +166,10 @@ static enum assay_err open_all(struct node_peers *peers)
     if (err == ASSAY_OK) {
         err = node_waits_new(given, peers->links, &peers->waits);
     }
+    if (err == ASSAY_OK) {
+        err = node_states_new(given, peers->links, peers->neighbours,
+                              &peers->states);
+    }
     return err == ASSAY_OK ? node_captured_new(peers) : err;
 }
 
@@ -201,7 +208,30 @@ void node_peers_configure(struct node_peers *peers)
 
 void node_peers_accept(struct node_peers *peers, uv_stream_t *server)
 {
-    node_neighbours_accept(peers->neighbours, server);
+    uv_tcp_t *tcp = node_net_accept(peers->with.given.loop, server);
+    struct node_wire *wire = tcp == NULL ? NULL : node_wire_of_tcp(tcp);
+
+    if (wire != NULL && wire->at.port == 0) {
+        node_wire_close(wire); /* The other side has cut it. */
+    } else if (wire != NULL) {
+        node_neighbours_accept(peers->neighbours, wire);
+    }
+}
+
+void node_peers_accept_web(struct node_peers *peers, int fd,
+                           const struct node_network *from)
+{
+    struct node_socket socket = {.fd = fd};
+    struct node_wire *wire =
+        node_web_wire_new(peers->with.given.loop, &socket, false);
+    struct sockaddr_in6 address = {.sin6_family = AF_INET6};
+
+    if (wire != NULL) {
+        memcpy(&address.sin6_addr, from->bytes, sizeof(address.sin6_addr));
+        node_net_endpoint((struct sockaddr *)&address, &wire->at);
+        node_net_origin((struct sockaddr *)&address, &wire->origin);
+        node_neighbours_accept(peers->neighbours, wire);
+    }
 }
 
 enum assay_err node_peers_add(struct node_peers *peers,
@@ -261,6 +291,7 @@ void node_peers_free(struct node_peers *peers)
 {
     if (peers != NULL) {
         node_captures_free(peers->captures);
+        node_states_free(peers->states);
         node_waits_free(peers->waits);
         node_neighbours_free(peers->neighbours);
         node_records_free(peers->records);

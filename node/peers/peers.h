@@ -43,6 +43,10 @@ void node_peers_configure(struct node_peers *peers);
 /* Takes a connection that waits at a server, or refuses it. */
 void node_peers_accept(struct node_peers *peers, uv_stream_t *server);
 
+/* The same for a socket on which the HTTP server has opened a WebSocket. */
+void node_peers_accept_web(struct node_peers *peers, int fd,
+                           const struct node_network *from);
+
 /* Stays connected with a node, until it is removed. ASSAY_E_EXISTS;
  * ASSAY_E_LIMIT: too many; ASSAY_E_PEER: it has this node's own key. */
 ASSAY_MUST_CHECK

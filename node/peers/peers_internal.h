@@ -10,6 +10,7 @@
 #include "neighbours.h"
 #include "peers.h"
 #include "records.h"
+#include "states.h"
 
 struct node_peers {
     struct node_peers_config with;
@@ -21,10 +22,12 @@ struct node_peers {
     struct node_neighbours *neighbours;
     struct node_records *records;
     struct node_waits *waits;
+    struct node_states *states;
     struct node_captures *captures;
     bool is_stopping;
     void (*done)(void *context);
-    char text[NODE_ENDPOINT_TEXT_MAX]; /* Lent by node_peers_at. */
+    char text[NODE_PLACE_TEXT_MAX]; /* Both are lent by node_peers_at. */
+    struct store_peer_state state;
 };
 
 /* ASSAY_E_NOMEM. */

@@ -67,17 +67,6 @@ void node_peers_measure(const struct node_peers *peers,
     values->blob_bytes_out = sums.blob_bytes_out;
 }
 
-static bool is_kept(const struct node_peers *peers, const struct assay_key *key)
-{
-    const struct node_address *kept = NULL;
-    size_t index = 0;
-
-    do {
-        kept = node_neighbours_kept_at(peers->neighbours, index++);
-    } while (kept != NULL && !assay_key_equal(&kept->node, key));
-    return kept != NULL;
-}
-
 static void show_link(struct node_peers *peers, const struct node_link *link,
                       struct assay_control_peer *peer)
 {
@@ -90,13 +79,18 @@ static void show_link(struct node_peers *peers, const struct node_link *link,
     struct assay_session_stats stats;
 
     node_peer_stats(link->peer, &stats);
-    node_endpoint_format(&link->address.at, peers->text);
+    if (link->purpose == NODE_FROM_OUTSIDE) {
+        node_endpoint_format(&link->address.at, peers->text);
+    } else {
+        node_address_format_place(&link->address, peers->text);
+    }
     *peer = (struct assay_control_peer){
         .state = states[link->state],
         .has_key = key != NULL,
         .at = assay_bytes_of(peers->text),
         .is_dialled = link->purpose != NODE_FROM_OUTSIDE,
-        .is_static = key != NULL && is_kept(peers, key),
+        .is_static =
+            key != NULL && node_neighbours_is_kept(peers->neighbours, key),
         .is_synced = link->is_in_step,
         .connected_s =
             (node_clock_ms() - node_peer_since_ms(link->peer)) / 1000,
@@ -105,7 +99,11 @@ static void show_link(struct node_peers *peers, const struct node_link *link,
         .bytes_in = stats.bytes_in,
         .bytes_out = stats.bytes_out,
         .score = stats.score,
-        .agent = assay_bytes_of(link->agent)};
+        .agent = assay_bytes_of(link->agent),
+        .shares_no_team = link->shares_no_team};
+    if (link->state >= NODE_LINK_OPEN) {
+        peer->heard_s = node_link_heard_s(link);
+    }
     if (key != NULL) {
         peer->node = *key;
     }
@@ -125,7 +123,8 @@ static bool show_away(struct node_peers *peers, size_t index,
         if (!is_away || index-- > 0) {
             continue;
         }
-        node_endpoint_format(&kept->at, peers->text);
+        node_address_format_place(kept, peers->text);
+        peers->state = node_states_get(peers->states, &kept->node);
         *peer = (struct assay_control_peer){
             .state = link == NULL ? ASSAY_CONTROL_PEER_AWAY
                                   : ASSAY_CONTROL_PEER_DIALLING,
@@ -133,7 +132,13 @@ static bool show_away(struct node_peers *peers, size_t index,
             .node = kept->node,
             .at = assay_bytes_of(peers->text),
             .is_dialled = true,
-            .is_static = true};
+            .is_static = true,
+            .heard_s = peers->state.heard_s,
+            .reason =
+                assay_bytes_of(store_peer_reason_word(peers->state.reason)),
+            .why = peers->state.text[0] == '\0'
+                       ? ASSAY_BYTES_NONE
+                       : assay_bytes_of(peers->state.text)};
         return true;
     }
     return false;

@@ -88,6 +88,7 @@ static void end(struct node_waits *waits, struct wait *wait,
     progress->bytes_in = stats.bytes_in;
     progress->bytes_out = stats.bytes_out;
     progress->is_synced = why == NULL;
+    progress->shares_no_team = link != NULL && link->shares_no_team;
     wait->state = ENDED;
     result->why = why;
     result->are_all_synced = why == NULL && !wait->has_failed;
@@ -189,8 +190,11 @@ void node_waits_over(struct node_waits *waits, const struct node_link *link,
         return;
     }
     for (size_t i = 0; i < NODE_WAITS_MAX; i++) {
-        waits->list[i].result.is_unreached |=
-            before == NODE_LINK_DIALLING && is_for(&waits->list[i], link->node);
+        if (before == NODE_LINK_DIALLING &&
+            is_for(&waits->list[i], link->node)) {
+            waits->list[i].result.is_unreached = true;
+            waits->list[i].result.reason = link->reason;
+        }
     }
     node_waits_synced(waits, link, link->why);
 }
@@ -347,7 +351,9 @@ const char *node_sync_why(const struct node_sync_result *result,
     if (result->why == NULL) {
         return "not all peers are in step";
     }
-    if (!result->is_unreached) {
+    if (!result->is_unreached ||
+        (result->reason != STORE_PEER_UNREACHABLE &&
+         result->reason != STORE_PEER_NAME_NOT_FOUND)) {
         return result->why;
     }
     (void)snprintf(out, NODE_SYNC_WHY_MAX,

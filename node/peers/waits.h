@@ -32,7 +32,8 @@ struct node_sync_result {
     bool is_last;        /* No further result follows for the client. */
     bool are_all_synced; /* Of the last: with all nodes. */
     bool is_unreached;   /* The node could not be connected with. */
-    const char *why;     /* What went wrong; NULL: nothing. */
+    enum store_peer_reason reason; /* Why not. */
+    const char *why;               /* What went wrong; NULL: nothing. */
     struct assay_control_progress progress;
 };
 

@@ -5,10 +5,11 @@
 
 #include <stdlib.h>
 
-/* Lies on its caller's stack. */
+/* Lies on its caller's stack, unless it was posted. */
 struct loop_call {
     node_loop_call_fn run;
     void *context;
+    bool is_posted;
     bool is_done;
     struct loop_call *next;
 };
@@ -21,18 +22,42 @@ struct node_loop_calls {
     bool is_refusing;
 };
 
+/* Empties the list, under the lock. */
+static void run_all(struct node_loop_calls *loop_calls)
+{
+    while (loop_calls->first != NULL) {
+        struct loop_call *call = loop_calls->first;
+
+        loop_calls->first = call->next;
+        if (call->is_posted) {
+            call->run(call->context);
+            free(call);
+        } else if (!loop_calls->is_refusing) {
+            call->run(call->context);
+            call->is_done = true;
+        }
+    }
+    uv_cond_broadcast(&loop_calls->changed);
+}
+
 static void on_wake(uv_async_t *wake)
 {
     struct node_loop_calls *loop_calls = wake->data;
 
     uv_mutex_lock(&loop_calls->lock);
-    for (; loop_calls->first != NULL;
-         loop_calls->first = loop_calls->first->next) {
-        loop_calls->first->run(loop_calls->first->context);
-        loop_calls->first->is_done = true;
-    }
-    uv_cond_broadcast(&loop_calls->changed);
+    run_all(loop_calls);
     uv_mutex_unlock(&loop_calls->lock);
+}
+
+/* Under the lock. */
+static bool add(struct node_loop_calls *loop_calls, struct loop_call *call)
+{
+    if (!loop_calls->is_refusing) {
+        call->next = loop_calls->first;
+        loop_calls->first = call;
+        (void)uv_async_send(&loop_calls->wake);
+    }
+    return !loop_calls->is_refusing;
 }
 
 static void on_closed(uv_handle_t *wake)
@@ -65,11 +90,7 @@ bool node_loop_calls_run(struct node_loop_calls *loop_calls,
     struct loop_call loop_call = {.run = run, .context = context};
 
     uv_mutex_lock(&loop_calls->lock);
-    if (!loop_calls->is_refusing) {
-        loop_call.next = loop_calls->first;
-        loop_calls->first = &loop_call;
-        (void)uv_async_send(&loop_calls->wake);
-    }
+    (void)add(loop_calls, &loop_call);
     while (!loop_call.is_done && !loop_calls->is_refusing) {
         uv_cond_wait(&loop_calls->changed, &loop_calls->lock);
     }
@@ -77,13 +98,31 @@ bool node_loop_calls_run(struct node_loop_calls *loop_calls,
     return loop_call.is_done;
 }
 
+bool node_loop_calls_post(struct node_loop_calls *loop_calls,
+                          node_loop_call_fn run, void *context)
+{
+    struct loop_call *call = malloc(sizeof(*call));
+
+    if (call == NULL) {
+        return false;
+    }
+    *call =
+        (struct loop_call){.run = run, .context = context, .is_posted = true};
+    uv_mutex_lock(&loop_calls->lock);
+    const bool is_added = add(loop_calls, call);
+    uv_mutex_unlock(&loop_calls->lock);
+    if (!is_added) {
+        free(call);
+    }
+    return is_added;
+}
+
 void node_loop_calls_refuse(struct node_loop_calls *loop_calls)
 {
     if (loop_calls != NULL) {
         uv_mutex_lock(&loop_calls->lock);
         loop_calls->is_refusing = true;
-        loop_calls->first = NULL;
-        uv_cond_broadcast(&loop_calls->changed);
+        run_all(loop_calls);
         uv_mutex_unlock(&loop_calls->lock);
     }
 }

@@ -7,6 +7,10 @@
 #define RECORD_FIELDS 4
 #define PROGRESS_FIELDS 6
 
+/* Those behind them, which an older node leaves out. */
+#define PEER_FIELDS_ADDED 4
+#define PROGRESS_FIELDS_ADDED 1
+
 /* Fields that a message may have, those of later versions among them. */
 #define FIELDS_MAX 64
 
@@ -156,6 +160,26 @@ static size_t read_fields(struct assay_cbor_reader *reader,
     }
 }
 
+/* Reads the added fields if so many are left; returns how many it read. */
+static size_t read_added(struct assay_cbor_reader *reader, size_t left,
+                         struct assay_control *control)
+{
+    if (control->type == ASSAY_CONTROL_PEER && left >= PEER_FIELDS_ADDED) {
+        control->as.peer.heard_s = assay_cbor_read_uint(reader);
+        control->as.peer.shares_no_team = assay_cbor_read_bool(reader);
+        control->as.peer.reason = read_text(reader);
+        control->as.peer.why =
+            assay_cbor_read_bytes(reader, ASSAY_CONTROL_TEXT_MAX);
+        return PEER_FIELDS_ADDED;
+    }
+    if (control->type == ASSAY_CONTROL_PROGRESS &&
+        left >= PROGRESS_FIELDS_ADDED) {
+        control->as.progress.shares_no_team = assay_cbor_read_bool(reader);
+        return PROGRESS_FIELDS_ADDED;
+    }
+    return 0;
+}
+
 enum assay_err assay_control_read(struct assay_bytes bytes,
                                   struct assay_control *control_out,
                                   struct assay_fault *fault_out)
@@ -171,6 +195,8 @@ enum assay_err assay_control_read(struct assay_bytes bytes,
 
     if (count < known + 1) {
         assay_cbor_fail(&reader, ASSAY_E_MALFORMED, "a field is missing");
+    } else {
+        known += read_added(&reader, count - known - 1, &control);
     }
     for (size_t i = known + 1; i < count && reader.err == ASSAY_OK; i++) {
         (void)assay_cbor_skip(&reader);
@@ -234,6 +260,10 @@ static void write_peer(struct assay_cbor_writer *writer,
     assay_cbor_write_uint(writer, peer->bytes_out);
     assay_cbor_write_uint(writer, peer->score);
     assay_cbor_write_text(writer, peer->agent);
+    assay_cbor_write_uint(writer, peer->heard_s);
+    assay_cbor_write_bool(writer, peer->shares_no_team);
+    assay_cbor_write_text(writer, peer->reason);
+    assay_cbor_write_bytes(writer, peer->why);
 }
 
 static void write_record(struct assay_cbor_writer *writer,
@@ -255,6 +285,7 @@ static void write_progress(struct assay_cbor_writer *writer,
     assay_cbor_write_uint(writer, progress->records_out);
     assay_cbor_write_uint(writer, progress->bytes_in);
     assay_cbor_write_uint(writer, progress->bytes_out);
+    assay_cbor_write_bool(writer, progress->shares_no_team);
 }
 
 /* Begins an array: the type and so many fields. */
@@ -293,7 +324,7 @@ static void write_message(struct assay_cbor_writer *writer,
         write_status(writer, &control->as.status);
         break;
     case ASSAY_CONTROL_PEER:
-        begin(writer, control->type, PEER_FIELDS);
+        begin(writer, control->type, PEER_FIELDS + PEER_FIELDS_ADDED);
         write_peer(writer, &control->as.peer);
         break;
     case ASSAY_CONTROL_RECORD:
@@ -301,7 +332,7 @@ static void write_message(struct assay_cbor_writer *writer,
         write_record(writer, &control->as.record);
         break;
     case ASSAY_CONTROL_PROGRESS:
-        begin(writer, control->type, PROGRESS_FIELDS);
+        begin(writer, control->type, PROGRESS_FIELDS + PROGRESS_FIELDS_ADDED);
         write_progress(writer, &control->as.progress);
         break;
     case ASSAY_CONTROL_ROOM:

@@ -46,6 +46,11 @@
     "You follow no team yet, so no records come in. To follow one: assay "     \
     "trust add TEAM"
 
+/* The same where the two nodes follow different teams. */
+#define ASSAY_CONTROL_SHARES_NO_TEAM                                           \
+    "A peer has no team in common with you, so no records pass. To follow "    \
+    "one of its teams: assay trust add TEAM"
+
 /* Sockets that a status lists. */
 #define ASSAY_CONTROL_LISTEN_MAX 64
 
@@ -101,7 +106,7 @@ struct assay_control_peer {
     uint64_t state; /* enum assay_control_peer_state, or one not known. */
     bool has_key;
     struct assay_key node;
-    struct assay_bytes at; /* HOST:PORT; none where it is not known. */
+    struct assay_bytes at; /* HOST:PORT or a URL; none where it is not known. */
     bool is_dialled;
     bool is_static; /* It is to be kept connected. */
     bool is_synced; /* The last comparison found no difference. */
@@ -112,6 +117,11 @@ struct assay_control_peer {
     uint64_t bytes_out;
     uint64_t score;
     struct assay_bytes agent; /* What it says it is. */
+    /* An older node leaves zeros in these. */
+    uint64_t heard_s; /* When it was last heard; 0: never. */
+    bool shares_no_team;
+    struct assay_bytes reason; /* Why it is not connected, as one word. */
+    struct assay_bytes why;    /* The same as the log has it; any bytes. */
 };
 
 struct assay_control_record {
@@ -128,6 +138,7 @@ struct assay_control_progress {
     uint64_t records_out;
     uint64_t bytes_in;
     uint64_t bytes_out;
+    bool shares_no_team; /* An older node leaves it false. */
 };
 
 struct assay_control_failure {

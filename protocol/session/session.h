@@ -105,6 +105,7 @@ struct assay_session_event {
     struct assay_blob blob;
     struct assay_close close; /* Its text: as long as the session. */
     bool by_peer;
+    bool shares_no_team; /* Of SYNCED: no team is followed by both sides. */
 };
 
 /* What happened, in order. The caller's memory, overwritten by each call. */

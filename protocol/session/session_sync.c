@@ -99,8 +99,11 @@ static void end_exchange(struct session_call *call,
     }
     plan_next(session, state, brought_something);
     session->is_sync_wanted = false;
-    assay_session_event_add(call, ASSAY_SESSION_SYNCED)->is_equal =
-        state == ASSAY_RECONCILE_EQUAL;
+    struct assay_session_event *event =
+        assay_session_event_add(call, ASSAY_SESSION_SYNCED);
+
+    event->is_equal = state == ASSAY_RECONCILE_EQUAL;
+    event->shares_no_team = assay_reconcile_shares_none(session->reconcile);
 }
 
 /* Looks whether an exchange began or ended by what the machine was told. */

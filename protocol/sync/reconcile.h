@@ -171,6 +171,9 @@ bool assay_reconcile_is_agreed(const struct assay_reconcile *reconcile);
 bool assay_reconcile_shares(const struct assay_reconcile *reconcile,
                             const struct assay_id *team);
 
+/* Whether the last exchange found that no team is followed by both sides. */
+bool assay_reconcile_shares_none(const struct assay_reconcile *reconcile);
+
 enum assay_reconcile_state
 assay_reconcile_state(const struct assay_reconcile *reconcile);
 

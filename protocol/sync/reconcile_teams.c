@@ -212,3 +212,10 @@ void assay_reconcile_teams_clear(struct assay_reconcile *reconcile)
     assay_sync_teams_clear(&reconcile->next);
     assay_sync_teams_clear(&reconcile->common);
 }
+
+bool assay_reconcile_shares_none(const struct assay_reconcile *reconcile)
+{
+    const struct assay_sync_teams *teams = reconcile->teams;
+
+    return teams != NULL && !teams->is_all && teams->count == 0;
+}

@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "peer_state.h"
 
+#include "../contents.h"
 #include "protocol/cbor.h"
 #include "system/files.h"
 
 #include <errno.h>
 #include <fcntl.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <sys/file.h>
 
@@ -72,7 +74,7 @@ static int open_current(int folder, bool *is_locked_out)
     for (int i = 0; i < OPEN_TRIES && !*is_locked_out && info.st_nlink == 0;
          i++) {
         system_files_close(fd);
-        if (system_files_open(folder, STORE_PEER_STATES_FILE, &fd, &info) !=
+        if (system_files_open(folder, STORE_PATH_PEER_STATES, &fd, &info) !=
             ASSAY_OK) {
             return -1;
         }
@@ -176,16 +178,22 @@ static enum assay_err replace(int folder, struct assay_bytes bytes,
                               int *lock_fd)
 {
     struct system_aside aside = {.fd = -1};
+
+    if (*lock_fd < 0) {
+        system_aside_sweep(folder);
+    }
     enum assay_err err = system_aside_begin(folder, &aside);
 
     if (err == ASSAY_OK) {
         err = system_files_write(aside.fd, bytes);
     }
-    if (err == ASSAY_OK) {
-        err = system_aside_place(&aside, folder, STORE_PEER_STATES_FILE,
-                                 SYSTEM_ASIDE_REPLACE);
+    /* Without a sync, which would hold up the node. A power cut costs only the
+     * times in it. */
+    if (err == ASSAY_OK &&
+        renameat(folder, aside.name, folder, STORE_PATH_PEER_STATES) != 0) {
+        err = system_files_err(errno);
     }
-    if (aside.fd >= 0 && aside.name[0] == '\0') {
+    if (err == ASSAY_OK) {
         system_files_close(*lock_fd);
         *lock_fd = aside.fd; /* A file aside is locked from its beginning. */
         aside.fd = -1;

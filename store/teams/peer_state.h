@@ -11,8 +11,6 @@
 
 #include "../ledger.h"
 
-#define STORE_PEER_STATES_FILE "peers.state"
-
 /* Many times the peers that a node stays connected with. */
 #define STORE_PEER_STATES_MAX 512
 

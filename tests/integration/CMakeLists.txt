@@ -85,6 +85,8 @@ assay_script_test(NAME node_start
   COMMAND "${ASSAY_PYTHON3}" node_start.py)
 assay_script_test(NAME node_sync
   COMMAND "${ASSAY_PYTHON3}" node_sync.py TIMEOUT 600)
+assay_script_test(NAME node_websocket
+  COMMAND "${ASSAY_PYTHON3}" node_websocket.py TIMEOUT 300)
 assay_script_test(NAME layers COMMAND "${ASSAY_PYTHON3}"
   "${PROJECT_SOURCE_DIR}/tools/check_layers.py" "${PROJECT_BINARY_DIR}")
 assay_script_test(NAME purity COMMAND sh purity.sh $<TARGET_FILE:assay_protocol>)

@@ -3,12 +3,15 @@
 
 #include "libcurl.h"
 #include "public_address.h"
+#include "web_proxy.h"
 
 #include "formats/url/clean.h"
 #include "formats/url/split.h"
 #include "protocol/check.h"
 #include "protocol/text.h"
 
+#include <netdb.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <time.h>
 
@@ -24,8 +27,9 @@ struct client {
 struct transfer {
     struct capture_job *job;
     struct fmt_exchange *exchange;
-    size_t size_max;                  /* What its body may have. */
-    bool has_body;                    /* Fields that follow are trailers. */
+    size_t size_max; /* What its body may have. */
+    bool has_body;   /* Fields that follow are trailers. */
+    bool has_proxy;
     enum assay_err err;               /* Why a hook ended it. */
     char closed[FMT_HTTP_SERVER_MAX]; /* An address that is not public. */
     char why[CURL_ERROR_SIZE];
@@ -60,7 +64,7 @@ static curl_socket_t open_socket(void *context, curlsocktype purpose,
     if (purpose != CURLSOCKTYPE_IPCXN) {
         return CURL_SOCKET_BAD;
     }
-    if (!transfer->job->allows_private &&
+    if (!transfer->job->allows_private && !transfer->has_proxy &&
         !capture_address_is_public(&address->addr)) {
         capture_address_name(&address->addr, transfer->closed,
                              sizeof(transfer->closed));
@@ -149,7 +153,10 @@ static void set_rules(const struct client *client)
 {
     SET(client, CURLOPT_PROTOCOLS_STR, "http,https");
     SET(client, CURLOPT_HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1);
-    SET(client, CURLOPT_PROXY, "");
+    SET(client, CURLOPT_NOPROXY, "");
+    /* In a tunnel, the answer that is saved is the server's own. */
+    SET(client, CURLOPT_HTTPPROXYTUNNEL, 1L);
+    SET(client, CURLOPT_SUPPRESS_CONNECT_HEADERS, 1L);
     SET(client, CURLOPT_NOSIGNAL, 1L);
     /* Some pages redirect to themselves until a cookie comes back. */
     SET(client, CURLOPT_COOKIEFILE, "");
@@ -166,6 +173,61 @@ static void set_rules(const struct client *client)
     if (authorities != NULL && authorities[0] != '\0') {
         SET(client, CURLOPT_CAINFO, authorities);
     }
+}
+
+/* Notes in closed what keeps the proxy from being sent to a host. */
+static void judge_host(const char *host, struct transfer *transfer)
+{
+    const struct addrinfo hints = {.ai_socktype = SOCK_STREAM};
+    struct addrinfo *found = NULL;
+
+    if (getaddrinfo(host, NULL, &hints, &found) != 0) {
+        if (!capture_web_proxy_may_look_up(host)) {
+            (void)snprintf(transfer->closed, sizeof(transfer->closed), "%.40s",
+                           host);
+        }
+        return;
+    }
+    for (const struct addrinfo *at = found; at != NULL; at = at->ai_next) {
+        if (!capture_address_is_public(at->ai_addr)) {
+            capture_address_name(at->ai_addr, transfer->closed,
+                                 sizeof(transfer->closed));
+        }
+    }
+    freeaddrinfo(found);
+}
+
+static CURLcode choose_proxy(const struct client *client,
+                             struct transfer *transfer, const char *url)
+{
+    const char *named = getenv(CAPTURE_WEB_PROXY_VARIABLE);
+    struct capture_web_proxy proxy;
+
+    SET(client, CURLOPT_PROXY, "");
+    if (named == NULL || named[0] == '\0') {
+        return CURLE_OK;
+    }
+    if (!capture_web_proxy_parse(assay_bytes_of(named), &proxy)) {
+        transfer->phrase = CAPTURE_WEB_PROXY_VARIABLE
+            " must have the form " CAPTURE_WEB_PROXY_FORM;
+        return CURLE_COULDNT_RESOLVE_PROXY;
+    }
+    char *host = capture_curl_host(&client->lib, url);
+
+    if (host == NULL) {
+        transfer->phrase = client->lib.curl_easy_strerror(CURLE_URL_MALFORMAT);
+        return CURLE_URL_MALFORMAT;
+    }
+    transfer->has_proxy = !capture_web_proxy_is_bypassed(host);
+    if (transfer->has_proxy && !transfer->job->allows_private) {
+        judge_host(host, transfer);
+    }
+    free(host);
+    if (transfer->has_proxy) {
+        SET(client, CURLOPT_PROXY, named);
+        SET(client, CURLOPT_PROXYPORT, (long)proxy.port);
+    }
+    return transfer->closed[0] == '\0' ? CURLE_OK : CURLE_COULDNT_CONNECT;
 }
 
 static CURLcode perform(const struct client *client, struct transfer *transfer,
@@ -191,7 +253,8 @@ static CURLcode perform(const struct client *client, struct transfer *transfer,
     SET(client, CURLOPT_ERRORBUFFER, (char *)NULL);
     transfer->phrase = client->lib.curl_easy_strerror(code);
 
-    if (client->lib.curl_easy_getinfo(client->curl, CURLINFO_PRIMARY_IP,
+    if (!transfer->has_proxy &&
+        client->lib.curl_easy_getinfo(client->curl, CURLINFO_PRIMARY_IP,
                                       &server) == CURLE_OK &&
         server != NULL && strlen(server) < FMT_HTTP_SERVER_MAX) {
         memcpy(transfer->exchange->server, server, strlen(server) + 1);
@@ -282,7 +345,10 @@ static enum capture_reason follow(const struct client *client,
             return reason;
         }
         const char *asked = (const char *)exchange->url.data;
-        CURLcode code = perform(client, &transfer, asked, left_ms);
+        CURLcode code = choose_proxy(client, &transfer, asked);
+        if (code == CURLE_OK) {
+            code = perform(client, &transfer, asked, left_ms);
+        }
         if (code != CURLE_OK) {
             return fail(&transfer, code, asked);
         }

@@ -5,8 +5,8 @@
  * The server may be an enemy, and so may be whoever gave the address. So time,
  * size and redirects have limits, and each address that is connected to is
  * judged (public_address.h): a name can stand for another one at every look-up.
- * No proxy is used, whatever the environment says, since it would connect for
- * us.
+ * A proxy would connect for us, so $https_proxy is ignored; only a proxy that
+ * was named for Assay is used (web_proxy.h).
  */
 #ifndef ASSAY_WORKFLOW_CAPTURE_FETCH_H
 #define ASSAY_WORKFLOW_CAPTURE_FETCH_H

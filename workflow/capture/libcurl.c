@@ -31,3 +31,21 @@ char *capture_curl_resolve(const struct capture_curl *lib, const char *base,
     lib->curl_url_cleanup(url);
     return copy;
 }
+
+char *capture_curl_host(const struct capture_curl *lib, const char *address)
+{
+    CURLU *url = lib->curl_url();
+    char *host = NULL;
+    char *copy = NULL;
+
+    if (url != NULL &&
+        lib->curl_url_set(url, CURLUPART_URL, address, 0) == CURLUE_OK &&
+        lib->curl_url_get(url, CURLUPART_HOST, &host, 0) == CURLUE_OK) {
+        const char *first = host + (host[0] == '[');
+
+        copy = strndup(first, strcspn(first, "]"));
+    }
+    lib->curl_free(host);
+    lib->curl_url_cleanup(url);
+    return copy;
+}

@@ -41,4 +41,8 @@ bool capture_curl_load(struct capture_curl *lib_out);
 char *capture_curl_resolve(const struct capture_curl *lib, const char *base,
                            const char *link);
 
+/* The host of an address as libcurl reads it, without brackets. malloc'ed; NULL
+ * if the address is malformed. */
+char *capture_curl_host(const struct capture_curl *lib, const char *address);
+
 #endif

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Measures real nodes on one machine, connected over the loopback.
 
-    bench_nodes.py BUILD [--records N] [catchup|live|idle|equal]...
+    bench_nodes.py BUILD [--records N] [catchup|websocket|live|idle|equal]...
 
 BUILD is a release build with benchmarks. Figures that are compared come from
 the same run. Where there is a target, it is printed behind the figure.
@@ -19,6 +19,10 @@ import tempfile
 import threading
 import time
 import urllib.request
+
+sys.path.append(os.path.join(os.path.dirname(__file__), "../../integration"))
+from fronts import Front
+from web import make_certificate
 
 # Longer than anything here may take.
 PATIENCE_S = 1800
@@ -98,6 +102,8 @@ class Node:
                 key, value = line.rstrip("\n").split("=", 1)
                 found[key] = value
         self.address = f"{found['node']}@{found['listen']}"
+        self.id = found["node"]
+        self.http = found.get("http")
         self.metrics = f"http://{found['metrics']}/metrics"
 
     def records(self):
@@ -206,6 +212,34 @@ def catchup(bench, records):
     return first, second
 
 
+def websocket(bench, records):
+    """Catching up through a web server with TLS, and directly, in turns."""
+    full, count, _, _ = filled(bench, "full", records)
+    first = bench.start(full, *bench.open, "--http", "127.0.0.1:0")
+    certificate = make_certificate(bench.folder, "localhost")
+    os.environ["SSL_CERT_FILE"] = certificate
+    front = Front(int(first.http.rsplit(":", 1)[1]), certificate)
+    addresses = [first.address, f"{first.id}@https://localhost:{front.port}/"]
+
+    def fetch_s(turn):
+        empty = bench.ledger(f"empty-{turn}")
+        began = time.monotonic()
+        node = bench.start(empty, *bench.open, "--peer", addresses[turn % 2])
+        poll(lambda: node.records() == count, 0.05)
+        taken = time.monotonic() - began
+        node.end()
+        shutil.rmtree(empty)
+        return taken
+
+    times = [fetch_s(turn) for turn in range(10)]
+    direct_s, web_s = (statistics.median(times[way::2]) for way in (0, 1))
+    print(f"an empty node fetches {count:,} records, five times each way")
+    show("directly, records/s", f"{count / direct_s:,.0f}")
+    show("by a WebSocket with TLS, records/s", f"{count / web_s:,.0f}")
+    show("WebSocket speed / direct speed", f"{direct_s / web_s:.2f}",
+         "0.8 or more")
+
+
 def live(bench, _records):
     """A record that is written while three nodes run."""
     names = ["one", "two", "three"]
@@ -309,7 +343,8 @@ def machine():
           f"{system.release}, load {load:.1f}")
 
 
-PARTS = {"catchup": catchup, "live": live, "idle": idle, "equal": equal}
+PARTS = {"catchup": catchup, "websocket": websocket, "live": live,
+         "idle": idle, "equal": equal}
 
 
 def main():

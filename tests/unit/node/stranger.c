@@ -166,7 +166,6 @@ static void begin_peer(struct stranger *stranger, int fd)
 {
     uv_tcp_t *tcp = malloc(sizeof(*tcp));
     struct node_peer_config config = {.loop = &stranger->loop,
-                                      .tcp = tcp,
                                       .own = &stranger->keys,
                                       .handshake_ms = STRANGER_HANDSHAKE_MS,
                                       .space = stranger->space,
@@ -177,6 +176,8 @@ static void begin_peer(struct stranger *stranger, int fd)
     assert_non_null(tcp);
     assert_int_equal(uv_tcp_init(&stranger->loop, tcp), 0);
     assert_int_equal(uv_tcp_open(tcp, fd), 0);
+    stranger->tcp = tcp;
+    config.wire = node_wire_of_tcp(tcp);
     assert_int_equal(node_peer_new(&config, &stranger->peer), ASSAY_OK);
     assert_int_equal(uv_prepare_init(&stranger->loop, &stranger->prepare), 0);
     stranger->prepare.data = stranger;

@@ -20,6 +20,7 @@ struct stranger {
     uv_loop_t loop;
     uv_prepare_t prepare;            /* Wakes the peer. */
     struct assay_noise_keypair keys; /* The peer's. */
+    uv_tcp_t *tcp;                   /* The peer's. */
     struct node_peer *peer;          /* NULL: gone. */
     struct memledger *ledger;
     uint8_t *space;

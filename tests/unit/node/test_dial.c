@@ -20,7 +20,8 @@ struct fixture {
     int server; /* -1: none. */
 };
 
-static void on_done(void *context, uv_tcp_t *tcp, const char *why)
+static void on_done(void *context, uv_tcp_t *tcp,
+                    const struct node_failure *why)
 {
     struct fixture *fixture = context;
 
@@ -28,7 +29,7 @@ static void on_done(void *context, uv_tcp_t *tcp, const char *why)
     fixture->tcp = tcp;
     assert_true((tcp == NULL) == (why != NULL));
     if (why != NULL) {
-        (void)snprintf(fixture->why, sizeof(fixture->why), "%s", why);
+        (void)snprintf(fixture->why, sizeof(fixture->why), "%.100s", why->text);
     }
 }
 
@@ -93,13 +94,30 @@ static struct node_endpoint make_server(struct fixture *fixture, bool listens)
 static struct node_dial *start(struct fixture *fixture,
                                const struct node_endpoint *at)
 {
+    const struct node_address to = {.at = *at};
     struct node_dial *dial = NULL;
 
-    assert_int_equal(node_dial_start(&fixture->loop, fixture->resolver, at,
+    assert_int_equal(node_dial_start(&fixture->loop, fixture->resolver, &to,
                                      on_done, fixture, &dial),
                      ASSAY_OK);
     assert_int_equal(fixture->done_count, 0); /* Never before it returns. */
     return dial;
+}
+
+static void a_strangers_address_must_be_public(void **state)
+{
+    struct fixture *fixture = *state;
+    const struct node_address to = {.at = make_server(fixture, true),
+                                    .only_public = true};
+    struct node_dial *dial = NULL;
+
+    assert_int_equal(node_dial_start(&fixture->loop, fixture->resolver, &to,
+                                     on_done, fixture, &dial),
+                     ASSAY_OK);
+    assert_int_equal(uv_run(&fixture->loop, UV_RUN_DEFAULT), 0);
+    assert_int_equal(fixture->done_count, 1);
+    assert_null(fixture->tcp);
+    assert_string_equal(fixture->why, "127.0.0.1 is not a public address");
 }
 
 static void who_listens_is_reached(void **state)
@@ -188,6 +206,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(who_listens_is_reached),
+        TEST(a_strangers_address_must_be_public),
         TEST(every_address_of_a_name_is_tried),
         TEST(nobody_there_is_a_failure_with_its_reason),
         TEST(a_name_without_addresses_is_a_failure),

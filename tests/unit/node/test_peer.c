@@ -106,8 +106,8 @@ static void who_does_not_read_is_not_written_for(void **state)
     assert_int_equal(stranger->over_count, 0);
     assert_int_equal(stranger->out_pos, stranger->out_len);
     assert_true(stats_of(stranger).bytes_out <= SOCKETS_MAX + NODE_PEER_BUFFER);
-    assert_true(uv_stream_get_write_queue_size(
-                    (uv_stream_t *)stranger->peer->tcp) <= NODE_PEER_BUFFER);
+    assert_true(uv_stream_get_write_queue_size((uv_stream_t *)stranger->tcp) <=
+                NODE_PEER_BUFFER);
     assert_true(stranger->peer->is_writing);
     views = stranger->views_begun;
     for (size_t i = 0; i < MANY; i++) {

@@ -57,6 +57,10 @@ static size_t make_all(struct assay_control *out)
                                                23,
                                                24,
                                                25,
+                                               a_text(),
+                                               26,
+                                               true,
+                                               a_text(),
                                                a_text()};
     record.as.record = (struct assay_control_record){30, {{7}}, 17, 31};
     out[count++] = (struct assay_control){.type = ASSAY_CONTROL_ASK_STATUS};
@@ -76,9 +80,9 @@ static size_t make_all(struct assay_control *out)
     peer.as.peer.has_key = false;
     out[count++] = peer;
     out[count++] = record;
-    out[count++] =
-        (struct assay_control){.type = ASSAY_CONTROL_PROGRESS,
-                               .as.progress = {a_key(4), true, 40, 41, 42, 43}};
+    out[count++] = (struct assay_control){
+        .type = ASSAY_CONTROL_PROGRESS,
+        .as.progress = {a_key(4), true, 40, 41, 42, 43, true}};
     return count;
 }
 

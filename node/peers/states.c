@@ -1,0 +1,208 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "states.h"
+
+#include "../process/clock.h"
+#include "system/files.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+/* The file is written at once, but in the long run no more often than this. */
+#define WRITE_MS 250
+#define WRITES_AHEAD_MS 4000
+
+/* A node can become listed while it is connected. */
+#define LOOK_MS 5000
+
+/* How far the file may be behind on when a connected node was heard. */
+#define HEARD_S 60
+
+struct node_states {
+    const struct node_given *given;
+    const struct node_links *links;
+    const struct node_neighbours *neighbours;
+    struct store_peer_states all;
+    int lock_fd;
+    bool has_changed;
+    uint64_t write_ms; /* Not before. */
+    uint64_t look_ms;
+    struct store_peer_state list[STORE_PEER_STATES_MAX];
+};
+
+static bool is_wanted(const struct node_states *states,
+                      const struct node_link *link)
+{
+    return link->node != NULL &&
+           (link->is_listed || link->purpose == NODE_FOR_SYNC ||
+            node_neighbours_is_kept(states->neighbours, link->node));
+}
+
+/* When the list is full, the node that was not heard for longest goes. */
+static struct store_peer_state *entry_of(struct node_states *states,
+                                         const struct assay_key *node)
+{
+    struct store_peer_state *entry = states->list;
+
+    for (size_t i = 0; i < states->all.count; i++) {
+        if (assay_key_equal(&states->list[i].node, node)) {
+            return &states->list[i];
+        }
+        if (states->list[i].heard_s < entry->heard_s) {
+            entry = &states->list[i];
+        }
+    }
+    if (states->all.count < STORE_PEER_STATES_MAX) {
+        entry = &states->list[states->all.count++];
+    }
+    *entry = (struct store_peer_state){.node = *node};
+    return entry;
+}
+
+static void note_open(struct node_states *states, const struct node_link *link)
+{
+    struct store_peer_state *entry = entry_of(states, link->node);
+    const uint64_t heard_s = node_link_heard_s(link);
+
+    if (entry->reason != STORE_PEER_CONNECTED ||
+        entry->shares_no_team != link->shares_no_team ||
+        heard_s >= entry->heard_s + HEARD_S) {
+        *entry =
+            (struct store_peer_state){.node = *link->node,
+                                      .reason = STORE_PEER_CONNECTED,
+                                      .heard_s = heard_s,
+                                      .shares_no_team = link->shares_no_team};
+        states->has_changed = true;
+    }
+}
+
+static void note_over(struct node_states *states, const struct node_link *link,
+                      enum node_link_state before)
+{
+    struct store_peer_state *entry = entry_of(states, link->node);
+
+    if (before < NODE_LINK_OPEN && entry->reason == link->reason &&
+        strcmp(entry->text, link->why) == 0) {
+        return;
+    }
+    if (before >= NODE_LINK_OPEN) {
+        entry->heard_s = node_link_heard_s(link);
+    }
+    entry->reason = link->reason;
+    entry->shares_no_team = false;
+    (void)snprintf(entry->text, sizeof(entry->text), "%s", link->why);
+    states->has_changed = true;
+}
+
+static bool is_open(const struct node_link *link)
+{
+    return link != NULL && link->state >= NODE_LINK_OPEN &&
+           link->state != NODE_LINK_OVER;
+}
+
+void node_states_note(struct node_states *states, const struct node_link *link,
+                      enum node_link_state before)
+{
+    if (link->node == NULL) {
+        return;
+    }
+    const struct node_link *best = node_links_to(states->links, link->node);
+
+    if (is_open(best)) {
+        if (is_wanted(states, best)) {
+            note_open(states, best);
+        }
+    } else if (link->state == NODE_LINK_OVER &&
+               (is_wanted(states, link) ||
+                node_states_get(states, link->node).reason ==
+                    STORE_PEER_CONNECTED)) {
+        note_over(states, link, before);
+    }
+}
+
+/* A node that lives for one sync must not look like one that stays. */
+static void write_file(struct node_states *states)
+{
+    const uint64_t now_ms = node_clock_ms();
+
+    states->has_changed =
+        !states->given->is_alone &&
+        store_peer_states_write(states->given->ledger, &states->all,
+                                &states->lock_fd) != ASSAY_OK;
+    if (states->has_changed) {
+        states->write_ms = now_ms + LOOK_MS;
+    } else if (states->write_ms + WRITES_AHEAD_MS < now_ms) {
+        states->write_ms = now_ms - WRITES_AHEAD_MS;
+    } else {
+        states->write_ms += WRITE_MS;
+    }
+}
+
+uint64_t node_states_work(struct node_states *states)
+{
+    const uint64_t now_ms = node_clock_ms();
+    const struct node_link *link = NULL;
+
+    if (now_ms >= states->look_ms) {
+        states->look_ms = now_ms + LOOK_MS;
+        while ((link = node_links_after(states->links, link)) != NULL) {
+            if (is_open(link)) {
+                node_states_note(states, link, link->state);
+            }
+        }
+    }
+    if (states->has_changed && now_ms >= states->write_ms) {
+        write_file(states);
+    }
+    if (states->has_changed) {
+        return states->write_ms;
+    }
+    return node_links_after(states->links, NULL) != NULL ? states->look_ms
+                                                         : UINT64_MAX;
+}
+
+struct store_peer_state node_states_get(const struct node_states *states,
+                                        const struct assay_key *node)
+{
+    return store_peer_states_get(&states->all, node);
+}
+
+enum assay_err node_states_new(const struct node_given *given,
+                               const struct node_links *links,
+                               const struct node_neighbours *neighbours,
+                               struct node_states **states_out)
+{
+    struct node_states *states = calloc(1, sizeof(*states));
+    struct store_peer_states stored;
+
+    if (states == NULL ||
+        store_peer_states_read(given->ledger, &stored) != ASSAY_OK) {
+        free(states);
+        return ASSAY_E_NOMEM;
+    }
+    for (size_t i = 0; i < stored.count; i++) {
+        states->list[i] = (struct store_peer_state){
+            .node = stored.list[i].node, .heard_s = stored.list[i].heard_s};
+    }
+    states->all = (struct store_peer_states){
+        .is_running = true, .list = states->list, .count = stored.count};
+    store_peer_states_clear(&stored);
+    states->given = given;
+    states->links = links;
+    states->neighbours = neighbours;
+    states->lock_fd = -1;
+    write_file(states);
+    *states_out = states;
+    return ASSAY_OK;
+}
+
+void node_states_free(struct node_states *states)
+{
+    if (states == NULL) {
+        return;
+    }
+    if (states->has_changed) {
+        write_file(states);
+    }
+    system_files_close(states->lock_fd);
+    free(states);
+}

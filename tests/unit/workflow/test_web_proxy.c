@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "workflow/capture/web_proxy.h"
+
+#include "testing.h"
+
+static void reads_a_proxy_with_its_login(void **state)
+{
+    struct capture_web_proxy proxy;
+    (void)state;
+
+    assert_true(capture_web_proxy_parse(
+        assay_bytes_of("http://ann:p%40ss@[::1]:3128/"), &proxy));
+    assert_string_equal(proxy.host, "::1");
+    assert_int_equal(proxy.port, 3128);
+    assert_string_equal(proxy.login, "ann:p@ss");
+    assert_true(capture_web_proxy_parse(assay_bytes_of("a.example"), &proxy));
+    assert_int_equal(proxy.port, 80);
+    assert_string_equal(proxy.login, "");
+}
+
+static void refuses_what_is_no_http_proxy(void **state)
+{
+    static const char *const texts[] = {
+        "",      "https://a:1", "socks5://a:1",        "http://a:0",
+        "a:1/b", "a:70000",     "http://u:%0d%0a@a:1", "http://a b:1"};
+    struct capture_web_proxy proxy;
+    (void)state;
+
+    for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++) {
+        assert_false(capture_web_proxy_parse(assay_bytes_of(texts[i]), &proxy));
+    }
+}
+
+static void a_list_has_hosts_and_whole_domains(void **state)
+{
+    (void)state;
+    assert_true(capture_web_proxy_list_has("x, .A.example", "b.a.example."));
+    assert_true(capture_web_proxy_list_has("a.example", "a.example"));
+    assert_true(capture_web_proxy_list_has("*", "a.example"));
+    assert_false(capture_web_proxy_list_has("a.example", "ba.example"));
+    assert_false(capture_web_proxy_list_has(NULL, "a.example"));
+}
+
+static void only_public_names_are_left_to_the_proxy(void **state)
+{
+    static const char *const names[] = {
+        "wiki",  "wiki.",    "db.internal.", "a.b.LOCAL",
+        "127.1", "0x7f.0x1", "::1",          "x.localhost"};
+    (void)state;
+
+    assert_true(capture_web_proxy_may_look_up("www.a.example"));
+    assert_true(capture_web_proxy_may_look_up("1.example."));
+    for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
+        assert_false(capture_web_proxy_may_look_up(names[i]));
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(reads_a_proxy_with_its_login),
+        cmocka_unit_test(refuses_what_is_no_http_proxy),
+        cmocka_unit_test(a_list_has_hosts_and_whole_domains),
+        cmocka_unit_test(only_public_names_are_left_to_the_proxy)};
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
