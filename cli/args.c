@@ -13,7 +13,7 @@
 static const struct cli_option global_options[] = {
     {"ledger", "DIR",
      "the ledger's folder (default: $ASSAY_LEDGER, or the one in your home "
-     "folder)",
+     "folder, or for root the service's)",
      false, false},
     {"as", "KEY", "the name of the key to sign with", false, false},
     {"team", "TEAM",

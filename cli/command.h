@@ -35,6 +35,7 @@ struct cli_command {
     const char *name; /* "claim" */
     const char *sub;  /* "add"; NULL where the name is all */
     enum cli_team_use team;
+    bool stays_root;       /* Root runs it as root (service_user.h). */
     const char *summary;   /* One line, an imperative. */
     const char *arguments; /* "CLAIM RELATION CLAIM"; "" for none. */
     size_t positional_min;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "context.h"
 
+#include <pwd.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,6 +14,7 @@
 #include "store/chain/chain.h"
 #include "store/contents.h"
 #include "store/lists.h"
+#include "store/service.h"
 #include "store/teams/follows.h"
 #include "store/where.h"
 #include "web/effect/effect.h"
@@ -40,13 +42,46 @@ char *cli_context_folder(const struct cli_context *context)
     return folder;
 }
 
+/* The name of the user who owns a folder, if that is somebody else; or NULL. */
+static const char *other_owner(const char *folder)
+{
+    struct stat info;
+    const struct passwd *owner = lstat(folder, &info) == 0 &&
+                                         S_ISDIR(info.st_mode) &&
+                                         info.st_uid != geteuid()
+                                     ? getpwuid(info.st_uid)
+                                     : NULL;
+
+    return owner == NULL ? NULL : owner->pw_name;
+}
+
+static void report_no_ledger(const char *folder)
+{
+    struct stat service;
+
+    cli_report(
+        "there is no ledger at %s. Create one with: assay --ledger %s init",
+        folder, folder);
+    if (stat(STORE_SERVICE_LEDGER, &service) == 0 && geteuid() == 0) {
+        cli_note("To make this machine a server for desks instead: assay host "
+                 "setup DOMAIN");
+    }
+}
+
 static enum cli_exit report_open(const char *folder, enum assay_err err,
                                  const struct assay_fault *fault)
 {
+    const char *owner = other_owner(folder);
+
     if (err == ASSAY_E_NOT_FOUND) {
-        cli_report(
-            "there is no ledger at %s. Create one with: assay --ledger %s init",
-            folder, folder);
+        report_no_ledger(folder);
+    } else if (owner != NULL &&
+               (err == ASSAY_E_UNSAFE || err == ASSAY_E_ACCESS)) {
+        cli_report("the ledger at %s must belong to the user who runs this, "
+                   "but belongs to %s. Run the command as that user: %s -u %s "
+                   "-- assay --ledger %s ...",
+                   folder, owner, geteuid() == 0 ? "runuser" : "sudo", owner,
+                   folder);
     } else if (err == ASSAY_E_CORRUPT) {
         cli_report("%s: %s", folder, fault->rule);
     } else {

@@ -47,9 +47,8 @@ struct cli_context {
     struct cli_effect effect;
 };
 
-/* The folder of the ledger: --ledger, $ASSAY_LEDGER, $XDG_DATA_HOME/assay or
- * ~/.local/share/assay. malloc'ed; NULL (said on standard error) where none
- * can be told. */
+/* The folder of the ledger: --ledger, or what store/where.h finds. malloc'ed;
+ * NULL (said on standard error) where none can be told. */
 char *cli_context_folder(const struct cli_context *context);
 
 /* Opens the ledger, once. Not CLI_DONE: the reason was said. */

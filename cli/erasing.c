@@ -68,7 +68,8 @@ enum cli_exit cli_erasing_read(const char *path, struct store_erasures *list)
     char inner[PATH_MAX];
     const int len =
         snprintf(inner, sizeof(inner), "%s/" STORE_PATH_ERASURES, path);
-    const bool is_ledger = len < (int)sizeof(inner) && access(inner, F_OK) == 0;
+    const bool is_ledger =
+        len < (int)sizeof(inner) && stat(inner, &(struct stat){0}) == 0;
     enum assay_err err =
         store_erasures_of_path(list, AT_FDCWD, is_ledger ? inner : path);
 

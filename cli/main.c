@@ -17,8 +17,10 @@
 #include "protocol/key.h"
 #include "render/stale.h"
 #include "report.h"
+#include "service_user.h"
 #include "spool.h"
 #include "store/guard.h"
+#include "system/user.h"
 #include "team_option.h"
 #include "values.h"
 #include "write/confirm.h"
@@ -109,8 +111,16 @@ static enum cli_exit run_command(struct cli_context *context,
                                  const struct cli_command *command,
                                  struct cli_args *args)
 {
-    enum cli_exit code = cli_input_begin(command, args);
+    enum cli_exit code =
+        command->stays_root ? CLI_DONE : cli_service_user_enter(context);
 
+    if (code == CLI_DONE) {
+        code = cli_team_option_check(context, command);
+    }
+    if (code != CLI_DONE) {
+        return code;
+    }
+    code = cli_input_begin(command, args);
     if (code == CLI_DONE) {
         struct cli_spool spool;
 
@@ -177,9 +187,6 @@ static enum cli_exit run(struct cli_context *context, struct line *line,
     }
     code = cli_values_convert(&line->own, command, &args);
     take_options(context, &args);
-    if (code == CLI_DONE) {
-        code = cli_team_option_check(context, command);
-    }
     return code == CLI_DONE ? run_command(context, command, &args) : code;
 }
 
@@ -219,6 +226,7 @@ int main(int argc, char **argv)
     }
     struct line line = {.global.count = 0};
     enum cli_exit code = run(&context, &line, argc, argv);
+    system_user_return();
     cli_values_clear(&line.global);
     cli_values_clear(&line.own);
     if (code == CLI_DONE) {

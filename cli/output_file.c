@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "report.h"
+#include "system/user.h"
 
 static enum cli_exit cannot_write(const char *path, const char *why)
 {
@@ -58,7 +59,9 @@ enum cli_exit cli_output_file_open(struct cli_output_file *file,
         !is_standard_output(&about) && realpath(path, file->target) != NULL) {
         return begin_aside(file, file->target);
     }
+    system_user_begin_writing(-1);
     file->fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+    system_user_end_writing();
     return file->fd < 0 ? cannot_write(path, strerror(errno)) : CLI_DONE;
 }
 

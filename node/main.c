@@ -12,17 +12,16 @@
 
 /* Prints "FILE:LINE: why". */
 static enum node_exit say_refused(const struct node_options *options,
-                                  enum assay_err err,
+                                  enum assay_err err, const char *file,
                                   const struct node_config_fault *fault)
 {
     if (err != ASSAY_E_MALFORMED) {
-        node_say(options, options->config != NULL ? options->config : "options",
-                 assay_err_phrase(err));
+        node_say(options, file, assay_err_phrase(err));
         return NODE_EXIT_ENVIRONMENT;
     }
     if (fault->line > 0) {
-        (void)fprintf(stderr, "%s: %s:%u: %s.\n", options->program,
-                      options->config, fault->line, fault->text);
+        (void)fprintf(stderr, "%s: %s:%u: %s.\n", options->program, file,
+                      fault->line, fault->text);
         return NODE_EXIT_REFUSED;
     }
     (void)fprintf(stderr, "%s: %s.\n", options->program, fault->text);
@@ -33,11 +32,12 @@ static enum node_exit start(const struct node_options *options)
 {
     struct node_config_fault fault;
     struct node_config config;
-    enum assay_err err = node_options_config(options, &config, &fault);
+    char file[NODE_PATH_MAX];
+    enum assay_err err = node_options_config(options, &config, file, &fault);
     enum node_exit code = NODE_EXIT_DONE;
 
     if (err != ASSAY_OK) {
-        return say_refused(options, err, &fault);
+        return say_refused(options, err, file, &fault);
     }
     if (options->task == NODE_CHECK_CONFIG) {
         node_config_clear(&config);

@@ -87,7 +87,9 @@ static void reload(struct node *node)
 {
     struct node_config config;
     struct node_config_fault fault;
-    enum assay_err err = node_options_config(node->options, &config, &fault);
+    char file[NODE_PATH_MAX];
+    enum assay_err err =
+        node_options_config(node->options, &config, file, &fault);
     struct node_log_line line;
 
     if (err != ASSAY_OK) {
@@ -96,6 +98,7 @@ static void reload(struct node *node)
         node_log_text(&line, "reason",
                       fault.text[0] != '\0' ? fault.text
                                             : assay_err_phrase(err));
+        node_log_text(&line, "file", file);
         node_log_end(&line);
         return;
     }

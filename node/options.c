@@ -18,6 +18,8 @@ struct option {
 static const struct option options[] = {
     {"config", "FILE", "read the configuration from FILE; see assayd.conf(5)",
      NULL, NULL, NODE_RUN, false},
+    {"config-dir", "DIR", "then read each NAME.conf in DIR, sorted by name",
+     NULL, NULL, NODE_RUN, false},
     {"ledger", "DIR", "the ledger's folder",
      "node", "ledger", NODE_RUN, false},
     {"listen", "HOST:PORT", "accept peers at this address (repeatable)",
@@ -101,6 +103,8 @@ static bool take(struct node_options *out, const struct option *option,
         out->is_json = true;
     } else if (strcmp(option->name, "config") == 0) {
         out->config = value;
+    } else if (strcmp(option->name, "config-dir") == 0) {
+        out->config_dir = value;
     } else {
         out->ready_file = value;
     }
@@ -166,17 +170,22 @@ static bool is_first(const struct node_options *from, size_t index)
 
 enum assay_err node_options_config(const struct node_options *from,
                                    struct node_config *config_out,
+                                   char file_out[NODE_PATH_MAX],
                                    struct node_config_fault *fault_out)
 {
     struct node_config config;
     enum assay_err err;
 
     *fault_out = (struct node_config_fault){0, ""};
-    err = from->config == NULL
-              ? node_config_init(&config)
-              : node_config_load(from->config, &config, fault_out);
-    if (err != ASSAY_OK) {
-        return err;
+    (void)snprintf(file_out, NODE_PATH_MAX, "%s",
+                   from->config != NULL ? from->config : "options");
+    err = node_config_init(&config);
+    if (err == ASSAY_OK && from->config != NULL) {
+        err = node_config_add_file(&config, from->config, fault_out);
+    }
+    if (err == ASSAY_OK && from->config_dir != NULL) {
+        err = node_config_add_folder(&config, from->config_dir, file_out,
+                                     fault_out);
     }
     for (size_t i = 0; err == ASSAY_OK && i < from->setting_count; i++) {
         if (is_first(from, i)) {

@@ -41,6 +41,7 @@ struct node_options {
     const char *program; /* Its name, for messages. */
     enum node_task task;
     const char *config;     /* NULL: the defaults. */
+    const char *config_dir; /* NULL: none. */
     const char *ready_file; /* NULL: none. */
     const char *sync_peer;  /* Of NODE_SYNC_ONCE. */
     bool is_json;           /* Of NODE_SYNC_ONCE. */
@@ -53,11 +54,12 @@ struct node_options {
 bool node_options_parse(int argc, char **argv,
                         struct node_options *options_out);
 
-/* The configuration: the defaults, then the file, then the options. fault_out
- * says what is wrong; its line is 0 for an option. */
+/* The configuration: the defaults, then the file, the folder and the options.
+ * fault_out says what is wrong, in file_out; its line is 0 for an option. */
 ASSAY_MUST_CHECK
 enum assay_err node_options_config(const struct node_options *options,
                                    struct node_config *config_out,
+                                   char file_out[NODE_PATH_MAX],
                                    struct node_config_fault *fault_out);
 
 /* Prints "assayd: what: why." on standard error. */

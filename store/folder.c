@@ -56,7 +56,8 @@ enum assay_err store_folder_open(const char *dir, int *fd_out,
         return store_err_from_errno(code);
     }
     if (status.st_uid != geteuid()) {
-        rule = "the ledger's folder must belong to the user who runs this";
+        rule = "the ledger's folder must belong to the user who runs this, so "
+               "run it as the folder's owner";
     } else if ((status.st_mode & S_IWOTH) != 0) {
         rule = "other users must not be able to write to the ledger's folder";
     }

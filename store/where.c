@@ -1,24 +1,76 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "where.h"
 
+#include "contents.h"
+#include "service.h"
 #include "system/files.h"
 
+#include <limits.h>
+#include <pwd.h>
+#include <stdio.h>
 #include <stdlib.h>
+#include <unistd.h>
+
+#define BELOW_HOME "/.local/share/assay"
+
+static bool has_ledger(const char *folder, const char *below)
+{
+    char path[PATH_MAX];
+    struct stat info;
+
+    (void)snprintf(path, sizeof(path), "%s%s/" STORE_PATH_DB, folder, below);
+    return stat(path, &info) == 0;
+}
+
+/* A root who has set another home, as tests and sandboxes do, means that one.
+ */
+static bool is_root_at_home(const char *home)
+{
+    char text[4096];
+    struct passwd entry;
+    struct passwd *root = NULL;
+
+    return geteuid() == 0 &&
+           (home == NULL ||
+            (getpwuid_r(0, &entry, text, sizeof(text), &root) == 0 &&
+             root != NULL && strcmp(root->pw_dir, home) == 0));
+}
+
+static bool means_service(const char *home)
+{
+    struct stat service;
+
+    if (stat(STORE_SERVICE_LEDGER, &service) != 0 || service.st_uid == 0 ||
+        (home != NULL && has_ledger(home, BELOW_HOME))) {
+        return false;
+    }
+    return service.st_uid == geteuid() ||
+           (is_root_at_home(home) && has_ledger(STORE_SERVICE_LEDGER, ""));
+}
+
+static const char *folder_in(const char *variable)
+{
+    const char *value = getenv(variable);
+
+    return value != NULL && value[0] == '/' ? value : NULL;
+}
 
 enum assay_err store_where(const char *named, char **dir_out)
 {
     const char *ledger =
         named != NULL && named[0] != '\0' ? named : getenv("ASSAY_LEDGER");
-    const char *data = getenv("XDG_DATA_HOME");
-    const char *home = getenv("HOME");
+    const char *data = folder_in("XDG_DATA_HOME");
+    const char *home = folder_in("HOME");
     char *dir = NULL;
 
     if (ledger != NULL && ledger[0] != '\0') {
         dir = system_files_join(ledger, "");
-    } else if (data != NULL && data[0] == '/') {
+    } else if (data != NULL) {
         dir = system_files_join(data, "/assay");
-    } else if (home != NULL && home[0] == '/') {
-        dir = system_files_join(home, "/.local/share/assay");
+    } else if (means_service(home)) {
+        dir = system_files_join(STORE_SERVICE_LEDGER, "");
+    } else if (home != NULL) {
+        dir = system_files_join(home, BELOW_HOME);
     } else {
         return ASSAY_E_NOT_FOUND;
     }

@@ -2,6 +2,7 @@
 #include "files.h"
 
 #include "protocol/check.h"
+#include "user.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -395,9 +396,11 @@ enum assay_err system_aside_begin(int folder, struct system_aside *aside_out)
     do {
         system_files_close(aside.fd);
         name_aside(aside.name);
+        system_user_begin_writing(folder);
         aside.fd = openat(folder, aside.name,
                           O_RDWR | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC,
                           FILE_MODE);
+        system_user_end_writing();
         if (aside.fd < 0) {
             return system_files_err(errno);
         }
@@ -444,26 +447,29 @@ enum assay_err system_aside_place(struct system_aside *aside, int folder,
     if (err != ASSAY_OK) {
         return err;
     }
+    system_user_begin_writing(folder);
     if (mode == SYSTEM_ASIDE_NEW) {
         err = place_new(aside, folder, name);
     } else if (renameat(aside->folder, aside->name, folder, name) != 0) {
         err = system_files_err(errno);
     }
-    if (err != ASSAY_OK) {
-        return err;
+    if (err == ASSAY_OK) {
+        aside->name[0] = '\0';
+        err = system_files_sync(folder);
+        if (err != ASSAY_OK && mode == SYSTEM_ASIDE_NEW) {
+            (void)unlinkat(folder, name, 0); /* It would block the next try. */
+        }
     }
-    aside->name[0] = '\0';
-    err = system_files_sync(folder);
-    if (err != ASSAY_OK && mode == SYSTEM_ASIDE_NEW) {
-        (void)unlinkat(folder, name, 0); /* It would block the next try. */
-    }
+    system_user_end_writing();
     return err;
 }
 
 void system_aside_drop(struct system_aside *aside)
 {
     if (aside->fd >= 0 && aside->name[0] != '\0') {
+        system_user_begin_writing(aside->folder);
         (void)unlinkat(aside->folder, aside->name, 0);
+        system_user_end_writing();
     }
     system_files_close(aside->fd);
     aside->fd = -1;

@@ -7,6 +7,7 @@
 #include "protocol/text.h"
 #include "system/files.h"
 
+#include <errno.h>
 #include <ini.h>
 #include <stdarg.h>
 #include <stdlib.h>
@@ -181,17 +182,12 @@ static void check_text(struct reading *reading)
     refuse(reading, "the file is not plain text (%s)", fault.rule);
 }
 
-static enum assay_err read_decoded(struct assay_bytes text,
-                                   struct node_config *config_out,
-                                   struct node_config_fault *fault_out)
+static enum assay_err add_decoded(struct assay_bytes text,
+                                  struct node_config *config,
+                                  struct node_config_fault *fault_out)
 {
-    struct node_config config;
-    struct reading reading = {.text = text, .config = &config};
-    enum assay_err err = node_config_init(&config);
+    struct reading reading = {.text = text, .config = config};
 
-    if (err != ASSAY_OK) {
-        return err;
-    }
     check_text(&reading);
     if (reading.err == ASSAY_OK) {
         int line = ini_parse_stream(next_line, &reading, take_value, &reading);
@@ -208,17 +204,14 @@ static enum assay_err read_decoded(struct assay_bytes text,
         }
     }
     if (reading.err != ASSAY_OK) {
-        node_config_clear(&config);
         *fault_out = reading.fault;
-        return reading.err;
     }
-    *config_out = config;
-    return ASSAY_OK;
+    return reading.err;
 }
 
-enum assay_err node_config_read(struct assay_bytes text,
-                                struct node_config *config_out,
-                                struct node_config_fault *fault_out)
+static enum assay_err add_text(struct assay_bytes text,
+                               struct node_config *config,
+                               struct node_config_fault *fault_out)
 {
     struct assay_buffer decoded = {0};
     size_t len = 0;
@@ -243,15 +236,33 @@ enum assay_err node_config_read(struct assay_bytes text,
     decoded.len = len;
     enum assay_err err = assay_buffer_err(&decoded);
     if (err == ASSAY_OK) {
-        err = read_decoded(assay_buffer_bytes(&decoded), config_out, fault_out);
+        err = add_decoded(assay_buffer_bytes(&decoded), config, fault_out);
     }
     assay_buffer_clear(&decoded);
     return err;
 }
 
-enum assay_err node_config_load(const char *path,
+enum assay_err node_config_read(struct assay_bytes text,
                                 struct node_config *config_out,
                                 struct node_config_fault *fault_out)
+{
+    struct node_config config;
+    enum assay_err err = node_config_init(&config);
+
+    if (err == ASSAY_OK) {
+        err = add_text(text, &config, fault_out);
+    }
+    if (err != ASSAY_OK) {
+        node_config_clear(&config);
+        return err;
+    }
+    *config_out = config;
+    return ASSAY_OK;
+}
+
+enum assay_err node_config_add_file(struct node_config *config,
+                                    const char *path,
+                                    struct node_config_fault *fault_out)
 {
     struct assay_buffer text = {0};
     enum assay_err err =
@@ -263,9 +274,45 @@ enum assay_err node_config_load(const char *path,
             (struct node_config_fault){0, "the file is larger than 1 MiB"};
         err = ASSAY_E_MALFORMED;
     } else if (err == ASSAY_OK) {
-        err =
-            node_config_read(assay_buffer_bytes(&text), config_out, fault_out);
+        err = add_text(assay_buffer_bytes(&text), config, fault_out);
     }
     assay_buffer_clear(&text);
+    return err;
+}
+
+static int is_settings(const struct dirent *entry)
+{
+    const char *ending = strrchr(entry->d_name, '.');
+
+    return entry->d_name[0] != '.' && ending != NULL &&
+           strcmp(ending, ".conf") == 0;
+}
+
+/* Not alphasort, whose order depends on the locale. */
+static int by_bytes(const struct dirent **a, const struct dirent **b)
+{
+    return strcmp((*a)->d_name, (*b)->d_name);
+}
+
+enum assay_err node_config_add_folder(struct node_config *config,
+                                      const char *folder,
+                                      char file_out[NODE_PATH_MAX],
+                                      struct node_config_fault *fault_out)
+{
+    struct dirent **entries = NULL;
+    const int count = scandir(folder, &entries, is_settings, by_bytes);
+    enum assay_err err =
+        count >= 0 || errno == ENOENT ? ASSAY_OK : system_files_err(errno);
+
+    (void)snprintf(file_out, NODE_PATH_MAX, "%s", folder);
+    for (int i = 0; i < count; i++) {
+        if (err == ASSAY_OK) {
+            (void)snprintf(file_out, NODE_PATH_MAX, "%s/%s", folder,
+                           entries[i]->d_name);
+            err = node_config_add_file(config, file_out, fault_out);
+        }
+        free(entries[i]);
+    }
+    free(entries);
     return err;
 }

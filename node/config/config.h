@@ -152,15 +152,24 @@ enum assay_err node_config_init(struct node_config *config_out);
 /* Frees what it holds; accepts a zeroed one. */
 void node_config_clear(struct node_config *config);
 
-/* Reads a file, with the defaults for what it leaves out. The caller clears
- * config_out. ASSAY_E_MALFORMED with the first fault; ASSAY_E_NOT_FOUND,
- * ASSAY_E_ACCESS, ASSAY_E_IO, ASSAY_E_NOMEM. */
+/* Sets the keys that a file names; a list replaces the earlier one. After a
+ * failure, config is only fit to be cleared. ASSAY_E_MALFORMED with the first
+ * fault; ASSAY_E_NOT_FOUND, ASSAY_E_ACCESS, ASSAY_E_IO, ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
-enum assay_err node_config_load(const char *path,
-                                struct node_config *config_out,
-                                struct node_config_fault *fault_out);
+enum assay_err node_config_add_file(struct node_config *config,
+                                    const char *path,
+                                    struct node_config_fault *fault_out);
 
-/* The same from text in memory. */
+/* The same for each NAME.conf of a folder, in the order of the names. A folder
+ * that doesn't exist is empty. file_out is the path that was read last. */
+ASSAY_MUST_CHECK
+enum assay_err node_config_add_folder(struct node_config *config,
+                                      const char *folder,
+                                      char file_out[NODE_PATH_MAX],
+                                      struct node_config_fault *fault_out);
+
+/* Reads text in memory, with the defaults for what it leaves out. The caller
+ * clears config_out. ASSAY_E_MALFORMED with the first fault; ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err node_config_read(struct assay_bytes text,
                                 struct node_config *config_out,

@@ -47,7 +47,13 @@ void node_config_print_scdoc(FILE *out)
         "sections and keys are errors. To check a file without starting the "
         "node, run *assayd \\-\\-check\\-config*. To read a changed file "
         "without a restart, send the node a SIGHUP; if the file has an error, "
-        "the old settings stay.\n\n",
+        "the old settings stay.\n\nThe service reads /etc/assay/assayd.conf, "
+        "and "
+        "then each file in /etc/assay/conf.d whose name ends in .conf, sorted "
+        "by "
+        "name. A key in a later file replaces the earlier value, also a whole "
+        "list. Upgrades never change that folder, so put your own settings "
+        "there.\n\n",
         out);
     for (size_t i = 0; i < count; i++) {
         for (size_t at = 0; at < sizeof(sections) / sizeof(sections[0]); at++) {

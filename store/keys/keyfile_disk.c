@@ -2,6 +2,8 @@
 /* Key files on disk: read where nobody else can, written in one step. */
 #include "keyfile.h"
 
+#include "system/user.h"
+
 #include <sodium.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -10,7 +12,8 @@
 
 bool store_keyfile_is_private(const struct stat *info)
 {
-    return info->st_uid == geteuid() && (info->st_mode & LOOSE_BITS) == 0;
+    return system_user_is_own(info->st_uid) &&
+           (info->st_mode & LOOSE_BITS) == 0;
 }
 
 /* Whether a file lies in the folder that systemd made for the service. */

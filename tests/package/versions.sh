@@ -57,3 +57,13 @@ expect archive eq
 rm -rf shallow/.git
 expect shallow lt 2>warning
 grep -q 'commit of these sources is unknown' warning
+
+# Changes come after their commit, and before the next.
+expect clone gt
+echo '# A fix' >>clone/CMakeLists.txt
+SOURCE_DATE_EPOCH=1700000030 expect clone gt
+echo '# Another' >>clone/CMakeLists.txt
+SOURCE_DATE_EPOCH=1700000031 expect clone gt
+git -C clone add .
+commit 1700000040 1700000040
+expect clone gt

@@ -285,14 +285,54 @@ static void a_file_that_is_not_there_is_named_so(void **state)
 
     test_folder_make(folder);
     test_path(path, folder, "assayd.conf");
-    assert_int_equal(node_config_load(path, &config, &fault),
+    assert_int_equal(node_config_init(&config), ASSAY_OK);
+    assert_int_equal(node_config_add_file(&config, path, &fault),
                      ASSAY_E_NOT_FOUND);
-    assert_int_equal(node_config_load(folder, &config, &fault), ASSAY_E_IO);
+    assert_int_equal(node_config_add_file(&config, folder, &fault), ASSAY_E_IO);
     test_file_write(path, "[node]\nlog = warn\n", 18, 0600);
-    assert_int_equal(node_config_load(path, &config, &fault), ASSAY_OK);
+    assert_int_equal(node_config_add_file(&config, path, &fault), ASSAY_OK);
     assert_int_equal(config.log_level, NODE_LOG_WARN);
     node_config_clear(&config);
     test_folder_remove(folder);
+}
+
+static void put_file(const char *folder, const char *name, const char *text)
+{
+    char path[TEST_PATH_MAX];
+
+    test_path(path, folder, name);
+    test_file_write(path, text, strlen(text), 0600);
+}
+
+static void later_files_of_a_folder_win(void **state)
+{
+    char folder[TEST_PATH_MAX];
+    char file[NODE_PATH_MAX];
+    struct node_config config;
+    struct node_config_fault fault;
+    (void)state;
+
+    test_folder_make(folder);
+    put_file(folder, "b.conf", "[network]\nlisten = h:3\n");
+    put_file(folder, "a.conf", "[node]\nlog=warn\n[network]\nlisten=h:1 h:2\n");
+    put_file(folder, "c.conf.dpkg-old", "nonsense");
+    put_file(folder, ".c.conf", "nonsense");
+    assert_int_equal(node_config_init(&config), ASSAY_OK);
+    assert_int_equal(node_config_add_folder(&config, folder, file, &fault),
+                     ASSAY_OK);
+    assert_int_equal(config.log_level, NODE_LOG_WARN);
+    assert_int_equal(config.listen.count, 1);
+    assert_int_equal(config.listen.endpoints[0].port, 3);
+
+    put_file(folder, "aa.conf", "\nnonsense");
+    assert_int_equal(node_config_add_folder(&config, folder, file, &fault),
+                     ASSAY_E_MALFORMED);
+    assert_non_null(strstr(file, "/aa.conf"));
+    assert_int_equal(fault.line, 2);
+    test_folder_remove(folder);
+    assert_int_equal(node_config_add_folder(&config, folder, file, &fault),
+                     ASSAY_OK);
+    node_config_clear(&config);
 }
 
 /* A list that grows and is cut back keeps what it had. */
@@ -323,6 +363,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(nothing_means_the_defaults),
         cmocka_unit_test(reads_every_kind_of_value),
+        cmocka_unit_test(later_files_of_a_folder_win),
         cmocka_unit_test(an_empty_list_replaces_the_default),
         cmocka_unit_test(names_the_line_of_what_is_unknown),
         cmocka_unit_test(names_the_line_of_what_is_wrong),

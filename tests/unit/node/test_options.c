@@ -26,6 +26,7 @@ static void options_win_over_the_defaults(void **state)
     char *argv[COUNT(args)];
     struct node_options options;
     struct node_config config;
+    char file[NODE_PATH_MAX];
     struct node_config_fault fault;
     (void)state;
 
@@ -34,7 +35,8 @@ static void options_win_over_the_defaults(void **state)
     }
     assert_true(node_options_parse(COUNT(args), argv, &options));
     assert_string_equal(options.ready_file, "r");
-    assert_int_equal(node_options_config(&options, &config, &fault), ASSAY_OK);
+    assert_int_equal(node_options_config(&options, &config, file, &fault),
+                     ASSAY_OK);
     assert_int_equal(config.listen.count, 2);
     assert_string_equal(config.listen.endpoints[0].host, "127.0.0.1");
     assert_string_equal(config.listen.endpoints[1].host, "::1");
@@ -73,11 +75,12 @@ static void a_bad_value_is_told(void **state)
     char *argv[] = {args[0], args[1], args[2]};
     struct node_options options;
     struct node_config config;
+    char file[NODE_PATH_MAX];
     struct node_config_fault fault = {9, ""};
     (void)state;
 
     assert_true(node_options_parse(3, argv, &options));
-    assert_int_equal(node_options_config(&options, &config, &fault),
+    assert_int_equal(node_options_config(&options, &config, file, &fault),
                      ASSAY_E_MALFORMED);
     assert_int_equal(fault.line, 0);
     assert_non_null(strstr(fault.text, "loud"));
