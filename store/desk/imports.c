@@ -60,6 +60,27 @@ enum assay_err store_import_mark(struct store_batch *batch,
         (struct assay_bytes){(const uint8_t *)value, sizeof(*value)});
 }
 
+enum assay_err store_import_take_mark(struct store_batch *batch,
+                                      const struct assay_id *key,
+                                      const struct store_mark_value *theirs)
+{
+    struct store_view *view = store_batch_view(batch);
+    struct store_mark_value ours;
+    struct store_row rows[2];
+    enum assay_err err = store_import_find_mark(view, key, &ours);
+
+    if (err == ASSAY_OK) {
+        err = store_view_by_id(view, &ours.record, &rows[0]);
+    }
+    if (err == ASSAY_OK) {
+        err = store_view_by_id(view, &theirs->record, &rows[1]);
+    }
+    return err == ASSAY_E_NOT_FOUND ||
+                   (err == ASSAY_OK && rows[1].lsn > rows[0].lsn)
+               ? store_import_mark(batch, key, theirs)
+               : err;
+}
+
 enum assay_err store_import_find_mark(struct store_view *view,
                                       const struct assay_id *key,
                                       struct store_mark_value *value_out)

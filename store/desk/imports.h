@@ -36,6 +36,13 @@ enum assay_err store_import_mark(struct store_batch *batch,
                                  const struct assay_id *key,
                                  const struct store_mark_value *value);
 
+/* The same for a mark from another ledger, unless this one has a mark of a
+ * later record under the key. */
+ASSAY_MUST_CHECK
+enum assay_err store_import_take_mark(struct store_batch *batch,
+                                      const struct assay_id *key,
+                                      const struct store_mark_value *theirs);
+
 /* ASSAY_E_NOT_FOUND. */
 ASSAY_MUST_CHECK
 enum assay_err store_import_find_mark(struct store_view *view,

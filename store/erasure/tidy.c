@@ -3,6 +3,7 @@
 
 #include "../captures/incoming.h"
 #include "../contents.h"
+#include "../desk/decisions.h"
 #include "../write/batch_end.h"
 #include "../write/batch_internal.h"
 #include "../write/erase_aside.h"
@@ -74,8 +75,9 @@ bool store_tidy_is_due(struct store_ledger *ledger, enum store_tidy_mode mode,
     if (store_view_begin(ledger, STORE_NOW, &view) == ASSAY_OK &&
         store_meta_get(ledger, view->txn, &meta) == ASSAY_OK &&
         store_erased_counts_get(view, &counts) == ASSAY_OK) {
-        is_due =
-            needs_wipe(&counts, &meta) || store_erase_aside_is_due(view, now_s);
+        is_due = needs_wipe(&counts, &meta) ||
+                 store_erase_aside_is_due(view, now_s) ||
+                 store_decisions_are_due(view);
     }
     store_view_end(view);
     if (is_due || mode == STORE_TIDY_DUE) {
@@ -186,6 +188,10 @@ enum assay_err store_tidy(struct store_ledger *ledger,
     if (ledger->mode != STORE_WRITE ||
         !store_tidy_is_due(ledger, mode, now_s)) {
         return ASSAY_OK;
+    }
+    err = store_decisions_settle(ledger, now_s);
+    if (err != ASSAY_OK || !store_tidy_is_due(ledger, mode, now_s)) {
+        return err;
     }
     err = merge(ledger, now_s);
     if (err == ASSAY_OK) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "choices.h"
 
+#include "../erased.h"
 #include "../local.h"
 #include "../write/batch_internal.h"
 #include "protocol/buffer.h"
@@ -32,33 +33,112 @@ static enum assay_err read_choice(struct assay_bytes key,
     return ASSAY_OK;
 }
 
+static bool travels(enum store_choice_list list)
+{
+    return list == STORE_CHOICE_HIDDEN || list == STORE_CHOICE_RELEASED;
+}
+
+static struct assay_bytes undone_key(enum store_choice_list list,
+                                     const struct assay_id *id,
+                                     uint8_t out[1 + ASSAY_ID_SIZE])
+{
+    out[0] = (uint8_t)list;
+    memcpy(out + 1, id->hash, ASSAY_ID_SIZE);
+    return (struct assay_bytes){out, 1 + ASSAY_ID_SIZE};
+}
+
+/* That a choice was undone is noted, so that an older list doesn't redo it. */
+static enum assay_err write_choice(struct store_view *view,
+                                   enum store_choice_list list,
+                                   const struct store_decision *decision)
+{
+    const enum store_local_tag tag = (enum store_local_tag)list;
+    struct assay_buffer entry = {0};
+    uint8_t key[1 + ASSAY_ID_SIZE];
+    uint8_t since[TIME_SIZE];
+    enum assay_err err;
+
+    store_put_u64(since, decision->at_s);
+    assay_buffer_add(&entry, (struct assay_bytes){since, sizeof(since)});
+    assay_buffer_add(&entry, decision->value);
+    err = assay_buffer_err(&entry);
+    if (err == ASSAY_OK) {
+        err = decision->is_on
+                  ? store_local_put(view, tag, key_of(&decision->id),
+                                    assay_buffer_bytes(&entry))
+                  : store_local_del(view, tag, key_of(&decision->id));
+    }
+    assay_buffer_clear(&entry);
+    if (travels(list) && !decision->is_on &&
+        (err == ASSAY_OK || err == ASSAY_E_NOT_FOUND)) {
+        err = store_local_put(view, STORE_LOCAL_UNDONE,
+                              undone_key(list, &decision->id, key),
+                              (struct assay_bytes){since, sizeof(since)});
+    }
+    return err == ASSAY_OK && travels(list) ? store_heard_touch(view) : err;
+}
+
+/* A time that is later than all that is known about an id, whatever the clocks
+ * say; and whether the id is chosen, here or for a desk. */
+static uint64_t next_time(struct store_batch *batch,
+                          enum store_choice_list list,
+                          const struct assay_id *id, bool *is_chosen_out)
+{
+    const bool hides = list == STORE_CHOICE_HIDDEN;
+    struct store_view *view = &batch->view;
+    struct store_decision known = {.sort = hides ? STORE_DECISION_HIDDEN
+                                                 : STORE_DECISION_RELEASED,
+                                   .id = *id};
+    struct store_erased erased;
+    struct assay_id desk = {{0}};
+    uint64_t at_s = batch->now_s;
+
+    *is_chosen_out = false;
+    if (store_choice_last(view, list, &known) == ASSAY_OK) {
+        *is_chosen_out = known.is_on;
+        at_s = known.at_s < at_s ? at_s : known.at_s + 1;
+    }
+    if (hides && store_erased_get(view, id, &erased) == ASSAY_OK &&
+        erased.order == STORE_ORDER_LIFT && erased.at_s > at_s) {
+        at_s = erased.at_s;
+    }
+    while (store_heard_next_desk(view, &desk) == ASSAY_OK) {
+        if (store_heard_get(view, &desk, &known) == ASSAY_OK) {
+            at_s = known.at_s < at_s ? at_s : known.at_s + 1;
+            *is_chosen_out |=
+                hides && store_choice_desk_hides(view, &desk, id) == ASSAY_OK;
+        }
+    }
+    return at_s;
+}
+
 enum assay_err store_choice_put(struct store_batch *batch,
                                 enum store_choice_list list,
                                 const struct assay_id *id,
                                 struct assay_bytes value)
 {
-    struct assay_buffer entry = {0};
-    uint8_t since[TIME_SIZE];
-    enum assay_err err;
+    bool is_chosen = false;
+    const struct store_decision decision = {
+        .id = *id,
+        .at_s = travels(list) ? next_time(batch, list, id, &is_chosen)
+                              : batch->now_s,
+        .is_on = true,
+        .value = value};
 
-    store_put_u64(since, batch->now_s);
-    assay_buffer_add(&entry, (struct assay_bytes){since, sizeof(since)});
-    assay_buffer_add(&entry, value);
-    err = assay_buffer_err(&entry);
-    if (err == ASSAY_OK) {
-        err = store_local_put(&batch->view, (enum store_local_tag)list,
-                              key_of(id), assay_buffer_bytes(&entry));
-    }
-    assay_buffer_clear(&entry);
-    return err;
+    return write_choice(&batch->view, list, &decision);
 }
 
 enum assay_err store_choice_remove(struct store_batch *batch,
                                    enum store_choice_list list,
                                    const struct assay_id *id)
 {
-    return store_local_del(&batch->view, (enum store_local_tag)list,
-                           key_of(id));
+    bool is_chosen = true;
+    const struct store_decision decision = {
+        .id = *id,
+        .at_s = travels(list) ? next_time(batch, list, id, &is_chosen) : 0};
+
+    return is_chosen ? write_choice(&batch->view, list, &decision)
+                     : ASSAY_E_NOT_FOUND;
 }
 
 enum assay_err store_choice_get(struct store_view *view,
@@ -87,4 +167,76 @@ enum assay_err store_choice_next(struct store_view *view,
                            (struct assay_bytes){above, sizeof(above)}, &key,
                            &value);
     return err == ASSAY_OK ? read_choice(key, value, choice) : err;
+}
+
+/* ASSAY_E_NOT_FOUND if the choice was never undone. */
+static enum assay_err undone_at(struct store_view *view,
+                                enum store_choice_list list,
+                                const struct assay_id *id, uint64_t *at_s_out)
+{
+    uint8_t key[1 + ASSAY_ID_SIZE];
+    struct assay_bytes value;
+    const enum assay_err err = store_local_get(
+        view, STORE_LOCAL_UNDONE, undone_key(list, id, key), &value);
+
+    if (err != ASSAY_OK || value.len != TIME_SIZE) {
+        return err != ASSAY_OK ? err : ASSAY_E_CORRUPT;
+    }
+    *at_s_out = store_get_u64(value.data);
+    return ASSAY_OK;
+}
+
+enum assay_err store_choice_last(struct store_view *view,
+                                 enum store_choice_list list,
+                                 struct store_decision *decision)
+{
+    struct store_choice choice = {.since_s = 0};
+    uint64_t undone_s = 0;
+    const enum assay_err undone =
+        undone_at(view, list, &decision->id, &undone_s);
+    const enum assay_err err =
+        store_choice_get(view, list, &decision->id, &choice);
+
+    if (err != ASSAY_OK && (err != ASSAY_E_NOT_FOUND || undone != ASSAY_OK)) {
+        return err == ASSAY_E_NOT_FOUND ? undone : err;
+    }
+    decision->is_on = err == ASSAY_OK;
+    decision->at_s = choice.since_s > undone_s ? choice.since_s : undone_s;
+    decision->value = choice.value;
+    return ASSAY_OK;
+}
+
+enum assay_err store_choice_take(struct store_batch *batch,
+                                 enum store_choice_list list,
+                                 const struct store_decision *theirs)
+{
+    struct store_decision ours = {.id = theirs->id};
+    const enum assay_err err = store_choice_last(&batch->view, list, &ours);
+
+    return err == ASSAY_E_NOT_FOUND ||
+                   (err == ASSAY_OK && store_decision_is_later(theirs, &ours))
+               ? write_choice(&batch->view, list, theirs)
+               : err;
+}
+
+enum assay_err store_choice_desk_hides(struct store_view *view,
+                                       const struct assay_id *desk,
+                                       const struct assay_id *id)
+{
+    struct store_decision heard = {.sort = STORE_DECISION_HIDDEN};
+    uint64_t undone_s = 0;
+    enum assay_err err;
+
+    if (id == NULL) {
+        return store_heard_next(view, desk, &heard);
+    }
+    heard.id = *id;
+    err = store_heard_get(view, desk, &heard);
+    if (err == ASSAY_OK && heard.is_on) {
+        err = undone_at(view, STORE_CHOICE_HIDDEN, id, &undone_s);
+        err = err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+    }
+    return err == ASSAY_OK && (!heard.is_on || undone_s > heard.at_s)
+               ? ASSAY_E_NOT_FOUND
+               : err;
 }

@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * choices.h - what the owner of this ledger has chosen for its reading room.
- * Choices are not records and don't travel. Errors are the view's. Not
- * installed.
+ * Choices are not records; some reach a desk's own nodes (desk/decisions.h).
+ * Errors are the view's. Not installed.
  */
 #ifndef ASSAY_STORE_TEAMS_CHOICES_H
 #define ASSAY_STORE_TEAMS_CHOICES_H
 
 #include "../write/batch.h"
+#include "heard.h"
 
 /* The numbers are the tags in docs/engineers/store.md. */
 enum store_choice_list {
@@ -53,5 +54,26 @@ ASSAY_MUST_CHECK
 enum assay_err store_choice_next(struct store_view *view,
                                  enum store_choice_list list,
                                  struct store_choice *choice);
+
+/* For the lists that travel: fills in, by its id, the last thing that was done
+ * about it here, be that to choose it or to undo that. */
+ASSAY_MUST_CHECK
+enum assay_err store_choice_last(struct store_view *view,
+                                 enum store_choice_list list,
+                                 struct store_decision *decision);
+
+/* Follows a decision that was made elsewhere, if it is the later one. */
+ASSAY_MUST_CHECK
+enum assay_err store_choice_take(struct store_batch *batch,
+                                 enum store_choice_list list,
+                                 const struct store_decision *theirs);
+
+/* Whether a desk's other nodes hide a record in its room, and the operator has
+ * not shown it again since: ASSAY_OK. With id NULL: whether they may hide any.
+ */
+ASSAY_MUST_CHECK
+enum assay_err store_choice_desk_hides(struct store_view *view,
+                                       const struct assay_id *desk,
+                                       const struct assay_id *id);
 
 #endif

@@ -8,6 +8,7 @@ if(NOT ASSAY_FUZZ)
 endif()
 assay_fuzzer(NAME cbor SOURCES fuzz_cbor.c LIBS assay_cbor_copy)
 assay_fuzzer(NAME channel SOURCES fuzz_channel.c LIBS assay_channels)
+assay_fuzzer(NAME decisions SOURCES fuzz_decisions.c LIBS assay_store)
 assay_fuzzer(NAME gossip SOURCES fuzz_gossip.c LIBS assay_protocol)
 assay_fuzzer(NAME http SOURCES fuzz_http.c ../../node/config/network.c
   ../../node/http/headers.c ../../node/http/hosts.c ../../node/http/target.c

@@ -17,6 +17,7 @@ struct web_choice {
     const struct assay_id *team; /* As in the room. */
     enum assay_err err; /* The first failure. Nothing is shown after it. */
     bool has_teams;     /* They are read late: a cached answer needs none. */
+    bool has_own;
     struct store_teams own;
     struct store_teams chosen; /* By the room's desks, and these themselves. */
     struct assay_buffer counted; /* Ids of the teams whose verdicts show. */
@@ -35,6 +36,9 @@ const struct assay_id *web_choice_teams(struct web_choice *choice,
 /* Whether a list has an entry for the id. */
 bool web_choice_has(struct web_choice *choice, enum store_choice_list list,
                     const struct assay_id *id);
+
+/* False only if no record is hidden in this room. */
+bool web_choice_hides_anything(struct web_choice *choice);
 
 /* Notes a failure, and returns whether err is ASSAY_OK. ASSAY_E_NOT_FOUND is
  * not a failure. */

@@ -30,14 +30,6 @@ static struct assay_validity_result judge(struct web_choice *choice,
     return result;
 }
 
-static bool hides_anything(struct web_choice *choice)
-{
-    struct store_choice first = {0};
-
-    return web_choice_is_ok(
-        choice, store_choice_next(choice->view, STORE_CHOICE_HIDDEN, &first));
-}
-
 static bool is_hidden_itself(struct web_choice *choice,
                              const struct assay_record *record)
 {
@@ -64,7 +56,7 @@ static bool is_hidden(struct web_choice *choice,
 {
     struct store_row row;
 
-    if (!hides_anything(choice)) {
+    if (!web_choice_hides_anything(choice)) {
         return false;
     }
     for (int depth = 0; depth < DEPTH_MAX && !is_hidden_itself(choice, record);
@@ -226,7 +218,7 @@ static bool has_hidden_twin(struct web_choice *choice,
     struct store_row row;
     uint64_t lsn = 0;
 
-    if (!hides_anything(choice) ||
+    if (!web_choice_hides_anything(choice) ||
         !web_choice_is_ok(choice,
                           store_view_by_id(choice->view, &capture->id, &row)) ||
         row.record.body.data == NULL ||

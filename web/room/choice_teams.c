@@ -2,6 +2,7 @@
 #include "choice.h"
 
 #include "store/teams/counted.h"
+#include "store/teams/hosted.h"
 #include "store/teams/own_teams_cache.h"
 #include "store/teams/trust.h"
 
@@ -22,13 +23,59 @@ bool web_choice_is_ok(struct web_choice *choice, enum assay_err err)
     return err == ASSAY_OK;
 }
 
+static void read_own(struct web_choice *choice)
+{
+    if (!choice->has_own) {
+        choice->has_own = true;
+        web_choice_is_ok(
+            choice,
+            store_own_teams_cached(choice->ledger, choice->view, &choice->own));
+    }
+}
+
+/* What another node of a desk hides is hidden in that desk's room alone. */
+static bool desk_hides(struct web_choice *choice, const struct assay_id *id)
+{
+    struct store_view *view = choice->view;
+    struct assay_id first = {{0}};
+
+    if (choice->team != NULL) {
+        return web_choice_is_ok(
+            choice, store_choice_desk_hides(view, choice->team, id));
+    }
+    if (!web_choice_is_ok(choice, store_heard_next_desk(view, &first))) {
+        return false;
+    }
+    read_own(choice);
+    for (size_t index = 0; index < choice->own.count; index++) {
+        const struct assay_id *desk = &choice->own.ids[index];
+
+        if (web_choice_is_ok(choice, store_choice_desk_hides(view, desk, id)) &&
+            !store_hosted_is_guest(view, desk)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool web_choice_hides_anything(struct web_choice *choice)
+{
+    struct store_choice first = {0};
+
+    return web_choice_is_ok(
+               choice,
+               store_choice_next(choice->view, STORE_CHOICE_HIDDEN, &first)) ||
+           desk_hides(choice, NULL);
+}
+
 bool web_choice_has(struct web_choice *choice, enum store_choice_list list,
                     const struct assay_id *id)
 {
     struct store_choice entry;
 
     return web_choice_is_ok(choice,
-                            store_choice_get(choice->view, list, id, &entry));
+                            store_choice_get(choice->view, list, id, &entry)) ||
+           (list == STORE_CHOICE_HIDDEN && desk_hides(choice, id));
 }
 
 static unsigned shows_of(struct web_choice *choice, const struct assay_id *team)
@@ -71,8 +118,7 @@ static void read_teams(struct web_choice *choice)
         return;
     }
     choice->has_teams = true;
-    web_choice_is_ok(
-        choice, store_own_teams_cached(choice->ledger, view, &choice->own));
+    read_own(choice);
     web_choice_is_ok(
         choice,
         choice->team != NULL

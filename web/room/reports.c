@@ -2,56 +2,13 @@
 #include "reports.h"
 
 #include "choice.h"
-#include "system/files.h"
+#include "store/desk/reports.h"
+#include "system/array.h"
 
-#include <errno.h>
-#include <fcntl.h>
 #include <sodium.h>
 #include <stdlib.h>
-#include <unistd.h>
 
-#define ID_LEN 16
-
-static bool is_id(const char *name)
-{
-    return strlen(name) == ID_LEN && strspn(name, "0123456789abcdef") == ID_LEN;
-}
-
-static enum assay_err open_box(struct store_ledger *ledger,
-                               const struct assay_id *team, bool makes,
-                               DIR **box_out)
-{
-    char name[ASSAY_ID_TEXT_MAX];
-    int top =
-        open(store_ledger_dir(ledger), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    int all = -1;
-    int box = -1;
-    enum assay_err err =
-        top < 0 ? ASSAY_E_IO : system_files_folder(top, "reports", makes, &all);
-
-    assay_id_format(ASSAY_ID_TEAM, team->hash, name);
-    if (err == ASSAY_OK) {
-        err = system_files_folder(all, name, makes, &box);
-    }
-    if (err == ASSAY_OK) {
-        err = system_files_list(all, name, box_out);
-    }
-    system_files_close(box);
-    system_files_close(all);
-    system_files_close(top);
-    return err;
-}
-
-/* The name of the next report, or NULL. */
-static const char *next_in(DIR *box)
-{
-    struct dirent *entry = readdir(box);
-
-    while (entry != NULL && !is_id(entry->d_name)) {
-        entry = readdir(box);
-    }
-    return entry == NULL ? NULL : entry->d_name;
-}
+#define ID_LEN (STORE_REPORT_NAME_SIZE - 1)
 
 static void make_id(const struct web_report *report, char id[ID_LEN + 1])
 {
@@ -87,26 +44,6 @@ static char *json_of(const struct web_report *report, const char *id)
     return text;
 }
 
-static enum assay_err write_report(int box, const struct web_report *report)
-{
-    struct system_aside aside = {.fd = -1};
-    char id[ID_LEN + 1];
-
-    make_id(report, id);
-    char *text = json_of(report, id);
-    enum assay_err err =
-        text == NULL ? ASSAY_E_NOMEM : system_aside_begin(box, &aside);
-    if (err == ASSAY_OK) {
-        err = system_files_write(aside.fd, assay_bytes_of(text));
-    }
-    if (err == ASSAY_OK) {
-        err = system_aside_place(&aside, box, id, SYSTEM_ASIDE_NEW);
-    }
-    system_aside_drop(&aside);
-    free(text);
-    return err == ASSAY_E_EXISTS ? ASSAY_OK : err;
-}
-
 bool web_reports_reach(const struct web_visit *visit,
                        const struct assay_id *team)
 {
@@ -117,9 +54,8 @@ bool web_reports_reach(const struct web_visit *visit,
 enum assay_err web_reports_add(const struct web_visit *visit,
                                const struct web_report *report)
 {
-    DIR *box = NULL;
-    size_t count = 0;
-    enum assay_err err;
+    char id[STORE_REPORT_NAME_SIZE];
+    uint64_t number = 0;
 
     if (!web_reports_reach(visit, &report->team)) {
         return ASSAY_E_AUTH;
@@ -131,16 +67,15 @@ enum assay_err web_reports_add(const struct web_visit *visit,
         report->contact.len > WEB_REPORT_CONTACT_MAX) {
         return ASSAY_E_LIMIT;
     }
-    err = open_box(visit->room->ledger, &report->team, true, &box);
-    if (err != ASSAY_OK) {
-        return err;
-    }
-    while (next_in(box) != NULL) {
-        count++;
-    }
-    err = count < WEB_REPORTS_MAX ? write_report(dirfd(box), report)
-                                  : ASSAY_E_BUSY;
-    closedir(box);
+    make_id(report, id);
+    char *text = json_of(report, id);
+    const enum assay_err err =
+        text != NULL && store_report_number(id, &number)
+            ? store_reports_add(visit->room->ledger, &report->team, number,
+                                assay_bytes_of(text))
+            : ASSAY_E_NOMEM;
+
+    free(text);
     return err;
 }
 
@@ -151,25 +86,30 @@ static const char *time_of(const json_t *report)
     return time == NULL ? "" : time;
 }
 
-/* A damaged file, or one that was just deleted, must not hide the others. */
-static enum assay_err insert(int box, const char *id, json_t *list)
+/* A report may have come from another node of the desk. */
+static bool is_report(const json_t *report, uint64_t number)
+{
+    static const char *const texts[] = {"id", "team", "claim", "time", "text"};
+    char id[STORE_REPORT_NAME_SIZE];
+
+    for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++) {
+        if (!json_is_string(json_object_get(report, texts[i]))) {
+            return false;
+        }
+    }
+    store_report_name(number, id);
+    return strcmp(json_string_value(json_object_get(report, "id")), id) == 0;
+}
+
+/* A damaged file must not hide the others. */
+static enum assay_err insert(const struct store_report *stored, json_t *list)
 {
     size_t index = json_array_size(list);
-    struct stat info;
-    int fd = -1;
-    enum assay_err err = system_files_open(box, id, &fd, &info);
+    json_t *report = json_loadb((const char *)stored->bytes.data,
+                                stored->bytes.len, JSON_ALLOW_NUL, NULL);
 
-    if (err != ASSAY_OK) {
-        return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
-    }
-    FILE *file = fdopen(fd, "r");
-    if (file == NULL) {
-        system_files_close(fd);
-        return ASSAY_E_NOMEM;
-    }
-    json_t *report = json_loadf(file, JSON_ALLOW_NUL, NULL);
-    fclose(file);
-    if (report == NULL) {
+    if (!is_report(report, stored->number)) {
+        json_decref(report);
         return ASSAY_OK;
     }
     while (index > 0 && strcmp(time_of(json_array_get(list, index - 1)),
@@ -183,31 +123,31 @@ static enum assay_err insert(int box, const char *id, json_t *list)
 enum assay_err web_reports_list(struct store_ledger *ledger,
                                 const struct assay_id *team, json_t *list)
 {
-    DIR *box = NULL;
-    enum assay_err err = open_box(ledger, team, false, &box);
+    struct assay_buffer numbers = {0};
+    struct assay_buffer memory = {0};
+    enum assay_err err = store_reports_numbers(ledger, team, false, &numbers);
+    const uint64_t *all = system_array_items(&numbers);
 
-    if (err != ASSAY_OK) {
-        return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+    for (size_t i = 0; err == ASSAY_OK && i < numbers.len / sizeof(*all); i++) {
+        struct store_report report = {.number = all[i]};
+
+        err = store_reports_get(ledger, team, &report, &memory);
+        if (err == ASSAY_OK && report.is_open) {
+            err = insert(&report, list);
+        }
+        err = err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err; /* Just closed. */
     }
-    for (const char *id = next_in(box); err == ASSAY_OK && id != NULL;
-         id = next_in(box)) {
-        err = insert(dirfd(box), id, list);
-    }
-    closedir(box);
+    assay_buffer_clear(&numbers);
+    assay_buffer_clear(&memory);
     return err;
 }
 
 enum assay_err web_reports_close(struct store_ledger *ledger,
                                  const struct assay_id *team, const char *id)
 {
-    DIR *box = NULL;
-    enum assay_err err =
-        is_id(id) ? open_box(ledger, team, false, &box) : ASSAY_E_NOT_FOUND;
+    uint64_t number = 0;
 
-    if (err == ASSAY_OK) {
-        err = unlinkat(dirfd(box), id, 0) == 0 ? ASSAY_OK
-                                               : system_files_err(errno);
-        closedir(box);
-    }
-    return err;
+    return store_report_number(id, &number)
+               ? store_reports_close(ledger, team, number)
+               : ASSAY_E_NOT_FOUND;
 }

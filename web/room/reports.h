@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * reports.h - what readers tell a desk about a mistake. A report is a private
- * file in the ledger's folder, not a record: it never reaches a peer. All
+ * file in the ledger's folder, not a record: it reaches only the desk's own
+ * nodes. All
  * functions work on any thread, and fail as system/files.h does.
  */
 #ifndef ASSAY_WEB_ROOM_REPORTS_H
@@ -13,9 +14,6 @@
 /* Bytes: two pages of text, and the longest e-mail address. */
 #define WEB_REPORT_TEXT_MAX 8192
 #define WEB_REPORT_CONTACT_MAX 256
-
-/* Open reports to one team. Anybody can send one, and disks are finite. */
-#define WEB_REPORTS_MAX 1000
 
 struct web_report {
     struct assay_id team;

@@ -212,6 +212,7 @@ bool import_known_is_erased(struct import_job *job, struct store_view *view,
         assay_bytes_of(fmt_table_cell(&job->table, entry->row, FMT_FIELD_URL));
     struct fmt_check check = entry->check;
     struct store_mark_value mark;
+    struct store_log log;
 
     /* An old mark was made with the password that the cell may have. */
     check.texts[FMT_CHECK_URL] = cell;
@@ -219,6 +220,10 @@ bool import_known_is_erased(struct import_job *job, struct store_view *view,
             (fmt_url_has_user(cell) && find_mark(job, view, &check, &mark))) &&
            has_found(job,
                      store_view_by_id(view, &mark.record, &job->held.row)) &&
+           has_found(
+               job, store_log_find(
+                        view, assay_record_log(&job->held.row.record), &log)) &&
+           assay_id_equal(&log.team, &job->team) &&
            !has_found(job, workflow_check_read(view, &job->held));
 }
 

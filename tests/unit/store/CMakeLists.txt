@@ -15,6 +15,7 @@ assay_test(NAME chain_pages SOURCES test_chain_pages.c LIBS assay_test_ledgers
   TIMEOUT 900)
 assay_test(NAME chain_places SOURCES test_chain_places.c
   LIBS assay_test_ledgers)
+assay_test(NAME decisions SOURCES test_decisions.c LIBS assay_test_ledgers)
 assay_test(NAME drop SOURCES test_drop.c LIBS assay_test_ledgers TIMEOUT 120)
 assay_test(NAME entry SOURCES test_entry.c LIBS assay_test_ledgers)
 assay_test(NAME erase SOURCES test_erase.c LIBS assay_test_ledgers)
