@@ -11,6 +11,8 @@ static const struct {
     {"http-listening, http-failed, http-stopped",
      "The reading room is served at an address, could not answer a request, or "
      "did not open again after a reload."},
+    {"desk-in-subfolder", "The room's address has a folder, so other pages of "
+                          "that site can use members' keys."},
     {"index-failed", "The search index could not be updated."},
     {"ready, reloaded, stopping, stopped",
      "The node is ready, has read its configuration again, is stopping, or has "

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "room.h"
 
+#include "formats/url/split.h"
 #include "node.h"
 #include "overview.h"
 #include "process/clock.h"
@@ -220,6 +221,11 @@ enum assay_err node_room_host(struct node *node)
     if (err != ASSAY_OK) {
         node_log_event(&node->log, NODE_LOG_ERROR, "ledger-not-writable",
                        "reason", assay_err_phrase(err));
+    }
+    if (fmt_url_split(assay_bytes_of(node->config.http.url)).path.len > 0) {
+        node_log_event(&node->log, NODE_LOG_WARN, "desk-in-subfolder", "reason",
+                       "every page of this site can sign with members' keys; "
+                       "give the desk a host name of its own");
     }
     return store_hosted_configure(node->ledger, teams->keys, teams->count,
                                   now_s);

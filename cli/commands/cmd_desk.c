@@ -2,6 +2,7 @@
 #include "../render/paging.h"
 #include "../render/render_tree.h"
 #include "../report.h"
+#include "../subfolder.h"
 #include "../write/retractions.h"
 #include "../write/statement.h"
 #include "protocol/kinds/team.h"
@@ -254,7 +255,7 @@ static enum cli_exit run_code(struct cli_context *context,
 {
     struct store_batch *batch = NULL;
     char secret[STORE_SECRET_SIZE];
-    enum cli_exit code = cli_context_open(context, STORE_WRITE);
+    enum cli_exit code = cli_subfolder_refuse_own(context);
 
     (void)args;
     if (code != CLI_DONE) {

@@ -15,6 +15,7 @@ static const struct {
     [WEB_UNKNOWN] = {404, "not-found"},
     [WEB_OFF] = {403, "off"},
     [WEB_BAD_CODE] = {403, "bad-code"},
+    [WEB_SUBFOLDER] = {403, "subfolder"},
     [WEB_BAD_INVITATION] = {403, "bad-invitation"},
     [WEB_BAD_LOGIN] = {403, "bad-login"},
     [WEB_NO_SESSION] = {403, "no-session"},

@@ -31,6 +31,7 @@ enum web_refusal {
     WEB_UNKNOWN,
     WEB_OFF,
     WEB_BAD_CODE,
+    WEB_SUBFOLDER,
     WEB_BAD_INVITATION,
     WEB_BAD_LOGIN,
     WEB_NO_SESSION,

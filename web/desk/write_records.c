@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "write_records.h"
 
+#include "formats/url/split.h"
 #include "invitations.h"
 #include "protocol/kinds/body.h"
 #include "protocol/rules/holding.h"
@@ -264,6 +265,14 @@ enum assay_err web_desk_found(struct web_desk_call *call)
 
     if (err != ASSAY_OK || found.record.payload.kind != ASSAY_KIND_FOUND) {
         return err == ASSAY_OK ? ASSAY_E_MALFORMED : err;
+    }
+    if (call->room->url != NULL &&
+        fmt_url_split(assay_bytes_of(call->room->url)).path.len > 0) {
+        return web_desk_refuse(
+            call, WEB_SUBFOLDER,
+            "This node is in a subfolder, where any other page of the site "
+            "could sign with the members' keys. Its operator gives it a host "
+            "name of its own with: assay host setup DOMAIN");
     }
     if (store_access_find(call->view, call->request->now_s, &code) !=
         ASSAY_OK) {

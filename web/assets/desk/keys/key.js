@@ -23,13 +23,31 @@ export class KeyError extends Error {
 const bytesOf = (member = "") =>
   fromBase64(member.replaceAll("-", "+").replaceAll("_", "/"));
 
-/** Makes a new secret. The caller wipes it. */
-export async function makeSeed() {
-  const { privateKey } = /** @type {CryptoKeyPair} */ (
-    await crypto.subtle.generateKey("Ed25519", true, ["sign"])
-  );
-  return bytesOf((await crypto.subtle.exportKey("jwk", privateKey)).d);
+/**
+ * In WebKit, about one in a hundred attempts to make a key and sign with it
+ * fails.
+ * @type {<T>(attempt: () => Promise<T>) => Promise<T>}
+ */
+async function persistently(attempt) {
+  for (let left = 4; ; left--) {
+    try {
+      return await attempt();
+    } catch (/** @type {any} */ error) {
+      if (left === 0 || error.name !== "OperationError") throw error;
+    }
+  }
 }
+
+/** Makes a new secret whose key has signed once. The caller wipes it. */
+export const makeSeed = () =>
+  persistently(async () => {
+    const { privateKey } = /** @type {CryptoKeyPair} */ (
+      await crypto.subtle.generateKey("Ed25519", true, ["sign"])
+    );
+    const seed = bytesOf((await crypto.subtle.exportKey("jwk", privateKey)).d);
+    await signerOf(await keyOf(seed)).sign(new Uint8Array(1));
+    return seed;
+  });
 
 /** Throws if this browser, at this address, can't make keys. */
 export async function checkSupport() {
@@ -63,6 +81,8 @@ export const signerOf = ({ publicKey, privateKey }) => ({
   /** @param {Uint8Array} bytes */
   sign: async (bytes) =>
     new Uint8Array(
-      await crypto.subtle.sign("Ed25519", privateKey, bytes.slice()),
+      await persistently(() =>
+        crypto.subtle.sign("Ed25519", privateKey, bytes.slice()),
+      ),
     ),
 });

@@ -42,9 +42,13 @@ export const kept = (name) => transact("readonly", (table) => table.get(name));
 
 /** @type {<N extends keyof Kept>(name: N, value: Kept[N]) => Promise<void>} */
 export const keep = (name, value) => {
-  // Without this, a browser may delete the key when its disk gets full.
-  void navigator.storage.persist();
+  // Firefox asks the member first, so isKeptForGood() has the answer.
+  navigator.storage?.persist?.().catch(() => {});
   return transact("readwrite", (table) => table.put(value, name));
 };
+
+/** Without this promise, a browser may delete the key to make room. */
+export const isKeptForGood = async () =>
+  (await navigator.storage?.persisted?.().catch(() => false)) ?? false;
 
 export const forgetKeys = () => transact("readwrite", (table) => table.clear());

@@ -6,7 +6,8 @@ import {
 } from "../page/controls.js";
 import { ask, tell } from "../page/dialog.js";
 import { h } from "../page/dom.js";
-import { when } from "../page/words.js";
+import { reachOf } from "../page/place.js";
+import { t, when } from "../page/words.js";
 import { membersOf } from "../session.js";
 import { askKeeper, whoAdmits } from "./root.js";
 
@@ -23,9 +24,11 @@ function nextRole(team) {
 export async function invite({ desk, overview }, role) {
   role ??= nextRole(overview.team);
   const { secret, until } = await desk.invite({ role });
+  const reach = reachOf(location.href);
   tell(
     "invite",
     { until: when(until), keepers: whoAdmits(overview) },
+    reach !== "anywhere" && h("p", "notice", t(`invite.only.${reach}`)),
     copyBox("invite.link", new URL(`#join=${secret}`, location.href).href),
   );
 }

@@ -13,6 +13,7 @@ import { go, refresh, watch } from "../page/stage.js";
 import { say, section, t } from "../page/words.js";
 import { badge, ownWord } from "../show/finding.js";
 import { roomAddress } from "../show/share.js";
+import { deletionNotice } from "./key-risks.js";
 import { keyCard } from "./keyforms.js";
 import { askKeeper, exportRoot } from "./root.js";
 
@@ -164,6 +165,7 @@ export async function settingsScreen(session) {
       [live.part((overview) => deskSettings({ desk, overview })), operator],
       section(
         "settings.browser",
+        await deletionNotice(),
         identity?.file && keyCard(identity.name, identity.file),
         acts(quietButton("leave", leave)),
       ),

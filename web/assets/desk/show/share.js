@@ -4,12 +4,11 @@
 import { copyBox } from "../page/controls.js";
 import { tell } from "../page/dialog.js";
 import { h, isAddress } from "../page/dom.js";
+import { reachOf } from "../page/place.js";
 import { language, t } from "../page/words.js";
 import { notesOf } from "../session.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
-
-const THIS_MACHINE = ["127.0.0.1", "localhost", "[::1]"];
 
 /** @param {Json} overview Gives where readers find the reading room. */
 export function roomAddress(overview) {
@@ -50,8 +49,7 @@ export async function share({ desk, overview }, claim, verdict) {
   tell(
     "share",
     {},
-    THIS_MACHINE.includes(new URL(page).hostname) &&
-      h("p", "notice", t("share.local")),
+    reachOf(page) === "computer" && h("p", "notice", t("share.local")),
     copyBox("share.link", page),
     copyBox("share.card", card.outerHTML),
     copyBox("share.markup", markup, 4),

@@ -9,9 +9,10 @@ import { keep } from "../keys/store.js";
 import {
   FIRST, REQUIRED, checkbox, choice, input, submit, worded,
 } from "../page/controls.js";
-import { acts } from "../page/dom.js";
+import { acts, h } from "../page/dom.js";
 import { form } from "../page/form.js";
 import { sheet } from "../page/frame.js";
+import { isInSubfolder } from "../page/place.js";
 import { go, show } from "../page/stage.js";
 import { section, t } from "../page/words.js";
 import {
@@ -74,6 +75,9 @@ function filesScreen({ desk, name, keeper, signoffs, code }, identity, root) {
 }
 
 export function createScreen() {
+  if (isInSubfolder(location.href)) {
+    return sheet("create", {}, h("p", "notice", t("error.subfolder")));
+  }
   const code = sessionStorage.getItem("token");
   /** @param {Json} values */
   async function send(values) {

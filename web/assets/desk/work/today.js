@@ -6,6 +6,7 @@ import { columns, h, list, said } from "../page/dom.js";
 import { unsent, unsentNames } from "../page/local.js";
 import { watch } from "../page/stage.js";
 import { say, section, t, when } from "../page/words.js";
+import { deletionReminder, subfolderNotice } from "../people/key-risks.js";
 import { nodeNotice } from "../people/settings.js";
 import { membersOf, notesOf } from "../session.js";
 import {
@@ -136,6 +137,8 @@ export async function todayScreen({ desk }) {
   return [
     live.part((overview) => nodeNotice({ desk, overview })),
     live.part(({ holds }) => !holds && h("p", "notice", t("today.public"))),
+    subfolderNotice(),
+    await deletionReminder(),
     guide("take-in"),
     h("h1", { "data-title": t("today") }, t("today.title")),
     intake(desk),

@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "subfolder.h"
+
+#include "formats/url/split.h"
+#include "report.h"
+#include "store/teams/hosted.h"
+
+enum cli_exit cli_subfolder_refuse(struct assay_bytes url)
+{
+    if (url.len == 0 || fmt_url_split(url).path.len == 0) {
+        return CLI_DONE;
+    }
+    const struct assay_bytes site = fmt_url_site(url);
+    cli_report("%.*s is a subfolder, where any other page of the site could "
+               "sign with the members' keys. A new desk needs a host name of "
+               "its own. For example: assay host setup checks.%.*s",
+               (int)url.len, url.data, (int)site.len, site.data);
+    return CLI_REFUSED;
+}
+
+enum cli_exit cli_subfolder_refuse_own(struct cli_context *context)
+{
+    struct store_view *view = NULL;
+    enum cli_exit code = cli_context_open(context, STORE_WRITE);
+
+    if (code == CLI_DONE) {
+        code = cli_context_view(context, STORE_NOW, &view);
+    }
+    if (code == CLI_DONE) {
+        code = cli_subfolder_refuse(store_hosted_address(view));
+    }
+    store_view_end(view);
+    return code;
+}
