@@ -15,7 +15,7 @@
 #include "store/contents.h"
 #include "store/lists.h"
 #include "store/service.h"
-#include "store/teams/follows.h"
+#include "store/teams/counted.h"
 #include "store/where.h"
 #include "web/effect/effect.h"
 
@@ -491,4 +491,30 @@ enum cli_exit cli_context_own_teams(struct cli_context *context,
     *teams_out = teams.ids;
     *count_out = teams.count;
     return CLI_DONE;
+}
+
+enum cli_exit cli_context_counted(struct cli_context *context,
+                                  struct store_view *view,
+                                  struct assay_id **teams_out,
+                                  size_t *count_out)
+{
+    struct store_teams own = {NULL, 0};
+    struct store_teams counted = {NULL, 0};
+    struct assay_id team = {{0}};
+    enum cli_exit code =
+        cli_context_own_teams(context, view, &own.ids, &own.count);
+
+    if (code == CLI_DONE && context->team_option != NULL) {
+        code = cli_context_any_team(view, context->team_option, &team);
+    }
+    if (code == CLI_DONE) {
+        code = cli_context_err(
+            context, store_teams_have(&own, &team)
+                         ? store_counted_by_desk(view, &team, &counted)
+                         : store_counted_at_home(view, &own, &counted));
+    }
+    store_teams_clear(&own);
+    *teams_out = counted.ids;
+    *count_out = counted.count;
+    return code;
 }

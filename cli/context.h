@@ -122,4 +122,11 @@ enum cli_exit cli_context_own_teams(struct cli_context *context,
                                     struct assay_id **teams_out,
                                     size_t *count_out);
 
+/* The teams that count besides the trusted ones: for the own team that --team
+ * names, else for the ledger as a whole (store/teams/counted.h). malloc'ed. */
+enum cli_exit cli_context_counted(struct cli_context *context,
+                                  struct store_view *view,
+                                  struct assay_id **teams_out,
+                                  size_t *count_out);
+
 #endif

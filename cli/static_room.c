@@ -2,8 +2,26 @@
 #include "static_room.h"
 
 #include "report.h"
+#include "team_option.h"
 
 #include <stdio.h>
+
+static enum cli_exit find_team(struct cli_static_room *site,
+                               struct cli_context *context)
+{
+    struct store_view *view = NULL;
+
+    if (context->team_option == NULL) {
+        return CLI_DONE;
+    }
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
+    if (code == CLI_DONE) {
+        code = cli_team_option_desk(context, view, &site->team);
+        site->room.team = &site->team;
+    }
+    store_view_end(view);
+    return code;
+}
 
 enum cli_exit cli_static_room_open(struct cli_static_room *site,
                                    struct cli_context *context,
@@ -25,5 +43,5 @@ enum cli_exit cli_static_room_open(struct cli_static_room *site,
     }
     enum cli_exit code = cli_context_open(context, STORE_READ);
     site->room.ledger = context->ledger;
-    return code;
+    return code == CLI_DONE ? find_team(site, context) : code;
 }

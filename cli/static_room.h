@@ -12,6 +12,7 @@
 /* Must not move: the room points to url. */
 struct cli_static_room {
     struct web_room room;
+    struct assay_id team;
     char url[ASSAY_URL_MAX + sizeof("/")];
 };
 

@@ -94,3 +94,42 @@ enum assay_err cli_team_filter_passes(const struct cli_team_filter *filter,
     }
     return err;
 }
+
+static enum cli_exit take_only_desk(const struct store_teams *own,
+                                    struct assay_id *desk_out)
+{
+    if (own->count == 1) {
+        *desk_out = own->ids[0];
+        return CLI_DONE;
+    }
+    if (own->count == 0) {
+        cli_report("this ledger has no desk yet. Create one with: assay desk");
+        return CLI_NO;
+    }
+    cli_report("this ledger has %zu desks. Name one with --team. See: assay "
+               "team list",
+               own->count);
+    return CLI_USAGE;
+}
+
+enum cli_exit cli_team_option_desk(struct cli_context *context,
+                                   struct store_view *view,
+                                   struct assay_id *desk_out)
+{
+    struct store_teams own = {NULL, 0};
+    enum cli_exit code =
+        cli_context_own_teams(context, view, &own.ids, &own.count);
+
+    if (code == CLI_DONE) {
+        code = context->team_option == NULL
+                   ? take_only_desk(&own, desk_out)
+                   : cli_context_team(view, context->team_option, desk_out);
+    }
+    if (code == CLI_DONE && !store_teams_have(&own, desk_out)) {
+        cli_report("%s is not a desk of this ledger. See: assay team list",
+                   context->team_option);
+        code = CLI_NO;
+    }
+    store_teams_clear(&own);
+    return code;
+}

@@ -12,6 +12,12 @@
 enum cli_exit cli_team_option_check(struct cli_context *context,
                                     const struct cli_command *command);
 
+/* The own team that --team names, else the only one.
+ * Not CLI_DONE: the reason was said. */
+enum cli_exit cli_team_option_desk(struct cli_context *context,
+                                   struct store_view *view,
+                                   struct assay_id *desk_out);
+
 /* The team that a list is limited to, if any. */
 struct cli_team_filter {
     bool is_set;

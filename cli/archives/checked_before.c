@@ -114,8 +114,8 @@ void cli_earlier_show(struct cli_context *context, struct import_job *job,
     if (store_view_begin(context->ledger, STORE_NOW, &search.view) ==
             ASSAY_OK &&
         had_claims(search.view, last_lsn) &&
-        cli_context_own_teams(context, search.view, &own,
-                              &search.asker.own_team_count) == CLI_DONE) {
+        cli_context_counted(context, search.view, &own,
+                            &search.asker.own_team_count) == CLI_DONE) {
         search.asker.own_teams = own;
         look_up_all(&search);
     }

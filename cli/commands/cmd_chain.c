@@ -110,7 +110,7 @@ static enum cli_exit walk(struct cli_context *context,
     struct assay_id *own = NULL;
     enum assay_err err;
     enum cli_exit code =
-        cli_context_own_teams(context, view, &own, &options->own_team_count);
+        cli_context_counted(context, view, &own, &options->own_team_count);
 
     if (code != CLI_DONE) {
         return code;
@@ -197,6 +197,7 @@ static const struct cli_option options[] = {
 
 const struct cli_command cli_cmd_chain = {
     .name = "chain",
+    .team = CLI_TEAM_HEEDED,
     .summary = "Show a claim with its verdicts, sources and objections.",
     .arguments = "CLAIM",
     .positional_min = 1,

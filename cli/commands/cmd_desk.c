@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+#include "../partners/own_node.h"
 #include "../render/paging.h"
 #include "../render/render_tree.h"
 #include "../report.h"
@@ -13,33 +14,12 @@
 
 #include <stdlib.h>
 
-/* This ledger's node, whose key is made now if no node has run here. */
-static enum cli_exit find_own_node(struct cli_context *context,
-                                   struct assay_key *key_out)
-{
-    struct store_node_key *made = NULL;
-    struct store_key_info info;
-    enum assay_err err = store_node_key_find(context->ledger, &info);
-
-    if (err == ASSAY_OK) {
-        *key_out = info.key;
-    } else if (err == ASSAY_E_NOT_FOUND) {
-        err = store_node_key_open(context->ledger, ASSAY_BYTES_NONE,
-                                  context->now_s, &made);
-    }
-    if (made != NULL) {
-        *key_out = made->pair.key;
-    }
-    store_node_key_free(made);
-    return err == ASSAY_OK ? CLI_DONE : cli_report_err("node.key", err, NULL);
-}
-
 /* Reads NODE or NODE@HOST:PORT; NULL means this ledger's node. */
 static enum cli_exit take_node(struct cli_context *context, const char *text,
                                struct assay_key *key_out)
 {
     if (text == NULL) {
-        return find_own_node(context, key_out);
+        return cli_own_node_find(context, key_out);
     }
     if (!assay_desk_parse_node(
             (struct assay_bytes){(const uint8_t *)text, strcspn(text, "@")},

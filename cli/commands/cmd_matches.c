@@ -184,8 +184,8 @@ static enum cli_exit begin_view(struct session *session,
         cli_context_view(session->context, STORE_NOW, &session->view);
 
     if (code == CLI_DONE) {
-        code = cli_context_own_teams(session->context, session->view, own_out,
-                                     &session->asker.own_team_count);
+        code = cli_context_counted(session->context, session->view, own_out,
+                                   &session->asker.own_team_count);
     }
     /* Where the command asks, --team says who signs the answers. */
     if (code == CLI_DONE && !session->asks) {

@@ -1,16 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../capture/messages.h"
+#include "../partners/site.h"
 #include "../report.h"
 #include "../write/room_choice.h"
-#include "formats/warc/content_coding.h"
 #include "protocol/reading/ascii.h"
 #include "web/room/domain.h"
 #include "workflow/capture/fetch.h"
 
 #include <stdio.h>
-
-/* Room for a thousand ids. */
-#define FILE_MAX ((size_t)64 * 1024)
 
 struct question {
     struct assay_id team;
@@ -45,39 +42,6 @@ static enum cli_exit find_site(struct cli_context *context, bool allows_http,
     return code;
 }
 
-/* An id is ASCII. Without the other bytes, UTF-16 and byte-order marks read
- * like a plain file. */
-static enum assay_err put_ascii(void *text, struct assay_bytes bytes)
-{
-    for (size_t index = 0; index < bytes.len; index++) {
-        if (bytes.data[index] != 0 && bytes.data[index] < 0x80) {
-            assay_buffer_add_byte(text, bytes.data[index]);
-        }
-    }
-    return assay_buffer_err(text);
-}
-
-/* A page of HTML does not count: it may show what visitors have posted. */
-static bool names_team(const struct fmt_exchange *answer, const char *id)
-{
-    struct assay_bytes head = assay_buffer_bytes(&answer->head);
-    struct assay_buffer text = {0};
-    bool is_named = false;
-
-    if (fmt_http_status(head) == 200 &&
-        !fmt_http_is_html(fmt_http_field(head, "content-type")) &&
-        fmt_unpack(answer, FILE_MAX, put_ascii, &text) == ASSAY_OK) {
-        struct assay_bytes rest = assay_buffer_bytes(&text);
-
-        while (rest.len > 0 && !is_named) {
-            is_named =
-                assay_ascii_is(assay_ascii_trim(assay_ascii_line(&rest)), id);
-        }
-    }
-    assay_buffer_clear(&text);
-    return is_named;
-}
-
 static enum cli_exit take_answer(struct cli_context *context,
                                  const struct question *question,
                                  const struct fmt_exchange *answer)
@@ -90,7 +54,7 @@ static enum cli_exit take_answer(struct cli_context *context,
                    status);
         return CLI_ENVIRONMENT;
     }
-    if (names_team(answer, question->id)) {
+    if (cli_site_names_team(answer, question->id)) {
         code = cli_choose(context, STORE_CHOICE_DOMAIN, &question->team,
                           &question->origin);
         if (code == CLI_DONE) {

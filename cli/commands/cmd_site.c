@@ -97,6 +97,7 @@ static const struct cli_option options[] = {
 
 const struct cli_command cli_cmd_site = {
     .name = "site",
+    .team = CLI_TEAM_HEEDED,
     .summary = "Write the reading room as static files.",
     .arguments = "FOLDER",
     .positional_min = 1,
@@ -104,7 +105,8 @@ const struct cli_command cli_cmd_site = {
     .options = options,
     .details = "Any web server, object store or CDN can serve the folder. A "
                "later run writes only the files that have changed, and deletes "
-               "what was hidden or erased. It leaves your own files alone.",
+               "what was hidden or erased. It leaves your own files alone. "
+               "With --team, it writes the room of that desk.",
     .example = "assay site public --url https://checks.example.org/",
     .run = run,
 };

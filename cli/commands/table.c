@@ -8,6 +8,7 @@
 #define FILES "Bring checks in and out"
 #define OTHERS "Work with other desks"
 #define ROOM "Show checks to readers"
+#define HOST "Host desks on a server"
 #define UPKEEP "Look after a ledger and its node"
 #define HELP "Get help"
 
@@ -60,6 +61,13 @@
     X(load, FILES, false) \
     X(prove, FILES, true) \
     X(verify, FILES, true) \
+    X(partner_add, OTHERS, true) \
+    X(partner_show, OTHERS, false) \
+    X(partner_list, OTHERS, false) \
+    X(partner_accept, OTHERS, false) \
+    X(partner_remove, OTHERS, false) \
+    X(alliance_join, OTHERS, false) \
+    X(alliance_leave, OTHERS, false) \
     X(trust_add, OTHERS, true) \
     X(trust_list, OTHERS, false) \
     X(trust_remove, OTHERS, false) \
@@ -77,6 +85,11 @@
     X(room_release, ROOM, false) \
     X(room_confirm, ROOM, false) \
     X(room_reports, ROOM, false) \
+    X(host_invite, HOST, false) \
+    X(host_list, HOST, false) \
+    X(host_close, HOST, false) \
+    X(host_open, HOST, false) \
+    X(host_remove, HOST, false) \
     X(status, UPKEEP, false) \
     X(peers, UPKEEP, false) \
     X(peer_add, UPKEEP, false) \

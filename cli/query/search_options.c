@@ -95,8 +95,8 @@ static enum cli_exit begin_view(struct cli_search *search,
 
     search->context = context;
     if (code == CLI_DONE) {
-        code = cli_context_own_teams(context, search->view, &search->own_teams,
-                                     &search->asker.own_team_count);
+        code = cli_context_counted(context, search->view, &search->own_teams,
+                                   &search->asker.own_team_count);
     }
     search->asker.own_teams = search->own_teams;
     return code;

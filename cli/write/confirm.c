@@ -19,18 +19,11 @@ static bool has_option(const struct cli_command *command, const char *name)
     return false;
 }
 
-/* A script that reads the id, or gives a text, is not asked. */
-static bool asks(const struct cli_args *args)
-{
-    return !cli_args_has(args, "yes") && cli_is_terminal(stdin) &&
-           cli_is_terminal(stdout) && cli_is_terminal(stderr);
-}
-
 /* A verdict or wording has an effect to show only if it is to be published. */
 static bool has_effect(const struct cli_command *command,
                        const struct cli_args *args)
 {
-    return has_option(command, "yes") &&
+    return has_option(command, "yes") && has_option(command, "dry-run") &&
            (!has_option(command, "publish") || cli_args_has(args, "publish") ||
             cli_args_has(args, "at") || cli_args_has(args, "dry-run"));
 }
@@ -80,20 +73,9 @@ static enum cli_exit tell_only(struct cli_context *context,
 
 static enum cli_exit ask(struct cli_context *context)
 {
-    char line[64];
     enum cli_exit code = show(context, stderr, CLI_EFFECT_PLANNED);
 
-    if (code != CLI_DONE) {
-        return code;
-    }
-    (void)fputs("Go ahead (y/n)? ", stderr);
-    const struct assay_bytes answer =
-        assay_ascii_trim(assay_bytes_of(fgets(line, sizeof(line), stdin)));
-    if (!assay_ascii_is(answer, "y") && !assay_ascii_is(answer, "yes")) {
-        cli_note("%sNothing was saved.", feof(stdin) ? "\n" : "");
-        return CLI_NO;
-    }
-    return CLI_DONE;
+    return code == CLI_DONE ? cli_confirm_ask() : code;
 }
 
 static enum cli_exit agree(struct cli_context *context,
@@ -115,7 +97,8 @@ static enum cli_exit run(struct cli_context *context,
                          const struct cli_command *command,
                          const struct cli_args *args)
 {
-    enum cli_exit code = asks(args) ? agree(context, command, args) : CLI_DONE;
+    enum cli_exit code =
+        cli_confirm_asks(args) ? agree(context, command, args) : CLI_DONE;
 
     if (code == CLI_DONE) {
         code = command->run(context, args);
@@ -128,6 +111,27 @@ static enum cli_exit run(struct cli_context *context,
                           has_option(command, "at") ||
                           has_option(command, "publish");
     return show(context, stderr, is_known ? CLI_EFFECT_STAYS : CLI_EFFECT_DONE);
+}
+
+/* A script that reads the id, or gives a text, is not asked. */
+bool cli_confirm_asks(const struct cli_args *args)
+{
+    return !cli_args_has(args, "yes") && cli_is_terminal(stdin) &&
+           cli_is_terminal(stdout) && cli_is_terminal(stderr);
+}
+
+enum cli_exit cli_confirm_ask(void)
+{
+    char line[64];
+
+    (void)fputs("Go ahead (y/n)? ", stderr);
+    const struct assay_bytes answer =
+        assay_ascii_trim(assay_bytes_of(fgets(line, sizeof(line), stdin)));
+    if (!assay_ascii_is(answer, "y") && !assay_ascii_is(answer, "yes")) {
+        cli_note("%sNothing was saved.", feof(stdin) ? "\n" : "");
+        return CLI_NO;
+    }
+    return CLI_DONE;
 }
 
 enum cli_exit cli_confirm_run(struct cli_context *context,

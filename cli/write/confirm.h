@@ -14,4 +14,10 @@ enum cli_exit cli_confirm_run(struct cli_context *context,
                               const struct cli_command *command,
                               const struct cli_args *args);
 
+/* Whether a person is there to be asked, and has not given --yes. */
+bool cli_confirm_asks(const struct cli_args *args);
+
+/* Asks whether to go ahead. CLI_NO, with a note, for any answer but yes. */
+enum cli_exit cli_confirm_ask(void);
+
 #endif

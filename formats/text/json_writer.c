@@ -209,6 +209,19 @@ struct assay_bytes fmt_doc_text(const json_t *object, const char *key)
                                 json_string_length(text)};
 }
 
+bool fmt_doc_id(const json_t *object, const char *key, enum assay_id_type type,
+                uint8_t bytes_out[ASSAY_ID_SIZE])
+{
+    struct assay_id_prefix id;
+
+    if (assay_id_parse(fmt_doc_text(object, key), &id, NULL) != ASSAY_OK ||
+        id.type != type || id.bit_count != 8 * ASSAY_ID_SIZE) {
+        return false;
+    }
+    memcpy(bytes_out, id.bytes, ASSAY_ID_SIZE);
+    return true;
+}
+
 static enum assay_err dump(struct fmt_doc *doc, json_t *document, FILE *out,
                            size_t flags)
 {

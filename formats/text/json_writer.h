@@ -71,6 +71,10 @@ void fmt_doc_put_time(struct fmt_doc *doc, json_t *object, const char *key,
 /* The text under a key, borrowed; none if the member is not a text. */
 struct assay_bytes fmt_doc_text(const json_t *object, const char *key);
 
+/* Reads the whole id of a type under a key. False if the member is not one. */
+bool fmt_doc_id(const json_t *object, const char *key, enum assay_id_type type,
+                uint8_t bytes_out[ASSAY_ID_SIZE]);
+
 /* Writes a document and a line's end, and frees it. ASSAY_E_NOMEM where
  * building it failed, ASSAY_E_IO. */
 ASSAY_MUST_CHECK

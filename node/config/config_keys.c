@@ -9,6 +9,7 @@
 #define AT(field) offsetof(struct node_config, field)
 
 static const char *const log_words[] = {"error", "warn", "info", "debug", NULL};
+static const char *const yes_words[] = {"no", "yes", NULL};
 static const char *const capture_words[] = {"all", "cited", "none", NULL};
 
 /* One a line each, so that the table reads like the page made from it. */
@@ -130,6 +131,10 @@ static const struct node_config_key keys[] = {
      "Trusted proxies. The limits for one address do not apply to a proxy, but "
      "to the client that it names in X-Forwarded-For.",
      true, AT(http.proxies), 0, 0, NULL},
+    {"http", "private-links", NODE_CONFIG_WORD, "no | yes", "no",
+     "Whether editors may add partners and alliances whose links lead to this "
+     "machine or a private network.",
+     true, AT(http.allows_private), 0, 0, yes_words},
     {"http", "connections", NODE_CONFIG_NUMBER, "N", "2048",
      "The most connections at the same time. A further one replaces the one "
      "that has been idle longest.",

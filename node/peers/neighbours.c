@@ -2,6 +2,7 @@
 #include "neighbours.h"
 
 #include "../process/clock.h"
+#include "known.h"
 #include "protocol/check.h"
 #include "protocol/gossip/membership.h"
 
@@ -10,10 +11,13 @@
 /* Refused connections are logged once in this time. */
 #define REFUSED_EVERY_MS 1000
 
-/* A peer that the operator has listed. */
+/* A peer to stay connected with. */
 struct kept {
     struct node_address address;
-    bool is_configured; /* Else a command added it: a reload leaves it. */
+    bool is_configured; /* Else a reload leaves it. */
+    bool is_learnt;     /* From the ledger, not from the operator. */
+    uint64_t away_ms;   /* A learnt one: since when it is not connected. */
+    uint64_t retry_ms;  /* When to dial it again; 0 while it is connected. */
 };
 
 struct node_neighbours {
@@ -23,6 +27,7 @@ struct node_neighbours {
     struct assay_membership_actions actions;
     struct kept kept[NODE_KEPT_MAX];
     size_t kept_count;
+    struct node_known known;
     bool is_stopping;
     uint64_t accepted;
     uint64_t turned_away;
@@ -53,7 +58,8 @@ static bool is_listed(struct node_neighbours *neighbours,
            !assay_key_equal(&allow->keys[index], node)) {
         index++;
     }
-    return index < allow->count || find_kept(neighbours, node) != NULL;
+    return index < allow->count || find_kept(neighbours, node) != NULL ||
+           node_known_has(&neighbours->known, node);
 }
 
 /* Notes whether a link's node is listed, and refuses one that may not connect.
@@ -182,20 +188,6 @@ static void step_address(struct node_neighbours *neighbours,
     step(neighbours, &event);
 }
 
-uint64_t node_neighbours_work(struct node_neighbours *neighbours)
-{
-    const struct assay_membership *membership = neighbours->membership;
-    struct assay_membership_event event = {.type = ASSAY_MEMBERSHIP_TICK};
-
-    if (neighbours->given->is_alone || neighbours->is_stopping) {
-        return UINT64_MAX;
-    }
-    if (node_clock_ms() >= assay_membership_deadline_ms(membership)) {
-        step(neighbours, &event);
-    }
-    return assay_membership_deadline_ms(membership);
-}
-
 /* --- What happens on links */
 
 void node_neighbours_meet(struct node_neighbours *neighbours,
@@ -272,7 +264,8 @@ enum assay_err node_neighbours_add(struct node_neighbours *neighbours,
     if (assay_key_equal(&address->node, &given->key->pair.key)) {
         return ASSAY_E_PEER;
     }
-    if (old != NULL && node_address_equal(&old->address, address)) {
+    if (old != NULL && !old->is_learnt &&
+        node_address_equal(&old->address, address)) {
         return ASSAY_E_EXISTS;
     }
     if (old != NULL) {
@@ -343,6 +336,32 @@ static void keep(struct node_neighbours *neighbours,
     node_log_end(&line);
 }
 
+static void keep_learnt(struct node_neighbours *neighbours,
+                        const struct store_known_node *node)
+{
+    struct kept *kept = find_kept(neighbours, &node->key);
+    struct node_address address;
+
+    if (!node_known_address(node, &address) ||
+        (kept != NULL &&
+         (!kept->is_learnt || node_address_equal(&kept->address, &address)))) {
+        return;
+    }
+    /* Beyond the limit, records still come through the others. */
+    if (node_neighbours_add(neighbours, &address) == ASSAY_OK) {
+        find_kept(neighbours, &node->key)->is_learnt = true;
+    }
+}
+
+static void keep_all_learnt(struct node_neighbours *neighbours)
+{
+    const struct store_known_nodes *nodes = &neighbours->known.nodes;
+
+    for (size_t i = 0; i < nodes->count; i++) {
+        keep_learnt(neighbours, &nodes->list[i]);
+    }
+}
+
 void node_neighbours_configure(struct node_neighbours *neighbours)
 {
     const struct node_list *peers = &neighbours->given->config->peers;
@@ -359,6 +378,7 @@ void node_neighbours_configure(struct node_neighbours *neighbours)
     for (size_t i = 0; i < peers->count; i++) {
         keep(neighbours, &peers->addresses[i]);
     }
+    keep_all_learnt(neighbours);
     while ((link = node_links_after(neighbours->links, link)) != NULL) {
         struct assay_session *session = node_peer_session(link->peer);
 
@@ -388,6 +408,102 @@ bool node_neighbours_is_kept(const struct node_neighbours *neighbours,
         kept = node_neighbours_kept_at(neighbours, index++);
     } while (kept != NULL && !assay_key_equal(&kept->node, node));
     return kept != NULL;
+}
+
+const struct node_address *
+node_neighbours_listed_at(const struct node_neighbours *neighbours,
+                          size_t index)
+{
+    for (size_t i = 0; i < neighbours->kept_count; i++) {
+        if (!neighbours->kept[i].is_learnt && index-- == 0) {
+            return &neighbours->kept[i].address;
+        }
+    }
+    return NULL;
+}
+
+/* --- The nodes that the ledger's desks work with */
+
+/* Disconnects from the nodes that are listed no longer. */
+static void drop_unknown(struct node_neighbours *neighbours)
+{
+    struct node_link *link = NULL;
+
+    for (size_t i = neighbours->kept_count; i > 0; i--) {
+        const struct kept *kept = &neighbours->kept[i - 1];
+        const struct assay_key node = kept->address.node;
+
+        if (kept->is_learnt && !node_known_has(&neighbours->known, &node)) {
+            ASSAY_CHECK(node_neighbours_remove(neighbours, &node) == ASSAY_OK);
+        }
+    }
+    while ((link = node_links_after(neighbours->links, link)) != NULL) {
+        if (node_peer_session(link->peer) != NULL) {
+            check(neighbours, link);
+        }
+    }
+}
+
+void node_neighbours_learn(struct node_neighbours *neighbours,
+                           struct store_known_nodes nodes)
+{
+    if (node_known_replace(&neighbours->known, nodes, node_clock_ms()) &&
+        !neighbours->given->is_alone && !neighbours->is_stopping) {
+        keep_all_learnt(neighbours);
+    }
+}
+
+/* Returns when it is due again. Adding a peer again ends membership's rest. */
+static uint64_t retry(struct node_neighbours *neighbours, struct kept *kept,
+                      uint64_t now_ms)
+{
+    const struct node_link *link =
+        node_links_to(neighbours->links, &kept->address.node);
+
+    if (link != NULL && link->state == NODE_LINK_NEIGHBOUR) {
+        kept->retry_ms = 0;
+        return UINT64_MAX;
+    }
+    if (kept->retry_ms == 0) {
+        kept->away_ms = now_ms;
+    } else if (now_ms < kept->retry_ms) {
+        return kept->retry_ms;
+    } else if (link == NULL) {
+        step_address(neighbours, ASSAY_MEMBERSHIP_ADD_STATIC, &kept->address);
+    }
+    kept->retry_ms = now_ms + node_known_rest_ms(kept->away_ms, now_ms);
+    return kept->retry_ms;
+}
+
+static uint64_t earlier(uint64_t a_ms, uint64_t b_ms)
+{
+    return a_ms < b_ms ? a_ms : b_ms;
+}
+
+uint64_t node_neighbours_work(struct node_neighbours *neighbours)
+{
+    const struct assay_membership *membership = neighbours->membership;
+    struct assay_membership_event event = {.type = ASSAY_MEMBERSHIP_TICK};
+    const uint64_t now_ms = node_clock_ms();
+    uint64_t due_ms = UINT64_MAX;
+
+    if (neighbours->given->is_alone || neighbours->is_stopping) {
+        return UINT64_MAX;
+    }
+    if (node_known_expire(&neighbours->known, now_ms)) {
+        drop_unknown(neighbours);
+    }
+    for (size_t i = 0; i < neighbours->kept_count; i++) {
+        if (neighbours->kept[i].is_learnt) {
+            due_ms = earlier(due_ms,
+                             retry(neighbours, &neighbours->kept[i], now_ms));
+        }
+    }
+    if (now_ms >= assay_membership_deadline_ms(membership)) {
+        step(neighbours, &event);
+    }
+    return earlier(earlier(due_ms, node_known_due_ms(&neighbours->known)),
+                   assay_membership_deadline_ms(membership));
 }
 
 /* --- Connections from outside */
@@ -527,6 +643,7 @@ void node_neighbours_free(struct node_neighbours *neighbours)
 {
     if (neighbours != NULL) {
         assay_membership_free(neighbours->membership);
+        node_known_clear(&neighbours->known);
         free(neighbours);
     }
 }

@@ -4,13 +4,15 @@
  *
  * membership.h chooses the neighbours. This file does what it asks for, and
  * tells it what happens on links. It also keeps the operator's list of peers,
- * and the limits for connections from outside.
+ * the nodes that the ledger's desks work with, and the limits for connections
+ * from outside.
  */
 #ifndef ASSAY_NODE_PEERS_NEIGHBOURS_H
 #define ASSAY_NODE_PEERS_NEIGHBOURS_H
 
 #include "links.h"
 #include "protocol/gossip_limits.h"
+#include "store/teams/known_nodes.h"
 
 /* Peers that the operator can list. With the neighbours that membership looks
  * for, they make ASSAY_ACTIVE_MAX. */
@@ -33,6 +35,11 @@ void node_neighbours_free(struct node_neighbours *neighbours);
 
 /* Takes over the configuration: peers, permissions and rates. */
 void node_neighbours_configure(struct node_neighbours *neighbours);
+
+/* Takes the nodes that the ledger's desks work with. They may connect, and are
+ * dialled if they have an address and the operator has given none. */
+void node_neighbours_learn(struct node_neighbours *neighbours,
+                           struct store_known_nodes nodes);
 
 /* As node_peers_add, _remove and _accept. */
 ASSAY_MUST_CHECK
@@ -59,12 +66,17 @@ void node_neighbours_message(struct node_neighbours *neighbours,
 /* Does what is due, and tells when more will be; UINT64_MAX: never. */
 uint64_t node_neighbours_work(struct node_neighbours *neighbours);
 
-/* The peers that the operator has listed; NULL behind the last. */
+/* The peers that it stays connected with; NULL behind the last. */
 const struct node_address *
 node_neighbours_kept_at(const struct node_neighbours *neighbours, size_t index);
 
 bool node_neighbours_is_kept(const struct node_neighbours *neighbours,
                              const struct assay_key *node);
+
+/* The same without those that it has learnt from the ledger. */
+const struct node_address *
+node_neighbours_listed_at(const struct node_neighbours *neighbours,
+                          size_t index);
 
 void node_neighbours_count(const struct node_neighbours *neighbours,
                            struct node_neighbours_counts *counts_out);

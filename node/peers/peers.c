@@ -75,6 +75,9 @@ static void tell(const struct node_peers *peers)
     if (news.failed != ASSAY_OK) {
         peers->with.failed(peers->with.context, news.failed);
     }
+    if (news.has_nodes) {
+        node_neighbours_learn(peers->neighbours, news.nodes);
+    }
     if (news.capture_lsn != 0) {
         node_captures_late(peers->captures, news.capture_lsn);
     }
@@ -243,7 +246,7 @@ enum assay_err node_peers_add(struct node_peers *peers,
 const struct node_address *node_peers_kept_at(struct node_peers *peers,
                                               size_t index)
 {
-    return node_neighbours_kept_at(peers->neighbours, index);
+    return node_neighbours_listed_at(peers->neighbours, index);
 }
 
 enum assay_err node_peers_remove(struct node_peers *peers,

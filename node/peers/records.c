@@ -175,12 +175,15 @@ static void fetch_named(struct node_records *records, struct node_link *link,
     }
 }
 
-/* Whether a record may change which teams are followed. The first record of a
- * member does when its key is in this ledger: the team is our own then. */
+/* Whether a record may change which teams are followed, or their nodes. The
+ * first record of a member does when its key is in this ledger: the team is our
+ * own then. A retraction may remove a desk node. */
 static bool changes_teams(const struct assay_record *record)
 {
-    return record->payload.seq == 1 ||
-           assay_kind_is_authority(record->payload.kind);
+    const uint64_t kind = record->payload.kind;
+
+    return record->payload.seq == 1 || assay_kind_is_authority(kind) ||
+           kind == ASSAY_KIND_DESK || kind == ASSAY_KIND_RETRACT;
 }
 
 /* Tells neighbours of a record that came by a comparison or on request. */
@@ -602,6 +605,7 @@ struct node_records_news node_records_take_news(struct node_records *records)
     struct node_records_news news = records->news;
 
     records->news = (struct node_records_news){.has_grown = false};
+    news.has_nodes = node_policy_take_nodes(records->policy, &news.nodes);
     return news;
 }
 

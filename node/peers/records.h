@@ -8,6 +8,7 @@
 
 #include "../ingest/ingest.h"
 #include "links.h"
+#include "store/teams/known_nodes.h"
 
 struct node_records; /* Opaque. */
 
@@ -22,6 +23,8 @@ struct node_records_news {
     bool has_grown;        /* The ledger has new records. */
     uint64_t capture_lsn;  /* The oldest capture whose body came late; or 0. */
     enum assay_err failed; /* The ledger is damaged; else ASSAY_OK. */
+    bool has_nodes;
+    struct store_known_nodes nodes; /* The taker frees them. */
 };
 
 /* All that is given outlives it. ASSAY_E_NOMEM, and what the ledger says. */

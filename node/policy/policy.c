@@ -27,6 +27,7 @@ struct refresh {
     struct store_teams more;
     unsigned steps;
     struct store_teams teams;
+    struct store_known_nodes nodes;
     enum assay_err err;
 };
 
@@ -39,9 +40,11 @@ struct node_policy {
     unsigned steps;
     uint64_t quota;
     uint64_t named_quota;
-    struct node_id_set *spent; /* Teams that have used it up. */
-    struct store_teams more;   /* Named in the configuration. */
-    struct store_teams teams;  /* Sessions use this list. */
+    struct node_id_set *spent;      /* Teams that have used it up. */
+    struct store_teams more;        /* Named in the configuration. */
+    struct store_teams teams;       /* Sessions use this list. */
+    struct store_known_nodes nodes; /* Until they are taken. */
+    bool has_nodes;
     struct refresh refresh;
     bool is_refreshing;
     bool is_stale; /* Refresh again afterwards. */
@@ -170,6 +173,10 @@ static void find_teams(uv_work_t *work)
             store_followed_teams(refresh->ledger, view, &refresh->more,
                                  refresh->steps, &refresh->teams);
     }
+    if (refresh->err == ASSAY_OK) {
+        refresh->err =
+            store_known_nodes_find(refresh->ledger, view, &refresh->nodes);
+    }
     store_view_end(view);
 }
 
@@ -188,6 +195,12 @@ static void take_over(struct node_policy *policy)
     struct store_teams old = policy->teams;
 
     store_teams_clear(&refresh->more);
+    if (refresh->err == ASSAY_OK) {
+        free(policy->nodes.list);
+        policy->nodes = refresh->nodes;
+        policy->has_nodes = true;
+        refresh->nodes = (struct store_known_nodes){NULL, 0};
+    }
     if (refresh->err != ASSAY_OK ||
         (is_same(&old, &refresh->teams) && !policy->has_turned)) {
         store_teams_clear(&refresh->teams);
@@ -211,6 +224,8 @@ static void destroy(uv_handle_t *midnight)
     store_teams_clear(&policy->over_quota);
     store_teams_clear(&policy->refresh.more);
     store_teams_clear(&policy->refresh.teams);
+    free(policy->nodes.list);
+    free(policy->refresh.nodes.list);
     node_id_set_free(policy->spent);
     writer_clear(&policy->writer);
     free(policy);
@@ -281,6 +296,18 @@ node_policy_over_quota(const struct node_policy *policy)
 const struct store_teams *node_policy_teams(const struct node_policy *policy)
 {
     return &policy->teams;
+}
+
+bool node_policy_take_nodes(struct node_policy *policy,
+                            struct store_known_nodes *nodes_out)
+{
+    if (!policy->has_nodes) {
+        return false;
+    }
+    *nodes_out = policy->nodes;
+    policy->nodes = (struct store_known_nodes){NULL, 0};
+    policy->has_nodes = false;
+    return true;
 }
 
 bool node_policy_asks_for(const struct node_policy *policy,

@@ -2,10 +2,10 @@
 /*
  * policy.h - whose records a node keeps and passes on.
  *
- * It follows trusted teams, the operator's own teams and those in the
- * configuration; with accept = vouched also teams that these vouch for, and
- * with accept = open all teams. It also keeps records that followed teams refer
- * to (policy_named.h). It drops all others.
+ * It follows trusted teams, the operator's own teams with their partners and
+ * allies, and those in the configuration; with accept = vouched also teams that
+ * these vouch for, and with accept = open all teams. It also keeps records that
+ * followed teams refer to (policy_named.h). It drops all others.
  *
  * The writer judges records on the worker pool, with its own copy of the teams.
  * The copy is renewed while the writer is idle.
@@ -17,7 +17,7 @@
 
 #include "../config/config.h"
 #include "store/arrivals/writer.h"
-#include "store/teams/follows.h"
+#include "store/teams/known_nodes.h"
 
 /* Teams whose records are counted. The oldest count is forgotten first. */
 #define NODE_POLICY_TEAMS_MAX 65536
@@ -56,6 +56,11 @@ bool node_policy_is_open(const struct node_policy *policy);
 const struct store_teams *
 node_policy_over_quota(const struct node_policy *policy);
 const struct store_teams *node_policy_teams(const struct node_policy *policy);
+
+/* Hands over the nodes that the ledger's desks work with, once after each
+ * refresh. */
+bool node_policy_take_nodes(struct node_policy *policy,
+                            struct store_known_nodes *nodes_out);
 
 /* Whether to ask peers for a missing record: a followed team that has quota
  * left names it. */

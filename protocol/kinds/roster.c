@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "roster.h"
 
-#include "../reading/ascii.h"
 #include "../text.h"
 #include "fields.h"
 #include "team.h"
@@ -84,9 +83,13 @@ assay_roster_entry_of(const struct assay_roster *roster,
  * slash and has no `@`, `?` or `#`." */
 bool assay_address_is_right(struct assay_bytes text)
 {
+    for (size_t i = 0; i < text.len; i++) {
+        if (text.data[i] == '@' || text.data[i] == '?' || text.data[i] == '#') {
+            return false;
+        }
+    }
     return text.len > 0 && text.len <= ASSAY_ADDRESS_MAX &&
-           assay_text_is_url(text) && text.data[text.len - 1] == '/' &&
-           assay_ascii_until(text, 0, "@?#") == text.len;
+           assay_text_is_url(text) && text.data[text.len - 1] == '/';
 }
 
 struct assay_bytes assay_desk_address(const struct assay_record *record)

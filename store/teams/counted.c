@@ -101,15 +101,36 @@ enum assay_err store_counted_is_at_home(struct store_view *view,
     return err;
 }
 
+enum assay_err store_counted_home(struct store_view *view,
+                                  const struct store_teams *own,
+                                  struct assay_id *team_out)
+{
+    const struct assay_id *home = NULL;
+
+    for (size_t i = 0; i < own->count; i++) {
+        if (store_hosted_is_guest(view, &own->ids[i])) {
+            continue;
+        }
+        if (home != NULL) {
+            return ASSAY_E_EXISTS;
+        }
+        home = &own->ids[i];
+    }
+    if (home == NULL) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    *team_out = *home;
+    return ASSAY_OK;
+}
+
 bool store_counted_has_home(struct store_view *view,
                             const struct store_teams *own)
 {
     struct store_hosting hosting = {.is_guest = true};
+    struct assay_id home;
 
-    for (size_t i = 0; i < own->count; i++) {
-        if (!store_hosted_is_guest(view, &own->ids[i])) {
-            return true;
-        }
+    if (store_counted_home(view, own, &home) != ASSAY_E_NOT_FOUND) {
+        return true;
     }
     /* The old links of a desk that has moved away still lead to the root. */
     while (hosting.is_guest && store_hosting_next(view, &hosting) == ASSAY_OK) {

@@ -30,6 +30,13 @@ enum assay_err store_counted_is_at_home(struct store_view *view,
                                         const struct assay_id *desk,
                                         bool *is_at_home_out);
 
+/* The one own team that is not a guest. ASSAY_E_NOT_FOUND if there is none,
+ * ASSAY_E_EXISTS if there are several. */
+ASSAY_MUST_CHECK
+enum assay_err store_counted_home(struct store_view *view,
+                                  const struct store_teams *own,
+                                  struct assay_id *team_out);
+
 /* Whether a team that is hosted from now on is a guest: another one is at home.
  */
 bool store_counted_has_home(struct store_view *view,

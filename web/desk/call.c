@@ -14,6 +14,7 @@ static const struct {
     [WEB_TOO_LONG] = {413, "too-long"},
     [WEB_UNKNOWN] = {404, "not-found"},
     [WEB_OFF] = {403, "off"},
+    [WEB_CLOSED] = {403, "closed"},
     [WEB_BAD_CODE] = {403, "bad-code"},
     [WEB_SUBFOLDER] = {403, "subfolder"},
     [WEB_BAD_INVITATION] = {403, "bad-invitation"},

@@ -7,9 +7,11 @@
 #ifndef ASSAY_WEB_DESK_CALL_H
 #define ASSAY_WEB_DESK_CALL_H
 
+#include "../room/desk_room.h"
 #include "callers.h"
 #include "desk.h"
 #include "formats/text/json_writer.h"
+#include "store/teams/follows.h"
 #include "store/write/batch.h"
 
 #include <stdatomic.h>
@@ -30,6 +32,7 @@ enum web_refusal {
     WEB_TOO_LONG,
     WEB_UNKNOWN,
     WEB_OFF,
+    WEB_CLOSED,
     WEB_BAD_CODE,
     WEB_SUBFOLDER,
     WEB_BAD_INVITATION,
@@ -52,7 +55,9 @@ struct web_desk_call {
     json_t *in;
     json_t *out;
     struct fmt_doc doc;
-    struct assay_authority me; /* Zeros without a session. */
+    struct assay_authority me;  /* Zeros without a session. */
+    struct web_desk_room own;   /* With a session: the room of its readers, */
+    struct store_teams counted; /* and whom it counts besides trusted teams. */
     struct web_caller caller;
     struct store_batch *batch; /* Only in calls that write. */
     /* In calls that read, it lacks the drafts and names of other teams. */

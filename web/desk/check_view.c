@@ -93,8 +93,9 @@ enum assay_err web_desk_chain(struct web_desk_call *call)
 {
     const struct store_chain_options options = {.page_max = PAGE_MAX,
                                                 .check_captures = true,
-                                                .own_teams = &call->me.team,
-                                                .own_team_count = 1};
+                                                .own_teams = call->counted.ids,
+                                                .own_team_count =
+                                                    call->counted.count};
     struct store_chain *chain = NULL;
     struct store_wordings wordings;
     enum assay_err err = find_wordings(call, &wordings);
@@ -148,7 +149,8 @@ enum assay_err web_desk_notes(struct web_desk_call *call)
 
 enum assay_err web_desk_markup(struct web_desk_call *call)
 {
-    const struct export_review_address address = {.room_url = call->room->url};
+    const struct export_review_address address = {.room_url =
+                                                      call->own.room.url};
     struct store_row row;
     json_t *markup = NULL;
     enum assay_err err = web_desk_row(call, &row);

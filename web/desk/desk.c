@@ -6,9 +6,12 @@
 #include "check_view.h"
 #include "entries.h"
 #include "invitations.h"
+#include "network.h"
+#include "news.h"
 #include "overview.h"
 #include "session.h"
 #include "similar.h"
+#include "store/teams/counted.h"
 #include "trial.h"
 #include "write_records.h"
 
@@ -18,13 +21,17 @@
 /* What a call without a session may send: the founding of a team. */
 #define OPEN_BODY_MAX 16384
 
-enum { OPEN = 1, WRITES = 2, RAW = 4 };
+enum { OPEN = 1, WRITES = 2, RAW = 4, CHANGES = 8 };
 
 static const struct route {
     const char *name;
     web_desk_fn answer;
-    unsigned flags; /* OPEN: without a session. RAW: the body is not JSON. */
+    /* OPEN: without a session. RAW: the body is not JSON. CHANGES: it has no
+     * batch, but a closed desk may not call it either. */
+    unsigned flags;
 } routes[] = {
+    {"accept", web_desk_accept, WRITES},
+    {"ask", web_desk_ask, CHANGES},
     {"bundle", web_desk_bundle, 0},
     {"bytes", web_desk_bytes, 0},
     {"chain", web_desk_chain, 0},
@@ -32,7 +39,7 @@ static const struct route {
     {"decline", web_desk_decline, WRITES},
     {"effect", web_desk_effect, 0},
     {"end", web_desk_end, 0},
-    {"fetch", web_desk_fetch, 0},
+    {"fetch", web_desk_fetch, CHANGES},
     {"found", web_desk_found, OPEN | WRITES},
     {"grants", web_desk_grants, OPEN},
     {"hello", web_desk_hello, OPEN},
@@ -40,19 +47,23 @@ static const struct route {
     {"invite", web_desk_invite, WRITES},
     {"join", web_desk_join, OPEN | WRITES},
     {"last-good", web_desk_last_good, 0},
+    {"link", web_desk_link, CHANGES},
     {"log", web_desk_log, 0},
     {"login", web_desk_login, OPEN},
     {"markup", web_desk_markup, 0},
     {"matches", web_desk_matches, 0},
+    {"network", web_desk_network, 0},
+    {"news", web_desk_news, 0},
     {"notes", web_desk_notes, 0},
     {"overview", web_desk_overview, 0},
+    {"part", web_desk_part, WRITES},
     {"parts", web_desk_parts, 0},
     {"pictured", web_desk_pictured, 0},
     {"records", web_desk_records, 0},
-    {"save", web_desk_save, 0},
+    {"save", web_desk_save, CHANGES},
     {"similar", web_desk_similar, 0},
     {"text", web_desk_text, 0},
-    {"upload", web_desk_upload, RAW},
+    {"upload", web_desk_upload, RAW | CHANGES},
     {"version", web_desk_version, 0},
     {"versions", web_desk_versions, 0},
     {"write", web_desk_write, WRITES},
@@ -69,6 +80,29 @@ static const struct route *find_route(const struct web_request *request)
     return NULL;
 }
 
+static enum assay_err find_desk(struct web_desk_call *call,
+                                const struct route *route)
+{
+    const struct assay_id *team = &call->me.team;
+    struct store_hosting hosting;
+    enum assay_err err = store_hosting_find(call->view, team, &hosting);
+
+    if (err == ASSAY_OK && hosting.state == STORE_HOSTING_CLOSED &&
+        (route->flags & (WRITES | CHANGES)) != 0) {
+        return web_desk_refuse(
+            call, WEB_CLOSED,
+            "The operator has closed your desk. You can still read and "
+            "download everything.");
+    }
+    if (err == ASSAY_OK) {
+        err =
+            web_desk_room_choose(&call->own, call->room, call->unmasked, team);
+    }
+    return err == ASSAY_OK
+               ? store_counted_by_desk(call->unmasked, team, &call->counted)
+               : err;
+}
+
 static enum assay_err enter(struct web_desk_call *call,
                             const struct route *route)
 {
@@ -81,6 +115,7 @@ static enum assay_err enter(struct web_desk_call *call,
     } else if (web_session_read(call->desk, call->request, &grant)) {
         err = web_session_enter(call, &grant);
         err = err == ASSAY_OK ? web_desk_spend(call, WEB_COST_CALL, 1) : err;
+        err = err == ASSAY_OK ? find_desk(call, route) : err;
     } else {
         err = web_desk_refuse(call, WEB_NO_SESSION,
                               "There is no session, or it has ended. Log in.");
@@ -207,6 +242,11 @@ void web_desk_free(struct web_desk *desk)
     }
 }
 
+const struct assay_key *web_desk_node(const struct web_desk *desk)
+{
+    return &desk->node;
+}
+
 void web_desk_answer(const struct web_room *room,
                      const struct web_request *request,
                      struct web_response *response)
@@ -234,6 +274,7 @@ void web_desk_answer(const struct web_room *room,
             response->body.has_failed = true;
         }
     }
+    store_teams_clear(&call.counted);
     json_decref(call.in);
     json_decref(call.out);
 }

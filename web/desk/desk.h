@@ -26,6 +26,9 @@ enum assay_err web_desk_new(struct store_ledger *ledger,
 void web_desk_stop(struct web_desk *desk);
 void web_desk_free(struct web_desk *desk);
 
+/* The key of the node that serves it. */
+const struct assay_key *web_desk_node(const struct web_desk *desk);
+
 /* Answers for the room's desk. Works on any thread that has no view open, and
  * may block for a minute. */
 void web_desk_answer(const struct web_room *room,

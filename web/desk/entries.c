@@ -243,8 +243,8 @@ json_t *web_entry_of_chain(struct web_desk_call *call,
 json_t *web_entry_of_claim(struct web_desk_call *call,
                            const struct assay_id *claim)
 {
-    const struct store_chain_options options = {.own_teams = &call->me.team,
-                                                .own_team_count = 1};
+    const struct store_chain_options options = {
+        .own_teams = call->counted.ids, .own_team_count = call->counted.count};
     struct store_chain *chain = NULL;
 
     if (store_chain_walk(call->view, NULL, claim, &options, &chain) !=

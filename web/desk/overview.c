@@ -9,6 +9,7 @@
 #include "protocol/rules/names.h"
 #include "store/chain/answer.h"
 #include "store/lists.h"
+#include "store/teams/partners.h"
 #include "store/teams/profile.h"
 
 /* Entries of a list. */
@@ -180,6 +181,7 @@ static enum assay_err put_team(struct web_desk_call *call)
     const struct assay_id *team = &call->me.team;
     struct assay_bytes name = ASSAY_BYTES_NONE;
     struct assay_validity *validity = NULL;
+    struct store_hosting hosting;
     json_t *document = NULL;
     bool holds = true;
     enum assay_err err =
@@ -196,6 +198,11 @@ static enum assay_err put_team(struct web_desk_call *call)
         err = assay_names_of(store_view_logs(call->view), validity, &call->me,
                              &name);
     }
+    fmt_doc_put_word(&call->doc, call->out, "room_folder", call->own.folder);
+    fmt_doc_put_bool(&call->doc, call->out, "is_closed",
+                     store_hosting_find(call->view, team, &hosting) ==
+                             ASSAY_OK &&
+                         hosting.state == STORE_HOSTING_CLOSED);
     fmt_doc_put_bool(&call->doc, call->out, "holds", holds);
     fmt_doc_put_text(&call->doc, call->out, "name", name);
     web_entries_add_notes(call, team, web_desk_list(call, call->out, "notes"));
@@ -224,11 +231,37 @@ static enum assay_err put_reports(struct web_desk_call *call)
     return err;
 }
 
+static enum assay_err put_desk_requests(struct web_desk_call *call)
+{
+    static const enum store_partner_sort sorts[] = {STORE_ASKS_PARTNER,
+                                                    STORE_ASKS_MEMBER};
+    enum assay_err err = ASSAY_OK;
+    uint64_t count = 0;
+
+    for (size_t i = 0; err == ASSAY_OK && i < sizeof(sorts) / sizeof(sorts[0]);
+         i++) {
+        struct store_partner request = {.desk = call->me.team,
+                                        .sort = sorts[i]};
+
+        while ((err = store_partner_next(call->view, call->request->now_s,
+                                         &request)) == ASSAY_OK) {
+            count++;
+        }
+        err = web_desk_walked(err);
+    }
+    fmt_doc_put_number(&call->doc, call->out, "desk_request_count", count);
+    return err;
+}
+
 enum assay_err web_desk_overview(struct web_desk_call *call)
 {
-    static const web_desk_fn parts[] = {
-        put_team,       put_nodes,   put_claims,
-        put_objections, put_reports, web_invitations_put_requests};
+    static const web_desk_fn parts[] = {put_team,
+                                        put_nodes,
+                                        put_claims,
+                                        put_objections,
+                                        put_reports,
+                                        put_desk_requests,
+                                        web_invitations_put_requests};
     enum assay_err err = web_entries_put_waiting(call, NULL);
 
     for (size_t i = 0; err == ASSAY_OK && i < sizeof(parts) / sizeof(parts[0]);

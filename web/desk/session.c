@@ -4,6 +4,7 @@
 #include "../json/team.h"
 #include "formats/url/split.h"
 #include "protocol/key.h"
+#include "protocol/kinds/roster.h"
 #include "store/teams/access_entries.h"
 #include "store/teams/hosted.h"
 
@@ -139,6 +140,7 @@ json_t *web_session_statement(const struct web_desk_call *call, const char *aad,
 enum assay_err web_desk_hello(struct web_desk_call *call)
 {
     const uint64_t now_s = call->request->now_s;
+    const struct assay_bytes address = store_hosted_address(call->view);
     struct web_desk *desk = call->desk;
     struct store_access code = {.sort = STORE_ACCESS_CODE};
     struct assay_id team = {{0}};
@@ -147,6 +149,9 @@ enum assay_err web_desk_hello(struct web_desk_call *call)
 
     fmt_doc_put_id(&call->doc, call->out, "node", ASSAY_ID_NODE,
                    desk->node.bytes);
+    fmt_doc_put_text(&call->doc, call->out, "address",
+                     assay_address_is_right(address) ? address
+                                                     : ASSAY_BYTES_NONE);
     fmt_doc_put_bool(&call->doc, call->out, "may_found",
                      store_access_next(call->view, now_s, &code) == ASSAY_OK);
     put_token(call, "challenge",

@@ -23,8 +23,9 @@ static bool is_readable(void *context, const struct store_row *row)
 
 static struct search_asker asker_of(const struct web_desk_call *call)
 {
-    return (struct search_asker){
-        .own_teams = &call->me.team, .own_team_count = 1, .has_budget = true};
+    return (struct search_asker){.own_teams = call->counted.ids,
+                                 .own_team_count = call->counted.count,
+                                 .has_budget = true};
 }
 
 static json_t *entry_of_hit(struct web_desk_call *call,

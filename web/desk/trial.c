@@ -42,7 +42,7 @@ static enum assay_err read_request(struct web_desk_call *call, const json_t *in,
                                "The subject is another desk's record.");
     }
     *request_out = (struct web_effect_request){
-        .room = call->room,
+        .room = &call->own.room,
         .lang = json_string_value(json_object_get(in, "lang")),
         .subject = has_subject ? subject : NULL,
         .at_s = (uint64_t)at_s};
@@ -76,7 +76,7 @@ static enum assay_err render(struct web_desk_call *call,
     const struct web_request request = {
         .method = "GET", .path = path, .now_s = call->request->now_s};
     struct web_visit visit;
-    enum assay_err err = web_visit_begin_on(&visit, call->room, view);
+    enum assay_err err = web_visit_begin_on(&visit, &call->own.room, view);
 
     if (err != ASSAY_OK) {
         return err;

@@ -7,7 +7,7 @@
 #include "protocol/rules/holding.h"
 #include "store/desk/stage.h"
 #include "store/teams/access_entries.h"
-#include "store/teams/hosted.h"
+#include "store/teams/invitation.h"
 #include "store/write/trial.h"
 
 /* Records in one call. Other writers wait while their signatures are checked.
@@ -279,14 +279,12 @@ enum assay_err web_desk_found(struct web_desk_call *call)
         return web_desk_refuse(
             call, WEB_BAD_CODE,
             "The code is wrong, was used or has expired. The node's operator "
-            "gets a new one with: assay desk code");
+            "gets a new one with: assay host invite");
     }
     call->me.team = found.record.id;
     call->caller.key = found.record.key;
-    err = store_access_remove(call->batch, &code);
-    if (err == ASSAY_OK) {
-        err = store_hosted_add(call->batch, &found.record.id);
-    }
+    err = store_invitation_redeem(call->desk->ledger, call->batch, &code,
+                                  &found.record.id);
     if (err == ASSAY_OK) {
         err = put(call, &found.record);
     }

@@ -20,7 +20,7 @@ static struct assay_bytes url_of(struct store_view *view,
 
 /* Accepts a plain host only: "https://famous.example@other.example" must not
  * read as famous.example. */
-static struct web_domain split(struct assay_bytes url)
+struct web_domain web_domain_split(struct assay_bytes url)
 {
     const struct assay_bytes host = fmt_url_host(url);
 
@@ -36,7 +36,7 @@ static struct web_domain split(struct assay_bytes url)
 struct web_domain web_domain_of(struct store_view *view,
                                 const struct assay_id *team)
 {
-    struct web_domain domain = split(url_of(view, team));
+    struct web_domain domain = web_domain_split(url_of(view, team));
     struct store_choice choice;
 
     if (domain.origin.data != NULL &&

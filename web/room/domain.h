@@ -18,6 +18,9 @@ struct web_domain {
     uint64_t confirmed_s;      /* 0 unless this origin has named the team. */
 };
 
+/* The site of any address, unconfirmed. The texts borrow from it. */
+struct web_domain web_domain_split(struct assay_bytes url);
+
 /* The site in the team's profile. */
 struct web_domain web_domain_of(struct store_view *view,
                                 const struct assay_id *team);

@@ -7,7 +7,11 @@
 #include "../pages/answer.h"
 #include "../problem.h"
 #include "../query.h"
+#include "../room/desk_room.h"
 #include "../room/visit.h"
+#include "contacts.h"
+
+#include <stdio.h>
 
 #define ASSETS "/assets/"
 
@@ -112,8 +116,17 @@ static bool is_allowed(const struct web_request *request)
             !is_below(request, ASSETS) && !web_api_has(request->path));
 }
 
-void web_answer(const struct web_room *room, const struct web_request *request,
-                struct web_response *response)
+static bool is_desk_app(const struct web_room *room,
+                        const struct web_request *request)
+{
+    return room->desk != NULL && room->team == NULL &&
+           is_below(request, "/desk") &&
+           !is_below(request, "/" STORE_DESKS_FOLDER);
+}
+
+static enum assay_err answer_in(const struct web_room *room,
+                                const struct web_request *request,
+                                struct web_response *response)
 {
     enum assay_err err = ASSAY_OK;
 
@@ -124,12 +137,45 @@ void web_answer(const struct web_room *room, const struct web_request *request,
         web_problem(response, 405, "This address can only be read.");
     } else if (is_below(request, ASSETS)) {
         err = answer_asset(request, response);
-    } else if (room->desk != NULL && web_is_desk_call(request)) {
+    } else if (is_desk_app(room, request) && web_is_desk_call(request)) {
         web_desk_answer(room, request, response);
-    } else if (room->desk != NULL && is_below(request, "/desk")) {
+    } else if (is_desk_app(room, request)) {
         err = answer_app(request, response);
+    } else if (room->desk != NULL && web_contacts_have(request)) {
+        err = web_contacts_answer(room, request, response);
     } else {
         err = answer_visitor(room, request, response);
+    }
+    return err;
+}
+
+/* Relative links need the slash at the end of the room's folder. */
+static enum assay_err answer_desk_room(const struct web_desk_room *desk_room,
+                                       const struct web_request *request,
+                                       struct web_response *response)
+{
+    if (request->path[0] != '\0') {
+        return answer_in(&desk_room->room, request, response);
+    }
+    response->status = 301;
+    response->media_type = "text/html; charset=utf-8";
+    (void)snprintf(response->location, WEB_LOCATION_SIZE, "%s",
+                   desk_room->folder + strlen(STORE_DESKS_FOLDER));
+    return ASSAY_OK;
+}
+
+void web_answer(const struct web_room *room, const struct web_request *request,
+                struct web_response *response)
+{
+    struct web_request inside = *request;
+    struct web_desk_room desk_room;
+    enum assay_err err =
+        web_desk_room_find(&desk_room, room, request->path, &inside.path);
+
+    if (err == ASSAY_OK) {
+        err = answer_desk_room(&desk_room, &inside, response);
+    } else if (err == ASSAY_E_NOT_FOUND) {
+        err = answer_in(room, request, response);
     }
     if (err == ASSAY_OK) {
         err = assay_buffer_err(&response->body);

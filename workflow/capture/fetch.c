@@ -384,6 +384,12 @@ enum capture_reason capture_fetch_page(struct capture_job *job, const char *url,
     } else {
         set_rules(&client);
         SET(&client, CURLOPT_HTTPHEADER, fields);
+        if (job->post != NULL) {
+            /* The list has a head, which stays. */
+            (void)client.lib.curl_slist_append(
+                fields, "Content-Type: application/json");
+            SET(&client, CURLOPT_POSTFIELDS, job->post);
+        }
         reason = follow(&client, job, url, visit_out);
     }
     client.lib.curl_easy_cleanup(client.curl);

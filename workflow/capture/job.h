@@ -95,6 +95,7 @@ struct capture_job {
     bool uses_browser;
     bool takes_all; /* Every copy and every file of a web archive. */
     unsigned timeout_s;
+    const char *post; /* JSON to send with the request; or NULL. */
 
     const struct store_watch *watch; /* Counts bytes. Optional. */
     void *context;

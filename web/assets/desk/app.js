@@ -10,6 +10,7 @@ import { dropExpired } from "./page/local.js";
 import { onKey } from "./page/shortcuts.js";
 import { refresh, show, showTrouble } from "./page/stage.js";
 import { explain, language, t } from "./page/words.js";
+import { partnersScreen } from "./partners/partners.js";
 import { peopleScreen } from "./people/people.js";
 import { settingsScreen } from "./people/settings.js";
 import { openDesk } from "./session.js";
@@ -35,6 +36,7 @@ const SCREENS = {
   judge: judgeScreen,
   claim: claimScreen,
   others: othersScreen,
+  partners: partnersScreen,
   people: peopleScreen,
   settings: settingsScreen,
 };
@@ -48,6 +50,11 @@ let seen = { version: -1, time: 0 };
 /** Moves the secret of a link out of the address bar. */
 function readRoute() {
   const [name, id = ""] = location.hash.slice(1).split("=");
+  if (id && name === "code") {
+    sessionStorage.setItem("token", id);
+    history.replaceState(null, "", "#create");
+    return { name: "create", id: "" };
+  }
   if (id && (name === "token" || name === "join")) {
     sessionStorage.setItem(name, id);
     history.replaceState(null, "", `#${name}`);

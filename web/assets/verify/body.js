@@ -115,6 +115,7 @@ const FORMS = {
   revoke: [NOTE],
   rotate: [NOTE],
   vouch: [NOTE, [on]],
+  roster: [oneText("name!"), [on]],
   capture: [CAPTURE],
   claim: [CLAIM, [], [capture]],
   source: [SOURCE, [on], [capture]],

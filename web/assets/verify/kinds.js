@@ -9,6 +9,7 @@ export const KIND = {
   revoke: 4,
   rotate: 5,
   vouch: 6,
+  roster: 7,
   capture: 16,
   claim: 17,
   source: 18,

@@ -171,10 +171,16 @@ export function note(type, on, value) {
   return reply(kind, on, words(type, JSON.stringify({ type, value })));
 }
 
-/** @type {(team: string, address: string) => Draft} */
-export function node(team, address) {
-  const id = input.required("node", /^node1\w+/.exec(address.trim())?.[0]);
-  return reply(KIND.desk, team, formatId("node", input.hex(id)));
+/**
+ * @param {string} team
+ * @param {string} text Begins with the node's id.
+ * @param {string | null} [room] The address at which the node answers.
+ * @returns {Draft}
+ */
+export function node(team, text, room) {
+  const id = input.required("node", /^node1\w+/.exec(text.trim())?.[0]);
+  const draft = reply(KIND.desk, team, formatId("node", input.hex(id)));
+  return room ? { ...draft, body: { ...draft.body, 2: room } } : draft;
 }
 
 /** @type {(profile: Profile) => Draft} */

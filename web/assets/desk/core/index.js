@@ -10,6 +10,7 @@ import { need } from "./error.js";
 import { say } from "./holding.js";
 import { answerTo, askToJoin, grantsOf } from "./joining.js";
 import { entryOf, readGrant } from "./member.js";
+import { networking } from "./network.js";
 import { approve, judge, publish } from "./publishing.js";
 import { place } from "./quotes.js";
 import { keyOf } from "./seal.js";
@@ -96,10 +97,10 @@ function writing(member) {
 
 /** @param {Member} member */
 const managing = (member) => ({
-  /** @param {string} [node] */
-  addNode: async (node) => {
-    const id = node ?? (await member.call("hello")).node;
-    return say(member, drafts.node(member.me.team, id));
+  /** @type {(node?: string, address?: string) => Promise<string>} */
+  addNode: async (node, address) => {
+    const it = node === undefined ? await member.call("hello") : { node, address };
+    return say(member, drafts.node(member.me.team, it.node, it.address));
   },
   /** @param {{role: string}} terms */
   invite: ({ role }) => member.call("invite", { role }),
@@ -183,6 +184,7 @@ export function connect(url, options = {}) {
         ...reading(member),
         ...writing(member),
         ...managing(member),
+        ...networking(member),
         ...trying(member),
       };
     },

@@ -29,8 +29,12 @@ const { hex } = input;
 const NO_AUTH = "0".repeat(64);
 const HOLD = 7; // The key in a profile.
 
-/** @type {(said: Founding, node: string) => Promise<Sealed[]>} */
-async function signFounding(said, node) {
+/**
+ * @param {Founding} said
+ * @param {{node: string, address?: string}} hello
+ * @returns {Promise<Sealed[]>}
+ */
+async function signFounding(said, { node, address }) {
   const { body } = drafts.profile(said);
   input.required("name", body[1]);
   const first = await seal(
@@ -52,7 +56,7 @@ async function signFounding(said, node) {
   const records = [first];
   for (const draft of [
     drafts.heldFor(founder, team),
-    drafts.node(team, node),
+    drafts.node(team, node, address),
     ...(said.keepers ? [drafts.heldFor(keepers, team)] : []),
   ]) {
     const { id, seq } = records[records.length - 1];
@@ -74,7 +78,7 @@ export async function found(wire, said) {
   if (made) {
     return { team: made.team, grant: made.grant };
   }
-  const records = await signFounding(said, (await wire.call("hello")).node);
+  const records = await signFounding(said, await wire.call("hello"));
   const code = said.code.trim();
   await wire.call("found", { code, records: posted(records) });
   return { team: records[0].id, grant: records[1].id };

@@ -9,7 +9,9 @@ import { LANGUAGES, language, t } from "./words.js";
 
 /** @typedef {import("./dom.js").Json} Json */
 
-const TABS = { today: "t", others: "o", people: "m", settings: "," };
+const TABS = {
+  today: "t", others: "o", partners: "n", people: "m", settings: ",",
+};
 
 /** @param {[string, string]} entry */
 function languageButton([lang, name]) {
@@ -43,7 +45,7 @@ export function drawFrame(route, overview) {
   fill(
     byId("foot"),
     h("p", "", t("frame.promise")),
-    link("frame.room", "../"),
+    link("frame.room", `../${overview?.room_folder ?? ""}`),
     button("shortcuts", showShortcuts, { class: "quiet", ...hotkey("?") }),
     Object.entries(LANGUAGES).map(languageButton),
   );

@@ -10,12 +10,16 @@ import { notesOf } from "../session.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 
+/** @param {Json} overview Gives the desk's room on this node. */
+export const ownRoom = ({ room_folder = "" }) =>
+  new URL(`../${room_folder}`, location.href);
+
 /** @param {Json} overview Gives where readers find the reading room. */
 export function roomAddress(overview) {
   const url = String(notesOf(overview, "room").at(-1)?.value?.url);
   return isAddress(url)
     ? new URL(url.replace(/\/?$/, "/"))
-    : new URL("..", location.href);
+    : ownRoom(overview);
 }
 
 /** @type {(overview: Json, page: string, claim: string) => string} */

@@ -23,9 +23,16 @@ const objectionRow = (session, record) => [
 ];
 
 /** @type {Row} */
-const verdictRow = (_, entry) => [
-  claimRow(entry.claim, finding([entry]), said(deskOf(entry))),
-  prose(excerpt(entry.body?.rationale)),
+const newsRow = (_, { claim, theirs, ours, contradicts, arrived }) => [
+  claimRow(
+    claim,
+    finding([theirs]),
+    contradicts && h("mark", "", t("others.contradicts")),
+    said(deskOf(theirs)),
+    when(arrived),
+    ours && [t("others.ours"), " ", finding([ours])],
+  ),
+  prose(excerpt(theirs.body?.rationale)),
 ];
 
 /** @type {Row} */
@@ -62,16 +69,17 @@ function matchRow({ desk }, { ours, theirs }) {
 /** @param {Session} session */
 export async function othersScreen(session) {
   const { desk } = session;
-  /** @type {{version: number, matches: Json[]} | undefined} */
+  /** @type {{version: number, matches: Json[], others: Json[]} | undefined} */
   let found;
   const live = await watch(async () => {
-    // Matching is costly, and only a write can change its result.
+    // These two are costly, and only a write can change them.
     const version = await desk.version();
     if (found?.version !== version) {
-      found = { version, matches: await desk.matches() };
+      const [matches, others] = await Promise.all([desk.matches(), desk.news()]);
+      found = { version, matches, others };
     }
-    const { objections, others, reports } = await desk.overview();
-    return { objections, others, reports, matches: found.matches };
+    const { objections, reports } = await desk.overview();
+    return { objections, reports, matches: found.matches, others: found.others };
   });
   /** @type {(name: keyof typeof live.data, row: Row, as: string) => unknown} */
   const part = (name, row, className) =>
@@ -86,8 +94,8 @@ export async function othersScreen(session) {
     columns(
       [
         part("objections", objectionRow, "claims"),
+        part("others", newsRow, "claims"),
         part("matches", matchRow, "claims"),
-        part("others", verdictRow, "claims"),
       ],
       part("reports", reportRow, "rows"),
     ),

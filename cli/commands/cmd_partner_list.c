@@ -1,0 +1,256 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* assay partner list: each desk's partners, alliances and requests. */
+#include "../render/json.h"
+#include "../report.h"
+#include "../team_option.h"
+#include "../terminal/term.h"
+#include "formats/text/display.h"
+#include "store/chain/chain.h"
+#include "store/teams/partners.h"
+#include "web/json/network.h"
+#include "web/room/desk_room.h"
+
+#include <stdlib.h>
+
+/* "team1" and eight characters. */
+#define SHORT_ID_LEN (5 + FMT_ID_CHARS)
+
+static bool is(const json_t *object, const char *key, const char *word)
+{
+    return assay_bytes_equal(fmt_doc_text(object, key), assay_bytes_of(word));
+}
+
+static void put_member(struct cli_term *term, enum cli_style style,
+                       const json_t *object, const char *key)
+{
+    if (fmt_doc_text(object, key).len > 0) {
+        cli_put_text(term, style, fmt_doc_text(object, key), CLI_LINE);
+    }
+}
+
+static void put_name(struct cli_term *term, const json_t *team)
+{
+    put_member(term, CLI_BOLD, team, "name");
+    cli_putf(term, CLI_DIM, "%.*s", SHORT_ID_LEN,
+             json_string_value(json_object_get(team, "id")));
+}
+
+static void put_state(struct cli_term *term, const json_t *team)
+{
+    const bool is_well =
+        is(team, "state", "connected") || is(team, "state", "here");
+
+    cli_dot(term);
+    if (is_well) {
+        cli_put(term, CLI_GOOD,
+                is(team, "state", "here") ? "on this node" : "connected");
+    } else if (is(team, "state", "refused")) {
+        cli_put(term, CLI_WARN, "has not accepted you, or no longer does");
+    } else if (is(team, "state", "not-running")) {
+        cli_put(term, CLI_WARN, "your own node is not running");
+    } else {
+        cli_put(term, CLI_WARN,
+                fmt_doc_text(team, "detail").len > 0 ? "not connected:"
+                                                     : "not connected yet");
+        put_member(term, CLI_PLAIN, team, "detail");
+    }
+    if (!is_well && fmt_doc_text(team, "heard").len > 0) {
+        cli_dot(term);
+        cli_put(term, CLI_PLAIN, "last heard");
+        put_member(term, CLI_PLAIN, team, "heard");
+    }
+}
+
+static void print_team(struct cli_term *term, const char *role,
+                       const json_t *team, bool is_last)
+{
+    cli_node_begin(term, is_last);
+    cli_put(term, CLI_PLAIN, role);
+    put_name(term, team);
+    put_state(term, team);
+    cli_end(term);
+    cli_node_end(term);
+}
+
+static void print_alliance(struct cli_term *term, const json_t *alliance,
+                           bool is_last)
+{
+    const json_t *members = json_object_get(alliance, "members");
+    const size_t count = json_array_size(members);
+    const bool is_own = json_is_true(json_object_get(alliance, "is_own"));
+
+    cli_node_begin(term, is_last);
+    cli_put(term, CLI_PLAIN, "Alliance");
+    put_member(term, CLI_BOLD, alliance, "name");
+    cli_dot(term);
+    if (is_own) {
+        cli_put(term, CLI_PLAIN, "kept by this desk");
+    } else if (json_is_true(json_object_get(alliance, "is_member"))) {
+        cli_put(term, CLI_GOOD, "member");
+    } else {
+        cli_put(term, CLI_WARN, "not on its list");
+    }
+    cli_end(term);
+    if (!is_own) {
+        print_team(term, "Keeper", json_object_get(alliance, "keeper"),
+                   count == 0);
+    }
+    for (size_t i = 0; i < count; i++) {
+        print_team(term, "Member", json_array_get(members, i), i + 1 == count);
+    }
+    cli_node_end(term);
+}
+
+static void print_request(struct cli_term *term, const json_t *request,
+                          bool is_last)
+{
+    cli_node_begin(term, is_last);
+    cli_put(term, CLI_WARN, "Request");
+    put_name(term, request);
+    put_member(term, CLI_PLAIN, request, "address");
+    cli_end(term);
+    cli_put(term, CLI_PLAIN,
+            is(request, "for", "partner")
+                ? "To be partners: assay partner accept NAME"
+                : "To join the alliance. A keeper admits it in the desk app.");
+    cli_end(term);
+    cli_node_end(term);
+}
+
+static size_t count_of(const json_t *desk)
+{
+    return json_array_size(json_object_get(desk, "partners")) +
+           json_array_size(json_object_get(desk, "alliances")) +
+           json_array_size(json_object_get(desk, "requests"));
+}
+
+static void print_desk(struct cli_term *term, const json_t *desk)
+{
+    size_t left = count_of(desk);
+    size_t i = 0;
+    json_t *entry = NULL;
+
+    if (json_is_null(json_object_get(desk, "id"))) {
+        cli_put(term, CLI_BOLD, "This ledger has no desk yet.");
+    } else {
+        put_name(term, desk);
+    }
+    cli_end(term);
+    if (fmt_doc_text(desk, "link").len > 0) {
+        cli_put(term, CLI_DIM, "Its link:");
+        put_member(term, CLI_PLAIN, desk, "link");
+        cli_end(term);
+    }
+    json_array_foreach(json_object_get(desk, "requests"), i, entry)
+    {
+        print_request(term, entry, --left == 0);
+    }
+    json_array_foreach(json_object_get(desk, "partners"), i, entry)
+    {
+        print_team(term, "Partner", entry, --left == 0);
+    }
+    json_array_foreach(json_object_get(desk, "alliances"), i, entry)
+    {
+        print_alliance(term, entry, --left == 0);
+    }
+}
+
+static enum assay_err add_desk(struct fmt_doc *doc, json_t *list,
+                               const struct web_network_question *question)
+{
+    const bool is_desk = !assay_id_equal(question->desk, STORE_EVERY_DESK);
+    char link[ASSAY_URL_MAX + 1] = "";
+    json_t *object = fmt_doc_object(doc);
+    enum assay_err err =
+        is_desk ? web_desk_room_link(question->ledger, question->view,
+                                     question->desk, link)
+                : ASSAY_OK;
+
+    fmt_doc_put_id(doc, object, "id", ASSAY_ID_TEAM,
+                   is_desk ? question->desk->hash : NULL);
+    fmt_doc_put_text(doc, object, "name",
+                     store_team_name(question->view, question->desk));
+    fmt_doc_put_word(doc, object, "link", link[0] != '\0' ? link : NULL);
+    if (err == ASSAY_OK) {
+        err = web_network_put(doc, object, question);
+    }
+    fmt_doc_add(doc, list, object);
+    return err;
+}
+
+static enum cli_exit print(const struct cli_context *context,
+                           struct fmt_doc *doc, json_t *desks)
+{
+    struct cli_term term;
+    enum cli_exit code = CLI_DONE;
+    size_t count = 0;
+
+    for (size_t i = 0; i < json_array_size(desks); i++) {
+        count += count_of(json_array_get(desks, i));
+    }
+    if (context->json) {
+        json_t *document = fmt_doc_begin(doc, "assay-partners/1");
+
+        fmt_doc_put(doc, document, "desks", json_incref(desks));
+        code = cli_doc_print(doc, document);
+        return code == CLI_DONE && count == 0 ? CLI_NO : code;
+    }
+    cli_term_open(&term, stdout, NULL);
+    for (size_t i = 0; i < json_array_size(desks); i++) {
+        print_desk(&term, json_array_get(desks, i));
+    }
+    cli_term_close(&term);
+    if (count == 0) {
+        (void)fflush(stdout);
+        cli_note("No partners yet. To ask a desk: assay partner add LINK");
+    }
+    return count == 0 ? CLI_NO : CLI_DONE;
+}
+
+static enum cli_exit run(struct cli_context *context,
+                         const struct cli_args *args)
+{
+    struct fmt_doc doc = {false};
+    struct assay_id one = *STORE_EVERY_DESK;
+    struct assay_id *own = NULL;
+    struct web_network_question question = {.now_s = context->now_s};
+    size_t count = 0;
+    json_t *desks = fmt_doc_list(&doc);
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &question.view);
+
+    (void)args;
+    question.ledger = context->ledger;
+    if (code == CLI_DONE) {
+        code =
+            context->team_option != NULL
+                ? cli_team_option_desk(context, question.view, &one)
+                : cli_context_own_teams(context, question.view, &own, &count);
+    }
+    for (size_t i = 0; code == CLI_DONE && (i == 0 || i < count); i++) {
+        question.desk = count > 0 ? &own[i] : &one;
+        code = cli_context_err(context, add_desk(&doc, desks, &question));
+    }
+    store_view_end(question.view);
+    if (code == CLI_DONE) {
+        code = print(context, &doc, desks);
+    }
+    json_decref(desks);
+    free(own);
+    return code;
+}
+
+static const struct cli_option options[] = {{0}};
+
+const struct cli_command cli_cmd_partner_list = {
+    .name = "partner",
+    .sub = "list",
+    .team = CLI_TEAM_HEEDED,
+    .summary = "List partners, alliances and requests.",
+    .arguments = "",
+    .options = options,
+    .details = "For each desk of this ledger, the list has its own link, and "
+               "whether each other desk's node is connected. If not, it says "
+               "why, and when that node was last heard.",
+    .example = "assay partner list",
+    .run = run,
+};

@@ -1,0 +1,110 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "own_node.h"
+
+#include "../report.h"
+#include "../write/record_builder.h"
+#include "store/keys/node_key.h"
+#include "store/teams/hosted.h"
+#include "workflow/partners/contact.h"
+
+#include <stdlib.h>
+
+static enum assay_err write_contact(struct cli_context *context,
+                                    const struct assay_id *team,
+                                    const struct assay_key *node,
+                                    json_t **contact_out)
+{
+    struct store_view *view = NULL;
+    enum assay_err err = store_view_begin(context->ledger, STORE_NOW, &view);
+
+    if (err == ASSAY_OK) {
+        err = partners_contact_write(view, team, node,
+                                     store_hosted_address(view), contact_out);
+    }
+    store_view_end(view);
+    return err;
+}
+
+static bool has_keys(struct cli_context *context)
+{
+    struct store_key_info *keys = NULL;
+    size_t count = 0;
+    const enum assay_err err =
+        store_keyring_list(context->ledger, &keys, &count);
+
+    free(keys);
+    return err != ASSAY_OK || count > 0;
+}
+
+static enum cli_exit add_node(struct cli_context *context,
+                              const struct assay_id *team,
+                              const struct assay_key *node)
+{
+    struct cli_signer signer = {.secret = NULL};
+    struct cli_builder builder;
+    char id[ASSAY_ID_TEXT_MAX];
+
+    if (!has_keys(context)) {
+        cli_report("the desk has not added this node yet. An editor does that "
+                   "in the desk app, under Settings.");
+        return CLI_REFUSED;
+    }
+    assay_id_format(ASSAY_ID_TEAM, team->hash, id);
+    cli_builder_begin(&builder, ASSAY_KIND_DESK);
+    assay_desk_write(node, ASSAY_BYTES_NONE, builder.salt, &builder.writer);
+    enum cli_exit code = cli_builder_about(&builder, ASSAY_REL_ON, team);
+    if (code == CLI_DONE) {
+        code = cli_builder_end(&builder);
+    }
+    if (code == CLI_DONE) {
+        code = cli_signer_choose_for(context, id, context->as_option, &signer);
+    }
+    if (code == CLI_DONE) {
+        code = cli_signer_unlock(context, &signer);
+    }
+    if (code == CLI_DONE) {
+        code = cli_signer_write(context, &signer, &builder.store, NULL);
+    }
+    cli_signer_clear(&signer);
+    return code;
+}
+
+enum cli_exit cli_own_node_find(struct cli_context *context,
+                                struct assay_key *key_out)
+{
+    struct store_node_key *made = NULL;
+    struct store_key_info info;
+    enum assay_err err = store_node_key_find(context->ledger, &info);
+
+    if (err == ASSAY_OK) {
+        *key_out = info.key;
+    } else if (err == ASSAY_E_NOT_FOUND) {
+        err = store_node_key_open(context->ledger, ASSAY_BYTES_NONE,
+                                  context->now_s, &made);
+    }
+    if (made != NULL) {
+        *key_out = made->pair.key;
+    }
+    store_node_key_free(made);
+    return err == ASSAY_OK ? CLI_DONE : cli_report_err("node.key", err, NULL);
+}
+
+enum cli_exit cli_own_node_contact(struct cli_context *context,
+                                   const struct assay_id *team,
+                                   json_t **contact_out)
+{
+    struct assay_key node;
+    enum cli_exit code = cli_own_node_find(context, &node);
+
+    if (code != CLI_DONE) {
+        return code;
+    }
+    enum assay_err err = write_contact(context, team, &node, contact_out);
+    if (err == ASSAY_E_NOT_FOUND) {
+        code = add_node(context, team, &node);
+        err = code == CLI_DONE
+                  ? write_contact(context, team, &node, contact_out)
+                  : ASSAY_OK;
+    }
+    return code == CLI_DONE ? cli_context_err(context, err) : code;
+}

@@ -1,0 +1,101 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "known.h"
+
+#include "protocol/gossip_limits.h"
+#include "system/array.h"
+
+#define LEAVE_MS 2000
+
+/* The rest is a part of the time that the node has been away: half a minute
+ * after an hour. */
+#define REST_MIN_MS 3000
+#define REST_PART 120
+
+static const struct store_known_node *
+find(const struct store_known_nodes *nodes, const struct assay_key *key)
+{
+    for (size_t i = 0; i < nodes->count; i++) {
+        if (assay_key_equal(&nodes->list[i].key, key)) {
+            return &nodes->list[i];
+        }
+    }
+    return NULL;
+}
+
+bool node_known_replace(struct node_known *known,
+                        struct store_known_nodes nodes, uint64_t now_ms)
+{
+    struct store_known_nodes *leaving = &known->leaving;
+    const struct store_known_nodes old = known->nodes;
+    bool has_changed = nodes.count != old.count;
+
+    for (size_t i = 0; i < old.count; i++) {
+        const struct store_known_node *was = &old.list[i];
+        const struct store_known_node *is = find(&nodes, &was->key);
+
+        has_changed |= is == NULL || strcmp(is->address, was->address) != 0 ||
+                       is->allows_private != was->allows_private;
+        if (is == NULL && leaving->count == 0) {
+            known->leave_ms = now_ms + LEAVE_MS;
+        }
+        /* Without memory, the node goes at once. */
+        if (is == NULL &&
+            SYSTEM_ARRAY_PUSH(leaving->list, leaving->count, was) != ASSAY_OK) {
+            continue;
+        }
+    }
+    known->nodes = nodes;
+    free(old.list);
+    return has_changed;
+}
+
+bool node_known_expire(struct node_known *known, uint64_t now_ms)
+{
+    if (now_ms < node_known_due_ms(known)) {
+        return false;
+    }
+    free(known->leaving.list);
+    known->leaving = (struct store_known_nodes){NULL, 0};
+    return true;
+}
+
+uint64_t node_known_due_ms(const struct node_known *known)
+{
+    return known->leaving.count > 0 ? known->leave_ms : UINT64_MAX;
+}
+
+bool node_known_has(const struct node_known *known,
+                    const struct assay_key *node)
+{
+    return find(&known->nodes, node) != NULL ||
+           find(&known->leaving, node) != NULL;
+}
+
+bool node_known_address(const struct store_known_node *node,
+                        struct node_address *address_out)
+{
+    if (node->address[0] == '\0' ||
+        node_address_place(&node->key, assay_bytes_of(node->address),
+                           address_out, NULL) != ASSAY_OK) {
+        return false;
+    }
+    address_out->only_public = !node->allows_private;
+    return true;
+}
+
+uint64_t node_known_rest_ms(uint64_t since_ms, uint64_t now_ms)
+{
+    const uint64_t rest_ms = (now_ms - since_ms) / REST_PART;
+
+    if (rest_ms < REST_MIN_MS) {
+        return REST_MIN_MS;
+    }
+    return rest_ms < ASSAY_REST_MAX_MS ? rest_ms : ASSAY_REST_MAX_MS;
+}
+
+void node_known_clear(struct node_known *known)
+{
+    free(known->nodes.list);
+    free(known->leaving.list);
+    *known = (struct node_known){.leave_ms = 0};
+}

@@ -1,0 +1,212 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "news.h"
+
+#include "entries.h"
+#include "protocol/rules/holding.h"
+#include "store/lists.h"
+#include "store/refs.h"
+
+/* Entries of each of the two groups. */
+#define GROUP_MAX 50
+
+/* Verdicts on one claim. */
+#define PAGE_MAX 4096
+
+struct item {
+    uint64_t arrived_lsn; /* Of the verdict, or of what published it. */
+    uint64_t arrived_s;
+    struct assay_id verdict;
+    struct assay_id claim; /* The desk's. */
+    bool has_own;
+    struct assay_id own; /* The desk's verdict. */
+};
+
+/* The latest arrivals, the latest first. */
+struct group {
+    struct item items[GROUP_MAX + 1];
+    size_t count;
+};
+
+struct news {
+    struct web_desk_call *call;
+    struct group contradictions;
+    struct group others;
+};
+
+static void add_item(struct group *group, const struct item *item)
+{
+    size_t at = group->count;
+
+    for (; at > 0 && group->items[at - 1].arrived_lsn < item->arrived_lsn;
+         at--) {
+        group->items[at] = group->items[at - 1];
+    }
+    group->items[at] = *item;
+    group->count += group->count < GROUP_MAX;
+}
+
+static void find_arrival(struct store_view *view, const struct store_row *row,
+                         struct item *item)
+{
+    struct assay_validity *validity = NULL;
+    struct assay_id publish;
+    struct store_row later;
+
+    if (assay_holding_is_marked(&row->record) &&
+        store_view_validity(view, &validity) == ASSAY_OK &&
+        assay_holding_release(store_view_logs(view), validity, &row->record,
+                              &publish) == ASSAY_OK &&
+        store_view_by_id(view, &publish, &later) == ASSAY_OK &&
+        later.lsn > row->lsn) {
+        row = &later;
+    }
+    item->arrived_lsn = row->lsn;
+    item->arrived_s = row->received_s;
+}
+
+/* Spares the walk of a chain for most of a partner's claims. */
+static bool may_concern_us(const struct web_desk_call *call,
+                           const struct assay_id *claim)
+{
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    if (store_view_by_id(call->unmasked, claim, &row) != ASSAY_OK ||
+        row.record.payload.kind != ASSAY_KIND_CLAIM) {
+        return false;
+    }
+    bool may = web_desk_is_ours(call, &row.record);
+
+    while (!may && store_refs_next(call->unmasked, claim, ASSAY_KIND_VERDICT,
+                                   &lsn, &row) == ASSAY_OK) {
+        may = web_desk_is_ours(call, &row.record);
+    }
+    lsn = 0;
+    return may || store_refs_next(call->unmasked, claim, ASSAY_KIND_LINK, &lsn,
+                                  &row) == ASSAY_OK;
+}
+
+static bool differ(enum assay_rating ours, enum assay_rating theirs)
+{
+    return ours != theirs &&
+           (assay_rating_side(ours) == 0 ||
+            assay_rating_side(ours) != assay_rating_side(theirs));
+}
+
+/* What a chain says of another team's verdict and of the desk. */
+struct reading {
+    const struct store_chain_verdict *theirs;
+    const struct store_chain_verdict *ours;
+    const struct store_chain *claim;
+};
+
+static void read_claim(const struct web_desk_call *call,
+                       const struct store_chain *claim,
+                       const struct assay_id *verdict, struct reading *reading)
+{
+    if (reading->claim == NULL && !claim->is_replaced &&
+        !claim->item.is_retracted &&
+        web_desk_is_ours(call, &claim->item.row->record)) {
+        reading->claim = claim;
+    }
+    for (size_t i = 0; i < claim->verdict_count; i++) {
+        const struct store_chain_verdict *one = &claim->verdicts[i];
+
+        if (!one->is_current || one->part == ASSAY_PART_NONE) {
+            continue;
+        }
+        if (assay_id_equal(&one->item.id, verdict)) {
+            reading->theirs = one;
+        } else if (web_desk_is_ours(call, &one->item.row->record)) {
+            reading->ours = one;
+            reading->claim = claim;
+        }
+    }
+}
+
+static void add_reading(struct news *news, const struct store_row *row,
+                        const struct reading *reading)
+{
+    const struct store_chain_verdict *ours = reading->ours;
+    struct item item = {.verdict = row->record.id,
+                        .claim = reading->claim->item.id,
+                        .has_own = ours != NULL};
+
+    if (ours != NULL) {
+        item.own = ours->item.id;
+    }
+    find_arrival(news->call->view, row, &item);
+    add_item(ours != NULL &&
+                     differ(ours->item.rating, reading->theirs->item.rating)
+                 ? &news->contradictions
+                 : &news->others,
+             &item);
+}
+
+static enum assay_err look_at(struct news *news, const struct store_row *row)
+{
+    struct web_desk_call *call = news->call;
+    const struct store_chain_options options = {.page_max = PAGE_MAX,
+                                                .own_teams = call->counted.ids,
+                                                .own_team_count =
+                                                    call->counted.count};
+    const struct assay_id *claim =
+        assay_record_about(&row->record, ASSAY_REL_ON);
+    struct reading reading = {NULL, NULL, NULL};
+    struct store_chain *chain = NULL;
+
+    if (claim == NULL || row->record.body.data == NULL ||
+        web_desk_is_ours(call, &row->record) || !may_concern_us(call, claim)) {
+        return ASSAY_OK;
+    }
+    enum assay_err err =
+        store_chain_walk(call->view, NULL, claim, &options, &chain);
+
+    for (size_t i = 0; err == ASSAY_OK && i <= chain->joined_count; i++) {
+        read_claim(call, store_chain_at(chain, i), &row->record.id, &reading);
+    }
+    if (reading.theirs != NULL && reading.claim != NULL) {
+        add_reading(news, row, &reading);
+    }
+    store_chain_free(chain);
+    return err;
+}
+
+static void put_group(struct web_desk_call *call, json_t *list,
+                      const struct group *group, bool contradicts)
+{
+    struct fmt_doc *doc = &call->doc;
+
+    for (size_t i = 0; i < group->count; i++) {
+        const struct item *item = &group->items[i];
+        json_t *object = fmt_doc_object(doc);
+
+        fmt_doc_put(doc, object, "claim", web_entry_of(call, &item->claim));
+        fmt_doc_put(doc, object, "theirs", web_entry_of(call, &item->verdict));
+        fmt_doc_put(doc, object, "ours",
+                    item->has_own ? web_entry_of(call, &item->own)
+                                  : json_null());
+        fmt_doc_put_bool(doc, object, "contradicts", contradicts);
+        fmt_doc_put_time(doc, object, "arrived", item->arrived_s);
+        fmt_doc_add(doc, list, object);
+    }
+}
+
+enum assay_err web_desk_news(struct web_desk_call *call)
+{
+    const struct store_list_query query = {.list = STORE_LIST_KIND,
+                                           .kind = ASSAY_KIND_VERDICT};
+    json_t *list = web_desk_list(call, call->out, "news");
+    struct news news = {.call = call};
+    struct store_row row;
+    uint64_t cursor = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK) {
+        err = store_list_next(call->view, &query, &cursor, &row);
+        err = err == ASSAY_OK ? look_at(&news, &row) : err;
+    }
+    put_group(call, list, &news.contradictions, true);
+    put_group(call, list, &news.others, false);
+    return web_desk_walked(err);
+}

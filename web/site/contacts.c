@@ -1,0 +1,184 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "contacts.h"
+
+#include "../desk/desk.h"
+#include "../html/messages.h"
+#include "../problem.h"
+#include "../query.h"
+#include "../room/visit.h"
+#include "store/teams/counted.h"
+#include "workflow/partners/request.h"
+
+#include <stdlib.h>
+
+#define TEAM_FOLDER "team/"
+
+/* A link may be to a page in any language. */
+static const char *path_of(const struct web_request *request)
+{
+    const char *path = request->path + 1;
+    struct web_language language;
+
+    for (size_t i = 0; web_language_at(i, &language); i++) {
+        const size_t len = strlen(language.folder);
+
+        if (len > 0 && strncmp(path, language.folder, len) == 0) {
+            return path + len;
+        }
+    }
+    return path;
+}
+
+/* Whether the path is a contact's. The id is that of its team, or none. */
+static bool is_contact(const char *path, struct assay_bytes *id_out)
+{
+    *id_out = ASSAY_BYTES_NONE;
+    if (strncmp(path, TEAM_FOLDER, strlen(TEAM_FOLDER)) == 0) {
+        path += strlen(TEAM_FOLDER);
+        *id_out =
+            (struct assay_bytes){(const uint8_t *)path, strcspn(path, "/")};
+        path += id_out->len + (path[id_out->len] == '/');
+    }
+    return strcmp(path, PARTNERS_CONTACT_PATH) == 0;
+}
+
+static enum assay_err put_json(struct web_response *response, json_t *document)
+{
+    char *text = json_dumps(document, JSON_COMPACT | JSON_ENSURE_ASCII);
+
+    json_decref(document);
+    if (text == NULL) {
+        return ASSAY_E_NOMEM;
+    }
+    response->status = 200;
+    response->media_type = "application/json";
+    response->exposure = WEB_DATA;
+    assay_buffer_add(&response->body, assay_bytes_of(text));
+    free(text);
+    return ASSAY_OK;
+}
+
+static enum assay_err find_team(const struct web_visit *visit,
+                                struct assay_bytes id,
+                                struct assay_id *team_out)
+{
+    const struct web_room *room = visit->room;
+    struct store_teams own = {NULL, 0};
+    enum assay_err err = store_own_teams(room->ledger, visit->view, &own);
+
+    if (err == ASSAY_OK && id.data != NULL) {
+        err = web_query_id(id, ASSAY_ID_TEAM, team_out) &&
+                      store_teams_have(&own, team_out)
+                  ? ASSAY_OK
+                  : ASSAY_E_NOT_FOUND;
+    } else if (err == ASSAY_OK && room->team != NULL) {
+        *team_out = *room->team;
+    } else if (err == ASSAY_OK) {
+        err = store_counted_home(visit->view, &own, team_out);
+    }
+    store_teams_clear(&own);
+    return err;
+}
+
+/* The contact is read in the team's own room, where nothing of it is missing
+ * unless it is hidden. */
+static enum assay_err write_contact(const struct web_room *room,
+                                    const struct assay_id *team,
+                                    struct web_response *response)
+{
+    struct web_room own = *room;
+    struct web_visit visit;
+    json_t *document = NULL;
+
+    own.team = team;
+    enum assay_err err = web_visit_begin(&visit, &own, STORE_NOW);
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    const bool is_shown = web_visit_shows_team(&visit, team);
+
+    err = partners_contact_write(
+        visit.view, team, web_desk_node(room->desk),
+        assay_bytes_of(room->team != NULL ? room->root_url : room->url),
+        &document);
+    web_visit_end(&visit);
+    if (err == ASSAY_E_NOT_FOUND && is_shown) {
+        web_problem(response, 422,
+                    "The desk has not added this node. One of its editors "
+                    "can, under Settings or with: assay desk add");
+        return ASSAY_OK;
+    }
+    return err == ASSAY_OK ? put_json(response, document) : err;
+}
+
+static enum assay_err answer_contact(const struct web_room *room,
+                                     struct assay_bytes id,
+                                     struct web_response *response)
+{
+    struct web_visit visit;
+    struct assay_id team;
+    enum assay_err err = web_visit_begin(&visit, room, STORE_NOW);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    err = find_team(&visit, id, &team);
+    web_visit_end(&visit);
+    if (err == ASSAY_E_EXISTS) {
+        web_problem(response, 409,
+                    "Several desks share this room. Use one desk's link.");
+        return ASSAY_OK;
+    }
+    return err == ASSAY_OK ? write_contact(room, &team, response) : err;
+}
+
+static enum assay_err take_request(const struct web_room *room,
+                                   const struct web_request *request,
+                                   struct web_response *response)
+{
+    json_t *said = json_loadb((const char *)request->body.data,
+                              request->body.len, JSON_REJECT_DUPLICATES, NULL);
+    bool is_granted = false;
+    const enum assay_err err =
+        partners_request_take(room->ledger, said, request->now_s, &is_granted);
+
+    json_decref(said);
+    if (err == ASSAY_E_MALFORMED || err == ASSAY_E_AUTH) {
+        web_problem(response, 400,
+                    "This is no request, or its contact proves nothing.");
+        return ASSAY_OK;
+    }
+    if (err == ASSAY_E_BUSY) {
+        web_problem(response, 429,
+                    "The desk has too many open requests. Try again later.");
+        return ASSAY_OK;
+    }
+    return err == ASSAY_OK
+               ? put_json(response, json_pack("{sb}", "is_granted", is_granted))
+               : err;
+}
+
+static bool is_request(const struct web_request *request)
+{
+    return strcmp(request->method, "POST") == 0 &&
+           strcmp(path_of(request), PARTNERS_REQUESTS_PATH) == 0;
+}
+
+bool web_contacts_have(const struct web_request *request)
+{
+    struct assay_bytes id;
+
+    return is_request(request) || (strcmp(request->method, "GET") == 0 &&
+                                   is_contact(path_of(request), &id));
+}
+
+enum assay_err web_contacts_answer(const struct web_room *room,
+                                   const struct web_request *request,
+                                   struct web_response *response)
+{
+    struct assay_bytes id;
+
+    return is_contact(path_of(request), &id)
+               ? answer_contact(room, id, response)
+               : take_request(room, request, response);
+}

@@ -1,0 +1,136 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "contact.h"
+
+#include "protocol/rules/holding.h"
+#include "store/chain/chain.h"
+#include "store/transfer/prove.h"
+
+#include <sodium.h>
+#include <stdlib.h>
+
+#define FORMAT "assay-contact/1"
+#define BASE64 sodium_base64_VARIANT_ORIGINAL
+
+static enum assay_err find_desk_record(struct store_view *view,
+                                       const struct assay_id *team,
+                                       const struct assay_key *key,
+                                       struct assay_id *record_out)
+{
+    struct assay_desk_node node = {.cursor = 0};
+    struct assay_validity *validity = NULL;
+    enum assay_err err = store_view_validity(view, &validity);
+
+    while (err == ASSAY_OK) {
+        err = assay_desk_next(store_view_logs(view), validity, team, &node);
+        if (err == ASSAY_OK && assay_key_equal(&node.key, key)) {
+            *record_out = node.record.id;
+            break;
+        }
+    }
+    return err;
+}
+
+static void put_proof(struct fmt_doc *doc, json_t *document,
+                      const struct store_proof *proof)
+{
+    const size_t size = sodium_base64_ENCODED_LEN(proof->len, BASE64);
+    char *text = malloc(size);
+
+    doc->has_failed |= text == NULL;
+    if (text != NULL) {
+        fmt_doc_put_word(
+            doc, document, "proof",
+            sodium_bin2base64(text, size, proof->bytes, proof->len, BASE64));
+    }
+    free(text);
+}
+
+enum assay_err partners_contact_write(struct store_view *view,
+                                      const struct assay_id *team,
+                                      const struct assay_key *node,
+                                      struct assay_bytes address,
+                                      json_t **document_out)
+{
+    struct fmt_doc doc = {false};
+    struct store_proof proof = {0};
+    struct assay_id record;
+    enum assay_err err = find_desk_record(view, team, node, &record);
+
+    if (err == ASSAY_OK) {
+        err = store_prove_contact(view, &record, &proof);
+    }
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    json_t *document = fmt_doc_begin(&doc, FORMAT);
+
+    fmt_doc_put_id(&doc, document, "team", ASSAY_ID_TEAM, team->hash);
+    fmt_doc_put_text(&doc, document, "name", store_team_name(view, team));
+    fmt_doc_put_id(&doc, document, "node", ASSAY_ID_NODE, node->bytes);
+    fmt_doc_put_text(&doc, document, "address",
+                     assay_address_is_right(address) ? address
+                                                     : ASSAY_BYTES_NONE);
+    put_proof(&doc, document, &proof);
+    store_proof_clear(&proof);
+    if (doc.has_failed) {
+        json_decref(document);
+        return ASSAY_E_NOMEM;
+    }
+    *document_out = document;
+    return ASSAY_OK;
+}
+
+enum assay_err partners_contact_read(const json_t *document,
+                                     struct partners_contact *contact)
+{
+    const struct assay_bytes text = fmt_doc_text(document, "proof");
+    const struct assay_bytes address = fmt_doc_text(document, "address");
+    size_t len = 0;
+
+    partners_contact_clear(contact);
+    if (!assay_bytes_equal(fmt_doc_text(document, "format"),
+                           assay_bytes_of(FORMAT)) ||
+        text.len == 0 ||
+        (address.data != NULL && !assay_address_is_right(address))) {
+        return ASSAY_E_MALFORMED;
+    }
+    contact->proof = malloc(text.len);
+    if (contact->proof == NULL) {
+        return ASSAY_E_NOMEM;
+    }
+    if (sodium_base642bin(contact->proof, text.len, (const char *)text.data,
+                          text.len, NULL, &len, NULL, BASE64) != 0) {
+        return ASSAY_E_MALFORMED;
+    }
+    if (address.data != NULL) {
+        memcpy(contact->address, address.data, address.len);
+    }
+    enum assay_err err = assay_contact_open(
+        (struct assay_bytes){contact->proof, len}, &contact->proved);
+
+    return err == ASSAY_OK || err == ASSAY_E_NOMEM ? err : ASSAY_E_AUTH;
+}
+
+struct store_partner
+partners_contact_entry(const struct partners_contact *contact,
+                       const struct assay_id *desk,
+                       enum store_partner_sort sort)
+{
+    const struct assay_contact *proved = &contact->proved;
+    const bool is_alliance =
+        sort == STORE_ALLIANCE && proved->alliance.len <= ASSAY_NAME_MAX;
+
+    return (struct store_partner){.desk = *desk,
+                                  .sort = sort,
+                                  .team = proved->team,
+                                  .node = proved->node,
+                                  .name = is_alliance ? proved->alliance
+                                                      : proved->name,
+                                  .address = assay_bytes_of(contact->address)};
+}
+
+void partners_contact_clear(struct partners_contact *contact)
+{
+    free(contact->proof);
+    *contact = (struct partners_contact){.proof = NULL};
+}

@@ -1,0 +1,49 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * link.h - follows a desk's link: the address of its room, or of any page in
+ * it. Links are fetched like pages (capture/fetch.h). One that leads to this
+ * ledger's own node is answered from the ledger.
+ */
+#ifndef ASSAY_WORKFLOW_PARTNERS_LINK_H
+#define ASSAY_WORKFLOW_PARTNERS_LINK_H
+
+#include "../capture/job.h"
+#include "contact.h"
+
+enum partners_reason {
+    PARTNERS_OK,
+    PARTNERS_FAILED,     /* See the job's err. */
+    PARTNERS_NOT_A_LINK, /* It is no web address. */
+    PARTNERS_NO_TLS,     /* Only a private address may do without. */
+    PARTNERS_DESK_APP,   /* It leads to the desk app, which many desks share. */
+    PARTNERS_PRIVATE,    /* See the job's detail, as for the next one. */
+    PARTNERS_UNREACHABLE,
+    PARTNERS_NO_DESK, /* No node answers there for a desk. */
+    PARTNERS_SEVERAL, /* The room belongs to several desks. */
+    PARTNERS_NO_NODE, /* The desk has not added that node. */
+    PARTNERS_FORGED,  /* The contact proves nothing. */
+    PARTNERS_BUSY,    /* Try again later. */
+    PARTNERS_REFUSED, /* The request. */
+    PARTNERS_REASON_COUNT
+};
+
+/* Set the job's ledger, now_s, allows_private and timeout_s, and leave the rest
+ * zero. End it with partners_link_clear. The thread must have no view open. */
+struct partners_link {
+    struct capture_job job;
+    struct partners_contact contact;
+    char room[ASSAY_URL_MAX + 1]; /* Where the contact came from. */
+    bool is_local;
+};
+
+/* Fetches and checks the contact behind a link, as somebody has typed it. */
+enum partners_reason partners_link_follow(struct partners_link *link,
+                                          const char *text);
+
+/* Takes a request (request.h; NULL fails), and sends it to the link's desk. */
+enum partners_reason partners_link_send(struct partners_link *link,
+                                        json_t *request, bool *is_granted_out);
+
+void partners_link_clear(struct partners_link *link);
+
+#endif
