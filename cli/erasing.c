@@ -4,6 +4,7 @@
 #include "report.h"
 #include "search/index/maintenance.h"
 #include "store/contents.h"
+#include "store/transfer/whole.h"
 
 #include <dirent.h>
 #include <fcntl.h>
@@ -63,15 +64,35 @@ void cli_erasing_enforce(struct cli_context *context)
     close_ledger(context);
 }
 
+/* The database also knows what is hidden, but may be why there is a restore. */
+static enum assay_err read_ledger(int folder, struct store_erasures *list)
+{
+    const bool has_database =
+        store_erasures_of_backup(list, folder, STORE_PATH_DATA) == ASSAY_OK;
+    const enum assay_err err =
+        store_erasures_of_path(list, folder, STORE_PATH_ERASURES);
+
+    return err == ASSAY_E_NOT_FOUND && has_database ? ASSAY_OK : err;
+}
+
+static enum assay_err read_any(const char *path, struct store_erasures *list)
+{
+    const int folder = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    enum assay_err err = ASSAY_E_NOT_FOUND;
+
+    if (folder >= 0) {
+        err = store_whole_erasures(path, list);
+        err = err == ASSAY_E_NOT_FOUND ? read_ledger(folder, list) : err;
+        (void)close(folder);
+    }
+    return err == ASSAY_E_NOT_FOUND
+               ? store_erasures_of_path(list, AT_FDCWD, path)
+               : err;
+}
+
 enum cli_exit cli_erasing_read(const char *path, struct store_erasures *list)
 {
-    char inner[PATH_MAX];
-    const int len =
-        snprintf(inner, sizeof(inner), "%s/" STORE_PATH_ERASURES, path);
-    const bool is_ledger =
-        len < (int)sizeof(inner) && stat(inner, &(struct stat){0}) == 0;
-    enum assay_err err =
-        store_erasures_of_path(list, AT_FDCWD, is_ledger ? inner : path);
+    const enum assay_err err = read_any(path, list);
 
     if (err == ASSAY_OK) {
         return CLI_DONE;

@@ -383,6 +383,8 @@ static void answer_metrics(void *context, const char *path,
     values.last_lsn = stats.last_lsn;
     values.missing = stats.missing;
     values.disk_bytes = stats.disk_bytes;
+    values.captures_missing_own = node->missing_files.count.own;
+    values.captures_missing_others = node->missing_files.count.others;
     node_peers_measure(node->peers, &values);
     answer->text = node_metrics_text(&values, &answer->text_len);
     if (answer->text != NULL) {
@@ -496,6 +498,7 @@ static enum node_exit begin_indexing(struct node *node)
 {
     node->indexing.makes_index = node->room.server != NULL;
     node_indexing_start(&node->indexing, &node->loop);
+    node_missing_files_start(&node->missing_files, &node->loop, node->ledger);
     return NODE_EXIT_DONE;
 }
 
@@ -537,6 +540,7 @@ static void on_peers_stopped(void *context)
         }
     }
     node_tidy_stop(&node->tidy);
+    node_missing_files_stop(&node->missing_files);
     node_indexing_stop(&node->indexing);
     if (node->sweep.loop != NULL) {
         uv_close((uv_handle_t *)&node->sweep, NULL);

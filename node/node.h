@@ -10,6 +10,7 @@
 #ifndef ASSAY_NODE_NODE_H
 #define ASSAY_NODE_NODE_H
 
+#include "captures/missing_files.h"
 #include "ingest/indexing.h"
 #include "ingest/tidy.h"
 #include "net/listener.h"
@@ -43,6 +44,7 @@ struct node {
     uv_signal_t signals[NODE_SIGNAL_COUNT];
     uv_timer_t sweep;
     struct node_tidy tidy;
+    struct node_missing_files missing_files;
     struct node_indexing indexing;
     struct node_listeners *listeners;
     struct node_peers *peers;

@@ -51,9 +51,8 @@ bool store_contents_allow(const char *path)
 {
     const char *slash = strrchr(path, '/');
 
-    /* The file system makes lost+found where the folder is a volume. */
     return strcmp(path, STORE_PATH_DB) == 0 ||
-           strcmp(path, "lost+found") == 0 ||
+           strcmp(path, SYSTEM_FILES_VOLUME) == 0 ||
            system_aside_is_named(slash == NULL ? path : slash + 1) ||
            store_contents_of_path(path) != NULL;
 }

@@ -40,6 +40,7 @@ enum store_owner { STORE_OF_LEDGER, STORE_OF_DESK };
 #define STORE_PATH_ASIDE "aside"
 #define STORE_PATH_REPAIRING "repairing"
 #define STORE_PATH_UPLOADS "uploads"
+#define STORE_PATH_MISSING "missing-files"
 #define STORE_PATH_CONTROL "control.sock"
 #define STORE_PATH_NODE_LOCK "assayd.lock"
 #define STORE_PATH_PEER_STATES "peers.state"
@@ -65,6 +66,7 @@ enum store_owner { STORE_OF_LEDGER, STORE_OF_DESK };
     X(STORE_PATH_REPAIRING, STORE_RUNNING, STORE_OF_LEDGER)                    \
     X(STORE_PATH_UPLOADS, STORE_RUNNING, STORE_OF_LEDGER)                      \
     X(STORE_PATH_PEER_STATES, STORE_REMADE, STORE_OF_LEDGER)                   \
+    X(STORE_PATH_MISSING, STORE_RUNNING, STORE_OF_LEDGER)                      \
     X(STORE_PATH_CONTROL, STORE_RUNNING, STORE_OF_LEDGER)                      \
     X(STORE_PATH_NODE_LOCK, STORE_RUNNING, STORE_OF_LEDGER)
 

@@ -14,9 +14,6 @@
 #include "contents.h"
 #include "system/files.h"
 
-/* The lock on DIR says whose it is, so that one name is enough. */
-#define ASIDE SYSTEM_ASIDE_PREFIX "ledger"
-
 /* LMDB's two headers. A database without more holds nothing: a full disk, or a
  * kill, ended what made it. */
 #define EMPTY_SIZE_MAX 8192
@@ -84,8 +81,9 @@ static enum assay_err begin_aside(const struct store_new_database *database)
         return err;
     }
     remove_aside(database); /* Of a process that was killed. */
-    return mkdirat(folder, ASIDE, 0700) == 0 &&
-                   mkdirat(folder, ASIDE "/" STORE_PATH_DB, 0700) == 0
+    return mkdirat(folder, STORE_NEW_DATABASE, 0700) == 0 &&
+                   mkdirat(folder, STORE_NEW_DATABASE "/" STORE_PATH_DB,
+                           0700) == 0
                ? ASSAY_OK
                : store_err_from_errno(errno);
 }
@@ -98,8 +96,8 @@ enum assay_err store_new_database_begin(const char *dir,
     struct stat status;
     enum assay_err err;
 
-    if (snprintf(database.path, sizeof(database.path), "%s/%s", dir, ASIDE) >=
-        (int)sizeof(database.path)) {
+    if (snprintf(database.path, sizeof(database.path), "%s/%s", dir,
+                 STORE_NEW_DATABASE) >= (int)sizeof(database.path)) {
         return ASSAY_E_LIMIT;
     }
     database.is_new = stat(dir, &status) != 0;
@@ -128,8 +126,8 @@ enum assay_err store_new_database_place(struct store_new_database *database)
 {
     const int folder = database->folder;
     int fd = -1;
-    enum assay_err err =
-        system_files_folder(folder, ASIDE "/" STORE_PATH_DB, false, &fd);
+    enum assay_err err = system_files_folder(
+        folder, STORE_NEW_DATABASE "/" STORE_PATH_DB, false, &fd);
 
     if (err == ASSAY_OK) {
         err = system_files_sync(fd);
@@ -141,12 +139,14 @@ enum assay_err store_new_database_place(struct store_new_database *database)
     /* A folder replaces an empty one only. */
     (void)unlinkat(folder, STORE_PATH_DATA, 0);
     (void)unlinkat(folder, STORE_PATH_DATA_LOCK, 0);
-    if (renameat(folder, ASIDE "/" STORE_PATH_DB, folder, STORE_PATH_DB) != 0) {
+    if (renameat(folder, STORE_NEW_DATABASE "/" STORE_PATH_DB, folder,
+                 STORE_PATH_DB) != 0) {
         return store_err_from_errno(errno);
     }
     err = system_files_sync(folder);
     if (err != ASSAY_OK) { /* The ledger would block the next try. */
-        (void)renameat(folder, STORE_PATH_DB, folder, ASIDE "/" STORE_PATH_DB);
+        (void)renameat(folder, STORE_PATH_DB, folder,
+                       STORE_NEW_DATABASE "/" STORE_PATH_DB);
         return err;
     }
     database->is_new = false;

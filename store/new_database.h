@@ -8,8 +8,13 @@
 #define ASSAY_STORE_NEW_DATABASE_H
 
 #include "internal.h"
+#include "system/files.h"
 
 #include <limits.h>
+
+/* The folder to work in. The lock on DIR says whose it is, so that one name is
+ * enough. */
+#define STORE_NEW_DATABASE SYSTEM_ASIDE_PREFIX "ledger"
 
 struct store_new_database {
     char path[PATH_MAX]; /* A ledger's folder, whose folder db is empty. */

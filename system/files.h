@@ -15,6 +15,9 @@
 #include <sys/stat.h>
 #include <sys/types.h>
 
+/* What a file system keeps at its top, for root alone. */
+#define SYSTEM_FILES_VOLUME "lost+found"
+
 /* What left-overs of a crash begin with: nothing else may have such names. */
 #define SYSTEM_ASIDE_PREFIX ".partial-"
 

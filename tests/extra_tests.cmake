@@ -20,6 +20,7 @@ set(ASSAY_EXTRA_TESTS
   vendored_js
 
   # These take long.
+  backup_volumes
   browser_addresses
   browser_desk_edits
   browser_desk_full

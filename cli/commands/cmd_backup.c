@@ -1,21 +1,132 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* assay backup: a consistent copy of the records. */
+/* assay backup: a consistent copy of the records, or of everything. */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+
 #include "../context.h"
 #include "../interrupt.h"
 #include "../report.h"
 #include "store/check/check.h"
+#include "store/desk/files.h"
+#include "store/transfer/whole.h"
 
-static enum cli_exit run(struct cli_context *context,
-                         const struct cli_args *args)
+static enum cli_exit report_failure(const char *dir, enum assay_err err,
+                                    const struct store_whole_report *report)
+{
+    if (err == ASSAY_E_STOPPED) {
+        cli_report("interrupted. An earlier backup in %s is still whole. Run "
+                   "the command again.",
+                   dir);
+        return CLI_INTERRUPTED;
+    }
+    if (err == ASSAY_E_EXISTS) {
+        cli_report("%s is not a backup, and was not changed. Name a new or "
+                   "empty folder.",
+                   dir);
+    } else if (err == ASSAY_E_PEER) {
+        cli_report("%s is the backup of another ledger, and was not changed. "
+                   "Name a new or empty folder.",
+                   dir);
+    } else if (err == ASSAY_E_BUSY) {
+        cli_report(
+            "another command is using %s. Run this one when it has ended.",
+            dir);
+    } else if (err == ASSAY_E_AMBIGUOUS) {
+        cli_report("two paths of --config both have %s. Give it once, or give "
+                   "the folders above them.",
+                   report->path);
+    } else if (err == ASSAY_E_NOT_FOUND && report->path[0] != '\0') {
+        cli_report("%s does not exist. Correct --config.", report->path);
+    } else if (err == ASSAY_E_NOT_FOUND) {
+        cli_report(
+            "%s cannot be made, because the folder above it does not exist.",
+            dir);
+    } else if (err == ASSAY_E_FULL) {
+        cli_report("the disk of %s is full. An earlier backup there is still "
+                   "whole. Make room, and run the command again.",
+                   dir);
+    } else {
+        (void)cli_report_err(report->path[0] != '\0' ? report->path : dir, err,
+                             NULL);
+    }
+    return CLI_ENVIRONMENT;
+}
+
+static void tell_of_all(struct store_ledger *ledger, const char *dir,
+                        const struct store_whole_report *report)
+{
+    struct store_files_missing missing;
+
+    cli_note("%s has the ledger with its keys, %" PRIu64
+             " saved page%s and %" PRIu64
+             " file%s of settings. It has drafts and secret keys, so keep it "
+             "private. To get it back: assay restore %s",
+             dir, report->pages, report->pages == 1 ? "" : "s",
+             report->settings, report->settings == 1 ? "" : "s", dir);
+    if (report->damaged_pages > 0) {
+        cli_note("Damaged saved pages were left out: %" PRIu64
+                 ". See: assay check",
+                 report->damaged_pages);
+    }
+    if (store_files_count_missing(ledger, &missing) == ASSAY_OK &&
+        missing.own > 0) {
+        cli_note(
+            "Saved pages of its own desks are missing in the ledger: %" PRIu64
+            ". See: assay check",
+            missing.own);
+    }
+}
+
+/* A folder's name is the one that it has, not "." or that of a link. */
+static char *setting_of(const char *given)
+{
+    struct stat status;
+
+    return stat(given, &status) == 0 && S_ISDIR(status.st_mode)
+               ? realpath(given, NULL)
+               : strdup(given);
+}
+
+static enum cli_exit back_up_all(struct store_ledger *ledger,
+                                 const struct cli_args *args)
+{
+    char *settings[CLI_ARGS_MAX] = {NULL};
+    const struct store_whole_backup backup = {cli_args_positional(args, 0),
+                                              (const char *const *)settings,
+                                              cli_args_count(args, "config")};
+    struct store_whole_report report = {.pages = 0};
+    struct cli_watch watch;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; i < backup.setting_count; i++) {
+        settings[i] = setting_of(cli_args_value_at(args, "config", i));
+        err = settings[i] == NULL ? ASSAY_E_NOMEM : err;
+    }
+    cli_watch_begin(&watch, "bytes copied");
+    store_ledger_watch(ledger, &watch.store);
+    if (err == ASSAY_OK) {
+        err = store_whole_back_up(ledger, &backup, &report);
+    }
+    store_ledger_watch(ledger, NULL);
+    cli_watch_end(&watch);
+    for (size_t i = 0; i < backup.setting_count; i++) {
+        free(settings[i]);
+    }
+    if (err != ASSAY_OK) {
+        return report_failure(backup.dir, err, &report);
+    }
+    tell_of_all(ledger, backup.dir, &report);
+    return CLI_DONE;
+}
+
+static enum cli_exit back_up_records(struct cli_context *context,
+                                     const struct cli_args *args)
 {
     const char *path = cli_args_positional(args, 0);
-    enum cli_exit code = cli_context_open(context, STORE_READ);
     struct cli_watch watch;
     enum assay_err err;
 
-    if (code != CLI_DONE) {
-        return code;
-    }
     cli_watch_begin(&watch, "bytes copied");
     store_ledger_watch(context->ledger, &watch.store);
     err = store_backup(context->ledger, path);
@@ -41,24 +152,51 @@ static enum cli_exit run(struct cli_context *context,
         (void)cli_report_err(path, err, NULL);
         return CLI_ENVIRONMENT;
     }
-    cli_note("%s contains only the records. To back up the saved pages and the "
-             "keys as well, copy captures, keys and node.key from %s.",
-             path, store_ledger_dir(context->ledger));
+    cli_note("%s contains only the records. To back up the saved pages, keys "
+             "and readers' reports as well: assay backup --all FOLDER",
+             path);
     return CLI_DONE;
 }
 
-static const struct cli_option options[] = {{0}};
+static enum cli_exit run(struct cli_context *context,
+                         const struct cli_args *args)
+{
+    const bool is_all = cli_args_has(args, "all");
+
+    if (!is_all && cli_args_has(args, "config")) {
+        cli_report("--config works only with --all. See: assay help backup");
+        return CLI_USAGE;
+    }
+    const enum cli_exit code = cli_context_open(context, STORE_READ);
+    if (code != CLI_DONE) {
+        return code;
+    }
+    return is_all ? back_up_all(context->ledger, args)
+                  : back_up_records(context, args);
+}
+
+static const struct cli_option options[] = {
+    {"all", NULL, "everything, into a folder", false, false},
+    {"config", "PATH",
+     "with --all: add this file or folder of settings (repeatable)", false,
+     true},
+    {0},
+};
 
 const struct cli_command cli_cmd_backup = {
     .name = "backup",
-    .summary = "Copy all records to one file.",
-    .arguments = "FILE",
+    .summary = "Back up everything to a folder, or the records to a file.",
+    .arguments = "PATH",
     .positional_min = 1,
     .positional_max = 1,
     .options = options,
-    .details = "You can do this while the node and other commands are running. "
-               "An existing file is not overwritten. Saved pages, keys and "
-               "erased texts are not in the copy. The list of erasures is.",
-    .example = "assay backup ledger.mdb",
+    .details =
+        "You can do this while the node and other commands are running. "
+        "With --all, PATH is a folder that gets the records, saved pages, "
+        "keys, readers' reports and settings. Run it again to bring the folder "
+        "up to date; the last backup stays until the new one is "
+        "whole.\n\nWithout --all, PATH is a new file that gets only the "
+        "records and the list of erasures. Erased texts are in neither.",
+    .example = "assay backup --all backup",
     .run = run,
 };

@@ -9,8 +9,11 @@
 #include "../render/json.h"
 #include "../repair/repair.h"
 #include "../report.h"
+#include "../terminal/lines.h"
 #include "../terminal/progress.h"
 #include "store/check/check.h"
+#include "store/check/unlisted.h"
+#include "store/desk/files.h"
 #include "store/guard.h"
 
 struct told {
@@ -18,6 +21,8 @@ struct told {
     struct fmt_doc doc;
     json_t *problems; /* NULL: said as they come. */
     uint64_t recovered;
+    struct store_files_missing missing;
+    json_t *unlisted; /* NULL likewise. */
 };
 
 static void say_problem(void *context, uint64_t lsn, const char *sentence)
@@ -43,6 +48,36 @@ static void say_problem(void *context, uint64_t lsn, const char *sentence)
     (void)fflush(stdout); /* The next page may end the program. */
 }
 
+static void say_unlisted(void *context, const char *name)
+{
+    struct told *told = context;
+
+    if (told->unlisted != NULL) {
+        fmt_doc_add_text(&told->doc, told->unlisted, assay_bytes_of(name));
+    } else {
+        (void)printf("unknown to this program, and left out of backups: ");
+        cli_term_line(stdout, assay_bytes_of(name));
+    }
+}
+
+/* Neither is damage that a repair could mend. */
+static enum assay_err look_at_folder(struct store_ledger *ledger,
+                                     struct told *told)
+{
+    const enum assay_err err = store_unlisted_find(ledger, say_unlisted, told);
+
+    return err == ASSAY_OK ? store_files_count_missing(ledger, &told->missing)
+                           : err;
+}
+
+static void say_missing(uint64_t count, const char *whose)
+{
+    if (count > 0) {
+        (void)printf("%" PRIu64 " saved page%s %s %s missing\n", count,
+                     count == 1 ? "" : "s", whose, count == 1 ? "is" : "are");
+    }
+}
+
 static bool show_progress(void *context, uint64_t done, uint64_t total)
 {
     struct told *told = context;
@@ -51,7 +86,8 @@ static bool show_progress(void *context, uint64_t done, uint64_t total)
     return !cli_interrupt_has_come();
 }
 
-static void summarise(const struct store_check_report *report, bool repaired)
+static void summarise(const struct store_check_report *report, bool repaired,
+                      const struct store_files_missing *missing)
 {
     (void)printf("%" PRIu64 " record%s verified, %" PRIu64
                  " index entr%s %s, %" PRIu64 " capture%s hashed: ",
@@ -61,11 +97,14 @@ static void summarise(const struct store_check_report *report, bool repaired)
                  repaired ? "rebuilt" : "confirmed", report->captures,
                  report->captures == 1 ? "" : "s");
     if (report->problems == 0) {
-        (void)printf("no problems found\n");
+        (void)printf("no problems found%s\n",
+                     missing->own > 0 ? " in these, but" : "");
     } else {
         (void)printf("%" PRIu64 " problem%s\n", report->problems,
                      report->problems == 1 ? "" : "s");
     }
+    say_missing(missing->own, "of this ledger's own desks");
+    say_missing(missing->others, "that other teams cite");
 }
 
 static enum cli_exit print_json(const struct store_check_report *report,
@@ -79,6 +118,11 @@ static enum cli_exit print_json(const struct store_check_report *report,
     fmt_doc_put_number(doc, document, "index_entries", report->index_entries);
     fmt_doc_put_number(doc, document, "captures", report->captures);
     fmt_doc_put_number(doc, document, "recovered", told->recovered);
+    fmt_doc_put_number(doc, document, "missing_own_captures",
+                       told->missing.own);
+    fmt_doc_put_number(doc, document, "missing_other_captures",
+                       told->missing.others);
+    fmt_doc_put(doc, document, "unlisted", json_incref(told->unlisted));
     fmt_doc_put(doc, document, "problems", json_incref(told->problems));
     return cli_doc_print(doc, document);
 }
@@ -98,7 +142,7 @@ static enum cli_exit print(const struct store_check_report *report,
         (void)printf("%" PRIu64 " lost record%s fetched and verified\n",
                      told->recovered, told->recovered == 1 ? "" : "s");
     }
-    summarise(report, repaired);
+    summarise(report, repaired, &told->missing);
     return code;
 }
 
@@ -130,7 +174,17 @@ static enum cli_exit check(struct cli_context *context,
     if (err != ASSAY_OK) {
         return cli_context_err(context, err);
     }
+    err =
+        report.problems == 0 ? look_at_folder(context->ledger, told) : ASSAY_OK;
+    if (err != ASSAY_OK) {
+        cli_note("Missing pages could not be counted: %s.",
+                 assay_err_phrase(err));
+    }
     code = print(&report, false, told);
+    if (told->missing.own > 0 && told->problems == NULL) {
+        cli_note("Copy the folder captures from a backup into the ledger's "
+                 "folder, or sync with a node that has the pages.");
+    }
     if (report.problems > 0 && told->problems == NULL) {
         cli_note("To copy all undamaged records to a new database: assay check "
                  "--repair. To restore a damaged copy of a page, capture the "
@@ -187,13 +241,21 @@ static enum cli_exit run(struct cli_context *context,
     }
     cli_progress_begin(&told.progress);
     told.problems = context->json ? fmt_doc_list(&told.doc) : NULL;
+    told.unlisted = context->json ? fmt_doc_list(&told.doc) : NULL;
     code = is_repair ? repair(context, args, &hooks, &told)
                      : check(context, &hooks, &told);
+    if (code == CLI_DONE && told.missing.own > 0 &&
+        cli_args_has(args, "complete")) {
+        code = CLI_NO;
+    }
+    json_decref(told.unlisted);
     json_decref(told.problems);
     return code;
 }
 
 static const struct cli_option options[] = {
+    {"complete", NULL, "exit with 1 if saved pages of own desks are missing",
+     false, false},
     {"repair", NULL, "copy what is undamaged to a new database", false, false},
     {"from", "NODE@HOST:PORT",
      "with --repair: fetch lost records from this node", false, false},
@@ -211,7 +273,8 @@ const struct cli_command cli_cmd_check = {
     .options = options,
     .details =
         "Checks every record's signature, every index entry and every saved "
-        "copy. --repair copies every undamaged record to a new database and "
+        "copy, counts missing copies, and names unknown files. --repair copies "
+        "every undamaged record to a new database and "
         "keeps the old one. A running node pauses meanwhile, and then fetches "
         "lost records from its peers. The exit code is 1 if problems remain.",
     .example = "assay check",

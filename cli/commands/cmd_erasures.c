@@ -6,6 +6,7 @@
 #include "../report.h"
 #include "../terminal/term.h"
 #include "formats/text/display.h"
+#include "store/erasure/notes.h"
 #include "store/write/erase_aside.h"
 
 #include <inttypes.h>
@@ -164,6 +165,13 @@ static enum cli_exit run_export(struct cli_context *context,
     struct cli_output_file file;
     enum cli_exit code = read_own(context, &view, &list);
 
+    if (code == CLI_DONE) {
+        code = cli_context_err(context, store_erasures_add_marks(&list, view));
+    }
+    if (code == CLI_DONE) {
+        code =
+            cli_context_err(context, store_erasures_add_choices(&list, view));
+    }
     store_view_end(view);
     if (code == CLI_DONE) {
         code = cli_output_file_open(&file, cli_args_positional(args, 0));
@@ -226,6 +234,7 @@ const struct cli_command cli_cmd_erasures_export = {
     .positional_max = 1,
     .options = no_options,
     .details = "The file has ids, times and your reasons, but no erased text. "
+               "It also says what is hidden. "
                "Keep it with your backups, for assay restore --erasures.",
     .example = "assay erasures export erasures.list",
     .run = run_export,
@@ -241,7 +250,8 @@ const struct cli_command cli_cmd_erasures_import = {
     .options = no_options,
     .details = "FILE is a list from assay erasures export, a backup, or a "
                "ledger's folder. The list also holds for records that arrive "
-               "later. A list is not signed: import only your own.",
+               "later, and hides what was hidden there. A list is not signed: "
+               "import only your own.",
     .example = "assay erasures import erasures.list",
     .run = run_import,
 };

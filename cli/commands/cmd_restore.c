@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* assay restore: a ledger from a backup. */
 #include <fcntl.h>
+#include <inttypes.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/stat.h>
 
 #include "../context.h"
 #include "../erasing.h"
@@ -11,6 +13,7 @@
 #include "../report.h"
 #include "store/contents.h"
 #include "store/transfer/restore.h"
+#include "store/transfer/whole.h"
 
 /* Says where the erasures came from, if no list was given. */
 static void tell_of_erasures(const char *folder)
@@ -22,7 +25,8 @@ static void tell_of_erasures(const char *folder)
     enum assay_err err = store_erasures_of_path(&kept, AT_FDCWD, path);
     store_erasures_clear(&kept);
     if (err == ASSAY_OK) {
-        cli_note("The list of erasures in %s was applied. If you have a newer "
+        cli_note("The list of erasures in %s was applied. What was hidden "
+                 "after the backup is shown. If you have a newer "
                  "list or backup: assay --ledger %s erasures import FILE",
                  path, folder);
         return;
@@ -31,14 +35,15 @@ static void tell_of_erasures(const char *folder)
         cli_note("A list of erasures in %s is damaged.", path);
     }
     cli_note("No newer list of erasures was given, so any text erased after "
-             "this backup is back. Before you start the node, apply a newer "
+             "this backup is back, and what was hidden after it is shown. "
+             "Before you start the node, apply a newer "
              "list or backup: assay --ledger %s erasures import FILE",
              folder);
 }
 
-static enum cli_exit restore(struct cli_context *context,
-                             const struct cli_args *args,
-                             const struct store_erasures *erasures)
+static enum cli_exit restore_records(struct cli_context *context,
+                                     const struct cli_args *args,
+                                     const struct store_erasures *erasures)
 {
     const char *path = cli_args_positional(args, 0);
     char *folder = cli_context_folder(context);
@@ -73,9 +78,10 @@ static enum cli_exit restore(struct cli_context *context,
         (void)cli_report_err(path, err, &fault);
         code = CLI_ENVIRONMENT;
     } else {
-        cli_note("The records were restored to %s. If you also copied "
-                 "captures, keys and node.key, put them there now. To test the "
-                 "ledger: assay --ledger %s check",
+        cli_note("The records were restored to %s. This file has no saved "
+                 "pages and no keys, unlike a backup made with --all. If you "
+                 "also copied captures, keys and node.key, put them there now. "
+                 "To test the ledger: assay --ledger %s check",
                  folder, folder);
         if (!cli_args_has(args, "erasures")) {
             tell_of_erasures(folder);
@@ -86,19 +92,142 @@ static enum cli_exit restore(struct cli_context *context,
     return code;
 }
 
+static enum cli_exit report_failure(const struct store_whole_restore *restore,
+                                    const char *path, enum assay_err err,
+                                    const struct assay_fault *fault)
+{
+    const char *backup = restore->backup;
+    const bool is_page = strncmp(path, STORE_PATH_CAPTURES "/",
+                                 sizeof(STORE_PATH_CAPTURES)) == 0;
+
+    if (err == ASSAY_E_STOPPED) {
+        cli_report(
+            "interrupted. There is no ledger at %s yet. Run the command again.",
+            restore->dir);
+        return CLI_INTERRUPTED;
+    }
+    if (err == ASSAY_E_EXISTS && path[0] == '\0') {
+        cli_report("%s already has a ledger or other files. Nothing was "
+                   "changed. To restore to another folder, use --ledger DIR.",
+                   restore->dir);
+    } else if (err == ASSAY_E_NOT_FOUND && path[0] == '\0') {
+        cli_report("%s has no file manifest, so it is not a whole backup. Name "
+                   "a folder from assay backup --all.",
+                   backup);
+    } else if (err == ASSAY_E_CORRUPT) {
+        cli_report("the backup is damaged: %s/%s is missing, cut or changed. "
+                   "No ledger was made. Copy the backup again, %s.",
+                   backup, path[0] == '\0' ? "manifest" : path,
+                   is_page ? "or add --skip-damaged-pages"
+                           : "or use another one");
+    } else if (err == ASSAY_E_KEY) {
+        cli_report(
+            "%s/%s is not the key of that name in the backup. Nothing was "
+            "changed. Move the file away, and run the command again.",
+            restore->dir, path);
+    } else if (err == ASSAY_E_BUSY) {
+        cli_report("a backup is being written to %s. Run the command again "
+                   "when that has ended.",
+                   backup);
+    } else if (err == ASSAY_E_FULL) {
+        cli_report("the disk is full, and there is no ledger at %s yet. Make "
+                   "room, and run the command again.",
+                   restore->dir);
+    } else {
+        const char *what = err == ASSAY_E_VERSION ? backup : restore->dir;
+
+        (void)cli_report_err(path[0] != '\0' ? path : what, err, fault);
+    }
+    return CLI_ENVIRONMENT;
+}
+
+static void tell_of_all(const struct store_whole_restore *restore,
+                        const struct store_whole_report *report)
+{
+    cli_note("The ledger was restored to %s, with its keys and %" PRIu64
+             " saved page%s.",
+             restore->dir, report->pages, report->pages == 1 ? "" : "s");
+    if (report->damaged_pages > 0) {
+        cli_note("Damaged saved pages were left out: %" PRIu64
+                 ". The node asks its peers for them.",
+                 report->damaged_pages);
+    }
+    if (report->settings > 0 && restore->settings != NULL) {
+        cli_note("The settings are in %s.", restore->settings);
+    } else if (report->settings > 0) {
+        cli_note("The settings are in %s/" STORE_PATH_SETTINGS
+                 ". Give them to assayd with --config.",
+                 restore->dir);
+    }
+    if (report->has_node_key) {
+        cli_note("The node has the same id as before, so don't run the old one "
+                 "beside it.");
+    }
+    if (restore->erasures->len == 0) {
+        cli_note("What was erased or hidden after this backup may be back. If "
+                 "you have a newer list or backup: assay --ledger %s erasures "
+                 "import FILE",
+                 restore->dir);
+    }
+}
+
+static enum cli_exit restore_all(struct cli_context *context,
+                                 const struct cli_args *args,
+                                 const struct store_erasures *erasures)
+{
+    char *folder = cli_context_folder(context);
+    struct assay_fault fault = {0, NULL};
+    struct store_whole_report report;
+    struct cli_watch watch;
+    const struct store_whole_restore restore = {
+        .backup = cli_args_positional(args, 0),
+        .dir = folder,
+        .settings = cli_args_value(args, "config"),
+        .skips_damaged_pages = cli_args_has(args, "skip-damaged-pages"),
+        .erasures = erasures,
+        .watch = &watch.store};
+    enum cli_exit code = CLI_DONE;
+
+    if (folder == NULL) {
+        return CLI_ENVIRONMENT;
+    }
+    cli_watch_begin(&watch, "bytes read");
+    const enum assay_err err = store_whole_restore(&restore, &report, &fault);
+    cli_watch_end(&watch);
+    if (err == ASSAY_OK) {
+        tell_of_all(&restore, &report);
+        cli_erasing_enforce(context);
+    } else {
+        code = report_failure(&restore, report.path, err, &fault);
+    }
+    free(folder);
+    return code;
+}
+
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
     struct store_erasures erasures = {NULL, 0, 0};
     const size_t count = cli_args_count(args, "erasures");
+    struct stat status;
+    const bool is_all = stat(cli_args_positional(args, 0), &status) == 0 &&
+                        S_ISDIR(status.st_mode);
     enum cli_exit code = CLI_DONE;
 
+    if (!is_all && (cli_args_has(args, "config") ||
+                    cli_args_has(args, "skip-damaged-pages"))) {
+        cli_report("--config and --skip-damaged-pages need a folder from assay "
+                   "backup --all, and %s is none.",
+                   cli_args_positional(args, 0));
+        return CLI_USAGE;
+    }
     for (size_t i = 0; i < count && code == CLI_DONE; i++) {
         code =
             cli_erasing_read(cli_args_value_at(args, "erasures", i), &erasures);
     }
     if (code == CLI_DONE) {
-        code = restore(context, args, &erasures);
+        code =
+            (is_all ? restore_all : restore_records)(context, args, &erasures);
     }
     store_erasures_clear(&erasures);
     return code;
@@ -109,19 +238,27 @@ static const struct cli_option options[] = {
      "a newer list of erasures, a newer backup, or the old ledger's folder "
      "(repeatable)",
      false, true},
+    {"config", "DIR",
+     "put the backup's settings here, not into the ledger's folder", false,
+     false},
+    {"skip-damaged-pages", NULL,
+     "go on if saved pages in the backup are missing or changed", false, false},
     {0},
 };
 
 const struct cli_command cli_cmd_restore = {
     .name = "restore",
     .summary = "Create a ledger from a backup.",
-    .arguments = "FILE",
+    .arguments = "PATH",
     .positional_min = 1,
     .positional_max = 1,
     .options = options,
-    .details = "A backup still has the texts that were erased after it was "
-               "made. They are erased again if you give --erasures, or restore "
-               "into the old ledger's folder.",
+    .details = "PATH is a folder from assay backup --all, or a file from assay "
+               "backup. Every file of a folder is checked first. After a "
+               "failure there is no ledger, and you can try again.\n\nA backup "
+               "still has the texts that were erased or hidden after it was "
+               "made. They are erased and hidden again if you give --erasures. "
+               "A restore into the old ledger's folder erases them, too.",
     .example = "assay --ledger new restore ledger.mdb",
     .run = run,
 };

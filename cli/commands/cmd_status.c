@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* assay status: how the node of this ledger is. */
 #include <inttypes.h>
+#include <limits.h>
 #include <stdio.h>
 
 #include "../client.h"
@@ -8,12 +9,24 @@
 #include "../report.h"
 #include "../terminal/lines.h"
 #include "formats/text/display.h"
+#include "store/desk/files.h"
+
+static struct store_files_missing
+missing_of(const struct assay_control_status *status)
+{
+    char dir[PATH_MAX];
+
+    (void)snprintf(dir, sizeof(dir), "%.*s", (int)status->ledger.len,
+                   (const char *)status->ledger.data);
+    return store_files_noted_missing(dir);
+}
 
 static enum cli_exit print_json(const struct assay_control_status *status)
 {
     struct fmt_doc doc = {false};
     json_t *document = fmt_doc_begin(&doc, "assay-status/1");
     json_t *listen = fmt_doc_list(&doc);
+    const struct store_files_missing missing = missing_of(status);
 
     fmt_doc_put_id(&doc, document, "node", ASSAY_ID_NODE, status->node.bytes);
     fmt_doc_put_text(&doc, document, "version", status->version);
@@ -31,6 +44,9 @@ static enum cli_exit print_json(const struct assay_control_status *status)
     fmt_doc_put_bool(&doc, document, "is_blocked", status->is_blocked);
     fmt_doc_put_bool(&doc, document, "follows_all", status->follows_all);
     fmt_doc_put_number(&doc, document, "teams", status->teams);
+    fmt_doc_put_number(&doc, document, "missing_own_captures", missing.own);
+    fmt_doc_put_number(&doc, document, "missing_other_captures",
+                       missing.others);
     for (size_t i = 0; i < status->listen_count; i++) {
         fmt_doc_add_text(&doc, listen, status->listen[i]);
     }
@@ -54,6 +70,8 @@ static void print_text(const char *what, struct assay_bytes text)
 
 static void print_plain(const struct assay_control_status *status)
 {
+    const struct store_files_missing missing = missing_of(status);
+
     cli_print_id(ASSAY_ID_NODE, status->node.bytes);
     print_text("ledger", status->ledger);
     print_text("version", status->version);
@@ -75,6 +93,8 @@ static void print_plain(const struct assay_control_status *status)
     print_number("refused", status->refused);
     print_number("being checked or saved", status->queued);
     print_number("waiting for older records", status->waiting);
+    print_number("own saved pages missing", missing.own);
+    print_number("other saved pages missing", missing.others);
     if (status->is_blocked) {
         (void)printf("  The node cannot write to the ledger. To see why, read "
                      "its log.\n");

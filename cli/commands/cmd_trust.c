@@ -8,7 +8,9 @@
 #include "../report.h"
 #include "../terminal/lines.h"
 #include "store/chain/chain.h"
+#include "store/desk/reports.h"
 #include "store/teams/drop.h"
+#include "store/teams/drop_plan.h"
 #include "store/teams/follows.h"
 #include "store/teams/trust.h"
 #include "store/write/batch_end.h"
@@ -108,6 +110,31 @@ static enum cli_exit refuse_own(struct cli_context *context,
     return code;
 }
 
+/* No partner has a desk's drafts, so this may be the only copy. */
+static enum cli_exit refuse_drafts(struct cli_context *context,
+                                   const struct assay_id *team,
+                                   const char *text)
+{
+    struct assay_buffer lsns = {0};
+    struct store_view *view = NULL;
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
+
+    if (code == CLI_DONE) {
+        code =
+            cli_context_err(context, store_drop_find_drafts(view, team, &lsns));
+    }
+    if (code == CLI_DONE && lsns.len > 0) {
+        cli_report("%s has drafts here, perhaps the only copy. Nothing was "
+                   "changed. To delete them as well, add --drafts. To save "
+                   "them first, see: assay help export",
+                   text);
+        code = CLI_REFUSED;
+    }
+    assay_buffer_clear(&lsns);
+    store_view_end(view);
+    return code;
+}
+
 /* One batch: the team leaves the list, and some of its records go. */
 static enum assay_err drop_some(struct cli_context *context,
                                 const struct assay_id *team, bool *was_trusted,
@@ -168,6 +195,11 @@ static enum cli_exit run_remove(struct cli_context *context,
     struct assay_id team;
     enum cli_exit code = CLI_DONE;
 
+    if (!cli_args_has(args, "drop") && cli_args_has(args, "drafts")) {
+        cli_report(
+            "--drafts works only with --drop. See: assay help trust remove");
+        return CLI_USAGE;
+    }
     if (!cli_args_has(args, "drop")) {
         return change(context, text, store_trust_remove,
                       "is not a trusted team.");
@@ -179,7 +211,16 @@ static enum cli_exit run_remove(struct cli_context *context,
     if (code == CLI_DONE) {
         code = refuse_own(context, &team, text);
     }
-    return code == CLI_DONE ? drop_all(context, &team, text) : code;
+    if (code == CLI_DONE && !cli_args_has(args, "drafts")) {
+        code = refuse_drafts(context, &team, text);
+    }
+    if (code == CLI_DONE) {
+        code = drop_all(context, &team, text);
+    }
+    return code == CLI_DONE && cli_args_has(args, "drafts")
+               ? cli_context_err(context,
+                                 store_reports_drop(context->ledger, &team))
+               : code;
 }
 
 static void print_team(struct store_view *view, const struct assay_id *team)
@@ -264,6 +305,8 @@ static const struct cli_option no_options[] = {{0}};
 static const struct cli_option remove_options[] = {
     {"drop", NULL, "delete the team's records from this ledger, too", false,
      false},
+    {"drafts", NULL, "with --drop: delete its drafts and readers' reports, too",
+     false, false},
     {NULL, NULL, NULL, false, false}};
 
 const struct cli_command cli_cmd_trust_add = {

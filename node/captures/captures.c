@@ -31,6 +31,7 @@ static void begin_again(struct node_captures *captures)
     if (err == ASSAY_OK &&
         store_ledger_stats(captures->ledger, &stats) == ASSAY_OK) {
         /* The captures show which records cite them so far. */
+        look->after_lsn[NODE_LOOK_DESKS] = stats.last_lsn;
         look->after_lsn[NODE_LOOK_CLAIMS] = stats.last_lsn;
         look->after_lsn[NODE_LOOK_SOURCES] = stats.last_lsn;
     }
@@ -239,6 +240,7 @@ enum assay_err node_captures_new(uv_loop_t *loop, struct store_ledger *ledger,
     captures->ledger = ledger;
     captures->log = log;
     captures->hooks = *hooks;
+    captures->look.node = hooks->node;
     captures->keep = NODE_CAPTURES_NONE;
     for (size_t i = 0; i < NODE_CAPTURES_WANTED_MAX; i++) {
         captures->fetches[i].captures = captures;

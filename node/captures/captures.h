@@ -47,6 +47,7 @@ struct node_captures; /* Opaque. */
 
 struct node_captures_hooks {
     void *context;
+    struct assay_key node; /* This one. */
     bool is_once; /* The node lives for one sync: ask each peer once, and wait
                      for busy ones. */
 

@@ -2,26 +2,40 @@
 #include "captures_look.h"
 
 #include "protocol/kinds/capture.h"
+#include "protocol/rules/holding.h"
 #include "store/captures/captures.h"
+#include "store/desk/files.h"
 #include "store/lists.h"
+#include "store/log.h"
 #include "store/refs.h"
+#include "store/teams/own_teams_cache.h"
 
 static const uint64_t kinds[NODE_LOOK_LIST_COUNT] = {
+    [NODE_LOOK_DESKS] = ASSAY_KIND_DESK,
     [NODE_LOOK_CAPTURES] = ASSAY_KIND_CAPTURE,
     [NODE_LOOK_CLAIMS] = ASSAY_KIND_CLAIM,
     [NODE_LOOK_SOURCES] = ASSAY_KIND_SOURCE};
 
-static bool is_cited(struct store_view *view, const struct assay_id *id)
+/* Whether a record is of a desk whose node this is. */
+static bool is_of_desk(struct store_ledger *ledger, struct store_view *view,
+                       const struct assay_record *record,
+                       const struct node_look *look)
 {
-    uint64_t claims = 0;
-    uint64_t sources = 0;
+    struct assay_validity *validity = NULL;
+    struct store_teams own = {NULL, 0};
+    struct store_log log;
 
-    return (store_refs_count(view, id, ASSAY_KIND_SOURCE, 0, 1, &sources) ==
-                ASSAY_OK &&
-            sources > 0) ||
-           (store_refs_count(view, id, ASSAY_KIND_CLAIM, 0, 1, &claims) ==
-                ASSAY_OK &&
-            claims > 0);
+    if (store_log_find(view, assay_record_log(record), &log) != ASSAY_OK) {
+        return false;
+    }
+    bool is_ours = store_own_teams_cached(ledger, view, &own) == ASSAY_OK &&
+                   store_teams_have(&own, &log.team);
+    store_teams_clear(&own);
+    return is_ours ||
+           (store_view_validity(view, &validity) == ASSAY_OK &&
+            assay_desk_has_node(store_view_logs(view), validity, &log.team,
+                                &look->node, &is_ours) == ASSAY_OK &&
+            is_ours);
 }
 
 static bool is_found(const struct node_look *look, const uint8_t *sha256)
@@ -45,7 +59,12 @@ static void look_at(struct store_ledger *ledger, struct store_view *view,
         assay_capture_read(record->body, &capture, NULL) != ASSAY_OK ||
         capture.size > look->size_max || is_found(look, capture.sha256) ||
         store_captures_has(ledger, capture.sha256) ||
-        (look->cited_only && !is_cited(view, &record->id))) {
+        (look->cited_only && !store_files_is_cited(view, record) &&
+         !is_of_desk(ledger, view, record, look))) {
+        return;
+    }
+    if (look->found_count == NODE_LOOK_FOUND_MAX) {
+        look->has_overflowed = true;
         return;
     }
     struct node_look_found *found = &look->found[look->found_count++];
@@ -54,16 +73,21 @@ static void look_at(struct store_ledger *ledger, struct store_view *view,
     found->size = capture.size;
 }
 
-/* Looks at the captures that a claim or source names. */
+/* Looks at the captures that a claim or source names, and at their parts. */
 static void look_at_cited(struct store_ledger *ledger, struct store_view *view,
                           const struct assay_record *record,
                           struct node_look *look)
 {
     for (size_t i = 0; i < record->payload.about_count; i++) {
+        const struct assay_id *id = &record->payload.about[i].id;
         struct store_row row;
+        uint64_t lsn = 0;
 
-        if (store_view_by_id(view, &record->payload.about[i].id, &row) ==
-            ASSAY_OK) {
+        if (store_view_by_id(view, id, &row) == ASSAY_OK) {
+            look_at(ledger, view, &row.record, look);
+        }
+        while (store_refs_next(view, id, ASSAY_KIND_CAPTURE, &lsn, &row) ==
+               ASSAY_OK) {
             look_at(ledger, view, &row.record, look);
         }
     }
@@ -88,10 +112,22 @@ static bool look_on(struct store_ledger *ledger, struct store_view *view,
         look->is_done = false;
         return false;
     }
+    const bool is_first = look->found_count == 0;
+
+    look->has_overflowed = false;
     if (list == NODE_LOOK_CAPTURES) {
         look_at(ledger, view, &row.record, look);
+    } else if (list == NODE_LOOK_DESKS) {
+        if (look->cited_only && is_of_desk(ledger, view, &row.record, look)) {
+            look->after_lsn[NODE_LOOK_CAPTURES] = 0;
+        }
     } else if (look->cited_only) {
         look_at_cited(ledger, view, &row.record, look);
+    }
+    /* The next step has room. What fits into no step waits for a full look. */
+    if (look->has_overflowed && !is_first) {
+        look->is_done = false;
+        return false;
     }
     look->after_lsn[list] = lsn;
     return true;

@@ -6,6 +6,7 @@
 #ifndef ASSAY_NODE_CAPTURES_CAPTURES_LOOK_H
 #define ASSAY_NODE_CAPTURES_CAPTURES_LOOK_H
 
+#include "protocol/key.h"
 #include "protocol/limits.h"
 #include "store/ledger.h"
 
@@ -20,8 +21,9 @@ struct node_look_found {
 };
 
 /* A record that cites a capture may come before or after it, so the walk goes
- * over both. */
+ * over both. A desk record may make all earlier captures wanted. */
 enum node_look_list {
+    NODE_LOOK_DESKS,
     NODE_LOOK_CAPTURES,
     NODE_LOOK_CLAIMS,
     NODE_LOOK_SOURCES,
@@ -30,11 +32,13 @@ enum node_look_list {
 
 struct node_look {
     uint64_t after_lsn[NODE_LOOK_LIST_COUNT]; /* In and out. */
-    bool cited_only;
-    uint64_t size_max; /* Longer ones are not wanted. */
+    bool cited_only;       /* With their parts, and all of this node's desks. */
+    struct assay_key node; /* This one. */
+    uint64_t size_max;     /* Longer ones are not wanted. */
 
     struct node_look_found found[NODE_LOOK_FOUND_MAX]; /* Out. */
     size_t found_count;
+    bool has_overflowed;
     bool is_done; /* All lists are at their ends. */
     enum assay_err err;
 };

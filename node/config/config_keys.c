@@ -87,8 +87,7 @@ static const struct node_config_key keys[] = {
      true, AT(follow), 0, 0, NULL},
 
     {"captures", "keep", NODE_CONFIG_WORD, "all | cited | none", "cited",
-     "Which saved pages to fetch from peers: all, only those that a source or "
-     "claim cites, or none.",
+     "Which saved pages to fetch from peers: all, none, or only those that a source or claim cites, with their pictures and web archives, and all those of this node's desks.",
      true, AT(captures), 0, 0, capture_words},
     {"captures", "size-max", NODE_CONFIG_SIZE, "BYTES", "64M",
      "The largest saved page to fetch. K, M, G and T are steps of 1024.",

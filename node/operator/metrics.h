@@ -31,6 +31,8 @@ struct node_metrics_values {
     uint64_t bytes_in;    /* Of all sessions, those that ended too. */
     uint64_t bytes_out;
     uint64_t records_out;
+    uint64_t captures_missing_own;
+    uint64_t captures_missing_others;
     uint64_t captures_wanted;
     uint64_t captures_fetched;
     uint64_t captures_failed;

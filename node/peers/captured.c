@@ -92,6 +92,7 @@ enum assay_err node_captured_new(struct node_peers *peers)
 {
     const struct node_given *given = &peers->with.given;
     const struct node_captures_hooks hooks = {.context = peers,
+                                              .node = given->key->pair.key,
                                               .is_once = given->is_alone,
                                               .next_peer = next_peer,
                                               .ask = ask,

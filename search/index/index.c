@@ -17,7 +17,13 @@
 #define WIPED STORE_PATH_SEARCH "/wiped"
 #define PAGE_BYTES 4096
 #define IDLE_MAX 16
-#define ATTEMPTS 3
+#define ATTEMPTS 4
+
+/* A server indexes so many records for one answer, if it has no other index. */
+#define IMPROVISED_MAX 2000
+
+/* Which index a connection has, from the best to the last resort. */
+enum source { SOURCE_FILE, SOURCE_FROZEN, SOURCE_TEMPORARY };
 
 /* docs/engineers/store.md explains the tables. */
 static const char schema[] =
@@ -181,8 +187,38 @@ static void open_file(struct search_index *index)
     system_files_close(folder);
 }
 
+/* On a full disk SQLite can't make the files beside the database, which it
+ * needs even to read. Without a log the database is whole, and can be read as
+ * it lies. */
+static void open_frozen(struct search_index *index)
+{
+    struct assay_buffer uri = {0};
+    struct stat log;
+
+    if (!look_at_file(index->ledger, &index->file) ||
+        (fstatat(index->ledger->dir_fd, DATABASE "-wal", &log, 0) == 0 &&
+         log.st_size > 0)) {
+        index->sql.err = ASSAY_E_FULL;
+        return;
+    }
+    assay_buffer_add(&uri, assay_bytes_of("file:"));
+    for (const char *at = index->ledger->dir; *at != '\0'; at++) {
+        char escape[sizeof("%ff")];
+
+        (void)snprintf(escape, sizeof(escape), "%%%02x",
+                       (unsigned)(uint8_t)*at);
+        assay_buffer_add(&uri, assay_bytes_of(escape));
+    }
+    assay_buffer_add(&uri, assay_bytes_of("/" DATABASE "?mode=ro&immutable=1"));
+    assay_buffer_add_byte(&uri, 0);
+    if (search_sql_ok(&index->sql, assay_buffer_err(&uri))) {
+        open_database(&index->sql, (const char *)uri.data, false);
+    }
+    assay_buffer_clear(&uri);
+}
+
 static struct search_index *connect_to(struct store_ledger *ledger,
-                                       bool is_temporary)
+                                       enum source source)
 {
     struct search_index *index = calloc(1, sizeof(*index));
 
@@ -190,10 +226,12 @@ static struct search_index *connect_to(struct store_ledger *ledger,
         return NULL;
     }
     index->ledger = ledger;
-    index->is_temporary = is_temporary;
+    index->is_temporary = source == SOURCE_TEMPORARY;
     if (!search_stems_load()) {
         index->sql.err = ASSAY_E_VERSION;
-    } else if (is_temporary) {
+    } else if (source == SOURCE_FROZEN) {
+        open_frozen(index);
+    } else if (source == SOURCE_TEMPORARY) {
         open_database(&index->sql, "", true);
     } else {
         open_file(index);
@@ -242,19 +280,37 @@ static bool cannot_write(enum assay_err err)
            err == ASSAY_E_FULL || err == ASSAY_E_IO;
 }
 
-enum assay_err search_index_use(struct store_ledger *ledger, bool may_improvise,
+/* What to try when a source has failed because nothing can be written. */
+static bool fall_back(struct store_ledger *ledger,
+                      enum search_fallback fallback, enum source *source)
+{
+    struct store_stats stats;
+
+    if (fallback == SEARCH_FALLBACK_QUICK && *source == SOURCE_FILE) {
+        *source = SOURCE_FROZEN;
+        return true;
+    }
+    *source = SOURCE_TEMPORARY;
+    return fallback == SEARCH_FALLBACK_ANY ||
+           (fallback == SEARCH_FALLBACK_QUICK &&
+            store_ledger_stats(ledger, &stats) == ASSAY_OK &&
+            stats.records <= IMPROVISED_MAX);
+}
+
+enum assay_err search_index_use(struct store_ledger *ledger,
+                                enum search_fallback fallback,
                                 search_index_work_fn *work, void *context)
 {
     struct pool *pool = pool_of(ledger);
     enum assay_err err = ASSAY_E_NOMEM;
-    bool is_temporary = false;
+    enum source source = SOURCE_FILE;
     bool goes_on = pool != NULL;
 
     for (int i = 0; i < ATTEMPTS && goes_on; i++) {
         struct search_index *index =
-            i == 0 ? take_idle(pool, may_improvise) : NULL;
+            i == 0 ? take_idle(pool, fallback == SEARCH_FALLBACK_ANY) : NULL;
 
-        index = index != NULL ? index : connect_to(ledger, is_temporary);
+        index = index != NULL ? index : connect_to(ledger, source);
         if (index == NULL) {
             return ASSAY_E_NOMEM;
         }
@@ -263,14 +319,20 @@ enum assay_err search_index_use(struct store_ledger *ledger, bool may_improvise,
         }
         search_sql_end(&index->sql);
         err = index->sql.err;
+        if (source == SOURCE_FROZEN && err == ASSAY_OK) {
+            disconnect(index); /* The file may change once there is room. */
+            break;
+        }
         if (err == ASSAY_OK) {
             give_back(pool, index);
             break;
         }
         const enum assay_err cause =
-            index->sql.is_damaged ? discard(index) : err;
-        is_temporary = may_improvise && cannot_write(cause);
-        goes_on = is_temporary || cause == ASSAY_OK;
+            index->sql.is_damaged && source == SOURCE_FILE ? discard(index)
+                                                           : err;
+
+        goes_on = cause == ASSAY_OK ||
+                  (cannot_write(cause) && fall_back(ledger, fallback, &source));
         disconnect(index);
         empty_pool(pool);
     }

@@ -49,13 +49,20 @@ struct search_index {
 
 typedef void search_index_work_fn(struct search_index *index, void *context);
 
+/* What to do if the folder can't be written. */
+enum search_fallback {
+    SEARCH_FALLBACK_NONE,
+    SEARCH_FALLBACK_QUICK, /* Read the index as it lies, or make a small one. */
+    SEARCH_FALLBACK_ANY    /* Make a temporary index, however long it takes. */
+};
+
 /*
  * Calls work with a connection that no other thread has, and returns its error.
- * If the index proves damaged, work is called again with an empty one. With
- * may_improvise, it gets a temporary index if the folder can't be written.
+ * If the index proves damaged, work is called again with an empty one.
  */
 ASSAY_MUST_CHECK
-enum assay_err search_index_use(struct store_ledger *ledger, bool may_improvise,
+enum assay_err search_index_use(struct store_ledger *ledger,
+                                enum search_fallback fallback,
                                 search_index_work_fn *work, void *context);
 
 /* Reads and writes index->state. */

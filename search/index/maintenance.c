@@ -70,7 +70,8 @@ static enum assay_err wipe_if_due(struct store_ledger *ledger,
     struct search_update follow = {.mode = SEARCH_UPDATE_REMOVALS};
 
     if (search_index_is_wiped(ledger, removals) ||
-        search_index_use(ledger, false, wipe, &follow) == ASSAY_OK) {
+        search_index_use(ledger, SEARCH_FALLBACK_NONE, wipe, &follow) ==
+            ASSAY_OK) {
         return ASSAY_OK;
     }
     return search_index_delete(ledger);
@@ -79,7 +80,7 @@ static enum assay_err wipe_if_due(struct store_ledger *ledger,
 enum assay_err search_index_update(struct store_ledger *ledger,
                                    struct search_update *follow)
 {
-    return search_index_use(ledger, false, update, follow);
+    return search_index_use(ledger, SEARCH_FALLBACK_NONE, update, follow);
 }
 
 enum assay_err search_index_wipe(struct store_ledger *ledger)

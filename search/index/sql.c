@@ -76,9 +76,11 @@ void search_sql_open(struct search_sql *sql, const char *path)
 
     ASSAY_CHECK(pthread_once(&once, load) == 0);
     if (search_sql_ok(sql, is_loaded ? ASSAY_OK : ASSAY_E_VERSION)) {
-        note(sql, library.sqlite3_open_v2(
-                      path, &sql->db,
-                      SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX, NULL));
+        note(sql,
+             library.sqlite3_open_v2(path, &sql->db,
+                                     SQLITE_OPEN_READWRITE |
+                                         SQLITE_OPEN_NOMUTEX | SQLITE_OPEN_URI,
+                                     NULL));
     }
     if (sql->err == ASSAY_OK) {
         note(sql, library.sqlite3_busy_timeout(sql->db, WAIT_MS));

@@ -28,8 +28,8 @@ struct search_sql {
     struct search_statement statements[SEARCH_SQL_STATEMENTS];
 };
 
-/* Opens a file that exists; "" opens a temporary database. err is
- * ASSAY_E_VERSION if SQLite can't be loaded. */
+/* Opens a file that exists, by its path or a URI; "" opens a temporary
+ * database. err is ASSAY_E_VERSION if SQLite can't be loaded. */
 void search_sql_open(struct search_sql *sql, const char *path);
 void search_sql_close(struct search_sql *sql);
 

@@ -376,7 +376,8 @@ bool search_index_read(struct search_index *index, struct store_view *view,
     search_index_catch_up(index, view, &follow);
     /* A server on a full disk still answers from what the index has. */
     if (has_budget &&
-        (index->sql.err == ASSAY_E_FULL || index->sql.err == ASSAY_E_IO)) {
+        (index->sql.err == ASSAY_E_FULL || index->sql.err == ASSAY_E_IO ||
+         index->sql.err == ASSAY_E_READONLY)) {
         search_sql_end(&index->sql);
         index->sql.err = ASSAY_OK;
         follow.is_behind = true;

@@ -208,7 +208,10 @@ enum assay_err search_claims(struct store_view *view,
         err = read_query(&search, query);
     }
     if (err == ASSAY_OK && can_match(&search.matcher, query->words)) {
-        err = search_index_use(view->ledger, !asker->has_budget, find, &search);
+        err = search_index_use(view->ledger,
+                               asker->has_budget ? SEARCH_FALLBACK_QUICK
+                                                 : SEARCH_FALLBACK_ANY,
+                               find, &search);
     }
     search_pattern_clear(&search.matcher.pattern);
     if (err == ASSAY_OK) {

@@ -294,7 +294,10 @@ static enum assay_err find_text(struct asking *asking)
         err = asking->scored == NULL
                   ? ASSAY_E_NOMEM
                   : search_index_use(filter->view->ledger,
-                                     !filter->asker->has_budget, find, asking);
+                                     filter->asker->has_budget
+                                         ? SEARCH_FALLBACK_QUICK
+                                         : SEARCH_FALLBACK_ANY,
+                                     find, asking);
     }
     free(asking->scored);
     return err;

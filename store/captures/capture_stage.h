@@ -66,6 +66,13 @@ struct store_capture_name {
 struct store_capture_name
 store_capture_name(const uint8_t sha256[ASSAY_HASH_SIZE]);
 
+/* Reads the hash in a path captures/ab/cdef...; false for any other path. */
+bool store_capture_hash_of(const char *path,
+                           uint8_t sha256_out[ASSAY_HASH_SIZE]);
+
+/* Orders two hashes, for qsort. */
+int store_captures_compare(const void *a, const void *b);
+
 /* Opens DIR/captures; makes it where make is true. */
 ASSAY_MUST_CHECK
 enum assay_err store_captures_folder(struct store_ledger *ledger, bool make,

@@ -62,6 +62,23 @@ static bool hash_of(const char *folder, const char *file,
     return true;
 }
 
+bool store_capture_hash_of(const char *path,
+                           uint8_t sha256_out[ASSAY_HASH_SIZE])
+{
+    const char *folder = path + sizeof(STORE_PATH_CAPTURES);
+
+    return strncmp(path, STORE_PATH_CAPTURES "/",
+                   sizeof(STORE_PATH_CAPTURES)) == 0 &&
+           strcspn(folder, "/") == STORE_CAPTURE_FOLDER_LEN &&
+           folder[STORE_CAPTURE_FOLDER_LEN] == '/' &&
+           hash_of(folder, folder + STORE_CAPTURE_FOLDER_LEN + 1, sha256_out);
+}
+
+int store_captures_compare(const void *a, const void *b)
+{
+    return memcmp(a, b, ASSAY_HASH_SIZE);
+}
+
 static bool is_dots(const char *name)
 {
     return strcmp(name, ".") == 0 || strcmp(name, "..") == 0;
@@ -122,7 +139,8 @@ enum assay_err store_captures_verify(struct store_ledger *ledger,
            (entry = readdir(list)) != NULL) {
         /* What is on its way is not a capture, and what a crash left of one is
          * removed when the next is stored. */
-        if (!is_dots(entry->d_name) && !system_aside_is_named(entry->d_name)) {
+        if (!is_dots(entry->d_name) && !system_aside_is_named(entry->d_name) &&
+            strcmp(entry->d_name, SYSTEM_FILES_VOLUME) != 0) {
             err = walk_bucket(&walk, captures, entry->d_name);
         }
     }

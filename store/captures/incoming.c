@@ -124,6 +124,39 @@ enum assay_err store_incoming_add(struct store_incoming *incoming,
     return system_files_write(incoming->fd, bytes);
 }
 
+/* Where captures/ is a volume of its own. */
+static enum assay_err copy_over(struct store_incoming *incoming)
+{
+    struct store_capture_stage stage = STORE_CAPTURE_STAGE_NONE;
+    struct store_capture_info info;
+    uint8_t *chunk = malloc(CHUNK_SIZE);
+    struct assay_bytes part = {chunk, CHUNK_SIZE};
+    enum assay_err err =
+        chunk == NULL || lseek(incoming->fd, 0, SEEK_SET) != 0
+            ? ASSAY_E_IO
+            : store_capture_stage_begin(incoming->ledger, &stage);
+
+    while (err == ASSAY_OK && part.len == CHUNK_SIZE) {
+        err = system_files_read(incoming->fd, chunk, CHUNK_SIZE, &part.len);
+        if (err == ASSAY_OK) {
+            err = store_capture_stage_add(&stage, part);
+        }
+    }
+    if (err == ASSAY_OK) {
+        store_capture_stage_finish(&stage, &info);
+        err = memcmp(info.sha256, incoming->sha256, sizeof(info.sha256)) == 0
+                  ? store_capture_stage_keep(&stage, &info)
+                  : ASSAY_E_CORRUPT;
+    }
+    if (err == ASSAY_OK) {
+        (void)unlinkat(incoming->folder, incoming->name, 0);
+    }
+    (void)lseek(incoming->fd, 0, SEEK_END);
+    store_capture_stage_drop(&stage);
+    free(chunk);
+    return err;
+}
+
 /* Puts a file that is durable where captures are. */
 static enum assay_err place(struct store_incoming *incoming)
 {
@@ -134,7 +167,7 @@ static enum assay_err place(struct store_incoming *incoming)
 
     if (err == ASSAY_OK &&
         renameat(incoming->folder, incoming->name, bucket, name.file) != 0) {
-        err = system_files_err(errno);
+        err = errno == EXDEV ? copy_over(incoming) : system_files_err(errno);
     }
     if (err == ASSAY_OK) {
         incoming->name[0] = '\0';

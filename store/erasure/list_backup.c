@@ -5,6 +5,7 @@
 #include "../check/page_reader.h"
 #include "../rows.h"
 #include "../write/batch_internal.h"
+#include "notes.h"
 #include "system/array.h"
 
 #include <stdlib.h>
@@ -19,6 +20,7 @@ struct reading {
     struct store_erasures *list;
     struct gap *gaps;
     size_t count;
+    bool is_by_id; /* Their order; at first it is that of their LSNs. */
 };
 
 static int compare_gaps(const void *a, const void *b)
@@ -27,6 +29,29 @@ static int compare_gaps(const void *a, const void *b)
     const struct gap *second = b;
 
     return (first->lsn > second->lsn) - (first->lsn < second->lsn);
+}
+
+static int compare_ids(const void *a, const void *b)
+{
+    return memcmp(&((const struct gap *)a)->id, &((const struct gap *)b)->id,
+                  sizeof(struct assay_id));
+}
+
+/* Marks come after the notes on erased rows, which need the other order. */
+static bool marks_gap(struct reading *reading, struct assay_bytes mark)
+{
+    struct gap sought = {.lsn = 0};
+
+    if (reading->count == 0 || mark.len < sizeof(sought.id)) {
+        return false;
+    }
+    if (!reading->is_by_id) {
+        qsort(reading->gaps, reading->count, sizeof(sought), compare_ids);
+        reading->is_by_id = true;
+    }
+    memcpy(&sought.id, mark.data, sizeof(sought.id));
+    return bsearch(&sought, reading->gaps, reading->count, sizeof(sought),
+                   compare_ids) != NULL;
 }
 
 static enum assay_err visit_row(void *context,
@@ -75,8 +100,12 @@ static enum assay_err visit_local(void *context,
     if (key.len == 1 + sizeof(uint64_t) && key.data[0] == STORE_LOCAL_ERASURE) {
         return add_note(reading, store_get_u64(key.data + 1), entry->value);
     }
-    if (key.len == 0 || key.data[0] != STORE_LOCAL_ERASED) {
+    if (key.len == 0 || (key.data[0] == STORE_LOCAL_IMPORTED &&
+                         !marks_gap(reading, entry->value))) {
         return ASSAY_OK;
+    }
+    if (key.data[0] != STORE_LOCAL_ERASED) {
+        return store_erasures_add_local(reading->list, key, entry->value);
     }
     err = store_erased_parse(entry->value, &erased);
     return err == ASSAY_OK ? store_erasures_add(reading->list, &erased) : err;

@@ -8,6 +8,7 @@
 #include "../write/batch_internal.h"
 #include "../write/erase_aside.h"
 #include "../write/erase_list.h"
+#include "notes.h"
 #include "wipe.h"
 
 #include <inttypes.h>
@@ -30,7 +31,9 @@ static enum assay_err take_some(struct store_batch *batch,
     for (size_t i = 0; i < BATCH_ENTRIES && err == ASSAY_OK &&
                        store_erasures_next(list, at, &entry);
          i++) {
-        err = store_erase_list_take(batch, &entry);
+        err = store_erasures_is_note(&entry)
+                  ? store_erasures_take_note(batch, &entry)
+                  : store_erase_list_take(batch, &entry);
         if (err == ASSAY_OK && entry.has_page) {
             err = store_erase_bytes_doubt(batch, entry.page);
         }
@@ -114,6 +117,9 @@ static enum assay_err save(struct store_batch *batch)
     struct store_erasures list = {NULL, 0, 0};
     enum assay_err err = store_erasures_of_view(&list, &batch->view);
 
+    if (err == ASSAY_OK) {
+        err = store_erasures_add_marks(&list, &batch->view);
+    }
     if (err == ASSAY_OK) {
         err = store_erasures_save(&list, batch->view.ledger->dir_fd);
     }

@@ -1,13 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "drop.h"
 
+#include "../erased.h"
 #include "../frontier.h"
 #include "../index.h"
 #include "../local.h"
 #include "../rows.h"
 #include "../write/batch_internal.h"
 #include "drop_plan.h"
+#include "heard.h"
 #include "lost.h"
+#include "protocol/rules/holding.h"
 #include "system/array.h"
 
 #include <stdlib.h>
@@ -183,6 +186,89 @@ static enum assay_err drop_logs(struct drop *drop, bool are_roots)
     return err;
 }
 
+static bool waits(struct store_view *view, const struct store_row *row)
+{
+    struct assay_validity *validity = NULL;
+    bool is_waiting = true;
+
+    return row->record.body.data != NULL &&
+           assay_holding_is_marked(&row->record) &&
+           (store_view_validity(view, &validity) != ASSAY_OK ||
+            assay_holding_waits(store_view_logs(view), validity, &row->record,
+                                &is_waiting) != ASSAY_OK ||
+            is_waiting);
+}
+
+enum assay_err store_drop_find_drafts(struct store_view *view,
+                                      const struct assay_id *team,
+                                      struct assay_buffer *lsns)
+{
+    const struct store_log_query query = {.team = team};
+    struct store_log log;
+    struct store_row row;
+    uint64_t after = 0;
+    enum assay_err err;
+
+    while ((err = store_log_next_of(view, &query, &after, &log)) == ASSAY_OK) {
+        struct store_log_cursor cursor = {0, 0};
+
+        while ((err = store_log_next_row(view, log.log_lsn, &cursor, &row)) ==
+               ASSAY_OK) {
+            if (waits(view, &row)) {
+                SYSTEM_ARRAY_ADD(lsns, row.lsn);
+            }
+        }
+        if (err != ASSAY_E_NOT_FOUND) {
+            return err;
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? assay_buffer_err(lsns) : err;
+}
+
+/* The body is missing afterwards, not erased: it may come again. */
+static enum assay_err drop_body(struct store_batch *batch, uint64_t lsn)
+{
+    struct store_entry bodiless;
+    struct store_raw_row raw;
+    struct store_row row;
+    enum assay_err err = store_view_by_lsn(&batch->view, lsn, &row);
+
+    if (err == ASSAY_OK) {
+        err = store_erase_bytes_note(batch, &row);
+    }
+    if (err == ASSAY_OK) {
+        err = store_index_each_of_body(&row, delete_entry, batch);
+    }
+    if (err == ASSAY_OK) {
+        err = store_row_get(&batch->view, lsn, &raw);
+    }
+    if (err == ASSAY_OK) {
+        batch->meta.stats.record_bytes -= raw.body.len;
+        raw.body = ASSAY_BYTES_NONE;
+        err = store_row_replace(&batch->view, lsn, &raw);
+    }
+    store_entry_of_bodiless(lsn, &bodiless);
+    return err == ASSAY_OK ? store_index_put(&batch->view, &bodiless) : err;
+}
+
+/* Records stay because others build on them, but nobody builds on a draft's
+ * words. */
+static enum assay_err drop_drafts(struct drop *drop,
+                                  const struct assay_id *team)
+{
+    struct assay_buffer lsns = {0};
+    enum assay_err err =
+        store_drop_find_drafts(&drop->batch->view, team, &lsns);
+    const uint64_t *all = system_array_items(&lsns);
+
+    while (err == ASSAY_OK && drop->count < lsns.len / sizeof(*all) &&
+           drop->count < STORE_DROP_STEP_MAX) {
+        err = drop_body(drop->batch, all[drop->count++]);
+    }
+    assay_buffer_clear(&lsns);
+    return err;
+}
+
 /* The time of the last receipt is that of the last row that is left. */
 static enum assay_err restore_time(struct store_batch *batch)
 {
@@ -223,6 +309,15 @@ enum assay_err store_batch_drop_team(struct store_batch *batch,
     err = drop_logs(&drop, false);
     if (err == ASSAY_OK) {
         err = drop_logs(&drop, true);
+    }
+    if (err == ASSAY_OK && drop.count == 0) {
+        err = drop_drafts(&drop, team);
+    }
+    if (err == ASSAY_OK && drop.count > 0) {
+        err = store_erased_touch(view); /* So that the file is wiped. */
+    }
+    if (err == ASSAY_OK) {
+        err = store_heard_forget(view, team);
     }
     if (err == ASSAY_OK) {
         err = restore_time(batch);

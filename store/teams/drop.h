@@ -5,7 +5,8 @@
  *
  * What records of other teams name stays, with what it builds on: its log up
  * to there, and the grants that lead to it. So the ledger is as if the team
- * had never been followed. Numbers of dropped records are not given again.
+ * had never been followed. Of drafts that stay, the words go. Numbers of
+ * dropped records are not given again.
  */
 #ifndef ASSAY_STORE_TEAMS_DROP_H
 #define ASSAY_STORE_TEAMS_DROP_H

@@ -6,6 +6,7 @@
 #define ASSAY_STORE_TEAMS_DROP_PLAN_H
 
 #include "../log.h"
+#include "protocol/buffer.h"
 
 /* A log of the team. */
 struct store_drop_log {
@@ -36,5 +37,12 @@ void store_drop_plan_clear(struct store_drop_plan *plan);
  * team's. */
 size_t store_drop_plan_find(const struct store_drop_plan *plan,
                             uint64_t log_lsn);
+
+/* Adds the LSNs (uint64_t) of a team's records whose words are here and not
+ * published. The view's errors. */
+ASSAY_MUST_CHECK
+enum assay_err store_drop_find_drafts(struct store_view *view,
+                                      const struct assay_id *team,
+                                      struct assay_buffer *lsns);
 
 #endif

@@ -212,6 +212,14 @@ static enum assay_err obey_lists(const struct store_new_database *database,
     return err;
 }
 
+enum assay_err store_restore_finish(struct store_new_database *database,
+                                    const struct store_erasures *erasures)
+{
+    const enum assay_err err = obey_lists(database, erasures);
+
+    return err == ASSAY_OK ? store_new_database_place(database) : err;
+}
+
 enum assay_err store_restore_erased(const char *path, const char *dir,
                                     const struct store_erasures *erasures,
                                     const struct store_watch *watch,
@@ -230,10 +238,7 @@ enum assay_err store_restore_erased(const char *path, const char *dir,
     }
     err = copy_back(path, database.path, watch);
     if (err == ASSAY_OK) {
-        err = obey_lists(&database, erasures);
-    }
-    if (err == ASSAY_OK) {
-        err = store_new_database_place(&database);
+        err = store_restore_finish(&database, erasures);
     }
     store_new_database_end(&database);
     return err;

@@ -9,12 +9,31 @@
 #include "../captures/captures.h"
 #include "../contents.h"
 #include "../new_database.h"
+#include "manifest.h"
 
 struct store_fresh {
     struct store_new_database database;
     struct store_ledger *ledger;
     enum assay_err err; /* Of moving the saved pages. */
 };
+
+/* Where captures/ is a volume of its own. */
+static enum assay_err copy_page(const struct store_fresh *fresh,
+                                const char *path)
+{
+    struct store_copy copy = {
+        .from = -1, .top = fresh->database.folder, .path = path};
+    struct store_progress progress = {NULL, 0};
+    struct stat status;
+    enum assay_err err =
+        store_manifest_open(fresh->ledger->dir_fd, path, &copy.from, &status);
+
+    if (err == ASSAY_OK) {
+        err = store_manifest_copy(&copy, &progress);
+    }
+    system_files_close(copy.from);
+    return err;
+}
 
 /* One by one, since the folder may have pages of a ledger that was there. path
  * is captures/BUCKET/FILE. */
@@ -35,10 +54,12 @@ static bool move_page(void *context, const char *path, enum assay_err state)
     if (err == ASSAY_OK) {
         err = system_files_folder(captures, name, true, &bucket);
     }
+    if (err == ASSAY_OK &&
+        renameat(fresh->ledger->dir_fd, path, top, path) != 0) {
+        err = errno == EXDEV ? copy_page(fresh, path) : system_files_err(errno);
+    }
     if (err == ASSAY_OK) {
-        err = renameat(fresh->ledger->dir_fd, path, top, path) == 0
-                  ? system_files_sync(bucket)
-                  : system_files_err(errno);
+        err = system_files_sync(bucket);
     }
     system_files_close(bucket);
     system_files_close(captures);

@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "missing_files.h"
+
+#include "../process/clock.h"
+#include "protocol/check.h"
+
+#define PAUSE_MS 2000
+
+/* A count looks at every capture. It gets a two-hundredth of one core. */
+#define PAUSE_FACTOR 200
+
+/* On the pool. After a failure the last count stays. */
+static void on_work(uv_work_t *work)
+{
+    struct node_missing_files *missing = work->data;
+    const uint64_t began_ms = node_clock_ms();
+    enum assay_err err =
+        store_files_count_missing(missing->ledger, &missing->found);
+
+    missing->took_ms = node_clock_ms() - began_ms;
+    if (err == ASSAY_OK) {
+        err = store_files_note_missing(missing->ledger, &missing->found);
+    }
+    (void)err;
+}
+
+static void on_timer(uv_timer_t *timer);
+
+static void after_work(uv_work_t *work, int status)
+{
+    struct node_missing_files *missing = work->data;
+
+    ASSAY_CHECK(status == 0); /* Work is never cancelled. */
+    missing->count = missing->found;
+    if (!uv_is_closing((uv_handle_t *)&missing->timer)) {
+        ASSAY_CHECK(uv_timer_start(&missing->timer, on_timer,
+                                   PAUSE_MS + PAUSE_FACTOR * missing->took_ms,
+                                   0) == 0);
+    }
+}
+
+static void on_timer(uv_timer_t *timer)
+{
+    struct node_missing_files *missing = timer->data;
+
+    ASSAY_CHECK(
+        uv_queue_work(timer->loop, &missing->work, on_work, after_work) == 0);
+}
+
+void node_missing_files_start(struct node_missing_files *missing,
+                              uv_loop_t *loop, struct store_ledger *ledger)
+{
+    missing->ledger = ledger;
+    ASSAY_CHECK(uv_timer_init(loop, &missing->timer) == 0);
+    missing->timer.data = missing;
+    missing->work.data = missing;
+    ASSAY_CHECK(uv_timer_start(&missing->timer, on_timer, 0, 0) == 0);
+}
+
+void node_missing_files_stop(struct node_missing_files *missing)
+{
+    if (missing->ledger != NULL) {
+        uv_close((uv_handle_t *)&missing->timer, NULL);
+    }
+}

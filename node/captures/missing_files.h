@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * missing_files.h - counts the saved files that the ledger lacks, now and then,
+ * on the worker pool. The metrics and assay status show the last count.
+ */
+#ifndef ASSAY_NODE_CAPTURES_MISSING_FILES_H
+#define ASSAY_NODE_CAPTURES_MISSING_FILES_H
+
+#include <uv.h>
+
+#include "store/desk/files.h"
+
+/* Begins as zeros, and must outlive the loop's run. */
+struct node_missing_files {
+    struct store_files_missing count; /* For the loop's thread. */
+    struct store_files_missing found; /* The pool's. */
+    struct store_ledger *ledger;
+    uv_timer_t timer;
+    uv_work_t work;
+    uint64_t took_ms;
+};
+
+void node_missing_files_start(struct node_missing_files *missing,
+                              uv_loop_t *loop, struct store_ledger *ledger);
+
+/* Accepts one that was not started. */
+void node_missing_files_stop(struct node_missing_files *missing);
+
+#endif

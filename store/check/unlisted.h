@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * unlisted.h - what a ledger has that is not on the list of contents.h, and so
+ * in no backup of this program. Not installed.
+ */
+#ifndef ASSAY_STORE_CHECK_UNLISTED_H
+#define ASSAY_STORE_CHECK_UNLISTED_H
+
+#include "../ledger.h"
+
+/* Calls tell with each such path in the folder, and with "tag N of the table
+ * local". The errors of views and files. */
+ASSAY_MUST_CHECK
+enum assay_err store_unlisted_find(struct store_ledger *ledger,
+                                   void (*tell)(void *context,
+                                                const char *name),
+                                   void *context);
+
+#endif

@@ -1,0 +1,149 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "files.h"
+
+#include "../captures/capture_stage.h"
+#include "../lists.h"
+#include "../refs.h"
+#include "../teams/own_teams_cache.h"
+#include "../write/batch_internal.h"
+#include "system/array.h"
+#include "system/tree.h"
+
+#define NOTE_SIZE (2 * sizeof(uint64_t))
+
+static bool is_named(struct store_view *view, const struct assay_id *id,
+                     enum assay_kind kind)
+{
+    uint64_t count = 0;
+
+    return id != NULL &&
+           store_refs_count(view, id, kind, 0, 1, &count) == ASSAY_OK &&
+           count > 0;
+}
+
+static size_t count_hashes(struct assay_buffer *hashes)
+{
+    return system_array_unique(hashes, ASSAY_HASH_SIZE, store_captures_compare);
+}
+
+bool store_files_is_cited(struct store_view *view,
+                          const struct assay_record *capture)
+{
+    const struct assay_id *page =
+        assay_record_about(capture, ASSAY_REL_BELONGS_TO);
+
+    return is_named(view, &capture->id, ASSAY_KIND_SOURCE) ||
+           is_named(view, &capture->id, ASSAY_KIND_CLAIM) ||
+           is_named(view, page, ASSAY_KIND_SOURCE) ||
+           is_named(view, page, ASSAY_KIND_CLAIM);
+}
+
+/* all gets the hashes of own, too. */
+static enum assay_err find_missing(struct store_view *view,
+                                   const struct store_teams *teams,
+                                   struct assay_buffer *own,
+                                   struct assay_buffer *all)
+{
+    const struct store_list_query query = {.list = STORE_LIST_KIND,
+                                           .kind = ASSAY_KIND_CAPTURE};
+    uint8_t hash[ASSAY_HASH_SIZE];
+    struct store_log log;
+    struct store_row row;
+    uint64_t lsn = 0;
+    enum assay_err err;
+
+    while ((err = store_list_next(view, &query, &lsn, &row)) == ASSAY_OK) {
+        if (!store_erase_bytes_of(&row.record, hash) ||
+            store_captures_has(view->ledger, hash)) {
+            continue;
+        }
+        const bool is_own = store_log_find(view, assay_record_log(&row.record),
+                                           &log) == ASSAY_OK &&
+                            store_teams_have(teams, &log.team);
+        if (is_own) {
+            SYSTEM_ARRAY_ADD(own, hash);
+        }
+        if (is_own || store_files_is_cited(view, &row.record)) {
+            SYSTEM_ARRAY_ADD(all, hash);
+        }
+    }
+    all->has_failed |= own->has_failed;
+    return err == ASSAY_E_NOT_FOUND ? assay_buffer_err(all) : err;
+}
+
+enum assay_err
+store_files_count_missing(struct store_ledger *ledger,
+                          struct store_files_missing *missing_out)
+{
+    struct store_teams teams = {NULL, 0};
+    struct store_view *view = NULL;
+    struct assay_buffer own = {0};
+    struct assay_buffer all = {0};
+    enum assay_err err = store_view_begin(ledger, STORE_NOW, &view);
+
+    if (err == ASSAY_OK) {
+        err = store_own_teams_cached(ledger, view, &teams);
+    }
+    if (err == ASSAY_OK) {
+        err = find_missing(view, &teams, &own, &all);
+    }
+    if (err == ASSAY_OK) {
+        missing_out->own = count_hashes(&own);
+        missing_out->others = count_hashes(&all) - missing_out->own;
+    }
+    assay_buffer_clear(&own);
+    assay_buffer_clear(&all);
+    store_teams_clear(&teams);
+    store_view_end(view);
+    return err;
+}
+
+enum assay_err
+store_files_note_missing(struct store_ledger *ledger,
+                         const struct store_files_missing *missing)
+{
+    const struct store_files_missing noted =
+        store_files_noted_missing(ledger->dir);
+    struct system_aside aside = {.fd = -1};
+    uint8_t note[NOTE_SIZE];
+
+    if (noted.own == missing->own && noted.others == missing->others) {
+        return ASSAY_OK;
+    }
+    store_put_u64(note, missing->own);
+    store_put_u64(note + sizeof(uint64_t), missing->others);
+
+    enum assay_err err = system_aside_begin(ledger->dir_fd, &aside);
+    if (err == ASSAY_OK) {
+        err = system_files_write(aside.fd,
+                                 (struct assay_bytes){note, sizeof(note)});
+    }
+    if (err == ASSAY_OK) {
+        err = system_aside_place(&aside, ledger->dir_fd, STORE_PATH_MISSING,
+                                 SYSTEM_ASIDE_REPLACE);
+    }
+    system_aside_drop(&aside);
+    return err;
+}
+
+struct store_files_missing store_files_noted_missing(const char *dir)
+{
+    struct store_files_missing missing = {0, 0};
+    uint8_t note[NOTE_SIZE];
+    struct stat status;
+    size_t len = 0;
+    int folder = -1;
+    int fd = -1;
+
+    if (system_tree_open(dir, false, &folder) == ASSAY_OK &&
+        system_files_open(folder, STORE_PATH_MISSING, &fd, &status) ==
+            ASSAY_OK &&
+        system_files_read(fd, note, sizeof(note), &len) == ASSAY_OK &&
+        len == sizeof(note)) {
+        missing.own = store_get_u64(note);
+        missing.others = store_get_u64(note + sizeof(uint64_t));
+    }
+    system_files_close(fd);
+    system_files_close(folder);
+    return missing;
+}

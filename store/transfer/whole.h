@@ -1,0 +1,71 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * whole.h - a backup of all that contents.h says is kept, in a folder, and a
+ * ledger made from it. Not installed.
+ */
+#ifndef ASSAY_STORE_TRANSFER_WHOLE_H
+#define ASSAY_STORE_TRANSFER_WHOLE_H
+
+#include "../erasure/list.h"
+
+#include <limits.h>
+
+struct store_whole_report {
+    uint64_t pages;
+    uint64_t damaged_pages; /* They were left out. */
+    uint64_t settings;      /* Files. */
+    bool has_node_key;
+    /* After a failure: the file at fault, or empty. It may be relative to the
+     * backup's folder or the ledger's. */
+    char path[PATH_MAX];
+};
+
+struct store_whole_backup {
+    const char *dir;
+    const char *const *settings; /* Files and folders; each keeps its name. */
+    size_t setting_count;
+};
+
+/*
+ * Makes dir a whole backup, while others write. The backup that was there stays
+ * until the new one is complete, whatever happens. Follows the ledger's watch,
+ * and always fills in the report.
+ *
+ * ASSAY_E_EXISTS: dir has something else. ASSAY_E_PEER: it has the backup of
+ * another ledger. ASSAY_E_BUSY: another process is using it. ASSAY_E_AMBIGUOUS:
+ * two settings have the same name. And the codes of files and views.
+ */
+ASSAY_MUST_CHECK
+enum assay_err store_whole_back_up(struct store_ledger *ledger,
+                                   const struct store_whole_backup *backup,
+                                   struct store_whole_report *report);
+
+struct store_whole_restore {
+    const char *backup;
+    const char *dir;
+    const char *settings; /* A folder for them; NULL: in the ledger's. */
+    bool skips_damaged_pages;
+    const struct store_erasures *erasures; /* As in restore.h. */
+    const struct store_watch *watch;
+};
+
+/*
+ * Checks every file of a backup, and then makes a ledger of it. The database
+ * comes last, so there is no ledger after a failure or a kill, and the next try
+ * may use the same folder. Tidy the ledger afterwards (erasure/tidy.h).
+ *
+ * ASSAY_E_NOT_FOUND: it is no backup. ASSAY_E_CORRUPT: a file is missing, cut
+ * or changed. ASSAY_E_KEY: dir has another key under the same name. And the
+ * codes of store_restore.
+ */
+ASSAY_MUST_CHECK
+enum assay_err store_whole_restore(const struct store_whole_restore *restore,
+                                   struct store_whole_report *report,
+                                   struct assay_fault *fault_out);
+
+/* Adds the erasures of a whole backup. ASSAY_E_NOT_FOUND if it is none. */
+ASSAY_MUST_CHECK
+enum assay_err store_whole_erasures(const char *backup,
+                                    struct store_erasures *list);
+
+#endif

@@ -1,0 +1,551 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Writes a whole backup beside the last one, and then removes that. */
+#include "whole.h"
+
+#include "../captures/capture_stage.h"
+#include "../check/check.h"
+#include "../lists.h"
+#include "../local.h"
+#include "../write/batch_internal.h"
+#include "manifest.h"
+#include "system/array.h"
+#include "system/tree.h"
+#include "system/user.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#define PAGE_PATH_SIZE                                                         \
+    (sizeof(STORE_PATH_CAPTURES "//") + STORE_CAPTURE_HEX_LEN)
+
+struct backing {
+    struct store_ledger *ledger;
+    const struct store_whole_backup *backup;
+    struct store_whole_report *report;
+    struct store_progress progress;
+    int folder;
+    struct store_manifest manifest;
+    time_t last_s;             /* When the last backup was written. */
+    struct assay_buffer pages; /* Their hashes, sorted. */
+    const char *prefix;        /* Of the places of the files being walked. */
+};
+
+static enum assay_err blame(struct backing *backing, const char *path,
+                            enum assay_err err)
+{
+    if (err != ASSAY_OK && backing->report->path[0] == '\0') {
+        (void)snprintf(backing->report->path, PATH_MAX, "%s", path);
+    }
+    return err;
+}
+
+/* --- The folder */
+
+/* Old files are removed from the folder, so it must be one of ours. The folder
+ * of the first side is made first, and shows that. */
+static enum assay_err check_folder(int folder)
+{
+    const struct dirent *entry = NULL;
+    bool is_ours = false;
+    bool is_empty = true;
+    DIR *list = NULL;
+    const enum assay_err err = system_files_list(folder, ".", &list);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    while ((entry = readdir(list)) != NULL) {
+        const char *name = entry->d_name;
+
+        is_ours |= strcmp(name, store_manifest_side(0)) == 0 ||
+                   strcmp(name, store_manifest_side(1)) == 0;
+        if (strcmp(name, ".") == 0 || strcmp(name, "..") == 0 ||
+            strcmp(name, SYSTEM_FILES_VOLUME) == 0) {
+            continue;
+        }
+        is_empty = false;
+        if (strcmp(name, STORE_MANIFEST) != 0 && !system_aside_is_named(name) &&
+            strcmp(name, STORE_PATH_CAPTURES) != 0 &&
+            strcmp(name, store_manifest_side(0)) != 0 &&
+            strcmp(name, store_manifest_side(1)) != 0) {
+            is_ours = false;
+            break;
+        }
+    }
+    (void)closedir(list);
+    return is_ours || is_empty ? ASSAY_OK : ASSAY_E_EXISTS;
+}
+
+/* A timer on a new, empty server must not replace the only backup. */
+static bool is_of_this_ledger(struct backing *backing, struct store_view *view,
+                              const struct store_manifest *old)
+{
+    static const struct assay_id none;
+    struct store_manifest_file file;
+    struct store_row row;
+
+    if (assay_id_equal(&old->first, &none) ||
+        store_view_by_id(view, &old->first, &row) == ASSAY_OK) {
+        return true;
+    }
+    for (size_t at = 0; store_manifest_next(old, &at, &file);) {
+        if (strcmp(file.place, STORE_PATH_NODE_KEY) == 0) {
+            return store_manifest_verify(backing->ledger->dir_fd, file.place,
+                                         file.sha256,
+                                         &backing->progress) == ASSAY_OK;
+        }
+    }
+    return false;
+}
+
+/* Takes the side that the last backup doesn't use. */
+static enum assay_err choose_side(struct backing *backing)
+{
+    struct store_manifest old = {.side = 1};
+    struct store_view *view = NULL;
+    struct store_row row;
+    struct stat status;
+    enum assay_err err = store_manifest_read(&old, backing->folder);
+
+    if (err == ASSAY_E_NOT_FOUND || err == ASSAY_E_CORRUPT) {
+        old.first = (struct assay_id){{0}};
+        err = ASSAY_OK;
+    } else if (fstatat(backing->folder, STORE_MANIFEST, &status, 0) == 0) {
+        backing->last_s = status.st_mtime;
+    }
+    if (err == ASSAY_OK) {
+        err = store_view_begin(backing->ledger, STORE_NOW, &view);
+    }
+    if (err == ASSAY_OK && !is_of_this_ledger(backing, view, &old)) {
+        err = ASSAY_E_PEER;
+    }
+    if (err == ASSAY_OK && store_view_next(view, 0, &row) == ASSAY_OK) {
+        backing->manifest.first = row.record.id;
+    }
+    backing->manifest.side = 1 - old.side;
+    store_view_end(view);
+    store_manifest_clear(&old);
+    return err;
+}
+
+static enum assay_err open_folder(struct backing *backing)
+{
+    enum assay_err err =
+        system_tree_open(backing->backup->dir, true, &backing->folder);
+
+    if (err == ASSAY_OK && flock(backing->folder, LOCK_EX | LOCK_NB) != 0 &&
+        errno == EWOULDBLOCK) {
+        err = ASSAY_E_BUSY;
+    }
+    if (err == ASSAY_OK) {
+        err = check_folder(backing->folder);
+    }
+    if (err == ASSAY_OK) {
+        system_user_begin_writing(backing->folder);
+        (void)fchmod(backing->folder, 0700);
+        system_user_end_writing();
+        err = choose_side(backing);
+    }
+    return err;
+}
+
+/* Of a run that failed or was killed. The folder itself stays. */
+static enum assay_err empty_side(struct backing *backing)
+{
+    const char *side = store_manifest_side(backing->manifest.side);
+    const struct dirent *entry = NULL;
+    DIR *list = NULL;
+    enum assay_err err = system_files_list(backing->folder, side, &list);
+
+    while (err == ASSAY_OK && (entry = readdir(list)) != NULL) {
+        if (strcmp(entry->d_name, ".") != 0 &&
+            strcmp(entry->d_name, "..") != 0) {
+            err = system_tree_remove(dirfd(list), entry->d_name);
+        }
+    }
+    if (list != NULL) {
+        (void)closedir(list);
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+/* --- The database and the small files */
+
+static enum assay_err path_of(const struct backing *backing, const char *place,
+                              char path_out[PATH_MAX])
+{
+    return snprintf(path_out, PATH_MAX, "%s/%s%s",
+                    store_manifest_side(backing->manifest.side),
+                    backing->prefix, place) < PATH_MAX
+               ? ASSAY_OK
+               : ASSAY_E_LIMIT;
+}
+
+static enum assay_err add_database(struct backing *backing)
+{
+    uint8_t hash[ASSAY_HASH_SIZE];
+    char path[PATH_MAX];
+    char whole[PATH_MAX];
+    struct stat status;
+    const char *name = NULL;
+    int folder = -1;
+    int fd = -1;
+    enum assay_err err = path_of(backing, STORE_PATH_DATA, path);
+
+    if (err == ASSAY_OK) {
+        err = system_tree_parent(backing->folder, path, true, &folder, &name);
+    }
+    if (err == ASSAY_OK) {
+        err = snprintf(whole, sizeof(whole), "%s/%s", backing->backup->dir,
+                       path) < (int)sizeof(whole)
+                  ? store_backup(backing->ledger, whole)
+                  : ASSAY_E_LIMIT;
+    }
+    if (err == ASSAY_OK) {
+        err = system_files_open(folder, name, &fd, &status);
+    }
+    if (err == ASSAY_OK) {
+        err = store_manifest_hash(fd, -1, &backing->progress, hash);
+    }
+    system_files_close(fd);
+    system_files_close(folder);
+    return err == ASSAY_OK ? store_manifest_add(&backing->manifest, path, hash)
+                           : err;
+}
+
+/* Settings may be links; files in a ledger never are. */
+static enum assay_err open_entry(const struct backing *backing,
+                                 const struct system_tree_entry *entry,
+                                 int *fd_out)
+{
+    struct stat status;
+
+    if (backing->prefix[0] == '\0' || !S_ISLNK(entry->status.st_mode)) {
+        return system_files_open(entry->folder, entry->name, fd_out, &status);
+    }
+    *fd_out = openat(entry->folder, entry->name,
+                     O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
+    if (*fd_out < 0 || fstat(*fd_out, &status) != 0) {
+        return system_files_err(errno);
+    }
+    return S_ISREG(status.st_mode) ? ASSAY_OK : ASSAY_E_UNSAFE;
+}
+
+static enum assay_err add_file(void *context,
+                               const struct system_tree_entry *entry)
+{
+    struct backing *backing = context;
+    char path[PATH_MAX];
+    struct store_copy copy = {.from = -1, .top = backing->folder, .path = path};
+    struct stat status;
+
+    if (S_ISDIR(entry->status.st_mode) || system_aside_is_named(entry->name)) {
+        return ASSAY_OK;
+    }
+    enum assay_err err = path_of(backing, entry->path, path);
+    if (err == ASSAY_OK && fstatat(backing->folder, path, &status, 0) == 0) {
+        /* A setting that was given replaces the ledger's old copy of it. */
+        return backing->prefix[0] == '\0'
+                   ? ASSAY_OK
+                   : blame(backing, entry->path, ASSAY_E_AMBIGUOUS);
+    }
+    if (err == ASSAY_OK) {
+        err = open_entry(backing, entry, &copy.from);
+    }
+    if (err == ASSAY_OK) {
+        err = store_manifest_copy(&copy, &backing->progress);
+    }
+    if (err == ASSAY_OK) {
+        const char *place = path + STORE_MANIFEST_SIDE_SIZE;
+
+        backing->report->settings +=
+            store_contents_of_path(place) ==
+            store_contents_of_path(STORE_PATH_SETTINGS);
+        backing->report->has_node_key |=
+            strcmp(place, STORE_PATH_NODE_KEY) == 0;
+        err = store_manifest_add(&backing->manifest, path, copy.sha256);
+    }
+    system_files_close(copy.from);
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK /* It has just gone. */
+                                    : blame(backing, entry->path, err);
+}
+
+static enum assay_err add_setting(struct backing *backing, const char *given)
+{
+    const char *name = NULL;
+    struct stat status;
+    int folder = -1;
+    enum assay_err err = stat(given, &status) == 0
+                             ? system_files_parent(given, &folder, &name)
+                             : system_files_err(errno);
+
+    if (err == ASSAY_OK) {
+        backing->prefix = STORE_PATH_SETTINGS "/";
+        err = system_tree_walk(folder, name, add_file, backing);
+        backing->prefix = "";
+    }
+    system_files_close(folder);
+    return blame(backing, given, err);
+}
+
+static enum assay_err add_files(struct backing *backing)
+{
+    const struct store_content *content = NULL;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < backing->backup->setting_count;
+         i++) {
+        err = add_setting(backing, backing->backup->settings[i]);
+    }
+    for (size_t i = 0;
+         err == ASSAY_OK && (content = store_contents_at(i)) != NULL; i++) {
+        if (content->fate == STORE_KEPT &&
+            strcmp(content->path, STORE_PATH_DATA) != 0 &&
+            strcmp(content->path, STORE_PATH_CAPTURES) != 0) {
+            err = system_tree_walk(backing->ledger->dir_fd, content->path,
+                                   add_file, backing);
+        }
+    }
+    return err;
+}
+
+/* --- Saved pages */
+
+static enum assay_err note_file(void *context,
+                                const struct system_tree_entry *entry)
+{
+    struct backing *backing = context;
+    uint8_t hash[ASSAY_HASH_SIZE];
+
+    if (store_capture_hash_of(entry->path, hash)) {
+        SYSTEM_ARRAY_ADD(&backing->pages, hash);
+    }
+    return assay_buffer_err(&backing->pages);
+}
+
+/* A page that the ledger has lost stays in the backup while a record names it.
+ * One that was erased goes, even if its file could not be deleted yet. */
+static enum assay_err find_pages(struct backing *backing)
+{
+    const struct store_list_query captures = {.list = STORE_LIST_KIND,
+                                              .kind = ASSAY_KIND_CAPTURE};
+    struct store_view *view = NULL;
+    uint8_t hash[ASSAY_HASH_SIZE];
+    struct store_row row;
+    size_t len = 0;
+    uint64_t lsn = 0;
+    enum assay_err err = system_tree_walk(
+        backing->ledger->dir_fd, STORE_PATH_CAPTURES, note_file, backing);
+
+    if (err == ASSAY_OK) {
+        err = store_view_begin(backing->ledger, STORE_NOW, &view);
+    }
+    for (size_t at = 0; err == ASSAY_OK && at < backing->pages.len;
+         at += sizeof(hash)) {
+        const struct assay_bytes key = {backing->pages.data + at, sizeof(hash)};
+        struct assay_bytes unused;
+
+        if (store_local_get(view, STORE_LOCAL_DROP, key, &unused) != ASSAY_OK) {
+            memmove(backing->pages.data + len, key.data, key.len);
+            len += key.len;
+        }
+    }
+    backing->pages.len = len;
+    while (err == ASSAY_OK &&
+           (err = store_list_next(view, &captures, &lsn, &row)) == ASSAY_OK) {
+        if (store_erase_bytes_of(&row.record, hash)) {
+            SYSTEM_ARRAY_ADD(&backing->pages, hash);
+        }
+    }
+    store_view_end(view);
+    (void)system_array_unique(&backing->pages, sizeof(hash),
+                              store_captures_compare);
+    return err == ASSAY_E_NOT_FOUND ? assay_buffer_err(&backing->pages) : err;
+}
+
+/* Whether the backup has a page. It was hashed when it came, and is hashed
+ * again only if it looks changed. */
+static bool has_page(struct backing *backing, const char *path,
+                     const uint8_t *sha256)
+{
+    struct stat ours;
+    struct stat theirs;
+
+    if (fstatat(backing->folder, path, &ours, AT_SYMLINK_NOFOLLOW) != 0) {
+        return false;
+    }
+    return (S_ISREG(ours.st_mode) && ours.st_mtime < backing->last_s &&
+            fstatat(backing->ledger->dir_fd, path, &theirs, 0) == 0 &&
+            theirs.st_size == ours.st_size) ||
+           store_manifest_verify(backing->folder, path, sha256,
+                                 &backing->progress) == ASSAY_OK;
+}
+
+/* ASSAY_E_EXISTS where no link can be made, as to another file system. */
+static enum assay_err link_page(struct backing *backing, const char *path,
+                                const uint8_t *sha256)
+{
+    const char *name = NULL;
+    int bucket = -1;
+    enum assay_err err =
+        system_tree_parent(backing->folder, path, true, &bucket, &name);
+
+    if (err == ASSAY_OK) {
+        system_user_begin_writing(bucket);
+        (void)unlinkat(bucket, name, 0);
+        err = linkat(backing->ledger->dir_fd, path, bucket, name, 0) == 0
+                  ? ASSAY_OK
+                  : ASSAY_E_EXISTS;
+        system_user_end_writing();
+    }
+    system_files_close(bucket);
+    return err == ASSAY_OK ? store_manifest_verify(backing->folder, path,
+                                                   sha256, &backing->progress)
+                           : err;
+}
+
+static enum assay_err bring_page(struct backing *backing, const char *path,
+                                 const uint8_t *sha256)
+{
+    struct store_copy copy = {
+        .from = -1, .top = backing->folder, .path = path, .must_match = true};
+    struct stat status;
+    enum assay_err err =
+        store_manifest_open(backing->ledger->dir_fd, path, &copy.from, &status);
+
+    if (err == ASSAY_OK) {
+        err = link_page(backing, path, sha256);
+    }
+    if (err == ASSAY_E_EXISTS) {
+        memcpy(copy.sha256, sha256, sizeof(copy.sha256));
+        err = store_manifest_copy(&copy, &backing->progress);
+    }
+    system_files_close(copy.from);
+    return err;
+}
+
+/* Afterwards pages has only those that are in the backup. */
+static enum assay_err add_pages(struct backing *backing)
+{
+    enum assay_err err = find_pages(backing);
+    size_t len = 0;
+
+    for (size_t at = 0; err == ASSAY_OK && at < backing->pages.len;
+         at += ASSAY_HASH_SIZE) {
+        const uint8_t *sha256 = backing->pages.data + at;
+        const struct store_capture_name name = store_capture_name(sha256);
+        char path[PAGE_PATH_SIZE];
+
+        (void)snprintf(path, sizeof(path), STORE_PATH_CAPTURES "/%s/%s",
+                       name.folder, name.file);
+        err = has_page(backing, path, sha256)
+                  ? ASSAY_OK
+                  : bring_page(backing, path, sha256);
+        if (err == ASSAY_OK) {
+            err = store_manifest_add(&backing->manifest, path, sha256);
+            memmove(backing->pages.data + len, sha256, ASSAY_HASH_SIZE);
+            len += ASSAY_HASH_SIZE;
+        } else if (err == ASSAY_E_CORRUPT || err == ASSAY_E_UNSAFE) {
+            backing->report->damaged_pages++;
+            err = ASSAY_OK;
+        }
+        err = err == ASSAY_E_NOT_FOUND ? ASSAY_OK : blame(backing, path, err);
+    }
+    backing->pages.len = len;
+    backing->report->pages = len / ASSAY_HASH_SIZE;
+    return err;
+}
+
+static enum assay_err sync_folder(void *context,
+                                  const struct system_tree_entry *entry)
+{
+    int folder = -1;
+    enum assay_err err = ASSAY_OK;
+
+    (void)context;
+    if (S_ISDIR(entry->status.st_mode)) {
+        err = system_files_folder(entry->folder, entry->name, false, &folder);
+    }
+    if (folder >= 0) {
+        err = system_files_sync(folder);
+    }
+    system_files_close(folder);
+    return err;
+}
+
+static enum assay_err remove_old_page(void *context,
+                                      const struct system_tree_entry *entry)
+{
+    const struct backing *backing = context;
+    uint8_t hash[ASSAY_HASH_SIZE];
+
+    if (S_ISDIR(entry->status.st_mode) ||
+        (store_capture_hash_of(entry->path, hash) && backing->pages.len > 0 &&
+         bsearch(hash, backing->pages.data, backing->pages.len / sizeof(hash),
+                 sizeof(hash), store_captures_compare) != NULL)) {
+        return ASSAY_OK;
+    }
+    return system_tree_remove(entry->folder, entry->name);
+}
+
+/* The list of erasures is copied last. So it covers what is erased meanwhile.
+ */
+static enum assay_err write_all(struct backing *backing)
+{
+    enum assay_err err = empty_side(backing);
+
+    if (err == ASSAY_OK) {
+        err = add_database(backing);
+    }
+    if (err == ASSAY_OK) {
+        err = add_pages(backing);
+    }
+    if (err == ASSAY_OK) {
+        err = add_files(backing);
+    }
+    if (err == ASSAY_OK) {
+        err = system_tree_walk(backing->folder, STORE_PATH_CAPTURES,
+                               sync_folder, NULL);
+    }
+    if (err != ASSAY_OK) {
+        const enum assay_err ignored = empty_side(backing);
+
+        (void)ignored; /* The next run tries again. */
+        return err;
+    }
+    return store_manifest_write(&backing->manifest, backing->folder);
+}
+
+enum assay_err store_whole_back_up(struct store_ledger *ledger,
+                                   const struct store_whole_backup *backup,
+                                   struct store_whole_report *report)
+{
+    struct backing backing = {.ledger = ledger,
+                              .backup = backup,
+                              .report = report,
+                              .progress = {ledger->watch, 0},
+                              .folder = -1,
+                              .prefix = ""};
+
+    *report = (struct store_whole_report){.pages = 0};
+    enum assay_err err = open_folder(&backing);
+    if (err == ASSAY_OK) {
+        system_aside_sweep(backing.folder);
+        err = write_all(&backing);
+    }
+    if (err == ASSAY_OK) {
+        err = system_tree_remove(
+            backing.folder, store_manifest_side(1 - backing.manifest.side));
+    }
+    if (err == ASSAY_OK) {
+        err = system_tree_walk(backing.folder, STORE_PATH_CAPTURES,
+                               remove_old_page, &backing);
+    }
+    system_files_close(backing.folder);
+    store_manifest_clear(&backing.manifest);
+    assay_buffer_clear(&backing.pages);
+    return err;
+}

@@ -1,0 +1,181 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "tree.h"
+
+#include "user.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stdio.h>
+#include <unistd.h>
+
+/* Four times the depth of a ledger in a backup. */
+#define DEPTH_MAX 16
+
+struct walk {
+    int top;
+    system_tree_visit_fn visit;
+    void *context;
+    char path[PATH_MAX];
+    size_t depth;
+    struct {
+        DIR *list;
+        size_t name_at; /* In path, where the folder's name begins and ends. */
+        size_t end;
+        struct stat status;
+    } open[DEPTH_MAX];
+};
+
+static int innermost(const struct walk *walk)
+{
+    return walk->depth == 0 ? walk->top
+                            : dirfd(walk->open[walk->depth - 1].list);
+}
+
+/* Visits a file, or goes into a folder. */
+static enum assay_err meet(struct walk *walk, const char *name)
+{
+    const size_t at =
+        walk->depth == 0 ? 0 : walk->open[walk->depth - 1].end + 1;
+    const size_t len = strlen(name);
+    struct system_tree_entry entry = {
+        .path = walk->path, .folder = innermost(walk), .name = walk->path + at};
+
+    if (at + len >= sizeof(walk->path) || walk->depth == DEPTH_MAX) {
+        return ASSAY_E_LIMIT;
+    }
+    if (at > 0) {
+        walk->path[at - 1] = '/';
+    }
+    memcpy(walk->path + at, name, len + 1);
+    if (fstatat(entry.folder, name, &entry.status, AT_SYMLINK_NOFOLLOW) != 0) {
+        return errno == ENOENT ? ASSAY_OK : system_files_err(errno);
+    }
+    if (!S_ISDIR(entry.status.st_mode)) {
+        return walk->visit(walk->context, &entry);
+    }
+    const enum assay_err err =
+        system_files_list(entry.folder, name, &walk->open[walk->depth].list);
+    if (err == ASSAY_OK) {
+        walk->open[walk->depth].name_at = at;
+        walk->open[walk->depth].end = at + len;
+        walk->open[walk->depth++].status = entry.status;
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+static enum assay_err leave(struct walk *walk)
+{
+    const size_t depth = --walk->depth;
+    const struct system_tree_entry entry = {
+        walk->path, innermost(walk), walk->path + walk->open[depth].name_at,
+        walk->open[depth].status};
+
+    (void)closedir(walk->open[depth].list);
+    walk->path[walk->open[depth].end] = '\0';
+    return walk->visit(walk->context, &entry);
+}
+
+enum assay_err system_tree_walk(int folder, const char *name,
+                                system_tree_visit_fn visit, void *context)
+{
+    struct walk walk = {.top = folder, .visit = visit, .context = context};
+    enum assay_err err = meet(&walk, name);
+
+    while (err == ASSAY_OK && walk.depth > 0) {
+        errno = 0;
+        const struct dirent *entry = readdir(walk.open[walk.depth - 1].list);
+
+        if (entry == NULL) {
+            err = errno == 0 ? leave(&walk) : system_files_err(errno);
+        } else if (strcmp(entry->d_name, ".") != 0 &&
+                   strcmp(entry->d_name, "..") != 0 &&
+                   strcmp(entry->d_name, SYSTEM_FILES_VOLUME) != 0) {
+            err = meet(&walk, entry->d_name);
+        }
+    }
+    while (walk.depth > 0) {
+        (void)closedir(walk.open[--walk.depth].list);
+    }
+    return err;
+}
+
+static enum assay_err remove_entry(void *context,
+                                   const struct system_tree_entry *entry)
+{
+    const int flags = S_ISDIR(entry->status.st_mode) ? AT_REMOVEDIR : 0;
+
+    (void)context;
+    system_user_begin_writing(entry->folder);
+    const int result = unlinkat(entry->folder, entry->name, flags);
+    system_user_end_writing();
+    return result == 0 || errno == ENOENT ? ASSAY_OK : system_files_err(errno);
+}
+
+enum assay_err system_tree_remove(int folder, const char *name)
+{
+    return system_tree_walk(folder, name, remove_entry, NULL);
+}
+
+static enum assay_err enter(int parent, const char *name, bool make,
+                            int *folder_out)
+{
+    system_user_begin_writing(parent);
+    const enum assay_err err =
+        system_files_folder(parent, name, make, folder_out);
+    system_user_end_writing();
+    return err;
+}
+
+enum assay_err system_tree_parent(int top, const char *path, bool make,
+                                  int *folder_out, const char **name_out)
+{
+    const char *slash = NULL;
+    int folder = -1;
+    enum assay_err err = system_files_folder(top, ".", false, &folder);
+
+    while (err == ASSAY_OK && (slash = strchr(path, '/')) != NULL) {
+        const int parent = folder;
+        char name[NAME_MAX + 1];
+
+        folder = -1;
+        err = snprintf(name, sizeof(name), "%.*s", (int)(slash - path), path) <
+                      (int)sizeof(name)
+                  ? enter(parent, name, make, &folder)
+                  : ASSAY_E_LIMIT;
+        system_files_close(parent);
+        path = slash + 1;
+    }
+    if (err == ASSAY_OK) {
+        *folder_out = folder;
+        *name_out = path;
+    }
+    return err;
+}
+
+enum assay_err system_tree_open(const char *path, bool make, int *folder_out)
+{
+    char plain[PATH_MAX];
+    const char *name = NULL;
+    size_t len = strlen(path);
+    int folder = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+
+    if (folder >= 0) {
+        *folder_out = folder;
+        return ASSAY_OK;
+    }
+    if (errno != ENOENT || !make || len >= sizeof(plain)) {
+        return errno == ENOTDIR ? ASSAY_E_EXISTS : system_files_err(errno);
+    }
+    while (len > 1 && path[len - 1] == '/') {
+        len--;
+    }
+    (void)snprintf(plain, sizeof(plain), "%.*s", (int)len, path);
+
+    enum assay_err err = system_files_parent(plain, &folder, &name);
+    if (err == ASSAY_OK) {
+        err = enter(folder, name, true, folder_out);
+    }
+    system_files_close(folder);
+    return err;
+}

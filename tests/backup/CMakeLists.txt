@@ -1,0 +1,10 @@
+# SPDX-License-Identifier: Apache-2.0
+# Nothing stays behind: backups, saved files, and a desk's own file.
+foreach(name IN ITEMS whole saved_files)
+  assay_script_test(NAME backup_${name}
+    COMMAND "${ASSAY_PYTHON3}" ${name}.py TIMEOUT 300)
+endforeach()
+assay_script_test(NAME backup_volumes
+  COMMAND "${ASSAY_PYTHON3}" volumes.py TIMEOUT 300)
+assay_released_test(NAME backup_released
+  COMMAND "${ASSAY_PYTHON3}" released.py)
