@@ -135,11 +135,11 @@ static enum assay_err start(struct node *node, struct node_sockets *kept,
 
     room->config.http.connections_max =
         node_files_fit_http(&node->config, &node->log);
-    room->web = (struct web_room){
-        .ledger = node->ledger,
-        .allows_private = room->config.http.allows_private != 0,
-        .title = text_or_null(room->config.http.title),
-        .url = text_or_null(room->config.http.url)};
+    room->web =
+        (struct web_room){.ledger = node->ledger,
+                          .allows_private = node->config.allows_private != 0,
+                          .title = text_or_null(room->config.http.title),
+                          .url = text_or_null(room->config.http.url)};
     if (err == ASSAY_OK && room->config.http.listen.count == 0) {
         err =
             node_config_set(&room->config, node_config_find(SECTION, "listen"),

@@ -12,6 +12,7 @@
 #include "store/teams/drop.h"
 #include "store/teams/drop_plan.h"
 #include "store/teams/follows.h"
+#include "store/teams/hosted.h"
 #include "store/teams/trust.h"
 #include "store/write/batch_end.h"
 
@@ -188,6 +189,20 @@ static enum cli_exit drop_all(struct cli_context *context,
     return CLI_DONE;
 }
 
+static enum assay_err remove_trust(struct store_batch *batch,
+                                   const struct assay_id *team)
+{
+    const bool was_hosted = store_hosted_has(store_batch_view(batch), team);
+    const enum assay_err err = store_trust_remove(batch, team);
+
+    if (was_hosted && !store_hosted_has(store_batch_view(batch), team)) {
+        cli_note(
+            "The desk was created with a setup code, so this also ends its "
+            "hosting. To host it without counting it: assay host open TEAM");
+    }
+    return err;
+}
+
 static enum cli_exit run_remove(struct cli_context *context,
                                 const struct cli_args *args)
 {
@@ -201,8 +216,7 @@ static enum cli_exit run_remove(struct cli_context *context,
         return CLI_USAGE;
     }
     if (!cli_args_has(args, "drop")) {
-        return change(context, text, store_trust_remove,
-                      "is not a trusted team.");
+        return change(context, text, remove_trust, "is not a trusted team.");
     }
     code = cli_context_open(context, STORE_WRITE);
     if (code == CLI_DONE) {

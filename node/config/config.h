@@ -64,7 +64,6 @@ struct node_config_http {
     struct node_list hosts; /* Endpoints with port 0. */
     struct node_list proxies;
     struct node_list write; /* Teams. */
-    uint64_t allows_private;
     uint64_t connections_max;
     uint64_t connections_per_address;
     uint64_t requests_per_s;
@@ -80,6 +79,7 @@ struct node_config {
     struct node_list peers;
     bool allow_all;         /* Any node may connect. */
     struct node_list allow; /* Nodes beside the peers above. */
+    uint64_t allows_private;
     uint64_t active_view;
     uint64_t connections_max;
     uint64_t connections_per_address;

@@ -44,6 +44,10 @@ static const struct node_config_key keys[] = {
      "Nodes that may connect here, besides the peers above. \"open\" allows "
      "any node.",
      true, AT(allow), 0, 0, NULL},
+    {"network", "private-links", NODE_CONFIG_WORD, "no | yes", "no",
+     "Whether partners and allies may have addresses on this machine or in a "
+     "private network. With yes, any editor can make the node call those.",
+     false, AT(allows_private), 0, 0, yes_words},
     {"network", "active-view", NODE_CONFIG_NUMBER, "N", "8",
      "The most neighbours to have besides the peers above (1 to 48). The node "
      "finds them through other nodes, and remembers the rest as a reserve. If all nodes set 5 or less, a few may find only one neighbour.",
@@ -130,10 +134,6 @@ static const struct node_config_key keys[] = {
      "Trusted proxies. The limits for one address do not apply to a proxy, but "
      "to the client that it names in X-Forwarded-For.",
      true, AT(http.proxies), 0, 0, NULL},
-    {"http", "private-links", NODE_CONFIG_WORD, "no | yes", "no",
-     "Whether editors may add partners and alliances whose links lead to this "
-     "machine or a private network.",
-     true, AT(http.allows_private), 0, 0, yes_words},
     {"http", "connections", NODE_CONFIG_NUMBER, "N", "2048",
      "The most connections at the same time. A further one replaces the one "
      "that has been idle longest.",

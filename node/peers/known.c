@@ -72,14 +72,14 @@ bool node_known_has(const struct node_known *known,
 }
 
 bool node_known_address(const struct store_known_node *node,
-                        struct node_address *address_out)
+                        bool allows_private, struct node_address *address_out)
 {
     if (node->address[0] == '\0' ||
         node_address_place(&node->key, assay_bytes_of(node->address),
                            address_out, NULL) != ASSAY_OK) {
         return false;
     }
-    address_out->only_public = !node->allows_private;
+    address_out->only_public = !allows_private && !node->allows_private;
     return true;
 }
 

@@ -33,7 +33,7 @@ bool node_known_has(const struct node_known *known,
 
 /* Where to dial a node of the list. False if it has no address. */
 bool node_known_address(const struct store_known_node *node,
-                        struct node_address *address_out);
+                        bool allows_private, struct node_address *address_out);
 
 /* How long to wait before a node is dialled again that has been away since
  * since_ms. Somebody may be waiting for a partner to accept. */

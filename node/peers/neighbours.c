@@ -11,6 +11,9 @@
 /* Refused connections are logged once in this time. */
 #define REFUSED_EVERY_MS 1000
 
+/* Learnt peers leave room for those that the operator may add. */
+#define LEARNT_MAX (NODE_KEPT_MAX / 2)
+
 /* A peer to stay connected with. */
 struct kept {
     struct node_address address;
@@ -342,13 +345,15 @@ static void keep_learnt(struct node_neighbours *neighbours,
     struct kept *kept = find_kept(neighbours, &node->key);
     struct node_address address;
 
-    if (!node_known_address(node, &address) ||
+    if (!node_known_address(
+            node, neighbours->given->config->allows_private != 0, &address) ||
         (kept != NULL &&
          (!kept->is_learnt || node_address_equal(&kept->address, &address)))) {
         return;
     }
     /* Beyond the limit, records still come through the others. */
-    if (node_neighbours_add(neighbours, &address) == ASSAY_OK) {
+    if ((kept != NULL || neighbours->kept_count < LEARNT_MAX) &&
+        node_neighbours_add(neighbours, &address) == ASSAY_OK) {
         find_kept(neighbours, &node->key)->is_learnt = true;
     }
 }
