@@ -61,7 +61,7 @@ static void print_desks(const json_t *list)
         const json_t *desk = json_array_get(list, i);
 
         cli_put_text(&term, CLI_BOLD, fmt_doc_text(desk, "name"), CLI_LINE);
-        cli_putf(&term, CLI_DIM, "%.*s", (int)strlen("team1") + FMT_ID_CHARS,
+        cli_putf(&term, CLI_DIM, " %.*s", (int)strlen("team1") + FMT_ID_CHARS,
                  json_string_value(json_object_get(desk, "id")));
         cli_dot(&term);
         cli_put_text(&term, CLI_PLAIN, fmt_doc_text(desk, "state"), CLI_LINE);

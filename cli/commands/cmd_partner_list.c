@@ -24,6 +24,7 @@ static void put_member(struct cli_term *term, enum cli_style style,
                        const json_t *object, const char *key)
 {
     if (fmt_doc_text(object, key).len > 0) {
+        cli_put(term, CLI_PLAIN, " ");
         cli_put_text(term, style, fmt_doc_text(object, key), CLI_LINE);
     }
 }
@@ -31,7 +32,7 @@ static void put_member(struct cli_term *term, enum cli_style style,
 static void put_name(struct cli_term *term, const json_t *team)
 {
     put_member(term, CLI_BOLD, team, "name");
-    cli_putf(term, CLI_DIM, "%.*s", SHORT_ID_LEN,
+    cli_putf(term, CLI_DIM, " %.*s", SHORT_ID_LEN,
              json_string_value(json_object_get(team, "id")));
 }
 

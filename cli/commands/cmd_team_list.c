@@ -8,24 +8,14 @@
 #include "../terminal/lines.h"
 #include "store/chain/chain.h"
 #include "store/lists.h"
-#include "store/teams/trust.h"
-#include "system/array.h"
 #include "web/json/team.h"
-
-static const char *how_counted(struct store_view *view,
-                               const struct assay_id *team, bool own)
-{
-    if (own) {
-        return "own";
-    }
-    return store_trust_has(view, team) ? "trusted" : "other";
-}
 
 /* The list under way; doc is NULL for text. */
 struct teams {
     struct store_view *view;
     struct assay_id *own;
     size_t own_count;
+    struct store_teams counted;
     struct fmt_doc *doc;
     json_t *list;
     size_t count;
@@ -34,9 +24,9 @@ struct teams {
 static void add_team(struct teams *teams, const struct assay_id *team)
 {
     struct assay_bytes name = store_team_name(teams->view, team);
-    const char *counted =
-        how_counted(teams->view, team,
-                    system_array_has_id(teams->own, teams->own_count, team));
+    const char *counted = web_team_counts_as(
+        teams->view, &(struct store_teams){teams->own, teams->own_count},
+        &teams->counted, team);
     char text[ASSAY_ID_TEXT_MAX];
     char head[ASSAY_ID_TEXT_MAX + 16];
 
@@ -62,12 +52,17 @@ static enum cli_exit list_teams(struct cli_context *context,
     enum cli_exit code = cli_context_own_teams(context, teams->view,
                                                &teams->own, &teams->own_count);
 
+    if (code == CLI_DONE) {
+        code = cli_context_counted(context, teams->view, &teams->counted.ids,
+                                   &teams->counted.count);
+    }
     while (code == CLI_DONE && err == ASSAY_OK) {
         err = store_list_next(teams->view, &query, &cursor, &row);
         if (err == ASSAY_OK) {
             add_team(teams, &row.record.id);
         }
     }
+    store_teams_clear(&teams->counted);
     free(teams->own);
     if (code == CLI_DONE && err != ASSAY_E_NOT_FOUND) {
         code = cli_report_err("the list of teams", err, NULL);

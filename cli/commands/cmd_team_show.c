@@ -7,7 +7,6 @@
 #include "../terminal/term.h"
 #include "../write/team.h"
 #include "store/teams/grants.h"
-#include "store/teams/trust.h"
 #include "store/view_rules.h"
 #include "system/array.h"
 #include "web/json/team.h"
@@ -176,16 +175,18 @@ static enum cli_exit find_standing(struct cli_context *context,
                                    struct store_view *view,
                                    struct portrait *portrait)
 {
-    struct assay_id *own = NULL;
-    size_t count = 0;
-    enum cli_exit code = cli_context_own_teams(context, view, &own, &count);
+    struct store_teams own = {NULL, 0};
+    struct store_teams counted = {NULL, 0};
+    enum cli_exit code =
+        cli_context_own_teams(context, view, &own.ids, &own.count);
 
-    portrait->counts_as =
-        store_trust_has(view, &portrait->team) ? "trusted" : "other";
-    if (system_array_has_id(own, count, &portrait->team)) {
-        portrait->counts_as = "own";
+    if (code == CLI_DONE) {
+        code = cli_context_counted(context, view, &counted.ids, &counted.count);
     }
-    free(own);
+    portrait->counts_as =
+        web_team_counts_as(view, &own, &counted, &portrait->team);
+    store_teams_clear(&counted);
+    store_teams_clear(&own);
     return code;
 }
 

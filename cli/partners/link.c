@@ -80,7 +80,7 @@ static enum cli_exit report(struct cli_link *link, enum partners_reason reason)
 static void put_label(struct cli_term *term, const char *label,
                       struct assay_bytes text)
 {
-    cli_put(term, CLI_DIM, label);
+    cli_putf(term, CLI_DIM, "%s ", label);
     cli_put_text(term, CLI_PLAIN, text, CLI_LINE);
 }
 
@@ -92,6 +92,7 @@ static void show(const struct cli_link *link, FILE *out)
 
     cli_term_open(&term, out, NULL);
     cli_put_text(&term, CLI_BOLD, proved->name, CLI_LINE);
+    cli_put(&term, CLI_PLAIN, " ");
     cli_put_id(&term, CLI_DIM, ASSAY_ID_TEAM, proved->team.hash, FMT_ID_CHARS);
     cli_end(&term);
     put_label(&term, "Server:", assay_bytes_of(contact->address));
@@ -99,8 +100,8 @@ static void show(const struct cli_link *link, FILE *out)
     if (link->site.data != NULL) {
         put_label(&term, "Site:", link->site);
         cli_put(&term, link->is_confirmed ? CLI_GOOD : CLI_WARN,
-                link->is_confirmed ? "confirms this desk."
-                                   : "does not confirm this desk.");
+                link->is_confirmed ? " confirms this desk."
+                                   : " does not confirm this desk.");
     } else {
         cli_put(&term, CLI_WARN,
                 "It names no site that could confirm its name.");
@@ -108,7 +109,7 @@ static void show(const struct cli_link *link, FILE *out)
     cli_end(&term);
     if (proved->alliance.data != NULL) {
         put_label(&term, "It keeps an alliance:", proved->alliance);
-        cli_putf(&term, CLI_PLAIN, "(%zu %s)", proved->member_count,
+        cli_putf(&term, CLI_PLAIN, " (%zu %s)", proved->member_count,
                  proved->member_count == 1 ? "desk" : "desks");
         cli_end(&term);
     }

@@ -110,7 +110,7 @@ await check("the list says when a partner was last heard, and why no more", asyn
   await south.node.stop();
   await isIn(dune, "Inland", "unreachable");
   assert.ok((await partnerOf(dune, "Inland")).heard);
-  assert.match(north.ledger.run("partner", "list"), /Inland.*not connected[^]*last heard/);
+  assert.match(north.ledger.run("partner", "list"), /Inland.*not connected[^]*last\s+heard/);
   await south.start();
   await isIn(dune, "Inland", "connected");
 });

@@ -4,6 +4,7 @@
 #include "store/chain/chain.h"
 #include "store/teams/grants.h"
 #include "store/teams/profile.h"
+#include "store/teams/trust.h"
 
 static const char *state_of(const struct assay_authority *authority)
 {
@@ -115,4 +116,17 @@ enum assay_err web_team_json(struct fmt_doc *doc, struct store_view *view,
     }
     *document_out = document;
     return ASSAY_OK;
+}
+
+const char *web_team_counts_as(struct store_view *view,
+                               const struct store_teams *own,
+                               const struct store_teams *counted,
+                               const struct assay_id *team)
+{
+    if (store_teams_have(own, team)) {
+        return "own";
+    }
+    return store_teams_have(counted, team) || store_trust_has(view, team)
+               ? "trusted"
+               : "other";
 }

@@ -7,7 +7,7 @@
 #define ASSAY_WEB_JSON_TEAM_H
 
 #include "formats/text/json_writer.h"
-#include "store/view.h"
+#include "store/teams/follows.h"
 
 /* An entry of assay-teams/1. */
 json_t *web_team_brief(struct fmt_doc *doc, struct store_view *view,
@@ -18,5 +18,11 @@ ASSAY_MUST_CHECK
 enum assay_err web_team_json(struct fmt_doc *doc, struct store_view *view,
                              const struct assay_id *team, const char *counts_as,
                              json_t **document_out);
+
+/* "own", "trusted" for one that is trusted or counted, or "other". */
+const char *web_team_counts_as(struct store_view *view,
+                               const struct store_teams *own,
+                               const struct store_teams *counted,
+                               const struct assay_id *team);
 
 #endif

@@ -6,6 +6,7 @@
 #include "store/desk/stage.h"
 #include "store/lists.h"
 #include "store/refs.h"
+#include "store/teams/counted.h"
 #include "store/teams/trust.h"
 
 /* Whether a look-up has found something. Finding nothing is not an error. */
@@ -160,14 +161,22 @@ static bool find_mark(struct import_job *job, struct store_view *view,
 void import_known_find(struct import_job *job, struct store_view *view)
 {
     struct assay_id team = {{0}};
+    struct store_teams counted = {NULL, 0};
     uint64_t since_s = 0;
 
     find_undone(job, view);
+    (void)has_found(job, store_counted_by_desk(view, &job->team, &counted));
     while (has_found(job, store_trust_next(view, &team, &since_s))) {
-        if (!assay_id_equal(&team, &job->team)) {
+        if (!store_teams_have(&counted, &team)) {
             find_of_team(job, view, &team);
         }
     }
+    for (size_t i = 0; i < counted.count; i++) {
+        if (!assay_id_equal(&counted.ids[i], &job->team)) {
+            find_of_team(job, view, &counted.ids[i]);
+        }
+    }
+    store_teams_clear(&counted);
     find_of_team(job, view, &job->team);
 }
 

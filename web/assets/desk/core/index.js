@@ -99,7 +99,8 @@ function writing(member) {
 const managing = (member) => ({
   /** @type {(node?: string, address?: string) => Promise<string>} */
   addNode: async (node, address) => {
-    const it = node === undefined ? await member.call("hello") : { node, address };
+    const it =
+      node === undefined ? await member.call("hello") : { node, address };
     return say(member, drafts.node(member.me.team, it.node, it.address));
   },
   /** @param {{role: string}} terms */

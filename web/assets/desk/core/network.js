@@ -25,13 +25,13 @@ const ROSTER_MAX = 200;
 
 /** @type {(member: Member, name: string, said: object) => Promise<Json>} */
 async function follow({ call }, name, said) {
-  const { output } = await call(name, said);
-  const { desk, is_granted, problem } = JSON.parse(output || "{}");
-  if (problem || !desk) {
-    const message = `The link could not be used: ${problem ?? "failed"}.`;
-    throw new DeskError(`link-${problem ?? "failed"}`, message, "url");
-  }
-  return { ...desk, is_granted };
+    const { output } = await call(name, said);
+    const { desk, is_granted, problem } = JSON.parse(output || "{}");
+    if (problem || !desk) {
+        const message = `The link could not be used: ${problem ?? "failed"}.`;
+        throw new DeskError(`link-${problem ?? "failed"}`, message, "url");
+    }
+    return { ...desk, is_granted };
 }
 
 /**
@@ -39,26 +39,29 @@ async function follow({ call }, name, said) {
  * @type {(member: Member, entry: Json) => Roster}
  */
 function rosterOf({ me }, entry) {
-  if (!entry) return { members: [] };
-  const record = provenRecordOf(entry);
-  expect(record.kind === KIND.roster && record.body);
-  expect(named(record, RELATION.on)[0] === hex(me.team));
-  const body = decode(record.body);
-  /** @type {[Uint8Array, Uint8Array, string?][]} */
-  const entries = body.get(2) ?? [];
-  return {
-    name: body.get(1),
-    members: entries.map(([team, node, address]) => ({
-      id: formatId("team", toHex(team)),
-      node: formatId("node", toHex(node)),
-      address,
-    })),
-  };
+    if (!entry) return { members: [] };
+    const record = provenRecordOf(entry);
+    expect(record.kind === KIND.roster && record.body);
+    expect(named(record, RELATION.on)[0] === hex(me.team));
+    const body = /** @type {Map<number, any>} */ (decode(record.body));
+    /** @type {[Uint8Array, Uint8Array, string?][]} */
+    const entries = body.get(2) ?? [];
+    return {
+        name: body.get(1),
+        members: entries.map(([team, node, address]) => ({
+            id: formatId("team", toHex(team)),
+            node: formatId("node", toHex(node)),
+            address,
+        })),
+    };
 }
 
 /** @param {Listed} listed */
-const entryOf = ({ id, node, address }) =>
-  [fromHex(hex(id)), fromHex(hex(node)), ...(address ? [address] : [])];
+const entryOf = ({ id, node, address }) => [
+    fromHex(hex(id)),
+    fromHex(hex(node)),
+    ...(address ? [address] : []),
+];
 
 /**
  * Signs the next roster. If another keeper was quicker, it changes theirs.
@@ -68,88 +71,111 @@ const entryOf = ({ id, node, address }) =>
  * @param {(roster: Roster) => Roster} change
  */
 async function signRoster(member, root, wish, change) {
-  const keeper = await asRoot(member, root);
-  return write(keeper, wish, async (batch) => {
-    const { roster } = await member.call("network");
-    const { name, members } = change(rosterOf(member, roster));
-    need(members.length <= ROSTER_MAX, "roster-full", "The list is full.");
-    return batch.sign({
-      kind: KIND.roster,
-      body: {
-        1: input.required("name", input.name("name", name)),
-        2: members.map(entryOf),
-      },
-      about: naming(RELATION.on, member.me.team),
+    const keeper = await asRoot(member, root);
+    return write(keeper, wish, async (batch) => {
+        const { roster } = await member.call("network");
+        const { name, members } = change(rosterOf(member, roster));
+        need(members.length <= ROSTER_MAX, "roster-full", "The list is full.");
+        return batch.sign({
+            kind: KIND.roster,
+            body: {
+                1: input.required("name", input.name("name", name)),
+                2: members.map(entryOf),
+            },
+            about: naming(RELATION.on, member.me.team),
+        });
     });
-  });
 }
 
 /** @type {(members: Listed[], ids: string[]) => Listed[]} */
 const without = (members, ids) =>
-  members.filter(({ id }) => !ids.some((other) => hex(other) === hex(id)));
+    members.filter(({ id }) => !ids.some((other) => hex(other) === hex(id)));
 
 /** @param {Member} member */
 const keeping = (member) => ({
-  /** @type {(root: Signer, name: string) => Promise<string>} */
-  async nameAlliance(root, name) {
-    const { node, address } = await member.call("hello");
-    const own = { id: member.me.team, node, address };
-    return signRoster(member, root, ["alliance", name], ({ members }) =>
-      ({ name, members: members.length > 0 ? members : [own] }));
-  },
-  /** @type {(root: Signer, desks: Listed[]) => Promise<string>} */
-  async admitDesks(root, desks) {
-    const ids = desks.map(({ id }) => id);
-    const signed = await signRoster(member, root, ["admit", ids], (roster) => {
-      need(roster.members.length > 0, "no-alliance", "Start an alliance first.");
-      return { ...roster, members: [...without(roster.members, ids), ...desks] };
-    });
-    for (const id of ids) {
-      await member.call("part", { for: "member", id, is_request: true });
-    }
-    return signed;
-  },
-  /** @type {(root: Signer, id: string) => Promise<string>} */
-  expelDesk: (root, id) =>
-    signRoster(member, root, ["expel", id], (roster) => {
-      const members = without(roster.members, [id]);
-      need(members.length < roster.members.length, "already", "It is not listed.");
-      return { ...roster, members };
-    }),
-  /** @param {Signer} root */
-  endAlliance: (root) =>
-    signRoster(member, root, "end", ({ name }) => ({ name, members: [] })),
+    /** @type {(root: Signer, name: string) => Promise<string>} */
+    async nameAlliance(root, name) {
+        const { node, address } = await member.call("hello");
+        const own = { id: member.me.team, node, address };
+        return signRoster(member, root, ["alliance", name], ({ members }) => ({
+            name,
+            members: members.length > 0 ? members : [own],
+        }));
+    },
+    /** @type {(root: Signer, desks: Listed[]) => Promise<string>} */
+    async admitDesks(root, desks) {
+        const ids = desks.map(({ id }) => id);
+        const signed = await signRoster(
+            member,
+            root,
+            ["admit", ids],
+            (roster) => {
+                need(
+                    roster.members.length > 0,
+                    "no-alliance",
+                    "Start an alliance first.",
+                );
+                return {
+                    ...roster,
+                    members: [...without(roster.members, ids), ...desks],
+                };
+            },
+        );
+        for (const id of ids) {
+            await member.call("part", { for: "member", id, is_request: true });
+        }
+        return signed;
+    },
+    /** @type {(root: Signer, id: string) => Promise<string>} */
+    expelDesk: (root, id) =>
+        signRoster(member, root, ["expel", id], (roster) => {
+            const members = without(roster.members, [id]);
+            need(
+                members.length < roster.members.length,
+                "already",
+                "It is not listed.",
+            );
+            return { ...roster, members };
+        }),
+    /** @param {Signer} root */
+    endAlliance: (root) =>
+        signRoster(member, root, "end", ({ name }) => ({ name, members: [] })),
 });
 
 /** @param {Member} member */
 export const networking = (member) => ({
-  ...keeping(member),
-  /** @type {() => Promise<Json>} */
-  async network() {
-    const { roster, ...rest } = await member.call("network");
-    return { ...rest, roster: rosterOf(member, roster) };
-  },
-  /** @type {() => Promise<Json[]>} */
-  async news() {
-    const { news } = await member.call("news");
-    for (const { claim, theirs, ours } of news) {
-      [claim, theirs, ...(ours ? [ours] : [])].forEach(checkEntry);
-    }
-    return news;
-  },
-  /** @param {string} url */
-  followLink: (url) => follow(member, "link", { url }),
-  /** @type {(url: string, id: string) => Promise<Json>} */
-  askPartner: (url, id) => follow(member, "ask", { for: "partner", url, id }),
-  /** @type {(url: string, id: string) => Promise<Json>} */
-  joinAlliance: (url, id) => follow(member, "ask", { for: "alliance", url, id }),
-  /** @param {string} id */
-  acceptPartner: (id) => member.call("accept", { id }),
-  /** @param {{for: string, id: string}} request */
-  declineDesk: (request) =>
-    member.call("part", { for: request.for, id: request.id, is_request: true }),
-  /** @param {string} id */
-  endPartner: (id) => member.call("part", { for: "partner", id }),
-  /** @param {string} id Of its keeper. */
-  leaveAlliance: (id) => member.call("part", { for: "alliance", id }),
+    ...keeping(member),
+    /** @type {() => Promise<Json>} */
+    async network() {
+        const { roster, ...rest } = await member.call("network");
+        return { ...rest, roster: rosterOf(member, roster) };
+    },
+    /** @type {() => Promise<Json[]>} */
+    async news() {
+        const { news } = await member.call("news");
+        for (const { claim, theirs, ours } of news) {
+            [claim, theirs, ...(ours ? [ours] : [])].forEach(checkEntry);
+        }
+        return news;
+    },
+    /** @param {string} url */
+    followLink: (url) => follow(member, "link", { url }),
+    /** @type {(url: string, id: string) => Promise<Json>} */
+    askPartner: (url, id) => follow(member, "ask", { for: "partner", url, id }),
+    /** @type {(url: string, id: string) => Promise<Json>} */
+    joinAlliance: (url, id) =>
+        follow(member, "ask", { for: "alliance", url, id }),
+    /** @param {string} id */
+    acceptPartner: (id) => member.call("accept", { id }),
+    /** @param {{for: string, id: string}} request */
+    declineDesk: (request) =>
+        member.call("part", {
+            for: request.for,
+            id: request.id,
+            is_request: true,
+        }),
+    /** @param {string} id */
+    endPartner: (id) => member.call("part", { for: "partner", id }),
+    /** @param {string} id Of its keeper. */
+    leaveAlliance: (id) => member.call("part", { for: "alliance", id }),
 });

@@ -11,14 +11,16 @@ import { connectedHead, deskHead, linkOf, nameOf } from "./desks.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Session} Session */
-/** @typedef {(root: import("../people/root.js").Root, values: Json) => unknown} Send */
+/** @typedef {import("../people/root.js").Root} Root */
+/** @typedef {(root: Root, values: Json) => unknown} Send */
 
 /** @type {(session: Session, key: string, name?: string) => unknown} */
 export function nameAlliance(session, key, name) {
-  /** @type {Send} */
-  const send = (root, values) => session.desk.nameAlliance(root.signer, values.name);
-  const field = input("name", "alliance.name", FIRST);
-  return askKeeper(session, key, { send, values: { name } }, field);
+    /** @type {Send} */
+    const send = (root, values) =>
+        session.desk.nameAlliance(root.signer, values.name);
+    const field = input("name", "alliance.name", FIRST);
+    return askKeeper(session, key, { send, values: { name } }, field);
 }
 
 /**
@@ -26,79 +28,101 @@ export function nameAlliance(session, key, name) {
  * @type {(session: Session, first: Json, others?: Json[]) => unknown}
  */
 export function admitDesks(session, first, others = []) {
-  const ticks = others.map((desk) =>
-    h("label", "tick", h("input", { type: "checkbox", name: desk.id }), deskHead(desk)),
-  );
-  /** @type {Send} */
-  const send = (root, values) =>
-    session.desk.admitDesks(root.signer, [
-      /** @type {any} */ (first),
-      ...others.filter(({ id }) => values[id]),
-    ]);
-  return askKeeper(
-    session,
-    "alliance.admit",
-    { send, words: { name: nameOf(first) } },
-    deskHead(first),
-    ticks.length > 0 &&
-      h("fieldset", "", h("legend", "", t("alliance.admit.others")), ticks),
-  );
+    const ticks = others.map((desk) =>
+        h(
+            "label",
+            "tick",
+            h("input", { type: "checkbox", name: desk.id }),
+            deskHead(desk),
+        ),
+    );
+    /** @type {Send} */
+    const send = (root, values) =>
+        session.desk.admitDesks(root.signer, [
+            /** @type {any} */ (first),
+            ...others.filter(({ id }) => values[id]),
+        ]);
+    return askKeeper(
+        session,
+        "alliance.admit",
+        { send, words: { name: nameOf(first) } },
+        deskHead(first),
+        ticks.length > 0 &&
+            h(
+                "fieldset",
+                "",
+                h("legend", "", t("alliance.admit.others")),
+                ticks,
+            ),
+    );
 }
 
 /** @type {(session: Session, desk: Json) => unknown} */
 function expel(session, desk) {
-  /** @type {Send} */
-  const send = (root) => session.desk.expelDesk(root.signer, desk.id);
-  return askKeeper(session, "alliance.expel", { send, words: { name: nameOf(desk) } });
+    /** @type {Send} */
+    const send = (root) => session.desk.expelDesk(root.signer, desk.id);
+    return askKeeper(session, "alliance.expel", {
+        send,
+        words: { name: nameOf(desk) },
+    });
 }
 
 /** @type {(session: Session, alliance: Json) => unknown} */
 function keptAlliance(session, { name, members }) {
-  const isEditor = session.overview.me.role === "editor";
-  const rows = members.map((/** @type {Json} */ desk) => [
-    connectedHead(desk),
-    isEditor && quietButton("alliance.expel.do", () => expel(session, desk)),
-  ]);
-  /** @type {Send} */
-  const send = (root) => session.desk.endAlliance(root.signer);
-  const end = () => askKeeper(session, "alliance.end", { send, words: { name } });
-  return [
-    say("alliance.kept"),
-    list("rows people", rows),
-    isEditor && acts(
-      quietButton("alliance.rename", () => nameAlliance(session, "alliance.rename", name)),
-      quietButton("alliance.end.do", end),
-    ),
-  ];
+    const isEditor = session.overview.me.role === "editor";
+    const rows = members.map((/** @type {Json} */ desk) => [
+        connectedHead(desk),
+        isEditor &&
+            quietButton("alliance.expel.do", () => expel(session, desk)),
+    ]);
+    /** @type {Send} */
+    const send = (root) => session.desk.endAlliance(root.signer);
+    const end = () =>
+        askKeeper(session, "alliance.end", { send, words: { name } });
+    return [
+        say("alliance.kept"),
+        list("rows people", rows),
+        isEditor &&
+            acts(
+                quietButton("alliance.rename", () =>
+                    nameAlliance(session, "alliance.rename", name),
+                ),
+                quietButton("alliance.end.do", end),
+            ),
+    ];
 }
 
 /** @type {(session: Session, alliance: Json) => unknown} */
-function joinedAlliance({ desk, overview }, { name, keeper, members, is_member }) {
-  async function askAgain() {
-    await desk.joinAlliance(linkOf(keeper), keeper.id);
-    announce(t("alliance.join.asked", { name }));
-    await refresh();
-  }
-  const send = () => desk.leaveAlliance(keeper.id);
-  const leave = () => ask("alliance.leave", { send, words: { name } });
-  const desks = is_member ? members : [keeper];
-  return [
-    is_member
-      ? say("alliance.member", { keeper: nameOf(keeper) })
-      : h("p", "notice", t("alliance.outside")),
-    list("rows people", desks.map(connectedHead)),
-    overview.me.role === "editor" && acts(
-      !is_member && button("alliance.ask", askAgain),
-      quietButton("alliance.leave.do", leave),
-    ),
-  ];
+function joinedAlliance(
+    { desk, overview },
+    { name, keeper, members, is_member },
+) {
+    async function askAgain() {
+        await desk.joinAlliance(linkOf(keeper), keeper.id);
+        announce(t("alliance.join.asked", { name }));
+        await refresh();
+    }
+    const send = () => desk.leaveAlliance(keeper.id);
+    const leave = () => ask("alliance.leave", { send, words: { name } });
+    const desks = is_member ? members : [keeper];
+    return [
+        is_member
+            ? say("alliance.member", { keeper: nameOf(keeper) })
+            : h("p", "notice", t("alliance.outside")),
+        list("rows people", desks.map(connectedHead)),
+        overview.me.role === "editor" &&
+            acts(
+                !is_member && button("alliance.ask", askAgain),
+                quietButton("alliance.leave.do", leave),
+            ),
+    ];
 }
 
 /** @type {(session: Session, alliance: Json) => HTMLElement} */
 export const allianceSection = (session, alliance) =>
-  h(
-    "section",
-    "",
-    h("h2", "", said(alliance.name)),
-    (alliance.is_own ? keptAlliance : joinedAlliance)(session, alliance),
-  );
+    h(
+        "section",
+        "",
+        h("h2", "", said(alliance.name)),
+        (alliance.is_own ? keptAlliance : joinedAlliance)(session, alliance),
+    );

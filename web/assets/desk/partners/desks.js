@@ -13,45 +13,48 @@ export const nameOf = (desk) => desk.name ?? t("another-desk");
 
 /** @param {string} address */
 const hostOf = (address) =>
-  (URL.canParse(address) ? new URL(address).host : address);
+    URL.canParse(address) ? new URL(address).host : address;
 
 /** @param {Json} desk Gives a link to it, if its server has an address. */
 export const linkOf = ({ id, address }) => address && `${address}desks/${id}/`;
 
 /** @type {(desk: Json, ...facts: unknown[]) => HTMLElement} */
 export const deskHead = (desk, ...facts) =>
-  h(
-    "div",
-    "",
-    h("h3", "", said(nameOf(desk))),
-    byline(
-      desk.address && said(hostOf(desk.address)),
-      desk.id.slice(0, SHORT_ID),
-      ...facts,
-    ),
-  );
+    h(
+        "div",
+        "",
+        h("h3", "", said(nameOf(desk))),
+        byline(
+            desk.address && said(hostOf(desk.address)),
+            desk.id.slice(0, SHORT_ID),
+            ...facts,
+        ),
+    );
 
 /** @param {Json} desk Of the network. */
 export function connectedHead(desk) {
-  const { state, heard, last_record } = desk;
-  const isWell = state === "here" || state === "connected";
-  const head = deskHead(
-    desk,
-    isWell && t(`state.${state}`),
-    !isWell && (heard ? t("state.heard", { time: when(heard) }) : t("state.never")),
-    last_record && t("state.record", { time: when(last_record) }),
-  );
-  if (!isWell) {
-    const key = has(`state.${state}`) ? `state.${state}` : "state.lost";
-    const calls = state === "never-tried" && !desk.address;
-    head.append(h("small", "why", t(calls ? "state.calls-us" : key)));
-  }
-  return head;
+    const { state, heard, last_record } = desk;
+    const isWell = state === "here" || state === "connected";
+    const head = deskHead(
+        desk,
+        isWell && t(`state.${state}`),
+        !isWell &&
+            (heard
+                ? t("state.heard", { time: when(heard) })
+                : t("state.never")),
+        last_record && t("state.record", { time: when(last_record) }),
+    );
+    if (!isWell) {
+        const key = has(`state.${state}`) ? `state.${state}` : "state.lost";
+        const calls = state === "never-tried" && !desk.address;
+        head.append(h("small", "why", t(calls ? "state.calls-us" : key)));
+    }
+    return head;
 }
 
 /** @param {Json} desk From a link. Says whether its name can be believed. */
 export function proofOfName({ site, is_confirmed }) {
-  const key = site ? (is_confirmed ? "confirmed" : "unconfirmed") : "no-site";
-  const text = t(`desk.${key}`, { site: site && hostOf(site) });
-  return h("p", is_confirmed ? "said" : "notice", text);
+    const key = site ? (is_confirmed ? "confirmed" : "unconfirmed") : "no-site";
+    const text = t(`desk.${key}`, { site: site && hostOf(site) });
+    return h("p", is_confirmed ? "said" : "notice", text);
 }

@@ -9,7 +9,13 @@ import { refresh, watch } from "../page/stage.js";
 import { say, section, t, when } from "../page/words.js";
 import { ownRoom } from "../show/share.js";
 import { admitDesks, allianceSection, nameAlliance } from "./alliance.js";
-import { connectedHead, deskHead, linkOf, nameOf, proofOfName } from "./desks.js";
+import {
+    connectedHead,
+    deskHead,
+    linkOf,
+    nameOf,
+    proofOfName,
+} from "./desks.js";
 import { linkForm } from "./link.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -20,81 +26,104 @@ import { linkForm } from "./link.js";
  * @type {(session: Session, request: Json) => Promise<unknown>}
  */
 async function accept({ desk }, request) {
-  const link = linkOf(request);
-  const other = link && (await desk.followLink(link).catch(() => null));
-  return ask(
-    "partner.accept",
-    { send: () => desk.acceptPartner(request.id), words: { name: nameOf(request) } },
-    deskHead(request),
-    other ? proofOfName(other) : h("p", "notice", t("desk.unchecked")),
-  );
+    const link = linkOf(request);
+    const other = link && (await desk.followLink(link).catch(() => null));
+    return ask(
+        "partner.accept",
+        {
+            send: () => desk.acceptPartner(request.id),
+            words: { name: nameOf(request) },
+        },
+        deskHead(request),
+        other ? proofOfName(other) : h("p", "notice", t("desk.unchecked")),
+    );
 }
 
 /** @type {(session: Session, request: Json, all: Json[]) => unknown} */
 function requestRow(session, request, all) {
-  const others = all.filter((one) => one.for === "member" && one !== request);
-  const answer = request.for === "member"
-    ? button("alliance.admit.do", () => admitDesks(session, request, others))
-    : button("partner.accept.do", () => accept(session, request));
-  const decline = () => session.desk.declineDesk(/** @type {any} */ (request)).then(refresh);
-  return [
-    deskHead(request, t(`asks.${request.for}`), when(request.time)),
-    session.overview.me.role === "editor" &&
-      acts(answer, quietButton("people.decline", decline)),
-  ];
+    const others = all.filter((one) => one.for === "member" && one !== request);
+    const answer =
+        request.for === "member"
+            ? button("alliance.admit.do", () =>
+                  admitDesks(session, request, others),
+              )
+            : button("partner.accept.do", () => accept(session, request));
+    const decline = () =>
+        session.desk.declineDesk(/** @type {any} */ (request)).then(refresh);
+    return [
+        deskHead(request, t(`asks.${request.for}`), when(request.time)),
+        session.overview.me.role === "editor" &&
+            acts(answer, quietButton("people.decline", decline)),
+    ];
 }
 
 /** @type {(session: Session, partner: Json) => unknown} */
 function partnerRow({ desk, overview }, partner) {
-  const send = () => desk.endPartner(partner.id);
-  const end = () => ask("partner.end", { send, words: { name: nameOf(partner) } });
-  return [
-    connectedHead(partner),
-    overview.me.role === "editor" && quietButton("partner.end.do", end),
-  ];
+    const send = () => desk.endPartner(partner.id);
+    const end = () =>
+        ask("partner.end", { send, words: { name: nameOf(partner) } });
+    return [
+        connectedHead(partner),
+        overview.me.role === "editor" && quietButton("partner.end.do", end),
+    ];
 }
 
 /** @type {(session: Session, network: Json) => unknown} */
 function draw(session, { requests, partners, alliances }) {
-  /** @type {(all: Json[], row: typeof requestRow) => unknown} */
-  const rows = (all, row) =>
-    list("rows people", all.map((each) => row(session, each, all)));
-  return [
-    section("partners.requests", rows(requests, requestRow)),
-    section("partners.list", rows(partners, partnerRow) || say("partners.none")),
-    alliances.map((/** @type {Json} */ one) => allianceSection(session, one)),
-  ];
+    /** @type {(all: Json[], row: typeof requestRow) => unknown} */
+    const rows = (all, row) =>
+        list(
+            "rows people",
+            all.map((each) => row(session, each, all)),
+        );
+    return [
+        section("partners.requests", rows(requests, requestRow)),
+        section(
+            "partners.list",
+            rows(partners, partnerRow) || say("partners.none"),
+        ),
+        alliances.map((/** @type {Json} */ one) =>
+            allianceSection(session, one),
+        ),
+    ];
 }
 
 /** @param {Session} session */
 function ownLink({ overview }) {
-  const link = ownRoom(overview).href;
-  return section(
-    "partners.link",
-    reachOf(link) === "computer"
-      ? say("partners.link.local")
-      : copyBox("partners.link.field", link, 3),
-  );
+    const link = ownRoom(overview).href;
+    return section(
+        "partners.link",
+        reachOf(link) === "computer"
+            ? say("partners.link.local")
+            : copyBox("partners.link.field", link, 3),
+    );
 }
 
 /** @param {Session} session */
 export async function partnersScreen(session) {
-  const isEditor = session.overview.me.role === "editor";
-  const live = await watch(() => session.desk.network());
-  const start = () => nameAlliance(session, "alliance.start");
-  return [
-    h("h1", "", t("partners")),
-    columns(
-      [
-        isEditor ? linkForm(session) : say("partners.editors"),
-        live.part((network) => draw(session, network)),
-      ],
-      [
-        ownLink(session),
-        live.part(({ roster }) =>
-          isEditor && roster.members.length === 0 &&
-          section("alliance", say("alliance.text"), acts(button("alliance.start", start)))),
-      ],
-    ),
-  ];
+    const isEditor = session.overview.me.role === "editor";
+    const live = await watch(() => session.desk.network());
+    const start = () => nameAlliance(session, "alliance.start");
+    return [
+        h("h1", "", t("partners")),
+        columns(
+            [
+                isEditor ? linkForm(session) : say("partners.editors"),
+                live.part((network) => draw(session, network)),
+            ],
+            [
+                ownLink(session),
+                live.part(
+                    ({ roster }) =>
+                        isEditor &&
+                        roster.members.length === 0 &&
+                        section(
+                            "alliance",
+                            say("alliance.text"),
+                            acts(button("alliance.start", start)),
+                        ),
+                ),
+            ],
+        ),
+    ];
 }

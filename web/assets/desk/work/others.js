@@ -75,11 +75,12 @@ export async function othersScreen(session) {
     // These two are costly, and only a write can change them.
     const version = await desk.version();
     if (found?.version !== version) {
-      const [matches, others] = await Promise.all([desk.matches(), desk.news()]);
-      found = { version, matches, others };
+      const matches = await desk.matches();
+      found = { version, matches, others: await desk.news() };
     }
     const { objections, reports } = await desk.overview();
-    return { objections, reports, matches: found.matches, others: found.others };
+    const { matches, others } = found;
+    return { objections, reports, matches, others };
   });
   /** @type {(name: keyof typeof live.data, row: Row, as: string) => unknown} */
   const part = (name, row, className) =>

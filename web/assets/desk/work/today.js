@@ -99,7 +99,8 @@ function rail(overview) {
   });
   if (overview.desk_request_count > 0) {
     const count = overview.desk_request_count;
-    rows.push(h("a", { href: "#partners" }, t("today.desk-requests", { count })));
+    const text = t("today.desk-requests", { count });
+    rows.push(h("a", { href: "#partners" }, text));
   }
   if (membersOf(overview.team).length === 1) {
     rows.push(link("today.alone", "#people"));
@@ -140,7 +141,7 @@ export async function todayScreen({ desk }) {
   const live = await watch(() => load(desk));
   return [
     live.part((overview) => nodeNotice({ desk, overview })),
-    live.part(({ is_closed }) => is_closed && h("p", "notice", t("error.closed"))),
+    live.part((all) => all.is_closed && h("p", "notice", t("error.closed"))),
     live.part(({ holds }) => !holds && h("p", "notice", t("today.public"))),
     subfolderNotice(),
     await deletionReminder(),
