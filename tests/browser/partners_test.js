@@ -44,6 +44,7 @@ await step("each desk is created from the operator's link", async () => {
     Object.assign(desk, desks.find(({ name }) => name === desk.name));
     const room = await who.control("frame.room").evaluate(({ href }) => href);
     assert.equal(room, desk.link);
+    assert.equal(await who.field("partners.link.field").inputValue(), desk.link);
   }
   await look(ann, "empty");
 });

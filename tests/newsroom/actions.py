@@ -177,6 +177,7 @@ class Week:
             "verdict", "add", verdict.wording.id, "--rating", verdict.rating,
             "--rationale", f"{verdict.marker}.")
         verdict.is_public = True
+        verdict.is_expelled = self.model.is_valley_expelled
         check.theirs.append(verdict)
 
     @action(1, Check.standing)
@@ -210,11 +211,13 @@ class Week:
         check.is_closed = True
 
     @action(1, lambda check: is_public(check) and is_free(check) and len(check.joined) == 1)
-    def hide(self, check, _):
+    def hide(self, check, number):
         self.world.settle()
         wordings = check.public_wordings()
         if self.world.can_try:
-            self.world.server.run("hide", wordings[0].id, "--all")
+            # Hiding at either of Harbor's nodes reaches the other.
+            at = self.office if self.world.can_host and number % 2 else self.world.server
+            at.run("hide", wordings[0].id, "--all")
         else:
             for wording in wordings:
                 self.world.server.run("hide", wording.id)
@@ -273,3 +276,31 @@ class Week:
     def restart(self, number):
         world = self.world
         world.restart((world.office, world.server, world.valley)[number % 3])
+
+    @action(1)
+    def back_up(self, _):
+        if self.world.can_host:
+            self.world.back_up()
+
+    @action(1)
+    def restore(self, _):
+        """From the last backup, however old."""
+        if self.world.can_host:
+            if not self.world.backup:
+                self.world.back_up()
+            self.world.restore()
+
+    @action(1)
+    def expel(self, _):
+        """Valley is expelled from the alliance, or admitted again."""
+        world, model = self.world, self.model
+        if not world.can_host:
+            return
+        if model.is_valley_expelled:
+            world.admit_desk(world.partner, world.valley)
+        else:
+            world.keep("expelDesk", world.partner)
+        model.is_valley_expelled = not model.is_valley_expelled
+        for text in model.texts():
+            if isinstance(text, Verdict) and text.desk == "valley":
+                text.is_expelled = model.is_valley_expelled

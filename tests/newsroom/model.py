@@ -31,6 +31,10 @@ class Verdict(Text):
         self.rating = rating
         self.wording = wording
         self.word = word or RATINGS[rating]
+        self.is_expelled = False  # Its desk is.
+
+    def may_reach_readers(self):
+        return super().may_reach_readers() and not self.is_expelled
 
 
 class Check:
@@ -79,7 +83,7 @@ class Check:
     def counting(self):
         return [verdict for check in self.joined
                 for verdict in check.standing()[-1:] + check.theirs
-                if isinstance(verdict, Verdict)]
+                if isinstance(verdict, Verdict) and not verdict.is_expelled]
 
     def is_headline(self, words):
         verdicts = self.counting()
@@ -103,6 +107,7 @@ class Model:
     def __init__(self):
         self.checks = []
         self.count = 0
+        self.is_valley_expelled = False
         self.words = {}  # Harbor's own, by rating.
 
     def marker(self):

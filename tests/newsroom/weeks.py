@@ -26,6 +26,8 @@ RARE = [
     [("add", 65), ("approve", 554), ("reword", 544), ("erase", 463)],
     [("add", 1), ("approve", 2), ("reword", 2), ("reword", 2), ("judge", 9), ("approve", 2)],
     [("add", 1), ("approve", 2), ("reword", 2), ("source", 1), ("reword", 1)],
+    [("add", 1), ("approve", 2), ("back_up", 0), ("add", 9), ("approve", 3), ("hide", 0),
+     ("partner_judges", 14), ("expel", 0), ("add", 2), ("restore", 0)],
 ]
 
 

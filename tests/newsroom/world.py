@@ -1,9 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Three nodes: Harbor's office and its server, and the partner Valley."""
+"""Three nodes: Harbor's office and its server, and the partner Valley.
+
+The office trusts Valley. The server counts it through an alliance, whose keeper
+works at Valley's node. 48cc4dc has no alliances; its server trusts Valley."""
 
 import json
 import os
 import pathlib
+import shutil
+import socket
 import subprocess
 import sys
 import time
@@ -27,17 +32,41 @@ def expect(condition, kind, *details):
         raise Fault(kind, *details)
 
 
+def free_port():
+    with socket.socket() as probe:
+        probe.bind(("127.0.0.1", 0))
+        return probe.getsockname()[1]
+
+
+def start_script(name):
+    return subprocess.Popen(
+        ["node", name], cwd=os.path.dirname(__file__) or ".",
+        stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+
+
+def tell(script, *line):
+    print(json.dumps(line), file=script.stdin, flush=True)
+    return json.loads(script.stdout.readline())
+
+
+def url_of(ledger):
+    return f"http://{ledger.node.ready()['http'][0]}/"
+
+
 class World:
     def __init__(self, folder):
         self.folder = pathlib.Path(folder)
         self.config = self.folder / "server.conf"
         self.nodes = []
         self.client = None
+        self.keeper = None
+        self.backup = None
         self.clock = Clock(folder)
         self.ahead_s = 0
         self.office, self.server, self.valley = (
             Ledger(folder, name) for name in ("office", "server", "valley"))
         self.can_try = "--dry-run" in self.office.run("help", "publish")
+        self.can_host = self.office.attempt("help", "alliance").returncode == 0
         self.editor = None
         self.editor_count = 0
         self.last_written = None  # The id that the editor was given last.
@@ -48,23 +77,67 @@ class World:
         self.team = office.run("team", "found", "--name", "Harbor",
                                "--signoffs", "1")
         self.partner = new.new_team(self.valley.path, "Valley")
-        for ledger in office, self.server, self.valley:
-            new.trust(ledger.path, *{self.team, self.partner})
+        for ledger in office, self.valley:
+            new.trust(ledger.path, self.team, self.partner)
+        if not self.can_host:
+            new.trust(self.server.path, self.team, self.partner)
         self.admit("ben", "checker")
         self.hire_editor()
-        self.config.write_text(
-            f"[http]\nlisten = 127.0.0.1:0\nwrite = {self.team}\n"
-            "requests-per-second = 10000\n", encoding="utf-8")
+        self.configure(f"write = {self.team}")
         for ledger in office, self.server, self.valley:
             self.start(ledger)
         office.by("harbor", "desk", "add")
         office.by("harbor", "desk", "add", self.server.node.id)
         self.settle()
+        if self.can_host:
+            self.form_alliance()
+
+    def configure(self, more=""):
+        """The server has all of Valley's records, whether it counts them or not."""
+        at = f"127.0.0.1:{free_port()}"
+        self.config.write_text(
+            f"[records]\nfollow = {self.partner}\n[http]\nlisten = {at}\n"
+            f"url = http://{at}/\nrequests-per-second = 10000\n{more}\n",
+            encoding="utf-8")
+
+    def form_alliance(self):
+        self.keeper = start_script("keeper.mjs")
+        keeper = tell(self.keeper, url_of(self.valley), self.valley.run("desk", "code"))
+        new.trust(self.office.path, keeper)
+        self.keep("nameAlliance", "Coast")
+        self.server.run("alliance", "join", f"{url_of(self.valley)}desks/{keeper}/",
+                        "--allow-private")
+        self.admit_desk(self.team, self.server)
+        self.admit_desk(self.partner, self.valley)
+
+    def keep(self, name, argument):
+        tell(self.keeper, url_of(self.valley), name, argument)
+
+    def admit_desk(self, team, ledger):
+        self.keep("admitDesks", [{"id": team, "node": ledger.node.id}])
+        self.settle()
+
+    def back_up(self):
+        self.backup = self.folder / f"backup-of-{pathlib.Path(self.server.path).name}"
+        self.server.run("backup", "--all", str(self.backup))
+
+    def restore(self):
+        """The server's disk is gone. The others return what the backup lacks."""
+        self.settle()
+        server = self.server
+        server.node.kill()
+        os.remove(server.node.ready_file)
+        shutil.rmtree(server.path)
+        server.run("restore", str(self.backup))
+        self.start(server)
+        self.settle()
+        until(lambda: server.attempt("check", "--complete").returncode == 0,
+              "the server has all files")
 
     def close(self):
-        if self.client:
-            self.client.kill()
-            self.client.communicate()
+        for script in filter(None, (self.client, self.keeper)):
+            script.kill()
+            script.communicate()
         for node in self.nodes:
             node.kill()
 
@@ -73,7 +146,7 @@ class World:
             ledger.node = new.Node(ledger.path, "--allow=open", "--config",
                                    str(self.config), env=self.clock.env)
         else:
-            ledger.node = new.Node(ledger.path, "--allow=open")
+            ledger.node = new.Node(ledger.path, "--allow=open", "--http=127.0.0.1:0")
         self.nodes.append(ledger.node)
         ledger.node.ready()
         for other in self.office, self.server, self.valley:
@@ -130,7 +203,10 @@ class World:
                 bodies.append(valley[id]["state"]["body"])
             if "missing" in bodies and "held" in bodies:
                 return False
-        return True
+        return not self.can_host or self.hidden(self.office) == self.hidden(self.server)
+
+    def hidden(self, ledger):
+        return {each["id"] for each in self.json(ledger, "room", "list")["hidden"]}
 
     def settle(self):
         """Waits until all have all records, and the words that they may have."""
@@ -151,7 +227,7 @@ class World:
         return folder
 
     def get(self, path):
-        url = f"http://{self.server.node.ready()['http'][0]}/{path}"
+        url = url_of(self.server) + path
         opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
         try:
             with opener.open(url, timeout=new.PATIENCE_S) as answer:
@@ -163,16 +239,12 @@ class World:
     def in_browser(self, name, *arguments):
         """Calls the desk's client as Dee, an editor who works at the server."""
         if not self.client:
-            self.client = subprocess.Popen(
-                ["node", "client.mjs"], cwd=os.path.dirname(__file__) or ".",
-                stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+            self.client = start_script("client.mjs")
             key = json.loads(self.client.stdout.readline())
             self.grant = self.office.by("harbor", "team", "member", key, "--name",
                                         "Dee", "--role", "editor")
         self.settle()
-        url = f"http://{self.server.node.ready()['http'][0]}/desk/api/"
-        print(json.dumps([url, self.grant, name, arguments]),
-              file=self.client.stdin, flush=True)
-        answer = json.loads(self.client.stdout.readline())
+        answer = tell(self.client, url_of(self.server) + "desk/api/", self.grant,
+                      name, arguments)
         self.settle()
         return answer

@@ -22,7 +22,7 @@ export const linkOf = ({ id, address }) => address && `${address}desks/${id}/`;
 export const deskHead = (desk, ...facts) =>
     h(
         "div",
-        "",
+        "desk-head",
         h("h3", "", said(nameOf(desk))),
         byline(
             desk.address && said(hostOf(desk.address)),

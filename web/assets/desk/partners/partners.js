@@ -7,6 +7,7 @@ import { acts, columns, h, list } from "../page/dom.js";
 import { reachOf } from "../page/place.js";
 import { refresh, watch } from "../page/stage.js";
 import { say, section, t, when } from "../page/words.js";
+import { node } from "../session.js";
 import { ownRoom } from "../show/share.js";
 import { admitDesks, allianceSection, nameAlliance } from "./alliance.js";
 import {
@@ -89,11 +90,14 @@ function draw(session, { requests, partners, alliances }) {
 }
 
 /** @param {Session} session */
-function ownLink({ overview }) {
-    const link = ownRoom(overview).href;
+async function ownLink({ overview }) {
+    const { address } = await node.hello();
+    const link = address
+        ? address + overview.room_folder
+        : ownRoom(overview).href;
     return section(
         "partners.link",
-        reachOf(link) === "computer"
+        !address && reachOf(link) === "computer"
             ? say("partners.link.local")
             : copyBox("partners.link.field", link, 3),
     );
@@ -112,7 +116,7 @@ export async function partnersScreen(session) {
                 live.part((network) => draw(session, network)),
             ],
             [
-                ownLink(session),
+                await ownLink(session),
                 live.part(
                     ({ roster }) =>
                         isEditor &&
