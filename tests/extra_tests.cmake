@@ -24,6 +24,7 @@ set(ASSAY_EXTRA_TESTS
   browser_addresses
   browser_desk_edits
   browser_desk_full
+  browser_desk_moving
   browser_guide
   browser_pages
   browser_private
@@ -44,6 +45,7 @@ set(ASSAY_EXTRA_TESTS
   desk_effects
   desk_guards
   desk_hostile
+  desk_moving
   newsroom
   desk_work
   environment

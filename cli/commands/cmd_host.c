@@ -7,6 +7,7 @@
 #include "../terminal/term.h"
 #include "formats/text/display.h"
 #include "store/chain/chain.h"
+#include "store/desk/move.h"
 #include "store/teams/invitation.h"
 #include "web/room/desk_room.h"
 
@@ -203,6 +204,9 @@ static enum cli_exit remove_desk(struct cli_context *context,
     }
     enum assay_err err = store_hosting_remove(batch, team);
 
+    if (err == ASSAY_OK) {
+        err = store_move_remove(batch, team);
+    }
     if (err == ASSAY_OK && store_hosted_has(store_batch_view(batch), team)) {
         cli_report("the node's configuration names this desk. Take it out of "
                    "write in [http] first, and reload.");

@@ -86,6 +86,7 @@
     X(room_confirm, ROOM, false) \
     X(room_reports, ROOM, false) \
     X(host_invite, HOST, false) \
+    X(host_adopt, HOST, false) \
     X(host_list, HOST, false) \
     X(host_close, HOST, false) \
     X(host_open, HOST, false) \

@@ -157,6 +157,7 @@ static void on_opened(void *context, struct assay_session_config *config)
     config->follows = links->follows;
     config->blobs = &link->blobs;
     config->holds_back = true;
+    config->knows_desks = true;
     config->blob_rate = links->given->config->captures_rate;
     set_state(link, NODE_LINK_GREETING);
 }
@@ -343,6 +344,7 @@ static void on_hello(struct own_link *link, const struct assay_hello *hello)
      * feature 3." */
     link->shown.pages.audience = (struct store_audience){
         .has_node = hello->holds_back, .node = link->shown.address.node};
+    link->shown.knows_desks = hello->holds_back && hello->knows_desks;
     node_link_log(&link->shown, NODE_LOG_INFO, "peer-open", NULL);
     set_state(link, NODE_LINK_OPEN);
 }

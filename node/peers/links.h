@@ -62,7 +62,7 @@ enum node_purpose {
 };
 
 /* A connection, and what is known of the other side. links.c writes all but the
- * last three fields, which belong to other files. */
+ * last four fields, which belong to other files. */
 struct node_link {
     struct node_peer *peer; /* NULL while dialling, and when it is closed. */
     uint32_t number;        /* No other link has it. */
@@ -72,6 +72,7 @@ struct node_link {
     const struct assay_key *node; /* In address; NULL: not known yet. */
     bool is_in_step; /* Nothing differed when frontiers were last compared. */
     bool shares_no_team;            /* Then no team was followed by both. */
+    bool knows_desks;               /* Its hello has feature 4. */
     struct store_shown_pages pages; /* Its audience is for records, too. */
     char agent[ASSAY_HELLO_AGENT_MAX + 1];
     enum store_peer_reason reason; /* Why it is over, and in words. */
@@ -81,6 +82,7 @@ struct node_link {
     uint64_t sync_ms; /* waits.c: until when a sync needs the link. UINT64_MAX
                          while somebody waits for one; 0: none does. */
     void *data;       /* records.c. */
+    bool shares_desk; /* desks.c. */
 };
 
 struct node_link_event {

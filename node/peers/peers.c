@@ -29,6 +29,7 @@ static void on_changed(const struct node_peers *peers, struct node_link *link,
         } else {
             node_neighbours_open(peers->neighbours, link);
             node_captures_peer_open(peers->captures);
+            node_desks_note(peers->desks, link);
         }
         break;
     case NODE_LINK_NEIGHBOUR:
@@ -36,6 +37,7 @@ static void on_changed(const struct node_peers *peers, struct node_link *link,
         break;
     case NODE_LINK_OVER:
         node_records_part(peers->records, link);
+        node_desks_note(peers->desks, link);
         node_captures_peer_gone(peers->captures, link->number);
         node_neighbours_over(peers->neighbours, link, before);
         if (link->node != NULL) {
@@ -49,6 +51,11 @@ static void on_changed(const struct node_peers *peers, struct node_link *link,
 static void on_said(const struct node_peers *peers, struct node_link *link,
                     const struct assay_session_event *said)
 {
+    if (said->type == ASSAY_SESSION_PASS &&
+        said->message_type == ASSAY_MSG_DESK) {
+        node_desks_message(peers->desks, link, said->message);
+        return;
+    }
     if (said->type == ASSAY_SESSION_PASS &&
         said->message_type > ASSAY_MSG_PRUNE) {
         node_neighbours_message(peers->neighbours, link, said->message);
@@ -101,11 +108,13 @@ static void on_timer(uv_timer_t *timer)
 static void work(struct node_peers *peers)
 {
     uint64_t due_ms = node_captures_work(peers->captures);
-    bool are_captures_idle = node_captures_are_idle(peers->captures);
+    const uint64_t desks_ms = node_desks_work(peers->desks);
+    const bool is_idle = node_captures_are_idle(peers->captures) &&
+                         node_desks_are_idle(peers->desks);
     const uint64_t others_ms[] = {
-        node_neighbours_work(peers->neighbours),
+        desks_ms, node_neighbours_work(peers->neighbours),
         node_records_work(peers->records), node_states_work(peers->states),
-        node_waits_work(peers->waits, are_captures_idle)};
+        node_waits_work(peers->waits, is_idle)};
 
     for (size_t i = 0; i < sizeof(others_ms) / sizeof(others_ms[0]); i++) {
         due_ms = others_ms[i] < due_ms ? others_ms[i] : due_ms;
@@ -118,7 +127,7 @@ static void work(struct node_peers *peers)
                                        node_clock_until_ms(due_ms), 0) == 0);
         }
     }
-    if (peers->with.idle != NULL && !peers->is_stopping && are_captures_idle &&
+    if (peers->with.idle != NULL && !peers->is_stopping && is_idle &&
         node_links_after(peers->links, NULL) == NULL) {
         peers->with.idle(peers->with.context);
     }
@@ -145,6 +154,7 @@ static void before_sleep(uv_prepare_t *prepare)
     } while (node_links_have_work(peers->links));
     if (peers->done != NULL && node_links_after(peers->links, NULL) == NULL &&
         node_records_have_stopped(peers->records) &&
+        node_desks_have_stopped(peers->desks) &&
         node_captures_have_stopped(peers->captures)) {
         void (*done)(void *context) = peers->done;
 
@@ -173,7 +183,12 @@ static enum assay_err open_all(struct node_peers *peers)
         err = node_states_new(given, peers->links, peers->neighbours,
                               &peers->states);
     }
-    return err == ASSAY_OK ? node_captured_new(peers) : err;
+    if (err == ASSAY_OK) {
+        err = node_captured_new(peers);
+    }
+    return err == ASSAY_OK ? node_desks_new(given, peers->links,
+                                            peers->captures, &peers->desks)
+                           : err;
 }
 
 enum assay_err node_peers_new(const struct node_peers_config *config,
@@ -275,6 +290,7 @@ void node_peers_stop(struct node_peers *peers, void (*done)(void *context))
     node_neighbours_stop(peers->neighbours);
     node_waits_stop(peers->waits);
     node_links_stop(peers->links);
+    node_desks_stop(peers->desks);
     node_captures_stop(peers->captures);
     node_records_stop(peers->records);
 }
@@ -293,6 +309,7 @@ static void on_closed(uv_handle_t *handle)
 void node_peers_free(struct node_peers *peers)
 {
     if (peers != NULL) {
+        node_desks_free(peers->desks);
         node_captures_free(peers->captures);
         node_states_free(peers->states);
         node_waits_free(peers->waits);

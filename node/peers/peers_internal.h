@@ -7,6 +7,7 @@
 #define ASSAY_NODE_PEERS_PEERS_INTERNAL_H
 
 #include "../captures/captures.h"
+#include "desks.h"
 #include "neighbours.h"
 #include "peers.h"
 #include "records.h"
@@ -24,6 +25,7 @@ struct node_peers {
     struct node_waits *waits;
     struct node_states *states;
     struct node_captures *captures;
+    struct node_desks *desks;
     bool is_stopping;
     void (*done)(void *context);
     char text[NODE_PLACE_TEXT_MAX]; /* Both are lent by node_peers_at. */

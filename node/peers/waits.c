@@ -287,7 +287,7 @@ static uint64_t serving_until_ms(const struct node_link *link, uint64_t now_ms)
                : 0;
 }
 
-uint64_t node_waits_work(struct node_waits *waits, bool are_captures_idle)
+uint64_t node_waits_work(struct node_waits *waits, bool is_idle)
 {
     uint64_t now_ms = node_clock_ms();
     uint64_t due_ms = UINT64_MAX;
@@ -313,7 +313,7 @@ uint64_t node_waits_work(struct node_waits *waits, bool are_captures_idle)
         uint64_t until_ms = serving_until_ms(link, now_ms);
         if (until_ms != 0) {
             due_ms = until_ms < due_ms ? until_ms : due_ms;
-        } else if (are_captures_idle && !is_fetching(link, now_ms)) {
+        } else if (is_idle && !is_fetching(link, now_ms)) {
             node_link_close(link, ASSAY_CLOSE_DONE, "in step");
         } else if (now_ms < link->sync_ms && link->sync_ms < due_ms) {
             due_ms = link->sync_ms;

@@ -72,7 +72,7 @@ bool node_waits_take(struct node_waits *waits,
 /* Ends waits that took too long, and closes connections that no sync needs any
  * more. While captured bytes are fetched, they stay. Tells when more will be
  * due; UINT64_MAX: never. */
-uint64_t node_waits_work(struct node_waits *waits, bool are_captures_idle);
+uint64_t node_waits_work(struct node_waits *waits, bool is_idle);
 
 /* Ends all waits: the node is stopping. */
 void node_waits_stop(struct node_waits *waits);

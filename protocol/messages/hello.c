@@ -8,7 +8,12 @@
 #define PING_FIELDS 1
 #define CLOSE_FIELDS 2
 
-enum feature { FEATURE_AGENT = 1, FEATURE_BLOBS = 2, FEATURE_HOLDS = 3 };
+enum feature {
+    FEATURE_AGENT = 1,
+    FEATURE_BLOBS = 2,
+    FEATURE_HOLDS = 3,
+    FEATURE_DESKS = 4
+};
 
 const char *assay_close_name(uint64_t code)
 {
@@ -87,6 +92,9 @@ static void read_features(struct assay_cbor_reader *reader,
         } else if (key == FEATURE_HOLDS &&
                    assay_cbor_peek(reader) == ASSAY_CBOR_BOOL) {
             hello->holds_back = assay_cbor_read_bool(reader);
+        } else if (key == FEATURE_DESKS &&
+                   assay_cbor_peek(reader) == ASSAY_CBOR_BOOL) {
+            hello->knows_desks = assay_cbor_read_bool(reader);
         } else {
             (void)assay_cbor_skip(reader);
         }
@@ -153,7 +161,8 @@ void assay_hello_write(struct assay_cbor_writer *writer,
     assay_cbor_write_uint(writer, hello->log_count);
     assay_cbor_write_map(writer, (hello->agent.len > 0 ? 1U : 0U) +
                                      (hello->serves_blobs ? 1U : 0U) +
-                                     (hello->holds_back ? 1U : 0U));
+                                     (hello->holds_back ? 1U : 0U) +
+                                     (hello->knows_desks ? 1U : 0U));
     if (hello->agent.len > 0) {
         assay_cbor_write_uint(writer, FEATURE_AGENT);
         assay_cbor_write_text(writer, hello->agent);
@@ -164,6 +173,10 @@ void assay_hello_write(struct assay_cbor_writer *writer,
     }
     if (hello->holds_back) {
         assay_cbor_write_uint(writer, FEATURE_HOLDS);
+        assay_cbor_write_bool(writer, true);
+    }
+    if (hello->knows_desks) {
+        assay_cbor_write_uint(writer, FEATURE_DESKS);
         assay_cbor_write_bool(writer, true);
     }
 }

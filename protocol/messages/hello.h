@@ -56,7 +56,8 @@ struct assay_hello {
     uint64_t log_count;
     struct assay_bytes agent; /* Feature 1: one line; none if not told. */
     bool serves_blobs;        /* Feature 2. */
-    bool holds_back; /* Feature 3: it keeps waiting words in their desk. */
+    bool holds_back;  /* Feature 3: it keeps waiting words in their desk. */
+    bool knows_desks; /* Feature 4: it takes the message desk. */
 };
 
 struct assay_close {

@@ -48,7 +48,8 @@ enum assay_message_type {
     ASSAY_MSG_SHUFFLE_REPLY = 42,
     ASSAY_MSG_BLOB_WANT = 44,
     ASSAY_MSG_BLOB = 46,
-    ASSAY_MSG_BLOB_LACK = 48
+    ASSAY_MSG_BLOB_LACK = 48,
+    ASSAY_MSG_DESK = 49
 };
 
 /* A message whose type is read; the fields are the codec's of that type. */

@@ -49,6 +49,7 @@ static void set_up(struct assay_session *session,
                               config->now_ms);
     session->blobs = config->blobs;
     session->holds_back = config->holds_back;
+    session->knows_desks = config->knows_desks;
     assay_session_bucket_init(&session->blob_bucket, config->blob_rate,
                               ASSAY_BLOB_BURST, config->now_ms);
     assay_session_bucket_init(&session->job_bucket, ASSAY_SYNC_JOB_RATE,
@@ -247,7 +248,11 @@ static void on_message(struct session_call *call, struct assay_message *message,
         assay_session_on_blob_lack(call, message);
         break;
     default:
-        on_unknown(call, message);
+        if (message->type == ASSAY_MSG_DESK && call->session->knows_desks) {
+            pass_on(call, message->type, whole);
+        } else {
+            on_unknown(call, message);
+        }
         break;
     }
 }

@@ -62,6 +62,7 @@ struct assay_session_config {
     const struct assay_blob_view *blobs; /* Borrowed; NULL serves none. */
     uint64_t blob_rate; /* Bytes of captures to this peer a second. */
     bool holds_back;    /* Its views keep waiting words in their desk. */
+    bool knows_desks;   /* Messages about desks are passed on, too. */
 };
 
 /* Why a record came. It decides what may be taken in: what a record that was

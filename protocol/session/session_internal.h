@@ -165,6 +165,7 @@ struct assay_session {
     bool is_opening_known;
     bool peer_serves_blobs;
     bool holds_back;
+    bool knows_desks;
     bool is_pong_due;
     bool is_ping_due;
     bool is_ping_out;

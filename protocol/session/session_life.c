@@ -196,6 +196,7 @@ struct assay_bytes assay_session_say_hello(struct session_call *call,
                                        session->agent_len};
     hello.serves_blobs = session->blobs != NULL;
     hello.holds_back = session->holds_back;
+    hello.knows_desks = session->knows_desks;
     session->is_hello_said = true;
 
     assay_cbor_writer_init(&writer, buffer, ASSAY_MESSAGE_MAX);

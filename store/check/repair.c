@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "../desk/imports.h"
+#include "../desk/move.h"
 #include "../entry.h"
 #include "../erased.h"
 #include "../local.h"
@@ -119,6 +120,8 @@ static bool is_note(enum store_local_tag tag, struct assay_bytes key,
     case STORE_LOCAL_UNDONE:
     case STORE_LOCAL_HEARD:
         return value.len >= time_len;
+    case STORE_LOCAL_MOVE:
+        return key.len == ASSAY_ID_SIZE && store_move_is_entry(value);
     case STORE_LOCAL_WIPED:
         return key.len == 0;
     case STORE_LOCAL_WANTED:

@@ -76,6 +76,23 @@ static enum assay_err gather_own(struct store_ledger *ledger,
     return err == ASSAY_OK ? gather_hosted(view, list) : err;
 }
 
+/* Peers that know only this node still get the records of a desk that has moved
+ * away. */
+static enum assay_err gather_moved(struct store_view *view,
+                                   struct store_team_list *list)
+{
+    struct store_hosting hosting = {.is_guest = false};
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK) {
+        err = store_hosting_next(view, &hosting);
+        if (err == ASSAY_OK && hosting.state == STORE_HOSTING_MOVED) {
+            err = store_team_list_add(list, &hosting.team);
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
 static enum assay_err gather_trusted(struct store_view *view,
                                      struct store_team_list *list)
 {
@@ -214,6 +231,9 @@ enum assay_err store_followed_teams(struct store_ledger *ledger,
         if (list.count == count) {
             break; /* Nobody new, so nobody who vouches anew. */
         }
+    }
+    if (err == ASSAY_OK) {
+        err = gather_moved(view, &list);
     }
     if (err == ASSAY_OK) {
         err = gather_lost(view, &list);

@@ -24,8 +24,9 @@ struct store_hosting {
     struct assay_id team;
     enum store_hosting_state state;
     bool is_guest; /* The room at the root is not this desk's. */
-    /* Arriving: the node that it comes from, and that node's room at the root.
-     * Moved: the node that has it now, and the desk's room there. */
+    /* Arriving, and open after that: the node that it comes from, and that
+     * node's room at the root. Moved: the node that has it now, and the desk's
+     * room there. */
     struct assay_key node;
     struct assay_bytes address; /* The view lends it. */
     bool ends_with_trust;       /* By store_hosted_add. Writing ignores it. */

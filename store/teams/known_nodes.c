@@ -125,17 +125,28 @@ static enum assay_err add_tie(void *context, const struct store_tie *tie)
 static enum assay_err add_own(const struct search *search,
                               const struct assay_id *team)
 {
-    const bool allows_private = is_private(search->view, team);
-    struct store_hosting hosting;
-    enum assay_err err = ASSAY_OK;
+    return add_desk_nodes(search, team, true, is_private(search->view, team));
+}
 
-    if (store_hosting_find(search->view, team, &hosting) == ASSAY_OK &&
-        hosting.state == STORE_HOSTING_ARRIVING) {
-        err =
-            add(search->nodes, &hosting.node, hosting.address, allows_private);
+/* The two nodes of a move stay in touch after it, for the peers that know only
+ * the old one. The new one dials. */
+static enum assay_err add_moves(const struct search *search)
+{
+    struct store_hosting hosting = {.is_guest = false};
+    enum assay_err err;
+
+    while ((err = store_hosting_next(search->view, &hosting)) == ASSAY_OK) {
+        if (hosting.address.len > 0) {
+            err = add(search->nodes, &hosting.node,
+                      hosting.state == STORE_HOSTING_MOVED ? ASSAY_BYTES_NONE
+                                                           : hosting.address,
+                      is_private(search->view, &hosting.team));
+        }
+        if (err != ASSAY_OK) {
+            return err;
+        }
     }
-    return err == ASSAY_OK ? add_desk_nodes(search, team, true, allows_private)
-                           : err;
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
 enum assay_err store_known_nodes_add(struct store_view *view,
@@ -154,6 +165,9 @@ enum assay_err store_known_nodes_find(struct store_ledger *ledger,
     struct store_teams own = {NULL, 0};
     enum assay_err err = store_own_teams(ledger, view, &own);
 
+    if (err == ASSAY_OK) {
+        err = add_moves(&search);
+    }
     for (size_t i = 0; err == ASSAY_OK && i < own.count; i++) {
         err = add_own(&search, &own.ids[i]);
     }

@@ -64,10 +64,10 @@ export async function until(what, ask) {
 }
 
 /** Makes a ledger. Its run("claim", "add", ...) returns what assay prints. */
-export function makeLedger(name) {
+export function makeLedger(name, program = assay) {
   const folder = join(scratch, name);
   const run = (...words) =>
-    execFileSync(assay, ["--ledger", folder, ...words], {
+    execFileSync(program, ["--ledger", folder, ...words], {
       cwd: scratch,
       encoding: "utf8",
       stdio: ["ignore", "pipe", "pipe"],
@@ -86,9 +86,11 @@ export async function serve(answer) {
 /**
  * Starts a node that serves the ledger's room. `config` follows the listen
  * line of [http] and may open other sections; `args` go to assayd. Give an
- * earlier node's `port` to restart it. Returns url, port, peer and stop().
+ * earlier node's `port` to restart it. Returns url, port, peer, stop()
+ * and kill().
  */
-export async function startNode(ledger, { config = "", args = [], port } = {}) {
+export async function startNode(ledger, options = {}) {
+  const { config = "", args = [], port, program = assayd } = options;
   const listen = `127.0.0.1:${port ?? 0}`;
   const configFile = `${ledger.folder}.conf`;
   const readyFile = `${ledger.folder}.ready`;
@@ -98,7 +100,7 @@ export async function startNode(ledger, { config = "", args = [], port } = {}) {
     ...["--config", configFile, "--ledger", ledger.folder, "--log", "warn"],
     ...["--listen", "127.0.0.1:0", "--ready-file", readyFile, ...args],
   ];
-  const child = spawn(assayd, words, { stdio: ["ignore", 1, 2] });
+  const child = spawn(program, words, { stdio: ["ignore", 1, 2] });
   const ended = once(child, "exit").finally(() => running.delete(child));
   running.add(child);
   const ready = await until("the node", () => {
@@ -115,6 +117,10 @@ export async function startNode(ledger, { config = "", args = [], port } = {}) {
     async stop() {
       child.kill("SIGTERM");
       assert.deepEqual(await ended, [0, null], "assayd did not end cleanly.");
+    },
+    async kill() {
+      child.kill("SIGKILL");
+      await ended;
     },
   };
 }

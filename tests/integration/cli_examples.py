@@ -154,6 +154,8 @@ def every_example_runs(folder, start):
             line += " --port 0 --no-browser"
         if command == "imports show":
             line = line.replace(ids["record1"], "$id")
+        if command == "host adopt":  # A home has no public address.
+            line += " 2>&1 | grep 'no public address'"
         if command == "follow":
             line = first_line(line)
         if command in NEEDS_NODE:

@@ -36,3 +36,5 @@ assay_released_test(NAME release_browser_profile LABELS slow TIMEOUT 600
 assay_released_test(NAME release_import_marks
   COMMAND "${ASSAY_PYTHON3}" import_marks.py)
 assay_released_test(NAME release_checks COMMAND "${ASSAY_PYTHON3}" checks.py)
+assay_released_test(NAME release_moving LABELS slow TIMEOUT 600
+  COMMAND env ASSAY_ONLY=peers sh ../browser/run.sh ../desk/moving.js)

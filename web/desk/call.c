@@ -15,6 +15,8 @@ static const struct {
     [WEB_UNKNOWN] = {404, "not-found"},
     [WEB_OFF] = {403, "off"},
     [WEB_CLOSED] = {403, "closed"},
+    [WEB_MOVED] = {410, "moved"},
+    [WEB_ARRIVING] = {403, "arriving"},
     [WEB_BAD_CODE] = {403, "bad-code"},
     [WEB_SUBFOLDER] = {403, "subfolder"},
     [WEB_BAD_INVITATION] = {403, "bad-invitation"},

@@ -33,6 +33,8 @@ enum web_refusal {
     WEB_UNKNOWN,
     WEB_OFF,
     WEB_CLOSED,
+    WEB_MOVED,
+    WEB_ARRIVING,
     WEB_BAD_CODE,
     WEB_SUBFOLDER,
     WEB_BAD_INVITATION,

@@ -6,6 +6,7 @@
 #include "check_view.h"
 #include "entries.h"
 #include "invitations.h"
+#include "move.h"
 #include "network.h"
 #include "news.h"
 #include "overview.h"
@@ -52,6 +53,7 @@ static const struct route {
     {"login", web_desk_login, OPEN},
     {"markup", web_desk_markup, 0},
     {"matches", web_desk_matches, 0},
+    {"move", web_desk_move, WRITES},
     {"network", web_desk_network, 0},
     {"news", web_desk_news, 0},
     {"notes", web_desk_notes, 0},
@@ -62,6 +64,7 @@ static const struct route {
     {"records", web_desk_records, 0},
     {"save", web_desk_save, CHANGES},
     {"similar", web_desk_similar, 0},
+    {"stop-move", web_desk_stop_move, WRITES},
     {"text", web_desk_text, 0},
     {"upload", web_desk_upload, RAW | CHANGES},
     {"version", web_desk_version, 0},
@@ -139,7 +142,11 @@ static enum assay_err run_in_batch(struct web_desk_call *call,
     if (err != ASSAY_OK) {
         return err;
     }
-    err = answer(call);
+    /* The desk may have moved while this call waited for its turn. */
+    err = web_move_check(call, &call->me.team);
+    if (err == ASSAY_OK) {
+        err = answer(call);
+    }
     if (err != ASSAY_OK || call->doc.has_failed) {
         store_batch_abort(call->batch);
         return err;

@@ -5,6 +5,7 @@
 #include "../room/reports.h"
 #include "entries.h"
 #include "invitations.h"
+#include "move.h"
 #include "protocol/rules/holding.h"
 #include "protocol/rules/names.h"
 #include "store/chain/answer.h"
@@ -261,7 +262,8 @@ enum assay_err web_desk_overview(struct web_desk_call *call)
                                         put_objections,
                                         put_reports,
                                         put_desk_requests,
-                                        web_invitations_put_requests};
+                                        web_invitations_put_requests,
+                                        web_move_put};
     enum assay_err err = web_entries_put_waiting(call, NULL);
 
     for (size_t i = 0; err == ASSAY_OK && i < sizeof(parts) / sizeof(parts[0]);

@@ -3,6 +3,7 @@
 
 #include "../json/team.h"
 #include "formats/url/split.h"
+#include "move.h"
 #include "protocol/key.h"
 #include "protocol/kinds/roster.h"
 #include "store/teams/access_entries.h"
@@ -83,6 +84,9 @@ enum assay_err web_session_enter(struct web_desk_call *call,
     struct store_log log;
     enum assay_err err = store_log_find(call->unmasked, grant, &log);
 
+    if (err == ASSAY_OK) {
+        err = web_move_check(call, &log.team);
+    }
     if (err == ASSAY_E_NOT_FOUND ||
         (err == ASSAY_OK && !store_hosted_has(call->view, &log.team))) {
         return web_desk_refuse(
@@ -161,7 +165,7 @@ enum assay_err web_desk_hello(struct web_desk_call *call)
         fmt_doc_add(&call->doc, teams,
                     web_team_brief(&call->doc, call->view, &team, "own"));
     }
-    return web_desk_walked(err);
+    return err == ASSAY_E_NOT_FOUND ? web_move_put_gone(call) : err;
 }
 
 enum assay_err web_desk_login(struct web_desk_call *call)

@@ -10,6 +10,7 @@
 #include "../room/desk_room.h"
 #include "../room/visit.h"
 #include "contacts.h"
+#include "moved.h"
 
 #include <stdio.h>
 
@@ -164,18 +165,31 @@ static enum assay_err answer_desk_room(const struct web_desk_room *desk_room,
     return ASSAY_OK;
 }
 
-void web_answer(const struct web_room *room, const struct web_request *request,
-                struct web_response *response)
+static enum assay_err answer_here(const struct web_room *room,
+                                  const struct web_request *request,
+                                  struct web_response *response)
 {
     struct web_request inside = *request;
     struct web_desk_room desk_room;
-    enum assay_err err =
+    const enum assay_err err =
         web_desk_room_find(&desk_room, room, request->path, &inside.path);
 
     if (err == ASSAY_OK) {
-        err = answer_desk_room(&desk_room, &inside, response);
-    } else if (err == ASSAY_E_NOT_FOUND) {
-        err = answer_in(room, request, response);
+        return answer_desk_room(&desk_room, &inside, response);
+    }
+    return err == ASSAY_E_NOT_FOUND ? answer_in(room, request, response) : err;
+}
+
+void web_answer(const struct web_room *room, const struct web_request *request,
+                struct web_response *response)
+{
+    enum assay_err err = ASSAY_E_NOT_FOUND;
+
+    if (room->desk != NULL && strcmp(request->method, "OPTIONS") != 0) {
+        err = web_moved_answer(room, request, response);
+    }
+    if (err == ASSAY_E_NOT_FOUND) {
+        err = answer_here(room, request, response);
     }
     if (err == ASSAY_OK) {
         err = assay_buffer_err(&response->body);

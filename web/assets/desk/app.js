@@ -14,6 +14,7 @@ import { partnersScreen } from "./partners/partners.js";
 import { peopleScreen } from "./people/people.js";
 import { settingsScreen } from "./people/settings.js";
 import { openDesk } from "./session.js";
+import { goneScreen } from "./start/moved.js";
 import { startScreen } from "./start/welcome.js";
 import { claimScreen } from "./work/claim.js";
 import { judgeScreen } from "./work/judge.js";
@@ -70,6 +71,9 @@ async function prepare({ name, id }) {
     const desk = await openDesk();
     opened = desk && { desk, overview: await desk.overview() };
   } catch (/** @type {any} */ error) {
+    if (error.code === "moved") {
+      return { name, screen: await goneScreen(error.room) };
+    }
     if (error.code !== "revoked") throw error;
   }
   if (!opened) return { name, screen: await startScreen(name) };
@@ -120,7 +124,7 @@ async function poll() {
     if (!document.hidden) await catchUp();
   } catch (/** @type {any} */ error) {
     seen.version = -1;
-    if (error.code === "revoked") await route();
+    if (["revoked", "moved"].includes(error.code)) await route();
     else showTrouble(error);
   }
   setTimeout(poll, POLL_MS);

@@ -10,6 +10,7 @@ import { need } from "./error.js";
 import { say } from "./holding.js";
 import { answerTo, askToJoin, grantsOf } from "./joining.js";
 import { entryOf, readGrant } from "./member.js";
+import { moveTo, stopMove } from "./moving.js";
 import { networking } from "./network.js";
 import { approve, judge, publish } from "./publishing.js";
 import { place } from "./quotes.js";
@@ -103,6 +104,8 @@ const managing = (member) => ({
       node === undefined ? await member.call("hello") : { node, address };
     return say(member, drafts.node(member.me.team, it.node, it.address));
   },
+  moveTo: moveTo.bind(null, member),
+  stopMove: stopMove.bind(null, member),
   /** @param {{role: string}} terms */
   invite: ({ role }) => member.call("invite", { role }),
   readRequest: views.readRequest.bind(null, member),

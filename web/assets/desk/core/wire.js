@@ -19,12 +19,13 @@ const CODES = { 403: "forbidden", 404: "off", 413: "too-long", 429: "busy" };
 /** @param {Response} response */
 async function refusalOf(response) {
   const problem = await response.json().catch(() => null);
-  return new DeskError(
+  const error = new DeskError(
     String(problem?.code ?? CODES[response.status] ?? "offline"),
     String(problem?.detail ?? `The node answered ${response.status}.`)
       .replace(/^assay: /gm, "")
       .trim(),
   );
+  return Object.assign(error, problem?.room && { room: String(problem.room) });
 }
 
 export class Wire {

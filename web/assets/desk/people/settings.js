@@ -15,6 +15,7 @@ import { badge, ownWord } from "../show/finding.js";
 import { roomAddress } from "../show/share.js";
 import { deletionNotice } from "./key-risks.js";
 import { keyCard } from "./keyforms.js";
+import { moveSection } from "./moving.js";
 import { askKeeper, exportRoot } from "./root.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -127,6 +128,7 @@ function deskSettings(session) {
       acts(button("own-words", () => editWords(session))),
     ),
     section("nodes", servers(session)),
+    moveSection(session),
   ];
 }
 

@@ -10,11 +10,13 @@ import { node } from "../session.js";
 import { createScreen } from "./create.js";
 import { deviceScreen, joinScreen, waitingScreen } from "./join.js";
 import { lostLaptopScreen } from "./lost-laptop.js";
+import { goneList, movedScreen } from "./moved.js";
 
 /** @type {Record<string, () => unknown>} */
 const SCREENS = {
   join: joinScreen,
   device: deviceScreen,
+  moved: movedScreen,
   recover: lostLaptopScreen,
   create: createScreen,
 };
@@ -30,9 +32,12 @@ export async function startScreen(route) {
   const identity = await kept("identity");
   if (identity?.ticket) return waitingScreen(identity);
   if (Object.hasOwn(SCREENS, route)) return SCREENS[route]();
-  const { teams, may_found } = await node.hello();
-  if (teams.length === 0) return createScreen();
+  const { teams, may_found, moved } = await node.hello();
+  const gone = goneList(moved);
+  if (teams.length === 0) {
+    return gone && !may_found ? sheet("welcome", {}, gone) : createScreen();
+  }
   const ways = Object.keys(SCREENS).filter((n) => may_found || n !== "create");
   const key = identity?.grant ? "ended" : "welcome";
-  return sheet(key, {}, list("claims ways", ways.map(way)));
+  return sheet(key, {}, list("claims ways", ways.map(way)), gone);
 }

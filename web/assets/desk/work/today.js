@@ -7,6 +7,7 @@ import { unsent, unsentNames } from "../page/local.js";
 import { watch } from "../page/stage.js";
 import { say, section, t, when } from "../page/words.js";
 import { deletionReminder, subfolderNotice } from "../people/key-risks.js";
+import { moveNotice } from "../people/moving.js";
 import { nodeNotice } from "../people/settings.js";
 import { membersOf, notesOf } from "../session.js";
 import {
@@ -142,6 +143,7 @@ export async function todayScreen({ desk }) {
   return [
     live.part((overview) => nodeNotice({ desk, overview })),
     live.part((all) => all.is_closed && h("p", "notice", t("error.closed"))),
+    live.part((overview) => moveNotice({ desk, overview })),
     live.part(({ holds }) => !holds && h("p", "notice", t("today.public"))),
     subfolderNotice(),
     await deletionReminder(),

@@ -1,0 +1,77 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * desk_job.h - one turn of all talks about desks, on the pool. The loop fills
+ * in what has happened, and afterwards carries out what the talks ask for.
+ */
+#ifndef ASSAY_NODE_PEERS_DESK_JOB_H
+#define ASSAY_NODE_PEERS_DESK_JOB_H
+
+#include "desk_talk.h"
+#include "store/desk/decisions.h"
+
+/* Talks at a time, of 9 KB each: hundreds of desks with a few nodes each. */
+#define NODE_DESK_TALKS_MAX 1024
+
+/* A message from or for a link; or a record to fetch there, if len is 0. */
+struct node_desk_letter {
+    struct node_desk_letter *next;
+    uint32_t link;
+    struct assay_id fetch;
+    size_t len;
+    uint8_t bytes[];
+};
+
+/* Begins as zeros. */
+struct node_desk_letters {
+    struct node_desk_letter *first;
+    struct node_desk_letter *last;
+};
+
+/* NULL: no memory. */
+struct node_desk_letter *
+node_desk_letters_add(struct node_desk_letters *letters, uint32_t link,
+                      struct assay_bytes message);
+
+/* Takes out the first one, which the caller frees or puts into a list. */
+struct node_desk_letter *
+node_desk_letters_take(struct node_desk_letters *letters);
+void node_desk_letters_put(struct node_desk_letters *letters,
+                           struct node_desk_letter *letter);
+void node_desk_letters_clear(struct node_desk_letters *letters);
+
+struct node_desk_peer {
+    uint32_t link;
+    struct assay_key node;
+};
+
+struct node_desk_seat {
+    struct node_desk_talk talk;
+    struct store_decisions_digest digest;
+    bool is_current;
+};
+
+/* Set the first two, and leave zeros in the others. */
+struct node_desk_job {
+    struct store_ledger *ledger;
+    struct assay_key own;
+
+    /* In. */
+    struct assay_buffer peers; /* Of struct node_desk_peer. */
+    bool has_changes;          /* Of the ledger or of the peers. */
+    struct node_desk_letters heard;
+
+    /* Out. */
+    struct node_desk_letters said;
+    bool wants_files;
+    enum assay_err err;
+    uint64_t commits;   /* Of the ledger, as the search saw it. */
+    uint64_t search_ms; /* How long it took to find the talks. */
+
+    struct node_desk_seat *seats[NODE_DESK_TALKS_MAX];
+    size_t seat_count;
+};
+
+void node_desk_job_run(struct node_desk_job *job);
+void node_desk_job_clear(struct node_desk_job *job);
+
+#endif

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Hiding and erasing reach a desk's own nodes, and no others.
+import assert from "node:assert/strict";
+
+import { check, makeLedger, startNode, until } from "../browser/harness.js";
+import { draft, newDesk } from "./support.js";
+
+const { ledger, node, team, ann } = await newDesk("Dune Desk", { signoffs: 0 });
+const main = { ledger, node };
+
+async function follower(name, { isNamed = true, isHost = false } = {}) {
+  const own = makeLedger(name);
+  own.run("trust", "add", team);
+  const start = () => startNode(own, { args: ["--peer", node.peer] });
+  const it = { ledger: own, node: await start(), start };
+  if (isNamed) await ann.addNode(it.node.peer);
+  await until("the team", async () =>
+    (await fetch(`${it.node.url}team/${team}/`)).ok);
+  if (isHost) own.run("host", "open", team);
+  return it;
+}
+
+const second = await follower("second", { isHost: true });
+const mirror = await follower("mirror");
+const partner = await follower("partner", { isNamed: false });
+
+const shows = async (at, claim) =>
+  (await fetch(`${at.node.url}claim/${claim}/`)).ok;
+const has = (at, claim, words) => at.ledger.run("show", claim).includes(words);
+
+async function shown(claim, isShown, ...all) {
+  for (const at of all) {
+    await until(`${at.ledger.folder}: ${isShown}`, async () =>
+      (await shows(at, claim)) === isShown);
+  }
+}
+
+async function published(text) {
+  const { claim, verdict } = await draft(ann, text);
+  await ann.publish(verdict).catch((error) => assert.equal(error.code, "already"));
+  await shown(claim, true, main, second, mirror, partner);
+  return claim;
+}
+
+await check("hiding and its end reach the desk's nodes", async () => {
+  const claim = await published("This names a minor.");
+  second.ledger.run("hide", claim);
+  await shown(claim, false, main, mirror);
+  assert.ok(await shows(partner, claim));
+  ledger.run("hide", claim, "--undo");
+  await shown(claim, true, second, mirror);
+});
+
+await check("erasing reaches a node that was away", async () => {
+  const claim = await published("A court forbade this.");
+  await second.node.kill();
+  ledger.run("erase", claim, "--reason", "Court order");
+  second.node = await second.start();
+  await until("the erasure", () =>
+    [second, mirror].every((at) => !has(at, claim, "forbade")));
+  assert.ok(has(partner, claim, "forbade"));
+});
+
+await check("a sync without a running node brings decisions", async () => {
+  const claim = await published("Hidden while the laptop sleeps.");
+  await second.node.stop();
+  ledger.run("hide", claim);
+  second.ledger.run("sync", node.peer);
+  second.node = await startNode(second.ledger);
+  assert.ok(!(await shows(second, claim)));
+  second.ledger.run("peer", "add", node.peer);
+});
+
+await check("a desk can't undo the order of a host that only trusts it", async () => {
+  const [claim, later] = [await published("One."), await published("Two.")];
+  mirror.ledger.run("hide", claim);
+  await shown(claim, false, main);
+  ledger.run("hide", claim, "--undo");
+  ledger.run("hide", later);
+  await shown(later, false, mirror);
+  assert.ok(!(await shows(mirror, claim)));
+});
+
+await check("a node that was removed hears nothing more", async () => {
+  const claim = await published("Hidden after the removal.");
+  const id = mirror.node.peer.split("@")[0];
+  const { nodes } = await ann.overview();
+  await ann.retract(nodes.find(({ body }) => body.node === id).id, "Gone.");
+  ledger.run("hide", claim);
+  await shown(claim, false, second);
+  mirror.ledger.run("sync");
+  assert.ok(await shows(mirror, claim));
+});
+
+await Promise.all([main, second, mirror, partner].map((at) => at.node.stop()));

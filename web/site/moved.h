@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * moved.h - leads the old addresses of a desk that has moved to its new room.
+ * docs/operators/moving.md says which.
+ */
+#ifndef ASSAY_WEB_SITE_MOVED_H
+#define ASSAY_WEB_SITE_MOVED_H
+
+#include "../request.h"
+#include "../room/room.h"
+
+/* Answers a request to the room at the root if its path is such an address.
+ * ASSAY_E_NOT_FOUND if it is not, and the errors of views. */
+ASSAY_MUST_CHECK
+enum assay_err web_moved_answer(const struct web_room *room,
+                                const struct web_request *request,
+                                struct web_response *response);
+
+#endif
