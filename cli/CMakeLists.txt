@@ -3,7 +3,8 @@
 assay_library(assay_cli)
 target_link_libraries(assay_cli PUBLIC assay_web)
 set_source_files_properties(archives/files.c archives/import_file.c
-  commands/cmd_backup.c output_file.c spool.c PROPERTIES COMPILE_DEFINITIONS _GNU_SOURCE)
+  commands/cmd_backup.c output_file.c setup/machine.c spool.c
+  PROPERTIES COMPILE_DEFINITIONS _GNU_SOURCE)
 
 add_executable(assay main.c)
 target_compile_definitions(assay PRIVATE ASSAY_VERSION="${PROJECT_VERSION}")

@@ -4,9 +4,12 @@
 #include "report.h"
 #include "store/service.h"
 #include "store/where.h"
+#include "system/files.h"
 #include "system/user.h"
+#include "workflow/capture/web_proxy.h"
 
 #include <errno.h>
+#include <limits.h>
 #include <pwd.h>
 #include <stdlib.h>
 #include <sys/stat.h>
@@ -26,6 +29,26 @@ static bool means_service(const struct cli_context *context,
     return is_same;
 }
 
+/* Commands that fetch a link need the same way out as the node. */
+static void take_proxy(void)
+{
+    struct assay_buffer text = {0};
+
+    if (system_files_load_path(STORE_SERVICE_PROXY_CONF, PATH_MAX, &text) ==
+        ASSAY_OK) {
+        assay_buffer_add(&text, (struct assay_bytes){(const uint8_t *)"", 1});
+        char *value = text.has_failed
+                          ? NULL
+                          : strstr((char *)text.data, STORE_SERVICE_PROXY_KEY);
+        if (value != NULL) {
+            value += strlen(STORE_SERVICE_PROXY_KEY);
+            value[strcspn(value, " \r\n")] = '\0';
+            (void)setenv(CAPTURE_WEB_PROXY_VARIABLE, value, 0);
+        }
+    }
+    assay_buffer_clear(&text);
+}
+
 enum cli_exit cli_service_user_enter(const struct cli_context *context)
 {
     struct stat service;
@@ -41,6 +64,7 @@ enum cli_exit cli_service_user_enter(const struct cli_context *context)
                    ": " STORE_SERVICE_LEDGER);
         return CLI_ENVIRONMENT;
     }
+    take_proxy();
     /* The programs that this one starts can't use root's home. */
     if (setenv("HOME", user->pw_dir, 1) != 0 ||
         setenv("ASSAY_LEDGER", STORE_SERVICE_LEDGER, 1) != 0 ||

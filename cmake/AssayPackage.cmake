@@ -33,11 +33,15 @@ string(REGEX MATCH "^[0-9]+" icu "${ICU_VERSION}")
 string(APPEND CPACK_DEBIAN_PROGRAMS_PACKAGE_DEPENDS
   ", libsqlite3-0 (>= 3.40), libstemmer0d (>= 2.2)"
   ", libicu${icu}, libseccomp2, libzip4 | libzip5")
-set(CPACK_DEBIAN_PROGRAMS_PACKAGE_RECOMMENDS "ca-certificates, libgd3")
+# What the desk app and assay host setup need. A machine that has a web server
+# gets no second one.
+string(APPEND CPACK_DEBIAN_PROGRAMS_PACKAGE_DEPENDS
+  ", ca-certificates, libgd3, poppler-utils, caddy | httpd, curl, restic")
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SUGGESTS
-  "chromium, poppler-utils, xdg-utils")
+  "chromium, openssh-client, xdg-utils")
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_CONTROL_EXTRA
-  "${debian}/conffiles;${debian}/postinst;${debian}/prerm;${debian}/postrm")
+  "${debian}/conffiles" "${debian}/preinst" "${debian}/postinst"
+  "${debian}/prerm" "${debian}/postrm")
 set(CPACK_COMPONENT_PROGRAMS_DESCRIPTION
   "Fact-check teams sign what they find: the claim, where it was made, the
 sources, the verdict. Anyone can ask for a claim's evidence chain and check it

@@ -21,10 +21,11 @@
 /* Folders within each other in a ledger. */
 #define DEPTH_MAX 4
 
+/* A ledger may have a file system of its own. */
 static bool is_ours(const char *name)
 {
     return strcmp(name, ".") == 0 || strcmp(name, "..") == 0 ||
-           store_contents_allow(name);
+           strcmp(name, "lost+found") == 0 || store_contents_allow(name);
 }
 
 /* Whether the folder holds no database and nothing else, so that a slip of the

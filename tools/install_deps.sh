@@ -26,11 +26,13 @@ extra="clang clang-tidy debootstrap dpkg-dev file firefox-esr fonts-noto-core
     git graphviz make systemd systemd-container wget zsh"
 lint="git clang clang-format clang-tidy libclang-rt-dev llvm python3
     python3-pyflakes shellcheck wrk"
-packaging="binutils ccache debootstrap dpkg-dev file git lintian util-linux"
+packaging="binutils ccache debootstrap dpkg-dev file git iproute2 lintian openssl
+    systemd-container util-linux"
 
 # Whoever offers npm, offers node: the distribution's would be in its way.
 if ! command -v npm >/dev/null 2>&1; then
     test="$test nodejs npm"
+    packaging="$packaging nodejs"
 fi
 
 wanted=

@@ -1,9 +1,20 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <unistd.h>
 
 #include "../context.h"
 #include "../report.h"
+#include "store/contents.h"
+
+static bool has_database(const char *folder)
+{
+    char path[PATH_MAX];
+
+    (void)snprintf(path, sizeof(path), "%s/" STORE_PATH_DATA, folder);
+    return access(path, F_OK) == 0;
+}
 
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
@@ -18,7 +29,10 @@ static enum cli_exit run(struct cli_context *context,
         return CLI_ENVIRONMENT;
     }
     err = store_ledger_init(folder, &fault);
-    if (err == ASSAY_E_EXISTS) {
+    if (err == ASSAY_E_EXISTS && !has_database(folder)) {
+        cli_report("%s has other files. A ledger needs an empty folder.", folder);
+        code = CLI_ENVIRONMENT;
+    } else if (err == ASSAY_E_EXISTS) {
         cli_report("there is already a ledger at %s. Nothing was changed.",
                    folder);
         code = CLI_ENVIRONMENT;

@@ -85,6 +85,7 @@
     X(room_release, ROOM, false) \
     X(room_confirm, ROOM, false) \
     X(room_reports, ROOM, false) \
+    X(host_setup, HOST, false) \
     X(host_invite, HOST, false) \
     X(host_adopt, HOST, false) \
     X(host_list, HOST, false) \

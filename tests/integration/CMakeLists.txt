@@ -22,6 +22,8 @@ assay_script_test(NAME cli_forks
   COMMAND "${ASSAY_PYTHON3}" cli_forks.py LABELS slow TIMEOUT 600)
 assay_script_test(NAME cli_guide
   COMMAND "${ASSAY_PYTHON3}" cli_guide.py LABELS slow TIMEOUT 300)
+assay_script_test(NAME cli_host_setup
+  COMMAND "${ASSAY_PYTHON3}" cli_host_setup.py)
 assay_script_test(NAME cli_hostile
   COMMAND "${ASSAY_PYTHON3}" cli_hostile.py LABELS slow TIMEOUT 600)
 assay_script_test(NAME cli_interrupt

@@ -156,6 +156,8 @@ def every_example_runs(folder, start):
             line = line.replace(ids["record1"], "$id")
         if command == "host adopt":  # A home has no public address.
             line += " 2>&1 | grep 'no public address'"
+        if command == "host setup":
+            line += " --print nginx"  # tests/package/ has machines to set up.
         if command == "follow":
             line = first_line(line)
         if command in NEEDS_NODE:

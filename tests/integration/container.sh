@@ -1,8 +1,9 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# For scripts that boot systemd in a container without a network. They source
-# this file, put a system into $root with /steps/steps.sh, and call boot.
+# For scripts that boot systemd in a container. They source this file and put a
+# system into $root. Then they call run_system, or add /steps/steps.sh and call
+# boot, which gives it no network.
 
 skip()
 {
@@ -26,6 +27,37 @@ cleanup()
 trap cleanup EXIT
 trap 'exit 1' HUP INT TERM
 
+# Runs the system until it ends: run_system SECONDS [OPTION-OF-NSPAWN]...
+run_system()
+{
+    seconds=$1
+    shift
+    # Where systemd runs, it gives the container a control group. Elsewhere we
+    # do, for the container would take the one that it is started in.
+    set -- systemd-nspawn --quiet --register=no --console=pipe \
+        --kill-signal=SIGKILL --machine="${work##*/}" --directory="$root" \
+        --boot "$@"
+    if [ ! -d /run/systemd/system ]; then
+        for place in $(awk \
+            '$3 == "cgroup2" || $4 ~ /name=systemd/ { print $2 }' \
+            /proc/self/mounts); do
+            group=$place/${work##*/}
+            mkdir "$group" 2>/dev/null || skip "no control group can be made"
+            groups="$groups $group"
+        done
+        shift
+        set -- env SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1 systemd-nspawn \
+            --keep-unit "$@"
+    fi
+    status=0
+    (
+        for group in $groups; do
+            sh -c 'echo "$PPID"' >"$group/cgroup.procs"
+        done
+        exec timeout "$seconds" "$@"
+    ) >"$work/console" 2>&1 </dev/null || status=$?
+}
+
 # Runs the steps, and exits as they do: boot SECONDS [OPTION-OF-NSPAWN]...
 boot()
 {
@@ -42,28 +74,7 @@ StandardOutput=file:/steps/log
 StandardError=inherit
 UNIT
 
-    # Where systemd runs, it gives the container a control group. Elsewhere we
-    # do, for the container would take the one that it is started in.
-    set -- systemd-nspawn --quiet --register=no --private-network \
-        --console=pipe --kill-signal=SIGKILL --machine="${work##*/}" \
-        --directory="$root" --boot "$@"
-    if [ ! -d /run/systemd/system ]; then
-        for place in $(awk \
-            '$3 == "cgroup2" || $4 ~ /name=systemd/ { print $2 }' \
-            /proc/self/mounts); do
-            group=$place/${work##*/}
-            mkdir "$group" 2>/dev/null || skip "no control group can be made"
-            groups="$groups $group"
-        done
-        set -- env SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1 "$@" --keep-unit
-    fi
-    status=0
-    (
-        for group in $groups; do
-            sh -c 'echo "$PPID"' >"$group/cgroup.procs"
-        done
-        exec timeout "$seconds" "$@" systemd.unit=steps.service
-    ) >"$work/console" 2>&1 </dev/null || status=$?
+    run_system "$seconds" --private-network "$@" systemd.unit=steps.service
 
     if [ ! -e "$root/steps/log" ]; then
         cat "$work/console"

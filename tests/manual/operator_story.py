@@ -11,13 +11,33 @@ import struct
 import subprocess
 from pathlib import Path
 
-from recipes import append, block, follow, running, sh, until, unused, write
+from recipes import append, block, follow, running, sh, until, unused
 
 LEDGER = Path("/var/lib/assay")
-CONF = "/etc/assay/assayd.conf"
+CONF = "/etc/assay/conf.d/local.conf"
 FILES = "/var/backups/assay"
+SAFE = "/mnt/safe/assay"
 PARTNER = {"HOST": "inland.example", "PORT": "7118"}
 EDITOR = f"node {Path(__file__).parent}/editor.mjs"
+
+AUTHORITY = "/usr/local/share/ca-certificates/test.crt"
+AUTHORITY_KEY = "/etc/ssl/test.key"
+NEW_KEY = "-x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes"
+
+# Caddy issues certificates with the test's authority, and asks nobody.
+CADDYFILE = f"""{{
+    local_certs
+    skip_install_trust
+    pki {{
+        ca local {{
+            root {{
+                cert {AUTHORITY}
+                key {AUTHORITY_KEY}
+            }}
+        }}
+    }}
+}}
+"""
 
 PUBLIC = "Magnets need rare earths."
 DRAFT = "The mayor owns the ferry."
@@ -70,43 +90,27 @@ def nothing_is_lost_or_shown():
     assert holds(LEDGER, HIDDEN) and not holds(LEDGER, ERASED)
 
 
-def start_authority():
-    """Pebble, the test server of Let's Encrypt, issues the certificate."""
+def make_authority():
     append("/etc/hosts", "127.0.0.1 localhost desk.example inland.example\n")
-    sh("openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost "
-       "-keyout /root/pebble.key -out /root/pebble.crt 2>&1")
-    append("/root/pebble.json", json.dumps({"pebble": {
-        "listenAddress": "127.0.0.1:14000", "httpPort": 80,
-        "managementListenAddress": "127.0.0.1:15000",
-        "certificate": "/root/pebble.crt", "privateKey": "/root/pebble.key"}}))
-    sh("systemd-run -E PEBBLE_VA_NOSLEEP=1 -E PEBBLE_WFE_NONCEREJECT=0 "
-       "pebble -config /root/pebble.json")
-    root = "/usr/local/share/ca-certificates/pebble.crt"
-    sh(f"curl -sk --retry 7 --retry-connrefused -o {root} "
-       "https://127.0.0.1:15000/roots/0; update-ca-certificates")
-    append("/root/.profile", f"export NODE_EXTRA_CA_CERTS={root}\n")
-    append("/etc/letsencrypt/cli.ini", "\n".join([
-        "", "server = https://127.0.0.1:14000/dir", "no-verify-ssl = true",
-        "agree-tos = true", "register-unsafely-without-email = true"]))
+    sh(f"openssl req {NEW_KEY} -days 30 -subj /CN=Test -out {AUTHORITY} "
+       f"-keyout {AUTHORITY_KEY} 2>&1; chmod a+r {AUTHORITY_KEY}\n"
+       "update-ca-certificates")
+    append("/root/.profile", f"export NODE_EXTRA_CA_CERTS={AUTHORITY}\n")
 
 
 def set_up_the_server():
     sh("cp /steps/old.deb assay_0.deb")
     follow("server", "apt-get install")
-    follow("server", 'echo "alias')
-    write("server", "[http]")
-    follow("server", "systemctl enable")
+    make_authority()
+    Path("/etc/caddy/Caddyfile").write_text(CADDYFILE)
+    link = follow("server", "assay host setup desk.example\n")
+    assert link.startswith("https://desk.example/desk/#code="), link
     ids["node"] = node_id()
-    start_authority()
-    write("server", "server {")
-    follow("server", "certbot")
-    assert "Harbor Checks" in sh("curl -sSL http://desk.example/")
-    assert "<script" in get("desk/")
-    code = follow("server", "assay desk code")
-    assert DRAFT in sh(f"{EDITOR} {code} '{DRAFT}'")
-    write("server", "#!/bin/sh")
-    follow("server", "install -d")
-    assert "assay-backup" in sh("run-parts --test /etc/cron.daily")
+    assert "<script" in sh("curl -sSL http://desk.example/desk/")
+    assert DRAFT in sh(f"{EDITOR} {link.split('=')[1]} '{DRAFT}'")
+    assert not follow("server", "assay host setup desk.example --backup")
+    assert "Finished" in follow("server", "systemctl start")
+    assert "assay-backup.timer" in sh("systemctl list-timers")
 
 
 def found_desks():
@@ -171,8 +175,8 @@ def choose_what_the_room_shows():
     assert (json.loads(get("api/v1/claims?limit=0")) ==
             json.loads(block("http", '{"type"')))
 
-    sh("sed -i '/location . {/i location /.well-known/ { return 200 %s; }' "
-       "/etc/nginx/conf.d/assay.conf; systemctl restart nginx" % ids["ann"])
+    sh("sed -i '/reverse_proxy/i respond /.well-known/* %s' "
+       "/etc/caddy/assay.caddy; systemctl reload caddy" % ids["ann"])
     # The desk's site is on the loopback.
     sh(block("room", "assay room confirm").strip() + " --allow-private")
     assert "desk.example" in sh("assay room list")
@@ -216,11 +220,29 @@ def watch_metrics():
     assert "assayd_ledger_blocked 0" in metrics
 
 
+def name_a_proxy():
+    append("/etc/assay/conf.d/proxy.conf", block("connecting", "[network]"))
+    sh("systemctl restart assayd; rm /etc/assay/conf.d/proxy.conf\n"
+       "systemctl restart assayd")
+
+
+def host_a_guest():
+    links = follow("hosting", "assay host invite").split()
+    sh(f"mkdir guest; cd guest; {EDITOR} {links[0].split('=')[1]} 'A guest.'")
+    [guest] = [desk["id"] for desk in
+               json.loads(sh("assay host list --json"))["desks"] if desk["is_guest"]]
+    sh(f"assay host close {guest}")
+    follow("moving", "assay host remove", TEAM=guest)
+    assert guest not in sh("assay team list")
+    # tests/package/alliance.js has a second server, and moves a desk.
+    assert "old.example" in sh(f"! 2>&1 {block('moving', 'assay host adopt')}")
+
+
 def upgrade():
     assert "Usage: assay search" in follow("upgrading", "assay --version")
     before = service("MainPID")
     sh("rm assay_0.deb; cp /steps/assay_*.deb .")
-    follow("upgrading", "/etc/cron.daily")
+    follow("upgrading", "systemctl start")
     assert service("MainPID") != before
 
 
@@ -308,8 +330,9 @@ def use_the_socket_unit():
 
 def remove_everything():
     follow("operations", "apt-get remove")
-    assert holds(LEDGER, PUBLIC) and not Path(CONF).exists()
-    sh(f"rm -r {LEDGER}; deluser --system assay")
+    assert holds(LEDGER, PUBLIC) and not Path("/etc/assay/assayd.conf").exists()
+    sh("caddy adapt --config /etc/caddy/Caddyfile 2>&1")
+    sh(f"rm -rf {LEDGER} /etc/assay {FILES}; deluser --system assay")
 
 
 def get_a_new_server():
@@ -320,23 +343,72 @@ def get_a_new_server():
     follow("server", "apt-get install")
 
 
-def move():
-    follow("operations", "systemctl disable")
-    get_a_new_server()
-    follow("operations", "tar -C / -xf")
-    assert holds(LEDGER, CONTACT)
-
-
 def back_up_and_restore():
-    sh(f"rm -r {FILES}")
-    follow("server", "install -d")
-    assert not holds(FILES, CONTACT) and not holds(FILES, "SQLite format")
-    assert not sh(f"find {FILES} -perm /077")
+    sh("mkdir /mnt/safe")
+    follow("backup", "assay backup")
+    assert holds(SAFE, CONTACT) and not holds(SAFE, "SQLite format")
+    assert not sh(f"find {SAFE} -perm /077")
+    get_a_new_server()
+    follow("backup", "assay restore")
+    sh("systemctl start assayd; assay host setup desk.example")
+
+
+def restore_a_folder_by_setup():
+    follow("backup", "assay backup")
+    get_a_new_server()
+    sh("assay host setup desk.example")
+    restore = f"assay host setup desk.example --restore {SAFE}"
+    refusal = sh(f"! {restore} 2>&1")
+    sh(re.search("systemctl stop .*", refusal)[0])
+    sh(restore)
+    assert "allow = open" in Path(CONF).read_text()
     [report] = json.loads(sh("assay room reports --json"))["reports"]
     assert CONTACT in follow("room", "assay room reports", REPORT=report["id"])
     assert not holds(LEDGER, CONTACT)
+
+
+def bring_the_server_back():
+    follow("server", "systemctl start")
+    sh("cp /etc/assay/backup.password password")
     get_a_new_server()
-    follow("operations", "chown")
+    assert not follow("server", "RESTIC_PASSWORD_FILE")
+    assert "allow = open" in Path(CONF).read_text()
+
+
+def upgrade_a_server_that_was_set_up_by_hand():
+    """The first steps are those of the manual of 48cc4dc."""
+    remove_everything()
+    sh("apt-get purge caddy restic; rm -r /var/backups/assay-restic\n"
+       "apt-get install /steps/by-hand.deb nginx")
+    alias = "alias assay='runuser -u assay -- env ASSAY_LEDGER=%s assay'\n" % LEDGER
+    append("/etc/assay/assayd.conf",
+           "[http]\nlisten = 127.0.0.1:8420\nurl = https://desk.example/\n")
+    sh(f"openssl req {NEW_KEY} -subj /CN=desk.example -CA {AUTHORITY} "
+       f"-CAkey {AUTHORITY_KEY} -addext subjectAltName=DNS:desk.example "
+       "-out /etc/ssl/desk.crt -keyout /etc/ssl/private/desk.key 2>&1")
+    append("/etc/nginx/conf.d/assay.conf", """server {
+        listen 443 ssl;
+        ssl_certificate /etc/ssl/desk.crt;
+        ssl_certificate_key /etc/ssl/private/desk.key;
+        location / {
+            proxy_pass http://127.0.0.1:8420/;
+            proxy_set_header Host $http_host;
+        }
+    }""")
+    sh(alias + "assay init; systemctl enable --now assayd; systemctl restart nginx")
+    before = node_id()
+
+    follow("server", "apt-get install")
+    assert not Path("/usr/bin/caddy").exists()
+    assert "<script" in get("desk/") and before in sh(alias + "assay status")
+    assert "WebSockets" in sh("! assay host setup desk.example 2>&1")
+    assert "#code=" in follow("server", "assay host setup desk.example --print")
+    assert node_id() == before
+
+    # The page's own lines for nginx do the same.
+    site = Path("/etc/nginx/conf.d/assay.conf").read_text()
+    for line in block("connecting", "proxy_http_version").splitlines():
+        assert line in site
 
 
 def protect_the_node_key():
@@ -363,12 +435,14 @@ def main():
     found_desks()
     connect_a_partner()
     choose_what_the_room_shows()
-    for step in (erase, watch_metrics, upgrade, repair_damage,
-                 replace_a_stolen_node_key, repair_the_clock,
-                 use_the_socket_unit, move, back_up_and_restore):
+    for step in (erase, watch_metrics, name_a_proxy, host_a_guest, upgrade,
+                 repair_damage, replace_a_stolen_node_key, repair_the_clock,
+                 use_the_socket_unit, bring_the_server_back,
+                 back_up_and_restore, restore_a_folder_by_setup):
         step()
         nothing_is_lost_or_shown()
     protect_the_node_key()
+    upgrade_a_server_that_was_set_up_by_hand()
     do_without_the_package()
     assert not unused, f"no test follows these blocks: {unused}"
 

@@ -51,12 +51,6 @@ def follow(page, start, user="root", **values):
     return sh(block(page, start, **values), user)
 
 
-def write(page, start, **values):
-    """Appends a block to the file that the page names last before it."""
-    before = (DOCS / f"operators/{page}.md").read_text().split("    " + start)[0]
-    append(re.findall(r"`(/etc/\S+)`", before)[-1], block(page, start, **values))
-
-
 def append(path, text):
     Path(path).parent.mkdir(exist_ok=True)
     with open(path, "a", encoding="utf-8") as file:

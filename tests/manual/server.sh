@@ -25,7 +25,7 @@ apart()
 if [ ! -e "$empty" ]; then
     rm -rf "$empty.new"
     apart debootstrap --variant=minbase \
-        --include=systemd,dbus,python3,pebble,nodejs,ca-certificates \
+        --include=systemd,dbus,python3,nodejs,ca-certificates \
         "$(. /etc/os-release && echo "$VERSION_CODENAME")" "$empty.new"
     echo 'APT::Get::Assume-Yes "1"; APT::Install-Recommends "0";' \
         >"$empty.new/etc/apt/apt.conf.d/unattended"
@@ -37,20 +37,22 @@ apart cpack --config "$ASSAY_BINARY_DIR/CPackConfig.cmake" -B "$work/package" \
     -D CPACK_COMPONENTS_ALL=programs
 # The container has no network, so apt finds the packages in its cache.
 cp "$work"/package/assay_*.deb "$empty/tmp/assay.deb"
-wanted=$(sed -n 's/^    apt-get install [^ ]*\.deb//p' \
-    "$ASSAY_SOURCE_DIR/docs/operators/server.md")
 apart env -u TMPDIR chroot "$empty" sh -c "apt-get update &&
-    apt-get install --download-only /tmp/assay.deb cmake $wanted"
+    apt-get install --download-only /tmp/assay.deb cmake nginx caddy"
 
 cp -a "$empty" "$root"
 mkdir "$root/steps" "$root/root/build" "$root/etc/systemd/system.conf.d"
 cp "$work"/package/assay_*.deb "$root/steps"
 cp "$1" "$root/steps/set_clock.so"
 ln -s "$ASSAY_BINARY_DIR" "$root/root/build/release"
-# The version that is upgraded differs in its number alone.
+# The version that is upgraded differs in its number alone. The one that was set
+# up by hand also lacks what assay host setup needs.
 dpkg-deb -R "$root"/steps/assay_*.deb "$work/old"
 sed -i 's/^Version: .*/Version: 0.0.1/' "$work/old/DEBIAN/control"
 dpkg-deb -Znone -b "$work/old" "$root/steps/old.deb" >/dev/null
+sed -i 's/, caddy | httpd//; s/, restic//' "$work/old/DEBIAN/control"
+rm "$work/old/DEBIAN/preinst"
+dpkg-deb -Znone -b "$work/old" "$root/steps/by-hand.deb" >/dev/null
 
 # The test restarts faster than people do, and the unit forbids the sanitizer
 # to look for leaks.

@@ -2,8 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # Makes the Debian packages, lets lintian judge them, and installs them on a bare
-# system in a folder (steps.sh). The bare system comes from the distribution's
-# archive and is kept in build/bare-system. Needs root.
+# system in a folder (steps.sh) and on booted ones (servers.sh). The bare system
+# comes from the distribution's archive and is kept in build/bare-system.
+# Needs root.
 set -eu
 
 here=$(cd "$(dirname "$0")" && pwd)
@@ -110,5 +111,14 @@ dpkg-deb -b "$work/old" "$work/root/old.deb" >/dev/null
 # A system that is thrown away need not wait for the disk.
 echo force-unsafe-io >"$work/root/etc/dpkg/dpkg.cfg.d/unsafe-io"
 
-cd "$work/root"
-(apart --mount-proc="$work/root/proc" chroot . sh /steps.sh </dev/null)
+(cd "$work/root" && apart --mount-proc="$work/root/proc" chroot . sh /steps.sh \
+    </dev/null)
+
+echo "-- set up booted systems, and run an alliance on them"
+export ASSAY_SOURCE_DIR="$root" RELEASED_DIR="$root/build/released/48cc4dc"
+export RELEASED_ASSAY="$RELEASED_DIR/assay" RELEASED_ASSAYD="$RELEASED_DIR/assayd"
+quietly released sh tests/releases/build.sh 48cc4dc
+for story in setup alliance; do
+    "$here/servers.sh" "$root/$bare" build/package/assay_*.deb \
+        "$here/$story.js" </dev/null || [ $? -eq 77 ]
+done

@@ -12,7 +12,7 @@ const HAS_KEY_FILE = "has-key-file";
 
 export const subfolderNotice = () =>
   isInSubfolder(location.href) &&
-  h("p", "notice", t("risk.subfolder", { site: location.host }));
+  h("div", "", h("p", "notice", t("risk.subfolder", { site: location.host })));
 
 /** For the settings, beside the key file. */
 export const deletionNotice = async () =>
@@ -32,5 +32,5 @@ export async function deletionReminder() {
       link("risk.deletion.save", "#settings"),
     ),
   );
-  return notice;
+  return h("div", "", notice);
 }

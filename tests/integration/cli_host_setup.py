@@ -1,0 +1,36 @@
+# SPDX-License-Identifier: Apache-2.0
+"""What assay host setup makes of its words. With --print it changes nothing, so
+this needs no machine of its own; tests/package/ has the rest."""
+import os
+import subprocess
+
+
+def setup(*words):
+    return subprocess.run(
+        [os.environ["ASSAY_BIN"], "host", "setup", "--print", "nginx", *words],
+        capture_output=True, encoding="utf-8", timeout=60, check=False)
+
+
+for typed, name in {
+        "desk.example": "desk.example",
+        " HTTPS://Desk.Example/ ": "desk.example",
+        "http://desk.example": "desk.example",
+        "desk.example.": "desk.example",
+        "desk.example:443/": "desk.example",
+        "https://PRÜFUNG.example/": "xn--prfung-4ya.example"}.items():
+    assert f"server_name {name};" in setup(typed).stdout, (typed, setup(typed))
+
+for words, code, sentence in [
+        (["news.example/checks"], 3, "host name of its own"),
+        (["https://news.example/checks/"], 3, "setup checks.news.example"),
+        *(([typed], 2, "not a host name") for typed in [
+            "", "192.0.2.1", "[::1]", "desk.example:8443", "a b.example",
+            "ann@desk.example", "desk..example", "*.desk.example", "a.example{",
+            "a.example\n}", "a." * 100 + "example"]),
+        (["desk.example", "--cert", "a.crt"], 2, "go together"),
+        (["desk.example", "--proxy", "socks5://a:1"], 2, "must have the form"),
+        (["desk.example", "--backup", "here"], 2, "whole path"),
+        (["desk.example", "--desks", "101"], 2, "from 0 to 100")]:
+    done = setup(*words)
+    assert (done.returncode, done.stdout) == (code, ""), done
+    assert sentence in done.stderr, done

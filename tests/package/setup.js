@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// What can go wrong in assay host setup. Each part leaves the server such that
+// the same command can be run again.
+import assert from "node:assert/strict";
+
+import { CERTIFIED, Server, certify, step, tell, until } from "./servers.js";
+
+const OWN_SITE = "http://office.example:8080 {\n\trespond Ours\n}\n";
+const CADDYFILE = "/etc/caddy/Caddyfile";
+
+async function fails(server, words, code, sentence) {
+  const done = await server.attempt(`assay host setup ${words}`);
+  assert.equal(done.code, code, done.errors);
+  assert.match(done.errors, sentence);
+  return done;
+}
+
+/** Kills setup with all that it has started, when it runs one more program. */
+async function killAtEachProgram(server, words) {
+  const names = "systemctl restic curl";
+  server.write(
+    "/root/killer",
+    `#!/bin/sh
+    echo >>/root/calls
+    [ "$(wc -l </root/calls)" != "$(cat /root/last)" ] || kill -KILL 0
+    exec "/usr/bin/\${0##*/}" "$@"`,
+    0o755,
+  );
+  await server.sh(`mkdir bin; for n in ${names}; do ln -s ../killer bin/$n; done`);
+  for (let last = 1; ; last += 3) {
+    const { code, errors } = await server.attempt(
+      `: >calls; echo ${last} >last
+      PATH=/root/bin:$PATH setsid assay host setup ${words} --desks 0; exit`,
+    );
+    if (code === 0) return last;
+    assert.equal(code, 137, errors);
+  }
+}
+
+await tell(async () => {
+  const server = await Server.boot("north");
+  await server.install();
+  const { domain, url } = server;
+  const right = `${domain} ${CERTIFIED}`;
+
+  await step("the package alone starts no web server", async () => {
+    const { out } = await server.attempt("systemctl is-enabled caddy; :");
+    assert.equal(out, "disabled\n");
+    await server.sh("! systemctl is-active caddy");
+    assert.match((await server.attempt("assay stats")).errors, /host setup/);
+  });
+
+  await step("a full disk stops setup with a sentence", async () => {
+    for (const folder of ["/var/lib/assay", "/etc/assay/conf.d", "/var/backups"]) {
+      await server.sh(`mkdir -p ${folder}
+        mount -t tmpfs -o size=4k,mode=755 none ${folder}
+        head -c 4096 /dev/zero >${folder}/lost+found`);
+      await fails(server, right, 4, /(space|full).*same command again/is);
+      await server.sh(`umount ${folder}`);
+    }
+  });
+
+  await step("setup is killed again and again", async () => {
+    await server.sh(`systemctl disable --now assayd caddy
+      rm -r /var/lib/assay /etc/assay/conf.d /etc/assay/backup.* \\
+        /etc/assay/tls.pem /etc/caddy/assay.caddy`);
+    server.write(CADDYFILE, OWN_SITE);
+    assert.ok((await killAtEachProgram(server, right)) > 10);
+    assert.equal((await fetch(url)).status, 200);
+  });
+
+  await step("the operator's own site stays", async () => {
+    const ours = "curl -sS --connect-to ::127.0.0.1: office.example:8080";
+    assert.equal(await server.sh(ours), "Ours");
+    const added = server.read(CADDYFILE).replace(OWN_SITE, "");
+    assert.match(added, /^\nimport .*\n$/);
+    const plain = await fetch(`http://${domain}/`, { redirect: "manual" });
+    assert.equal(plain.headers.get("location"), url);
+  });
+
+  await step("a wrong certificate is named, and breaks nothing", async () => {
+    const [certificate, key] = certify("other.example");
+    server.write("/root/other.crt", certificate);
+    server.write("/root/other.key", key);
+    const before = server.read("/etc/assay/tls.pem");
+    await fails(server, `${domain} --cert site.key --key site.key`, 3, /no certificate/);
+    await fails(server, `${domain} --cert site.crt --key other.key`, 4, /not match/);
+    assert.equal(server.read("/etc/assay/tls.pem"), before);
+    const other = `${domain} --cert other.crt --key other.key --desks 0`;
+    await fails(server, other, 1, /doesn't accept the certificate/);
+    await server.sh(`assay host setup ${right} --desks 0`);
+  });
+
+  await step("a repository that fails doesn't replace the last", async () => {
+    const before = server.read("/etc/assay/backup.env");
+    await fails(server, `${domain} --backup /proc/none`, 4, /repository/);
+    assert.equal(server.read("/etc/assay/backup.env"), before);
+  });
+
+  await step("the node reloads, with no kill program", async () => {
+    await server.sh("! test -e /bin/kill; systemctl reload assayd");
+    await until("the reload", () => server.sh("journalctl -u assayd | grep reloaded"));
+  });
+});
