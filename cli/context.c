@@ -113,6 +113,22 @@ enum cli_exit cli_context_open(struct cli_context *context,
     return code;
 }
 
+/* If the ledger can't be made, opening it says why. */
+enum cli_exit cli_context_open_or_make(struct cli_context *context)
+{
+    struct assay_fault fault = {0, NULL};
+    char *folder = cli_context_folder(context);
+
+    if (folder == NULL) {
+        return CLI_ENVIRONMENT;
+    }
+    if (store_ledger_init(folder, &fault) == ASSAY_OK) {
+        cli_note("Created a ledger in %s.", folder);
+    }
+    free(folder);
+    return cli_context_open(context, STORE_WRITE);
+}
+
 enum cli_exit cli_context_err(const struct cli_context *context,
                               enum assay_err err)
 {

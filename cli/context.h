@@ -55,6 +55,9 @@ char *cli_context_folder(const struct cli_context *context);
 enum cli_exit cli_context_open(struct cli_context *context,
                                enum store_mode mode);
 
+/* Opens it for writing, and first makes it if there is none. */
+enum cli_exit cli_context_open_or_make(struct cli_context *context);
+
 /* Reports an error of the open ledger and returns its exit code. CLI_DONE for
  * ASSAY_OK. */
 enum cli_exit cli_context_err(const struct cli_context *context,

@@ -42,6 +42,13 @@ void store_lsn_set_sort(struct store_lsn_set *set)
     }
 }
 
+void store_lsn_set_empty(struct store_lsn_set *set)
+{
+    while (set->count > 0) {
+        set->bits[set->list[--set->count] / BITS_A_BYTE] = 0;
+    }
+}
+
 void store_lsn_set_clear(struct store_lsn_set *set)
 {
     free(set->bits);

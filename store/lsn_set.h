@@ -33,6 +33,9 @@ bool store_lsn_set_has(const struct store_lsn_set *set, uint64_t lsn);
 /* Sorts the list; the set may grow afterwards. */
 void store_lsn_set_sort(struct store_lsn_set *set);
 
+/* Takes all out, in a time that is linear in their number. */
+void store_lsn_set_empty(struct store_lsn_set *set);
+
 /* Accepts a zeroed set. */
 void store_lsn_set_clear(struct store_lsn_set *set);
 

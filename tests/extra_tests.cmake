@@ -23,6 +23,7 @@ set(ASSAY_EXTRA_TESTS
   backup_volumes
   browser_addresses
   browser_desk_edits
+  browser_desk_file
   browser_desk_full
   browser_desk_moving
   browser_guide

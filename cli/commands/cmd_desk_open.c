@@ -120,22 +120,6 @@ static enum cli_exit connect_peers(struct opening *opening)
     return code;
 }
 
-/* If the ledger can't be made, opening it says why. */
-static enum cli_exit open_or_make(struct cli_context *context)
-{
-    struct assay_fault fault = {0, NULL};
-    char *folder = cli_context_folder(context);
-
-    if (folder == NULL) {
-        return CLI_ENVIRONMENT;
-    }
-    if (store_ledger_init(folder, &fault) == ASSAY_OK) {
-        cli_note("Created a ledger in %s.", folder);
-    }
-    free(folder);
-    return cli_context_open(context, STORE_WRITE);
-}
-
 /* Serves --team, else the ledger's own teams, else lets the browser found one.
  */
 static enum cli_exit choose_teams(struct opening *opening)
@@ -206,7 +190,7 @@ static enum cli_exit run_open(struct cli_context *context,
         cli_report("--port must be a number from 0 to 65535.");
         return CLI_USAGE;
     }
-    enum cli_exit code = open_or_make(context);
+    enum cli_exit code = cli_context_open_or_make(context);
     if (code == CLI_DONE) {
         code = choose_teams(&opening);
     }

@@ -6,6 +6,7 @@
 #include "../interrupt.h"
 #include "../output_file.h"
 #include "../report.h"
+#include "../team_option.h"
 #include "../write/visibility.h"
 #include "formats/text/display.h"
 #include "store/teams/follows.h"
@@ -65,16 +66,26 @@ static enum cli_exit write_file(struct cli_context *context,
     struct stat about = {0};
     uint64_t count = 0;
     enum assay_err err;
-    enum cli_exit code = cli_output_file_open(&file, path);
+    struct cli_team_filter desk;
+    enum cli_exit code = cli_team_filter_read(context, view, &desk);
 
+    if (code == CLI_DONE) {
+        code = cli_output_file_open(&file, path);
+    }
     if (code != CLI_DONE) {
         return code;
     }
     cli_watch_begin(&watch, "records exported");
     store_ledger_watch(context->ledger, &watch.store);
-    err = id == NULL ? (is_inside ? store_export_inside : store_export_all)(
-                           view, file.fd, captures, &count)
-                     : store_export_record(view, id, file.fd, captures, &count);
+    if (id != NULL) {
+        err = store_export_record(view, id, file.fd, captures, &count);
+    } else if (is_inside && desk.is_set) {
+        err =
+            store_export_for_desk(view, &desk.team, file.fd, captures, &count);
+    } else {
+        err = (is_inside ? store_export_inside
+                         : store_export_all)(view, file.fd, captures, &count);
+    }
     store_ledger_watch(context->ledger, NULL);
     cli_watch_end(&watch);
     (void)fstat(file.fd, &about);
@@ -140,7 +151,9 @@ static const struct cli_option options[] = {
      false},
     {"all", NULL, "the whole ledger", false, false},
     {"captures", NULL, "with --all: include saved pages", false, false},
-    {"unpublished", NULL, "with --all: include drafts and members' names",
+    {"unpublished", NULL,
+     "with --all: include drafts and members' names; with --team, only that "
+     "desk's",
      false, false},
     {"no-captures", NULL, "with a RECORD: leave out saved pages", false, false},
     {"claimreview", "VERDICT", "the markup of a verdict, as JSON-LD", false,

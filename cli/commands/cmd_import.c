@@ -15,6 +15,7 @@
 #include "../report.h"
 #include "protocol/kinds/ratings.h"
 #include "store/contents.h"
+#include "store/transfer/desk_file.h"
 #include "store/transfer/fresh.h"
 #include "store/transfer/transfer.h"
 
@@ -255,6 +256,11 @@ static enum cli_exit run(struct cli_context *context,
                       .fd = STDIN_FILENO,
                       .now_s = context->now_s};
 
+    if (store_desk_file_is_at(job.path)) {
+        cli_report("this is the file of one desk. Use: assay desk restore %s",
+                   job.path);
+        return CLI_USAGE;
+    }
     if (strcmp(job.path, "-") != 0) {
         job.fd = open(job.path, O_RDONLY | O_CLOEXEC);
     }

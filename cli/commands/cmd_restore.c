@@ -12,6 +12,7 @@
 #include "../interrupt.h"
 #include "../report.h"
 #include "store/contents.h"
+#include "store/transfer/desk_file.h"
 #include "store/transfer/restore.h"
 #include "store/transfer/whole.h"
 
@@ -214,6 +215,11 @@ static enum cli_exit run(struct cli_context *context,
                         S_ISDIR(status.st_mode);
     enum cli_exit code = CLI_DONE;
 
+    if (store_desk_file_is_at(cli_args_positional(args, 0))) {
+        cli_report("this is the file of one desk. Use: assay desk restore %s",
+                   cli_args_positional(args, 0));
+        return CLI_USAGE;
+    }
     if (!is_all && (cli_args_has(args, "config") ||
                     cli_args_has(args, "skip-damaged-pages"))) {
         cli_report("--config and --skip-damaged-pages need a folder from assay "

@@ -127,7 +127,7 @@ static enum cli_exit refuse_drafts(struct cli_context *context,
     if (code == CLI_DONE && lsns.len > 0) {
         cli_report("%s has drafts here, perhaps the only copy. Nothing was "
                    "changed. To delete them as well, add --drafts. To save "
-                   "them first, see: assay help export",
+                   "them first, see: assay help desk backup",
                    text);
         code = CLI_REFUSED;
     }

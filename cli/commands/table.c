@@ -21,6 +21,8 @@
     X(desk_add, DESK, false) \
     X(desk_list, DESK, false) \
     X(desk_remove, DESK, false) \
+    X(desk_backup, DESK, false) \
+    X(desk_restore, DESK, false) \
     X(init, TEAM, true) \
     X(key_new, TEAM, true) \
     X(key_list, TEAM, false) \

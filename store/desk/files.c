@@ -38,9 +38,10 @@ bool store_files_is_cited(struct store_view *view,
            is_named(view, page, ASSAY_KIND_CLAIM);
 }
 
-/* all gets the hashes of own, too. */
+/* all gets the hashes of own, too. Without a desk, the ledger's own teams are
+ * meant. Finding them reads every key, so it waits until a file is missing. */
 static enum assay_err find_missing(struct store_view *view,
-                                   const struct store_teams *teams,
+                                   const struct assay_id *desk,
                                    struct assay_buffer *own,
                                    struct assay_buffer *all)
 {
@@ -49,6 +50,8 @@ static enum assay_err find_missing(struct store_view *view,
     uint8_t hash[ASSAY_HASH_SIZE];
     struct store_log log;
     struct store_row row;
+    struct store_teams teams = {NULL, 0};
+    bool has_teams = desk != NULL;
     uint64_t lsn = 0;
     enum assay_err err;
 
@@ -57,9 +60,16 @@ static enum assay_err find_missing(struct store_view *view,
             store_captures_has(view->ledger, hash)) {
             continue;
         }
-        const bool is_own = store_log_find(view, assay_record_log(&row.record),
-                                           &log) == ASSAY_OK &&
-                            store_teams_have(teams, &log.team);
+        if (!has_teams && (err = store_own_teams_cached(view->ledger, view,
+                                                        &teams)) != ASSAY_OK) {
+            break;
+        }
+        has_teams = true;
+        const bool is_own =
+            store_log_find(view, assay_record_log(&row.record), &log) ==
+                ASSAY_OK &&
+            (desk != NULL ? assay_id_equal(desk, &log.team)
+                          : store_teams_have(&teams, &log.team));
         if (is_own) {
             SYSTEM_ARRAY_ADD(own, hash);
         }
@@ -67,6 +77,7 @@ static enum assay_err find_missing(struct store_view *view,
             SYSTEM_ARRAY_ADD(all, hash);
         }
     }
+    store_teams_clear(&teams);
     all->has_failed |= own->has_failed;
     return err == ASSAY_E_NOT_FOUND ? assay_buffer_err(all) : err;
 }
@@ -75,17 +86,13 @@ enum assay_err
 store_files_count_missing(struct store_ledger *ledger,
                           struct store_files_missing *missing_out)
 {
-    struct store_teams teams = {NULL, 0};
     struct store_view *view = NULL;
     struct assay_buffer own = {0};
     struct assay_buffer all = {0};
     enum assay_err err = store_view_begin(ledger, STORE_NOW, &view);
 
     if (err == ASSAY_OK) {
-        err = store_own_teams_cached(ledger, view, &teams);
-    }
-    if (err == ASSAY_OK) {
-        err = find_missing(view, &teams, &own, &all);
+        err = find_missing(view, NULL, &own, &all);
     }
     if (err == ASSAY_OK) {
         missing_out->own = count_hashes(&own);
@@ -93,8 +100,23 @@ store_files_count_missing(struct store_ledger *ledger,
     }
     assay_buffer_clear(&own);
     assay_buffer_clear(&all);
-    store_teams_clear(&teams);
     store_view_end(view);
+    return err;
+}
+
+enum assay_err store_files_count_missing_of(struct store_view *view,
+                                            const struct assay_id *desk,
+                                            uint64_t *count_out)
+{
+    struct assay_buffer own = {0};
+    struct assay_buffer all = {0};
+    const enum assay_err err = find_missing(view, desk, &own, &all);
+
+    if (err == ASSAY_OK) {
+        *count_out = count_hashes(&own);
+    }
+    assay_buffer_clear(&own);
+    assay_buffer_clear(&all);
     return err;
 }
 

@@ -25,6 +25,12 @@ enum assay_err
 store_files_count_missing(struct store_ledger *ledger,
                           struct store_files_missing *missing_out);
 
+/* The same for the files of one desk. */
+ASSAY_MUST_CHECK
+enum assay_err store_files_count_missing_of(struct store_view *view,
+                                            const struct assay_id *desk,
+                                            uint64_t *count_out);
+
 /* A running node notes its last count, so that others need not count. */
 ASSAY_MUST_CHECK
 enum assay_err

@@ -40,4 +40,12 @@ enum assay_err store_evidence_release(struct store_view *view,
                                       const struct assay_record *record,
                                       struct store_lsn_set *evidence);
 
+/* Adds what published the evidence. Then makes the sorted set of all that a
+ * ledger needs to import it and to judge it, which the caller clears in any
+ * case. (export_record.c) */
+ASSAY_MUST_CHECK
+enum assay_err store_evidence_complete(struct store_view *view,
+                                       struct store_lsn_set *evidence,
+                                       struct store_lsn_set *wanted);
+
 #endif

@@ -26,7 +26,8 @@ static enum assay_err write_all_bytes(struct store_export *export)
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
-static enum assay_err write_all(struct store_view *view, bool is_inside, int fd,
+static enum assay_err write_all(struct store_view *view, bool is_inside,
+                                const struct assay_id *desk, int fd,
                                 struct store_ledger *captures_of,
                                 uint64_t *count_out)
 {
@@ -35,6 +36,7 @@ static enum assay_err write_all(struct store_view *view, bool is_inside, int fd,
     enum assay_err err = store_export_begin(&export, view, fd, captures_of);
 
     export.audience.is_inside = is_inside;
+    export.desk = desk;
     for (uint64_t lsn = 1; err == ASSAY_OK && lsn <= last; lsn++) {
         err = store_export_lsn(&export, lsn);
         if (err == ASSAY_E_NOT_FOUND) {
@@ -61,12 +63,20 @@ enum assay_err store_export_all(struct store_view *view, int fd,
                                 struct store_ledger *captures_of,
                                 uint64_t *count_out)
 {
-    return write_all(view, false, fd, captures_of, count_out);
+    return write_all(view, false, NULL, fd, captures_of, count_out);
 }
 
 enum assay_err store_export_inside(struct store_view *view, int fd,
                                    struct store_ledger *captures_of,
                                    uint64_t *count_out)
 {
-    return write_all(view, true, fd, captures_of, count_out);
+    return write_all(view, true, NULL, fd, captures_of, count_out);
+}
+
+enum assay_err store_export_for_desk(struct store_view *view,
+                                     const struct assay_id *desk, int fd,
+                                     struct store_ledger *captures_of,
+                                     uint64_t *count_out)
+{
+    return write_all(view, false, desk, fd, captures_of, count_out);
 }

@@ -3,6 +3,7 @@
 
 #include "../captures/captures.h"
 #include "../internal.h"
+#include "desk_records.h"
 #include "protocol/kinds/capture.h"
 #include "sequence.h"
 #include "system/files.h"
@@ -12,6 +13,13 @@
 #define BUFFER_SIZE ((size_t)256 * 1024)
 
 _Static_assert(BUFFER_SIZE >= ASSAY_ITEM_MAX, "any record must fit");
+
+static enum assay_err gate(struct store_export *export, struct store_row *row)
+{
+    return export->desk != NULL
+               ? store_desk_records_gate(export->view, export->desk, row)
+               : store_gate_row(export->view, &export->audience, row);
+}
 
 static enum assay_err flush(struct store_export *export)
 {
@@ -87,7 +95,7 @@ enum assay_err store_export_lsn(struct store_export *export, uint64_t lsn)
     enum assay_err err = store_view_by_lsn(export->view, lsn, &row);
 
     if (err == ASSAY_OK) {
-        err = store_gate_row(export->view, &export->audience, &row);
+        err = gate(export, &row);
     }
     return err == ASSAY_OK
                ? write_record(export, row.record.envelope, row.record.body)
@@ -120,7 +128,7 @@ static enum assay_err is_first(struct store_export *export, uint64_t lsn,
     do {
         err = store_list_next(export->view, &query, &cursor, &row);
         if (err == ASSAY_OK) {
-            err = store_gate_row(export->view, &export->audience, &row);
+            err = gate(export, &row);
         }
     } while (err == ASSAY_OK && cursor < lsn &&
              (row.record.body.data == NULL || !is_chosen(context, cursor)));
@@ -167,7 +175,7 @@ enum assay_err store_export_bytes(struct store_export *export, uint64_t lsn,
         err = store_view_by_lsn(export->view, lsn, &row);
     }
     if (err == ASSAY_OK) {
-        err = store_gate_row(export->view, &export->audience, &row);
+        err = gate(export, &row);
     }
     if (err != ASSAY_OK || export->captures_of == NULL ||
         row.record.payload.kind != ASSAY_KIND_CAPTURE ||

@@ -16,6 +16,7 @@ struct store_export {
     struct store_ledger *captures_of; /* NULL: without captured bytes. */
     uint64_t count;                   /* Records written. */
     struct store_audience audience;   /* Anybody, unless the caller sets it. */
+    const struct assay_id *desk;      /* If set, its drafts are written, too. */
     uint8_t *buffer;
     size_t len;
 };

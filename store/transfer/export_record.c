@@ -16,17 +16,16 @@
 
 struct selection {
     struct store_view *view;
-    uint64_t last_lsn;
-    struct store_lsn_set evidence; /* The record asked for is its first. */
-    struct store_lsn_set logs;     /* Grants whose logs hold evidence. */
-    struct store_lsn_set roots;    /* Root grants whose logs are taken whole. */
-    struct store_lsn_set wanted;   /* What is written. */
+    struct store_lsn_set *evidence;
+    struct store_lsn_set logs;    /* Grants whose logs hold evidence. */
+    struct store_lsn_set roots;   /* Root grants whose logs are taken whole. */
+    struct store_lsn_set *wanted; /* What is written. */
 };
 
 /* Adds what published the evidence, and the names that its authors chose. */
 static enum assay_err gather_releases(struct selection *selection)
 {
-    struct store_lsn_set *evidence = &selection->evidence;
+    struct store_lsn_set *evidence = selection->evidence;
     struct store_row row;
     enum assay_err err = ASSAY_OK;
 
@@ -62,7 +61,7 @@ static enum assay_err want_last_good(struct selection *selection,
          index++) {
         err = store_view_by_id(selection->view, &grant.last[index], &row);
         if (err == ASSAY_OK) {
-            err = store_lsn_set_add(&selection->wanted, row.lsn);
+            err = store_lsn_set_add(selection->wanted, row.lsn);
         }
         if (err == ASSAY_OK) {
             err = store_lsn_set_add(&selection->logs, row.log_lsn);
@@ -81,7 +80,7 @@ static enum assay_err want_root(struct selection *selection, uint64_t lsn)
     enum assay_err err = store_view_by_lsn(selection->view, lsn, &row);
 
     if (err == ASSAY_OK) {
-        err = store_lsn_set_add(&selection->wanted, lsn);
+        err = store_lsn_set_add(selection->wanted, lsn);
     }
     if (err == ASSAY_OK) {
         err = store_evidence_rotations(selection->view, &row.record.id,
@@ -90,7 +89,7 @@ static enum assay_err want_root(struct selection *selection, uint64_t lsn)
     while (err == ASSAY_OK) {
         err = store_log_next_row(selection->view, lsn, &cursor, &row);
         if (err == ASSAY_OK) {
-            err = store_lsn_set_add(&selection->wanted, row.lsn);
+            err = store_lsn_set_add(selection->wanted, row.lsn);
         }
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
@@ -149,7 +148,7 @@ static enum assay_err add_authority(struct selection *selection,
 /* The sets of logs and roots grow while they are walked. */
 static enum assay_err gather_authority(struct selection *selection)
 {
-    const struct store_lsn_set *evidence = &selection->evidence;
+    const struct store_lsn_set *evidence = selection->evidence;
     const struct store_lsn_set *roots = &selection->roots;
     struct store_lsn_set *logs = &selection->logs;
     struct store_row row;
@@ -179,7 +178,7 @@ static enum assay_err want_id(struct selection *selection,
     if (err == ASSAY_E_NOT_FOUND || (err == ASSAY_OK && row.lsn >= below_lsn)) {
         return ASSAY_E_CORRUPT; /* A record is stored after these. */
     }
-    return err == ASSAY_OK ? store_lsn_set_add(&selection->wanted, row.lsn)
+    return err == ASSAY_OK ? store_lsn_set_add(selection->wanted, row.lsn)
                            : err;
 }
 
@@ -205,12 +204,12 @@ static enum assay_err want_base(struct selection *selection, uint64_t lsn)
 
 static enum assay_err gather_bases(struct selection *selection)
 {
-    const struct store_lsn_set *evidence = &selection->evidence;
-    const struct store_lsn_set *wanted = &selection->wanted;
+    const struct store_lsn_set *evidence = selection->evidence;
+    const struct store_lsn_set *wanted = selection->wanted;
     enum assay_err err = ASSAY_OK;
 
     for (size_t at = 0; err == ASSAY_OK && at < evidence->count; at++) {
-        err = store_lsn_set_add(&selection->wanted, evidence->list[at]);
+        err = store_lsn_set_add(selection->wanted, evidence->list[at]);
     }
     for (size_t at = 0; err == ASSAY_OK && at < wanted->count; at++) {
         err = want_base(selection, wanted->list[at]);
@@ -218,70 +217,63 @@ static enum assay_err gather_bases(struct selection *selection)
     return err;
 }
 
-static bool is_evidence(const void *context, uint64_t lsn)
+enum assay_err store_evidence_complete(struct store_view *view,
+                                       struct store_lsn_set *evidence,
+                                       struct store_lsn_set *wanted)
 {
-    const struct selection *selection = context;
+    struct selection selection = {
+        .view = view, .evidence = evidence, .wanted = wanted};
+    struct store_lsn_set *sets[] = {&selection.logs, &selection.roots, wanted};
+    enum assay_err err = ASSAY_OK;
 
-    return store_lsn_set_has(&selection->evidence, lsn);
+    for (size_t at = 0; err == ASSAY_OK && at < sizeof(sets) / sizeof(*sets);
+         at++) {
+        err = store_lsn_set_init(sets[at], store_view_last_lsn(view));
+    }
+    if (err == ASSAY_OK) {
+        err = gather_releases(&selection);
+    }
+    if (err == ASSAY_OK) {
+        err = gather_authority(&selection);
+    }
+    if (err == ASSAY_OK) {
+        err = gather_bases(&selection);
+    }
+    store_lsn_set_sort(wanted);
+    store_lsn_set_clear(&selection.logs);
+    store_lsn_set_clear(&selection.roots);
+    return err;
 }
 
-static enum assay_err write_file(struct selection *selection,
+static bool is_evidence(const void *evidence, uint64_t lsn)
+{
+    return store_lsn_set_has(evidence, lsn);
+}
+
+/* The record asked for is the first of the evidence. */
+static enum assay_err write_file(struct store_lsn_set *evidence,
+                                 const struct store_lsn_set *wanted,
                                  struct store_export *export)
 {
-    const struct store_lsn_set *evidence = &selection->evidence;
-    const struct store_lsn_set *wanted = &selection->wanted;
     uint64_t asked_lsn = evidence->list[0];
     enum assay_err err = ASSAY_OK;
 
-    store_lsn_set_sort(&selection->wanted);
     for (size_t at = 0; err == ASSAY_OK && at < wanted->count; at++) {
         err = store_export_lsn(export, wanted->list[at]);
         if (err == ASSAY_OK && wanted->list[at] == asked_lsn) {
             err = store_export_mark(export, asked_lsn);
         }
         if (err == ASSAY_OK) {
-            err = store_watch_tell(selection->view->ledger->watch, at + 1,
+            err = store_watch_tell(export->view->ledger->watch, at + 1,
                                    wanted->count);
         }
     }
-    store_lsn_set_sort(&selection->evidence);
+    store_lsn_set_sort(evidence);
     for (size_t at = 0; err == ASSAY_OK && at < evidence->count; at++) {
         err = store_export_bytes(export, evidence->list[at], is_evidence,
-                                 selection);
+                                 evidence);
     }
     return err == ASSAY_OK ? store_export_finish(export) : err;
-}
-
-static enum assay_err make_sets(struct selection *selection)
-{
-    struct store_lsn_set *sets[] = {&selection->evidence, &selection->logs,
-                                    &selection->roots, &selection->wanted};
-    enum assay_err err = ASSAY_OK;
-
-    for (size_t at = 0; err == ASSAY_OK && at < sizeof(sets) / sizeof(*sets);
-         at++) {
-        err = store_lsn_set_init(sets[at], selection->last_lsn);
-    }
-    return err;
-}
-
-static enum assay_err select_all(struct selection *selection,
-                                 const struct assay_id *id)
-{
-    enum assay_err err = make_sets(selection);
-
-    if (err == ASSAY_OK) {
-        err =
-            store_evidence_gather(selection->view, id, (struct store_filter){0},
-                                  &selection->evidence);
-    }
-    if (err == ASSAY_OK) {
-        err = gather_releases(selection);
-    }
-    if (err == ASSAY_OK) {
-        err = gather_authority(selection);
-    }
-    return err == ASSAY_OK ? gather_bases(selection) : err;
 }
 
 enum assay_err store_export_record(struct store_view *view,
@@ -289,24 +281,28 @@ enum assay_err store_export_record(struct store_view *view,
                                    struct store_ledger *captures_of,
                                    uint64_t *count_out)
 {
-    struct selection selection = {
-        .view = view,
-        .last_lsn = store_view_last_lsn(view),
-    };
+    struct store_lsn_set evidence = {.count = 0};
+    struct store_lsn_set wanted = {.count = 0};
     struct store_export export = {.buffer = NULL};
-    enum assay_err err = select_all(&selection, id);
+    enum assay_err err =
+        store_lsn_set_init(&evidence, store_view_last_lsn(view));
 
+    if (err == ASSAY_OK) {
+        err = store_evidence_gather(view, id, (struct store_filter){0},
+                                    &evidence);
+    }
+    if (err == ASSAY_OK) {
+        err = store_evidence_complete(view, &evidence, &wanted);
+    }
     if (err == ASSAY_OK) {
         err = store_export_begin(&export, view, fd, captures_of);
     }
     if (err == ASSAY_OK) {
-        err = write_file(&selection, &export);
+        err = write_file(&evidence, &wanted, &export);
     }
     store_export_clear(&export);
-    store_lsn_set_clear(&selection.evidence);
-    store_lsn_set_clear(&selection.logs);
-    store_lsn_set_clear(&selection.roots);
-    store_lsn_set_clear(&selection.wanted);
+    store_lsn_set_clear(&evidence);
+    store_lsn_set_clear(&wanted);
     if (err == ASSAY_OK) {
         *count_out = export.count - 1; /* One is there twice. */
     }

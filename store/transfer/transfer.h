@@ -71,6 +71,13 @@ enum assay_err store_export_inside(struct store_view *view, int fd,
                                    struct store_ledger *captures_of,
                                    uint64_t *count_out);
 
+/* The same with only what waits in one desk. */
+ASSAY_MUST_CHECK
+enum assay_err store_export_for_desk(struct store_view *view,
+                                     const struct assay_id *desk, int fd,
+                                     struct store_ledger *captures_of,
+                                     uint64_t *count_out);
+
 /*
  * Writes the proof of one record: everything in its evidence chain (for a
  * claim), with each record's path of authority, the logs' records that these

@@ -7,7 +7,7 @@
 //   ASSAY_SHOTS            a folder for screenshots; none are taken without it
 //   ASSAY_ONLY             runs only the checks whose names contain this text
 import assert from "node:assert/strict";
-import { execFileSync, spawn } from "node:child_process";
+import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import * as fs from "node:fs";
 import { createRequire } from "node:module";
@@ -32,8 +32,21 @@ const firefoxPath = process.env.ASSAY_IN_FIREFOX;
 const downloadsPath = join(scratch, "downloads");
 const running = new Set();
 
+const ledgers = [];
+
+/** Whatever a story has done, it left nothing that a backup would miss. */
+function checkContents(folder) {
+  const words = ["--ledger", folder, "check", "--json"];
+  const { unlisted } = JSON.parse(String(spawnSync(assay, words).stdout) || "{}");
+  if (unlisted?.length) {
+    console.log(`FAILED  ${folder} has ${unlisted}; see store/contents.h`);
+    process.exitCode = 1;
+  }
+}
+
 process.on("exit", () => {
   running.forEach((child) => child.kill("SIGKILL"));
+  ledgers.forEach(checkContents);
   fs.rmSync(scratch, { recursive: true, force: true, maxRetries: 3 });
 });
 for (const signal of ["SIGINT", "SIGTERM"]) {
@@ -73,6 +86,7 @@ export function makeLedger(name, program = assay) {
       stdio: ["ignore", "pipe", "pipe"],
     }).trim();
   run("init");
+  ledgers.push(folder);
   return { folder, run, json: (...all) => JSON.parse(run(...all, "--json")) };
 }
 
@@ -123,6 +137,13 @@ export async function startNode(ledger, options = {}) {
       await ended;
     },
   };
+}
+
+/** Starts a node that knows its own address, as `assay host invite` needs. */
+export async function startHost(ledger) {
+  const { url, port, stop } = await startNode(ledger);
+  await stop();
+  return startNode(ledger, { config: `url=${url}`, port });
 }
 
 function launchFirefox() {

@@ -114,6 +114,7 @@ BEFORE = {
     "matches": "assay key new --name ivo --no-passphrase && assay team found "
                "--name Hill --as ivo && assay claim add --text Late. --as ivo",
     "restore": "mv copy ledger.mdb",
+    "desk restore": "assay desk backup harbor.desk",
     "trust list": "assay trust add {team1}",
     "trust remove": "assay trust add {team1}",
     "peer remove": "assay peer add {node1}",

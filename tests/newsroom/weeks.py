@@ -50,6 +50,7 @@ def play(steps):
                 getattr(week, name)(number)
                 if count % STEPS_BETWEEN_AUDITS == 0 or count == len(steps):
                     audit(world, week.model)
+            world.check_contents()
         except Fault as fault:
             return fault.args
         except AssertionError as why:

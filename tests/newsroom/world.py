@@ -134,6 +134,12 @@ class World:
         until(lambda: server.attempt("check", "--complete").returncode == 0,
               "the server has all files")
 
+    def check_contents(self):
+        """Nothing was left that a backup would miss (store/contents.h)."""
+        for ledger in self.office, self.server, self.valley:
+            unlisted = self.json(ledger, "check")["unlisted"]
+            expect(not unlisted, "state that is not on the list", unlisted)
+
     def close(self):
         for script in filter(None, (self.client, self.keeper)):
             script.kill()

@@ -28,6 +28,12 @@ static const struct {
     [WEB_CHANGED] = {409, "changed"},
     [WEB_BUSY] = {429, "busy"},
     [WEB_CAPTURE_FAILED] = {422, "capture-failed"},
+    [WEB_INTERRUPTED] = {409, "interrupted"},
+    [WEB_NOT_A_DESK] = {422, "not-a-desk"},
+    [WEB_DAMAGED_FILE] = {422, "damaged-file"},
+    [WEB_DESK_IS_HERE] = {409, "desk-is-here"},
+    [WEB_NOT_FROM_INSIDE] = {403, "not-from-inside"},
+    [WEB_NO_ROOM] = {507, "no-room"},
     [WEB_FAILED] = {500, "failed"},
 };
 

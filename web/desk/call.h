@@ -13,6 +13,7 @@
 #include "formats/text/json_writer.h"
 #include "store/teams/follows.h"
 #include "store/write/batch.h"
+#include "transfers.h"
 
 #include <stdatomic.h>
 
@@ -24,6 +25,7 @@ struct web_desk {
     atomic_uint child_count;
     atomic_bool is_stopping;
     struct web_callers callers;
+    struct web_transfers transfers;
 };
 
 /* docs/engineers/desk-api.md has their codes. */
@@ -46,6 +48,12 @@ enum web_refusal {
     WEB_CHANGED,
     WEB_BUSY,
     WEB_CAPTURE_FAILED,
+    WEB_INTERRUPTED,
+    WEB_NOT_A_DESK,
+    WEB_DAMAGED_FILE,
+    WEB_DESK_IS_HERE,
+    WEB_NOT_FROM_INSIDE,
+    WEB_NO_ROOM,
     WEB_FAILED
 };
 

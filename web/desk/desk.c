@@ -4,12 +4,14 @@
 #include "before_signing.h"
 #include "captures.h"
 #include "check_view.h"
+#include "download.h"
 #include "entries.h"
 #include "invitations.h"
 #include "move.h"
 #include "network.h"
 #include "news.h"
 #include "overview.h"
+#include "restore.h"
 #include "session.h"
 #include "similar.h"
 #include "store/teams/counted.h"
@@ -38,6 +40,9 @@ static const struct route {
     {"chain", web_desk_chain, 0},
     {"close-report", web_desk_close_report, 0},
     {"decline", web_desk_decline, WRITES},
+    {"download", web_desk_download, 0},
+    {"download-end", web_desk_download_end, 0},
+    {"download-part", web_desk_download_part, 0},
     {"effect", web_desk_effect, 0},
     {"end", web_desk_end, 0},
     {"fetch", web_desk_fetch, CHANGES},
@@ -62,6 +67,8 @@ static const struct route {
     {"parts", web_desk_parts, 0},
     {"pictured", web_desk_pictured, 0},
     {"records", web_desk_records, 0},
+    {"restore", web_desk_restore, OPEN},
+    {"restore-part", web_desk_restore_part, OPEN | RAW},
     {"save", web_desk_save, CHANGES},
     {"similar", web_desk_similar, 0},
     {"stop-move", web_desk_stop_move, WRITES},
@@ -114,7 +121,9 @@ static enum assay_err enter(struct web_desk_call *call,
     enum assay_err err = ASSAY_OK;
 
     if ((route->flags & OPEN) != 0) {
-        err = body.len > OPEN_BODY_MAX ? ASSAY_E_LIMIT : ASSAY_OK;
+        err = body.len > OPEN_BODY_MAX && (route->flags & RAW) == 0
+                  ? ASSAY_E_LIMIT
+                  : ASSAY_OK;
     } else if (web_session_read(call->desk, call->request, &grant)) {
         err = web_session_enter(call, &grant);
         err = err == ASSAY_OK ? web_desk_spend(call, WEB_COST_CALL, 1) : err;
@@ -229,6 +238,7 @@ enum assay_err web_desk_new(struct store_ledger *ledger,
     desk->node = *node;
     desk->secret = secret;
     web_callers_init(&desk->callers);
+    web_transfers_init(&desk->transfers);
     *desk_out = desk;
     return ASSAY_OK;
 }
@@ -244,6 +254,7 @@ void web_desk_free(struct web_desk *desk)
 {
     if (desk != NULL) {
         web_callers_clear(&desk->callers);
+        web_transfers_clear(&desk->transfers);
         sodium_free(desk->secret);
         free(desk);
     }
@@ -265,6 +276,7 @@ void web_desk_answer(const struct web_room *room,
         .response = response,
         .caller = {.callers = &room->desk->callers, .now_s = request->now_s}};
 
+    web_transfers_sweep(&room->desk->transfers, request->now_s);
     response->status = 200;
     response->exposure = WEB_PRIVATE;
     call.out = fmt_doc_object(&call.doc);

@@ -253,19 +253,12 @@ enum assay_err web_desk_write_unsigned(struct web_desk_call *call,
     return take_all(call, records, true);
 }
 
-enum assay_err web_desk_found(struct web_desk_call *call)
+enum assay_err web_desk_find_code(struct web_desk_call *call,
+                                  struct assay_bytes secret,
+                                  struct store_access *code_out)
 {
-    const struct assay_bytes secret = fmt_doc_text(call->in, "code");
-    struct store_access code = store_access_named(
+    *code_out = store_access_named(
         STORE_ACCESS_CODE, secret.len > 0 ? secret : assay_bytes_of(""));
-    struct posted found;
-    enum assay_err err = read_posted(
-        call, json_array_get(json_object_get(call->in, "records"), 0), false,
-        &found);
-
-    if (err != ASSAY_OK || found.record.payload.kind != ASSAY_KIND_FOUND) {
-        return err == ASSAY_OK ? ASSAY_E_MALFORMED : err;
-    }
     if (call->room->url != NULL &&
         fmt_url_split(assay_bytes_of(call->room->url)).path.len > 0) {
         return web_desk_refuse(
@@ -274,12 +267,30 @@ enum assay_err web_desk_found(struct web_desk_call *call)
             "could sign with the members' keys. Its operator gives it a host "
             "name of its own with: assay host setup DOMAIN");
     }
-    if (store_access_find(call->view, call->request->now_s, &code) !=
+    if (store_access_find(call->view, call->request->now_s, code_out) !=
         ASSAY_OK) {
         return web_desk_refuse(
             call, WEB_BAD_CODE,
             "The code is wrong, was used or has expired. The node's operator "
             "gets a new one with: assay host invite");
+    }
+    return ASSAY_OK;
+}
+
+enum assay_err web_desk_found(struct web_desk_call *call)
+{
+    struct store_access code;
+    struct posted found;
+    enum assay_err err = read_posted(
+        call, json_array_get(json_object_get(call->in, "records"), 0), false,
+        &found);
+
+    if (err != ASSAY_OK || found.record.payload.kind != ASSAY_KIND_FOUND) {
+        return err == ASSAY_OK ? ASSAY_E_MALFORMED : err;
+    }
+    err = web_desk_find_code(call, fmt_doc_text(call->in, "code"), &code);
+    if (err != ASSAY_OK) {
+        return err;
     }
     call->me.team = found.record.id;
     call->caller.key = found.record.key;

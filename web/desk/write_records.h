@@ -8,6 +8,7 @@
 #define ASSAY_WEB_DESK_WRITE_RECORDS_H
 
 #include "call.h"
+#include "store/teams/access_entries.h"
 
 /* The calls of these names. */
 enum assay_err web_desk_write(struct web_desk_call *call);
@@ -17,5 +18,10 @@ enum assay_err web_desk_found(struct web_desk_call *call);
  * batch can then only be aborted. */
 enum assay_err web_desk_write_unsigned(struct web_desk_call *call,
                                        const json_t *records);
+
+/* Finds a code that lets a desk come to this node, or refuses the call. */
+enum assay_err web_desk_find_code(struct web_desk_call *call,
+                                  struct assay_bytes secret,
+                                  struct store_access *code_out);
 
 #endif

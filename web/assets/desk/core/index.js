@@ -4,6 +4,7 @@
 // uses no DOM.
 import { KIND, RELATION } from "../../verify/kinds.js";
 import * as captures from "./captures.js";
+import { downloadAll, restore } from "./desk-file.js";
 import * as drafts from "./drafts.js";
 import { editSource, reword } from "./editing.js";
 import { need } from "./error.js";
@@ -47,6 +48,7 @@ const reading = (member) => ({
   notes: views.notes.bind(null, member),
   versions: views.versions.bind(null, member),
   signedBy: views.signedBy.bind(null, member),
+  downloadAll: downloadAll.bind(null, member),
   captureText: captures.captureText.bind(null, member),
   captureBytes: captures.captureBytes.bind(null, member),
   /** @param {string} id */
@@ -170,6 +172,7 @@ export function connect(url, options = {}) {
   return {
     hello: () => wire.call("hello"),
     found: found.bind(null, wire),
+    restore: restore.bind(null, wire),
     /** @param {string} secret */
     invitation: (secret) => wire.call("invitation", { secret }),
     askToJoin: askToJoin.bind(null, wire),

@@ -140,10 +140,10 @@ export function copyBox(key, text, rows = 2) {
   return h("div", "copy-box", labelled(key, box), copy);
 }
 
-/** @type {(name: string, bytes: Uint8Array) => void} */
+/** @type {(name: string, bytes: Uint8Array | Blob) => void} */
 export function download(name, bytes) {
   const blob = new Blob([bytes.slice()], { type: "application/octet-stream" });
   const href = URL.createObjectURL(blob);
   h("a", { href, download: name }).click();
-  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+  setTimeout(() => URL.revokeObjectURL(href), 600_000);
 }

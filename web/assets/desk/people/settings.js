@@ -13,6 +13,7 @@ import { go, refresh, watch } from "../page/stage.js";
 import { say, section, t } from "../page/words.js";
 import { badge, ownWord } from "../show/finding.js";
 import { roomAddress } from "../show/share.js";
+import { downloadSection } from "./download.js";
 import { deletionNotice } from "./key-risks.js";
 import { keyCard } from "./keyforms.js";
 import { moveSection } from "./moving.js";
@@ -164,7 +165,11 @@ export async function settingsScreen(session) {
   return [
     h("h1", "", t("settings")),
     columns(
-      [live.part((overview) => deskSettings({ desk, overview })), operator],
+      [
+        live.part((overview) => deskSettings({ desk, overview })),
+        downloadSection(session),
+        operator,
+      ],
       section(
         "settings.browser",
         await deletionNotice(),

@@ -7,7 +7,7 @@ import { signerOf } from "../keys/key.js";
 import { makeRoot } from "../keys/root-key.js";
 import { keep } from "../keys/store.js";
 import {
-  FIRST, REQUIRED, checkbox, choice, input, submit, worded,
+  FIRST, REQUIRED, checkbox, choice, input, link, submit, worded,
 } from "../page/controls.js";
 import { acts, h } from "../page/dom.js";
 import { form } from "../page/form.js";
@@ -96,5 +96,6 @@ export function createScreen() {
     !code && input("code", "create.code", REQUIRED),
     acts(submit("form.next")),
   );
-  return sheet("create", {}, body);
+  const other = h("p", "", link("welcome.restore", "#restore"));
+  return sheet("create", {}, other, body);
 }

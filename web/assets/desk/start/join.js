@@ -14,9 +14,9 @@ import { sheet } from "../page/frame.js";
 import { go, watch } from "../page/stage.js";
 import { problem, section, t } from "../page/words.js";
 import {
-  keyCard, makeIdentity, passphraseFields, readSmall,
+  keyCard, makeIdentity, openRoot, passphraseFields, readSmall, rootFields,
 } from "../people/keyforms.js";
-import { node } from "../session.js";
+import { membersOf, node } from "../session.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../keys/store.js").Identity} Identity */
@@ -92,6 +92,28 @@ export function deviceScreen() {
   return sheet("device", {}, body);
 }
 
+/**
+ * A keeper admits their own device, since nobody else may be able to.
+ * @param {Json} ticket
+ */
+async function selfAdmission({ team, key }) {
+  /** @param {Json} values */
+  async function send(values) {
+    const { signer, grant } = await openRoot(values, team);
+    const desk = await node.login(signer, grant);
+    const member = membersOf((await desk.overview()).team).find(
+      (each) => each.isActive && each.key === key,
+    );
+    if (!member) throw problem("no-member");
+    const name = member.name ?? t("member");
+    const { role, signoffs } = member;
+    await desk.admit(signer, { key, name }, { role, signoffs });
+  }
+
+  const admit = acts(submit("waiting.admit"));
+  return folded("recover.self", form({ send }, await rootFields(), admit));
+}
+
 /** @param {Identity} identity Has a ticket. */
 export async function waitingScreen({ ticket, ...identity }) {
   const live = await watch(async () => {
@@ -115,6 +137,7 @@ export async function waitingScreen({ ticket, ...identity }) {
     !ticket.is_delivered && text,
     section("waiting.meanwhile", file && keyCard(name, file)),
     ticket.is_delivered && folded("waiting.elsewhere", text),
+    ticket.known.length > 0 && (await selfAdmission(ticket)),
     acts(quietButton("waiting.cancel", startOver)),
   );
 }

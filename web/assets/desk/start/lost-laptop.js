@@ -5,7 +5,7 @@
 import { toHex } from "../../verify/bytes.js";
 import { formatId } from "../../verify/id.js";
 import { keep } from "../keys/store.js";
-import { FIRST, choice, input, submit } from "../page/controls.js";
+import { FIRST, choice, input, link, submit } from "../page/controls.js";
 import { acts, h, list, said } from "../page/dom.js";
 import { form } from "../page/form.js";
 import { sheet } from "../page/frame.js";
@@ -84,6 +84,12 @@ async function whoScreen(keeper) {
 }
 
 export async function lostLaptopScreen() {
+  const { teams } = await node.hello();
+  if (teams.length === 0) {
+    const restore = link("welcome.restore", "#restore");
+    return sheet("recover.empty", {}, acts(restore));
+  }
+
   /** @param {Json} values */
   async function send(values) {
     const { signer, grant } = await openRoot(values);

@@ -11,6 +11,7 @@ import { createScreen } from "./create.js";
 import { deviceScreen, joinScreen, waitingScreen } from "./join.js";
 import { lostLaptopScreen } from "./lost-laptop.js";
 import { goneList, movedScreen } from "./moved.js";
+import { restoreScreen } from "./restore.js";
 
 /** @type {Record<string, () => unknown>} */
 const SCREENS = {
@@ -19,7 +20,9 @@ const SCREENS = {
   moved: movedScreen,
   recover: lostLaptopScreen,
   create: createScreen,
+  restore: restoreScreen,
 };
+const NEED_A_CODE = ["create", "restore"];
 
 /** @param {string} name */
 const way = (name) => [
@@ -37,7 +40,9 @@ export async function startScreen(route) {
   if (teams.length === 0) {
     return gone && !may_found ? sheet("welcome", {}, gone) : createScreen();
   }
-  const ways = Object.keys(SCREENS).filter((n) => may_found || n !== "create");
+  const ways = Object.keys(SCREENS).filter(
+    (name) => may_found || !NEED_A_CODE.includes(name),
+  );
   const key = identity?.grant ? "ended" : "welcome";
   return sheet(key, {}, list("claims ways", ways.map(way)), gone);
 }
