@@ -29,6 +29,10 @@
 #define RESTORED_SETTINGS STORE_SERVICE_LEDGER "/" STORE_PATH_SETTINGS
 #define NO_SETTINGS "the settings can't be restored"
 
+#define PUT_ASIDE                                                              \
+    "To make room for the backup: systemctl stop assayd && "                   \
+    "mv " STORE_SERVICE_LEDGER " " STORE_SERVICE_LEDGER ".old"
+
 #define PASSWORD_BYTES 20
 
 extern char **environ;
@@ -235,18 +239,17 @@ static enum cli_exit fetch(const char *repository)
 
 static enum cli_exit keep_ledger(const char *copy)
 {
-    char key[PATH_MAX];
+    static const char has_key[] =
+        "grep -q \"^$(sha256sum <" STORE_SERVICE_LEDGER "/" STORE_PATH_NODE_KEY
+        " | cut -c-64) .*/" STORE_PATH_NODE_KEY "\" \"$1/manifest\"";
 
-    (void)snprintf(key, sizeof(key), "%s/" STORE_PATH_NODE_KEY, copy);
-    if (cli_machine_ask(CLI_WORDS(
-            "cmp", key, STORE_SERVICE_LEDGER "/" STORE_PATH_NODE_KEY))) {
-        cli_note("This node's ledger is here already, and stays as it is.");
+    if (cli_machine_ask(CLI_WORDS("sh", "-c", has_key, "sh", copy))) {
+        cli_note("This node's ledger is here already, and stays as it "
+                 "is. " PUT_ASIDE);
         return CLI_DONE;
     }
     cli_report("this server has another node's ledger, so nothing was "
-               "restored. To put that aside: "
-               "systemctl stop assayd && mv " STORE_SERVICE_LEDGER
-               " " STORE_SERVICE_LEDGER ".old");
+               "restored. " PUT_ASIDE);
     return CLI_ENVIRONMENT;
 }
 

@@ -15,8 +15,8 @@ REFUSAL = "can't be limited to one team"
 NEEDLESS = {
     "check", "completion", "desk code", "erase", "help", "imports show", "init",
     "key export", "key import", "key list", "key new", "key passphrase",
-    "key show", "peer add", "peer remove", "peers", "prove", "show", "status",
-    "sync", "team found", "team list", "team show", "verify"}
+    "key show", "partner show", "peer add", "peer remove", "peers", "prove",
+    "show", "status", "sync", "team found", "team list", "team show", "verify"}
 
 
 def attempt(*words):
