@@ -46,7 +46,8 @@ def found(name):
     reports.mkdir(parents=True)
     report = f"{len(name):016}"
     (reports / report).write_text(json.dumps(
-        {"id": report, "claim": claim, "text": f"A letter to {key}."}))
+        {"id": report, "team": team, "claim": claim,
+         "time": "2026-01-01T00:00:00Z", "text": f"A letter to {key}."}))
     return report
 
 

@@ -421,7 +421,7 @@ class Author:
             )
         if kind == 19:
             return self.verdict()
-        if kind in (3, 22, 24, 27, 28, 30, 31):
+        if kind in (3, 7, 22, 24, 27, 28, 30, 31):
             return {1: self.text()}
         return self.some({1: self.text()})
 
@@ -438,7 +438,7 @@ class Author:
     def about(self, kind, captures):
         on = self.bytes(32)
         about = [[2, capture] for capture in captures]
-        if kind in (6, 18, 19, 20, 21, 22, 23, 24, 26, 27, 28, 29, 30, 31):
+        if kind in (6, 7, 18, 19, 20, 21, 22, 23, 24, 26, 27, 28, 29, 30, 31):
             about.append([1, on])
         if kind in (19, 22):
             about += [[3, each] for each in self.ids(5)]

@@ -291,6 +291,11 @@ class Week:
             self.world.restore()
 
     @action(1)
+    def move(self, _):
+        if self.world.can_host:
+            self.world.move()
+
+    @action(1)
     def expel(self, _):
         """Valley is expelled from the alliance, or admitted again."""
         world, model = self.world, self.model

@@ -25,7 +25,7 @@ for await (const line of createInterface({ input: process.stdin })) {
     const [claim, ...rest] = given;
     // She acts on what she has read.
     if (claim) await desk.chain(claim);
-    say({ value: await desk[name](...rest) });
+    say({ value: (await desk[name](...rest)) ?? null });
   } catch (error) {
     say({ error: error.code ?? `${error}` });
   }

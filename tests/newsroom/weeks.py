@@ -28,6 +28,8 @@ RARE = [
     [("add", 1), ("approve", 2), ("reword", 2), ("source", 1), ("reword", 1)],
     [("add", 1), ("approve", 2), ("back_up", 0), ("add", 9), ("approve", 3), ("hide", 0),
      ("partner_judges", 14), ("expel", 0), ("add", 2), ("restore", 0)],
+    [("add", 1), ("approve", 2), ("add", 9), ("approve", 4), ("add", 5), ("hide", 0),
+     ("move", 0), ("hour", 0), ("partner_judges", 14), ("restore", 0)],
 ]
 
 

@@ -61,6 +61,7 @@ class World:
         self.client = None
         self.keeper = None
         self.backup = None
+        self.move_count = 0
         self.clock = Clock(folder)
         self.ahead_s = 0
         self.office, self.server, self.valley = (
@@ -96,7 +97,7 @@ class World:
         """The server has all of Valley's records, whether it counts them or not."""
         at = f"127.0.0.1:{free_port()}"
         self.config.write_text(
-            f"[records]\nfollow = {self.partner}\n[http]\nlisten = {at}\n"
+            f"[policy]\nfollow = {self.partner}\n[http]\nlisten = {at}\n"
             f"url = http://{at}/\nrequests-per-second = 10000\n{more}\n",
             encoding="utf-8")
 
@@ -118,7 +119,7 @@ class World:
         self.settle()
 
     def back_up(self):
-        self.backup = self.folder / f"backup-of-{pathlib.Path(self.server.path).name}"
+        self.backup = self.folder / f"backup{self.move_count}"
         self.server.run("backup", "--all", str(self.backup))
 
     def restore(self):
@@ -140,6 +141,36 @@ class World:
             unlisted = self.json(ledger, "check")["unlisted"]
             expect(not unlisted, "state that is not on the list", unlisted)
 
+    def move(self):
+        """Harbor moves to a new server, and the old one is switched off."""
+        old = self.server
+        self.move_count += 1
+        fresh = Ledger(self.folder, f"server{self.move_count}")
+        self.configure()
+        self.launch(fresh, "--config", str(self.config), env=self.clock.env)
+        with subprocess.Popen(
+                [new.ASSAY, "--ledger", fresh.path, "host", "adopt", url_of(old),
+                 "--allow-private"], stderr=subprocess.PIPE, text=True) as adopt:
+            try:
+                self.confirm_move()
+                said = adopt.communicate(timeout=new.PATIENCE_S)[1]
+            finally:
+                adopt.kill()
+        expect(adopt.returncode == 0, "the move does not end", said)
+        self.server, self.backup = fresh, None
+        self.connect(fresh)
+        old.node.kill()
+        self.settle()
+
+    def confirm_move(self):
+        def requests():
+            return self.in_browser("overview")["value"]["move_requests"]
+
+        until(requests, "the request to move")
+        url = url_of(self.server) + "desk/api/"
+        answer = tell(self.client, url, self.grant, "moveTo", [None, *requests(), "Moved."])
+        expect("error" not in answer, "the client can't move the desk", answer)
+
     def close(self):
         for script in filter(None, (self.client, self.keeper)):
             script.kill()
@@ -147,17 +178,22 @@ class World:
         for node in self.nodes:
             node.kill()
 
-    def start(self, ledger):
-        if ledger is self.server:
-            ledger.node = new.Node(ledger.path, "--allow=open", "--config",
-                                   str(self.config), env=self.clock.env)
-        else:
-            ledger.node = new.Node(ledger.path, "--allow=open", "--http=127.0.0.1:0")
+    def launch(self, ledger, *words, **more):
+        ledger.node = new.Node(ledger.path, "--allow=open", *words, **more)
         self.nodes.append(ledger.node)
         ledger.node.ready()
+
+    def connect(self, ledger):
         for other in self.office, self.server, self.valley:
             if other is not ledger and other.node:
                 ledger.run("peer", "add", other.node.address())
+
+    def start(self, ledger):
+        if ledger is self.server:
+            self.launch(ledger, "--config", str(self.config), env=self.clock.env)
+        else:
+            self.launch(ledger, "--http=127.0.0.1:0")
+        self.connect(ledger)
 
     def restart(self, ledger):
         ledger.node.kill()

@@ -626,7 +626,7 @@ static void what_is_unknown_survives_byte_for_byte(void **state)
     struct assay_bytes body_bytes = sample_hex(
         "a2 00 50 000102030405060708090a0b0c0d0e0f 19 0400 82 01 62 c3a9", body,
         sizeof(body));
-    uint64_t kinds[] = {7, 15, 63, 200, UINT64_MAX};
+    uint64_t kinds[] = {8, 15, 63, 200, UINT64_MAX};
     for (size_t index = 0; index < sizeof(kinds) / sizeof(kinds[0]); index++) {
         payload->kind = kinds[index];
         payload->grant = grant_bytes;
