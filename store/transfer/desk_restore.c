@@ -56,13 +56,14 @@ static enum assay_err read_chunk(struct store_desk_restore *restore,
 {
     const size_t len =
         item->left < CHUNK_SIZE ? (size_t)item->left : CHUNK_SIZE;
-    const enum assay_err err = read_at(restore->fd, restore->offset,
-                                       item->chunk, len, &item->bytes.len);
+    size_t got = 0;
+    const enum assay_err err =
+        read_at(restore->fd, restore->offset, item->chunk, len, &got);
 
-    item->bytes.data = item->chunk;
+    item->bytes = (struct assay_bytes){item->chunk, got};
     item->left -= len;
     restore->offset += len;
-    return err == ASSAY_OK && item->bytes.len < len ? ASSAY_E_CORRUPT : err;
+    return err == ASSAY_OK && got < len ? ASSAY_E_CORRUPT : err;
 }
 
 /* Reads the head of the next item, and the first of its bytes. */

@@ -9,7 +9,7 @@
 #include "test_ledger.h"
 #include "testing.h"
 
-#define assert_ok(call) assert_int_equal((call), ASSAY_OK)
+#define ASSERT_OK(call) assert_int_equal((call), ASSAY_OK)
 
 #define YEAR_S (UINT64_C(365) * 24 * 60 * 60)
 
@@ -55,7 +55,7 @@ static struct store_view *view_of(size_t node)
 {
     struct store_view *view = NULL;
 
-    assert_ok(store_view_begin(nodes[node].ledger, STORE_NOW, &view));
+    ASSERT_OK(store_view_begin(nodes[node].ledger, STORE_NOW, &view));
     return view;
 }
 
@@ -64,7 +64,7 @@ static void hide(size_t node, size_t record, const char *reason)
 {
     struct store_batch *batch = test_ledger_begin(&nodes[node], TEST_NOW_S);
 
-    assert_ok(
+    ASSERT_OK(
         reason == NULL
             ? store_choice_remove(batch, STORE_CHOICE_HIDDEN, id_of(record))
             : store_choice_put(batch, STORE_CHOICE_HIDDEN, id_of(record),
@@ -76,7 +76,7 @@ static void erase(size_t node, size_t record)
 {
     struct store_batch *batch = test_ledger_begin(&nodes[node], TEST_NOW_S);
 
-    assert_ok(store_batch_erase(batch, id_of(record), NULL,
+    ASSERT_OK(store_batch_erase(batch, id_of(record), NULL,
                                 assay_bytes_of("court order")));
     test_ledger_commit(batch);
 }
@@ -86,7 +86,7 @@ static void merge_one(size_t node, struct store_decision decision)
     struct assay_buffer piece = {0};
 
     store_decision_add(&piece, &decision);
-    assert_ok(store_decisions_merge(nodes[node].ledger, id_of(root),
+    ASSERT_OK(store_decisions_merge(nodes[node].ledger, id_of(root),
                                     assay_buffer_bytes(&piece), TEST_NOW_S));
     assay_buffer_clear(&piece);
 }
@@ -101,9 +101,9 @@ static size_t send_from(size_t node)
     while (!cursor.is_done) {
         struct store_view *view = view_of(node);
 
-        assert_ok(store_decisions_list(view, id_of(root), &cursor, &piece));
+        ASSERT_OK(store_decisions_list(view, id_of(root), &cursor, &piece));
         store_view_end(view);
-        assert_ok(store_decisions_merge(nodes[1 - node].ledger, id_of(root),
+        ASSERT_OK(store_decisions_merge(nodes[1 - node].ledger, id_of(root),
                                         assay_buffer_bytes(&piece),
                                         TEST_NOW_S));
         len += piece.len;
@@ -116,7 +116,7 @@ static void update(size_t node, struct store_decisions_digest *digest)
 {
     struct store_view *view = view_of(node);
 
-    assert_ok(store_decisions_digest(view, id_of(root), TEST_NOW_S, digest));
+    ASSERT_OK(store_decisions_digest(view, id_of(root), TEST_NOW_S, digest));
     store_view_end(view);
 }
 
@@ -149,7 +149,7 @@ static struct seen see(size_t node, size_t record)
     struct store_choice choice;
     struct store_row row;
 
-    assert_ok(store_view_by_id(view, id_of(record), &row));
+    ASSERT_OK(store_view_by_id(view, id_of(record), &row));
     const struct seen seen = {
         store_choice_get(view, STORE_CHOICE_HIDDEN, id_of(record), &choice) ==
             ASSAY_OK,
@@ -179,14 +179,14 @@ static void erasing_travels_with_the_import_mark(void **state)
     struct store_batch *batch = test_ledger_begin(&nodes[0], TEST_NOW_S);
 
     (void)state;
-    assert_ok(store_import_mark(batch, &key, &mark));
+    ASSERT_OK(store_import_mark(batch, &key, &mark));
     test_ledger_commit(batch);
     assert_int_equal(send_from(0), 0);
     erase(0, claim);
     exchange();
 
     struct store_view *view = view_of(1);
-    assert_ok(store_import_find_mark(view, &key, &mark));
+    ASSERT_OK(store_import_find_mark(view, &key, &mark));
     store_view_end(view);
     assert_true(see(1, claim).is_erased);
 }
@@ -204,7 +204,7 @@ static void another_teams_record_is_hidden_for_the_desk_alone(void **state)
     assert_false(see(1, objection).is_erased);
 
     struct store_view *view = view_of(1);
-    assert_ok(store_heard_get(view, id_of(root), &heard));
+    ASSERT_OK(store_heard_get(view, id_of(root), &heard));
     assert_int_equal(heard.value.len, 0);
     store_view_end(view);
 
@@ -249,7 +249,7 @@ static void a_decision_waits_for_its_record(void **state)
                                              .is_on = true});
     }
     test_ledger_fill(&nodes[1], history, late, 2);
-    assert_ok(store_tidy(nodes[1].ledger, STORE_TIDY_DUE, TEST_NOW_S));
+    ASSERT_OK(store_tidy(nodes[1].ledger, STORE_TIDY_DUE, TEST_NOW_S));
     assert_true(see(1, late[0]).is_erased);
     assert_false(see(1, late[1]).is_erased);
     assert_false(
@@ -278,7 +278,7 @@ static size_t count_open(size_t node)
 {
     struct assay_buffer numbers = {0};
 
-    assert_ok(store_reports_numbers(nodes[node].ledger, id_of(root), false,
+    ASSERT_OK(store_reports_numbers(nodes[node].ledger, id_of(root), false,
                                     &numbers));
     const size_t count = numbers.len / sizeof(uint64_t);
     assay_buffer_clear(&numbers);
@@ -292,15 +292,15 @@ static void reports_travel_in_pieces_and_stay_closed(void **state)
 
     (void)state;
     for (uint64_t number = 1; number <= 3; number++) {
-        assert_ok(
+        ASSERT_OK(
             store_reports_add(nodes[0].ledger, id_of(root), number, bytes));
     }
     exchange();
-    assert_ok(store_reports_close(nodes[1].ledger, id_of(root), 2));
+    ASSERT_OK(store_reports_close(nodes[1].ledger, id_of(root), 2));
     exchange();
     assert_int_equal(count_open(0), 2);
 
-    assert_ok(store_reports_add(nodes[0].ledger, id_of(root), 2, bytes));
+    ASSERT_OK(store_reports_add(nodes[0].ledger, id_of(root), 2, bytes));
     exchange();
     assert_int_equal(count_open(1), 3);
 }
@@ -317,7 +317,7 @@ static void a_partner_and_its_end_travel(void **state)
     (void)state;
     update(0, &before);
     batch = test_ledger_begin(&nodes[0], TEST_NOW_S);
-    assert_ok(store_partner_put(batch, &partner));
+    ASSERT_OK(store_partner_put(batch, &partner));
     test_ledger_commit(batch);
 
     struct store_decisions_digest after = before;
@@ -325,7 +325,7 @@ static void a_partner_and_its_end_travel(void **state)
     assert_memory_not_equal(before.hash, after.hash, ASSAY_HASH_SIZE);
     exchange();
     batch = test_ledger_begin(&nodes[1], TEST_NOW_S);
-    assert_ok(store_partner_end(batch, &partner));
+    ASSERT_OK(store_partner_end(batch, &partner));
     test_ledger_commit(batch);
     exchange();
 
