@@ -47,6 +47,7 @@ set(ASSAY_EXTRA_TESTS
   desk_guards
   desk_hostile
   desk_moving
+  desk_own_nodes
   newsroom
   desk_work
   environment

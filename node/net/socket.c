@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "socket.h"
 
+#include "../config/endpoint.h"
 #include "system/files.h"
 
 #include <errno.h>
@@ -35,6 +36,10 @@ static SSL_CTX *new_context(void)
 static bool begin(struct node_socket *socket,
                   struct node_authorities *authorities, const char *host)
 {
+    char
+        name[NODE_HOST_MAX + 1]; /* OpenSSL wants one that it could write to. */
+
+    (void)snprintf(name, sizeof(name), "%s", host);
     if (authorities->context == NULL) {
         authorities->context = new_context();
     }
@@ -47,8 +52,7 @@ static bool begin(struct node_socket *socket,
     return X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(socket->tls), host) ==
                1 ||
            (SSL_set1_host(socket->tls, host) == 1 &&
-            SSL_ctrl(socket->tls, SSL_CTRL_SET_TLSEXT_HOSTNAME,
-                     TLSEXT_NAMETYPE_host_name, (void *)(uintptr_t)host) == 1);
+            SSL_set_tlsext_host_name(socket->tls, name) == 1);
 }
 
 /* libuv's number for a call of OpenSSL that has failed. */

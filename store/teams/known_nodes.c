@@ -36,7 +36,7 @@ static enum assay_err add(struct store_known_nodes *nodes,
     if (at == nodes->count) {
         err = SYSTEM_ARRAY_PUSH(nodes->list, nodes->count, &blank);
     }
-    if (err == ASSAY_OK && assay_address_is_right(address)) {
+    if (err == ASSAY_OK && address.len > 0 && assay_address_is_right(address)) {
         struct store_known_node *node = &nodes->list[at];
 
         memset(node->address, 0, sizeof(node->address));

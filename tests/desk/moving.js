@@ -162,6 +162,13 @@ await check("partners, alliance and peers follow a desk", async () => {
   const far = makeLedger("far", process.env.RELEASED_ASSAY);
   far.run("key", "new", "--name", "k", "--no-passphrase");
   const farTeam = far.run("team", "found", "--name", "Far", "--no-passphrase");
+  // More records than one piece of the inventory holds.
+  const claims = Array.from({ length: 1600 }, (_, i) =>
+    ({ text: `Far claim ${i}`, team: "Far" }));
+  const manifest = `${far.folder}.json`;
+  fs.writeFileSync(manifest, JSON.stringify({ format: "assay-manifest/1", claims }));
+  far.run("load", manifest);
+  const farLast = far.run("claim", "add", "--text", "Last", "--url", "https://a.example/");
   const open = "[network]\nallow=open";
   const old = await newServer("first", open);
   const [fresh, third] = [await newServer("second"), await newServer("third")];
@@ -184,9 +191,11 @@ await check("partners, alliance and peers follow a desk", async () => {
   await until("the keeper's check", async () =>
     (await statusOf(`${old.node.url}claim/${kept}/`)) === 200);
 
+  await until("the peer's records", () => textOf(old.ledger, farLast));
   const command = await adopt(fresh, old.node.url);
   await confirm(ann);
   assert.deepEqual(await command.ended, [0, null], command.said);
+  assert.ok(textOf(fresh.ledger, farLast));
   const room = hosting(fresh, team).link;
   assert.equal(room, `${fresh.node.url}desks/${team}/`);
   for (const path of ["", `claim/${before}/`, `claim/${kept}/`, "feed.atom"]) {
