@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * fuzz_proof.c - proofs, as anybody sends them.
+ * fuzz_proof.c - proofs and contacts, as anybody sends them.
  *
  * Whatever the bytes, a proof that opens can be judged whole, names only its
  * own records, and is refused without its last byte.
  */
 #include "protocol/check.h"
+#include "protocol/kinds/roster.h"
+#include "protocol/proof/contact.h"
 #include "protocol/proof/proof.h"
 
 #include <stdlib.h>
@@ -41,7 +43,12 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t data_len)
 {
     struct assay_proof *proof = NULL;
     struct assay_fault fault = {0, NULL};
+    struct assay_contact contact;
 
+    if (assay_contact_open((struct assay_bytes){data, data_len}, &contact) ==
+        ASSAY_OK) {
+        ASSAY_CHECK(contact.member_count <= ASSAY_ROSTER_MAX);
+    }
     if (assay_proof_open((struct assay_bytes){data, data_len}, &proof,
                          &fault) != ASSAY_OK) {
         ASSAY_CHECK(fault.rule != NULL && fault.offset <= data_len);

@@ -9,6 +9,7 @@
 #include "protocol/kind_row.h"
 #include "protocol/kinds/capture.h"
 #include "protocol/kinds/claim.h"
+#include "protocol/kinds/roster.h"
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/verdict.h"
 #include "protocol/record/record.h"
@@ -139,6 +140,22 @@ static void check_body(const struct assay_record *record)
     ASSAY_CHECK(fault.offset <= record->body.len);
 }
 
+/* Nodes connect to these. */
+static void check_addresses(const struct assay_record *record)
+{
+    static struct assay_roster roster;
+    struct assay_bytes address = assay_desk_address(record);
+
+    ASSAY_CHECK(address.len == 0 || assay_address_is_right(address));
+    if (!assay_roster_read(record, &roster)) {
+        return;
+    }
+    for (size_t index = 0; index < roster.count; index++) {
+        address = roster.entries[index].address;
+        ASSAY_CHECK(address.len == 0 || assay_address_is_right(address));
+    }
+}
+
 /* The body is read as that of every kind, since it is not held to its hash
  * here, and a fault lies inside it. */
 static void check_bodies(struct assay_record *record)
@@ -170,6 +187,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t data_len)
     check_grant(&record.payload);
     (void)!assay_record_check(&record);
     if (body.data != NULL) {
+        check_addresses(&record);
         check_bodies(&record);
     }
     return 0;
