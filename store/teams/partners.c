@@ -148,6 +148,10 @@ static bool is_later(struct assay_bytes value, const struct store_partner *old)
 {
     uint8_t room[VALUE_MAX];
     const struct assay_bytes before = value_of(old, room);
+
+    if (before.data == NULL) {
+        return true;
+    }
     const int order = memcmp(value.data, before.data,
                              value.len < before.len ? value.len : before.len);
 
