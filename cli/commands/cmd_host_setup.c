@@ -50,7 +50,8 @@ static enum cli_exit take_options(const struct cli_args *args,
     setup->proxy = cli_args_value(args, "proxy");
     setup->repository = cli_args_value(args, "backup");
     setup->restore = cli_args_value(args, "restore");
-    if (!cli_args_number(args, "desks", 0, CLI_INVITE_MAX, &setup->desk_count)) {
+    if (!cli_args_number(args, "desks", 0, CLI_INVITE_MAX,
+                         &setup->desk_count)) {
         return CLI_USAGE;
     }
     if ((setup->site.certificate == NULL) != (setup->site.key == NULL)) {
@@ -143,6 +144,17 @@ static enum cli_exit write_settings(struct setup *setup)
                : code;
 }
 
+/* A restore, or root's umask, may have closed them. */
+static enum cli_exit share_settings(struct setup *setup)
+{
+    (void)setup;
+    return cli_machine_run(
+        CLI_WORDS("sh", "-ec",
+                  "chgrp -R " STORE_SERVICE_USER " " STORE_SERVICE_CONF_D
+                  "; chmod -R g+rX,g-w " STORE_SERVICE_CONF_D),
+        "the node can't be given its settings");
+}
+
 static enum cli_exit start_node(struct setup *setup)
 {
     enum cli_exit code = cli_machine_unit("enable", "assayd.service",
@@ -181,8 +193,8 @@ static enum cli_exit start_backups(struct setup *setup)
 static enum cli_exit take_steps(struct setup *setup)
 {
     static enum cli_exit (*const steps[])(struct setup *) = {
-        make_ledger, write_settings, start_node, start_web_server,
-        start_backups};
+        make_ledger, write_settings,   share_settings,
+        start_node,  start_web_server, start_backups};
     enum cli_exit code = CLI_DONE;
 
     for (size_t i = 0; code == CLI_DONE && i < sizeof(steps) / sizeof(steps[0]);

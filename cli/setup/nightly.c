@@ -262,8 +262,7 @@ static enum cli_exit take_settings(void)
         "; umask 027; for name in assayd.conf conf.d; do "
         "[ ! -e $name ] || cp -R --no-preserve=mode "
         "$name " STORE_SERVICE_SETTINGS "; done; "
-        "chgrp -R " STORE_SERVICE_USER " " STORE_SERVICE_CONF_D
-        "; rm -r " RESTORED_SETTINGS;
+        "rm -r " RESTORED_SETTINGS;
 
     return cli_machine_has(RESTORED_SETTINGS)
                ? cli_machine_run(CLI_WORDS("sh", "-ec", script), NO_SETTINGS)

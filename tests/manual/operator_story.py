@@ -349,8 +349,8 @@ def back_up_and_restore():
     assert holds(SAFE, CONTACT) and not holds(SAFE, "SQLite format")
     assert not sh(f"find {SAFE} -perm /077")
     get_a_new_server()
-    follow("backup", "assay restore")
-    sh("systemctl start assayd; assay host setup desk.example")
+    follow("backup", "assay --ledger")
+    sh("assay host setup desk.example")
 
 
 def restore_a_folder_by_setup():

@@ -3,11 +3,23 @@
 // What can go wrong in assay host setup. Each part leaves the server such that
 // the same command can be run again.
 import assert from "node:assert/strict";
+import { createServer } from "node:http";
 
-import { CERTIFIED, Server, certify, step, tell, until } from "./servers.js";
+import { Desk } from "./desks.js";
+import { CERTIFIED, OFFICE, Server, certify, step, tell, until } from "./servers.js";
 
 const OWN_SITE = "http://office.example:8080 {\n\trespond Ours\n}\n";
 const CADDYFILE = "/etc/caddy/Caddyfile";
+
+const PDF = `%PDF-1.4
+1 0 obj <</Type/Catalog/Pages 2 0 R>> endobj
+2 0 obj <</Type/Pages/Kids[3 0 R]/Count 1>> endobj
+3 0 obj <</Type/Page/Parent 2 0 R/MediaBox[0 0 300 99]/Contents 4 0 R/Resources
+  <</Font<</F<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>>>>>>> endobj
+4 0 obj <</Length 45>> stream
+BT /F 12 Tf 9 50 Td (The dike holds.) Tj ET
+endstream endobj
+trailer <</Root 1 0 R>>`;
 
 async function fails(server, words, code, sentence) {
   const done = await server.attempt(`assay host setup ${words}`);
@@ -98,8 +110,30 @@ await tell(async () => {
     assert.equal(server.read("/etc/assay/backup.env"), before);
   });
 
+  await step("the link creates the one desk, which reads a PDF", async () => {
+    const link = await server.sh(`assay host setup ${domain}`);
+    const { app } = await Desk.create(server, link, "Dune Desk");
+    const file = new Blob([PDF], { type: "application/pdf" });
+    const [capture] = await app.captureFile(file);
+    assert.match(JSON.stringify(await app.captureText(capture)), /dike holds/);
+    assert.equal(await server.sh(`assay host setup ${domain}`), "");
+  });
+
+  await step("root's commands take the node's way out", async () => {
+    const asked = [];
+    const proxy = createServer().on("connect", (request, socket) => {
+      asked.push([request.url, request.headers["proxy-authorization"]]);
+      socket.end("HTTP/1.1 403 Forbidden\r\n\r\n");
+    });
+    proxy.listen(3128, OFFICE);
+    await server.sh(`assay host setup ${domain} --proxy http://a:b@${OFFICE}:3128
+      ! runuser -u nobody cat /etc/assay/conf.d/50-proxy.conf`);
+    await server.attempt("assay alliance join https://south.example/");
+    assert.deepEqual(asked[0], ["south.example:443", `Basic ${btoa("a:b")}`]);
+  });
+
   await step("the node reloads, with no kill program", async () => {
-    await server.sh("! test -e /bin/kill; systemctl reload assayd");
+    await server.sh("test ! -e /bin/kill; systemctl reload assayd");
     await until("the reload", () => server.sh("journalctl -u assayd | grep reloaded"));
   });
 });
