@@ -51,6 +51,9 @@ static const struct {
     {"clock-jumped", "The machine's clock was set forward or back by this many "
                      "seconds. Records are marked with the new time, but never "
                      "with an earlier time than the record before."},
+    {"desk-not-in-step",
+     "What another node of a desk has decided, or a step of a move, could not "
+     "be stored. The node tries again."},
     {"erasure-unfinished", "Erased text is no longer sent, but is still on the "
                            "disk. The node tries again."},
     {"published, publish-failed", "A check was published at its set hour, or "
