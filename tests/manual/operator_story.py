@@ -332,7 +332,7 @@ def remove_everything():
     follow("operations", "apt-get remove")
     assert holds(LEDGER, PUBLIC) and not Path("/etc/assay/assayd.conf").exists()
     sh("caddy adapt --config /etc/caddy/Caddyfile 2>&1")
-    sh(f"rm -rf {LEDGER} /etc/assay {FILES}; deluser --system assay")
+    sh(f"rm -rf {LEDGER} /etc/assay {FILES}*; deluser --system assay")
 
 
 def get_a_new_server():
@@ -378,7 +378,7 @@ def bring_the_server_back():
 def upgrade_a_server_that_was_set_up_by_hand():
     """The first steps are those of the manual of 48cc4dc."""
     remove_everything()
-    sh("apt-get purge caddy restic; rm -r /var/backups/assay-restic\n"
+    sh("apt-get purge caddy restic\n"
        "apt-get install /steps/by-hand.deb nginx")
     alias = "alias assay='runuser -u assay -- env ASSAY_LEDGER=%s assay'\n" % LEDGER
     append("/etc/assay/assayd.conf",
