@@ -22,9 +22,9 @@
 #define FETCHED "/var/backups/assay-fetched"
 
 /* restic, with the variables that the nightly unit gives it. */
-#define RESTIC                                                                 \
-    "sh", "-c", "set -a; . " VARIABLES "; exec restic --no-cache \"$@\"",      \
-        "restic"
+static const char restic[] =
+    "set -a; . " VARIABLES "; exec restic --no-cache \"$@\"";
+#define RESTIC "sh", "-c", restic, "restic"
 
 #define RESTORED_SETTINGS STORE_SERVICE_LEDGER "/" STORE_PATH_SETTINGS
 #define NO_SETTINGS "the settings can't be restored"

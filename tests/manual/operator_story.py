@@ -402,7 +402,8 @@ def upgrade_a_server_that_was_set_up_by_hand():
     assert not Path("/usr/bin/caddy").exists()
     assert "<script" in get("desk/") and before in sh(alias + "assay status")
     assert "WebSockets" in sh("! assay host setup desk.example 2>&1")
-    assert "#code=" in follow("server", "assay host setup desk.example --print")
+    link = follow("server", "assay host setup desk.example --print")
+    assert PUBLIC in sh(f"mkdir anew; cd anew; {EDITOR} {link.split('=')[1]} '{PUBLIC}'")
     assert node_id() == before
 
     # The page's own lines for nginx do the same.
