@@ -331,7 +331,7 @@ def use_the_socket_unit():
 def remove_everything():
     follow("operations", "apt-get remove")
     assert holds(LEDGER, PUBLIC) and not Path("/etc/assay/assayd.conf").exists()
-    sh("caddy adapt --config /etc/caddy/Caddyfile 2>&1")
+    sh("! command -v caddy || caddy adapt --config /etc/caddy/Caddyfile 2>&1")
     sh(f"rm -rf {LEDGER} /etc/assay {FILES}*; deluser --system assay")
 
 
