@@ -234,6 +234,8 @@ def host_a_guest():
     sh(f"assay host close {guest}")
     follow("moving", "assay host remove", TEAM=guest)
     assert guest not in sh("assay team list")
+    follow("backup", "assay desk backup")
+    assert DRAFT.encode() in Path("/root/dune.desk").read_bytes()
     # tests/package/alliance.js has a second server, and moves a desk.
     assert "old.example" in sh(f"! 2>&1 {block('moving', 'assay host adopt')}")
 
