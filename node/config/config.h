@@ -77,8 +77,9 @@ struct node_config {
 
     struct node_list listen;
     struct node_list peers;
-    bool allow_all;         /* Any node may connect. */
-    struct node_list allow; /* Nodes beside the peers above. */
+    bool allow_all;           /* Any node may connect. */
+    struct node_list allow;   /* Nodes beside the peers above. */
+    uint64_t is_open_at_room; /* allow_all counts for WebSockets, too. */
     uint64_t allows_private;
     uint64_t active_view;
     uint64_t connections_max;

@@ -44,6 +44,10 @@ static const struct node_config_key keys[] = {
      "Nodes that may connect here, besides the peers above. \"open\" allows "
      "any node.",
      true, AT(allow), 0, 0, NULL},
+    {"network", "open-at-room", NODE_CONFIG_WORD, "no | yes", "no",
+     "Whether allow = open also lets any node connect at the room's address, "
+     "which a firewall in front of the port above doesn't cover.",
+     true, AT(is_open_at_room), 0, 0, yes_words},
     {"network", "private-links", NODE_CONFIG_WORD, "no | yes", "no",
      "Whether partners and allies may have addresses on this machine or in a "
      "private network. With yes, any editor can make the node call those.",

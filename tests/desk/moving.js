@@ -169,7 +169,7 @@ await check("partners, alliance and peers follow a desk", async () => {
   fs.writeFileSync(manifest, JSON.stringify({ format: "assay-manifest/1", claims }));
   far.run("load", manifest);
   const farLast = far.run("claim", "add", "--text", "Last", "--url", "https://a.example/");
-  const open = "[network]\nallow=open";
+  const open = "[network]\nallow=open\nopen-at-room=yes";
   const old = await newServer("first", open);
   const [fresh, third] = [await newServer("second"), await newServer("third")];
   const { ann, team } = await foundAt(old, "Dune Desk", 0);

@@ -31,6 +31,7 @@ PATIENCE_S = 1800
 OPEN = """
 [network]
 allow = open
+open-at-room = yes
 [policy]
 accept = open
 team-quota = 100000000
