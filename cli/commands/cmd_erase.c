@@ -103,7 +103,6 @@ static void tell_of_bytes(struct cli_context *context,
     }
 }
 
-/* An operator's erasure is in no record, so it doesn't travel. */
 static void tell_of_nodes(struct cli_context *context,
                           const struct assay_id *id)
 {
@@ -119,8 +118,10 @@ static void tell_of_nodes(struct cli_context *context,
         store_view_validity(view, &validity) == ASSAY_OK &&
         assay_desk_next(store_view_logs(view), validity,
                         &item.validity.authority->team, &node) == ASSAY_OK) {
-        cli_note("Only this ledger was changed. For your desk's other nodes, "
-                 "see: assay help erasures export");
+        cli_note(
+            "If this ledger's node is one of the desk's, the others follow "
+            "when they meet it. For other ledgers, and nodes with 0.1.0, "
+            "see: assay help erasures export");
     }
     store_view_end(view);
 }
@@ -175,8 +176,9 @@ const struct cli_command cli_cmd_erase = {
     .details = "For a court order or a privacy request. The signature stays "
                "and can still be checked, and your reason is kept. The saved "
                "copies of a page are deleted too, unless another capture uses "
-               "them. The text stays away until you use --undo.\n\nOther "
-               "ledgers keep the text. For your own, see assay erasures; to "
-               "ask all ledgers to remove it, use assay retract --erase.",
+               "them. The text stays away until you use --undo.\n\nIf the "
+               "record's desk has named this node, its other nodes erase the "
+               "text, too. Other ledgers keep it. For your own, see assay "
+               "erasures; to ask all, use assay retract --erase.",
     .example = "assay erase claim1qqqqqqqq --reason \"Court order 12/34\"",
     .run = run};

@@ -100,7 +100,7 @@ static enum cli_exit run(struct cli_context *context,
 }
 
 static const struct cli_option options[] = {
-    {"reason", "WORDS", "a note for yourself; readers don't see it", false,
+    {"reason", "WORDS", "a note for you and a hosted desk, not readers", false,
      false},
     {"all", NULL, "a claim in all its wordings", false, false},
     {"undo", NULL, "show the record again", false, false},
@@ -114,9 +114,10 @@ const struct cli_command cli_cmd_hide = {
     .positional_max = 1,
     .options = options,
     .details = "The record leaves pages, feeds, search, cards, the API and "
-               "static files, "
-               "with everything that is said about it. It stays in the ledger, "
-               "and peers still get it. To delete its text, use assay erase.",
+               "static files, with everything that is said about it. If its "
+               "desk has named this node, the desk's other nodes hide it, too. "
+               "It stays in the ledger, and peers still get it. To delete its "
+               "text, use assay erase.",
     .example = "assay hide claim1qqqqqqqq --reason 'names a minor'",
     .run = run,
 };

@@ -101,6 +101,7 @@ static void seat_peer(struct node_desk_job *job,
                                     .pull.number = seat->talk.pull.number};
     }
     seat->talk.is_guest = desk->is_guest;
+    seat->talk.is_closed = desk->state == STORE_HOSTING_CLOSED;
     seat->is_current = true;
 }
 

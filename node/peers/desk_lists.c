@@ -65,6 +65,32 @@ static enum assay_err list(struct store_view *view,
                : list_decisions(view, want, place, piece);
 }
 
+static bool is_takedown(const struct store_decision *decision)
+{
+    return decision->sort == STORE_DECISION_HIDDEN ||
+           decision->sort == STORE_DECISION_ERASED;
+}
+
+/* Any team can name any node, and doesn't get its operator's notes by that. */
+static enum assay_err drop_reasons(struct assay_buffer *piece)
+{
+    struct assay_buffer plain = {0};
+    struct assay_cbor_reader reader;
+    struct store_decision decision;
+
+    assay_cbor_reader_init(&reader, assay_buffer_bytes(piece));
+    while (reader.err == ASSAY_OK && reader.pos < piece->len) {
+        store_decision_read(&reader, &decision);
+        if (is_takedown(&decision)) {
+            decision.value = ASSAY_BYTES_NONE;
+        }
+        store_decision_add(&plain, &decision);
+    }
+    assay_buffer_clear(piece);
+    *piece = plain;
+    return reader.err == ASSAY_OK ? assay_buffer_err(piece) : reader.err;
+}
+
 enum assay_err node_desk_lists_answer(const struct node_desk_talk *talk,
                                       const struct node_desk_world *world,
                                       const struct assay_desk_message *want)
@@ -88,13 +114,18 @@ enum assay_err node_desk_lists_answer(const struct node_desk_talk *talk,
         err = list(view, talk, want, &place, &piece);
     }
     store_view_end(view);
-    if (err == ASSAY_OK || err == ASSAY_E_NOT_FOUND) {
+    const bool is_last = err == ASSAY_E_NOT_FOUND;
+
+    err = is_last ? ASSAY_OK : err;
+    if (err == ASSAY_OK && talk->role == NODE_DESK_MIRROR) {
+        err = drop_reasons(&piece);
+    }
+    if (err == ASSAY_OK) {
         answer.step = ASSAY_DESK_PIECE;
-        answer.place = (struct assay_bytes){
-            (const uint8_t *)&place, err == ASSAY_OK ? sizeof(place) : 0};
+        answer.place = (struct assay_bytes){(const uint8_t *)&place,
+                                            is_last ? 0 : sizeof(place)};
         answer.data = assay_buffer_bytes(&piece);
         world->send(world->context, talk->link, &answer);
-        err = ASSAY_OK;
     }
     assay_buffer_clear(&piece);
     return err;
@@ -113,12 +144,12 @@ static bool is_operators(struct store_view *view, const struct assay_id *desk,
             store_decision_is_later(&ours, &heard));
 }
 
-/* Any team can name any node as its own. So a team that is not at work here may
- * hide and erase its records, but can't undo what the operator has ordered. */
-static enum assay_err keep_harmless(struct store_view *view,
-                                    const struct assay_id *desk,
-                                    struct assay_bytes piece,
-                                    struct assay_buffer *kept)
+/* Only a desk at home may undo what the operator has ordered. Of a team that is
+ * not at work here, nothing else is taken than hiding and erasing. */
+static enum assay_err keep_allowed(struct store_view *view,
+                                   const struct node_desk_talk *talk,
+                                   struct assay_bytes piece,
+                                   struct assay_buffer *kept)
 {
     struct assay_cbor_reader reader;
     struct store_decision decision;
@@ -127,9 +158,8 @@ static enum assay_err keep_harmless(struct store_view *view,
     assay_cbor_reader_init(&reader, piece);
     while (err == ASSAY_OK && reader.pos < piece.len) {
         store_decision_read(&reader, &decision);
-        if ((decision.sort == STORE_DECISION_HIDDEN ||
-             decision.sort == STORE_DECISION_ERASED) &&
-            !is_operators(view, desk, &decision)) {
+        if (is_takedown(&decision) ? !is_operators(view, &talk->team, &decision)
+                                   : talk->role != NODE_DESK_MIRROR) {
             store_decision_add(kept, &decision);
         }
     }
@@ -147,8 +177,9 @@ enum assay_err node_desk_lists_take(struct node_desk_talk *talk,
 
     if (err == ASSAY_OK && is_inventory) {
         err = store_inventory_check_piece(view, piece, &talk->check);
-    } else if (err == ASSAY_OK && talk->role == NODE_DESK_MIRROR) {
-        err = keep_harmless(view, &talk->team, piece, &kept);
+    } else if (err == ASSAY_OK && (talk->role == NODE_DESK_MIRROR ||
+                                   talk->is_guest || talk->is_closed)) {
+        err = keep_allowed(view, talk, piece, &kept);
         piece = assay_buffer_bytes(&kept);
     }
     store_view_end(view);

@@ -72,14 +72,25 @@ await check("a sync without a running node brings decisions", async () => {
   second.ledger.run("peer", "add", node.peer);
 });
 
-await check("a desk can't undo the order of a host that only trusts it", async () => {
-  const [claim, later] = [await published("One."), await published("Two.")];
-  mirror.ledger.run("hide", claim);
+async function staysHidden(host, name) {
+  const [claim, later] = [await published(`${name} 1.`), await published(`${name} 2.`)];
+  host.ledger.run("hide", claim, "--reason", "Our lawyer says so.");
   await shown(claim, false, main);
+  const told = ledger.run("room", "list");
   ledger.run("hide", claim, "--undo");
   ledger.run("hide", later);
-  await shown(later, false, mirror);
-  assert.ok(!(await shows(mirror, claim)));
+  await shown(later, false, host);
+  assert.ok(!(await shows(host, claim)));
+  return told;
+}
+
+await check("a node that only trusts a desk keeps its order and reason", async () =>
+  assert.doesNotMatch(await staysHidden(mirror, "Trusted"), /lawyer/));
+
+await check("a closed desk is told its host's reason, and can't undo it", async () => {
+  second.ledger.run("host", "close", team);
+  assert.match(await staysHidden(second, "Closed"), /lawyer/);
+  second.ledger.run("host", "open", team);
 });
 
 await check("a node that was removed hears nothing more", async () => {
