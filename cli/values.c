@@ -73,7 +73,8 @@ static bool is_url(const char *called, const char *value)
  * fetch that has a password: without it, the server would send another page. */
 static bool is_path(const char *called, const char *value)
 {
-    if (strstr(called, "FILE") == NULL && strstr(called, "DIR") == NULL) {
+    if (strstr(called, "FILE") == NULL && strstr(called, "DIR") == NULL &&
+        strstr(called, "PATH") == NULL) {
         return false;
     }
     return strchr(called, '|') == NULL || access(value, F_OK) == 0 ||

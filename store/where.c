@@ -36,7 +36,7 @@ static bool is_root_at_home(const char *home)
              root != NULL && strcmp(root->pw_dir, home) == 0));
 }
 
-static bool means_service(const char *home)
+static bool means_service(const char *home, bool may_be_empty)
 {
     struct stat service;
 
@@ -45,7 +45,8 @@ static bool means_service(const char *home)
         return false;
     }
     return service.st_uid == geteuid() ||
-           (is_root_at_home(home) && has_ledger(STORE_SERVICE_LEDGER, ""));
+           (is_root_at_home(home) &&
+            (may_be_empty || has_ledger(STORE_SERVICE_LEDGER, "")));
 }
 
 static const char *folder_in(const char *variable)
@@ -55,7 +56,7 @@ static const char *folder_in(const char *variable)
     return value != NULL && value[0] == '/' ? value : NULL;
 }
 
-enum assay_err store_where(const char *named, char **dir_out)
+static enum assay_err find(const char *named, bool may_be_empty, char **dir_out)
 {
     const char *ledger =
         named != NULL && named[0] != '\0' ? named : getenv("ASSAY_LEDGER");
@@ -67,7 +68,7 @@ enum assay_err store_where(const char *named, char **dir_out)
         dir = system_files_join(ledger, "");
     } else if (data != NULL) {
         dir = system_files_join(data, "/assay");
-    } else if (means_service(home)) {
+    } else if (means_service(home, may_be_empty)) {
         dir = system_files_join(STORE_SERVICE_LEDGER, "");
     } else if (home != NULL) {
         dir = system_files_join(home, BELOW_HOME);
@@ -79,4 +80,14 @@ enum assay_err store_where(const char *named, char **dir_out)
     }
     *dir_out = dir;
     return ASSAY_OK;
+}
+
+enum assay_err store_where(const char *named, char **dir_out)
+{
+    return find(named, false, dir_out);
+}
+
+enum assay_err store_where_to_restore(const char *named, char **dir_out)
+{
+    return find(named, true, dir_out);
 }

@@ -17,4 +17,8 @@
 ASSAY_MUST_CHECK
 enum assay_err store_where(const char *named, char **dir_out);
 
+/* The same, but root gets the service's folder also while it has no ledger. */
+ASSAY_MUST_CHECK
+enum assay_err store_where_to_restore(const char *named, char **dir_out);
+
 #endif

@@ -153,25 +153,44 @@ enum assay_err system_tree_parent(int top, const char *path, bool make,
     return err;
 }
 
+/* A link in the user's folder is the user's, and must not lead root astray. */
+static bool may_follow(const char *path)
+{
+    const char *name = NULL;
+    struct stat status;
+    int parent = -1;
+    const bool is_users =
+        system_user_acts_for_root() &&
+        system_files_parent(path, &parent, &name) == ASSAY_OK &&
+        fstat(parent, &status) == 0 && status.st_uid == geteuid();
+
+    system_files_close(parent);
+    return !is_users;
+}
+
 enum assay_err system_tree_open(const char *path, bool make, int *folder_out)
 {
     char plain[PATH_MAX];
     const char *name = NULL;
     size_t len = strlen(path);
-    int folder = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 
-    if (folder >= 0) {
-        *folder_out = folder;
-        return ASSAY_OK;
-    }
-    if (errno != ENOENT || !make || len >= sizeof(plain)) {
-        return errno == ENOTDIR ? ASSAY_E_EXISTS : system_files_err(errno);
+    if (len >= sizeof(plain)) {
+        return ASSAY_E_LIMIT;
     }
     while (len > 1 && path[len - 1] == '/') {
         len--;
     }
     (void)snprintf(plain, sizeof(plain), "%.*s", (int)len, path);
+    int folder = open(plain, O_RDONLY | O_DIRECTORY | O_CLOEXEC |
+                                 (may_follow(plain) ? 0 : O_NOFOLLOW));
 
+    if (folder >= 0) {
+        *folder_out = folder;
+        return ASSAY_OK;
+    }
+    if (errno != ENOENT || !make) {
+        return errno == ENOTDIR ? ASSAY_E_EXISTS : system_files_err(errno);
+    }
     enum assay_err err = system_files_parent(plain, &folder, &name);
     if (err == ASSAY_OK) {
         err = enter(folder, name, true, folder_out);

@@ -45,6 +45,11 @@ void system_user_return(void)
     }
 }
 
+bool system_user_acts_for_root(void)
+{
+    return acts_for_root;
+}
+
 bool system_user_is_own(uid_t owner)
 {
     return owner == geteuid() || (acts_for_root && owner == 0);

@@ -20,6 +20,9 @@ bool system_user_become(uid_t user, gid_t group);
 /* Makes such a process root again; does nothing in others. */
 void system_user_return(void);
 
+/* Whether the process acts for root. */
+bool system_user_acts_for_root(void);
+
 /* Whether an owner is this process's user, or the root for whom it acts. */
 bool system_user_is_own(uid_t owner);
 

@@ -11,10 +11,12 @@
 #include "../erasing.h"
 #include "../interrupt.h"
 #include "../report.h"
+#include "../service_user.h"
 #include "store/contents.h"
 #include "store/transfer/desk_file.h"
 #include "store/transfer/restore.h"
 #include "store/transfer/whole.h"
+#include "store/where.h"
 
 /* Says where the erasures came from, if no list was given. */
 static void tell_of_erasures(const char *folder)
@@ -205,6 +207,18 @@ static enum cli_exit restore_all(struct cli_context *context,
     return code;
 }
 
+/* Before a restore, no ledger shows that root means the service's folder. */
+static enum cli_exit choose_folder(const struct cli_context *context)
+{
+    char *folder = NULL;
+
+    if (store_where_to_restore(context->ledger_option, &folder) == ASSAY_OK) {
+        (void)setenv("ASSAY_LEDGER", folder, 1);
+    }
+    free(folder);
+    return cli_service_user_enter(context);
+}
+
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
@@ -226,6 +240,9 @@ static enum cli_exit run(struct cli_context *context,
                    "backup --all, and %s is none.",
                    cli_args_positional(args, 0));
         return CLI_USAGE;
+    }
+    if (is_all) {
+        code = choose_folder(context);
     }
     for (size_t i = 0; i < count && code == CLI_DONE; i++) {
         code =

@@ -121,9 +121,29 @@ static enum cli_exit write_variables(const char *repository)
 }
 
 #define NO_REPOSITORY                                                          \
-    "restic can neither open nor make the repository for backups. One that "   \
-    "exists "                                                                  \
-    "needs its own password in " PASSWORD
+    "restic can neither open nor make the repository for backups. "            \
+    "One that exists needs its own password in " PASSWORD
+
+/* For a shell: whether the manifest on its input has this node's key. */
+#define HAS_NODE_KEY                                                           \
+    "grep -q \"^$(sha256sum <" STORE_SERVICE_LEDGER "/" STORE_PATH_NODE_KEY    \
+    " | cut -c-64) .*/" STORE_PATH_NODE_KEY "\""
+
+/* An empty ledger must not become the newest backup of a lost server. */
+static enum cli_exit refuse_others(const char *repository)
+{
+    static const char is_others[] =
+        "list=$(restic --no-cache --no-lock dump --host assay latest " LATEST
+        "/manifest) && ! echo \"$list\" | " HAS_NODE_KEY;
+
+    if (!cli_machine_ask(CLI_WORDS("sh", "-c", is_others))) {
+        return CLI_DONE;
+    }
+    cli_report("%s has the backups of another node, and was not changed. Name "
+               "another repository, or bring that node back with --restore.",
+               repository);
+    return CLI_ENVIRONMENT;
+}
 
 /* A repository is tried before it replaces the one that works. */
 static enum cli_exit open_repository(const char *repository)
@@ -141,6 +161,8 @@ static enum cli_exit open_repository(const char *repository)
                                           "cat", "config"))) {
         code = cli_machine_run(CLI_WORDS("restic", "--no-cache", "init"),
                                NO_REPOSITORY);
+    } else {
+        code = refuse_others(repository);
     }
     return code == CLI_DONE ? write_variables(repository) : code;
 }
@@ -239,9 +261,7 @@ static enum cli_exit fetch(const char *repository)
 
 static enum cli_exit keep_ledger(const char *copy)
 {
-    static const char has_key[] =
-        "grep -q \"^$(sha256sum <" STORE_SERVICE_LEDGER "/" STORE_PATH_NODE_KEY
-        " | cut -c-64) .*/" STORE_PATH_NODE_KEY "\" \"$1/manifest\"";
+    static const char has_key[] = HAS_NODE_KEY " \"$1/manifest\"";
 
     if (cli_machine_ask(CLI_WORDS("sh", "-c", has_key, "sh", copy))) {
         cli_note("This node's ledger is here already, and stays as it "
@@ -254,14 +274,19 @@ static enum cli_exit keep_ledger(const char *copy)
 }
 
 /* A restore leaves the node's settings in the ledger's folder. They are the
- * service's user's, so root takes no other names from there, and no modes. */
+ * service's user's, so root takes no other names from there, no links and no
+ * modes. That user reads them, in case one is swapped for a link. */
 static enum cli_exit take_settings(void)
 {
     static const char script[] =
-        "cd " RESTORED_SETTINGS
-        "; umask 027; for name in assayd.conf conf.d; do "
-        "[ ! -e $name ] || cp -R --no-preserve=mode "
-        "$name " STORE_SERVICE_SETTINGS "; done; "
+        "cd " RESTORED_SETTINGS "; umask 027\n"
+        "for name in assayd.conf conf.d/*.conf; do\n"
+        "    [ -f \"$name\" ] || continue\n"
+        "    text=$(runuser -u " STORE_SERVICE_USER " -- cat \"$name\")\n"
+        "    mkdir -p " STORE_SERVICE_CONF_D "\n"
+        "    printf '%s\\n' \"$text\" >\"" STORE_SERVICE_SETTINGS "/$name\"\n"
+        "done\n"
+        "chgrp -R " STORE_SERVICE_USER " " STORE_SERVICE_CONF_D "\n"
         "rm -r " RESTORED_SETTINGS;
 
     return cli_machine_has(RESTORED_SETTINGS)

@@ -22,7 +22,7 @@ const char *store_manifest_side(unsigned side);
 /* Begin with zeros; end with store_manifest_clear. */
 struct store_manifest {
     unsigned side;         /* 0 or 1. */
-    struct assay_id first; /* The ledger's first record, or zeros. */
+    struct assay_id first; /* FIRST of docs/engineers/store.md. */
     struct assay_buffer lines;
 };
 

@@ -8,6 +8,7 @@
 #include "../local.h"
 #include "../write/batch_internal.h"
 #include "manifest.h"
+#include "protocol/key.h"
 #include "system/array.h"
 #include "system/tree.h"
 #include "system/user.h"
@@ -79,26 +80,50 @@ static enum assay_err check_folder(int folder)
     return is_ours || is_empty ? ASSAY_OK : ASSAY_E_EXISTS;
 }
 
-/* A timer on a new, empty server must not replace the only backup. */
-static bool is_of_this_ledger(struct backing *backing, struct store_view *view,
+static bool is_key(const char *place)
+{
+    return strcmp(place, STORE_PATH_NODE_KEY) == 0 ||
+           store_contents_of_path(place) ==
+               store_contents_of_path(STORE_PATH_KEYS);
+}
+
+/* Any ledger may have the same first record, but not since the same second. */
+static struct assay_id first_of(struct store_view *view)
+{
+    uint8_t both[ASSAY_ID_SIZE + sizeof(uint64_t)];
+    struct assay_id first = {{0}};
+    struct store_row row;
+
+    if (store_view_next(view, 0, &row) == ASSAY_OK) {
+        memcpy(both, row.record.id.hash, ASSAY_ID_SIZE);
+        store_put_u64(both + ASSAY_ID_SIZE, row.received_s);
+        assay_hash((struct assay_bytes){both, sizeof(both)}, first.hash);
+    }
+    return first;
+}
+
+/* A timer on a new server must not replace the only backup. */
+static bool is_of_this_ledger(struct backing *backing,
                               const struct store_manifest *old)
 {
     static const struct assay_id none;
     struct store_manifest_file file;
-    struct store_row row;
+    bool has_keys = false;
 
-    if (assay_id_equal(&old->first, &none) ||
-        store_view_by_id(view, &old->first, &row) == ASSAY_OK) {
-        return true;
-    }
     for (size_t at = 0; store_manifest_next(old, &at, &file);) {
-        if (strcmp(file.place, STORE_PATH_NODE_KEY) == 0) {
-            return store_manifest_verify(backing->ledger->dir_fd, file.place,
-                                         file.sha256,
-                                         &backing->progress) == ASSAY_OK;
+        if (!is_key(file.place)) {
+            continue;
         }
+        if (store_manifest_verify(backing->ledger->dir_fd, file.place,
+                                  file.sha256,
+                                  &backing->progress) == ASSAY_OK) {
+            return true;
+        }
+        has_keys = true;
     }
-    return false;
+    return assay_id_equal(&old->first, &none)
+               ? !has_keys
+               : assay_id_equal(&old->first, &backing->manifest.first);
 }
 
 /* Takes the side that the last backup doesn't use. */
@@ -106,12 +131,12 @@ static enum assay_err choose_side(struct backing *backing)
 {
     struct store_manifest old = {.side = 1};
     struct store_view *view = NULL;
-    struct store_row row;
     struct stat status;
     enum assay_err err = store_manifest_read(&old, backing->folder);
 
     if (err == ASSAY_E_NOT_FOUND || err == ASSAY_E_CORRUPT) {
         old.first = (struct assay_id){{0}};
+        old.lines.len = 0;
         err = ASSAY_OK;
     } else if (fstatat(backing->folder, STORE_MANIFEST, &status, 0) == 0) {
         backing->last_s = status.st_mtime;
@@ -119,11 +144,9 @@ static enum assay_err choose_side(struct backing *backing)
     if (err == ASSAY_OK) {
         err = store_view_begin(backing->ledger, STORE_NOW, &view);
     }
-    if (err == ASSAY_OK && !is_of_this_ledger(backing, view, &old)) {
-        err = ASSAY_E_PEER;
-    }
-    if (err == ASSAY_OK && store_view_next(view, 0, &row) == ASSAY_OK) {
-        backing->manifest.first = row.record.id;
+    if (err == ASSAY_OK) {
+        backing->manifest.first = first_of(view);
+        err = is_of_this_ledger(backing, &old) ? ASSAY_OK : ASSAY_E_PEER;
     }
     backing->manifest.side = 1 - old.side;
     store_view_end(view);

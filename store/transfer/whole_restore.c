@@ -112,6 +112,24 @@ static enum assay_err copy_to(struct restoring *restoring,
     return is_damage(err) ? ASSAY_E_CORRUPT : err;
 }
 
+/* Root writes the service's settings, and the service has to read them. */
+static void let_user_read(int top, const char *path)
+{
+    char part[PATH_MAX];
+    struct stat status;
+
+    for (size_t len = 1; len <= strlen(path); len++) {
+        (void)snprintf(part, sizeof(part), "%.*s", (int)len, path);
+        if ((path[len] == '/' || path[len] == '\0') &&
+            fstatat(top, part, &status, AT_SYMLINK_NOFOLLOW) == 0 &&
+            (status.st_mode & 077) == 0 &&
+            fchownat(top, part, (uid_t)-1, getegid(), AT_SYMLINK_NOFOLLOW) ==
+                0) {
+            (void)fchmodat(top, part, S_ISDIR(status.st_mode) ? 0750 : 0640, 0);
+        }
+    }
+}
+
 /* A file that it replaces stays beside it, and lends it its mode and group. */
 static enum assay_err put_setting(struct restoring *restoring,
                                   const struct store_manifest_file *file)
@@ -137,14 +155,15 @@ static enum assay_err put_setting(struct restoring *restoring,
     if (err == ASSAY_OK) {
         err = copy_to(restoring, file, top, path);
     }
-    if (err == ASSAY_OK && replaces) {
-        system_user_begin_writing(top);
-        if (fchownat(top, path, (uid_t)-1, old.st_gid, AT_SYMLINK_NOFOLLOW) ==
-            0) {
-            (void)fchmodat(top, path, old.st_mode & 0664, 0);
-        }
-        system_user_end_writing();
+    system_user_begin_writing(top);
+    if (err == ASSAY_OK && !replaces && system_user_acts_for_root()) {
+        let_user_read(top, path);
+    } else if (err == ASSAY_OK && replaces &&
+               fchownat(top, path, (uid_t)-1, old.st_gid,
+                        AT_SYMLINK_NOFOLLOW) == 0) {
+        (void)fchmodat(top, path, old.st_mode & 0664, 0);
     }
+    system_user_end_writing();
     system_files_close(copy.from);
     return err;
 }

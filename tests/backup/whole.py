@@ -8,8 +8,9 @@ import resource
 import shutil
 import signal
 import subprocess
+import time
 
-from ledgers import Ledger, check, free_port, get, holders, nodes
+from ledgers import Ledger, check, free_port, get, holders, nodes, until
 
 SECRET = "Tim Quillfeather rang the bell."
 SOURCE = pathlib.Path(os.environ["ASSAY_SOURCE_DIR"])
@@ -123,8 +124,13 @@ def nothing_else_is_overwritten(folder, _start):
     desk.refuses("is not a backup", "backup", "--all", other.path)
     desk.refuses("does not exist", "backup", "--all", backup, "--config", "no")
     other.refuses("another ledger", "backup", "--all", backup)
-    Ledger(folder, "empty").init().refuses("another ledger", "backup", "--all",
-                                           backup)
+    partner = Ledger(folder, "partner").init()
+    partner.refuses("another ledger", "backup", "--all", backup)
+    desk("export", "--all", "-o", desk.folder / "public")
+    second = int(time.time())
+    until(lambda: int(time.time()) > second, "the next second")
+    partner("import", desk.folder / "public")
+    partner.refuses("another ledger", "backup", "--all", backup)
     shutil.rmtree(other.path / "db")
     other.refuses("is not the key of that name", "restore", backup)
 

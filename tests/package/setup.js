@@ -132,6 +132,25 @@ await tell(async () => {
     assert.deepEqual(asked[0], ["south.example:443", `Basic ${btoa("a:b")}`]);
   });
 
+  await step("root writes a site, and follows no link of the service's", async () => {
+    await server.sh(`assay site /root/site; test -f /root/site/index.html
+      mkdir /root/empty; runuser -u assay -- ln -s /root/empty /var/backups/assay/link
+      ! assay backup --all /var/backups/assay/link || exit 1
+      rmdir /root/empty`);
+  });
+
+  await step("a new node doesn't bury the backups, which root restores", async () => {
+    const { node } = JSON.parse(await server.sh("assay status --json"));
+    const destroy = `systemctl stop assayd.socket assayd; rm -r /var/lib/assay/*`;
+    await server.sh(`systemctl start assay-backup; ${destroy}`);
+    await fails(server, `${domain} --backup /var/backups/assay-restic`, 4, /another node/);
+    await server.sh(`${destroy} /etc/assay/conf.d
+      assay restore /var/backups/assay/latest --config /etc/assay
+      systemctl start assayd`);
+    await until("the room", async () => (await fetch(url)).ok);
+    assert.equal(JSON.parse(await server.sh("assay status --json")).node, node);
+  });
+
   await step("the node reloads, with no kill program", async () => {
     await server.sh("test ! -e /bin/kill; systemctl reload assayd");
     await until("the reload", () => server.sh("journalctl -u assayd | grep reloaded"));

@@ -4,6 +4,7 @@
 #include "protocol/buffer.h"
 #include "protocol/reading/ascii.h"
 #include "system/files.h"
+#include "system/user.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -72,11 +73,28 @@ static enum assay_err read_list(struct web_folder *folder)
     return err == ASSAY_E_NOT_FOUND ? check_empty(folder->fd) : err;
 }
 
+static enum assay_err make(const char *path)
+{
+    const char *name = NULL;
+    int parent = -1;
+
+    if (system_files_parent(path, &parent, &name) == ASSAY_OK) {
+        system_user_begin_writing(parent);
+    }
+    const enum assay_err err = checked(mkdir(path, 0777));
+
+    system_user_end_writing();
+    system_files_close(parent);
+    return err == ASSAY_E_EXISTS ? ASSAY_OK : err;
+}
+
 enum assay_err web_folder_open(struct web_folder *folder, const char *name)
 {
+    enum assay_err err = make(name);
+
     *folder = (struct web_folder){.fd = -1, .list_fd = -1};
-    if (mkdir(name, 0777) != 0 && errno != EEXIST) {
-        return system_files_err(errno);
+    if (err != ASSAY_OK) {
+        return err;
     }
     folder->fd = open(name, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (folder->fd < 0) {
@@ -85,13 +103,15 @@ enum assay_err web_folder_open(struct web_folder *folder, const char *name)
     if (flock(folder->fd, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) {
         return ASSAY_E_BUSY;
     }
-    enum assay_err err = read_list(folder);
+    err = read_list(folder);
     if (err != ASSAY_OK) {
         return err;
     }
+    system_user_begin_writing(folder->fd);
     folder->list_fd =
         openat(folder->fd, LIST_NAME,
                O_WRONLY | O_CREAT | O_APPEND | O_NOFOLLOW | O_CLOEXEC, 0666);
+    system_user_end_writing();
     return checked(folder->list_fd);
 }
 
@@ -160,8 +180,13 @@ enum assay_err web_folder_put(struct web_folder *folder, const char *path,
         return ASSAY_OK;
     }
     folder->written_count++;
+    system_user_begin_writing(folder->fd);
     err = make_parents(folder->fd, file + 1);
-    return err == ASSAY_OK ? replace(folder->fd, file + 1, content) : err;
+    if (err == ASSAY_OK) {
+        err = replace(folder->fd, file + 1, content);
+    }
+    system_user_end_writing();
+    return err;
 }
 
 /* Removes the folders that become empty, too. */
@@ -205,6 +230,7 @@ enum assay_err web_folder_prune(struct web_folder *folder)
     const char *path;
     enum assay_err err = ASSAY_OK;
 
+    system_user_begin_writing(folder->fd);
     while (err == ASSAY_OK &&
            (path = web_paths_next(&folder->before, &cursor)) != NULL) {
         if (!web_paths_have(&folder->now, path)) {
@@ -212,8 +238,11 @@ enum assay_err web_folder_prune(struct web_folder *folder)
             folder->removed_count++;
         }
     }
-    return err == ASSAY_OK && folder->removed_count > 0 ? write_list(folder)
-                                                        : err;
+    if (err == ASSAY_OK && folder->removed_count > 0) {
+        err = write_list(folder);
+    }
+    system_user_end_writing();
+    return err;
 }
 
 void web_folder_close(struct web_folder *folder)
