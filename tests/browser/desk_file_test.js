@@ -88,8 +88,10 @@ await step("a new laptop restores it, and the keeper gets in", async () => {
   await choosePassphrase(again);
   await again.press("form.next");
   await again.save("file.key.do");
+  await again.sees("recover.keep.text");
   await again.press("recover.do");
   await again.reads(CLAIM);
+  assert.ok(!laptop.ledger.json("log").records.some(({ kind }) => kind === "revoke"));
   assert.equal(laptop.ledger.json("check").missing_own_captures, 0);
   await again.page.close();
   await laptop.node.stop();

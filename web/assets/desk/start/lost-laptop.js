@@ -9,6 +9,7 @@ import { FIRST, choice, input, link, submit } from "../page/controls.js";
 import { acts, h, list, said } from "../page/dom.js";
 import { form } from "../page/form.js";
 import { sheet } from "../page/frame.js";
+import { prefer, preferred } from "../page/local.js";
 import { go, show } from "../page/stage.js";
 import { section, t } from "../page/words.js";
 import {
@@ -25,6 +26,12 @@ import { membersOf, node } from "../session.js";
  */
 
 /**
+ * A desk from a file lacks the work since, which partners may still have.
+ * Ending a key now would void that for good.
+ */
+export const IS_RESTORED = "is-restored";
+
+/**
  * @param {Keeper} keeper
  * @param {Json} member
  * @param {Json} values
@@ -34,7 +41,8 @@ async function saveScreen({ root, desk }, member, values) {
   const { name } = identity;
   const key = formatId("key", toHex(identity.key.publicKey));
   const card = keyCard(name, identity.file);
-  let { isActive } = member;
+  const keepsOld = member.isActive && preferred(IS_RESTORED);
+  let isActive = member.isActive && !keepsOld;
   async function send() {
     checkSaved(card);
     await keep("identity", identity);
@@ -45,11 +53,12 @@ async function saveScreen({ root, desk }, member, values) {
     const { role, signoffs } = member;
     const grant = await desk.admit(root, { key, name }, { role, signoffs });
     await keep("identity", { ...identity, grant });
-    go("today", t("recover.done"));
+    prefer(IS_RESTORED, false);
+    go("today", t(keepsOld ? "recover.keep.text" : "recover.done"));
   }
   const files = section("create.files.list", card);
   const body = form({ send }, files, acts(submit("recover.do")));
-  return sheet("recover.save", {}, body);
+  return sheet(keepsOld ? "recover.keep" : "recover.save", {}, body);
 }
 
 /** @type {(keeper: Keeper, member: Json) => Promise<HTMLElement>} */
@@ -60,7 +69,7 @@ async function keyScreen(keeper, member) {
       send: async (values) => show(await saveScreen(keeper, member, values)),
     },
     input("name", "key.name", FIRST),
-    (await endingFields(keeper.desk, member)).box,
+    !preferred(IS_RESTORED) && (await endingFields(keeper.desk, member)).box,
     passphraseFields(),
     acts(submit("form.next")),
   );

@@ -6,10 +6,12 @@ import { FIRST, REQUIRED, input, link, submit } from "../page/controls.js";
 import { acts, h, list } from "../page/dom.js";
 import { acceptFiles, form } from "../page/form.js";
 import { sheet } from "../page/frame.js";
+import { prefer } from "../page/local.js";
 import { isInSubfolder } from "../page/place.js";
 import { show } from "../page/stage.js";
 import { t } from "../page/words.js";
 import { node } from "../session.js";
+import { IS_RESTORED } from "./lost-laptop.js";
 
 /** @param {{name: string | null, missing: number}} restored */
 function doneScreen({ name, missing }) {
@@ -40,6 +42,7 @@ export function restoreScreen() {
         progress(t("restore.progress", { percent: Math.floor(100 * share) })),
       );
       sessionStorage.removeItem("token");
+      prefer(IS_RESTORED, true);
       show(doneScreen(restored));
     } catch (/** @type {any} */ error) {
       if (error.code === "bad-code") codeField.hidden = false;
