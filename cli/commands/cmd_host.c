@@ -158,6 +158,10 @@ static enum cli_exit set_state(struct cli_context *context,
                                                         : "is still arriving");
         return CLI_REFUSED;
     }
+    if (before != NULL) {
+        hosting.node = before->node;
+        hosting.address = before->address;
+    }
     return cli_context_err(
         context, store_invitation_host(context->ledger, batch, hosting));
 }
@@ -236,7 +240,7 @@ static enum cli_exit run_remove(struct cli_context *context,
 {
     return change(context, args, remove_desk,
                   "The desk is no longer hosted. To delete its records and "
-                  "drafts, too: assay trust remove TEAM --drop");
+                  "drafts, too: assay trust remove TEAM --drop --drafts");
 }
 
 static const struct cli_option no_options[] = {{0}};

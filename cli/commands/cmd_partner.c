@@ -135,12 +135,25 @@ static enum cli_exit end_entry(struct cli_context *context,
                                struct store_partner entry)
 {
     struct store_view *view = store_batch_view(batch);
+    struct store_partner request = entry;
 
-    entry.sort = STORE_ASKS_PARTNER;
+    entry.sort = STORE_PARTNER;
+    request.sort = STORE_ASKS_PARTNER;
     enum cli_exit code = cli_entries_find(context, view, text, &entry);
+    const enum cli_exit asked =
+        code == CLI_DONE || code == CLI_NO
+            ? cli_entries_find(context, view, text, &request)
+            : CLI_NO;
+
+    if (code == CLI_DONE && asked != CLI_NO) {
+        cli_report("a partner and a request are both called \"%s\". Give the "
+                   "id from: assay partner list",
+                   text);
+        return CLI_USAGE;
+    }
     if (code == CLI_NO) {
-        entry.sort = STORE_PARTNER;
-        code = cli_entries_find(context, view, text, &entry);
+        code = asked;
+        entry = request;
     }
     if (code == CLI_NO) {
         cli_report("\"%s\" is no partner, and has not asked to be one. See: "

@@ -48,6 +48,11 @@ static bool version_of(struct assay_bytes agent, char version_out[VERSION_SIZE])
                   "assayd %31[0-9.]", version_out) == 1;
 }
 
+static struct assay_bytes or_none(struct assay_bytes text)
+{
+    return text.len > 0 ? text : ASSAY_BYTES_NONE;
+}
+
 static void add_json(struct listing *listing,
                      const struct assay_control_peer *peer)
 {
@@ -76,8 +81,8 @@ static void add_json(struct listing *listing,
     } else {
         fmt_doc_put_null(doc, object, "heard");
     }
-    fmt_doc_put_text(doc, object, "reason", peer->reason);
-    fmt_doc_put_text(doc, object, "why", peer->why);
+    fmt_doc_put_text(doc, object, "reason", or_none(peer->reason));
+    fmt_doc_put_text(doc, object, "why", or_none(peer->why));
     fmt_doc_put_bool(doc, object, "shares_no_team", peer->shares_no_team);
     fmt_doc_add(doc, listing->list, object);
 }

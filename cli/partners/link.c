@@ -130,6 +130,22 @@ static enum cli_exit check_expected(struct cli_link *link)
     return cli_link_refuse(link, "other-team");
 }
 
+static enum cli_exit check_revoked(struct cli_link *link)
+{
+    struct store_view *view = NULL;
+    const bool is_revoked =
+        link->context->ledger != NULL &&
+        store_view_begin(link->context->ledger, STORE_NOW, &view) == ASSAY_OK &&
+        partners_contact_is_revoked(view, &link->link.contact);
+
+    store_view_end(view);
+    if (is_revoked) {
+        cli_report("the desk has revoked the key that named this server. Ask "
+                   "the desk for its link.");
+    }
+    return is_revoked ? cli_link_refuse(link, "forged") : CLI_DONE;
+}
+
 enum cli_exit cli_link_follow(struct cli_link *link,
                               struct cli_context *context,
                               const struct cli_args *args, FILE *out)
@@ -143,9 +159,10 @@ enum cli_exit cli_link_follow(struct cli_link *link,
                                           .now_s = context->now_s,
                                           .allows_private = allows_private,
                                           .timeout_s = TIMEOUT_S};
-    const enum cli_exit code = report(
+    enum cli_exit code = report(
         link, partners_link_follow(&link->link, cli_args_positional(args, 0)));
 
+    code = code == CLI_DONE ? check_revoked(link) : code;
     if (code != CLI_DONE) {
         return code;
     }
@@ -193,7 +210,7 @@ enum assay_err cli_link_note(const struct cli_link *link,
     const struct assay_id *team = &link->link.contact.proved.team;
     enum assay_err err = ASSAY_OK;
 
-    if (link->link.job.allows_private) {
+    if (link->link.job.allows_private && !cli_args_has(link->args, "once")) {
         err = store_known_nodes_allow_private(batch, team);
     }
     return err == ASSAY_OK && link->is_confirmed

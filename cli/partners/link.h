@@ -16,6 +16,8 @@
      "accept a link in your own network, also without TLS", false, false}
 #define CLI_LINK_ASK_OPTIONS \
     CLI_LINK_OPTION, \
+    {"once", NULL, "with --allow-private: not for the node's later calls", \
+     false, false}, \
     {"expect", "TEAM", "go on only if the link leads to this whole id", \
      false, false}, \
     {"yes", NULL, "don't ask on a terminal", false, false}

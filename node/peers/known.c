@@ -22,6 +22,14 @@ find(const struct store_known_nodes *nodes, const struct assay_key *key)
     return NULL;
 }
 
+static bool is_same(const struct store_known_node *a,
+                    const struct store_known_node *b)
+{
+    return assay_key_equal(&a->key, &b->key) &&
+           strcmp(a->address, b->address) == 0 &&
+           a->allows_private == b->allows_private;
+}
+
 bool node_known_replace(struct node_known *known,
                         struct store_known_nodes nodes, uint64_t now_ms)
 {
@@ -33,8 +41,7 @@ bool node_known_replace(struct node_known *known,
         const struct store_known_node *was = &old.list[i];
         const struct store_known_node *is = find(&nodes, &was->key);
 
-        has_changed |= is == NULL || strcmp(is->address, was->address) != 0 ||
-                       is->allows_private != was->allows_private;
+        has_changed = has_changed || !is_same(was, &nodes.list[i]);
         if (is == NULL && leaving->count == 0) {
             known->leave_ms = now_ms + LEAVE_MS;
         }
@@ -71,10 +78,32 @@ bool node_known_has(const struct node_known *known,
            find(&known->leaving, node) != NULL;
 }
 
-bool node_known_address(const struct store_known_node *node,
+static const struct store_known_node *
+find_turn(const struct store_known_nodes *nodes, const struct assay_key *key,
+          size_t turn)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < nodes->count; i++) {
+        count += assay_key_equal(&nodes->list[i].key, key);
+    }
+    size_t left = count > 0 ? turn % count : 0;
+
+    for (size_t i = nodes->count; i > 0; i--) {
+        if (assay_key_equal(&nodes->list[i - 1].key, key) && left-- == 0) {
+            return &nodes->list[i - 1];
+        }
+    }
+    return NULL;
+}
+
+bool node_known_address(const struct node_known *known,
+                        const struct assay_key *key, size_t turn,
                         bool allows_private, struct node_address *address_out)
 {
-    if (node->address[0] == '\0' ||
+    const struct store_known_node *node = find_turn(&known->nodes, key, turn);
+
+    if (node == NULL || node->address[0] == '\0' ||
         node_address_place(&node->key, assay_bytes_of(node->address),
                            address_out, NULL) != ASSAY_OK) {
         return false;

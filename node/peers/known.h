@@ -31,8 +31,10 @@ uint64_t node_known_due_ms(const struct node_known *known);
 bool node_known_has(const struct node_known *known,
                     const struct assay_key *node);
 
-/* Where to dial a node of the list. False if it has no address. */
-bool node_known_address(const struct store_known_node *node,
+/* Where to dial a node of the list; its addresses take turns. False if it has
+ * none. */
+bool node_known_address(const struct node_known *known,
+                        const struct assay_key *key, size_t turn,
                         bool allows_private, struct node_address *address_out);
 
 /* How long to wait before a node is dialled again that has been away since

@@ -21,6 +21,7 @@ struct kept {
     bool is_learnt;     /* From the ledger, not from the operator. */
     uint64_t away_ms;   /* A learnt one: since when it is not connected. */
     uint64_t retry_ms;  /* When to dial it again; 0 while it is connected. */
+    size_t turn;        /* Which of its addresses is tried. */
 };
 
 struct node_neighbours {
@@ -65,13 +66,20 @@ static bool is_listed(struct node_neighbours *neighbours,
            node_known_has(&neighbours->known, node);
 }
 
+static bool is_open_to(const struct node_config *config,
+                       const struct node_link *link)
+{
+    return config->allow_all &&
+           (link->address.way == NODE_BY_TCP || config->is_open_at_room != 0);
+}
+
 /* Notes whether a link's node is listed, and refuses one that may not connect.
  * One with our own key may: the session tells it so. */
 static void check(struct node_neighbours *neighbours, struct node_link *link)
 {
     link->is_listed = is_listed(neighbours, link->node);
     if (link->purpose == NODE_FROM_OUTSIDE && !link->is_listed &&
-        !neighbours->given->config->allow_all &&
+        !is_open_to(neighbours->given->config, link) &&
         !assay_key_equal(link->node, &neighbours->given->key->pair.key)) {
         node_link_close(link, ASSAY_CLOSE_REFUSED, "not allowed to connect");
     }
@@ -339,14 +347,23 @@ static void keep(struct node_neighbours *neighbours,
     node_log_end(&line);
 }
 
-static void keep_learnt(struct node_neighbours *neighbours,
-                        const struct store_known_node *node)
+static bool learnt_address(const struct node_neighbours *neighbours,
+                           const struct assay_key *node, size_t turn,
+                           struct node_address *address_out)
 {
-    struct kept *kept = find_kept(neighbours, &node->key);
+    return node_known_address(&neighbours->known, node, turn,
+                              neighbours->given->config->allows_private != 0,
+                              address_out);
+}
+
+static void keep_learnt(struct node_neighbours *neighbours,
+                        const struct assay_key *node)
+{
+    struct kept *kept = find_kept(neighbours, node);
+    const size_t turn = kept != NULL ? kept->turn : 0;
     struct node_address address;
 
-    if (!node_known_address(
-            node, neighbours->given->config->allows_private != 0, &address) ||
+    if (!learnt_address(neighbours, node, turn, &address) ||
         (kept != NULL &&
          (!kept->is_learnt || node_address_equal(&kept->address, &address)))) {
         return;
@@ -354,7 +371,9 @@ static void keep_learnt(struct node_neighbours *neighbours,
     /* Beyond the limit, records still come through the others. */
     if ((kept != NULL || neighbours->kept_count < LEARNT_MAX) &&
         node_neighbours_add(neighbours, &address) == ASSAY_OK) {
-        find_kept(neighbours, &node->key)->is_learnt = true;
+        kept = find_kept(neighbours, node);
+        kept->is_learnt = true;
+        kept->turn = turn;
     }
 }
 
@@ -363,7 +382,7 @@ static void keep_all_learnt(struct node_neighbours *neighbours)
     const struct store_known_nodes *nodes = &neighbours->known.nodes;
 
     for (size_t i = 0; i < nodes->count; i++) {
-        keep_learnt(neighbours, &nodes->list[i]);
+        keep_learnt(neighbours, &nodes->list[i].key);
     }
 }
 
@@ -458,7 +477,21 @@ void node_neighbours_learn(struct node_neighbours *neighbours,
     }
 }
 
-/* Returns when it is due again. Adding a peer again ends membership's rest. */
+/* Adding a peer again ends membership's rest. */
+static void dial_next(struct node_neighbours *neighbours, struct kept *kept)
+{
+    struct node_address next;
+
+    if (learnt_address(neighbours, &kept->address.node, ++kept->turn, &next) &&
+        !node_address_equal(&kept->address, &next)) {
+        step_address(neighbours, ASSAY_MEMBERSHIP_REMOVE_STATIC,
+                     &kept->address);
+        kept->address = next;
+    }
+    step_address(neighbours, ASSAY_MEMBERSHIP_ADD_STATIC, &kept->address);
+}
+
+/* Returns when it is due again. */
 static uint64_t retry(struct node_neighbours *neighbours, struct kept *kept,
                       uint64_t now_ms)
 {
@@ -474,7 +507,7 @@ static uint64_t retry(struct node_neighbours *neighbours, struct kept *kept,
     } else if (now_ms < kept->retry_ms) {
         return kept->retry_ms;
     } else if (link == NULL) {
-        step_address(neighbours, ASSAY_MEMBERSHIP_ADD_STATIC, &kept->address);
+        dial_next(neighbours, kept);
     }
     kept->retry_ms = now_ms + node_known_rest_ms(kept->away_ms, now_ms);
     return kept->retry_ms;

@@ -20,6 +20,8 @@ static enum assay_err find_node(const struct assay_log_view *view,
         if (err == ASSAY_OK && assay_id_equal(&node.record.id, &subject->id)) {
             contact->team = *team;
             contact->node = node.key;
+            contact->grant = *assay_record_log(subject);
+            contact->address = assay_desk_address(subject);
             return ASSAY_OK;
         }
     }

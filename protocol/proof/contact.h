@@ -17,6 +17,8 @@
 struct assay_contact {
     struct assay_id team;
     struct assay_key node;
+    struct assay_id grant;      /* Under which the node was named. */
+    struct assay_bytes address; /* That was signed with it; or none. */
     struct assay_bytes name;
     struct assay_bytes site;     /* The url of its profile; or none. */
     struct assay_bytes alliance; /* The name of the one it keeps; or none. */

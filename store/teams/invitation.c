@@ -2,6 +2,7 @@
 #include "invitation.h"
 
 #include "counted.h"
+#include "trust.h"
 
 enum assay_err store_invitation_host(struct store_ledger *ledger,
                                      struct store_batch *batch,
@@ -23,6 +24,28 @@ enum assay_err store_invitation_host(struct store_ledger *ledger,
     return err == ASSAY_OK ? store_hosting_put(batch, &hosting) : err;
 }
 
+/* The root counts only what all its desks count, so a new desk there would end
+ * their partnerships for readers. */
+static bool has_partners_at_home(struct store_ledger *ledger,
+                                 struct store_view *view)
+{
+    struct store_teams own = {NULL, 0};
+    struct store_teams counted = {NULL, 0};
+    size_t homes = 0;
+
+    if (store_own_teams(ledger, view, &own) == ASSAY_OK &&
+        store_counted_at_home(view, &own, &counted) == ASSAY_OK) {
+        for (size_t i = 0; i < own.count; i++) {
+            homes += !store_hosted_is_guest(view, &own.ids[i]);
+        }
+    }
+    const bool has = counted.count > homes;
+
+    store_teams_clear(&own);
+    store_teams_clear(&counted);
+    return has;
+}
+
 enum assay_err store_invitation_redeem(struct store_ledger *ledger,
                                        struct store_batch *batch,
                                        const struct store_access *code,
@@ -32,9 +55,12 @@ enum assay_err store_invitation_redeem(struct store_ledger *ledger,
     const bool is_trusted = code->text.len == 0;
     enum assay_err err = store_access_remove(batch, code);
 
-    if (err != ASSAY_OK) {
-        return err;
+    if (err == ASSAY_OK && is_trusted &&
+        !has_partners_at_home(ledger, store_batch_view(batch))) {
+        return store_hosted_add(batch, team);
     }
-    return is_trusted ? store_hosted_add(batch, team)
-                      : store_invitation_host(ledger, batch, hosting);
+    if (err == ASSAY_OK) {
+        err = store_invitation_host(ledger, batch, hosting);
+    }
+    return err == ASSAY_OK && is_trusted ? store_trust_add(batch, team) : err;
 }

@@ -21,29 +21,33 @@ static bool is_private(struct store_view *view, const struct assay_id *team)
     return store_access_find(view, 0, &access) == ASSAY_OK;
 }
 
-/* A later address replaces an earlier one. */
+/* Any team can give any node an address, so none replaces another. */
 static enum assay_err add(struct store_known_nodes *nodes,
                           const struct assay_key *key,
                           struct assay_bytes address, bool allows_private)
 {
-    const struct store_known_node blank = {.key = *key};
-    enum assay_err err = ASSAY_OK;
-    size_t at = 0;
+    struct store_known_node made = {.key = *key};
 
-    while (at < nodes->count && !assay_key_equal(&nodes->list[at].key, key)) {
-        at++;
+    if (address.len > 0 && assay_address_is_right(address)) {
+        memcpy(made.address, address.data, address.len);
+        made.allows_private = allows_private;
     }
-    if (at == nodes->count) {
-        err = SYSTEM_ARRAY_PUSH(nodes->list, nodes->count, &blank);
-    }
-    if (err == ASSAY_OK && address.len > 0 && assay_address_is_right(address)) {
-        struct store_known_node *node = &nodes->list[at];
+    for (size_t i = 0; i < nodes->count; i++) {
+        struct store_known_node *node = &nodes->list[i];
 
-        memset(node->address, 0, sizeof(node->address));
-        memcpy(node->address, address.data, address.len);
-        node->allows_private = allows_private;
+        if (!assay_key_equal(&node->key, key)) {
+            continue;
+        }
+        if (node->address[0] == '\0') {
+            *node = made;
+        }
+        if (made.address[0] == '\0' ||
+            strcmp(node->address, made.address) == 0) {
+            node->allows_private |= made.allows_private;
+            return ASSAY_OK;
+        }
     }
-    return err;
+    return SYSTEM_ARRAY_PUSH(nodes->list, nodes->count, &made);
 }
 
 static enum assay_err add_desk_nodes(const struct search *search,

@@ -19,7 +19,8 @@ struct store_known_node {
     bool allows_private; /* The address need not be a public one. */
 };
 
-/* Each node once. */
+/* Each node once for each of its addresses; a later one is more likely right.
+ */
 struct store_known_nodes {
     struct store_known_node *list; /* The caller frees it. */
     size_t count;

@@ -5,6 +5,7 @@
 #include "../captures/capture_stage.h"
 #include "../desk/decisions.h"
 #include "../desk/files.h"
+#include "../desk/move.h"
 #include "../teams/hosted.h"
 #include "../write/batch_internal.h"
 #include "desk_items.h"
@@ -193,6 +194,21 @@ static enum assay_err write_decisions(struct writing *writing, bool of_trust)
     return err;
 }
 
+/* Those that the whole ledger has joined, and that have admitted the desk. */
+static enum assay_err write_alliances(struct writing *writing)
+{
+    struct assay_buffer piece = {0};
+    enum assay_err err =
+        store_move_list_alliances(writing->view, writing->desk, &piece);
+
+    if (err == ASSAY_OK && piece.len > 0) {
+        err = write_item(writing, STORE_DESK_DECISIONS,
+                         assay_buffer_bytes(&piece));
+    }
+    assay_buffer_clear(&piece);
+    return err;
+}
+
 static void measure(struct store_desk_file *file)
 {
     file->page_count = system_array_unique(&file->pages, sizeof(struct page),
@@ -220,6 +236,9 @@ enum assay_err store_desk_file_begin(struct store_view *view,
     enum assay_err err = write_records(&writing);
     if (err == ASSAY_OK) {
         err = write_decisions(&writing, false);
+    }
+    if (err == ASSAY_OK) {
+        err = write_alliances(&writing);
     }
     if (err == ASSAY_OK && !store_hosted_is_guest(view, desk)) {
         err = write_decisions(&writing, true);

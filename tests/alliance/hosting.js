@@ -83,4 +83,12 @@ await check("desks that share the root choose no partner for each other", async 
   assert.equal(await counted(harbor), "Cove,Harbor");
 });
 
+await check("a further desk from a setup code ends no partnership at the root", async () => {
+  const cliff = json("host", "list").desks.find(({ name }) => name === "Cliff");
+  await harbor.ann.askPartner(cliff.link, cliff.id);
+  const reef = await foundAt(north, "Reef");
+  assert.equal(await counted(harbor), "Cliff,Cove,Harbor,Reef");
+  assert.equal((await reef.ann.overview()).room_folder, `desks/${reef.team}/`);
+});
+
 await north.node.stop();

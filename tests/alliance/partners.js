@@ -2,11 +2,12 @@
 //
 // Two desks become partners by one link, and their neighbours don't.
 import assert from "node:assert/strict";
+import { rmSync } from "node:fs";
 
 import { check, makeLedger, startNode, until } from "../browser/harness.js";
-import { draft, hire, refuses } from "../desk/support.js";
+import { draft, hire, logIn, refuses } from "../desk/support.js";
 import {
-  counted, counts, judge, newDesk, newServer, publish, standing, stands,
+  counted, counts, json, judge, newDesk, newServer, publish, standing, stands,
 } from "./servers.js";
 
 const north = await newServer("north");
@@ -144,6 +145,86 @@ await check("a desk on the command line needs no id and no address of its own", 
   south.ledger.run("partner", "remove", "Laptop");
   assert.equal(await counted(inland), "Dune,Inland");
   await node.stop();
+});
+
+async function post(desk, contact) {
+  const body = JSON.stringify({ format: "assay-request/1", for: "partner", to: desk.team, contact });
+  const headers = { "Content-Type": "application/json" };
+  return (await fetch(`${desk.url}requests`, { method: "POST", headers, body })).status;
+}
+
+await check("a request that is sent again changes nothing, and hides no partner", async () => {
+  const twin = await newDesk(south, "Harbor");
+  const contact = await json(`${twin.link}contact.json`);
+  assert.equal(await post(dune, { ...contact, address: "https://wrong.example/" }), 200);
+  const { requests } = await dune.ann.network();
+  assert.deepEqual(requests.map(({ address }) => address), [south.url]);
+  assert.equal(await post(dune, contact), 200);
+  assert.deepEqual((await dune.ann.network()).requests, requests);
+  const remove = (name) => north.attempt("--team", dune.team, "partner", "remove", name).status;
+  assert.deepEqual([remove("Harbor"), remove(twin.team)], [2, 0]);
+  assert.equal(await counted(dune), "Dune,Harbor");
+});
+
+await check("a revoked key speaks for no desk", async () => {
+  const [own, thief] = [makeLedger("marsh"), makeLedger("thief")];
+  const records = `${own.folder}.assay`;
+  const carry = (from, to) => {
+    rmSync(records, { force: true });
+    from.run("export", "--all", "-o", records);
+    to.run("import", records);
+  };
+  own.run("key", "new", "--name", "mia", "--no-passphrase");
+  const team = own.run("team", "found", "--name", "Marsh", "--no-passphrase");
+  const key = thief.run("key", "new", "--name", "tom", "--no-passphrase");
+  own.run("team", "member", key, "--name", "Tom", "--role", "editor");
+  carry(own, thief);
+  own.run("team", "revoke", key, "--nothing-good");
+  carry(own, south.ledger);
+  const node = await startNode(thief);
+  const asks = () => thief.run("--team", team, "partner", "add", south.url, "--allow-private");
+  thief.run("--team", team, "desk", "add");
+  assert.throws(asks, /did not take the request/);
+  assert.deepEqual((await inland.ann.network()).requests, []);
+  assert.match(south.attempt("partner", "show", node.url, "--allow-private").stderr, /revoked/);
+  await node.stop();
+});
+
+await check("a desk that is restored elsewhere asks again, and gets its later work", async () => {
+  const [lost, fresh] = [await newServer("lost"), await newServer("fresh")];
+  const vale = await newDesk(lost, "Vale");
+  await vale.ann.askPartner(inland.link, inland.team);
+  await inland.ann.acceptPartner(vale.team);
+  const file = `${lost.ledger.folder}.desk`;
+  const bo = await hire(vale, "Bo", "editor", 0);
+  lost.ledger.run("desk", "backup", file);
+  const later = await publish(vale, "Written after the download.");
+  await stands(inland, later, "single");
+  await lost.node.stop();
+  fresh.ledger.run("desk", "restore", file);
+  const again = await logIn(fresh.node, bo);
+  await again.addNode(fresh.node.peer, fresh.url);
+  assert.equal((await again.askPartner(inland.link, inland.team)).is_granted, true);
+  await stands({ name: "Vale", link: fresh.url }, later, "single");
+  await fresh.node.stop();
+});
+
+await check("a neighbour's wrong address for a partner's node cuts nobody off", async () => {
+  const west = await newServer("west", "");
+  const cliff = await newDesk(west, "Cliff");
+  const { node } = await harbor.ann.followLink(cliff.link);
+  await harbor.ann.askPartner(cliff.link, cliff.team);
+  await west.node.stop();
+  west.ledger.run("partner", "accept", "Harbor");
+  const other = await harbor.ann.followLink(inland.link);
+  for (const desk of [harbor, dune]) {
+    await desk.ann.nameAlliance(desk.root, "Wrong");
+    await desk.ann.admitDesks(desk.root, [{ ...other, node, address: "http://127.0.0.1:1/" }]);
+  }
+  await west.start(); // It may call no private address, so it has to be called.
+  await isIn(harbor, "Cliff", "connected");
+  for (const desk of [harbor, dune]) await desk.ann.endAlliance(desk.root);
+  await west.node.stop();
 });
 
 await check("a node that its desk has removed is kept out", async () => {

@@ -2,6 +2,8 @@
 //
 // An alliance is one signed list: joining, admitting, expelling and leaving.
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 import { check, scratch, until } from "../browser/harness.js";
@@ -52,6 +54,26 @@ await check("a desk that comes later asks by itself", async () => {
   assert.equal(await admitAll(), "Cliff");
   desks.push(cliff);
   await allCount(desks);
+});
+
+/** The expression is Python, and the document is d in it. */
+function isAsDocumented(words, expression) {
+  const file = join(scratch, "printed.json");
+  const inSource = (path) => join(process.env.ASSAY_SOURCE_DIR, path);
+  writeFileSync(file, north.ledger.run("--json", ...words));
+  const form = inSource("tests/integration/json_form.py");
+  execFileSync("python3", ["-B", form, file, inSource("docs/engineers/json.md"), expression]);
+}
+
+await check("the commands print JSON as documented", async () => {
+  await inland.ann.askPartner(harbor.link, harbor.team);
+  const { roster } = (await harbor.ann.network()).alliances[0];
+  const has = "any(x['requests'] and x['alliances'][0]['members'] for x in d['desks'])";
+  isAsDocumented(["partner", "list"], has);
+  isAsDocumented(["partner", "show", harbor.link, "--allow-private"], "d['desk']");
+  isAsDocumented(["host", "list"], "len(d['desks']) == 2");
+  isAsDocumented(["show", roster], "'roster' in str(d)");
+  await inland.ann.endPartner(harbor.team);
 });
 
 await check("a neighbour that is not on the list counts nobody, and nobody it", async () => {

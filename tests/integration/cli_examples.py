@@ -98,6 +98,9 @@ def furnish(home):
             "capture1": capture, "team": team}
 
 
+DUNE = ("assay key new --name dora --no-passphrase && "
+        "assay team found --name 'Dune Desk' --as dora")
+
 # What must be done first, by the command.
 BEFORE = {
     "erasures import": "assay erasures export erasures.list",
@@ -119,11 +122,38 @@ BEFORE = {
     "trust remove": "assay trust add {team1}",
     "peer remove": "assay peer add {node1}",
     "peers": "assay peer add {node1}",
+    "partner accept": "assay desk add && "
+                      "assay --ledger ../asking partner add {own} --allow-private",
+    "partner list": "assay partner add {link} --allow-private",
+    "partner remove": "assay partner add {link} --allow-private",
+    "host open": DUNE,
+    "host list": DUNE + " && assay host open 'Dune Desk'",
+    "host close": DUNE + " && assay host open 'Dune Desk'",
+    "host remove": DUNE + " && assay host open 'Dune Desk' && "
+                          "assay host close 'Dune Desk'",
 }
-# The answer is no: there is no web site, and no reader has written.
-SAYS_NO = {"room confirm", "room reports"}
+# The answer is no: there is no web site, and no reader has written, and only a
+# browser keeps an alliance (tests/alliance/).
+SAYS_NO = {"room confirm", "room reports", "alliance leave"}
 NEEDS_NODE = {"follow", "open", "peer add", "peer remove", "peers", "status",
-              "sync", "desk open"}
+              "sync", "desk open", "partner accept", "partner add",
+              "partner remove"}
+HTTP = ("--http", "127.0.0.1:0")
+
+
+def serve_inland(folder, start):
+    """The node of another desk, and its link."""
+    ledger = nodes.new_ledger(folder, "asking")
+    nodes.run("--ledger", ledger, "key", "new", "--name", "ida", stdin="")
+    nodes.run("--ledger", ledger, "team", "found", "--name", "Inland Desk")
+    node = start(ledger, *HTTP)
+    node.ready()
+    nodes.run("--ledger", ledger, "desk", "add")
+    return node, link_of(node)
+
+
+def link_of(node):
+    return f"http://{node.ready()['http'][0]}/"
 
 
 def every_example_runs(folder, start):
@@ -132,6 +162,7 @@ def every_example_runs(folder, start):
     ids = furnish(desk)
     other = start(nodes.new_ledger(folder, "other"), "--allow", "open")
     ids["node1"] = other.address()
+    inland, ids["link"] = serve_inland(folder, start)
     with open(os.path.join(folder, "secret"), "w", encoding="ascii") as file:
         file.write("secret\n")
     os.chmod(file.name, 0o600)
@@ -150,20 +181,26 @@ def every_example_runs(folder, start):
                       example)
         line = re.sub(r"ann\.next-\w+", after.removesuffix(".key"), line)
         line = line.replace("/media/stick", "stick")
-        before = BEFORE.get(command, "true").format(**ids)
+        if command.split()[0] in ("partner", "alliance"):
+            line = re.sub(r"https://\S+", ids["link"] + " --allow-private", line)
+        if command == "alliance join":
+            line += " 2>&1 | grep 'keeps no alliance'"
         if command in ("open", "desk open"):
             line += " --port 0 --no-browser"
         if command == "imports show":
             line = line.replace(ids["record1"], "$id")
-        if command == "host adopt":  # A home has no public address.
+        if command in ("host adopt", "host invite"):  # A home has no public address.
             line += " 2>&1 | grep 'no public address'"
         if command == "host setup":
             line += " --print nginx"  # tests/package/ has machines to set up.
         if command == "follow":
             line = first_line(line)
         if command in NEEDS_NODE:
-            node = start(os.path.join(home, ".local/share/assay"))
+            more = HTTP if command == "partner accept" else ()
+            node = start(os.path.join(home, ".local/share/assay"), *more)
             node.ready()
+            ids["own"] = more and link_of(node)
+        before = BEFORE.get(command, "true").format(**ids)
         passphrase = {"ASSAY_NEW_PASSPHRASE_FILE": file.name} if (
             command == "key passphrase") else {}
         shell(home, f"{before} && {line}", int(command in SAYS_NO),
@@ -172,6 +209,7 @@ def every_example_runs(folder, start):
             node.end()
         shutil.rmtree(home)
     other.end()
+    inland.end()
 
 
 def every_object_is_as_documented(folder, start):
@@ -269,6 +307,10 @@ NOT_SEEN |= {"report"}
 NOT_SEEN |= {"body of note", "body of draft"}
 # Only after the import of an archive: tests/search/finding.py.
 NOT_SEEN |= {"found check"}
+# With an alliance, which only a browser keeps: tests/alliance/roster.js.
+NOT_SEEN |= {"body of roster", "assay-link/1", "linked desk", "assay-partners/1",
+             "desk with partners", "partner", "alliance", "request of a desk",
+             "assay-hosted/1", "hosted desk"}
 
 
 if __name__ == "__main__":

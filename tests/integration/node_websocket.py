@@ -54,7 +54,7 @@ class Server:
     """A node with a team, that is reached only at its room behind TLS."""
 
     def __init__(self, folder, start, name="localhost", path="",
-                 network="allow = open"):
+                 network="allow = open\nopen-at-room = yes"):
         self.folder = folder
         self.text = (f"[network]\nlisten =\n{network}\n"
                      f"[http]\nlisten = 127.0.0.1:0\nhosts = {name}\n")
@@ -112,6 +112,17 @@ def records_and_pages_pass_both_ways(folder, start):
     shown = run("--ledger", ledger, "peers")
     check("answered 502" in shown and "last heard 20" in shown, shown)
     again.end()
+
+
+def an_open_port_opens_no_room(folder, start):
+    server = Server(folder, start, network="allow = open")
+    ledger = server.follower("stranger")
+    near = start(ledger, "--peer", server.address, env=server.env)
+    near.ready()
+    away = reason_of(ledger)
+    check(away["reason"] == "refused", away)
+    near.end()
+    server.node.end()
 
 
 def a_proxy_leads_out(folder, start):
@@ -181,18 +192,23 @@ def knock(port, *fields):
     return connection, connection.recv(4096).decode()
 
 
+def answers_ping(connection):
+    connection.sendall(b"\x89\x80\0\0\0\0")
+    return connection.recv(2) == b"\x8a\x00"
+
+
 def the_door_has_limits(folder, start):
     server = Server(folder, start, network="connections-per-address = 1")
     check(" 403 " in knock(server.port, "Origin: https://a.example")[1],
           "a page's script is refused")
     first, answer = knock(server.port, "X-Forwarded-For: 192.0.2.7")
     check("s3pPLMBiTxaQ9kYGzzhZRbK+xOo=" in answer, answer)
+    check(answers_ping(first), "the node has the first before the third")
     second, _ = knock(server.port, "X-Forwarded-For: 192.0.2.8")
     third, _ = knock(server.port, "X-Forwarded-For: 192.0.2.7")
     check(third.recv(1) == b"", "one too many is cut")
     server.node.wait("connection-refused", at="192.0.2.7:0")
-    second.sendall(b"\x89\x80\0\0\0\0")
-    check(second.recv(2) == b"\x8a\x00", "another address is served")
+    check(answers_ping(second), "another address is served")
     second.sendall(b"\x81\x81\0\0\0\0a")
     server.node.wait("peer-closed", at="192.0.2.8:0", reason="protocol error")
     server.node.end()
@@ -231,7 +247,7 @@ def pages_are_fetched_through_a_named_proxy_only(folder, _):
     site.close()
 
 
-main([records_and_pages_pass_both_ways, a_proxy_leads_out,
-      each_failure_has_its_reason, the_door_has_limits,
+main([records_and_pages_pass_both_ways, an_open_port_opens_no_room,
+      a_proxy_leads_out, each_failure_has_its_reason, the_door_has_limits,
       nodes_without_a_common_team_say_so,
       pages_are_fetched_through_a_named_proxy_only])

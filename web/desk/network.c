@@ -70,9 +70,13 @@ enum assay_err web_desk_link(struct web_desk_call *call)
 enum assay_err web_desk_ask(struct web_desk_call *call)
 {
     const bool joins = is_for(call, "alliance");
-    const char *words[9] = {"--json", joins ? "alliance" : "partner",
-                            joins ? "join" : "add", "--expect",
-                            json_string_value(json_object_get(call->in, "id"))};
+    const char *id = json_string_value(json_object_get(call->in, "id"));
+    const char *words[10] = {"--json",
+                             joins ? "alliance" : "partner",
+                             joins ? "join" : "add",
+                             "--once",
+                             "--expect",
+                             id};
     struct assay_id team;
 
     return (joins || is_for(call, "partner")) &&

@@ -93,6 +93,11 @@ static bool differ(enum assay_rating ours, enum assay_rating theirs)
             assay_rating_side(ours) != assay_rating_side(theirs));
 }
 
+static bool counts(const struct store_chain_verdict *verdict)
+{
+    return verdict->is_current && verdict->part != ASSAY_PART_NONE;
+}
+
 /* What a chain says of another team's verdict and of the desk. */
 struct reading {
     const struct store_chain_verdict *theirs;
@@ -100,9 +105,8 @@ struct reading {
     const struct store_chain *claim;
 };
 
-static void read_claim(const struct web_desk_call *call,
-                       const struct store_chain *claim,
-                       const struct assay_id *verdict, struct reading *reading)
+static void find_ours(const struct web_desk_call *call,
+                      const struct store_chain *claim, struct reading *reading)
 {
     if (reading->claim == NULL && !claim->is_replaced &&
         !claim->item.is_retracted &&
@@ -112,12 +116,7 @@ static void read_claim(const struct web_desk_call *call,
     for (size_t i = 0; i < claim->verdict_count; i++) {
         const struct store_chain_verdict *one = &claim->verdicts[i];
 
-        if (!one->is_current || one->part == ASSAY_PART_NONE) {
-            continue;
-        }
-        if (assay_id_equal(&one->item.id, verdict)) {
-            reading->theirs = one;
-        } else if (web_desk_is_ours(call, &one->item.row->record)) {
+        if (counts(one) && web_desk_is_ours(call, &one->item.row->record)) {
             reading->ours = one;
             reading->claim = claim;
         }
@@ -143,6 +142,44 @@ static void add_reading(struct news *news, const struct store_row *row,
              &item);
 }
 
+/* Adds other teams' verdicts on one claim of a chain. */
+static void add_theirs(struct news *news, const struct assay_id *id,
+                       const struct store_chain *claim, struct reading reading)
+{
+    for (size_t i = 0; i < claim->verdict_count; i++) {
+        const struct store_row *row = claim->verdicts[i].item.row;
+        const struct assay_id *on =
+            assay_record_about(&row->record, ASSAY_REL_ON);
+
+        reading.theirs = &claim->verdicts[i];
+        if (counts(reading.theirs) && row->record.body.data != NULL &&
+            on != NULL && assay_id_equal(on, id) &&
+            !web_desk_is_ours(news->call, &row->record)) {
+            add_reading(news, row, &reading);
+        }
+    }
+}
+
+/* So that a claim's chain is walked once. */
+static bool is_first_of_others(const struct web_desk_call *call,
+                               const struct assay_id *claim,
+                               const struct store_row *verdict)
+{
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    if (web_desk_is_ours(call, &verdict->record)) {
+        return false;
+    }
+    while (store_refs_next(call->view, claim, ASSAY_KIND_VERDICT, &lsn, &row) ==
+           ASSAY_OK) {
+        if (!web_desk_is_ours(call, &row.record)) {
+            return row.lsn == verdict->lsn;
+        }
+    }
+    return false;
+}
+
 static enum assay_err look_at(struct news *news, const struct store_row *row)
 {
     struct web_desk_call *call = news->call;
@@ -155,18 +192,18 @@ static enum assay_err look_at(struct news *news, const struct store_row *row)
     struct reading reading = {NULL, NULL, NULL};
     struct store_chain *chain = NULL;
 
-    if (claim == NULL || row->record.body.data == NULL ||
-        web_desk_is_ours(call, &row->record) || !may_concern_us(call, claim)) {
+    if (claim == NULL || !is_first_of_others(call, claim, row) ||
+        !may_concern_us(call, claim)) {
         return ASSAY_OK;
     }
     enum assay_err err =
         store_chain_walk(call->view, NULL, claim, &options, &chain);
 
     for (size_t i = 0; err == ASSAY_OK && i <= chain->joined_count; i++) {
-        read_claim(call, store_chain_at(chain, i), &row->record.id, &reading);
+        find_ours(call, store_chain_at(chain, i), &reading);
     }
-    if (reading.theirs != NULL && reading.claim != NULL) {
-        add_reading(news, row, &reading);
+    for (size_t i = 0; reading.claim != NULL && i <= chain->joined_count; i++) {
+        add_theirs(news, claim, store_chain_at(chain, i), reading);
     }
     store_chain_free(chain);
     return err;

@@ -111,6 +111,22 @@ enum assay_err partners_contact_read(const json_t *document,
     return err == ASSAY_OK || err == ASSAY_E_NOMEM ? err : ASSAY_E_AUTH;
 }
 
+bool partners_contact_is_revoked(struct store_view *view,
+                                 const struct partners_contact *contact)
+{
+    const struct assay_contact *proved = &contact->proved;
+    const struct assay_authority *by = NULL;
+    struct assay_validity *validity = NULL;
+    struct assay_id record;
+
+    return store_view_validity(view, &validity) == ASSAY_OK &&
+           assay_validity_authority(validity, &proved->grant, &by) ==
+               ASSAY_OK &&
+           by != NULL && (by->is_ended || !by->is_in_force) &&
+           find_desk_record(view, &proved->team, &proved->node, &record) !=
+               ASSAY_OK;
+}
+
 struct store_partner
 partners_contact_entry(const struct partners_contact *contact,
                        const struct assay_id *desk,

@@ -38,6 +38,11 @@ ASSAY_MUST_CHECK
 enum assay_err partners_contact_read(const json_t *document,
                                      struct partners_contact *contact);
 
+/* Whether this ledger knows better: the key that named the node has been
+ * revoked, and no standing record names it. */
+bool partners_contact_is_revoked(struct store_view *view,
+                                 const struct partners_contact *contact);
+
 /* An entry about the contact's team, which borrows from the contact. */
 struct store_partner
 partners_contact_entry(const struct partners_contact *contact,

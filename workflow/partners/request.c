@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "request.h"
 
+#include "protocol/rules/holding.h"
 #include "store/teams/ties.h"
 #include "store/write/batch_end.h"
 
@@ -92,34 +93,85 @@ static enum assay_err read_request(const json_t *request,
         partners_contact_read(json_object_get(request, "contact"), contact);
 
     *entry = partners_contact_entry(contact, &entry->desk, entry->sort);
+    if (contact->proved.address.len > 0) {
+        entry->address = contact->proved.address;
+    }
     return err == ASSAY_OK && assay_id_equal(&entry->team, &entry->desk)
                ? ASSAY_E_MALFORMED
                : err;
 }
 
-static enum assay_err is_granted(struct store_view *view,
-                                 const struct store_partner *request,
-                                 bool *is_granted_out)
+static bool is_desk_node(struct store_view *view,
+                         const struct store_partner *request)
 {
-    struct store_partner partner = *request;
-    struct assay_alliance alliance;
-    enum assay_err err = ASSAY_OK;
+    struct assay_validity *validity = NULL;
+    bool has = false;
 
-    *is_granted_out = false;
-    if (request->sort == STORE_ASKS_PARTNER) {
-        partner.sort = STORE_PARTNER;
-        *is_granted_out = store_partner_find(view, 0, &partner) == ASSAY_OK;
-    } else if (request->sort == STORE_ASKS_MEMBER) {
-        err = store_alliance_find(view, &request->desk, &alliance);
-        *is_granted_out =
-            err == ASSAY_OK &&
-            assay_roster_entry_of(&alliance.roster, &request->team) != NULL;
-    }
+    return store_view_validity(view, &validity) == ASSAY_OK &&
+           assay_desk_has_node(store_view_logs(view), validity, &request->team,
+                               &request->node, &has) == ASSAY_OK &&
+           has;
+}
+
+/* A desk that was restored elsewhere asks from a node that only its contact
+ * proves. Only the keeper's signature can put that on a roster. */
+static enum assay_err is_member(struct store_view *view,
+                                const struct store_partner *request,
+                                bool *is_member_out)
+{
+    struct assay_alliance alliance;
+    const enum assay_err err =
+        store_alliance_find(view, &request->desk, &alliance);
+    const struct assay_roster_entry *entry =
+        err == ASSAY_OK
+            ? assay_roster_entry_of(&alliance.roster, &request->team)
+            : NULL;
+
+    *is_member_out =
+        entry != NULL && (assay_key_equal(&entry->node, &request->node) ||
+                          is_desk_node(view, request));
     return err;
 }
 
+/* A partner's new node is noted. ASSAY_E_EXISTS: there is nothing to write. */
+static enum assay_err grant(struct store_batch *batch,
+                            const struct store_partner *request,
+                            bool *is_granted_out)
+{
+    struct store_view *view = store_batch_view(batch);
+    struct store_partner partner = *request;
+    enum assay_err err = ASSAY_OK;
+
+    partner.sort = STORE_PARTNER;
+    struct store_partner old = partner;
+
+    *is_granted_out = request->sort == STORE_ASKS_PARTNER &&
+                      store_partner_find(view, 0, &old) == ASSAY_OK;
+    if (*is_granted_out && !assay_key_equal(&old.node, &request->node) &&
+        !is_desk_node(view, request)) {
+        return store_partner_put(batch, &partner);
+    }
+    if (request->sort == STORE_ASKS_MEMBER) {
+        err = is_member(view, request, is_granted_out);
+    }
+    return err == ASSAY_OK ? ASSAY_E_EXISTS : err;
+}
+
+/* A contact is public, so anybody can send it again, with another address. */
+static bool is_waiting(struct store_view *view, uint64_t now_s,
+                       const struct store_partner *request)
+{
+    struct store_partner old = *request;
+
+    return store_partner_find(view, now_s, &old) == ASSAY_OK &&
+           assay_key_equal(&old.node, &request->node) &&
+           (request->sort != STORE_ASKS_MOVE ||
+            assay_bytes_equal(old.address, request->address));
+}
+
+/* ASSAY_E_EXISTS if there is nothing to write. */
 static enum assay_err keep(struct store_ledger *ledger,
-                           struct store_batch *batch,
+                           struct store_batch *batch, uint64_t now_s,
                            const struct store_partner *request,
                            bool *is_granted_out)
 {
@@ -129,11 +181,12 @@ static enum assay_err keep(struct store_ledger *ledger,
 
     if (err == ASSAY_OK) {
         err = store_teams_have(&own, &request->desk)
-                  ? is_granted(view, request, is_granted_out)
+                  ? grant(batch, request, is_granted_out)
                   : ASSAY_E_NOT_FOUND;
     }
     store_teams_clear(&own);
-    if (err == ASSAY_OK && !*is_granted_out) {
+    if (err == ASSAY_E_EXISTS && !*is_granted_out &&
+        !is_waiting(view, now_s, request)) {
         err = store_partner_put(batch, request);
     }
     return err == ASSAY_E_LIMIT ? ASSAY_E_BUSY : err;
@@ -152,11 +205,15 @@ enum assay_err partners_request_take(struct store_ledger *ledger,
         err = store_batch_begin(ledger, now_s, &batch);
     }
     if (err == ASSAY_OK) {
-        err =
-            store_batch_end(batch, keep(ledger, batch, &entry, is_granted_out));
+        const bool is_revoked =
+            partners_contact_is_revoked(store_batch_view(batch), &contact);
+
+        err = store_batch_end(batch, is_revoked ? ASSAY_E_AUTH
+                                                : keep(ledger, batch, now_s,
+                                                       &entry, is_granted_out));
     }
     partners_contact_clear(&contact);
-    return err;
+    return err == ASSAY_E_EXISTS ? ASSAY_OK : err;
 }
 
 enum assay_err partners_request_accept(struct store_batch *batch,

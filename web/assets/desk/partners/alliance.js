@@ -7,7 +7,7 @@ import { acts, h, list, said } from "../page/dom.js";
 import { announce, refresh } from "../page/stage.js";
 import { say, t } from "../page/words.js";
 import { askKeeper } from "../people/root.js";
-import { connectedHead, deskHead, linkOf, nameOf } from "./desks.js";
+import { checkName, connectedHead, deskHead, linkOf, nameOf } from "./desks.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Session} Session */
@@ -23,19 +23,21 @@ export function nameAlliance(session, key, name) {
     return askKeeper(session, key, { send, values: { name } }, field);
 }
 
+/** @type {(session: Session, desk: Json) => HTMLElement} */
+function tickFor(session, desk) {
+    const head = deskHead(desk);
+    const box = h("input", { type: "checkbox", name: desk.id });
+    const check = async () => head.append(await checkName(session, desk));
+    box.addEventListener("change", check, { once: true });
+    return h("label", "tick", box, head);
+}
+
 /**
  * Admits one desk, and any others that the keeper ticks, with one signature.
- * @type {(session: Session, first: Json, others?: Json[]) => unknown}
+ * @type {(session: Session, first: Json, others?: Json[]) => Promise<unknown>}
  */
-export function admitDesks(session, first, others = []) {
-    const ticks = others.map((desk) =>
-        h(
-            "label",
-            "tick",
-            h("input", { type: "checkbox", name: desk.id }),
-            deskHead(desk),
-        ),
-    );
+export async function admitDesks(session, first, others = []) {
+    const ticks = others.map((desk) => tickFor(session, desk));
     /** @type {Send} */
     const send = (root, values) =>
         session.desk.admitDesks(root.signer, [
@@ -47,6 +49,7 @@ export function admitDesks(session, first, others = []) {
         "alliance.admit",
         { send, words: { name: nameOf(first) } },
         deskHead(first),
+        await checkName(session, first),
         ticks.length > 0 &&
             h(
                 "fieldset",

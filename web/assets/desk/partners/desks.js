@@ -5,6 +5,7 @@ import { byline, h, said } from "../page/dom.js";
 import { has, t, when } from "../page/words.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
+/** @typedef {import("../session.js").Session} Session */
 
 const SHORT_ID = "team1".length + 8;
 
@@ -57,4 +58,18 @@ export function proofOfName({ site, is_confirmed }) {
     const key = site ? (is_confirmed ? "confirmed" : "unconfirmed") : "no-site";
     const text = t(`desk.${key}`, { site: site && hostOf(site) });
     return h("p", is_confirmed ? "said" : "notice", text);
+}
+
+/**
+ * Anybody can send a request, with any name and any address in it.
+ * @type {(session: Session, desk: Json) => Promise<Node>}
+ */
+export async function checkName(session, desk) {
+    if ("is_confirmed" in desk) return proofOfName(desk);
+    const link = linkOf(desk);
+    const other =
+        link && (await session.desk.followLink(link).catch(() => null));
+    return other?.id === desk.id && other.node === desk.node
+        ? proofOfName(other)
+        : h("p", "notice", t("desk.unchecked"));
 }

@@ -10,35 +10,23 @@ import { say, section, t, when } from "../page/words.js";
 import { node } from "../session.js";
 import { ownRoom } from "../show/share.js";
 import { admitDesks, allianceSection, nameAlliance } from "./alliance.js";
-import {
-    connectedHead,
-    deskHead,
-    linkOf,
-    nameOf,
-    proofOfName,
-} from "./desks.js";
+import { checkName, connectedHead, deskHead, nameOf } from "./desks.js";
 import { linkForm } from "./link.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Session} Session */
 
-/**
- * Anybody can send a request. Its link shows whether the name is confirmed.
- * @type {(session: Session, request: Json) => Promise<unknown>}
- */
-async function accept({ desk }, request) {
-    const link = linkOf(request);
-    const other = link && (await desk.followLink(link).catch(() => null));
-    return ask(
+/** @type {(session: Session, request: Json) => Promise<unknown>} */
+const accept = async (session, request) =>
+    ask(
         "partner.accept",
         {
-            send: () => desk.acceptPartner(request.id),
+            send: () => session.desk.acceptPartner(request.id),
             words: { name: nameOf(request) },
         },
         deskHead(request),
-        other ? proofOfName(other) : h("p", "notice", t("desk.unchecked")),
+        await checkName(session, request),
     );
-}
 
 /** @type {(session: Session, request: Json, all: Json[]) => unknown} */
 function requestRow(session, request, all) {
