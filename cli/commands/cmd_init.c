@@ -30,7 +30,8 @@ static enum cli_exit run(struct cli_context *context,
     }
     err = store_ledger_init(folder, &fault);
     if (err == ASSAY_E_EXISTS && !has_database(folder)) {
-        cli_report("%s has other files. A ledger needs an empty folder.", folder);
+        cli_report("%s has other files. A ledger needs an empty folder.",
+                   folder);
         code = CLI_ENVIRONMENT;
     } else if (err == ASSAY_E_EXISTS) {
         cli_report("there is already a ledger at %s. Nothing was changed.",

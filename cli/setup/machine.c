@@ -169,7 +169,8 @@ enum cli_exit cli_machine_run(const char *const *words, const char *trouble)
     if (result.exit_code == SYSTEM_EXIT_NOT_FOUND) {
         cli_report("%s, because %s is not installed.", trouble, words[0]);
     } else if (!is_done) {
-        cli_report("%s%s", trouble, result.errors.len + result.output.len > 0 ? ":" : ".");
+        cli_report("%s%s", trouble,
+                   result.errors.len + result.output.len > 0 ? ":" : ".");
         cli_machine_quote(&result);
     }
     system_output_clear(&result);

@@ -159,16 +159,23 @@ static enum cli_exit change(const struct cli_site *site,
         code = add_import(&files[MAIN]);
     }
     /* As root, it would leave files that Caddy can't open. */
-    return code == CLI_DONE ? cli_machine_run(CLI_WORDS("runuser", "-u", "caddy", "--", "caddy", "validate", "--config", CADDYFILE),
-                     "Caddy refuses the site or its certificate, so its files stay as they were")
+    return code == CLI_DONE
+               ? cli_machine_run(CLI_WORDS("runuser", "-u", "caddy", "--",
+                                           "caddy", "validate", "--config",
+                                           CADDYFILE),
+                                 "Caddy refuses the site or its certificate, "
+                                 "so its files stay as they were")
                : code;
 }
 
 static enum cli_exit load(void)
 {
     /* After a reload that fails, systemd waits for Caddy 2.6 without end. */
-    return cli_machine_run(CLI_WORDS("timeout", "--foreground", "60", "systemctl", "reload-or-restart", "caddy.service"),
-        "Caddy doesn't load the site, so its files stay as they were. For the reason, see journalctl -u caddy");
+    return cli_machine_run(
+        CLI_WORDS("timeout", "--foreground", "60", "systemctl",
+                  "reload-or-restart", "caddy.service"),
+        "Caddy doesn't load the site, so its files stay as they were. For the "
+        "reason, see journalctl -u caddy");
 }
 
 /* An operator's Caddyfile may have secrets, and keeps its rights. */
@@ -213,7 +220,8 @@ enum cli_exit cli_caddy_serve(const struct cli_site *site)
     }
     const bool is_valid = code == CLI_DONE;
     if (is_valid) {
-        (void)cli_machine_ask(CLI_WORDS("systemctl", "reset-failed", "caddy.service"));
+        (void)cli_machine_ask(
+            CLI_WORDS("systemctl", "reset-failed", "caddy.service"));
         code = load();
     }
     for (size_t i = FILE_COUNT; i-- > 0;) {
@@ -223,7 +231,8 @@ enum cli_exit cli_caddy_serve(const struct cli_site *site)
         wipe(&files[i].text);
     }
     if (is_valid && code != CLI_DONE) {
-        (void)cli_machine_ask(CLI_WORDS("systemctl", "try-restart", "caddy.service"));
+        (void)cli_machine_ask(
+            CLI_WORDS("systemctl", "try-restart", "caddy.service"));
     }
     return code == CLI_DONE ? cli_machine_unit("enable", "caddy.service",
                                                "Caddy can't be enabled")
