@@ -125,7 +125,8 @@ static void let_user_read(int top, const char *path)
             (status.st_mode & 077) == 0 &&
             fchownat(top, part, (uid_t)-1, getegid(), AT_SYMLINK_NOFOLLOW) ==
                 0) {
-            (void)fchmodat(top, part, S_ISDIR(status.st_mode) ? 0750 : 0640, 0);
+            (void)!fchmodat(top, part, S_ISDIR(status.st_mode) ? 0750 : 0640,
+                            0);
         }
     }
 }
@@ -161,7 +162,7 @@ static enum assay_err put_setting(struct restoring *restoring,
     } else if (err == ASSAY_OK && replaces &&
                fchownat(top, path, (uid_t)-1, old.st_gid,
                         AT_SYMLINK_NOFOLLOW) == 0) {
-        (void)fchmodat(top, path, old.st_mode & 0664, 0);
+        (void)!fchmodat(top, path, old.st_mode & 0664, 0);
     }
     system_user_end_writing();
     system_files_close(copy.from);
