@@ -108,7 +108,7 @@ static bool is_of_this_ledger(struct backing *backing,
 {
     static const struct assay_id none;
     struct store_manifest_file file;
-    bool has_keys = false;
+    bool has_keys = false; /* That sign. A node key alone is worth nothing. */
 
     for (size_t at = 0; store_manifest_next(old, &at, &file);) {
         if (!is_key(file.place)) {
@@ -119,7 +119,7 @@ static bool is_of_this_ledger(struct backing *backing,
                                   &backing->progress) == ASSAY_OK) {
             return true;
         }
-        has_keys = true;
+        has_keys |= strcmp(file.place, STORE_PATH_NODE_KEY) != 0;
     }
     return assay_id_equal(&old->first, &none)
                ? !has_keys
