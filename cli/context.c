@@ -77,11 +77,11 @@ static enum cli_exit report_open(const char *folder, enum assay_err err,
         report_no_ledger(folder);
     } else if (owner != NULL &&
                (err == ASSAY_E_UNSAFE || err == ASSAY_E_ACCESS)) {
-        cli_report("the ledger at %s must belong to the user who runs this, "
-                   "but belongs to %s. Run the command as that user: %s -u %s "
-                   "-- assay --ledger %s ...",
-                   folder, owner, geteuid() == 0 ? "runuser" : "sudo", owner,
-                   folder);
+        cli_report(
+            "the ledger at %s must be owned by the user who runs this, "
+            "but its owner is %s. Run the command as that user: %s -u %s "
+            "-- assay --ledger %s ...",
+            folder, owner, geteuid() == 0 ? "runuser" : "sudo", owner, folder);
     } else if (err == ASSAY_E_CORRUPT) {
         cli_report("%s: %s", folder, fault->rule);
     } else {

@@ -629,17 +629,22 @@ static void log_refused(struct node_neighbours *neighbours,
     neighbours->refused_told_ms = now_ms;
 }
 
-void node_neighbours_accept(struct node_neighbours *neighbours,
-                            struct node_wire *wire)
+bool node_neighbours_has_room(struct node_neighbours *neighbours,
+                              const struct node_endpoint *at,
+                              const struct node_net_origin *origin)
 {
-    const char *limit = limit_of(neighbours, &wire->origin);
+    const char *limit = limit_of(neighbours, origin);
 
     if (limit != NULL) {
         neighbours->turned_away++;
-        log_refused(neighbours, &wire->at, limit);
-        node_wire_close(wire);
-        return;
+        log_refused(neighbours, at, limit);
     }
+    return limit == NULL;
+}
+
+void node_neighbours_accept(struct node_neighbours *neighbours,
+                            struct node_wire *wire)
+{
     neighbours->accepted++;
     node_links_accept(neighbours->links, wire);
 }

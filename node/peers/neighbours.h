@@ -48,6 +48,13 @@ enum assay_err node_neighbours_add(struct node_neighbours *neighbours,
 ASSAY_MUST_CHECK
 enum assay_err node_neighbours_remove(struct node_neighbours *neighbours,
                                       const struct assay_key *node);
+/* Whether one more connection from outside is within the limits. It may close
+ * an idle one for it, and logs a refusal. */
+bool node_neighbours_has_room(struct node_neighbours *neighbours,
+                              const struct node_endpoint *at,
+                              const struct node_net_origin *origin);
+
+/* Takes a connection for which there is room. */
 void node_neighbours_accept(struct node_neighbours *neighbours,
                             struct node_wire *wire);
 

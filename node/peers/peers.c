@@ -227,11 +227,23 @@ void node_peers_configure(struct node_peers *peers)
 void node_peers_accept(struct node_peers *peers, uv_stream_t *server)
 {
     uv_tcp_t *tcp = node_net_accept(peers->with.given.loop, server);
-    struct node_wire *wire = tcp == NULL ? NULL : node_wire_of_tcp(tcp);
+    struct node_endpoint at;
+    struct node_net_origin origin;
 
-    if (wire != NULL && wire->at.port == 0) {
-        node_wire_close(wire); /* The other side has cut it. */
-    } else if (wire != NULL) {
+    if (tcp == NULL) {
+        return;
+    }
+    /* It has no peer if the other side has cut it. */
+    if (!node_net_peer(tcp, &at, &origin) ||
+        !node_neighbours_has_room(peers->neighbours, &at, &origin)) {
+        node_net_close(tcp);
+        return;
+    }
+    struct node_wire *wire = node_wire_of_tcp(tcp);
+
+    if (wire != NULL) {
+        wire->at = at;
+        wire->origin = origin;
         node_neighbours_accept(peers->neighbours, wire);
     }
 }
@@ -248,7 +260,12 @@ void node_peers_accept_web(struct node_peers *peers, int fd,
         memcpy(&address.sin6_addr, from->bytes, sizeof(address.sin6_addr));
         node_net_endpoint((struct sockaddr *)&address, &wire->at);
         node_net_origin((struct sockaddr *)&address, &wire->origin);
-        node_neighbours_accept(peers->neighbours, wire);
+        if (node_neighbours_has_room(peers->neighbours, &wire->at,
+                                     &wire->origin)) {
+            node_neighbours_accept(peers->neighbours, wire);
+        } else {
+            node_wire_close(wire);
+        }
     }
 }
 

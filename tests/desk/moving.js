@@ -76,14 +76,14 @@ await check("a guest moves with all that it has, through kills", async () => {
   const room = hosting(old, team).link;
   const ben = await hire(dune, "Ben", "checker");
   await home.ann.claim({ text: "The neighbour's quillwort" });
-  await home.ann.captureFile(new File(["The neighbour's file"], "n.txt"));
+  await home.ann.captureFile(new Blob(["The neighbour's file"]));
   const stays = await published(home.ann, "The harbour is closed.");
   const shown = await published(ann, "The dune is moving.");
   const hidden = await published(ann, "This names a minor.");
   const erased = await ann.claim({ text: "Words that a court forbade" });
   const secret = await ann.claim({ text: "A draft of Dune" });
   const big = randomBytes(2 << 20);
-  await ann.captureFile(new File([big], "uncited.bin"));
+  await ann.captureFile(new Blob([big]));
   old.ledger.run("hide", hidden);
   old.ledger.run("erase", erased, "--reason", "Court order");
   assert.ok((await report(room, shown, team, "A typo")).status < 400);
@@ -240,7 +240,7 @@ await check("of two desks at home, only the leaving one's links change", async (
 await check("a request can be declined, and a move stopped", async () => {
   const [old, fresh] = [await newServer("kept", SLOWLY), await newServer("not")];
   const { ann, team } = await inviteDesk(old, "Dune Desk");
-  await ann.captureFile(new File([randomBytes(2 << 20)], "large.bin"));
+  await ann.captureFile(new Blob([randomBytes(2 << 20)]));
   (await adopt(fresh, old.node.url)).child.kill();
   await ann.stopMove((await ann.overview()).move_requests[0], "No.");
   assert.deepEqual((await ann.overview()).move_requests, []);

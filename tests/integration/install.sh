@@ -28,9 +28,9 @@ fi
 # takes it.
 if [ -n "${ASSAYD_BIN:-}" ]; then
     units=$work/first/lib/systemd/system
-    start=$(sed -n 's/^ExecStart=//p' "$units/assayd.service")
-    test "$start" = "$work/first/bin/assayd --config $conf \
---ledger /var/lib/assay"
+    grep -qF "exec $work/first/bin/assayd --config $conf " "$units/assayd.service"
+    grep -qF -e "--config-dir ${conf%/*}/conf.d --ledger /var/lib/assay;" \
+        "$units/assayd.service"
     "$work/first/bin/assayd" --check-config --config "$conf"
     test "$("$work/first/bin/assayd" --sample-config)" = "$(cat "$work/conf")"
     systemd-analyze verify --man=no "$units/assayd.service" \
@@ -45,7 +45,7 @@ if [ -n "${ASSAYD_BIN:-}" ]; then
         --prefix /usr >"$work/log")
     test "$(stat -c %a "$work/root/etc/assay")" = 755
     cmp "$work/root/etc/assay/assayd.conf" "$work/conf"
-    grep -q '^ExecStart=/usr/bin/assayd --config /etc/assay/assayd.conf ' \
+    grep -q '^ExecStart=.* exec /usr/bin/assayd --config /etc/assay/assayd.conf ' \
         "$work/root/usr/lib/systemd/system/assayd.service"
     test -x "$work/root/usr/bin/assayd"
     # Debian's zsh looks in another folder there.

@@ -48,9 +48,14 @@ export class Desk {
       removeItem: (name) => items.delete(name),
     };
     const send = async (...request) => {
-      const response = await fetch(...request);
-      this.received.push(Buffer.from(await response.clone().arrayBuffer()));
-      return response;
+      try {
+        const response = await fetch(...request);
+        this.received.push(Buffer.from(await response.clone().arrayBuffer()));
+        return response;
+      } catch (error) {
+        console.error(error); // The client says only that no answer came.
+        throw error;
+      }
     };
     return connect(new URL("api/", app), { memory, send });
   }

@@ -199,7 +199,7 @@ export async function tell(story) {
   } catch (error) {
     console.error(error);
     for (const server of running) {
-      const { out } = await server.attempt("journalctl -o cat -n 8 -u assayd");
+      const { out } = await server.attempt("journalctl -o cat -n 12 -u assayd -u caddy");
       console.error(`== ${server.name}\n${out}`);
     }
     process.exitCode = 1;
