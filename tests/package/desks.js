@@ -3,6 +3,9 @@
 // A desk on a booted server, as its editor and its readers see it.
 import assert from "node:assert/strict";
 import { generateKeyPairSync, randomUUID, sign, webcrypto } from "node:crypto";
+import { once } from "node:events";
+import * as http2 from "node:http2";
+import { buffer } from "node:stream/consumers";
 
 import { connect } from "../../web/assets/desk/core/index.js";
 
@@ -18,6 +21,25 @@ function newKey() {
 }
 
 const textFile = (text) => new Blob([text], { type: "text/plain" });
+
+/**
+ * By HTTP/2, as browsers do. With the HTTP/1.1 of fetch, Caddy 2.6 now and then
+ * cuts a long answer that has come quickly.
+ */
+async function post(url, { headers, body }) {
+  const sent = Buffer.from(await new Response(body).arrayBuffer());
+  const session = http2.connect(url.origin).on("error", () => {}); // The stream fails, too.
+  try {
+    const path = url.pathname + url.search;
+    const stream = session.request({
+      ...headers, ":method": "POST", ":path": path, "content-length": sent.length,
+    });
+    const [head] = await once(stream.end(sent), "response");
+    return { status: head[":status"], bytes: await buffer(stream) };
+  } finally {
+    session.close();
+  }
+}
 
 export class Desk {
   /** @param {string} link As assay host setup has printed it. */
@@ -48,14 +70,9 @@ export class Desk {
       removeItem: (name) => items.delete(name),
     };
     const send = async (...request) => {
-      try {
-        const response = await fetch(...request);
-        this.received.push(Buffer.from(await response.clone().arrayBuffer()));
-        return response;
-      } catch (error) {
-        console.error(error); // The client says only that no answer came.
-        throw error;
-      }
+      const { status, bytes } = await post(...request);
+      this.received.push(bytes);
+      return new Response(bytes, { status });
     };
     return connect(new URL("api/", app), { memory, send });
   }
