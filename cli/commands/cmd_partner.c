@@ -156,7 +156,7 @@ static enum cli_exit end_entry(struct cli_context *context,
         entry = request;
     }
     if (code == CLI_NO) {
-        cli_report("\"%s\" is no partner, and has not asked to be one. See: "
+        cli_report("\"%s\" is not a partner and has not asked to be. See: "
                    "assay partner list",
                    text);
     }

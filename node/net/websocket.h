@@ -27,7 +27,7 @@ enum node_websocket_state {
 
 void node_websocket_new_key(char key_out[NODE_WEBSOCKET_KEY_SIZE]);
 
-/* The server's answer to a key; false if it is no key. */
+/* The server's answer to a key; false if the key is malformed. */
 bool node_websocket_accept(const char *key,
                            char accept_out[NODE_WEBSOCKET_ACCEPT_SIZE]);
 

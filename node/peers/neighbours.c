@@ -448,7 +448,7 @@ node_neighbours_listed_at(const struct node_neighbours *neighbours,
 
 /* --- The nodes that the ledger's desks work with */
 
-/* Disconnects from the nodes that are listed no longer. */
+/* Disconnects from the nodes that are no longer listed. */
 static void drop_unknown(struct node_neighbours *neighbours)
 {
     struct node_link *link = NULL;

@@ -54,7 +54,7 @@ struct store_whole_restore {
  * comes last, so there is no ledger after a failure or a kill, and the next try
  * may use the same folder. Tidy the ledger afterwards (erasure/tidy.h).
  *
- * ASSAY_E_NOT_FOUND: it is no backup. ASSAY_E_CORRUPT: a file is missing, cut
+ * ASSAY_E_NOT_FOUND: not a backup. ASSAY_E_CORRUPT: a file is missing, cut
  * or changed. ASSAY_E_KEY: dir has another key under the same name. And the
  * codes of store_restore.
  */

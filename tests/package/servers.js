@@ -90,7 +90,7 @@ function initOf(root) {
       const status = fs.readFileSync(`/proc/${pid}/status`, "utf8");
       return top.dev === dev && top.ino === ino && /^NSpid:.*\t1$/m.test(status);
     } catch {
-      return false; // It is no process, or has ended.
+      return false; // Not a process, or it has ended.
     }
   });
 }
