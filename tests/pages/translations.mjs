@@ -49,7 +49,7 @@ function faults(language, messages, english) {
 }
 
 for (const file of fs.readdirSync(new URL("messages", ASSETS))) {
-  for (const folder of ["messages", "verify/view", "desk/messages"]) {
+  for (const folder of ["messages", "desk/messages"]) {
     const path = `${folder}/${file}`;
     const isDesk = folder === "desk/messages";
     // The room may have a language that the desk app lacks.
@@ -63,6 +63,15 @@ for (const file of fs.readdirSync(new URL("messages", ASSETS))) {
     });
   }
 }
+
+// The verifier is also a package of its own, without the room's files.
+test("verify/cli.json has the English sentences for problems", () => {
+  const english = Object.entries(JSON.parse(read("messages/en.json")));
+  assert.deepEqual(
+    JSON.parse(read("verify/cli.json")),
+    Object.fromEntries(english.filter(([key]) => key.startsWith("problem."))),
+  );
+});
 
 test("counts choose the same forms as in C", () => {
   for (const [language, { messages, texts }] of Object.entries(examples)) {

@@ -116,15 +116,8 @@ static void write_main(struct web_page *page, const struct store_chain *chain,
 
 static void write_scripts(struct web_html *html, const struct parts *parts)
 {
-    char words[ASSAY_NAME_MAX];
-
-    (void)snprintf(words, sizeof(words), "verify/view/%s.json",
-                   html->language.tag);
     WEB_HTML(html, "<script type='application/json' id='room-words'>");
     add_asset(html->out, html->language.asset);
-    WEB_HTML(html,
-             "</script>\n<script type='application/json' id='check-words'>");
-    add_asset(html->out, words);
     WEB_HTML(html, "</script>\n<script type='module'>");
     assay_buffer_add(html->out, assay_buffer_bytes(&parts->script));
     WEB_HTML(

@@ -45,16 +45,15 @@ function captureUrl(root, { id, isReleased }) {
 export async function show(section) {
   const { root = "" } = section.dataset;
   const { lang } = document.documentElement;
-  const [proof, roomWords, ownWords] = await Promise.all([
+  const [proof, words] = await Promise.all([
     download(proofUrl(section), PROOF_MAX),
     fetchJson(`${root}assets/messages/${lang}.json`),
-    fetchJson(`${root}assets/verify/view/${lang}.json`),
     addStyle(`${root}assets/verify/view/view.css`),
   ]);
   if (!proof) {
     throw new Error("The room no longer shows this claim.");
   }
-  const say = translator(lang, { ...roomWords, ...ownWords });
+  const say = translator(lang, words);
 
   /** @param {number} allowance */
   const run = async (allowance) => {

@@ -34,7 +34,7 @@ const oneLine = (text = "(no text)") => harmless(text).replace(/\s+/g, " ");
 
 /** @param {import("./index.js").Report} report */
 function* describe({ ok, problems, chain }) {
-  const file = new URL("view/en.json", import.meta.url);
+  const file = new URL("cli.json", import.meta.url);
   const messages = JSON.parse(readFileSync(file, "utf8"));
   if (ok && chain) {
     const claim = chain.records.find(({ id }) => id === chain.claim);

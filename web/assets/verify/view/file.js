@@ -16,10 +16,10 @@ import { findingWords, isolated } from "./words.js";
 const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
 const section = byId("check");
-const say = translator(document.documentElement.lang, {
-  ...JSON.parse(byId("room-words").textContent),
-  ...JSON.parse(byId("check-words").textContent),
-});
+const say = translator(
+  document.documentElement.lang,
+  JSON.parse(byId("room-words").textContent),
+);
 
 // The proof is in the link that saves it, so it is there without scripts, too.
 function ownProof() {
