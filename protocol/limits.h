@@ -28,8 +28,11 @@
 /* Titles, names, labels, topics, languages: a line that a person reads. */
 #define ASSAY_NAME_MAX 256
 
-/* The whole title of a page: a long headline, in any script. */
+/* The title of a page or a verdict: a long headline, in any script. */
 #define ASSAY_TITLE_MAX 2048
+
+/* A page of a document, and a second of a recording: eleven days. */
+#define ASSAY_POSITION_MAX 1000000
 
 /* A URL: what servers and browsers accept in practice. */
 #define ASSAY_URL_MAX 2048

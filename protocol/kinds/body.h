@@ -47,13 +47,43 @@ struct assay_text_quote {
     struct assay_bytes suffix;
 };
 
+/* What the author wants readers to get of a capture. */
+enum assay_show {
+    ASSAY_SHOW_NOTHING = 0,
+    ASSAY_SHOW_PICTURE = 1, /* Of a video: the still at the moment. */
+    ASSAY_SHOW_PLAYER = 2   /* All of a video or a recording. */
+};
+
+enum assay_interview_how {
+    ASSAY_INTERVIEW_NONE = 0,
+    ASSAY_INTERVIEW_IN_PERSON = 1,
+    ASSAY_INTERVIEW_PHONE = 2,
+    ASSAY_INTERVIEW_WRITTEN = 3
+};
+
+/*
+ * The capture is the author's own notes or recording of an interview.
+ *
+ *   interview = { 1: how, 2: who, ? 3: date }
+ */
+struct assay_interview {
+    enum assay_interview_how how;
+    struct assay_bytes who;
+    struct assay_bytes date; /* As text.h has it. */
+};
+
+/* "picture" or "player"; "in-person", "phone" or "written". NULL for none. */
+const char *assay_show_name(enum assay_show show);
+const char *assay_interview_how_name(enum assay_interview_how how);
+
 /*
  * Where something was said: a captured page or a URL, and the words, as a
  * W3C TextQuoteSelector (exact, prefix, suffix). At least one of url and
  * capture is there; prefix and suffix only with exact.
  *
  *   place = { ? 1: url, ? 2: capture-id, ? 3: exact, ? 4: prefix, ? 5: suffix,
- *             + 8: text-quote }
+ *             + 8: text-quote, + 10: page, + 11: moment, + 12: show,
+ *             + 13: interview }
  *
  * A capture is also in the record's about (relation capture); a body that
  * names one which is not there is malformed. A place has both exact and
@@ -67,6 +97,11 @@ struct assay_place {
     struct assay_bytes prefix;
     struct assay_bytes suffix;
     struct assay_text_quote text_quote;
+    uint32_t page; /* Of a document, from 1; 0 for none. */
+    bool has_moment;
+    uint32_t moment_s; /* From the start of a video or a recording. */
+    enum assay_show show;
+    struct assay_interview interview;
 };
 
 /*

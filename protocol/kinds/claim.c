@@ -141,6 +141,7 @@ static void write_places(struct assay_cbor_writer *writer,
         assay_cbor_write_map(writer, assay_field_place_count(place));
         assay_field_write_place(writer, place);
         assay_field_write_text_quote(writer, place);
+        assay_field_write_place_details(writer, place);
     }
 }
 

@@ -20,7 +20,7 @@ struct assay_claim {
     size_t place_count;
 };
 
-/* As assay_claim_read, but faster: the unused topics and places, some 13 KB,
+/* As assay_claim_read, but faster: the unused topics and places, some 17 KB,
  * stay as they were, and a failure leaves the claim half filled. */
 ASSAY_MUST_CHECK
 enum assay_err assay_claim_read_into(struct assay_bytes body,

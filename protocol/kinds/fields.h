@@ -70,13 +70,16 @@ bool assay_field_place(struct assay_cbor_reader *reader, uint64_t key,
 void assay_field_place_end(struct assay_cbor_reader *reader,
                            const struct assay_place *place);
 
-/* How many fields of a place are given, and their writers: of keys 1 to 5, and
- * of key 8, since a source has keys of its own between them. */
+/* How many fields of a place are given, and their writers: of keys 1 to 5, of
+ * key 8, and of those from 10 on, since a source has keys of its own between
+ * them. */
 size_t assay_field_place_count(const struct assay_place *place);
 void assay_field_write_place(struct assay_cbor_writer *writer,
                              const struct assay_place *place);
 void assay_field_write_text_quote(struct assay_cbor_writer *writer,
                                   const struct assay_place *place);
+void assay_field_write_place_details(struct assay_cbor_writer *writer,
+                                     const struct assay_place *place);
 
 /* Begins a body of count fields beside its salt. */
 void assay_field_write_begin(struct assay_cbor_writer *writer, size_t count,

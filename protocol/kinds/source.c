@@ -3,7 +3,7 @@
 
 #include "fields.h"
 
-/* Keys 1 to 5 and 8 are those of a place. */
+/* Keys 1 to 5, 8 and 10 to 13 are those of a place. */
 enum { SOURCE_STANCE = 6, SOURCE_NOTE = 7, SOURCE_CHECK = 9 };
 
 /* The keys of another desk's check. */
@@ -195,4 +195,5 @@ void assay_source_write(const struct assay_source *source,
     assay_field_write_text(writer, SOURCE_NOTE, source->note);
     assay_field_write_text_quote(writer, &source->place);
     write_check(writer, &source->check);
+    assay_field_write_place_details(writer, &source->place);
 }

@@ -3,7 +3,7 @@
  * source.h - evidence attached to a claim.
  *
  *   { 0: salt, ? 1 to 5: as in a place (body.h), 6: stance, ? 7: note,
- *     + 8: as in a place, + 9: desk-check }
+ *     + 8: as in a place, + 9: desk-check, + 10 to 13: as in a place }
  *
  * about: one on (the claim), and the capture if there is one.
  */

@@ -12,8 +12,12 @@ enum {
     VERDICT_RATIONALE = 4,
     VERDICT_REVIEW_URL = 5,
     VERDICT_PUBLISHED = 6,
-    VERDICT_CHANGE = 7
+    VERDICT_CHANGE = 7,
+    VERDICT_HEADLINE = 8,
+    VERDICT_FORMAT = 9
 };
+
+#define FORMAT_COMMONMARK 1
 
 enum { CHANGE_CAUSE = 1, CHANGE_WHAT = 2 };
 
@@ -108,6 +112,27 @@ static void read_published(struct assay_cbor_reader *reader,
     }
 }
 
+static void read_headline(struct assay_cbor_reader *reader,
+                          struct assay_verdict *verdict)
+{
+    struct assay_cbor_reader value = assay_field_added(reader);
+    struct assay_bytes headline = assay_field_text(&value, ASSAY_TITLE_MAX);
+
+    if (assay_field_is_right(&value)) {
+        verdict->headline = headline;
+    }
+}
+
+static void read_format(struct assay_cbor_reader *reader,
+                        struct assay_verdict *verdict)
+{
+    struct assay_cbor_reader value = assay_field_added(reader);
+
+    verdict->is_commonmark =
+        assay_cbor_read_uint(&value) == FORMAT_COMMONMARK &&
+        assay_field_is_right(&value);
+}
+
 static void read_field(struct assay_cbor_reader *reader, uint64_t key,
                        struct assay_verdict *verdict)
 {
@@ -132,6 +157,12 @@ static void read_field(struct assay_cbor_reader *reader, uint64_t key,
         break;
     case VERDICT_CHANGE:
         read_change(reader, verdict);
+        break;
+    case VERDICT_HEADLINE:
+        read_headline(reader, verdict);
+        break;
+    case VERDICT_FORMAT:
+        read_format(reader, verdict);
         break;
     default:
         (void)assay_cbor_skip(reader);
@@ -198,6 +229,21 @@ static void write_change(struct assay_cbor_writer *writer,
     assay_field_insist(writer, &value);
 }
 
+static void write_headline(struct assay_cbor_writer *writer,
+                           struct assay_bytes headline)
+{
+    if (headline.data == NULL) {
+        return;
+    }
+    assay_cbor_write_uint(writer, VERDICT_HEADLINE);
+    size_t start = writer->len;
+    assay_cbor_write_text(writer, headline);
+
+    struct assay_cbor_reader value = assay_field_written(writer, start);
+    (void)assay_field_text(&value, ASSAY_TITLE_MAX);
+    assay_field_insist(writer, &value);
+}
+
 void assay_verdict_write(const struct assay_verdict *verdict,
                          const uint8_t salt[ASSAY_SALT_SIZE],
                          struct assay_cbor_writer *writer)
@@ -208,7 +254,9 @@ void assay_verdict_write(const struct assay_verdict *verdict,
                                 assay_field_given(verdict->rationale) +
                                 assay_field_given(verdict->review_url) +
                                 assay_field_given(verdict->published) +
-                                assay_field_given(verdict->change.what),
+                                assay_field_given(verdict->change.what) +
+                                assay_field_given(verdict->headline) +
+                                (verdict->is_commonmark ? 1U : 0U),
                             salt);
     assay_cbor_write_uint(writer, VERDICT_RATING);
     assay_cbor_write_uint(writer, (uint64_t)verdict->rating);
@@ -218,6 +266,11 @@ void assay_verdict_write(const struct assay_verdict *verdict,
     assay_field_write_text(writer, VERDICT_REVIEW_URL, verdict->review_url);
     write_published(writer, verdict->published);
     write_change(writer, &verdict->change);
+    write_headline(writer, verdict->headline);
+    if (verdict->is_commonmark) {
+        assay_cbor_write_uint(writer, VERDICT_FORMAT);
+        assay_cbor_write_uint(writer, FORMAT_COMMONMARK);
+    }
 }
 
 uint64_t assay_verdict_dated_s(const struct assay_record *record)

@@ -3,7 +3,8 @@
  * verdict.h - a team's finding on a claim.
  *
  *   { 0: salt, 1: rating, ? 2: label, ? 3: lang, 4: rationale, ? 5: url,
- *     + 6: published, + 7: { 1: cause, 2: what } }
+ *     + 6: published, + 7: { 1: cause, 2: what }, + 8: headline,
+ *     + 9: format }
  *
  * about: one on (the claim), any cites and supersedes.
  */
@@ -45,6 +46,8 @@ struct assay_verdict {
     struct assay_bytes review_url; /* The published article. */
     struct assay_bytes published;  /* When it was; a date as text.h has it. */
     struct assay_change change;
+    struct assay_bytes headline;
+    bool is_commonmark; /* The rationale; else it is plain text. */
 };
 
 /* Whether a number is one of the ratings above. */

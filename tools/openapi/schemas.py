@@ -16,7 +16,7 @@ TYPES = {
     ".*_(count|more|total|number|needed)|lsn|seq|spread": ["integer"],
     "assay-hits/1/next": ["string", "null"],
     ".*_next|next|signoffs|size|text_rule|quote_offset": ["integer", "null"],
-    "likeness": ["integer", "null"],
+    "likeness|(.*place|body of source)/page|moment_s": ["integer", "null"],
     "time|received|at|captured_at|as_of|hit/published": ["string", "integer", "null"],
     ".*": ["string", "null"],
 }

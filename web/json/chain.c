@@ -79,6 +79,30 @@ static void put_text_quote(struct fmt_doc *doc, json_t *object,
     fmt_doc_put_hash(doc, object, "text_root", quote->root);
 }
 
+static void put_position(struct fmt_doc *doc, json_t *object, const char *key,
+                         bool is_given, uint32_t position)
+{
+    if (is_given) {
+        fmt_doc_put_number(doc, object, key, position);
+    } else {
+        fmt_doc_put_null(doc, object, key);
+    }
+}
+
+static void put_details(struct fmt_doc *doc, json_t *object,
+                        const struct assay_place *place)
+{
+    const struct assay_interview *interview = &place->interview;
+
+    put_position(doc, object, "page", place->page > 0, place->page);
+    put_position(doc, object, "moment_s", place->has_moment, place->moment_s);
+    fmt_doc_put_word(doc, object, "show", assay_show_name(place->show));
+    fmt_doc_put_word(doc, object, "interview",
+                     assay_interview_how_name(interview->how));
+    fmt_doc_put_text(doc, object, "interview_with", interview->who);
+    fmt_doc_put_text(doc, object, "interview_date", interview->date);
+}
+
 static void put_sight(struct fmt_doc *doc, json_t *object,
                       const struct store_place *place)
 {
@@ -109,6 +133,7 @@ static json_t *place_of(struct fmt_doc *doc, const struct store_place *place)
     fmt_doc_put_text(doc, object, "prefix", place->place.prefix);
     fmt_doc_put_text(doc, object, "suffix", place->place.suffix);
     put_text_quote(doc, object, &place->place.text_quote);
+    put_details(doc, object, &place->place);
     fmt_doc_put_word(doc, object, "state", place_name(place->state));
     if (place->state == STORE_PLACE_FOUND && place->place.exact.data != NULL) {
         fmt_doc_put_number(doc, object, "quote_offset", place->quote_offset);
@@ -208,7 +233,10 @@ static void put_finding(struct fmt_doc *doc, json_t *object,
                      can_read ? assay_rating_name(says->rating) : NULL);
     fmt_doc_put_text(doc, object, "label", says->label);
     fmt_doc_put_text(doc, object, "lang", says->lang);
+    fmt_doc_put_text(doc, object, "headline", says->headline);
     fmt_doc_put_text(doc, object, "rationale", says->rationale);
+    fmt_doc_put_word(doc, object, "rationale_format",
+                     says->is_commonmark ? "commonmark" : NULL);
     fmt_doc_put_text(doc, object, "review_url", says->review_url);
     fmt_doc_put_text(doc, object, "published", says->published);
     fmt_doc_put_word(doc, object, "change_cause",

@@ -111,6 +111,22 @@ static void add_text_quote(const struct place_in *in,
     last_added(in)->is_absent = is_absent;
 }
 
+static void add_details(const struct place_in *in,
+                        const struct assay_place *place)
+{
+    const struct assay_interview *interview = &place->interview;
+
+    add_number(in, "page", place->page);
+    last_added(in)->is_absent = place->page == 0;
+    add_number(in, "moment_s", place->moment_s);
+    last_added(in)->is_absent = !place->has_moment;
+    add_text(in, "show", assay_bytes_of(assay_show_name(place->show)));
+    add_text(in, "interview",
+             assay_bytes_of(assay_interview_how_name(interview->how)));
+    add_text(in, "interview_with", interview->who);
+    add_text(in, "interview_date", interview->date);
+}
+
 static void add_place(const struct place_in *in,
                       const struct assay_place *place)
 {
@@ -121,6 +137,7 @@ static void add_place(const struct place_in *in,
     add_text(in, "prefix", place->prefix);
     add_text(in, "suffix", place->suffix);
     add_text_quote(in, &place->text_quote);
+    add_details(in, place);
 }
 
 static enum assay_err read_claim(const struct assay_record *record,
@@ -185,7 +202,10 @@ static enum assay_err read_verdict(const struct assay_record *record,
     add_word(&in, "rating", assay_rating_name(verdict.rating));
     add_text(&in, "label", verdict.label);
     add_text(&in, "lang", verdict.lang);
+    add_text(&in, "headline", verdict.headline);
     add_text(&in, "rationale", verdict.rationale);
+    add_text(&in, "rationale_format",
+             assay_bytes_of(verdict.is_commonmark ? "commonmark" : NULL));
     add_text(&in, "review_url", verdict.review_url);
     add_text(&in, "published", verdict.published);
     add_text(&in, "change_cause",

@@ -10,7 +10,7 @@
 #include "store/view.h"
 
 /* A claim with as many topics and places as it may have, and the rest. */
-#define WEB_FIELDS_MAX 1024
+#define WEB_FIELDS_MAX 1152
 
 enum web_field_type {
     WEB_FIELD_TEXT, /* Of the record: never shown as it is. */

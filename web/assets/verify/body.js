@@ -5,7 +5,9 @@ import { decode } from "./cbor.js";
 import {
   added, date, language, listOf, longText, mapOf, mediaType, name, title, url,
 } from "./fields.js";
-import { RATINGS, RELATION, STANCES, isLink, kindName } from "./kinds.js";
+import {
+  FORMATS, INTERVIEWS, RATINGS, RELATION, SHOWS, STANCES, isLink, kindName,
+} from "./kinds.js";
 import { named } from "./payload.js";
 import { insist, unlessRefused } from "./refusal.js";
 import { asBytes, asHex, asMap, asNumber, asUint, asWord } from "./shapes.js";
@@ -13,6 +15,8 @@ import { asBytes, asHex, asMap, asNumber, asUint, asWord } from "./shapes.js";
 /** @import { Read, Table } from "./fields.js" */
 /** @import { SignedRecord } from "./record.js" */
 /** @typedef {Record<string, any>} Body Has the names of the tables below. */
+
+export const POSITION_MAX = 1_000_000;
 
 /** @param {unknown} value */
 const rating = (value) => asWord(value, RATINGS);
@@ -59,6 +63,14 @@ const PLACE = {
     4: ["prefix", longText],
     5: ["suffix", longText],
   }))],
+  10: ["page", added((value) => asNumber(value, 1, POSITION_MAX))],
+  11: ["moment", added((value) => asNumber(value, 0, POSITION_MAX))],
+  12: ["show", added((value) => asWord(value, SHOWS))],
+  13: ["interview", added(mapOf({
+    1: ["how!", (value) => asWord(value, INTERVIEWS)],
+    2: ["who!", name],
+    3: ["date", date],
+  }))],
 };
 
 /** @type {Table} */
@@ -96,6 +108,8 @@ const VERDICT = {
     1: ["cause!", (value) => asWord(value, ["error", "new-facts"])],
     2: ["what!", longText],
   }))],
+  8: ["headline", added(title)],
+  9: ["format", added((value) => asWord(value, FORMATS))],
 };
 
 /** @type {(label: string) => Table} */

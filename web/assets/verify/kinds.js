@@ -53,6 +53,9 @@ export const RELATION = {
 // In these lists, the first word has the number 1.
 export const ROLES = ["checker", "editor", "archivist"];
 export const STANCES = ["supports", "refutes", "context"];
+export const SHOWS = ["picture", "player"];
+export const INTERVIEWS = ["in-person", "phone", "written"];
+export const FORMATS = ["commonmark"];
 /**
  * Each rating's side: 1 true, -1 false, 0 neither (records.md, 9.4).
  * @type {Record<string, number>}

@@ -5,7 +5,7 @@
 import { fromHex } from "../../verify/bytes.js";
 import { formatId } from "../../verify/id.js";
 import {
-  KIND, RATINGS, RELATION, ROLES, STANCES,
+  FORMATS, INTERVIEWS, KIND, RATINGS, RELATION, ROLES, SHOWS, STANCES,
 } from "../../verify/kinds.js";
 import * as input from "./input.js";
 
@@ -18,11 +18,16 @@ import * as input from "./input.js";
  * @property {[number, string][]} about
  * @property {unknown[]} [grant]
  */
-/** @typedef {{exact: string, prefix?: string, suffix?: string}} Quote */
+/**
+ * @typedef {{exact: string, prefix?: string, suffix?: string, page?: number}}
+ *   Quote
+ * @typedef {{page?: number, moment_s?: number, show?: Typed,
+ *   interview?: {how: string, who: string, date?: Typed}}} Details
+ */
 /**
  * With a root, the quote is of the page's text; else of its bytes.
- * @typedef {Partial<Quote> & {url?: Typed, capture?: string, root?: string,
- *   is_in_bytes?: boolean}} Place
+ * @typedef {Partial<Quote> & Details & {url?: Typed, capture?: string,
+ *   root?: string, is_in_bytes?: boolean}} Place
  */
 /**
  * @typedef {{text: string, lang?: Typed, speaker?: Typed, said?: Typed,
@@ -30,7 +35,7 @@ import * as input from "./input.js";
  * @typedef {{claim: string, stance: string, place: Place, note?: Typed}} Source
  * @typedef {{claim: string, rating: string, rationale: string, label?: Typed,
  *   lang?: Typed, url?: Typed, published?: Typed, cites?: Ids,
- *   supersedes?: Ids, restsOn?: Ids,
+ *   supersedes?: Ids, restsOn?: Ids, headline?: Typed, format?: Typed,
  *   change?: {cause: string, what: string} | null}} Verdict
  * @typedef {{name?: Typed, url?: Typed, contact?: Typed, signoffs?: number,
  *   words?: Record<string, string>}} Profile
@@ -54,6 +59,18 @@ export const words = (field, typed) =>
 /** @param {unknown[]} list */
 const unlessEmpty = (list) => (list.length > 0 ? list : undefined);
 
+/** @type {(details: Details) => Fields} */
+export const detailFields = ({ page, moment_s: moment, show, interview }) => ({
+  10: input.position("page", page, 1),
+  11: input.position("moment", moment, 0),
+  12: show ? input.choice("show", show, SHOWS) : undefined,
+  13: interview && mapOf({
+    1: input.choice("how", interview.how, INTERVIEWS),
+    2: input.required("who", input.name("who", interview.who)),
+    3: input.date("date", interview.date),
+  }),
+});
+
 /** @type {(place: Place) => Fields} */
 function placeFields({ url, capture, root, ...place }) {
   const address = input.url("url", url);
@@ -68,6 +85,7 @@ function placeFields({ url, capture, root, ...place }) {
     ...(capture && { 2: fromHex(input.hex(capture)) }),
     ...((!root || place.is_in_bytes) && quote),
     ...(root && { 8: mapOf({ 1: READING_RULE, 2: fromHex(root), ...quote }) }),
+    ...detailFields(place),
   };
 }
 
@@ -143,6 +161,8 @@ export const verdict = ({ change, ...said }) => ({
         2: words("change", change.what),
       }),
     }),
+    8: input.title("headline", said.headline),
+    9: said.format ? input.choice("format", said.format, FORMATS) : undefined,
   },
   about: [
     ...naming(RELATION.on, said.claim),

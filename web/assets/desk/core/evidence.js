@@ -19,7 +19,7 @@ import { hex } from "./input.js";
 /** @typedef {any} Json As docs/engineers/json.md describes it. */
 
 /** @param {Body} place */
-const placeJson = ({ textQuote, ...place }) => ({
+const placeJson = ({ textQuote, interview, ...place }) => ({
   url: place.url,
   ...(place.capture && { capture: formatId("capture", place.capture) }),
   quote: place.exact,
@@ -28,6 +28,12 @@ const placeJson = ({ textQuote, ...place }) => ({
   text_quote: textQuote?.exact,
   text_prefix: textQuote?.prefix,
   text_suffix: textQuote?.suffix,
+  page: place.page,
+  moment_s: place.moment,
+  show: place.show,
+  interview: interview?.how,
+  interview_with: interview?.who,
+  interview_date: interview?.date,
 });
 
 /** @type {Record<string, ((body: Body) => object) | undefined>} */
@@ -37,10 +43,12 @@ const WORDS = {
   claim: ({ text, speaker, said }) => ({ text, speaker, said }),
   source: ({ stance, note, check }) =>
     ({ stance, note, desk: check?.desk, desk_word: check?.word }),
-  verdict: ({ rating, label, rationale, url, published, change }) => ({
+  verdict: ({ rating, label, rationale, url, published, change, ...body }) => ({
     rating,
     label,
+    headline: body.headline,
     rationale,
+    rationale_format: body.format,
     published,
     review_url: url,
     change_cause: change?.cause,

@@ -2,6 +2,7 @@
 //
 // Turns what a member typed into the strict values of records. Each function
 // gives undefined for an empty input, and names the field in its errors.
+import { POSITION_MAX } from "../../verify/body.js";
 import { toUtf8 } from "../../verify/bytes.js";
 import * as strict from "../../verify/fields.js";
 import { parseId } from "../../verify/id.js";
@@ -13,7 +14,8 @@ import { DeskError } from "./error.js";
 /** @typedef {(field: string, typed: Typed) => string | undefined} Convert */
 
 export const NAME_MAX = 256;
-const TEXT_MAX = 16384;
+export const TEXT_MAX = 16384;
+const TITLE_MAX = 2048;
 const URL_MAX = 2048;
 
 /** @type {<T>(field: string, value: T | undefined) => T} */
@@ -43,9 +45,12 @@ const clean = (typed) =>
 /** @type {Convert} */
 export const text = (field, typed) => verbatim(field, clean(typed));
 
-/** @type {Convert} */
-export const name = (field, typed) =>
-  verbatim(field, clean(typed).replace(/[\n\t]+/g, " "), NAME_MAX);
+/** @type {(max: number) => Convert} */
+const line = (max) => (field, typed) =>
+  verbatim(field, clean(typed).replace(/[\n\t]+/g, " "), max);
+
+export const name = line(NAME_MAX);
+export const title = line(TITLE_MAX);
 
 /** @type {(read: (value: unknown) => any) => Convert} */
 const checked = (read) => (field, typed) =>
@@ -69,6 +74,16 @@ export function url(field, typed) {
  */
 export const choice = (field, word, words) =>
   required(field, words.indexOf(word) + 1 || undefined);
+
+/**
+ * A page, or a second of a recording.
+ * @type {(field: string, at: number | undefined, min: number) => unknown}
+ */
+export function position(field, at, min) {
+  if (at === undefined) return undefined;
+  const fits = Number.isInteger(at) && at >= min && at <= POSITION_MAX;
+  return required(field, fits ? at : undefined);
+}
 
 /** @param {number} count */
 export function signoffs(count) {

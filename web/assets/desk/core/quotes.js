@@ -95,7 +95,8 @@ export async function place(member, capture, selection) {
   const text = lines.join("\n");
   const quote = settle(text, { ...selection, exact });
   if (/^[^;]*pdf\b/i.test(type)) {
-    return { capture, url, ...quote }; // No rule gives the text of a PDF.
+    // No rule gives the text of a PDF.
+    return { capture, url, ...quote, page: selection?.page };
   }
   // Older programs check only quotes of the bytes.
   const bytes = toBinary(toUtf8(joined(quote)));
