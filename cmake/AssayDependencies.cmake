@@ -14,7 +14,7 @@ endif()
 pkg_check_modules(JANSSON REQUIRED IMPORTED_TARGET jansson>=2.14)
 # Not linked: system/library.h loads them when a command needs them.
 pkg_check_modules(ON_DEMAND REQUIRED libcurl>=7.87 zlib libbrotlidec libzstd
-  libzip>=1.7 expat>=2.4 libseccomp>=2.5 gdlib)
+  libzip>=1.7 expat>=2.4 libseccomp>=2.5 gdlib libheif>=1.13 pangocairo>=1.44)
 # The name of its file changes with most releases.
 find_library(ASSAY_XLSXWRITER xlsxwriter REQUIRED)
 file(REAL_PATH "${ASSAY_XLSXWRITER}" xlsxwriter)

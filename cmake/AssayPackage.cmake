@@ -38,6 +38,10 @@ string(APPEND CPACK_DEBIAN_PROGRAMS_PACKAGE_DEPENDS
 # gets no second one.
 string(APPEND CPACK_DEBIAN_PROGRAMS_PACKAGE_DEPENDS
   ", ca-certificates, libgd3, poppler-utils, caddy | httpd, curl, restic")
+# What draws the pictures for readers.
+string(APPEND CPACK_DEBIAN_PROGRAMS_PACKAGE_DEPENDS
+  ", libheif1, libpangocairo-1.0-0")
+set(CPACK_DEBIAN_PROGRAMS_PACKAGE_RECOMMENDS "fonts-noto-core")
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SUGGESTS
   "chromium, openssh-client, xdg-utils")
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_CONTROL_EXTRA

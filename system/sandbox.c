@@ -7,6 +7,8 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/landlock.h>
+#include <malloc.h>
+#include <sched.h>
 #include <seccomp.h>
 #include <signal.h>
 #include <stdio.h>
@@ -25,6 +27,7 @@ struct task {
     char program[PATH_MAX];
     bool (*work)(void *context);
     void *context;
+    bool has_threads;
     struct {
         SECCOMP_MAP(SYSTEM_LIBRARY_MEMBER)
     } lib;
@@ -78,6 +81,29 @@ static const char *const readable[] = {"/bin",
                                        "/etc/ld.so.cache",
                                        NULL};
 
+static const char *const font_lists[] = {"/etc/fonts", "/usr/share/fontconfig",
+                                         "/usr/local/share/fonts",
+                                         "/var/cache/fontconfig", NULL};
+
+static const char *const seccomp_names[] = {SECCOMP_MAP(SYSTEM_LIBRARY_NAME)
+                                                NULL};
+
+/* Denies a clone that makes no thread. A filter can't see the flags of clone3,
+ * so the C library is told that there is none, and falls back on clone. */
+static bool deny_clone(const struct task *task, scmp_filter_ctx filter,
+                       const char *name)
+{
+    const struct scmp_arg_cmp no_thread = {0, SCMP_CMP_MASKED_EQ, CLONE_THREAD,
+                                           0};
+    const bool has_flags = strcmp(name, "clone") == 0;
+
+    return task->lib.seccomp_rule_add(
+               filter,
+               has_flags ? SCMP_ACT_ERRNO(EPERM) : SCMP_ACT_ERRNO(ENOSYS),
+               task->lib.seccomp_syscall_resolve_name(name), has_flags,
+               no_thread) == 0;
+}
+
 static bool filter_calls(const struct task *task, const char *const *names,
                          bool allows)
 {
@@ -92,7 +118,10 @@ static bool filter_calls(const struct task *task, const char *const *names,
         /* A program may signal itself, as abort() does. */
         const unsigned condition_count = strstr(*names, "kill") != NULL;
 
-        is_made = task->lib.seccomp_rule_add(filter, actions[allows], call,
+        is_made =
+            task->has_threads && strstr(*names, "clone") != NULL
+                ? deny_clone(task, filter, *names)
+                : task->lib.seccomp_rule_add(filter, actions[allows], call,
                                              condition_count, to_others) == 0;
     }
     return is_made && task->lib.seccomp_load(filter) == 0;
@@ -113,7 +142,7 @@ static void allow_reading(long rules, const char *path)
                   &rule, 0);
 }
 
-static bool hide_files(const char *program)
+static bool hide_files(const char *const *also)
 {
     /* Every right that Landlock has had from the start, in Linux 5.13. */
     const struct landlock_ruleset_attr all = {
@@ -121,7 +150,9 @@ static bool hide_files(const char *program)
     const long rules =
         syscall(SYS_landlock_create_ruleset, &all, sizeof(all), 0);
 
-    allow_reading(rules, program);
+    for (const char *const *path = also; *path != NULL; path++) {
+        allow_reading(rules, *path);
+    }
     for (const char *const *path = readable; *path != NULL; path++) {
         allow_reading(rules, *path);
     }
@@ -162,7 +193,7 @@ static int confine_program(void *context)
     const struct task *task = context;
 
     if (clearenv() != 0 || !filter_calls(task, denied_to_programs, false) ||
-        !hide_files(task->program)) {
+        !hide_files((const char *[]){task->program, NULL})) {
         return SYSTEM_EXIT_CANNOT_RUN;
     }
     set_limits(0);
@@ -179,6 +210,22 @@ static int confine_function(void *context)
         return SYSTEM_EXIT_CANNOT_RUN;
     }
     return task->work(task->context) ? EXIT_SUCCESS : EXIT_FAILURE;
+}
+
+/* The program may need this one variable to find its libraries. */
+static int clear_environment(void *context)
+{
+    static const char name[] = "LD_LIBRARY_PATH=";
+    static char *kept[2];
+
+    (void)context;
+    for (char **at = environ; at != NULL && *at != NULL; at++) {
+        if (strncmp(*at, name, strlen(name)) == 0) {
+            kept[0] = *at;
+        }
+    }
+    environ = kept;
+    return 0;
 }
 
 static enum assay_err err_of(int exit_code)
@@ -204,7 +251,6 @@ static enum assay_err err_of(int exit_code)
 static enum assay_err run(struct task *task, const char *const *argv, int input,
                           unsigned time_max_s, struct system_output *result)
 {
-    static const char *const names[] = {SECCOMP_MAP(SYSTEM_LIBRARY_NAME) NULL};
     const struct system_limits limits = {time_max_s, SYSTEM_SANDBOX_OUTPUT_MAX,
                                          NULL};
     const struct system_process process = {
@@ -214,7 +260,7 @@ static enum assay_err run(struct task *task, const char *const *argv, int input,
         .in_child = argv != NULL ? confine_program : confine_function,
         .context = task};
 
-    if (!system_library_load("libseccomp.so.2", names, &task->lib)) {
+    if (!system_library_load("libseccomp.so.2", seccomp_names, &task->lib)) {
         return ASSAY_E_LIBRARY;
     }
     enum assay_err err = system_process_run(process, limits, result);
@@ -247,4 +293,48 @@ enum assay_err system_sandbox_call(bool (*work)(void *context), void *context,
     struct task task = {.work = work, .context = context};
 
     return run(&task, NULL, -1, time_max_s, result);
+}
+
+enum assay_err system_sandbox_restart(const char *name,
+                                      const struct assay_bytes *parts,
+                                      size_t part_count, unsigned time_max_s,
+                                      struct system_output *result)
+{
+    const char *const argv[] = {name, NULL};
+    const struct system_limits limits = {time_max_s, SYSTEM_SANDBOX_OUTPUT_MAX,
+                                         NULL};
+    /* This path leads to the running program even after an upgrade. */
+    const struct system_process process = {
+        .argv = argv,
+        .path = "/proc/self/exe",
+        .fds = {memfd_create("input", MFD_CLOEXEC)},
+        .in_child = clear_environment};
+    bool is_written = process.fds[0] >= 0;
+
+    for (size_t i = 0; is_written && i < part_count; i++) {
+        is_written = system_files_write(process.fds[0], parts[i]) == ASSAY_OK;
+    }
+    const enum assay_err err =
+        is_written && lseek(process.fds[0], 0, SEEK_SET) == 0
+            ? system_process_run(process, limits, result)
+            : ASSAY_E_NOMEM;
+    system_files_close(process.fds[0]);
+    return err == ASSAY_OK ? err_of(result->exit_code) : err;
+}
+
+enum assay_err system_sandbox_enter(void)
+{
+    struct task task = {.has_threads = true};
+
+    if (!system_library_load("libseccomp.so.2", seccomp_names, &task.lib)) {
+        return ASSAY_E_LIBRARY;
+    }
+    const rlim_t mapped = mapped_size();
+    /* Else each thread reserves 64 MiB of the limit. */
+    (void)mallopt(M_ARENA_MAX, 1);
+    set_limits(mapped);
+    return mapped > 0 && filter_calls(&task, denied_to_programs, false) &&
+                   hide_files(font_lists)
+               ? ASSAY_OK
+               : ASSAY_E_UNSAFE;
 }

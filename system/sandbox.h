@@ -29,4 +29,15 @@ ASSAY_MUST_CHECK enum assay_err
 system_sandbox_call(bool (*work)(void *context), void *context,
                     unsigned time_max_s, struct system_output *result);
 
+/* The same for this program itself, started anew with name as its only argument
+ * and with the parts as its input. It must call system_sandbox_enter. */
+ASSAY_MUST_CHECK enum assay_err
+system_sandbox_restart(const char *name, const struct assay_bytes *parts,
+                       size_t part_count, unsigned time_max_s,
+                       struct system_output *result);
+
+/* Confines this process, which has one thread, like a program; but it may start
+ * threads and look for fonts. ASSAY_E_UNSAFE, ASSAY_E_LIBRARY. */
+ASSAY_MUST_CHECK enum assay_err system_sandbox_enter(void);
+
 #endif

@@ -427,7 +427,7 @@ check_commands()
 # Each header compiles alone, with nothing before it.
 check_headers()
 {
-    flags=$(pkg-config --cflags libsodium nettle libcbor lmdb jansson libuv 2>/dev/null) ||
+    flags=$(pkg-config --cflags libsodium nettle libcbor lmdb jansson libuv pangocairo 2>/dev/null) ||
         flags=
     export flags
     tr '\n' '\0' <"$work/headers" | xargs -0 -r -n 8 -P "$(nproc)" sh -c '

@@ -20,13 +20,15 @@ build="gcc libc6-dev cmake ninja-build pkg-config libsodium-dev nettle-dev
     libmicrohttpd-dev libcurl4-openssl-dev zlib1g-dev libunistring-dev
     libssl-dev libwslay-dev libicu-dev libidn2-dev uthash-dev scdoc
     libbrotli-dev libzstd-dev libsqlite3-dev libstemmer-dev
-    esbuild libexpat1-dev libzip-dev libseccomp-dev libgd-dev libxlsxwriter-dev"
-test="binutils chromium chromium-sandbox iproute2 libcmocka-dev libnss3-tools
+    esbuild libexpat1-dev libzip-dev libseccomp-dev libgd-dev libxlsxwriter-dev
+    libheif-dev libpango1.0-dev"
+test="binutils chromium chromium-sandbox fonts-noto-core iproute2 libcmocka-dev
+    libheif-examples libnss3-tools
     openssl poppler-utils python3 python3-cbor2 python3-cryptography
     python3-feedparser python3-jsonschema python3-openpyxl python3-pil
     python3-zstandard
     util-linux"
-extra="clang clang-tidy debootstrap dpkg-dev file firefox-esr fonts-noto-core
+extra="clang clang-tidy debootstrap dpkg-dev file firefox-esr
     git graphviz make mariadb-server-core php-cli php-mysql php-xml systemd
     systemd-container wget zsh"
 lint="git clang clang-format clang-tidy libclang-rt-dev llvm python3

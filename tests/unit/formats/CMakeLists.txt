@@ -4,3 +4,7 @@ assay_test(NAME media_type SOURCES test_media_type.c LIBS assay_formats)
 assay_test(NAME encoding SOURCES test_encoding.c LIBS assay_formats)
 assay_test(NAME typed_value SOURCES test_typed_value.c LIBS assay_formats)
 assay_test(NAME tables SOURCES test_tables.c LIBS assay_formats)
+
+add_executable(draw_picture draw_picture.c)
+target_include_directories(draw_picture PRIVATE "${PROJECT_SOURCE_DIR}")
+target_link_libraries(draw_picture PRIVATE assay_options assay_formats)
