@@ -64,6 +64,10 @@
 /* Captured bytes by default, 64 MiB: a long PDF or a page with its pictures. */
 #define ASSAY_CAPTURE_MAX 67108864
 
+/* The same for video and sound, which are never in memory as a whole: an hour
+ * at 4 Mbit/s. */
+#define ASSAY_MEDIA_MAX 2147483648
+
 /* The proof of one claim, 8 MiB: thousands of records, read into memory. */
 #define ASSAY_PROOF_MAX ((size_t)8 * 1024 * 1024)
 

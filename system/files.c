@@ -246,6 +246,50 @@ enum assay_err system_files_read(int fd, uint8_t *out, size_t cap,
     return ASSAY_OK;
 }
 
+enum assay_err system_files_read_at(int fd, uint64_t offset, uint8_t *out,
+                                    size_t cap, size_t *len_out)
+{
+    size_t len = 0;
+    ssize_t got = 1;
+
+    while (len < cap && got != 0) {
+        got = pread(fd, out + len, cap - len, (off_t)(offset + len));
+        if (got < 0 && errno != EINTR) {
+            return system_files_err(errno);
+        }
+        len += got > 0 ? (size_t)got : 0;
+    }
+    *len_out = len;
+    return ASSAY_OK;
+}
+
+enum assay_err system_files_stream(int fd, system_piece_fn take, void *context)
+{
+    const size_t cap = (size_t)256 << 10;
+    uint8_t *room = malloc(cap);
+    struct assay_bytes piece = {room, cap};
+    enum assay_err err = room == NULL ? ASSAY_E_NOMEM : ASSAY_OK;
+
+    for (uint64_t at = 0; err == ASSAY_OK && piece.len == cap; at += cap) {
+        err = system_files_read_at(fd, at, room, cap, &piece.len);
+        if (err == ASSAY_OK && piece.len > 0) {
+            err = take(context, piece);
+        }
+    }
+    free(room);
+    return err;
+}
+
+static enum assay_err write_piece(void *fd, struct assay_bytes piece)
+{
+    return system_files_write(*(const int *)fd, piece);
+}
+
+enum assay_err system_files_copy(int from, int to)
+{
+    return system_files_stream(from, write_piece, &to);
+}
+
 enum assay_err system_files_load(int fd, size_t len_max, int stop_fd,
                                  struct assay_buffer *content)
 {

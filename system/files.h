@@ -95,6 +95,24 @@ ASSAY_MUST_CHECK
 enum assay_err system_files_read(int fd, uint8_t *out, size_t cap,
                                  size_t *len_out);
 
+/* The same from an offset of a regular file, whose position stays. */
+ASSAY_MUST_CHECK
+enum assay_err system_files_read_at(int fd, uint64_t offset, uint8_t *out,
+                                    size_t cap, size_t *len_out);
+
+/* Takes one piece of a file, which it borrows. */
+typedef enum assay_err (*system_piece_fn)(void *context,
+                                          struct assay_bytes piece);
+
+/* Gives a regular file to take, piece by piece from its beginning, until take
+ * fails. Its position stays. */
+ASSAY_MUST_CHECK
+enum assay_err system_files_stream(int fd, system_piece_fn take, void *context);
+
+/* Writes the whole of a regular file to another descriptor. */
+ASSAY_MUST_CHECK
+enum assay_err system_files_copy(int from, int to);
+
 /* Reads the rest of a file or pipe into an empty buffer, which the caller
  * clears in any case. ASSAY_E_LIMIT beyond len_max bytes, at once for a regular
  * file. stop_fd is as for system_files_wait; what was read until then stays. */

@@ -25,6 +25,7 @@
 /* A program, or else a function. */
 struct task {
     char program[PATH_MAX];
+    const char *file; /* That the program may read, too; or NULL. */
     bool (*work)(void *context);
     void *context;
     bool has_threads;
@@ -193,7 +194,7 @@ static int confine_program(void *context)
     const struct task *task = context;
 
     if (clearenv() != 0 || !filter_calls(task, denied_to_programs, false) ||
-        !hide_files((const char *[]){task->program, NULL})) {
+        !hide_files((const char *[]){task->program, task->file, NULL})) {
         return SYSTEM_EXIT_CANNOT_RUN;
     }
     set_limits(0);
@@ -284,6 +285,17 @@ enum assay_err system_sandbox_run(const char *const *argv,
     }
     system_files_close(fd);
     return err;
+}
+
+enum assay_err system_sandbox_run_file(const char *const *argv, int fd,
+                                       unsigned time_max_s,
+                                       struct system_output *result)
+{
+    struct task task = {.file = "/dev/stdin", .has_threads = true};
+
+    return system_program_find(argv[0], task.program)
+               ? run(&task, argv, fd, time_max_s, result)
+               : ASSAY_E_NOT_FOUND;
 }
 
 enum assay_err system_sandbox_call(bool (*work)(void *context), void *context,

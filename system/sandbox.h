@@ -23,6 +23,12 @@ ASSAY_MUST_CHECK enum assay_err
 system_sandbox_run(const char *const *argv, struct assay_bytes input,
                    unsigned time_max_s, struct system_output *result);
 
+/* The same with a regular file as input, of any size. The program may also open
+ * it as /dev/stdin, to seek in it, and may start threads. */
+ASSAY_MUST_CHECK enum assay_err
+system_sandbox_run_file(const char *const *argv, int fd, unsigned time_max_s,
+                        struct system_output *result);
+
 /* The same for a function, in a copy of this process that can only compute,
  * allocate memory and write its output. False from work is an error. */
 ASSAY_MUST_CHECK enum assay_err

@@ -43,7 +43,7 @@ void web_problem(struct web_response *response, unsigned status,
                   title_of(status), "status", (int)status, "detail", detail);
     char *text = json_dumps(problem, JSON_ENSURE_ASCII);
 
-    assay_buffer_clear(&response->body);
+    web_response_clear(response);
     *response = (struct web_response){
         .status = status,
         .media_type = "application/problem+json",

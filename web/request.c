@@ -2,6 +2,25 @@
 #include "request.h"
 
 #include <strings.h>
+#include <unistd.h>
+
+void web_response_file(struct web_response *response, int fd, uint64_t size,
+                       const char *media_type)
+{
+    web_response_clear(response);
+    response->status = 200;
+    response->media_type = media_type;
+    response->file = (struct web_file){true, fd, size};
+}
+
+void web_response_clear(struct web_response *response)
+{
+    assay_buffer_clear(&response->body);
+    if (response->file.is_open) {
+        (void)close(response->file.fd);
+    }
+    response->file = (struct web_file){0};
+}
 
 const char *web_pairs_get(struct web_pairs pairs, const char *name)
 {

@@ -42,7 +42,14 @@ enum web_exposure {
 #define WEB_LOCATION_SIZE 512
 #define WEB_LINK_SIZE 128
 
-/* Begins as zeros. The caller clears the body. */
+/* A body that is sent from the disk. */
+struct web_file {
+    bool is_open;
+    int fd;
+    uint64_t size;
+};
+
+/* Begins as zeros. The caller clears it. */
 struct web_response {
     unsigned status;
     const char *media_type; /* Static. */
@@ -51,7 +58,16 @@ struct web_response {
     char location[WEB_LOCATION_SIZE]; /* Of a redirect. */
     char link[WEB_LINK_SIZE];         /* A Link header (RFC 8288). */
     struct assay_buffer body;
+    struct web_file file; /* In place of the body. */
 };
+
+/* Answers with 200 and a regular file, which it takes. The exposure stays. The
+ * server never keeps such an answer, so each request for it is judged anew. */
+void web_response_file(struct web_response *response, int fd, uint64_t size,
+                       const char *media_type);
+
+/* Frees the body and closes the file. */
+void web_response_clear(struct web_response *response);
 
 /* The first value with this name, in upper or lower case, or NULL. */
 const char *web_pairs_get(struct web_pairs pairs, const char *name);

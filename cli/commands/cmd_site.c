@@ -14,7 +14,7 @@ struct site {
 };
 
 static enum assay_err put(void *context, const char *path,
-                          struct assay_bytes content)
+                          const struct web_response *content)
 {
     struct site *site = context;
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "sniff.h"
 
+#include "../media/kinds.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/headers.h"
 
@@ -14,7 +15,6 @@ static const struct {
     {"\xff\xd8\xff", "image/jpeg"},
     {"GIF8#a", "image/gif"},
     {"RIFF????WEBP", "image/webp"},
-    {"RIFF????WAVE", "audio/wav"},
     {"????ftypavif", "image/avif"},
     {"????ftypavis", "image/avif"},
     {"????ftypmif1????avif", "image/avif"},
@@ -22,10 +22,6 @@ static const struct {
     {"????ftypheic", "image/heic"},
     {"????ftypheix", "image/heic"},
     {"????ftypmif1", "image/heic"},
-    {"????ftypisom", "video/mp4"},
-    {"????ftypmp4", "video/mp4"},
-    {"ID3\x03", "audio/mpeg"},
-    {"ID3\x04", "audio/mpeg"},
     {"\x1f\x8b\x08", "application/gzip"},
     {"PK\x03\x04", "application/zip"},
     {"WARC/#.#", "application/warc"},
@@ -150,7 +146,9 @@ const char *fmt_sniff_binary(struct assay_bytes bytes)
             return signatures[i].type;
         }
     }
-    return NULL;
+    const struct fmt_media_kind *kind = fmt_media_sniff(bytes);
+
+    return kind == NULL ? NULL : kind->type;
 }
 
 const char *fmt_sniff_text(struct assay_bytes head)

@@ -43,7 +43,8 @@ void node_cache_put(struct node_cache *cache, const struct node_cache_key *key,
         &cache->slots[key->hash[0] % NODE_CACHE_SLOTS];
     const size_t len = reply->response.body.len;
 
-    if (reply->tag[0] == '\0' || len > NODE_CACHE_BYTES_MAX) {
+    if (reply->tag[0] == '\0' || reply->response.file.is_open ||
+        len > NODE_CACHE_BYTES_MAX) {
         return;
     }
     evict(cache, slot);

@@ -49,6 +49,7 @@ void node_connection_enter(struct node_connection *connection,
         connection->state = state;
         connection->since_ms = now_ms;
         connection->body_len = 0;
+        connection->is_stream = false;
     }
 }
 
@@ -68,6 +69,26 @@ void node_connections_remove(struct node_connections *all,
                              struct node_connection *connection)
 {
     TAILQ_REMOVE(&all->list, connection, link);
+}
+
+void node_connections_stream(struct node_connections *all,
+                             struct node_connection *connection, uint64_t size)
+{
+    struct node_connection *oldest = NULL;
+    uint64_t count = 0;
+
+    for (struct node_connection *at = TAILQ_FIRST(&all->list); at != NULL;
+         at = TAILQ_NEXT(at, link)) {
+        if (at->is_stream && at->state == NODE_CONNECTION_TRANSFER) {
+            count++;
+            oldest = oldest == NULL || goes_before(at, oldest) ? at : oldest;
+        }
+    }
+    if (oldest != NULL && count >= all->config->connections_max / 2) {
+        cut(oldest);
+    }
+    connection->is_stream = true;
+    connection->body_len = size;
 }
 
 void node_connections_sweep(struct node_connections *all, uint64_t now_ms)

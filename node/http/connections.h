@@ -27,7 +27,8 @@ struct node_connection {
     uint64_t client; /* See clients.h. */
     enum node_connection_state state;
     uint64_t since_ms;
-    size_t body_len; /* Received so far, or to be sent. */
+    uint64_t body_len; /* Received so far, or to be sent. */
+    bool is_stream;    /* It sends a file. */
 };
 
 struct node_connections {
@@ -44,6 +45,12 @@ void node_connections_add(struct node_connections *all,
                           struct node_connection *connection);
 void node_connections_remove(struct node_connections *all,
                              struct node_connection *connection);
+
+/* Notes that a connection sends a file. Streams may take half of the
+ * connections, so that pages get through; beyond that the oldest is cut, and
+ * its player asks for the rest. */
+void node_connections_stream(struct node_connections *all,
+                             struct node_connection *connection, uint64_t size);
 
 /* Cuts the connections that are overdue. */
 void node_connections_sweep(struct node_connections *all, uint64_t now_ms);

@@ -72,6 +72,10 @@ static bool send_reply(struct node_exchange *exchange)
     node_connection_enter(&exchange->connection, NODE_CONNECTION_TRANSFER,
                           node_clock_ms());
     exchange->connection.body_len = reply->response.body.len;
+    if (reply->response.file.is_open) {
+        node_connections_stream(all->connections, &exchange->connection,
+                                reply->response.file.size);
+    }
     return node_reply_send(reply, exchange->request.web.headers,
                            exchange->handle);
 }

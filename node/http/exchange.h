@@ -22,6 +22,7 @@ struct node_exchanges {
     struct node_workers lanes[NODE_LANE_COUNT];
     struct node_cache cache;
     struct node_clients clients;
+    struct node_connections *connections;
     size_t received_bytes; /* Of the bodies that are in memory. */
     size_t sending_bytes;
     uint64_t silent_until_ms; /* Failures don't flood the log. */

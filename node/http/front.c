@@ -155,6 +155,7 @@ struct node_front *node_front_new(const struct node_site *site,
     front->connections.config = site->config;
     TAILQ_INIT(&front->connections.list);
     all->site = *site;
+    all->connections = &front->connections;
     all->clients.config = site->config;
     node_random(all->clients.secret, sizeof(all->clients.secret));
     node_random(all->cache.secret, sizeof(all->cache.secret));

@@ -58,7 +58,7 @@ bool node_headers_have_tag(const char *tags, struct assay_bytes tag)
     return false;
 }
 
-unsigned node_headers_range(const char *range, struct assay_bytes *body)
+unsigned node_headers_range(const char *range, struct node_range *part)
 {
     if (range == NULL || !assay_ascii_has(assay_bytes_of(range), 0, "bytes=")) {
         return 200;
@@ -74,16 +74,16 @@ unsigned node_headers_range(const char *range, struct assay_bytes *body)
     uint64_t last = dash[1] == '\0' ? UINT64_MAX : strtoull(dash + 1, NULL, 10);
 
     if (dash == from) {
-        first = last < body->len ? body->len - last : 0;
+        first = last < part->len ? part->len - last : 0;
         last = UINT64_MAX;
     }
     if (last < first) {
         return 200;
     }
-    if (first >= body->len) {
+    if (first >= part->len) {
         return 416;
     }
-    *body = assay_ascii_slice(*body, first,
-                              last < body->len ? last + 1 : body->len);
+    *part = (struct node_range){
+        first, (last < part->len ? last + 1 : part->len) - first};
     return 206;
 }

@@ -16,8 +16,13 @@ enum node_coding node_headers_coding(const char *accepted);
 /* Whether If-None-Match names a tag. */
 bool node_headers_have_tag(const char *tags, struct assay_bytes tag);
 
-/* Narrows a body to a Range, and returns the status: 206, 416, or 200 if the
- * header is malformed or has several ranges. */
-unsigned node_headers_range(const char *range, struct assay_bytes *body);
+struct node_range {
+    uint64_t first;
+    uint64_t len;
+};
+
+/* Narrows the whole of a body to a Range, and returns the status: 206, 416, or
+ * 200 if the header is malformed or has several ranges. */
+unsigned node_headers_range(const char *range, struct node_range *part);
 
 #endif

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "reply.h"
 
+#include <inttypes.h>
 #include <microhttpd.h>
 #include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/stat.h>
 
 /* Less than this fits into one packet anyway. */
 #define COMPRESSED_MIN 512
@@ -15,6 +17,7 @@
 #define OWN_SOURCES                                                            \
     "default-src 'none'; base-uri 'none'; form-action 'self'; "                \
     "style-src 'self'; font-src 'self'; connect-src 'self'; "                  \
+    "media-src 'self' blob:; "                                                 \
     "frame-src 'self'; img-src 'self' data: blob:; script-src 'self'"
 #define UNFRAMED "; frame-ancestors 'none'"
 
@@ -22,6 +25,9 @@
  * file, so assets have the same one. */
 #define APP_POLICY OWN_SOURCES " 'wasm-unsafe-eval'" UNFRAMED
 #define INERT_POLICY "default-src 'none'; sandbox" UNFRAMED
+
+/* For the player that a browser makes of a video's address. */
+#define PLAYER_POLICY "default-src 'none'; media-src 'self'" UNFRAMED
 
 static const struct terms {
     const char *policy;
@@ -43,9 +49,13 @@ static bool is_text(const char *type)
             strstr(type, "xml") != NULL);
 }
 
-static void make_tag(struct node_reply *reply)
+static bool is_media(const char *type)
 {
-    const struct assay_bytes body = assay_buffer_bytes(&reply->response.body);
+    return strncmp(type, "video/", 6) == 0 || strncmp(type, "audio/", 6) == 0;
+}
+
+static void make_tag(struct node_reply *reply, struct assay_bytes body)
+{
     uint8_t hash[16];
 
     (void)crypto_generichash(hash, sizeof(hash), body.data, body.len, NULL, 0);
@@ -53,6 +63,20 @@ static void make_tag(struct node_reply *reply)
     (void)sodium_bin2hex(reply->tag + 1, sizeof(reply->tag) - 1, hash,
                          sizeof(hash));
     reply->tag[1 + 2 * sizeof(hash)] = '"';
+}
+
+/* A file is replaced, but never written to. */
+static void tag_file(struct node_reply *reply)
+{
+    struct stat status = {0};
+
+    (void)fstat(reply->response.file.fd, &status);
+    const uint64_t facts[] = {status.st_ino, (uint64_t)status.st_size,
+                              (uint64_t)status.st_mtim.tv_sec,
+                              (uint64_t)status.st_mtim.tv_nsec};
+
+    make_tag(reply,
+             (struct assay_bytes){(const uint8_t *)facts, sizeof(facts)});
 }
 
 /* The limits on memory count lengths. */
@@ -79,13 +103,16 @@ static bool add_headers(struct MHD_Response *to, const struct node_reply *reply,
     const struct web_response *from = &reply->response;
     const struct terms *its = &terms[from->exposure];
     const bool is_cached = reply->tag[0] != '\0';
+    const bool is_file = from->file.is_open;
+    const bool is_played = is_file && is_media(from->media_type);
     const bool is_preflight = its->is_for_any_site && from->status == 204;
     const struct web_pair headers[] = {
         {"Content-Type", from->media_type},
         {"Content-Encoding", codings[reply->coding]},
         {"Content-Range", range},
         {"Content-Disposition",
-         only_if(from->exposure == WEB_DOWNLOAD, "attachment")},
+         only_if(from->exposure == WEB_DOWNLOAD || (is_file && !is_played),
+                 "attachment")},
         {"Location", from->location},
         {"Link", from->link},
         {"ETag", reply->tag},
@@ -95,7 +122,7 @@ static bool add_headers(struct MHD_Response *to, const struct node_reply *reply,
         {"Allow", only_if(from->status == 405, "GET, HEAD, OPTIONS")},
         {"Retry-After",
          only_if(from->status == 429 || from->status == 503, "10")},
-        {"Content-Security-Policy", its->policy},
+        {"Content-Security-Policy", is_played ? PLAYER_POLICY : its->policy},
         {"X-Content-Type-Options", "nosniff"},
         {"Referrer-Policy", "same-origin"},
         {"Access-Control-Allow-Origin", only_if(its->is_for_any_site, "*")},
@@ -116,38 +143,56 @@ static bool add_headers(struct MHD_Response *to, const struct node_reply *reply,
     return true;
 }
 
-static struct MHD_Response *wrap(const struct node_reply *reply, uint8_t *data,
-                                 size_t len, const char *range)
+static uint64_t size_of(const struct node_reply *reply)
 {
-    struct MHD_Response *wrapped =
-        MHD_create_response_from_buffer(len, data, MHD_RESPMEM_PERSISTENT);
+    return reply->response.file.is_open ? reply->response.file.size
+                                        : reply->response.body.len;
+}
 
-    if (wrapped != NULL && !add_headers(wrapped, reply, range)) {
+/* The library takes the reply's file. */
+static struct MHD_Response *wrap(struct node_reply *reply,
+                                 struct node_range part, const char *range)
+{
+    struct web_response *from = &reply->response;
+    struct MHD_Response *wrapped =
+        from->file.is_open
+            ? MHD_create_response_from_fd_at_offset64(part.len, from->file.fd,
+                                                      part.first)
+            : MHD_create_response_from_buffer(
+                  (size_t)part.len,
+                  part.len == 0 ? NULL : from->body.data + part.first,
+                  MHD_RESPMEM_PERSISTENT);
+
+    if (wrapped == NULL) {
+        return NULL;
+    }
+    const bool has_headers = add_headers(wrapped, reply, range);
+
+    from->file.is_open = false;
+    if (!has_headers) {
         MHD_destroy_response(wrapped);
         return NULL;
     }
     return wrapped;
 }
 
-static bool send_part(const struct node_reply *reply, unsigned status,
-                      struct assay_bytes part,
-                      struct MHD_Connection *connection)
+static bool send_part(struct node_reply *reply, unsigned status,
+                      struct node_range part, struct MHD_Connection *connection)
 {
-    const struct assay_buffer *body = &reply->response.body;
     struct MHD_Response *wrapped = NULL;
     char range[80];
 
     if (status == 416) {
-        const struct node_reply empty = {.response.exposure = WEB_DATA};
+        struct node_reply empty = {.response.exposure = WEB_DATA};
 
-        (void)snprintf(range, sizeof(range), "bytes */%zu", body->len);
-        wrapped = wrap(&empty, NULL, 0, range);
+        (void)snprintf(range, sizeof(range), "bytes */%" PRIu64,
+                       size_of(reply));
+        wrapped = wrap(&empty, (struct node_range){0, 0}, range);
     } else {
-        const size_t first = (size_t)(part.data - body->data);
-
-        (void)snprintf(range, sizeof(range), "bytes %zu-%zu/%zu", first,
-                       first + part.len - 1, body->len);
-        wrapped = wrap(reply, body->data + first, part.len, range);
+        (void)snprintf(range, sizeof(range),
+                       "bytes %" PRIu64 "-%" PRIu64 "/%" PRIu64, part.first,
+                       part.first + part.len - 1, size_of(reply));
+        wrapped = wrap(reply, part, range);
     }
     if (wrapped == NULL) {
         return false;
@@ -160,7 +205,7 @@ static bool send_part(const struct node_reply *reply, unsigned status,
 }
 
 static unsigned choose(const struct node_reply *reply, struct web_pairs headers,
-                       struct assay_bytes *part)
+                       struct node_range *part)
 {
     const char *begun = web_pairs_get(headers, "If-Range");
 
@@ -180,24 +225,27 @@ struct node_reply *node_reply_new(struct web_response *response,
     struct node_reply *reply = calloc(1, sizeof(*reply));
 
     if (reply == NULL) {
-        assay_buffer_clear(&response->body);
+        web_response_clear(response);
         return NULL;
     }
     reply->holders = 1;
     reply->response = *response;
-    /* The size of a compressed answer can reveal a secret in it. */
-    if (response->status == 200 && response->exposure != WEB_PRIVATE) {
+    if (response->file.is_open) {
+        tag_file(reply);
+    } else if (response->status == 200 && response->exposure != WEB_PRIVATE) {
+        /* The size of a compressed private answer could reveal a secret. */
         if (is_text(response->media_type) &&
             response->body.len >= COMPRESSED_MIN &&
             node_compress(compressors, coding, &reply->response.body)) {
             reply->coding = coding;
         }
         if (!response->is_partial) {
-            make_tag(reply);
+            make_tag(reply, assay_buffer_bytes(&reply->response.body));
         }
     }
     drop_spare_room(&reply->response.body);
     response->body = (struct assay_buffer){0};
+    response->file = (struct web_file){0};
     return reply;
 }
 
@@ -215,15 +263,14 @@ void node_reply_release(struct node_reply *reply)
     if (reply->whole != NULL) {
         MHD_destroy_response(reply->whole);
     }
-    assay_buffer_clear(&reply->response.body);
+    web_response_clear(&reply->response);
     free(reply);
 }
 
 bool node_reply_send(struct node_reply *reply, struct web_pairs headers,
                      struct MHD_Connection *connection)
 {
-    const struct assay_buffer *body = &reply->response.body;
-    struct assay_bytes part = assay_buffer_bytes(body);
+    struct node_range part = {0, size_of(reply)};
     const unsigned status = reply->tag[0] == '\0'
                                 ? reply->response.status
                                 : choose(reply, headers, &part);
@@ -232,7 +279,7 @@ bool node_reply_send(struct node_reply *reply, struct web_pairs headers,
         return send_part(reply, status, part, connection);
     }
     if (reply->whole == NULL) {
-        reply->whole = wrap(reply, body->data, body->len, NULL);
+        reply->whole = wrap(reply, part, NULL);
     }
     /* The library leaves the body out for HEAD and for 304. */
     return reply->whole != NULL &&

@@ -24,8 +24,8 @@ struct node_reply {
     size_t senders; /* How many of the holders are connections. */
 };
 
-/* Takes the response's body. The caller is the first holder. NULL: no memory.
- */
+/* Takes the response's body or file. A file can be sent only once. The caller
+ * is the first holder. NULL: no memory. */
 struct node_reply *node_reply_new(struct web_response *response,
                                   const struct node_compressors *compressors,
                                   enum node_coding coding);

@@ -56,7 +56,11 @@ void node_files_fit(struct node_config *config, const struct node_log *log)
 uint64_t node_files_fit_http(const struct node_config *config,
                              const struct node_log *log)
 {
-    return fit(config->http.connections_max, log,
-               NODE_FILES_OWN + config->connections_max + HTTP_FILES_OWN,
-               "http-connections");
+    const uint64_t wanted = config->http.connections_max;
+    const uint64_t others =
+        NODE_FILES_OWN + config->connections_max + HTTP_FILES_OWN;
+
+    /* Half of the connections may have a video open. */
+    (void)raise_limit(others + wanted + wanted / 2);
+    return fit(wanted, log, others, "http-connections");
 }

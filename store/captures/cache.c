@@ -73,7 +73,7 @@ static bool read_entry(const struct store_cache_slot *slot, int fd, size_t size,
 {
     uint8_t expected[ASSAY_HASH_SIZE];
 
-    if (size < sizeof(expected) || size > STORE_CAPTURE_SIZE_MAX) {
+    if (size < sizeof(expected) || size > STORE_CAPTURE_READ_MAX) {
         return false;
     }
     *entry = (struct assay_buffer){.data = malloc(size), .cap = size};

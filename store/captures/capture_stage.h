@@ -91,8 +91,10 @@ enum assay_err store_incoming_folder(struct store_ledger *ledger, bool make,
                                      int *folder_out);
 #define STORE_INCOMING_NAME_SIZE (STORE_CAPTURE_HEX_LEN + 1)
 
-/* What is kept or mapped at most, whatever a caller allows: sixteen times what
- * is taken by default. */
-#define STORE_CAPTURE_SIZE_MAX ((uint64_t)16 * ASSAY_CAPTURE_MAX)
+/* What is kept at most, whatever a caller allows. */
+#define STORE_CAPTURE_SIZE_MAX ((uint64_t)ASSAY_MEDIA_MAX)
+
+/* What is read into memory at most: sixteen times what is taken by default. */
+#define STORE_CAPTURE_READ_MAX ((uint64_t)16 * ASSAY_CAPTURE_MAX)
 
 #endif

@@ -78,6 +78,9 @@ static enum assay_err read_file(int fd, const struct stat *status,
         (uint64_t)status->st_size > STORE_CAPTURE_SIZE_MAX) {
         return ASSAY_E_CORRUPT;
     }
+    if ((uint64_t)status->st_size > STORE_CAPTURE_READ_MAX) {
+        return ASSAY_E_LIMIT;
+    }
     data = malloc((size_t)status->st_size + 1); /* Never of no bytes. */
     if (data == NULL) {
         return ASSAY_E_NOMEM;

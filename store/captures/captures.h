@@ -26,7 +26,8 @@ enum assay_err store_captures_put(struct store_ledger *ledger, int fd,
 
 /* Reads a held capture into memory; free it with store_captures_release. The
  * bytes are hashed again: ASSAY_E_CORRUPT when they are not what their name
- * says, or the disk cannot read them. ASSAY_E_NOT_FOUND, ASSAY_E_NOMEM. */
+ * says, or the disk cannot read them. ASSAY_E_NOT_FOUND, ASSAY_E_NOMEM,
+ * ASSAY_E_LIMIT above 1 GiB. */
 ASSAY_MUST_CHECK
 enum assay_err store_captures_get(struct store_ledger *ledger,
                                   const uint8_t sha256[ASSAY_HASH_SIZE],

@@ -14,15 +14,14 @@ static void read_headers(const char *text)
 {
     static const struct node_config_http config = {.url = "https://a.example/"};
     const struct assay_bytes whole = assay_bytes_of(text);
-    struct assay_bytes part = whole;
+    struct node_range part = {0, whole.len};
     struct node_network network;
 
     (void)node_headers_coding(text);
     (void)node_headers_have_tag(text, assay_bytes_of("\"a\""));
     (void)fmt_url_host(assay_bytes_of(text));
     if (node_headers_range(text, &part) == 206) {
-        ASSAY_CHECK(part.len > 0 && part.data >= whole.data &&
-                    part.data + part.len <= whole.data + whole.len);
+        ASSAY_CHECK(part.len > 0 && part.first + part.len <= whole.len);
     }
     if (node_hosts_have(&config, whole, "192.0.2.1")) {
         ASSAY_CHECK(strpbrk(text, "/@<\"' ") == NULL);

@@ -19,9 +19,9 @@ static enum assay_err refuse_gap(struct web_desk_call *call)
                            "The upload was interrupted. Send the file again.");
 }
 
-static enum assay_err find_capture(struct web_desk_call *call,
-                                   struct store_row *row_out,
-                                   struct assay_capture *capture_out)
+enum assay_err web_desk_capture(struct web_desk_call *call,
+                                struct store_row *row_out,
+                                struct assay_capture *capture_out)
 {
     enum assay_err err = web_desk_row(call, row_out);
 
@@ -114,7 +114,7 @@ enum assay_err web_desk_text(struct web_desk_call *call)
     const char *const words[] = {"capture", "--text", id, NULL};
     struct assay_capture capture;
     struct store_row row;
-    enum assay_err err = find_capture(call, &row, &capture);
+    enum assay_err err = web_desk_capture(call, &row, &capture);
 
     if (err != ASSAY_OK) {
         return err;
@@ -129,7 +129,7 @@ enum assay_err web_desk_bytes(struct web_desk_call *call)
     struct assay_capture capture;
     struct assay_bytes bytes;
     struct store_row row;
-    enum assay_err err = find_capture(call, &row, &capture);
+    enum assay_err err = web_desk_capture(call, &row, &capture);
 
     if (err == ASSAY_OK) {
         err = store_captures_get(call->desk->ledger, capture.sha256, &bytes);

@@ -7,6 +7,12 @@
 #define ASSAY_WEB_DESK_CAPTURES_H
 
 #include "call.h"
+#include "protocol/kinds/capture.h"
+
+/* Finds the capture that the call names as "id". */
+enum assay_err web_desk_capture(struct web_desk_call *call,
+                                struct store_row *row_out,
+                                struct assay_capture *capture_out);
 
 /* Hands over the key's upload if it has this length; else NULL. */
 FILE *web_desk_take_upload(struct web_desk_call *call, uint64_t len);

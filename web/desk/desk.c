@@ -9,6 +9,7 @@
 #include "follow.h"
 #include "imports.h"
 #include "invitations.h"
+#include "media.h"
 #include "move.h"
 #include "network.h"
 #include "news.h"
@@ -27,13 +28,14 @@
 /* What a call without a session may send: the founding of a team. */
 #define OPEN_BODY_MAX 16384
 
-enum { OPEN = 1, WRITES = 2, RAW = 4, CHANGES = 8 };
+enum { OPEN = 1, WRITES = 2, RAW = 4, CHANGES = 8, TICKET = 16 };
 
 static const struct route {
     const char *name;
     web_desk_fn answer;
     /* OPEN: without a session. RAW: the body is not JSON. CHANGES: it has no
-     * batch, but a closed desk may not call it either. */
+     * batch, but a closed desk may not call it either. TICKET: a GET with a
+     * ticket in place of a session. */
     unsigned flags;
 } routes[] = {
     {"accept", web_desk_accept, WRITES},
@@ -64,6 +66,9 @@ static const struct route {
     {"login", web_desk_login, OPEN},
     {"markup", web_desk_markup, 0},
     {"matches", web_desk_matches, 0},
+    {"media", web_desk_media, RAW | TICKET},
+    {"media-facts", web_desk_media_facts, 0},
+    {"media-ticket", web_desk_media_ticket, 0},
     {"move", web_desk_move, WRITES},
     {"network", web_desk_network, 0},
     {"news", web_desk_news, 0},
@@ -133,7 +138,9 @@ static enum assay_err enter(struct web_desk_call *call,
         err = body.len > OPEN_BODY_MAX && (route->flags & RAW) == 0
                   ? ASSAY_E_LIMIT
                   : ASSAY_OK;
-    } else if (web_session_read(call->desk, call->request, &grant)) {
+    } else if ((route->flags & TICKET) != 0
+                   ? web_session_read_ticket(call, &grant)
+                   : web_session_read(call->desk, call->request, &grant)) {
         err = web_session_enter(call, &grant);
         err = err == ASSAY_OK ? web_desk_spend(call, WEB_COST_CALL, 1) : err;
         err = err == ASSAY_OK ? find_desk(call, route) : err;
@@ -177,8 +184,9 @@ static enum assay_err run(struct web_desk_call *call)
     const struct route *route = find_route(call->request);
 
     /* Another site can't set a header without a preflight, which fails. */
-    if (strcmp(call->request->method, "POST") != 0 ||
-        web_pairs_get(call->request->headers, "Assay-Session") == NULL) {
+    if ((route == NULL || (route->flags & TICKET) == 0) &&
+        (strcmp(call->request->method, "POST") != 0 ||
+         web_pairs_get(call->request->headers, "Assay-Session") == NULL)) {
         return web_desk_refuse(call, WEB_FORBIDDEN,
                                "Use POST, with the header Assay-Session.");
     }

@@ -22,8 +22,15 @@ struct token {
     uint64_t until_s;
     uint64_t challenge; /* 0 in a session. */
     struct assay_id grant;
+    struct assay_id capture; /* Zeros but in a ticket. */
     uint8_t seal[crypto_auth_BYTES];
 };
+
+static bool is_ticket(const struct token *token)
+{
+    return sodium_is_zero(token->capture.hash, sizeof(token->capture.hash)) ==
+           0;
+}
 
 static void put_token(struct web_desk_call *call, const char *key,
                       struct token token)
@@ -70,10 +77,38 @@ bool web_session_read(const struct web_desk *desk,
     struct token token;
 
     if (!read_token(desk, assay_bytes_of(text), request->now_s, &token) ||
-        token.challenge != 0) {
+        token.challenge != 0 || is_ticket(&token)) {
         return false;
     }
     *grant_out = token.grant;
+    return true;
+}
+
+void web_session_put_ticket(struct web_desk_call *call,
+                            const struct assay_id *capture)
+{
+    put_token(call, "ticket",
+              (struct token){.until_s = call->request->now_s + SESSION_S,
+                             .grant = call->me.grant,
+                             .capture = *capture});
+}
+
+bool web_session_read_ticket(struct web_desk_call *call,
+                             struct assay_id *grant_out)
+{
+    const char *text = web_pairs_get(call->request->query, "ticket");
+    struct token token;
+
+    if (text == NULL ||
+        !read_token(call->desk, assay_bytes_of(text), call->request->now_s,
+                    &token) ||
+        !is_ticket(&token)) {
+        return false;
+    }
+    *grant_out = token.grant;
+    call->in = fmt_doc_object(&call->doc);
+    fmt_doc_put_id(&call->doc, call->in, "id", ASSAY_ID_CAPTURE,
+                   token.capture.hash);
     return true;
 }
 

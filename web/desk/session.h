@@ -13,6 +13,16 @@ bool web_session_read(const struct web_desk *desk,
                       const struct web_request *request,
                       struct assay_id *grant_out);
 
+/* Puts a "ticket": a session that is good for the bytes of one capture alone,
+ * since it stands in an address. */
+void web_session_put_ticket(struct web_desk_call *call,
+                            const struct assay_id *capture);
+
+/* Whether the query has an unexpired ticket, and of which grant. Its capture
+ * becomes the call's "id". */
+bool web_session_read_ticket(struct web_desk_call *call,
+                             struct assay_id *grant_out);
+
 /* Sets me, or refuses the call. */
 enum assay_err web_session_enter(struct web_desk_call *call,
                                  const struct assay_id *grant);

@@ -126,13 +126,13 @@ enum assay_err web_crawl(const struct web_room *room, uint64_t now_s,
         if (response.status >= 500) {
             crawl.err = ASSAY_E_IO;
         } else if (is_file(request.path, &response)) {
-            crawl.err = take(context, request.path, body);
+            crawl.err = take(context, request.path, &response);
             if (strstr(response.media_type, "text/html") != NULL) {
                 follow_all(&crawl, request.path, body);
                 add_companions(&crawl, request.path);
             }
         }
-        assay_buffer_clear(&response.body);
+        web_response_clear(&response);
     }
     web_paths_clear(&crawl.paths);
     return crawl.err;

@@ -6,11 +6,12 @@
 #ifndef ASSAY_WEB_SITE_CRAWL_H
 #define ASSAY_WEB_SITE_CRAWL_H
 
+#include "../request.h"
 #include "../room/room.h"
 
 /* Takes one file. A path that ends in a slash is a page. */
 typedef enum assay_err (*web_crawl_fn)(void *context, const char *path,
-                                       struct assay_bytes content);
+                                       const struct web_response *response);
 
 /* Stops at the first error of take. ASSAY_E_IO if a page can't be made,
  * ASSAY_E_NOMEM. */

@@ -9,6 +9,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <sys/file.h>
 #include <unistd.h>
 
@@ -16,6 +17,12 @@
 #define PARTIAL_NAME ".assay-partial"
 #define INDEX_NAME "index.html"
 #define FILE_SIZE (WEB_PATH_SIZE + sizeof(INDEX_NAME))
+
+struct web_folder_stream {
+    struct web_folder_stream *next;
+    struct stat source;
+    char name[FILE_SIZE];
+};
 
 static enum assay_err checked(int result)
 {
@@ -115,16 +122,35 @@ enum assay_err web_folder_open(struct web_folder *folder, const char *name)
     return checked(folder->list_fd);
 }
 
-/* Without fsync: the next run mends a file that a power cut has damaged. */
-static enum assay_err replace(int folder, const char *name,
-                              struct assay_bytes content)
+static enum assay_err write_partial(int folder,
+                                    const struct web_response *content)
 {
-    int fd =
-        openat(folder, PARTIAL_NAME,
-               O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, 0666);
-    enum assay_err err = fd < 0 ? checked(fd) : system_files_write(fd, content);
+    const int fd = openat(folder, PARTIAL_NAME,
+                          O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+    enum assay_err err = checked(fd);
 
+    if (err == ASSAY_OK && content->file.is_open) {
+        err = system_files_copy(content->file.fd, fd);
+        err = err == ASSAY_OK ? checked(fsync(fd)) : err;
+    } else if (err == ASSAY_OK) {
+        err = system_files_write(fd, assay_buffer_bytes(&content->body));
+    }
     system_files_close(fd);
+    return err;
+}
+
+/* The next run mends a page that a power cut has damaged, so only streams are
+ * synced. A twin is a file with the same content, or NULL. */
+static enum assay_err replace(int folder, const char *name,
+                              const struct web_response *content,
+                              const char *twin)
+{
+    enum assay_err err = ASSAY_OK;
+
+    unlinkat(folder, PARTIAL_NAME, 0);
+    if (twin == NULL || linkat(folder, twin, folder, PARTIAL_NAME, 0) != 0) {
+        err = write_partial(folder, content);
+    }
     if (err == ASSAY_OK) {
         err = checked(renameat(folder, PARTIAL_NAME, folder, name));
     }
@@ -149,19 +175,54 @@ static enum assay_err make_parents(int folder, char *name)
     return err;
 }
 
+/* The address of a stream names a record, which fixes its bytes. */
 static bool has_content(int folder, const char *name,
-                        struct assay_bytes content)
+                        const struct web_response *content)
 {
     struct assay_buffer held = {0};
-    bool is_same = load(folder, name, &held) == ASSAY_OK &&
-                   assay_bytes_equal(assay_buffer_bytes(&held), content);
+    struct stat info;
+
+    if (content->file.is_open) {
+        return fstatat(folder, name, &info, AT_SYMLINK_NOFOLLOW) == 0 &&
+               S_ISREG(info.st_mode) &&
+               (uint64_t)info.st_size == content->file.size;
+    }
+    const bool is_same = load(folder, name, &held) == ASSAY_OK &&
+                         assay_bytes_equal(assay_buffer_bytes(&held),
+                                           assay_buffer_bytes(&content->body));
 
     assay_buffer_clear(&held);
     return is_same;
 }
 
+/* The name under which this run has put the same stream; else NULL, and it
+ * notes this one. */
+static const char *find_twin(struct web_folder *folder, const char *name,
+                             const struct web_file *file)
+{
+    struct web_folder_stream *stream = folder->streams;
+    struct stat source;
+
+    if (!file->is_open || fstat(file->fd, &source) != 0) {
+        return NULL;
+    }
+    for (; stream != NULL; stream = stream->next) {
+        if (stream->source.st_dev == source.st_dev &&
+            stream->source.st_ino == source.st_ino) {
+            return stream->name;
+        }
+    }
+    stream = malloc(sizeof(*stream));
+    if (stream != NULL) {
+        *stream = (struct web_folder_stream){folder->streams, source, ""};
+        (void)snprintf(stream->name, sizeof(stream->name), "%s", name);
+        folder->streams = stream;
+    }
+    return NULL;
+}
+
 enum assay_err web_folder_put(struct web_folder *folder, const char *path,
-                              struct assay_bytes content)
+                              const struct web_response *content)
 {
     char file[FILE_SIZE];
 
@@ -175,6 +236,8 @@ enum assay_err web_folder_put(struct web_folder *folder, const char *path,
     if (err != ASSAY_OK) {
         return err;
     }
+    const char *twin = find_twin(folder, file + 1, &content->file);
+
     if (has_content(folder->fd, file + 1, content)) {
         folder->unchanged_count++;
         return ASSAY_OK;
@@ -183,7 +246,7 @@ enum assay_err web_folder_put(struct web_folder *folder, const char *path,
     system_user_begin_writing(folder->fd);
     err = make_parents(folder->fd, file + 1);
     if (err == ASSAY_OK) {
-        err = replace(folder->fd, file + 1, content);
+        err = replace(folder->fd, file + 1, content, twin);
     }
     system_user_end_writing();
     return err;
@@ -218,7 +281,8 @@ static enum assay_err write_list(struct web_folder *folder)
     }
     enum assay_err err = assay_buffer_err(&list);
     if (err == ASSAY_OK) {
-        err = replace(folder->fd, LIST_NAME, assay_buffer_bytes(&list));
+        err = replace(folder->fd, LIST_NAME,
+                      &(struct web_response){.body = list}, NULL);
     }
     assay_buffer_clear(&list);
     return err;
@@ -247,6 +311,12 @@ enum assay_err web_folder_prune(struct web_folder *folder)
 
 void web_folder_close(struct web_folder *folder)
 {
+    while (folder->streams != NULL) {
+        struct web_folder_stream *stream = folder->streams;
+
+        folder->streams = stream->next;
+        free(stream);
+    }
     system_files_close(folder->list_fd);
     system_files_close(folder->fd);
     web_paths_clear(&folder->before);

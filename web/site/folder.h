@@ -9,13 +9,17 @@
 #ifndef ASSAY_WEB_SITE_FOLDER_H
 #define ASSAY_WEB_SITE_FOLDER_H
 
+#include "../request.h"
 #include "paths.h"
+
+struct web_folder_stream;
 
 struct web_folder {
     int fd;
     int list_fd;
     struct web_paths before; /* The files of earlier runs. */
     struct web_paths now;
+    struct web_folder_stream *streams; /* Those of this run. */
     size_t written_count;
     size_t unchanged_count;
     size_t removed_count;
@@ -27,10 +31,10 @@ ASSAY_MUST_CHECK
 enum assay_err web_folder_open(struct web_folder *folder, const char *name);
 
 /* Writes a file unless it has this content. A path that ends in a slash means
- * its index.html. */
+ * its index.html. A stream is copied once, and linked where it comes again. */
 ASSAY_MUST_CHECK
 enum assay_err web_folder_put(struct web_folder *folder, const char *path,
-                              struct assay_bytes content);
+                              const struct web_response *content);
 
 /* Deletes the files of earlier runs that were not put again. */
 ASSAY_MUST_CHECK

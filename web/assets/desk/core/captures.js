@@ -26,6 +26,7 @@ import { inUploadTurn, send } from "./upload.js";
  * @property {string} [url]
  * @property {string} [type] The media type, if the caller knows it.
  * @property {(done: number, total: number) => void} [onProgress] In bytes.
+ * @property {AbortSignal} [signal] Stops the upload.
  */
 
 const FILE_MAX = 64 * 1024 * 1024;
@@ -187,6 +188,21 @@ export async function captureBytes({ call }, id) {
   expect((await hashOf(bytes)) === body?.sha256);
   return bytes;
 }
+
+/**
+ * An address for a player or a download. It is good for an hour.
+ * @type {(member: Member, api: URL, id: string) => Promise<string>}
+ */
+export async function mediaUrl({ call }, api, id) {
+  const { ticket } = await call("media-ticket", { id });
+  return new URL(`media?ticket=${encodeURIComponent(ticket)}`, api).href;
+}
+
+/**
+ * @type {(member: Member, id: string) => Promise<{duration_s: number | null,
+ *   has_video: boolean, plays: boolean, missing: string | null}>}
+ */
+export const mediaFacts = ({ call }, id) => call("media-facts", { id });
 
 /**
  * @param {Member} member

@@ -53,6 +53,7 @@ const reading = (member) => ({
   downloadAll: downloadAll.bind(null, member),
   captureText: captures.captureText.bind(null, member),
   captureBytes: captures.captureBytes.bind(null, member),
+  mediaFacts: captures.mediaFacts.bind(null, member),
   /** @param {string} id */
   claimReview: async (id) => (await member.call("markup", { id })).markup,
 });
@@ -196,6 +197,7 @@ export function connect(url, options = {}) {
         ...networking(member),
         ...importing(member),
         ...trying(member),
+        mediaUrl: captures.mediaUrl.bind(null, member, wire.url),
       };
     },
   };

@@ -1,0 +1,194 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "ffmpeg.h"
+
+#include "cut.h"
+#include "kinds.h"
+#include "protocol/reading/ascii.h"
+#include "system/sandbox.h"
+
+#include <inttypes.h>
+#include <jansson.h>
+#include <pthread.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#define PROBE_MAX_S 15
+#define STILL_MAX_S 20
+#define CHILDREN_MAX 2
+
+/* Key frames are seldom further apart. */
+#define LEAD_S 15
+
+/* Longer than any recording. */
+#define DURATION_MAX_S 100000000
+
+#define INPUT                                                                  \
+    "-protocol_whitelist", "file", "-format_whitelist", demuxers, "-threads",  \
+        "1", "-i", "/dev/stdin"
+
+static const char demuxers[] =
+    "mov,matroska,ogg,wav,avi,mp3,aac,flac,aiff,amr,flv,mpeg,mpegts,asf";
+
+/* Not HEVC: whether that plays depends on the reader's hardware. */
+static const char played_codecs[] =
+    " h264 vp8 vp9 av1 aac mp3 opus vorbis flac pcm_u8 pcm_s16le pcm_s24le "
+    "pcm_f32le ";
+
+static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
+static pthread_cond_t has_ended = PTHREAD_COND_INITIALIZER;
+static unsigned child_count;
+
+static enum assay_err run(const char *const *argv, int fd, unsigned time_max_s,
+                          struct system_output *result)
+{
+    (void)pthread_mutex_lock(&lock);
+    while (child_count == CHILDREN_MAX) {
+        (void)pthread_cond_wait(&has_ended, &lock);
+    }
+    child_count++;
+    (void)pthread_mutex_unlock(&lock);
+    const enum assay_err err =
+        system_sandbox_run_file(argv, fd, time_max_s, result);
+
+    (void)pthread_mutex_lock(&lock);
+    child_count--;
+    (void)pthread_cond_signal(&has_ended);
+    (void)pthread_mutex_unlock(&lock);
+    return err;
+}
+
+static const char *text_of(const json_t *object, const char *key)
+{
+    const char *text = json_string_value(json_object_get(object, key));
+
+    return text == NULL ? "" : text;
+}
+
+/* Browsers play the first track of a type. NULL if there is none. */
+static const json_t *first_track(const json_t *said, const char *type)
+{
+    const json_t *tracks = json_object_get(said, "streams");
+
+    for (size_t i = 0; i < json_array_size(tracks); i++) {
+        const json_t *track = json_array_get(tracks, i);
+        const json_t *is_cover = json_object_get(
+            json_object_get(track, "disposition"), "attached_pic");
+
+        if (strcmp(text_of(track, "codec_type"), type) == 0 &&
+            json_integer_value(is_cover) == 0) {
+            return track;
+        }
+    }
+    return NULL;
+}
+
+static bool is_played(const json_t *track)
+{
+    char word[32];
+
+    (void)snprintf(word, sizeof(word), " %s ", text_of(track, "codec_name"));
+    return track == NULL || strstr(played_codecs, word) != NULL;
+}
+
+static uint64_t duration_of(const json_t *said)
+{
+    char *rest = NULL;
+    const uint64_t whole_s = strtoumax(
+        text_of(json_object_get(said, "format"), "duration"), &rest, 10);
+
+    return whole_s > DURATION_MAX_S
+               ? 0
+               : whole_s + (strpbrk(rest, "123456789") != NULL);
+}
+
+static enum assay_err read_facts(int fd, const struct system_output *result,
+                                 struct fmt_media_facts *facts_out)
+{
+    const struct assay_bytes errors = assay_buffer_bytes(&result->errors);
+    const struct fmt_media_kind *kind = fmt_media_sniff_file(fd);
+    json_t *said = json_loadb((const char *)result->output.data,
+                              result->output.len, 0, NULL);
+    const json_t *video = first_track(said, "video");
+    const json_t *sound = first_track(said, "audio");
+    const bool has_track = video != NULL || sound != NULL;
+
+    if (has_track) {
+        *facts_out = (struct fmt_media_facts){
+            .duration_s = duration_of(said),
+            .has_video = video != NULL,
+            /* ffprobe says so of an MP3 file whose header states more. */
+            .is_cut = fmt_media_is_cut(fd) ||
+                      assay_ascii_find(errors, 0, "growing file") < errors.len,
+            .plays = kind != NULL && kind->is_playable && is_played(video) &&
+                     is_played(sound)};
+    }
+    json_decref(said);
+    return has_track ? ASSAY_OK : ASSAY_E_MALFORMED;
+}
+
+/* It decodes from lead_s seconds before the moment. */
+static enum assay_err take_frame(int fd, uint64_t moment_s, uint64_t lead_s,
+                                 struct assay_buffer *jpeg_out)
+{
+    /* Pixels become square first. */
+    static const char filters[] =
+        "scale='max(1,iw*sar*min(1,1920/max(iw*sar,ih)))':"
+        "'max(1,ih*min(1,1920/max(iw*sar,ih)))',setsar=1,format=yuvj420p";
+    const uint64_t from_s = moment_s > lead_s ? moment_s - lead_s : 0;
+    char from[24];
+    char lead[24];
+    /* clang-format off */
+    const char *const argv[] = {
+        "ffmpeg", "-nostdin", "-v", "error", "-filter_threads", "1",
+        from_s > 0 ? "-ss" : "-itsoffset", from, INPUT, "-ss", lead,
+        "-map", "0:V:0", "-frames:v", "1", "-vf", filters, "-threads", "1",
+        "-c:v", "mjpeg", "-q:v", "3", "-bitexact", "-f", "image2pipe", "pipe:1",
+        NULL};
+    /* clang-format on */
+    struct system_output result = {0};
+
+    (void)snprintf(from, sizeof(from), "%" PRIu64, from_s);
+    (void)snprintf(lead, sizeof(lead), "%" PRIu64, moment_s - from_s);
+    enum assay_err err = run(argv, fd, STILL_MAX_S, &result);
+    if (err == ASSAY_OK && result.output.len == 0) {
+        err = ASSAY_E_MALFORMED;
+    }
+    if (err == ASSAY_OK) {
+        *jpeg_out = result.output;
+        result.output = (struct assay_buffer){0}; /* Handed over. */
+    }
+    system_output_clear(&result);
+    return err;
+}
+
+enum assay_err fmt_media_probe(int fd, struct fmt_media_facts *facts_out)
+{
+    static const char entries[] = "format=duration:stream=codec_type,codec_name"
+                                  ":stream_disposition=attached_pic";
+    static const char *const argv[] = {"ffprobe", "-v",   "warning",
+                                       "-of",     "json", "-show_entries",
+                                       entries,   INPUT,  NULL};
+    struct system_output result = {0};
+    enum assay_err err = run(argv, fd, PROBE_MAX_S, &result);
+
+    if (err == ASSAY_OK) {
+        err = read_facts(fd, &result, facts_out);
+    }
+    system_output_clear(&result);
+    return err;
+}
+
+enum assay_err fmt_media_still(int fd, uint64_t moment_s,
+                               struct assay_buffer *jpeg_out)
+{
+    enum assay_err err = take_frame(fd, moment_s, 0, jpeg_out);
+
+    /* Without an index, ffmpeg may seek past the key frame. And a player that
+     * has reached the end stands behind the last frame. */
+    for (uint64_t back_s = 0;
+         err == ASSAY_E_MALFORMED && back_s <= 2 && back_s <= moment_s;
+         back_s++) {
+        err = take_frame(fd, moment_s - back_s, LEAD_S, jpeg_out);
+    }
+    return err;
+}

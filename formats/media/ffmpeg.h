@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * ffmpeg.h - looks into video and sound with ffprobe and ffmpeg, confined
+ * (system/sandbox.h). They read the one file, and only as a plain container:
+ * never as a playlist. Works on any thread; two run at a time, and others wait.
+ *
+ * Errors: ASSAY_E_NOT_FOUND if the program is not installed, ASSAY_E_MALFORMED
+ * if it can't read the file, and the others of system_sandbox_run.
+ */
+#ifndef ASSAY_FORMATS_MEDIA_FFMPEG_H
+#define ASSAY_FORMATS_MEDIA_FFMPEG_H
+
+#include "protocol/buffer.h"
+
+/* Debian's package with both programs. */
+#define FMT_MEDIA_PACKAGE "ffmpeg"
+
+struct fmt_media_facts {
+    uint64_t duration_s; /* Rounded up. 0: the file does not say. */
+    bool has_video;      /* A cover picture is none. */
+    bool is_cut;
+    bool plays; /* Current browsers know the container and its codecs. */
+};
+
+ASSAY_MUST_CHECK
+enum assay_err fmt_media_probe(int fd, struct fmt_media_facts *facts_out);
+
+/* The upright frame at a moment, at most 1,920 pixels on a side and without
+ * metadata. The caller clears it. ASSAY_E_MALFORMED also if there is none: in
+ * sound, or behind the end. */
+ASSAY_MUST_CHECK
+enum assay_err fmt_media_still(int fd, uint64_t moment_s,
+                               struct assay_buffer *jpeg_out);
+
+#endif
