@@ -13,12 +13,16 @@
 struct cli_static_room {
     struct web_room room;
     struct assay_id team;
+    struct web_languages *languages;
     char url[ASSAY_URL_MAX + sizeof("/")];
 };
 
-/* Reads --url and --title, and opens the context's ledger. Reports errors. */
+/* Reads --url and --title, checks --lang, and opens the context's ledger.
+ * Reports errors. Close the room also after a failure. */
 enum cli_exit cli_static_room_open(struct cli_static_room *site,
                                    struct cli_context *context,
                                    const struct cli_args *args);
+
+void cli_static_room_close(struct cli_static_room *site);
 
 #endif

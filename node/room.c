@@ -9,6 +9,7 @@
 #include "store/teams/hosted.h"
 #include "system/files.h"
 #include "web/desk/desk.h"
+#include "web/html/language_files.h"
 #include "web/problem.h"
 #include "web/site/answer.h"
 
@@ -116,6 +117,17 @@ static bool has_changed(const struct node *node)
     return false;
 }
 
+static void log_language(void *context, const char *path, const char *reason)
+{
+    const struct node *node = context;
+    struct node_log_line line;
+
+    node_log_begin(&line, &node->log, NODE_LOG_ERROR, "language-wrong");
+    node_log_text(&line, "file", path);
+    node_log_text(&line, "reason", reason);
+    node_log_end(&line);
+}
+
 /* The address is for a room that has neither sockets nor a configured one. */
 static enum assay_err start(struct node *node, struct node_sockets *kept,
                             struct assay_bytes address,
@@ -145,6 +157,11 @@ static enum assay_err start(struct node *node, struct node_sockets *kept,
             node_config_set(&room->config, node_config_find(SECTION, "listen"),
                             address, fault_out);
     }
+    if (err == ASSAY_OK && room->languages == NULL) {
+        err = web_languages_load(node->ledger, log_language, node,
+                                 &room->languages);
+    }
+    room->web.languages = room->languages;
     if (err == ASSAY_OK) {
         err = web_desk_new(node->ledger, &node->key->pair.key, &room->web.desk);
     }
@@ -236,11 +253,20 @@ void node_room_configure(struct node *node)
 {
     struct node_config_fault fault = {0, ""};
     struct node_sockets kept = {.count = 0};
+    struct web_languages *languages = NULL;
 
-    if (node->room.server == NULL || !has_changed(node)) {
+    if (node->room.server == NULL) {
+        return;
+    }
+    if (web_languages_load(node->ledger, log_language, node, &languages) ==
+            ASSAY_OK &&
+        web_languages_equal(languages, node->room.languages) &&
+        !has_changed(node)) {
+        web_languages_free(languages);
         return;
     }
     node_room_close(node, &kept);
+    node->room.languages = languages;
     const enum assay_err err = start(node, &kept, ASSAY_BYTES_NONE, &fault);
 
     if (err != ASSAY_OK) {
@@ -260,4 +286,6 @@ void node_room_close(struct node *node, struct node_sockets *kept_out)
     node_loop_calls_close(node->room.loop_calls);
     node->room.loop_calls = NULL;
     node_config_clear(&node->room.config);
+    web_languages_free(node->room.languages);
+    node->room.languages = NULL;
 }

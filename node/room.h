@@ -16,6 +16,7 @@ struct node_room {
     struct node_server *server; /* NULL: the node serves no HTTP. */
     struct node_config config;  /* Only [http]; a reload frees the node's. */
     struct web_room web;
+    struct web_languages *languages;
     struct node_loop_calls *loop_calls;
     struct node_ticket_key ticket_key;
 };
@@ -40,7 +41,8 @@ enum assay_err node_room_demand(struct node *node, struct assay_bytes address,
 ASSAY_MUST_CHECK
 enum assay_err node_room_host(struct node *node);
 
-/* Starts the server anew on the same sockets if a key of [http] has changed. */
+/* Starts the server anew on the same sockets if a key of [http] or a file of a
+ * language has changed. */
 void node_room_configure(struct node *node);
 
 /* With kept_out, new connections wait until the room is open again. */

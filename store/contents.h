@@ -32,6 +32,7 @@ enum store_owner { STORE_OF_LEDGER, STORE_OF_DESK };
 #define STORE_PATH_KEYS "keys"
 #define STORE_PATH_NODE_KEY "node.key"
 #define STORE_PATH_SETTINGS "settings"
+#define STORE_PATH_LANGUAGES "languages"
 #define STORE_PATH_TOLD_PUBLIC "told-public"
 #define STORE_PATH_TOLD_STALE "told-stale"
 #define STORE_PATH_CACHE "cache"
@@ -58,6 +59,7 @@ enum store_owner { STORE_OF_LEDGER, STORE_OF_DESK };
     X(STORE_PATH_KEYS, STORE_KEPT, STORE_OF_LEDGER)                            \
     X(STORE_PATH_NODE_KEY, STORE_KEPT, STORE_OF_LEDGER)                        \
     X(STORE_PATH_SETTINGS, STORE_KEPT, STORE_OF_LEDGER)                        \
+    X(STORE_PATH_LANGUAGES, STORE_KEPT, STORE_OF_LEDGER)                       \
     X(STORE_PATH_TOLD_PUBLIC, STORE_KEPT, STORE_OF_LEDGER)                     \
     X(STORE_PATH_TOLD_STALE, STORE_KEPT, STORE_OF_LEDGER)                      \
     X(STORE_PATH_CACHE, STORE_REMADE, STORE_OF_LEDGER)                         \

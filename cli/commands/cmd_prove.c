@@ -56,15 +56,16 @@ static enum cli_exit write_page(struct cli_context *context,
                                 const struct assay_id *claim)
 {
     const char *text = cli_args_positional(args, 0);
-    struct web_language language =
-        web_language_find(cli_args_value(args, "lang"));
     struct assay_buffer page = {0};
     struct cli_static_room site;
     enum cli_exit code = cli_static_room_open(&site, context, args);
 
     if (code != CLI_DONE) {
+        cli_static_room_close(&site);
         return code;
     }
+    const struct web_language language =
+        web_languages_find(site.languages, cli_args_value(args, "lang"));
     enum assay_err err =
         web_file_make(&site.room, claim, &language, context->now_s, &page);
     if (err == ASSAY_E_NOT_FOUND) {
@@ -77,6 +78,7 @@ static enum cli_exit write_page(struct cli_context *context,
                                : report(text, err);
     }
     assay_buffer_clear(&page);
+    cli_static_room_close(&site);
     return code;
 }
 
@@ -88,10 +90,6 @@ static enum cli_exit check_options(const struct cli_args *args)
         (tag != NULL || cli_args_has(args, "url") ||
          cli_args_has(args, "title"))) {
         cli_report("--lang, --title and --url are for a web page. Add --html.");
-        return CLI_USAGE;
-    }
-    if (tag != NULL && strcmp(web_language_find(tag).tag, tag) != 0) {
-        cli_report("there are no pages in the language %s. Use en or de.", tag);
         return CLI_USAGE;
     }
     return CLI_DONE;
@@ -147,8 +145,10 @@ static const struct cli_option options[] = {
     {"url", "URL", "your reading room, where the page asks for news", false,
      false},
     {"title", "TITLE", "the name at the top of the page", false, false},
-    {"lang", "TAG", "the language of the page: en (the default) or de", false,
-     false},
+    {"lang", "TAG",
+     "the language of the page: en (the default), ar, de, es, fr, pt or one "
+     "that you added",
+     false, false},
     {0},
 };
 

@@ -3,6 +3,7 @@
 #include "../interrupt.h"
 #include "../report.h"
 #include "../static_room.h"
+#include "web/html/messages.h"
 #include "web/site/crawl.h"
 #include "web/site/folder.h"
 
@@ -76,16 +77,47 @@ static enum cli_exit write_site(const struct web_room *room, const char *name,
     return code;
 }
 
+/* Each language adds a copy of every page, so none comes unasked but German,
+ * which sites have always had. */
+static bool is_chosen(const struct cli_args *args, const char *tag)
+{
+    const size_t count = cli_args_count(args, "lang");
+
+    for (size_t i = 0; i < count; i++) {
+        if (strcmp(cli_args_value_at(args, "lang", i), tag) == 0) {
+            return true;
+        }
+    }
+    return count == 0 && strcmp(tag, "de") == 0;
+}
+
+static void choose_languages(struct web_languages *set,
+                             const struct cli_args *args)
+{
+    struct web_language language;
+
+    for (size_t i = 1; web_languages_at(set, i, &language);) {
+        if (is_chosen(args, language.tag)) {
+            i++;
+        } else {
+            web_languages_remove(set, i);
+        }
+    }
+}
+
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
     struct cli_static_room site;
     enum cli_exit code = cli_static_room_open(&site, context, args);
 
-    return code == CLI_DONE
-               ? write_site(&site.room, cli_args_positional(args, 0),
-                            context->now_s)
-               : code;
+    if (code == CLI_DONE) {
+        choose_languages(site.languages, args);
+        code = write_site(&site.room, cli_args_positional(args, 0),
+                          context->now_s);
+    }
+    cli_static_room_close(&site);
+    return code;
 }
 
 static const struct cli_option options[] = {
@@ -93,6 +125,9 @@ static const struct cli_option options[] = {
      "where readers will find the folder; for feeds, cards and link previews",
      false, false},
     {"title", "TITLE", "the name at the top of every page", false, false},
+    {"lang", "TAG",
+     "a language to write beside English (repeatable; default: de)", false,
+     true},
     {0}};
 
 const struct cli_command cli_cmd_site = {

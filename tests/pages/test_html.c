@@ -130,8 +130,11 @@ static void every_message_is_found(void **state)
     struct web_language language;
 
     (void)state;
-    for (size_t i = 0; web_language_at(i, &language); i++) {
-        struct assay_bytes file = web_asset_find(language.asset)->bytes;
+    for (size_t i = 0; web_languages_at(NULL, i, &language); i++) {
+        char path[64];
+
+        (void)snprintf(path, sizeof(path), "messages/%s.json", language.tag);
+        struct assay_bytes file = web_asset_find(path)->bytes;
         json_t *all = json_loadb((const char *)file.data, file.len,
                                  JSON_REJECT_DUPLICATES, NULL);
 

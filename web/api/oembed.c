@@ -21,19 +21,12 @@ struct target {
 };
 
 /* Reads "de/claim/ID/". */
-static bool read_path(struct assay_bytes path, struct target *target_out)
+static bool read_path(const struct web_room *room, struct assay_bytes path,
+                      struct target *target_out)
 {
-    const struct assay_bytes whole = path;
-    struct web_language language;
-
-    for (size_t i = 0; web_language_at(i, &language); i++) {
-        struct assay_bytes rest = whole;
-
-        if (fmt_url_skip(&rest, language.folder)) {
-            target_out->language = language;
-            path = rest;
-        }
-    }
+    target_out->language = web_languages_of_path(room->languages, path);
+    path =
+        assay_ascii_slice(path, strlen(target_out->language.folder), path.len);
     return (fmt_url_skip(&path, "claim/") || fmt_url_skip(&path, "card/")) &&
            web_query_id(fmt_url_cut(&path, "/"), ASSAY_ID_CLAIM,
                         &target_out->claim) &&
@@ -58,7 +51,8 @@ static bool read_url(const struct web_call *call, struct assay_bytes url,
     const struct assay_bytes rest = without_scheme(url);
 
     return assay_bytes_equal(assay_ascii_slice(rest, 0, room.len), room) &&
-           read_path(assay_ascii_slice(rest, room.len, rest.len), target_out);
+           read_path(call->visit->room,
+                     assay_ascii_slice(rest, room.len, rest.len), target_out);
 }
 
 /* Consumers send 0 for no limit. */
@@ -164,10 +158,7 @@ enum assay_err web_api_oembed(struct web_call *call)
 
 bool web_api_is_oembed_file(const char *path)
 {
-    struct target target;
-
-    return strcmp(strrchr(path, '/'), "/" WEB_OEMBED_FILE) == 0 &&
-           read_path(assay_bytes_of(path + 1), &target);
+    return strcmp(strrchr(path, '/'), "/" WEB_OEMBED_FILE) == 0;
 }
 
 /* The consumer's url is the one that was pasted, perhaps under an earlier name
@@ -179,7 +170,8 @@ enum assay_err web_api_oembed_file(struct web_call *call)
     struct target target;
 
     if (call->visit->room->url == NULL ||
-        !read_path(assay_bytes_of(call->request->path + 1), &target)) {
+        !read_path(call->visit->room, assay_bytes_of(call->request->path + 1),
+                   &target)) {
         return ASSAY_E_NOT_FOUND;
     }
     assay_id_format(ASSAY_ID_CLAIM, target.claim.hash, id);

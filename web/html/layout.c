@@ -129,10 +129,12 @@ static void write_language_link(struct web_page *page,
 static void write_footer(struct web_page *page)
 {
     struct web_language language;
-    WEB_HTML(&page->html, "<footer class='foot small'><p>{room.about}</p>"
+    WEB_HTML(&page->html, "<footer class='foot small'><p>{room.about} "
+                          "{language.note}</p>"
                           "<a href='{~}list/'>{list.all}</a> "
                           "<a href='{/}feed.atom'>{room.feed}</a>");
-    for (size_t i = 0; web_language_at(i, &language); i++) {
+    for (size_t i = 0; web_languages_at(page->room->languages, i, &language);
+         i++) {
         if (strcmp(language.tag, page->html.language.tag) != 0) {
             write_language_link(page, &language);
         }
@@ -145,21 +147,17 @@ void web_page_init(struct web_page *page, const struct web_room *room,
                    struct web_response *response)
 {
     const char *path = request->path + 1;
-    struct web_language language;
+    const struct web_language language =
+        web_languages_of_path(room->languages, assay_bytes_of(path));
     *page = (struct web_page){
-        .html = {.out = &response->body, .root = root_of(room, request->path)},
+        .html = {.out = &response->body,
+                 .language = language,
+                 .root = root_of(room, request->path)},
         .room = room,
         .request = request,
         .response = response,
-        .path = path,
+        .path = path + strlen(language.folder),
     };
-    for (size_t i = 0; web_language_at(i, &language); i++) {
-        size_t len = strlen(language.folder);
-        if (strncmp(path, language.folder, len) == 0) {
-            page->html.language = language;
-            page->path = path + len;
-        }
-    }
     response->status = 200;
     response->media_type = "text/html; charset=utf-8";
 }
@@ -215,7 +213,7 @@ bool web_page_is_ok(struct web_page *page, enum assay_err err)
 void web_page_doctype(struct web_page *page)
 {
     WEB_HTML(&page->html,
-             "<!doctype html>\n<html lang='{}'>\n"
+             "<!doctype html>\n<html lang='{}' dir='{language.direction}'>\n"
              "<head>\n<meta charset='utf-8'>\n"
              "<meta name='viewport' content='width=device-width'>\n",
              web_string(page->html.language.tag));

@@ -40,7 +40,7 @@ static const char *entity_of(uint32_t c)
 
 /* What XML forbids, and what could make a text read as another. Joiners and
  * direction marks stay: Persian, Hindi and Hebrew need them. */
-static bool is_spelled_out(uint32_t c)
+bool web_char_is_spelled_out(uint32_t c)
 {
     return (c < ' ' && c != '\n' && c != '\t' && c != '\r') ||
            (c >= 0x7f && c <= 0x9f) || (c >= 0x2029 && c <= 0x202e) ||
@@ -52,7 +52,7 @@ static void write_char(struct web_html *html, uint32_t c)
     const char *entity = html->is_unescaped ? NULL : entity_of(c);
     if (entity != NULL) {
         add(html, entity);
-    } else if (is_spelled_out(c)) {
+    } else if (web_char_is_spelled_out(c)) {
         char code[16];
         (void)snprintf(code, sizeof(code), "[U+%04" PRIX32 "]", c);
         add(html, code);

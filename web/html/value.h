@@ -7,6 +7,9 @@
 
 #include "html.h"
 
+/* Whether text shows this character by its number. */
+bool web_char_is_spelled_out(uint32_t c);
+
 void web_value_write(struct web_html *html, const struct web_value *value);
 
 /* Cuts a pattern at its next {name}. Returns what stands before the name, and

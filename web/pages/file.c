@@ -64,7 +64,7 @@ static void write_head(struct web_page *page, const struct store_chain *chain,
     struct web_html *html = &page->html;
 
     WEB_HTML(html,
-             "<!doctype html>\n<html lang='{}'>\n"
+             "<!doctype html>\n<html lang='{}' dir='{language.direction}'>\n"
              "<head>\n<meta charset='utf-8'>\n"
              "<meta name='viewport' content='width=device-width'>\n"
              "<meta name='referrer' content='no-referrer'>\n"
@@ -112,12 +112,16 @@ static void write_main(struct web_page *page, const struct store_chain *chain,
     WEB_HTML(html, "'>{file.proof}</a></p>\n"
                    "<noscript><p><code>assay verify claim.proof</code></p>"
                    "</noscript></section>\n</main>\n");
+    if (web_message_find(&html->language, assay_bytes_of("language.note")).len >
+        0) {
+        WEB_HTML(html, "<footer class='foot small'>{language.note}</footer>\n");
+    }
 }
 
 static void write_scripts(struct web_html *html, const struct parts *parts)
 {
     WEB_HTML(html, "<script type='application/json' id='room-words'>");
-    add_asset(html->out, html->language.asset);
+    web_language_write(&html->language, html->out);
     WEB_HTML(html, "</script>\n<script type='module'>");
     assay_buffer_add(html->out, assay_buffer_bytes(&parts->script));
     WEB_HTML(

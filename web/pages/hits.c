@@ -88,7 +88,7 @@ static void write_other_check(struct web_html *html,
     for (size_t i = 0; i < chain->source_count; i++) {
         const struct assay_desk_check *check = &chain->sources[i].source.check;
         if (chain->sources[i].is_check) {
-            WEB_HTML(html, "<b dir='ltr'>{}</b> · ",
+            WEB_HTML(html, "<b dir='{language.direction}'>{}</b> · ",
                      WEB_SAY("source.check", web_name(check->desk),
                              web_text(check->word)));
             return;

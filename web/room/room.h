@@ -8,6 +8,7 @@
 #include "store/ledger.h"
 
 struct web_desk;
+struct web_languages;
 
 /* Borrowed and constant while requests are answered, on any thread. */
 struct web_room {
@@ -19,6 +20,7 @@ struct web_room {
     struct web_desk *desk; /* Only in a node. */
     const struct assay_id *team; /* Whose room it is; NULL: the ledger's. */
     const char *root_url; /* With a team: the url of the ledger's room. */
+    const struct web_languages *languages; /* NULL: the built-in ones. */
 };
 
 #endif

@@ -4,6 +4,7 @@
 #include "../api/api.h"
 #include "../assets.h"
 #include "../desk/desk.h"
+#include "../html/messages.h"
 #include "../pages/answer.h"
 #include "../problem.h"
 #include "../query.h"
@@ -15,6 +16,7 @@
 #include <stdio.h>
 
 #define ASSETS "/assets/"
+#define MESSAGES ASSETS WEB_MESSAGES_FOLDER
 
 /* A reader's report, even if each byte is percent-encoded. */
 #define FORM_MAX ((size_t)64 << 10)
@@ -59,6 +61,29 @@ static enum assay_err answer_asset(const struct web_request *request,
     response->exposure = WEB_ASSET;
     assay_buffer_add(&response->body, asset->bytes);
     return ASSAY_OK;
+}
+
+/* The words that the pages have, which may differ from the built-in file. */
+static enum assay_err answer_messages(const struct web_room *room,
+                                      const struct web_request *request,
+                                      struct web_response *response)
+{
+    const char *name = request->path + strlen(MESSAGES);
+    struct web_language language;
+
+    for (size_t i = 0; web_languages_at(room->languages, i, &language); i++) {
+        const size_t len = strlen(language.tag);
+
+        if (strncmp(name, language.tag, len) == 0 &&
+            strcmp(name + len, ".json") == 0) {
+            response->status = 200;
+            response->media_type = "application/json";
+            response->exposure = WEB_ASSET;
+            web_language_write(&language, &response->body);
+            return ASSAY_OK;
+        }
+    }
+    return ASSAY_E_NOT_FOUND;
 }
 
 static enum assay_err answer_app(const struct web_request *request,
@@ -136,13 +161,15 @@ static enum assay_err answer_in(const struct web_room *room,
         response->exposure = web_is_desk_call(request) ? WEB_PRIVATE : WEB_DATA;
     } else if (!is_allowed(request)) {
         web_problem(response, 405, "This address can only be read.");
+    } else if (is_below(request, MESSAGES)) {
+        err = answer_messages(room, request, response);
     } else if (is_below(request, ASSETS)) {
         err = answer_asset(request, response);
     } else if (is_desk_app(room, request) && web_is_desk_call(request)) {
         web_desk_answer(room, request, response);
     } else if (is_desk_app(room, request)) {
         err = answer_app(request, response);
-    } else if (room->desk != NULL && web_contacts_have(request)) {
+    } else if (room->desk != NULL && web_contacts_have(room, request)) {
         err = web_contacts_answer(room, request, response);
     } else {
         err = answer_visitor(room, request, response);

@@ -14,19 +14,14 @@
 #define TEAM_FOLDER "team/"
 
 /* A link may be to a page in any language. */
-static const char *path_of(const struct web_request *request)
+static const char *path_of(const struct web_room *room,
+                           const struct web_request *request)
 {
     const char *path = request->path + 1;
-    struct web_language language;
 
-    for (size_t i = 0; web_language_at(i, &language); i++) {
-        const size_t len = strlen(language.folder);
-
-        if (len > 0 && strncmp(path, language.folder, len) == 0) {
-            return path + len;
-        }
-    }
-    return path;
+    return path +
+           strlen(web_languages_of_path(room->languages, assay_bytes_of(path))
+                      .folder);
 }
 
 /* Whether the path is a contact's. The id is that of its team, or none. */
@@ -158,18 +153,21 @@ static enum assay_err take_request(const struct web_room *room,
                : err;
 }
 
-static bool is_request(const struct web_request *request)
+static bool is_request(const struct web_room *room,
+                       const struct web_request *request)
 {
     return strcmp(request->method, "POST") == 0 &&
-           strcmp(path_of(request), PARTNERS_REQUESTS_PATH) == 0;
+           strcmp(path_of(room, request), PARTNERS_REQUESTS_PATH) == 0;
 }
 
-bool web_contacts_have(const struct web_request *request)
+bool web_contacts_have(const struct web_room *room,
+                       const struct web_request *request)
 {
     struct assay_bytes id;
 
-    return is_request(request) || (strcmp(request->method, "GET") == 0 &&
-                                   is_contact(path_of(request), &id));
+    return is_request(room, request) ||
+           (strcmp(request->method, "GET") == 0 &&
+            is_contact(path_of(room, request), &id));
 }
 
 enum assay_err web_contacts_answer(const struct web_room *room,
@@ -178,7 +176,7 @@ enum assay_err web_contacts_answer(const struct web_room *room,
 {
     struct assay_bytes id;
 
-    return is_contact(path_of(request), &id)
+    return is_contact(path_of(room, request), &id)
                ? answer_contact(room, id, response)
                : take_request(room, request, response);
 }

@@ -9,7 +9,8 @@
 #include "../request.h"
 #include "../room/room.h"
 
-bool web_contacts_have(const struct web_request *request);
+bool web_contacts_have(const struct web_room *room,
+                       const struct web_request *request);
 
 /* For a room with a desk, on a thread that has no view open. */
 ASSAY_MUST_CHECK

@@ -2,6 +2,7 @@
 #include "crawl.h"
 
 #include "../assets.h"
+#include "../html/messages.h"
 #include "answer.h"
 #include "paths.h"
 #include "protocol/reading/ascii.h"
@@ -91,6 +92,13 @@ static void add_companions(struct crawl *crawl, const char *page)
 
 static void add_roots(struct crawl *crawl)
 {
+    struct web_language language;
+
+    for (size_t i = 0; web_languages_at(crawl->room->languages, i, &language);
+         i++) {
+        add(crawl, "/assets/" WEB_MESSAGES_FOLDER, assay_bytes_of(language.tag),
+            ".json");
+    }
     for (const struct web_asset *asset = web_assets; asset->path != NULL;
          asset++) {
         if (!assay_ascii_has(assay_bytes_of(asset->path), 0, "desk/")) {

@@ -159,13 +159,17 @@ export class Page {
    */
   more(times = 1) {
     const isMore = (/** @type {string} */ shown) => {
-      const count = Number(unmarked(shown).replace(/\D/g, ""));
+      const digits = unmarked(shown).replace(/\D/g, "");
+      // A language may have words for one and two.
+      const counts = digits ? [Number(digits)] : [1, 2];
       const [, query] = /\/(\?after=\d+)/.exec(shown) ?? [];
-      const next = this.joint.claims.map((claim) => this.roomLink(
-        `claim/${idOf(claim)}/${query}`, this.say("more.show", { count })));
+      const lines = counts.flatMap((count) => [
+        this.say("more.left", { count }),
+        ...this.joint.claims.map((claim) => this.roomLink(
+          `claim/${idOf(claim)}/${query}`, this.say("more.show", { count }))),
+      ]);
       const bare = shown.replace(/(?<=\d)\D(?=\d{3}\b)/g, "");
-      return [this.say("more.left", { count }), ...next].map(tidy)
-        .includes(bare);
+      return lines.map(tidy).includes(bare);
     };
     const options = [{ lines: [isMore], gap: "unshown" }, { lines: [] }];
     return this.mayBeCut ? Array(times).fill({ options }) : [];
