@@ -29,7 +29,8 @@ static const struct {
     {" TIME ", FMT_TEXT_TIME},
     {" RATING=WORD ", FMT_TEXT_PAIR},
     {" RATING RELATION STANDING ", FMT_TEXT_CHOICE},
-    {" CAPTURE CLAIM DAYS ID K KEY LSN N NODE NODE@HOST:PORT RECORD SECONDS "
+    {" CAPTURE CLAIM DAYS ID K KEY LSN MOMENT N NODE NODE@HOST:PORT RECORD "
+     "SECONDS "
      "SOURCE VERDICT ",
      FMT_TEXT_CODE},
     /* Old claims can have spaces around a topic, so a search needs them. */

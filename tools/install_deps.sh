@@ -19,7 +19,7 @@ build="gcc libc6-dev cmake ninja-build pkg-config libsodium-dev nettle-dev
     liblmdb-dev libcbor-dev libjansson-dev libuv1-dev libinih-dev
     libmicrohttpd-dev libcurl4-openssl-dev zlib1g-dev libunistring-dev
     libssl-dev libwslay-dev libicu-dev libidn2-dev uthash-dev scdoc
-    libbrotli-dev libzstd-dev libsqlite3-dev libstemmer-dev
+    libbrotli-dev libzstd-dev libsqlite3-dev libstemmer-dev libcmark-dev
     esbuild libexpat1-dev libzip-dev libseccomp-dev libgd-dev libxlsxwriter-dev
     libheif-dev libpango1.0-dev"
 test="binutils chromium chromium-sandbox fonts-noto-core iproute2 libcmocka-dev

@@ -13,7 +13,7 @@ list(TRANSFORM entries PREPEND "${bundled}/" OUTPUT_VARIABLE bundles)
 add_custom_command(OUTPUT ${bundles}
   COMMAND "${ASSAY_ESBUILD}" ${entries} --bundle --format=esm
     --external:*/sighting.js --legal-comments=inline --log-level=warning
-    "--banner:js=// SPDX-License-Identifier: Apache-2.0 AND MIT"
+    "--banner:js=// SPDX-License-Identifier: Apache-2.0 AND MIT AND BSD-2-Clause"
     --outbase=. "--outdir=${bundled}"
   WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}/assets"
   DEPENDS ${assets} VERBATIM)

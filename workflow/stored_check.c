@@ -45,8 +45,24 @@ static bool read_report(struct workflow_check *held)
     texts[FMT_CHECK_PUBLISHED] = source.check.date;
     texts[FMT_CHECK_WORD] = source.check.word;
     texts[FMT_CHECK_RATIONALE] = rationale_of(&source);
+    held->reasons =
+        (struct workflow_reasons){.text = texts[FMT_CHECK_RATIONALE]};
     held->check.rating = source.check.rating;
     return true;
+}
+
+static struct assay_bytes join_reasons(struct workflow_check *held)
+{
+    const struct assay_bytes headline = held->reasons.headline;
+    const struct assay_bytes text = held->reasons.text;
+
+    if (headline.len == 0) {
+        return text;
+    }
+    memcpy(held->joined, headline.data, headline.len);
+    memset(held->joined + headline.len, '\n', 2);
+    memcpy(held->joined + headline.len + 2, text.data, text.len);
+    return (struct assay_bytes){held->joined, headline.len + 2 + text.len};
 }
 
 static bool read_verdict(struct workflow_check *held)
@@ -66,7 +82,9 @@ static bool read_verdict(struct workflow_check *held)
     texts[FMT_CHECK_PUBLISHED] = verdict.published;
     texts[FMT_CHECK_WORD] = verdict.label;
     texts[FMT_CHECK_LANG] = verdict.lang;
-    texts[FMT_CHECK_RATIONALE] = verdict.rationale;
+    held->reasons = (struct workflow_reasons){
+        verdict.headline, verdict.rationale, verdict.is_commonmark};
+    texts[FMT_CHECK_RATIONALE] = join_reasons(held);
     held->check.rating = verdict.rating;
     held->check.is_verdict = true;
     return true;

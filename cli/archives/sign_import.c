@@ -231,7 +231,8 @@ static struct assay_id sign_verdict(const struct signing *signing)
 {
     const struct assay_bytes *texts = signing->entry->check.texts;
     struct cli_batch_signer *writer = signing->writer;
-    const struct assay_verdict verdict = {
+    const struct workflow_reasons *kept = &signing->entry->reasons;
+    struct assay_verdict verdict = {
         .rating = signing->entry->check.rating,
         .label = texts[FMT_CHECK_WORD],
         .lang = texts[FMT_CHECK_LANG],
@@ -241,6 +242,11 @@ static struct assay_id sign_verdict(const struct signing *signing)
         .review_url = texts[FMT_CHECK_URL],
         .published = texts[FMT_CHECK_PUBLISHED]};
 
+    if (kept->text.len > 0) {
+        verdict.headline = kept->headline;
+        verdict.rationale = kept->text;
+        verdict.is_commonmark = kept->is_commonmark;
+    }
     cli_builder_begin(&writer->builder, ASSAY_KIND_VERDICT);
     assay_verdict_write(&verdict, writer->builder.salt,
                         &writer->builder.writer);

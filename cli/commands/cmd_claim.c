@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../query/search_options.h"
-#include "../write/statement.h"
+#include "../write/place_details.h"
 
 #include "protocol/kinds/claim.h"
 
@@ -8,6 +8,7 @@ static const struct cli_option options[] = {
     {"text", "TEXT", "the claim in one sentence (- reads standard input)",
      false, false},
     CLI_CLAIM_QUOTE_OPTIONS,
+    CLI_PLACE_DETAIL_OPTIONS,
     {"url", "URL", "the web address where it appears", false, false},
     {"speaker", "NAME", "who said it", false, false},
     {"said", "DATE", "when it was said", false, false},
@@ -41,9 +42,7 @@ static enum cli_exit aim(struct cli_statement *statement)
 {
     struct assay_claim *claim = statement->said;
     struct assay_place *place = &claim->places[0];
-    enum cli_exit exit_code =
-        cli_builder_place(statement->context, statement->view, statement->args,
-                          &statement->quoted, place);
+    enum cli_exit exit_code = cli_statement_place(statement, place);
 
     if (exit_code == CLI_DONE && place->has_capture) {
         exit_code = cli_builder_about(&statement->builder, ASSAY_REL_CAPTURE,

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../report.h"
 #include "../terminal/lines.h"
+#include "../write/place_details.h"
 #include "../write/sign_publication.h"
-#include "../write/statement.h"
 #include "formats/url/clean.h"
 #include "store/fact_check/wordings.h"
 #include "web/item_id.h"
@@ -15,6 +15,8 @@ static const struct cli_option options[] = {
     {"said", "DATE", "when it was said", false, false},
     {"url", "URL", "the web address where it appears", false, false},
     CLI_CLAIM_QUOTE_OPTIONS,
+    CLI_PLACE_DETAIL_OPTIONS,
+    {"add-place", NULL, "keep the old places beside the new one", false, false},
     {"topic", "WORD", "a topic of the claim (repeatable)", false, true},
     {"lang", "TAG", "the language of the text", false, false},
     {"note", "TEXT", "tell readers what was wrong", false, false},
@@ -148,13 +150,17 @@ static enum cli_exit read_places(struct cli_statement *statement,
                                  struct assay_claim *claim)
 {
     struct assay_place place;
-    enum cli_exit code =
-        cli_builder_place(statement->context, statement->view, statement->args,
-                          &statement->quoted, &place);
+    enum cli_exit code = cli_statement_place(statement, &place);
 
     if (code == CLI_DONE && (place.has_capture || place.url.data != NULL)) {
-        claim->places[0] = place;
-        claim->place_count = 1;
+        if (!cli_args_has(statement->args, "add-place")) {
+            claim->place_count = 0;
+        }
+        if (claim->place_count == ASSAY_LIST_MAX) {
+            cli_report("a claim has at most %d places.", ASSAY_LIST_MAX);
+            return CLI_REFUSED;
+        }
+        claim->places[claim->place_count++] = place;
     }
     for (size_t i = 0; code == CLI_DONE && i < claim->place_count; i++) {
         if (claim->places[i].has_capture) {
@@ -318,7 +324,8 @@ const struct cli_command cli_cmd_claim_correct = {
                "both. A draft's old words are never published. If the meaning "
                "changes, add a separate claim "
                "instead.\n\nWhat you leave out stays as it was. A new place "
-               "replaces all old places, and --topic replaces all old topics.",
+               "replaces all old places, unless you say --add-place. --topic "
+               "replaces all old topics.",
     .example = "assay claim correct claim1qqqqqqqq --speaker \"B. Person\" "
                "--note \"We named the wrong speaker.\"",
     .run = run};

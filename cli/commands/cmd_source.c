@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../report.h"
-#include "../write/statement.h"
+#include "../write/place_details.h"
 
 #include "protocol/kinds/source.h"
 
@@ -14,6 +14,7 @@ static const struct cli_option options[] = {
     {"suffix", "TEXT", "the words just after the quote", false, false},
     {"in-source", NULL, "quote the page's source, which readers don't see",
      false, false},
+    CLI_PLACE_DETAIL_OPTIONS,
     {"note", "TEXT", "what the evidence says (- reads standard input)", false,
      false},
     {NULL, NULL, NULL, false, false}};
@@ -31,9 +32,7 @@ static enum cli_exit aim(struct cli_statement *statement)
         exit_code = cli_builder_about(builder, ASSAY_REL_ON, &claim);
     }
     if (exit_code == CLI_DONE) {
-        exit_code = cli_builder_place(statement->context, statement->view,
-                                      statement->args, &statement->quoted,
-                                      &source->place);
+        exit_code = cli_statement_place(statement, &source->place);
     }
     if (exit_code == CLI_DONE && !source->place.has_capture &&
         source->place.url.data == NULL) {

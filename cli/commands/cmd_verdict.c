@@ -31,6 +31,9 @@ static const struct cli_option options[] = {
     {"rationale", "TEXT",
      "the reasons (- reads standard input; without it, an editor opens)", false,
      false},
+    {"markdown", NULL, "the reasons are CommonMark, not plain text", false,
+     false},
+    {"headline", "TITLE", "a headline for the reasons", false, false},
     {"label", "TEXT", "your team's own word for the rating", false, false},
     {"publish", NULL, "if no sign-off is needed: publish at once", false,
      false},
@@ -69,8 +72,13 @@ static enum cli_exit read_options(const struct cli_args *args,
         cli_report("use either --beside or --supersedes.");
         return CLI_USAGE;
     }
+    verdict->is_commonmark = cli_args_has(args, "markdown");
     enum cli_exit exit_code = cli_builder_option(
         args, "review-url", FMT_TEXT_URL, &verdict->review_url);
+    if (exit_code == CLI_DONE) {
+        exit_code = cli_builder_option(args, "headline", FMT_TEXT_TITLE,
+                                       &verdict->headline);
+    }
     if (exit_code == CLI_DONE) {
         exit_code =
             cli_builder_option(args, "lang", FMT_TEXT_LANG, &verdict->lang);

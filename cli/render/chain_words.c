@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "chain_words.h"
 
+#include "formats/input/moment.h"
 #include "formats/text/display.h"
 #include "protocol/reading/ascii.h"
 
@@ -178,12 +179,60 @@ bool cli_place_is_quoted(const struct store_place *place)
             place->state == STORE_PLACE_AMBIGUOUS);
 }
 
+static void write_interview(struct cli_term *term,
+                            const struct assay_interview *interview)
+{
+    static const char *const labels[] = {
+        [ASSAY_INTERVIEW_IN_PERSON] = "Interview with: ",
+        [ASSAY_INTERVIEW_PHONE] = "Phone call with: ",
+        [ASSAY_INTERVIEW_WRITTEN] = "Written answers from: "};
+
+    cli_put(term, CLI_DIM, labels[interview->how]);
+    cli_put_text(term, CLI_PLAIN, interview->who, CLI_LINE);
+    if (interview->date.len > 0) {
+        cli_dot(term);
+        cli_put_text(term, CLI_PLAIN, interview->date, CLI_LINE);
+    }
+    cli_end(term);
+}
+
+static void write_detail(struct cli_term *term, const char *label,
+                         const char *words)
+{
+    cli_put(term, CLI_DIM, label);
+    cli_put(term, CLI_PLAIN, words);
+    cli_end(term);
+}
+
+void cli_place_details(struct cli_term *term, const struct assay_place *place)
+{
+    char text[FMT_NUMBER_MAX];
+
+    if (place->interview.how != ASSAY_INTERVIEW_NONE) {
+        write_interview(term, &place->interview);
+    }
+    if (place->page > 0) {
+        fmt_number(place->page, text);
+        write_detail(term, "On page: ", text);
+    }
+    if (place->has_moment) {
+        fmt_moment_write(place->moment_s, text);
+        write_detail(term, "At: ", text);
+    }
+    if (place->show != ASSAY_SHOW_NOTHING) {
+        write_detail(term, "Readers get: ",
+                     place->show == ASSAY_SHOW_PLAYER ? "a player"
+                                                      : "a picture");
+    }
+}
+
 bool cli_place_lacks_url(const struct store_place *place)
 {
     bool is_known = place->about.media_type.data != NULL;
 
     return is_known && !place->is_bare && place->about.url.data == NULL &&
-           place->place.url.data == NULL;
+           place->place.url.data == NULL &&
+           place->place.interview.how == ASSAY_INTERVIEW_NONE;
 }
 
 void cli_review_mark(struct cli_term *term, const struct assay_review *review)

@@ -49,6 +49,10 @@ struct assay_text_quote cli_place_words(const struct assay_place *place);
  * its words shown as a quote. */
 bool cli_place_is_quoted(const struct store_place *place);
 
+/* Writes a line for each of the interview, page, moment and picture or player
+ * that a place has. */
+void cli_place_details(struct cli_term *term, const struct assay_place *place);
+
 /* Whether it is a captured page of which nobody says where it stood. */
 bool cli_place_lacks_url(const struct store_place *place);
 

@@ -244,6 +244,7 @@ void cli_tree_place(struct cli_tree *tree, const struct store_place *place)
         cli_tree_named(tree, ASSAY_ID_CAPTURE, &place->picture);
         cli_end(&tree->term);
     }
+    cli_place_details(&tree->term, &place->place);
     write_quote(tree, place);
     write_place_state(tree, place);
     if (cli_place_lacks_url(place)) {

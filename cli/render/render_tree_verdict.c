@@ -121,6 +121,7 @@ void cli_tree_verdict(struct cli_tree *tree,
     cli_end(term);
     cli_tree_says(tree, CLI_PLAIN, cli_change_label(&verdict->verdict.change),
                   verdict->verdict.change.what);
+    cli_tree_says(tree, CLI_BOLD, "Headline: ", verdict->verdict.headline);
     cli_tree_says(tree, CLI_PLAIN, "Why: ", verdict->verdict.rationale);
     if (verdict->verdict.review_url.data != NULL) {
         cli_put(term, CLI_PLAIN, "Review: ");

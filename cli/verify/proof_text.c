@@ -117,6 +117,7 @@ static void write_place(struct telling *telling,
         url = url.data == NULL ? capture.url : url;
     }
     put_says(term, "Address: ", url);
+    cli_place_details(term, place);
     put_says(term, "Claimed quote: ", cli_place_words(place).exact);
 }
 
@@ -223,6 +224,7 @@ static enum assay_err write_verdict(struct telling *telling,
     cli_end(term);
     put_says(term, cli_change_label(&verdict->verdict.change),
              verdict->verdict.change.what);
+    put_says(term, "Headline: ", verdict->verdict.headline);
     put_says(term, "Why: ", verdict->verdict.rationale);
     put_says(term, "Review: ", verdict->verdict.review_url);
     put_says(term, "Published: ", verdict->verdict.published);

@@ -119,7 +119,8 @@ static void take_verdict(struct work *work, const struct store_row *row)
     if (read_verdict(row, &verdict)) {
         count_verdict(&work->group, verdict.rating);
         search_wording_add_review(&work->wording, verdict.review_url,
-                                  verdict.rationale);
+                                  verdict.headline.len > 0 ? verdict.headline
+                                                           : verdict.rationale);
     }
     add_dated(work, row, search_listing_date(row, verdict.published),
               verdict.rating);

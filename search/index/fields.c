@@ -24,6 +24,7 @@ static void add_place(struct search_fields *fields, enum search_field field,
 {
     add(fields, SEARCH_FIELD_QUOTE,
         place->text_quote.rule != 0 ? place->text_quote.exact : place->exact);
+    add(fields, SEARCH_FIELD_NOTE, place->interview.who);
     add(fields, field, place->url);
 }
 
@@ -59,6 +60,7 @@ static void add_verdict(struct search_fields *fields, struct assay_bytes body)
 
     if (assay_verdict_read(body, &verdict, NULL) == ASSAY_OK) {
         fields->rank = SEARCH_RANK_VERDICT;
+        add(fields, SEARCH_FIELD_RATIONALE, verdict.headline);
         add(fields, SEARCH_FIELD_RATIONALE, verdict.rationale);
         add(fields, SEARCH_FIELD_LABEL, verdict.label);
         add(fields, SEARCH_FIELD_NOTE, verdict.change.what);

@@ -47,7 +47,7 @@ struct search_field_text {
 struct search_fields {
     enum search_rank rank;
     size_t count;
-    struct search_field_text list[3 + 3 * ASSAY_LIST_MAX];
+    struct search_field_text list[3 + 4 * ASSAY_LIST_MAX];
 };
 
 /* Whether records of a kind can have fields. */

@@ -63,9 +63,10 @@ static void read_wording(struct asking *asking, const struct store_chain *chain)
         const struct store_chain_verdict *verdict = &chain->verdicts[i];
 
         if (search_filter_reads(&asking->filter, &verdict->item)) {
-            search_wording_add_review(&asking->wording,
-                                      verdict->verdict.review_url,
-                                      verdict->verdict.rationale);
+            search_wording_add_review(
+                &asking->wording, verdict->verdict.review_url,
+                verdict->verdict.headline.len > 0 ? verdict->verdict.headline
+                                                  : verdict->verdict.rationale);
         }
     }
     for (size_t i = 0; i < chain->source_count; i++) {

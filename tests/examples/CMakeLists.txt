@@ -4,3 +4,9 @@ assay_test(NAME examples_c SOURCES test_examples.c
   LIBS assay_formats assay_vectors)
 assay_script_test(NAME examples_js COMMAND node examples.mjs)
 assay_script_test(NAME examples_publishing COMMAND node publishing.mjs)
+
+add_executable(print_reasons print_reasons.c)
+target_include_directories(print_reasons PRIVATE "${PROJECT_SOURCE_DIR}")
+target_link_libraries(print_reasons PRIVATE assay_options assay_formats)
+assay_script_test(NAME examples_reasons
+  COMMAND node reasons.mjs $<TARGET_FILE:print_reasons>)

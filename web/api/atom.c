@@ -7,6 +7,7 @@
 #include "../html/layout.h"
 #include "../json/chain.h"
 #include "../room/search.h"
+#include "formats/input/reasons.h"
 #include "formats/text/display.h"
 #include "store/fact_check/wordings.h"
 #include "store/lists.h"
@@ -77,14 +78,19 @@ static void write_verdict(struct web_html *xml,
                           const struct store_chain_verdict *verdict)
 {
     const struct store_item *item = &verdict->item;
+    struct assay_buffer words = {0};
 
+    assay_buffer_add(&words, verdict->verdict.headline);
+    assay_buffer_add(&words, assay_bytes_of(words.len > 0 ? " – " : ""));
+    fmt_reasons_words(&verdict->verdict, &words);
     WEB_HTML(
         xml, "<p><strong>{}: {}</strong></p><p dir='auto'>{}</p>\n",
         web_name(item->team_name),
         item->word.len > 0
             ? web_name(item->word)
             : web_word("rating", assay_rating_name(verdict->verdict.rating)),
-        web_excerpt(verdict->verdict.rationale, RATIONALE_LEN_MAX));
+        web_excerpt(assay_buffer_bytes(&words), RATIONALE_LEN_MAX));
+    assay_buffer_clear_for(&words, xml->out);
 }
 
 static void write_content(struct web_html *xml, const struct store_chain *whole,

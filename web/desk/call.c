@@ -28,6 +28,8 @@ static const struct {
     [WEB_CHANGED] = {409, "changed"},
     [WEB_BUSY] = {429, "busy"},
     [WEB_CAPTURE_FAILED] = {422, "capture-failed"},
+    [WEB_BAD_PICTURE] = {422, "bad-picture"},
+    [WEB_NO_PACKAGE] = {422, "no-package"},
     [WEB_INTERRUPTED] = {409, "interrupted"},
     [WEB_NOT_A_DESK] = {422, "not-a-desk"},
     [WEB_DAMAGED_FILE] = {422, "damaged-file"},

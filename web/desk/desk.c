@@ -14,6 +14,7 @@
 #include "network.h"
 #include "news.h"
 #include "overview.h"
+#include "pictures.h"
 #include "prepared.h"
 #include "restore.h"
 #include "session.h"
@@ -50,6 +51,7 @@ static const struct route {
     {"download", web_desk_download, 0},
     {"download-end", web_desk_download_end, 0},
     {"download-part", web_desk_download_part, 0},
+    {"draw", web_desk_draw, 0},
     {"effect", web_desk_effect, 0},
     {"end", web_desk_end, 0},
     {"fetch", web_desk_fetch, CHANGES},

@@ -6,7 +6,7 @@
 /* More than any preview shows. */
 #define TITLE_LEN_MAX 400
 
-static const char *class_of(const struct web_finding *finding)
+const char *web_finding_sign(const struct web_finding *finding)
 {
     if (finding->is_withdrawn || finding->standing == ASSAY_STANDING_NONE) {
         return "open";
@@ -112,7 +112,8 @@ struct web_value web_finding_dispute(const struct store_chain *chain)
 void web_finding_badge(struct web_html *html, const struct web_finding *finding)
 {
     WEB_HTML(html, "<span class='finding {}' lang='{}' dir='auto'>",
-             web_string(class_of(finding)), web_string(html->language.tag));
+             web_string(web_finding_sign(finding)),
+             web_string(html->language.tag));
     web_finding_words(html, finding);
     WEB_HTML(html, "</span>");
 }

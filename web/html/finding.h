@@ -27,7 +27,10 @@ struct web_finding web_finding_of(const struct store_chain *chain);
 void web_finding_words(struct web_html *html,
                        const struct web_finding *finding);
 
-/* The same in an element that has the finding's colour and sign. */
+/* The class that gives a finding its colour and sign, such as "false". */
+const char *web_finding_sign(const struct web_finding *finding);
+
+/* Its words in an element that has the finding's colour and sign. */
 void web_finding_badge(struct web_html *html,
                        const struct web_finding *finding);
 

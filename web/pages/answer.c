@@ -4,6 +4,7 @@
 #include "../problem.h"
 #include "card.h"
 #include "claim.h"
+#include "evidence.h"
 #include "front.h"
 #include "lists.h"
 #include "parts.h"
@@ -115,6 +116,38 @@ static bool answer_claim(struct web_page *page, const struct path *path)
     return is_found;
 }
 
+/* The name in claim/ID/evidence/NAME; NULL for any other path. */
+static const char *evidence_name(const char *path,
+                                 struct assay_bytes *claim_out)
+{
+    static const char start[] = "claim/";
+    static const char folder[] = "/" WEB_EVIDENCE_FOLDER "/";
+    if (strncmp(path, start, strlen(start)) != 0) {
+        return NULL;
+    }
+    const char *id = path + strlen(start);
+    const char *rest = id + strcspn(id, "/");
+    *claim_out = (struct assay_bytes){(const uint8_t *)id, (size_t)(rest - id)};
+    return strncmp(rest, folder, strlen(folder)) == 0 ? rest + strlen(folder)
+                                                      : NULL;
+}
+
+/* False if the path is not that of a file. */
+static bool answer_evidence(struct web_page *page)
+{
+    struct assay_bytes claim;
+    const char *name = evidence_name(page->path, &claim);
+    if (name == NULL || strcmp(page->request->method, "GET") != 0) {
+        return false;
+    }
+    struct store_chain *chain = find_chain(page, claim);
+    if (chain == NULL || !web_evidence_answer(page, chain, name)) {
+        web_page_notice(page, 404, "missing");
+    }
+    store_chain_free(chain);
+    return true;
+}
+
 static bool answer_team(struct web_page *page, const struct path *path)
 {
     struct assay_id team;
@@ -188,7 +221,9 @@ enum assay_err web_pages_answer(struct web_visit *visit,
     struct web_page page;
     web_page_init(&page, visit->room, request, response);
     page.visit = visit;
-    answer(&page);
+    if (!answer_evidence(&page)) {
+        answer(&page);
+    }
     if (page.err == ASSAY_E_MALFORMED || page.err == ASSAY_E_LIMIT) {
         web_page_notice(&page, 400, "refused");
         return ASSAY_OK;

@@ -15,9 +15,11 @@ static void write_citation(struct web_page *page,
     }
     WEB_HTML(&page->html,
              "<li data-record='{}'><span>{}</span> "
-             "<a href='#{}' dir='auto'>{}</a></li>\n",
+             "<a href='#{}' dir='auto'>",
              id, web_word("stance", assay_stance_name(source->source.stance)),
-             id, web_place_title(&source->place));
+             id);
+    web_place_title(page, &source->place);
+    WEB_HTML(&page->html, "</a></li>\n");
 }
 
 /* A source on one claim is also in the chain of a verdict that cites it. */

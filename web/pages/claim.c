@@ -3,6 +3,7 @@
 
 #include "../html/finding.h"
 #include "../room/domain.h"
+#include "formats/input/reasons.h"
 #include "formats/text/display.h"
 #include "history.h"
 #include "objections.h"
@@ -23,6 +24,7 @@
 static void begin(struct web_page *page, const struct store_chain *chain)
 {
     struct assay_buffer title = {0};
+    struct assay_buffer summary = {0};
     struct web_html plain = {
         .out = &title, .language = page->html.language, .is_unescaped = true};
     struct web_verdict_walk walk = {.whole = chain};
@@ -38,10 +40,12 @@ static void begin(struct web_page *page, const struct store_chain *chain)
     if (chain->joint.standing == ASSAY_STANDING_CONTESTED) {
         head.description = web_finding_dispute(chain);
     } else if (web_verdict_next_current(&walk)) {
+        fmt_reasons_summary(&walk.verdict->verdict, &summary);
         head.description =
-            web_excerpt(walk.verdict->verdict.rationale, DESCRIPTION_LEN_MAX);
+            web_excerpt(assay_buffer_bytes(&summary), DESCRIPTION_LEN_MAX);
     }
     web_page_begin(page, &head);
+    assay_buffer_clear_for(&summary, page->html.out);
     assay_buffer_clear_for(&title, page->html.out);
 }
 

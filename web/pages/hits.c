@@ -3,6 +3,7 @@
 
 #include "../html/finding.h"
 #include "../room/search.h"
+#include "formats/input/reasons.h"
 #include "parts.h"
 #include "places.h"
 #include "verdict_walk.h"
@@ -76,9 +77,12 @@ static void write_teaser(struct web_html *html, const struct store_chain *chain)
         WEB_HTML(html, "<p>{}</p>", web_finding_dispute(chain));
     } else if (web_verdict_next_current(&walk)) {
         const struct assay_verdict *verdict = &walk.verdict->verdict;
+        struct assay_buffer words = {0};
+        fmt_reasons_summary(verdict, &words);
         WEB_HTML(html, "<p dir='auto' lang='{}'>{}</p>",
                  web_text(verdict->lang),
-                 web_excerpt(verdict->rationale, TEASER_LEN_MAX));
+                 web_excerpt(assay_buffer_bytes(&words), TEASER_LEN_MAX));
+        assay_buffer_clear_for(&words, html->out);
     }
 }
 

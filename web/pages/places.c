@@ -4,9 +4,14 @@
 #include "../html/finding.h"
 #include "../room/page_picture.h"
 #include "../room/passage.h"
+#include "evidence.h"
+#include "formats/input/moment.h"
 #include "formats/url/split.h"
 #include "parts.h"
+#include "protocol/reading/ascii.h"
 #include "protocol/reading/reading.h"
+
+#include <stdio.h>
 
 /* Each passage reads a saved page. Later quotes are shown without one. */
 #define PASSAGES_MAX 32
@@ -16,6 +21,11 @@
 static struct assay_bytes quote_of(const struct assay_place *place)
 {
     return place->exact.len > 0 ? place->exact : place->text_quote.exact;
+}
+
+static bool is_interview(const struct store_place *place)
+{
+    return place->place.interview.how != ASSAY_INTERVIEW_NONE;
 }
 
 static bool has_bytes(const struct store_place *place)
@@ -67,8 +77,12 @@ static void write_saved(struct web_page *page, const struct store_place *place)
     uint64_t saved_s = place->about.has_captured_at
                            ? place->about.captured_at_s
                            : capture->row->record.payload.time_s;
-    WEB_HTML(&page->html, "{}", WEB_SAY("saved.on", web_day(saved_s)));
-    web_part_edited(page, &capture->row->record);
+    if (is_interview(place)) {
+        WEB_HTML(&page->html, "{interview.own}");
+    } else {
+        WEB_HTML(&page->html, "{}", WEB_SAY("saved.on", web_day(saved_s)));
+        web_part_edited(page, &capture->row->record);
+    }
     if (!web_item_speaks(capture)) {
         WEB_HTML(&page->html, " <b>{saved.withdrawn}</b>");
     } else if (has_bytes(place) &&
@@ -78,38 +92,16 @@ static void write_saved(struct web_page *page, const struct store_place *place)
     }
 }
 
-/* The picture of the saved page, or a released capture that is a picture. */
-static const struct assay_id *picture_of(struct web_page *page,
-                                         const struct store_place *place,
-                                         struct assay_id *shown)
-{
-    static const char *const types[] = {"image/png", "image/jpeg", "image/webp",
-                                        "image/gif"};
-    if (!has_bytes(place)) {
-        return NULL;
-    }
-    for (size_t i = 0; i < sizeof(types) / sizeof(types[0]); i++) {
-        if (assay_bytes_equal(place->about.media_type,
-                              assay_bytes_of(types[i])) &&
-            web_visit_releases(page->visit, &place->capture->id)) {
-            return &place->capture->id;
-        }
-    }
-    return place->has_picture &&
-                   web_page_picture_choose(page->visit, &place->picture, shown)
-               ? shown
-               : NULL;
-}
-
-/* The finding is part of the frame, so that a screenshot has it, too. */
+/* The picture of a saved page. The finding is part of the frame, so that a
+ * screenshot has it, too. */
 static void write_picture(struct web_page *page,
                           const struct store_chain *chain,
                           const struct store_place *place)
 {
     struct web_finding finding = web_finding_of(chain);
     struct assay_id shown;
-    const struct assay_id *picture = picture_of(page, place, &shown);
-    if (page->is_file || picture == NULL) {
+    if (page->is_file || !has_bytes(place) || !place->has_picture ||
+        !web_page_picture_choose(page->visit, &place->picture, &shown)) {
         return;
     }
     WEB_HTML(&page->html, "<div class='picture'><p>");
@@ -117,7 +109,7 @@ static void write_picture(struct web_page *page,
     WEB_HTML(&page->html,
              "</p><img src='{/}api/v1/captures/{}/picture' "
              "alt='{saved.picture}' loading='lazy'></div>",
-             web_id(ASSAY_ID_CAPTURE, picture));
+             web_id(ASSAY_ID_CAPTURE, &shown));
 }
 
 struct assay_bytes web_place_url(const struct store_place *place)
@@ -125,7 +117,19 @@ struct assay_bytes web_place_url(const struct store_place *place)
     return place->place.url.len > 0 ? place->place.url : place->about.url;
 }
 
-struct web_value web_place_title(const struct store_place *place)
+/* The variant of the message "saved.title". */
+static const char *kind_of(const struct store_place *place)
+{
+    static const char *const kinds[] = {"image", "video", "audio"};
+    for (size_t i = 0; i < sizeof(kinds) / sizeof(kinds[0]); i++) {
+        if (assay_ascii_has(place->about.media_type, 0, kinds[i])) {
+            return kinds[i];
+        }
+    }
+    return place->place.page > 0 ? "document" : NULL;
+}
+
+static struct web_value title_of(const struct store_place *place)
 {
     struct assay_bytes url = web_place_url(place);
     struct assay_bytes shown = fmt_url_site(url);
@@ -133,7 +137,7 @@ struct web_value web_place_title(const struct store_place *place)
         return web_excerpt(place->about.title, TITLE_LEN_MAX);
     }
     if (shown.len == 0) {
-        return web_word("saved.title", NULL);
+        return web_word("saved.title", kind_of(place));
     }
     /* A short path tells the pages of one site apart. */
     size_t rest_len = url.len - (size_t)(shown.data - url.data);
@@ -143,21 +147,65 @@ struct web_value web_place_title(const struct store_place *place)
     return web_text(shown);
 }
 
-void web_place_link(struct web_page *page, const struct store_place *place)
+void web_place_title(struct web_page *page, const struct store_place *place)
 {
-    struct assay_bytes url = web_place_url(place);
-    if (url.len == 0) {
-        WEB_HTML(&page->html, "<bdi>{}</bdi>", web_place_title(place));
-        return;
+    static const char *const keys[] = {
+        [ASSAY_INTERVIEW_IN_PERSON] = "interview.in-person",
+        [ASSAY_INTERVIEW_PHONE] = "interview.phone",
+        [ASSAY_INTERVIEW_WRITTEN] = "interview.written"};
+    const struct assay_interview *interview = &place->place.interview;
+    WEB_HTML(&page->html, "{}",
+             interview->how == ASSAY_INTERVIEW_NONE
+                 ? title_of(place)
+                 : WEB_SAY(keys[interview->how], web_name(interview->who)));
+}
+
+static void write_position(struct web_page *page,
+                           const struct assay_place *place)
+{
+    char text[FMT_MOMENT_SIZE];
+    if (place->interview.date.len > 0) {
+        WEB_HTML(&page->html, " · {}", web_date(place->interview.date));
+    }
+    if (place->page > 0) {
+        (void)snprintf(text, sizeof(text), "%u", place->page);
+        WEB_HTML(&page->html, " · {}", WEB_SAY("place.page", web_string(text)));
+    }
+    if (place->has_moment) {
+        fmt_moment_write(place->moment_s, text);
+        WEB_HTML(&page->html, " · {}",
+                 WEB_SAY("place.moment", web_string(text)));
+    }
+}
+
+static void write_link(struct web_page *page, const struct store_place *place,
+                       struct assay_bytes url)
+{
+    WEB_HTML(&page->html, "<a href='{}", web_url(url));
+    if (place->place.page > 0 && memchr(url.data, '#', url.len) == NULL) {
+        WEB_HTML(&page->html, "#page={}", web_digits(place->place.page));
     }
     /* A link from a fact check must not lift a false page in search results. */
-    WEB_HTML(&page->html,
-             "<a href='{}' rel='nofollow noreferrer' dir='auto'>{}</a>",
-             web_url(url), web_place_title(place));
+    WEB_HTML(&page->html, "' rel='nofollow noreferrer' dir='auto'>");
+    web_place_title(page, place);
+    WEB_HTML(&page->html, "</a>");
     if (place->about.title.len > 0) {
         WEB_HTML(&page->html, " <small>{}</small>",
                  web_text(fmt_url_site(url)));
     }
+}
+
+void web_place_link(struct web_page *page, const struct store_place *place)
+{
+    struct assay_bytes url = web_place_url(place);
+    if (url.len > 0) {
+        write_link(page, place, url);
+    } else {
+        WEB_HTML(&page->html, "<bdi>");
+        web_place_title(page, place);
+        WEB_HTML(&page->html, "</bdi>");
+    }
+    write_position(page, &place->place);
 }
 
 void web_place_quote(struct web_page *page, const struct store_place *place)
@@ -165,6 +213,10 @@ void web_place_quote(struct web_page *page, const struct store_place *place)
     const char *state =
         quote_of(&place->place).len > 0 ? write_quote(page, place) : NULL;
     bool is_saved = place->about.media_type.len > 0;
+    /* That a desk's quote is in its own notes would be no news. */
+    if (is_interview(place) && state != NULL && strcmp(state, "found") == 0) {
+        state = NULL;
+    }
     if (state == NULL && !is_saved) {
         return;
     }
@@ -195,7 +247,9 @@ void web_places_write(struct web_page *page, const struct store_chain *chain)
         web_place_link(page, &chain->places[i]);
         WEB_HTML(&page->html, "</figcaption>\n");
         web_place_quote(page, &chain->places[i]);
-        write_picture(page, chain, &chain->places[i]);
+        if (!web_evidence_write(page, chain, &chain->item, &chain->places[i])) {
+            write_picture(page, chain, &chain->places[i]);
+        }
         WEB_HTML(&page->html, "</figure>\n");
     }
 }

@@ -10,10 +10,11 @@
 
 struct assay_bytes web_place_url(const struct store_place *place);
 
-/* The saved page's title, else its address. */
-struct web_value web_place_title(const struct store_place *place);
+/* Writes who was interviewed, else the saved page's title, else its address. */
+void web_place_title(struct web_page *page, const struct store_place *place);
 
-/* The title, as a link to the original if there is an address. */
+/* The title, as a link to the original if there is an address, and the page
+ * or the moment. */
 void web_place_link(struct web_page *page, const struct store_place *place);
 
 /* The quote within its passage, and what was saved. */

@@ -2,6 +2,7 @@
 #include "sources.h"
 
 #include "citations.h"
+#include "evidence.h"
 #include "objections.h"
 #include "parts.h"
 #include "places.h"
@@ -37,6 +38,7 @@ static void write_source(struct web_page *page, const struct store_chain *whole,
              WEB_SAY("source.by", web_item_desk(page, &source->item)));
     web_part_prose(page, source->source.note);
     web_place_quote(page, &source->place);
+    web_evidence_write(page, whole, &source->item, &source->place);
     web_objections_write(page, whole, &source->challenges);
     WEB_HTML(&page->html, "</div></li>\n");
 }

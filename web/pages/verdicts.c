@@ -8,6 +8,7 @@
 #include "objections.h"
 #include "parts.h"
 #include "protocol/reading/ascii.h"
+#include "reasons.h"
 #include "sources.h"
 #include "verdict_walk.h"
 
@@ -136,20 +137,19 @@ static void write_reasons(struct web_page *page,
     const struct assay_verdict *verdict = &walk->verdict->verdict;
     const struct store_event change =
         store_history_of(walk->whole, walk->verdict);
-    WEB_HTML(&page->html, "<p class='prose' dir='auto' lang='{}'>{}</p>\n",
-             web_text(verdict->lang), web_text(verdict->rationale));
-    if (verdict->review_url.len > 0) {
-        WEB_HTML(&page->html, "<p class='small'><a href='{}'>{}</a></p>",
-                 web_url(verdict->review_url),
-                 WEB_SAY("verdict.article",
-                         web_text(fmt_url_site(verdict->review_url))));
-    }
     if (change.kind != STORE_EVENT_PUBLISHED) {
         WEB_HTML(&page->html, "<div class='notice'><b>{}</b> <small>{}</small>",
                  web_word("change", store_event_name(change.kind)),
                  web_event_day(&change));
         web_part_prose(page, verdict->change.what);
         WEB_HTML(&page->html, "</div>\n");
+    }
+    web_reasons_write(page, walk->whole, verdict);
+    if (verdict->review_url.len > 0) {
+        WEB_HTML(&page->html, "<p class='small'><a href='{}'>{}</a></p>",
+                 web_url(verdict->review_url),
+                 WEB_SAY("verdict.article",
+                         web_text(fmt_url_site(verdict->review_url))));
     }
     write_origin(page, walk);
     write_endorsements(page, walk);

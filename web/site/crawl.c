@@ -67,6 +67,7 @@ static void follow_all(struct crawl *crawl, const char *page,
         }
         if (assay_ascii_has(html, name, "href=") ||
             assay_ascii_has(html, name, "src=") ||
+            assay_ascii_has(html, name, "poster=") ||
             assay_ascii_has(html, name, "action=")) {
             follow(crawl, page, assay_ascii_slice(html, pos + 2, end));
         }

@@ -191,6 +191,20 @@ struct import_change import_change_of(struct import_job *job,
     return change;
 }
 
+/* Reasons that stay keep their headline and their format. */
+static void keep_reasons(struct import_job *job, struct import_entry *entry)
+{
+    const struct workflow_reasons *held = &job->held.reasons;
+
+    if ((held->headline.len > 0 || held->is_commonmark) &&
+        entry->check.texts[FMT_CHECK_RATIONALE].len > 0 &&
+        !differs(job, &entry->check, FMT_CHECK_RATIONALE)) {
+        entry->reasons = (struct workflow_reasons){keep(job, held->headline),
+                                                   keep(job, held->text),
+                                                   held->is_commonmark};
+    }
+}
+
 void import_change_merge(struct import_job *job, struct import_entry *entry)
 {
     const struct fmt_check *held = &job->held.check;
@@ -216,6 +230,7 @@ void import_change_merge(struct import_job *job, struct import_entry *entry)
             check->texts[i] = keep(job, held->texts[i]);
         }
     }
+    keep_reasons(job, entry);
     merge_list(job, &check->topics, &held->topics);
     if (!entry->is_unrelated) {
         merge_list(job, &check->appearances, &held->appearances);

@@ -35,6 +35,10 @@ function captureUrl(root, { id, isReleased }) {
   if (document.querySelector(`img[src$="${id}/picture"]`)) {
     return `${folder}picture`;
   }
+  const shown = document.querySelector(`img[src*="/evidence/${id}."]`);
+  if (shown) {
+    return shown.getAttribute("src") ?? undefined;
+  }
   return isReleased ? `${folder}bytes` : undefined;
 }
 

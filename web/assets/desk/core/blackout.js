@@ -98,7 +98,8 @@ export const blackOut = (text, hidden) =>
 
 /**
  * A span as a quote of the blacked-out text, with all the rest around it.
- * @type {(text: string, hidden: string[], span: Span) => Required<Quote>}
+ * @type {(text: string, hidden: string[], span: Span) =>
+ *   Quote & {prefix: string, suffix: string}}
  */
 export function quoteOf(text, hidden, span) {
   const bars = spansOf(text, hidden);

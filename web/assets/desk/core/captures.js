@@ -190,6 +190,16 @@ export async function captureBytes({ call }, id) {
 }
 
 /**
+ * A picture, or a video's still, as the room would draw it.
+ * @param {Member} member
+ * @param {string} id
+ * @param {{moment_s?: number,
+ *   finding?: {words: string, sign: string, by: string}}} [how]
+ */
+export const drawnPicture = async ({ call }, id, how) =>
+  new Blob([await call("draw", { id, ...how })], { type: "image/jpeg" });
+
+/**
  * An address for a player or a download. It is good for an hour.
  * @type {(member: Member, api: URL, id: string) => Promise<string>}
  */

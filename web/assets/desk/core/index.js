@@ -53,6 +53,7 @@ const reading = (member) => ({
   downloadAll: downloadAll.bind(null, member),
   captureText: captures.captureText.bind(null, member),
   captureBytes: captures.captureBytes.bind(null, member),
+  drawnPicture: captures.drawnPicture.bind(null, member),
   mediaFacts: captures.mediaFacts.bind(null, member),
   /** @param {string} id */
   claimReview: async (id) => (await member.call("markup", { id })).markup,

@@ -57,7 +57,7 @@ export class Wire {
       if (!response.ok) {
         throw await refusalOf(response);
       }
-      return name === "bytes" || name === "download-part"
+      return ["bytes", "download-part", "draw"].includes(name)
         ? new Uint8Array(await response.arrayBuffer())
         : await response.json();
     } catch (error) {

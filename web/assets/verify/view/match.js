@@ -107,8 +107,10 @@ class Walk {
       return;
     }
     this.#next += option.lines.length;
-    if (option.gap) {
-      const { record } = item;
+    const { record } = item;
+    const isSaid = this.found.some((each) =>
+      each.code === option.gap && each.record === record);
+    if (option.gap && !isSaid) {
       this.found.push({ code: option.gap, isFailure: false, record });
     }
   }

@@ -17,14 +17,15 @@
 const [OPEN, MIDDLE, CLOSE] = ["\uFDD0", "\uFDD1", "\uFDD2"];
 const MARKS = /[\uFDD0-\uFDD2]/g;
 const BLOCKS =
-  "article,blockquote,div,figcaption,figure,h1,h2,h3,header,li,p,ul";
-const KNOWN = `${BLOCKS},a,b,bdi,i,img,mark,q,small,span`;
+  "article,blockquote,div,figcaption,figure,h1,h2,h3,h4,header,li,p,ul";
+const KNOWN = `${BLOCKS},a,audio,b,bdi,i,img,mark,q,small,span,video`;
+const IN_REASONS = "a,blockquote,code,em,h4,hr,i,img,li,ol,p,pre,strong,ul";
 const CONCEALING = "[hidden],[style],[popover],[aria-hidden]," +
   "[aria-label]:not(ul),:is(.past,.struck):not([data-record])";
 // Other classes of the style sheet could hide or cover text.
 const CLASSES = new Set(`absent acts all check-wrong columns cut differ facts
-  false finding found kicker long misleading mixed notice objection open past
-  picture prose said small sources struck tools true unchecked
+  false finding found headline kicker long misleading mixed notice objection
+  open past picture prose said shown small sources struck tools true unchecked
   verdicts`.split(/\s+/));
 const OUTSIDE = "section#related,section#check,aside";
 
@@ -60,6 +61,10 @@ function markOf(at) {
   if (at.matches("img")) {
     return `picture ${at.getAttribute("src")} ${at.getAttribute("alt")}`;
   }
+  if (at.matches("audio,video")) {
+    const files = ["src", "poster"].map((name) => at.getAttribute(name) ?? "");
+    return `${at.localName} ${files.join(" ")}`;
+  }
   if (at.matches("a[href]")) {
     return `link ${at.getAttribute("href")}`;
   }
@@ -68,7 +73,7 @@ function markOf(at) {
 
 /** @param {Element} at */
 const isForeign = (at) =>
-  !at.matches(KNOWN) || at.matches(CONCEALING) || at.matches("a.finding") ||
+  !at.matches(KNOWN) || at.matches(`${CONCEALING},a.finding,[srcset]`) ||
   classesOf(at, (name) => !CLASSES.has(name)) !== "" ||
   (at.matches("[id][data-record]") && at.id !== at.getAttribute("data-record"));
 
@@ -85,11 +90,38 @@ function inlineText(node) {
   return mark ? marked(literal(mark), text) : text;
 }
 
+/**
+ * Reasons are one line, with a mark for each element.
+ * @type {(node: Node) => string}
+ */
+function reasonsText(node) {
+  if (!(node instanceof Element)) {
+    return inlineText(node);
+  }
+  const text = [...node.childNodes].map(reasonsText).join("");
+  const [start, alt] = ["start", "alt"].map((name) => node.getAttribute(name));
+  if (!node.matches(IN_REASONS) ||
+    node.matches(`${CONCEALING},[class]:not(img[class=shown]),` +
+      "[reversed],[type],[value],[dir],[srcset],[title]")) {
+    return marked("foreign");
+  }
+  if (node.matches("img")) {
+    const file = literal(`picture ${node.getAttribute("src")}`);
+    return marked(file, literal(alt ?? ""));
+  }
+  const mark = literal(markOf(node) ?? node.localName + (start ?? ""));
+  return marked(mark, node.matches("p,h4,pre") ? text.trim() : text);
+}
+
 /** @type {(at: Element) => Shown[]} */
 function readBlock(at) {
   const record = at.getAttribute("data-record");
   if (at.matches(OUTSIDE)) {
     return [{ at, text: marked(`outside ${at.id || at.localName}`) }];
+  }
+  if (at.matches("div.prose.reasons") && !at.matches(CONCEALING) &&
+    classesOf(at, (name) => name !== "check-wrong") === "prose reasons") {
+    return [{ at, text: tidy([...at.childNodes].map(reasonsText).join("")) }];
   }
   if (isForeign(at) || markOf(at)) {
     return [{ at, text: marked("foreign") }];

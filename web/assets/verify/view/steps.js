@@ -88,7 +88,7 @@ const STEPS = [
   ["finding", [], tellFinding],
   ["page", ["headline", "words", "link", "state", "unproved", "left-out",
     "record-left-out", "unshown", "passage-unshown", "passage-unproved",
-    "older", "erased"], () => []],
+    "older", "erased", "drawn", "recording"], () => []],
 ];
 
 /** @type {(say: Say, problem: Difference) => Element} */

@@ -24,6 +24,13 @@ export const harmless = (text) =>
  */
 export const isolated = (text) => `\u2068${harmless(text)}\u2069`;
 
+/** As "1:23" or "1:02:03". @param {number} seconds */
+export function momentWords(seconds) {
+  const clock = new Date(seconds * 1000).toJSON().slice(14, 19);
+  const hours = Math.floor(seconds / 3600);
+  return hours > 0 ? `${hours}:${clock}` : clock.replace(/^0/, "");
+}
+
 /**
  * Strings become text, never markup.
  * @param {string} name

@@ -112,11 +112,15 @@ export class Page {
     return ids.flatMap((id) => this.rules.proof.records.get(id) ?? []);
   }
 
+  /** @param {string} path Below the folder of the page's language. */
+  address(path) {
+    const { root, language } = this.setting;
+    return root + (language === "en" ? "" : `${language}/`) + path;
+  }
+
   /** @type {(path: string, text: string) => string} */
   roomLink(path, text) {
-    const { root, language } = this.setting;
-    const folder = language === "en" ? "" : `${language}/`;
-    return root ? link(root + folder + path, text) : text;
+    return this.setting.root ? link(this.address(path), text) : text;
   }
 
   /** @type {(claim: SignedRecord, text: string) => string} */

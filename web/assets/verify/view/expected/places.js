@@ -6,6 +6,8 @@ import { idOf } from "../../id.js";
 import { KIND, RELATION } from "../../kinds.js";
 import { named } from "../../payload.js";
 import { marked, splitAtQuote } from "../shown.js";
+import { momentWords } from "../words.js";
+import { captureOf, evidence } from "./evidence.js";
 import {
   excerpt, join, link, optional, required, signed, siteOf,
 } from "./page.js";
@@ -18,11 +20,12 @@ import { passageOf } from "./passage.js";
 const TITLE_MAX = 160;
 const ADDRESS_MAX = 48;
 
-/** @type {(page: Page, place: Body) => {record?: SignedRecord, about: Body}} */
-function captureOf({ rules }, place) {
-  const record = rules.proof.records.get(place.capture);
-  const about = record?.kind === KIND.capture && rules.bodyOf(record);
-  return about ? { record, about } : { about: {} };
+/** @type {(page: Page, place: Body) => string} */
+function kindOf(page, place) {
+  const { mediaType = "" } = captureOf(page, place).about;
+  const kind = /^(image|video|audio)/.exec(mediaType.toLowerCase())?.[1];
+  const variant = kind ?? (place.page && "document");
+  return page.say(join(["saved.title", variant], "."));
 }
 
 /** @type {(page: Page, place: Body) => string} */
@@ -30,13 +33,17 @@ export function titleOf(page, place) {
   const { about } = captureOf(page, place);
   const url = place.url ?? about.url ?? "";
   const site = siteOf(url);
+  if (place.interview) {
+    const { how, who } = place.interview;
+    return page.say(`interview.${how}`, { name: signed(who) });
+  }
   if (about.title) {
     return excerpt(about.title, TITLE_MAX);
   }
   const rest = site + url.replace(/^[^/]*\/\/[^/?#]*/, "");
   const hasShortPath =
     rest.length <= ADDRESS_MAX && rest.length > site.length + 1;
-  return site ? (hasShortPath ? rest : site) : page.say("saved.title");
+  return site ? (hasShortPath ? rest : site) : kindOf(page, place);
 }
 
 /** @type {(page: Page, place: Body) => string} */
@@ -44,7 +51,16 @@ export function placeLink(page, place) {
   const { about } = captureOf(page, place);
   const url = place.url ?? about.url;
   const title = titleOf(page, place);
-  return url ? join([link(url, title), about.title && siteOf(url)]) : title;
+  const href = place.page && !url?.includes("#")
+    ? `${url}#page=${place.page}`
+    : url;
+  return join([
+    url ? join([link(href, title), about.title && siteOf(url)]) : title,
+    place.interview?.date && page.date(place.interview.date),
+    place.page && page.say("place.page", { text: `${place.page}` }),
+    place.moment >= 0 &&
+      page.say("place.moment", { text: momentWords(place.moment) }),
+  ], " · ");
 }
 
 /**
@@ -55,13 +71,16 @@ function footLines(page, place, states) {
   const { say } = page;
   const { record, about } = captureOf(page, place);
   const saved = record && join([
-    say("saved.on", { date: page.day(about.capturedAt ?? record.time) }),
-    named(record, RELATION.editedFrom).length > 0 && say("saved.edited"),
+    place.interview ? say("interview.own") : join([
+      say("saved.on", { date: page.day(about.capturedAt ?? record.time) }),
+      named(record, RELATION.editedFrom).length > 0 && say("saved.edited"),
+    ]),
     !page.speaks(record) && say("saved.withdrawn"),
   ]);
   const offer = record && page.speaks(record) &&
     page.roomLink(`saved/${idOf(record)}/`, say("saved.read"));
   return states
+    .map((state) => (place.interview && state === "found" ? "" : state))
     .map((state) => join([state && say(`quote.${state}`), saved]))
     .flatMap((line) => [line, join([line, offer])]);
 }
@@ -124,8 +143,9 @@ function picture(page, place) {
   const pictures = partsOf(page, record);
   const screens = pictures.flatMap((each) => partsOf(page, each));
   const alt = page.say("saved.picture");
-  return optional(page.findings, [record, ...pictures, ...screens].map((each) =>
-    marked(`picture ${root}api/v1/captures/${idOf(each)}/picture ${alt}`)));
+  const lines = [...pictures, ...screens].map((each) =>
+    marked(`picture ${root}api/v1/captures/${idOf(each)}/picture ${alt}`));
+  return lines.length > 0 && optional(page.findings, lines);
 }
 
 /** @type {(page: Page) => Item[]} */
@@ -140,6 +160,7 @@ export function places(page) {
           join([finding, say("claim.said-in"), placeLink(page, place)])))
         : placeLink(page, place),
       quoteAt(page, claim, index),
+      evidence(page, claim, place),
       picture(page, place),
     ]),
   ];

@@ -4,6 +4,7 @@
 import { otherChecks } from "../../headline.js";
 import { idOf } from "../../id.js";
 import { sourcesOf } from "./citations.js";
+import { evidence } from "./evidence.js";
 import { objections } from "./objections.js";
 import { join, link, signed } from "./page.js";
 import { placeLink, quoteAt } from "./places.js";
@@ -38,6 +39,7 @@ export function sources(page) {
       `${placeLink(page, body)} · ${by}`,
       signed(body.note),
       quoteAt(page, source, 0),
+      evidence(page, source, body),
       ...objections(page, source),
     ];
     return { id: idOf(source), isOptional, items };

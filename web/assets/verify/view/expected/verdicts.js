@@ -16,6 +16,7 @@ import { objections } from "./objections.js";
 import {
   excerpt, join, link, optional, required, signed, siteOf,
 } from "./page.js";
+import { reasons } from "./reasons.js";
 
 /** @import { SignedRecord } from "../../record.js" */
 /** @import { Item, List, Page, Part } from "./page.js" */
@@ -145,12 +146,12 @@ function endorsements(page, verdict) {
 }
 
 /** @type {Lines} */
-function reasons(page, verdict) {
-  const { rationale, url } = page.rules.bodyOf(verdict) ?? {};
+function contents(page, verdict) {
+  const { url, ...body } = page.rules.bodyOf(verdict) ?? {};
   return [
-    signed(rationale),
-    url && link(url, page.say("verdict.article", { text: siteOf(url) })),
     ...change(page, verdict),
+    ...reasons(page, body),
+    url && link(url, page.say("verdict.article", { text: siteOf(url) })),
     ...origin(page, verdict),
     endorsements(page, verdict),
     ...page.more(),
@@ -176,7 +177,7 @@ function partOf(page, verdict) {
       ]),
       byline(page, verdict),
       ...state(page, verdict),
-      ...(rating ? reasons(page, verdict) : [say("text.gone")]),
+      ...(rating ? contents(page, verdict) : [say("text.gone")]),
       ...objections(page, verdict),
     ],
   };

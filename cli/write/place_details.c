@@ -1,0 +1,141 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "place_details.h"
+
+#include "../report.h"
+#include "formats/input/moment.h"
+#include "web/room/shown.h"
+
+#include <stdlib.h>
+
+static enum cli_exit read_position(const struct cli_args *args,
+                                   struct assay_place *place)
+{
+    const char *page = cli_args_value(args, "page");
+    const char *moment = cli_args_value(args, "moment");
+
+    if (page != NULL) {
+        char *end = NULL;
+        const unsigned long number = strtoul(page, &end, 10);
+
+        if (*end != '\0' || number == 0 || number > ASSAY_POSITION_MAX) {
+            cli_report("--page must be a number from 1, not %s.", page);
+            return CLI_USAGE;
+        }
+        place->page = (uint32_t)number;
+    }
+    place->has_moment = moment != NULL;
+    if (moment != NULL && !fmt_moment_read(moment, &place->moment_s)) {
+        cli_report("--moment must look like 1:23 or 1:02:03, not %s.", moment);
+        return CLI_USAGE;
+    }
+    return CLI_DONE;
+}
+
+static enum cli_exit read_interview(const struct cli_args *args,
+                                    struct assay_interview *interview)
+{
+    const char *by = cli_args_value(args, "interview-by");
+
+    if (!cli_args_has(args, "interview")) {
+        return CLI_DONE;
+    }
+    for (enum assay_interview_how how = ASSAY_INTERVIEW_WRITTEN;
+         how != ASSAY_INTERVIEW_NONE; how--) {
+        if (by == NULL || strcmp(by, assay_interview_how_name(how)) == 0) {
+            interview->how = how;
+        }
+    }
+    if (interview->how == ASSAY_INTERVIEW_NONE) {
+        cli_report(
+            "--interview-by must be in-person, phone or written, not %s.", by);
+        return CLI_USAGE;
+    }
+    const enum cli_exit code =
+        cli_builder_option(args, "interview", FMT_TEXT_NAME, &interview->who);
+
+    return code != CLI_DONE
+               ? code
+               : cli_builder_option(args, "interview-on", FMT_TEXT_DATE,
+                                    &interview->date);
+}
+
+static enum cli_exit read_show(const struct cli_statement *statement,
+                               struct assay_place *place)
+{
+    const char *word = cli_args_value(statement->args, "show");
+    const struct assay_authority *by = NULL;
+    struct assay_capture capture = {.size = 0};
+    struct store_row row;
+
+    place->show = strcmp(word, assay_show_name(ASSAY_SHOW_PLAYER)) == 0
+                      ? ASSAY_SHOW_PLAYER
+                      : ASSAY_SHOW_PICTURE;
+    if (strcmp(word, assay_show_name(place->show)) != 0) {
+        cli_report("--show must be picture or player, not %s.", word);
+        return CLI_USAGE;
+    }
+    const enum cli_exit code =
+        cli_builder_target(statement->view, &place->capture, &row, &by);
+    if (code != CLI_DONE) {
+        return code;
+    }
+    if (!assay_id_equal(&by->team, &statement->signer.team)) {
+        cli_report("--show: that capture is another team's. Capture the file "
+                   "yourself, or leave out --show.");
+        return CLI_REFUSED;
+    }
+    if (row.record.body.data == NULL ||
+        assay_capture_read(row.record.body, &capture, NULL) != ASSAY_OK ||
+        !web_shown_suits(place->show, capture.media_type)) {
+        cli_report("--show %s needs a capture of %s.", word,
+                   place->show == ASSAY_SHOW_PLAYER
+                       ? "a video or a recording that browsers play"
+                       : "a picture or a video");
+        return CLI_REFUSED;
+    }
+    return CLI_DONE;
+}
+
+static enum cli_exit check_needs(const struct cli_args *args)
+{
+    static const char *const needs[][3] = {
+        {"page", "capture", "url"},
+        {"moment", "capture", "url"},
+        {"show", "capture", "capture"},
+        {"interview", "capture", "capture"},
+        {"interview-by", "interview", "interview"},
+        {"interview-on", "interview", "interview"},
+    };
+
+    for (size_t i = 0; i < sizeof(needs) / sizeof(needs[0]); i++) {
+        if (cli_args_has(args, needs[i][0]) &&
+            !cli_args_has(args, needs[i][1]) &&
+            !cli_args_has(args, needs[i][2])) {
+            cli_report("--%s needs --%s.", needs[i][0], needs[i][1]);
+            return CLI_USAGE;
+        }
+    }
+    return CLI_DONE;
+}
+
+enum cli_exit cli_statement_place(struct cli_statement *statement,
+                                  struct assay_place *place_out)
+{
+    const struct cli_args *args = statement->args;
+    enum cli_exit code = check_needs(args);
+
+    if (code == CLI_DONE) {
+        code = cli_builder_place(statement->context, statement->view, args,
+                                 &statement->quoted, place_out);
+    }
+    if (code == CLI_DONE) {
+        code = read_position(args, place_out);
+    }
+    if (code == CLI_DONE) {
+        code = read_interview(args, &place_out->interview);
+    }
+    if (code == CLI_DONE && cli_args_has(args, "show")) {
+        code = read_show(statement, place_out);
+    }
+    return code;
+}

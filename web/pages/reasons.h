@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * reasons.h - the headline and the reasons of a verdict on a claim's page.
+ */
+#ifndef ASSAY_WEB_PAGES_REASONS_H
+#define ASSAY_WEB_PAGES_REASONS_H
+
+#include "../html/layout.h"
+
+void web_reasons_write(struct web_page *page, const struct store_chain *whole,
+                       const struct assay_verdict *verdict);
+
+#endif

@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * drawing.h - draws a captured picture, or a video's still, for readers.
+ */
+#ifndef ASSAY_WEB_ROOM_DRAWING_H
+#define ASSAY_WEB_ROOM_DRAWING_H
+
+#include "formats/image/picture.h"
+#include "protocol/kinds/capture.h"
+#include "store/ledger.h"
+
+struct web_drawing {
+    const struct assay_capture *file;
+    uint32_t moment_s;
+    struct fmt_picture_finding finding; /* Zeros for none. */
+};
+
+/* Gives a JPEG, which the caller clears. ASSAY_E_NOT_FOUND if the file is not
+ * here; ASSAY_E_LIBRARY, with the package to install in *missing_out; the other
+ * errors of fmt_picture_redraw and store_captures_open. */
+ASSAY_MUST_CHECK
+enum assay_err web_drawing_make(struct store_ledger *ledger,
+                                const struct web_drawing *drawing,
+                                struct assay_buffer *jpeg_out,
+                                const char **missing_out);
+
+/* The same through the ledger's cache, which erasing empties. */
+ASSAY_MUST_CHECK
+enum assay_err web_drawing_get(struct store_ledger *ledger,
+                               const struct web_drawing *drawing,
+                               struct assay_buffer *jpeg_out,
+                               const char **missing_out);
+
+#endif

@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * shown.h - which pictures, stills and players a claim's page has
+ * (docs/fact-checkers/evidence.md). The public gets these files only below the
+ * page, so they go when it goes.
+ */
+#ifndef ASSAY_WEB_ROOM_SHOWN_H
+#define ASSAY_WEB_ROOM_SHOWN_H
+
+#include "formats/media/kinds.h"
+#include "visit.h"
+
+/* Borrows from the chain. */
+struct web_shown {
+    const struct store_place *place;
+    const struct fmt_media_kind *player; /* NULL without one. */
+    bool has_picture;                    /* Of a video: its still. */
+    bool is_checked; /* The claim was made in it: it gets the finding. */
+    /* The ending of a picture that goes out as it was signed; else NULL, and
+     * the room draws it anew. */
+    const char *signed_ending;
+};
+
+/* Whether a file of that type can be shown so. */
+bool web_shown_suits(enum assay_show show, struct assay_bytes media_type);
+
+/* What readers get of a place of whole's claim, or of a source; item is that
+ * record. False if nothing. */
+bool web_shown_of(struct web_visit *visit, const struct store_chain *whole,
+                  const struct store_item *item,
+                  const struct store_place *place, struct web_shown *shown_out);
+
+/* Finds the picture of a capture at a moment, which is 0 unless it is a video.
+ */
+bool web_shown_find_picture(struct web_visit *visit,
+                            const struct store_chain *whole,
+                            const struct assay_id *capture, uint32_t moment_s,
+                            struct web_shown *shown_out);
+
+bool web_shown_find_player(struct web_visit *visit,
+                           const struct store_chain *whole,
+                           const struct assay_id *capture,
+                           struct web_shown *shown_out);
+
+/* The moment of its picture. */
+uint32_t web_shown_moment_s(const struct web_shown *shown);
+
+#endif
