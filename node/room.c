@@ -128,6 +128,13 @@ static void log_language(void *context, const char *path, const char *reason)
     node_log_end(&line);
 }
 
+static void limit_media(const struct node *node)
+{
+    web_desk_limit_media(node->room.web.desk,
+                         node_config_media_max(&node->config),
+                         node->config.captures_quota);
+}
+
 /* The address is for a room that has neither sockets nor a configured one. */
 static enum assay_err start(struct node *node, struct node_sockets *kept,
                             struct assay_bytes address,
@@ -166,6 +173,7 @@ static enum assay_err start(struct node *node, struct node_sockets *kept,
         err = web_desk_new(node->ledger, &node->key->pair.key, &room->web.desk);
     }
     if (err == ASSAY_OK) {
+        limit_media(node);
         room->loop_calls = node_loop_calls_new(&node->loop);
         err = room->loop_calls == NULL
                   ? ASSAY_E_NOMEM
@@ -255,6 +263,7 @@ void node_room_configure(struct node *node)
     struct node_sockets kept = {.count = 0};
     struct web_languages *languages = NULL;
 
+    limit_media(node);
     if (node->room.server == NULL) {
         return;
     }

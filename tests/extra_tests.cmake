@@ -10,6 +10,10 @@ set(ASSAY_EXTRA_TESTS
   install
   lints
   manual_recipes
+  media_saving
+  media_serving
+  media_syncing
+  media_uploading
   systemd
   verify_js_package
 

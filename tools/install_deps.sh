@@ -24,7 +24,7 @@ build="gcc libc6-dev cmake ninja-build pkg-config libsodium-dev nettle-dev
     libheif-dev libpango1.0-dev"
 test="binutils chromium chromium-sandbox fonts-noto-core iproute2 libcmocka-dev
     libheif-examples libnss3-tools
-    openssl poppler-utils python3 python3-cbor2 python3-cryptography
+    ffmpeg openssl poppler-utils python3 python3-cbor2 python3-cryptography
     python3-feedparser python3-jsonschema python3-openpyxl python3-pil
     python3-zstandard
     util-linux"

@@ -14,7 +14,8 @@
     " is not the address of a web page: it must begin with http:// or "        \
     "https:// and have at most 2048 characters."
 
-_Static_assert(ASSAY_URL_MAX == 2048 && ASSAY_CAPTURE_MAX == 64 << 20 &&
+_Static_assert(ASSAY_MEDIA_MAX == UINT64_C(2) << 30 && ASSAY_URL_MAX == 2048 &&
+                   ASSAY_CAPTURE_MAX == 64 << 20 &&
                    CAPTURE_FETCH_REDIRECTS_MAX == 20 &&
                    CAPTURE_FETCH_SIZE_MAX == 56 << 20 &&
                    CAPTURE_PROXY_SIZE_MAX == 256 << 20,
@@ -53,7 +54,20 @@ static const struct {
         {CLI_REFUSED,
          "$1 is too large: unpacked, a page can have at most 64 MiB."},
     [CAPTURE_FILE_TOO_LARGE] =
-        {CLI_REFUSED, "$1 is too large: a capture can have at most 64 MiB."},
+        {CLI_REFUSED, "$1 is too large: a capture can have at most 64 MiB. "
+                      "Only video and sound can have up to 2 GiB."},
+    [CAPTURE_MEDIA_TOO_LARGE] =
+        {CLI_REFUSED,
+         "$1 is too large: video and sound can have at most 2 GiB. Save the "
+         "part that you check as a file of its own."},
+    [CAPTURE_MEDIA_MISLABELLED] = {CLI_REFUSED,
+                                   "$1 is $2, and not of the media type that "
+                                   "was given. Leave the media type out."},
+    [CAPTURE_MEDIA_CUT] = {CLI_REFUSED,
+                           "$1 is cut off. Download or copy it again."},
+    [CAPTURE_MEDIA_DAMAGED] = {CLI_REFUSED,
+                               "$1 is damaged: no video or sound can be read "
+                               "from it. Get another copy of it."},
     [CAPTURE_UNKNOWN_CODING] = {CLI_REFUSED,
                                 "$1 is packed in a way that Assay can't read."},
     [CAPTURE_NO_BROWSER] =
@@ -105,6 +119,17 @@ static const char *const notes[CAPTURE_NOTE_COUNT] = {
         "The encoding of $1 is unclear, so quotes from it may not be found. "
         "Capture it with a media type that names the encoding, as in "
         "\"text/plain; charset=windows-1251\" (for a page: text/html).",
+    [CAPTURE_NOTE_MISLABELLED] =
+        "$1 is not the video or sound that its name or media type says. It is "
+        "saved anyway; check it before you cite it.",
+    [CAPTURE_NOTE_MEDIA_CUT] =
+        "$1 is cut off. It is saved anyway; check it before you cite it.",
+    [CAPTURE_NOTE_MEDIA_DAMAGED] =
+        "No video or sound can be read from $1. It is saved anyway; check it "
+        "before you cite it.",
+    [CAPTURE_NOTE_NO_FFMPEG] =
+        "$1 is saved. To have it checked, and to show readers a still of a "
+        "video, install the package ffmpeg.",
     [CAPTURE_NOTE_NOT_HTML] =
         "This is not an HTML page, so it is saved without Chromium.",
     [CAPTURE_NOTE_PRIVATE_PARTS] =

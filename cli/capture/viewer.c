@@ -10,6 +10,7 @@
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/declaration.h"
 #include "protocol/reading/headers.h"
+#include "store/captures/file.h"
 #include "system/files.h"
 #include "system/process.h"
 
@@ -52,6 +53,10 @@ static const struct form forms[] = {
     {"image/gif", "capture.gif", SHOW_AS_IS, "gif8", 0},
     {"image/webp", "capture.webp", SHOW_AS_IS, "riff", 0},
     {"video/mp4", "capture.mp4", SHOW_AS_IS, "ftyp", 4},
+    {"video/quicktime", "capture.mov", SHOW_AS_IS, "ftyp", 4},
+    {"audio/mp4", "capture.m4a", SHOW_AS_IS, "ftyp", 4},
+    {"audio/wav", "capture.wav", SHOW_AS_IS, "wave", 8},
+    {"audio/flac", "capture.flac", SHOW_AS_IS, "flac", 0},
     {"video/webm", "capture.webm", SHOW_NOT, "", 0},
     {"audio/mpeg", "capture.mp3", SHOW_AS_IS, "id3", 0},
     {"audio/ogg", "capture.ogg", SHOW_AS_IS, "oggs", 0},
@@ -63,7 +68,8 @@ static const struct form other_form = {"", "capture.bin", SHOW_NOT, "", 0};
 
 struct copy {
     struct assay_bytes type;
-    struct assay_bytes bytes;
+    int fd;
+    struct assay_bytes bytes; /* Only for a frame. */
     const struct form *form;
     bool is_safe; /* To give to the desktop. */
     char *folder;
@@ -80,6 +86,7 @@ static const struct form *form_of(struct assay_bytes type)
     return assay_capture_is_text(type) ? &text_form : &other_form;
 }
 
+/* Without bytes, it writes the capture. */
 static enum assay_err write_file(struct copy *copy, const char *name,
                                  struct assay_bytes bytes)
 {
@@ -88,7 +95,9 @@ static enum assay_err write_file(struct copy *copy, const char *name,
         return ASSAY_E_LIMIT;
     }
     int fd = open(copy->path, O_WRONLY | O_CREAT | O_EXCL, 0600);
-    enum assay_err err = fd < 0 ? ASSAY_E_IO : system_files_write(fd, bytes);
+    enum assay_err err = fd < 0               ? ASSAY_E_IO
+                         : bytes.data == NULL ? system_files_copy(copy->fd, fd)
+                                              : system_files_write(fd, bytes);
     system_files_close(fd);
     return err;
 }
@@ -141,7 +150,7 @@ static enum cli_exit write_copy(struct copy *copy)
     enum assay_err err = system_temporary_folder("open", &copy->folder);
 
     if (err == ASSAY_OK) {
-        err = write_file(copy, copy->form->name, copy->bytes);
+        err = write_file(copy, copy->form->name, ASSAY_BYTES_NONE);
     }
     if (err == ASSAY_OK && copy->form->showing == SHOW_IN_FRAME) {
         err = write_frame(copy);
@@ -196,6 +205,29 @@ static enum cli_exit print_text(struct store_ledger *ledger,
     return exit_code;
 }
 
+static enum assay_err open_capture(struct store_ledger *ledger,
+                                   const struct assay_capture *capture,
+                                   struct copy *copy)
+{
+    uint8_t room[16];
+    struct assay_bytes head = {room, 0};
+    uint64_t size = 0;
+    enum assay_err err =
+        store_captures_open(ledger, capture->sha256, &copy->fd, &size);
+
+    copy->type = capture->media_type;
+    copy->form = form_of(copy->type);
+    if (err == ASSAY_OK) {
+        err = system_files_read_at(copy->fd, 0, room, sizeof(room), &head.len);
+    }
+    copy->is_safe =
+        copy->form->showing != SHOW_NOT &&
+        assay_ascii_has(head, copy->form->mark_pos, copy->form->mark);
+    return err == ASSAY_OK && copy->form->showing == SHOW_IN_FRAME
+               ? store_captures_read(ledger, capture->sha256, &copy->bytes)
+               : err;
+}
+
 static enum cli_exit make_copy(struct cli_context *context,
                                struct store_view *view, const char *text,
                                struct copy *copy)
@@ -206,23 +238,16 @@ static enum cli_exit make_copy(struct cli_context *context,
     if (exit_code != CLI_DONE) {
         return exit_code;
     }
-    enum assay_err err =
-        store_captures_get(context->ledger, capture.sha256, &copy->bytes);
+    enum assay_err err = open_capture(context->ledger, &capture, copy);
     if (err == ASSAY_E_NOT_FOUND) {
         cli_report(
             "the file of this capture is not in this ledger. Sync with a node "
             "that has it, or import an export that was made with --captures.");
         return CLI_NO;
     }
-    if (err != ASSAY_OK) {
-        return cli_report_err(text, err, NULL);
-    }
-    copy->type = capture.media_type;
-    copy->form = form_of(copy->type);
-    copy->is_safe =
-        copy->form->showing != SHOW_NOT &&
-        assay_ascii_has(copy->bytes, copy->form->mark_pos, copy->form->mark);
-    exit_code = write_copy(copy);
+    exit_code =
+        err == ASSAY_OK ? write_copy(copy) : cli_report_err(text, err, NULL);
+    system_files_close(copy->fd);
     store_captures_release(copy->bytes);
     return exit_code;
 }
@@ -263,7 +288,7 @@ static enum cli_exit show(const struct copy *copy)
 
 enum cli_exit cli_viewer_open(struct cli_context *context, const char *text)
 {
-    struct copy copy = {.folder = NULL};
+    struct copy copy = {.fd = -1};
     struct store_view *view = NULL;
     enum cli_exit exit_code = cli_context_view(context, STORE_NOW, &view);
 

@@ -277,7 +277,7 @@ const struct cli_command cli_cmd_capture = {
     .options = options,
     .details = "Prints the id of the copy, to cite it with. Saving the same "
                "file again takes no extra space. FILE can be - for standard "
-               "input, and can have at most 64 MiB.\n\n"
+               "input, and can have at most 64 MiB; video and sound, 2 GiB.\n\n"
                "A page is fetched from its web address, and kept with a WARC "
                "file of the server's answers, headers and redirects. Without "
                "--allow-private only public addresses are fetched from. "

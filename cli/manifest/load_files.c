@@ -3,10 +3,9 @@
 
 #include "../report.h"
 #include "../write/input.h"
-#include "formats/input/media_type.h"
 
 #include "../capture/messages.h"
-#include "store/captures/captures.h"
+#include "workflow/capture/file.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -93,58 +92,52 @@ static enum cli_exit check_hash(const struct cli_manifest_capture *capture,
     return CLI_DONE;
 }
 
-/* Stores one capture's bytes. */
+static void show_note(void *context, enum capture_note note,
+                      const char *subject, uint64_t number)
+{
+    (void)context;
+    cli_capture_note(note, subject, number);
+}
+
+/* Stores one capture's bytes, and tells the media type where nobody did. */
 static enum cli_exit store_bytes(struct cli_load *load, size_t index)
 {
     const struct cli_manifest_capture *capture =
         &load->manifest->captures[index];
     struct cli_load_capture *found = &load->captures[index];
-    struct store_capture_info info;
+    struct capture_job job = {.ledger = load->context->ledger,
+                              .note = show_note};
+    struct assay_capture stored = {.size = 0};
     int fd = -1;
     enum cli_exit exit_code = open_capture(load, capture->file, &fd);
 
     if (exit_code != CLI_DONE) {
         return exit_code;
     }
-    enum assay_err err =
-        store_captures_put(load->context->ledger, fd, ASSAY_CAPTURE_MAX, &info);
+    if (capture->media_type != NULL) {
+        stored.media_type = assay_bytes_of(capture->media_type);
+    }
+    const enum capture_reason reason =
+        capture_store_file(&job, capture->file, fd, &stored);
     (void)close(fd);
-    if (err == ASSAY_E_STOPPED) {
-        return cli_load_stopped();
+    if (reason != CAPTURE_OK) {
+        return job.err == ASSAY_E_STOPPED ? cli_load_stopped()
+                                          : cli_capture_report(&job, reason);
     }
-    if (err != ASSAY_OK) {
-        return cli_report_err(capture->file, err, NULL);
-    }
-    exit_code = check_hash(capture, info.sha256);
+    exit_code = check_hash(capture, stored.sha256);
     if (exit_code == CLI_DONE && capture->captured_at != NULL) {
         exit_code = cli_input_time(capture->captured_at, &found->captured_at_s);
     }
-    memcpy(found->sha256, info.sha256, sizeof(found->sha256));
-    found->size = info.size;
-    found->media_type = capture->media_type;
+    memcpy(found->sha256, stored.sha256, sizeof(found->sha256));
+    found->size = stored.size;
+    found->media_type = (const char *)stored.media_type.data;
     return exit_code;
 }
 
-/* Tells the media type where nobody did, and looks for the quotes. */
-static enum cli_exit check_capture(struct cli_load *load, size_t index)
+static enum cli_exit check_quotes(struct cli_load *load, size_t index)
 {
-    struct cli_load_capture *found = &load->captures[index];
-    const char *file = load->manifest->captures[index].file;
-    struct assay_bytes bytes;
-    enum assay_err err =
-        store_captures_get(load->context->ledger, found->sha256, &bytes);
+    const enum cli_exit exit_code = cli_load_quotes(load, index);
 
-    if (err != ASSAY_OK) {
-        return cli_report_err(file, err, NULL);
-    }
-    if (found->media_type == NULL) {
-        found->media_type = fmt_media_type(file, bytes);
-        if (fmt_media_is_encoding_unclear(found->media_type, bytes)) {
-            cli_capture_note(CAPTURE_NOTE_UNCLEAR_ENCODING, file, 0);
-        }
-    }
-    store_captures_release(bytes);
-    enum cli_exit exit_code = cli_load_quotes(load, index);
     return exit_code == CLI_INTERRUPTED ? cli_load_stopped() : exit_code;
 }
 
@@ -166,7 +159,7 @@ enum cli_exit cli_load_files(struct cli_load *load)
                           load->manifest->capture_count, "captures stored");
         exit_code = store_bytes(load, index);
         if (exit_code == CLI_DONE) {
-            exit_code = check_capture(load, index);
+            exit_code = check_quotes(load, index);
         }
     }
     cli_progress_end(&load->watch.progress);

@@ -100,8 +100,8 @@ static enum assay_err read_capture(const struct cli_search *search,
                   ? ASSAY_E_NOT_FOUND
                   : assay_capture_read(row.record.body, &capture, NULL);
     }
-    return err == ASSAY_OK ? store_captures_get(search->context->ledger,
-                                                capture.sha256, bytes_out)
+    return err == ASSAY_OK ? store_captures_read(search->context->ledger,
+                                                 capture.sha256, bytes_out)
                            : err;
 }
 

@@ -38,6 +38,16 @@ static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static pthread_cond_t has_ended = PTHREAD_COND_INITIALIZER;
 static unsigned child_count;
 
+/* The program could not even open the file, which is no fault of the file. */
+static bool is_shut_out(const struct system_output *result)
+{
+    const struct assay_bytes errors = assay_buffer_bytes(&result->errors);
+
+    return assay_ascii_find(errors, 0, "stdin: permission denied") <
+               errors.len ||
+           assay_ascii_find(errors, 0, "stdin: no such file") < errors.len;
+}
+
 static enum assay_err run(const char *const *argv, int fd, unsigned time_max_s,
                           struct system_output *result)
 {
@@ -54,7 +64,8 @@ static enum assay_err run(const char *const *argv, int fd, unsigned time_max_s,
     child_count--;
     (void)pthread_cond_signal(&has_ended);
     (void)pthread_mutex_unlock(&lock);
-    return err;
+    return err == ASSAY_E_MALFORMED && is_shut_out(result) ? ASSAY_E_UNSAFE
+                                                           : err;
 }
 
 static const char *text_of(const json_t *object, const char *key)
@@ -176,6 +187,21 @@ enum assay_err fmt_media_probe(int fd, struct fmt_media_facts *facts_out)
     }
     system_output_clear(&result);
     return err;
+}
+
+enum fmt_media_state fmt_media_examine(int fd)
+{
+    struct fmt_media_facts facts = {.is_cut = fmt_media_is_cut(fd)};
+    const enum assay_err err =
+        facts.is_cut ? ASSAY_OK : fmt_media_probe(fd, &facts);
+
+    if (err == ASSAY_E_NOT_FOUND) {
+        return FMT_MEDIA_NO_FFMPEG;
+    }
+    if (err == ASSAY_E_MALFORMED) {
+        return FMT_MEDIA_DAMAGED;
+    }
+    return facts.is_cut ? FMT_MEDIA_CUT : FMT_MEDIA_WHOLE;
 }
 
 enum assay_err fmt_media_still(int fd, uint64_t moment_s,

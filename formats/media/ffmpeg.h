@@ -25,6 +25,17 @@ struct fmt_media_facts {
 ASSAY_MUST_CHECK
 enum assay_err fmt_media_probe(int fd, struct fmt_media_facts *facts_out);
 
+enum fmt_media_state {
+    FMT_MEDIA_WHOLE, /* As far as can be told. */
+    FMT_MEDIA_NO_FFMPEG,
+    FMT_MEDIA_CUT,
+    FMT_MEDIA_DAMAGED
+};
+
+/* Examines a file that begins like video or sound. Most cuts are found without
+ * ffprobe. */
+enum fmt_media_state fmt_media_examine(int fd);
+
 /* The upright frame at a moment, at most 1,920 pixels on a side and without
  * metadata. The caller clears it. ASSAY_E_MALFORMED also if there is none: in
  * sound, or behind the end. */

@@ -148,6 +148,25 @@ static const char *refine(const char *type, struct assay_bytes head)
                : type;
 }
 
+/* Makers have brands of their own, and list the usual ones after them. */
+static bool lists_mp4_brand(struct assay_bytes head)
+{
+    const struct assay_bytes brands = assay_ascii_slice(
+        head, 0, begins_with(head, "___?ftyp") ? head.data[3] : 0);
+
+    return assay_ascii_find(brands, 0, "mp4") < brands.len &&
+           assay_ascii_find(brands, 0, "mif1") >= brands.len;
+}
+
+/* The type of a container does not depend on its tracks. */
+static bool are_alike(const struct fmt_media_kind *a,
+                      const struct fmt_media_kind *b)
+{
+    return a == b || (a->container == b->container &&
+                      a->container != FMT_CONTAINER_OTHER &&
+                      a->container != FMT_CONTAINER_RIFF);
+}
+
 const struct fmt_media_kind *fmt_media_kind(struct assay_bytes media_type)
 {
     const struct assay_bytes type = assay_header_essence(media_type);
@@ -183,6 +202,9 @@ const struct fmt_media_kind *fmt_media_sniff(struct assay_bytes head)
             return by_type(assay_bytes_of(refine(signatures[i][1], head)));
         }
     }
+    if (lists_mp4_brand(head)) {
+        return by_type(assay_bytes_of("video/mp4"));
+    }
     return is_transport_stream(head, 0) || is_transport_stream(head, 4)
                ? by_type(assay_bytes_of("video/mp2t"))
                : NULL;
@@ -199,10 +221,14 @@ const struct fmt_media_kind *fmt_media_sniff_file(int fd)
                : NULL;
 }
 
-bool fmt_media_are_alike(const struct fmt_media_kind *a,
-                         const struct fmt_media_kind *b)
+bool fmt_media_is_mislabelled(const struct fmt_media_kind *kind,
+                              struct assay_bytes media_type, const char *name)
 {
-    return a == b || (a->container == b->container &&
-                      a->container != FMT_CONTAINER_OTHER &&
-                      a->container != FMT_CONTAINER_RIFF);
+    const struct fmt_media_kind *said = fmt_media_kind(media_type);
+
+    if (kind == NULL) {
+        return media_type.len > 0 ? said != NULL
+                                  : fmt_media_named(name) != NULL;
+    }
+    return said != NULL && !are_alike(kind, said);
 }

@@ -42,9 +42,9 @@ const struct fmt_media_kind *fmt_media_named(const char *name);
 const struct fmt_media_kind *fmt_media_sniff(struct assay_bytes head);
 const struct fmt_media_kind *fmt_media_sniff_file(int fd);
 
-/* Whether a file of one kind may go by the other: the type of a container does
- * not depend on its tracks. */
-bool fmt_media_are_alike(const struct fmt_media_kind *a,
-                         const struct fmt_media_kind *b);
+/* Whether a file of a kind, or of none, lacks what its media type says, or else
+ * its name. Either may be empty. A name may promise another kind. */
+bool fmt_media_is_mislabelled(const struct fmt_media_kind *kind,
+                              struct assay_bytes media_type, const char *name);
 
 #endif

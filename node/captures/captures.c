@@ -15,6 +15,23 @@ static bool are_peers(const struct node_captures *captures)
     return captures->hooks.next_peer(captures->hooks.context, 0) != 0;
 }
 
+static bool is_open(const struct node_fetch *fetch)
+{
+    return fetch->is_working || fetch->incoming != NULL;
+}
+
+static size_t count_large(const struct node_captures *captures, bool only_open)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < NODE_CAPTURES_WANTED_MAX; i++) {
+        const struct node_fetch *fetch = &captures->fetches[i];
+
+        count += fetch->is_large && (!only_open || is_open(fetch));
+    }
+    return count;
+}
+
 /* --- The look */
 
 /* Before a full look. Errors can wait until the next one. */
@@ -62,21 +79,66 @@ static struct node_fetch *find(struct node_captures *captures,
     return NULL;
 }
 
-/* There is room: else the look would not have begun. */
+/* A large one that is not open, and comes later than a hash in this round's
+ * order; NULL if there is none. The order changes, so that those which no peer
+ * has can't keep the others out. */
+static struct node_fetch *find_later(struct node_captures *captures,
+                                     const uint8_t sha256[ASSAY_HASH_SIZE])
+{
+    const size_t at = captures->round % ASSAY_HASH_SIZE;
+    struct node_fetch *last = NULL;
+
+    for (size_t i = 0; i < NODE_CAPTURES_WANTED_MAX; i++) {
+        struct node_fetch *fetch = &captures->fetches[i];
+
+        if (fetch->is_large && !is_open(fetch) &&
+            fetch->sha256[at] > (last == NULL ? sha256 : last->sha256)[at]) {
+            last = fetch;
+        }
+    }
+    return last;
+}
+
+static bool make_room_for_large(struct node_captures *captures,
+                                const uint8_t sha256[ASSAY_HASH_SIZE])
+{
+    if (count_large(captures, false) < NODE_CAPTURES_LARGE_WANTED_MAX) {
+        return true;
+    }
+    struct node_fetch *later = find_later(captures, sha256);
+
+    captures->has_left_large = true;
+    if (later != NULL) {
+        node_fetch_release(later, true);
+    }
+    return later != NULL;
+}
+
+/* There is room in the list: else the look would not have begun. */
 static void want(struct node_captures *captures,
                  const struct node_look_found *found)
 {
+    const bool is_large =
+        found->is_media && found->size > NODE_CAPTURES_LARGE_SIZE;
+    const uint64_t need =
+        found->size > found->held ? found->size - found->held : 0;
     struct node_fetch *fetch = captures->fetches;
 
-    if (find(captures, found->sha256) != NULL) {
+    if (find(captures, found->sha256) != NULL ||
+        !node_fetch_fits(captures, NULL,
+                         need + node_fetch_spare(captures, is_large)) ||
+        (is_large && !make_room_for_large(captures, found->sha256))) {
         return;
     }
     while (fetch->is_used) {
         fetch++;
     }
     fetch->is_used = true;
+    fetch->is_media = found->is_media;
+    fetch->is_large = is_large;
     fetch->total = UINT64_MAX;
-    fetch->need = found->size;
+    /* A large one takes its share only when a peer sends it. */
+    fetch->need = is_large ? 0 : need;
     fetch->wanted_ms = node_clock_ms();
     memcpy(fetch->sha256, found->sha256, sizeof(fetch->sha256));
     captures->wanted++;
@@ -102,9 +164,7 @@ static void after_look(uv_work_t *request, int status)
         !look->is_done || captures->has_news || captures->wants_full_look;
     captures->has_news = false;
     for (size_t i = 0; i < look->found_count; i++) {
-        if (node_fetch_fits(captures, NULL, look->found[i].size)) {
-            want(captures, &look->found[i]);
-        }
+        want(captures, &look->found[i]);
     }
 }
 
@@ -120,6 +180,10 @@ static void begin_look(struct node_captures *captures)
     captures->wants_full_look = false;
     if (captures->is_full_look) {
         captures->full_ms = node_clock_ms();
+        captures->round++;
+        captures->has_new_peer = false;
+        captures->has_left_large = false;
+        captures->has_kept_large = false;
     }
     if (captures->late_lsn != 0 &&
         captures->late_lsn <= captures->look.after_lsn[NODE_LOOK_CAPTURES]) {
@@ -128,6 +192,7 @@ static void begin_look(struct node_captures *captures)
     captures->late_lsn = 0;
     captures->look.cited_only = captures->keep == NODE_CAPTURES_CITED;
     captures->look.size_max = captures->size_max;
+    captures->look.media_max = captures->media_max;
     captures->is_looking = true;
     captures->working++;
     captures->look_work.data = captures;
@@ -149,10 +214,16 @@ static size_t count_open(const struct node_captures *captures)
     size_t open = 0;
 
     for (size_t i = 0; i < NODE_CAPTURES_WANTED_MAX; i++) {
-        open += captures->fetches[i].is_working ||
-                captures->fetches[i].incoming != NULL;
+        open += is_open(&captures->fetches[i]);
     }
     return open;
+}
+
+static bool may_open(const struct node_fetch *fetch, size_t open)
+{
+    return open < OPEN_MAX &&
+           (!fetch->is_large ||
+            count_large(fetch->captures, true) < NODE_CAPTURES_LARGE_OPEN_MAX);
 }
 
 /* Goes on with all fetches that can: a file may have to be opened first. */
@@ -160,11 +231,10 @@ static void go_on(struct node_captures *captures, uint64_t now_ms, size_t open)
 {
     for (size_t i = 0; i < NODE_CAPTURES_WANTED_MAX; i++) {
         struct node_fetch *fetch = &captures->fetches[i];
-        bool is_open = fetch->is_working || fetch->incoming != NULL;
 
         if (fetch->is_used && !fetch->is_working && fetch->retry_ms <= now_ms &&
-            (is_open || open < OPEN_MAX)) {
-            open += is_open ? 0 : 1;
+            (is_open(fetch) || may_open(fetch, open))) {
+            open += is_open(fetch) ? 0 : 1;
             fetch->retry_ms = 0;
             node_fetch_go_on(fetch);
         }
@@ -188,10 +258,16 @@ static uint64_t next_retry_ms(const struct node_captures *captures,
     return due_ms;
 }
 
+static uint64_t next_look_ms(const struct node_captures *captures)
+{
+    return captures->full_ms + (captures->has_new_peer ? NODE_CAPTURES_PEER_MS
+                                                       : NODE_CAPTURES_LOOK_MS);
+}
+
 uint64_t node_captures_work(struct node_captures *captures)
 {
     uint64_t now_ms = node_clock_ms();
-    uint64_t look_ms = captures->full_ms + NODE_CAPTURES_LOOK_MS;
+    uint64_t look_ms = next_look_ms(captures);
     uint64_t retry_ms = UINT64_MAX;
     size_t open = 0;
 
@@ -203,17 +279,24 @@ uint64_t node_captures_work(struct node_captures *captures)
     }
     while (captures->wanted > 0) {
         open = count_open(captures);
+        const size_t large_open = count_large(captures, true);
+
         go_on(captures, now_ms, open);
-        if (count_open(captures) >= open) {
+        if (count_open(captures) >= open &&
+            count_large(captures, true) >= large_open) {
             retry_ms = next_retry_ms(captures, now_ms);
             break;
         }
+    }
+    if (captures->has_left_large && captures->has_kept_large &&
+        count_large(captures, false) == 0) {
+        look_at_all(captures);
     }
     begin_look(captures);
     if (captures->full_ms == 0 || captures->wants_full_look) {
         return retry_ms; /* The look begins as soon as it can. */
     }
-    look_ms = captures->full_ms + NODE_CAPTURES_LOOK_MS;
+    look_ms = next_look_ms(captures);
     return retry_ms < look_ms ? retry_ms : look_ms;
 }
 
@@ -254,6 +337,7 @@ void node_captures_configure(struct node_captures *captures,
 {
     captures->keep = config->captures;
     captures->size_max = config->capture_size_max;
+    captures->media_max = node_config_media_max(config);
     captures->quota = config->captures_quota;
     look_at_all(captures);
 }
@@ -274,10 +358,8 @@ void node_captures_late(struct node_captures *captures, uint64_t lsn)
 
 void node_captures_peer_open(struct node_captures *captures)
 {
-    uint64_t now_ms = node_clock_ms();
-
-    if (captures->full_ms != 0 &&
-        now_ms - captures->full_ms >= NODE_CAPTURES_PEER_MS) {
+    captures->has_new_peer = true;
+    if (captures->full_ms != 0 && node_clock_ms() >= next_look_ms(captures)) {
         look_at_all(captures);
     }
 }

@@ -16,6 +16,9 @@
  * When the bytes do not match their hash, the peer that sent them all is to
  * blame. If several sent a part each, the last one is asked for all.
  *
+ * Large video and sound never take all of anything: of the list of what is
+ * wanted, of a peer's requests, or of the quota. So pages get past them.
+ *
  * Nothing happens but in node_captures_work, which the owner calls before the
  * loop sleeps.
  */
@@ -32,6 +35,12 @@
 /* Captures that are wanted at a time. A look goes on while there is room for
  * all that one record may cite. */
 #define NODE_CAPTURES_WANTED_MAX 128
+
+/* Video and sound above this size are large. So many of them are wanted, and so
+ * many fetched, at a time. */
+#define NODE_CAPTURES_LARGE_SIZE ((uint64_t)8 << 20)
+#define NODE_CAPTURES_LARGE_WANTED_MAX 32
+#define NODE_CAPTURES_LARGE_OPEN_MAX 2
 
 /* How often all peers are asked for one before it waits for another look. Each
  * pause is twice as long as the last; together they take two minutes. */

@@ -45,11 +45,29 @@ static void free_parts(struct node_part *part)
     }
 }
 
+static uint64_t less(uint64_t from, uint64_t part)
+{
+    return from > part ? from - part : 0;
+}
+
+/* The bytes that were written are gone. */
+static void give_back(struct node_fetch *fetch)
+{
+    struct node_captures_counts *counts = &fetch->captures->counts;
+
+    counts->used = less(counts->used, fetch->held);
+    fetch->need += fetch->held;
+    fetch->held = 0;
+}
+
 void node_fetch_release(struct node_fetch *fetch, bool keep)
 {
     struct node_captures *captures = fetch->captures;
 
     ASSAY_CHECK(fetch->is_used && !fetch->is_working);
+    if (!keep) {
+        give_back(fetch);
+    }
     store_incoming_close(fetch->incoming, keep);
     free_parts(fetch->first);
     free_parts(fetch->writing);
@@ -116,11 +134,10 @@ static void log_refused(const struct node_fetch *fetch)
 
 static enum assay_err open_file(struct node_fetch *fetch)
 {
-    enum assay_err err =
-        store_incoming_open(fetch->captures->ledger, fetch->sha256,
-                            &fetch->incoming, &fetch->found_len);
+    enum assay_err err = store_incoming_open(
+        fetch->captures->ledger, fetch->sha256, &fetch->incoming, &fetch->held);
 
-    if (err == ASSAY_OK && fetch->found_len > 0) {
+    if (err == ASSAY_OK && fetch->held > 0) {
         /* An earlier run may have ended just before the finish. */
         fetch->is_kept = store_incoming_finish(fetch->incoming) == ASSAY_OK;
     }
@@ -177,6 +194,9 @@ static void tell_taken(struct node_fetch *fetch)
     for (const struct node_part *part = fetch->writing; part != NULL;
          part = part->next) {
         hooks->taken(hooks->context, part->peer, part->len);
+        fetch->captures->counts.used += part->len;
+        fetch->held += part->len;
+        fetch->need = less(fetch->need, part->len);
     }
     free_parts(fetch->writing);
     fetch->writing = NULL;
@@ -184,10 +204,10 @@ static void tell_taken(struct node_fetch *fetch)
 
 static void after_open(struct node_fetch *fetch)
 {
-    fetch->offset = fetch->found_len;
-    fetch->is_mixed = fetch->found_len > 0;
+    fetch->offset = fetch->held;
+    fetch->is_mixed = fetch->held > 0;
     if (fetch->is_kept) {
-        fetch->total = fetch->found_len;
+        fetch->total = fetch->held;
         fetch->need = 0; /* It was counted. */
     }
 }
@@ -201,6 +221,7 @@ static void after_finish(struct node_fetch *fetch)
         return;
     }
     captures->counts.failed++;
+    give_back(fetch);
     log_refused(fetch);
     if (!fetch->is_mixed) {
         captures->hooks.blame(captures->hooks.context, fetch->only_peer);
@@ -277,12 +298,19 @@ static bool is_given_up(const struct node_fetch *fetch)
 /* All peers were asked. */
 static void rest(struct node_fetch *fetch)
 {
+    const struct node_captures_hooks *hooks = &fetch->captures->hooks;
     uint64_t pause_ms = RETRY_MS;
 
     if (!fetch->is_put_off) {
         pause_ms <<= fetch->tries++;
     }
     if (is_given_up(fetch)) {
+        /* It goes on as soon as its peer is back. */
+        if (fetch->sender_count > 0 &&
+            hooks->next_peer(hooks->context, 0) == 0) {
+            fetch->captures->wants_full_look = true;
+            fetch->captures->has_more = true;
+        }
         node_fetch_release(fetch, true);
         return;
     }
@@ -326,7 +354,7 @@ static void keep(struct node_fetch *fetch)
     struct node_captures *captures = fetch->captures;
 
     captures->counts.fetched++;
-    captures->counts.used += fetch->need;
+    captures->has_kept_large |= fetch->is_large;
     log_fetch(fetch, NODE_LOG_DEBUG, "capture-kept", ASSAY_OK);
     node_fetch_release(fetch, true);
 }
@@ -409,13 +437,14 @@ void node_fetch_take(struct node_fetch *fetch, const struct assay_blob *blob)
 {
     struct node_captures *captures = fetch->captures;
     const struct node_captures_hooks *hooks = &captures->hooks;
-
-    uint64_t need =
-        blob->total > fetch->found_len ? blob->total - fetch->found_len : 0;
+    const uint64_t need = less(blob->total, fetch->held);
+    const uint64_t spare = node_fetch_spare(
+        captures, fetch->is_large && fetch->total == UINT64_MAX);
 
     ASSAY_CHECK(blob->offset == fetch->offset);
-    fetch->is_over = blob->total > captures->size_max ||
-                     !node_fetch_fits(captures, fetch, need);
+    fetch->is_over = blob->total > (fetch->is_media ? captures->media_max
+                                                    : captures->size_max) ||
+                     !node_fetch_fits(captures, fetch, need + spare);
     if (fetch->is_over || !queue_bytes(fetch, blob->bytes)) {
         hooks->cancel(hooks->context, fetch->peer, fetch->sha256);
         hooks->taken(hooks->context, fetch->peer, blob->bytes.len);

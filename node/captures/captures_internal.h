@@ -33,8 +33,10 @@ struct node_fetch {
     uint8_t sha256[ASSAY_HASH_SIZE];
     uint64_t offset; /* Of the next bytes from a peer. */
     uint64_t total;  /* UINT64_MAX: not known. */
-    uint64_t need;   /* What it takes of the quota. */
-    uint32_t peer;   /* It was asked and answers; 0: none. */
+    uint64_t need;   /* Of the quota, for what is not written yet. */
+    bool is_media;
+    bool is_large;
+    uint32_t peer; /* It was asked and answers; 0: none. */
     uint32_t last_peer;
     uint32_t only_peer; /* It has sent all bytes so far; 0: none has. */
     bool is_mixed;      /* Several peers have, or an earlier run. */
@@ -56,7 +58,7 @@ struct node_fetch {
     bool is_working;
     enum node_fetch_job job;
     struct node_part *writing;
-    uint64_t found_len; /* By OPEN. */
+    uint64_t held; /* In the file. */
     enum assay_err err;
 };
 
@@ -67,6 +69,7 @@ struct node_captures {
     struct node_captures_hooks hooks;
     uint64_t keep; /* enum node_captures_keep */
     uint64_t size_max;
+    uint64_t media_max;
     uint64_t quota;
 
     struct node_fetch fetches[NODE_CAPTURES_WANTED_MAX];
@@ -86,6 +89,11 @@ struct node_captures {
     uint64_t full_ms;  /* When the last full look began; 0: never. */
     uint64_t used;     /* What the full look found. */
 
+    bool has_new_peer;   /* Since the last full look began. */
+    uint8_t round;       /* Counts the full looks. */
+    bool has_left_large; /* The look found more than are wanted at a time. */
+    bool has_kept_large; /* Since the last full look began. */
+
     bool is_stopping;
 };
 
@@ -103,5 +111,12 @@ void node_fetch_turn_away(struct node_fetch *fetch);
  * what the others need. Logs it once if not. */
 bool node_fetch_fits(struct node_captures *captures,
                      const struct node_fetch *of, uint64_t len);
+
+/* What a large fetch must leave of the quota when it begins. */
+static inline uint64_t node_fetch_spare(const struct node_captures *captures,
+                                        bool is_large)
+{
+    return is_large ? captures->quota / 10 : 0;
+}
 
 #endif

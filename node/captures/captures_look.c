@@ -4,6 +4,7 @@
 #include "protocol/kinds/capture.h"
 #include "protocol/rules/holding.h"
 #include "store/captures/captures.h"
+#include "store/captures/incoming.h"
 #include "store/desk/files.h"
 #include "store/lists.h"
 #include "store/log.h"
@@ -57,7 +58,10 @@ static void look_at(struct store_ledger *ledger, struct store_view *view,
     if (record->payload.kind != ASSAY_KIND_CAPTURE ||
         record->body.data == NULL ||
         assay_capture_read(record->body, &capture, NULL) != ASSAY_OK ||
-        capture.size > look->size_max || is_found(look, capture.sha256) ||
+        capture.size > (assay_capture_is_media(capture.media_type)
+                            ? look->media_max
+                            : look->size_max) ||
+        is_found(look, capture.sha256) ||
         store_captures_has(ledger, capture.sha256) ||
         (look->cited_only && !store_files_is_cited(view, record) &&
          !is_of_desk(ledger, view, record, look))) {
@@ -71,6 +75,8 @@ static void look_at(struct store_ledger *ledger, struct store_view *view,
 
     memcpy(found->sha256, capture.sha256, sizeof(found->sha256));
     found->size = capture.size;
+    found->held = store_incoming_size(ledger, capture.sha256);
+    found->is_media = assay_capture_is_media(capture.media_type);
 }
 
 /* Looks at the captures that a claim or source names, and at their parts. */

@@ -18,6 +18,8 @@
 struct node_look_found {
     uint8_t sha256[ASSAY_HASH_SIZE];
     uint64_t size; /* As its record says. */
+    uint64_t held; /* From an earlier fetch. */
+    bool is_media;
 };
 
 /* A record that cites a capture may come before or after it, so the walk goes
@@ -35,6 +37,7 @@ struct node_look {
     bool cited_only;       /* With their parts, and all of this node's desks. */
     struct assay_key node; /* This one. */
     uint64_t size_max;     /* Longer ones are not wanted. */
+    uint64_t media_max;    /* The same for video and sound. */
 
     struct node_look_found found[NODE_LOOK_FOUND_MAX]; /* Out. */
     size_t found_count;

@@ -3,6 +3,7 @@
 
 #include "../process/clock.h"
 #include "protocol/check.h"
+#include "store/captures/upload.h"
 
 #define PAUSE_MS 2000
 
@@ -22,6 +23,7 @@ static void on_work(uv_work_t *work)
         err = store_files_note_missing(missing->ledger, &missing->found);
     }
     (void)err;
+    store_uploads_sweep(missing->ledger, node_clock_wall_s());
 }
 
 static void on_timer(uv_timer_t *timer);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * missing_files.h - counts the saved files that the ledger lacks, now and then,
- * on the worker pool. The metrics and assay status show the last count.
+ * on the worker pool. The metrics and assay status show the last count. It also
+ * deletes the uploads that have expired.
  */
 #ifndef ASSAY_NODE_CAPTURES_MISSING_FILES_H
 #define ASSAY_NODE_CAPTURES_MISSING_FILES_H

@@ -148,6 +148,8 @@ enum assay_err node_config_init(struct node_config *config_out)
         err = node_config_set(config_out, &keys[i],
                               assay_bytes_of(keys[i].preset), &fault);
     }
+    config_out->has_capture_size_max = false;
+    config_out->has_media_size_max = false;
     ASSAY_CHECK(err == ASSAY_OK || err == ASSAY_E_NOMEM);
     if (err != ASSAY_OK) {
         node_config_clear(config_out);
@@ -315,4 +317,12 @@ enum assay_err node_config_add_folder(struct node_config *config,
     }
     free(entries);
     return err;
+}
+
+uint64_t node_config_media_max(const struct node_config *config)
+{
+    return config->has_capture_size_max && !config->has_media_size_max &&
+                   config->capture_size_max < ASSAY_MEDIA_MAX
+               ? config->capture_size_max
+               : config->media_size_max;
 }

@@ -95,6 +95,9 @@ struct node_config {
 
     uint64_t captures; /* enum node_captures_keep */
     uint64_t capture_size_max;
+    uint64_t media_size_max;   /* See node_config_media_max. */
+    bool has_capture_size_max; /* The operator has set it. */
+    bool has_media_size_max;
     uint64_t captures_quota;
     uint64_t captures_rate; /* Bytes a second to one peer. */
 
@@ -213,5 +216,8 @@ void node_config_print_scdoc(FILE *out);
 
 /* A file with every key at its default. */
 void node_config_print_sample(FILE *out);
+
+/* The largest video or sound: media-max, unless only size-max is set. */
+uint64_t node_config_media_max(const struct node_config *config);
 
 #endif

@@ -100,9 +100,13 @@ static const struct node_config_key keys[] = {
     {"captures", "size-max", NODE_CONFIG_SIZE, "BYTES", "64M",
      "The largest saved page to fetch. K, M, G and T are steps of 1024.",
      true, AT(capture_size_max), 1, ASSAY_NUMBER_MAX, NULL},
+    {"captures", "media-max", NODE_CONFIG_SIZE, "BYTES", "2G",
+     "The largest video or sound to fetch, and the largest above 64M to take from a member's browser. If you set size-max but not this key, size-max holds for them, too.",
+     true, AT(media_size_max), 1, ASSAY_MEDIA_MAX, NULL},
     {"captures", "quota", NODE_CONFIG_SIZE, "BYTES", "10G",
      "The most disk space for saved pages. When it is used up, no more are "
-     "fetched; existing ones stay.",
+     "fetched; existing ones stay. Large video and sound leave a tenth of it "
+     "to other files, also when a member uploads them.",
      true, AT(captures_quota), 0, ASSAY_NUMBER_MAX, NULL},
     {"captures", "rate", NODE_CONFIG_SIZE, "BYTES", "4M",
      "The most bytes per second of saved pages to send to a peer. A change "

@@ -333,6 +333,10 @@ enum assay_err node_config_set(struct node_config *config,
                                struct assay_bytes text,
                                struct node_config_fault *fault_out)
 {
+    config->has_capture_size_max |=
+        key->offset == offsetof(struct node_config, capture_size_max);
+    config->has_media_size_max |=
+        key->offset == offsetof(struct node_config, media_size_max);
     switch (key->kind) {
     case NODE_CONFIG_PATH:
         return set_path(text, NODE_CONFIG_FIELD(config, key, char),

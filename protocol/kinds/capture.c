@@ -368,3 +368,8 @@ bool assay_capture_is_text(struct assay_bytes media_type)
            ends_with(name, "/xml") || ends_with(name, "+json") ||
            ends_with(name, "+xml");
 }
+
+bool assay_capture_is_media(struct assay_bytes media_type)
+{
+    return has_at(media_type, 0, "video/") || has_at(media_type, 0, "audio/");
+}

@@ -39,4 +39,8 @@ void assay_capture_write(const struct assay_capture *capture,
  * XML types. */
 bool assay_capture_is_text(struct assay_bytes media_type);
 
+/* Whether the type is of video or sound, which may have ASSAY_MEDIA_MAX bytes.
+ */
+bool assay_capture_is_media(struct assay_bytes media_type);
+
 #endif

@@ -140,7 +140,7 @@ enum assay_err search_fields_page(struct store_ledger *ledger,
         !assay_reading_has_text(about.media_type)) {
         return ASSAY_OK;
     }
-    enum assay_err err = store_captures_get(ledger, about.sha256, &bytes);
+    enum assay_err err = store_captures_read(ledger, about.sha256, &bytes);
     if (err != ASSAY_OK) {
         return err == ASSAY_E_NOMEM ? err : ASSAY_E_NOT_FOUND;
     }

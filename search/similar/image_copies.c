@@ -40,7 +40,7 @@ static enum assay_err fingerprint_of(const struct search *search,
         assay_buffer_clear(&kept);
         return is_fingerprint ? ASSAY_OK : ASSAY_E_MALFORMED;
     }
-    enum assay_err err = store_captures_get(search->ledger, sha256, &file);
+    enum assay_err err = store_captures_read(search->ledger, sha256, &file);
     if (err != ASSAY_OK) {
         return err;
     }

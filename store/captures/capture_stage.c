@@ -2,13 +2,14 @@
 #include "capture_stage.h"
 
 #include "../contents.h"
+#include "file.h"
 #include "protocol/check.h"
 
 #include <fcntl.h>
 #include <sodium.h>
 #include <stdlib.h>
 
-/* Read again so much at a time. */
+/* Read so much at a time. */
 #define CHUNK_SIZE ((size_t)64 * 1024)
 
 struct store_capture_name
@@ -45,44 +46,38 @@ enum assay_err store_capture_bucket(struct store_ledger *ledger,
     return err;
 }
 
-/* Hashes the file of fd. */
-static enum assay_err hash_file(int fd, uint8_t sha256_out[ASSAY_HASH_SIZE])
+static enum assay_err hash_piece(void *hasher, struct assay_bytes piece)
 {
-    struct assay_hasher hasher;
-    size_t len = 0;
-    enum assay_err err = ASSAY_OK;
-    uint8_t *chunk = malloc(CHUNK_SIZE);
+    assay_hasher_add(hasher, piece);
+    return ASSAY_OK;
+}
 
-    if (chunk == NULL) {
-        return ASSAY_E_NOMEM;
-    }
+enum assay_err store_capture_verify_file(int fd,
+                                         const uint8_t sha256[ASSAY_HASH_SIZE])
+{
+    uint8_t hash[ASSAY_HASH_SIZE];
+    struct assay_hasher hasher;
+
     assay_hasher_init(&hasher);
-    do {
-        err = system_files_read(fd, chunk, CHUNK_SIZE, &len);
-        if (err == ASSAY_OK) {
-            assay_hasher_add(&hasher, (struct assay_bytes){chunk, len});
-        }
-    } while (err == ASSAY_OK && len == CHUNK_SIZE);
-    assay_hasher_end(&hasher, sha256_out);
-    free(chunk);
-    return err;
+    const enum assay_err err = system_files_stream(fd, hash_piece, &hasher);
+    assay_hasher_end(&hasher, hash);
+    return err == ASSAY_OK && memcmp(hash, sha256, sizeof(hash)) != 0
+               ? ASSAY_E_CORRUPT
+               : err;
 }
 
 enum assay_err store_capture_verify(int folder, const char *file,
                                     const uint8_t sha256[ASSAY_HASH_SIZE])
 {
-    uint8_t hash[ASSAY_HASH_SIZE];
     struct stat status;
     int fd = -1;
     enum assay_err err = system_files_open(folder, file, &fd, &status);
 
     if (err == ASSAY_OK) {
-        err = hash_file(fd, hash);
+        err = store_capture_verify_file(fd, sha256);
     }
     system_files_close(fd);
-    return err == ASSAY_OK && memcmp(hash, sha256, sizeof(hash)) != 0
-               ? ASSAY_E_CORRUPT
-               : err;
+    return err;
 }
 
 enum assay_err store_capture_stage_begin(struct store_ledger *ledger,
@@ -99,6 +94,7 @@ enum assay_err store_capture_stage_begin(struct store_ledger *ledger,
         store_capture_stage_drop(&stage);
         return err;
     }
+    stage.ledger = ledger;
     assay_hasher_init(&stage.hasher);
     *stage_out = stage;
     return ASSAY_OK;
@@ -114,6 +110,35 @@ enum assay_err store_capture_stage_add(struct store_capture_stage *stage,
     stage->size += bytes.len;
     assay_hasher_add(&stage->hasher, bytes);
     return system_files_write(stage->aside.fd, bytes);
+}
+
+enum assay_err store_capture_stage_copy(struct store_capture_stage *stage,
+                                        int fd, uint64_t max_bytes)
+{
+    const struct store_watch *watch = store_ledger_watcher(stage->ledger);
+    const int stop_fds[2] = {store_watch_stop_fd(watch), -1};
+    size_t len = 0;
+    enum assay_err err = ASSAY_OK;
+    uint8_t *chunk = malloc(CHUNK_SIZE);
+
+    if (chunk == NULL) {
+        return ASSAY_E_NOMEM;
+    }
+    do {
+        err = system_files_read_some(fd, stop_fds, chunk, CHUNK_SIZE, &len);
+        if (err == ASSAY_OK && len > max_bytes - stage->size) {
+            err = ASSAY_E_LIMIT;
+        }
+        if (err == ASSAY_OK) {
+            err = store_capture_stage_add(stage,
+                                          (struct assay_bytes){chunk, len});
+        }
+        if (err == ASSAY_OK) {
+            err = store_watch_tell(watch, stage->size, 0);
+        }
+    } while (err == ASSAY_OK && len > 0);
+    free(chunk);
+    return err;
 }
 
 void store_capture_stage_finish(struct store_capture_stage *stage,
@@ -139,6 +164,9 @@ enum assay_err store_capture_stage_keep(struct store_capture_stage *stage,
             err = system_aside_place(&stage->aside, bucket, name.file,
                                      SYSTEM_ASIDE_REPLACE);
         }
+    }
+    if (err == ASSAY_OK) {
+        store_captures_note_sound(stage->ledger, info->sha256, info->size);
     }
     system_files_close(bucket);
     return err;

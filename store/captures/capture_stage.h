@@ -14,6 +14,7 @@
 #include "system/files.h"
 
 struct store_capture_stage {
+    struct store_ledger *ledger;
     int captures; /* The folder; -1 where there is no stage. */
     struct system_aside aside;
     struct assay_hasher hasher;
@@ -34,6 +35,12 @@ ASSAY_MUST_CHECK
 enum assay_err store_capture_stage_add(struct store_capture_stage *stage,
                                        struct assay_bytes bytes);
 
+/* Adds what is left of fd. ASSAY_E_LIMIT if the stage would then have more than
+ * max_bytes. It tells the ledger's watch. */
+ASSAY_MUST_CHECK
+enum assay_err store_capture_stage_copy(struct store_capture_stage *stage,
+                                        int fd, uint64_t max_bytes);
+
 /* The hash and size of all that was added; was_held is false. Nothing can be
  * added any more. */
 void store_capture_stage_finish(struct store_capture_stage *stage,
@@ -53,6 +60,9 @@ void store_capture_stage_drop(struct store_capture_stage *stage);
 ASSAY_MUST_CHECK
 enum assay_err store_capture_verify(int folder, const char *file,
                                     const uint8_t sha256[ASSAY_HASH_SIZE]);
+ASSAY_MUST_CHECK
+enum assay_err store_capture_verify_file(int fd,
+                                         const uint8_t sha256[ASSAY_HASH_SIZE]);
 
 /* A hash is a folder of two characters and a file of the others. */
 #define STORE_CAPTURE_HEX_LEN ((size_t)2 * ASSAY_HASH_SIZE)

@@ -3,45 +3,14 @@
 
 #include "cache.h"
 #include "capture_stage.h"
+#include "file.h"
 #include "protocol/key.h"
+#include "upload.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
 #include <unistd.h>
-
-/* Hashed and copied so much at a time. */
-#define CHUNK_SIZE ((size_t)64 * 1024)
-
-/* Adds what is left of fd, up to max_bytes, to a stage. */
-static enum assay_err copy_in(int fd, uint64_t max_bytes,
-                              const struct store_watch *watch,
-                              struct store_capture_stage *stage)
-{
-    const int stop_fds[2] = {store_watch_stop_fd(watch), -1};
-    size_t len = 0;
-    enum assay_err err = ASSAY_OK;
-    uint8_t *chunk = malloc(CHUNK_SIZE);
-
-    if (chunk == NULL) {
-        return ASSAY_E_NOMEM;
-    }
-    do {
-        err = system_files_read_some(fd, stop_fds, chunk, CHUNK_SIZE, &len);
-        if (err == ASSAY_OK && len > max_bytes - stage->size) {
-            err = ASSAY_E_LIMIT;
-        }
-        if (err == ASSAY_OK) {
-            err = store_capture_stage_add(stage,
-                                          (struct assay_bytes){chunk, len});
-        }
-        if (err == ASSAY_OK) {
-            err = store_watch_tell(watch, stage->size, 0);
-        }
-    } while (err == ASSAY_OK && len > 0);
-    free(chunk);
-    return err;
-}
 
 enum assay_err store_captures_put(struct store_ledger *ledger, int fd,
                                   uint64_t max_bytes,
@@ -52,7 +21,7 @@ enum assay_err store_captures_put(struct store_ledger *ledger, int fd,
     enum assay_err err = store_capture_stage_begin(ledger, &stage);
 
     if (err == ASSAY_OK) {
-        err = copy_in(fd, max_bytes, store_ledger_watcher(ledger), &stage);
+        err = store_capture_stage_copy(&stage, fd, max_bytes);
     }
     if (err == ASSAY_OK) {
         store_capture_stage_finish(&stage, &info);
@@ -67,25 +36,16 @@ enum assay_err store_captures_put(struct store_ledger *ledger, int fd,
 
 /* Reads a whole file. It is not mapped: where the disk cannot read a part of
  * it, a mapping would end the process. */
-static enum assay_err read_file(int fd, const struct stat *status,
+static enum assay_err read_file(int fd, size_t size,
                                 struct assay_bytes *bytes_out)
 {
-    uint8_t *data = NULL;
+    uint8_t *data = malloc(size + 1); /* Never of no bytes. */
     size_t len = 0;
-    enum assay_err err = ASSAY_OK;
 
-    if (status->st_size < 0 ||
-        (uint64_t)status->st_size > STORE_CAPTURE_SIZE_MAX) {
-        return ASSAY_E_CORRUPT;
-    }
-    if ((uint64_t)status->st_size > STORE_CAPTURE_READ_MAX) {
-        return ASSAY_E_LIMIT;
-    }
-    data = malloc((size_t)status->st_size + 1); /* Never of no bytes. */
     if (data == NULL) {
         return ASSAY_E_NOMEM;
     }
-    err = system_files_read(fd, data, (size_t)status->st_size, &len);
+    const enum assay_err err = system_files_read(fd, data, size, &len);
     if (err != ASSAY_OK) {
         free(data);
         return err == ASSAY_E_IO ? ASSAY_E_CORRUPT : err;
@@ -94,26 +54,23 @@ static enum assay_err read_file(int fd, const struct stat *status,
     return ASSAY_OK;
 }
 
-enum assay_err store_captures_get(struct store_ledger *ledger,
-                                  const uint8_t sha256[ASSAY_HASH_SIZE],
-                                  struct assay_bytes *bytes_out)
+static enum assay_err get_up_to(struct store_ledger *ledger,
+                                const uint8_t sha256[ASSAY_HASH_SIZE],
+                                uint64_t size_max,
+                                struct assay_bytes *bytes_out)
 {
-    struct store_capture_name name = store_capture_name(sha256);
     struct assay_bytes bytes = ASSAY_BYTES_NONE;
     uint8_t hash[ASSAY_HASH_SIZE];
-    struct stat status;
-    int bucket = -1;
+    uint64_t size = 0;
     int fd = -1;
-    enum assay_err err = store_capture_bucket(ledger, &name, false, &bucket);
+    enum assay_err err =
+        store_captures_open_unchecked(ledger, sha256, &fd, &size);
 
     if (err == ASSAY_OK) {
-        err = system_files_open(bucket, name.file, &fd, &status);
-    }
-    if (err == ASSAY_OK) {
-        err = read_file(fd, &status, &bytes);
+        err = size > size_max ? ASSAY_E_LIMIT
+                              : read_file(fd, (size_t)size, &bytes);
     }
     system_files_close(fd);
-    system_files_close(bucket);
     if (err != ASSAY_OK) {
         return err;
     }
@@ -124,6 +81,21 @@ enum assay_err store_captures_get(struct store_ledger *ledger,
     }
     *bytes_out = bytes;
     return ASSAY_OK;
+}
+
+enum assay_err store_captures_get(struct store_ledger *ledger,
+                                  const uint8_t sha256[ASSAY_HASH_SIZE],
+                                  struct assay_bytes *bytes_out)
+{
+    return get_up_to(ledger, sha256, STORE_CAPTURE_READ_MAX, bytes_out);
+}
+
+enum assay_err store_captures_read(struct store_ledger *ledger,
+                                   const uint8_t sha256[ASSAY_HASH_SIZE],
+                                   struct assay_bytes *bytes_out)
+{
+    return get_up_to(ledger, sha256, ASSAY_CAPTURE_MAX + ASSAY_CAPTURE_MAX / 4,
+                     bytes_out);
 }
 
 void store_captures_release(struct assay_bytes bytes)
@@ -158,6 +130,7 @@ enum assay_err store_captures_drop(struct store_ledger *ledger,
     int bucket = -1;
     enum assay_err err = store_capture_bucket(ledger, &name, false, &bucket);
 
+    store_uploads_drop(ledger, sha256);
     /* The cache goes first, so that a crash leaves no text without its capture,
      * and again last, since a reader may have filled it in between. */
     if (err == ASSAY_OK) {

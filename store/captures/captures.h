@@ -32,6 +32,13 @@ ASSAY_MUST_CHECK
 enum assay_err store_captures_get(struct store_ledger *ledger,
                                   const uint8_t sha256[ASSAY_HASH_SIZE],
                                   struct assay_bytes *bytes_out);
+
+/* The same for pages and pictures: ASSAY_E_LIMIT above 80 MiB, the most that a
+ * page can have with its headers. Any record can call a video a page. */
+ASSAY_MUST_CHECK
+enum assay_err store_captures_read(struct store_ledger *ledger,
+                                   const uint8_t sha256[ASSAY_HASH_SIZE],
+                                   struct assay_bytes *bytes_out);
 void store_captures_release(struct assay_bytes bytes);
 
 /* Whether a file of that name is there (its content unchecked). */

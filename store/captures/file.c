@@ -25,12 +25,6 @@ static struct store_cache_slot slot_of(struct store_ledger *ledger,
     return store_cache_slot(ledger, sha256, &question, 1);
 }
 
-static enum assay_err hash_piece(void *hasher, struct assay_bytes piece)
-{
-    assay_hasher_add(hasher, piece);
-    return ASSAY_OK;
-}
-
 static enum assay_err check_once(struct store_ledger *ledger,
                                  const uint8_t sha256[ASSAY_HASH_SIZE], int fd)
 {
@@ -103,16 +97,9 @@ store_captures_open_unchecked(struct store_ledger *ledger,
 enum assay_err store_captures_check_file(int fd,
                                          const uint8_t sha256[ASSAY_HASH_SIZE])
 {
-    uint8_t hash[ASSAY_HASH_SIZE];
-    struct assay_hasher hasher;
+    const enum assay_err err = store_capture_verify_file(fd, sha256);
 
-    assay_hasher_init(&hasher);
-    const enum assay_err err = system_files_stream(fd, hash_piece, &hasher);
-    assay_hasher_end(&hasher, hash);
-    return err == ASSAY_E_IO ||
-                   (err == ASSAY_OK && memcmp(hash, sha256, sizeof(hash)) != 0)
-               ? ASSAY_E_CORRUPT
-               : err;
+    return err == ASSAY_E_IO ? ASSAY_E_CORRUPT : err;
 }
 
 void store_captures_note_sound(struct store_ledger *ledger,

@@ -3,6 +3,7 @@
 
 #include "../contents.h"
 #include "capture_stage.h"
+#include "file.h"
 #include "protocol/check.h"
 
 #include <errno.h>
@@ -172,6 +173,8 @@ static enum assay_err place(struct store_incoming *incoming)
     if (err == ASSAY_OK) {
         incoming->name[0] = '\0';
         err = system_files_sync(bucket);
+        store_captures_note_sound(incoming->ledger, incoming->sha256,
+                                  incoming->size);
     }
     system_files_close(bucket);
     return err;

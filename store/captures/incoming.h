@@ -46,6 +46,10 @@ enum assay_err store_incoming_finish(struct store_incoming *incoming);
  * any. Accepts NULL. */
 void store_incoming_close(struct store_incoming *incoming, bool keep);
 
+/* How many bytes of a hash have come so far. */
+uint64_t store_incoming_size(struct store_ledger *ledger,
+                             const uint8_t sha256[ASSAY_HASH_SIZE]);
+
 /* Removes the files of hashes that no capture which is held, with its body,
  * has. */
 ASSAY_MUST_CHECK

@@ -3,6 +3,7 @@
 #include "../lists.h"
 #include "capture_stage.h"
 #include "incoming.h"
+#include "upload.h"
 
 #include <dirent.h>
 #include <fcntl.h>
@@ -72,7 +73,7 @@ enum assay_err store_captures_usage(struct store_ledger *ledger,
         err = err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
     }
     if (err == ASSAY_OK) {
-        *size_out = size;
+        *size_out = size + store_uploads_held(ledger);
     }
     return err;
 }
@@ -89,6 +90,22 @@ static bool is_named(struct store_view *view, const char *name)
                           strlen(name), NULL, &len, NULL) == 0 &&
            len == sizeof(query.id.hash) &&
            store_list_next(view, &query, &cursor, &row) == ASSAY_OK;
+}
+
+uint64_t store_incoming_size(struct store_ledger *ledger,
+                             const uint8_t sha256[ASSAY_HASH_SIZE])
+{
+    char name[STORE_INCOMING_NAME_SIZE];
+    struct stat info;
+    int folder = -1;
+
+    (void)sodium_bin2hex(name, sizeof(name), sha256, ASSAY_HASH_SIZE);
+    const bool is_there =
+        store_incoming_folder(ledger, false, &folder) == ASSAY_OK &&
+        fstatat(folder, name, &info, AT_SYMLINK_NOFOLLOW) == 0;
+
+    system_files_close(folder);
+    return is_there ? (uint64_t)info.st_size : 0;
 }
 
 enum assay_err store_incoming_prune(struct store_ledger *ledger)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "page.h"
 
+#include "file.h"
 #include "protocol/reading/reading.h"
 
 static enum assay_err make_text(const struct store_cache_slot *slot,
@@ -21,6 +22,22 @@ static enum assay_err make_text(const struct store_cache_slot *slot,
     return assay_buffer_err(&open->kept);
 }
 
+static enum assay_err read_bytes(struct store_ledger *ledger,
+                                 const struct assay_capture *capture,
+                                 struct assay_bytes *bytes_out)
+{
+    uint64_t size = 0;
+    int fd = -1;
+    const enum assay_err err =
+        assay_capture_is_media(capture->media_type) &&
+                !assay_reading_has_text(capture->media_type)
+            ? store_captures_open(ledger, capture->sha256, &fd, &size)
+            : store_captures_read(ledger, capture->sha256, bytes_out);
+
+    system_files_close(fd);
+    return err == ASSAY_E_LIMIT ? ASSAY_E_NOT_FOUND : err;
+}
+
 enum assay_err store_page_open(struct store_ledger *ledger,
                                const struct assay_capture *capture,
                                struct store_page *page_out)
@@ -30,8 +47,7 @@ enum assay_err store_page_open(struct store_ledger *ledger,
     struct store_cache_slot slot =
         store_cache_slot(ledger, capture->sha256, question, 2);
     struct store_page open = {.page = {.media_type = capture->media_type}};
-    enum assay_err err =
-        store_captures_get(ledger, capture->sha256, &open.page.bytes);
+    enum assay_err err = read_bytes(ledger, capture, &open.page.bytes);
 
     if (err == ASSAY_OK && assay_reading_has_text(capture->media_type) &&
         !store_cache_get(&slot, &open.kept)) {

@@ -15,8 +15,9 @@ struct store_page {
     struct assay_buffer kept; /* The text, then its root. */
 };
 
-/* Reads the bytes, and their text if the media type has one. The errors are
- * those of store_captures_get. */
+/* Reads the bytes, and their text if the media type has one. Video and sound
+ * are checked, but not read. ASSAY_E_NOT_FOUND, ASSAY_E_CORRUPT, ASSAY_E_NOMEM.
+ */
 ASSAY_MUST_CHECK
 enum assay_err store_page_open(struct store_ledger *ledger,
                                const struct assay_capture *capture,

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "export_file.h"
 
-#include "../captures/captures.h"
+#include "../captures/file.h"
 #include "../internal.h"
 #include "desk_records.h"
 #include "protocol/kinds/capture.h"
@@ -138,26 +138,44 @@ static enum assay_err is_first(struct store_export *export, uint64_t lsn,
     return err;
 }
 
-static enum assay_err write_capture(struct store_export *export,
+/* A capture's bytes on their way out. */
+struct copying {
+    struct store_export *export;
+    uint64_t lsn;
+};
+
+static enum assay_err write_piece(void *context, struct assay_bytes piece)
+{
+    const struct copying *copying = context;
+    struct store_view *view = copying->export->view;
+    const enum assay_err err = store_watch_tell(
+        view->ledger->watch, copying->lsn, store_view_last_lsn(view));
+
+    return err == ASSAY_OK ? write_bytes(copying->export, piece) : err;
+}
+
+static enum assay_err write_capture(struct store_export *export, uint64_t lsn,
                                     const uint8_t sha256[ASSAY_HASH_SIZE])
 {
     uint8_t head[STORE_SEQUENCE_HEAD_MAX];
-    struct assay_bytes bytes = ASSAY_BYTES_NONE;
+    struct copying copying = {export, lsn};
+    uint64_t size = 0;
+    int fd = -1;
     enum assay_err err =
-        store_captures_get(export->captures_of, sha256, &bytes);
+        store_captures_open_unchecked(export->captures_of, sha256, &fd, &size);
 
-    if (err == ASSAY_E_NOT_FOUND || err == ASSAY_E_CORRUPT ||
-        err == ASSAY_E_UNSAFE) {
-        return ASSAY_OK; /* What is not here cannot be passed on. */
-    }
-    if (err != ASSAY_OK) {
-        return err;
-    }
-    err = write_bytes(export, store_sequence_write_bytes(bytes.len, head));
     if (err == ASSAY_OK) {
-        err = write_bytes(export, bytes);
+        err = store_captures_check_file(fd, sha256);
     }
-    store_captures_release(bytes);
+    if (err == ASSAY_OK) {
+        err = write_bytes(export, store_sequence_write_bytes(size, head));
+        err = err == ASSAY_OK ? system_files_stream(fd, write_piece, &copying)
+                              : err;
+    } else if (err == ASSAY_E_NOT_FOUND || err == ASSAY_E_CORRUPT ||
+               err == ASSAY_E_UNSAFE) {
+        err = ASSAY_OK; /* What is not here cannot be passed on. */
+    }
+    system_files_close(fd);
     return err;
 }
 
@@ -185,7 +203,7 @@ enum assay_err store_export_bytes(struct store_export *export, uint64_t lsn,
     }
     err = is_first(export, lsn, capture.sha256, is_chosen, context);
     if (err == ASSAY_OK) {
-        return write_capture(export, capture.sha256);
+        return write_capture(export, lsn, capture.sha256);
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }

@@ -3,6 +3,7 @@
 
 #include "../workers.h"
 #include "protocol/check.h"
+#include "protocol/kinds/capture.h"
 #include "sequence.h"
 
 #include <fcntl.h>
@@ -32,6 +33,7 @@ struct store_intake {
     pthread_mutex_t lock;
     struct store_sequence sequence;
     uint64_t record_count;
+    uint64_t media_size_max; /* The most that a record so far has announced. */
     enum assay_err read_err; /* Why the file could not be read. */
     bool has_ended;          /* There is nothing more to read. */
     size_t begin;            /* Of the bytes in the buffer. */
@@ -79,6 +81,20 @@ static void next_event(struct store_intake *intake,
     }
 }
 
+/* The record of a video comes before its bytes. */
+static void note_media(struct store_intake *intake, struct assay_bytes body)
+{
+    struct assay_capture capture;
+
+    if (body.data != NULL &&
+        assay_capture_read(body, &capture, NULL) == ASSAY_OK &&
+        assay_capture_is_media(capture.media_type) &&
+        capture.size > intake->media_size_max &&
+        capture.size <= ASSAY_MEDIA_MAX) {
+        intake->media_size_max = capture.size;
+    }
+}
+
 /* Stages captured bytes; those that are too long are skipped. */
 static void add_bytes(struct store_intake *intake,
                       struct store_intake_bytes *bytes,
@@ -86,9 +102,10 @@ static void add_bytes(struct store_intake *intake,
 {
     bytes->is_there = true;
     bytes->offset = event->offset;
-    bytes->err = event->left > ASSAY_CAPTURE_MAX
-                     ? ASSAY_E_LIMIT
-                     : store_capture_stage_begin(intake->ledger, &bytes->stage);
+    bytes->err =
+        event->left > ASSAY_CAPTURE_MAX && event->left > intake->media_size_max
+            ? ASSAY_E_LIMIT
+            : store_capture_stage_begin(intake->ledger, &bytes->stage);
     while (event->left > 0) {
         next_event(intake, event);
         if (event->type != STORE_SEQUENCE_PART) {
@@ -149,6 +166,7 @@ static void fill(struct store_intake *intake, struct store_intake_part *part,
             store_unit_add(&part->unit, event.envelope, event.body)->cookie =
                 event.offset;
             intake->record_count++;
+            note_media(intake, event.body);
         } else if (event.type == STORE_SEQUENCE_BYTES) {
             add_bytes(intake, &part->bytes, &event);
         } else if (event.type == STORE_SEQUENCE_END) {

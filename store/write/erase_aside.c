@@ -2,6 +2,7 @@
 #include "erase_aside.h"
 
 #include "../captures/capture_stage.h"
+#include "../captures/file.h"
 #include "../contents.h"
 #include "../keys/node_key.h"
 #include "../rows.h"
@@ -75,8 +76,9 @@ static bool is_desk_node(struct store_view *view, const struct assay_id *team)
            is_named;
 }
 
+/* Writes the file of from, or the bytes if that is -1. */
 static enum assay_err write_file(struct store_ledger *ledger, struct path path,
-                                 struct assay_bytes bytes)
+                                 struct assay_bytes bytes, int from)
 {
     struct system_aside file = {.fd = -1};
     int folder = -1;
@@ -87,7 +89,8 @@ static enum assay_err write_file(struct store_ledger *ledger, struct path path,
         err = system_aside_begin(folder, &file);
     }
     if (err == ASSAY_OK) {
-        err = system_files_write(file.fd, bytes);
+        err = from < 0 ? system_files_write(file.fd, bytes)
+                       : system_files_copy(from, file.fd);
     }
     if (err == ASSAY_OK) {
         err = system_aside_place(&file, folder,
@@ -99,21 +102,46 @@ static enum assay_err write_file(struct store_ledger *ledger, struct path path,
     return err;
 }
 
+/* Copying a video would make all writers wait, and might fill the disk. */
+static bool link_page(struct store_ledger *ledger, struct path path,
+                      const uint8_t sha256[ASSAY_HASH_SIZE])
+{
+    const struct store_capture_name name = store_capture_name(sha256);
+    int bucket = -1;
+    int folder = -1;
+
+    (void)unlinkat(ledger->dir_fd, path.text, 0);
+    const bool is_linked =
+        store_capture_bucket(ledger, &name, false, &bucket) == ASSAY_OK &&
+        linkat(bucket, name.file, ledger->dir_fd, path.text, 0) == 0 &&
+        system_files_folder(ledger->dir_fd, STORE_PATH_ASIDE, false, &folder) ==
+            ASSAY_OK &&
+        system_files_sync(folder) == ASSAY_OK;
+
+    system_files_close(bucket);
+    system_files_close(folder);
+    return is_linked;
+}
+
 static enum assay_err keep_page(struct store_ledger *ledger,
                                 const struct assay_record *record)
 {
+    const struct path path = path_of(&record->id, PAGE);
     uint8_t sha256[ASSAY_HASH_SIZE];
-    struct assay_bytes bytes;
+    uint64_t size = 0;
+    int fd = -1;
     enum assay_err err = ASSAY_E_NOT_FOUND;
 
     if (store_erase_bytes_of(record, sha256)) {
-        err = store_captures_get(ledger, sha256, &bytes);
+        err = store_captures_open(ledger, sha256, &fd, &size);
     }
     if (err != ASSAY_OK) {
         return err == ASSAY_E_NOMEM ? err : ASSAY_OK; /* There is no copy. */
     }
-    err = write_file(ledger, path_of(&record->id, PAGE), bytes);
-    store_captures_release(bytes);
+    if (size <= ASSAY_CAPTURE_MAX || !link_page(ledger, path, sha256)) {
+        err = write_file(ledger, path, ASSAY_BYTES_NONE, fd);
+    }
+    system_files_close(fd);
     return err;
 }
 
@@ -131,7 +159,7 @@ enum assay_err store_erase_aside_keep(struct store_batch *batch,
          !is_desk_node(&batch->view, &log.team))) {
         return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
     }
-    err = write_file(ledger, path_of(&record->id, BODY), record->body);
+    err = write_file(ledger, path_of(&record->id, BODY), record->body, -1);
     return err == ASSAY_OK ? keep_page(ledger, record) : err;
 }
 

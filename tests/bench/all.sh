@@ -22,6 +22,8 @@ measure tests/bench/bench_search "$scratch/ledger" 250000
 measure python3 ../../tests/bench/bench_archives.py .
 measure env ASSAY_BIN="$PWD/cli/assay" ASSAYD_BIN="$PWD/node/assayd" \
     sh ../../tests/browser/run.sh ../../tests/bench/bench_browser_import.js
+measure env ASSAY_BIN="$PWD/cli/assay" ASSAYD_BIN="$PWD/node/assayd" \
+    sh ../../tests/browser/run.sh ../../tests/bench/bench_media.js
 measure python3 ../../tests/bench/bench_quotes.py .
 measure python3 ../../tests/bench/bench_http.py .
 measure tests/bench/sync/bench_reconcile

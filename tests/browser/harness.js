@@ -100,7 +100,7 @@ export async function serve(answer) {
 /**
  * Starts a node that serves the ledger's room. `config` follows the listen
  * line of [http] and may open other sections; `args` go to assayd. Give an
- * earlier node's `port` to restart it. Returns url, port, peer, stop()
+ * earlier node's `port` to restart it. Returns url, pid, port, peer, stop()
  * and kill().
  */
 export async function startNode(ledger, options = {}) {
@@ -126,6 +126,7 @@ export async function startNode(ledger, options = {}) {
   const field = (key) => ready.match(new RegExp(`^${key}\\W+(.*)`, "m"))[1];
   return {
     url: `http://${field("http")}/`,
+    pid: child.pid,
     port: Number(field("http").split(":")[1]),
     peer: `${field("node")}@${field("listen")}`,
     async stop() {

@@ -8,6 +8,7 @@ import * as fs from "node:fs";
 import { join } from "node:path";
 
 import { BAR } from "../../web/assets/desk/core/blackout.js";
+import { film } from "../media/films.js";
 import { Person } from "./desk/person.js";
 import {
   create, holdsWords, rate, startCheck, startDesk, step, takeIn,
@@ -281,8 +282,7 @@ await step("a picture that stayed in the desk is known again", async () => {
 });
 
 await step("a video goes out only if its author says so", async () => {
-  const video = (mark) => Buffer.from(`\0\0\0\x18ftypmp42\0\0\0\0${mark}`);
-  await drop("a.mp4", video("Filmed by Kept"));
+  await drop("a.mp4", film("Filmed by Kept"));
   await ann.sees("edited.opaque");
   await ann.fill({ "quote.claim": "The dam broke." });
   await ann.look("private-file");
@@ -290,11 +290,11 @@ await step("a video goes out only if its author says so", async () => {
   await publish(claim);
   await staysInside(claim, "Filmed by Kept");
 
-  await drop("b.mp4", video("Filmed by Shared"));
+  await drop("b.mp4", film("Filmed by Shared"));
   await ann.press("edited.share.file");
   await ann.fill({ "quote.claim": "The dam held." });
   const [{ bytes }] = await publish(await startCheck(ann));
-  assert.deepEqual(bytes, video("Filmed by Shared"));
+  assert.deepEqual(bytes, film("Filmed by Shared"));
 });
 
 await step("a second attempt erases the copy of the first", async () => {

@@ -5,9 +5,24 @@
 #include "../problem.h"
 #include "../room/page_picture.h"
 #include "formats/input/sniff.h"
+#include "store/captures/file.h"
 
-/* An answer is made in memory. Nodes fetch no larger file by default. */
-#define CAPTURE_MAX ((uint64_t)64 << 20)
+static enum assay_err send_stream(struct web_call *call,
+                                  const struct assay_capture *about)
+{
+    uint64_t size = 0;
+    int fd = -1;
+    const enum assay_err err = store_captures_open(call->visit->room->ledger,
+                                                   about->sha256, &fd, &size);
+
+    if (err != ASSAY_OK || size != about->size) {
+        system_files_close(fd);
+        return err == ASSAY_OK ? ASSAY_E_NOT_FOUND : err;
+    }
+    call->response->exposure = WEB_DOWNLOAD;
+    web_response_file(call->response, fd, size, "application/octet-stream");
+    return ASSAY_OK;
+}
 
 static enum assay_err send_file(struct web_call *call, bool is_picture)
 {
@@ -30,14 +45,13 @@ static enum assay_err send_file(struct web_call *call, bool is_picture)
                     "proof has the quoted passage.");
         return ASSAY_OK;
     }
-    if (about.size > CAPTURE_MAX) {
-        web_problem(call->response, 403,
-                    "This file is larger than 64 MiB. Ask the desk for it.");
-        return ASSAY_OK;
+    if (about.size > ASSAY_CAPTURE_MAX ||
+        assay_capture_is_media(about.media_type)) {
+        return is_picture ? ASSAY_E_NOT_FOUND : send_stream(call, &about);
     }
-    err = store_captures_get(call->visit->room->ledger, about.sha256, &bytes);
+    err = store_captures_read(call->visit->room->ledger, about.sha256, &bytes);
     if (err != ASSAY_OK) {
-        return err;
+        return err == ASSAY_E_LIMIT ? ASSAY_E_NOT_FOUND : err;
     }
     const char *type =
         is_picture ? fmt_sniff_picture(bytes) : "application/octet-stream";

@@ -36,6 +36,12 @@ static const struct {
     [WEB_DESK_IS_HERE] = {409, "desk-is-here"},
     [WEB_NOT_FROM_INSIDE] = {403, "not-from-inside"},
     [WEB_NO_ROOM] = {507, "no-room"},
+    [WEB_TOO_LARGE] = {413, "too-large"},
+    [WEB_OVER_NODE_LIMIT] = {413, "over-node-limit"},
+    [WEB_NO_ROOM_FOR_FILE] = {507, "no-room-for-file"},
+    [WEB_MISLABELLED] = {422, "mislabelled"},
+    [WEB_CUT_MEDIA] = {422, "cut-media"},
+    [WEB_DAMAGED_MEDIA] = {422, "damaged-media"},
     [WEB_FAILED] = {500, "failed"},
 };
 

@@ -24,6 +24,8 @@ struct web_desk {
     atomic_uint_fast64_t challenge_count;
     atomic_uint child_count;
     atomic_bool is_stopping;
+    atomic_uint_fast64_t media_max; /* For uploads above ASSAY_CAPTURE_MAX. */
+    atomic_uint_fast64_t media_quota;
     struct web_callers callers;
     struct web_transfers transfers;
 };
@@ -56,6 +58,12 @@ enum web_refusal {
     WEB_DESK_IS_HERE,
     WEB_NOT_FROM_INSIDE,
     WEB_NO_ROOM,
+    WEB_TOO_LARGE,
+    WEB_OVER_NODE_LIMIT,
+    WEB_NO_ROOM_FOR_FILE,
+    WEB_MISLABELLED,
+    WEB_CUT_MEDIA,
+    WEB_DAMAGED_MEDIA,
     WEB_FAILED
 };
 

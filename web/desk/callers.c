@@ -15,6 +15,7 @@ static const struct {
     [WEB_COST_RECORD] = {2000, 60},
     [WEB_COST_CAPTURE] = {60, 2},
     [WEB_COST_BYTE] = {UINT64_C(1) << 30, UINT64_C(1) << 24},
+    [WEB_COST_MEDIA_BYTE] = {UINT64_C(6) << 30, UINT64_C(1) << 26},
 };
 
 static void drop_upload(struct web_caller_state *state)

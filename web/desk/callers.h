@@ -22,6 +22,7 @@ enum web_cost {
     WEB_COST_RECORD,
     WEB_COST_CAPTURE,
     WEB_COST_BYTE,
+    WEB_COST_MEDIA_BYTE,
     WEB_COST_COUNT
 };
 

@@ -4,7 +4,7 @@
 #include "protocol/kinds/capture.h"
 #include "protocol/text.h"
 #include "run_assay.h"
-#include "store/captures/captures.h"
+#include "store/captures/file.h"
 #include "system/files.h"
 
 #include <inttypes.h>
@@ -17,6 +17,19 @@ static enum assay_err refuse_gap(struct web_desk_call *call)
 {
     return web_desk_refuse(call, WEB_CAPTURE_FAILED,
                            "The upload was interrupted. Send the file again.");
+}
+
+static FILE *new_upload(const struct web_desk_call *call)
+{
+    int fd = -1;
+    FILE *upload = web_transfer_file(call->desk->ledger, &fd) == ASSAY_OK
+                       ? fdopen(fd, "w+")
+                       : NULL;
+
+    if (upload == NULL) {
+        system_files_close(fd);
+    }
+    return upload;
 }
 
 enum assay_err web_desk_capture(struct web_desk_call *call,
@@ -75,7 +88,8 @@ enum assay_err web_desk_upload(struct web_desk_call *call)
     if (err != ASSAY_OK) {
         return err;
     }
-    FILE *upload = offset == 0 ? tmpfile() : web_desk_take_upload(call, offset);
+    FILE *upload =
+        offset == 0 ? new_upload(call) : web_desk_take_upload(call, offset);
     if (upload == NULL) {
         return offset == 0 ? ASSAY_E_IO : refuse_gap(call);
     }
@@ -127,17 +141,17 @@ enum assay_err web_desk_text(struct web_desk_call *call)
 enum assay_err web_desk_bytes(struct web_desk_call *call)
 {
     struct assay_capture capture;
-    struct assay_bytes bytes;
     struct store_row row;
+    uint64_t size = 0;
+    int fd = -1;
     enum assay_err err = web_desk_capture(call, &row, &capture);
 
     if (err == ASSAY_OK) {
-        err = store_captures_get(call->desk->ledger, capture.sha256, &bytes);
+        err =
+            store_captures_open(call->desk->ledger, capture.sha256, &fd, &size);
     }
     if (err == ASSAY_OK) {
-        call->response->media_type = "application/octet-stream";
-        assay_buffer_add(&call->response->body, bytes);
-        store_captures_release(bytes);
+        web_response_file(call->response, fd, size, "application/octet-stream");
     }
     return err;
 }

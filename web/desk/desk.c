@@ -10,6 +10,7 @@
 #include "imports.h"
 #include "invitations.h"
 #include "media.h"
+#include "media_upload.h"
 #include "move.h"
 #include "network.h"
 #include "news.h"
@@ -29,14 +30,14 @@
 /* What a call without a session may send: the founding of a team. */
 #define OPEN_BODY_MAX 16384
 
-enum { OPEN = 1, WRITES = 2, RAW = 4, CHANGES = 8, TICKET = 16 };
+enum { OPEN = 1, WRITES = 2, RAW = 4, CHANGES = 8, TICKET = 16, PART = 32 };
 
 static const struct route {
     const char *name;
     web_desk_fn answer;
     /* OPEN: without a session. RAW: the body is not JSON. CHANGES: it has no
      * batch, but a closed desk may not call it either. TICKET: a GET with a
-     * ticket in place of a session. */
+     * ticket in place of a session. PART: it costs bytes, but no call. */
     unsigned flags;
 } routes[] = {
     {"accept", web_desk_accept, WRITES},
@@ -69,8 +70,12 @@ static const struct route {
     {"markup", web_desk_markup, 0},
     {"matches", web_desk_matches, 0},
     {"media", web_desk_media, RAW | TICKET},
+    {"media-begin", web_desk_media_begin, CHANGES},
+    {"media-end", web_desk_media_end, CHANGES},
     {"media-facts", web_desk_media_facts, 0},
+    {"media-part", web_desk_media_part, RAW | CHANGES | PART},
     {"media-ticket", web_desk_media_ticket, 0},
+    {"media-type", web_desk_media_type, CHANGES},
     {"move", web_desk_move, WRITES},
     {"network", web_desk_network, 0},
     {"news", web_desk_news, 0},
@@ -144,7 +149,9 @@ static enum assay_err enter(struct web_desk_call *call,
                    ? web_session_read_ticket(call, &grant)
                    : web_session_read(call->desk, call->request, &grant)) {
         err = web_session_enter(call, &grant);
-        err = err == ASSAY_OK ? web_desk_spend(call, WEB_COST_CALL, 1) : err;
+        err = err == ASSAY_OK ? web_desk_spend(call, WEB_COST_CALL,
+                                               (route->flags & PART) == 0)
+                              : err;
         err = err == ASSAY_OK ? find_desk(call, route) : err;
     } else {
         err = web_desk_refuse(call, WEB_NO_SESSION,
@@ -260,6 +267,15 @@ enum assay_err web_desk_new(struct store_ledger *ledger,
     web_transfers_init(&desk->transfers);
     *desk_out = desk;
     return ASSAY_OK;
+}
+
+void web_desk_limit_media(struct web_desk *desk, uint64_t size_max,
+                          uint64_t quota)
+{
+    if (desk != NULL) {
+        desk->media_max = size_max;
+        desk->media_quota = quota - quota / 10;
+    }
 }
 
 void web_desk_stop(struct web_desk *desk)

@@ -21,6 +21,11 @@ enum assay_err web_desk_new(struct store_ledger *ledger,
                             const struct assay_key *node,
                             struct web_desk **desk_out);
 
+/* Sets the largest video or sound that members may upload, and the quota of all
+ * captures. Accepts NULL, and works while the desk answers. */
+void web_desk_limit_media(struct web_desk *desk, uint64_t size_max,
+                          uint64_t quota);
+
 /* Ends the fetches that are running, so that their threads return. Both accept
  * NULL. */
 void web_desk_stop(struct web_desk *desk);

@@ -9,18 +9,12 @@
 
 #define IDLE_S 600
 
-enum assay_err web_transfer_new(struct store_ledger *ledger,
-                                const struct assay_id *owner,
-                                struct web_transfer **transfer_out)
+enum assay_err web_transfer_file(struct store_ledger *ledger, int *fd_out)
 {
-    struct web_transfer *transfer = calloc(1, sizeof(*transfer));
     struct system_aside aside = {.fd = -1};
     int folder = -1;
-    enum assay_err err =
-        transfer == NULL
-            ? ASSAY_E_NOMEM
-            : system_files_subfolder(store_ledger_dir(ledger),
-                                     STORE_PATH_UPLOADS, true, &folder);
+    enum assay_err err = system_files_subfolder(
+        store_ledger_dir(ledger), STORE_PATH_UPLOADS, true, &folder);
 
     if (err == ASSAY_OK) {
         system_aside_sweep(folder);
@@ -28,14 +22,28 @@ enum assay_err web_transfer_new(struct store_ledger *ledger,
     }
     if (err == ASSAY_OK) {
         (void)unlinkat(folder, aside.name, 0);
-        transfer->owner = *owner;
-        transfer->fd = aside.fd;
-        *transfer_out = transfer;
-    } else {
-        free(transfer);
+        *fd_out = aside.fd;
     }
     system_files_close(folder);
     return err;
+}
+
+enum assay_err web_transfer_new(struct store_ledger *ledger,
+                                const struct assay_id *owner,
+                                struct web_transfer **transfer_out)
+{
+    struct web_transfer *transfer = calloc(1, sizeof(*transfer));
+    const enum assay_err err = transfer == NULL
+                                   ? ASSAY_E_NOMEM
+                                   : web_transfer_file(ledger, &transfer->fd);
+
+    if (err != ASSAY_OK) {
+        free(transfer);
+        return err;
+    }
+    transfer->owner = *owner;
+    *transfer_out = transfer;
+    return ASSAY_OK;
 }
 
 void web_transfer_free(struct web_transfer *transfer)

@@ -27,6 +27,12 @@ struct web_transfer {
     struct store_desk_restore restore;
 
     size_t signed_len; /* Of an unsigned write: up to where it is signed. */
+
+    /* Of an uploaded video, whose file fd is. */
+    uint8_t sha256[ASSAY_HASH_SIZE];
+    uint64_t size;
+    uint64_t hashed;
+    struct assay_hasher hasher;
 };
 
 struct web_transfers {
@@ -34,8 +40,12 @@ struct web_transfers {
     struct web_transfer *list[WEB_TRANSFERS_MAX];
 };
 
-/* Makes one with an empty file in the ledger's folder, whose disk is the one
- * that is meant for drafts. ASSAY_E_NOMEM and the codes of files. */
+/* Makes an empty file without a name in the ledger's folder, whose disk is the
+ * one that is meant for drafts. The codes of files. */
+ASSAY_MUST_CHECK
+enum assay_err web_transfer_file(struct store_ledger *ledger, int *fd_out);
+
+/* Makes one with such a file. Also ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err web_transfer_new(struct store_ledger *ledger,
                                 const struct assay_id *owner,

@@ -235,7 +235,7 @@ static enum assay_err send_signed_picture(struct web_page *page,
                                           const struct web_shown *shown)
 {
     struct assay_bytes file;
-    const enum assay_err err = store_captures_get(
+    const enum assay_err err = store_captures_read(
         page->room->ledger, shown->place->about.sha256, &file);
 
     if (err != ASSAY_OK) {

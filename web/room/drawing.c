@@ -36,7 +36,7 @@ enum assay_err web_drawing_make(struct store_ledger *ledger,
     struct assay_bytes file = ASSAY_BYTES_NONE;
     enum assay_err err =
         is_video ? take_still(ledger, drawing, &still)
-                 : store_captures_get(ledger, drawing->file->sha256, &file);
+                 : store_captures_read(ledger, drawing->file->sha256, &file);
 
     *missing_out = FMT_MEDIA_PACKAGE;
     if (err != ASSAY_OK) {

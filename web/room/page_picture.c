@@ -65,7 +65,7 @@ static bool file_fits(struct store_ledger *ledger,
     if (store_cache_get(&slot, &kept)) {
         fits = kept.len == 1 && kept.data[0] != 0;
         assay_buffer_clear(&kept);
-    } else if (store_captures_get(ledger, sha256, &file) == ASSAY_OK) {
+    } else if (store_captures_read(ledger, sha256, &file) == ASSAY_OK) {
         fits = store_picture_fits_screen(file);
         store_captures_release(file);
         store_cache_put(&slot, (struct assay_bytes){&fits, 1});

@@ -27,6 +27,10 @@ enum capture_reason {
     CAPTURE_PAGE_TOO_LARGE,
     CAPTURE_UNPACKED_TOO_LARGE,
     CAPTURE_FILE_TOO_LARGE,
+    CAPTURE_MEDIA_TOO_LARGE,
+    CAPTURE_MEDIA_MISLABELLED, /* The type that the bytes have. */
+    CAPTURE_MEDIA_CUT,
+    CAPTURE_MEDIA_DAMAGED,
     CAPTURE_UNKNOWN_CODING,
     CAPTURE_NO_BROWSER,
     CAPTURE_WRONG_BROWSER,
@@ -51,6 +55,10 @@ enum capture_reason {
 enum capture_note {
     CAPTURE_NOTE_REDIRECT,         /* An address; the number is the status. */
     CAPTURE_NOTE_UNCLEAR_ENCODING, /* The name of a file, or an address. */
+    CAPTURE_NOTE_MISLABELLED, /* The name of a file, as for the next three. */
+    CAPTURE_NOTE_MEDIA_CUT,
+    CAPTURE_NOTE_MEDIA_DAMAGED,
+    CAPTURE_NOTE_NO_FFMPEG,
     CAPTURE_NOTE_NOT_HTML,
     CAPTURE_NOTE_PRIVATE_PARTS, /* An IP address. */
     CAPTURE_NOTE_STILL_LOADING,

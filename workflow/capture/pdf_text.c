@@ -84,7 +84,7 @@ static const char *extract(struct capture_pdf *pdf, struct store_ledger *ledger,
                    ? explain(ASSAY_E_LIMIT, ASSAY_BYTES_NONE)
                    : NULL;
     }
-    if (store_captures_get(ledger, sha256, &bytes) != ASSAY_OK) {
+    if (store_captures_read(ledger, sha256, &bytes) != ASSAY_OK) {
         return "the saved copy cannot be read";
     }
     enum assay_err err = system_sandbox_run(argv, bytes, TIME_MAX_S, &result);

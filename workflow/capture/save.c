@@ -2,7 +2,7 @@
 #include "save.h"
 
 #include "fetch.h"
-#include "formats/input/media_type.h"
+#include "file.h"
 #include "formats/warc/content_coding.h"
 #include "formats/warc/warc_write.h"
 
@@ -105,32 +105,6 @@ static bool is_type(struct assay_bytes type)
                               &fault) == ASSAY_OK;
 }
 
-/* Where nobody has named the media type, the name and the bytes tell it. */
-static enum assay_err guess_type(const struct capture_job *job,
-                                 const char *name,
-                                 struct assay_capture *capture)
-{
-    struct assay_bytes bytes;
-
-    if (capture->media_type.data != NULL) {
-        return ASSAY_OK;
-    }
-    enum assay_err err =
-        store_captures_get(job->ledger, capture->sha256, &bytes);
-    if (err == ASSAY_OK) {
-        const char *type = fmt_media_type(name, bytes);
-
-        capture->media_type = assay_bytes_of(type);
-        if (fmt_media_is_encoding_unclear(type, bytes)) {
-            job->note(job->context, CAPTURE_NOTE_UNCLEAR_ENCODING,
-                      name[0] != '\0' ? name : (const char *)capture->url.data,
-                      0);
-        }
-        store_captures_release(bytes);
-    }
-    return err;
-}
-
 static enum assay_err store_all(struct saving *saving)
 {
     static const write_fn writers[CAPTURE_PART_COUNT] = {
@@ -144,8 +118,9 @@ static enum assay_err store_all(struct saving *saving)
                 store_bytes(saving, writers[part], &saving->saved.parts[part]);
         }
     }
-    return err == ASSAY_OK ? guess_type(saving->job, "", saving->saved.parts)
-                           : err;
+    return err == ASSAY_OK
+               ? capture_guess_type(saving->job, "", saving->saved.parts)
+               : err;
 }
 
 static bool is_title(struct assay_bytes title)
@@ -229,21 +204,10 @@ enum capture_reason capture_save_file(struct capture_job *job, const char *name,
                                       int fd)
 {
     struct capture_saved saved = {.has = {true}, .parts = {job->said}};
-    struct assay_capture *file = &saved.parts[CAPTURE_DOCUMENT];
-    struct store_capture_info info;
 
     store_ledger_watch(job->ledger, job->watch);
-    enum assay_err err =
-        store_captures_put(job->ledger, fd, ASSAY_CAPTURE_MAX, &info);
+    const enum capture_reason reason =
+        capture_store_file(job, name, fd, &saved.parts[CAPTURE_DOCUMENT]);
     store_ledger_watch(job->ledger, NULL);
-    if (err == ASSAY_E_LIMIT) {
-        return capture_fail(job, CAPTURE_FILE_TOO_LARGE, name, "");
-    }
-    if (err == ASSAY_OK) {
-        file->size = info.size;
-        memcpy(file->sha256, info.sha256, sizeof(file->sha256));
-        err = guess_type(job, name, file);
-    }
-    return err == ASSAY_OK ? capture_deliver(job, &saved)
-                           : capture_fail_err(job, name, err);
+    return reason == CAPTURE_OK ? capture_deliver(job, &saved) : reason;
 }

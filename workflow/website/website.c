@@ -164,7 +164,7 @@ static enum assay_err load_page(struct website *site,
     store_captures_release(site->page);
     site->page = ASSAY_BYTES_NONE;
     const enum assay_err err =
-        store_captures_get(site->ledger, parts->sha256, &site->page);
+        store_captures_read(site->ledger, parts->sha256, &site->page);
     article->url = (const char *)site->texts[0].data;
     article->page = site->page;
     article->charset = website_charset(parts->media_type);

@@ -16,7 +16,7 @@ import { holds } from "./holding.js";
 import * as input from "./input.js";
 import { entryOf } from "./member.js";
 import { write } from "./turns.js";
-import { inUploadTurn, send } from "./upload.js";
+import { inUploadTurn, send, sendMedia } from "./upload.js";
 
 /** @import { Fields } from "./drafts.js" */
 /** @import { Member } from "./member.js" */
@@ -30,6 +30,7 @@ import { inUploadTurn, send } from "./upload.js";
  */
 
 const FILE_MAX = 64 * 1024 * 1024;
+const HEAD_SIZE = 1024; // Tells video and sound from other files.
 const ARCHIVE_MAX = 512 * 1024 * 1024;
 const PARTS_MAX = 3; // The document, the server's answers and a picture.
 const KEY_MAX = 10; // Of a capture's body.
@@ -87,10 +88,10 @@ const signPage = (member, wish, parts, role = {}) =>
  * @type {(member: Member, file: Blob, isArchive: boolean,
  *   options: FileOptions) => Promise<string[]>}
  */
-const upload = (member, file, isArchive, { onProgress }) =>
+const upload = (member, file, isArchive, { onProgress, signal }) =>
   inUploadTurn(member, async () => {
     const max = isArchive ? ARCHIVE_MAX : FILE_MAX;
-    await send(member, file, max, onProgress);
+    await send(member, file, max, onProgress, signal);
     const body = { size: file.size, is_archive: isArchive };
     return (await member.call("save", body)).output.trim().split("\n");
   });
@@ -108,6 +109,25 @@ export async function captureUrl(member, typed) {
 }
 
 /**
+ * The media type of video or sound, else null. The node refuses here what is
+ * too large or mislabelled, before it is sent.
+ * @type {(member: Member, file: Blob, name: string, type?: string) =>
+ *   Promise<string | null>}
+ */
+async function mediaTypeOf({ call }, file, name, said) {
+  need(file.size > 0, "invalid", "The file is empty.");
+  const head = new Uint8Array(await file.slice(0, HEAD_SIZE).arrayBuffer());
+  const { type } = await call("media-type", {
+    head: btoa(toBinary(head)),
+    size: file.size,
+    ending: /\.\w{1,5}$/.exec(name)?.[0],
+    type: said,
+  });
+  expect(type === null || /^(video|audio)\/[\w.-]+$/.test(type));
+  return type && (said ?? type);
+}
+
+/**
  * Stores a file, and gives the fields that say which bytes it has. Its name
  * tells its type. The name is not signed: it may name a source.
  * @param {Member} member
@@ -117,6 +137,11 @@ export async function captureUrl(member, typed) {
  */
 async function storeFile(member, file, options) {
   const name = options.name ?? file.name ?? "";
+  const media = await mediaTypeOf(member, file, name, options.type);
+  if (media) {
+    const sent = await sendMedia(member, file, options);
+    return { 2: media, 3: file.size, 4: sent };
+  }
   const [found] = readPage((await upload(member, file, false, options))[0]);
   const hash = await hashOf(await file.arrayBuffer());
   expect(found[4] instanceof Uint8Array && toHex(found[4]) === hash);
@@ -184,6 +209,7 @@ export async function signCopy(member, original, file, origin = {}) {
 /** @type {(member: Member, id: string) => Promise<Uint8Array<ArrayBuffer>>} */
 export async function captureBytes({ call }, id) {
   const { body } = await entryOf(call, id);
+  need(!(body?.size > 2 * FILE_MAX), "too-large", "It is too large to load.");
   const bytes = await call("bytes", { id });
   expect((await hashOf(bytes)) === body?.sha256);
   return bytes;

@@ -2,29 +2,14 @@
 //
 // The file with everything of a desk: downloading it, and restoring from it.
 
-import { expect, hasCode, need } from "./error.js";
+import { expect, need } from "./error.js";
+import { patiently } from "./upload.js";
 
 /** @import { Member } from "./member.js" */
 /** @import { Wire } from "./wire.js" */
 /** @typedef {(share: number) => void} Progress From 0 to 1. */
 
 const PART_SIZE = 512 * 1024;
-
-// Gigabytes take long enough for a line to fail, or a limit to be reached.
-const PAUSES_MS = [1000, 2000, 4000, 8000, 16_000, 32_000];
-
-/** @type {<T>(call: () => Promise<T>) => Promise<T>} */
-async function patiently(call) {
-  for (const pause of PAUSES_MS) {
-    try {
-      return await call();
-    } catch (error) {
-      if (!hasCode(error, "offline", "busy")) throw error;
-    }
-    await new Promise((resolve) => setTimeout(resolve, pause));
-  }
-  return call();
-}
 
 /**
  * `missing` counts the saved files that the node could not put into it.

@@ -1,0 +1,88 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Video and sound for the tests, and what they share."""
+
+import functools
+import hashlib
+import os
+import pathlib
+import shutil
+import subprocess
+import sys
+import tempfile
+import time
+
+sys.path.insert(0, os.path.join(os.path.dirname(__file__), "../integration"))
+
+import nodes
+from nodes import check, run
+
+MIB = 1 << 20
+LARGE = 65 * MIB
+
+if shutil.which("ffmpeg") is None:
+    print("Skipped: install the package ffmpeg.")
+    sys.exit(77)
+
+
+@functools.cache
+def recorded():
+    """Two seconds in each of several formats, by their extensions."""
+    outputs = {"mp4": ["-movflags", "+faststart"], "mov": [], "mkv": [],
+               "webm": ["-deadline", "realtime"], "ogg": ["-vn"], "wav": [],
+               "mp3": [], "flac": [], "m4a": ["-vn"]}
+    command = ["ffmpeg", "-v", "error", "-f", "lavfi", "-i",
+               "testsrc=d=2:s=64x48:r=5", "-f", "lavfi", "-i", "sine=d=2"]
+    for ending, options in outputs.items():
+        command += [*options, f"film.{ending}"]
+    with tempfile.TemporaryDirectory() as folder:
+        subprocess.run(command, cwd=folder, check=True)
+        return {path.suffix[1:]: path.read_bytes()
+                for path in pathlib.Path(folder).iterdir()}
+
+
+def write(folder, name, data):
+    path = pathlib.Path(folder, name)
+    path.write_bytes(data)
+    return str(path)
+
+
+def film(folder, name, size, box=b"free"):
+    """An MP4 file, padded to a size. It takes no room on the disk."""
+    data = recorded()["mp4"]
+    padding = (size - len(data)).to_bytes(4, "big") + box + name.encode()
+    path = write(folder, name, data + padding)
+    os.truncate(path, size)
+    return path
+
+
+def hash_of(path):
+    with open(path, "rb") as file:
+        return hashlib.file_digest(file, "sha256").hexdigest()
+
+
+def stored(ledger, sha256):
+    return pathlib.Path(ledger, "captures", sha256[:2], sha256[2:])
+
+
+def desk(folder, name="desk"):
+    ledger = nodes.new_ledger(folder, name)
+    return ledger, nodes.new_team(ledger, name.title())
+
+
+def cite(ledger, path):
+    """Saves a file for a claim; returns the capture and the claim."""
+    capture = run("--ledger", ledger, "capture", path)
+    return capture, run("--ledger", ledger, "claim", "add", "--text",
+                        "It shows a flood.", "--capture", capture)
+
+
+def configure(ledger, *lines):
+    text = "\n".join(("[node]", "log = debug", *lines, ""))
+    return "--config", write(ledger + ".conf", "", text.encode())
+
+
+def until(what, ask):
+    end = time.monotonic() + nodes.PATIENCE_S
+    while not ask():
+        check(time.monotonic() < end, f"Timed out waiting for {what}.")
+        time.sleep(0.02)

@@ -1,0 +1,105 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Video and sound at the command line: in, out, and what is refused."""
+
+import json
+import os
+import pathlib
+import subprocess
+
+from films import (LARGE, MIB, check, cite, desk, film, hash_of, nodes,
+                   recorded, run, stored, write)
+
+
+def capture(ledger, *words, code=0, **more):
+    """Returns the capture's body, and what the command said."""
+    done = subprocess.run([nodes.ASSAY, "--ledger", ledger, "capture",
+                           "--unsigned", *words], capture_output=True,
+                          check=False, **more)
+    check(done.returncode == code, done)
+    return bytes.fromhex(done.stdout.decode()), done.stderr.decode()
+
+
+def says(answer, words):
+    check(words in answer[1], answer)
+
+
+def the_bytes_tell_the_type_and_a_cut(folder, _):
+    ledger = nodes.new_ledger(folder, "desk")
+    types = {"mp4": "video/mp4", "mov": "video/quicktime", "webm": "video/webm",
+             "mkv": "video/matroska", "ogg": "audio/ogg", "wav": "audio/wav",
+             "mp3": "audio/mpeg", "flac": "audio/flac", "m4a": "audio/mp4"}
+    for ending, wanted in types.items():
+        data = recorded()[ending]
+        body, said = capture(ledger, "-", input=data)
+        check(wanted.encode() in body and said == "", (ending, body, said))
+        if ending != "flac":
+            cut = data[:len(data) * 3 // 4]
+            says(capture(ledger, "-", input=cut), "is cut off. It is saved")
+
+
+def small_faulty_files_are_saved_with_a_warning(folder, _):
+    ledger = nodes.new_ledger(folder, "desk")
+    says(capture(ledger, write(folder, "text.mp4", b"Log in first.")),
+         "is not the video or sound")
+    says(capture(ledger, "-", "--media-type=audio/wav",
+                 input=recorded()["mp4"]), "is not the video or sound")
+    hollow = b"\0\0\0\x0cftypisom\0\0\0\x08moov\0\0\0\x08mdat"
+    says(capture(ledger, "-", input=hollow), "No video or sound can be read")
+    says(capture(ledger, "-", input=recorded()["mp4"],
+                 env={**os.environ, "PATH": folder}), "the package ffmpeg")
+
+
+def large_faulty_files_are_refused(folder, _):
+    ledger = nodes.new_ledger(folder, "desk")
+    text = write(folder, "text.mp4", b"Log in first.")
+    cut = film(folder, "cut.mp4", 2 * LARGE, box=b"mdat")
+    for path in text, cut:
+        os.truncate(path, LARGE)
+    says(capture(ledger, text, code=3), "at most 64 MiB")
+    says(capture(ledger, cut, code=3), "is cut off")
+    says(capture(ledger, film(folder, "long.mp4", 2048 * MIB + 1), code=3),
+         "at most 2 GiB")
+    says(capture(ledger, film(folder, "a.mp4", LARGE), "--media-type=text/html",
+                 code=3), "is video/mp4")
+    left = list(pathlib.Path(ledger, "captures").iterdir())
+    check(left == [], left)
+
+
+def a_large_video_goes_in_and_out(folder, _):
+    ledger, _ = desk(folder)
+    path = film(folder, "flood.mp4", LARGE)
+    sha256 = hash_of(path)
+    saved, claim = cite(ledger, path)
+    capture(ledger, "-", input=pathlib.Path(path).read_bytes())
+    run("--ledger", ledger, "load", write(folder, "m.json", json.dumps({
+        "format": "assay-manifest/1",
+        "captures": [{"file": "flood.mp4", "sha256": sha256}]}).encode()))
+    run("--ledger", ledger, "chain", claim)
+    run("--ledger", ledger, "capture", "--text", saved, code=1)
+    os.environ.update(TMPDIR=folder, DISPLAY="", WAYLAND_DISPLAY="")
+    copy = run("--ledger", ledger, "capture", "--open", saved)
+    del os.environ["TMPDIR"]
+    check(hash_of(copy) == sha256, "the copy differs")
+
+    exported, other = f"{folder}/all.assay", nodes.new_ledger(folder, "other")
+    run("--ledger", ledger, "export", "--all", "--captures", "--output",
+        exported)
+    run("--ledger", other, "import", exported)
+    check(hash_of(stored(other, sha256)) == sha256, "the import differs")
+
+
+def an_erased_video_is_set_aside(folder, _):
+    ledger, _ = desk(folder)
+    path = film(folder, "flood.mp4", LARGE)
+    saved = run("--ledger", ledger, "capture", path)
+    run("--ledger", ledger, "retract", saved, "--erase", "--reason", "Private.")
+    check(not stored(ledger, hash_of(path)).exists(), "it is still there")
+    (aside,) = pathlib.Path(ledger, "aside").glob("*.page")
+    check(hash_of(aside) == hash_of(path), "it is not set aside")
+    run("--ledger", ledger, "check")
+
+
+nodes.main([the_bytes_tell_the_type_and_a_cut,
+            small_faulty_files_are_saved_with_a_warning,
+            large_faulty_files_are_refused, a_large_video_goes_in_and_out,
+            an_erased_video_is_set_aside])

@@ -1,0 +1,67 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The room sends a video from the disk, in ranges, while it may be shown."""
+
+import http.client
+import pathlib
+
+from films import (LARGE, check, cite, configure, desk, film, hash_of, nodes,
+                   run, stored)
+
+
+class Room:
+    def __init__(self, folder, start, *settings):
+        self.ledger, _ = desk(folder)
+        self.file = film(folder, "flood.mp4", LARGE)
+        self.capture, _ = cite(self.ledger, self.file)
+        self.path = f"/api/v1/captures/{self.capture}/bytes"
+        run("--ledger", self.ledger, "room", "release", self.capture)
+        self.node = start(self.ledger, *configure(
+            self.ledger, "[http]", "listen = 127.0.0.1:0", *settings))
+
+    def ask(self, headers=(), method="GET", path=None):
+        connection = http.client.HTTPConnection(self.node.ready()["http"][0])
+        connection.request(method, path or self.path, headers=dict(headers))
+        return connection.getresponse()
+
+
+def a_download_goes_on_where_it_stopped(folder, start):
+    room = Room(folder, start)
+    data = pathlib.Path(room.file).read_bytes()
+    head = room.ask(method="HEAD")
+    tag = head.headers["ETag"]
+    check(head.headers["Content-Length"] == str(LARGE), head.headers)
+    first = room.ask().read(1000)
+    rest = room.ask({"Range": "bytes=1000-", "If-Range": tag})
+    check(rest.status == 206 and first + rest.read() == data, rest.status)
+    part = room.ask({"Range": "bytes=4-7"})
+    check(part.headers["Content-Range"] == f"bytes 4-7/{LARGE}", part.headers)
+    check(part.read() == b"ftyp", "it is another part")
+    for headers, status in (({"Range": f"bytes={LARGE}-"}, 416),
+                            ({"Range": "bytes=1-", "If-Range": '"old"'}, 200),
+                            ({"If-None-Match": tag}, 304)):
+        check(room.ask(headers).status == status, headers)
+
+    run("--ledger", room.ledger, "room", "release", "--undo", room.capture)
+    again = room.ask({"Range": "bytes=4-7", "If-Range": tag})
+    check(again.status == 403, again.status)
+    run("--ledger", room.ledger, "room", "release", room.capture)
+    with open(stored(room.ledger, hash_of(room.file)), "r+b") as file:
+        file.write(b"damage")
+    check(room.ask().status == 500, "a damaged file is served")
+    room.node.end()
+
+
+def slow_readers_leave_room_for_pages(folder, start):
+    room = Room(folder, start, "connections = 16")
+    readers = [room.ask() for _ in range(24)]
+    check(room.ask(path="/").status == 200, "the page does not come")
+    held = [link for link in
+            pathlib.Path(f"/proc/{room.node.process.pid}/fd").iterdir()
+            if "/captures/" in str(link.resolve())]
+    check(len(held) <= 8, held)
+    check(len(readers[-1].read()) == LARGE, "the newest reader was cut off")
+    room.node.end()
+
+
+nodes.main([a_download_goes_on_where_it_stopped,
+            slow_readers_leave_room_for_pages])

@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Video from the desk's client to a real node, and back to a member's player.
+import assert from "node:assert/strict";
+import fs from "node:fs";
+import { join } from "node:path";
+
+import { check, scratch, startNode, until } from "../browser/harness.js";
+import { foundAt, hire, logIn, newDesk, refuses } from "../desk/support.js";
+import { film, longFilm, padded } from "./films.js";
+
+const MIB = 1 << 20;
+
+const desk = await newDesk("Harbor");
+const { ann, ledger, root } = desk;
+const uploads = join(ledger.folder, "uploads");
+const halves = () =>
+  fs.readdirSync(uploads).filter((name) => !name.endsWith(".kept"));
+
+async function restart(config) {
+  await desk.node.kill();
+  desk.node = await startNode(ledger, { port: desk.node.port, config });
+}
+
+/** Ann in a new window. Each request goes through `via`, and is noted. */
+async function watched(via = (_, send) => send()) {
+  const calls = [];
+  const member = await logIn(desk.node, ann, (url, request) => {
+    calls.push(url.pathname.split("/").pop());
+    return via(url, () => fetch(url, request));
+  });
+  const parts = () => calls.filter((name) => /part|upload/.test(name)).length;
+  return { ...member, parts };
+}
+
+/** Sends about two of a file's parts. */
+async function begin(member, file) {
+  const stop = new AbortController();
+  const onProgress = (done) => done > file.size / 10 + MIB / 2 && stop.abort();
+  const { signal } = stop;
+  await refuses("cancelled", member.keepOriginal(file, { onProgress, signal }));
+}
+
+await check("a large upload outlives its window and its node", async () => {
+  const file = longFilm("large", 65 * MIB);
+  await begin(ann, file);
+  await restart();
+  const mishaps = new Set();
+  const isFirst = (name) => !mishaps.has(name) && mishaps.add(name);
+  const again = await watched(async (url, send) => {
+    const answer = await send();
+    const isPart = url.search.endsWith(`offset=${4 * MIB}`);
+    if (isPart && isFirst("part")) {
+      await restart();
+      throw new Error("The line is down.");
+    }
+    if (url.pathname.endsWith("media-end") && isFirst("end")) {
+      throw new Error("The answer is lost.");
+    }
+    return answer;
+  });
+  const id = await again.keepOriginal(file);
+  // Of 130, two were there. One is sent again, before and after a new login.
+  assert.equal(again.parts(), 130);
+  const { body } = await ann.record(id);
+  assert.deepEqual([body.media_type, body.size], ["video/mp4", file.size]);
+  assert.deepEqual(halves(), []);
+  ledger.run("check");
+});
+
+await check("what is wrong at first sight is not sent", async () => {
+  const own = await watched();
+  const text = Buffer.from("Log in first.");
+  await refuses("too-large", own.keepOriginal(longFilm("x", 2048 * MIB + 1)));
+  await refuses("too-large", own.keepOriginal(padded(text, 65 * MIB, "a.txt")));
+  await refuses("mislabelled", own.captureFile(padded(text, 13, "a.mp4")));
+  const video = new Blob([film("sound")]);
+  await refuses("mislabelled", own.keepOriginal(video, { type: "audio/wav" }));
+  assert.equal(own.parts(), 0);
+});
+
+await check("a cut or hollow video is refused, and deleted", async () => {
+  const cut = new Blob([film("").subarray(0, -100)]);
+  await refuses("cut-media", ann.keepOriginal(cut));
+  const boxes = "\0\0\0\x0cftypisom\0\0\0\x08moov\0\0\0\x08mdat";
+  await refuses("damaged-media", ann.keepOriginal(new Blob([boxes])));
+  assert.deepEqual(halves(), []);
+});
+
+await check("a part that went bad on the disk is sent again", async () => {
+  const file = longFilm("spoilt", 2 * MIB);
+  await begin(ann, file);
+  fs.writeFileSync(join(uploads, halves()[0]), "spoilt", { flag: "r+" });
+  const bytes = await ann.captureBytes(await ann.keepOriginal(file));
+  assert.equal(bytes.length, file.size);
+});
+
+await check("half uploads are few, and expire", async () => {
+  for (const mark of "abc") await begin(ann, longFilm(mark, 2 * MIB));
+  assert.equal(halves().length, 2);
+  const yesterday = new Date(Date.now() - 25 * 3600_000);
+  for (const name of halves()) {
+    fs.utimesSync(join(uploads, name), yesterday, yesterday);
+  }
+  await restart();
+  await until("the sweep", () => halves().length === 0);
+});
+
+await check("a ticket gives one file to one member", async () => {
+  const ben = await hire(desk, "Ben", "checker");
+  const id = await ben.keepOriginal(new Blob([film("ticket")]));
+  const facts = { duration_s: 2, has_video: true, plays: true, missing: null };
+  assert.deepEqual(await ben.mediaFacts(id), facts);
+  const url = await ben.mediaUrl(id);
+  const answer = await fetch(url, { headers: { Range: "bytes=4-7" } });
+  assert.equal(answer.headers.get("Content-Type"), "video/mp4");
+  assert.equal(answer.headers.get("Cache-Control"), "no-store");
+  assert.equal(await answer.text(), "ftyp");
+  const ticket = new URL(url).searchParams.get("ticket");
+  const asSession = await fetch(new URL("overview", url), {
+    method: "POST",
+    headers: { "Assay-Session": ticket },
+    body: "{}",
+  });
+  assert.equal(asSession.status, 403);
+  const neighbour = await foundAt(desk, "Valley");
+  await refuses("not-found", neighbour.ann.mediaUrl(id));
+  await ann.revoke(root, ben.key);
+  assert.equal((await fetch(url)).status, 403);
+});
+
+await check("the operator's limits hold; ffmpeg may be missing", async () => {
+  const { PATH } = process.env;
+  process.env.PATH = scratch;
+  await restart("[captures]\nmedia-max=66M\nquota=140M");
+  process.env.PATH = PATH;
+  await refuses("over-node-limit", ann.keepOriginal(longFilm("a", 67 * MIB)));
+  await refuses("no-room-for-file", ann.keepOriginal(longFilm("b", 65 * MIB)));
+  const id = await ann.keepOriginal(new Blob([film("unchecked")]));
+  assert.equal((await ann.mediaFacts(id)).missing, "ffmpeg");
+});
+
+await desk.node.stop();
