@@ -10,6 +10,7 @@
 #include "system/files.h"
 #include "web/desk/desk.h"
 #include "web/html/language_files.h"
+#include "web/html/preview.h"
 #include "web/problem.h"
 #include "web/site/answer.h"
 
@@ -156,6 +157,7 @@ static enum assay_err start(struct node *node, struct node_sockets *kept,
         node_files_fit_http(&node->config, &node->log);
     room->web =
         (struct web_room){.ledger = node->ledger,
+                          .previews = web_previews_new(),
                           .allows_private = node->config.allows_private != 0,
                           .title = text_or_null(room->config.http.title),
                           .url = text_or_null(room->config.http.url)};
@@ -292,6 +294,8 @@ void node_room_close(struct node *node, struct node_sockets *kept_out)
     node->room.server = NULL;
     web_desk_free(node->room.web.desk);
     node->room.web.desk = NULL;
+    web_previews_free(node->room.web.previews);
+    node->room.web.previews = NULL;
     node_loop_calls_close(node->room.loop_calls);
     node->room.loop_calls = NULL;
     node_config_clear(&node->room.config);

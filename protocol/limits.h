@@ -31,6 +31,10 @@
 /* The title of a page or a verdict: a long headline, in any script. */
 #define ASSAY_TITLE_MAX 2048
 
+/* A logo fits into a record, and into a browser's memory once it is decoded. */
+#define ASSAY_LOGO_MAX 24576
+#define ASSAY_LOGO_SIDE_MAX 1024
+
 /* A page of a document, and a second of a recording: eleven days. */
 #define ASSAY_POSITION_MAX 1000000
 

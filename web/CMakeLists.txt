@@ -32,5 +32,5 @@ set_target_properties(assay_assets PROPERTIES
 assay_library(assay_web)
 target_include_directories(assay_web SYSTEM PRIVATE ${ICU_INCLUDE_DIRS})
 target_link_libraries(assay_web
-  PRIVATE assay_assets
+  PRIVATE assay_assets m
   PUBLIC assay_workflow)

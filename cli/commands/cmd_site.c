@@ -4,6 +4,7 @@
 #include "../report.h"
 #include "../static_room.h"
 #include "web/html/messages.h"
+#include "web/html/preview.h"
 #include "web/site/crawl.h"
 #include "web/site/folder.h"
 
@@ -113,9 +114,16 @@ static enum cli_exit run(struct cli_context *context,
 
     if (code == CLI_DONE) {
         choose_languages(site.languages, args);
+        site.room.previews = web_previews_new();
         code = write_site(&site.room, cli_args_positional(args, 0),
                           context->now_s);
     }
+    if (web_previews_missing(site.room.previews) != NULL) {
+        cli_note("Link previews have a plain picture without the finding. To "
+                 "draw the finding, install the package %s.",
+                 web_previews_missing(site.room.previews));
+    }
+    web_previews_free(site.room.previews);
     cli_static_room_close(&site);
     return code;
 }

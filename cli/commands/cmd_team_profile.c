@@ -3,6 +3,7 @@
 
 #include "../report.h"
 #include "../write/profile.h"
+#include "../write/site.h"
 #include "../write/team.h"
 
 /* Reads one --word RATING=WORD. */
@@ -38,8 +39,7 @@ static bool take_words(const struct cli_args *args,
     return true;
 }
 
-/* Whether anything is said: the options that all commands have do not count. */
-static bool is_change(const struct cli_args *args)
+static bool has_details(const struct cli_args *args)
 {
     static const char *const fields[] = {"name", "url",  "contact", "lang",
                                          "word", "hold", "signoffs"};
@@ -49,8 +49,16 @@ static bool is_change(const struct cli_args *args)
             return true;
         }
     }
+    return false;
+}
+
+static bool is_change(const struct cli_args *args)
+{
+    if (has_details(args) || cli_site_is_given(args)) {
+        return true;
+    }
     cli_report("nothing to change. Use --name, --url, --contact, --lang, "
-               "--word, --hold or --signoffs.");
+               "--word, --hold, --signoffs, --site-name, --colour or --logo.");
     return false;
 }
 
@@ -60,6 +68,7 @@ static enum cli_exit run(struct cli_context *context,
     struct cli_signer signer = {.secret = NULL};
     struct assay_profile profile = {0};
     struct cli_builder builder;
+    struct cli_builder site;
     enum cli_exit code = CLI_USAGE;
 
     if (is_change(args) && take_words(args, &profile)) {
@@ -71,11 +80,17 @@ static enum cli_exit run(struct cli_context *context,
     if (code == CLI_DONE) {
         code = cli_team_draft(&profile, ASSAY_KIND_PROFILE, &builder);
     }
+    if (code == CLI_DONE && cli_site_is_given(args)) {
+        code = cli_site_draft(context, args, &signer.team, &site);
+    }
     if (code == CLI_DONE) {
         code = cli_signer_unlock(context, &signer);
     }
-    if (code == CLI_DONE) {
+    if (code == CLI_DONE && has_details(args)) {
         code = cli_signer_write(context, &signer, &builder.store, NULL);
+    }
+    if (code == CLI_DONE && cli_site_is_given(args)) {
+        code = cli_signer_write(context, &signer, &site.store, NULL);
     }
     cli_signer_clear(&signer);
     return code;
@@ -94,6 +109,13 @@ static const struct cli_option options[] = {
      false, false},
     {"signoffs", "K", "sign-offs that a new member's verdicts need", false,
      false},
+    {"site-name", "NAME", "the name at the top of your reading room", false,
+     false},
+    {"colour", "RRGGBB", "the room's colour, such as 1f4e79", false, false},
+    {"logo", "FILE", "the room's logo: a PNG file of at most 24 KiB", false,
+     false},
+    {"unset", "OPTION", "remove the site-name, colour or logo (repeatable)",
+     false, true},
     {0},
 };
 

@@ -67,6 +67,21 @@ static void put_lists(struct cli_term *term,
     }
 }
 
+static void put_site(struct cli_term *term, const struct assay_site *site)
+{
+    char text[32];
+
+    put_field(term, "site", site->name);
+    if (site->has_colour) {
+        (void)snprintf(text, sizeof(text), "%06x", (unsigned)site->colour);
+        put_field(term, "colour", assay_bytes_of(text));
+    }
+    if (site->logo.len > 0) {
+        (void)snprintf(text, sizeof(text), "PNG, %zu bytes", site->logo.len);
+        put_field(term, "logo", assay_bytes_of(text));
+    }
+}
+
 static const char *counted_words(const char *counts_as)
 {
     if (strcmp(counts_as, "own") == 0) {
@@ -91,6 +106,7 @@ static void put_portrait(struct cli_term *term, const struct portrait *portrait)
     put_field(term, "page", profile->url);
     put_field(term, "contact", profile->contact);
     put_lists(term, profile);
+    put_site(term, &profile->site);
     if (profile->has_hold) {
         cli_put(term, CLI_PLAIN,
                 profile->holds

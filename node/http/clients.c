@@ -103,23 +103,45 @@ bool node_clients_forwarded_host(const struct node_clients *clients,
            node_clients_host(address, host_out);
 }
 
+/* When the client's slot would have its whole allowance after one more request,
+ * and by how much that is too late. */
+static uint64_t excess_us(const struct node_clients *clients, uint64_t client,
+                          bool is_form, uint64_t now_us, uint64_t *next_us_out)
+{
+    const uint64_t *slots = is_form ? clients->forms_us : clients->requests_us;
+    const uint64_t full_us = slots[client % NODE_CLIENTS_SLOTS];
+    const uint64_t cost_us =
+        is_form ? 60 * SECOND_US : SECOND_US / clients->config->requests_per_s;
+    const uint64_t last_us =
+        now_us + (is_form ? NODE_CLIENTS_FORMS * cost_us
+                          : NODE_CLIENTS_BURST_S * SECOND_US);
+
+    *next_us_out = (full_us > now_us ? full_us : now_us) + cost_us;
+    return *next_us_out > last_us ? *next_us_out - last_us : 0;
+}
+
 bool node_clients_allow(struct node_clients *clients, uint64_t client,
                         bool is_form, uint64_t now_us)
 {
     uint64_t *slots = is_form ? clients->forms_us : clients->requests_us;
-    uint64_t *full_us = &slots[client % NODE_CLIENTS_SLOTS];
-    const uint64_t cost_us =
-        is_form ? 60 * SECOND_US : SECOND_US / clients->config->requests_per_s;
-    const uint64_t burst_us = is_form ? NODE_CLIENTS_FORMS * cost_us
-                                      : NODE_CLIENTS_BURST_S * SECOND_US;
-    const uint64_t next_us = (*full_us > now_us ? *full_us : now_us) + cost_us;
+    uint64_t next_us = 0;
 
     if (client == 0) {
         return true;
     }
-    if (next_us > now_us + burst_us) {
+    if (excess_us(clients, client, is_form, now_us, &next_us) > 0) {
         return false;
     }
-    *full_us = next_us;
+    slots[client % NODE_CLIENTS_SLOTS] = next_us;
     return true;
+}
+
+unsigned node_clients_wait_s(const struct node_clients *clients,
+                             uint64_t client, bool is_form, uint64_t now_us)
+{
+    uint64_t next_us = 0;
+
+    return (unsigned)(excess_us(clients, client, is_form, now_us, &next_us) /
+                      SECOND_US) +
+           1;
 }

@@ -51,4 +51,8 @@ bool node_clients_forwarded_host(const struct node_clients *clients,
 bool node_clients_allow(struct node_clients *clients, uint64_t client,
                         bool is_form, uint64_t now_us);
 
+/* After how many seconds a client that has to wait is allowed again. */
+unsigned node_clients_wait_s(const struct node_clients *clients,
+                             uint64_t client, bool is_form, uint64_t now_us);
+
 #endif

@@ -6,6 +6,7 @@
 #include "peer_door.h"
 #include "web/problem.h"
 #include "web/site/answer.h"
+#include "web/site/error_page.h"
 
 #include <microhttpd.h>
 #include <stdlib.h>
@@ -42,25 +43,68 @@ static bool can_send(const struct node_exchange *exchange)
            has_room(exchange->all->sending_bytes, len);
 }
 
+static bool is_form(const struct node_request *request)
+{
+    return !node_request_is_get(request) &&
+           strcmp(request->web.method, "OPTIONS") != 0 &&
+           !web_is_desk_call(&request->web);
+}
+
 static void set_refusal(struct node_exchange *exchange,
                         struct node_refusal refusal)
 {
     struct web_response response = {0};
 
     web_problem(&response, refusal.status, refusal.detail);
+    if (refusal.status == 429 && exchange->step == NODE_AT_HEAD) {
+        response.retry_s =
+            node_clients_wait_s(&exchange->all->clients, exchange->job.client,
+                                is_form(&exchange->request), node_clock_us());
+    }
     node_reply_release(exchange->reply);
     exchange->reply = node_reply_new(&response, NULL, NODE_IDENTITY);
+}
+
+/* A server under load, or asked by another name, doesn't read its ledger. */
+static void show_error(struct node_exchange *exchange)
+{
+    const struct node_site *site = &exchange->all->site;
+    const struct web_response *problem = &exchange->reply->response;
+    struct web_request request = exchange->request.web;
+    struct web_response page;
+
+    if (problem->status < 400 || exchange->request.target == NULL) {
+        return;
+    }
+    const bool is_known = node_hosts_have(
+        site->config, assay_bytes_of(web_pairs_get(request.headers, "Host")),
+        exchange->own_end.host);
+    char *path = strndup(exchange->request.target,
+                         strcspn(exchange->request.target, "?"));
+
+    request.path = path;
+    if (path != NULL && is_known &&
+        web_error_page(site->room, &request, problem,
+                       problem->status != 429 && problem->status != 503,
+                       &page)) {
+        node_reply_release(exchange->reply);
+        exchange->reply = node_reply_new(&page, NULL, NODE_IDENTITY);
+    }
+    free(path);
 }
 
 static bool send_reply(struct node_exchange *exchange)
 {
     struct node_exchanges *all = exchange->all;
+
+    if (exchange->reply == NULL || !can_send(exchange)) {
+        set_refusal(exchange, node_refusal_busy());
+    }
+    if (exchange->reply != NULL) {
+        show_error(exchange);
+    }
     struct node_reply *reply = exchange->reply;
 
-    if (reply == NULL || !can_send(exchange)) {
-        set_refusal(exchange, node_refusal_busy());
-        reply = exchange->reply;
-    }
     if (reply == NULL) {
         return false;
     }
@@ -114,8 +158,7 @@ static struct node_refusal admit(struct node_exchange *exchange)
         return (struct node_refusal){403, "Other sites may only read here."};
     }
     if (!node_clients_allow(&all->clients, exchange->job.client,
-                            is_write && !web_is_desk_call(web),
-                            node_clock_us())) {
+                            is_form(request), node_clock_us())) {
         return (struct node_refusal){
             429,
             "Your address has sent too many requests. Try again in a minute."};

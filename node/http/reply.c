@@ -106,6 +106,9 @@ static bool add_headers(struct MHD_Response *to, const struct node_reply *reply,
     const bool is_file = from->file.is_open;
     const bool is_played = is_file && is_media(from->media_type);
     const bool is_preflight = its->is_for_any_site && from->status == 204;
+    char retry[sizeof("4294967295")];
+
+    (void)snprintf(retry, sizeof(retry), "%u", from->retry_s);
     const struct web_pair headers[] = {
         {"Content-Type", from->media_type},
         {"Content-Encoding", codings[reply->coding]},
@@ -121,7 +124,7 @@ static bool add_headers(struct MHD_Response *to, const struct node_reply *reply,
         {"Accept-Ranges", only_if(is_cached, "bytes")},
         {"Allow", only_if(from->status == 405, "GET, HEAD, OPTIONS")},
         {"Retry-After",
-         only_if(from->status == 429 || from->status == 503, "10")},
+         from->retry_s > 0 ? retry : only_if(from->status == 503, "10")},
         {"Content-Security-Policy", is_played ? PLAYER_POLICY : its->policy},
         {"X-Content-Type-Options", "nosniff"},
         {"Referrer-Policy", "same-origin"},

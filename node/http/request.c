@@ -75,7 +75,9 @@ static struct node_refusal read_target(struct node_request *request)
 
     if (mark != NULL) {
         *mark = '\0';
-        if (!node_target_fields(mark + 1, &request->query)) {
+        if (!(strstr(path, "/api/") != NULL
+                  ? node_target_fields(mark + 1, &request->query)
+                  : node_target_page_fields(mark + 1, &request->query))) {
             return bad_fields;
         }
     }
@@ -100,12 +102,15 @@ struct node_refusal node_request_read_head(struct node_request *request,
     if (request->target == NULL) {
         return node_refusal_busy();
     }
+    /* The headers say whether a refusal is for a browser. */
+    const int header_count = MHD_get_connection_values(
+        connection, MHD_HEADER_KIND, take_header, request);
+
     if (strlen(request->target) > NODE_REQUEST_TARGET_MAX) {
         return (struct node_refusal){414, "The address is longer than 12 KiB."};
     }
     if (info == NULL || info->header_size > NODE_REQUEST_HEAD_MAX ||
-        MHD_get_connection_values(connection, MHD_HEADER_KIND, take_header,
-                                  request) > NODE_REQUEST_HEADERS_MAX) {
+        header_count > NODE_REQUEST_HEADERS_MAX) {
         return (struct node_refusal){
             431, "A request can have 64 headers and a head of 20 KiB at most."};
     }

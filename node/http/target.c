@@ -70,7 +70,8 @@ bool node_target_path(char *path)
     return true;
 }
 
-bool node_target_fields(char *text, struct node_fields *fields_out)
+static bool read_fields(char *text, bool is_of_page,
+                        struct node_fields *fields_out)
 {
     fields_out->count = 0;
     while (*text != '\0') {
@@ -81,12 +82,25 @@ bool node_target_fields(char *text, struct node_fields *fields_out)
             continue;
         }
         char *value = cut(name, "=");
+        const bool is_text = decode(name, ' ') && decode(value, ' ');
 
-        if (fields_out->count == NODE_FIELDS_MAX || !decode(name, ' ') ||
-            !decode(value, ' ')) {
+        if (!is_text && is_of_page && strcmp(name, "q") != 0) {
+            continue;
+        }
+        if (!is_text || fields_out->count == NODE_FIELDS_MAX) {
             return false;
         }
         fields_out->list[fields_out->count++] = (struct web_pair){name, value};
     }
     return true;
+}
+
+bool node_target_fields(char *text, struct node_fields *fields_out)
+{
+    return read_fields(text, false, fields_out);
+}
+
+bool node_target_page_fields(char *text, struct node_fields *fields_out)
+{
+    return read_fields(text, true, fields_out);
 }

@@ -26,4 +26,8 @@ bool node_target_path(char *path);
  * many fields, a zero byte, or bytes that are not UTF-8. */
 bool node_target_fields(char *text, struct node_fields *fields_out);
 
+/* The same for the query of a page, to which other sites add fields in any
+ * encoding. Those that can't be decoded are left out, but for a search's. */
+bool node_target_page_fields(char *text, struct node_fields *fields_out);
+
 #endif

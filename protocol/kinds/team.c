@@ -12,8 +12,18 @@ enum {
     PROFILE_CONTACT = 4,
     PROFILE_WORDS = 5,
     PROFILE_SIGNOFFS = 6,
-    PROFILE_HOLD = 7
+    PROFILE_HOLD = 7,
+    PROFILE_SITE = 8
 };
+
+enum { SITE_NAME = 1, SITE_COLOUR = 2, SITE_LOGO = 3 };
+
+/* A PNG file's signature with the head of IHDR, and the chunk IEND. */
+#define PNG_BEGIN "\x89PNG\r\n\x1a\n\0\0\0\rIHDR"
+#define PNG_END "\0\0\0\0IEND\xae\x42\x60\x82"
+#define PNG_BEGIN_LEN (sizeof(PNG_BEGIN) - 1)
+#define PNG_END_LEN (sizeof(PNG_END) - 1)
+#define PNG_LEN_MIN 45
 
 enum { NOTE_TEXT = 1 };
 
@@ -53,6 +63,85 @@ static void read_hold(struct assay_cbor_reader *reader,
     profile->has_hold = assay_field_is_right(&value);
 }
 
+static uint32_t big_endian(const uint8_t bytes[4])
+{
+    return (uint32_t)bytes[0] << 24 | (uint32_t)bytes[1] << 16 |
+           (uint32_t)bytes[2] << 8 | bytes[3];
+}
+
+enum assay_err assay_logo_measure(struct assay_bytes logo, uint32_t *width_out,
+                                  uint32_t *height_out)
+{
+    if (logo.len < PNG_BEGIN_LEN ||
+        memcmp(logo.data, PNG_BEGIN, PNG_BEGIN_LEN) != 0) {
+        return ASSAY_E_MALFORMED;
+    }
+    if (logo.len < PNG_LEN_MIN ||
+        memcmp(logo.data + logo.len - PNG_END_LEN, PNG_END, PNG_END_LEN) != 0) {
+        return ASSAY_E_TRUNCATED;
+    }
+    const uint32_t width = big_endian(logo.data + PNG_BEGIN_LEN);
+    const uint32_t height = big_endian(logo.data + PNG_BEGIN_LEN + 4);
+
+    if (width == 0 || height == 0) {
+        return ASSAY_E_MALFORMED;
+    }
+    if (logo.len > ASSAY_LOGO_MAX || width > ASSAY_LOGO_SIDE_MAX ||
+        height > ASSAY_LOGO_SIDE_MAX) {
+        return ASSAY_E_LIMIT;
+    }
+    *width_out = width;
+    *height_out = height;
+    return ASSAY_OK;
+}
+
+static struct assay_bytes read_logo(struct assay_cbor_reader *reader)
+{
+    const struct assay_bytes logo =
+        assay_cbor_read_bytes(reader, ASSAY_LOGO_MAX);
+    uint32_t width = 0;
+    uint32_t height = 0;
+
+    assay_field_require(reader,
+                        assay_logo_measure(logo, &width, &height) == ASSAY_OK,
+                        "a logo is a small PNG file");
+    return logo;
+}
+
+static struct assay_site read_site(struct assay_cbor_reader *reader)
+{
+    struct assay_cbor_map map = assay_cbor_read_map(reader, ASSAY_RECORD_MAX);
+    struct assay_site site = {.has_colour = false};
+    uint64_t key = 0;
+
+    while (assay_cbor_next_key(reader, &map, &key)) {
+        if (key == SITE_NAME) {
+            site.name = assay_field_text(reader, ASSAY_NAME_MAX);
+        } else if (key == SITE_COLOUR) {
+            site.has_colour = true;
+            site.colour = (uint32_t)assay_field_number(reader, 0xffffff,
+                                                       "a colour has 24 bits");
+        } else if (key == SITE_LOGO) {
+            site.logo = read_logo(reader);
+        } else {
+            (void)assay_cbor_skip(reader);
+        }
+    }
+    return site;
+}
+
+static void read_added_site(struct assay_cbor_reader *reader,
+                            struct assay_profile *profile)
+{
+    struct assay_cbor_reader value = assay_field_added(reader);
+    const struct assay_site site = read_site(&value);
+
+    if (assay_field_is_right(&value)) {
+        profile->has_site = true;
+        profile->site = site;
+    }
+}
+
 static void read_field(struct assay_cbor_reader *reader, uint64_t key,
                        struct assay_profile *profile)
 {
@@ -79,6 +168,9 @@ static void read_field(struct assay_cbor_reader *reader, uint64_t key,
         break;
     case PROFILE_HOLD:
         read_hold(reader, profile);
+        break;
+    case PROFILE_SITE:
+        read_added_site(reader, profile);
         break;
     default:
         (void)assay_cbor_skip(reader);
@@ -133,6 +225,30 @@ static void write_words(struct assay_cbor_writer *writer,
     }
 }
 
+static void write_site(struct assay_cbor_writer *writer,
+                       const struct assay_site *site)
+{
+    assay_cbor_write_uint(writer, PROFILE_SITE);
+    const size_t start = writer->len;
+
+    assay_cbor_write_map(writer, assay_field_given(site->name) +
+                                     (site->has_colour ? 1U : 0U) +
+                                     assay_field_given(site->logo));
+    assay_field_write_text(writer, SITE_NAME, site->name);
+    if (site->has_colour) {
+        assay_cbor_write_uint(writer, SITE_COLOUR);
+        assay_cbor_write_uint(writer, site->colour);
+    }
+    if (site->logo.data != NULL) {
+        assay_cbor_write_uint(writer, SITE_LOGO);
+        assay_cbor_write_bytes(writer, site->logo);
+    }
+    struct assay_cbor_reader written = assay_field_written(writer, start);
+
+    (void)read_site(&written);
+    assay_field_insist(writer, &written);
+}
+
 void assay_profile_write(const struct assay_profile *profile,
                          const uint8_t salt[ASSAY_SALT_SIZE],
                          struct assay_cbor_writer *writer)
@@ -143,7 +259,8 @@ void assay_profile_write(const struct assay_profile *profile,
             (profile->langs.count > 0 ? 1U : 0U) +
             assay_field_given(profile->contact) +
             (count_words(profile) > 0 ? 1U : 0U) +
-            (profile->has_signoffs ? 1U : 0U) + (profile->has_hold ? 1U : 0U),
+            (profile->has_signoffs ? 1U : 0U) + (profile->has_hold ? 1U : 0U) +
+            (profile->has_site ? 1U : 0U),
         salt);
     assay_field_write_text(writer, PROFILE_NAME, profile->name);
     assay_field_write_text(writer, PROFILE_URL, profile->url);
@@ -157,6 +274,9 @@ void assay_profile_write(const struct assay_profile *profile,
     if (profile->has_hold) {
         assay_cbor_write_uint(writer, PROFILE_HOLD);
         assay_cbor_write_bool(writer, profile->holds);
+    }
+    if (profile->has_site) {
+        write_site(writer, &profile->site);
     }
 }
 

@@ -9,11 +9,23 @@
 #include "verdict.h"
 
 /*
+ * How a team's own reading room looks. A later site replaces all of it.
+ *
+ *   site = { ? 1: name, ? 2: colour, ? 3: logo }
+ */
+struct assay_site {
+    struct assay_bytes name;
+    bool has_colour;
+    uint32_t colour;         /* 0xRRGGBB. */
+    struct assay_bytes logo; /* A PNG file. */
+};
+
+/*
  * found and profile: what a team says of itself. A later profile replaces a
  * field where it has one and leaves the others.
  *
  *   { 0: salt, ? 1: name, ? 2: url, ? 3: [* lang], ? 4: contact,
- *     ? 5: { * rating => word }, ? 6: signoffs, + 7: hold }
+ *     ? 5: { * rating => word }, ? 6: signoffs, + 7: hold, + 8: site }
  * A found record has a name.
  */
 struct assay_profile {
@@ -27,6 +39,8 @@ struct assay_profile {
     uint32_t signoffs; /* What the tools put into new members' grants. */
     bool has_hold;
     bool holds; /* New checks wait until they are published. */
+    bool has_site;
+    struct assay_site site;
 };
 
 /* member { 0: salt, 1: name }; revoke, rotate, vouch { 0: salt, ? 1: text }. */
@@ -43,6 +57,12 @@ enum assay_err assay_profile_read(struct assay_bytes body,
 void assay_profile_write(const struct assay_profile *profile,
                          const uint8_t salt[ASSAY_SALT_SIZE],
                          struct assay_cbor_writer *writer);
+
+/* Reads a logo's size in pixels. ASSAY_E_MALFORMED if it is no PNG file,
+ * ASSAY_E_TRUNCATED, ASSAY_E_LIMIT. Nothing is decoded. */
+ASSAY_MUST_CHECK
+enum assay_err assay_logo_measure(struct assay_bytes logo, uint32_t *width_out,
+                                  uint32_t *height_out);
 
 /* Any kind whose body is a salt and one text under key 1: member (a name),
  * revoke, rotate, vouch, endorse, link, carry (a note, optional), challenge

@@ -16,6 +16,7 @@ struct origins {
     struct place contact;
     struct place signoffs;
     struct place hold;
+    struct place site;
     struct place words[ASSAY_RATING_COUNT + 1];
 };
 
@@ -75,6 +76,10 @@ static void lay_over(const struct assay_profile *said,
     if (said->has_hold && follows(place, &origins->hold)) {
         profile->has_hold = true;
         profile->holds = said->holds;
+    }
+    if (said->has_site && follows(place, &origins->site)) {
+        profile->has_site = true;
+        profile->site = said->site;
     }
 }
 

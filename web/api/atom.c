@@ -4,7 +4,7 @@
 #include "routes.h"
 
 #include "../html/finding.h"
-#include "../html/layout.h"
+#include "../html/look.h"
 #include "../json/chain.h"
 #include "../room/search.h"
 #include "formats/input/reasons.h"
@@ -151,7 +151,7 @@ static void write_head(struct web_html *xml, const struct web_call *call,
 {
     const struct web_room *room = call->visit->room;
     const struct web_value name =
-        team == NULL ? web_room_title(room)
+        team == NULL ? web_look_name(room, call->visit)
                      : web_text(store_team_name(call->visit->view, team));
     const struct assay_bytes path = assay_bytes_of(call->request->path + 1);
     const struct assay_bytes folder = {path.data,

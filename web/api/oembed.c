@@ -5,6 +5,7 @@
 #include "routes.h"
 
 #include "../html/layout.h"
+#include "../html/look.h"
 #include "../problem.h"
 #include "../query.h"
 #include "formats/url/split.h"
@@ -67,7 +68,7 @@ static uint64_t at_most(struct web_call *call, const char *name, uint64_t size)
  * pixels would overflow on phones, and make its editor fix the aspect ratio. It
  * follows links only to the host of src, so the card has to know that host
  * after the desk has moved. */
-static void write_frame(struct web_html *html, const struct web_room *room,
+static void write_frame(struct web_html *html, struct web_visit *visit,
                         const struct target *target, uint64_t width,
                         uint64_t height)
 {
@@ -78,8 +79,9 @@ static void write_frame(struct web_html *html, const struct web_room *room,
              "</blockquote><iframe src='{~}card/{}/?room={}' "
              "title='{card.title}' width='100%' height='{}' frameborder='0' "
              "style='max-width:{}px'></iframe>",
-             id, web_room_title(room), id, web_query(assay_bytes_of(room->url)),
-             web_digits(height), web_digits(width));
+             id, web_look_name(visit->room, visit), id,
+             web_query(assay_bytes_of(visit->room->url)), web_digits(height),
+             web_digits(width));
 }
 
 static enum assay_err describe(struct web_call *call,
@@ -100,13 +102,13 @@ static enum assay_err describe(struct web_call *call,
     WEB_HTML(&plain, "{card.title}");
     fmt_doc_put_text(doc, answer, "title", assay_buffer_bytes(&text));
     text.len = 0;
-    WEB_HTML(&plain, "{}", web_room_title(room));
+    WEB_HTML(&plain, "{}", web_look_name(room, call->visit));
     fmt_doc_put_text(doc, answer, "provider_name", assay_buffer_bytes(&text));
     fmt_doc_put_text(doc, answer, "provider_url", assay_bytes_of(room->url));
     fmt_doc_put_number(doc, answer, "width", width);
     fmt_doc_put_number(doc, answer, "height", height);
     text.len = 0;
-    write_frame(&html, room, target, width, height);
+    write_frame(&html, call->visit, target, width, height);
     fmt_doc_put_text(doc, answer, "html", assay_buffer_bytes(&text));
     const enum assay_err err = assay_buffer_err(&text);
     assay_buffer_clear(&text);

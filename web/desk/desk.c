@@ -20,6 +20,7 @@
 #include "restore.h"
 #include "session.h"
 #include "similar.h"
+#include "site.h"
 #include "store/teams/counted.h"
 #include "trial.h"
 #include "write_records.h"
@@ -91,6 +92,7 @@ static const struct route {
     {"save", web_desk_save, CHANGES},
     {"sign", web_desk_sign, CHANGES},
     {"similar", web_desk_similar, 0},
+    {"site", web_desk_site, 0},
     {"stop-move", web_desk_stop_move, WRITES},
     {"text", web_desk_text, 0},
     {"upload", web_desk_upload, RAW | CHANGES},

@@ -1,6 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "layout.h"
 
+#include "formats/url/split.h"
+#include "look.h"
+#include "preview.h"
+#include "protocol/reading/ascii.h"
+#include "workflow/export/claimreview.h"
+
+#include <strings.h>
+
 /* The path to the root of the room, so that the room works in any folder. */
 static const char *root_of(const struct web_room *room, const char *path)
 {
@@ -15,16 +23,36 @@ static const char *root_of(const struct web_room *room, const char *path)
     return len == 0 ? "./" : &up[sizeof(up) - 1 - len];
 }
 
-/* No picture: a preview would show the false post without the finding. */
+static void write_addresses(struct web_page *page)
+{
+    struct web_html absolute = page->html;
+    const struct web_value path = web_string(page->path);
+
+    absolute.root = page->room->url;
+    WEB_HTML(&absolute,
+             "<link rel='canonical' href='{~}{}'>\n"
+             "<meta property='og:url' content='{~}{}'>\n",
+             path, path);
+    for (size_t i = 0;
+         web_languages_at(page->room->languages, i, &absolute.language); i++) {
+        WEB_HTML(&absolute,
+                 "<link rel='alternate' hreflang='{}' href='{~}{}'>\n",
+                 web_string(absolute.language.tag), path);
+    }
+}
+
+/* Without a picture of ours, a preview would take the false post's. */
 static void write_preview(struct web_page *page, const struct web_head *head)
 {
     struct web_html *html = &page->html;
-    WEB_HTML(html,
-             "<meta property='og:title' content='{}'>\n"
-             "<meta property='og:site_name' content='{}'>\n"
-             "<meta property='og:type' content='website'>\n"
-             "<meta name='twitter:card' content='summary'>\n",
-             head->title, web_room_title(page->room));
+    if (!page->is_bare) {
+        WEB_HTML(html,
+                 "<meta property='og:title' content='{}'>\n"
+                 "<meta property='og:site_name' content='{}'>\n"
+                 "<meta property='og:type' content='website'>\n",
+                 head->title, web_page_title(page));
+        web_preview_link(page, head->chain);
+    }
     if (head->description.type != WEB_VALUE_END) {
         WEB_HTML(html,
                  "<meta name='description' content='{}'>\n"
@@ -34,9 +62,7 @@ static void write_preview(struct web_page *page, const struct web_head *head)
     if (head->is_unlisted) {
         WEB_HTML(html, "<meta name='robots' content='noindex'>\n");
     } else if (page->room->url != NULL) {
-        WEB_HTML(html, "<link rel='canonical' href='{}{}{}'>\n",
-                 web_string(page->room->url), web_string(html->language.folder),
-                 web_string(page->path));
+        write_addresses(page);
     }
 }
 
@@ -58,8 +84,9 @@ static void write_oembed(struct web_page *page, const struct assay_id *claim)
 static void write_assets(struct web_page *page, const struct web_head *head)
 {
     struct web_html *html = &page->html;
-    WEB_HTML(html, "<link rel='stylesheet' href='{/}assets/room.css'>\n"
-                   "<link rel='icon' href='{/}assets/pages/icon.svg'>\n");
+    WEB_HTML(html, "<link rel='stylesheet' href='{/}assets/room.css'>\n");
+    web_look_link_colour(html, web_page_site(page));
+    web_look_link_icon(html, web_page_site(page));
     if (page->is_bare) {
         return;
     }
@@ -90,19 +117,24 @@ static void write_assets(struct web_page *page, const struct web_head *head)
 static void write_masthead(struct web_page *page)
 {
     struct web_html *html = &page->html;
-    if (page->is_bare) {
-        WEB_HTML(html, "<header class='room'><strong>{}</strong></header>\n",
-                 web_room_title(page->room));
+    if (page->is_nameless) {
         return;
     }
+    if (page->is_bare) {
+        WEB_HTML(html, "<header class='room'><strong>{}</strong></header>\n",
+                 web_page_title(page));
+        return;
+    }
+    WEB_HTML(html, "<a class='skip' href='#main'>{room.skip}</a>\n"
+                   "<header class='room'>"
+                   "<strong><a href='{~}'>");
+    web_look_logo(html, web_page_site(page));
     WEB_HTML(html,
-             "<a class='skip' href='#main'>{room.skip}</a>\n"
-             "<header class='room'>"
-             "<strong><a href='{~}'>{}</a></strong>\n"
+             "{}</a></strong>\n"
              "<form id='search' role='search' action='{~}search/' "
              "data-none='{search.none}' data-failed='{search.failed}' "
              "data-found='{search.found}'",
-             web_room_title(page->room));
+             web_page_title(page));
     if (page->room->is_static) {
         WEB_HTML(html, " data-list='{~}list/'");
     }
@@ -142,6 +174,39 @@ static void write_footer(struct web_page *page)
     WEB_HTML(&page->html, "</footer>\n");
 }
 
+static bool find_language(const struct web_room *room, struct assay_bytes tag,
+                          struct web_language *language_out)
+{
+    for (size_t i = 0; web_languages_at(room->languages, i, language_out);
+         i++) {
+        if (strlen(language_out->tag) == tag.len &&
+            strncasecmp(language_out->tag, (const char *)tag.data, tag.len) ==
+                0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Browsers list their languages from the most wanted down. */
+static struct web_language language_of_browser(const struct web_page *page)
+{
+    struct assay_bytes list = assay_bytes_of(
+        web_pairs_get(page->request->headers, "Accept-Language"));
+    struct web_language language;
+
+    while (list.len > 0) {
+        struct assay_bytes item = fmt_url_cut(&list, ",");
+        struct assay_bytes tag = assay_ascii_trim(fmt_url_cut(&item, ";"));
+
+        if (find_language(page->room, tag, &language) ||
+            find_language(page->room, fmt_url_cut(&tag, "-"), &language)) {
+            return language;
+        }
+    }
+    return page->html.language;
+}
+
 void web_page_init(struct web_page *page, const struct web_room *room,
                    const struct web_request *request,
                    struct web_response *response)
@@ -167,11 +232,17 @@ void web_page_begin(struct web_page *page, const struct web_head *head)
     struct web_html *html = &page->html;
     web_page_doctype(page);
     html->is_text_only = true;
-    WEB_HTML(html, "<title>{} | {}</title>\n", head->title,
-             web_room_title(page->room));
+    WEB_HTML(html, "<title>{}", head->title);
+    if (!page->is_nameless) {
+        WEB_HTML(html, " | {}", web_page_title(page));
+    }
+    WEB_HTML(html, "</title>\n");
     html->is_text_only = false;
     write_preview(page, head);
     write_assets(page, head);
+    if (head->review != NULL) {
+        export_claimreview_script(head->review, html->out);
+    }
     WEB_HTML(html, "</head>\n<body>\n");
     write_masthead(page);
     WEB_HTML(html, "<main id='main'>\n");
@@ -194,6 +265,9 @@ void web_page_notice(struct web_page *page, unsigned status, const char *key)
     page->response->body.len = 0;
     page->html.is_in_tag = false;
     page->path = "";
+    if (page->html.language.folder[0] == '\0') {
+        page->html.language = language_of_browser(page);
+    }
     web_page_begin(page, &head);
     WEB_HTML(&page->html,
              "<h1>{}</h1><p class='said'>{}</p>"
@@ -226,10 +300,15 @@ void web_page_doctype(struct web_page *page)
     }
 }
 
-struct web_value web_room_title(const struct web_room *room)
+struct web_value web_page_title(const struct web_page *page)
 {
-    return room->title != NULL ? web_name(assay_bytes_of(room->title))
-                               : web_word("room.title", NULL);
+    return web_look_name(page->room, page->visit);
+}
+
+const struct assay_site *web_page_site(const struct web_page *page)
+{
+    static const struct assay_site plain = {.has_colour = false};
+    return page->visit != NULL ? web_visit_site(page->visit) : &plain;
 }
 
 void web_html_query(struct web_html *html, struct web_pairs query)

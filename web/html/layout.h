@@ -20,6 +20,7 @@ struct web_page {
     struct web_response *response;
     const char *path; /* Below the language's folder: "claim/ID/". */
     bool is_bare;     /* Without search, scripts and links to the room. */
+    bool is_nameless; /* The ledger was not asked whose room this is. */
     bool is_file;     /* For a disk: without pictures and tools. */
     struct web_visit *visit; /* Set by the caller, if the page needs one. */
     size_t passage_count;    /* Saved pages that were read for this page. */
@@ -31,8 +32,11 @@ struct web_head {
     struct web_value description; /* For link previews; may be zeros. */
     const struct assay_id *team;  /* Whose feed to offer; NULL: the room's. */
     const struct assay_id *claim; /* Whose JSON to offer; may be NULL. */
-    bool has_card;                /* The claim can be embedded. */
-    bool is_unlisted;             /* Not for search engines. */
+    const struct store_chain
+        *chain;           /* Whose finding a preview shows; or NULL. */
+    const json_t *review; /* A ClaimReview; may be NULL. */
+    bool has_card;        /* The claim can be embedded. */
+    bool is_unlisted;     /* Not for search engines. */
 };
 
 /* Takes the language from the path, and sets status 200 and the media type. */
@@ -44,7 +48,8 @@ void web_page_init(struct web_page *page, const struct web_room *room,
 void web_page_begin(struct web_page *page, const struct web_head *head);
 void web_page_end(struct web_page *page);
 
-/* Replaces the response with a page of the messages KEY.title and KEY.text. */
+/* Replaces the response with a page of the messages KEY.title and KEY.text.
+ * Outside the folders of languages, it is in the language of the browser. */
 void web_page_notice(struct web_page *page, unsigned status, const char *key);
 
 /* Whether err is ASSAY_OK. Keeps any failure but ASSAY_E_NOT_FOUND. */
@@ -53,7 +58,9 @@ bool web_page_is_ok(struct web_page *page, enum assay_err err);
 /* Begins the document; web_page_begin calls it. */
 void web_page_doctype(struct web_page *page);
 
-struct web_value web_room_title(const struct web_room *room);
+/* The room's name, and its look: zeros for a page without a visit. */
+struct web_value web_page_title(const struct web_page *page);
+const struct assay_site *web_page_site(const struct web_page *page);
 
 /* Writes "?name=value&...", or nothing for an empty query. */
 void web_html_query(struct web_html *html, struct web_pairs query);

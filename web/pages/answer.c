@@ -12,6 +12,7 @@
 #include "report.h"
 #include "saved.h"
 #include "search.h"
+#include "site_files.h"
 #include "team.h"
 
 #include <stdio.h>
@@ -19,10 +20,6 @@
 
 /* team/ID/checks/CURSOR/ */
 #define STEPS_MAX 4
-
-/* Entries of each list on a claim's page. A static file has no next page. */
-#define ENTRIES_MAX 100
-#define STATIC_ENTRIES_MAX 4096
 
 struct path {
     struct assay_bytes steps[STEPS_MAX];
@@ -86,7 +83,7 @@ static struct store_chain *find_chain(struct web_page *page,
     const char *cursor = web_pairs_get(page->request->query, "after");
     uint64_t after = cursor != NULL ? strtoull(cursor, NULL, 10) : 0;
     const struct store_chain_options options = {
-        .page_max = page->room->is_static ? STATIC_ENTRIES_MAX : ENTRIES_MAX,
+        .page_max = web_entries_max(page),
         .after = &after,
         .after_count = 1,
     };
@@ -194,12 +191,23 @@ static bool route(struct web_page *page, const struct path *path)
     return true;
 }
 
+/* A picture must not pass a corrected finding off as today's, so no file has a
+ * past. */
+static bool is_file(struct web_page *page)
+{
+    return strcmp(page->request->method, "GET") == 0 &&
+           store_view_as_of(page->visit->view) == STORE_NOW &&
+           web_site_file(page);
+}
+
 static void answer(struct web_page *page)
 {
     struct path path = {0};
     bool is_past = store_view_as_of(page->visit->view) != STORE_NOW;
     if (!split(page->path, &path)) {
-        web_page_notice(page, 404, "missing");
+        if (!is_file(page)) {
+            web_page_notice(page, 404, "missing");
+        }
     } else if (strcmp(page->request->method, "GET") != 0 && !is_report(&path)) {
         web_problem(page->response, 405, "This address can only be read.");
     } else if (path.count > 0 && page->path[strlen(page->path) - 1] != '/') {

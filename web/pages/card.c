@@ -2,6 +2,7 @@
 #include "card.h"
 
 #include "../html/finding.h"
+#include "../html/look.h"
 #include "parts.h"
 #include "store/fact_check/wordings.h"
 #include "verdict_walk.h"
@@ -80,15 +81,16 @@ void web_card_page(struct web_page *page, const struct store_chain *chain)
     struct web_html *html = &page->html;
     page->response->exposure = WEB_CARD;
     web_page_doctype(page);
+    WEB_HTML(html, "<title>{card.title}</title>\n"
+                   "<meta name='robots' content='noindex'>\n"
+                   "<link rel='stylesheet' href='{/}assets/pages/card.css'>\n");
+    web_look_link_colour(html, web_page_site(page));
     WEB_HTML(html,
-             "<title>{card.title}</title>\n"
-             "<meta name='robots' content='noindex'>\n"
-             "<link rel='stylesheet' href='{/}assets/pages/card.css'>\n"
              "<script defer src='{/}assets/pages/card.js'>"
              "</script>\n</head>\n<body>\n<main>"
              "<p><small><b>{card.title}</b> · {}</small></p>\n"
              "<div id='card'>",
-             web_room_title(page->room));
+             web_page_title(page));
     if (chain != NULL) {
         write_check(page, chain);
     } else {

@@ -10,6 +10,7 @@
 #include "parts.h"
 #include "places.h"
 #include "related.h"
+#include "review.h"
 #include "sources.h"
 #include "store/fact_check/wordings.h"
 #include "tools.h"
@@ -33,6 +34,7 @@ static void begin(struct web_page *page, const struct store_chain *chain)
         .title = web_text(assay_buffer_bytes(&title)),
         .description = web_word("claim.unchecked", NULL),
         .claim = &chain->item.id,
+        .chain = chain,
         .has_card =
             chain->as_of_s == STORE_NOW && chain->item.body == STORE_BODY_HELD,
         .is_unlisted = chain->as_of_s != STORE_NOW || chain->item.is_retracted,
@@ -44,7 +46,10 @@ static void begin(struct web_page *page, const struct store_chain *chain)
         head.description =
             web_excerpt(assay_buffer_bytes(&summary), DESCRIPTION_LEN_MAX);
     }
+    json_t *review = head.is_unlisted ? NULL : web_review_of(page, chain);
+    head.review = review;
     web_page_begin(page, &head);
+    json_decref(review);
     assay_buffer_clear_for(&summary, page->html.out);
     assay_buffer_clear_for(&title, page->html.out);
 }

@@ -3,6 +3,7 @@
 
 #include "../assets.h"
 #include "../html/finding.h"
+#include "../html/look.h"
 #include "../room/proof.h"
 #include "claim.h"
 #include "formats/text/display.h"
@@ -96,8 +97,7 @@ static void write_main(struct web_page *page, const struct store_chain *chain,
              "<header class='room'><strong>{}</strong></header>\n"
              "<main id='main'>\n<div><p class='notice'><b>{}</b> "
              "<span id='news' role='status'>{file.since}</span> ",
-             web_room_title(page->room),
-             WEB_SAY("file.as-of", web_string(time)));
+             web_page_title(page), WEB_SAY("file.as-of", web_string(time)));
     if (page->room->url != NULL) {
         WEB_HTML(html, "<a href='{~}claim/{}/'>{claim.today}</a> · ", id);
     }
@@ -167,6 +167,9 @@ static enum assay_err write_file(struct web_page *page,
     }
     add_asset(&parts->style, "room.css");
     add_asset(&parts->style, "verify/view/view.css");
+    if (web_page_site(page)->has_colour) {
+        web_look_style(web_page_site(page)->colour, &parts->style);
+    }
     add_asset(&parts->script, "verify/view/file.js");
     write_head(page, chain, parts);
     WEB_HTML(&page->html, "<body class='file'>\n");

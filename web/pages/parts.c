@@ -60,6 +60,12 @@ void web_part_desk(struct web_page *page, const struct store_item *item)
     WEB_HTML(&page->html, ">{}</a>", web_item_desk(page, item));
 }
 
+uint32_t web_entries_max(const struct web_page *page)
+{
+    /* A static file has no next page. */
+    return page->room->is_static ? 4096 : 100;
+}
+
 bool web_id_read(struct assay_bytes text, enum assay_id_type type,
                  struct assay_id *id_out)
 {

@@ -21,6 +21,9 @@ struct web_value web_desk_name(struct web_page *page, struct assay_bytes name);
 /* The name of a record's team, as a link if the team has a page here. */
 void web_part_desk(struct web_page *page, const struct store_item *item);
 
+/* The entries that each list of a claim has at most. */
+uint32_t web_entries_max(const struct web_page *page);
+
 /* Reads a whole id of this type. */
 bool web_id_read(struct assay_bytes text, enum assay_id_type type,
                  struct assay_id *id_out);

@@ -56,7 +56,7 @@ static void write_citation(struct web_page *page,
                  web_string(i + 1 < count ? ";" : "."));
     }
     web_finding_title(&page->html, chain);
-    WEB_HTML(&page->html, " {}, ", web_room_title(page->room));
+    WEB_HTML(&page->html, " {}, ", web_page_title(page));
     write_address(page, "claim", chain);
     if (chain->as_of_s != STORE_NOW) {
         WEB_HTML(&page->html, "?as_of={}", web_digits(chain->as_of_s));

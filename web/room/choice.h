@@ -53,4 +53,7 @@ bool web_choice_shows(struct web_choice *choice,
 bool web_choice_gives_body(struct web_choice *choice,
                            const struct assay_record *record);
 
+bool web_choice_upholds(struct web_choice *choice,
+                        const struct assay_record *record);
+
 #endif

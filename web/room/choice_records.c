@@ -334,6 +334,15 @@ bool web_choice_shows(struct web_choice *choice,
     return shows(choice, record) && choice->err == ASSAY_OK;
 }
 
+bool web_choice_upholds(struct web_choice *choice,
+                        const struct assay_record *record)
+{
+    struct assay_validity *validity = NULL;
+
+    return judge(choice, record, &validity).state == ASSAY_STANDS &&
+           !is_retracted(choice, record);
+}
+
 bool web_choice_gives_body(struct web_choice *choice,
                            const struct assay_record *record)
 {

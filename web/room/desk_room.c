@@ -22,6 +22,7 @@ void web_desk_room_init(struct web_desk_room *desk_room,
     *desk_room = (struct web_desk_room){.room = *root, .team = *team};
     desk_room->room.team = &desk_room->team;
     desk_room->room.root_url = root->url;
+    desk_room->room.is_title_spare = true;
     assay_id_format(ASSAY_ID_TEAM, team->hash, id);
     (void)snprintf(desk_room->folder, sizeof(desk_room->folder),
                    STORE_DESKS_FOLDER "%s/", id);

@@ -9,6 +9,7 @@
 
 struct web_desk;
 struct web_languages;
+struct web_previews;
 
 /* Borrowed and constant while requests are answered, on any thread. */
 struct web_room {
@@ -21,6 +22,8 @@ struct web_room {
     const struct assay_id *team; /* Whose room it is; NULL: the ledger's. */
     const char *root_url; /* With a team: the url of the ledger's room. */
     const struct web_languages *languages; /* NULL: the built-in ones. */
+    struct web_previews *previews;         /* NULL: each is drawn anew. */
+    bool is_title_spare; /* The name of the team's site comes before it. */
 };
 
 #endif

@@ -2,6 +2,10 @@
 #include "visit.h"
 
 #include "choice.h"
+#include "store/teams/counted.h"
+#include "store/teams/hosted.h"
+#include "store/teams/own_teams_cache.h"
+#include "store/teams/profile.h"
 
 #include <stdlib.h>
 
@@ -61,6 +65,7 @@ enum assay_err web_visit_begin_on(struct web_visit *visit,
 void web_visit_end(struct web_visit *visit)
 {
     store_view_end(visit->view);
+    store_view_end(visit->today);
     if (visit->choice != NULL) {
         store_view_end(visit->is_lent ? NULL : visit->choice->view);
         web_choice_clear(visit->choice);
@@ -92,9 +97,77 @@ bool web_visit_shows_team(const struct web_visit *visit,
            0;
 }
 
+/* ASSAY_E_EXISTS if several desks are at home. */
+static enum assay_err find_owner(struct web_visit *visit,
+                                 struct assay_id *team_out)
+{
+    struct store_teams own = {NULL, 0};
+
+    if (visit->room->team != NULL) {
+        *team_out = *visit->room->team;
+        return ASSAY_OK;
+    }
+    struct store_view *view = visit->choice->view;
+    enum assay_err err =
+        store_own_teams_cached(visit->room->ledger, view, &own);
+
+    if (err == ASSAY_OK) {
+        err = store_counted_home(view, &own, team_out);
+    }
+    store_teams_clear(&own);
+    return err;
+}
+
+const struct assay_site *web_visit_site(struct web_visit *visit)
+{
+    struct assay_profile profile;
+    struct assay_id team;
+
+    if (visit->has_site) {
+        return &visit->site;
+    }
+    visit->has_site = true;
+    enum assay_err err = find_owner(visit, &team);
+
+    if (err == ASSAY_OK && store_view_as_of(visit->view) != STORE_NOW) {
+        err = store_view_mask(visit->choice->view, STORE_NOW,
+                              (struct store_filter){gives_body, visit->choice},
+                              &visit->today);
+    }
+    if (err == ASSAY_OK && web_visit_shows_team(visit, &team) &&
+        store_team_profile(visit->today != NULL ? visit->today : visit->view,
+                           &team, &profile) == ASSAY_OK) {
+        visit->site = profile.site;
+    }
+    return &visit->site;
+}
+
+bool web_visit_is_of(struct web_visit *visit, const struct assay_id *team)
+{
+    struct store_view *view = visit->choice->view;
+    struct store_teams own = {NULL, 0};
+    struct store_hosting hosting = {.is_guest = false};
+
+    if (visit->room->team != NULL) {
+        return assay_id_equal(visit->room->team, team);
+    }
+    const bool is_own =
+        store_own_teams_cached(visit->room->ledger, view, &own) == ASSAY_OK &&
+        store_teams_have(&own, team);
+
+    store_teams_clear(&own);
+    return is_own && !(store_hosting_find(view, team, &hosting) == ASSAY_OK &&
+                       hosting.is_guest);
+}
+
 bool web_visit_shows(struct web_visit *visit, const struct store_row *row)
 {
     return web_choice_shows(visit->choice, &row->record);
+}
+
+bool web_visit_upholds(struct web_visit *visit, const struct store_row *row)
+{
+    return web_choice_upholds(visit->choice, &row->record);
 }
 
 static bool shows_id(struct web_choice *choice, const struct assay_id *id,

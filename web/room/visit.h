@@ -7,6 +7,7 @@
 #ifndef ASSAY_WEB_ROOM_VISIT_H
 #define ASSAY_WEB_ROOM_VISIT_H
 
+#include "protocol/kinds/team.h"
 #include "room.h"
 #include "store/chain/chain.h"
 
@@ -18,7 +19,10 @@ struct web_visit {
     /* Gives a record's body only if the public may read it. */
     struct store_view *view;
     struct web_choice *choice;
-    bool is_lent; /* The ledger's view is the caller's. */
+    bool is_lent;             /* The ledger's view is the caller's. */
+    struct store_view *today; /* With a look at the past: masked like view. */
+    struct assay_site site;
+    bool has_site; /* It has been looked up. */
 };
 
 ASSAY_MUST_CHECK
@@ -46,9 +50,19 @@ const struct assay_id *web_visit_teams(const struct web_visit *visit,
 bool web_visit_shows_team(const struct web_visit *visit,
                           const struct assay_id *team);
 
+/* Today's name, colour and logo of the desk whose room this is. Zeros if it has
+ * chosen none, or if the room is not one desk's. */
+const struct assay_site *web_visit_site(struct web_visit *visit);
+
+/* Whether this is a team's room, alone or with other desks at home. */
+bool web_visit_is_of(struct web_visit *visit, const struct assay_id *team);
+
 /* Whether the room shows a record: its team is shown or has been passed on, it
  * is published, and it is not hidden. Ask before listing a record. */
 bool web_visit_shows(struct web_visit *visit, const struct store_row *row);
+
+/* Whether a record stands, and was not retracted. */
+bool web_visit_upholds(struct web_visit *visit, const struct store_row *row);
 
 /* The chain of a claim, with only what the room shows. ASSAY_E_NOT_FOUND also
  * if the room does not show the claim. Ignores the teams in the options. */

@@ -3,11 +3,14 @@
 
 #include "../assets.h"
 #include "../html/messages.h"
+#include "../pages/site_files.h"
 #include "answer.h"
 #include "paths.h"
 #include "protocol/reading/ascii.h"
 
 #include <stdio.h>
+
+#define PREVIEW "\"og:image\" "
 
 struct crawl {
     const struct web_room *room;
@@ -68,10 +71,22 @@ static void follow_all(struct crawl *crawl, const char *page,
         if (assay_ascii_has(html, name, "href=") ||
             assay_ascii_has(html, name, "src=") ||
             assay_ascii_has(html, name, "poster=") ||
-            assay_ascii_has(html, name, "action=")) {
+            assay_ascii_has(html, name, "action=") ||
+            (name >= strlen(PREVIEW) &&
+             assay_ascii_has(html, name - strlen(PREVIEW), PREVIEW))) {
             follow(crawl, page, assay_ascii_slice(html, pos + 2, end));
         }
         pos = assay_ascii_find(html, end, "=\"");
+    }
+}
+
+static void follow_sitemap(struct crawl *crawl, struct assay_bytes xml)
+{
+    for (size_t pos = assay_ascii_find(xml, 0, "<loc>"); pos < xml.len;
+         pos = assay_ascii_find(xml, pos, "<loc>")) {
+        pos += strlen("<loc>");
+        follow(crawl, "/",
+               assay_ascii_slice(xml, pos, assay_ascii_until(xml, pos, "<")));
     }
 }
 
@@ -99,6 +114,7 @@ static void add_roots(struct crawl *crawl)
          i++) {
         add(crawl, "/assets/" WEB_MESSAGES_FOLDER, assay_bytes_of(language.tag),
             ".json");
+        add(crawl, "/", assay_bytes_of(language.folder), WEB_MISSING_FILE);
     }
     for (const struct web_asset *asset = web_assets; asset->path != NULL;
          asset++) {
@@ -107,6 +123,8 @@ static void add_roots(struct crawl *crawl)
         }
     }
     add(crawl, "/", assay_bytes_of(""), "");
+    add(crawl, "/", assay_bytes_of(""), WEB_ROBOTS_FILE);
+    add(crawl, "/", assay_bytes_of(""), WEB_SITEMAP_FILE);
     /* A desk links its corrections from its own site, however few they are. */
     add(crawl, "/corrections/", assay_bytes_of(""), "");
 }
@@ -139,6 +157,8 @@ enum assay_err web_crawl(const struct web_room *room, uint64_t now_s,
             if (strstr(response.media_type, "text/html") != NULL) {
                 follow_all(&crawl, request.path, body);
                 add_companions(&crawl, request.path);
+            } else if (strcmp(response.media_type, "application/xml") == 0) {
+                follow_sitemap(&crawl, body);
             }
         }
         web_response_clear(&response);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "folder.h"
 
+#include "../pages/site_files.h"
 #include "protocol/buffer.h"
 #include "protocol/reading/ascii.h"
 #include "system/files.h"
@@ -221,6 +222,30 @@ static const char *find_twin(struct web_folder *folder, const char *name,
     return NULL;
 }
 
+/* Whether the folder's owner has put a robots.txt or the like of their own. */
+static bool is_owners(int folder, const char *name)
+{
+    const char *slash = strrchr(name, '/');
+    const char *last = slash == NULL ? name : slash + 1;
+    struct assay_buffer held = {0};
+
+    if (strcmp(last, WEB_ROBOTS_FILE) != 0 &&
+        strcmp(last, WEB_SITEMAP_FILE) != 0 &&
+        strcmp(last, WEB_MISSING_FILE) != 0) {
+        return false;
+    }
+    const enum assay_err err = load(folder, name, &held);
+    const struct assay_bytes text = assay_buffer_bytes(&held);
+    const bool is_foreign =
+        err == ASSAY_OK
+            ? text.len > 0 &&
+                  assay_ascii_find(text, 0, "made by assay.") == text.len
+            : err != ASSAY_E_NOT_FOUND;
+
+    assay_buffer_clear(&held);
+    return is_foreign;
+}
+
 enum assay_err web_folder_put(struct web_folder *folder, const char *path,
                               const struct web_response *content)
 {
@@ -228,6 +253,9 @@ enum assay_err web_folder_put(struct web_folder *folder, const char *path,
 
     (void)snprintf(file, sizeof(file), "%s%s", path,
                    path[strlen(path) - 1] == '/' ? INDEX_NAME : "");
+    if (is_owners(folder->fd, file + 1)) {
+        return ASSAY_OK;
+    }
     enum assay_err err = web_paths_add(&folder->now, file);
     /* The line break comes first, in case the last line was cut. */
     if (err == ASSAY_OK && !web_paths_have(&folder->before, file)) {
@@ -297,7 +325,8 @@ enum assay_err web_folder_prune(struct web_folder *folder)
     system_user_begin_writing(folder->fd);
     while (err == ASSAY_OK &&
            (path = web_paths_next(&folder->before, &cursor)) != NULL) {
-        if (!web_paths_have(&folder->now, path)) {
+        if (!web_paths_have(&folder->now, path) &&
+            !is_owners(folder->fd, path + 1)) {
             err = remove_file(folder->fd, path);
             folder->removed_count++;
         }

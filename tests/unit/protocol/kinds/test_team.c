@@ -244,6 +244,59 @@ static void notes_out_of_form_are_refused(void **state)
     run_body_cases(notes, sizeof(notes) / sizeof(notes[0]), read_reason);
 }
 
+/* The signature, an IHDR chunk of 2 by 3 pixels, and IEND. */
+static const char logo[] = "\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0\0\2\0\0\0\3"
+                           "\10\0\0\0\0....\0\0\0\0IEND\xae\x42\x60\x82";
+
+static enum assay_err write_site(const struct assay_site *site,
+                                 uint8_t out[256], struct assay_bytes *body_out)
+{
+    const struct assay_profile profile = {.has_site = true, .site = *site};
+    struct assay_cbor_writer writer;
+
+    assay_cbor_writer_init(&writer, out, 256);
+    assay_profile_write(&profile, salt, &writer);
+    return assay_cbor_writer_finish(&writer, body_out);
+}
+
+static void a_site_is_read_as_written_or_passed_over(void **state)
+{
+    const struct assay_site site = {
+        .name = assay_bytes_of("Facts"),
+        .has_colour = true,
+        .logo = {(const uint8_t *)logo, sizeof(logo) - 1}};
+    struct assay_profile read;
+    struct assay_bytes body;
+    uint8_t out[256];
+
+    (void)state;
+    assert_int_equal(write_site(&site, out, &body), ASSAY_OK);
+    assert_int_equal(assay_profile_read(body, &read, NULL), ASSAY_OK);
+    assert_true(read.has_site && read.site.has_colour);
+    assert_true(assay_bytes_equal(read.site.name, site.name));
+    assert_true(assay_bytes_equal(read.site.logo, site.logo));
+
+    out[body.len - 1] = 0;
+    assert_int_equal(assay_profile_read(body, &read, NULL), ASSAY_OK);
+    assert_false(read.has_site);
+    assert_null(read.site.name.data);
+}
+
+static void a_wrong_site_is_not_written(void **state)
+{
+    const struct assay_site bright = {.has_colour = true, .colour = 1 << 24};
+    struct assay_bytes body;
+    uint8_t out[256];
+
+    (void)state;
+    assert_int_not_equal(write_site(&bright, out, &body), ASSAY_OK);
+    for (size_t len = 0; len < sizeof(logo) - 1; len++) {
+        const struct assay_site cut = {.logo = {(const uint8_t *)logo, len}};
+
+        assert_int_not_equal(write_site(&cut, out, &body), ASSAY_OK);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -252,6 +305,8 @@ int main(void)
         cmocka_unit_test(no_signoffs_can_be_said),
         cmocka_unit_test(each_field_of_a_profile_has_its_limit),
         cmocka_unit_test(profiles_out_of_form_are_refused),
+        cmocka_unit_test(a_site_is_read_as_written_or_passed_over),
+        cmocka_unit_test(a_wrong_site_is_not_written),
         cmocka_unit_test(a_note_is_read_as_written),
         cmocka_unit_test(some_kinds_need_a_text),
         cmocka_unit_test(names_are_short_and_reasons_may_be_long),

@@ -2,7 +2,7 @@
 //
 // Records before they are signed: the kind, body and about of each (records.md,
 // 6). Ids in about are hexadecimal.
-import { fromHex } from "../../verify/bytes.js";
+import { fromBase64, fromHex } from "../../verify/bytes.js";
 import { formatId } from "../../verify/id.js";
 import {
   FORMATS, INTERVIEWS, KIND, RATINGS, RELATION, ROLES, SHOWS, STANCES,
@@ -39,6 +39,7 @@ import * as input from "./input.js";
  *   change?: {cause: string, what: string} | null}} Verdict
  * @typedef {{name?: Typed, url?: Typed, contact?: Typed, signoffs?: number,
  *   words?: Record<string, string>}} Profile
+ * @typedef {{name?: Typed, colour?: Typed, logo?: Typed}} Site
  * @typedef {Typed | Typed[]} Ids
  */
 
@@ -217,6 +218,20 @@ export function profile(said) {
     6: said.signoffs === undefined ? undefined : input.signoffs(said.signoffs),
   };
   return { kind: KIND.profile, body, about: [] };
+}
+
+/**
+ * A profile of its own, so that no proof needs the logo.
+ * @type {(site: Site) => Draft}
+ */
+export function site({ name, colour, logo }) {
+  const digits = /^#([\da-f]{6})$/i.exec(colour ?? "")?.[1];
+  const fields = {
+    1: input.name("name", name),
+    2: colour ? parseInt(input.required("colour", digits), 16) : undefined,
+    3: logo ? fromBase64(logo) : undefined,
+  };
+  return { kind: KIND.profile, body: { 8: mapOf(fields) }, about: [] };
 }
 
 /**

@@ -55,6 +55,8 @@ const reading = (member) => ({
   captureBytes: captures.captureBytes.bind(null, member),
   drawnPicture: captures.drawnPicture.bind(null, member),
   mediaFacts: captures.mediaFacts.bind(null, member),
+  /** @type {() => Promise<drafts.Site>} */
+  site: () => member.call("site"),
   /** @param {string} id */
   claimReview: async (id) => (await member.call("markup", { id })).markup,
 });
@@ -131,6 +133,9 @@ const managing = (member) => ({
   /** @type {(root: Signer, said: drafts.Profile) => Promise<string>} */
   profile: async (root, said) =>
     say(await asRoot(member, root), drafts.profile(said)),
+  /** @type {(root: Signer, said: drafts.Site) => Promise<string>} */
+  setSite: async (root, said) =>
+    say(await asRoot(member, root), drafts.site(said)),
   /** @param {Signer} [root] */
   acceptLoss: async (root) =>
     acceptLoss(root ? await asRoot(member, root) : member),

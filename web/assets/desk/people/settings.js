@@ -18,6 +18,7 @@ import { deletionNotice } from "./key-risks.js";
 import { keyCard } from "./keyforms.js";
 import { moveSection } from "./moving.js";
 import { askKeeper, exportRoot } from "./root.js";
+import { siteSection } from "./site.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Session} Session */
@@ -123,6 +124,7 @@ function deskSettings(session) {
         button("room-address", () => editRoom(session)),
       ),
     ),
+    siteSection(session),
     section(
       "settings.words",
       h("p", "words", words),

@@ -1,0 +1,222 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "preview.h"
+
+#include "../assets.h"
+#include "finding.h"
+#include "formats/image/picture.h"
+#include "look.h"
+
+#include <pthread.h>
+#include <stdlib.h>
+
+/* All findings in a few languages; a few megabytes. */
+#define KEPT_MAX 256
+
+struct kept {
+    char version[WEB_LOOK_VERSION_SIZE];
+    struct assay_buffer png;
+};
+
+struct web_previews {
+    pthread_mutex_t lock;
+    struct kept list[KEPT_MAX];
+    size_t next; /* The oldest. */
+    const char *missing;
+};
+
+/* What a picture shows. The card borrows from the buffers. */
+struct plan {
+    struct fmt_picture_card card;
+    struct assay_buffer words;
+    struct assay_buffer name;
+    char version[WEB_LOOK_VERSION_SIZE];
+};
+
+static void find_version(struct web_page *page, struct plan *plan)
+{
+    const struct fmt_picture_card *card = &plan->card;
+    struct assay_buffer all = {0};
+    struct web_html plain = {.out = &all};
+    char logo[WEB_LOOK_VERSION_SIZE];
+
+    web_look_version(card->logo, logo);
+    /* Values are escaped, so none has the separator. */
+    WEB_HTML(&plain, "{}&&{}&&{}&&{}&&{}", web_text(card->finding.words),
+             web_string(card->finding.sign), web_text(card->site_name),
+             web_digits(card->site_colour), web_string(logo));
+    web_look_version(assay_buffer_bytes(&all), plan->version);
+    assay_buffer_clear_for(&all, page->html.out);
+}
+
+static void plan_init(struct plan *plan, struct web_page *page,
+                      const struct store_chain *chain)
+{
+    const struct assay_site *site = web_page_site(page);
+    struct web_html plain = {.out = &plan->name,
+                             .language = page->html.language,
+                             .is_unescaped = true};
+
+    *plan = (struct plan){
+        .card = {.logo = site->logo, .site_colour = site->colour}};
+    WEB_HTML(&plain, "{}", web_page_title(page));
+    plan->card.site_name = assay_buffer_bytes(&plan->name);
+    if (chain != NULL) {
+        const struct web_finding finding = web_finding_of(chain);
+
+        plain.out = &plan->words;
+        web_finding_words(&plain, &finding);
+        plan->card.finding.words = assay_buffer_bytes(&plan->words);
+        plan->card.finding.sign = web_finding_sign(&finding);
+    }
+    find_version(page, plan);
+}
+
+static void plan_clear(struct plan *plan, struct web_page *page)
+{
+    assay_buffer_clear_for(&plan->words, page->html.out);
+    assay_buffer_clear_for(&plan->name, page->html.out);
+}
+
+static bool recall(struct web_previews *previews, const char *version,
+                   struct assay_buffer *png)
+{
+    bool is_found = false;
+
+    if (previews == NULL) {
+        return false;
+    }
+    (void)pthread_mutex_lock(&previews->lock);
+    for (size_t i = 0; i < KEPT_MAX && !is_found; i++) {
+        is_found = strcmp(previews->list[i].version, version) == 0;
+        if (is_found) {
+            assay_buffer_add(png, assay_buffer_bytes(&previews->list[i].png));
+        }
+    }
+    (void)pthread_mutex_unlock(&previews->lock);
+    return is_found;
+}
+
+static void keep(struct web_previews *previews, const struct plan *plan,
+                 struct assay_bytes png, enum assay_err err)
+{
+    if (previews == NULL) {
+        return;
+    }
+    (void)pthread_mutex_lock(&previews->lock);
+    struct kept *kept = &previews->list[previews->next];
+
+    previews->next = (previews->next + 1) % KEPT_MAX;
+    assay_buffer_clear(&kept->png);
+    assay_buffer_add(&kept->png, png);
+    memcpy(kept->version, plan->version, sizeof(kept->version));
+    if (assay_buffer_err(&kept->png) != ASSAY_OK) {
+        kept->version[0] = '\0';
+    }
+    if (err == ASSAY_E_LIBRARY) {
+        previews->missing = fmt_picture_missing();
+    }
+    (void)pthread_mutex_unlock(&previews->lock);
+}
+
+static void draw(struct web_page *page, const struct plan *plan)
+{
+    struct assay_buffer *png = &page->response->body;
+    const enum assay_err err = fmt_picture_card(&plan->card, png);
+
+    if (err != ASSAY_OK) {
+        assay_buffer_clear(png);
+        assay_buffer_add(png, web_asset_find("pages/preview.png")->bytes);
+    }
+    /* Only a failure that will last is remembered. */
+    page->response->is_partial =
+        err != ASSAY_OK && err != ASSAY_E_LIBRARY && err != ASSAY_E_UNSAFE;
+    if (!page->response->is_partial && assay_buffer_err(png) == ASSAY_OK) {
+        keep(page->room->previews, plan, assay_buffer_bytes(png), err);
+    }
+}
+
+struct web_previews *web_previews_new(void)
+{
+    struct web_previews *previews = calloc(1, sizeof(*previews));
+
+    if (previews != NULL && pthread_mutex_init(&previews->lock, NULL) != 0) {
+        free(previews);
+        return NULL;
+    }
+    return previews;
+}
+
+void web_previews_free(struct web_previews *previews)
+{
+    if (previews == NULL) {
+        return;
+    }
+    for (size_t i = 0; i < KEPT_MAX; i++) {
+        assay_buffer_clear(&previews->list[i].png);
+    }
+    (void)pthread_mutex_destroy(&previews->lock);
+    free(previews);
+}
+
+const char *web_previews_missing(struct web_previews *previews)
+{
+    if (previews == NULL) {
+        return NULL;
+    }
+    (void)pthread_mutex_lock(&previews->lock);
+    const char *missing = previews->missing;
+
+    (void)pthread_mutex_unlock(&previews->lock);
+    return missing;
+}
+
+bool web_preview_is_of(const struct store_chain *chain)
+{
+    return chain != NULL && chain->as_of_s == STORE_NOW &&
+           chain->item.body == STORE_BODY_HELD;
+}
+
+void web_preview_link(struct web_page *page, const struct store_chain *chain)
+{
+    struct web_html html = page->html;
+    struct plan plan;
+
+    /* Most makers of previews need a whole address. Without one, a picture for
+     * each claim would only fill the folder. */
+    if (page->room->url == NULL || !web_preview_is_of(chain)) {
+        chain = NULL;
+    }
+    html.root = page->room->url != NULL ? page->room->url : html.root;
+    plan_init(&plan, page, chain);
+    WEB_HTML(&html, "<meta property='og:image' content='{~}");
+    if (chain != NULL) {
+        WEB_HTML(&html, "claim/{}/", web_id(ASSAY_ID_CLAIM, &chain->item.id));
+    } else {
+        WEB_HTML(&html, WEB_LOOK_FOLDER);
+    }
+    WEB_HTML(
+        &html,
+        WEB_PREVIEW_NAME
+        "{}.png'>\n"
+        "<meta property='og:image:width' content='{}'>\n"
+        "<meta property='og:image:height' content='{}'>\n"
+        "<meta property='og:image:alt' content='{}{}{}'>\n"
+        "<meta name='twitter:card' content='summary_large_image'>\n",
+        web_string(plan.version), web_digits(FMT_PICTURE_CARD_WIDTH),
+        web_digits(FMT_PICTURE_CARD_HEIGHT), web_text(plan.card.finding.words),
+        web_string(chain != NULL ? " | " : ""), web_text(plan.card.site_name));
+    plan_clear(&plan, page);
+}
+
+void web_preview_answer(struct web_page *page, const struct store_chain *chain)
+{
+    struct plan plan;
+
+    plan_init(&plan, page, chain);
+    page->response->media_type = "image/png";
+    page->response->exposure = WEB_DATA;
+    if (!recall(page->room->previews, plan.version, &page->response->body)) {
+        draw(page, &plan);
+    }
+    plan_clear(&plan, page);
+}
