@@ -185,8 +185,27 @@ static enum cli_exit find_capture(struct store_view *view, const char *text,
     return CLI_DONE;
 }
 
+static void print_pages(struct assay_bytes text, struct assay_bytes pages)
+{
+    size_t done = 0;
+
+    for (size_t at = 0; at < pages.len; at += sizeof(done)) {
+        size_t begin;
+
+        memcpy(&begin, pages.data + at, sizeof(begin));
+        if (begin < text.len) {
+            (void)fwrite(text.data + done, 1, begin - done, stdout);
+            (void)putchar('\f');
+            done = begin;
+        }
+    }
+    (void)fwrite(text.data + done, 1, text.len - done, stdout);
+    (void)putchar('\n');
+}
+
 static enum cli_exit print_text(struct store_ledger *ledger,
-                                const struct assay_capture *capture)
+                                const struct assay_capture *capture,
+                                bool marks_pages)
 {
     struct cli_quotable page = {0};
     enum cli_exit exit_code = cli_quotable_open(&page, ledger, capture);
@@ -195,10 +214,10 @@ static enum cli_exit print_text(struct store_ledger *ledger,
         cli_report("there is no text, because %s.", page.problem);
         exit_code = CLI_NO;
     }
-    if (exit_code == CLI_DONE && page.text.original.len > 0) {
-        (void)fwrite(page.text.original.data, 1, page.text.original.len,
-                     stdout);
-        (void)putchar('\n');
+    if (exit_code == CLI_DONE && page.text->original.len > 0) {
+        print_pages(page.text->original,
+                    marks_pages ? assay_buffer_bytes(&page.pdf.pages)
+                                : ASSAY_BYTES_NONE);
         exit_code = cli_report_output();
     }
     cli_quotable_close(&page);
@@ -306,7 +325,8 @@ enum cli_exit cli_viewer_open(struct cli_context *context, const char *text)
     return exit_code;
 }
 
-enum cli_exit cli_viewer_print(struct cli_context *context, const char *text)
+enum cli_exit cli_viewer_print(struct cli_context *context, const char *text,
+                               bool marks_pages)
 {
     struct assay_capture capture = {.size = 0};
     struct store_view *view = NULL;
@@ -316,7 +336,7 @@ enum cli_exit cli_viewer_print(struct cli_context *context, const char *text)
         exit_code = find_capture(view, text, &capture);
     }
     if (exit_code == CLI_DONE) {
-        exit_code = print_text(context->ledger, &capture);
+        exit_code = print_text(context->ledger, &capture, marks_pages);
     }
     store_view_end(view);
     return exit_code;

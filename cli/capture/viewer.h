@@ -13,6 +13,7 @@
 enum cli_exit cli_viewer_open(struct cli_context *context, const char *text);
 
 /* Prints the text of the capture with this id, as quotes are found in it. */
-enum cli_exit cli_viewer_print(struct cli_context *context, const char *text);
+enum cli_exit cli_viewer_print(struct cli_context *context, const char *text,
+                               bool marks_pages);
 
 #endif

@@ -33,6 +33,8 @@ static const struct cli_option options[] = {
     {"all", NULL, "save every file and copy in the archive", false, false},
     {"open", "ID", "show the file of a capture", false, false},
     {"text", "ID", "print the text of a capture, to quote from", false, false},
+    {"pages", NULL, "with --text: print a form feed before each page of a PDF",
+     false, false},
     {"unsigned", NULL,
      "save the files, and leave the signing to another program", false, false},
     {NULL, NULL, NULL, false, false}};
@@ -73,6 +75,7 @@ static const struct {
     {"all", JOB_ARCHIVE | JOB_ARCHIVED_PAGE,
      "needs --warc FILE or --wacz FILE"},
     {"unsigned", JOBS_SINGLE | JOB_ARCHIVE, "needs something to save"},
+    {"pages", JOB_OPEN, "needs --text ID"},
 };
 
 /* The file, address or id to work on; NULL unless there is exactly one. */
@@ -249,8 +252,10 @@ static enum cli_exit run(struct cli_context *context,
         return CLI_USAGE;
     }
     if (job == JOB_OPEN) {
-        return cli_args_has(args, "open") ? cli_viewer_open(context, path)
-                                          : cli_viewer_print(context, path);
+        return cli_args_has(args, "open")
+                   ? cli_viewer_open(context, path)
+                   : cli_viewer_print(context, path,
+                                      cli_args_has(args, "pages"));
     }
     enum cli_exit exit_code = read_options(args, &capture);
     if (exit_code == CLI_DONE && (job & JOBS_WEB) == 0) {

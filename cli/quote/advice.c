@@ -149,7 +149,8 @@ enum cli_exit cli_advice_not_in_text(const struct cli_quoter *quoter,
     struct assay_bytes page = text->original;
     struct assay_buffer mended = {0};
     struct assay_buffer words = {0};
-    struct fmt_folded folded = {.is_hyphenated = text->is_hyphenated};
+    struct fmt_folded folded = {.is_hyphenated = text->is_hyphenated,
+                                .is_lenient = text->is_lenient};
 
     fmt_fold(&folded, join(typed, " ", &words));
     struct fmt_range nearest = find_nearest(assay_buffer_bytes(&text->text),

@@ -59,14 +59,15 @@ static enum cli_exit take_match(const struct cli_quotable *page,
                                 struct assay_place *place,
                                 struct assay_buffer *words)
 {
-    if (!make_unique(page->text.original, &match)) {
+    if (!make_unique(page->text->original, &match)) {
         cli_report("%s: the page repeats this passage with all that is around "
                    "it. Choose its first or last place.",
                    quoter->where);
         return CLI_REFUSED;
     }
     size_t begin = match.whole.begin;
-    assay_buffer_add(words, piece(page->text.original, begin, match.whole.end));
+    assay_buffer_add(words,
+                     piece(page->text->original, begin, match.whole.end));
     if (words->has_failed) {
         return cli_report_err(quoter->where, ASSAY_E_NOMEM, NULL);
     }
@@ -80,7 +81,7 @@ static enum cli_exit take_match(const struct cli_quotable *page,
                    quoter->where);
         return CLI_REFUSED;
     }
-    cli_advice_if_cut(quoter, page->text.original, match.exact);
+    cli_advice_if_cut(quoter, page->text->original, match.exact);
     /* No rule gives the text of a PDF, so its quote is a plain one. */
     place->exact = is_pdf(page) ? quote.exact : ASSAY_BYTES_NONE;
     place->prefix = is_pdf(page) ? quote.prefix : ASSAY_BYTES_NONE;
@@ -88,6 +89,8 @@ static enum cli_exit take_match(const struct cli_quotable *page,
     if (!is_pdf(page)) {
         memcpy(quote.root, page->saved.page.root, sizeof(quote.root));
         place->text_quote = quote;
+    } else if (place->page == 0) {
+        place->page = capture_pdf_page_at(&page->pdf, match.exact.begin);
     }
     return CLI_DONE;
 }
@@ -100,13 +103,13 @@ static enum cli_exit refuse(const struct cli_quotable *page,
         quoter->is_manifest ? "\"in_source\": true" : "--in-source";
 
     if (is_pdf(page)) {
-        (void)cli_advice_not_in_text(quoter, &page->text, typed);
+        (void)cli_advice_not_in_text(quoter, page->text, typed);
         cli_note("If %s misreads the PDF, add %s to sign the quote unchecked.",
                  page->pdf.reader, option);
         return CLI_REFUSED;
     }
     if (assay_quote_find(page->saved.page.bytes, typed, false).count == 0) {
-        return cli_advice_not_in_text(quoter, &page->text, typed);
+        return cli_advice_not_in_text(quoter, page->text, typed);
     }
     cli_report("%s: these words are only in the page's source, such as a "
                "comment or a script, where readers don't see them. Quote what "
@@ -124,7 +127,7 @@ static enum cli_exit settle_in_text(const struct cli_quotable *page,
 {
     struct fmt_matches matches;
     size_t index = 0;
-    enum assay_err err = fmt_matches_find(&page->text, place, &matches);
+    enum assay_err err = fmt_matches_find(page->text, place, &matches);
 
     if (err != ASSAY_OK) {
         return cli_report_err(quoter->where, err, NULL);
@@ -132,7 +135,7 @@ static enum cli_exit settle_in_text(const struct cli_quotable *page,
     if (matches.count == 0) {
         return refuse(page, quoter, place);
     }
-    if (matches.count > 1 && cli_advice_choose(quoter, page->text.original,
+    if (matches.count > 1 && cli_advice_choose(quoter, page->text->original,
                                                &matches, &index) != CLI_DONE) {
         return CLI_REFUSED;
     }
@@ -192,6 +195,33 @@ static bool settle_verbatim(const struct assay_page *page,
     return true;
 }
 
+static bool has_match(const struct fmt_folded *text,
+                      const struct assay_place *place)
+{
+    struct fmt_matches matches;
+
+    return fmt_matches_find(text, place, &matches) == ASSAY_OK &&
+           matches.count > 0;
+}
+
+/* Words that released versions found in a PDF are still taken. */
+static enum cli_exit settle_in_pdf(const struct cli_quotable *page,
+                                   const struct cli_quoter *quoter,
+                                   struct assay_place *place,
+                                   struct assay_buffer *words)
+{
+    struct cli_quotable raw = {.text = &raw.pdf.folded};
+    const bool is_raw =
+        !has_match(page->text, place) &&
+        capture_pdf_read_raw(&raw.pdf, page->ledger, page->sha256) == NULL &&
+        has_match(raw.text, place);
+    const enum cli_exit code =
+        settle_in_text(is_raw ? &raw : page, quoter, place, words);
+
+    capture_pdf_clear(&raw.pdf);
+    return code;
+}
+
 enum cli_exit cli_quotable_open(struct cli_quotable *page,
                                 struct store_ledger *ledger,
                                 const struct assay_capture *capture)
@@ -199,16 +229,18 @@ enum cli_exit cli_quotable_open(struct cli_quotable *page,
     enum assay_err err = store_page_open(ledger, capture, &page->saved);
 
     page->is_open = true;
+    page->text = &page->folded;
+    page->ledger = ledger;
+    memcpy(page->sha256, capture->sha256, sizeof(page->sha256));
     if (err == ASSAY_E_NOT_FOUND) {
         page->problem = "the saved copy is not here";
     } else if (err != ASSAY_OK) {
         return cli_report_err("reading the saved copy", err, NULL);
     } else if (capture_pdf_is(capture->media_type)) {
         page->problem = capture_pdf_read(&page->pdf, ledger, capture->sha256);
-        page->text.is_hyphenated = true;
-        fmt_fold(&page->text, assay_buffer_bytes(&page->pdf.text));
+        page->text = &page->pdf.folded;
     } else if (assay_reading_has_text(capture->media_type)) {
-        fmt_fold(&page->text, page->saved.page.text);
+        fmt_fold(&page->folded, page->saved.page.text);
     } else {
         page->problem = "the capture is not text";
     }
@@ -218,8 +250,8 @@ enum cli_exit cli_quotable_open(struct cli_quotable *page,
 void cli_quotable_close(struct cli_quotable *page)
 {
     store_page_close(&page->saved);
-    assay_buffer_clear(&page->pdf.text);
-    fmt_folded_clear(&page->text);
+    capture_pdf_clear(&page->pdf);
+    fmt_folded_clear(&page->folded);
 }
 
 enum cli_exit cli_quote_settle(const struct cli_quotable *page,
@@ -236,6 +268,9 @@ enum cli_exit cli_quote_settle(const struct cli_quotable *page,
         return is_pdf(page)
                    ? CLI_DONE
                    : settle_in_source(&page->saved.page, quoter, place);
+    }
+    if (is_pdf(page)) {
+        return settle_in_pdf(page, quoter, place, words);
     }
     if (settle_verbatim(&page->saved.page, quoter, place)) {
         return CLI_DONE;

@@ -15,7 +15,10 @@
 struct cli_quotable {
     struct store_page saved;
     struct capture_pdf pdf;
-    struct fmt_folded text;
+    struct fmt_folded folded; /* Unless it is a PDF. */
+    const struct fmt_folded *text;
+    struct store_ledger *ledger;
+    uint8_t sha256[ASSAY_HASH_SIZE];
     const char *problem; /* Why no quote can be checked; else NULL. */
     bool is_open;
 };
@@ -28,9 +31,9 @@ void cli_quotable_close(struct cli_quotable *page);
 
 /*
  * place has exact, prefix and suffix as they were typed, and gets what is to be
- * signed. It may then borrow from words, an empty buffer that the caller
- * clears. A quote that can't be checked stays as it is, with a note.
- * CLI_REFUSED, with advice, unless the quote is in one place.
+ * signed, for a PDF with the page. It may then borrow from words, an empty
+ * buffer that the caller clears. A quote that can't be checked stays as it is,
+ * with a note. CLI_REFUSED, with advice, unless the quote is in one place.
  */
 enum cli_exit cli_quote_settle(const struct cli_quotable *page,
                                const struct cli_quoter *quoter,

@@ -12,6 +12,9 @@
 #define LETTER_LEN_MAX 64
 
 #define SOFT_HYPHEN 0xad
+#define LAM 0x644
+#define PERSIAN_KAF 0x6a9
+#define PERSIAN_YEH 0x6cc
 
 static const struct {
     uint16_t first;
@@ -86,6 +89,74 @@ static void add_letter(struct fmt_folded *folded, uint32_t first,
     }
 }
 
+static bool is_indic_letter(uint32_t code_point)
+{
+    return code_point >= 0x900 && code_point <= 0xdff &&
+           uc_is_general_category_withtable(code_point, UC_CATEGORY_MASK_L);
+}
+
+static bool is_spaced(const struct fmt_folded *folded, uint32_t last,
+                      uint32_t next)
+{
+    /* Chinese and Thai lines are wrapped where there is no space. */
+    return !fmt_is_unspaced(last) && !fmt_is_unspaced(next) &&
+           !(folded->is_lenient && is_indic_letter(last) &&
+             is_indic_letter(next));
+}
+
+/* Not the hamza and madda, which make other letters. */
+static bool is_vowel_sign(uint32_t code_point)
+{
+    return code_point >= 0x591 && code_point <= 0x670 &&
+           (code_point < 0x653 || code_point == 0x670) &&
+           uc_is_general_category(code_point, UC_NON_SPACING_MARK);
+}
+
+/* Puts the lam at the text's end before the alefs that precede it, and their
+ * hamzas. Each of these has two bytes. The origins stay in their order. */
+static void move_lam(struct assay_buffer *text)
+{
+    uint8_t *lam = text->data + text->len - 2;
+
+    for (int i = 0; i < 4 && lam >= text->data + 2; i++, lam -= 2) {
+        if (memcmp(lam - 2, "\u0627", 2) != 0 &&
+            !(lam[-2] == 0xd9 && lam[-1] >= 0x93 && lam[-1] <= 0x95)) {
+            return;
+        }
+        memcpy(lam, lam - 2, 2);
+        lam[-2] = 0xd9;
+        lam[-1] = 0x84;
+    }
+}
+
+/* Folds the letter at the text's end, from begin on, further. */
+static void fold_leniently(struct fmt_folded *folded, size_t begin, size_t pos)
+{
+    uint8_t copy[4 * LETTER_LEN_MAX];
+    const struct assay_bytes letter = {copy, folded->text.len - begin};
+
+    if (folded->text.has_failed || folded->origins.has_failed ||
+        letter.len > sizeof(copy)) {
+        return;
+    }
+    memcpy(copy, folded->text.data + begin, letter.len);
+    folded->text.len = begin;
+    folded->origins.len = begin * sizeof(uint32_t);
+    for (size_t at = 0, end = 0; at < letter.len; at = end) {
+        const uint32_t next = assay_text_next(letter, &end);
+
+        if (next == PERSIAN_YEH || next == PERSIAN_KAF) {
+            add(folded,
+                assay_bytes_of(next == PERSIAN_YEH ? "\u064a" : "\u0643"), pos);
+        } else if (!is_vowel_sign(next)) {
+            add(folded, assay_ascii_slice(letter, at, end), pos);
+        }
+        if (next == LAM) {
+            move_lam(&folded->text);
+        }
+    }
+}
+
 static size_t origin_of(const struct fmt_folded *folded, size_t pos)
 {
     uint32_t origin;
@@ -139,13 +210,15 @@ void fmt_fold(struct fmt_folded *folded, struct assay_bytes original)
         if (uc_is_property_white_space(first)) {
             space = begin;
         } else if (!is_invisible(first)) {
-            /* Chinese and Thai lines are wrapped where there is no space. */
-            if (space > 0 && last != 0 && !fmt_is_unspaced(last) &&
-                !fmt_is_unspaced(first)) {
+            if (space > 0 && last != 0 && is_spaced(folded, last, first)) {
                 add(folded, assay_bytes_of(" "), space);
             }
+            const size_t folded_len = folded->text.len;
             pos = fmt_letter_end(original, begin);
             add_letter(folded, first, (struct fmt_range){begin, pos});
+            if (folded->is_lenient && first >= 0x590) {
+                fold_leniently(folded, folded_len, begin);
+            }
             if (folded->is_hyphenated) {
                 pos = fold_hyphen(folded, first, pos);
             }

@@ -18,6 +18,10 @@ struct fmt_folded {
     struct assay_buffer text;
     struct assay_buffer origins; /* A uint32_t for each byte of text. */
     bool is_hyphenated;          /* Set it if line ends may split words. */
+    /* Set it for what PDFs get wrong in some scripts: the vowel signs of Hebrew
+     * and Arabic, the order of lam and alef, the Persian forms of yeh and kaf,
+     * and spaces between the letters of India's scripts. */
+    bool is_lenient;
 };
 
 /* Bytes of a text, from begin up to end. */

@@ -13,13 +13,15 @@ enum { SPACE_BEFORE = 1, SPACE_AFTER = 2 };
 struct needle {
     struct assay_buffer text;
     struct fmt_range exact;
-    bool is_hyphenated;
+    const struct fmt_folded *haystack;
 };
 
 static void add_folded(struct needle *needle, struct assay_bytes text)
 {
     struct assay_buffer *out = &needle->text;
-    struct fmt_folded folded = {.is_hyphenated = needle->is_hyphenated};
+    struct fmt_folded folded = {.is_hyphenated =
+                                    needle->haystack->is_hyphenated,
+                                .is_lenient = needle->haystack->is_lenient};
 
     fmt_fold(&folded, text);
     assay_buffer_add(out, assay_buffer_bytes(&folded.text));
@@ -110,7 +112,7 @@ enum assay_err fmt_matches_find(const struct fmt_folded *text,
                                 struct fmt_matches *matches_out)
 {
     struct fmt_matches matches = {.count = 0};
-    struct needle needle = {.is_hyphenated = text->is_hyphenated};
+    struct needle needle = {.haystack = text};
     enum assay_err err = assay_buffer_err(&text->text);
 
     for (unsigned spaces = 0;

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "pdf_text.h"
 
+#include "formats/pdf/paragraphs.h"
 #include "formats/quote/matches.h"
+#include "system/array.h"
 #include "system/sandbox.h"
 
 #include "protocol/reading/ascii.h"
@@ -10,12 +12,16 @@
 #include "protocol/rules/quote.h"
 #include "store/captures/cache.h"
 
+#include <signal.h>
 #include <stdio.h>
 
 /* For one file. A chain begins no further file after that long. */
 #define TIME_MAX_S 30
 
-/* Is cached in place of a text, which has no control characters, so that one
+/* Count this up whenever formats/pdf makes another text. */
+#define CACHE_QUESTION "paragraphs 1"
+
+/* Is cached in place of a text, which has no such character, so that one
  * such file doesn't delay every chain that names it. */
 #define OVER_LIMIT "\a"
 
@@ -66,16 +72,29 @@ static const char *name_reader(struct capture_pdf *pdf)
     return finish(err == ASSAY_E_MALFORMED ? ASSAY_E_NOT_FOUND : err, &result);
 }
 
+static enum assay_err make_text(const struct system_output *result, bool is_raw,
+                                struct assay_buffer *text)
+{
+    const struct assay_bytes output = assay_buffer_bytes(&result->output);
+
+    return is_raw
+               ? assay_reading_text(assay_bytes_of("text/plain;charset=utf-8"),
+                                    output, text)
+               : fmt_pdf_paragraphs(output, text);
+}
+
 static const char *extract(struct capture_pdf *pdf, struct store_ledger *ledger,
-                           const uint8_t sha256[ASSAY_HASH_SIZE])
+                           const uint8_t sha256[ASSAY_HASH_SIZE], bool is_raw)
 {
     /* Without -raw, poppler drops hyphens at line ends, even in "10-20", and
      * may take the words of justified lines for columns. */
-    static const char *const argv[] = {"pdftotext", "-raw", "-enc", "UTF-8",
-                                       "-",         "-",    NULL};
-    const struct assay_bytes question = assay_bytes_of(pdf->reader);
+    const char *const argv[] = {
+        "pdftotext", "-raw", "-enc", "UTF-8", "-", "-", is_raw ? NULL : "-bbox",
+        NULL};
+    const struct assay_bytes question[] = {assay_bytes_of(pdf->reader),
+                                           assay_bytes_of(CACHE_QUESTION)};
     struct store_cache_slot slot =
-        store_cache_slot(ledger, sha256, &question, 1);
+        store_cache_slot(ledger, sha256, question, is_raw ? 1 : 2);
     struct system_output result = {0};
     struct assay_bytes bytes = ASSAY_BYTES_NONE;
 
@@ -89,10 +108,10 @@ static const char *extract(struct capture_pdf *pdf, struct store_ledger *ledger,
     }
     enum assay_err err = system_sandbox_run(argv, bytes, TIME_MAX_S, &result);
     store_captures_release(bytes);
-    if (err == ASSAY_OK) {
-        err =
-            assay_reading_text(assay_bytes_of("text/plain;charset=utf-8"),
-                               assay_buffer_bytes(&result.output), &pdf->text);
+    if (!is_raw && result.exit_code == SYSTEM_EXIT_SIGNAL + SIGXFSZ) {
+        err = ASSAY_OK; /* The raw text is twenty times shorter. */
+    } else if (err == ASSAY_OK) {
+        err = make_text(&result, is_raw, &pdf->text);
     }
     if (err == ASSAY_OK) {
         store_cache_put(&slot, assay_buffer_bytes(&pdf->text));
@@ -102,14 +121,68 @@ static const char *extract(struct capture_pdf *pdf, struct store_ledger *ledger,
     return finish(err, &result);
 }
 
+/* Takes the form feeds out of the text, and the end of its last line. */
+static void note_pages(struct capture_pdf *pdf)
+{
+    size_t len = 0;
+
+    for (size_t pos = 0; pos < pdf->text.len; pos++) {
+        if (pdf->text.data[pos] == '\f') {
+            SYSTEM_ARRAY_ADD(&pdf->pages, len);
+        } else {
+            pdf->text.data[len++] = pdf->text.data[pos];
+        }
+    }
+    pdf->text.len = len > 0 ? len - 1 : 0;
+}
+
+static const char *read_as(struct capture_pdf *pdf, struct store_ledger *ledger,
+                           const uint8_t sha256[ASSAY_HASH_SIZE], bool is_raw)
+{
+    const char *problem = pdf->reader[0] == '\0' ? name_reader(pdf) : NULL;
+
+    capture_pdf_clear(pdf);
+    if (problem == NULL) {
+        problem = extract(pdf, ledger, sha256, is_raw);
+    }
+    /* Even a scan has form feeds. */
+    if (problem == NULL && !is_raw && pdf->text.len == 0) {
+        is_raw = true;
+        problem = extract(pdf, ledger, sha256, is_raw);
+    }
+    if (problem != NULL) {
+        capture_pdf_clear(pdf);
+        return problem;
+    }
+    if (!is_raw) {
+        note_pages(pdf);
+    }
+    pdf->folded =
+        (struct fmt_folded){.is_hyphenated = true, .is_lenient = !is_raw};
+    fmt_fold(&pdf->folded, assay_buffer_bytes(&pdf->text));
+    return pdf->text.len == 0 ? "the PDF has no text; it may be a scan" : NULL;
+}
+
 /* The signer's poppler may have set spaces and line ends otherwise, so the
  * quote is looked for like a typed one. */
+static void look_for(const struct capture_pdf *pdf, struct store_place *place)
+{
+    struct fmt_matches matches;
+
+    if (fmt_matches_find(&pdf->folded, &place->place, &matches) != ASSAY_OK) {
+        place->pdf.problem = assay_err_phrase(ASSAY_E_NOMEM);
+        return;
+    }
+    memcpy(place->pdf.reader, pdf->reader, sizeof(pdf->reader));
+    /* Folding misses a quote that ends at a hyphen before its suffix. */
+    place->pdf.is_found =
+        matches.count > 0 ||
+        assay_quote_find(pdf->folded.original, &place->place, false).count > 0;
+}
+
 static void check_place(struct capture_pdf *pdf, struct store_ledger *ledger,
                         time_t deadline_s, struct store_place *place)
 {
-    struct fmt_folded folded = {.is_hyphenated = true};
-    struct fmt_matches matches;
-
     if (place->state != STORE_PLACE_NOT_TEXT ||
         place->place.exact.data == NULL ||
         !capture_pdf_is(place->about.media_type)) {
@@ -122,17 +195,11 @@ static void check_place(struct capture_pdf *pdf, struct store_ledger *ledger,
     if (place->pdf.problem != NULL) {
         return;
     }
-    fmt_fold(&folded, assay_buffer_bytes(&pdf->text));
-    if (fmt_matches_find(&folded, &place->place, &matches) == ASSAY_OK) {
-        memcpy(place->pdf.reader, pdf->reader, sizeof(pdf->reader));
-        /* Folding misses a quote that ends at a hyphen before its suffix. */
-        place->pdf.is_found =
-            matches.count > 0 ||
-            assay_quote_find(folded.original, &place->place, false).count > 0;
-    } else {
-        place->pdf.problem = assay_err_phrase(ASSAY_E_NOMEM);
+    look_for(pdf, place);
+    if (!place->pdf.is_found &&
+        capture_pdf_read_raw(pdf, ledger, place->about.sha256) == NULL) {
+        look_for(pdf, place);
     }
-    fmt_folded_clear(&folded);
 }
 
 bool capture_pdf_is(struct assay_bytes media_type)
@@ -144,15 +211,33 @@ const char *capture_pdf_read(struct capture_pdf *pdf,
                              struct store_ledger *ledger,
                              const uint8_t sha256[ASSAY_HASH_SIZE])
 {
-    const char *problem = pdf->reader[0] == '\0' ? name_reader(pdf) : NULL;
+    return read_as(pdf, ledger, sha256, false);
+}
 
-    assay_buffer_clear(&pdf->text);
-    if (problem == NULL) {
-        problem = extract(pdf, ledger, sha256);
+const char *capture_pdf_read_raw(struct capture_pdf *pdf,
+                                 struct store_ledger *ledger,
+                                 const uint8_t sha256[ASSAY_HASH_SIZE])
+{
+    return read_as(pdf, ledger, sha256, true);
+}
+
+uint32_t capture_pdf_page_at(const struct capture_pdf *pdf, size_t pos)
+{
+    const size_t *begins = system_array_items(&pdf->pages);
+    uint32_t page = 0;
+
+    while (page < pdf->pages.len / sizeof(*begins) && begins[page] <= pos) {
+        page++;
     }
-    return problem == NULL && pdf->text.len == 0
-               ? "the PDF has no text; it may be a scan"
-               : problem;
+    return page <= ASSAY_POSITION_MAX ? page : 0;
+}
+
+void capture_pdf_clear(struct capture_pdf *pdf)
+{
+    assay_buffer_clear(&pdf->text);
+    assay_buffer_clear(&pdf->pages);
+    fmt_folded_clear(&pdf->folded);
+    pdf->folded.original = ASSAY_BYTES_NONE;
 }
 
 void capture_pdf_check_chain(struct store_ledger *ledger,
@@ -171,5 +256,5 @@ void capture_pdf_check_chain(struct store_ledger *ledger,
             check_place(&pdf, ledger, deadline_s, &one->sources[i].place);
         }
     }
-    assay_buffer_clear(&pdf.text);
+    capture_pdf_clear(&pdf);
 }

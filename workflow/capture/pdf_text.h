@@ -6,22 +6,37 @@
 #ifndef ASSAY_WORKFLOW_CAPTURE_PDF_TEXT_H
 #define ASSAY_WORKFLOW_CAPTURE_PDF_TEXT_H
 
-#include "protocol/buffer.h"
+#include "formats/quote/fold.h"
 #include "store/chain/chain.h"
 
 /* Begin with zeros. */
 struct capture_pdf {
     char reader[STORE_PDF_READER_SIZE]; /* "poppler 22.12" */
-    struct assay_buffer text;           /* The caller clears it. */
+    struct assay_buffer text;
+    struct fmt_folded folded;
+    /* A size_t for each page: where it begins in text. May be empty. */
+    struct assay_buffer pages;
 };
 
 bool capture_pdf_is(struct assay_bytes media_type);
 
-/* Reads a captured PDF, in place of the last. Returns NULL, or a static phrase
- * on why there is no text. */
+/* Reads a captured PDF in place of the last, as formats/pdf/paragraphs.h has it
+ * but without the form feeds. Returns NULL, or a static phrase on why there is
+ * no text. */
 const char *capture_pdf_read(struct capture_pdf *pdf,
                              struct store_ledger *ledger,
                              const uint8_t sha256[ASSAY_HASH_SIZE]);
+
+/* The same for the lines as poppler prints them, without pages. Released
+ * versions took their quotes from this text. */
+const char *capture_pdf_read_raw(struct capture_pdf *pdf,
+                                 struct store_ledger *ledger,
+                                 const uint8_t sha256[ASSAY_HASH_SIZE]);
+
+/* The page, from 1, that has a position of the text; 0 if it is not known. */
+uint32_t capture_pdf_page_at(const struct capture_pdf *pdf, size_t pos);
+
+void capture_pdf_clear(struct capture_pdf *pdf);
 
 /* Fills in pdf for each place of a chain that quotes one. */
 void capture_pdf_check_chain(struct store_ledger *ledger,

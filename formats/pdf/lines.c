@@ -1,0 +1,312 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "lines.h"
+
+#include "direction.h"
+#include "protocol/reading/ascii.h"
+#include "protocol/text.h"
+#include "system/array.h"
+
+#include <unictype.h>
+
+/* Gaps, in heights of a word. The first is about that at which poppler sets a
+ * space. */
+#define SPACE_MIN 0.09F
+#define CELL_GAP_MIN 3.0F
+
+/* In Chromium's PDFs, poppler ends a syllable where its last vowel sign is
+ * drawn, which leaves a gap inside the word. Such a gap is below this part of
+ * the line's spaces. */
+#define CHROMIUM "<meta name=\"producer\" content=\"skia/"
+#define INDIC_SPACE_MIN 0.92F
+#define RTL_SPACE_MIN 0.75F
+
+/* The part of a page's height in which running heads and feet are. */
+#define MARGIN 0.14F
+
+struct word {
+    struct fmt_pdf_box box;
+    size_t begin; /* In the page's characters, which are as they are seen. */
+    size_t end;
+    float gap; /* To the word before it in its line. */
+};
+
+struct page {
+    struct assay_buffer chars; /* Of uint32_t. */
+    struct assay_buffer words;
+    struct assay_buffer seen; /* The characters of one line. */
+    struct assay_buffer gaps; /* Of float. */
+    struct fmt_pdf_habits habits;
+    float height;
+    bool is_chromiums;
+};
+
+static float larger(float a, float b)
+{
+    return a > b ? a : b;
+}
+
+static float smaller(float a, float b)
+{
+    return a < b ? a : b;
+}
+
+static float height_of(struct fmt_pdf_box box)
+{
+    return box.bottom - box.top;
+}
+
+static const uint32_t *chars_of(const struct page *page)
+{
+    return system_array_items(&page->chars);
+}
+
+/* The value of the tag's next attribute, whatever the locale is. */
+static float next_number(struct assay_bytes tag, size_t *pos)
+{
+    const size_t begin = assay_ascii_until(tag, *pos, "\"") + 1;
+    const size_t end = assay_ascii_until(tag, begin, "\"");
+    float value = 0;
+    float unit = 0;
+
+    for (size_t at = begin; at < end && at < begin + 12; at++) {
+        if (tag.data[at] == '.') {
+            unit = 1;
+        } else if (tag.data[at] != '-') {
+            value = value * 10 + (float)(tag.data[at] & 15);
+            unit *= 10;
+        }
+    }
+    *pos = end + 1;
+    value /= larger(unit, 1);
+    return assay_ascii_at(tag, begin) == '-' ? -value : value;
+}
+
+static uint32_t next_char(struct assay_bytes text, size_t *pos)
+{
+    static const char *const entities[] = {"&&amp;", "<&lt;", ">&gt;",
+                                           "\"&quot;", "'&apos;"};
+
+    for (size_t i = 0; text.data[*pos] == '&' && i < 5; i++) {
+        if (assay_ascii_has(text, *pos, entities[i] + 1)) {
+            *pos += strlen(entities[i] + 1);
+            return (uint8_t)entities[i][0];
+        }
+    }
+    return assay_text_next(text, pos);
+}
+
+static void add_chars(struct page *page, struct assay_bytes text)
+{
+    for (size_t pos = 0; pos < text.len;) {
+        uint32_t next = next_char(text, &pos);
+
+        if (uc_is_property_white_space(next)) {
+            next = ' ';
+        }
+        if (!uc_is_cntrl(next) && !uc_is_property_bidi_control(next)) {
+            SYSTEM_ARRAY_ADD(&page->chars, next);
+        }
+    }
+}
+
+/* Vowel signs that are drawn by themselves stay for the next word, whose
+ * letter they belong to. */
+static void add_word(struct page *page, struct assay_bytes tag,
+                     struct assay_bytes text)
+{
+    const struct word *words = system_array_items(&page->words);
+    const size_t count = page->words.len / sizeof(*words);
+    const size_t first = page->chars.len / sizeof(uint32_t);
+    struct word word = {.begin = count > 0 ? words[count - 1].end : 0};
+    size_t pos = 0;
+
+    word.box.left = next_number(tag, &pos);
+    word.box.top = next_number(tag, &pos);
+    word.box.right = next_number(tag, &pos);
+    word.box.bottom = next_number(tag, &pos);
+    add_chars(page, text);
+    word.end = page->chars.len / sizeof(uint32_t);
+    pos = first;
+    while (pos < word.end && fmt_pdf_is_rtl_mark(chars_of(page)[pos])) {
+        page->habits.has_marks_first = true;
+        pos++;
+    }
+    if (pos < word.end) {
+        fmt_pdf_habits_learn(&page->habits, chars_of(page) + first,
+                             word.end - first);
+        SYSTEM_ARRAY_ADD(&page->words, word);
+    }
+}
+
+/* The second case is a line that is printed sideways. */
+static bool share_line(struct fmt_pdf_box a, struct fmt_pdf_box b)
+{
+    return smaller(a.bottom, b.bottom) - larger(a.top, b.top) >
+               smaller(height_of(a), height_of(b)) / 2 ||
+           (a.left == b.left && a.right == b.right &&
+            height_of(a) != height_of(b) && a.right - a.left < 24);
+}
+
+static int compare_words(const void *a, const void *b)
+{
+    const struct word *first = a;
+    const struct word *second = b;
+
+    return first->box.left != second->box.left
+               ? (first->box.left > second->box.left ? 1 : -1)
+               : system_array_order(first->begin, second->begin);
+}
+
+static int compare_gaps(const void *a, const void *b)
+{
+    return (*(const float *)a > *(const float *)b) -
+           (*(const float *)a < *(const float *)b);
+}
+
+/* Sets the words' gaps, 0 for none, and returns the line's usual space. */
+static float measure_gaps(struct page *page, struct word *words, size_t count)
+{
+    float right = words[0].box.right;
+
+    page->gaps.len = 0;
+    for (size_t i = 1; i < count; i++) {
+        const struct fmt_pdf_box box = words[i].box;
+        const float height =
+            smaller(height_of(box), height_of(words[i - 1].box));
+        /* A word that is drawn further left is another word, too. */
+        const bool goes_back = box.left <= words[i - 1].box.left &&
+                               box.right - box.left > 0 &&
+                               right - box.left > height / 2;
+        const float gap = goes_back ? height : box.left - right;
+
+        if (gap > SPACE_MIN * height) {
+            words[i].gap = gap;
+            SYSTEM_ARRAY_ADD(&page->gaps, gap);
+        }
+        right = goes_back ? box.right : larger(right, box.right);
+    }
+    float *gaps = system_array_items(&page->gaps);
+    const size_t gap_count = page->gaps.len / sizeof(*gaps);
+    if (gap_count == 0) {
+        return 0;
+    }
+    qsort(gaps, gap_count, sizeof(*gaps), compare_gaps);
+    return gaps[gap_count / 2];
+}
+
+static bool is_spaced(const struct page *page, const struct word *word,
+                      float usual)
+{
+    const uint32_t before = chars_of(page)[word[-1].end - 1];
+
+    if (page->is_chromiums &&
+        uc_is_general_category(before, UC_NON_SPACING_MARK) &&
+        usual < height_of(word->box)) {
+        return word->gap > usual * (fmt_pdf_is_rtl_mark(before)
+                                        ? RTL_SPACE_MIN
+                                        : INDIC_SPACE_MIN);
+    }
+    return word->gap > 0;
+}
+
+static void widen(struct fmt_pdf_line *line, const struct word *word)
+{
+    line->box =
+        (struct fmt_pdf_box){smaller(line->box.left, word->box.left),
+                             smaller(line->box.top, word->box.top),
+                             larger(line->box.right, word->box.right),
+                             larger(line->box.bottom, word->box.bottom)};
+    line->height = larger(line->height, height_of(word->box));
+    line->is_row |= word->gap > CELL_GAP_MIN * line->height;
+}
+
+static void add_line(struct page *page, struct word *words, size_t count,
+                     struct fmt_pdf_lines *lines)
+{
+    static const uint32_t space = ' ';
+    struct fmt_pdf_line line = {.begin = lines->text.len,
+                                .box = words[0].box,
+                                .page = lines->page_count};
+
+    /* Programs draw the pieces of a right-to-left line in any order. */
+    if (fmt_pdf_has_rtl(chars_of(page) + words[0].begin,
+                        words[count - 1].end - words[0].begin)) {
+        qsort(words, count, sizeof(*words), compare_words);
+    }
+    const float usual = measure_gaps(page, words, count);
+    page->seen.len = 0;
+    for (size_t i = 0; i < count; i++) {
+        if (i > 0 && is_spaced(page, &words[i], usual)) {
+            SYSTEM_ARRAY_ADD(&page->seen, space);
+        }
+        assay_buffer_add(&page->seen,
+                         (struct assay_bytes){
+                             page->chars.data + words[i].begin * sizeof(space),
+                             (words[i].end - words[i].begin) * sizeof(space)});
+        widen(&line, &words[i]);
+    }
+    fmt_pdf_add_as_read(system_array_items(&page->seen),
+                        page->seen.len / sizeof(space), &page->habits,
+                        &lines->text);
+    line.len = lines->text.len - line.begin;
+    line.is_near_edge = line.box.bottom < MARGIN * page->height ||
+                        line.box.top > (1 - MARGIN) * page->height;
+    if (line.len > 0) {
+        SYSTEM_ARRAY_ADD(&lines->list, line);
+    }
+}
+
+static void end_page(struct page *page, struct fmt_pdf_lines *lines)
+{
+    struct word *words = system_array_items(&page->words);
+    const size_t count = page->words.len / sizeof(*words);
+
+    for (size_t first = 0, end = 1; first < count; end++) {
+        if (end == count || !share_line(words[end - 1].box, words[end].box)) {
+            add_line(page, words + first, end - first, lines);
+            first = end;
+        }
+    }
+    page->chars.len = 0;
+    page->words.len = 0;
+    page->habits.lean = 0;
+}
+
+enum assay_err fmt_pdf_lines_read(struct assay_bytes listing,
+                                  struct fmt_pdf_lines *lines)
+{
+    struct page page = {.height = 0};
+    size_t pos = assay_ascii_until(listing, 0, "<");
+
+    while (pos < listing.len) {
+        const size_t end = assay_ascii_until(listing, pos, ">");
+        const size_t next = assay_ascii_until(listing, end, "<");
+        const struct assay_bytes tag = assay_ascii_slice(listing, pos, end);
+        size_t at = 0;
+
+        if (assay_ascii_has(tag, 0, "<page ")) {
+            (void)next_number(tag, &at);
+            page.height = next_number(tag, &at);
+            lines->page_count++;
+        } else if (assay_ascii_has(tag, 0, "<word ") && lines->page_count > 0) {
+            add_word(&page, tag, assay_ascii_slice(listing, end + 1, next));
+        } else if (assay_ascii_has(tag, 0, CHROMIUM)) {
+            page.is_chromiums = true;
+        } else if (assay_ascii_is(tag, "</page")) {
+            end_page(&page, lines);
+        }
+        pos = next;
+    }
+    assay_buffer_clear_for(&page.chars, &lines->text);
+    assay_buffer_clear_for(&page.words, &lines->text);
+    assay_buffer_clear_for(&page.seen, &lines->text);
+    assay_buffer_clear_for(&page.gaps, &lines->text);
+    return lines->list.has_failed ? ASSAY_E_NOMEM
+                                  : assay_buffer_err(&lines->text);
+}
+
+void fmt_pdf_lines_clear(struct fmt_pdf_lines *lines)
+{
+    assay_buffer_clear(&lines->text);
+    assay_buffer_clear(&lines->list);
+}

@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * lines.h - the printed lines of a PDF, from the words and places that
+ * `pdftotext -raw -bbox` lists. Lines keep the order in which they are drawn,
+ * which follows the columns; within a line, the text is in reading order.
+ */
+#ifndef ASSAY_FORMATS_PDF_LINES_H
+#define ASSAY_FORMATS_PDF_LINES_H
+
+#include "protocol/buffer.h"
+
+/* In points, from the page's top left corner. */
+struct fmt_pdf_box {
+    float left;
+    float top;
+    float right;
+    float bottom;
+};
+
+struct fmt_pdf_line {
+    size_t begin; /* In the text of all lines. Never empty. */
+    size_t len;
+    struct fmt_pdf_box box;
+    float height;      /* Of its highest word. */
+    size_t page;       /* From 1. */
+    bool is_row;       /* It has a gap as between the cells of a table. */
+    bool is_near_edge; /* In the top or bottom margin. */
+};
+
+/* Begin with zeros. */
+struct fmt_pdf_lines {
+    struct assay_buffer text; /* UTF-8, without control characters. */
+    struct assay_buffer list; /* Of struct fmt_pdf_line. */
+    size_t page_count;
+};
+
+/* ASSAY_E_NOMEM. Clear lines in any case. */
+ASSAY_MUST_CHECK enum assay_err fmt_pdf_lines_read(struct assay_bytes listing,
+                                                   struct fmt_pdf_lines *lines);
+void fmt_pdf_lines_clear(struct fmt_pdf_lines *lines);
+
+#endif

@@ -1,0 +1,310 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "paragraphs.h"
+
+#include "../quote/fold.h"
+#include "lines.h"
+#include "protocol/reading/ascii.h"
+#include "protocol/text.h"
+#include "system/array.h"
+
+#include <unictype.h>
+
+#define SOFT_HYPHEN 0xad
+
+/* Lines that are this much higher, or further apart than their neighbours,
+ * are of another paragraph. */
+#define HEIGHT_RATIO_MAX 1.3F
+#define PITCH_RATIO_MAX 1.25F
+
+/* In heights of a line: double spacing, and an indent. */
+#define PITCH_MAX 2.6F
+#define INDENT_MAX 3.0F
+
+/* Running heads and feet are drawn among this many first or last lines. */
+#define FURNITURE_MAX 4
+
+/* Some lines of the PDF, which follow each other. */
+struct lines {
+    const struct fmt_pdf_line *list;
+    size_t count;
+    const uint8_t *text;
+};
+
+static struct assay_bytes text_of(struct lines lines,
+                                  const struct fmt_pdf_line *line)
+{
+    return (struct assay_bytes){lines.text + line->begin, line->len};
+}
+
+static uint32_t first_char(struct assay_bytes text)
+{
+    return assay_text_next(text, &(size_t){0});
+}
+
+/* Takes the last character off a text; 0 if there is none. */
+static uint32_t pop_char(struct assay_bytes *text)
+{
+    size_t pos = text->len;
+
+    while (pos > 0 && (text->data[--pos] & 0xc0) == 0x80) {
+    }
+    const struct assay_bytes last = {text->data + pos, text->len - pos};
+    text->len = pos;
+    return last.len == 0 ? 0 : first_char(last);
+}
+
+static bool ends_sentence(struct assay_bytes text)
+{
+    uint32_t last = pop_char(&text);
+
+    while (uc_is_property_quotation_mark(last) || last == ')') {
+        last = pop_char(&text);
+    }
+    return last == ':' || uc_is_property_sentence_terminal(last);
+}
+
+static float width_of(const struct fmt_pdf_line *line)
+{
+    return line->box.right - line->box.left;
+}
+
+/* From the line before to this one; 0 unless it lies right below. */
+static float pitch_at(struct lines lines, size_t index)
+{
+    if (index == 0 || index >= lines.count) {
+        return 0;
+    }
+    const struct fmt_pdf_box above = lines.list[index - 1].box;
+    const struct fmt_pdf_box box = lines.list[index].box;
+    const float pitch = (box.top + box.bottom - above.top - above.bottom) / 2;
+    return pitch > 0 && box.left < above.right && above.left < box.right ? pitch
+                                                                         : 0;
+}
+
+/* Whether the next line's first word would have had room in a line. */
+static bool is_short(struct lines lines, size_t index,
+                     const struct fmt_pdf_line *next)
+{
+    const struct fmt_pdf_line *line = &lines.list[index];
+    const struct assay_bytes text = text_of(lines, next);
+    const size_t word_len =
+        fmt_is_unspaced(first_char(text)) ? 0 : assay_ascii_until(text, 0, " ");
+    const float filled = width_of(line) + INDENT_MAX * line->height +
+                         width_of(next) * (float)word_len / (float)text.len;
+
+    return filled < width_of(next) ||
+           (pitch_at(lines, index) > 0 && filled < width_of(line - 1));
+}
+
+/* Whether next may be the rest of a line's paragraph, wherever it lies. */
+static bool may_follow(struct lines lines, size_t index,
+                       const struct fmt_pdf_line *next)
+{
+    const struct fmt_pdf_line *line = &lines.list[index];
+    const uint32_t first = first_char(text_of(lines, next));
+    const bool is_bullet = first == 0x2022 || first == 0xf0b7 ||
+                           (first >= 0x25a0 && first <= 0x25e6);
+
+    return !line->is_row && !next->is_row && !is_bullet &&
+           line->height < next->height * HEIGHT_RATIO_MAX &&
+           next->height < line->height * HEIGHT_RATIO_MAX &&
+           !is_short(lines, index, next);
+}
+
+/* The same for the top of another column or page. */
+static bool runs_over(struct lines lines, size_t index,
+                      const struct fmt_pdf_line *next)
+{
+    return !ends_sentence(text_of(lines, &lines.list[index])) &&
+           may_follow(lines, index, next);
+}
+
+/* Whether a line of a page continues the line before it. */
+static bool continues(struct lines page, size_t index)
+{
+    const struct fmt_pdf_line *line = &page.list[index];
+    const float pitch = pitch_at(page, index);
+
+    if (pitch == 0) {
+        return line->box.top < line[-1].box.top &&
+               runs_over(page, index - 1, line);
+    }
+    for (size_t near = index - 1; near <= index + 1; near += 2) {
+        const float usual = pitch_at(page, near);
+
+        if (usual > 0 && pitch > usual * PITCH_RATIO_MAX) {
+            return false;
+        }
+    }
+    return pitch < PITCH_MAX * line->height &&
+           may_follow(page, index - 1, line);
+}
+
+static uint32_t next_but_digits(struct assay_bytes text, size_t *pos)
+{
+    while (*pos < text.len) {
+        const uint32_t next = assay_text_next(text, pos);
+
+        if (uc_decimal_value(next) < 0 && next != ' ') {
+            return next;
+        }
+    }
+    return 0;
+}
+
+static bool differ_in_digits_only(struct assay_bytes a, struct assay_bytes b)
+{
+    size_t in_a = 0;
+    size_t in_b = 0;
+    uint32_t next = 1;
+
+    while (next != 0) {
+        next = next_but_digits(a, &in_a);
+        if (next != next_but_digits(b, &in_b)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Whether no line of its size is near a line. */
+static bool stands_apart(struct lines page, const struct fmt_pdf_line *line)
+{
+    for (size_t i = 0; i < page.count; i++) {
+        const struct fmt_pdf_box box = page.list[i].box;
+
+        if (&page.list[i] != line &&
+            page.list[i].height < line->height * HEIGHT_RATIO_MAX &&
+            box.top < line->box.bottom + line->height / 2 &&
+            box.bottom > line->box.top - line->height / 2) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* A line alone in a margin that is only a number, or that the neighbouring
+ * page has in the same place. */
+static bool is_furniture(struct lines page, const struct fmt_pdf_line *line,
+                         struct lines neighbour)
+{
+    const struct assay_bytes text = text_of(page, line);
+    bool is_repeated = text.len <= 6 && !line->is_row &&
+                       differ_in_digits_only(text, ASSAY_BYTES_NONE);
+
+    if (!line->is_near_edge || !stands_apart(page, line)) {
+        return false;
+    }
+    for (size_t i = 0; i < neighbour.count && !is_repeated; i++) {
+        const float shift = neighbour.list[i].box.top - line->box.top;
+
+        is_repeated =
+            shift * shift < 1 &&
+            differ_in_digits_only(text, text_of(page, &neighbour.list[i]));
+    }
+    return is_repeated;
+}
+
+static struct lines body_of(struct lines page, struct lines neighbour)
+{
+    struct lines body = page;
+
+    for (size_t i = 0; i < FURNITURE_MAX && body.count > 0; i++) {
+        if (is_furniture(page, body.list, neighbour)) {
+            body.list++;
+            body.count--;
+        } else if (is_furniture(page, &body.list[body.count - 1], neighbour)) {
+            body.count--;
+        }
+    }
+    return body;
+}
+
+/* Takes the lines of a page off rest. */
+static struct lines take_page(struct lines *rest, size_t number)
+{
+    struct lines page = {rest->list, 0, rest->text};
+
+    for (; rest->count > 0 && rest->list->page == number; rest->count--) {
+        rest->list++;
+        page.count++;
+    }
+    return page;
+}
+
+/* Nothing tells "gran-ted" from "well-known", so a hyphen stays. */
+static void join(struct assay_buffer *text, struct assay_bytes next)
+{
+    struct assay_bytes rest = assay_buffer_bytes(text);
+    const uint32_t last = pop_char(&rest);
+    const size_t len = rest.len;
+    const bool is_hyphen =
+        last == '-' || last == 0x5be || (last >= 0x2010 && last <= 0x2014);
+
+    if (last == SOFT_HYPHEN) {
+        text->len = len;
+    } else if (!(is_hyphen && uc_is_alnum(pop_char(&rest))) &&
+               !(fmt_is_unspaced(last) && fmt_is_unspaced(first_char(next)))) {
+        assay_buffer_add_byte(text, ' ');
+    }
+}
+
+static void add_lines(struct lines lines, struct assay_buffer *text)
+{
+    for (size_t i = 0; i < lines.count; i++) {
+        const struct assay_bytes line = text_of(lines, &lines.list[i]);
+
+        if (i > 0 && continues(lines, i)) {
+            join(text, line);
+        } else if (i > 0) {
+            assay_buffer_add_byte(text, '\n');
+        }
+        assay_buffer_add(text, line);
+    }
+}
+
+/* Adds the lines that are shown of a page, and moves shown on to next. */
+static void add_page(struct lines page, struct lines next, struct lines *shown,
+                     struct assay_buffer *text)
+{
+    const struct lines body = body_of(page, next);
+    const struct lines next_body = body_of(next, page);
+    const bool goes_on = body.count > 0 && next_body.count > 0 &&
+                         body.list + body.count > shown->list &&
+                         runs_over(body, body.count - 1, next_body.list);
+
+    if (goes_on) {
+        shown->count = (size_t)(body.list + body.count - shown->list);
+    }
+    assay_buffer_add_byte(text, '\f');
+    add_lines(*shown, text);
+    if (shown->count > 0) {
+        assay_buffer_add(text, assay_bytes_of(goes_on ? " \n" : "\n"));
+    }
+    *shown = next;
+    if (goes_on) {
+        shown->count -= (size_t)(next_body.list - next.list);
+        shown->list = next_body.list;
+    }
+}
+
+enum assay_err fmt_pdf_paragraphs(struct assay_bytes listing,
+                                  struct assay_buffer *text)
+{
+    struct fmt_pdf_lines lines = {.page_count = 0};
+    const enum assay_err err = fmt_pdf_lines_read(listing, &lines);
+    struct lines rest = {system_array_items(&lines.list),
+                         lines.list.len / sizeof(*rest.list), lines.text.data};
+    struct lines page = take_page(&rest, 1);
+    struct lines shown = page;
+
+    for (size_t number = 1; err == ASSAY_OK && number <= lines.page_count;
+         number++) {
+        const struct lines next = take_page(&rest, number + 1);
+
+        add_page(page, next, &shown, text);
+        page = next;
+    }
+    fmt_pdf_lines_clear(&lines);
+    return err == ASSAY_OK ? assay_buffer_err(text) : err;
+}
