@@ -52,6 +52,7 @@ set(ASSAY_EXTRA_TESTS
   desk_hostile
   desk_moving
   desk_own_nodes
+  desk_saving
   newsroom
   desk_work
   environment

@@ -50,6 +50,10 @@ static const struct {
          "browser shows the page, save it there and capture the file."},
     [CAPTURE_PAGE_TOO_LARGE] =
         {CLI_REFUSED, "$1 is too large: a page can have at most 56 MiB."},
+    [CAPTURE_HEADERS_TOO_LARGE] =
+        {CLI_REFUSED,
+         "the server sent too many or too long headers for $1. If your browser "
+         "shows the page, save it there and capture the file."},
     [CAPTURE_UNPACKED_TOO_LARGE] =
         {CLI_REFUSED,
          "$1 is too large: unpacked, a page can have at most 64 MiB."},
@@ -115,6 +119,15 @@ static const struct {
 
 static const char *const notes[CAPTURE_NOTE_COUNT] = {
     [CAPTURE_NOTE_REDIRECT] = "$1 redirects ($2).",
+    [CAPTURE_NOTE_REFRESH] = "$1 forwards to another page.",
+    [CAPTURE_NOTE_EMPTY] =
+        "Warning: the copy has next to no text. If scripts make the page's "
+        "text, save it again with --browser.",
+    [CAPTURE_NOTE_EMPTY_IN_BROWSER] = "Warning: the copy has no text. Look at "
+                                      "its picture before you cite it.",
+    [CAPTURE_NOTE_ONLY_FORWARDS] =
+        "Warning: the copy only forwards to another page. To save that page, "
+        "try again with --browser.",
     [CAPTURE_NOTE_UNCLEAR_ENCODING] =
         "The encoding of $1 is unclear, so quotes from it may not be found. "
         "Capture it with a media type that names the encoding, as in "

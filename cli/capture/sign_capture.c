@@ -7,6 +7,7 @@
 #include "../write/record_builder.h"
 #include "formats/text/display.h"
 #include "messages.h"
+#include "workflow/capture/hollow_page.h"
 #include "workflow/capture/live_page.h"
 #include "workflow/capture/web_archive.h"
 
@@ -16,6 +17,7 @@ struct run {
     struct cli_context *context;
     const struct cli_signer *signer;
     bool is_file;
+    bool is_live;
     struct cli_watch watch;
     struct cli_builder builder;
     struct assay_id ids[CAPTURE_PART_COUNT];
@@ -117,6 +119,22 @@ static enum cli_exit sign(struct run *run, const struct capture_saved *saved)
     return print_id(&run->ids[CAPTURE_DOCUMENT]);
 }
 
+static void warn_if_hollow(const struct run *run,
+                           const struct capture_saved *saved)
+{
+    const enum capture_hollow hollow = capture_hollow_of(
+        run->context->ledger, &saved->parts[CAPTURE_DOCUMENT]);
+
+    if (hollow == CAPTURE_FORWARDS) {
+        cli_capture_note(CAPTURE_NOTE_ONLY_FORWARDS, "", 0);
+    } else if (hollow == CAPTURE_EMPTY) {
+        cli_capture_note(saved->has[CAPTURE_PICTURE]
+                             ? CAPTURE_NOTE_EMPTY_IN_BROWSER
+                             : CAPTURE_NOTE_EMPTY,
+                         "", 0);
+    }
+}
+
 static bool take(void *context, const struct capture_saved *saved)
 {
     const struct assay_bytes url = saved->parts[CAPTURE_DOCUMENT].url;
@@ -129,6 +147,9 @@ static bool take(void *context, const struct capture_saved *saved)
     } else {
         run->code = run->signer->secret != NULL ? sign(run, saved)
                                                 : print_unsigned(run, saved);
+    }
+    if (run->code == CLI_DONE && run->is_live) {
+        warn_if_hollow(run, saved);
     }
     return run->code == CLI_DONE;
 }
@@ -149,6 +170,7 @@ enum cli_exit cli_capture_run(struct cli_context *context,
 {
     struct run run = {.context = context,
                       .signer = signer,
+                      .is_live = input.fd < 0,
                       .is_file = input.fd >= 0 && !input.is_web_archive};
     enum capture_reason reason;
 

@@ -3,7 +3,7 @@
 
 #include "../interrupt.h"
 #include "../report.h"
-#include "formats/input/sniff.h"
+#include "formats/image/picture.h"
 #include "formats/url/split.h"
 #include "search/similar/image_search.h"
 #include "store/chain/picture.h"
@@ -22,8 +22,8 @@ static bool is_capture_id(const char *text)
 static bool is_named_like_picture(const char *text)
 {
     static const char *const endings[] = {".jpg",  ".jpeg", ".png",  ".gif",
-                                          ".webp", ".avif", ".heic", ".tif",
-                                          ".tiff", ".bmp"};
+                                          ".webp", ".avif", ".heic", ".heif",
+                                          ".tif",  ".tiff", ".bmp"};
     const char *ending = strrchr(text, '.');
 
     if (ending == NULL ||
@@ -49,11 +49,21 @@ static bool begins_like_picture(const char *path)
 
     system_files_close(fd);
     return err == ASSAY_OK &&
-           fmt_sniff_picture((struct assay_bytes){head, len}) != NULL;
+           fmt_picture_type((struct assay_bytes){head, len}) != NULL;
 }
 
 static enum cli_exit report(const char *what, enum assay_err err)
 {
+    if (err == ASSAY_E_TRUNCATED) {
+        cli_report("the picture's file is cut off. Get another copy of it.");
+        return CLI_REFUSED;
+    }
+    if (err == ASSAY_E_LIBRARY && fmt_picture_missing()[0] != '\0') {
+        cli_report("reading this picture needs the package %s. Install it and "
+                   "try again.",
+                   fmt_picture_missing());
+        return CLI_ENVIRONMENT;
+    }
     if (err == ASSAY_E_MALFORMED || err == ASSAY_E_LIMIT) {
         cli_report("the picture is damaged, too large, or an animated WebP. "
                    "Save it again as a JPEG of up to 100 megapixels.");
@@ -61,7 +71,7 @@ static enum cli_exit report(const char *what, enum assay_err err)
     }
     if (err == ASSAY_E_UNSAFE) {
         cli_report("this system cannot confine the decoder, so pictures are "
-                   "not read. Use Linux with seccomp.");
+                   "not read. Use Linux with seccomp and Landlock.");
         return CLI_ENVIRONMENT;
     }
     return err == ASSAY_OK ? CLI_DONE : cli_report_err(what, err, NULL);
@@ -137,8 +147,9 @@ static enum cli_exit find(struct cli_search *search, struct assay_bytes file,
     struct search_copies copies = {0};
     struct cli_watch watch;
 
-    if (fmt_sniff_picture(file) == NULL) {
-        cli_report("that is not a JPEG, PNG, GIF or WebP picture. Save it in "
+    if (fmt_picture_type(file) == NULL) {
+        cli_report("that is not a JPEG, PNG, GIF, WebP, HEIC or AVIF picture. "
+                   "Save it in "
                    "one of these formats.");
         return CLI_REFUSED;
     }

@@ -125,17 +125,29 @@ static size_t ask(size_t count)
     }
 }
 
+/* Whether the typed text lacks a hyphen of the page, with its neighbours. */
+static bool is_split_at(struct assay_bytes text, size_t pos,
+                        struct assay_bytes typed)
+{
+    if (pos == 0 || pos + 1 >= text.len || text.data[pos] != '-' ||
+        text.data[pos - 1] == ' ' || is_digit_at(text, pos + 1)) {
+        return false;
+    }
+    const char around[] = {(char)assay_ascii_lower(text.data[pos - 1]), '-',
+                           (char)assay_ascii_lower(text.data[pos + 1]), '\0'};
+    return assay_ascii_find(typed, 0, around) == typed.len;
+}
+
 /* The passage around a span, with the words joined that line ends split, so
  * that they aren't marked as different. */
 static struct assay_bytes mend_words(struct assay_bytes text,
                                      struct fmt_range span,
+                                     struct assay_bytes typed,
                                      struct assay_buffer *out)
 {
     span = fmt_range_widen(text, span, 4 * CONTEXT_LEN);
     for (size_t pos = span.begin; pos < span.end; pos++) {
-        if (assay_ascii_has(text, pos, "-\n") && !is_digit_at(text, pos + 2)) {
-            pos++;
-        } else {
+        if (!is_split_at(text, pos, typed)) {
             assay_buffer_add_byte(out, text.data[pos]);
         }
     }
@@ -158,7 +170,7 @@ enum cli_exit cli_advice_not_in_text(const struct cli_quoter *quoter,
     if (nearest.end > nearest.begin) {
         nearest = fmt_folded_origin(text, nearest);
         if (text->is_hyphenated) {
-            page = mend_words(page, nearest, &mended);
+            page = mend_words(page, nearest, folded.original, &mended);
             nearest = (struct fmt_range){0, page.len};
         }
     }

@@ -2,6 +2,8 @@
 #include "decode.h"
 
 #include "../input/sniff.h"
+#include "container.h"
+#include "picture.h"
 #include "protocol/limits.h"
 #include "system/files.h"
 #include "system/library.h"
@@ -13,6 +15,9 @@
 
 /* Ten times what the largest photo takes. */
 #define TIME_MAX_S 30
+
+/* Four times what a fingerprint looks at. */
+#define REDRAWN_SIDE 1280
 
 #define GD_MAP(X)                                                              \
     X(gdImageCreateFromGifPtr)                                                 \
@@ -123,16 +128,13 @@ static bool write_fingerprint(void *context)
                                              sizeof(fingerprint)}) == ASSAY_OK;
 }
 
-enum assay_err fmt_image_fingerprint(struct assay_bytes file,
-                                     struct fmt_fingerprint *fingerprint_out)
+static enum assay_err read_with_gd(struct assay_bytes file,
+                                   struct fmt_fingerprint *fingerprint_out)
 {
     static const char *const names[] = {GD_MAP(SYSTEM_LIBRARY_NAME) NULL};
     struct job job = {.file = file};
     struct system_output result = {0};
 
-    if (file.len > ASSAY_CAPTURE_MAX || fmt_sniff_picture(file) == NULL) {
-        return ASSAY_E_MALFORMED;
-    }
     if (!system_library_load("libgd.so.3", names, &job.gd)) {
         return ASSAY_E_LIBRARY;
     }
@@ -145,6 +147,30 @@ enum assay_err fmt_image_fingerprint(struct assay_bytes file,
     }
     system_output_clear(&result);
     return err;
+}
+
+enum assay_err fmt_image_fingerprint(struct assay_bytes file,
+                                     struct fmt_fingerprint *fingerprint_out)
+{
+    const struct fmt_picture_options options = {.side_max = REDRAWN_SIDE};
+    const char *type = fmt_picture_type(file);
+    struct assay_buffer jpeg = {0};
+    enum assay_err err = ASSAY_OK;
+
+    if (file.len > ASSAY_CAPTURE_MAX || type == NULL) {
+        return ASSAY_E_MALFORMED;
+    }
+    if (fmt_sniff_picture(file) == NULL) {
+        err = fmt_picture_redraw(file, &options, &jpeg);
+    }
+    if (err == ASSAY_OK) {
+        err = read_with_gd(jpeg.len > 0 ? assay_buffer_bytes(&jpeg) : file,
+                           fingerprint_out);
+    }
+    assay_buffer_clear(&jpeg);
+    return err == ASSAY_E_MALFORMED && fmt_container_read(file, type).is_cut
+               ? ASSAY_E_TRUNCATED
+               : err;
 }
 
 bool fmt_fingerprint_read(struct assay_bytes bytes,

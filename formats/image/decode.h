@@ -10,8 +10,8 @@
 #include "protocol/bytes.h"
 #include "protocol/err.h"
 
-/* ASSAY_E_MALFORMED or ASSAY_E_LIMIT if the file is not a picture, is damaged
- * or takes too much time or memory; else the errors of system_sandbox_call. */
+/* Reads the formats of fmt_picture_redraw and has its errors, but takes the
+ * part of a cut JPEG or GIF that is there. */
 ASSAY_MUST_CHECK
 enum assay_err fmt_image_fingerprint(struct assay_bytes file,
                                      struct fmt_fingerprint *fingerprint_out);

@@ -45,7 +45,7 @@ bool fmt_fingerprint_make(const struct fmt_plane *picture,
                           struct fmt_fingerprint *fingerprint_out);
 
 /* 0 for different pictures. If one is a copy of the other, maybe cropped,
- * scaled, mirrored or turned by right angles: the share of their overlap in
+ * scaled, mirrored and turned by right angles: the share of their overlap in
  * which spots agree, up to 1. */
 float fmt_fingerprint_likeness(const struct fmt_fingerprint *asked,
                                const struct fmt_fingerprint *saved);

@@ -248,13 +248,16 @@ float fmt_fingerprint_likeness(const struct fmt_fingerprint *asked,
                                const struct fmt_fingerprint *saved)
 {
     struct fmt_fingerprint moved = *asked;
-    float best = compare(asked, saved);
+    float best = 0;
 
-    for (int i = 0; i < 3; i++) {
-        turn(&moved);
+    /* Four turns, and four more in the mirror. */
+    for (int i = 0; i < 8; i++) {
+        if (i == 4) {
+            moved = *asked;
+            mirror(&moved);
+        }
         best = larger(best, compare(&moved, saved));
+        turn(&moved);
     }
-    moved = *asked;
-    mirror(&moved);
-    return larger(best, compare(&moved, saved));
+    return best;
 }

@@ -56,6 +56,21 @@ static enum fmt_coding deflate_coding(struct assay_bytes body)
     return has_header ? FMT_CODING_GZIP : FMT_CODING_DEFLATE;
 }
 
+/* Browsers pass over a word that names no coding, such as "none" or "utf-8". */
+static bool is_packing(struct assay_bytes coding)
+{
+    static const char *const names[] = {"compress", "gzip", "deflate",
+                                        "br",       "zstd", "dcb",
+                                        "dcz",      "exi",  "aes128gcm"};
+
+    for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
+        if (assay_ascii_find(coding, 0, names[i]) < coding.len) {
+            return true;
+        }
+    }
+    return false;
+}
+
 enum assay_err fmt_unpack(const struct fmt_exchange *exchange, uint64_t max,
                           fmt_put_fn put, void *context)
 {
@@ -79,5 +94,5 @@ enum assay_err fmt_unpack(const struct fmt_exchange *exchange, uint64_t max,
     if (fmt_http_is(coding, "zstd")) {
         return unpack(body, FMT_CODING_ZSTD, &outlet);
     }
-    return ASSAY_E_VERSION;
+    return is_packing(coding) ? ASSAY_E_VERSION : put_some(&outlet, body);
 }

@@ -11,8 +11,9 @@
 
 /*
  * Gives the document to put. ASSAY_E_LIMIT beyond max bytes, ASSAY_E_VERSION
- * for a coding other than gzip, deflate, br and zstd, ASSAY_E_TRUNCATED and
- * ASSAY_E_MALFORMED for a damaged body, ASSAY_E_NOMEM, and what put returns.
+ * for a real coding other than gzip, deflate, br and zstd, ASSAY_E_TRUNCATED
+ * and ASSAY_E_MALFORMED for a damaged body, ASSAY_E_NOMEM, and what put
+ * returns.
  */
 ASSAY_MUST_CHECK
 enum assay_err fmt_unpack(const struct fmt_exchange *exchange, uint64_t max,

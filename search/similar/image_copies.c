@@ -12,6 +12,9 @@
 /* Count this up whenever fingerprints change. */
 #define CACHE_QUESTION "picture print 1"
 
+/* Released versions have cached that they can't read HEIC and AVIF. */
+#define CACHE_QUESTION_HEIF "picture print 1, heif"
+
 struct search {
     struct store_ledger *ledger;
     const struct store_watch *watch;
@@ -24,10 +27,14 @@ struct search {
 /* The cache has an empty answer for a picture that can't be read, so that the
  * picture does not delay every search. */
 static enum assay_err fingerprint_of(const struct search *search,
-                                     const uint8_t *sha256,
+                                     const struct assay_capture *capture,
                                      struct fmt_fingerprint *fingerprint_out)
 {
-    const struct assay_bytes question = assay_bytes_of(CACHE_QUESTION);
+    const uint8_t *sha256 = capture->sha256;
+    const bool is_heif = assay_ascii_has(capture->media_type, 0, "image/hei") ||
+                         assay_ascii_has(capture->media_type, 0, "image/avif");
+    const struct assay_bytes question =
+        assay_bytes_of(is_heif ? CACHE_QUESTION_HEIF : CACHE_QUESTION);
     const struct store_cache_slot slot =
         store_cache_slot(search->ledger, sha256, &question, 1);
     struct assay_buffer kept = {0};
@@ -50,7 +57,8 @@ static enum assay_err fingerprint_of(const struct search *search,
         store_cache_put(&slot,
                         (struct assay_bytes){(const uint8_t *)fingerprint_out,
                                              sizeof(*fingerprint_out)});
-    } else if (err == ASSAY_E_MALFORMED || err == ASSAY_E_LIMIT) {
+    } else if (err == ASSAY_E_MALFORMED || err == ASSAY_E_TRUNCATED ||
+               err == ASSAY_E_LIMIT) {
         store_cache_put(&slot, assay_bytes_of(""));
     }
     return err;
@@ -71,7 +79,7 @@ static void look_at(struct search *search, const struct store_row *row)
             return;
         }
         search->seen_count++;
-        if (fingerprint_of(search, capture.sha256, &fingerprint) != ASSAY_OK) {
+        if (fingerprint_of(search, &capture, &fingerprint) != ASSAY_OK) {
             search->copies->unread_count++;
             return;
         }

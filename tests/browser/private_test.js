@@ -321,6 +321,23 @@ await step("discarding erases the original", async () => {
   await until("the erasure", () => !keeps("Pasted by mistake."));
 });
 
+await step("a click in a PDF takes the sentence, and its page", async () => {
+  const first = "Nine in ten households in the district drink water";
+  const sentence = `${first} that contains unsafe levels of lead.`;
+  const printer = await browser.newPage();
+  await printer.setContent(`<h1>Water</h1><p style="break-before: page">${first}
+    <p style="break-before: page">${sentence.slice(first.length)} We tested.`);
+  await drop("report.pdf", await printer.pdf());
+  await printer.close();
+  await page.locator(".saved-page p").last().click({ position: { x: 30, y: 45 } });
+  assert.equal(await claimText(), sentence);
+  const marks = page.locator(".saved-page [data-page]");
+  const mark = await marks.last().getAttribute("data-page");
+  assert.equal(mark, ann.t("picker.page", { number: 3 }));
+  const { claim } = harbor.ledger.json("chain", await startCheck(ann));
+  assert.deepEqual([claim.places[0].page, claim.places[0].state], [2, "found"]);
+});
+
 await browser.close();
 await harbor.node.stop();
 await inland.node.stop();

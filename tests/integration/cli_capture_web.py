@@ -79,6 +79,7 @@ def codings_are_taken_off(folder, _start):
                             Content_Encoding="deflate"),
         "/twice": web.answer(gzip.compress(PAGE[:9]) + gzip.compress(PAGE[9:]),
                              Content_Encoding="gzip"),
+        "/none": web.answer(PAGE, Content_Encoding="none"),
         "/chunks": web.answer(chunks, Content_Length=None,
                               Transfer_Encoding="chunked"),
     })
@@ -87,6 +88,38 @@ def codings_are_taken_off(folder, _start):
         document, warc = desk.captures()[-2:]
         check(desk.bytes(document) == PAGE, path)
         check(len(web.read_warc(desk.bytes(warc))) == 3, path)
+
+
+def a_page_that_only_forwards_is_followed_or_named(folder, _start):
+    def html(text, **fields):
+        return web.answer(text.encode(), Content_Type="text/html", **fields)
+
+    def refresh(content):
+        return f'<META http-equiv=Refresh content="{content}">'
+
+    desk = Desk(folder, {
+        "/a/page": html(PAGE.decode()),
+        "/a/short": html(refresh("0; URL = 'page'") + "Click here."),
+        "/header": html("", Refresh="2,/a/short"),
+        "/article": html(refresh("0;url=/a/page") + "Words. " * 99),
+        "/later": html(refresh("300;url=/a/page") + "Results so far: none."),
+        "/plea": html(f"<noscript>{refresh('0;url=/a/page')}</noscript>"),
+        "/app": html("<script src=a.js></script><p>Please turn JavaScript on to see this page."),
+        "/self": html(refresh("0;url=/self#top")),
+        "/mail": html(refresh("0;url=mailto:ann@example.org")),
+        "/script": html("<script>location.replace('/a/page')</script>"),
+    })
+    for path in ("/a/short", "/header"):
+        said = desk.capture(path)[1]
+        document, warc = desk.captures()[-2:]
+        check(desk.bytes(document) == PAGE and b"Click here." in desk.bytes(warc), path)
+        check("/a/short forwards" in said and "Warning" not in said, said)
+    for path, warning in (("/article", None), ("/later", None), ("/plea", "no text"),
+                          ("/app", "no text"), ("/self", "only forwards"),
+                          ("/mail", "only forwards"), ("/script", "only forwards")):
+        said = desk.capture(path)[1]
+        check(f"Saved {desk.web.url(path)}:" in said, said)
+        check(warning in said if warning else "Warning" not in said, said)
 
 
 def an_interrupt_ends_it(folder, _start):
@@ -131,6 +164,7 @@ def hostile_servers_are_left(folder, _start):
         "/other": web.answer(PAGE, Content_Encoding="compress"),
         "/fields": lambda connection: connection.sendall(
             b"HTTP/1.1 200 OK\r\n" + b"A: b\r\n" * 100000 + b"\r\n"),
+        "/field": web.answer(PAGE, X_Long="a" * 110_000),
         "/none": web.answer(b"Gone.", status="404 Not Found"),
         "/part": web.answer(PAGE, status="206 Partial Content"),
         "/noise": lambda connection: connection.sendall(bytes(1000)),
@@ -148,7 +182,8 @@ def hostile_servers_are_left(folder, _start):
             ("/cut", 3, "ends too early"),
             ("/false", 3, "malformed"),
             ("/other", 3, "packed"),
-            ("/fields", 3, "too large"),
+            ("/fields", 3, "headers"),
+            ("/field", 3, "headers"),
             ("/none", 3, "404"),
             ("/part", 3, "206"),
             ("/noise", 4, "could not be fetched"),
@@ -213,6 +248,7 @@ if __name__ == "__main__":
         a_page_is_kept_with_its_answers,
         a_page_that_wants_its_cookie_back_is_reached,
         codings_are_taken_off,
+        a_page_that_only_forwards_is_followed_or_named,
         an_interrupt_ends_it,
         libraries_are_loaded_only_when_needed,
         no_proxy_is_used,

@@ -3,6 +3,7 @@
 import os
 import random
 import struct
+import subprocess
 
 from PIL import Image
 
@@ -47,6 +48,23 @@ def copies_are_found_and_others_are_not(folder, _):
     assert found(encode(picture), code=1) == []
 
 
+def heic_avif_and_all_orientations_are_found(folder, _):
+    desks = Desks(folder, "Harbor")
+    picture = clouds(1)
+    png = desks.write("picture.png", encode(picture, "PNG"))
+    heic, avif = (os.path.join(folder, name) for name in ("heic", "avif"))
+    for words in (["-o", heic], ["--avif", "-o", avif]):
+        subprocess.run(["heif-enc", *words, png], check=True, capture_output=True)
+    capture = desks("capture", heic)
+    assert desks.json("show", capture)["body"]["media_type"] == "image/heic"
+    for asked in (avif, *(desks.write(f"{turn}.jpg", encode(picture.transpose(turn)))
+                          for turn in (Image.FLIP_TOP_BOTTOM, Image.TRANSPOSE,
+                                       Image.TRANSVERSE))):
+        assert [hit["id"] for hit in desks.json("similar", asked)["hits"]] == [capture]
+    os.truncate(avif, os.path.getsize(avif) // 2)
+    assert "cut off" in desks.on_terminal("similar", avif, code=3)
+
+
 def bad_pictures_are_refused(folder, _):
     desks = Desks(folder)
     small = encode(Image.new("RGB", (16, 16)))
@@ -59,4 +77,5 @@ def bad_pictures_are_refused(folder, _):
     assert "too little detail" in desks.on_terminal("similar", line, code=1)
 
 
-main([copies_are_found_and_others_are_not, bad_pictures_are_refused])
+main([copies_are_found_and_others_are_not, heic_avif_and_all_orientations_are_found,
+      bad_pictures_are_refused])

@@ -207,25 +207,95 @@ def what_chromium_saved_is_quoted_as_selected(folder, _start):
             desk.expect(desk.quote(selected), state="found", found_in="text")
             desk.quote("Secret", code=3, says=["only in the page's source"])
         desk.save(base64.b64decode(tab.call("Page.printToPDF")["data"]), "application/pdf")
-    signed = "10-\n20 saw the well-\nknown permit gran-\nted"
-    for typed in (signed.replace("\n", " "), "10-20 saw the well-known permit granted"):
+    signed = "10-20 saw the well-known permit gran-ted"
+    for typed in (signed.replace("-", "- "), "10-20 saw the well-known permit granted"):
         desk.expect(desk.quote(typed), quote=signed, found_in="pdf")
     desk.expect(desk.quote("the well", "--suffix", "known"), found_in="pdf")
     desk.quote("Some 1020 saw", code=3)
 
 
-def pdf(*lines, trailer=""):
+SENTENCES = {
+    "en": ["Nine in ten households drink well-known brands of water, at 10-20 cents a litre.",
+           "We tested twelve homes (all rented) & found 3.5 times the limit."],
+    "ar": ["أعلنت الوزارة أن عدد المدارس ارتفع إلى 1,250 مدرسة بين 2010-2020.",
+           "وقالت منظمة World Health Organization إن الأطفال لا يشربون (بنسبة 35%) خلال الإجازة.",
+           "هل قَالَ والله «لا» عام ٢٠١٩؟"],
+    "he": ["המשרד הודיע כי מספר בתי הספר עלה השנה ל-1,250 בכל הארץ.",
+           "לפי OECD, כ-35% מהתלמידים (בעיקר בצפון) לא למדו בשנת 2020."],
+    "fa": ["وزارت اعلام کرد که دانش\u200cآموزان نمی\u200cتوانند در سال ۱۴۰۲ به مدرسه بروند."],
+    "hi": ["मंत्रालय ने कहा कि इस साल कुछ स्कूलों के लिए कृषि केंद्र की संख्या 1,250 हो गई है।"]}
+
+
+def printed_pdfs_read_as_they_were_written(folder, _start):
+    desk = Desk(folder)
+    page = desk.folder / "page.html"
+    style = "<meta charset=utf-8><body style='font: 14pt \"Noto Sans\", \"Noto Naskh Arabic\"'>"
+    paragraphs = [" ".join(sentences * 3) for sentences in SENTENCES.values()]
+    clauses = [f"home {i} has far more lead in its tap water than the law allows"
+               for i in range(30)]
+    with chromium.tab(desk.folder / "profile") as tab:
+        def save(html, **options):
+            page.write_text(style + html)
+            tab.open(page)
+            desk.save(base64.b64decode(tab.call("Page.printToPDF", **options)["data"]),
+                      "application/pdf")
+            return desk.run("capture", "--text", desk.capture, "--pages").split("\f")
+
+        pages = save("".join(
+            f"<p dir=auto style='columns: 2; text-align: justify; break-after: page'>{text}"
+            for text in paragraphs))
+        check([" ".join(text.split()) for text in pages] == paragraphs, pages)
+        for number, (sentences, text) in enumerate(zip(SENTENCES.values(), paragraphs), 1):
+            desk.expect(desk.quote(text), page=number, found_in="pdf")
+            desk.quote(" ".join(reversed(sentences[0].split())), code=3)
+        # A sentence goes on behind the page's foot.
+        pages = save("<p style='width: 17em'>" + ", ".join(clauses) + ".",
+                     displayHeaderFooter=True)
+        check(len(pages) > 1 and pages[0].endswith(" \n"), pages)
+        desk.expect(desk.quote(", ".join(clauses)), page=1, found_in="pdf")
+        desk.expect(desk.quote(clauses[29]), page=len(pages))
+    # Released versions saw the foot within the sentence.
+    desk.expect(desk.quote(f"page.html 1/{len(pages)}"), page=None, found_in="pdf")
+
+
+def drawn_from_the_left(line):
+    """A PDF as LibreOffice writes it. The letter ﻻ stands for a ligature's glyph."""
+    letters = sorted(set(line))
+    table = "".join(f"<{i + 33:02x}><{letter.replace('ﻻ', 'لا').encode('utf-16-be').hex()}>"
+                    for i, letter in enumerate(letters))
+    table = (f"1 begincodespacerange<00><ff>endcodespacerange {len(letters)} "
+             f"beginbfchar{table}endbfchar")
+    widths = " ".join(str(400 + 10 * i) for i in range(len(letters)))
+    return pdf("".join(f"\\{letters.index(letter) + 33:03o}" for letter in line[::-1]),
+               font=f"/ToUnicode 5 0 R/FirstChar 33/LastChar {32 + len(letters)}/Widths[{widths}]",
+               more=[f"<</Length {len(table)}>>stream\n{table}\nendstream"])
+
+
+def ligatures_and_vowel_signs_may_differ(folder, _start):
+    desk = Desk(folder)
+    desk.save(drawn_from_the_left("قالوا ﻻ سﻻم خﻻل اﻻجتماع في كل مكان"), "application/pdf")
+    text = desk.run("capture", "--text", desk.capture)
+    check("قالوا لا " in text and " الاجتماع في " in text, text)
+    for typed in ("لا سلام خلال الاجتماع", "سَلَام خلال", "الاجتماع فی کل"):
+        desk.expect(desk.quote(typed), page=1, found_in="pdf")
+    desk.quote("قالوا السلام", code=3)
+    # As released versions have signed it.
+    desk.expect(desk.quote("كل في", "--in-source"), found_in="pdf")
+
+
+def pdf(*lines, trailer="", font="", more=()):
     words = "BT /F 12 Tf 14 TL 50 700 Td " + "".join(f"({line}) ' " for line in lines) + "ET"
     objects = [
         "<</Type/Catalog/Pages 2 0 R>>", "<</Type/Pages/Kids[3 0 R]/Count 1>>",
         "<</Type/Page/Parent 2 0 R/MediaBox[0 0 600 800]/Contents 4 0 R/Resources"
-        "<</Font<</F<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>>>>>>>",
-        f"<</Length {len(words)}>>stream\n{words}\nendstream"]
-    text, table = "%PDF-1.4\n", "xref\n0 5\n0000000000 65535 f \n"
+        f"<</Font<</F<</Type/Font/Subtype/Type1/BaseFont/Helvetica{font}>>>>>>>>",
+        f"<</Length {len(words)}>>stream\n{words}\nendstream", *more]
+    size = len(objects) + 1
+    text, table = "%PDF-1.4\n", f"xref\n0 {size}\n0000000000 65535 f \n"
     for number, content in enumerate(objects, 1):
         table += f"{len(text):010} 00000 n \n"
         text += f"{number} 0 obj\n{content}\nendobj\n"
-    return (f"{text}{table}trailer\n<</Size 5/Root 1 0 R{trailer}>>\n"
+    return (f"{text}{table}trailer\n<</Size {size}/Root 1 0 R{trailer}>>\n"
             f"startxref\n{len(text)}\n%%EOF\n").encode()
 
 
@@ -233,7 +303,7 @@ def a_pdf_is_read_by_poppler(folder, _start):
     desk = Desk(folder)
     desk.save(pdf("The permit was gran-", "ted in 2004."), "application/pdf")
     claim = desk.quote("the permit was gran-\nted")
-    desk.expect(claim, quote="The permit was gran-\nted", state="not-text", found_in="pdf")
+    desk.expect(claim, quote="The permit was gran-ted", state="not-text", found_in="pdf")
     tree = desk.run("chain", claim)
     check(re.search(r"○ quote found by poppler \d+\.\d+ here", tree), tree)
     desk.quote("was granted in 2005", code=3, says=["[2004]"])
@@ -261,4 +331,5 @@ main([the_pages_own_words_are_signed, a_difference_is_refused_and_marked,
       words_of_the_source_get_no_tick, one_of_two_places_is_chosen,
       a_manifest_quotes_alike, the_cache_never_changes_an_answer,
       a_cut_word_or_number_gets_a_warning, what_chromium_saved_is_quoted_as_selected,
-      a_pdf_is_read_by_poppler])
+      a_pdf_is_read_by_poppler, printed_pdfs_read_as_they_were_written,
+      ligatures_and_vowel_signs_may_differ])

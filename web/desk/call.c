@@ -28,6 +28,7 @@ static const struct {
     [WEB_CHANGED] = {409, "changed"},
     [WEB_BUSY] = {429, "busy"},
     [WEB_CAPTURE_FAILED] = {422, "capture-failed"},
+    [WEB_NO_BROWSER] = {422, "no-browser"},
     [WEB_BAD_PICTURE] = {422, "bad-picture"},
     [WEB_NO_PACKAGE] = {422, "no-package"},
     [WEB_INTERRUPTED] = {409, "interrupted"},
@@ -75,6 +76,15 @@ void web_desk_put_problem(struct web_desk_call *call, enum web_refusal refusal,
     fmt_doc_put_number(&call->doc, call->out, "status", call->response->status);
     fmt_doc_put_word(&call->doc, call->out, "code", refusals[refusal].code);
     fmt_doc_put_word(&call->doc, call->out, "detail", detail);
+}
+
+void web_desk_rename_problem(struct web_desk_call *call,
+                             enum web_refusal refusal)
+{
+    json_t *detail = json_incref(json_object_get(call->out, "detail"));
+
+    web_desk_put_problem(call, refusal, json_string_value(detail));
+    json_decref(detail);
 }
 
 enum assay_err web_desk_begin_view(struct web_desk_call *call)

@@ -23,6 +23,8 @@ struct web_desk {
     uint8_t *secret; /* Seals challenges and sessions; new at each start. */
     atomic_uint_fast64_t challenge_count;
     atomic_uint child_count;
+    atomic_bool
+        is_browsing; /* One Chromium at a time: each may need gigabytes. */
     atomic_bool is_stopping;
     atomic_uint_fast64_t media_max; /* For uploads above ASSAY_CAPTURE_MAX. */
     atomic_uint_fast64_t media_quota;
@@ -50,6 +52,7 @@ enum web_refusal {
     WEB_CHANGED,
     WEB_BUSY,
     WEB_CAPTURE_FAILED,
+    WEB_NO_BROWSER,
     WEB_BAD_PICTURE,
     WEB_NO_PACKAGE,
     WEB_INTERRUPTED,
@@ -83,6 +86,7 @@ struct web_desk_call {
     /* In calls that read, it lacks the drafts and names of other teams. */
     struct store_view *view;
     struct store_view *unmasked;
+    int exit_code; /* Of `assay`, if that made the call fail (run_assay.h). */
 };
 
 typedef enum assay_err (*web_desk_fn)(struct web_desk_call *call);
@@ -91,7 +95,11 @@ typedef enum assay_err (*web_desk_fn)(struct web_desk_call *call);
 void web_desk_put_problem(struct web_desk_call *call, enum web_refusal refusal,
                           const char *detail);
 
-/* The same, with an error to return. */
+/* Gives the problem in out another code, and keeps its detail. */
+void web_desk_rename_problem(struct web_desk_call *call,
+                             enum web_refusal refusal);
+
+/* Puts a problem, with an error to return. */
 static inline enum assay_err web_desk_refuse(struct web_desk_call *call,
                                              enum web_refusal refusal,
                                              const char *detail)

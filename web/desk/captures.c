@@ -2,12 +2,17 @@
 #include "captures.h"
 
 #include "protocol/kinds/capture.h"
+#include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 #include "run_assay.h"
 #include "store/captures/file.h"
+#include "store/teams/hosted.h"
 #include "system/files.h"
+#include "workflow/capture/chromium.h"
+#include "workflow/capture/hollow_page.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 #include <unistd.h>
 
 /* A web archive with a few videos. */
@@ -60,6 +65,54 @@ FILE *web_desk_take_upload(struct web_desk_call *call, uint64_t len)
     return upload;
 }
 
+/* Why a stranger's scripts don't run on this node; NULL if they may. */
+static const char *why_no_browser(const struct web_desk_call *call)
+{
+    struct capture_job job = {.ledger = NULL};
+    struct assay_id team = {{0}};
+    char path[PATH_MAX];
+
+    while (store_hosted_next(call->unmasked, &team) == ASSAY_OK) {
+        if (!assay_id_equal(&team, &call->me.team)) {
+            return "The node has the drafts of other desks, too, so it runs no "
+                   "browser.";
+        }
+    }
+    if (capture_chromium_find(&job, path) != CAPTURE_OK) {
+        return "The node needs the package chromium.";
+    }
+    return geteuid() == 0 && getenv("ASSAY_BROWSER_AS_ROOT") == NULL
+               ? "The node runs as root, where Chromium has no sandbox."
+               : NULL;
+}
+
+static enum assay_err fetch_with_browser(struct web_desk_call *call,
+                                         const char *url)
+{
+    /* Chromium needs a few seconds more to end. */
+    const char *const words[] = {"capture",      "--unsigned", "--browser",
+                                 "--timeout=42", url,          NULL};
+    const char *why = why_no_browser(call);
+
+    if (why != NULL) {
+        return web_desk_refuse(call, WEB_NO_BROWSER, why);
+    }
+    if (atomic_exchange(&call->desk->is_browsing, true)) {
+        return ASSAY_E_BUSY;
+    }
+    const enum assay_err err = web_run_assay(call, words, NULL, 0);
+    call->desk->is_browsing = false;
+    /* It does so where it can't set up its sandbox, as under the systemd unit.
+     */
+    if (assay_ascii_has(fmt_doc_text(call->out, "detail"), 0,
+                        "assay: chromium ended")) {
+        return web_desk_refuse(call, WEB_NO_BROWSER,
+                               "Chromium ended on the node. The node's service "
+                               "may not allow it to run.");
+    }
+    return err;
+}
+
 enum assay_err web_desk_fetch(struct web_desk_call *call)
 {
     const char *url = json_string_value(json_object_get(call->in, "url"));
@@ -73,7 +126,12 @@ enum assay_err web_desk_fetch(struct web_desk_call *call)
             "This is not a web address that begins with https:// or http://.");
     }
     enum assay_err err = web_desk_spend(call, WEB_COST_CAPTURE, 1);
-    return err == ASSAY_OK ? web_run_assay(call, words, NULL, 0) : err;
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    return json_is_true(json_object_get(call->in, "browser"))
+               ? fetch_with_browser(call, url)
+               : web_run_assay(call, words, NULL, 0);
 }
 
 enum assay_err web_desk_upload(struct web_desk_call *call)
@@ -125,7 +183,9 @@ enum assay_err web_desk_save(struct web_desk_call *call)
 enum assay_err web_desk_text(struct web_desk_call *call)
 {
     char id[ASSAY_ID_TEXT_MAX];
-    const char *const words[] = {"capture", "--text", id, NULL};
+    const char *const words[] = {"capture", "--text", id, "--pages", NULL};
+    static const char *const warnings[] = {
+        [CAPTURE_EMPTY] = "empty", [CAPTURE_FORWARDS] = "forwards"};
     struct assay_capture capture;
     struct store_row row;
     enum assay_err err = web_desk_capture(call, &row, &capture);
@@ -134,6 +194,8 @@ enum assay_err web_desk_text(struct web_desk_call *call)
         return err;
     }
     assay_id_format(ASSAY_ID_CAPTURE, row.record.id.hash, id);
+    fmt_doc_put_word(&call->doc, call->out, "warning",
+                     warnings[capture_hollow_of(call->desk->ledger, &capture)]);
     /* Exit code 1 says that the capture has no text. */
     return web_run_assay(call, words, NULL, 1);
 }

@@ -48,6 +48,7 @@ static enum assay_err answer(struct web_desk_call *call,
                                "operator to install it.");
     }
     if (result->exit_code > exit_max) {
+        call->exit_code = result->exit_code;
         web_desk_put_problem(call, WEB_CAPTURE_FAILED, "Nothing was saved.");
         fmt_doc_put_text(&call->doc, call->out, "detail",
                          assay_buffer_bytes(&result->errors));

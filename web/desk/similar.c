@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "similar.h"
 
+#include "captures.h"
 #include "entries.h"
+#include "protocol/reading/ascii.h"
 #include "run_assay.h"
 #include "search/similar/matches.h"
 #include "store/lists.h"
@@ -11,8 +13,11 @@
 #define PAIRS_MAX 20
 #define HITS_MAX 5
 
-/* The exit code of `assay similar` for a file that is not a picture. */
+/* The exit codes of `assay similar` for no hits, a file that is not a
+ * picture, and a missing decoder. */
+#define EXIT_NO 1
 #define EXIT_REFUSED 3
+#define EXIT_ENVIRONMENT 4
 
 /* The index has every team's drafts; a hit must not reveal one. */
 static bool is_readable(void *context, const struct store_row *row)
@@ -154,13 +159,23 @@ enum assay_err web_desk_pictured(struct web_desk_call *call)
 {
     char id[ASSAY_ID_TEXT_MAX];
     const char *const words[] = {"similar", "--json", "--limit=50", id, NULL};
-    struct assay_id capture;
+    struct assay_capture capture;
+    struct store_row row;
 
-    if (!names_readable(call, call->in, ASSAY_KIND_CAPTURE, &capture)) {
+    if (web_desk_capture(call, &row, &capture) != ASSAY_OK) {
         return ASSAY_E_NOT_FOUND;
     }
-    assay_id_format(ASSAY_ID_CAPTURE, capture.hash, id);
-    enum assay_err err = web_run_assay(call, words, NULL, EXIT_REFUSED);
+    assay_id_format(ASSAY_ID_CAPTURE, row.record.id.hash, id);
+    /* Any other file simply has no matches. */
+    const bool is_picture = assay_ascii_has(capture.media_type, 0, "image/");
+    enum assay_err err =
+        web_run_assay(call, words, NULL, is_picture ? EXIT_NO : EXIT_REFUSED);
+    if (call->exit_code == EXIT_REFUSED ||
+        call->exit_code == EXIT_ENVIRONMENT) {
+        web_desk_rename_problem(call, call->exit_code == EXIT_REFUSED
+                                          ? WEB_BAD_PICTURE
+                                          : WEB_NO_PACKAGE);
+    }
     if (err == ASSAY_OK) {
         err = web_desk_begin_view(call);
     }

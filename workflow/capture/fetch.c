@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "fetch.h"
 
+#include "hollow_page.h"
 #include "libcurl.h"
 #include "public_address.h"
 #include "web_proxy.h"
@@ -22,6 +23,8 @@ struct client {
     struct capture_curl lib;
     CURL *curl;
     const struct capture_terms *terms;
+    struct assay_buffer
+        *forward; /* Holds the address that a page forwards to. */
 };
 
 /* One request on its way. */
@@ -266,14 +269,17 @@ static CURLcode perform(const struct client *client, struct transfer *transfer,
     return code;
 }
 
-static bool is_too_large(CURLcode code)
+/* libcurl has its own limit on a header. Before 8.6, it calls that a lack of
+ * memory. */
+static bool is_head_too_large(const struct transfer *transfer, CURLcode code)
 {
 #if CURL_AT_LEAST_VERSION(8, 6, 0)
-    if (code == CURLE_TOO_LARGE) { /* Its own limit on headers. */
+    if (code == CURLE_TOO_LARGE) {
         return true;
     }
 #endif
-    return code == CURLE_FILESIZE_EXCEEDED;
+    return !transfer->has_body && transfer->exchange->head.len > 0 &&
+           (transfer->err == ASSAY_E_LIMIT || code == CURLE_OUT_OF_MEMORY);
 }
 
 static enum capture_reason fail(const struct transfer *transfer, CURLcode code,
@@ -281,7 +287,10 @@ static enum capture_reason fail(const struct transfer *transfer, CURLcode code,
 {
     struct capture_job *job = transfer->job;
 
-    if (transfer->err == ASSAY_E_LIMIT || is_too_large(code)) {
+    if (is_head_too_large(transfer, code)) {
+        return capture_fail(job, CAPTURE_HEADERS_TOO_LARGE, url, "");
+    }
+    if (transfer->err == ASSAY_E_LIMIT || code == CURLE_FILESIZE_EXCEEDED) {
         return capture_fail(job, CAPTURE_PAGE_TOO_LARGE, url, "");
     }
     if (transfer->err != ASSAY_OK) {
@@ -327,6 +336,30 @@ static enum capture_reason begin_exchange(struct capture_job *job,
     return CAPTURE_OK;
 }
 
+/* Where the last answer leads; NULL if it is the page. A page that forwards to
+ * an address of this visit is saved as it is. */
+static const char *next_url(const struct client *client,
+                            const struct capture_visit *visit)
+{
+    const char *url = NULL;
+
+    (void)client->lib.curl_easy_getinfo(client->curl, CURLINFO_REDIRECT_URL,
+                                        &url);
+    if (url != NULL || !client->terms->follows_refresh ||
+        !capture_hollow_next(capture_visit_page(visit), client->forward)) {
+        return url;
+    }
+    url = (const char *)client->forward->data;
+    const struct assay_bytes page = {client->forward->data, strcspn(url, "#")};
+    for (size_t i = 0; i < visit->count; i++) {
+        if (assay_bytes_equal(page,
+                              assay_buffer_bytes(&visit->exchanges[i].url))) {
+            return NULL;
+        }
+    }
+    return url;
+}
+
 /* Goes from answer to answer. */
 static enum capture_reason follow(const struct client *client,
                                   struct capture_job *job, const char *url,
@@ -364,9 +397,7 @@ static enum capture_reason follow(const struct client *client,
         if (left_ms <= 0) {
             return fail(&transfer, CURLE_OPERATION_TIMEDOUT, asked);
         }
-        url = NULL;
-        (void)client->lib.curl_easy_getinfo(client->curl, CURLINFO_REDIRECT_URL,
-                                            &url);
+        url = next_url(client, visit);
     }
     return CAPTURE_OK;
 }
@@ -376,7 +407,8 @@ enum capture_reason capture_fetch_on_terms(struct capture_job *job,
                                            const struct capture_terms *terms,
                                            struct capture_visit *visit_out)
 {
-    struct client client = {.terms = terms};
+    struct assay_buffer forward = {0};
+    struct client client = {.terms = terms, .forward = &forward};
     enum capture_reason reason;
 
     if (!capture_curl_load(&client.lib)) {
@@ -405,6 +437,7 @@ enum capture_reason capture_fetch_on_terms(struct capture_job *job,
     }
     client.lib.curl_easy_cleanup(client.curl);
     client.lib.curl_slist_free_all(fields);
+    assay_buffer_clear(&forward);
     return reason;
 }
 

@@ -45,6 +45,7 @@ enum capture_reason capture_fetch_page(struct capture_job *job, const char *url,
 struct capture_terms {
     const char *const *fields; /* Lines for each request, up to a NULL. */
     size_t size_max;           /* At most CAPTURE_FETCH_SIZE_MAX. */
+    bool follows_refresh; /* Of a page that only forwards (hollow_page.h). */
     void *context;
     /* Called before each request, also after a redirect. Its time doesn't
      * count. False ends the fetch with CAPTURE_NOT_TAKEN. Optional. */

@@ -25,6 +25,7 @@ enum capture_reason {
     CAPTURE_UNREACHABLE, /* libcurl's words. */
     CAPTURE_HTTP_STATUS, /* The status. */
     CAPTURE_PAGE_TOO_LARGE,
+    CAPTURE_HEADERS_TOO_LARGE,
     CAPTURE_UNPACKED_TOO_LARGE,
     CAPTURE_FILE_TOO_LARGE,
     CAPTURE_MEDIA_TOO_LARGE,
@@ -53,7 +54,11 @@ enum capture_reason {
 
 /* What a person should know though the job goes on, with its subject. */
 enum capture_note {
-    CAPTURE_NOTE_REDIRECT,         /* An address; the number is the status. */
+    CAPTURE_NOTE_REDIRECT, /* An address; the number is the status. */
+    CAPTURE_NOTE_REFRESH,  /* An address. */
+    CAPTURE_NOTE_EMPTY,
+    CAPTURE_NOTE_EMPTY_IN_BROWSER,
+    CAPTURE_NOTE_ONLY_FORWARDS,
     CAPTURE_NOTE_UNCLEAR_ENCODING, /* The name of a file, or an address. */
     CAPTURE_NOTE_MISLABELLED, /* The name of a file, as for the next three. */
     CAPTURE_NOTE_MEDIA_CUT,

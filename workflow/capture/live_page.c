@@ -65,13 +65,18 @@ static enum capture_reason save_shown(struct capture_job *job,
 enum capture_reason capture_live_page(struct capture_job *job, const char *url)
 {
     const uint64_t began_ms = capture_fetch_now_ms();
+    /* Chromium follows a refresh by itself. */
+    const struct capture_terms terms = {.size_max = CAPTURE_FETCH_SIZE_MAX,
+                                        .follows_refresh =
+                                            !job->uses_browser &&
+                                            job->said.media_type.data == NULL};
     struct capture_visit visit = {.count = 0};
     char program[PATH_MAX] = "";
     enum capture_reason reason =
         job->uses_browser ? capture_chromium_find(job, program) : CAPTURE_OK;
 
     if (reason == CAPTURE_OK) {
-        reason = capture_fetch_page(job, url, &visit);
+        reason = capture_fetch_on_terms(job, url, &terms, &visit);
     }
     if (reason == CAPTURE_OK) {
         reason = job->uses_browser

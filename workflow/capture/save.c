@@ -193,9 +193,13 @@ enum capture_reason capture_save_page(struct capture_job *job,
                    : capture_fail_err(job, url, err);
     }
     for (size_t i = 0; i + 1 < page->answer_count; i++) {
-        job->note(job->context, CAPTURE_NOTE_REDIRECT,
-                  (const char *)page->answers[i].url.data,
-                  fmt_http_status(assay_buffer_bytes(&page->answers[i].head)));
+        const unsigned status =
+            fmt_http_status(assay_buffer_bytes(&page->answers[i].head));
+
+        job->note(job->context,
+                  fmt_http_is_whole(status) ? CAPTURE_NOTE_REFRESH
+                                            : CAPTURE_NOTE_REDIRECT,
+                  (const char *)page->answers[i].url.data, status);
     }
     return capture_deliver(job, &saving.saved);
 }

@@ -219,6 +219,11 @@ static enum website_outcome explain(struct asking *asking,
                                "a private network.",
                                job->subject, job->detail);
     }
+    if (reason == CAPTURE_HEADERS_TOO_LARGE) {
+        return website_trouble(run, WEBSITE_TOO_LARGE,
+                               "%s has too many or too long headers.",
+                               job->subject);
+    }
     if (reason == CAPTURE_PAGE_TOO_LARGE) {
         return website_trouble(run, WEBSITE_TOO_LARGE,
                                "%s is larger than %zu MiB.", job->subject,

@@ -101,11 +101,15 @@ export const isWebArchive = async (file, name) =>
   /\.(wacz(\.zip)?|warc(\.gz)?)$/i.test(name) ||
   toBinary(new Uint8Array(await file.slice(0, 7).arrayBuffer())) === "WARC/1.";
 
-/** @type {(member: Member, typed: string) => Promise<string>} */
-export async function captureUrl(member, typed) {
+/**
+ * @param {Member} member
+ * @param {string} typed
+ * @param {{browser?: boolean}} options With browser, the page's scripts run.
+ */
+export async function captureUrl(member, typed, { browser = false } = {}) {
   const url = input.required("url", input.url("url", typed));
-  const { output } = await member.call("fetch", { url });
-  return signPage(member, url, readPage(output));
+  const { output } = await member.call("fetch", { url, browser });
+  return signPage(member, [url, browser], readPage(output));
 }
 
 /**
@@ -248,10 +252,14 @@ export async function captureText({ call }, id) {
   const entry = await entryOf(call, id);
   const { body, picture } = entry;
   const [original] = named(recordOf(entry), RELATION.editedFrom);
-  const { output } = await call("text", { id });
+  const { output, warning } = await call("text", { id });
+  const marked = String(output ?? "").split("\n").slice(0, -1);
   return {
     id,
-    lines: String(output ?? "").split("\n").slice(0, -1),
+    lines: marked.map((line) => line.replaceAll("\f", "")),
+    pages: marked.flatMap((line, i) => line.match(/\f/g)?.map(() => i) ?? []),
+    /** @type {"empty" | "forwards" | null} */
+    warning: warning ?? null,
     title: body.title,
     url: body.url,
     media_type: body.media_type,

@@ -61,9 +61,25 @@ function locate(text, selection) {
 /** @param {Quote} quote */
 const joined = ({ prefix = "", exact, suffix = "" }) => prefix + exact + suffix;
 
-/** @type {(text: string, selection: Quote) => Quote} */
-function settle(text, selection) {
-  const [begin, end] = locate(text, selection);
+/**
+ * Where each page of a PDF begins in its joined lines.
+ * @type {(lines: string[], pages: number[]) => number[]}
+ */
+export function pageStarts(lines, pages) {
+  let at = 0;
+  const starts = lines.map((line) => (at += line.length + 1) - line.length - 1);
+  return pages.map((index) => starts[index]);
+}
+
+/**
+ * The page, from 1, that has a position; nothing for a text without pages.
+ * @type {(starts: number[], position: number) => number | undefined}
+ */
+export const pageAt = (starts, position) =>
+  starts.findLastIndex((start) => start <= position) + 1 || undefined;
+
+/** @type {(text: string, span: number[]) => Quote} */
+function settle(text, [begin, end]) {
   /** @type {(from: number, to: number) => string} Without half characters. */
   const piece = (from, to) =>
     text.slice(Math.max(0, from), to).replace(/\p{Cs}/gu, "");
@@ -87,16 +103,21 @@ export async function place(member, capture, selection) {
   if (!exact) {
     return { capture, url: (await entryOf(member.call, capture)).body?.url };
   }
-  const { lines, url, media_type: type } = await captureText(member, capture);
+  const saved = await captureText(member, capture);
+  const { lines, url, media_type: type } = saved;
   const isTextual = /^text\/|^[^;]*[/+](json|xml)\b/i.test(type);
   if (lines.length === 0 && !isTextual) {
     return { capture, url, exact }; // What the member read in a picture.
   }
   const text = lines.join("\n");
-  const quote = settle(text, { ...selection, exact });
+  const span = locate(text, { ...selection, exact });
+  // The copy of a dropped PDF is plain text, so the selection names the page.
+  const page =
+    pageAt(pageStarts(lines, saved.pages), span[0]) ?? selection?.page;
+  const quote = { ...settle(text, span), ...(page && { page }) };
   if (/^[^;]*pdf\b/i.test(type)) {
     // No rule gives the text of a PDF.
-    return { capture, url, ...quote, page: selection?.page };
+    return { capture, url, ...quote };
   }
   // Older programs check only quotes of the bytes.
   const bytes = toBinary(toUtf8(joined(quote)));

@@ -82,8 +82,10 @@ export const eitherOf = (names) =>
   new Intl.ListFormat(locale, { type: "disjunction" }).format(new Set(names));
 
 // With these codes, the error's own English message has the particulars.
-const DETAILED =
-  ["capture-failed", "import-failed", "invalid", "failed", "no-package"];
+const DETAILED = [
+  "capture-failed", "import-failed", "invalid", "failed", "no-browser",
+  "no-package",
+];
 
 /** @param {any} error */
 export function explain(error) {

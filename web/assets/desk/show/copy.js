@@ -70,7 +70,9 @@ async function imageOf(desk, { id, media_type: type }) {
 async function editorFor(desk, choices, changed) {
   const saved = await desk.captureText(choices.id);
   const { lines, media_type: type } = saved;
-  if (lines.some(Boolean)) return new TextCopy(lines, choices, changed);
+  if (lines.some(Boolean)) {
+    return new TextCopy(lines, choices, changed, saved.pages);
+  }
   const image = await imageOf(desk, saved);
   return image
     ? new PictureCopy({ image, type }, choices, changed)

@@ -2,17 +2,24 @@
 //
 // The text of a saved page, in which a member chooses a quote: by selecting,
 // by a click on a sentence, with the arrow keys, or by searching.
+import { pageAt, pageStarts } from "../core/quotes.js";
 import { labelled } from "../page/controls.js";
 import { fill, h, tame } from "../page/dom.js";
 import { t } from "../page/words.js";
 
-/** @typedef {{exact: string, prefix: string, suffix: string}} Quote */
+/**
+ * @typedef {{exact: string, prefix: string, suffix: string, page?: number}}
+ *   Quote
+ */
 /** @typedef {[start: number, end: number]} Span In the whole text. */
 /** @typedef {(quote: Quote, span: Span) => void} OnPick */
 
 // Browsers slow down on more text; a search moves this window.
 const WINDOW = 100_000;
 const CONTEXT = 500;
+
+// In a PDF, a line ends with a space if its sentence goes on in the next page.
+const PAGE_BREAK = " \n";
 
 const segmenter = new Intl.Segmenter(undefined, { granularity: "sentence" });
 
@@ -27,11 +34,13 @@ class Picker {
   /**
    * @param {string} text
    * @param {OnPick} onPick
+   * @param {number[]} pages Where each begins.
    */
-  constructor(text, onPick) {
+  constructor(text, onPick, pages) {
+    this.pages = pages;
     this.text = text;
     this.onPick = onPick;
-    this.sentences = segmenter.segment(text);
+    this.sentences = segmenter.segment(text.replaceAll(PAGE_BREAK, "  "));
     this.page = h("div", {
       class: "saved-page",
       tabindex: 0,
@@ -55,7 +64,11 @@ class Picker {
     this.shown = [at, at + WINDOW];
     this.starts.clear();
     for (const line of this.text.slice(...this.shown).split("\n")) {
-      this.starts.set(h("p", { dir: "auto" }, tame(line)), at);
+      const paragraph = h("p", { dir: "auto" }, tame(line));
+      const number = this.pages.lastIndexOf(at) + 1;
+      // The style sheet shows the mark, so that it is never part of a quote.
+      if (number) paragraph.dataset.page = t("picker.page", { number });
+      this.starts.set(paragraph, at);
       at += line.length + 1;
     }
     fill(this.page, [...this.starts.keys()]);
@@ -104,7 +117,7 @@ class Picker {
   /** @param {string} words Gives whether the page has them. */
   find(words, from = 0) {
     const literal = words.trim().replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
-    const pattern = new RegExp(literal.replace(/\s+/g, "\\s"), "giu");
+    const pattern = new RegExp(literal.replace(/\s+/g, "\\s+"), "giu");
     pattern.lastIndex = from;
     const hit = literal && (pattern.exec(this.text) ?? pattern.exec(this.text));
     if (hit) this.pickSentence(hit.index, hit.index + hit[0].length - 1);
@@ -143,14 +156,16 @@ class Picker {
     const around = (a, b) => this.text.slice(a, b).replace(/\p{Cs}/gu, "");
     const prefix = around(Math.max(start - CONTEXT, 0), start);
     const suffix = around(end, end + CONTEXT);
-    this.onPick({ exact, prefix, suffix }, this.span);
+    const words = exact.replaceAll(PAGE_BREAK, " ");
+    const page = pageAt(this.pages, start);
+    this.onPick({ exact: words, prefix, suffix, page }, this.span);
     return range;
   }
 }
 
-/** @type {(lines: string[], onPick: OnPick) => unknown} */
-export function quotePicker(lines, onPick) {
-  const picker = new Picker(lines.join("\n"), onPick);
+/** @type {(lines: string[], onPick: OnPick, pages?: number[]) => unknown} */
+export function quotePicker(lines, onPick, pages = []) {
+  const picker = new Picker(lines.join("\n"), onPick, pageStarts(lines, pages));
   const status = h("p", { class: "small", role: "status" });
   /** @param {number} from */
   const find = (from) =>

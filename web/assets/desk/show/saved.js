@@ -56,7 +56,9 @@ export function savedView(desk, saved, onPick) {
   if (PICTURE.test(saved.media_type)) return picture(desk, saved.id);
   const { lines } = saved;
   return [
-    lines.some(Boolean) ? quotePicker(lines, onPick) : say("saved.no-text"),
+    lines.some(Boolean)
+      ? quotePicker(lines, onPick, saved.pages)
+      : say("saved.no-text"),
     saved.picture && folded("saved.picture", picture(desk, saved.picture)),
   ];
 }

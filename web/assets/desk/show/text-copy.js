@@ -4,6 +4,7 @@
 import {
   BAR, blackOut, contactsIn, overlap, quoteOf, spansOf, wholeWords,
 } from "../core/blackout.js";
+import { pageAt, pageStarts } from "../core/quotes.js";
 import { button, labelled } from "../page/controls.js";
 import { acts, fill, h, tame } from "../page/dom.js";
 import { whisper } from "../page/stage.js";
@@ -34,16 +35,18 @@ export class TextCopy {
    * @param {string[]} lines
    * @param {Choices} choices
    * @param {() => void} changed
+   * @param {number[]} pages Of a PDF: the first line of each.
    */
-  constructor(lines, choices, changed) {
+  constructor(lines, choices, changed, pages = []) {
     this.text = lines.join("\n");
+    this.pages = pageStarts(lines, pages);
     this.choices = choices;
     this.changed = changed;
     this.contacts = contactsIn(this.text);
     this.original = quotePicker(lines, (_, span) => {
       choices.span = wholeWords(this.text, span);
       changed();
-    });
+    }, pages);
     this.field = h("input", { dir: "auto", maxlength: WORDS_MAX });
     this.status = h("p", { class: "small", role: "status" });
     this.preview = h("div", {
@@ -131,7 +134,7 @@ export class TextCopy {
   }
 
   suggestion() {
-    return this.quoteAt(this.claimed)?.exact ?? "";
+    return this.quoteAt(this.claimed)?.exact.replaceAll(" \n", " ") ?? "";
   }
 
   outgoing() {
@@ -180,10 +183,13 @@ export class TextCopy {
   }
 
   async make() {
-    const quote = this.quoteAt(this.quoted);
+    const { quoted } = this;
+    const quote = this.quoteAt(quoted);
+    const isWhole = this.choices.share === "text";
+    const words = isWhole ? quote : { exact: quote?.exact };
     return {
       file: new Blob([this.outgoing()], { type: PLAIN_TEXT }),
-      quote: this.choices.share === "text" ? quote : { exact: quote?.exact },
+      quote: { ...words, page: quoted && pageAt(this.pages, quoted[0]) },
     };
   }
 }

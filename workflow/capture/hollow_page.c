@@ -1,0 +1,195 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "hollow_page.h"
+
+#include "formats/tables/microdata.h"
+#include "formats/tables/page_facts.h"
+#include "formats/url/split.h"
+#include "formats/warc/content_coding.h"
+#include "protocol/reading/ascii.h"
+#include "protocol/reading/reading.h"
+#include "store/captures/page.h"
+
+/* Bytes of text: "If nothing happens, click here" with an address, and
+ * "Loading". */
+#define NOTICE_LEN_MAX 400
+#define LOADING_LEN_MAX 32
+
+/* Bytes of a page, and of a script, that do nothing but forward. */
+#define PAGE_LEN_MAX ((size_t)256 * 1024)
+#define SCRIPT_LEN_MAX 1000
+
+/* A page that waits longer is meant to be read. */
+#define DELAY_MAX_S 10
+
+struct signs {
+    struct assay_buffer target; /* Of the first refresh, as it is written. */
+    bool is_without_scripts;    /* That refresh is within noscript. */
+    bool has_script;
+    bool has_leaving_script;
+};
+
+/* The address in a value such as "0; url='/page'"; empty if it has none. */
+static struct assay_bytes refresh_target(struct assay_bytes value)
+{
+    size_t pos = assay_ascii_skip_space(value, 0);
+    uint64_t delay_s = 0;
+
+    if (!fmt_http_number(
+            assay_ascii_slice(value, pos,
+                              assay_ascii_until(value, pos, ".;, \t")),
+            &delay_s) ||
+        delay_s > DELAY_MAX_S) {
+        return ASSAY_BYTES_NONE;
+    }
+    pos = assay_ascii_skip_space(value, assay_ascii_until(value, pos, ";, \t"));
+    if (pos < value.len && (value.data[pos] == ';' || value.data[pos] == ',')) {
+        pos = assay_ascii_skip_space(value, pos + 1);
+    }
+    const size_t equals = assay_ascii_skip_space(value, pos + strlen("url"));
+    if (assay_ascii_has(value, pos, "url") &&
+        assay_ascii_at(value, equals) == '=') {
+        pos = assay_ascii_skip_space(value, equals + 1);
+    }
+    const int quote = assay_ascii_at(value, pos);
+    return assay_ascii_trim(
+        quote == '"' || quote == '\''
+            ? assay_ascii_slice(
+                  value, pos + 1,
+                  assay_ascii_until(value, pos + 1, quote == '"' ? "\"" : "'"))
+            : assay_ascii_slice(value, pos, value.len));
+}
+
+static bool leaves(struct assay_bytes script)
+{
+    static const char *const ways[] = {"location.replace(", "location.assign(",
+                                       "location.href=",    "location.href = ",
+                                       "location=",         "location = "};
+
+    for (size_t i = 0;
+         script.len <= SCRIPT_LEN_MAX && i < sizeof(ways) / sizeof(ways[0]);
+         i++) {
+        if (assay_ascii_find(script, 0, ways[i]) < script.len) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void read_signs(struct assay_bytes html, struct signs *signs)
+{
+    struct assay_html_tokenizer tokenizer = {.source = html};
+    struct assay_buffer value = {0};
+    struct assay_html_token token;
+    bool is_in_noscript = false;
+
+    while (fmt_microdata_token(&tokenizer, &token)) {
+        const bool starts = token.type == ASSAY_HTML_START_TAG;
+
+        if (token.type == ASSAY_HTML_TEXT) {
+            signs->has_leaving_script |=
+                token.mode == ASSAY_HTML_SCRIPT && leaves(token.data);
+        } else if (assay_ascii_is(token.data, "noscript")) {
+            is_in_noscript = starts;
+        } else if (starts && assay_ascii_is(token.data, "script")) {
+            signs->has_script = true;
+        } else if (starts && signs->target.len == 0 &&
+                   assay_ascii_is(token.data, "meta") &&
+                   assay_html_attribute(&token, "http-equiv", &value) &&
+                   assay_ascii_is(assay_buffer_bytes(&value), "refresh") &&
+                   assay_html_attribute(&token, "content", &value)) {
+            assay_buffer_add(&signs->target,
+                             refresh_target(assay_buffer_bytes(&value)));
+            signs->is_without_scripts = is_in_noscript;
+        }
+    }
+    assay_buffer_clear(&value);
+}
+
+static enum capture_hollow judge(const struct assay_page *page)
+{
+    const struct assay_bytes text = page->text;
+    struct signs signs = {.has_script = false};
+
+    if (text.len > NOTICE_LEN_MAX) {
+        return CAPTURE_NOT_HOLLOW;
+    }
+    if (fmt_http_is_html(page->media_type)) {
+        read_signs(page->bytes, &signs);
+    }
+    const bool forwards = signs.has_leaving_script ||
+                          (signs.target.len > 0 && !signs.is_without_scripts);
+    const bool waits = text.len <= LOADING_LEN_MAX ||
+                       assay_ascii_find(text, 0, "javascript") < text.len;
+    assay_buffer_clear(&signs.target);
+    if (forwards) {
+        return CAPTURE_FORWARDS;
+    }
+    return text.len == 0 || (signs.has_script && waits) ? CAPTURE_EMPTY
+                                                        : CAPTURE_NOT_HOLLOW;
+}
+
+static enum assay_err collect(void *context, struct assay_bytes bytes)
+{
+    assay_buffer_add(context, bytes);
+    return assay_buffer_err(context);
+}
+
+/* Link shorteners forward within noscript, to another site. Other pages do so
+ * to their own plea to turn scripts on, which is no better a copy. */
+static bool is_worth_following(const struct signs *signs,
+                               const struct fmt_exchange *exchange,
+                               struct assay_bytes url)
+{
+    return fmt_url_begins(url, 0) && memchr(url.data, 0, url.len) == NULL &&
+           !(signs->is_without_scripts &&
+             assay_bytes_equal(
+                 fmt_url_site(url),
+                 fmt_url_site(assay_buffer_bytes(&exchange->url))));
+}
+
+enum capture_hollow capture_hollow_of(struct store_ledger *ledger,
+                                      const struct assay_capture *capture)
+{
+    struct store_page saved = {.kept = {0}};
+    enum capture_hollow hollow = CAPTURE_NOT_HOLLOW;
+
+    if ((fmt_http_is_html(capture->media_type) ||
+         fmt_http_is(capture->media_type, "multipart/related")) &&
+        store_page_open(ledger, capture, &saved) == ASSAY_OK) {
+        hollow = judge(&saved.page);
+    }
+    store_page_close(&saved);
+    return hollow;
+}
+
+bool capture_hollow_next(const struct fmt_exchange *exchange,
+                         struct assay_buffer *url)
+{
+    const struct assay_bytes head = assay_buffer_bytes(&exchange->head);
+    const struct assay_bytes type = fmt_http_field(head, "content-type");
+    struct signs signs = {.has_script = false};
+    struct assay_buffer html = {0};
+    struct assay_buffer text = {0};
+
+    url->len = 0;
+    assay_buffer_add(&signs.target,
+                     refresh_target(fmt_http_field(head, "refresh")));
+    if (fmt_http_is_whole(fmt_http_status(head)) && fmt_http_is_html(type) &&
+        fmt_unpack(exchange, PAGE_LEN_MAX, collect, &html) == ASSAY_OK &&
+        assay_reading_text(type, assay_buffer_bytes(&html), &text) ==
+            ASSAY_OK &&
+        text.len <= NOTICE_LEN_MAX) {
+        read_signs(assay_buffer_bytes(&html), &signs);
+        if (signs.target.len > 0) {
+            fmt_page_resolve((const char *)exchange->url.data,
+                             assay_buffer_bytes(&signs.target), url);
+        }
+    }
+    const bool forwards =
+        is_worth_following(&signs, exchange, assay_buffer_bytes(url));
+    assay_buffer_add_byte(url, '\0');
+    assay_buffer_clear(&signs.target);
+    assay_buffer_clear(&html);
+    assay_buffer_clear(&text);
+    return forwards && !url->has_failed;
+}

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * hollow_page.h - pages that say nothing themselves: they only forward a
+ * browser, or leave their text to scripts.
+ */
+#ifndef ASSAY_WORKFLOW_CAPTURE_HOLLOW_PAGE_H
+#define ASSAY_WORKFLOW_CAPTURE_HOLLOW_PAGE_H
+
+#include "formats/warc/http_exchange.h"
+#include "protocol/kinds/capture.h"
+#include "store/ledger.h"
+
+enum capture_hollow { CAPTURE_NOT_HOLLOW, CAPTURE_EMPTY, CAPTURE_FORWARDS };
+
+/* Judges a saved web page. Other files, and a copy that is not here, are not
+ * hollow. */
+enum capture_hollow capture_hollow_of(struct store_ledger *ledger,
+                                      const struct assay_capture *capture);
+
+/* Whether an answer only forwards to a web address, by a refresh in its header
+ * or its HTML. url then has that address in place of the last, with a final
+ * zero. */
+bool capture_hollow_next(const struct fmt_exchange *exchange,
+                         struct assay_buffer *url);
+
+#endif
