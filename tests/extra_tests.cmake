@@ -30,6 +30,7 @@ set(ASSAY_EXTRA_TESTS
   browser_desk_file
   browser_desk_full
   browser_desk_moving
+  browser_evidence
   browser_guide
   browser_pages
   browser_private

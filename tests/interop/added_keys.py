@@ -14,6 +14,7 @@ import re
 NAME_MAX = 256
 TITLE_MAX = 2048
 TEXT_MAX = 16384
+POSITION_MAX = 1_000_000
 RATINGS = {
     1: "true", 2: "mostly-true", 3: "mixed", 4: "misleading",
     5: "mostly-false", 6: "false", 7: "unproven", 8: "satire", 9: "outdated",
@@ -103,16 +104,40 @@ def added_to_verdict(body):
     if change:
         added["change-cause"] = ("error", "new-facts")[change["cause"] - 1]
         added["change"] = change["what"]
+    if is_text(body.get(8), TITLE_MAX):
+        added["headline"] = body[8]
+    if is_number(body.get(9), 1, 1):
+        added["format"] = "commonmark"
+    return added
+
+
+def details_of(place):
+    """What the keys from 10 on add to a place or source."""
+    interview = parts(
+        place.get(13),
+        {1: "interview", 2: "interview-with", 3: "?interview-date"},
+        {1: lambda how: is_number(how, 1, 3),
+         2: lambda text: is_text(text, NAME_MAX), 3: is_date},
+    )
+    added = interview or {}
+    if interview:
+        added["interview"] = ("in-person", "phone", "written")[added["interview"] - 1]
+    if is_number(place.get(10), 1, POSITION_MAX):
+        added["page"] = place[10]
+    if is_number(place.get(11), 0, POSITION_MAX):
+        added["moment"] = place[11]
+    if is_number(place.get(12), 1, 2):
+        added["show"] = ("picture", "player")[place[12] - 1]
     return added
 
 
 def added_to_place(place):
-    """What key 8 adds to a place or source."""
+    """What the keys marked + add to a place or source."""
     quote = text_quote(place.get(8))
     if quote and 3 in place and any(place.get(key) != place[8].get(key)
                                     for key in (3, 4, 5)):
-        return {}
-    return {"text-quote": quote} if quote else {}
+        quote = None
+    return details_of(place) | ({"text-quote": quote} if quote else {})
 
 
 def added_to_body(kind, body):
@@ -184,6 +209,20 @@ CHECKS = (
     ("no desk", {2: "Faux"}), ("no word", {1: "Quay Desk"}),
     ("a list", ["Quay Desk", "Faux"]),
 )
+DETAILS = (
+    ("all", {10: 1, 11: 0, 12: 2, 13: {1: 2, 2: "Ida Roe", 3: "2025-05", 4: []}}),
+    ("the highest", {10: POSITION_MAX, 11: POSITION_MAX, 12: 1, 13: {1: 3, 2: "a"}}),
+    ("too low", {10: 0, 11: -1, 12: 0, 13: {1: 0, 2: "a"}}),
+    ("too high", {10: POSITION_MAX + 1, 11: 1 << 32, 12: 3, 13: {1: 4, 2: "a"}}),
+    ("words", {10: "1", 11: "0:01", 12: True, 13: "Ida Roe"}),
+    ("an interview with nobody", {10: 2, 13: {1: 1}}),
+    ("an interview in month 13", {11: 2, 13: {1: 1, 2: "a", 3: "2025-13"}}),
+)
+REASONS = (
+    ("a headline and CommonMark", {8: HEADLINE, 9: 1}),
+    ("an empty headline, a format of tomorrow", {8: "", 9: 2}),
+    ("a long headline, a format in words", {8: "a" * 2049, 9: "commonmark"}),
+)
 
 
 def bodies():
@@ -214,6 +253,11 @@ def bodies():
     yield ("text-quote: no place", 18, {6: 1, 8: QUOTE}, False)
     for what, check in CHECKS:
         yield f"check: {what}", 18, source | {9: check}, True
+    for what, details in DETAILS:
+        yield f"details of a source: {what}", 18, source | details, True
+    yield "details of a place", 17, {1: "It is so.", 6: [place | DETAILS[0][1]]}, True
+    for what, reasons in REASONS:
+        yield f"reasons: {what}", 19, verdict | reasons, True
     yield "all that a source has", 18, source | {8: QUOTE, 9: CHECK}, True
 
 

@@ -49,7 +49,9 @@ def place_members(says):
     members = {"quote": says.get("exact"), "text_quote": quote.get("exact")}
     for name in ("prefix", "suffix", "rule", "root"):
         members[f"text_{name}"] = quote.get(name)
-    return members
+    for name in ("page", "show", "interview", "interview-with", "interview-date"):
+        members[name.replace("-", "_")] = says.get(name)
+    return members | {"moment_s": says.get("moment")}
 
 
 def members_of(kind, says):
@@ -59,7 +61,9 @@ def members_of(kind, says):
     if kind == "verdict":
         return {"published": says.get("published"),
                 "change_cause": says.get("change-cause"),
-                "change": says.get("change")}
+                "change": says.get("change"),
+                "headline": says.get("headline"),
+                "rationale_format": says.get("format")}
     if kind == "claim":
         return {"places": [place_members(place) for place in says["places"]]}
     check_of = says.get("check", {})

@@ -8,6 +8,7 @@ import json
 
 from audit import Snapshot, check_dry_run
 from model import RATINGS, Check, Text, Verdict
+from pictures import make_video
 from world import expect, next_second
 
 WEIGHTS = {}
@@ -79,8 +80,15 @@ class Week:
     @action(4)
     def add(self, number):
         wording = self.text()
-        wording.id = self.office.by("ben", "claim", "add", "--text", f"{wording.marker}.")
         check = Check(wording)
+        place = []
+        if self.world.can_show and number % 3 == 1:
+            video = self.world.folder / "video.mp4"
+            video.write_bytes(make_video(wording.marker))
+            check.video = self.office.by("ben", "capture", str(video))
+            place = "--capture", check.video, "--moment", "1", "--show", "picture"
+        wording.id = self.office.by("ben", "claim", "add", "--text", f"{wording.marker}.",
+                                    *place)
         self.model.checks.append(check)
         self.add_source(check)
         self.add_verdict(check, number)
@@ -105,7 +113,8 @@ class Week:
                           kept or self.model.words.get(rating))
         verdict.id = self.office.by(
             "ben", "verdict", "add", verdict.wording.id, "--rating", rating,
-            "--rationale", f"{verdict.marker}.")
+            "--rationale", f"{verdict.marker}.",
+            *["--markdown", "--headline", f"{verdict.marker}."] * bool(check.video))
         check.drafts.append(verdict)
         check.pending = verdict
         check.planned = []

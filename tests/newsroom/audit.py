@@ -7,6 +7,7 @@ import io
 import pathlib
 import re
 
+from pictures import check_pictures
 from world import URL, expect, found_in, until
 
 STATE = ("stands", "is_waiting")
@@ -93,6 +94,8 @@ def audit(world, model):
         "csv": office.attempt("export", "--csv", "--team", world.team).stdout,
         "feed": office.attempt("export", "--feed", world.team, "--url", URL).stdout}
     check_secrets(world, model, site, whole + "".join(exports.values()))
+    if world.can_show:
+        check_pictures(world, model, site)
     for check in model.checks:
         if check.public_wordings() and not check.is_closed:
             check_page(check, site)

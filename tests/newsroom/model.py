@@ -40,6 +40,7 @@ class Verdict(Text):
 class Check:
     def __init__(self, wording):
         self.wordings = [wording]
+        self.video = None  # The capture whose still readers get.
         self.sources = []  # Pairs of a text and the wording that it is on.
         self.verdicts = []  # Harbor's published ones, the oldest first.
         self.pending = None  # Harbor's newest draft.

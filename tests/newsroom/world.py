@@ -67,6 +67,7 @@ class World:
         self.office, self.server, self.valley = (
             Ledger(folder, name) for name in ("office", "server", "valley"))
         self.can_try = "--dry-run" in self.office.run("help", "publish")
+        self.can_show = "--moment" in self.office.run("help", "source", "add")
         self.can_ask = "--answer" in self.office.run("help", "import")
         self.can_host = self.office.attempt("help", "alliance").returncode == 0
         self.editor = None
@@ -270,14 +271,17 @@ class World:
         return folder
 
     def get(self, path):
+        return self.fetch(path).decode(errors="replace")
+
+    def fetch(self, path):
         url = url_of(self.server) + path
         opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
         try:
             with opener.open(url, timeout=new.PATIENCE_S) as answer:
-                return answer.read().decode(errors="replace")
+                return answer.read()
         except urllib.error.HTTPError as refusal:
             expect(refusal.code < 500, "server error", path)
-            return refusal.read().decode()
+            return refusal.read()
 
     def in_browser(self, name, *arguments):
         """Calls the desk's client as Dee, an editor who works at the server."""

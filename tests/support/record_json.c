@@ -116,6 +116,17 @@ static void set_place(json_t *object, const struct assay_place *place)
     set_text(object, "prefix", place->prefix);
     set_text(object, "suffix", place->suffix);
     set_text_quote(object, &place->text_quote);
+    if (place->page > 0) {
+        json_object_set_new(object, "page", json_integer(place->page));
+    }
+    if (place->has_moment) {
+        json_object_set_new(object, "moment", json_integer(place->moment_s));
+    }
+    set_text(object, "show", assay_bytes_of(assay_show_name(place->show)));
+    set_text(object, "interview",
+             assay_bytes_of(assay_interview_how_name(place->interview.how)));
+    set_text(object, "interview-with", place->interview.who);
+    set_text(object, "interview-date", place->interview.date);
 }
 
 static void set_profile(json_t *object, struct assay_bytes body)
@@ -207,6 +218,9 @@ static void set_verdict(json_t *object, struct assay_bytes body)
     set_text(object, "change-cause",
              assay_bytes_of(assay_cause_name(verdict.change.cause)));
     set_text(object, "change", verdict.change.what);
+    set_text(object, "headline", verdict.headline);
+    set_text(object, "format",
+             assay_bytes_of(verdict.is_commonmark ? "commonmark" : NULL));
 }
 
 static void set_note(json_t *object, uint64_t kind, struct assay_bytes body)

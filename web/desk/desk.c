@@ -23,6 +23,7 @@
 #include "site.h"
 #include "store/teams/counted.h"
 #include "trial.h"
+#include "work.h"
 #include "write_records.h"
 
 #include <sodium.h>
@@ -99,6 +100,7 @@ static const struct route {
     {"version", web_desk_version, 0},
     {"versions", web_desk_versions, 0},
     {"visit", web_desk_visit, CHANGES},
+    {"work", web_desk_work, 0},
     {"write", web_desk_write, WRITES},
 };
 

@@ -19,6 +19,7 @@ import { settingsScreen } from "./people/settings.js";
 import { openDesk } from "./session.js";
 import { goneScreen } from "./start/moved.js";
 import { startScreen } from "./start/welcome.js";
+import { allScreen } from "./work/all.js";
 import { claimScreen } from "./work/claim.js";
 import { judgeScreen } from "./work/judge.js";
 import { othersScreen } from "./work/others.js";
@@ -36,6 +37,7 @@ const FULL_POLL_MS = 10_000;
  */
 const SCREENS = {
   today: todayScreen,
+  all: allScreen,
   quote: quoteScreen,
   judge: judgeScreen,
   claim: claimScreen,

@@ -104,12 +104,17 @@ export const isWebArchive = async (file, name) =>
 /**
  * @param {Member} member
  * @param {string} typed
- * @param {{browser?: boolean}} options With browser, the page's scripts run.
+ * @param {{browser?: boolean, title?: string}} options With browser, the page's
+ *   scripts run. The title takes the place of its own.
  */
-export async function captureUrl(member, typed, { browser = false } = {}) {
+export async function captureUrl(member, typed, options = {}) {
+  const browser = Boolean(options.browser);
+  const title = input.name("title", options.title);
   const url = input.required("url", input.url("url", typed));
   const { output } = await member.call("fetch", { url, browser });
-  return signPage(member, [url, browser], readPage(output));
+  const [page, ...parts] = readPage(output);
+  const titled = title ? { ...page, 7: title, 10: undefined } : page;
+  return signPage(member, [url, browser, title], [titled, ...parts]);
 }
 
 /**

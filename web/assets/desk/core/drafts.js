@@ -73,7 +73,7 @@ export const detailFields = ({ page, moment_s: moment, show, interview }) => ({
 });
 
 /** @type {(place: Place) => Fields} */
-function placeFields({ url, capture, root, ...place }) {
+export function placeFields({ url, capture, root, ...place }) {
   const address = input.url("url", url);
   const quote = {
     3: input.verbatim("quote", place.exact),

@@ -8,6 +8,7 @@ import { encode } from "../../verify/cbor-write.js";
 import { formatId } from "../../verify/id.js";
 import { RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
+import { LIST_MAX, asHex, asList, asMap } from "../../verify/shapes.js";
 import { releasesOf } from "./bundle.js";
 import * as drafts from "./drafts.js";
 import { need } from "./error.js";
@@ -53,20 +54,61 @@ function changed(entry, changes) {
   };
 }
 
+/** @type {(fields: unknown, details: drafts.Details) => drafts.Fields} */
+function withShowing(fields, details) {
+  const { 11: moment, 12: show } = drafts.detailFields(details);
+  const old = /** @type {Map<number, unknown>} */ (fields);
+  return { ...Object.fromEntries(old), 11: moment, 12: show };
+}
+
+/**
+ * A place of a new wording is a new one, or the old wording's with that index.
+ * @typedef {drafts.Place | {kept: number, showing?: drafts.Details}} NextPlace
+ * @type {(old: Json, places: NextPlace[]) => Map<number, unknown>[]}
+ */
+function nextPlaces(old, places) {
+  const { body } = recordOf(old);
+  need(body, "incomplete", "The text hasn't reached this node.");
+  const before = asList(asMap(decode(body)).get(6) ?? []);
+  need(places.length <= LIST_MAX, "too-long", "There are too many places.");
+  return places.map((place) => {
+    if (!("kept" in place)) return drafts.mapOf(drafts.placeFields(place));
+    const fields = /** @type {Map<number, unknown>} */ (before[place.kept]);
+    need(fields, "invalid", "The claim has no such place.");
+    const { showing } = place;
+    return showing ? drafts.mapOf(withShowing(fields, showing)) : fields;
+  });
+}
+
+/** @type {(old: Json, said: Rewording) => drafts.Draft} */
+function reworded(old, { places, ...said }) {
+  const { 1: text, 3: speaker, 4: date } = drafts.claim(said).body;
+  const changes = { 1: text, 3: speaker, 4: date };
+  if (!places) return changed(old, changes);
+  const next = nextPlaces(old, places);
+  const captures = next.flatMap((place) => place.get(2) ?? []).map(asHex);
+  return {
+    ...changed(old, { ...changes, 6: next.length > 0 ? next : undefined }),
+    about: [...new Set(captures)].map((id) => [RELATION.capture, id]),
+  };
+}
+
+/**
+ * @typedef {{text: string, speaker?: Typed, said?: Typed, note?: Typed,
+ *   places?: NextPlace[]}} Rewording
+ */
 /**
  * Gives the id of the new wording.
  * @param {Member} member
  * @param {string} claim
- * @param {{text: string, speaker?: Typed, said?: Typed, note?: Typed}} said
+ * @param {Rewording} said
  */
 export const reword = (member, claim, said) =>
   write(member, ["reword", claim, said], async (batch) => {
     const old = await editable(member, claim, "claim");
     const chain = await member.call("chain", { id: claim });
     need(chain.current === old.id, "dropped", "This wording was replaced.");
-    const { 1: text, 3: speaker, 4: date } = drafts.claim(said).body;
-    const draft = changed(old, { 1: text, 3: speaker, 4: date });
-    const marked = await mark(batch, draft, waits(old));
+    const marked = await mark(batch, reworded(old, said), waits(old));
     const id = await batch.sign(marked.draft);
     // A note on the link to a draft could tell what was taken out of it.
     const links = waits(old) ? [drafts.link(id, "replaces", claim)] : [];
@@ -82,12 +124,13 @@ export const reword = (member, claim, said) =>
 
 /**
  * @typedef {{stance: string, note?: Typed, place?: drafts.Place,
- *   reason: string}} SourceEdit
+ *   showing?: drafts.Details, reason: string}} SourceEdit
  * @type {(old: Json, claim: string, said: SourceEdit) => drafts.Draft}
  */
-function editedSource(old, claim, { stance, note, place }) {
+function editedSource(old, claim, { stance, note, place, showing }) {
   if (place) return drafts.source({ claim, stance, note, place });
-  return changed(old, drafts.bearing(stance, note));
+  const shown = showing && withShowing(new Map(), showing);
+  return changed(old, { ...drafts.bearing(stance, note), ...shown });
 }
 
 /**

@@ -51,3 +51,15 @@ export const ignoring = (code) => (error) => {
     throw error;
   }
 };
+
+/**
+ * A command's message for a page, which has controls in place of options.
+ * @param {string} text
+ */
+export const withoutOptions = (text) =>
+  text
+    .replace(/\s+/g, " ")
+    .split(/(?<=\.) (?=\p{Lu})/u)
+    .filter((sentence, i) => i === 0 || !/ --\w|: assay /.test(sentence))
+    .join(" ")
+    .replace(/(?<=^| )--([a-z][a-z-]*)/g, "“$1”");

@@ -3,7 +3,7 @@
 // Imports of files and websites. The node plans them as `assay import` does.
 import { RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
-import { DeskError, hasCode, need } from "./error.js";
+import { DeskError, hasCode, need, withoutOptions } from "./error.js";
 import { checkEntry } from "./evidence.js";
 import { holds } from "./holding.js";
 import * as input from "./input.js";
@@ -27,17 +27,6 @@ const PARTS = ["capture", "claim", "source", "verdict"];
 
 /** @type {WeakMap<Member, Import["files"]>} What the node has of each. */
 const uploaded = new WeakMap();
-
-/**
- * The page has controls for what the command's options do.
- * @param {string} text
- */
-export const withoutOptions = (text) =>
-  text
-    .replace(/\s+/g, " ")
-    .split(/(?<=\.) (?=\p{Lu})/u)
-    .filter((sentence, i) => i === 0 || !/ --\w|: assay /.test(sentence))
-    .join(" ");
 
 /** @type {(member: Member, name: string, request: object) => Promise<Json>} */
 const run = ({ call }, name, request) =>

@@ -25,7 +25,7 @@ import { withdraw } from "./withdrawing.js";
 
 export { DeskError } from "./error.js";
 export { mayRetract } from "./holding.js";
-export { withoutOptions } from "./importing.js";
+export { withoutOptions } from "./error.js";
 export { blankSigner } from "./rehearsal.js";
 
 /** @import { Member, Memory } from "./member.js" */
@@ -46,6 +46,7 @@ const reading = (member) => ({
   chain: views.chain.bind(null, member),
   record: entryOf.bind(null, member.call),
   similar: views.similar.bind(null, member),
+  work: views.work.bind(null, member),
   matches: views.matches.bind(null, member),
   notes: views.notes.bind(null, member),
   versions: views.versions.bind(null, member),

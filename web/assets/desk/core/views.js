@@ -12,6 +12,7 @@ import { ownParts } from "./wordings.js";
 /** @import { Member } from "./member.js" */
 
 const LOG_PAGE = 50;
+const WORK_PAGE = 50;
 
 /** @param {string} text */
 function parseNote(text) {
@@ -99,6 +100,23 @@ export async function similar({ call }, text) {
   }
   const found = text.trim() ? (await call("similar", { text })).claims : [];
   return found.map(claimIn);
+}
+
+/**
+ * A page of the desk's checks. A rare state may take the node several calls.
+ * @typedef {{state?: string, keys?: string[], topic?: string, since?: number,
+ *   until?: number, after?: string}} Filter
+ * @type {(member: Member, filter?: Filter) =>
+ *   Promise<{claims: Json[], next: string | null, is_behind: boolean}>}
+ */
+export async function work({ call }, filter = {}) {
+  let page = await call("work", filter);
+  const claims = [...page.claims];
+  while (page.next && claims.length < WORK_PAGE) {
+    page = await call("work", { ...filter, after: page.next });
+    claims.push(...page.claims);
+  }
+  return { ...page, claims: claims.map(claimIn) };
 }
 
 /** @type {(member: Member) => Promise<{ours: Json, theirs: Json}[]>} */

@@ -4,7 +4,7 @@
 import { button, input } from "../page/controls.js";
 import { columns, h, list, said } from "../page/dom.js";
 import { acceptFiles, form } from "../page/form.js";
-import { go, show, watch } from "../page/stage.js";
+import { go, showStep, watch } from "../page/stage.js";
 import { say, section, t } from "../page/words.js";
 import { Planner, wholePlan } from "./plan.js";
 import { withProgress } from "./progress.js";
@@ -36,7 +36,7 @@ async function planFiles(session, all, box) {
   );
   const title =
     files.length > 1 ? t("import.files", { count: files.length }) : name;
-  show(
+  showStep(
     h("h1", { "data-title": t("import") }, said(title)),
     h(
       "p",

@@ -47,6 +47,7 @@ export function setValues(form, values) {
     if (control.type === "checkbox") control.checked = value;
     else if (control.type !== "radio") control.value = value;
     else control.checked = control.value === value;
+    control.dispatchEvent(new Event("filled"));
   }
 }
 

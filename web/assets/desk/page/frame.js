@@ -10,7 +10,7 @@ import { LANGUAGES, language, t } from "./words.js";
 /** @typedef {import("./dom.js").Json} Json */
 
 const TABS = {
-  today: "t", import: "i", others: "o", partners: "n", people: "m",
+  today: "t", all: "l", import: "i", others: "o", partners: "n", people: "m",
   settings: ",",
 };
 

@@ -8,6 +8,9 @@ import { explain } from "./words.js";
 const reloads = new WeakMap();
 let nextNews = "";
 
+/** The earlier steps of the screen with this address. */
+let steps = { hash: "", screens: /** @type {Node[][]} */ ([]) };
+
 /** @param {unknown} news Says that something has worked. */
 export const announce = (news) => fill(byId("news"), news);
 
@@ -39,7 +42,7 @@ export function focusStart(within, preventScroll = true) {
 }
 
 /** @param {unknown[]} screen Has one h1. */
-export function show(...screen) {
+function draw(screen) {
   const main = byId("main");
   dispatchEvent(new Event("screenleave"));
   document.querySelectorAll("dialog").forEach((dialog) => dialog.close());
@@ -52,6 +55,31 @@ export function show(...screen) {
   scrollTo(0, 0);
   focusStart(main);
 }
+
+/** @param {unknown[]} screen The first step of what the address names. */
+export function show(...screen) {
+  steps = { hash: location.hash, screens: [] };
+  if (history.state) history.replaceState(null, "");
+  draw(screen);
+}
+
+/** @param {unknown[]} screen The next step. Back leads to the one before. */
+export function showStep(...screen) {
+  steps.screens.push([...byId("main").childNodes]);
+  history.pushState({ step: steps.screens.length }, "");
+  draw(screen);
+}
+
+addEventListener("popstate", ({ state }) => {
+  if (location.hash !== steps.hash) return;
+  const [earlier] = steps.screens.splice(state?.step ?? 0);
+  if (earlier) draw(earlier);
+  else dispatchEvent(new Event("hashchange"));
+});
+
+/** @param {string} route Takes the place of a screen that is used up. */
+export const replaceRoute = (route) =>
+  history.replaceState(null, "", `#${route}`);
 
 /**
  * Opens a screen, also if it is open already.

@@ -3,6 +3,7 @@
 // Messages and dates in the member's language. The desk's message files add
 // to those of the reading room.
 import { translator } from "../../verify/view/messages.js";
+import { withoutOptions } from "../core/error.js";
 import { h, tame } from "./dom.js";
 import { preferred } from "./local.js";
 
@@ -94,7 +95,7 @@ export function explain(error) {
   return [
     t(has(key) ? key : "error.unexpected"),
     (!has(key) || DETAILED.includes(error.code)) &&
-      h("small", { lang: "en" }, error.message),
+      h("small", { lang: "en" }, withoutOptions(`${error.message}`)),
   ];
 }
 

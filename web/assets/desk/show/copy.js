@@ -3,10 +3,12 @@
 // A pasted message or an uploaded file stays in the desk. Here its author makes
 // the copy that a claim or source names, and sees all that the copy says.
 import { blackOut } from "../core/blackout.js";
+import { hasCode } from "../core/error.js";
 import { choice, labelled, worded } from "../page/controls.js";
 import { fill, h, isAddress } from "../page/dom.js";
-import { say, t } from "../page/words.js";
+import { explain, say, t } from "../page/words.js";
 import { PictureCopy } from "./picture-copy.js";
+import { isRecording, showingFields } from "./showing.js";
 import { PLAIN_TEXT, TextCopy } from "./text-copy.js";
 
 /** @import { Span } from "../core/blackout.js" */
@@ -18,6 +20,9 @@ import { PLAIN_TEXT, TextCopy } from "./text-copy.js";
  * @typedef {object} Choices
  * @property {string} id Of the original.
  * @property {string} from An address, words, or nothing.
+ * @property {string} [title]
+ * @property {import("./showing.js").Showing} [showing]
+ * @property {boolean} [isInUse] Another claim has a copy of the original.
  * @property {string} [share] One of the editor's shares.
  * @property {Span} [span] The quote.
  * @property {string[]} hidden Words that are blacked out.
@@ -41,42 +46,51 @@ import { PLAIN_TEXT, TextCopy } from "./text-copy.js";
 export const firstChoices = (id, from = "") =>
   ({ id, from, hidden: [], areas: [] });
 
-/** @type {(choices: Choices) => Editor} */
-const fileCopy = (choices) => ({
+/** @type {(choices: Choices, type: string) => Editor} */
+const fileCopy = (choices, type) => ({
   kind: "file",
   shares: ["nothing", "file"],
-  original: say("edited.opaque"),
+  original: say(isRecording(type) ? "edited.recording" : "edited.opaque"),
   draw: () => choices.share === "file",
   suggestion: () => "",
   make: async () => ({}),
 });
 
 /**
- * Gives nothing if the browser can't draw the file.
- * @type {(desk: Desk, saved: Json) => Promise<ImageBitmap | undefined>}
+ * The node draws what the browser can't. Gives nothing for other kinds of file.
+ * @type {(desk: Desk, saved: Json) =>
+ *   Promise<{image: ImageBitmap, type: string} | undefined>}
  */
-async function imageOf(desk, { id, media_type: type }) {
+async function pictureOf(desk, { id, media_type: type }) {
   if (!type.startsWith("image/")) return undefined;
   const file = new Blob([await desk.captureBytes(id)], { type });
-  return createImageBitmap(file).catch(() => undefined);
+  const image = await createImageBitmap(file).catch(() => undefined);
+  if (image) return { image, type };
+  const drawn = await desk.drawnPicture(id);
+  return { image: await createImageBitmap(drawn), type: drawn.type };
 }
 
 /**
  * @param {Desk} desk
+ * @param {Json} saved
  * @param {Choices} choices
  * @param {() => void} changed
  * @returns {Promise<Editor>}
  */
-async function editorFor(desk, choices, changed) {
-  const saved = await desk.captureText(choices.id);
+async function editorFor(desk, saved, choices, changed) {
   const { lines, media_type: type } = saved;
   if (lines.some(Boolean)) {
     return new TextCopy(lines, choices, changed, saved.pages);
   }
-  const image = await imageOf(desk, saved);
-  return image
-    ? new PictureCopy({ image, type }, choices, changed)
-    : fileCopy(choices);
+  try {
+    const picture = await pictureOf(desk, saved);
+    if (picture) return new PictureCopy(picture, choices, changed);
+  } catch (error) {
+    if (!hasCode(error, "bad-picture", "no-package")) throw error;
+    const original = [h("p", "notice", explain(error)), say("edited.opaque")];
+    return { ...fileCopy(choices, type), original };
+  }
+  return fileCopy(choices, type);
 }
 
 /** @type {(desk: Desk, id: string) => Promise<string>} */
@@ -95,11 +109,12 @@ async function signCopy(desk, choices, editor) {
     ? { file: new Blob([note], { type: PLAIN_TEXT }), quote: undefined }
     : await editor.make();
   const { id, signed } = choices;
-  const from = blackOut(choices.from, choices.hidden);
-  const of = JSON.stringify({ ...choices, signed: null });
+  const [from, title] = [choices.from, choices.title ?? ""]
+    .map((typed) => blackOut(typed, choices.hidden));
+  const of = JSON.stringify({ ...choices, signed: null, showing: null });
   const origin = from === choices.from && isAddress(from)
-    ? { url: from, title: note }
-    : { title: from || note };
+    ? { url: from, title: title || note }
+    : { title: [title, from].filter(Boolean).join(" – ") || note };
   if (signed?.of === of) return desk.place(signed.id, quote);
   const copy = await desk.signCopy(id, file, origin);
   choices.signed = { of, id: copy };
@@ -108,11 +123,23 @@ async function signCopy(desk, choices, editor) {
   return desk.place(copy, quote);
 }
 
-/** @param {Choices} choices */
-function fromField(choices) {
-  const field = h("input", { dir: "auto", value: choices.from });
-  field.oninput = () => (choices.from = field.value.trim());
-  return labelled("edited.from", field);
+/**
+ * @type {(choices: Choices, name: "title" | "from", changed: () => void) =>
+ *   HTMLElement}
+ */
+function textField(choices, name, changed) {
+  const field = h("input", { dir: "auto", value: choices[name] });
+  field.oninput = () => [(choices[name] = field.value.trim()), changed()];
+  return labelled(`edited.${name}`, field);
+}
+
+/**
+ * Readers can see a picture that was drawn anew, and a whole recording.
+ * @type {(saved: Json, editor: Editor) => Json}
+ */
+function copyOf(saved, { kind }) {
+  if (kind === "picture") return { ...saved, media_type: "image/png" };
+  return isRecording(saved.media_type) ? saved : { ...saved, media_type: "" };
 }
 
 /**
@@ -122,16 +149,23 @@ function fromField(choices) {
  * @param {() => void} onChange
  */
 export async function copyMaker(desk, choices, onChange) {
-  const editor = await editorFor(desk, choices, changed);
+  const saved = await desk.captureText(choices.id);
+  const editor = await editorFor(desk, saved, choices, changed);
+  const copy = copyOf(saved, editor);
+  const { media, fields, details } =
+    await showingFields(desk, copy, (choices.showing ??= {}), onChange);
+  const showing = h("div", "", fields);
   const name = `share-${choices.id}`;
   const options = worded("edited.share", editor.shares);
-  const shares = choice(name, "edited.share", options);
+  const shares = choice(name, fields ? "edited.out" : "edited.share", options);
   const outcome = h("p", { class: "small", role: "status" });
-  const from = fromField(choices);
+  const texts = /** @type {const} */ (["title", "from"])
+    .map((each) => textField(choices, each, onChange));
 
   function draw() {
     const note = t(`edited.note.${editor.kind}`);
     const key = editor.draw() ? choices.share : "nothing";
+    showing.hidden = key === "nothing";
     fill(outcome, t(`edited.outcome.${key}`, { note }));
   }
   function changed() {
@@ -147,16 +181,19 @@ export async function copyMaker(desk, choices, onChange) {
       changed();
     };
   }
-  from.addEventListener("input", onChange);
   draw();
   const stays = editor.kind === "picture" ? "edited.drawn" : "edited.stays";
   return {
     choices,
     kind: editor.kind,
-    original: [h("p", "small", t(stays)), editor.original],
-    outgoing: h("div", "making", shares, outcome, editor.tools, from),
+    original: [h("p", "small", t(stays)), media, editor.original],
+    outgoing:
+      h("div", "making", shares, outcome, editor.tools, showing, texts),
     suggestion: () => editor.suggestion(),
-    place: () => signCopy(desk, choices, editor),
+    async place() {
+      const shown = showing.hidden ? {} : details();
+      return { ...(await signCopy(desk, choices, editor)), ...shown };
+    },
   };
 }
 
@@ -164,7 +201,7 @@ export async function copyMaker(desk, choices, onChange) {
  * Erases an original that no check will use: no screen could reach it again.
  * @type {(desk: Desk, choices: Choices) => Promise<void>}
  */
-export async function discardOriginal(desk, { id, signed }) {
+export async function discardOriginal(desk, { id, signed, isInUse }) {
   if (signed) await erase(desk, signed.id);
-  await erase(desk, id);
+  if (!isInUse) await erase(desk, id);
 }

@@ -32,7 +32,8 @@ export const kindWord = (kind) =>
 export function wordsOf({ kind, body, claim }) {
   const own = UNLISTED.includes(kind) ? {} : (body ?? {});
   const { text, rationale, title, url, reason, note } = own;
-  const words = text ?? rationale ?? title ?? url ?? reason ?? note;
+  const words =
+    text ?? own.headline ?? rationale ?? title ?? url ?? reason ?? note;
   return excerpt(words ?? claim?.body?.text ?? "", NAME_MAX);
 }
 

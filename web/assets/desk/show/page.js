@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The page that the room has made for a trial, in a frame that runs nothing.
-import { h } from "../page/dom.js";
-import { language, t } from "../page/words.js";
+import { h, isAddress } from "../page/dom.js";
+import { explain, language, t } from "../page/words.js";
 
 /** @typedef {import("../session.js").Desk} Desk */
 
-const PICTURE = /\/captures\/(capture1\w+)\/picture/;
+const FILE = /\/(capture1\w+)(?:-(\d+)\.jpg)?/;
 
 /**
  * The page's addresses are relative to its own, and the frame has none. Links
@@ -22,24 +22,65 @@ function prepared(html) {
   for (const style of page.querySelectorAll("link")) {
     style.href = new URL(style.getAttribute("href") ?? "", base).href;
   }
-  page.querySelectorAll("a").forEach((link) => link.removeAttribute("href"));
-  for (const image of page.querySelectorAll("img")) {
-    image.dataset.capture = PICTURE.exec(image.getAttribute("src") ?? "")?.[1];
-    image.removeAttribute("src");
+  for (const link of page.querySelectorAll("a")) {
+    const href = link.getAttribute("href") ?? "";
+    if (isAddress(href)) link.title = href;
+    link.removeAttribute("href");
+  }
+  for (const logo of page.querySelectorAll(".room img")) {
+    const address = new URL(logo.getAttribute("src") ?? "", base);
+    logo.setAttribute("src", address.href);
+  }
+  for (const name of ["src", "poster"]) {
+    for (const element of page.querySelectorAll(`main [${name}]`)) {
+      element.setAttribute(`data-${name}`, element.getAttribute(name) ?? "");
+      element.removeAttribute(name);
+    }
   }
   return `<!doctype html>${page.documentElement.outerHTML}`;
 }
 
 /**
- * The room doesn't serve a picture before it is published.
- * @type {(desk: Desk, image: HTMLImageElement) => Promise<void>}
+ * The room doesn't serve a picture before it is published. The desk gets the
+ * same one from the node.
+ * @type {(desk: Desk, at: HTMLElement, address: string) => Promise<string>}
  */
-async function loadPicture(desk, image) {
-  const bytes = await desk.captureBytes(image.dataset.capture ?? "");
-  const blob = new Blob([bytes.slice()], { type: "image/png" });
-  image.loading = "eager";
-  image.src = URL.createObjectURL(blob);
-  await image.decode().finally(() => URL.revokeObjectURL(image.src));
+async function pictureUrl(desk, at, address) {
+  const [, capture, moment] = FILE.exec(address) ?? [];
+  if (!moment) {
+    const bytes = await desk.captureBytes(capture);
+    return blobUrl(new Blob([bytes.slice()], { type: "image/png" }));
+  }
+  const { by } = at.dataset;
+  const badge = at.ownerDocument.querySelector("h1 .finding");
+  const finding = by !== undefined && badge
+    ? { words: badge.textContent, sign: badge.classList[1], by }
+    : undefined;
+  const how = { moment_s: Number(moment), finding };
+  return blobUrl(await desk.drawnPicture(capture, how));
+}
+
+/** @param {Blob} blob */
+function blobUrl(blob) {
+  const url = URL.createObjectURL(blob);
+  const revoke = () => URL.revokeObjectURL(url);
+  addEventListener("screenleave", revoke, { once: true });
+  return url;
+}
+
+/** @type {(desk: Desk, element: HTMLElement) => Promise<void>} */
+async function loadFile(desk, element) {
+  const { src = "", poster } = element.dataset;
+  if (element.matches("img")) {
+    element.removeAttribute("loading");
+    element.setAttribute("src", await pictureUrl(desk, element, src));
+    return;
+  }
+  const url = await desk.mediaUrl(FILE.exec(src)?.[1] ?? "");
+  element.setAttribute("src", url + src.slice(src.indexOf("#")));
+  if (poster) {
+    element.setAttribute("poster", await pictureUrl(desk, element, poster));
+  }
 }
 
 /** @type {(desk: Desk, html: string) => HTMLElement} */
@@ -52,8 +93,10 @@ export function pageFrame(desk, html) {
     load,
   });
   function load() {
-    for (const image of frame.contentDocument?.images ?? []) {
-      loadPicture(desk, image).catch(() => image.replaceWith(t("saved.gone")));
+    const all = frame.contentDocument?.querySelectorAll("main [data-src]");
+    for (const element of all ?? []) {
+      loadFile(desk, /** @type {HTMLElement} */ (element)).catch((error) =>
+        element.replaceWith(h("span", "absent", explain(error))));
     }
   }
   return frame;

@@ -9,23 +9,22 @@ import { tell } from "../page/dialog.js";
 import { acts, h } from "../page/dom.js";
 import { say, t } from "../page/words.js";
 import { quotePicker } from "./picker.js";
+import { PICTURE, isRecording, player } from "./showing.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Desk} Desk */
-
-const PICTURE = /^image\/(png|jpeg|webp|gif)$/;
 
 /**
  * Saves the page at an address, or the pages of a web archive. Any other file
  * becomes an original, which stays in the desk.
  * @param {Desk} desk
- * @param {{url?: string, file?: File}} what
+ * @param {{url?: string, file?: File, browser?: boolean, title?: string}} what
  * @param {(text: string) => void} progress
  * @returns {Promise<{pages: string[], original?: string}>}
  */
-export async function save(desk, { url, file }, progress) {
+export async function save(desk, { url, file, ...how }, progress) {
   progress(t("saved.busy"));
-  if (!file) return { pages: [await desk.captureUrl(url ?? "")] };
+  if (!file) return { pages: [await desk.captureUrl(url ?? "", how)] };
   /** @type {(done: number, total: number) => void} */
   const onProgress = (done, total) =>
     progress(t("saved.progress", { percent: Math.floor(100 * done / total) }));
@@ -34,16 +33,26 @@ export async function save(desk, { url, file }, progress) {
     : { pages: [], original: await desk.keepOriginal(file, { onProgress }) };
 }
 
-/** @type {(desk: Desk, id: string) => HTMLElement} */
-function picture(desk, id) {
+/**
+ * Browsers sniff raster formats, but not SVG. Few of them know HEIC.
+ * @type {(desk: Desk, id: string, type: string) => Promise<Blob>}
+ */
+async function pictureFile(desk, id, type) {
+  if (type.startsWith("image/hei")) return desk.drawnPicture(id);
+  const bytes = await desk.captureBytes(id);
+  return new Blob([bytes.slice()], { type: "image/png" });
+}
+
+/** @type {(desk: Desk, id: string, type?: string) => HTMLElement} */
+function picture(desk, id, type = "") {
   const image = h("img", { class: "saved-picture", alt: t("saved.picture") });
-  /** @param {Uint8Array} bytes Browsers sniff raster formats, but not SVG. */
-  function load(bytes) {
-    const blob = new Blob([bytes.slice()], { type: "image/png" });
+  /** @param {Blob} blob */
+  function load(blob) {
     image.onload = image.onerror = () => URL.revokeObjectURL(image.src);
     image.src = URL.createObjectURL(blob);
   }
-  desk.captureBytes(id).then(load, () => image.replaceWith(say("saved.gone")));
+  const fail = () => image.replaceWith(say("saved.gone"));
+  pictureFile(desk, id, type).then(load, fail);
   return image;
 }
 
@@ -53,8 +62,9 @@ function picture(desk, id) {
  * @param {(quote: import("./picker.js").Quote) => void} onPick
  */
 export function savedView(desk, saved, onPick) {
-  if (PICTURE.test(saved.media_type)) return picture(desk, saved.id);
-  const { lines } = saved;
+  const { lines, media_type: type } = saved;
+  if (PICTURE.test(type)) return picture(desk, saved.id, type);
+  if (isRecording(type)) return player(desk, saved);
   return [
     lines.some(Boolean)
       ? quotePicker(lines, onPick, saved.pages)
@@ -77,9 +87,11 @@ async function originalButton(desk, id) {
 async function openSaved(desk, id, title = "saved.copy") {
   const saved = await desk.captureText(id);
   const { original, media_type: type } = saved;
-  const ending = type.match(/\/(pdf|png|jpeg|webp|gif|mp4)$/)?.[1];
-  const fetchFile = async () =>
-    download(`saved.${ending ?? "bin"}`, await desk.captureBytes(id));
+  const ending = type.match(/\/(pdf|png|jpeg|webp|gif|heic|avif|mp4|webm)$/);
+  const name = `saved.${ending?.[1] ?? "bin"}`;
+  const fetchFile = async () => (isRecording(type)
+    ? h("a", { href: await desk.mediaUrl(id), download: name }).click()
+    : download(name, await desk.captureBytes(id)));
   const tools = acts(
     original && (await originalButton(desk, original)),
     button("saved.fetch", fetchFile),

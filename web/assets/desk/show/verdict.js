@@ -2,24 +2,76 @@
 //
 // A verdict with its sources, and what changed since an earlier version.
 import { STANCES } from "../../verify/kinds.js";
+import { readReasons } from "../../verify/view/reasons.js";
+import { momentWords } from "../../verify/view/words.js";
 import {
   byline, h, isAddress, list, outsideLink, prose, said, tame,
 } from "../page/dom.js";
-import { t } from "../page/words.js";
+import { day, t } from "../page/words.js";
 import { difference } from "./difference.js";
 import { badge, excerpt } from "./finding.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 
 /** @param {Json} place */
-export function placeLink(place) {
-  const url = place.url ?? place.archived?.url ?? "";
-  const title = place.archived?.title;
-  if (!isAddress(url)) return said(title ?? t("saved.file"));
-  const { hostname, pathname } = new URL(url);
-  const name = title ? `${hostname}: ${title}` : hostname + pathname;
-  return outsideLink(url, excerpt(name));
+const addressOf = (place) => place.url ?? place.archived?.url ?? "";
+
+/** @param {Json} place */
+function titleOf(place) {
+  const url = addressOf(place);
+  const { title, media_type: type = "" } = place.archived ?? {};
+  if (place.interview) {
+    return t(`interview.${place.interview}`, { name: place.interview_with });
+  }
+  if (isAddress(url)) {
+    const { hostname, pathname } = new URL(url);
+    return excerpt(title ? `${hostname}: ${title}` : hostname + pathname);
+  }
+  const kind = /^(image|video|audio)/.exec(type)?.[1];
+  return title ?? t(kind ? `saved.title.${kind}` : "saved.file");
 }
+
+/** @type {(place: Json) => string[]} */
+const positionOf = ({ interview_date: date, page, moment_s: moment }) =>
+  [
+    date && day(date),
+    page && t("place.page", { text: `${page}` }),
+    typeof moment === "number" &&
+      t("place.moment", { text: momentWords(moment) }),
+  ].filter(Boolean);
+
+/** @param {Json} place */
+export const placeName = (place) =>
+  [titleOf(place), ...positionOf(place)].join(" · ");
+
+/** @param {Json} place */
+export const placeLink = (place) => [
+  outsideLink(addressOf(place), titleOf(place)),
+  positionOf(place).map((words) => ` · ${words}`),
+  place.show && [" · ", h("small", "", t(`showing.is.${place.show}`))],
+];
+
+/** @type {(piece: import("../../verify/view/reasons.js").Piece) => unknown} */
+function pieceView(piece) {
+  if (typeof piece === "string") return tame(piece);
+  const { tag, href, start } = piece;
+  const inner = piece.children.map(pieceView);
+  if (tag === "img") {
+    return h("i", "", `[${t("saved.title.image")}: `, inner, "]");
+  }
+  const link = { href, title: href, target: "_blank", rel: "noreferrer" };
+  return h(/** @type {"p"} */ (tag), href ? link : { start }, inner);
+}
+
+/** @param {Json} verdict Of a chain, or the body of an entry. */
+const reasonsView = ({ headline, rationale, rationale_format: format }) => [
+  headline && h("h4", { class: "headline", dir: "auto" }, tame(headline)),
+  rationale && h(
+    "div",
+    { class: "prose reasons", dir: "auto" },
+    readReasons(rationale, format).map(pieceView),
+  ),
+];
 
 /** @param {Json} place */
 export function placeQuote(place) {
@@ -64,7 +116,7 @@ export function verdictView(verdict, facts, ...more) {
     h("h3", "", badge(verdict.rating, verdict.word)),
     byline(verdict.word && t(`rating.${verdict.rating}`), ...facts),
     change && change_cause && aside(t(`changed.${change_cause}`), change),
-    prose(verdict.rationale),
+    reasonsView(verdict),
     review_url && h("p", "small", outsideLink(review_url, review_url)),
     more,
   );
@@ -90,6 +142,19 @@ function textChanges(old, now) {
   return h("p", { class: "prose", dir: "auto" }, text);
 }
 
+/** @type {(before: Json[], after: Json[]) => unknown} */
+function placeChanges(before, after) {
+  /** @param {Json} place */
+  const key = ({ url, capture, page, moment_s, show }) =>
+    JSON.stringify([url, capture, page, moment_s, show]);
+  /** @type {(tag: "del" | "ins", some: Json[], others: Json[]) => unknown} */
+  const only = (tag, some, others) =>
+    some
+      .filter((place) => !others.map(key).includes(key(place)))
+      .map((place) => h("p", "", edit(tag, placeLink(place))));
+  return [only("del", before, after), only("ins", after, before)];
+}
+
 /** @type {(before: Json, after: Json) => HTMLElement} Of two claims. */
 export const wordingChanges = (before, after) =>
   h(
@@ -99,6 +164,7 @@ export const wordingChanges = (before, after) =>
     textChanges(before.text ?? "", after.text ?? ""),
     swap(before.speaker, after.speaker),
     swap(before.said, after.said),
+    placeChanges(before.places ?? [], after.places ?? []),
   );
 
 /** @type {(before: Json, after: Json, sources: Json[]) => HTMLElement} */
@@ -114,6 +180,7 @@ export function changesView(before, after, sources) {
     "changes",
     h("b", "", t("changes")),
     swap(word(before), word(after)),
+    swap(before.headline, after.headline),
     textChanges(before.rationale, after.rationale),
     swap(before.review_url, after.review_url),
     cited,

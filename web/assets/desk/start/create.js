@@ -13,7 +13,7 @@ import { acts, h } from "../page/dom.js";
 import { form } from "../page/form.js";
 import { sheet } from "../page/frame.js";
 import { isInSubfolder } from "../page/place.js";
-import { go, show } from "../page/stage.js";
+import { go, showStep } from "../page/stage.js";
 import { section, t } from "../page/words.js";
 import {
   checkNames, checkSaved, fileCard, keyCard, makeIdentity, passphraseFields,
@@ -84,7 +84,7 @@ export function createScreen() {
     checkNames(values, "desk", "keeper");
     const identity = await makeIdentity(values);
     const root = await makeRoot(values.desk, [values.name, values.keeper]);
-    show(filesScreen({ code, ...values }, identity, root));
+    showStep(filesScreen({ code, ...values }, identity, root));
   }
   const body = form(
     { send, values: { signoffs: "1" } },

@@ -10,7 +10,7 @@ import { acts, h, list, said } from "../page/dom.js";
 import { form } from "../page/form.js";
 import { sheet } from "../page/frame.js";
 import { prefer, preferred } from "../page/local.js";
-import { go, show } from "../page/stage.js";
+import { go, showStep } from "../page/stage.js";
 import { section, t } from "../page/words.js";
 import {
   checkSaved, keyCard, makeIdentity, openRoot, passphraseFields, rootFields,
@@ -66,7 +66,8 @@ async function keyScreen(keeper, member) {
   const body = form(
     {
       values: { name: member.name },
-      send: async (values) => show(await saveScreen(keeper, member, values)),
+      send: async (values) =>
+        showStep(await saveScreen(keeper, member, values)),
     },
     input("name", "key.name", FIRST),
     !preferred(IS_RESTORED) && (await endingFields(keeper.desk, member)).box,
@@ -83,7 +84,7 @@ async function whoScreen(keeper) {
   const newcomer = { role: "editor", signoffs: team.signoffs ?? 0, grants: [] };
   /** @param {Json} values */
   const send = async ({ who }) =>
-    show(await keyScreen(keeper, members[who] ?? newcomer));
+    showStep(await keyScreen(keeper, members[who] ?? newcomer));
   /** @type {[string, unknown][]} */
   const options = members.map((m, i) => [`${i}`, said(m.name ?? t("member"))]);
   options.push(["new", t("recover.nobody")]);
@@ -103,7 +104,7 @@ export async function lostLaptopScreen() {
   async function send(values) {
     const { signer, grant } = await openRoot(values);
     const desk = await node.login(signer, grant);
-    show(await whoScreen({ root: signer, desk }));
+    showStep(await whoScreen({ root: signer, desk }));
   }
   const steps = [1, 2, 3].map((step) => h("p", "", t(`recover.step.${step}`)));
   const body = form({ send }, await rootFields(), acts(submit("form.next")));

@@ -11,11 +11,8 @@ import {
   authorOf, deskOf, excerpt, finding, headline,
 } from "../show/finding.js";
 import { endGuide, guide } from "../show/guide.js";
-import { savedButton } from "../show/saved.js";
 import { publicAddress, share } from "../show/share.js";
-import {
-  aside, placeLink, placeQuote, sourceList, verdictView,
-} from "../show/verdict.js";
+import { aside, sourceList, verdictView } from "../show/verdict.js";
 import { waitingSection } from "./approve.js";
 import { citedBy, isLive, loadCheck } from "./check.js";
 import { editSourceButton, rewordButton } from "./edit.js";
@@ -23,6 +20,7 @@ import {
   askedSection, onItSection, remarkButton, remarkList, takeDownButton,
 } from "./inside.js";
 import { objectionsTo, replyButton } from "./objections.js";
+import { placesSection, removeCopyButton } from "./places.js";
 import { mayWithdraw, removeButton, withdraw } from "./withdraw.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -139,11 +137,6 @@ function verdicts(session, check) {
   ];
 }
 
-/** @type {(session: Session, place: Json) => unknown} */
-const removeCopyButton = (session, { archived }) =>
-  archived?.record.state &&
-  removeButton(session, "saved.remove", archived.record);
-
 /** @type {(session: Session, check: Check) => unknown} */
 function material(session, { sources }) {
   /** @param {Json} source */
@@ -158,25 +151,10 @@ function material(session, { sources }) {
 }
 
 /** @type {(session: Session, check: Check) => unknown} */
-function origin(session, { chain: { claim, challenges } }) {
-  /** @param {Json} place */
-  const figure = (place) =>
-    h(
-      "figure",
-      "",
-      placeQuote(place),
-      h("figcaption", "small", placeLink(place)),
-    );
-  /** @type {Json[]} */
-  const places = claim.places ?? [];
-  return section(
-    "check.origin",
-    places.map((place) => [
-      figure(place),
-      acts(savedButton(session.desk, place), removeCopyButton(session, place)),
-    ]),
-    objectionsTo(session, claim.record, challenges),
-  );
+function origin(session, check) {
+  const { claim, challenges } = check.chain;
+  const objections = objectionsTo(session, claim.record, challenges);
+  return placesSection(session, check, objections);
 }
 
 /** @type {(session: Session, check: Check) => unknown} */

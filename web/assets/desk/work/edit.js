@@ -8,6 +8,7 @@ import {
 import { ask } from "../page/dialog.js";
 import { h } from "../page/dom.js";
 import { problem, t } from "../page/words.js";
+import { showingFields, showingOf } from "../show/showing.js";
 import { isLive } from "./check.js";
 import { askWithPage } from "./publish.js";
 import { mayWithdraw } from "./withdraw.js";
@@ -29,41 +30,81 @@ export const draftLinks = ({ id, chain }) =>
       state.is_waiting && about[0].id === id,
   );
 
-/** @type {(desk: Desk, check: Check) => Promise<boolean>} */
-function reword(desk, check) {
+/**
+ * A dialog that ends in a new wording. Its change may give nothing, to cancel.
+ * @param {Desk} desk
+ * @param {Check} check
+ * @param {object} plan
+ * @param {string} plan.key
+ * @param {(values: Json, progress: (text: string) => void) =>
+ *   Promise<Json | undefined>} plan.change
+ * @param {unknown[]} fields
+ */
+export function askToReword(desk, check, { key, change }, ...fields) {
   const { id, chain } = check;
   const { text, speaker, said } = chain.claim;
   const note = draftLinks(check).find(({ body }) => body.note)?.body.note;
-  /** @param {Json} values */
-  function send(values) {
-    if (!DATE.test(values.said)) throw problem("date", "said");
-    return desk.reword(id, { ...values, text: values.text });
+  /** @type {import("../page/form.js").Plan["send"]} */
+  async function send(values, progress) {
+    const changes = await change(values, progress);
+    if (!changes) throw problem("unsent");
+    const { note } = values;
+    await desk.reword(id, { text, speaker, said, note, ...changes });
   }
   return ask(
-    "reword",
-    { send, values: { text, speaker, said, note }, keep: `${id}/reword` },
+    key,
+    { send, values: { text, speaker, said, note }, keep: `${id}/${key}` },
     h("p", "said", t(chain.last_published ? "reword.public" : "reword.draft")),
     check.waiting.some(({ schedule }) => schedule) &&
       h("p", "notice", t("reword.scheduled")),
-    textarea("text", "quote.claim", FIRST),
-    input("speaker", "quote.speaker"),
-    input("said", "reword.said"),
+    fields,
     chain.last_published && textarea("note", "reword.note", REQUIRED),
   );
 }
 
+/** @type {(desk: Desk, check: Check) => Promise<boolean>} */
+function reword(desk, check) {
+  /** @param {Json} values */
+  async function change({ text, speaker, said }) {
+    if (!DATE.test(said)) throw problem("date", "said");
+    return { text, speaker, said };
+  }
+  return askToReword(
+    desk,
+    check,
+    { key: "reword", change },
+    textarea("text", "quote.claim", FIRST),
+    input("speaker", "quote.speaker"),
+    input("said", "reword.said"),
+  );
+}
+
+/** @param {Check} check */
+export const mayReword = (check) =>
+  check.isOurs(check.chain.claim) && isLive(check.chain.claim);
+
 /** @type {(session: Session, check: Check) => unknown} */
 export const rewordButton = ({ desk }, check) =>
-  check.isOurs(check.chain.claim) &&
-  isLive(check.chain.claim) &&
-  quietButton("reword", () => reword(desk, check));
+  mayReword(check) && quietButton("reword", () => reword(desk, check));
 
 /** @type {(desk: Desk, values: Json) => Promise<Json>} */
 const newPlace = async (desk, { url, unsaved }) =>
   unsaved ? { url } : desk.place(await desk.captureUrl(url));
 
+/**
+ * The fields for what readers see of a place of a chain.
+ * @type {(desk: Desk, place: Json) => ReturnType<typeof showingFields>}
+ */
+export const showingEditor = (desk, place) =>
+  showingFields(
+    desk,
+    { id: place.capture, media_type: place.archived?.media_type ?? "" },
+    showingOf(place),
+  );
+
 /** @type {(desk: Desk, source: Json) => Promise<boolean>} */
-function editSource(desk, { record, stance, note, place }) {
+async function editSource(desk, { record, stance, note, place }) {
+  const { media, fields, details } = await showingEditor(desk, place);
   const url = place.url ?? place.archived?.url ?? "";
   /** @param {Json} values */
   async function send(values) {
@@ -73,6 +114,7 @@ function editSource(desk, { record, stance, note, place }) {
       stance: values.stance,
       note: values.note,
       place: isMoved ? await newPlace(desk, values) : undefined,
+      showing: fields ? details() : undefined,
       reason: t("edit-source.reason"),
     };
     /** @type {import("./publish.js").Act} */
@@ -87,6 +129,8 @@ function editSource(desk, { record, stance, note, place }) {
     { send, values: { url, stance, note }, keep: `${record.id}/edit` },
     input("url", "edit-source.url", { type: "url" }),
     checkbox("unsaved", "source.unsaved"),
+    media,
+    fields,
     choice("stance", "edit-source.stance", worded("source", STANCES)),
     textarea("note", "source.note", { "data-start": true }),
   );

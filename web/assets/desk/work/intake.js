@@ -33,7 +33,8 @@ function keydown(event) {
 /** @param {import("../session.js").Desk} desk */
 export function intake(desk) {
   const unsaved = submit("intake.unsaved", { name: "unsaved", value: "yes" });
-  unsaved.hidden = true;
+  const browser = submit("saved.browser", { name: "browser", value: "yes" });
+  unsaved.hidden = browser.hidden = true;
 
   /** @type {import("../page/form.js").Plan["send"]} */
   async function send(values, progress) {
@@ -44,10 +45,12 @@ export function intake(desk) {
     let saved = { pages: [] };
     try {
       if (file || (url && !values.unsaved)) {
-        saved = await save(desk, { url, file }, progress);
+        const what = { url, file, browser: Boolean(values.browser) };
+        saved = await save(desk, what, progress);
       }
     } catch (/** @type {any} */ error) {
       unsaved.hidden = Boolean(file) || error.code !== "capture-failed";
+      browser.hidden = unsaved.hidden || Boolean(values.browser);
       box.file.value = "";
       throw error;
     }
@@ -73,6 +76,7 @@ export function intake(desk) {
       "div",
       "acts",
       submit("intake.do"),
+      browser,
       unsaved,
       input("file", "intake.file", { type: "file", class: "unseen", change }),
     ),

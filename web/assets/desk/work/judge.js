@@ -3,8 +3,8 @@
 // The screen on which a verdict is written, revised or corrected.
 import { RATINGS } from "../../verify/kinds.js";
 import {
-  REQUIRED, button, choice, folded, hotkey, input, languageField, link, select,
-  submit, textarea, worded,
+  REQUIRED, button, choice, folded, input, languageField, link, select, submit,
+  textarea, worded,
 } from "../page/controls.js";
 import { acts, columns, h } from "../page/dom.js";
 import { form, valuesOf } from "../page/form.js";
@@ -16,7 +16,9 @@ import { loadCheck } from "./check.js";
 import { Draft, baseOf } from "./draft.js";
 import { rewordButton } from "./edit.js";
 import { askedSection, remarkList } from "./inside.js";
+import { placesSection } from "./places.js";
 import { askToPublish, showPage } from "./publish.js";
+import { reasonsField, roomFor } from "./reasons.js";
 import { ownSources, sourceForm } from "./sources.js";
 import { formValues, versionsButton } from "./versions.js";
 
@@ -39,8 +41,9 @@ function lastValues({ drafts, published, chain }) {
   };
 }
 
-/** @type {(team: Json, check: Check) => unknown[]} */
-function fields(team, { drafts, published, theirs, isOurs }) {
+/** @type {(team: Json, live: {data: Check}) => unknown[]} */
+function fields(team, live) {
+  const { drafts, published, theirs, isOurs } = live.data;
   /** @type {[string, unknown][]} */
   const words = RATINGS.map((rating) => {
     const kept = [...drafts, ...published].find((v) => v.rating === rating);
@@ -57,14 +60,14 @@ function fields(team, { drafts, published, theirs, isOurs }) {
     .filter((verdict) => !isOurs(verdict))
     .map(({ record }) => [record.id, deskOf(record)]);
   const causes = worded("judge.cause", ["error", "new-facts"]);
-  const long = { ...REQUIRED, rows: 7, ...hotkey("w") };
   return [
     published.length > 0 && [
       choice("cause", "judge.cause", causes),
       textarea("what", "judge.what", { ...REQUIRED, rows: 2 }),
     ],
     ratings,
-    textarea("rationale", "judge.reasons", long),
+    input("headline", "judge.headline"),
+    reasonsField(live),
     bases.length > 0 &&
       select("basis", "judge.basis", [["", t("judge.own")], ...bases]),
     folded(
@@ -77,9 +80,11 @@ function fields(team, { drafts, published, theirs, isOurs }) {
 
 /** @type {(check: Check, values: Json) => Verdict} */
 function verdictOf(check, { rating, rationale, lang, url, ...values }) {
-  const { basis, cause, what } = values;
+  const { headline, basis, cause, what } = values;
+  if (roomFor(rationale) < 0) throw problem("reasons-too-long", "rationale");
   return {
-    ...{ claim: check.id, rating, rationale, lang, url },
+    ...{ claim: check.id, rating, headline, rationale, lang, url },
+    format: "commonmark",
     cites: idsOf(check.sources),
     supersedes: idsOf([...check.drafts, ...check.published]),
     restsOn: basis || undefined,
@@ -134,7 +139,7 @@ function verdictForm(session, live, source) {
   }
   const box = form(
     { send, values: lastValues(opened) },
-    fields(team, opened),
+    fields(team, live),
     acts(
       submit(me.signoffs > 0 ? "judge.send" : "publish.open"),
       link("judge.later", `#claim=${opened.id}`, { class: "quiet" }),
@@ -157,7 +162,7 @@ export async function judgeScreen(session, id) {
   /** @param {string} sentence */
   function addReason(sentence) {
     box.rationale.value = `${box.rationale.value}\n\n${sentence}`.trim();
-    box.dispatchEvent(new Event("input"));
+    box.rationale.dispatchEvent(new Event("input", { bubbles: true }));
     box.rationale.focus();
   }
   const title = t(live.data.published[0] ? "judge.correct" : "judge");
@@ -175,7 +180,10 @@ export async function judgeScreen(session, id) {
         live.part((check) => askedSection(desk, check, addReason)),
         section("judge.verdict", notice, box, draft.status, tools),
       ],
-      live.part((check) => section("remarks", remarkList(check))),
+      live.part((check) => [
+        section("remarks", remarkList(check)),
+        placesSection(session, check),
+      ]),
     ),
   ];
 }

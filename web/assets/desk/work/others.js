@@ -32,7 +32,7 @@ const newsRow = (_, { claim, theirs, ours, contradicts, arrived }) => [
     when(arrived),
     ours && [t("others.ours"), " ", finding([ours])],
   ),
-  prose(excerpt(theirs.body?.rationale)),
+  prose(excerpt(theirs.body?.headline ?? theirs.body?.rationale)),
 ];
 
 /** @type {Row} */

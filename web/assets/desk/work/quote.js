@@ -2,20 +2,22 @@
 //
 // The screen that turns what was taken in into a claim.
 import { blackOut } from "../core/blackout.js";
+import { ignoring } from "../core/error.js";
 import {
-  REQUIRED, folded, input, labelled, languageField, quietButton, submit,
-  textarea,
+  REQUIRED, button, folded, input, labelled, languageField, quietButton,
+  submit, textarea,
 } from "../page/controls.js";
 import { acts, columns, fill, h, tame } from "../page/dom.js";
 import { form } from "../page/form.js";
 import {
   dropUnsent, keepUnsent, prefer, preferred, unsent,
 } from "../page/local.js";
-import { go, showTrouble } from "../page/stage.js";
-import { language, problem, section, t } from "../page/words.js";
-import { copyMaker, discardOriginal } from "../show/copy.js";
+import { go, replaceRoute, showTrouble, whisper } from "../page/stage.js";
+import { language, problem, say, section, t } from "../page/words.js";
+import { copyMaker, discardOriginal, firstChoices } from "../show/copy.js";
 import { guide } from "../show/guide.js";
 import { savedView } from "../show/saved.js";
+import { showingFields } from "../show/showing.js";
 import { placeLink } from "../show/verdict.js";
 import { hoursField, takeOn } from "./inside.js";
 import { samePicture, similarTo } from "./similar.js";
@@ -28,6 +30,7 @@ import { samePicture, similarTo } from "./similar.js";
  * @property {string} name Under which the browser keeps it.
  * @property {Json} taken What intake.js has kept, and the choices since.
  * @property {Maker[]} makers One for each original.
+ * @property {Awaited<ReturnType<typeof showingFields>>} [showing] Of the page.
  */
 
 /** @param {Work} work */
@@ -35,9 +38,11 @@ const hiddenIn = ({ makers }) =>
   makers.flatMap(({ choices }) => choices.hidden);
 
 /** @type {(desk: Desk, work: Work) => Promise<any[]>} */
-async function placesOf(desk, { name, taken, makers }) {
+async function placesOf(desk, { name, taken, makers, showing }) {
   const { page, quote, url } = taken;
-  const places = page ? [await desk.place(page, quote)] : [];
+  const details = showing?.details();
+  /** @type {import("../core/drafts.js").Place[]} */
+  const places = page ? [{ ...details, ...await desk.place(page, quote) }] : [];
   for (const maker of makers) {
     places.push(await maker.place());
     keepUnsent(name, taken);
@@ -69,6 +74,8 @@ function claimForm(desk, work) {
     keepUnsent(name, taken);
     await takeOn(desk, taken.claim, values.hours);
     dropUnsent(name);
+    // Back leads to the same page, for another claim.
+    replaceRoute(`quote=${taken.claim}`);
     go(`judge=${taken.claim}`);
   }
   async function discard() {
@@ -76,11 +83,13 @@ function claimForm(desk, work) {
       await discardOriginal(desk, choices);
     }
     dropUnsent(name);
+    replaceRoute("today");
     go("today");
   }
   const lang = preferred("writes-in") ?? language;
+  const values = { text: taken.text, lang, ...taken.values };
   return form(
-    { send, keep: `${name}/form`, values: { text: taken.text, lang } },
+    { send, keep: `${name}/form`, values },
     textarea("text", "quote.claim", REQUIRED),
     makers.map((maker) => maker.outgoing),
     input("speaker", "quote.speaker"),
@@ -132,6 +141,21 @@ async function pageChooser(desk, taken, open) {
 }
 
 /**
+ * A page that scripts make may lack its words without being empty.
+ * @type {(saved: Json, retry?: () => Promise<void>) => unknown}
+ */
+function warningView({ warning, media_type: type }, retry) {
+  const canRetry = retry && type.startsWith("text/html");
+  if (!warning) return canRetry && acts(quietButton("saved.browser", retry));
+  return h(
+    "div",
+    { class: "notice", role: "status" },
+    t(`saved.warning.${warning}`),
+    canRetry && acts(button("saved.browser", retry)),
+  );
+}
+
+/**
  * @param {Desk} desk
  * @param {Work} work
  * @param {HTMLTextAreaElement} text The claim's.
@@ -154,7 +178,17 @@ async function pageView(desk, work, text) {
     pick(quote);
     const origin = h("p", "small", placeLink({ archived: saved }));
     const seen = saved.picture === id && samePicture(desk, id);
-    fill(view, origin, savedView(desk, saved, pick), seen);
+    const keep = () => keepUnsent(work.name, taken);
+    work.showing = await showingFields(desk, saved, taken.showing ??= {}, keep);
+    const { media, fields } = work.showing;
+    const page = media ?? savedView(desk, saved, pick);
+    const warning = warningView(saved, taken.url && saveWithBrowser);
+    fill(view, origin, warning, page, fields, seen);
+  }
+  async function saveWithBrowser() {
+    whisper(t("saved.busy"));
+    taken.pages = [await desk.captureUrl(taken.url, { browser: true })];
+    await open(taken.pages[0]);
   }
   await open(taken.page ?? taken.pages[0]);
   const chooser = taken.pages[1] && (await pageChooser(desk, taken, open));
@@ -168,12 +202,37 @@ const originalView = (desk, { original, kind, choices }) =>
     : section("saved.original", original);
 
 /**
+ * Takes a claim's first place in again. The copy of a text may have only the
+ * words of that claim, so the new one starts from the original.
+ * @type {(desk: Desk, id: string) => Promise<Json>}
+ */
+async function takeAgain(desk, id) {
+  const { speaker, said, topics, lang, places } = (await desk.chain(id)).claim;
+  const { capture, url, text_quote: quote } = places?.[0] ?? {};
+  const values = { speaker, said, topics: topics?.join(", "), lang };
+  const absent = ignoring("not-found");
+  const saved = capture && (await desk.captureText(capture).catch(absent));
+  const original = saved?.original && saved.media_type.startsWith("text/") &&
+    (await desk.record(saved.original).catch(absent));
+  if (!original?.body?.sha256) {
+    return { pages: saved ? [capture] : [], url, values };
+  }
+  const choices = {
+    ...firstChoices(original.id, url ?? ""),
+    ...(quote ? { title: saved.title } : { share: "nothing" }),
+  };
+  return { pages: [], values, originals: [{ ...choices, isInUse: true }] };
+}
+
+/**
  * @param {import("../session.js").Session} session
- * @param {string} id Of what intake.js has kept.
+ * @param {string} id Of what intake.js has kept; or a claim, for another one
+ *   from the same place.
  */
 export async function quoteScreen({ desk }, id) {
   const name = `taken/${id}`;
-  const taken = unsent(name);
+  const isAnother = id.startsWith("claim1");
+  const taken = unsent(name) ?? (isAnother && (await takeAgain(desk, id)));
   if (!taken) throw problem("taken");
   /** @type {Work} */
   const work = { name, taken, makers: [] };
@@ -193,6 +252,7 @@ export async function quoteScreen({ desk }, id) {
   return [
     guide("quote"),
     h("h1", "", t(hasText ? "quote.select" : "quote.word")),
+    isAnother && say("quote.another"),
     columns(wide, rail, "halves"),
   ];
 }

@@ -1,19 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Adding sources to a claim.
-import { STANCES } from "../../verify/kinds.js";
+import { INTERVIEWS, STANCES } from "../../verify/kinds.js";
+import { name as cleanName, text as cleanText } from "../core/input.js";
 import {
-  checkbox, folded, hotkey, input, quietButton, submit, textarea,
+  FIRST, REQUIRED, choice, folded, hotkey, input, quietButton, submit, textarea,
+  worded,
 } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
-import { acts, fill, h, tame } from "../page/dom.js";
+import { acts, h } from "../page/dom.js";
 import { acceptFiles, form } from "../page/form.js";
 import { refresh, whisper } from "../page/stage.js";
 import { problem, t } from "../page/words.js";
-import { copyMaker, discardOriginal, firstChoices } from "../show/copy.js";
-import { save, savedButton, savedView } from "../show/saved.js";
+import { savedButton } from "../show/saved.js";
+import { PLAIN_TEXT } from "../show/text-copy.js";
 import { sourceList } from "../show/verdict.js";
 import { editSourceButton } from "./edit.js";
+import { placeFields, placeFinder } from "./new-place.js";
 import { mayWithdraw, withdraw } from "./withdraw.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -21,38 +24,30 @@ import { mayWithdraw, withdraw } from "./withdraw.js";
 /** @typedef {import("./check.js").Check} Check */
 
 /**
- * Gives nothing if the member cancels.
- * @type {(desk: Desk, capture: string) => Promise<any>}
+ * What was said is saved as a file, since every source needs a copy or an
+ * address.
+ * @type {(desk: Desk, claim: string) => Promise<boolean>}
  */
-async function askForPassage(desk, capture) {
-  const chosen = h("blockquote", { dir: "auto", "aria-live": "polite" });
-  /** @type {import("../show/picker.js").Quote | undefined} */
-  let quote;
-  let place;
-  const view = savedView(desk, await desk.captureText(capture), (picked) => {
-    quote = picked;
-    fill(chosen, tame(picked.exact));
-  });
-  const send = async () => (place = await desk.place(capture, quote));
-  await ask("passage", { send }, view, chosen);
-  return place;
-}
-
-/**
- * Gives nothing, and erases the original, if the member cancels.
- * @type {(desk: Desk, original: string, from: string) => Promise<any>}
- */
-async function askForCopy(desk, original, from) {
-  const choices = firstChoices(original, from);
-  const maker = await copyMaker(desk, choices, () => {});
-  /** @type {Promise<unknown> | undefined} */
-  let place;
-  const send = () => (place = maker.place());
-  if (await ask("edited.source", { send }, maker.original, maker.outgoing)) {
-    return place;
+function addInterview(desk, claim) {
+  /** @param {Json} values */
+  async function send({ how, who, date, words, stance, note }) {
+    const exact = cleanText("words", words) ?? "";
+    const interview = { how, who: cleanName("who", who) ?? "", date };
+    const file = new Blob([exact], { type: PLAIN_TEXT });
+    const [capture] = await desk.captureFile(file, { type: PLAIN_TEXT });
+    const place = { ...(await desk.place(capture, { exact })), interview };
+    await desk.source({ claim, stance, place, note });
   }
-  await place?.catch(() => {}); // The dialog has shown the error.
-  return discardOriginal(desk, choices);
+  return ask(
+    "talk",
+    { send, values: { how: "phone" }, keep: `${claim}/interview` },
+    input("who", "talk.who", FIRST),
+    choice("how", "talk.how", worded("talk.how", INTERVIEWS)),
+    input("date", "talk.date", { type: "date" }),
+    textarea("words", "talk.words", REQUIRED),
+    textarea("note", "source.note", { rows: 2 }),
+    choice("stance", "edit-source.stance", worded("source", STANCES)),
+  );
 }
 
 function stanceButtons() {
@@ -68,27 +63,7 @@ function stanceButtons() {
 
 /** @type {(desk: Desk, check: Check) => HTMLFormElement} */
 export function sourceForm(desk, { id: claim, sources, ours }) {
-  /** @type {Map<unknown, string>} A retry uses the same saved page. */
-  const captures = new Map();
-  /** @type {Map<unknown, unknown>} And the same copy of a file. */
-  const copies = new Map();
-
-  /** @type {(values: Json, tell: (text: string) => void) => Promise<any>} */
-  async function placeOf({ url, file, unsaved, passage }, progress) {
-    if (unsaved && !file) return { url };
-    if (copies.get(file)) return copies.get(file);
-    let capture = captures.get(file ?? url);
-    if (!capture) {
-      const { pages, original } = await save(desk, { url, file }, progress);
-      if (original) {
-        copies.set(file, await askForCopy(desk, original, url));
-        return copies.get(file);
-      }
-      [capture] = pages;
-      captures.set(file ?? url, capture);
-    }
-    return passage ? askForPassage(desk, capture) : desk.place(capture);
-  }
+  const placeOf = placeFinder(desk);
 
   /** @type {import("../page/form.js").Plan["send"]} */
   async function send(values, progress) {
@@ -110,10 +85,8 @@ export function sourceForm(desk, { id: claim, sources, ours }) {
 
   const more = folded(
     "source.more",
-    checkbox("passage", "source.passage"),
-    checkbox("unsaved", "source.unsaved"),
+    placeFields(),
     textarea("note", "source.note", { rows: 2 }),
-    input("file", "source.file", { type: "file" }),
   );
   const isFirst = sources.length + ours.length === 0;
   const address = { type: "url", "data-start": isFirst, ...hotkey("s") };
@@ -122,6 +95,7 @@ export function sourceForm(desk, { id: claim, sources, ours }) {
     input("url", "source.url", address),
     more,
     stanceButtons(),
+    acts(quietButton("talk.open", () => addInterview(desk, claim))),
   );
   return acceptFiles(box);
 }
@@ -130,7 +104,7 @@ export function sourceForm(desk, { id: claim, sources, ours }) {
 export const ownSources = (session, { sources }) =>
   sourceList(sources, ({ record, place, ...source }) =>
     acts(
-      savedButton(session.desk, place),
+      !place.interview && savedButton(session.desk, place),
       editSourceButton(session, { record, place, ...source }),
       mayWithdraw(session, record) &&
         quietButton("source.remove", () => withdraw(session.desk, record)),

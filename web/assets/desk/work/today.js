@@ -4,7 +4,7 @@
 import { proposals } from "../import/website.js";
 import { importRow } from "../import/whole.js";
 import { link } from "../page/controls.js";
-import { columns, h, list, said } from "../page/dom.js";
+import { acts, columns, h, list, said } from "../page/dom.js";
 import { unsent, unsentNames } from "../page/local.js";
 import { watch } from "../page/stage.js";
 import { say, section, t, when } from "../page/words.js";
@@ -98,6 +98,7 @@ function work({ me, team, ...overview }) {
     section("today.mine", list("claims", mine)),
     section("today.open", list("claims", open), isIdle && say("today.empty")),
     section("today.done", list("claims", done)),
+    overview.claims.length > 0 && acts(link("today.all", "#all")),
   ];
 }
 

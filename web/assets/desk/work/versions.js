@@ -8,6 +8,7 @@ import { acts, byline, h, list, prose, said } from "../page/dom.js";
 import { say, t, when } from "../page/words.js";
 import { authorOf, badge } from "../show/finding.js";
 import { unsentDrafts } from "./draft.js";
+import { fromPlain } from "./markdown.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("./check.js").Check} Check */
@@ -18,7 +19,10 @@ import { unsentDrafts } from "./draft.js";
 /** @param {Json} verdict Of a chain. Gives the values of the form. */
 export const formValues = (verdict) => ({
   rating: verdict.rating,
-  rationale: verdict.rationale,
+  headline: verdict.headline,
+  rationale: verdict.rationale_format || !verdict.rationale
+    ? verdict.rationale
+    : fromPlain(verdict.rationale),
   url: verdict.review_url,
   lang: verdict.lang,
   basis: verdict.rests_on?.id,
@@ -52,8 +56,9 @@ function versionsOf(check, saved) {
     )),
   ];
   /** @param {Version} version */
-  const textOf = ({ values: { rating, rationale, what, url } }) =>
-    JSON.stringify([rating, rationale, what, url].map((it) => it || ""));
+  const textOf = ({ values }) =>
+    JSON.stringify(["rating", "headline", "rationale", "what", "url"]
+      .map((name) => values[name] || ""));
   return all
     .filter(({ values }) => values?.rationale || values?.what)
     .sort((a, b) => a.ms - b.ms)
@@ -71,7 +76,7 @@ async function showVersions(draft) {
       await draft.take(values);
       take.closest("dialog")?.close();
     });
-    const text = [values.what, values.rationale].map((it) => prose(it));
+    const text = [values.what, values.headline, values.rationale].map(prose);
     return [
       values.rating && badge(values.rating),
       byline(name && said(name), when(ms / 1000), t(`versions.${stage}`)),

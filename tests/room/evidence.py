@@ -1,0 +1,139 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Who gets a check's pictures and recordings, and what the commands refuse."""
+
+import io
+import json
+import re
+import subprocess
+
+from PIL import Image
+
+from public import Room, check, new
+
+AUTHOR = "Pia Shutterby"
+
+
+def picture(room, colour="blue"):
+    """A photo that lies on its side, with its author in the metadata."""
+    file = room.site.with_name(f"{colour}.jpg")
+    exif = Image.Exif()
+    exif[0x0112], exif[0x013B] = 6, AUTHOR
+    Image.new("RGB", (900, 600), colour).save(file, exif=exif)
+    return room.by("ben", "capture", str(file))
+
+
+def video(room):
+    file = room.site.with_name("flood.webm")
+    subprocess.run(["ffmpeg", "-v", "error", "-f", "lavfi", "-i",
+                    "testsrc=s=64x48:d=3:r=2", file], check=True)
+    return room.by("ben", "capture", str(file))
+
+
+def add_claim(room, *words):
+    return room.by("ben", "claim", "add", "--text", "A.", *words)
+
+
+def add_source(room, claim, *words):
+    return room.by("ben", "source", "add", claim, "--stance", "refutes", *words)
+
+
+def files_of(room, claim, query=""):
+    """What a page loads, by the ends of the addresses."""
+    html = room.get(f"/claim/{claim}/{query}")[1].decode()
+    paths = re.findall(r'(?:src|poster)="[./]*(claim/[^"?#]*)', html)
+    return {re.sub(r".*/capture1\w+", "", path): "/" + path for path in paths}
+
+
+def the_checked_picture_never_goes_out_bare(folder, start):
+    room = Room(folder, start)
+    meme, chart = picture(room), picture(room, "green")
+    claim = add_claim(room, "--capture", meme, "--show", "picture")
+    add_source(room, claim, "--capture", picture(room), "--show", "picture")
+    add_source(room, claim, "--capture", chart, "--show", "picture")
+    room.by("ben", "verdict", "add", claim, "--rating", "false", "--markdown",
+            "--rationale", f"![The meme]({meme})")
+    room.run("site", str(room.site))
+    html = room.get(f"/claim/{claim}/")[1].decode()
+    paths = re.findall(r'<img [^>]*src="[./]*(claim/[^"?]*)', html)
+    check(len(paths) == 4, paths)
+    for path in paths:
+        status, body = room.get("/" + path)
+        check(status == 200 and body == (room.site / path).read_bytes(), path)
+        image = Image.open(io.BytesIO(body))
+        red, green, _ = image.getpixel((4, image.height // 2))
+        check(image.size == (600, 900) and (red > green + 50) == (chart not in path), path)
+    room.shows([], but_not=[AUTHOR])
+    for name in f"{meme}.jpeg", f"{meme}-1.jpg", f"{meme}-00.jpg", f"{meme}.", meme:
+        check(room.get(f"/claim/{claim}/evidence/{name}")[0] == 404, name)
+    check(not files_of(room, claim, "?as_of=2999-01-01"), "the past has pictures")
+
+
+def only_what_the_author_chose_is_served(folder, start):
+    room = Room(folder, start)
+    flood = video(room)
+    claim = add_claim(room, "--capture", flood, "--moment", "0:02", "--show", "picture")
+    files = files_of(room, claim)
+    check(list(files) == ["-2.jpg"] and room.get(files["-2.jpg"])[0] == 200, files)
+    whole = files["-2.jpg"].replace("-2.jpg", ".webm")
+    for path in whole, files["-2.jpg"].replace("-2.", "-1."):
+        check(room.get(path)[0] == 404, path)
+    source = add_source(room, claim, "--capture", flood, "--show", "player")
+    check(room.get(whole)[1] == room.site.with_name("flood.webm").read_bytes(), whole)
+    room.by("cyd", "retract", source, "--reason", "Too much.")
+    check(room.get(whole)[0] == 404, "a withdrawn source has its player")
+    better = room.by("ben", "claim", "correct", claim, "--url", "https://a.example/",
+                     "--add-place")
+    check(len(room.ask("chain", better)["claim"]["places"]) == 2, "a place is lost")
+    check(room.get(files["-2.jpg"])[0] == 404, "an old wording has its still")
+    still = files_of(room, better)["-2.jpg"]
+    room.by("cyd", "retract", flood, "--reason", "Not ours.")
+    check(room.get(still)[0] == 404, "a withdrawn copy has its still")
+
+
+def a_wrong_option_is_explained(folder, _):
+    room = Room(folder)
+    claim, meme = add_claim(room), picture(room)
+    url = "--url", "https://a.example/"
+    for why, *words in (
+            ("needs --capture", *url, "--show", "picture"),
+            ("needs --capture", *url, "--interview", "Ida Roe"),
+            ("needs --interview", "--capture", meme, "--interview-by", "phone"),
+            ("a video or a recording", "--capture", meme, "--show", "player"),
+            ("picture or player", "--capture", meme, "--show", "all"),
+            ("like 1:23", *url, "--moment", "1:75"),
+            ("number from 1", *url, "--page", "0")):
+        room.refuses(why, "ben", "source", "add", claim, "--stance", "refutes", *words)
+    add_source(room, claim, "--capture", meme, "--interview", "Ida Roe",
+               "--interview-by", "phone", "--interview-on", "2025-05-03", "--page", "4")
+    text = room.run("chain", claim)
+    check("Phone call with: Ida Roe" in text and "On page: 4" in text, text)
+
+
+def reasons_are_plain_unless_they_say_otherwise(folder, start):
+    room = Room(folder, start)
+    reasons = "**No.** See [the log](https://port.example/log)."
+    pages = []
+    for words in (), ("--markdown", "--headline", "It <never> ran"):
+        claim = add_claim(room, "--url", f"https://a.example/{len(words)}")
+        room.by("ben", "verdict", "add", claim, "--rating", "false",
+                "--rationale", reasons, *words)
+        pages.append(room.get(f"/claim/{claim}/")[1].decode())
+    check("**No.** See [the log](<a" in pages[0], pages[0])
+    check("<strong>No.</strong>" in pages[1] and ">the log</a>" in pages[1], pages[1])
+    check('description" content="It &lt;never&gt; ran"' in pages[1], pages[1])
+    check(re.search(r"ran –\s+No. See the log.", room.get("/feed.atom")[1].decode()),
+          "the feed has marks")
+    check(room.ask("search", "never")["hits"], "the headline is not found")
+
+    feed = room.run("export", "--feed", room.team, "--url", "https://harbor.example/")
+    check('"It <never> ran"' in json.dumps(json.loads(feed)), feed)
+    for name, text in ("a.json", feed), ("a.csv", room.run("export", "--csv")):
+        file = room.site.with_name(name)
+        file.write_text(text, encoding="utf-8")
+        room.by("cyd", "import", str(file), "--own")
+        check(len(room.ask("chain", claim)["verdicts"]) == 1, f"{name} came in again")
+
+
+new.main([the_checked_picture_never_goes_out_bare,
+          only_what_the_author_chose_is_served, a_wrong_option_is_explained,
+          reasons_are_plain_unless_they_say_otherwise])

@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Turns an address or a file into a place, for a source or for a claim.
+import { checkbox, input } from "../page/controls.js";
+import { ask } from "../page/dialog.js";
+import { fill, h, tame } from "../page/dom.js";
+import { problem } from "../page/words.js";
+import { copyMaker, discardOriginal, firstChoices } from "../show/copy.js";
+import { save, savedView } from "../show/saved.js";
+import { secondsOf, showingFields } from "../show/showing.js";
+
+/** @import { Json } from "../page/dom.js" */
+/** @import { Desk } from "../session.js" */
+
+/**
+ * This and the next two give nothing if the member cancels.
+ * @type {(desk: Desk, saved: Json) => Promise<any>}
+ */
+async function askForPassage(desk, saved) {
+  const chosen = h("blockquote", { dir: "auto", "aria-live": "polite" });
+  /** @type {import("../show/picker.js").Quote | undefined} */
+  let quote;
+  let place;
+  const view = savedView(desk, saved, (picked) => {
+    quote = picked;
+    fill(chosen, tame(picked.exact));
+  });
+  const send = async () => (place = await desk.place(saved.id, quote));
+  await ask("passage", { send }, view, chosen);
+  return place;
+}
+
+/** @type {(desk: Desk, saved: Json, wantsPassage: boolean) => Promise<any>} */
+async function askAboutPage(desk, saved, wantsPassage) {
+  const { media, fields, details } = await showingFields(desk, saved, {});
+  if (!fields) {
+    return wantsPassage ? askForPassage(desk, saved) : desk.place(saved.id);
+  }
+  let place;
+  const send = async () =>
+    (place = { ...details(), ...(await desk.place(saved.id)) });
+  const view = media ?? savedView(desk, saved, () => {});
+  await ask("edited.source", { send }, view, fields);
+  return place;
+}
+
+/**
+ * Erases the original if the member cancels.
+ * @type {(desk: Desk, original: string, values: Json) => Promise<any>}
+ */
+async function askForCopy(desk, original, { url, title, moment }) {
+  const choices =
+    { ...firstChoices(original, url), title, showing: { moment } };
+  const maker = await copyMaker(desk, choices, () => {});
+  /** @type {Promise<unknown> | undefined} */
+  let place;
+  const send = () => (place = maker.place());
+  if (await ask("edited.source", { send }, maker.original, maker.outgoing)) {
+    return place;
+  }
+  await place?.catch(() => {}); // The dialog has shown the error.
+  return discardOriginal(desk, choices);
+}
+
+/** The fields beside the address, which placeFinder reads. */
+export const placeFields = () => [
+  checkbox("passage", "source.passage"),
+  checkbox("browser", "source.browser"),
+  checkbox("unsaved", "source.unsaved"),
+  input("file", "source.file", { type: "file" }),
+  input("title", "edited.title"),
+  input("position", "source.position"),
+];
+
+/** @type {(typed?: string) => {page?: number, moment_s?: number}} */
+function positionOf(typed = "") {
+  if (/^[1-9]\d{0,5}$/.test(typed)) return { page: Number(typed) };
+  if (typed && !/^\d+(:[0-5]\d){1,2}$/.test(typed)) {
+    throw problem("position", "position");
+  }
+  return { moment_s: secondsOf(typed) };
+}
+
+/**
+ * Gives a function from a form's values to a place; to nothing if the member
+ * cancels. A second try uses the same saved page, or the same copy of a file.
+ * @param {Desk} desk
+ */
+export function placeFinder(desk) {
+  /** @type {Map<unknown, string>} */
+  const captures = new Map();
+  /** @type {Map<unknown, unknown>} */
+  const copies = new Map();
+
+  /** @type {(values: Json, tell: (text: string) => void) => Promise<any>} */
+  async function find(values, progress) {
+    const { url, file, browser, title, position } = values;
+    const key = file ?? JSON.stringify([url, browser, title]);
+    if (values.unsaved && !file) return { url };
+    if (copies.get(file)) return copies.get(file);
+    const isNew = !captures.has(key);
+    if (isNew) {
+      const what = { url, file, browser, title };
+      const { pages, original } = await save(desk, what, progress);
+      if (original) {
+        const moment = position?.includes(":") ? position : "";
+        const given = { url, title, moment };
+        copies.set(file, await askForCopy(desk, original, given));
+        return copies.get(file);
+      }
+      captures.set(key, pages[0]);
+    }
+    const saved = await desk.captureText(captures.get(key) ?? "");
+    if (isNew && saved.warning) {
+      throw problem(`copy-${saved.warning}`, "browser");
+    }
+    return askAboutPage(desk, saved, values.passage);
+  }
+
+  /** @type {typeof find} */
+  return async (values, progress) => {
+    if (!values.url && !values.file) throw problem("url", "url");
+    const { page, moment_s: moment } = positionOf(values.position);
+    const place = await find(values, progress);
+    return place && {
+      ...place,
+      page: place.page ?? page,
+      moment_s: place.moment_s ?? moment,
+    };
+  };
+}

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Where a claim was made. Changing that gives the claim a new wording.
+import { FIRST, folded, input, link, quietButton } from "../page/controls.js";
+import { acts, h } from "../page/dom.js";
+import { section } from "../page/words.js";
+import { savedButton } from "../show/saved.js";
+import { PICTURE, isRecording } from "../show/showing.js";
+import { placeLink, placeQuote } from "../show/verdict.js";
+import { askToReword, mayReword, showingEditor } from "./edit.js";
+import { placeFields, placeFinder } from "./new-place.js";
+import { removeButton } from "./withdraw.js";
+
+/** @import { Json } from "../page/dom.js" */
+/** @import { Desk, Session } from "../session.js" */
+/** @import { Check } from "./check.js" */
+
+/** @type {(check: Check) => Json[]} */
+const placesOf = ({ chain }) => chain.claim.places ?? [];
+
+/** @param {Check} check */
+const allKept = (check) => placesOf(check).map((_, kept) => ({ kept }));
+
+/** @type {(desk: Desk, check: Check) => Promise<boolean>} */
+function addPlace(desk, check) {
+  const find = placeFinder(desk);
+  /** @type {(values: Json, tell: (text: string) => void) => Promise<any>} */
+  async function change(values, progress) {
+    const place = await find(values, progress);
+    return place && { places: [...allKept(check), place] };
+  }
+  return askToReword(
+    desk,
+    check,
+    { key: "place.add", change },
+    input("url", "place.add.url", { ...FIRST, required: false, type: "url" }),
+    folded("place.add.more", placeFields()),
+  );
+}
+
+/** @type {(desk: Desk, check: Check, index: number) => Promise<boolean>} */
+async function changeShowing(desk, check, index) {
+  const { media, fields, details } =
+    await showingEditor(desk, placesOf(check)[index]);
+  const change = async () => ({
+    places: allKept(check).map((place) =>
+      (place.kept === index ? { ...place, showing: details() } : place)),
+  });
+  return askToReword(desk, check, { key: "place.show", change }, media, fields);
+}
+
+/** @type {(desk: Desk, check: Check, index: number) => Promise<boolean>} */
+function removePlace(desk, check, index) {
+  const places = allKept(check).filter(({ kept }) => kept !== index);
+  const plan = { key: "place.remove", change: async () => ({ places }) };
+  const name = h("p", "", placeLink(placesOf(check)[index]));
+  return askToReword(desk, check, plan, name);
+}
+
+/** @type {(session: Session, place: Json) => unknown} */
+export const removeCopyButton = (session, { archived }) =>
+  archived?.record.state &&
+  removeButton(session, "saved.remove", archived.record);
+
+/** @type {(session: Session, check: Check, index: number) => unknown} */
+function placeView(session, check, index) {
+  const { desk } = session;
+  const place = placesOf(check)[index];
+  const { media_type: type = "", record } = place.archived ?? {};
+  const canShow = (PICTURE.test(type) || isRecording(type)) &&
+    !record.state.retraction && check.isOurs({ record });
+  const caption = h("figcaption", "small", placeLink(place));
+  return [
+    h("figure", "", placeQuote(place), caption),
+    acts(
+      savedButton(desk, place),
+      mayReword(check) && [
+        canShow &&
+          quietButton("place.show", () => changeShowing(desk, check, index)),
+        placesOf(check).length > 1 &&
+          quietButton("place.remove", () => removePlace(desk, check, index)),
+      ],
+      removeCopyButton(session, place),
+    ),
+  ];
+}
+
+/** @type {(session: Session, check: Check, ...more: unknown[]) => unknown} */
+export function placesSection(session, check, ...more) {
+  const tools = [
+    mayReword(check) &&
+      quietButton("place.add", () => addPlace(session.desk, check)),
+    placesOf(check).length > 0 &&
+      link("place.another", `#quote=${check.id}`, { class: "quiet" }),
+  ];
+  return section(
+    "check.origin",
+    placesOf(check).map((_, index) => placeView(session, check, index)),
+    tools.some(Boolean) && acts(tools),
+    ...more,
+  );
+}

@@ -1,0 +1,268 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "work.h"
+
+#include "entries.h"
+#include "search/query/search.h"
+#include "store/desk/schedule.h"
+#include "store/desk/stage.h"
+#include "store/fact_check/history.h"
+#include "store/refs.h"
+
+/* A call looks at so many checks at a time, until it has this many to list or
+ * has taken ROUNDS_MAX turns. */
+#define PAGE_SIZE 50
+#define ROUNDS_MAX 20
+
+/* Of one person: a key for each device. */
+#define KEYS_MAX 64
+
+/* Notes on a claim that are looked at for their authors. */
+#define NOTES_MAX 500
+
+enum state {
+    OPEN,
+    WAITING,
+    SCHEDULED,
+    PUBLISHED,
+    CORRECTED,
+    WITHDRAWN,
+    STATES
+};
+
+static const char *const state_names[STATES] = {
+    "open", "waiting", "scheduled", "published", "corrected", "withdrawn"};
+
+struct listing {
+    struct web_desk_call *call;
+    const char *state; /* NULL: any. */
+    struct assay_key keys[KEYS_MAX];
+    size_t key_count; /* 0: anybody. */
+};
+
+/* What is known of one check. */
+struct facts {
+    const struct listing *listing;
+    bool is_in[STATES];
+    bool was_retracted;
+    bool has_person;
+};
+
+static void note_author(struct facts *facts, const struct assay_record *record)
+{
+    for (size_t i = 0; i < facts->listing->key_count; i++) {
+        facts->has_person |=
+            assay_key_equal(&facts->listing->keys[i], &record->key);
+    }
+}
+
+static void note_item(struct facts *facts, const struct store_item *item)
+{
+    if (item->is_held) {
+        note_author(facts, &item->row->record);
+    }
+}
+
+/* Remarks, unfinished verdicts, and who is on it. */
+static void note_notes(struct facts *facts, const struct assay_id *claim)
+{
+    static const uint64_t kinds[] = {ASSAY_KIND_NOTE, ASSAY_KIND_DRAFT};
+    struct store_row row;
+
+    for (size_t k = 0;
+         facts->listing->key_count > 0 && k < sizeof(kinds) / sizeof(kinds[0]);
+         k++) {
+        uint64_t after = 0;
+
+        for (size_t i = 0; i < NOTES_MAX && !facts->has_person &&
+                           store_refs_next(facts->listing->call->view, claim,
+                                           kinds[k], &after, &row) == ASSAY_OK;
+             i++) {
+            note_author(facts, &row.record);
+        }
+    }
+}
+
+static bool has_hour(const struct web_desk_call *call,
+                     const struct assay_id *on)
+{
+    struct store_schedule schedule;
+
+    return store_schedule_find(call->view, on, &call->me, &schedule) ==
+               ASSAY_OK &&
+           schedule.state == STORE_SCHEDULE_SET;
+}
+
+static void note_verdict(struct facts *facts,
+                         const struct store_chain_verdict *verdict)
+{
+    const struct web_desk_call *call = facts->listing->call;
+    const struct store_item *item = &verdict->item;
+    struct store_stage stage;
+
+    note_item(facts, item);
+    for (size_t i = 0; i < verdict->endorsements.count; i++) {
+        note_item(facts, &verdict->endorsements.list[i].item);
+    }
+    if (verdict->is_published && !item->is_waiting) {
+        facts->is_in[PUBLISHED] |= verdict->is_current;
+        facts->was_retracted |= item->is_retracted;
+    } else if (store_stage_of(call->view, item->row, &stage) == ASSAY_OK &&
+               !stage.is_dropped) {
+        facts->is_in[WAITING] = true;
+        facts->is_in[SCHEDULED] |= has_hour(call, &item->id);
+    }
+}
+
+static void note_wording(struct facts *facts, const struct store_chain *chain)
+{
+    const struct web_desk_call *call = facts->listing->call;
+
+    note_item(facts, &chain->item);
+    note_notes(facts, &chain->item.id);
+    facts->is_in[SCHEDULED] |= has_hour(call, &chain->item.id);
+    for (size_t i = 0; i < chain->source_count; i++) {
+        note_item(facts, &chain->sources[i].item);
+    }
+    for (size_t i = 0; i < chain->verdict_count; i++) {
+        if (web_desk_is_ours(call, &chain->verdicts[i].item.row->record)) {
+            note_verdict(facts, &chain->verdicts[i]);
+        }
+    }
+}
+
+static void note_event(void *context, const struct store_event *event)
+{
+    struct facts *facts = context;
+
+    facts->is_in[CORRECTED] |=
+        (event->kind == STORE_EVENT_REWORDED ||
+         event->kind == STORE_EVENT_CHANGED ||
+         event->kind == STORE_EVENT_ERROR ||
+         event->kind == STORE_EVENT_NEW_FACTS) &&
+        web_desk_is_ours(facts->listing->call, &event->of->row->record);
+}
+
+static struct facts facts_of(const struct listing *listing,
+                             const struct store_chain *whole)
+{
+    struct facts facts = {.listing = listing,
+                          .has_person = listing->key_count == 0};
+    bool *is_in = facts.is_in;
+
+    for (size_t at = 0; at <= whole->joined_count; at++) {
+        if (store_wordings_have(whole, store_chain_at(whole, at))) {
+            note_wording(&facts, store_chain_at(whole, at));
+        }
+    }
+    if (whole->item.is_retracted ||
+        whole->item.validity.state != ASSAY_STANDS) {
+        memset(facts.is_in, 0, sizeof(facts.is_in));
+        is_in[WITHDRAWN] = true;
+        return facts;
+    }
+    store_history_each(whole, note_event, &facts);
+    is_in[WAITING] = is_in[WAITING] && !is_in[SCHEDULED];
+    is_in[WITHDRAWN] = facts.was_retracted && !is_in[PUBLISHED];
+    is_in[OPEN] = !is_in[WAITING] && !is_in[SCHEDULED] && !is_in[PUBLISHED] &&
+                  !is_in[WITHDRAWN];
+    return facts;
+}
+
+static bool is_current_wording(struct web_desk_call *call,
+                               const struct assay_id *claim)
+{
+    struct store_wordings wordings;
+
+    return web_entries_wordings(call, claim, &wordings) == ASSAY_OK &&
+           assay_id_equal(&wordings.current, claim);
+}
+
+static void add_hit(const struct listing *listing, const struct search_hit *hit,
+                    json_t *list)
+{
+    struct web_desk_call *call = listing->call;
+    const struct facts facts = facts_of(listing, hit->chain);
+    bool has_state = listing->state == NULL;
+
+    for (size_t i = 0; i < STATES && !has_state; i++) {
+        has_state =
+            facts.is_in[i] && strcmp(listing->state, state_names[i]) == 0;
+    }
+    if (!has_state || !facts.has_person ||
+        !is_current_wording(call, &hit->chain->item.id)) {
+        return;
+    }
+    json_t *entry = web_entry_of_chain(call, hit->chain);
+    json_t *states = web_desk_list(call, entry, "states");
+
+    for (size_t i = 0; i < STATES; i++) {
+        if (facts.is_in[i]) {
+            fmt_doc_add_text(&call->doc, states,
+                             assay_bytes_of(state_names[i]));
+        }
+    }
+    fmt_doc_put_time(&call->doc, entry, "dated", hit->published_s);
+    fmt_doc_add(&call->doc, list, entry);
+}
+
+static enum assay_err read_keys(const json_t *keys, struct listing *listing)
+{
+    enum assay_err err =
+        json_array_size(keys) <= KEYS_MAX ? ASSAY_OK : ASSAY_E_LIMIT;
+
+    for (size_t i = 0; err == ASSAY_OK && i < json_array_size(keys); i++) {
+        err = web_desk_id(json_array_get(keys, i),
+                          listing->keys[listing->key_count++].bytes);
+    }
+    return err;
+}
+
+static uint64_t time_of(const json_t *in, const char *name)
+{
+    const json_int_t time_s = json_integer_value(json_object_get(in, name));
+
+    return time_s > 0 ? (uint64_t)time_s : 0;
+}
+
+enum assay_err web_desk_work(struct web_desk_call *call)
+{
+    const json_t *in = call->in;
+    const struct search_asker asker = {.own_teams = call->counted.ids,
+                                       .own_team_count = call->counted.count,
+                                       .has_budget = true};
+    struct listing listing = {
+        .call = call, .state = json_string_value(json_object_get(in, "state"))};
+    struct search_query query = {.team = &call->me.team,
+                                 .topic = fmt_doc_text(in, "topic"),
+                                 .since_s = time_of(in, "since"),
+                                 .until_s = time_of(in, "until"),
+                                 .with_withdrawn = true,
+                                 .sort = SEARCH_SORT_NEWEST,
+                                 .after = fmt_doc_text(in, "after"),
+                                 .limit = PAGE_SIZE};
+    json_t *list = web_desk_list(call, call->out, "claims");
+    char next[SEARCH_CURSOR_SIZE] = "";
+    enum assay_err err = read_keys(json_object_get(in, "keys"), &listing);
+    bool goes_on = true;
+
+    for (size_t round = 0; err == ASSAY_OK && goes_on && round < ROUNDS_MAX;
+         round++) {
+        struct search_hits *hits = NULL;
+
+        err = search_claims(call->view, &asker, &query, &hits);
+        if (err == ASSAY_OK) {
+            for (size_t i = 0; i < hits->count; i++) {
+                add_hit(&listing, &hits->list[i], list);
+            }
+            memcpy(next, hits->next, sizeof(next));
+            fmt_doc_put_bool(&call->doc, call->out, "is_behind",
+                             hits->is_behind);
+            query.after = assay_bytes_of(next);
+            goes_on = next[0] != '\0' && json_array_size(list) < PAGE_SIZE;
+        }
+        search_hits_free(hits);
+    }
+    fmt_doc_put_word(&call->doc, call->out, "next",
+                     next[0] != '\0' ? next : NULL);
+    return err;
+}
