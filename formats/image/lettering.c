@@ -48,7 +48,7 @@ static void fit(const struct fmt_painter *painter, struct fmt_lettering *text,
 {
     PangoRectangle extent;
 
-    for (;; text->size = MAX(text->size * SHRINK, style->size_min)) {
+    while (true) {
         const bool is_last = text->size <= style->size_min;
         const bool may_break = is_last || text->size < 0.75 * style->size;
 
@@ -61,6 +61,7 @@ static void fit(const struct fmt_painter *painter, struct fmt_lettering *text,
             (is_whole && extent.width <= style->width_max * PANGO_SCALE)) {
             return;
         }
+        text->size = MAX(text->size * SHRINK, style->size_min);
     }
 }
 

@@ -13,6 +13,9 @@
 #define SPACE_MIN 0.09F
 #define CELL_GAP_MIN 3.0F
 
+/* In widths of a letter. */
+#define LETTER_HEIGHT_MAX 3.5F
+
 /* In Chromium's PDFs, poppler ends a syllable where its last vowel sign is
  * drawn, which leaves a gap inside the word. Such a gap is below this part of
  * the line's spaces. */
@@ -163,6 +166,18 @@ static int compare_gaps(const void *a, const void *b)
            (*(const float *)a < *(const float *)b);
 }
 
+/* A word's height, unless its font claims far more than Latin letters need, as
+ * those for mathematics do. */
+static float size_of(const struct page *page, const struct word *word)
+{
+    const float width =
+        (word->box.right - word->box.left) / (float)(word->end - word->begin);
+
+    return chars_of(page)[word->begin] < 0x80 && width > 0
+               ? smaller(height_of(word->box), LETTER_HEIGHT_MAX * width)
+               : height_of(word->box);
+}
+
 /* Sets the words' gaps, 0 for none, and returns the line's usual space. */
 static float measure_gaps(struct page *page, struct word *words, size_t count)
 {
@@ -171,8 +186,9 @@ static float measure_gaps(struct page *page, struct word *words, size_t count)
     page->gaps.len = 0;
     for (size_t i = 1; i < count; i++) {
         const struct fmt_pdf_box box = words[i].box;
-        const float height =
-            smaller(height_of(box), height_of(words[i - 1].box));
+        const float height = smaller(
+            smaller(height_of(box), height_of(words[i - 1].box)),
+            larger(size_of(page, &words[i]), size_of(page, &words[i - 1])));
         /* A word that is drawn further left is another word, too. */
         const bool goes_back = box.left <= words[i - 1].box.left &&
                                box.right - box.left > 0 &&

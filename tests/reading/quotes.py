@@ -323,6 +323,11 @@ def a_pdf_is_read_by_poppler(folder, _start):
     desk.save(pdf("Too slow."), "application/pdf")
     claim = desk.quote("slow", says=["too much time"], PATH=folder)
     check("too much time" in desk.run("chain", claim), "it is not tried again")
+    tall = "/FontDescriptor<</Type/FontDescriptor/Flags 32/Ascent 2500/Descent -2500>>"
+    desk.save(pdf("Tall fonts keep their spaces.", font=tall).replace(b"Helvetica", b"Mathfonts")
+              .replace(b"/Type1", b"/Type1/FirstChar 32/LastChar 126/Widths[250" + b" 500" * 94 + b"]"),
+              "application/pdf")
+    desk.expect(desk.quote("keep their spaces"), page=1)
     desk.save(pdf("A huge file.", trailer=" " * 30_000_000), "application/pdf")
     desk.expect(desk.quote("huge file"), found_in="pdf")
 
