@@ -34,6 +34,7 @@ set(ASSAY_EXTRA_TESTS
   browser_guide
   browser_pages
   browser_private
+  browser_site
   browser_verify
   browser_verify_texts
   chain_pages
@@ -79,6 +80,7 @@ set(ASSAY_EXTRA_TESTS
   release_stored_d3d3196
   repair
   room_choices
+  room_own_site
   search_index
   session_put_off
   session_sync

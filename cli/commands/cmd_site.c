@@ -67,6 +67,7 @@ static enum cli_exit write_site(const struct web_room *room, const char *name,
     cli_interrupt_catch();
     cli_progress_begin(&site.progress);
     if (err == ASSAY_OK) {
+        web_folder_offer_previews(&site.folder, room->previews);
         err = web_crawl(room, now_s, put, &site);
     }
     if (err == ASSAY_OK) {

@@ -70,6 +70,24 @@ def check_page(check, site):
         expect(check.is_headline(finding), "a wrong headline", finding, claim)
 
 
+def check_previews(site):
+    """Each picture belongs to a claim's page, and to that page's finding."""
+    findings = {}
+    for folder in site.glob("claim/*"):
+        page = folder / "index.html"
+        text = page.read_text(encoding="utf-8") if page.exists() else ""
+        named = re.findall(r'og:image" content="[^"]*/claim/\w+/(.*?)"', text)
+        expect(named == [file.name for file in folder.glob("preview-*")],
+               "a preview picture is left over or missing", folder, named)
+        expect(bool(named) == bool(re.search(r"<h1.*?<q.*?</h1>", text)),
+               "a preview picture does not go with its claim", folder)
+        for name in named:
+            finding = re.search(r'og:title" content="(.*?) – ', text)[1]
+            picture = (folder / name).read_bytes()
+            expect(findings.setdefault(picture, finding) == finding,
+                   "a preview picture has another finding", folder, finding)
+
+
 def check_lists(check, site, exports):
     first, current = check.public_wordings()[0], check.public_wordings()[-1]
     if check.standing():
@@ -96,6 +114,7 @@ def audit(world, model):
     check_secrets(world, model, site, whole + "".join(exports.values()))
     if world.can_show:
         check_pictures(world, model, site)
+        check_previews(site)
     for check in model.checks:
         if check.public_wordings() and not check.is_closed:
             check_page(check, site)

@@ -3,6 +3,7 @@
 
 import http.client
 import json
+import os
 import pathlib
 import re
 import signal
@@ -120,6 +121,21 @@ def a_preview_follows_its_check(folder, start):
     check(not list(room.site.glob("claim/*/*.png")), "a picture stays")
 
 
+def a_plain_picture_stands_in_until_one_can_be_drawn(folder, _):
+    room = Room(folder)
+    pathlib.Path(folder, "libpangocairo-1.0.so.0").write_text("broken")
+    done = room.attempt("site", str(room.site), "--lang=en",
+                        env=dict(os.environ, LD_LIBRARY_PATH=folder))
+    check(done.returncode == 0 and "libpangocairo-1.0-0" in done.stderr, done)
+    [file] = room.site.glob("look/*.png")
+    plain = file.read_bytes()
+    room.run("site", str(room.site), "--lang=en")
+    drawn = file.read_bytes()
+    file.write_bytes(drawn[:-1])
+    room.run("site", str(room.site), "--lang=en")
+    check(file.read_bytes() == drawn != plain, "a stand-in or cut picture stays")
+
+
 def search_engines_get_the_rooms_own_checks(folder, start):
     room = Room(folder, start)
     own, article, theirs, withdrawn = (room.claim(f"{n}.") for n in "ABCD")
@@ -227,6 +243,7 @@ def a_language_is_one_file(folder, start):
 
 
 new.main([a_look_dresses_only_its_own_room, a_preview_follows_its_check,
+          a_plain_picture_stands_in_until_one_can_be_drawn,
           search_engines_get_the_rooms_own_checks,
           a_static_site_keeps_its_owners_files, browsers_get_errors_as_pages,
           a_language_is_one_file])

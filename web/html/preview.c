@@ -12,6 +12,9 @@
 /* All findings in a few languages; a few megabytes. */
 #define KEPT_MAX 256
 
+#define PLAIN_ASSET "pages/preview.png"
+#define PNG_END "IEND\xae\x42\x60\x82"
+
 struct kept {
     char version[WEB_LOOK_VERSION_SIZE];
     struct assay_buffer png;
@@ -77,6 +80,7 @@ static void plan_clear(struct plan *plan, struct web_page *page)
     assay_buffer_clear_for(&plan->name, page->html.out);
 }
 
+/* png may be NULL. */
 static bool recall(struct web_previews *previews, const char *version,
                    struct assay_buffer *png)
 {
@@ -88,7 +92,7 @@ static bool recall(struct web_previews *previews, const char *version,
     (void)pthread_mutex_lock(&previews->lock);
     for (size_t i = 0; i < KEPT_MAX && !is_found; i++) {
         is_found = strcmp(previews->list[i].version, version) == 0;
-        if (is_found) {
+        if (is_found && png != NULL) {
             assay_buffer_add(png, assay_buffer_bytes(&previews->list[i].png));
         }
     }
@@ -96,7 +100,7 @@ static bool recall(struct web_previews *previews, const char *version,
     return is_found;
 }
 
-static void keep(struct web_previews *previews, const struct plan *plan,
+static void keep(struct web_previews *previews, const char *version,
                  struct assay_bytes png, enum assay_err err)
 {
     if (previews == NULL) {
@@ -108,7 +112,7 @@ static void keep(struct web_previews *previews, const struct plan *plan,
     previews->next = (previews->next + 1) % KEPT_MAX;
     assay_buffer_clear(&kept->png);
     assay_buffer_add(&kept->png, png);
-    memcpy(kept->version, plan->version, sizeof(kept->version));
+    memcpy(kept->version, version, sizeof(kept->version));
     if (assay_buffer_err(&kept->png) != ASSAY_OK) {
         kept->version[0] = '\0';
     }
@@ -125,14 +129,29 @@ static void draw(struct web_page *page, const struct plan *plan)
 
     if (err != ASSAY_OK) {
         assay_buffer_clear(png);
-        assay_buffer_add(png, web_asset_find("pages/preview.png")->bytes);
+        assay_buffer_add(png, web_asset_find(PLAIN_ASSET)->bytes);
     }
     /* Only a failure that will last is remembered. */
     page->response->is_partial =
         err != ASSAY_OK && err != ASSAY_E_LIBRARY && err != ASSAY_E_UNSAFE;
     if (!page->response->is_partial && assay_buffer_err(png) == ASSAY_OK) {
-        keep(page->room->previews, plan, assay_buffer_bytes(png), err);
+        keep(page->room->previews, plan->version, assay_buffer_bytes(png), err);
     }
+}
+
+static bool read_version(const char *name,
+                         char version_out[WEB_LOOK_VERSION_SIZE])
+{
+    const size_t from = strlen(WEB_PREVIEW_NAME);
+    const size_t len = WEB_LOOK_VERSION_SIZE - 1;
+
+    if (strncmp(name, WEB_PREVIEW_NAME, from) != 0 ||
+        strlen(name) != from + len + strlen(".png")) {
+        return false;
+    }
+    memcpy(version_out, name + from, len);
+    version_out[len] = '\0';
+    return true;
 }
 
 struct web_previews *web_previews_new(void)
@@ -156,6 +175,27 @@ void web_previews_free(struct web_previews *previews)
     }
     (void)pthread_mutex_destroy(&previews->lock);
     free(previews);
+}
+
+bool web_previews_want(struct web_previews *previews, const char *name)
+{
+    char version[WEB_LOOK_VERSION_SIZE];
+
+    return previews != NULL && read_version(name, version) &&
+           !recall(previews, version, NULL);
+}
+
+void web_previews_offer(struct web_previews *previews, const char *name,
+                        struct assay_bytes png)
+{
+    const size_t end_len = strlen(PNG_END);
+    char version[WEB_LOOK_VERSION_SIZE];
+
+    if (read_version(name, version) && png.len > end_len &&
+        memcmp(png.data + png.len - end_len, PNG_END, end_len) == 0 &&
+        !assay_bytes_equal(png, web_asset_find(PLAIN_ASSET)->bytes)) {
+        keep(previews, version, png, ASSAY_OK);
+    }
 }
 
 const char *web_previews_missing(struct web_previews *previews)

@@ -16,6 +16,13 @@
 struct web_previews *web_previews_new(void);
 void web_previews_free(struct web_previews *previews);
 
+/* Whether a file of this name is a picture that is not remembered yet. */
+bool web_previews_want(struct web_previews *previews, const char *name);
+
+/* Remembers such a file from an earlier run, unless it is cut or built in. */
+void web_previews_offer(struct web_previews *previews, const char *name,
+                        struct assay_bytes png);
+
 /* The Debian package that a picture could not be drawn without; or NULL. */
 const char *web_previews_missing(struct web_previews *previews);
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "folder.h"
 
+#include "../html/preview.h"
 #include "../pages/site_files.h"
 #include "protocol/buffer.h"
 #include "protocol/reading/ascii.h"
@@ -121,6 +122,24 @@ enum assay_err web_folder_open(struct web_folder *folder, const char *name)
                O_WRONLY | O_CREAT | O_APPEND | O_NOFOLLOW | O_CLOEXEC, 0666);
     system_user_end_writing();
     return checked(folder->list_fd);
+}
+
+void web_folder_offer_previews(const struct web_folder *folder,
+                               struct web_previews *previews)
+{
+    const struct web_path *cursor = NULL;
+    const char *path;
+
+    while ((path = web_paths_next(&folder->before, &cursor)) != NULL) {
+        const char *name = strrchr(path, '/') + 1;
+        struct assay_buffer png = {0};
+
+        if (web_previews_want(previews, name) &&
+            load(folder->fd, path + 1, &png) == ASSAY_OK) {
+            web_previews_offer(previews, name, assay_buffer_bytes(&png));
+        }
+        assay_buffer_clear(&png);
+    }
 }
 
 static enum assay_err write_partial(int folder,

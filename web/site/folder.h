@@ -13,6 +13,7 @@
 #include "paths.h"
 
 struct web_folder_stream;
+struct web_previews;
 
 struct web_folder {
     int fd;
@@ -29,6 +30,11 @@ struct web_folder {
  * list, ASSAY_E_BUSY during another run. Close it also after a failure. */
 ASSAY_MUST_CHECK
 enum assay_err web_folder_open(struct web_folder *folder, const char *name);
+
+/* Offers the pictures of link previews that earlier runs have drawn, since
+ * drawing takes longer than writing a small site. */
+void web_folder_offer_previews(const struct web_folder *folder,
+                               struct web_previews *previews);
 
 /* Writes a file unless it has this content. A path that ends in a slash means
  * its index.html. A stream is copied once, and linked where it comes again. */
