@@ -48,7 +48,7 @@ export async function surviving({ harbor, inland, ann, ben }) {
     await ben.press("asked.use", "judge.send");
     await ben.sees("check.waiting");
     await ann.open(`claim=${claim}`);
-    await ann.reads(/No inspection is on file\.\s+.*Bridges Ltd/);
+    await ann.reads(/No inspection is on file\..*Bridges Ltd/);
   });
 
   await step("an hour is set in local time, and cancelled", async () => {
