@@ -25,6 +25,7 @@ struct signing {
     bool is_claim_fresh;
     /* Of the check that this one replaces: */
     struct assay_id old;
+    const struct assay_claim *old_claim; /* Until the next write; or NULL. */
     bool is_old_claim_shared;
     /* What a verdict supersedes and cites. */
     struct assay_about about[ASSAY_LIST_MAX];
@@ -69,6 +70,7 @@ static void inherit(struct signing *signing, struct store_view *view)
     struct store_row row;
 
     signing->old = held->row.record.id;
+    signing->old_claim = signing->entry->is_unrelated ? NULL : &held->claim;
     signing->is_old_claim_shared = slot != NULL && slot->use_count > 1;
     if (!held->check.is_verdict) {
         return;
@@ -89,9 +91,42 @@ static void inherit(struct signing *signing, struct store_view *view)
     }
 }
 
-static struct assay_id sign_claim(struct cli_batch_signer *writer,
-                                  const struct fmt_check *check)
+/* A row has only addresses. So a new wording keeps the places of the old one
+ * whole, with their copies and quotes, unless the row has dropped an address.
+ */
+static void add_places(const struct signing *signing, struct assay_claim *claim)
 {
+    const struct fmt_check_texts *urls = &signing->entry->check.appearances;
+    const struct assay_claim *old = signing->old_claim;
+    struct store_view *view = store_batch_view(signing->writer->batch);
+    bool is_taken[ASSAY_LIST_MAX] = {false};
+
+    for (size_t i = 0; old != NULL && i < old->place_count; i++) {
+        const struct assay_bytes url =
+            workflow_check_address(view, &old->places[i]);
+        bool stays = url.len == 0;
+
+        for (size_t k = 0; k < urls->count; k++) {
+            if (assay_bytes_equal(url, urls->items[k])) {
+                stays = is_taken[k] = true;
+            }
+        }
+        if (stays) {
+            claim->places[claim->place_count++] = old->places[i];
+        }
+    }
+    for (size_t k = 0; k < urls->count && claim->place_count < ASSAY_LIST_MAX;
+         k++) {
+        if (!is_taken[k]) {
+            claim->places[claim->place_count++].url = urls->items[k];
+        }
+    }
+}
+
+static struct assay_id sign_claim(const struct signing *signing)
+{
+    const struct fmt_check *check = &signing->entry->check;
+    struct cli_batch_signer *writer = signing->writer;
     struct assay_claim claim = {.text = check->texts[FMT_CHECK_CLAIM],
                                 .lang = check->texts[FMT_CHECK_CLAIM_LANG],
                                 .speaker = check->texts[FMT_CHECK_SPEAKER],
@@ -100,11 +135,15 @@ static struct assay_id sign_claim(struct cli_batch_signer *writer,
     for (size_t i = 0; i < check->topics.count; i++) {
         claim.topics.items[claim.topics.count++] = check->topics.items[i];
     }
-    for (size_t i = 0; i < check->appearances.count; i++) {
-        claim.places[claim.place_count++].url = check->appearances.items[i];
-    }
+    add_places(signing, &claim);
     cli_builder_begin(&writer->builder, ASSAY_KIND_CLAIM);
     assay_claim_write(&claim, writer->builder.salt, &writer->builder.writer);
+    for (size_t i = 0; i < claim.place_count; i++) {
+        if (claim.places[i].has_capture && writer->code == CLI_DONE) {
+            writer->code = cli_builder_about(
+                &writer->builder, ASSAY_REL_CAPTURE, &claim.places[i].capture);
+        }
+    }
     return cli_batch_sign(writer);
 }
 
@@ -123,7 +162,7 @@ static void find_claim(struct signing *signing)
                               slot->use_count >= SHARERS_MAX ||
                               (slot->has_verdict && entry->check.is_verdict);
     if (signing->is_claim_fresh) {
-        slot->claim = sign_claim(writer, &entry->check);
+        slot->claim = sign_claim(signing);
         slot->use_count = 0;
         slot->has_verdict = false;
     }

@@ -3,6 +3,8 @@
 
 #include "../report.h"
 #include "formats/input/moment.h"
+#include "formats/media/ffmpeg.h"
+#include "store/captures/file.h"
 #include "web/room/shown.h"
 
 #include <stdlib.h>
@@ -96,6 +98,38 @@ static enum cli_exit read_show(const struct cli_statement *statement,
     return CLI_DONE;
 }
 
+/* Without the file or ffprobe, the moment is taken as given. */
+static enum cli_exit check_moment(const struct cli_statement *statement,
+                                  const struct assay_place *place)
+{
+    struct fmt_media_facts facts = {.duration_s = 0};
+    struct assay_capture capture;
+    struct store_row row;
+    char end[FMT_MOMENT_SIZE];
+    uint64_t size = 0;
+    int fd = -1;
+
+    if (store_view_by_id(statement->view, &place->capture, &row) != ASSAY_OK ||
+        row.record.body.data == NULL ||
+        assay_capture_read(row.record.body, &capture, NULL) != ASSAY_OK ||
+        fmt_media_kind(capture.media_type) == NULL ||
+        store_captures_open(statement->context->ledger, capture.sha256, &fd,
+                            &size) != ASSAY_OK) {
+        return CLI_DONE;
+    }
+    const bool is_known = fmt_media_probe(fd, &facts) == ASSAY_OK;
+
+    system_files_close(fd);
+    if (!is_known || facts.duration_s == 0 ||
+        place->moment_s < facts.duration_s) {
+        return CLI_DONE;
+    }
+    fmt_moment_write((uint32_t)facts.duration_s, end);
+    cli_report("--moment: the recording ends at %s. Name an earlier moment.",
+               end);
+    return CLI_REFUSED;
+}
+
 static enum cli_exit check_needs(const struct cli_args *args)
 {
     static const char *const needs[][3] = {
@@ -130,6 +164,9 @@ enum cli_exit cli_statement_place(struct cli_statement *statement,
     }
     if (code == CLI_DONE) {
         code = read_position(args, place_out);
+    }
+    if (code == CLI_DONE && place_out->has_moment && place_out->has_capture) {
+        code = check_moment(statement, place_out);
     }
     if (code == CLI_DONE) {
         code = read_interview(args, &place_out->interview);

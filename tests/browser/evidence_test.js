@@ -251,6 +251,13 @@ await step("600 words with six sources can be read and checked", async () => {
     await ann.fill({ "showing.moment": "2" });
     await ann.confirm("edited.source");
   });
+  await page.locator(".sources > li", { hasText: "Recording" })
+    .getByText(ann.t("edit-source.open"), { exact: true }).click();
+  await ann.fill({ "showing.moment": "0:03" });
+  await ann.press("dialog.cancel");
+  await page.locator(".sources > li", { hasText: "Recording" })
+    .getByText(ann.t("edit-source.open"), { exact: true }).click();
+  await ann.confirm("edit-source");
   await ann.press("talk.open");
   await ann.fill({
     "talk.who": "Dr. Ida Roe, police statistician",
@@ -290,7 +297,7 @@ await step("600 words with six sources can be read and checked", async () => {
   assert.equal(await reader.locator(".reasons img").count(), 1);
   const sources = (await texts(".all > li")).join("\n");
   assert.equal(await reader.locator(".all > li").count(), 6);
-  for (const words of ["· page 3", "The express", "Recording · at 0:02", "Video · at 0:02",
+  for (const words of ["· page 3", "The express", "Recording · at 0:03", "Video · at 0:02",
     "Phone call with Dr. Ida Roe, police statistician · 3 May 2025"]) {
     assert.ok(sources.includes(words), `${words} is not in ${sources}`);
   }
@@ -324,7 +331,7 @@ await step("a changed link, picture or moment fails the check", async () => {
     [".reasons ol", "start", /1/, "7"],
     [".reasons img", "alt", /crimes/, "cats"],
     [".reasons img", "src", /\.png/, "-0.jpg"],
-    [".all audio", "src", /t=2/, "t=4"],
+    [".all audio", "src", /t=3/, "t=4"],
     [".all a[href*=page]", "href", /3$/, "4"],
   ];
   for (const [selector, name, old, words] of changes) {

@@ -66,6 +66,8 @@ def the_checked_picture_never_goes_out_bare(folder, start):
     for name in f"{meme}.jpeg", f"{meme}-1.jpg", f"{meme}-00.jpg", f"{meme}.", meme:
         check(room.get(f"/claim/{claim}/evidence/{name}")[0] == 404, name)
     check(not files_of(room, claim, "?as_of=2999-01-01"), "the past has pictures")
+    room.by("cyd", "retract", claim, "--reason", "A minor.")
+    check({room.get("/" + path)[0] for path in paths} == {404}, "a withdrawn check")
 
 
 def only_what_the_author_chose_is_served(folder, start):
@@ -77,15 +79,20 @@ def only_what_the_author_chose_is_served(folder, start):
     whole = files["-2.jpg"].replace("-2.jpg", ".webm")
     for path in whole, files["-2.jpg"].replace("-2.", "-1."):
         check(room.get(path)[0] == 404, path)
+    room.refuses("ends at 0:03", "ben", "claim", "add", "--text", "B.",
+                 "--capture", flood, "--moment", "3")
     source = add_source(room, claim, "--capture", flood, "--show", "player")
     check(room.get(whole)[1] == room.site.with_name("flood.webm").read_bytes(), whole)
     room.by("cyd", "retract", source, "--reason", "Too much.")
     check(room.get(whole)[0] == 404, "a withdrawn source has its player")
+    room.by("ben", "verdict", "add", claim, "--rating", "false", "--rationale", "No.")
     better = room.by("ben", "claim", "correct", claim, "--url", "https://a.example/",
                      "--add-place")
     check(len(room.ask("chain", better)["claim"]["places"]) == 2, "a place is lost")
     check(room.get(files["-2.jpg"])[0] == 404, "an old wording has its still")
     still = files_of(room, better)["-2.jpg"]
+    for id, has_markup in (claim, False), (better, True):
+        check((b'"ClaimReview"' in room.get(f"/claim/{id}/")[1]) == has_markup, id)
     room.by("cyd", "retract", flood, "--reason", "Not ours.")
     check(room.get(still)[0] == 404, "a withdrawn copy has its still")
 
@@ -134,6 +141,24 @@ def reasons_are_plain_unless_they_say_otherwise(folder, start):
         check(len(room.ask("chain", claim)["verdicts"]) == 1, f"{name} came in again")
 
 
-new.main([the_checked_picture_never_goes_out_bare,
+def an_import_keeps_what_a_sheet_lacks(folder, start):
+    room = Room(folder, start)
+    claim = add_claim(room, "--capture", picture(room), "--show", "picture",
+                      "--url", "https://a.example/", "--speaker", "Mia Qill")
+    room.by("ben", "verdict", "add", claim, "--rating", "false", "--markdown",
+            "--headline", "A montage", "--rationale", "**Two** photos.",
+            "--review-url", f"https://harbor.example/claim/{claim}/")
+    file = room.site.with_name("a.csv")
+    file.write_text(room.run("export", "--csv").replace("Qill", "Quill")
+                    .replace("photos", "old photos"), encoding="utf-8")
+    room.by("cyd", "import", str(file), "--own")
+    better = room.ask("chain", claim)["replaced_by"]
+    html = room.get(f"/claim/{better}/")[1].decode()
+    check(files_of(room, better) and "Quill" in html, html)
+    check(">A montage</h4>" in html and "<strong>Two</strong> old" in html, html)
+
+
+new.main([an_import_keeps_what_a_sheet_lacks,
+          the_checked_picture_never_goes_out_bare,
           only_what_the_author_chose_is_served, a_wrong_option_is_explained,
           reasons_are_plain_unless_they_say_otherwise])

@@ -3,6 +3,7 @@
 
 #include "formats/url/split.h"
 #include "protocol/reading/ascii.h"
+#include "store/fact_check/wordings.h"
 #include "verdict_walk.h"
 #include "workflow/export/claimreview.h"
 
@@ -22,9 +23,11 @@ find_own(struct web_page *page, const struct store_chain *chain)
         if (own != NULL && own->verdict.rating != verdict->verdict.rating) {
             return NULL;
         }
-        own = own == NULL && walk.chain == chain ? verdict : own;
+        if (own == NULL && store_wordings_have(chain, walk.chain)) {
+            own = verdict;
+        }
     }
-    return own;
+    return chain->is_replaced ? NULL : own;
 }
 
 /* A desk may name the claim's page as its article, in any language. */

@@ -83,20 +83,19 @@ static enum assay_show show_of(struct web_visit *visit,
 {
     const bool is_claim = item == &whole->item;
 
-    if (!speaks(item) || !speaks(place->capture)) {
+    /* A new wording may have taken the picture out. */
+    if (!speaks(&whole->item) || whole->is_replaced || !speaks(item) ||
+        !speaks(place->capture)) {
         return ASSAY_SHOW_NOTHING;
     }
     if (is_claim && is_picture(place->about.media_type) &&
         web_visit_releases(visit, &place->capture->id)) {
         return ASSAY_SHOW_PICTURE;
     }
-    /* A new wording may have taken the picture out. */
-    if ((is_claim && whole->is_replaced) ||
-        !assay_id_equal(&item->validity.authority->team,
-                        &place->capture->validity.authority->team)) {
-        return ASSAY_SHOW_NOTHING;
-    }
-    return place->place.show;
+    return assay_id_equal(&item->validity.authority->team,
+                          &place->capture->validity.authority->team)
+               ? place->place.show
+               : ASSAY_SHOW_NOTHING;
 }
 
 bool web_shown_of(struct web_visit *visit, const struct store_chain *whole,

@@ -191,17 +191,27 @@ struct import_change import_change_of(struct import_job *job,
     return change;
 }
 
-/* Reasons that stay keep their headline and their format. */
+/* Reasons keep their format, and their headline while they begin with it. */
 static void keep_reasons(struct import_job *job, struct import_entry *entry)
 {
     const struct workflow_reasons *held = &job->held.reasons;
+    const struct assay_bytes text = entry->check.texts[FMT_CHECK_RATIONALE];
+    const size_t len = held->headline.len;
 
-    if ((held->headline.len > 0 || held->is_commonmark) &&
-        entry->check.texts[FMT_CHECK_RATIONALE].len > 0 &&
-        !differs(job, &entry->check, FMT_CHECK_RATIONALE)) {
-        entry->reasons = (struct workflow_reasons){keep(job, held->headline),
-                                                   keep(job, held->text),
-                                                   held->is_commonmark};
+    if (text.len == 0 || (len == 0 && !held->is_commonmark)) {
+        return;
+    }
+    entry->reasons = (struct workflow_reasons){
+        .text = text, .is_commonmark = held->is_commonmark};
+    if (!differs(job, &entry->check, FMT_CHECK_RATIONALE)) {
+        entry->reasons.headline = keep(job, held->headline);
+        entry->reasons.text = keep(job, held->text);
+    } else if (len > 0 && text.len > len + 2 &&
+               memcmp(text.data, held->headline.data, len) == 0 &&
+               memcmp(text.data + len, "\n\n", 2) == 0) {
+        entry->reasons.headline = (struct assay_bytes){text.data, len};
+        entry->reasons.text =
+            (struct assay_bytes){text.data + len + 2, text.len - len - 2};
     }
 }
 

@@ -86,7 +86,8 @@ struct import_entry {
     const struct import_known *known;
     struct assay_id claim; /* The known check's. */
     struct import_earlier *earlier;
-    struct workflow_reasons reasons; /* The known ones, if they stay. */
+    struct workflow_reasons
+        reasons; /* Unless they are plain, as a row has them. */
     bool keeps_claim;
     bool is_unrelated; /* Its words have little to do with the known ones. */
     bool is_wording_asked;

@@ -62,17 +62,18 @@ function momentField(media, showing, changed) {
   const field = h("input", { name: "moment", value: showing.moment });
   function seek() {
     showing.moment = field.value.trim();
-    if (MOMENT.test(showing.moment)) {
-      media.currentTime = secondsOf(showing.moment) ?? 0;
+    const at = MOMENT.test(showing.moment) ? secondsOf(showing.moment) : NaN;
+    if (Math.abs(Math.floor(media.currentTime) - Number(at)) >= 1) {
+      media.currentTime = Number(at);
     }
   }
   field.oninput = () => [seek(), changed()];
+  field.addEventListener("filled", seek);
   media.onloadedmetadata = seek;
   media.onpause = media.onseeked = () => {
     if (document.activeElement === field || media.ended) return;
-    field.value = showing.moment = momentWords(Math.floor(media.currentTime));
-    field.dispatchEvent(new Event("change", { bubbles: true }));
-    changed();
+    field.value = momentWords(Math.floor(media.currentTime));
+    field.dispatchEvent(new Event("input", { bubbles: true }));
   };
   return labelled("showing.moment", field);
 }
@@ -104,6 +105,10 @@ export async function showingFields(desk, saved, showing, changed = () => {}) {
   for (const radio of radios.querySelectorAll("input")) {
     radio.checked = radio.value === showing.show;
     radio.onchange = () => [(showing.show = radio.value), changed()];
+    // A form puts back what was chosen before a reload.
+    radio.addEventListener("filled", () => {
+      if (radio.checked) showing.show = radio.value;
+    });
   }
   const fields = options.length > 0 && h(
     "div",

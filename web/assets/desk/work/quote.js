@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The screen that turns what was taken in into a claim.
-import { blackOut } from "../core/blackout.js";
+import { BAR, blackOut } from "../core/blackout.js";
 import { ignoring } from "../core/error.js";
 import {
   REQUIRED, button, folded, input, labelled, languageField, quietButton,
@@ -208,20 +208,23 @@ const originalView = (desk, { original, kind, choices }) =>
  */
 async function takeAgain(desk, id) {
   const { speaker, said, topics, lang, places } = (await desk.chain(id)).claim;
-  const { capture, url, text_quote: quote } = places?.[0] ?? {};
+  const { capture, url, text_quote: quote, show } = places?.[0] ?? {};
   const values = { speaker, said, topics: topics?.join(", "), lang };
   const absent = ignoring("not-found");
   const saved = capture && (await desk.captureText(capture).catch(absent));
   const original = saved?.original && saved.media_type.startsWith("text/") &&
     (await desk.record(saved.original).catch(absent));
   if (!original?.body?.sha256) {
-    return { pages: saved ? [capture] : [], url, values };
+    const showing = { show: show ?? "none" };
+    return { pages: saved ? [capture] : [], url, values, showing };
   }
   const choices = {
     ...firstChoices(original.id, url ?? ""),
     ...(quote ? { title: saved.title } : { share: "nothing" }),
   };
-  return { pages: [], values, originals: [{ ...choices, isInUse: true }] };
+  const originals = [{ ...choices, isInUse: true }];
+  const hadBars = [saved.title, ...saved.lines].join().includes(BAR);
+  return { pages: [], values, originals, hadBars };
 }
 
 /**
@@ -253,6 +256,7 @@ export async function quoteScreen({ desk }, id) {
     guide("quote"),
     h("h1", "", t(hasText ? "quote.select" : "quote.word")),
     isAnother && say("quote.another"),
+    taken.hadBars && h("p", "notice", t("quote.bars")),
     columns(wide, rail, "halves"),
   ];
 }
