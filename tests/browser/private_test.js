@@ -283,7 +283,7 @@ await step("a picture that stayed in the desk is known again", async () => {
 
 await step("a video goes out only if its author says so", async () => {
   await drop("a.mp4", film("Filmed by Kept"));
-  await ann.sees("edited.opaque");
+  await ann.sees("edited.recording");
   await ann.fill({ "quote.claim": "The dam broke." });
   await ann.look("private-file");
   const claim = await startCheck(ann);

@@ -3,6 +3,7 @@
 
 import http.client
 import pathlib
+import re
 
 from films import (LARGE, check, cite, configure, desk, film, hash_of, nodes,
                    run, stored)
@@ -51,6 +52,27 @@ def a_download_goes_on_where_it_stopped(folder, start):
     room.node.end()
 
 
+def a_player_ends_when_its_claim_is_hidden(folder, start):
+    room, site = Room(folder, start), pathlib.Path(folder, "site")
+    words = "--ledger", room.ledger
+    claims = [run(*words, "claim", "add", "--text", text, "--capture",
+                  room.capture, "--show", "player") for text in ("A.", "B.")]
+    html = room.ask(path=f"/claim/{claims[0]}/").read().decode()
+    path = "/" + re.search(r'claim/[^"#]*\.mp4', html)[0]
+    answer = room.ask({"Range": "bytes=4-7"}, path=path)
+    check(answer.headers["Content-Type"] == "video/mp4", answer.headers)
+    run(*words, "site", str(site))
+    first, second = site.rglob("*.mp4")
+    check(first.samefile(second), "the site has two copies")
+
+    run(*words, "hide", claims[0])
+    check(room.ask({"Range": "bytes=4-7"}, path=path).status == 404, path)
+    run(*words, "site", str(site))
+    (left,) = site.rglob("*.mp4")
+    check(hash_of(left) == hash_of(room.file), "the site's copy differs")
+    room.node.end()
+
+
 def slow_readers_leave_room_for_pages(folder, start):
     room = Room(folder, start, "connections = 16")
     readers = [room.ask() for _ in range(24)]
@@ -64,4 +86,5 @@ def slow_readers_leave_room_for_pages(folder, start):
 
 
 nodes.main([a_download_goes_on_where_it_stopped,
+            a_player_ends_when_its_claim_is_hidden,
             slow_readers_leave_room_for_pages])
