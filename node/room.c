@@ -8,6 +8,7 @@
 #include "process/files.h"
 #include "store/teams/hosted.h"
 #include "system/files.h"
+#include "system/sandbox.h"
 #include "web/desk/desk.h"
 #include "web/html/language_files.h"
 #include "web/html/preview.h"
@@ -290,7 +291,9 @@ void node_room_close(struct node *node, struct node_sockets *kept_out)
 {
     node_loop_calls_refuse(node->room.loop_calls);
     web_desk_stop(node->room.web.desk);
+    system_sandbox_cancel(true);
     node_server_close(node->room.server, kept_out);
+    system_sandbox_cancel(false);
     node->room.server = NULL;
     web_desk_free(node->room.web.desk);
     node->room.web.desk = NULL;

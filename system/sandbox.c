@@ -22,6 +22,9 @@
     X(seccomp_init)                                                            \
     X(seccomp_load) X(seccomp_rule_add) X(seccomp_syscall_resolve_name)
 
+/* fchmodat2, whose name older versions of libseccomp don't know. */
+#define CALL_FCHMODAT2 452
+
 /* A program, or else a function. */
 struct task {
     char program[PATH_MAX];
@@ -55,6 +58,12 @@ static const char *const denied_to_programs[] = {"socket",
                                                  "clone3",
                                                  "keyctl",
                                                  "truncate",
+                                                 "creat",
+                                                 "openat2",
+                                                 "open_by_handle_at",
+                                                 "setxattr",
+                                                 "lsetxattr",
+                                                 "fsetxattr",
                                                  "chmod",
                                                  "fchmod",
                                                  "fchmodat",
@@ -89,6 +98,8 @@ static const char *const font_lists[] = {"/etc/fonts", "/usr/share/fontconfig",
 static const char *const seccomp_names[] = {SECCOMP_MAP(SYSTEM_LIBRARY_NAME)
                                                 NULL};
 
+static atomic_bool is_cancelled;
+
 /* Denies a clone that makes no thread. A filter can't see the flags of clone3,
  * so the C library is told that there is none, and falls back on clone. */
 static bool deny_clone(const struct task *task, scmp_filter_ctx filter,
@@ -103,6 +114,19 @@ static bool deny_clone(const struct task *task, scmp_filter_ctx filter,
                has_flags ? SCMP_ACT_ERRNO(EPERM) : SCMP_ACT_ERRNO(ENOSYS),
                task->lib.seccomp_syscall_resolve_name(name), has_flags,
                no_thread) == 0;
+}
+
+/* O_TRUNC empties even a file that is opened for reading, and Landlock has no
+ * right for that before Linux 6.2. */
+static bool deny_truncating(const struct task *task, scmp_filter_ctx filter,
+                            const char *name, unsigned flags_index)
+{
+    const struct scmp_arg_cmp truncates = {flags_index, SCMP_CMP_MASKED_EQ,
+                                           O_TRUNC, O_TRUNC};
+
+    return task->lib.seccomp_rule_add(
+               filter, SCMP_ACT_ERRNO(EACCES),
+               task->lib.seccomp_syscall_resolve_name(name), 1, truncates) == 0;
 }
 
 static bool filter_calls(const struct task *task, const char *const *names,
@@ -124,6 +148,12 @@ static bool filter_calls(const struct task *task, const char *const *names,
                 ? deny_clone(task, filter, *names)
                 : task->lib.seccomp_rule_add(filter, actions[allows], call,
                                              condition_count, to_others) == 0;
+    }
+    if (is_made && !allows) {
+        is_made = deny_truncating(task, filter, "open", 1) &&
+                  deny_truncating(task, filter, "openat", 2) &&
+                  task->lib.seccomp_rule_add(filter, actions[0], CALL_FCHMODAT2,
+                                             0) == 0;
     }
     return is_made && task->lib.seccomp_load(filter) == 0;
 }
@@ -189,11 +219,20 @@ static void set_limits(rlim_t mapped)
     (void)setrlimit(RLIMIT_AS, &(struct rlimit){memory, memory});
 }
 
+/* The caller's descriptor may be open for writing. */
+static bool reopen_input(const char *path)
+{
+    const int fd = open(path, O_RDONLY | O_CLOEXEC);
+
+    return fd >= 0 && dup2(fd, STDIN_FILENO) == STDIN_FILENO;
+}
+
 static int confine_program(void *context)
 {
     const struct task *task = context;
 
-    if (clearenv() != 0 || !filter_calls(task, denied_to_programs, false) ||
+    if ((task->file != NULL && !reopen_input(task->file)) || clearenv() != 0 ||
+        !filter_calls(task, denied_to_programs, false) ||
         !hide_files((const char *[]){task->program, task->file, NULL})) {
         return SYSTEM_EXIT_CANNOT_RUN;
     }
@@ -231,6 +270,9 @@ static int clear_environment(void *context)
 
 static enum assay_err err_of(int exit_code)
 {
+    if (exit_code != 0 && is_cancelled) {
+        return ASSAY_E_STOPPED;
+    }
     switch (exit_code) {
     case 0:
         return ASSAY_OK;
@@ -253,7 +295,7 @@ static enum assay_err run(struct task *task, const char *const *argv, int input,
                           unsigned time_max_s, struct system_output *result)
 {
     const struct system_limits limits = {time_max_s, SYSTEM_SANDBOX_OUTPUT_MAX,
-                                         NULL};
+                                         &is_cancelled};
     const struct system_process process = {
         .argv = argv,
         .path = task->program,
@@ -314,7 +356,7 @@ enum assay_err system_sandbox_restart(const char *name,
 {
     const char *const argv[] = {name, NULL};
     const struct system_limits limits = {time_max_s, SYSTEM_SANDBOX_OUTPUT_MAX,
-                                         NULL};
+                                         &is_cancelled};
     /* This path leads to the running program even after an upgrade. */
     const struct system_process process = {
         .argv = argv,
@@ -332,6 +374,11 @@ enum assay_err system_sandbox_restart(const char *name,
             : ASSAY_E_NOMEM;
     system_files_close(process.fds[0]);
     return err == ASSAY_OK ? err_of(result->exit_code) : err;
+}
+
+void system_sandbox_cancel(bool cancels)
+{
+    is_cancelled = cancels;
 }
 
 enum assay_err system_sandbox_enter(void)

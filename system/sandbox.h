@@ -24,7 +24,8 @@ system_sandbox_run(const char *const *argv, struct assay_bytes input,
                    unsigned time_max_s, struct system_output *result);
 
 /* The same with a regular file as input, of any size. The program may also open
- * it as /dev/stdin, to seek in it, and may start threads. */
+ * it as /dev/stdin, to seek in it, and may start threads. It can't change the
+ * file, however fd was opened. */
 ASSAY_MUST_CHECK enum assay_err
 system_sandbox_run_file(const char *const *argv, int fd, unsigned time_max_s,
                         struct system_output *result);
@@ -41,6 +42,10 @@ ASSAY_MUST_CHECK enum assay_err
 system_sandbox_restart(const char *name, const struct assay_bytes *parts,
                        size_t part_count, unsigned time_max_s,
                        struct system_output *result);
+
+/* From true until false, the children of all threads end at once, with
+ * ASSAY_E_STOPPED. */
+void system_sandbox_cancel(bool cancels);
 
 /* Confines this process, which has one thread, like a program; but it may start
  * threads and look for fonts. ASSAY_E_UNSAFE, ASSAY_E_LIBRARY. */
