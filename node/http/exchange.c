@@ -20,6 +20,10 @@
 
 #define SILENCE_MS 10000
 
+/* A browser doesn't ask for a picture twice, so drawings wait so many times as
+ * long as other requests. */
+#define DRAWING_PATIENCE 4
+
 static bool has_room(size_t in_flight, size_t len)
 {
     return len <= SMALL_MAX || in_flight < IN_FLIGHT_MAX;
@@ -274,6 +278,7 @@ static bool take_end(struct node_exchange *exchange)
     }
     exchange->step = NODE_AT_WORK;
     exchange->job.context = exchange;
+    exchange->job.topic = 0;
     node_connection_enter(&exchange->connection, NODE_CONNECTION_WORKING,
                           node_clock_ms());
     MHD_suspend_connection(exchange->handle);
@@ -299,8 +304,26 @@ static void log_failure(const struct node_exchange *exchange)
     node_log_end(&line);
 }
 
+/* Half of the connections stay free for pages. */
+static void queue_drawing(struct node_exchange *exchange)
+{
+    struct node_workers *lane = &exchange->all->lanes[NODE_LANE_DRAWING];
+
+    if (node_workers_count_queued(lane) >=
+        exchange->all->site.config->connections_max / 2) {
+        MHD_resume_connection(exchange->handle);
+        return;
+    }
+    exchange->job.topic = exchange->put_off;
+    node_workers_queue(lane, &exchange->job);
+}
+
 static void finish(struct node_exchange *exchange)
 {
+    if (exchange->put_off != 0) {
+        queue_drawing(exchange);
+        return;
+    }
     if (exchange->reply != NULL && exchange->reply->response.status == 500) {
         log_failure(exchange);
     }
@@ -314,7 +337,8 @@ static void finish(struct node_exchange *exchange)
 static bool is_overdue(const struct node_exchange *exchange)
 {
     return node_clock_ms() - exchange->connection.since_ms >
-           exchange->all->site.config->request_s * 1000;
+           exchange->all->site.config->request_s * 1000 *
+               (exchange->job.topic != 0 ? DRAWING_PATIENCE : 1);
 }
 
 bool node_exchange_step(struct node_exchange *exchange, const char *method,
@@ -348,8 +372,16 @@ void node_exchange_work(void *context)
                        (const char *)request->host.data);
         room.url = url;
     }
+    exchange->put_off = 0;
+    if (exchange->has_key && exchange->job.topic == 0) {
+        room.put_off = &exchange->put_off;
+    }
     store_ledger_yield(room.ledger);
     site->answer(site->context, &room, &request->web, &response);
+    if (exchange->put_off != 0) {
+        web_response_clear(&response);
+        return;
+    }
     if (!exchange->has_key && response.status == 200) {
         response.exposure = WEB_PRIVATE;
     }

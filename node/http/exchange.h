@@ -12,8 +12,14 @@
 #include "request.h"
 #include "workers.h"
 
-/* The desk's requests can take long, so readers have workers of their own. */
-enum node_lane { NODE_LANE_READERS, NODE_LANE_DESK, NODE_LANE_COUNT };
+/* The desk's requests can take long, so readers have workers of their own. A
+ * reader's request moves on to the last lane if a picture must be drawn. */
+enum node_lane {
+    NODE_LANE_READERS,
+    NODE_LANE_DESK,
+    NODE_LANE_DRAWING,
+    NODE_LANE_COUNT
+};
 
 /* What all exchanges share. */
 struct node_exchanges {
@@ -51,6 +57,7 @@ struct node_exchange {
     bool has_key;
     struct node_cache_key key;
     struct node_job job;
+    uint64_t put_off; /* As in struct web_room. */
     struct node_reply *reply;
 };
 

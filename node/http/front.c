@@ -19,6 +19,9 @@
 /* They mostly wait: for other servers, and for their turn to write. */
 #define DESK_WORKERS 8
 
+/* As many as may draw at a time (formats/image/picture.h). */
+#define DRAWING_WORKERS 2
+
 struct node_front {
     struct MHD_Daemon *daemon;
     uv_async_t *wake;
@@ -165,6 +168,8 @@ struct node_front *node_front_new(const struct node_site *site,
         node_workers_start(&all->lanes[NODE_LANE_READERS],
                            uv_available_parallelism() + 2, node_exchange_work,
                            wake) != ASSAY_OK ||
+        node_workers_start(&all->lanes[NODE_LANE_DRAWING], DRAWING_WORKERS,
+                           node_exchange_work, wake) != ASSAY_OK ||
         node_workers_start(&all->lanes[NODE_LANE_DESK], DESK_WORKERS,
                            node_exchange_work, wake) != ASSAY_OK) {
         node_front_free(front);

@@ -38,6 +38,17 @@ static size_t count_running(const struct node_workers *all, uint64_t client)
     return count;
 }
 
+static bool must_wait(const struct node_workers *all,
+                      const struct node_job *job)
+{
+    for (size_t i = 0; job->topic != 0 && i < all->count; i++) {
+        if (all->list[i].job != NULL && all->list[i].job->topic == job->topic) {
+            return true;
+        }
+    }
+    return false;
+}
+
 enum assay_err node_workers_start(struct node_workers *all, size_t count,
                                   node_work_fn work, uv_async_t *done)
 {
@@ -64,6 +75,17 @@ void node_workers_queue(struct node_workers *all, struct node_job *job)
     TAILQ_INSERT_TAIL(&all->queue, job, link);
 }
 
+size_t node_workers_count_queued(const struct node_workers *all)
+{
+    size_t count = 0;
+
+    for (const struct node_job *job = TAILQ_FIRST(&all->queue); job != NULL;
+         job = TAILQ_NEXT(job, link)) {
+        count++;
+    }
+    return count;
+}
+
 struct node_job *node_workers_next(struct node_workers *all)
 {
     struct node_job *best = NULL;
@@ -76,7 +98,7 @@ struct node_job *node_workers_next(struct node_workers *all)
          job != NULL && fewest > 0; job = TAILQ_NEXT(job, link)) {
         const size_t count = count_running(all, job->client);
 
-        if (count < fewest) {
+        if (count < fewest && !must_wait(all, job)) {
             fewest = count;
             best = job;
         }

@@ -19,6 +19,7 @@
 struct node_job {
     TAILQ_ENTRY(node_job) link;
     uint64_t client;
+    uint64_t topic; /* Jobs of one topic run one after the other. 0: none. */
     void *context;
 };
 
@@ -46,6 +47,7 @@ enum assay_err node_workers_start(struct node_workers *all, size_t count,
                                   node_work_fn work, uv_async_t *done);
 
 void node_workers_queue(struct node_workers *all, struct node_job *job);
+size_t node_workers_count_queued(const struct node_workers *all);
 
 /* If a worker is free, takes the oldest job of the clients that occupy the
  * fewest workers off the queue. Run the job or drop it. Else NULL. */

@@ -125,6 +125,11 @@ static void keep(struct web_previews *previews, const char *version,
 static void draw(struct web_page *page, const struct plan *plan)
 {
     struct assay_buffer *png = &page->response->body;
+
+    if (page->room->put_off != NULL) {
+        *page->room->put_off = 1; /* One card at a time. */
+        return;
+    }
     const enum assay_err err = fmt_picture_card(&plan->card, png);
 
     if (err != ASSAY_OK) {

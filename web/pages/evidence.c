@@ -200,7 +200,8 @@ static enum assay_err send_drawn(struct web_page *page,
 {
     struct stamp stamp = stamp_of(page, whole);
     struct web_drawing drawing = {.file = &shown->place->about,
-                                  .moment_s = web_shown_moment_s(shown)};
+                                  .moment_s = web_shown_moment_s(shown),
+                                  .now_s = page->request->now_s};
     struct web_response *response = page->response;
     const char *missing = NULL;
     enum assay_err err = assay_buffer_err(&stamp.words);
@@ -212,8 +213,7 @@ static enum assay_err send_drawn(struct web_page *page,
             .sign = stamp.sign};
     }
     if (err == ASSAY_OK) {
-        err = web_drawing_get(page->room->ledger, &drawing, &response->body,
-                              &missing);
+        err = web_drawing_get(page->room, &drawing, &response->body, &missing);
     }
     stamp_clear(&stamp, &response->body);
     if (err == ASSAY_OK) {
@@ -313,8 +313,16 @@ bool web_evidence_answer(struct web_page *page, const struct store_chain *whole,
     }
     const enum assay_err err = send_file(page, whole, &capture, name + id.len);
 
-    /* A file that can't be drawn is no fault of the server's. */
-    return web_page_is_ok(page, err == ASSAY_OK || err == ASSAY_E_NOMEM
-                                    ? err
-                                    : ASSAY_E_NOT_FOUND);
+    if (err == ASSAY_OK || err == ASSAY_E_NOMEM) {
+        return web_page_is_ok(page, err);
+    }
+    /* A file that can't be drawn is no fault of the server's, and a static site
+     * does without whatever fails. */
+    if (err == ASSAY_E_NOT_FOUND || err == ASSAY_E_MALFORMED ||
+        err == ASSAY_E_TRUNCATED || page->room->is_static) {
+        return false;
+    }
+    web_problem(page->response, 503,
+                "This file can't be shown now. Try again later.");
+    return true;
 }

@@ -8,20 +8,75 @@
 
 #include <unistd.h>
 
+/* A drawing may have run out of time only because the machine was busy. */
+#define PAUSE_S 600
+
+/* An entry is a JPEG; or empty, if the file can't be drawn; or the time at
+ * which it exceeded a limit. So readers don't start a decoder again and again.
+ */
+static void remember(const struct store_cache_slot *slot, uint64_t now_s,
+                     enum assay_err err, const struct assay_buffer *jpeg)
+{
+    if (err == ASSAY_OK) {
+        store_cache_put(slot, assay_buffer_bytes(jpeg));
+    } else if (err == ASSAY_E_MALFORMED || err == ASSAY_E_TRUNCATED) {
+        store_cache_put(slot, assay_bytes_of(""));
+    } else if (err == ASSAY_E_LIMIT) {
+        store_cache_put(
+            slot, (struct assay_bytes){(const uint8_t *)&now_s, sizeof(now_s)});
+    }
+}
+
+/* ASSAY_E_NOT_FOUND if nothing is known. */
+static enum assay_err recall(const struct store_cache_slot *slot,
+                             uint64_t now_s, struct assay_buffer *jpeg_out)
+{
+    struct assay_buffer entry = {0};
+    uint64_t failed_s = 0;
+    enum assay_err err = ASSAY_E_MALFORMED;
+
+    if (!store_cache_get(slot, &entry)) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    if (entry.len > sizeof(failed_s)) {
+        *jpeg_out = entry;
+        return ASSAY_OK;
+    }
+    if (entry.len == sizeof(failed_s)) {
+        memcpy(&failed_s, entry.data, sizeof(failed_s));
+        /* A request that has waited is older than the failure. */
+        err = now_s < failed_s + PAUSE_S && failed_s < now_s + PAUSE_S
+                  ? ASSAY_E_LIMIT
+                  : ASSAY_E_NOT_FOUND;
+    }
+    assay_buffer_clear(&entry);
+    return err;
+}
+
 static enum assay_err take_still(struct store_ledger *ledger,
                                  const struct web_drawing *drawing,
                                  struct assay_buffer *still_out)
 {
+    const struct assay_bytes question[] = {
+        assay_bytes_of("still/1"),
+        {(const uint8_t *)&drawing->moment_s, sizeof(drawing->moment_s)},
+    };
+    const struct store_cache_slot slot =
+        store_cache_slot(ledger, drawing->file->sha256, question, 2);
     uint64_t size = 0;
     int fd = -1;
-    enum assay_err err =
-        store_captures_open(ledger, drawing->file->sha256, &fd, &size);
+    enum assay_err err = recall(&slot, drawing->now_s, still_out);
 
+    if (err != ASSAY_E_NOT_FOUND) {
+        return err;
+    }
+    err = store_captures_open(ledger, drawing->file->sha256, &fd, &size);
     if (err != ASSAY_OK) {
         return err;
     }
     err = fmt_media_still(fd, drawing->moment_s, still_out);
     (void)close(fd);
+    remember(&slot, drawing->now_s, err, still_out);
     return err == ASSAY_E_NOT_FOUND ? ASSAY_E_LIBRARY : err;
 }
 
@@ -50,9 +105,7 @@ enum assay_err web_drawing_make(struct store_ledger *ledger,
     return err;
 }
 
-/* An empty answer says that the file can't be drawn, so that readers don't
- * start a decoder for it again and again. */
-enum assay_err web_drawing_get(struct store_ledger *ledger,
+enum assay_err web_drawing_get(const struct web_room *room,
                                const struct web_drawing *drawing,
                                struct assay_buffer *jpeg_out,
                                const char **missing_out)
@@ -66,19 +119,19 @@ enum assay_err web_drawing_get(struct store_ledger *ledger,
         assay_bytes_of(drawing->finding.sign),
     };
     const struct store_cache_slot slot =
-        store_cache_slot(ledger, drawing->file->sha256, question,
+        store_cache_slot(room->ledger, drawing->file->sha256, question,
                          sizeof(question) / sizeof(question[0]));
+    enum assay_err err = recall(&slot, drawing->now_s, jpeg_out);
 
-    if (store_cache_get(&slot, jpeg_out)) {
-        return jpeg_out->len > 0 ? ASSAY_OK : ASSAY_E_MALFORMED;
+    if (err != ASSAY_E_NOT_FOUND || slot.ledger == NULL) {
+        return err;
     }
-    const enum assay_err err =
-        web_drawing_make(ledger, drawing, jpeg_out, missing_out);
-
-    if (err == ASSAY_OK) {
-        store_cache_put(&slot, assay_buffer_bytes(jpeg_out));
-    } else if (err == ASSAY_E_MALFORMED || err == ASSAY_E_TRUNCATED) {
-        store_cache_put(&slot, assay_bytes_of(""));
+    if (room->put_off != NULL) {
+        memcpy(room->put_off, drawing->file->sha256, sizeof(*room->put_off));
+        *room->put_off |= 1;
+        return ASSAY_E_BUSY;
     }
+    err = web_drawing_make(room->ledger, drawing, jpeg_out, missing_out);
+    remember(&slot, drawing->now_s, err, jpeg_out);
     return err;
 }

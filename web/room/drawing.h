@@ -7,12 +7,13 @@
 
 #include "formats/image/picture.h"
 #include "protocol/kinds/capture.h"
-#include "store/ledger.h"
+#include "room.h"
 
 struct web_drawing {
     const struct assay_capture *file;
     uint32_t moment_s;
     struct fmt_picture_finding finding; /* Zeros for none. */
+    uint64_t now_s;
 };
 
 /* Gives a JPEG, which the caller clears. ASSAY_E_NOT_FOUND if the file is not
@@ -24,9 +25,11 @@ enum assay_err web_drawing_make(struct store_ledger *ledger,
                                 struct assay_buffer *jpeg_out,
                                 const char **missing_out);
 
-/* The same through the ledger's cache, which erasing empties. */
+/* The same through the ledger's cache, which erasing empties. It also keeps
+ * failures: ASSAY_E_LIMIT for ten minutes. ASSAY_E_BUSY if the room puts the
+ * drawing off. */
 ASSAY_MUST_CHECK
-enum assay_err web_drawing_get(struct store_ledger *ledger,
+enum assay_err web_drawing_get(const struct web_room *room,
                                const struct web_drawing *drawing,
                                struct assay_buffer *jpeg_out,
                                const char **missing_out);

@@ -23,6 +23,10 @@ struct web_room {
     const char *root_url; /* With a team: the url of the ledger's room. */
     const struct web_languages *languages; /* NULL: the built-in ones. */
     struct web_previews *previews;         /* NULL: each is drawn anew. */
+    /* If not NULL, nothing is drawn. A request that needs a drawing sets this
+     * to a number above 0, the same for all drawings of one file. The server
+     * then drops the answer, and asks again on a thread that may wait. */
+    uint64_t *put_off;
     bool is_title_spare; /* The name of the team's site comes before it. */
 };
 
