@@ -26,8 +26,8 @@
     "-protocol_whitelist", "file", "-format_whitelist", demuxers, "-threads",  \
         "1", "-i", "/dev/stdin"
 
-static const char demuxers[] =
-    "mov,matroska,ogg,wav,avi,mp3,aac,flac,aiff,amr,flv,mpeg,mpegts,asf";
+static const char demuxers[] = "mov,matroska,ogg,wav,avi,mp3,aac,flac,aiff,amr,"
+                               "flv,mpeg,mpegvideo,mpegts,asf";
 
 /* Not HEVC: whether that plays depends on the reader's hardware. */
 static const char played_codecs[] =

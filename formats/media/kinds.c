@@ -73,6 +73,8 @@ static const char *const signatures[][2] = {
     {"\x1a\x45\xdf\xa3", "video/matroska"},
     {"OggS_", "audio/ogg"},
     {"RIFF????WAVE", "audio/wav"},
+    {"RF64????WAVE", "audio/wav"},
+    {"BW64????WAVE", "audio/wav"},
     {"RIFF????AVI ", "video/x-msvideo"},
     {"FORM????AIF", "audio/aiff"},
     {"fLaC?__", "audio/flac"},
@@ -84,11 +86,13 @@ static const char *const signatures[][2] = {
     {"\xff\xf3", "audio/mpeg"},
     {"\xff\xf2", "audio/mpeg"},
     {"\xff\xe3", "audio/mpeg"},
+    {"\xff\xe2", "audio/mpeg"},
     {"\xff\xf1", "audio/aac"},
     {"\xff\xf9", "audio/aac"},
     {"#!AMR", "audio/amr"},
     {"FLV\x01", "video/x-flv"},
     {"__\x01\xba", "video/mpeg"},
+    {"__\x01\xb3", "video/mpeg"},
     {"\x30\x26\xb2\x75\x8e\x66", "video/x-ms-asf"},
 };
 
@@ -158,6 +162,27 @@ static bool lists_mp4_brand(struct assay_bytes head)
            assay_ascii_find(brands, 0, "mif1") >= brands.len;
 }
 
+/* "" if none fits. */
+static const char *signed_type(struct assay_bytes head)
+{
+    for (size_t i = 0; i < COUNT(signatures); i++) {
+        if (begins_with(head, signatures[i][0])) {
+            return refine(signatures[i][1], head);
+        }
+    }
+    return "";
+}
+
+static struct assay_bytes after_zeros(struct assay_bytes head)
+{
+    size_t count = 0;
+
+    while (count < head.len && head.data[count] == 0) {
+        count++;
+    }
+    return assay_ascii_slice(head, count, head.len);
+}
+
 /* The type of a container does not depend on its tracks. */
 static bool are_alike(const struct fmt_media_kind *a,
                       const struct fmt_media_kind *b)
@@ -197,17 +222,21 @@ const struct fmt_media_kind *fmt_media_named(const char *name)
 const struct fmt_media_kind *fmt_media_sniff(struct assay_bytes head)
 {
     head = assay_ascii_slice(head, 0, FMT_MEDIA_HEAD_SIZE);
-    for (size_t i = 0; i < COUNT(signatures); i++) {
-        if (begins_with(head, signatures[i][0])) {
-            return by_type(assay_bytes_of(refine(signatures[i][1], head)));
-        }
+    const char *type = signed_type(head);
+
+    if (type[0] != '\0') {
+        return by_type(assay_bytes_of(type));
     }
     if (lists_mp4_brand(head)) {
         return by_type(assay_bytes_of("video/mp4"));
     }
-    return is_transport_stream(head, 0) || is_transport_stream(head, 4)
-               ? by_type(assay_bytes_of("video/mp2t"))
-               : NULL;
+    if (is_transport_stream(head, 0) || is_transport_stream(head, 4)) {
+        return by_type(assay_bytes_of("video/mp2t"));
+    }
+    /* Players skip zeros before the first frame of an MP3 file. */
+    type = signed_type(after_zeros(head));
+    return strcmp(type, "audio/mpeg") == 0 ? by_type(assay_bytes_of(type))
+                                           : NULL;
 }
 
 const struct fmt_media_kind *fmt_media_sniff_file(int fd)
@@ -221,14 +250,18 @@ const struct fmt_media_kind *fmt_media_sniff_file(int fd)
                : NULL;
 }
 
-bool fmt_media_is_mislabelled(const struct fmt_media_kind *kind,
+bool fmt_media_is_mislabelled(struct assay_bytes head,
                               struct assay_bytes media_type, const char *name)
 {
+    const struct fmt_media_kind *kind = fmt_media_sniff(head);
     const struct fmt_media_kind *said = fmt_media_kind(media_type);
 
-    if (kind == NULL) {
-        return media_type.len > 0 ? said != NULL
-                                  : fmt_media_named(name) != NULL;
+    if (kind != NULL) {
+        return said != NULL && !are_alike(kind, said);
     }
-    return said != NULL && !are_alike(kind, said);
+    said = media_type.len > 0 ? said : fmt_media_named(name);
+    /* The zeros of an MP3 file may go on behind the head. */
+    return said != NULL &&
+           (strcmp(said->type, "audio/mpeg") != 0 ||
+            head.len < FMT_MEDIA_HEAD_SIZE || after_zeros(head).len > 3);
 }

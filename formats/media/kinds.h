@@ -42,9 +42,9 @@ const struct fmt_media_kind *fmt_media_named(const char *name);
 const struct fmt_media_kind *fmt_media_sniff(struct assay_bytes head);
 const struct fmt_media_kind *fmt_media_sniff_file(int fd);
 
-/* Whether a file of a kind, or of none, lacks what its media type says, or else
+/* Whether a file that begins with head lacks what its media type says, or else
  * its name. Either may be empty. A name may promise another kind. */
-bool fmt_media_is_mislabelled(const struct fmt_media_kind *kind,
+bool fmt_media_is_mislabelled(struct assay_bytes head,
                               struct assay_bytes media_type, const char *name);
 
 #endif

@@ -4,11 +4,24 @@
 #include "../process/clock.h"
 #include "protocol/check.h"
 #include "store/captures/upload.h"
+#include "store/write/batch.h"
 
 #define PAUSE_MS 2000
 
 /* A count looks at every capture. It gets a two-hundredth of one core. */
 #define PAUSE_FACTOR 200
+
+static void sweep_uploads(struct store_ledger *ledger, uint64_t now_s)
+{
+    struct store_batch *batch = NULL;
+
+    store_uploads_sweep(ledger, now_s);
+    if (store_uploads_are_overdue(ledger, now_s) &&
+        store_batch_begin(ledger, now_s, &batch) == ASSAY_OK) {
+        store_uploads_drop_unsigned(ledger, store_batch_view(batch), now_s);
+        store_batch_abort(batch);
+    }
+}
 
 /* On the pool. After a failure the last count stays. */
 static void on_work(uv_work_t *work)
@@ -23,7 +36,7 @@ static void on_work(uv_work_t *work)
         err = store_files_note_missing(missing->ledger, &missing->found);
     }
     (void)err;
-    store_uploads_sweep(missing->ledger, node_clock_wall_s());
+    sweep_uploads(missing->ledger, node_clock_wall_s());
 }
 
 static void on_timer(uv_timer_t *timer);

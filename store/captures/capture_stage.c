@@ -4,6 +4,7 @@
 #include "../contents.h"
 #include "file.h"
 #include "protocol/check.h"
+#include "upload.h"
 
 #include <fcntl.h>
 #include <sodium.h>
@@ -158,6 +159,7 @@ enum assay_err store_capture_stage_keep(struct store_capture_stage *stage,
         system_files_folder(stage->captures, name.folder, true, &bucket);
 
     if (err == ASSAY_OK) {
+        store_uploads_claim(stage->ledger, info->sha256);
         info->was_held =
             store_capture_verify(bucket, name.file, info->sha256) == ASSAY_OK;
         if (!info->was_held) {

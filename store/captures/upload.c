@@ -2,6 +2,7 @@
 #include "upload.h"
 
 #include "../contents.h"
+#include "../lists.h"
 #include "capture_stage.h"
 #include "file.h"
 
@@ -21,6 +22,10 @@
 #define SIZE_AT (HASH_AT + STORE_CAPTURE_HEX_LEN + 1)
 #define KEPT ".kept"
 
+/* Bytes that only uploads have brought have a mark without team, key or size.
+ */
+#define UNCLAIMED ".unclaimed"
+
 /* What uploads leave free on the disk, beside as much as they take up to
  * SPARE_MAX. */
 #define SPARE_MIN ((uint64_t)64 << 20)
@@ -31,6 +36,12 @@
 
 struct name {
     char text[SIZE_AT + sizeof("18446744073709551615" KEPT)];
+};
+
+/* The unfinished upload that goes if a new one begins. */
+struct victim {
+    struct name name; /* Empty: none. */
+    uint64_t held;
 };
 
 /* A walk over the uploads. */
@@ -58,6 +69,14 @@ static struct name name_of(const struct store_upload *upload,
     (void)snprintf(name.text + SIZE_AT, sizeof(name.text) - SIZE_AT,
                    "%" PRIu64 "%s", upload->size, ending);
     return name;
+}
+
+static struct name mark_of(const uint8_t sha256[ASSAY_HASH_SIZE])
+{
+    struct store_upload nobodys = {.size = 0};
+
+    memcpy(nobodys.sha256, sha256, ASSAY_HASH_SIZE);
+    return name_of(&nobodys, UNCLAIMED);
 }
 
 static enum assay_err open_folder(struct store_ledger *ledger, bool make,
@@ -137,13 +156,24 @@ static void touch(const struct store_upload *upload, int fd)
     (void)futimens(fd, (struct timespec[]){now, now});
 }
 
-/* Makes room for one more among those whose names begin like the upload's. */
-static void make_room(const struct store_upload *upload, int folder,
-                      size_t prefix_len)
+static bool has_expired(const struct walk *walk, uint64_t now_s)
+{
+    return walk->touched_s + STORE_UPLOAD_KEPT_S < now_s;
+}
+
+static bool is_mark(const struct walk *walk)
+{
+    return strstr(walk->name, UNCLAIMED) != NULL;
+}
+
+/* Whether the other uploads whose names begin like this one's are at their
+ * limit. If so, it finds the idlest, but never a colleague's active one. */
+static bool is_crowded(const struct store_upload *upload, size_t prefix_len,
+                       struct victim *victim_out)
 {
     const struct name own = name_of(upload, "");
     struct walk walk = begin_walk(upload->ledger);
-    struct name idlest = {""};
+    struct victim idlest = {.held = 0};
     uint64_t idlest_s = UINT64_MAX;
     size_t count = 0;
 
@@ -153,26 +183,34 @@ static void make_room(const struct store_upload *upload, int folder,
             continue;
         }
         count++;
-        if (walk.touched_s < idlest_s) {
+        if (walk.touched_s < idlest_s &&
+            (strncmp(walk.name, own.text, HASH_AT) == 0 ||
+             !is_active(upload, walk.touched_s))) {
             idlest_s = walk.touched_s;
-            memcpy(idlest.text, walk.name, strlen(walk.name) + 1);
+            idlest.held = walk.held;
+            memcpy(idlest.name.text, walk.name, strlen(walk.name) + 1);
         }
     }
-    if (count >=
+    if (count <
         (prefix_len == KEY_AT ? STORE_UPLOADS_OF_TEAM : STORE_UPLOADS_OF_KEY)) {
-        (void)unlinkat(folder, idlest.text, 0);
+        return false;
     }
+    *victim_out = idlest;
+    return true;
 }
 
-/* What is still to come, of this upload and of the active ones. */
-static uint64_t count_promised(const struct store_upload *upload)
+/* What is still to come, of this upload and of the active ones, less what the
+ * victim frees. */
+static uint64_t count_promised(const struct store_upload *upload,
+                               const struct victim *victim)
 {
     const struct name own = name_of(upload, "");
     struct walk walk = begin_walk(upload->ledger);
     uint64_t promised = upload->size;
 
     while (walk_on(&walk)) {
-        if (walk.held > walk.size) {
+        if (walk.held > walk.size ||
+            strcmp(walk.name, victim->name.text) == 0) {
             continue;
         }
         if (strcmp(walk.name, own.text) == 0) {
@@ -181,13 +219,14 @@ static uint64_t count_promised(const struct store_upload *upload)
             promised += walk.size - walk.held;
         }
     }
-    return promised;
+    return promised > victim->held ? promised - victim->held : 0;
 }
 
 static enum assay_err check_room(const struct store_upload *upload, int folder,
-                                 uint64_t quota_left)
+                                 uint64_t quota_left,
+                                 const struct victim *victim)
 {
-    const uint64_t promised = count_promised(upload);
+    const uint64_t promised = count_promised(upload, victim);
     const uint64_t spare =
         SPARE_MIN + (upload->size < SPARE_MAX ? upload->size : SPARE_MAX);
     struct statvfs disk;
@@ -201,10 +240,29 @@ static enum assay_err check_room(const struct store_upload *upload, int folder,
     return promised > quota_left ? ASSAY_E_LIMIT : ASSAY_OK;
 }
 
-static enum assay_err make_file(const struct store_upload *upload, int folder,
-                                const char *ending, uint64_t *held_out)
+/* Deletes nothing for an upload that is refused. */
+static enum assay_err make_room(const struct store_upload *upload, int folder,
+                                uint64_t quota_left)
 {
-    const int fd = openat(folder, name_of(upload, ending).text,
+    struct victim victim = {.held = 0};
+    const bool needs_victim = is_crowded(upload, HASH_AT, &victim) ||
+                              is_crowded(upload, KEY_AT, &victim);
+
+    if (needs_victim && victim.name.text[0] == '\0') {
+        return ASSAY_E_BUSY;
+    }
+    const enum assay_err err = check_room(upload, folder, quota_left, &victim);
+
+    if (err == ASSAY_OK && needs_victim) {
+        (void)unlinkat(folder, victim.name.text, 0);
+    }
+    return err;
+}
+
+static enum assay_err make_file(const struct store_upload *upload, int folder,
+                                struct name name, uint64_t *held_out)
+{
+    const int fd = openat(folder, name.text,
                           O_WRONLY | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
 
     if (fd < 0) {
@@ -214,6 +272,19 @@ static enum assay_err make_file(const struct store_upload *upload, int folder,
     *held_out = (uint64_t)lseek(fd, 0, SEEK_END);
     system_files_close(fd);
     return ASSAY_OK;
+}
+
+/* Begins the day in which the bytes must be signed anew, unless they have come
+ * in another way. The folder is locked. */
+static enum assay_err mark(const struct store_upload *upload, int folder,
+                           bool *is_marked_out)
+{
+    const struct name name = mark_of(upload->sha256);
+    uint64_t held = 0;
+
+    *is_marked_out = faccessat(folder, name.text, F_OK, 0) == 0 ||
+                     !store_captures_has(upload->ledger, upload->sha256);
+    return *is_marked_out ? make_file(upload, folder, name, &held) : ASSAY_OK;
 }
 
 /* fd is locked. */
@@ -234,7 +305,7 @@ static enum assay_err append(const struct store_upload *upload, int fd,
 /* ASSAY_E_NOT_FOUND unless the name still leads to fd. *is_moved_out is false
  * where captures/ is a volume of its own. */
 static enum assay_err move(const struct store_upload *upload, int fd,
-                           bool *is_moved_out)
+                           bool *is_moved_out, bool *is_marked_out)
 {
     const struct store_capture_name to = store_capture_name(upload->sha256);
     const struct name from = name_of(upload, "");
@@ -251,6 +322,9 @@ static enum assay_err move(const struct store_upload *upload, int fd,
         err = ASSAY_E_NOT_FOUND;
     }
     if (err == ASSAY_OK) {
+        err = mark(upload, folder, is_marked_out);
+    }
+    if (err == ASSAY_OK) {
         err = store_capture_bucket(upload->ledger, &to, true, &bucket);
     }
     if (err == ASSAY_OK) {
@@ -264,24 +338,43 @@ static enum assay_err move(const struct store_upload *upload, int fd,
     return err;
 }
 
+/* Deletes the bytes unless a capture names them. False: try again later. */
+static bool settle(struct store_ledger *ledger, struct store_view *view,
+                   const char *hex)
+{
+    struct store_list_query query = {.list = STORE_LIST_SHA256};
+    struct store_row row;
+    uint64_t cursor = 0;
+
+    if (sodium_hex2bin(query.id.hash, sizeof(query.id.hash), hex,
+                       STORE_CAPTURE_HEX_LEN, NULL, NULL, NULL) != 0) {
+        return true;
+    }
+    enum assay_err err = store_list_next(view, &query, &cursor, &row);
+
+    if (err == ASSAY_E_NOT_FOUND) {
+        err = store_captures_drop(ledger, query.id.hash);
+    }
+    return err == ASSAY_OK || err == ASSAY_E_NOT_FOUND;
+}
+
 enum assay_err store_upload_begin(const struct store_upload *upload,
                                   uint64_t quota_left, uint64_t *held_out)
 {
+    bool is_marked = false;
     int folder = -1;
 
     store_uploads_sweep(upload->ledger, upload->now_s);
-    if (store_upload_is_kept(upload)) {
-        *held_out = upload->size;
-        return ASSAY_OK;
-    }
     enum assay_err err = lock_folder(upload->ledger, &folder);
-    if (err == ASSAY_OK) {
-        make_room(upload, folder, HASH_AT);
-        make_room(upload, folder, KEY_AT);
-        err = check_room(upload, folder, quota_left);
-    }
-    if (err == ASSAY_OK) {
-        err = make_file(upload, folder, "", held_out);
+
+    if (err == ASSAY_OK && store_upload_is_kept(upload)) {
+        err = mark(upload, folder, &is_marked);
+        *held_out = upload->size;
+    } else if (err == ASSAY_OK) {
+        err = make_room(upload, folder, quota_left);
+        if (err == ASSAY_OK) {
+            err = make_file(upload, folder, name_of(upload, ""), held_out);
+        }
     }
     unlock(folder);
     return err;
@@ -345,10 +438,12 @@ enum assay_err store_upload_keep(const struct store_upload *upload, int fd)
 {
     struct store_capture_info info;
     bool is_moved = false;
+    bool is_marked = false;
     uint64_t held = 0;
     int folder = -1;
-    enum assay_err err =
-        fsync(fd) == 0 ? move(upload, fd, &is_moved) : system_files_err(errno);
+    enum assay_err err = fsync(fd) == 0
+                             ? move(upload, fd, &is_moved, &is_marked)
+                             : system_files_err(errno);
 
     if (err == ASSAY_OK && is_moved) {
         store_captures_note_sound(upload->ledger, upload->sha256, upload->size);
@@ -360,8 +455,12 @@ enum assay_err store_upload_keep(const struct store_upload *upload, int fd)
         store_upload_drop(upload);
         err = open_folder(upload->ledger, false, &folder);
     }
+    /* Copying has claimed the bytes. */
+    if (err == ASSAY_OK && is_marked && !is_moved) {
+        err = make_file(upload, folder, mark_of(upload->sha256), &held);
+    }
     if (err == ASSAY_OK) {
-        err = make_file(upload, folder, KEPT, &held);
+        err = make_file(upload, folder, name_of(upload, KEPT), &held);
     }
     system_files_close(folder);
     return err;
@@ -408,10 +507,53 @@ void store_uploads_sweep(struct store_ledger *ledger, uint64_t now_s)
     struct walk walk = begin_walk(ledger);
 
     while (walk_on(&walk)) {
-        if (walk.touched_s + STORE_UPLOAD_KEPT_S < now_s) {
+        if (has_expired(&walk, now_s) && !is_mark(&walk)) {
             (void)unlinkat(dirfd(walk.list), walk.name, 0);
         }
     }
+}
+
+void store_uploads_claim(struct store_ledger *ledger,
+                         const uint8_t sha256[ASSAY_HASH_SIZE])
+{
+    int folder = -1;
+
+    if (open_folder(ledger, false, &folder) == ASSAY_OK) {
+        (void)flock(folder, LOCK_EX);
+        (void)unlinkat(folder, mark_of(sha256).text, 0);
+    }
+    unlock(folder);
+}
+
+bool store_uploads_are_overdue(struct store_ledger *ledger, uint64_t now_s)
+{
+    struct walk walk = begin_walk(ledger);
+    bool is_overdue = false;
+
+    while (walk_on(&walk)) {
+        is_overdue =
+            is_overdue || (is_mark(&walk) && has_expired(&walk, now_s));
+    }
+    return is_overdue;
+}
+
+void store_uploads_drop_unsigned(struct store_ledger *ledger,
+                                 struct store_view *view, uint64_t now_s)
+{
+    int folder = -1;
+
+    if (lock_folder(ledger, &folder) != ASSAY_OK) {
+        return;
+    }
+    struct walk walk = begin_walk(ledger);
+
+    while (walk_on(&walk)) {
+        if (is_mark(&walk) && has_expired(&walk, now_s) &&
+            settle(ledger, view, walk.name + HASH_AT)) {
+            (void)unlinkat(folder, walk.name, 0);
+        }
+    }
+    unlock(folder);
 }
 
 uint64_t store_uploads_held(struct store_ledger *ledger)

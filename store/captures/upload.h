@@ -11,16 +11,18 @@
 #define ASSAY_STORE_CAPTURES_UPLOAD_H
 
 #include "../ledger.h"
+#include "../view.h"
 #include "protocol/key.h"
 
-/* Unfinished ones. Beyond that, the one that was idle longest goes. */
+/* Unfinished ones. Beyond that, the one that was idle longest goes, unless it
+ * is a colleague's and active. */
 #define STORE_UPLOADS_OF_KEY 2
 #define STORE_UPLOADS_OF_TEAM 4
 
 /* For so long after its last part, room is kept for the rest of an upload, */
 #define STORE_UPLOAD_ACTIVE_S 600
 
-/* and after so long it is deleted. */
+/* and after so long it is deleted, even if finished, unless it was signed. */
 #define STORE_UPLOAD_KEPT_S 86400
 
 struct store_upload {
@@ -34,7 +36,7 @@ struct store_upload {
 
 /* Begins or resumes; *held_out bytes are there. With all active uploads, the
  * rest must fit into what is left of the quota (ASSAY_E_LIMIT) and on the disk
- * (ASSAY_E_FULL). */
+ * (ASSAY_E_FULL). ASSAY_E_BUSY if colleagues use all of the team's places. */
 ASSAY_MUST_CHECK
 enum assay_err store_upload_begin(const struct store_upload *upload,
                                   uint64_t quota_left, uint64_t *held_out);
@@ -63,8 +65,20 @@ void store_upload_drop(const struct store_upload *upload);
 void store_uploads_drop(struct store_ledger *ledger,
                         const uint8_t sha256[ASSAY_HASH_SIZE]);
 
-/* Deletes those that have expired. */
+/* Deletes the unfinished ones that have expired. */
 void store_uploads_sweep(struct store_ledger *ledger, uint64_t now_s);
+
+/* Call this before storing bytes in another way: they no longer expire. */
+void store_uploads_claim(struct store_ledger *ledger,
+                         const uint8_t sha256[ASSAY_HASH_SIZE]);
+
+/* Whether the time for signing a finished one is over. */
+bool store_uploads_are_overdue(struct store_ledger *ledger, uint64_t now_s);
+
+/* Deletes the bytes of those, unless a capture names them. The view is that of
+ * a batch, so that nobody signs meanwhile. */
+void store_uploads_drop_unsigned(struct store_ledger *ledger,
+                                 struct store_view *view, uint64_t now_s);
 
 /* The bytes of all unfinished ones. */
 uint64_t store_uploads_held(struct store_ledger *ledger);

@@ -171,14 +171,36 @@ static enum assay_err open_file(struct store_ledger *ledger, struct path path,
     return system_files_open(ledger->dir_fd, path.text, fd_out, &status);
 }
 
-static enum assay_err return_page(struct store_ledger *ledger,
-                                  const struct assay_id *id)
+/* The file is hashed before it is first read, like any that has changed. */
+static bool link_back(struct store_ledger *ledger, struct path path,
+                      const uint8_t sha256[ASSAY_HASH_SIZE])
 {
-    struct store_capture_info info;
-    int fd = -1;
-    enum assay_err err = open_file(ledger, path_of(id, PAGE), &fd);
+    const struct store_capture_name name = store_capture_name(sha256);
+    int bucket = -1;
+    const bool is_linked =
+        store_capture_bucket(ledger, &name, true, &bucket) == ASSAY_OK &&
+        (linkat(ledger->dir_fd, path.text, bucket, name.file, 0) == 0 ||
+         errno == EEXIST) &&
+        system_files_sync(bucket) == ASSAY_OK;
 
-    if (err == ASSAY_OK) {
+    system_files_close(bucket);
+    return is_linked;
+}
+
+static enum assay_err return_page(struct store_ledger *ledger,
+                                  const struct assay_record *record)
+{
+    const struct path path = path_of(&record->id, PAGE);
+    uint8_t sha256[ASSAY_HASH_SIZE];
+    struct store_capture_info info;
+    struct stat status;
+    int fd = -1;
+    enum assay_err err =
+        system_files_open(ledger->dir_fd, path.text, &fd, &status);
+
+    if (err == ASSAY_OK && ((uint64_t)status.st_size <= ASSAY_CAPTURE_MAX ||
+                            !store_erase_bytes_of(record, sha256) ||
+                            !link_back(ledger, path, sha256))) {
         err = store_captures_put(ledger, fd, STORE_CAPTURE_SIZE_MAX, &info);
     }
     system_files_close(fd);
@@ -224,7 +246,10 @@ enum assay_err store_erase_aside_return(struct store_batch *batch,
                                &is_new);
     }
     if (err == ASSAY_OK && !batch->is_trial) {
-        err = return_page(batch->view.ledger, id);
+        /* The row may have moved. */
+        err = store_view_by_id(&batch->view, id, &row);
+        err = err == ASSAY_OK ? return_page(batch->view.ledger, &row.record)
+                              : err;
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }

@@ -29,7 +29,8 @@ def recorded():
     """Two seconds in each of several formats, by their extensions."""
     outputs = {"mp4": ["-movflags", "+faststart"], "mov": [], "mkv": [],
                "webm": ["-deadline", "realtime"], "ogg": ["-vn"], "wav": [],
-               "mp3": [], "flac": [], "m4a": ["-vn"]}
+               "mp3": [], "flac": [], "m4a": ["-vn"],
+               "rf64": ["-f", "wav", "-rf64", "always"], "m2v": ["-r", "25"]}
     command = ["ffmpeg", "-v", "error", "-f", "lavfi", "-i",
                "testsrc=d=2:s=64x48:r=5", "-f", "lavfi", "-i", "sine=d=2"]
     for ending, options in outputs.items():

@@ -37,6 +37,17 @@ def the_bytes_tell_the_type_and_a_cut(folder, _):
             says(capture(ledger, "-", input=cut), "is cut off. It is saved")
 
 
+def unusual_recordings_are_not_mislabelled(folder, _):
+    ledger = nodes.new_ledger(folder, "desk")
+    films = recorded()
+    for name, data, wanted in (("a.wav", films["rf64"], b"audio/wav"),
+                               ("a.mpg", films["m2v"], b"video/mpeg"),
+                               ("a.mp3", bytes(400) + films["mp3"], b"audio/mpeg"),
+                               ("b.mp3", bytes(4000) + films["mp3"], b"")):
+        body, said = capture(ledger, write(folder, name, data))
+        check(wanted in body and said == "", (name, body, said))
+
+
 def small_faulty_files_are_saved_with_a_warning(folder, _):
     ledger = nodes.new_ledger(folder, "desk")
     says(capture(ledger, write(folder, "text.mp4", b"Log in first.")),
@@ -88,18 +99,26 @@ def a_large_video_goes_in_and_out(folder, _):
     check(hash_of(stored(other, sha256)) == sha256, "the import differs")
 
 
-def an_erased_video_is_set_aside(folder, _):
+def an_erased_video_is_linked_aside_and_back(folder, _):
     ledger, _ = desk(folder)
     path = film(folder, "flood.mp4", LARGE)
     saved = run("--ledger", ledger, "capture", path)
-    run("--ledger", ledger, "retract", saved, "--erase", "--reason", "Private.")
+    member = run("--ledger", ledger, "key", "new", "--name", "thief", stdin="")
+    root = "--ledger", ledger, "--as", "desk"
+    run(*root, "team", "member", member, "--name", "Thief", "--role", "editor")
+    run("--ledger", ledger, "--as", "thief", "retract", saved, "--erase",
+        "--reason", "Private.")
     check(not stored(ledger, hash_of(path)).exists(), "it is still there")
     (aside,) = pathlib.Path(ledger, "aside").glob("*.page")
     check(hash_of(aside) == hash_of(path), "it is not set aside")
+    inode = aside.stat().st_ino
+    run(*root, "team", "revoke", member, "--nothing-good")
+    check(stored(ledger, hash_of(path)).stat().st_ino == inode, "it is a copy")
     run("--ledger", ledger, "check")
 
 
 nodes.main([the_bytes_tell_the_type_and_a_cut,
+            unusual_recordings_are_not_mislabelled,
             small_faulty_files_are_saved_with_a_warning,
             large_faulty_files_are_refused, a_large_video_goes_in_and_out,
-            an_erased_video_is_set_aside])
+            an_erased_video_is_linked_aside_and_back])

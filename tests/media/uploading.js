@@ -2,6 +2,7 @@
 //
 // Video from the desk's client to a real node, and back to a member's player.
 import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
 import fs from "node:fs";
 import { join } from "node:path";
 
@@ -15,7 +16,12 @@ const desk = await newDesk("Harbor");
 const { ann, ledger, root } = desk;
 const uploads = join(ledger.folder, "uploads");
 const halves = () =>
-  fs.readdirSync(uploads).filter((name) => !name.endsWith(".kept"));
+  fs.readdirSync(uploads).filter((name) => !name.includes("."));
+
+function age(names, hours) {
+  const then = new Date(Date.now() - hours * 3600_000);
+  for (const name of names) fs.utimesSync(join(uploads, name), then, then);
+}
 
 async function restart(config) {
   await desk.node.kill();
@@ -98,12 +104,55 @@ await check("a part that went bad on the disk is sent again", async () => {
 await check("half uploads are few, and expire", async () => {
   for (const mark of "abc") await begin(ann, longFilm(mark, 2 * MIB));
   assert.equal(halves().length, 2);
-  const yesterday = new Date(Date.now() - 25 * 3600_000);
-  for (const name of halves()) {
-    fs.utimesSync(join(uploads, name), yesterday, yesterday);
-  }
+  age(halves(), 25);
   await restart();
   await until("the sweep", () => halves().length === 0);
+});
+
+await check("what nobody signs expires, too", async () => {
+  const forgetful = await watched((url, send) =>
+    url.pathname.endsWith("/write") ? new Response("{}", { status: 400 }) : send());
+  const marks = ["signed", "unsigned", "saved before", "saved after"];
+  const save = (mark) => {
+    fs.writeFileSync(join(scratch, "saved.mp4"), film(mark));
+    ledger.run("capture", "--unsigned", join(scratch, "saved.mp4"));
+  };
+  const isHeld = (mark) => {
+    const hex = createHash("sha256").update(film(mark)).digest("hex");
+    const bucket = join(ledger.folder, "captures", hex.slice(0, 2));
+    return fs.existsSync(join(bucket, hex.slice(2)));
+  };
+  save("saved before");
+  for (const mark of marks) {
+    const member = mark === "signed" ? ann : forgetful;
+    await member.keepOriginal(new Blob([film(mark)])).catch(() => {});
+  }
+  save("saved after");
+  assert.deepEqual(marks.map(isHeld), [true, true, true, true]);
+  age(fs.readdirSync(uploads), 25);
+  await restart();
+  await until("the sweep", () => fs.readdirSync(uploads).length === 0);
+  assert.deepEqual(marks.map(isHeld), [true, false, true, true]);
+});
+
+await check("a fifth upload waits while four are active", async () => {
+  const cyd = await hire(desk, "Cyd", "checker");
+  const dan = await hire(desk, "Dan", "checker");
+  for (const mark of "ab") await begin(ann, longFilm(mark, 2 * MIB));
+  for (const mark of "cd") await begin(cyd, longFilm(mark, 2 * MIB));
+  const before = halves();
+  const stop = new AbortController();
+  const impatient = await logIn(desk.node, dan, async (url, request) => {
+    const answer = await fetch(url, request);
+    if (url.pathname.endsWith("media-begin")) stop.abort();
+    return answer;
+  });
+  const file = new Blob([film("fifth")]);
+  await refuses("cancelled", impatient.keepOriginal(file, stop));
+  assert.deepEqual(halves(), before);
+  age([before[0]], 1);
+  await dan.keepOriginal(file);
+  assert.deepEqual(halves(), before.slice(1));
 });
 
 await check("a ticket gives one file to one member", async () => {
@@ -135,7 +184,10 @@ await check("the operator's limits hold; ffmpeg may be missing", async () => {
   await restart("[captures]\nmedia-max=66M\nquota=140M");
   process.env.PATH = PATH;
   await refuses("over-node-limit", ann.keepOriginal(longFilm("a", 67 * MIB)));
+  for (const mark of "ab") await begin(ann, longFilm(mark, 2 * MIB));
+  const resumable = halves();
   await refuses("no-room-for-file", ann.keepOriginal(longFilm("b", 65 * MIB)));
+  assert.deepEqual(halves(), resumable);
   const id = await ann.keepOriginal(new Blob([film("unchecked")]));
   assert.equal((await ann.mediaFacts(id)).missing, "ffmpeg");
 });

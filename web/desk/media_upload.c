@@ -44,6 +44,11 @@ static enum assay_err explain(struct web_desk_call *call, enum assay_err err)
         return web_desk_refuse(call, WEB_INTERRUPTED,
                                "The upload was interrupted. Begin again.");
     }
+    if (err == ASSAY_E_BUSY) {
+        return web_desk_refuse(call, WEB_BUSY,
+                               "Your colleagues are uploading four files. Try "
+                               "again when one is done.");
+    }
     return err == ASSAY_E_FULL
                ? web_desk_refuse(call, WEB_NO_ROOM_FOR_FILE,
                                  "The node has no room for this file. Tell its "
@@ -178,14 +183,15 @@ static enum assay_err finish(struct web_desk_call *call,
 enum assay_err web_desk_media_type(struct web_desk_call *call)
 {
     uint8_t room[FMT_MEDIA_HEAD_SIZE];
-    const struct fmt_media_kind *kind = fmt_media_sniff(
-        web_desk_base64(json_object_get(call->in, "head"), room, sizeof(room)));
+    const struct assay_bytes head =
+        web_desk_base64(json_object_get(call->in, "head"), room, sizeof(room));
+    const struct fmt_media_kind *kind = fmt_media_sniff(head);
     const struct assay_bytes said = fmt_doc_text(call->in, "type");
     const char *ending = json_string_value(json_object_get(call->in, "ending"));
     const bool is_media =
         kind != NULL && (said.len == 0 || assay_capture_is_media(said));
 
-    if (fmt_media_is_mislabelled(kind, said, ending == NULL ? "" : ending)) {
+    if (fmt_media_is_mislabelled(head, said, ending == NULL ? "" : ending)) {
         return refuse_mislabelled(call);
     }
     fmt_doc_put_text(&call->doc, call->out, "type",

@@ -56,7 +56,7 @@ static enum assay_err stage_file(struct storing *storing, int fd,
 
     storing->kind = fmt_media_sniff(head);
     storing->is_mislabelled =
-        fmt_media_is_mislabelled(storing->kind, said_type, storing->name);
+        fmt_media_is_mislabelled(head, said_type, storing->name);
     storing->size_max =
         storing->kind != NULL && !storing->is_mislabelled &&
                 (said_type.data == NULL || assay_capture_is_media(said_type))
