@@ -95,6 +95,10 @@ static size_t latin_end(struct run line, size_t index)
         const bool trails = end == index && (class_of(c) == UC_BIDI_NSM ||
                                              class_of(c) == UC_BIDI_ET);
 
+        if (is_digit(c) && at(line, index - 1) == ' ' &&
+            at(line, index - 2) == ' ') {
+            break;
+        }
         open_count += is_one_of(c, "([");
         open_count -= closes;
         if (is_ltr(c) || class_of(c) == UC_BIDI_EN || closes || trails) {
@@ -122,6 +126,40 @@ static size_t number_end(struct run line, size_t index, bool is_arabic)
     }
 }
 
+static size_t count_digits(struct run line, size_t index)
+{
+    size_t count = 0;
+
+    while (uc_decimal_value(at(line, index + count)) >= 0) {
+        count++;
+    }
+    return count;
+}
+
+/* Where the last group of a number such as "1 250 000" begins, or else index.
+ * No-break spaces keep the groups in this order. Plain spaces, which look the
+ * same, make it "000 250 1". */
+static size_t last_group(struct run line, size_t index)
+{
+    const size_t head = index + (class_of(at(line, index)) == UC_BIDI_ET);
+    const size_t head_count = count_digits(line, head);
+    size_t last = index;
+    size_t end = head + head_count;
+
+    if (head_count == 0 || head_count > 3 ||
+        uc_decimal_value(at(line, head)) == 0 ||
+        (head_count == 3 && at(line, head - 1) == ' ' &&
+         is_digit(at(line, head - 2)))) {
+        return index;
+    }
+    for (; at(line, end) == ' ' && count_digits(line, end + 1) == 3; end += 4) {
+        last = end + 1;
+    }
+    const size_t rest_count =
+        at(line, end) == ' ' ? count_digits(line, end + 1) : 0;
+    return head_count == 3 && rest_count > 0 && rest_count < 3 ? index : last;
+}
+
 /* Some programs name a bracket by its meaning, and others by its shape. So the
  * spaces around it decide. Its left side is the one that is read later. */
 static void face_bracket(struct run line, size_t index)
@@ -144,7 +182,7 @@ static void face_bracket(struct run line, size_t index)
 static size_t piece_end(struct run line, size_t index, bool is_arabic,
                         const struct fmt_pdf_habits *habits)
 {
-    size_t end = number_end(line, index, is_arabic);
+    size_t end = number_end(line, last_group(line, index), is_arabic);
 
     if (is_ltr(at(line, end))) {
         return latin_end(line, end);
@@ -219,15 +257,47 @@ static void read_ltr(struct run line, const struct fmt_pdf_habits *habits)
     }
 }
 
-/* A line of Latin words in an Arabic paragraph has its full stop at the left.
- */
+/* Whether the first or the last letter of a line is a right-to-left one. */
+static bool has_rtl_end(struct run line)
+{
+    uint32_t first = 0;
+    uint32_t last = 0;
+
+    for (size_t i = 0; i < line.count; i++) {
+        if (is_rtl(line.chars[i]) || is_ltr(line.chars[i])) {
+            last = line.chars[i];
+            first = first == 0 ? last : first;
+        }
+    }
+    return is_rtl(first) || is_rtl(last);
+}
+
+static bool has_stop_at_right(struct run line)
+{
+    size_t index = line.count - 1;
+
+    while (uc_is_property_quotation_mark(at(line, index))) {
+        index--;
+    }
+    return is_one_of(at(line, index), ".,:;!?") && at(line, index - 1) != ' ' &&
+           at(line, index - 1) != '.';
+}
+
+/* A full stop shows where a line ends: at the left in an Arabic paragraph, even
+ * after Latin words. Without one, the letters decide, and then the page. */
 static bool reads_from_right(struct run line,
                              const struct fmt_pdf_habits *habits)
 {
-    if (!fmt_pdf_has_rtl(line.chars, line.count)) {
-        return habits->lean > 0 && is_one_of(at(line, 0), ".,:!");
+    if (habits->lean > 0 && is_one_of(at(line, 0), ".,:!")) {
+        return true;
     }
-    return habits->lean > 0 || lean_of(line.chars, line.count) > 0;
+    if (!fmt_pdf_has_rtl(line.chars, line.count)) {
+        return false;
+    }
+    if (lean_of(line.chars, line.count) > 0) {
+        return !is_ltr(at(line, 0)) || !has_stop_at_right(line);
+    }
+    return habits->lean > 0 && has_rtl_end(line) && !has_stop_at_right(line);
 }
 
 /* Ligatures and the joined forms of Arabic become the letters that people type.
@@ -274,14 +344,15 @@ bool fmt_pdf_is_rtl_mark(uint32_t code_point)
            uc_is_general_category(code_point, UC_NON_SPACING_MARK);
 }
 
-void fmt_pdf_add_as_read(uint32_t *seen, size_t count,
+bool fmt_pdf_add_as_read(uint32_t *seen, size_t count,
                          const struct fmt_pdf_habits *habits,
                          struct assay_buffer *text)
 {
     const struct run line = {seen, count};
     const size_t begin = text->len;
+    const bool is_from_right = reads_from_right(line, habits);
 
-    if (reads_from_right(line, habits)) {
+    if (is_from_right) {
         read_rtl(line, habits);
     } else {
         read_ltr(line, habits);
@@ -296,4 +367,5 @@ void fmt_pdf_add_as_read(uint32_t *seen, size_t count,
         }
         add_plain(text, seen[i]);
     }
+    return is_from_right;
 }

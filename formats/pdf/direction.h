@@ -24,9 +24,10 @@ bool fmt_pdf_has_rtl(const uint32_t *chars, size_t count);
 /* Whether a character is a vowel sign of Hebrew or Arabic. */
 bool fmt_pdf_is_rtl_mark(uint32_t code_point);
 
-/* Adds a line to text as UTF-8, trimmed and with single spaces. Changes seen.
- */
-void fmt_pdf_add_as_read(uint32_t *seen, size_t count,
+/* Adds a line to text as UTF-8, trimmed and with single spaces. Changes seen,
+ * in which two spaces keep a number from what stands left of it. Returns
+ * whether the line is read from the right. */
+bool fmt_pdf_add_as_read(uint32_t *seen, size_t count,
                          const struct fmt_pdf_habits *habits,
                          struct assay_buffer *text);
 

@@ -11,7 +11,15 @@
 /* Gaps, in heights of a word. The first is about that at which poppler sets a
  * space. */
 #define SPACE_MIN 0.09F
+#define NUMBER_GAP_MAX 0.8F
 #define CELL_GAP_MIN 3.0F
+
+/* In heights of a word: how far a raised or lowered one is shifted, and how far
+ * the edges of two fonts on one baseline may differ by chance. */
+#define SHIFT_MIN 0.2F
+#define EDGE_PLAY 0.05F
+
+#define MINUS 0x2212
 
 /* In widths of a letter. */
 #define LETTER_HEIGHT_MAX 3.5F
@@ -225,6 +233,100 @@ static bool is_spaced(const struct page *page, const struct word *word,
     return word->gap > 0;
 }
 
+static bool is_digit(uint32_t c)
+{
+    return uc_decimal_value(c) >= 0;
+}
+
+static bool has_alnum(const struct page *page, const struct word *word)
+{
+    for (size_t i = word->begin; i < word->end; i++) {
+        if (uc_is_alpha(chars_of(page)[i]) || is_digit(chars_of(page)[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A smaller font on the same baseline has a higher bottom, too, but its top is
+ * not higher. Between digits, where a miss makes another number, less will do.
+ */
+static bool is_raised(const struct word *word, const struct word *base,
+                      bool is_at_digit)
+{
+    const float height = height_of(base->box);
+
+    return height_of(word->box) < height && word->box.bottom > base->box.top &&
+           base->box.bottom - word->box.bottom > SHIFT_MIN * height &&
+           base->box.top - word->box.top >
+               (is_at_digit ? -SHIFT_MIN : EDGE_PLAY) * height;
+}
+
+static bool is_lowered(const struct word *word, const struct word *base)
+{
+    const float height = height_of(base->box);
+
+    return height_of(word->box) < height &&
+           word->box.top - base->box.top > SHIFT_MIN * height &&
+           base->box.bottom - word->box.bottom < EDGE_PLAY * height;
+}
+
+/* Writes a word that begins as a number in superscripts or subscripts. */
+static void shift(struct page *page, const struct word *word, bool is_up)
+{
+    static const uint32_t raised[] = {0x2070, 0xb9,   0xb2,   0xb3,   0x2074,
+                                      0x2075, 0x2076, 0x2077, 0x2078, 0x2079};
+    uint32_t *chars = system_array_items(&page->chars);
+
+    for (size_t i = word->begin; i < word->end; i++) {
+        const int value = uc_decimal_value(chars[i]);
+
+        if (value >= 0) {
+            chars[i] = is_up ? raised[value] : 0x2080 + (uint32_t)value;
+        } else if (is_up && (chars[i] == '-' || chars[i] == MINUS)) {
+            chars[i] = 0x207b;
+        } else if (i == word->begin) {
+            return;
+        }
+    }
+}
+
+/* Keeps 45 with a footnote mark, or a power of ten, from becoming another
+ * number. An exponent may be several words, which have the same base. A sign is
+ * no base, because TeX lowers its asterisks. */
+static void mark_shifts(struct page *page, const struct word *words,
+                        size_t count)
+{
+    const struct word *base = words;
+
+    for (const struct word *word = words + 1; word < words + count; word++) {
+        const bool touches = word->gap == 0;
+        const bool is_at_digit = is_digit(chars_of(page)[base->end - 1]) &&
+                                 is_digit(chars_of(page)[word->begin]);
+
+        if (touches && has_alnum(page, base) &&
+            is_raised(word, base, is_at_digit)) {
+            shift(page, word, true);
+            continue;
+        }
+        if (touches && has_alnum(page, word) &&
+            is_raised(base, word, is_at_digit)) {
+            shift(page, base, true);
+        } else if (touches && is_at_digit && is_lowered(word, base)) {
+            shift(page, word, false);
+        }
+        base = word;
+    }
+}
+
+/* Whether a word is in another cell than its left neighbour, or was drawn
+ * before it: LibreOffice draws the pieces of a line as they are read. */
+static bool is_apart(const struct word *word)
+{
+    return word->gap > NUMBER_GAP_MAX * height_of(word->box) ||
+           word->begin < word[-1].begin;
+}
+
 static void widen(struct fmt_pdf_line *line, const struct word *word)
 {
     line->box =
@@ -250,10 +352,14 @@ static void add_line(struct page *page, struct word *words, size_t count,
         qsort(words, count, sizeof(*words), compare_words);
     }
     const float usual = measure_gaps(page, words, count);
+    mark_shifts(page, words, count);
     page->seen.len = 0;
     for (size_t i = 0; i < count; i++) {
         if (i > 0 && is_spaced(page, &words[i], usual)) {
             SYSTEM_ARRAY_ADD(&page->seen, space);
+            if (is_apart(&words[i])) {
+                SYSTEM_ARRAY_ADD(&page->seen, space);
+            }
         }
         assay_buffer_add(&page->seen,
                          (struct assay_bytes){
@@ -261,9 +367,9 @@ static void add_line(struct page *page, struct word *words, size_t count,
                              (words[i].end - words[i].begin) * sizeof(space)});
         widen(&line, &words[i]);
     }
-    fmt_pdf_add_as_read(system_array_items(&page->seen),
-                        page->seen.len / sizeof(space), &page->habits,
-                        &lines->text);
+    line.is_rtl = fmt_pdf_add_as_read(system_array_items(&page->seen),
+                                      page->seen.len / sizeof(space),
+                                      &page->habits, &lines->text);
     line.len = lines->text.len - line.begin;
     line.is_near_edge = line.box.bottom < MARGIN * page->height ||
                         line.box.top > (1 - MARGIN) * page->height;

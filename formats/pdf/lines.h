@@ -23,6 +23,7 @@ struct fmt_pdf_line {
     struct fmt_pdf_box box;
     float height;      /* Of its highest word. */
     size_t page;       /* From 1. */
+    bool is_rtl;       /* It is read from the right. */
     bool is_row;       /* It has a gap as between the cells of a table. */
     bool is_near_edge; /* In the top or bottom margin. */
 };

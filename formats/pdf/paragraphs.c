@@ -106,6 +106,8 @@ static bool may_follow(struct lines lines, size_t index,
                            (first >= 0x25a0 && first <= 0x25e6);
 
     return !line->is_row && !next->is_row && !is_bullet &&
+           (line->is_rtl == next->is_rtl ||
+            !ends_sentence(text_of(lines, line))) &&
            line->height < next->height * HEIGHT_RATIO_MAX &&
            next->height < line->height * HEIGHT_RATIO_MAX &&
            !is_short(lines, index, next);

@@ -248,6 +248,16 @@ def printed_pdfs_read_as_they_were_written(folder, _start):
         for number, (sentences, text) in enumerate(zip(SENTENCES.values(), paragraphs), 1):
             desk.expect(desk.quote(text), page=number, found_in="pdf")
             desk.quote(" ".join(reversed(sentences[0].split())), code=3)
+        mixed = [*SENTENCES["ar"], "بلغ 1\xa0250\xa0000 ثم 3 250 000 ثم 45² في المدينة.",
+                 "The minister said سلام on Monday in parliament today again.",
+                 "500 شخص حضروا في المدينة وفي القرى منذ يوم الجمعة حتى اليوم.",
+                 "It was 45² or 10⁶."]
+        pages = save("".join(f"<p dir=auto style='margin: 0'>{text}" for text in mixed)
+                     .replace("²", "<sup>2</sup>").replace("⁶", "<sup>6</sup>"))
+        check(" ".join(pages[0].split()) == " ".join(" ".join(mixed).split())
+              and "again.\n" in pages[0], pages)
+        # As released versions have signed it.
+        desk.expect(desk.quote("was 452 or 106", "--in-source"), found_in="pdf")
         # A sentence goes on behind the page's foot.
         pages = save("<p style='width: 17em'>" + ", ".join(clauses) + ".",
                      displayHeaderFooter=True)
@@ -258,15 +268,17 @@ def printed_pdfs_read_as_they_were_written(folder, _start):
     desk.expect(desk.quote(f"page.html 1/{len(pages)}"), page=None, found_in="pdf")
 
 
-def drawn_from_the_left(line):
+def drawn_from_the_left(line, further_left=""):
     """A PDF as LibreOffice writes it. The letter ﻻ stands for a ligature's glyph."""
-    letters = sorted(set(line))
+    letters = sorted(set(line + further_left))
     table = "".join(f"<{i + 33:02x}><{letter.replace('ﻻ', 'لا').encode('utf-16-be').hex()}>"
                     for i, letter in enumerate(letters))
     table = (f"1 begincodespacerange<00><ff>endcodespacerange {len(letters)} "
              f"beginbfchar{table}endbfchar")
     widths = " ".join(str(400 + 10 * i) for i in range(len(letters)))
-    return pdf("".join(f"\\{letters.index(letter) + 33:03o}" for letter in line[::-1]),
+    pieces = ["".join(f"\\{letters.index(letter) + 33:03o}" for letter in piece[::-1])
+              for piece in (line, further_left)]
+    return pdf(") ' -24 14 Td (".join(pieces),
                font=f"/ToUnicode 5 0 R/FirstChar 33/LastChar {32 + len(letters)}/Widths[{widths}]",
                more=[f"<</Length {len(table)}>>stream\n{table}\nendstream"])
 
@@ -281,6 +293,9 @@ def ligatures_and_vowel_signs_may_differ(folder, _start):
     desk.quote("قالوا السلام", code=3)
     # As released versions have signed it.
     desk.expect(desk.quote("كل في", "--in-source"), found_in="pdf")
+    # The number is drawn first, and right of the Latin word.
+    desk.save(drawn_from_the_left("اشترت 63", "53-F"), "application/pdf")
+    desk.expect(desk.quote("36 F-35"), page=1)
 
 
 def pdf(*lines, trailer="", font="", more=()):

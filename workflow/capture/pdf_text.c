@@ -19,7 +19,7 @@
 #define TIME_MAX_S 30
 
 /* Count this up whenever formats/pdf makes another text. */
-#define CACHE_QUESTION "paragraphs 1"
+#define CACHE_QUESTION "paragraphs 2"
 
 /* Is cached in place of a text, which has no such character, so that one
  * such file doesn't delay every chain that names it. */
