@@ -110,7 +110,9 @@ json 'd["body"]["topics"] == ["sea"] and d["state"]["signature"] == "good"' \
 json 'd["body"]["places"][0] == {"url": "https://a.example/", "capture": None,
     "capture_hex": None, "quote": None, "prefix": None, "suffix": None,
     "text_quote": None, "text_prefix": None, "text_suffix": None,
-    "text_rule": None, "text_root": None}' \
+    "text_rule": None, "text_root": None, "page": None, "moment_s": None,
+    "show": None, "interview": None, "interview_with": None,
+    "interview_date": None}' \
     show "$claim"
 json 'd["body"]["lang"] is None and len(d["id_hex"]) == 64' show "$claim"
 json 'd["auth"] is None and len(d["prev"]) == 0 and d["log"] == d["id"]' \
