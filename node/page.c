@@ -48,6 +48,8 @@ static const struct {
     {"captures-quota-reached",
      "The disk space for saved pages is used up, so no more are fetched."},
     {"capture-not-written", "A saved page could not be written to disk."},
+    {"language-wrong", "A file in the ledger's folder languages, or one of its "
+                       "messages, is wrong and was left out."},
     {"clock-jumped", "The machine's clock was set forward or back by this many "
                      "seconds. Records are marked with the new time, but never "
                      "with an earlier time than the record before."},

@@ -15,6 +15,9 @@ add_custom_command(OUTPUT ${bundles}
     --external:*/sighting.js --legal-comments=inline --log-level=warning
     "--banner:js=// SPDX-License-Identifier: Apache-2.0 AND MIT AND BSD-2-Clause"
     --outbase=. "--outdir=${bundled}"
+  # The reader of CommonMark has this in its patterns, but a script within a
+  # page must not.
+  COMMAND sed -i "s/<!--/\\\\x3C!--/g" ${bundles}
   WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}/assets"
   DEPENDS ${assets} VERBATIM)
 

@@ -218,6 +218,11 @@ static enum cli_exit settle_in_pdf(const struct cli_quotable *page,
     const enum cli_exit code =
         settle_in_text(is_raw ? &raw : page, quoter, place, words);
 
+    if (is_raw && code == CLI_DONE) {
+        cli_note("The quote is only in the PDF's raw text, which can join a "
+                 "footnote's mark to a number or reverse words. Compare it "
+                 "with the page.");
+    }
     capture_pdf_clear(&raw.pdf);
     return code;
 }
