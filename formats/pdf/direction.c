@@ -46,7 +46,7 @@ static bool is_digit(uint32_t c)
     return class_of(c) == UC_BIDI_EN || class_of(c) == UC_BIDI_AN;
 }
 
-static bool is_alef(uint32_t c)
+bool fmt_pdf_is_alef(uint32_t c)
 {
     return c == ALEF || c == 0x622 || c == 0x623 || c == 0x625;
 }
@@ -199,7 +199,8 @@ static size_t piece_end(struct run line, size_t index, bool is_arabic,
 }
 
 /* A ligature is one glyph, whose letters a PDF lists in reading order, so they
- * come out reversed. This mends what can't be Arabic as it stands. */
+ * come out reversed. Of those that ligatures.c has missed, this mends what
+ * can't be Arabic as it stands. */
 static void mend_ligatures(struct run line, const struct fmt_pdf_habits *habits)
 {
     for (size_t i = 0; i < line.count; i++) {
@@ -211,9 +212,9 @@ static void mend_ligatures(struct run line, const struct fmt_pdf_habits *habits)
         if (before == ALEF && c == HEH && at(line, i + 1) == LAM &&
             at(line, i + 2) == LAM && !is_rtl(at(line, i + 3))) {
             reverse(part(line, i, i + 3));
-        } else if (habits->swaps_lam_alef && is_alef(c) &&
+        } else if (habits->swaps_lam_alef && fmt_pdf_is_alef(c) &&
                    at(line, i + 1) == LAM &&
-                   (is_alef(before) || (before == LAM && c != ALEF) ||
+                   (fmt_pdf_is_alef(before) || (before == LAM && c != ALEF) ||
                     (is_alone && c == ALEF))) {
             reverse(part(line, i, i + 2));
             i++;
@@ -323,8 +324,9 @@ void fmt_pdf_habits_learn(struct fmt_pdf_habits *habits, const uint32_t *word,
 {
     habits->lean += lean_of(word, count);
     for (size_t i = 2; i < count; i++) {
-        habits->swaps_lam_alef |=
-            word[i - 2] == LAM && is_alef(word[i - 1]) && is_alef(word[i]);
+        habits->swaps_lam_alef |= word[i - 2] == LAM &&
+                                  fmt_pdf_is_alef(word[i - 1]) &&
+                                  fmt_pdf_is_alef(word[i]);
     }
 }
 

@@ -21,6 +21,9 @@ void fmt_pdf_habits_learn(struct fmt_pdf_habits *habits, const uint32_t *word,
 
 bool fmt_pdf_has_rtl(const uint32_t *chars, size_t count);
 
+/* With or without a hamza or madda. */
+bool fmt_pdf_is_alef(uint32_t c);
+
 /* Whether a character is a vowel sign of Hebrew or Arabic. */
 bool fmt_pdf_is_rtl_mark(uint32_t code_point);
 

@@ -2,6 +2,7 @@
 #include "lines.h"
 
 #include "direction.h"
+#include "ligatures.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 #include "system/array.h"
@@ -44,8 +45,9 @@ struct word {
 struct page {
     struct assay_buffer chars; /* Of uint32_t. */
     struct assay_buffer words;
-    struct assay_buffer seen; /* The characters of one line. */
-    struct assay_buffer gaps; /* Of float. */
+    struct assay_buffer seen;  /* The characters of one line. */
+    struct assay_buffer gaps;  /* Of float. */
+    struct assay_bytes glyphs; /* From this page on. */
     struct fmt_pdf_habits habits;
     float height;
     bool is_chromiums;
@@ -143,8 +145,6 @@ static void add_word(struct page *page, struct assay_bytes tag,
         pos++;
     }
     if (pos < word.end) {
-        fmt_pdf_habits_learn(&page->habits, chars_of(page) + first,
-                             word.end - first);
         SYSTEM_ARRAY_ADD(&page->words, word);
     }
 }
@@ -383,6 +383,16 @@ static void end_page(struct page *page, struct fmt_pdf_lines *lines)
     struct word *words = system_array_items(&page->words);
     const size_t count = page->words.len / sizeof(*words);
 
+    if (page->glyphs.len > 0 &&
+        !fmt_pdf_turn_ligatures(&page->glyphs, system_array_items(&page->chars),
+                                page->chars.len / sizeof(uint32_t),
+                                page->habits.has_marks_first)) {
+        lines->text.has_failed = true;
+    }
+    for (size_t i = 0; i < count; i++) {
+        fmt_pdf_habits_learn(&page->habits, chars_of(page) + words[i].begin,
+                             words[i].end - words[i].begin);
+    }
     for (size_t first = 0, end = 1; first < count; end++) {
         if (end == count || !share_line(words[end - 1].box, words[end].box)) {
             add_line(page, words + first, end - first, lines);
@@ -395,9 +405,10 @@ static void end_page(struct page *page, struct fmt_pdf_lines *lines)
 }
 
 enum assay_err fmt_pdf_lines_read(struct assay_bytes listing,
+                                  struct assay_bytes glyphs,
                                   struct fmt_pdf_lines *lines)
 {
-    struct page page = {.height = 0};
+    struct page page = {.glyphs = glyphs};
     size_t pos = assay_ascii_until(listing, 0, "<");
 
     while (pos < listing.len) {

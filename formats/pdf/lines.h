@@ -35,8 +35,10 @@ struct fmt_pdf_lines {
     size_t page_count;
 };
 
-/* ASSAY_E_NOMEM. Clear lines in any case. */
+/* glyphs is for ligatures.h, and may be empty. ASSAY_E_NOMEM. Clear lines in
+ * any case. */
 ASSAY_MUST_CHECK enum assay_err fmt_pdf_lines_read(struct assay_bytes listing,
+                                                   struct assay_bytes glyphs,
                                                    struct fmt_pdf_lines *lines);
 void fmt_pdf_lines_clear(struct fmt_pdf_lines *lines);
 

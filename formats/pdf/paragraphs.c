@@ -291,10 +291,11 @@ static void add_page(struct lines page, struct lines next, struct lines *shown,
 }
 
 enum assay_err fmt_pdf_paragraphs(struct assay_bytes listing,
+                                  struct assay_bytes glyphs,
                                   struct assay_buffer *text)
 {
     struct fmt_pdf_lines lines = {.page_count = 0};
-    const enum assay_err err = fmt_pdf_lines_read(listing, &lines);
+    const enum assay_err err = fmt_pdf_lines_read(listing, glyphs, &lines);
     struct lines rest = {system_array_items(&lines.list),
                          lines.list.len / sizeof(*rest.list), lines.text.data};
     struct lines page = take_page(&rest, 1);

@@ -7,6 +7,7 @@ import pathlib
 import re
 import subprocess
 import sys
+from unicodedata import normalize
 
 sys.path.insert(0, str(pathlib.Path(__file__).parent.parent / "integration"))
 import chromium
@@ -258,6 +259,10 @@ def printed_pdfs_read_as_they_were_written(folder, _start):
               and "again.\n" in pages[0], pages)
         # As released versions have signed it.
         desk.expect(desk.quote("was 452 or 106", "--in-source"), found_in="pdf")
+        # This font has one glyph for lam-alef.
+        line = "قال خالد خلال الاجتماع إن الألم لا يساوي دولارا"
+        pages = save(f"<p dir=rtl style='font-family: Noto Sans Arabic'>{line}")
+        check(pages[0].strip() == line, pages)
         # A sentence goes on behind the page's foot.
         pages = save("<p style='width: 17em'>" + ", ".join(clauses) + ".",
                      displayHeaderFooter=True)
@@ -269,9 +274,9 @@ def printed_pdfs_read_as_they_were_written(folder, _start):
 
 
 def drawn_from_the_left(line, further_left=""):
-    """A PDF as LibreOffice writes it. The letter ﻻ stands for a ligature's glyph."""
+    """A PDF as LibreOffice writes it. Letters such as ﻻ stand for ligatures."""
     letters = sorted(set(line + further_left))
-    table = "".join(f"<{i + 33:02x}><{letter.replace('ﻻ', 'لا').encode('utf-16-be').hex()}>"
+    table = "".join(f"<{i + 33:02x}><{normalize('NFKC', letter).encode('utf-16-be').hex()}>"
                     for i, letter in enumerate(letters))
     table = (f"1 begincodespacerange<00><ff>endcodespacerange {len(letters)} "
              f"beginbfchar{table}endbfchar")
@@ -293,6 +298,14 @@ def ligatures_and_vowel_signs_may_differ(folder, _start):
     desk.quote("قالوا السلام", code=3)
     # As released versions have signed it.
     desk.expect(desk.quote("كل في", "--in-source"), found_in="pdf")
+    line = "قال خالد خﻻل اﻷلم دوﻻرا ﰲ عاﱂ ﷲ"
+    desk.save(drawn_from_the_left(line), "application/pdf")
+    # Without pdftohtml, Assay reads as it used to, and that text is cached apart.
+    (desk.folder / "pdftotext").symlink_to("/usr/bin/pdftotext")
+    earlier = desk.quote("دولارا يف", PATH=folder)
+    desk.expect(earlier, quote="دوالرا يف", found_in="pdf")
+    line = normalize("NFKC", line)
+    desk.expect(desk.quote(line), quote=line, page=1, found_in="pdf")
     # The number is drawn first, and right of the Latin word.
     desk.save(drawn_from_the_left("اشترت 63", "53-F"), "application/pdf")
     desk.expect(desk.quote("36 F-35"), page=1)

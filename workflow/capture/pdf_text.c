@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "pdf_text.h"
 
+#include "formats/pdf/ligatures.h"
 #include "formats/pdf/paragraphs.h"
 #include "formats/quote/matches.h"
 #include "system/array.h"
@@ -15,11 +16,14 @@
 #include <signal.h>
 #include <stdio.h>
 
-/* For one file. A chain begins no further file after that long. */
+/* For one program. A chain begins no further file after that long. */
 #define TIME_MAX_S 30
 
 /* Count this up whenever formats/pdf makes another text. */
-#define CACHE_QUESTION "paragraphs 2"
+#define CACHE_QUESTION "paragraphs 3"
+
+/* The last two are what earlier versions took their quotes from. */
+enum reading { READING_WITH_GLYPHS, READING_WITHOUT_GLYPHS, READING_RAW };
 
 /* Is cached in place of a text, which has no such character, so that one
  * such file doesn't delay every chain that names it. */
@@ -72,27 +76,63 @@ static const char *name_reader(struct capture_pdf *pdf)
     return finish(err == ASSAY_E_MALFORMED ? ASSAY_E_NOT_FOUND : err, &result);
 }
 
-static enum assay_err make_text(const struct system_output *result, bool is_raw,
+/* A file that pdftohtml fails on is read without its glyphs. */
+static enum assay_err list_glyphs(struct assay_bytes file,
+                                  struct system_output *result)
+{
+    /* Below zero, the threshold puts a space between any two glyphs. The last
+     * argument is required, but names no file. */
+    static const char *const argv[] = {
+        "pdftohtml", "-xml",   "-stdout",  "-i",     "-q",
+        "-hidden",   "-nodrm", "-nomerge", "-enc",   "UTF-8",
+        "-wbt",      "-1000",  "-",        "unused", NULL};
+    const enum assay_err err =
+        system_sandbox_run(argv, file, TIME_MAX_S, result);
+
+    if (err == ASSAY_E_MALFORMED || err == ASSAY_E_LIMIT) {
+        system_output_clear(result);
+        return ASSAY_OK;
+    }
+    return err;
+}
+
+static enum assay_err make_text(struct assay_bytes file,
+                                struct assay_bytes output, enum reading reading,
                                 struct assay_buffer *text)
 {
-    const struct assay_bytes output = assay_buffer_bytes(&result->output);
+    struct system_output glyphs = {0};
+    enum assay_err err = ASSAY_OK;
 
-    return is_raw
-               ? assay_reading_text(assay_bytes_of("text/plain;charset=utf-8"),
-                                    output, text)
-               : fmt_pdf_paragraphs(output, text);
+    if (reading == READING_RAW) {
+        return assay_reading_text(assay_bytes_of("text/plain;charset=utf-8"),
+                                  output, text);
+    }
+    if (reading == READING_WITH_GLYPHS) {
+        err = list_glyphs(file, &glyphs);
+    }
+    if (err == ASSAY_OK) {
+        err = fmt_pdf_paragraphs(output, assay_buffer_bytes(&glyphs.output),
+                                 text);
+    }
+    system_output_clear(&glyphs);
+    return err;
 }
 
 static const char *extract(struct capture_pdf *pdf, struct store_ledger *ledger,
-                           const uint8_t sha256[ASSAY_HASH_SIZE], bool is_raw)
+                           const uint8_t sha256[ASSAY_HASH_SIZE],
+                           enum reading reading)
 {
+    const bool is_raw = reading == READING_RAW;
     /* Without -raw, poppler drops hyphens at line ends, even in "10-20", and
      * may take the words of justified lines for columns. */
     const char *const argv[] = {
         "pdftotext", "-raw", "-enc", "UTF-8", "-", "-", is_raw ? NULL : "-bbox",
         NULL};
-    const struct assay_bytes question[] = {assay_bytes_of(pdf->reader),
-                                           assay_bytes_of(CACHE_QUESTION)};
+    const struct assay_bytes question[] = {
+        assay_bytes_of(pdf->reader),
+        assay_bytes_of(reading == READING_WITH_GLYPHS ? CACHE_QUESTION
+                           " with glyphs"
+                                                      : CACHE_QUESTION)};
     struct store_cache_slot slot =
         store_cache_slot(ledger, sha256, question, is_raw ? 1 : 2);
     struct system_output result = {0};
@@ -107,12 +147,13 @@ static const char *extract(struct capture_pdf *pdf, struct store_ledger *ledger,
         return "the saved copy cannot be read";
     }
     enum assay_err err = system_sandbox_run(argv, bytes, TIME_MAX_S, &result);
-    store_captures_release(bytes);
     if (!is_raw && result.exit_code == SYSTEM_EXIT_SIGNAL + SIGXFSZ) {
         err = ASSAY_OK; /* The raw text is twenty times shorter. */
     } else if (err == ASSAY_OK) {
-        err = make_text(&result, is_raw, &pdf->text);
+        err = make_text(bytes, assay_buffer_bytes(&result.output), reading,
+                        &pdf->text);
     }
+    store_captures_release(bytes);
     if (err == ASSAY_OK) {
         store_cache_put(&slot, assay_buffer_bytes(&pdf->text));
     } else if (err == ASSAY_E_LIMIT) {
@@ -136,19 +177,34 @@ static void note_pages(struct capture_pdf *pdf)
     pdf->text.len = len > 0 ? len - 1 : 0;
 }
 
-static const char *read_as(struct capture_pdf *pdf, struct store_ledger *ledger,
-                           const uint8_t sha256[ASSAY_HASH_SIZE], bool is_raw)
+static bool glyphs_help(const struct capture_pdf *pdf)
 {
+    char path[PATH_MAX];
+
+    return fmt_pdf_has_arabic(assay_buffer_bytes(&pdf->text)) &&
+           system_program_find("pdftohtml", path);
+}
+
+static const char *read_as(struct capture_pdf *pdf, struct store_ledger *ledger,
+                           const uint8_t sha256[ASSAY_HASH_SIZE],
+                           enum reading reading)
+{
+    bool is_raw = reading == READING_RAW;
     const char *problem = pdf->reader[0] == '\0' ? name_reader(pdf) : NULL;
 
     capture_pdf_clear(pdf);
     if (problem == NULL) {
-        problem = extract(pdf, ledger, sha256, is_raw);
+        problem = extract(pdf, ledger, sha256,
+                          is_raw ? READING_RAW : READING_WITHOUT_GLYPHS);
+    }
+    if (problem == NULL && reading == READING_WITH_GLYPHS && glyphs_help(pdf)) {
+        capture_pdf_clear(pdf);
+        problem = extract(pdf, ledger, sha256, reading);
     }
     /* Even a scan has form feeds. */
     if (problem == NULL && !is_raw && pdf->text.len == 0) {
         is_raw = true;
-        problem = extract(pdf, ledger, sha256, is_raw);
+        problem = extract(pdf, ledger, sha256, READING_RAW);
     }
     if (problem != NULL) {
         capture_pdf_clear(pdf);
@@ -196,6 +252,11 @@ static void check_place(struct capture_pdf *pdf, struct store_ledger *ledger,
         return;
     }
     look_for(pdf, place);
+    if (!place->pdf.is_found && fmt_pdf_has_arabic(pdf->folded.original) &&
+        read_as(pdf, ledger, place->about.sha256, READING_WITHOUT_GLYPHS) ==
+            NULL) {
+        look_for(pdf, place);
+    }
     if (!place->pdf.is_found &&
         capture_pdf_read_raw(pdf, ledger, place->about.sha256) == NULL) {
         look_for(pdf, place);
@@ -211,14 +272,14 @@ const char *capture_pdf_read(struct capture_pdf *pdf,
                              struct store_ledger *ledger,
                              const uint8_t sha256[ASSAY_HASH_SIZE])
 {
-    return read_as(pdf, ledger, sha256, false);
+    return read_as(pdf, ledger, sha256, READING_WITH_GLYPHS);
 }
 
 const char *capture_pdf_read_raw(struct capture_pdf *pdf,
                                  struct store_ledger *ledger,
                                  const uint8_t sha256[ASSAY_HASH_SIZE])
 {
-    return read_as(pdf, ledger, sha256, true);
+    return read_as(pdf, ledger, sha256, READING_RAW);
 }
 
 uint32_t capture_pdf_page_at(const struct capture_pdf *pdf, size_t pos)
