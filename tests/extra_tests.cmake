@@ -10,6 +10,7 @@ set(ASSAY_EXTRA_TESTS
   install
   lints
   manual_recipes
+  media_drawing
   media_saving
   media_serving
   media_syncing

@@ -5,6 +5,7 @@
 #include "formats/input/moment.h"
 #include "formats/media/ffmpeg.h"
 #include "store/captures/file.h"
+#include "web/room/drawing.h"
 #include "web/room/shown.h"
 
 #include <stdlib.h>
@@ -61,6 +62,32 @@ static enum cli_exit read_interview(const struct cli_args *args,
                                     &interview->date);
 }
 
+/* A file that is not here may still be drawn by other rooms. */
+static enum cli_exit try_drawing(const struct cli_statement *statement,
+                                 const struct assay_capture *capture,
+                                 uint32_t moment_s)
+{
+    struct assay_buffer jpeg = {.len = 0};
+    const char *missing = NULL;
+    const enum assay_err err = web_drawing_make(
+        statement->context->ledger,
+        &(struct web_drawing){.file = capture, .moment_s = moment_s}, &jpeg,
+        &missing);
+
+    assay_buffer_clear(&jpeg);
+    if (err == ASSAY_E_LIBRARY) {
+        cli_report("Your room can show this picture once the package %s is "
+                   "installed.",
+                   missing);
+    }
+    if (err != ASSAY_E_MALFORMED && err != ASSAY_E_TRUNCATED) {
+        return CLI_DONE;
+    }
+    cli_report("--show: no picture can be made of that file. It may be cut "
+               "short or damaged. Capture it again, or leave out --show.");
+    return CLI_REFUSED;
+}
+
 static enum cli_exit read_show(const struct cli_statement *statement,
                                struct assay_place *place)
 {
@@ -95,7 +122,9 @@ static enum cli_exit read_show(const struct cli_statement *statement,
                        : "a picture or a video");
         return CLI_REFUSED;
     }
-    return CLI_DONE;
+    return place->show == ASSAY_SHOW_PICTURE
+               ? try_drawing(statement, &capture, place->moment_s)
+               : CLI_DONE;
 }
 
 /* Without the file or ffprobe, the moment is taken as given. */
@@ -170,6 +199,11 @@ enum cli_exit cli_statement_place(struct cli_statement *statement,
     }
     if (code == CLI_DONE) {
         code = read_interview(args, &place_out->interview);
+    }
+    if (code == CLI_DONE && cli_args_has(args, "interview") &&
+        !cli_args_has(args, "quote")) {
+        cli_report("Readers see who was asked, but not what was said. To show "
+                   "the words, use --quote.");
     }
     if (code == CLI_DONE && cli_args_has(args, "show")) {
         code = read_show(statement, place_out);

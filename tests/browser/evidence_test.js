@@ -27,7 +27,9 @@ const PASTED = `<b style="font-weight:normal"><p><span>See the </span><a
   href="https://www.google.com/url?q=https://port.example/log_(2025)&amp;sa=D"><span>port’s
   log</span></a><span style="font-weight:700">, all of it</span><span>: 2*3.</span></p></b>
   <p style="mso-list:l0 level1 lfo1"><span style="mso-list:Ignore">1.</span>First</p>
-  <p style="mso-list:l0 level1 lfo1"><span style="mso-list:Ignore">2.</span>Second</p>`;
+  <p style="mso-list:l0 level1 lfo1"><span style="mso-list:Ignore">2.</span>Second</p>
+  <p>10<sup>6</sup> m<span style="vertical-align:super">2</span><s> or none</s>.</p>
+  <table><tr><th>Year</th><th>Cases</th></tr><tr><td><p>2024</p></td><td>7</td></tr></table>`;
 
 const at = (name) => join(scratch, name);
 const ffmpeg = (source, name, ...more) => {
@@ -94,7 +96,8 @@ async function read(claim, words, name) {
   const url = `${inland.node.url}claim/${claim}/`;
   for (let tries = 0; ; tries++) {
     const text = await (await fetch(url)).text();
-    if (text.includes(words) && !text.includes(ann.t("shown.absent"))) break;
+    const lacks = ["shown.absent", "quote.unchecked"].some((key) => text.includes(ann.t(key)));
+    if (text.includes(words) && !lacks) break;
     assert.ok(tries < 600, `The partner lacks "${words}", or a file.`);
     await new Promise((done) => setTimeout(done, 500));
   }
@@ -207,6 +210,11 @@ await step("one speech gives three claims", async () => {
     if (index === 2) await ann.press("place.another");
     if (index > 0) await ann.sees("quote.another");
     await pick(sentence);
+    if (index === 0) {
+      await ann.fill({ "edited.words": "friends" });
+      await ann.press("edited.hide");
+    }
+    await page.getByRole("button", { name: "Show friends again" }).waitFor();
     claims.push(await startCheck(ann));
   }
   await ann.press("place.another", "quote.discard");
@@ -293,7 +301,8 @@ await step("600 words with six sources can be read and checked", async () => {
   assert.equal(await attribute(".reasons a", "href"), "https://port.example/log_%282025%29");
   const texts = (selector) => reader.locator(selector).allInnerTexts();
   assert.deepEqual(await texts(".reasons ol li, .reasons strong"), [", all of it", "First", "Second"]);
-  assert.match(await reader.innerText(".reasons"), /<img src=x[^]*all of it: 2\*3\./);
+  assert.match(await reader.innerText(".reasons"), /<img src=x[^]*all of it: 2\*3\.[^]*10⁶ m²\./);
+  assert.deepEqual(await texts(".reasons ul li:has-text('|')"), ["Year | Cases", "2024 | 7"]);
   assert.equal(await reader.locator(".reasons img").count(), 1);
   const sources = (await texts(".all > li")).join("\n");
   assert.equal(await reader.locator(".all > li").count(), 6);

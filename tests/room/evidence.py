@@ -101,11 +101,15 @@ def a_wrong_option_is_explained(folder, _):
     room = Room(folder)
     claim, meme = add_claim(room), picture(room)
     url = "--url", "https://a.example/"
+    cut = room.site.with_name("cut.jpg")
+    cut.write_bytes(room.site.with_name("blue.jpg").read_bytes()[:900])
     for why, *words in (
             ("needs --capture", *url, "--show", "picture"),
             ("needs --capture", *url, "--interview", "Ida Roe"),
             ("needs --interview", "--capture", meme, "--interview-by", "phone"),
             ("a video or a recording", "--capture", meme, "--show", "player"),
+            ("cut short", "--capture", room.by("ben", "capture", str(cut)),
+             "--show", "picture"),
             ("picture or player", "--capture", meme, "--show", "all"),
             ("like 1:23", *url, "--moment", "1:75"),
             ("number from 1", *url, "--page", "0")):

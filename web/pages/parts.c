@@ -2,6 +2,7 @@
 #include "parts.h"
 
 #include "../html/finding.h"
+#include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 #include "store/teams/profile.h"
 
@@ -100,9 +101,12 @@ void web_part_prose(struct web_page *page, struct assay_bytes text)
     }
 }
 
-void web_part_edited(struct web_page *page, const struct assay_record *capture)
+void web_part_edited(struct web_page *page, const struct assay_record *capture,
+                     struct assay_bytes media_type)
 {
-    if (assay_record_about(capture, ASSAY_REL_EDITED_FROM) != NULL) {
+    if (assay_record_about(capture, ASSAY_REL_EDITED_FROM) != NULL &&
+        !assay_ascii_has(media_type, 0, "video/") &&
+        !assay_ascii_has(media_type, 0, "audio/")) {
         WEB_HTML(&page->html, " <b>{saved.edited}</b>");
     }
 }

@@ -36,8 +36,10 @@ void web_part_headline(struct web_page *page, const struct store_chain *chain,
 /* A paragraph with a record's text, if there is one. */
 void web_part_prose(struct web_page *page, struct assay_bytes text);
 
-/* A space and a sentence, if a capture is an edited copy. */
-void web_part_edited(struct web_page *page, const struct assay_record *capture);
+/* A space and a sentence, if a capture is an edited copy. The desk app copies
+ * recordings whole, and the sentence would make them look doctored. */
+void web_part_edited(struct web_page *page, const struct assay_record *capture,
+                     struct assay_bytes media_type);
 
 /* A link to the rest of a list of the chain, if the list was cut. */
 void web_part_more(struct web_page *page, const struct store_chain *chain,

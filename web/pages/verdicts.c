@@ -103,7 +103,8 @@ static void write_origin(struct web_page *page,
             WEB_SAY(item->basis.is_repeat ? "verdict.repeats" : "verdict.rests",
                     web_desk_name(page, item->basis_team_name)));
     }
-    if (walk->chain != walk->whole && claim->text.len > 0) {
+    if (claim->text.len > 0 &&
+        !assay_bytes_equal(claim->text, walk->whole->claim.text)) {
         WEB_HTML(&page->html,
                  "<p class='small'>{verdict.wording} <a href='{~}claim/{}/'>"
                  "<q dir='auto' lang='{}'>{}</q></a></p>",

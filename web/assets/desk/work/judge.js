@@ -153,7 +153,7 @@ function verdictForm(session, live, source) {
 export async function judgeScreen(session, id) {
   const { desk } = session;
   const live = await watch(() => loadCheck(session, id));
-  const source = sourceForm(desk, live.data);
+  const source = sourceForm(desk, live);
   const [box, draft] = verdictForm(session, live, source);
   const tools = acts(
     button("judge.preview", () => preview(session, live.data, valuesOf(box))),

@@ -7,7 +7,10 @@ import Turndown from "./vendor/turndown/turndown.browser.es.js";
 
 /** @import { Piece } from "../../verify/view/reasons.js" */
 
-const FORMATTED = "a[href], li, b, strong, i, em, h1, h2, h3, h4, blockquote";
+const FORMATTED = "a[href], li, b, strong, i, em, h1, h2, h3, h4, blockquote," +
+  "sup, sub, s, strike, del, tr";
+const DIGITS = "0123456789+-=()";
+const SHIFTED = { sup: "⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁼⁽⁾", sub: "₀₁₂₃₄₅₆₇₈₉₊₋₌₍₎" };
 
 /** @type {any} */
 const converter = new /** @type {any} */ (Turndown)({
@@ -47,6 +50,41 @@ converter.addRule("link", {
 // Nothing is loaded from elsewhere.
 converter.addRule("picture", { filter: "img", replacement: () => "" });
 
+// CommonMark has no marks for these, and without any the words would mislead:
+// 10² would be 102, and what was struck out would stand.
+converter.addRule("struck", {
+  filter: ["s", "strike", "del"],
+  replacement: () => "",
+});
+
+converter.addRule("shifted", {
+  filter: ["sup", "sub"],
+  /** @type {(words: string, at: {localName: "sup" | "sub"}) => string} */
+  replacement(words, { localName }) {
+    const signs = [...words.replace(/\\/g, "").replace(/−/g, "-")]
+      .map((sign) => SHIFTED[localName][DIGITS.indexOf(sign)]);
+    return signs.every(Boolean) ? signs.join("") : words;
+  },
+});
+
+converter.addRule("row", {
+  filter: "tr",
+  /** @type {(words: string) => string} */
+  replacement: (words) => `- ${words.replace(/ \| $/, "")}\n`,
+});
+
+converter.addRule("cell", {
+  filter: ["td", "th"],
+  /** @type {(words: string) => string} */
+  replacement: (words) => `${words.trim().replace(/\s+/g, " ")} | `,
+});
+
+converter.addRule("rows", {
+  filter: ["thead", "tbody", "tfoot"],
+  /** @type {(words: string) => string} */
+  replacement: (words) => words,
+});
+
 /** @type {(at: Element, tag: string) => Element} */
 function wrap(at, tag) {
   const wrapper = at.ownerDocument.createElement(tag);
@@ -77,6 +115,9 @@ function useElements(/** @type {HTMLElement} */ body) {
     if (at.matches("b") && style.includes("font-weight:normal")) {
       at.replaceWith(...at.childNodes);
     }
+    if (/text-decoration[^;]*line-through/.test(style)) wrap(at, "s");
+    if (style.includes("vertical-align:super")) wrap(at, "sup");
+    if (style.includes("vertical-align:sub")) wrap(at, "sub");
     if (!at.matches("span") || at.closest("h1, h2, h3, h4")) continue;
     if (/font-weight:(700|bold)/.test(style)) wrap(at, "b");
     if (style.includes("font-style:italic")) wrap(at, "i");

@@ -46,6 +46,7 @@ async function placesOf(desk, { name, taken, makers, showing }) {
   for (const maker of makers) {
     places.push(await maker.place());
     keepUnsent(name, taken);
+    keepUnsent(`hidden/${maker.choices.id}`, maker.choices.hidden);
   }
   return places.length === 0 && url ? [{ url }] : places;
 }
@@ -203,7 +204,8 @@ const originalView = (desk, { original, kind, choices }) =>
 
 /**
  * Takes a claim's first place in again. The copy of a text may have only the
- * words of that claim, so the new one starts from the original.
+ * words of that claim, so the new one starts from the original. Only the
+ * browser in which words were blacked out knows them.
  * @type {(desk: Desk, id: string) => Promise<Json>}
  */
 async function takeAgain(desk, id) {
@@ -220,10 +222,12 @@ async function takeAgain(desk, id) {
   }
   const choices = {
     ...firstChoices(original.id, url ?? ""),
+    hidden: unsent(`hidden/${original.id}`) ?? [],
     ...(quote ? { title: saved.title } : { share: "nothing" }),
   };
   const originals = [{ ...choices, isInUse: true }];
-  const hadBars = [saved.title, ...saved.lines].join().includes(BAR);
+  const hadBars = choices.hidden.length === 0 &&
+    [saved.title, ...saved.lines].join().includes(BAR);
   return { pages: [], values, originals, hadBars };
 }
 

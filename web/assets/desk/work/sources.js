@@ -61,8 +61,9 @@ function stanceButtons() {
   ];
 }
 
-/** @type {(desk: Desk, check: Check) => HTMLFormElement} */
-export function sourceForm(desk, { id: claim, sources, ours }) {
+/** @type {(desk: Desk, live: {data: Check}) => HTMLFormElement} */
+export function sourceForm(desk, live) {
+  const { id, sources, ours } = live.data;
   const placeOf = placeFinder(desk);
 
   /** @type {import("../page/form.js").Plan["send"]} */
@@ -73,7 +74,7 @@ export function sourceForm(desk, { id: claim, sources, ours }) {
     try {
       const place = await placeOf(values, progress);
       if (!place) return;
-      await desk.source({ claim, stance, place, note });
+      await desk.source({ claim: live.data.id, stance, place, note });
     } catch (/** @type {any} */ error) {
       if (error.code === "capture-failed") more.setAttribute("open", "");
       throw error;
@@ -91,11 +92,11 @@ export function sourceForm(desk, { id: claim, sources, ours }) {
   const isFirst = sources.length + ours.length === 0;
   const address = { type: "url", "data-start": isFirst, ...hotkey("s") };
   const box = form(
-    { send, keep: `${claim}/source` },
+    { send, keep: `${id}/source` },
     input("url", "source.url", address),
     more,
     stanceButtons(),
-    acts(quietButton("talk.open", () => addInterview(desk, claim))),
+    acts(quietButton("talk.open", () => addInterview(desk, live.data.id))),
   );
   return acceptFiles(box);
 }

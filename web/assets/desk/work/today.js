@@ -125,7 +125,8 @@ function rail(overview) {
   if (membersOf(overview.team).length === 1) {
     rows.push(link("today.alone", "#people"));
   }
-  const taken = unsentNames().filter((name) => /^taken\/[^/]+$/.test(name));
+  const taken = unsentNames()
+    .filter((name) => /^taken\/(?!claim1)[^/]+$/.test(name));
   return [
     section("today.desk", list("rows", rows) || say("today.quiet")),
     section("today.taken", list("rows", taken.map(takenRow))),

@@ -73,7 +73,8 @@ function footLines(page, place, states) {
   const saved = record && join([
     place.interview ? say("interview.own") : join([
       say("saved.on", { date: page.day(about.capturedAt ?? record.time) }),
-      named(record, RELATION.editedFrom).length > 0 && say("saved.edited"),
+      named(record, RELATION.editedFrom).length > 0 &&
+        !/^(video|audio)\//i.test(about.mediaType) && say("saved.edited"),
     ]),
     !page.speaks(record) && say("saved.withdrawn"),
   ]);

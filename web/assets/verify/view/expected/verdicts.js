@@ -119,10 +119,10 @@ function origin(page, verdict) {
   const names = [page.deskName(record), ...(isNamed ? [] : [page.deskName()])];
   const key = isRepeat ? "verdict.repeats" : "verdict.rests";
   const [claim] = page.held(named(verdict, RELATION.on));
-  const text = claim !== page.claim && rules.bodyOf(claim)?.text;
+  const text = rules.bodyOf(claim)?.text;
   return [
     isRepeat !== undefined && required(names.map((name) => say(key, { name }))),
-    text && join([
+    text && text !== rules.bodyOf(page.claim)?.text && join([
       say("verdict.wording"),
       page.claimLink(claim, excerpt(text, WORDING_MAX)),
     ]),
