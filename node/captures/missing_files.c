@@ -4,12 +4,24 @@
 #include "../process/clock.h"
 #include "protocol/check.h"
 #include "store/captures/upload.h"
+#include "store/lists.h"
 #include "store/write/batch.h"
 
 #define PAUSE_MS 2000
 
 /* A count looks at every capture. It gets a two-hundredth of one core. */
 #define PAUSE_FACTOR 200
+
+static enum assay_err find_capture(void *view,
+                                   const uint8_t sha256[ASSAY_HASH_SIZE])
+{
+    struct store_list_query query = {.list = STORE_LIST_SHA256};
+    struct store_row row;
+    uint64_t cursor = 0;
+
+    memcpy(query.id.hash, sha256, ASSAY_HASH_SIZE);
+    return store_list_next(view, &query, &cursor, &row);
+}
 
 static void sweep_uploads(struct store_ledger *ledger, uint64_t now_s)
 {
@@ -18,7 +30,8 @@ static void sweep_uploads(struct store_ledger *ledger, uint64_t now_s)
     store_uploads_sweep(ledger, now_s);
     if (store_uploads_are_overdue(ledger, now_s) &&
         store_batch_begin(ledger, now_s, &batch) == ASSAY_OK) {
-        store_uploads_drop_unsigned(ledger, store_batch_view(batch), now_s);
+        store_uploads_drop_unsigned(ledger, now_s, find_capture,
+                                    store_batch_view(batch));
         store_batch_abort(batch);
     }
 }

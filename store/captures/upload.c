@@ -2,7 +2,6 @@
 #include "upload.h"
 
 #include "../contents.h"
-#include "../lists.h"
 #include "capture_stage.h"
 #include "file.h"
 
@@ -338,22 +337,20 @@ static enum assay_err move(const struct store_upload *upload, int fd,
     return err;
 }
 
-/* Deletes the bytes unless a capture names them. False: try again later. */
-static bool settle(struct store_ledger *ledger, struct store_view *view,
-                   const char *hex)
+/* False: try again later. */
+static bool settle(struct store_ledger *ledger, const char *hex,
+                   store_upload_named_fn find, void *context)
 {
-    struct store_list_query query = {.list = STORE_LIST_SHA256};
-    struct store_row row;
-    uint64_t cursor = 0;
+    uint8_t sha256[ASSAY_HASH_SIZE];
 
-    if (sodium_hex2bin(query.id.hash, sizeof(query.id.hash), hex,
-                       STORE_CAPTURE_HEX_LEN, NULL, NULL, NULL) != 0) {
+    if (sodium_hex2bin(sha256, sizeof(sha256), hex, STORE_CAPTURE_HEX_LEN, NULL,
+                       NULL, NULL) != 0) {
         return true;
     }
-    enum assay_err err = store_list_next(view, &query, &cursor, &row);
+    enum assay_err err = find(context, sha256);
 
     if (err == ASSAY_E_NOT_FOUND) {
-        err = store_captures_drop(ledger, query.id.hash);
+        err = store_captures_drop(ledger, sha256);
     }
     return err == ASSAY_OK || err == ASSAY_E_NOT_FOUND;
 }
@@ -537,8 +534,8 @@ bool store_uploads_are_overdue(struct store_ledger *ledger, uint64_t now_s)
     return is_overdue;
 }
 
-void store_uploads_drop_unsigned(struct store_ledger *ledger,
-                                 struct store_view *view, uint64_t now_s)
+void store_uploads_drop_unsigned(struct store_ledger *ledger, uint64_t now_s,
+                                 store_upload_named_fn find, void *context)
 {
     int folder = -1;
 
@@ -549,7 +546,7 @@ void store_uploads_drop_unsigned(struct store_ledger *ledger,
 
     while (walk_on(&walk)) {
         if (is_mark(&walk) && has_expired(&walk, now_s) &&
-            settle(ledger, view, walk.name + HASH_AT)) {
+            settle(ledger, walk.name + HASH_AT, find, context)) {
             (void)unlinkat(folder, walk.name, 0);
         }
     }

@@ -75,10 +75,14 @@ void store_uploads_claim(struct store_ledger *ledger,
 /* Whether the time for signing a finished one is over. */
 bool store_uploads_are_overdue(struct store_ledger *ledger, uint64_t now_s);
 
-/* Deletes the bytes of those, unless a capture names them. The view is that of
+/* ASSAY_E_NOT_FOUND if no capture names the bytes. */
+typedef enum assay_err (*store_upload_named_fn)(
+    void *context, const uint8_t sha256[ASSAY_HASH_SIZE]);
+
+/* Deletes the bytes of those, unless a capture names them. The caller has begun
  * a batch, so that nobody signs meanwhile. */
-void store_uploads_drop_unsigned(struct store_ledger *ledger,
-                                 struct store_view *view, uint64_t now_s);
+void store_uploads_drop_unsigned(struct store_ledger *ledger, uint64_t now_s,
+                                 store_upload_named_fn find, void *context);
 
 /* The bytes of all unfinished ones. */
 uint64_t store_uploads_held(struct store_ledger *ledger);
