@@ -22,8 +22,8 @@ build="gcc libc6-dev cmake ninja-build pkg-config libsodium-dev nettle-dev
     libbrotli-dev libzstd-dev libsqlite3-dev libstemmer-dev libcmark-dev
     esbuild libexpat1-dev libzip-dev libseccomp-dev libgd-dev libxlsxwriter-dev
     libheif-dev libpango1.0-dev"
-test="binutils chromium chromium-sandbox fonts-noto-core iproute2 libcmocka-dev
-    libheif-examples libnss3-tools
+test="binutils chromium chromium-headless-shell chromium-sandbox
+    fonts-noto-core iproute2 libcmocka-dev libheif-examples libnss3-tools
     ffmpeg openssl poppler-utils python3 python3-cbor2 python3-cryptography
     python3-feedparser python3-jsonschema python3-openpyxl python3-pil
     python3-zstandard

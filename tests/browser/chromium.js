@@ -3,7 +3,9 @@
 // Finds Chromium, or ends the test as skipped.
 import { existsSync } from "node:fs";
 
-export const chromiumPath = process.env.CHROMIUM ?? "/usr/bin/chromium";
+// The same engine as /usr/bin/chromium, without the cost of a window's frame.
+export const chromiumPath =
+  process.env.CHROMIUM ?? "/usr/bin/chromium-headless-shell";
 
 if (!existsSync(chromiumPath)) {
   console.log(`${chromiumPath} is missing. Install it, or set CHROMIUM.`);

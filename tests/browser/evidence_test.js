@@ -28,7 +28,7 @@ const PASTED = `<b style="font-weight:normal"><p><span>See the </span><a
   log</span></a><span style="font-weight:700">, all of it</span><span>: 2*3.</span></p></b>
   <p style="mso-list:l0 level1 lfo1"><span style="mso-list:Ignore">1.</span>First</p>
   <p style="mso-list:l0 level1 lfo1"><span style="mso-list:Ignore">2.</span>Second</p>
-  <p>10<sup>6</sup> m<span style="vertical-align:super">2</span><s> or none</s>.</p>
+  <p>10<sup>6</sup> m<span style="vertical-align:super">2</span><s>or none</s>.</p>
   <table><tr><th>Year</th><th>Cases</th></tr><tr><td><p>2024</p></td><td>7</td></tr></table>`;
 
 const at = (name) => join(scratch, name);
