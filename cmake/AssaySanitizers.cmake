@@ -21,3 +21,9 @@ if(ASSAY_FUZZ)
   target_compile_options(assay_options INTERFACE -fsanitize=fuzzer-no-link)
   target_link_options(assay_options INTERFACE -fsanitize=fuzzer-no-link)
 endif()
+
+# The tests start the programs many thousand times. Without 200,000 relocations
+# and two shared runtimes, a start takes a third less time.
+if(ASSAY_SANITIZE MATCHES "address" AND CMAKE_C_COMPILER_ID STREQUAL "GNU")
+  set(CMAKE_C_LINK_OPTIONS_PIE -no-pie -static-libasan -static-libubsan)
+endif()

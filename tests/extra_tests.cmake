@@ -57,6 +57,7 @@ set(ASSAY_EXTRA_TESTS
   desk_own_nodes
   desk_saving
   newsroom
+  newsroom_rare
   desk_work
   environment
   erasure_lasting

@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
-# Random weeks of two desks, against a model of who may see what.
-assay_script_test(NAME newsroom TIMEOUT 1200
-  COMMAND env "ASSAY_SET_CLOCK=$<TARGET_FILE:assay_set_clock>"
-    "${ASSAY_PYTHON3}" -B weeks.py 1 6)
+# Random weeks of two desks, against a model of who may see what. The rare weeks
+# come with the first.
+set(weeks env "ASSAY_SET_CLOCK=$<TARGET_FILE:assay_set_clock>"
+  "${ASSAY_PYTHON3}" -B weeks.py)
+assay_script_test(NAME newsroom TIMEOUT 1200 COMMAND ${weeks} 2 6)
+assay_script_test(NAME newsroom_rare LABELS slow TIMEOUT 1200
+  COMMAND ${weeks} 1 1)
