@@ -386,14 +386,16 @@ enum assay_err cli_proof_tell(struct cli_term *term,
         assay_proof_joint(proof, &telling.joined, &telling.joint);
 
     for (size_t i = 0; err == ASSAY_OK && i < telling.joined.count; i++) {
+        const struct assay_id claim = telling.joined.claims[i].id;
+
         if (i > 0) {
             cli_gap_line(term);
             cli_put(term, CLI_BOLD, "Joined to this claim");
             cli_end(term);
         }
-        err = assay_proof_verdicts_on(proof, &telling.joined.claims[i].id,
-                                      &telling.verdicts, &telling.verdict_count,
-                                      &telling.standing);
+        err =
+            assay_proof_verdicts_on(proof, &claim, &telling.verdicts,
+                                    &telling.verdict_count, &telling.standing);
         if (err == ASSAY_OK) {
             err = write_evidence(&telling, i);
             free(telling.verdicts);

@@ -107,8 +107,10 @@ await check("a guest moves with all that it has, through kills", async () => {
   await fresh.node.kill();
   const meanwhile = await ann.claim({ text: "Written while it is copied" });
   await old.node.kill();
-  await Promise.all([old.start(), fresh.start()]);
-  const second = await adopt(fresh, room, "");
+  await old.start();
+  // With both nodes up, the move could end while the command reads the link.
+  const second = await adopt(fresh, room, "node is not running");
+  await fresh.start();
 
   const written = [];
   const refusal = await until("the end of the move", () =>

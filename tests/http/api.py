@@ -2,6 +2,7 @@
 """The API gives what it describes, and nothing that the room does not show."""
 
 import html
+import itertools
 import json
 import hashlib
 import re
@@ -116,7 +117,8 @@ def a_saved_page_is_released_and_never_runs(api):
 
 def a_page_leads_to_its_card(api, team, claim):
     home = api.get(f"/claim/{claim}/oembed.json")["provider_url"]
-    for room in "", "de/", f"desks/{team}/", f"desks/{team}/de/":
+    for root, language in itertools.product(("", f"desks/{team}/"), ("", "de/")):
+        room = root + language
         page = api.ask(f"/{room}claim/{claim}/").data.decode()
         link, = re.findall(r'json\+oembed"[^>]* href="([^"]*)"', page)
         found = json.loads(api.ask(
@@ -124,7 +126,7 @@ def a_page_leads_to_its_card(api, team, claim):
         nodes.check(f'<iframe src="{home}{room}card/{claim}/' in found["html"],
                     found)
         same(json.loads(api.ask(
-            f"/{room.removesuffix('de/')}api/v1/oembed?url="
+            f"/{root}api/v1/oembed?url="
             f"{home}{room}claim/{claim}%3Futm_source=chat").data), found)
     url = f"{home}claim/{claim}/"
     for limit, size in (0, (640, 340)), (300, (300, 300)), (500, (500, 340)):

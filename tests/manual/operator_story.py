@@ -20,6 +20,10 @@ SAFE = "/mnt/safe/assay"
 PARTNER = {"HOST": "inland.example", "PORT": "7118"}
 EDITOR = f"node {Path(__file__).parent}/editor.mjs"
 
+# One black pixel.
+LOGO = ("iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACk"
+        "lEQVR4nGNgAAAAAgABSK+kcQAAAABJRU5ErkJggg==")
+
 AUTHORITY = "/usr/local/share/ca-certificates/test.crt"
 AUTHORITY_KEY = "/etc/ssl/test.key"
 NEW_KEY = "-x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes"
@@ -160,6 +164,19 @@ def connect_a_partner():
         until(is_followed)
         assert printed("In step")
     sync("ann")
+
+
+def dress_and_translate_the_room():
+    sh(f"base64 -d <<<{LOGO} >logo.png", "ann")
+    follow("site", "assay team profile", "ann")
+    follow("languages", "assay site", "ann")
+    assert all(holds(f"/home/ann/public/{tag}", "Harbor Facts") for tag in ("es", "ar"))
+    for tag, start in ("it", '{"language"'), ("es", '{"rating.mixed"'):
+        append(LEDGER / f"languages/{tag}.json", block("languages", start))
+    sh(f"chown -R assay: {LEDGER}/languages; chmod -R go= {LEDGER}/languages\n"
+       "systemctl reload assayd")
+    until(lambda: 'lang="it"' in get("it/"))
+    assert "A medias" in get("assets/messages/es.json")
 
 
 def choose_what_the_room_shows():
@@ -438,6 +455,7 @@ def main():
     found_desks()
     connect_a_partner()
     choose_what_the_room_shows()
+    dress_and_translate_the_room()
     for step in (erase, watch_metrics, name_a_proxy, host_a_guest, upgrade,
                  repair_damage, replace_a_stolen_node_key, repair_the_clock,
                  use_the_socket_unit, bring_the_server_back,

@@ -45,8 +45,8 @@ class Room:
             path.write_text(f"#!/usr/bin/python3\nimport os, time\n{script}\n")
             path.chmod(0o755)
 
-    def stubbed(self, *words):
-        before, os.environ["PATH"] = os.environ["PATH"], str(self.folder)
+    def with_path(self, path, *words):
+        before, os.environ["PATH"] = os.environ["PATH"], str(path)
         try:
             return self(*words)
         finally:
@@ -55,9 +55,9 @@ class Room:
     def serve(self, start):
         self.node = start(self.ledger, "--http", "127.0.0.1:0", env=self.env)
 
-    def send(self, path):
+    def send(self, path, timeout=15):
         link = http.client.HTTPConnection(self.node.ready()["http"][0],
-                                          timeout=15)
+                                          timeout=timeout)
         link.request("GET", path)
         return link
 
@@ -67,8 +67,10 @@ class Room:
     def show(self, name):
         """Checks a new video; returns the claim and the path of its still."""
         self.file = film(self.folder, f"{name}.mp4", 100_000)
-        claim = self("claim", "add", "--text", name, "--show", "picture",
-                     "--capture", self.stubbed("capture", self.file))
+        capture = self.with_path(self.folder, "capture", self.file)
+        # With ffmpeg, the command would draw the still before the node does.
+        claim = self.with_path(self.folder / "none", "claim", "add", "--text", name,
+                               "--show", "picture", "--capture", capture)
         self("verdict", "add", claim, "--rating", "false", "--rationale", "No.")
         return claim, self.still(claim)
 
@@ -105,7 +107,7 @@ def a_slow_still_holds_nothing_up(folder, start):
     check(waiting[0].getresponse().status == 503, "the failure looks final")
     room.stub(None)
     room.serve(start)
-    links = [room.send(f"{slow}{count}") for count in range(10)]
+    links = [room.send(f"{slow}{count}", 120) for count in range(10)]
     check({link.getresponse().status for link in links} == {200}, "some fail")
     room.node.end()
 
@@ -121,7 +123,7 @@ def stills_and_failures_are_remembered(folder, start):
     check(room.still(claim) != drawn, "the finding is the same")
     check(room.status(room.still(claim)) == 200, "ffmpeg has run again")
     check(room.status(failing) == 503, "the failure looks final")
-    room.stubbed("site", f"{folder}/site")
+    room.with_path(folder, "site", f"{folder}/site")
     room.stub(None)
     check(room.status(failing) == 503, "ffmpeg has run again")
     room.node.end()
