@@ -6,7 +6,9 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <linux/filter.h>
 #include <linux/landlock.h>
+#include <linux/seccomp.h>
 #include <malloc.h>
 #include <sched.h>
 #include <seccomp.h>
@@ -14,16 +16,22 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/mman.h>
+#include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
 #define SECCOMP_MAP(X)                                                         \
-    X(seccomp_init)                                                            \
-    X(seccomp_load) X(seccomp_rule_add) X(seccomp_syscall_resolve_name)
+    X(seccomp_export_bpf)                                                      \
+    X(seccomp_init) X(seccomp_release) X(seccomp_rule_add)                     \
+        X(seccomp_syscall_resolve_name)
 
 /* fchmodat2, whose name older versions of libseccomp don't know. */
 #define CALL_FCHMODAT2 452
+
+/* Stands in a filter for the id of the child, which has none yet. */
+#define OWN_PID 0x7ffffffdU
+#define FILTER_MAX 256
 
 /* A program, or else a function. */
 struct task {
@@ -35,6 +43,8 @@ struct task {
     struct {
         SECCOMP_MAP(SYSTEM_LIBRARY_MEMBER)
     } lib;
+    struct sock_filter filter[FILTER_MAX];
+    size_t filter_count;
 };
 
 /* The network, other processes, and the changes to files that Landlock lets
@@ -129,13 +139,31 @@ static bool deny_truncating(const struct task *task, scmp_filter_ctx filter,
                task->lib.seccomp_syscall_resolve_name(name), 1, truncates) == 0;
 }
 
-static bool filter_calls(const struct task *task, const char *const *names,
-                         bool allows)
+static bool keep_filter(struct task *task, scmp_filter_ctx filter)
 {
+    const int fd = memfd_create("filter", MFD_CLOEXEC);
+    size_t len = 0;
+    const bool is_kept =
+        fd >= 0 && task->lib.seccomp_export_bpf(filter, fd) == 0 &&
+        system_files_read_at(fd, 0, (uint8_t *)task->filter,
+                             sizeof(task->filter), &len) == ASSAY_OK;
+
+    system_files_close(fd);
+    task->filter_count = len / sizeof(task->filter[0]);
+    return is_kept && task->filter_count < FILTER_MAX;
+}
+
+/* Before the fork: another thread may hold a lock of the allocator, and not
+ * every allocator frees it in the child. */
+static enum assay_err make_filter(struct task *task, const char *const *names,
+                                  bool allows)
+{
+    if (!system_library_load("libseccomp.so.2", seccomp_names, &task->lib)) {
+        return ASSAY_E_LIBRARY;
+    }
     const uint32_t actions[] = {SCMP_ACT_ERRNO(EPERM), SCMP_ACT_ALLOW};
     scmp_filter_ctx filter = task->lib.seccomp_init(actions[!allows]);
-    const struct scmp_arg_cmp to_others = {0, SCMP_CMP_NE, (uint64_t)getpid(),
-                                           0};
+    const struct scmp_arg_cmp to_others = {0, SCMP_CMP_NE, OWN_PID, 0};
     bool is_made = filter != NULL;
 
     for (; is_made && *names != NULL; names++) {
@@ -155,7 +183,24 @@ static bool filter_calls(const struct task *task, const char *const *names,
                   task->lib.seccomp_rule_add(filter, actions[0], CALL_FCHMODAT2,
                                              0) == 0;
     }
-    return is_made && task->lib.seccomp_load(filter) == 0;
+    is_made = is_made && keep_filter(task, filter);
+    task->lib.seccomp_release(filter);
+    return is_made ? ASSAY_OK : ASSAY_E_UNSAFE;
+}
+
+static bool filter_calls(struct task *task)
+{
+    const struct sock_fprog program = {(unsigned short)task->filter_count,
+                                       task->filter};
+
+    for (size_t i = 0; i < task->filter_count; i++) {
+        if (task->filter[i].k == OWN_PID) {
+            task->filter[i].k = (uint32_t)getpid();
+        }
+    }
+    return prctl(PR_SET_NO_NEW_PRIVS, 1UL, 0UL, 0UL, 0UL) == 0 &&
+           prctl(PR_SET_SECCOMP, (unsigned long)SECCOMP_MODE_FILTER,
+                 &program) == 0;
 }
 
 /* A path that this system doesn't have is left out. */
@@ -229,10 +274,10 @@ static bool reopen_input(const char *path)
 
 static int confine_program(void *context)
 {
-    const struct task *task = context;
+    struct task *task = context;
 
     if ((task->file != NULL && !reopen_input(task->file)) || clearenv() != 0 ||
-        !filter_calls(task, denied_to_programs, false) ||
+        !filter_calls(task) ||
         !hide_files((const char *[]){task->program, task->file, NULL})) {
         return SYSTEM_EXIT_CANNOT_RUN;
     }
@@ -242,11 +287,11 @@ static int confine_program(void *context)
 
 static int confine_function(void *context)
 {
-    const struct task *task = context;
+    struct task *task = context;
     const rlim_t mapped = mapped_size();
 
     set_limits(mapped);
-    if (mapped == 0 || !filter_calls(task, allowed_to_functions, true)) {
+    if (mapped == 0 || !filter_calls(task)) {
         return SYSTEM_EXIT_CANNOT_RUN;
     }
     return task->work(task->context) ? EXIT_SUCCESS : EXIT_FAILURE;
@@ -302,11 +347,13 @@ static enum assay_err run(struct task *task, const char *const *argv, int input,
         .fds = {input},
         .in_child = argv != NULL ? confine_program : confine_function,
         .context = task};
+    enum assay_err err = make_filter(
+        task, argv != NULL ? denied_to_programs : allowed_to_functions,
+        argv == NULL);
 
-    if (!system_library_load("libseccomp.so.2", seccomp_names, &task->lib)) {
-        return ASSAY_E_LIBRARY;
+    if (err == ASSAY_OK) {
+        err = system_process_run(process, limits, result);
     }
-    enum assay_err err = system_process_run(process, limits, result);
     return err == ASSAY_OK ? err_of(result->exit_code) : err;
 }
 
@@ -384,16 +431,16 @@ void system_sandbox_cancel(bool cancels)
 enum assay_err system_sandbox_enter(void)
 {
     struct task task = {.has_threads = true};
+    const enum assay_err err = make_filter(&task, denied_to_programs, false);
 
-    if (!system_library_load("libseccomp.so.2", seccomp_names, &task.lib)) {
-        return ASSAY_E_LIBRARY;
+    if (err != ASSAY_OK) {
+        return err;
     }
     const rlim_t mapped = mapped_size();
     /* Else each thread reserves 64 MiB of the limit. */
     (void)mallopt(M_ARENA_MAX, 1);
     set_limits(mapped);
-    return mapped > 0 && filter_calls(&task, denied_to_programs, false) &&
-                   hide_files(font_lists)
+    return mapped > 0 && filter_calls(&task) && hide_files(font_lists)
                ? ASSAY_OK
                : ASSAY_E_UNSAFE;
 }
