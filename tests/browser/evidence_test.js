@@ -167,6 +167,7 @@ await step("a meme from a phone carries its finding, and the corrected one", asy
 
 await step("readers get a video's still and its player, at the moment", async () => {
   await drop(makeVideo());
+  await ann.field("quote.claim").waitFor({ timeout: 600_000 }); // With --large.
   await ann.fill({ "quote.claim": "The river turned blue." });
   await ann.press("edited.share.file", "showing.recording.player");
   await ann.fill({ "showing.moment": "0:59", "edited.title": "The river" });

@@ -78,7 +78,15 @@ export class Person {
 
   async fill(fields) {
     for (const [key, text] of Object.entries(fields)) {
-      await this.field(key).fill(text);
+      // In Firefox, fill() presses each key, and Enter for a line break.
+      if (process.env.ASSAY_IN_FIREFOX && /\n|.{200}/.test(text)) {
+        await this.field(key).evaluate((field, value) => {
+          Object.assign(field, { value }).focus();
+          field.dispatchEvent(new Event("input", { bubbles: true }));
+        }, text);
+      } else {
+        await this.field(key).fill(text);
+      }
     }
   }
 
