@@ -15,7 +15,7 @@
 #include <sys/stat.h>
 
 /* An index of any other format is made again. */
-#define SEARCH_INDEX_FORMAT "2"
+#define SEARCH_INDEX_FORMAT "3"
 
 /* Counters of the ledger that change whenever text leaves it. */
 struct search_removals {
