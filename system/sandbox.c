@@ -98,6 +98,7 @@ static const char *const readable[] = {"/bin",
                                        "/usr/local/lib",
                                        "/usr/share/fonts",
                                        "/usr/share/poppler",
+                                       "/usr/share/tesseract-ocr",
                                        "/etc/ld.so.cache",
                                        NULL};
 
