@@ -4,7 +4,7 @@
  * "m.", a last slash, escapes, tracking parameters and the order of the others
  * make no difference.
  *
- * The search index and the marks of imports store these keys.
+ * The marks of imports store these keys, so they must not change.
  * tests/vectors/urls.json has the examples, also for pages/address.js.
  */
 #ifndef ASSAY_FORMATS_URL_COMPARE_H

@@ -2,6 +2,7 @@
 #include "url_terms.h"
 
 #include "formats/url/compare.h"
+#include "formats/url/posts.h"
 #include "protocol/reading/ascii.h"
 #include "words.h"
 
@@ -62,7 +63,7 @@ bool search_address_is(struct assay_bytes text)
 void search_address_key(struct assay_bytes url,
                         char key_out[SEARCH_ADDRESS_KEY_SIZE])
 {
-    const struct assay_id key = fmt_url_key(trimmed(url), FMT_URL_PAGE);
+    const struct assay_id key = fmt_url_post_key(trimmed(url));
 
     key_out[0] = '_';
     (void)sodium_bin2hex(key_out + 1, SEARCH_ADDRESS_KEY_SIZE - 1, key.hash,

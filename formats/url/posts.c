@@ -1,0 +1,353 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "posts.h"
+
+#include "compare.h"
+#include "protocol/limits.h"
+#include "protocol/reading/ascii.h"
+
+#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
+#define VALUES_MAX 2
+
+/* Redirectors and archives around one another. */
+#define WRAPPERS_MAX 4
+
+/*
+ * Hosts and forms are lists with spaces. A host that begins with a dot includes
+ * its subdomains. A form is a whole path, and perhaps one parameter:
+ *
+ *   a|b  one of these words    $  a code, which is kept
+ *   *    any part              #  a number, which is kept
+ *   ...  any further parts     ~  a name, which is kept in small letters
+ *   >    all the rest, kept    @  the same, if it begins with http
+ *
+ * What is kept replaces each $ of the result. The first form that fits counts.
+ * A result of "$" is another address, which is looked up in turn.
+ */
+struct site {
+    const char *hosts;
+    const char *forms;
+    const char *result;
+};
+
+#define FACEBOOK ".facebook.com .fb.com"
+#define INSTAGRAM ".instagram.com instagr.am"
+#define THREADS ".threads.net .threads.com"
+#define TELEGRAM "t.me telegram.me telegram.dog"
+#define YOUTUBE ".youtube.com .youtube-nocookie.com"
+#define REDDIT ".reddit.com"
+#define VK "vk.com vk.ru vkontakte.ru"
+#define ARCHIVE_TODAY                                                          \
+    "archive.today archive.is archive.ph archive.fo archive.li archive.md "    \
+    "archive.vn"
+
+static const struct site sites[] = {
+    {FACEBOOK " l.messenger.com",
+     "l.php|flx/...?u=@ plugins/post.php|video.php?href=@ "
+     "login|login.php?next=@",
+     "$"},
+    {"l.instagram.com l.threads.net l.threads.com", "?u=@", "$"},
+    {"google.com", "url?q=@ url?url=@ amp/s/> amp/>", "$"},
+    {".cdn.ampproject.org", "c|v/s/> c|v/>", "$"},
+    {YOUTUBE, "redirect?q=@", "$"},
+    {VK " away.vk.com", "away.php?to=@", "$"},
+    {"out.reddit.com", "...?url=@", "$"},
+    {ARCHIVE_TODAY, "@ */@", "$"},
+    {ARCHIVE_TODAY, "$ wip/$", "archive.today/$"},
+    {FACEBOOK, "share/p|v|r/$ share/$", "facebook.com/share/$"},
+    {FACEBOOK,
+     "photo|photo.php?fbid=# */photos|videos|posts/# */photos|videos|posts/*/# "
+     "watch|video.php?v=# watch/live?v=# reel/# "
+     "permalink.php|story.php?story_fbid=# groups/*/posts|permalink/#",
+     "facebook.com/$"},
+    {FACEBOOK, ">", "facebook.com/$"},
+    {"fb.watch", "$", "fb.watch/$"},
+    {INSTAGRAM, "share/p|reel/$", "instagram.com/share/$"},
+    {INSTAGRAM, "p|reel|reels|tv/$ p|reel|tv/$/embed/... */p|reel|tv/$",
+     "instagram.com/p/$"},
+    {THREADS, "*/post/$ */post/$/media|embed t/$", "threads.net/t/$"},
+    {".tiktok.com", "*/video|photo/# embed|player/v1|v2/# embed|v/#",
+     "tiktok.com/v/$"},
+    {"vm.tiktok.com vt.tiktok.com", "$", "tiktok.com/t/$"},
+    {"tiktok.com", "t/$", "tiktok.com/t/$"},
+    {TELEGRAM, "c/#/# c/#/*/#", "t.me/c/$/$"},
+    {TELEGRAM, "s/~/# ~/# ~/*/#", "t.me/$/$"},
+    {YOUTUBE, "embed/videoseries?list=$ playlist?list=$",
+     "youtube.com/playlist/$"},
+    {YOUTUBE, "embed/live_stream?channel=$", "youtube.com/channel/$/live"},
+    {YOUTUBE, "watch?v=$ live|shorts|embed|v|watch/$", "youtu.be/$"},
+    {".x.com .twitter.com fxtwitter.com vxtwitter.com fixupx.com fixvx.com "
+     "nitter.net xcancel.com",
+     "*/status|statuses/#/... i/web/status/#/...", "x.com/i/status/$"},
+    {REDDIT, "r|u|user/*/comments/$/*/$", "reddit.com/comments/$/comment/$"},
+    {REDDIT, "r|u|user/*/comments/$ r|u|user/*/comments/$/* comments|gallery/$",
+     "redd.it/$"},
+    {"redd.it", "$", "redd.it/$"},
+    {VK, "...?w=wall$", "vk.com/wall$"},
+    {VK, ">", "vk.com/$"},
+    {"bsky.app", "profile/~/post/$", "bsky.app/profile/$/post/$"},
+    {"truthsocial.com", "*/posts/# */#", "truthsocial.com/posts/$"},
+    {".linkedin.com", "posts/$", "linkedin.com/posts/$"},
+    {"dailymotion.com", "video/$ embed/video/$", "dai.ly/$"},
+    {"rumble.com", "$", "rumble.com/$"}};
+
+/* A comment is another post than the one that it is under. */
+static const char comments[] = "comment_id|reply_comment_id|comment|reply";
+
+/* Parameters that say nothing about the page, beside those of compare.h. */
+static const char idle[] = "amp|amp_js_v|amp_gsa|usqp|_rdc|_rdr";
+
+struct kept {
+    struct assay_bytes text;
+    int sign;
+};
+
+struct fit {
+    struct kept values[VALUES_MAX];
+    size_t count;
+    bool is_escaped; /* The last value is that of a parameter. */
+};
+
+/* An address that is being written. One that is too long is not used. */
+struct address {
+    uint8_t bytes[ASSAY_URL_MAX];
+    size_t len;
+};
+
+static void put_byte(struct address *out, int byte)
+{
+    if (out->len < sizeof(out->bytes)) {
+        out->bytes[out->len++] = (uint8_t)byte;
+    }
+}
+
+static void put(struct address *out, const char *mark, struct assay_bytes part)
+{
+    for (; *mark != '\0'; mark++) {
+        put_byte(out, *mark);
+    }
+    for (size_t i = 0; i < part.len; i++) {
+        put_byte(out, part.data[i]);
+    }
+}
+
+static bool take(const struct address *address, struct assay_bytes *text)
+{
+    if (address->len == sizeof(address->bytes)) {
+        return false;
+    }
+    *text = (struct assay_bytes){address->bytes, address->len};
+    return true;
+}
+
+static bool ends_with(struct assay_bytes text, struct assay_bytes end)
+{
+    bool is_same = text.len >= end.len;
+
+    for (size_t i = 0; is_same && i < end.len; i++) {
+        is_same =
+            assay_ascii_lower(text.data[text.len - end.len + i]) == end.data[i];
+    }
+    return is_same;
+}
+
+static bool is_one_of(struct assay_bytes word, struct assay_bytes list)
+{
+    while (list.len > 0) {
+        const struct assay_bytes entry = fmt_url_cut(&list, "| ");
+        const size_t dot = entry.data[0] == '.' ? 1 : 0;
+
+        if (ends_with(word, assay_ascii_slice(entry, dot, entry.len)) &&
+            (word.len == entry.len - dot ||
+             (dot == 1 && ends_with(word, entry)))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Facebook also writes its numbers in a code. */
+static bool is_number(struct assay_bytes part)
+{
+    size_t len = 0;
+
+    while (len < part.len && part.data[len] >= '0' && part.data[len] <= '9') {
+        len++;
+    }
+    return len == part.len || assay_ascii_has(part, 0, "pfbid");
+}
+
+static bool fits_part(struct assay_bytes form, struct assay_bytes part,
+                      struct fit *fit)
+{
+    const int sign = form.data[form.len - 1];
+    const size_t start = form.len - 1;
+
+    if (strchr("$#~@>", sign) == NULL) {
+        return sign == '*' ? part.len > 0 : is_one_of(part, form);
+    }
+    if (part.len <= start || memcmp(part.data, form.data, start) != 0 ||
+        (sign == '#' && !is_number(part)) ||
+        (sign == '@' && !assay_ascii_has(part, 0, "http:") &&
+         !assay_ascii_has(part, 0, "https:") &&
+         !assay_ascii_has(part, 0, "http%3a") &&
+         !assay_ascii_has(part, 0, "https%3a"))) {
+        return false;
+    }
+    fit->values[fit->count++] =
+        (struct kept){assay_ascii_slice(part, start, part.len), sign};
+    return true;
+}
+
+static bool fits_path(struct assay_bytes form, const struct fmt_url *url,
+                      struct fit *fit)
+{
+    struct assay_bytes path = url->path;
+
+    while (form.len > 0 && !assay_ascii_is(form, "...")) {
+        const struct assay_bytes part = fmt_url_cut(&form, "/");
+
+        if (part.data[0] == '>' || part.data[0] == '@') {
+            return path.len > 0 &&
+                   fits_part(part,
+                             assay_ascii_slice(url->rest,
+                                               1 + url->path.len - path.len,
+                                               url->rest.len),
+                             fit);
+        }
+        if (!fits_part(part, fmt_url_cut(&path, "/"), fit)) {
+            return false;
+        }
+    }
+    return form.len > 0 || path.len == 0;
+}
+
+static bool fits(struct assay_bytes form, const struct fmt_url *url,
+                 struct fit *fit)
+{
+    const struct assay_bytes path = fmt_url_cut(&form, "?");
+    const struct assay_bytes name = fmt_url_cut(&form, "=");
+    struct assay_bytes query = url->query;
+
+    *fit = (struct fit){.is_escaped = name.len > 0};
+    if (!fits_path(path, url, fit)) {
+        return false;
+    }
+    while (name.len > 0 && query.len > 0) {
+        struct assay_bytes value = fmt_url_cut(&query, "&");
+
+        if (is_one_of(fmt_url_cut(&value, "="), name)) {
+            return fits_part(form, value, fit);
+        }
+    }
+    return name.len == 0;
+}
+
+/* Adds the parameters that are in a list, or those that are not. */
+static void put_query(struct address *out, struct assay_bytes query,
+                      const char *list, bool is_listed)
+{
+    for (const char *mark = "?"; query.len > 0;) {
+        const struct assay_bytes pair = fmt_url_cut(&query, "&");
+        struct assay_bytes value = pair;
+
+        if (is_one_of(fmt_url_cut(&value, "="), assay_bytes_of(list)) ==
+                is_listed &&
+            !assay_ascii_is(pair, "outputtype=amp")) {
+            put(out, mark, pair);
+            mark = "&";
+        }
+    }
+}
+
+static void put_result(struct address *out, const char *result,
+                       const struct fit *fit, struct assay_bytes query)
+{
+    const struct kept *kept = fit->values;
+
+    for (; *result != '\0'; result++) {
+        if (*result != '$') {
+            put_byte(out, *result);
+            continue;
+        }
+        for (size_t pos = 0; pos < kept->text.len;) {
+            const int byte = fit->is_escaped
+                                 ? fmt_url_next_byte(kept->text, &pos)
+                                 : kept->text.data[pos++];
+
+            put_byte(out, kept->sign == '~' ? assay_ascii_lower(byte) : byte);
+        }
+        kept++;
+    }
+    if (strchr("@>", fit->values[0].sign) == NULL) {
+        put_query(out, query, comments, true);
+    }
+}
+
+/* Writes the usual address, if a site of the table has a form that fits. */
+static const struct site *look_up(struct fmt_url url, struct address *out)
+{
+    struct fit fit;
+
+    (void)(fmt_url_skip(&url.host, "www.") || fmt_url_skip(&url.host, "m."));
+    for (size_t i = 0; i < COUNT(sites); i++) {
+        struct assay_bytes forms = assay_bytes_of(
+            is_one_of(url.host, assay_bytes_of(sites[i].hosts)) ? sites[i].forms
+                                                                : "");
+
+        while (forms.len > 0) {
+            if (fits(fmt_url_cut(&forms, " "), &url, &fit)) {
+                put_result(out, sites[i].result, &fit, url.query);
+                return &sites[i];
+            }
+        }
+    }
+    return NULL;
+}
+
+/* Only an article has an AMP form; /tags/amp is about amplifiers. */
+static void put_without_amp(struct address *out, struct fmt_url url)
+{
+    struct assay_bytes path = url.path;
+    const char *type = "";
+
+    while (ends_with(path, assay_bytes_of("/"))) {
+        path.len--;
+    }
+    if (assay_ascii_until(path, 0, "-0123456789") < path.len) {
+        (void)(fmt_url_skip(&url.host, "amp.") || fmt_url_skip(&path, "amp/"));
+        if (ends_with(path, assay_bytes_of(".amp.html"))) {
+            type = ".html";
+            path.len -= strlen(type);
+        }
+        if (ends_with(path, assay_bytes_of("/amp")) ||
+            ends_with(path, assay_bytes_of(".amp"))) {
+            path.len -= strlen("/amp");
+        }
+    }
+    put(out, "", url.host);
+    put(out, "/", path);
+    put(out, type, ASSAY_BYTES_NONE);
+    put_query(out, url.query, idle, false);
+    put(out, "#", url.fragment);
+}
+
+struct assay_id fmt_url_post_key(struct assay_bytes text)
+{
+    struct address steps[WRAPPERS_MAX + 1];
+    struct address *plain = &steps[WRAPPERS_MAX];
+    struct assay_bytes copy;
+
+    for (size_t i = 0; i < WRAPPERS_MAX; i++) {
+        steps[i].len = 0;
+        const struct site *site =
+            look_up(fmt_url_original(text, &copy), &steps[i]);
+
+        if (site == NULL || !take(&steps[i], &text) || site->result[0] != '$') {
+            break;
+        }
+    }
+    plain->len = 0;
+    put_without_amp(plain, fmt_url_original(text, &copy));
+    (void)take(plain, &text);
+    return fmt_url_key(text, FMT_URL_PAGE);
+}

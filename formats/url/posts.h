@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * posts.h - the many addresses of one post or article.
+ *
+ * Sites change their addresses, and this table follows them. So only the search
+ * index may store these keys; those of compare.h stay as they are.
+ */
+#ifndef ASSAY_FORMATS_URL_POSTS_H
+#define ASSAY_FORMATS_URL_POSTS_H
+
+#include "protocol/bytes.h"
+#include "protocol/id.h"
+
+/* As fmt_url_key for a page, but also the same for a site's other addresses of
+ * a post, for a link through a redirector, and for an article's AMP form. */
+struct assay_id fmt_url_post_key(struct assay_bytes text);
+
+#endif
