@@ -62,7 +62,8 @@ const struct cli_command cli_cmd_search = {
     .options = options,
     .details = "Searches claims, speakers, topics, quotes, rationales, notes "
                "and saved pages. All words must be in one record. Capitals and "
-               "accents make no difference. "
+               "accents make no difference. After the exact hits come claims "
+               "with other forms of the words, then with typing errors. "
                "Write '\"two words\"' for a phrase, 'vacc*' for the beginning "
                "of a word, and 'bridge -toll' to exclude a word.\n\n"
                "A web address finds the claims that appeared there, were "

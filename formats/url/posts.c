@@ -51,7 +51,7 @@ static const struct site sites[] = {
     {YOUTUBE, "redirect?q=@", "$"},
     {VK " away.vk.com", "away.php?to=@", "$"},
     {"out.reddit.com", "...?url=@", "$"},
-    {ARCHIVE_TODAY, "@ */@", "$"},
+    {ARCHIVE_TODAY, "@ */@ submit?url=@", "$"},
     {ARCHIVE_TODAY, "$ wip/$", "archive.today/$"},
     {FACEBOOK, "share/p|v|r/$ share/$", "facebook.com/share/$"},
     {FACEBOOK,

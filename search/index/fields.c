@@ -36,6 +36,7 @@ static void add_claim(struct search_fields *fields, struct assay_bytes body)
         return;
     }
     fields->rank = SEARCH_RANK_MAX;
+    fields->lang = claim.lang;
     for (size_t len = SHORT_CLAIM_LEN;
          claim.text.len > len && fields->rank > SEARCH_RANK_CLAIM; len *= 2) {
         fields->rank--;
@@ -109,6 +110,7 @@ void search_fields_of(const struct assay_record *record,
 
     fields_out->rank = SEARCH_RANK_NONE;
     fields_out->count = 0;
+    fields_out->lang = ASSAY_BYTES_NONE;
     if (record->body.data == NULL || !search_fields_has_kind(kind)) {
         return;
     }

@@ -48,6 +48,7 @@ struct search_fields {
     enum search_rank rank;
     size_t count;
     struct search_field_text list[3 + 4 * ASSAY_LIST_MAX];
+    struct assay_bytes lang; /* Of a claim. */
 };
 
 /* Whether records of a kind can have fields. */

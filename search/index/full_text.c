@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "full_text.h"
 
+#include "../words/forms.h"
 #include "../words/url_terms.h"
 #include "store/contents.h"
 #include "store/internal.h"
@@ -13,7 +14,9 @@
 #define STEP_BYTES ((size_t)2 * 1024 * 1024)
 #define PAGE_COST 2048
 
+/* A claim has a reader, for the other forms of its words. */
 static void insert(struct search_sql *sql, uint64_t id,
+                   const struct search_reader *reader,
                    const struct search_field_text *list, size_t count)
 {
     struct assay_buffer head = {0};
@@ -31,6 +34,11 @@ static void insert(struct search_sql *sql, uint64_t id,
             search_words_fold(list[i].text, list[i].field == SEARCH_FIELD_CLAIM
                                                 ? &head
                                                 : &rest);
+        }
+    }
+    for (size_t i = 0; reader != NULL && i < count; i++) {
+        if (!SEARCH_FIELD_IS_ADDRESS(list[i].field)) {
+            search_forms_index(reader, list[i].text, &rest);
         }
     }
     search_sql_bind(put, 2, assay_buffer_bytes(&head));
@@ -96,7 +104,8 @@ static size_t add_page(struct search_index *index, struct store_view *view,
     const struct search_field_text page = {SEARCH_FIELD_PAGE,
                                            assay_buffer_bytes(&text)};
     if (text.len > 0) {
-        insert(&index->sql, SEARCH_TEXT_ID(SEARCH_RANK_PAGE, lsn), &page, 1);
+        insert(&index->sql, SEARCH_TEXT_ID(SEARCH_RANK_PAGE, lsn), NULL, &page,
+               1);
     }
     forget_unread(&index->sql, lsn);
     assay_buffer_clear(&text);
@@ -121,7 +130,12 @@ void search_texts_add(struct search_index *index, struct store_view *view,
         }
         search_fields_of(&row.record, &fields);
         if (fields.count > 0) {
-            insert(&index->sql, list[i], fields.list, fields.count);
+            const struct search_reader reader = {
+                &index->stemmers, search_stems_language(fields.lang), false};
+
+            insert(&index->sql, list[i],
+                   fields.rank >= SEARCH_RANK_CLAIM ? &reader : NULL,
+                   fields.list, fields.count);
         }
         if (fields.rank == SEARCH_RANK_CAPTURE) {
             SEARCH_SQL_RUN(&index->sql, "INSERT INTO unread VALUES(?, 0)",

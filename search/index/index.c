@@ -31,6 +31,7 @@ static const char schema[] =
     "CREATE TABLE state(id INTEGER PRIMARY KEY, value, checksum);"
     "CREATE VIRTUAL TABLE texts USING fts5(head, rest, columnsize = 0,"
     " tokenize = \"ascii tokenchars '_'\");"
+    "CREATE VIRTUAL TABLE vocabulary USING fts5vocab(texts, instance);"
     "CREATE TABLE bodiless(lsn INTEGER PRIMARY KEY);"
     "CREATE TABLE unread(lsn INTEGER PRIMARY KEY, tried);"
     "CREATE TABLE lists(facet, key, tie, claim,"

@@ -12,6 +12,29 @@ static void add_line(struct search_wording *wording, struct assay_bytes line)
     assay_buffer_add_byte(&wording->text, '\n');
 }
 
+/* Most addresses repeat the headline, whose words must not count twice. */
+static void add_address(struct search_wording *wording, struct assay_bytes url,
+                        struct assay_bytes headline)
+{
+    struct assay_buffer known = {0};
+    struct assay_buffer title = {0};
+    struct search_word word = {.end = 0};
+
+    search_words_fold(headline, &known);
+    assay_buffer_add(&known, (struct assay_bytes){(const uint8_t *)" ", 2});
+    (void)search_address_title(url, &title);
+    while (!known.has_failed &&
+           search_word_next(assay_buffer_bytes(&title), &word)) {
+        if (!search_word_is_in(&word, (const char *)known.data)) {
+            assay_buffer_add(&wording->text, word.written);
+            assay_buffer_add_byte(&wording->text, word.is_unspaced ? '-' : ' ');
+        }
+    }
+    assay_buffer_add_byte(&wording->text, '\n');
+    assay_buffer_clear_for(&known, &wording->text);
+    assay_buffer_clear_for(&title, &wording->text);
+}
+
 void search_wording_begin(struct search_wording *wording,
                           const struct assay_claim *claim)
 {
@@ -51,8 +74,7 @@ void search_wording_add_review(struct search_wording *wording,
     while (line.len < summary.len && summary.data[line.len] != '\n') {
         line.len++;
     }
-    if (search_address_title(url, &wording->text) || line.len > TITLE_MAX) {
-        line.len = 0;
-    }
+    line.len = line.len > TITLE_MAX ? 0 : line.len;
     add_line(wording, line);
+    add_address(wording, url, line);
 }

@@ -24,9 +24,8 @@ struct search_wording {
 void search_wording_begin(struct search_wording *wording,
                           const struct assay_claim *claim);
 
-/* Adds the title in an article's address. If the address has none, a short
- * first line of the summary stands in. Without an address there is no article.
- */
+/* Adds the first line of an article's summary, if it is short, and the title in
+ * its address. Without an address there is no article. */
 void search_wording_add_review(struct search_wording *wording,
                                struct assay_bytes url,
                                struct assay_bytes summary);

@@ -44,36 +44,68 @@ static struct search_statement *select_texts(struct search_sql *sql,
     return rows;
 }
 
-static bool walk_ranks(const struct search_candidates *walk,
-                       enum search_match_level match, enum search_rank low,
-                       enum search_rank high)
+/* Walks the rows of some ranks that fit an expression, which is cleared. A
+ * row's key is base and its rank. */
+static bool walk_rows(const struct search_candidates *walk, uint64_t base,
+                      struct assay_buffer *expression, enum search_rank low,
+                      enum search_rank high)
 {
     const struct search_position after = walk->after;
-    struct assay_buffer expression = {0};
-    uint64_t end = SEARCH_TEXT_ID(high + 1, 0);
-
-    if (after.key < SEARCH_MATCH_KEY(match, low)) {
-        return true;
-    }
-    if (after.key <= SEARCH_MATCH_KEY(match, high)) {
-        end = SEARCH_TEXT_ID(after.key - SEARCH_MATCH_KEY(match, 0), after.tie);
-    }
-    search_pattern_express(&walk->matcher->pattern, match,
-                           low >= SEARCH_RANK_CLAIM, &expression);
+    const uint64_t end = after.key <= base + high
+                             ? SEARCH_TEXT_ID(after.key - base, after.tie)
+                             : SEARCH_TEXT_ID(high + 1, 0);
     struct search_statement *rows =
-        select_texts(sql_of(walk), &expression, SEARCH_TEXT_ID(low, 0), end);
+        select_texts(sql_of(walk), expression, SEARCH_TEXT_ID(low, 0), end);
+
     while (search_sql_next(rows)) {
         const uint64_t id = search_sql_number(rows, 0);
         const uint64_t lsn = SEARCH_TEXT_LSN(id);
 
-        if (!visit(walk,
-                   (struct search_candidate){
-                       {SEARCH_MATCH_KEY(match, SEARCH_TEXT_RANK(id)), lsn},
-                       lsn})) {
+        if (!visit(walk, (struct search_candidate){
+                             {base + SEARCH_TEXT_RANK(id), lsn}, lsn})) {
             return false;
         }
     }
     return true;
+}
+
+static bool walk_ranks(const struct search_candidates *walk,
+                       enum search_match_level match, enum search_rank low,
+                       enum search_rank high)
+{
+    struct assay_buffer expression = {0};
+
+    if (walk->after.key < SEARCH_MATCH_KEY(match, low)) {
+        return true;
+    }
+    search_pattern_express(&walk->matcher->pattern, match,
+                           low >= SEARCH_RANK_CLAIM, &expression);
+    return walk_rows(walk, SEARCH_MATCH_KEY(match, 0), &expression, low, high);
+}
+
+static bool express_loose(struct search_matcher *matcher,
+                          enum search_looseness looseness,
+                          struct assay_buffer *out)
+{
+    return !matcher->filter.query->is_exact &&
+           search_loose_express(&matcher->loose, matcher->filter.index,
+                                looseness, out);
+}
+
+static bool walk_loose(const struct search_candidates *walk,
+                       enum search_looseness looseness)
+{
+    struct assay_buffer expression = {0};
+
+    if (walk->after.key < (uint64_t)looseness + SEARCH_RANK_CLAIM ||
+        !express_loose(walk->matcher, looseness, &expression)) {
+        return true;
+    }
+    assay_buffer_add(&expression, assay_bytes_of(" NOT "));
+    search_pattern_express(&walk->matcher->pattern, SEARCH_MATCH_RECORD, false,
+                           &expression);
+    return walk_rows(walk, looseness, &expression, SEARCH_RANK_CLAIM,
+                     SEARCH_RANK_MAX);
 }
 
 static void walk_words(const struct search_candidates *walk)
@@ -88,10 +120,12 @@ static void walk_words(const struct search_candidates *walk)
             return;
         }
     }
-    (void)walk_ranks(walk, SEARCH_MATCH_RECORD,
-                     matcher->filter.query->with_pages ? SEARCH_RANK_PAGE
-                                                       : SEARCH_RANK_NOTE,
-                     SEARCH_RANK_VERDICT);
+    (void)(walk_ranks(walk, SEARCH_MATCH_RECORD,
+                      matcher->filter.query->with_pages ? SEARCH_RANK_PAGE
+                                                        : SEARCH_RANK_NOTE,
+                      SEARCH_RANK_VERDICT) &&
+           walk_loose(walk, SEARCH_LOOSE_FORM) &&
+           walk_loose(walk, SEARCH_LOOSE_TYPO));
 }
 
 /* Whether the query's other lists by date have a position, too. They are read
@@ -289,6 +323,9 @@ static bool walk_matches(const struct search_candidates *walk)
     if (has_address) {
         assay_buffer_add(&expression, assay_bytes_of(matcher->address));
     } else {
+        if (express_loose(matcher, SEARCH_LOOSE_FORM, &expression)) {
+            assay_buffer_add(&expression, assay_bytes_of(" OR "));
+        }
         search_pattern_express(&matcher->pattern, SEARCH_MATCH_RECORD, false,
                                &expression);
     }

@@ -8,6 +8,9 @@
 /* A reply is on a verdict, which is on a claim. */
 #define STEPS_TO_CLAIM 2
 
+/* Stemming so much text costs about as much as reading a row. */
+#define STEMMED_BYTES 16
+
 #define NO_HIT ((struct search_position){0, 0})
 
 /* The best match in a chain so far. */
@@ -160,6 +163,27 @@ static bool take(const struct best *best, struct search_hit *hit)
     return true;
 }
 
+/* Other forms count only in the claim itself, whose language is known. */
+static bool take_loose(struct best *best, const struct search_fields *fields,
+                       struct search_hit *hit)
+{
+    struct search_matcher *matcher = best->matcher;
+    const struct store_item *claim = &hit->chain->item;
+    enum search_looseness looseness = SEARCH_LOOSE_FORM;
+
+    matcher->filter.work += claim->row->record.body.len / STEMMED_BYTES;
+    if (matcher->filter.query->is_exact ||
+        !search_filter_reads(&matcher->filter, claim) ||
+        !search_loose_match(&matcher->loose, matcher->filter.index, fields,
+                            &looseness, &hit->snippet)) {
+        return false;
+    }
+    hit->record = claim->row->record.id;
+    best->position = (struct search_position){
+        (uint64_t)looseness + fields->rank, claim->row->lsn};
+    return true;
+}
+
 static struct search_position position_of(struct search_matcher *matcher,
                                           struct search_hit *hit)
 {
@@ -174,7 +198,7 @@ static struct search_position position_of(struct search_matcher *matcher,
     bool fits = !search_pattern_rejects(&matcher->pattern, &fields);
     if (fits && matcher->pattern.wanted_count > 0) {
         find_words(&best, hit->chain);
-        fits = take(&best, hit);
+        fits = take(&best, hit) || take_loose(&best, &fields, hit);
     }
     if (fits && matcher->address[0] != '\0') {
         best = (struct best){.matcher = matcher};

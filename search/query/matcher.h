@@ -9,7 +9,7 @@
 #include "../words/url_terms.h"
 #include "filter.h"
 #include "hits.h"
-#include "pattern.h"
+#include "loose.h"
 
 /* Hits come by falling key, then by falling tie. A tie is an LSN; 0: no hit. */
 struct search_position {
@@ -28,6 +28,7 @@ struct search_position {
 struct search_matcher {
     struct search_filter filter;
     struct search_pattern pattern;
+    struct search_loose loose;
     char address[SEARCH_ADDRESS_KEY_SIZE]; /* Empty: none is asked for. */
     enum search_sort sort; /* BEST only with words or an address. */
 };

@@ -11,6 +11,7 @@ struct piece {
     struct assay_bytes text;
     bool is_unwanted;
     bool is_prefix;
+    bool is_strict;
 };
 
 static void put(struct assay_buffer *out, const char *text)
@@ -41,6 +42,7 @@ static struct piece next_piece(struct assay_bytes typed, size_t *pos,
 
         if (is_quotation_mark(code)) {
             is_quoted = is_open = is_first;
+            piece.is_strict |= is_first;
         } else if (uc_is_property_white_space(code)) {
             is_open = is_quoted;
         } else {
@@ -48,6 +50,8 @@ static struct piece next_piece(struct assay_bytes typed, size_t *pos,
         }
     }
     piece.text = (struct assay_bytes){typed.data + begin, *pos - begin};
+    piece.is_strict =
+        (piece.is_strict || piece.is_prefix) && !piece.is_unwanted;
     piece.is_prefix |= is_open && is_typing && !piece.is_unwanted;
     return piece;
 }
@@ -65,7 +69,8 @@ static struct search_phrase phrase_of(const struct search_pattern *pattern,
                                       const struct piece *piece)
 {
     struct search_phrase phrase = {.at = pattern->text.len,
-                                   .is_unwanted = piece->is_unwanted};
+                                   .is_unwanted = piece->is_unwanted,
+                                   .is_strict = piece->is_strict};
     struct search_word word = {.end = 0};
 
     while (search_word_next(piece->text, &word)) {
@@ -149,7 +154,12 @@ enum assay_err search_pattern_read(struct search_pattern *pattern,
             pattern->whole.is_prefix = phrase.is_prefix;
             search_words_fold(piece.text, &pattern->scratch);
         }
+        if (!phrase.is_unwanted && !phrase.is_strict) {
+            assay_buffer_add(&pattern->loose, piece.text);
+            pattern->is_unfinished = phrase.is_prefix;
+        }
     }
+    pattern->text.has_failed |= pattern->loose.has_failed;
     if (pattern->wanted_count < 2) {
         pattern->whole.word_count = 0;
     }
@@ -162,6 +172,7 @@ enum assay_err search_pattern_read(struct search_pattern *pattern,
 void search_pattern_clear(struct search_pattern *pattern)
 {
     assay_buffer_clear(&pattern->text);
+    assay_buffer_clear(&pattern->loose);
     assay_buffer_clear(&pattern->scratch);
 }
 
@@ -176,6 +187,34 @@ void search_pattern_express(const struct search_pattern *pattern,
         put(out, " NOT ");
         put_match(pattern, match + 1, out);
     }
+}
+
+void search_pattern_express_strict(const struct search_pattern *pattern,
+                                   struct assay_buffer *out)
+{
+    for (size_t i = 0; i < pattern->count; i++) {
+        if (pattern->phrases[i].is_strict) {
+            put(out, " AND");
+            put_phrase(pattern, &pattern->phrases[i], out);
+        }
+    }
+}
+
+bool search_pattern_has_strict(struct search_pattern *pattern,
+                               const struct search_fields *fields)
+{
+    const char *folded =
+        search_pattern_fold(pattern, fields->list, fields->count);
+
+    for (size_t i = 0; i < pattern->count; i++) {
+        const struct search_phrase *phrase = &pattern->phrases[i];
+
+        if (phrase->is_strict &&
+            strstr(folded, search_pattern_phrase(pattern, phrase)) == NULL) {
+            return false;
+        }
+    }
+    return true;
 }
 
 enum search_match_level search_pattern_match(struct search_pattern *pattern,

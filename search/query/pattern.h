@@ -13,6 +13,7 @@ struct search_phrase {
     size_t word_count;
     bool is_prefix;
     bool is_unwanted;
+    bool is_strict; /* Wanted, and only as it was typed. */
 };
 
 /* Begin with zeros. */
@@ -23,6 +24,9 @@ struct search_pattern {
     size_t wanted_count;
     /* The wanted words as one phrase; it has no words if that adds nothing. */
     struct search_phrase whole;
+    /* The other wanted words as they were typed; see loose.h. */
+    struct assay_buffer loose;
+    bool is_unfinished;          /* The last of them is a prefix. */
     struct assay_buffer scratch; /* It has failed if matching lacked memory. */
 };
 
@@ -45,6 +49,14 @@ void search_pattern_clear(struct search_pattern *pattern);
 void search_pattern_express(const struct search_pattern *pattern,
                             enum search_match_level match, bool is_exact,
                             struct assay_buffer *out);
+
+/* Adds " AND phrase" for each strict phrase. */
+void search_pattern_express_strict(const struct search_pattern *pattern,
+                                   struct assay_buffer *out);
+
+/* Whether the fields have all strict phrases. */
+bool search_pattern_has_strict(struct search_pattern *pattern,
+                               const struct search_fields *fields);
 
 enum search_match_level
 search_pattern_match(struct search_pattern *pattern,

@@ -179,6 +179,9 @@ static enum assay_err read_query(struct search *search,
         matcher->pattern.wanted_count == 0) {
         matcher->sort = SEARCH_SORT_NEWEST;
     }
+    /* In another order, guesses would stand between the real hits. */
+    matcher->loose.allows_typos = matcher->sort == SEARCH_SORT_BEST;
+    matcher->loose.pattern = &matcher->pattern;
     return err == ASSAY_OK ? read_cursor(search, query->after) : err;
 }
 

@@ -68,6 +68,12 @@ static void locate(const struct search_pattern *pattern,
     }
 }
 
+static int compare_marks(const void *a, const void *b)
+{
+    return system_array_order(((const struct find *)a)->mark.begin,
+                              ((const struct find *)b)->mark.begin);
+}
+
 /* The offset of the find that has the most different phrases right behind it.
  */
 static size_t best_start(const struct find *finds, size_t count)
@@ -154,13 +160,34 @@ void search_snippet_make(struct search_pattern *pattern,
             best_count = count;
         }
     }
-    (void)find_all(pattern, best, &finds);
+    assay_buffer_clear_for(&finds, &pattern->scratch);
+    search_snippet_with(pattern, best, &(struct assay_buffer){0}, snippet_out);
+}
+
+void search_snippet_with(struct search_pattern *pattern,
+                         const struct search_field_text *field,
+                         const struct assay_buffer *marks,
+                         struct search_snippet *snippet_out)
+{
+    const struct search_mark *more = system_array_items(marks);
+    struct assay_buffer finds = {0};
+
+    (void)find_all(pattern, field, &finds);
+    if (finds.len > 0) {
+        locate(pattern, field->text, system_array_items(&finds),
+               finds.len / sizeof(struct find));
+    }
+    for (size_t i = 0; i < marks->len / sizeof(*more) && i < FINDS_MAX; i++) {
+        const struct find find = {.mark = more[i]};
+
+        SYSTEM_ARRAY_ADD(&finds, find);
+    }
     const size_t count = finds.len / sizeof(struct find);
     if (count > 0) {
-        locate(pattern, best->text, system_array_items(&finds), count);
+        qsort(finds.data, count, sizeof(struct find), compare_marks);
     }
     *snippet_out =
-        (struct search_snippet){.field = best->field, .text = best->text};
+        (struct search_snippet){.field = field->field, .text = field->text};
     cut(snippet_out, system_array_items(&finds), count);
     assay_buffer_clear_for(&finds, &pattern->scratch);
 }

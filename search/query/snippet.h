@@ -13,6 +13,12 @@ void search_snippet_make(struct search_pattern *pattern,
                          const struct search_fields *fields,
                          struct search_snippet *snippet_out);
 
+/* The same for one field, with an array of further marks in any order. */
+void search_snippet_with(struct search_pattern *pattern,
+                         const struct search_field_text *field,
+                         const struct assay_buffer *marks,
+                         struct search_snippet *snippet_out);
+
 /* Adds a mark that does not begin before the last one, if there is room. Marks
  * that touch become one. */
 void search_snippet_mark(struct search_snippet *snippet,

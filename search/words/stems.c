@@ -5,6 +5,8 @@
 
 #include <libstemmer.h>
 #include <pthread.h>
+#include <stdlib.h>
+#include <unicase.h>
 
 #define FUNCTIONS(X)                                                           \
     X(sb_stemmer_new)                                                          \
@@ -43,17 +45,33 @@ unsigned search_stems_language(struct assay_bytes tag)
     struct search_word first = {.end = 0};
 
     (void)search_word_next(tag, &first);
+    const char *name =
+        search_word_is_in(&first, " nb nn ") ? "no" : first.folded;
     for (unsigned i = 0; i < SEARCH_LANGUAGES; i++) {
-        if (strcmp(first.folded, languages[i]) == 0) {
+        if (strcmp(name, languages[i]) == 0) {
             return i;
         }
     }
     return 0;
 }
 
+bool search_stems_has_compounds(unsigned language)
+{
+    return strstr("da de fi hu nl no sv", languages[language]) != NULL;
+}
+
 struct assay_bytes search_stem(struct search_stemmers *stemmers,
                                unsigned language,
                                const struct search_word *word)
+{
+    return search_stem_bytes(
+        stemmers, language,
+        (struct assay_bytes){(const uint8_t *)word->folded, word->len});
+}
+
+struct assay_bytes search_stem_bytes(struct search_stemmers *stemmers,
+                                     unsigned language,
+                                     struct assay_bytes letters)
 {
     struct sb_stemmer **stemmer = &stemmers->of[language];
     const sb_symbol *stem = NULL;
@@ -62,14 +80,38 @@ struct assay_bytes search_stem(struct search_stemmers *stemmers,
         *stemmer = library.sb_stemmer_new(languages[language], NULL);
     }
     if (*stemmer != NULL) {
-        stem = library.sb_stemmer_stem(
-            *stemmer, (const sb_symbol *)word->folded, (int)word->len);
+        stem =
+            library.sb_stemmer_stem(*stemmer, letters.data, (int)letters.len);
     }
     if (stem == NULL) {
         return ASSAY_BYTES_NONE;
     }
     return (struct assay_bytes){stem,
                                 (size_t)library.sb_stemmer_length(*stemmer)};
+}
+
+bool search_stem_written(struct search_stemmers *stemmers, unsigned language,
+                         const struct search_word *word,
+                         struct search_word *stem_out)
+{
+    uint8_t room[2 * SEARCH_WORD_MAX];
+    size_t len = sizeof(room);
+    uint8_t *small =
+        word->written.len > SEARCH_WORD_MAX
+            ? NULL
+            : u8_tolower(word->written.data, word->written.len,
+                         languages[language], UNINORM_NFC, room, &len);
+
+    *stem_out = (struct search_word){.end = 0};
+    const bool has_stem =
+        small != NULL &&
+        search_word_next(search_stem_bytes(stemmers, language,
+                                           (struct assay_bytes){small, len}),
+                         stem_out);
+    if (small != room) {
+        free(small);
+    }
+    return has_stem;
 }
 
 void search_stemmers_clear(struct search_stemmers *stemmers)

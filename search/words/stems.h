@@ -21,10 +21,25 @@ bool search_stems_load(void);
  * English, 0, without a tag or without rules for the language. */
 unsigned search_stems_language(struct assay_bytes tag);
 
-/* The stem, lent until the next call. None if memory ran out. */
+/* Whether a language writes its compounds as one word. */
+bool search_stems_has_compounds(unsigned language);
+
+/* The stem of the folded word, which is the same if accents are left out. It is
+ * lent until the next call. None if memory ran out. */
 struct assay_bytes search_stem(struct search_stemmers *stemmers,
                                unsigned language,
                                const struct search_word *word);
+
+/* The same for any small letters. */
+struct assay_bytes search_stem_bytes(struct search_stemmers *stemmers,
+                                     unsigned language,
+                                     struct assay_bytes letters);
+
+/* Stems a word with its accents, which some rules expect, and then folds it.
+ * Only the folded letters of the result are of use. False if there is none. */
+bool search_stem_written(struct search_stemmers *stemmers, unsigned language,
+                         const struct search_word *word,
+                         struct search_word *stem_out);
 
 void search_stemmers_clear(struct search_stemmers *stemmers);
 

@@ -12,6 +12,10 @@
 /* Several paragraphs: this bounds the lists that one question reads. */
 #define WORDS_MAX 300
 
+/* Without spaces, a word has about two syllables or four letters. */
+#define WORD_LETTERS 4
+#define SYLLABLE_LETTERS 2
+
 /* From here on, a letter of a script without spaces is a whole syllable. */
 #define SYLLABLES_FROM 0x2e80
 
@@ -30,8 +34,8 @@ struct reading {
     struct search_terms *terms;
     struct search_stemmers *stemmers;
     uint64_t languages;
-    size_t word_count;
-    uint64_t last_one; /* Hashes of the last unspaced letters; 0: none. */
+    size_t letter_count; /* A word counts as WORD_LETTERS. */
+    uint64_t last_one;   /* Hashes of the last unspaced letters; 0: none. */
     uint64_t last_two;
 };
 
@@ -98,14 +102,20 @@ static void add_words(struct reading *reading, struct assay_bytes text)
 
     reading->last_one = 0;
     reading->last_two = 0;
-    while (reading->word_count < WORDS_MAX && search_word_next(text, &word)) {
+    while (reading->letter_count < (size_t)WORDS_MAX * WORD_LETTERS &&
+           search_word_next(text, &word)) {
         size_t pos = word.begin;
 
-        reading->word_count++;
         if (word.is_unspaced) {
-            add_unspaced(reading, &word,
-                         assay_text_next(text, &pos) >= SYLLABLES_FROM);
-        } else if (!search_terms_skip(&word)) {
+            const bool is_syllable =
+                assay_text_next(text, &pos) >= SYLLABLES_FROM;
+
+            reading->letter_count += is_syllable ? SYLLABLE_LETTERS : 1;
+            add_unspaced(reading, &word, is_syllable);
+            continue;
+        }
+        reading->letter_count += WORD_LETTERS;
+        if (!search_terms_skip(&word)) {
             add_stems(reading, &word);
             add_pieces(reading->terms, &word);
         }

@@ -178,6 +178,8 @@ bool search_word_next(struct assay_bytes text, struct search_word *word)
             add_beyond_ascii(word, code);
         }
         word->end = pos;
+        word->written =
+            (struct assay_bytes){text.data + word->begin, pos - word->begin};
     }
     word->folded[word->len] = '\0';
     return word->len > 0;

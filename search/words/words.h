@@ -17,7 +17,9 @@
 struct search_word {
     size_t begin; /* Offsets in the text. */
     size_t end;
+    struct assay_bytes written; /* Borrows from the text. */
     bool is_unspaced;
+    bool is_derived; /* A part of a word, or several: see forms.h. */
     size_t len;
     char folded[SEARCH_WORD_MAX + 1]; /* UTF-8 with a final zero. */
 };

@@ -8,3 +8,5 @@ foreach(name IN ITEMS finding index public)
   assay_script_test(NAME search_${name}
     COMMAND "${ASSAY_PYTHON3}" ${name}.py TIMEOUT 300)
 endforeach()
+assay_script_test(NAME search_forms
+  COMMAND "${ASSAY_PYTHON3}" forms.py LABELS slow TIMEOUT 300)

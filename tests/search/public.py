@@ -1,29 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """What the public finds through a node, and what it must not."""
 
-import http.client
-import json
 import random
-import urllib.parse
 
-from shelf import Shelf, check, claim, nodes, same, until, verdict
-
-
-def ask(node, **query):
-    page = {}
-
-    def is_answered():
-        connection = http.client.HTTPConnection(node.ready()["http"][0])
-        connection.request("GET",
-                           "/api/v1/claims?" + urllib.parse.urlencode(query))
-        response = connection.getresponse()
-        check(response.status in (200, 429), f"{response.status}: {query}")
-        page.update(json.load(response))
-        connection.close()
-        return response.status == 200 and not page["is_behind"]
-
-    until(is_answered, f"an answer to {query}")
-    return page
+from shelf import Shelf, ask, claim, nodes, same, verdict
 
 
 def secrets_give_no_hits(folder, start):

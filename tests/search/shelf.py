@@ -1,9 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """A desk whose records have short names, and searches that answer with them."""
 
+import http.client
 import json
 import pathlib
 import sys
+import urllib.parse
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "erasure"))
 import desk
@@ -27,6 +29,23 @@ def verdict(rating, published=None, rationale="Looked into.", **more):
 def marked(hit):
     return "".join(f"[{part['text']}]" if part["is_marked"] else part["text"]
                    for part in hit["match"]["parts"])
+
+
+def ask(node, **query):
+    page = {}
+
+    def is_answered():
+        connection = http.client.HTTPConnection(node.ready()["http"][0])
+        connection.request("GET",
+                           "/api/v1/claims?" + urllib.parse.urlencode(query))
+        response = connection.getresponse()
+        check(response.status in (200, 429), f"{response.status}: {query}")
+        page.update(json.load(response))
+        connection.close()
+        return response.status == 200 and not page["is_behind"]
+
+    until(is_answered, f"an answer to {query}")
+    return page
 
 
 class Shelf(desk.Desk):

@@ -57,12 +57,94 @@ static void shared_addresses_are_recognised(void **state)
     assert_false(search_address_is(assay_bytes_of("https://a.example/ lies")));
 }
 
+static const struct {
+    int post;
+    const char *url;
+} addresses[] = {
+    {1, "facebook.com/photo.php?fbid=7&set=a.1&type=3"},
+    {1, "web.facebook.com/photo/?fbid=7"},
+    {1, "m.facebook.com/ann/photos/a.1/7/"},
+    {1, "l.facebook.com/l.php?u=https%3A%2F%2Ffb.com%2Fphoto%3Ffbid%3D7&h=x"},
+    {2, "facebook.com/ann/videos/8/?_rdr"},
+    {2, "facebook.com/watch/?v=8"},
+    {2, "facebook.com/reel/8"},
+    {2, "facebook.com/ann/videos/a-title/8"},
+    {3, "facebook.com/11/posts/9"},
+    {3, "facebook.com/story.php?story_fbid=9&id=11"},
+    {3, "facebook.com/groups/g/permalink/9/"},
+    {4, "facebook.com/11/posts/9?comment_id=1"},
+    {5, "facebook.com/11/posts/9?comment_id=2"},
+    {6, "facebook.com/profile.php?id=1"},
+    {6, "web.facebook.com/profile.php?id=1&_rdc=1"},
+    {7, "facebook.com/profile.php?id=2"},
+    {8, "facebook.com/ann/photos/a.1"},
+    {9, "facebook.com/ben/photos/a.1"},
+    {10, "tiktok.com/@ann/video/9?_r=1&_t=8k"},
+    {10, "m.tiktok.com/embed/v2/9"},
+    {11, "instagram.com/p/Cx/"},
+    {11, "instagram.com/reel/Cx/?hl=de"},
+    {11, "instagram.com/ann/p/Cx"},
+    {12, "instagram.com/p/cx"},
+    {13, "instagram.com/share/p/Cx"},
+    {14, "threads.net/@ann/post/Cx?xmt=1"},
+    {14, "threads.com/t/Cx"},
+    {15, "t.me/Ann/12"},
+    {15, "t.me/s/ann/12"},
+    {15, "telegram.me/ann/12?single"},
+    {16, "t.me/ben/12"},
+    {17, "t.me/c/1/12"},
+    {18, "t.me/c/2/12"},
+    {19, "youtu.be/Ab"},
+    {19, "youtube.com/live/Ab?si=1"},
+    {19, "music.youtube.com/watch?v=Ab"},
+    {20, "youtube.com/embed/videoseries?list=A"},
+    {21, "youtube.com/embed/videoseries?list=B"},
+    {22, "twitter.com/ann/status/9/photo/1"},
+    {22, "fxtwitter.com/a/status/9"},
+    {23, "notx.com/ann/status/9"},
+    {24, "archive.is/Ab"},
+    {24, "https://archive.ph/Ab"},
+    {25, "old.reddit.com/r/a/comments/x1/title/"},
+    {25, "redd.it/x1"},
+    {26, "reddit.com/r/a/comments/x1/title/c2"},
+    {26, "reddit.com/r/a/comments/x1/comment/c2/"},
+    {27, "v.redd.it/x1"},
+    {28, "vk.com/wall-1_2"},
+    {28, "m.vk.ru/ann?w=wall-1_2"},
+    {29, "bsky.app/profile/ann/post/3k"},
+    {29, "bsky.app/profile/Ann/post/3k?ref=1"},
+    {30, "bsky.app/profile/ben/post/3k"},
+    {31, "a.example/old-pier"},
+    {31, "a.example/old-pier/amp/"},
+    {31, "amp.a.example/old-pier?amp=1"},
+    {31, "google.com/amp/s/a.example/old-pier.amp"},
+    {31, "a-example.cdn.ampproject.org/c/s/a.example/amp/old-pier"},
+    {31, "archive.ph/2020/https://a.example/old-pier"},
+    {32, "a.example/tags/amp"},
+    {33, "a.example/tags"}};
+
+static void a_post_has_one_key_of_its_own(void **state)
+{
+    char keys[COUNT(addresses)][SEARCH_ADDRESS_KEY_SIZE];
+
+    (void)state;
+    for (size_t i = 0; i < COUNT(addresses); i++) {
+        search_address_key(assay_bytes_of(addresses[i].url), keys[i]);
+        for (size_t k = 0; k < i; k++) {
+            if ((strcmp(keys[i], keys[k]) == 0) !=
+                (addresses[i].post == addresses[k].post)) {
+                fail_msg("%s and %s", addresses[i].url, addresses[k].url);
+            }
+        }
+    }
+}
+
 static enum search_match_level match_while_typing(const char *typed)
 {
     const struct search_fields fields = {
-        SEARCH_RANK_CLAIM,
-        1,
-        {{SEARCH_FIELD_CLAIM, assay_bytes_of("The old bridge fell.")}}};
+        .rank = SEARCH_RANK_CLAIM,
+        .count = 1,
+        .list = {{SEARCH_FIELD_CLAIM, assay_bytes_of("The old bridge fell.")}}};
     struct search_pattern pattern = {.count = 0};
 
     assert_int_equal(search_pattern_read(&pattern, assay_bytes_of(typed), true),
@@ -188,6 +270,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(spellings_fold_to_one),
         cmocka_unit_test(shared_addresses_are_recognised),
+        cmocka_unit_test(a_post_has_one_key_of_its_own),
         cmocka_unit_test(the_last_word_may_be_unfinished),
         cmocka_unit_test(small_differences_are_named),
         cmocka_unit_test(any_match_has_marks_within_its_snippet),

@@ -29,6 +29,7 @@ static enum assay_err find_claims(struct export_selection *selection,
 {
     const struct search_query *wanted = &selection->query;
     struct search_query query = {.words = wanted->words,
+                                 .is_exact = true,
                                  .standings = wanted->standings,
                                  .is_corrected = wanted->is_corrected,
                                  .team =

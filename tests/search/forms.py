@@ -1,0 +1,80 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Words as people type them: other forms and typing errors."""
+
+from shelf import Shelf, ask, claim, marked, nodes, same, verdict
+
+# A language, a claim with its marks, and what finds it.
+FORMS = [
+    ("en", "[COVID-19] [vaccines] made [10 000] sailors sick",
+     "covid19 vaccine 10000"),
+    ("en", "[Sars2] cost [25,000] jobs", "sars 2 25 000"),
+    ("en", "Join #Save[Our]Pier and #[lighthousekeepers]", "our keepers"),
+    ("ar", "[اللقاح] الجديد يسبب الصداع [للأطفال]", "لقاح الأطفال"),
+    ("he", "[החיסונים] מסוכנים [לילדים]", "חיסון ילד"),
+    ("fa", "[واکسن‌های] تازه", "واکسن"),
+    ("hi", "सरकार [किसानों] को बिजली देगी", "किसान"),
+    ("tr", "Su [çocuklarda] ateş yapıyor", "cocuk"),
+    (None, "Мэр купил две [яхты]", "яхта"),
+    ("nb", "[Skolene] stenger", "skole"),
+    ("es", "La [vacunación] mata", "vacunar"),
+    ("de", "Die [Masernimpfpflicht] gilt in [München]", "Impfpflicht Muenchen"),
+    ("de", "Die [Hafenbruecke] wankt", "Brücken"),
+    ("zh", "喝[热水]可以杀死[病毒]", "熱水病毒"),
+    ("zh", "[颱風]來了", "台风"),
+    ("th", "น้ำ[มะนาว]รักษา[มะเร็ง]ได้", "มะนาวมะเร็ง"),
+    ("en", "[Penguins] [steal] [bicycles]", "pengiuns steaal bicyles"),
+    ("ru", "[Правительство] молчит", "провительство")]
+
+
+def other_forms_are_found_and_marked(folder, _):
+    shelf = Shelf(folder)
+    shelf.load(*(claim(f"c{n}", text.replace("[", "").replace("]", ""), lang=lang)
+                 for n, (lang, text, _) in enumerate(FORMS)))
+    for n, (_, text, typed) in enumerate(FORMS):
+        hit, = shelf.finds(f"c{n}", typed)
+        same(marked(hit).replace("]-[", "-"), text)
+    for nothing in ("10001", "sich", "水热病毒", "benguins"):
+        shelf.finds("", nothing)
+
+
+def exact_hits_come_first(folder, start):
+    shelf = Shelf(folder)
+    shelf.load(claim("exact", "Old bridges fell."),
+               claim("note", "Cars wait.", verdict("true", rationale="Bridges.")),
+               claim("form", "The old bridge costs a toll."),
+               claim("typo", "Old brides sing."),
+               claim("hidden", "A bridge for pelicans."))
+    shelf.finds("exact note hidden form typo", "bridges")
+    shelf.finds("exact note", '"bridges"')
+    shelf.finds("form", 'bridges "costs a"')
+    shelf.finds("exact note hidden typo", "bridges -toll -tolls")
+    shelf.finds("exact form typo", "old bridges -fall")
+    shelf.finds("hidden form note exact", "bridges", "--sort", "spread")
+    shelf("hide", shelf.ids["hidden"])
+    shelf.sign("team", "profile", "--hold", "yes")
+    shelf.load(claim("draft", "A bridge for an albatross."))
+    node = start(shelf.path, "--http", "127.0.0.1:0")
+    page = ask(node, q="bridges", limit=1)
+    hits = page["hits"]
+    while page["next"]:
+        page = ask(node, q="bridges", limit=1, after=page["next"])
+        hits += page["hits"]
+    same(shelf.keys(hits), "exact note form typo")
+    for words in ("pelican", "albatros", "albartoss"):
+        page = ask(node, q=words)
+        same((page["hits"], page["next"]), ([], None))
+    node.end()
+
+
+def all_of_a_post_and_a_headline_counts(folder, _):
+    shelf = Shelf(folder)
+    thai = "น้ำมะนาวผสมโซดารักษามะเร็งได้"
+    shelf.load(claim("thai", thai), claim("ferry", "Look at this", verdict(
+        "false", rationale="Ferry collision video is from a film",
+        review_url="https://desk.example/fake-news/124")))
+    shelf.finds("thai", "สวัสดีตอนเช้าทุกคน " * 60 + thai, command="similar")
+    shelf.finds("ferry", "Ferry collision video", command="similar")
+
+
+nodes.main([other_forms_are_found_and_marked, exact_hits_come_first,
+            all_of_a_post_and_a_headline_counts])
