@@ -99,6 +99,24 @@ static int scaled_side(double ratio)
     return side;
 }
 
+static bool write_answer(const struct fmt_fingerprint *fingerprint,
+                         const struct fmt_plane *plane)
+{
+    struct assay_buffer answer = {0};
+
+    assay_buffer_add(&answer, (struct assay_bytes){(const uint8_t *)fingerprint,
+                                                   sizeof(*fingerprint)});
+    for (size_t i = 0; i < fmt_plane_area(plane); i++) {
+        assay_buffer_add_byte(&answer, (uint8_t)plane->pixels[i]);
+    }
+    const bool is_written =
+        !answer.has_failed &&
+        system_files_write(STDOUT_FILENO, assay_buffer_bytes(&answer)) ==
+            ASSAY_OK;
+    assay_buffer_clear(&answer);
+    return is_written;
+}
+
 /* Runs in the confined process, whose end frees the image. */
 static bool write_fingerprint(void *context)
 {
@@ -120,16 +138,15 @@ static bool write_fingerprint(void *context)
         return false;
     }
     scale(job, &plane);
-    const bool is_made = fmt_fingerprint_make(&plane, &fingerprint);
+    const bool is_written = fmt_fingerprint_make(&plane, &fingerprint) &&
+                            write_answer(&fingerprint, &plane);
     free(plane.pixels);
-    return is_made && system_files_write(STDOUT_FILENO,
-                                         (struct assay_bytes){
-                                             (const uint8_t *)&fingerprint,
-                                             sizeof(fingerprint)}) == ASSAY_OK;
+    return is_written;
 }
 
 static enum assay_err read_with_gd(struct assay_bytes file,
-                                   struct fmt_fingerprint *fingerprint_out)
+                                   struct fmt_fingerprint *fingerprint_out,
+                                   struct assay_buffer *greys_out)
 {
     static const char *const names[] = {GD_MAP(SYSTEM_LIBRARY_NAME) NULL};
     struct job job = {.file = file};
@@ -140,17 +157,25 @@ static enum assay_err read_with_gd(struct assay_bytes file,
     }
     enum assay_err err =
         system_sandbox_call(write_fingerprint, &job, TIME_MAX_S, &result);
-    if (err == ASSAY_OK &&
-        !fmt_fingerprint_read(assay_buffer_bytes(&result.output),
-                              fingerprint_out)) {
+    const struct assay_bytes head = {result.output.data,
+                                     sizeof(*fingerprint_out)};
+    if (err == ASSAY_OK && (result.output.len < head.len ||
+                            !fmt_fingerprint_read(head, fingerprint_out))) {
         err = ASSAY_E_MALFORMED;
+    }
+    if (err == ASSAY_OK) {
+        assay_buffer_add(greys_out,
+                         (struct assay_bytes){head.data + head.len,
+                                              result.output.len - head.len});
+        err = assay_buffer_err(greys_out);
     }
     system_output_clear(&result);
     return err;
 }
 
 enum assay_err fmt_image_fingerprint(struct assay_bytes file,
-                                     struct fmt_fingerprint *fingerprint_out)
+                                     struct fmt_fingerprint *fingerprint_out,
+                                     struct assay_buffer *greys_out)
 {
     const struct fmt_picture_options options = {.side_max = REDRAWN_SIDE};
     const char *type = fmt_picture_type(file);
@@ -165,7 +190,7 @@ enum assay_err fmt_image_fingerprint(struct assay_bytes file,
     }
     if (err == ASSAY_OK) {
         err = read_with_gd(jpeg.len > 0 ? assay_buffer_bytes(&jpeg) : file,
-                           fingerprint_out);
+                           fingerprint_out, greys_out);
     }
     assay_buffer_clear(&jpeg);
     return err == ASSAY_E_MALFORMED && fmt_container_read(file, type).is_cut

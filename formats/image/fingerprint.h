@@ -40,14 +40,34 @@ struct fmt_fingerprint {
     struct fmt_spot spots[FMT_SPOTS_MAX]; /* The strongest first. */
 };
 
+/* What two pictures both show, in the pixels of the saved one. */
+struct fmt_overlap {
+    float x;
+    float y;
+    float width;
+    float height;
+};
+
+/* Where the asked picture lies in the saved one: it is mirrored, turned
+ * clockwise, scaled and shifted, in this order. */
+struct fmt_placing {
+    float scale;
+    float x;
+    float y;
+    bool is_mirrored;
+    int turn_count;
+    struct fmt_overlap overlap;
+};
+
 /* False if memory ran out. */
 bool fmt_fingerprint_make(const struct fmt_plane *picture,
                           struct fmt_fingerprint *fingerprint_out);
 
 /* 0 for different pictures. If one is a copy of the other, maybe cropped,
  * scaled, mirrored and turned by right angles: the share of their overlap in
- * which spots agree, up to 1. */
+ * which spots agree, up to 1, and the placing. */
 float fmt_fingerprint_likeness(const struct fmt_fingerprint *asked,
-                               const struct fmt_fingerprint *saved);
+                               const struct fmt_fingerprint *saved,
+                               struct fmt_placing *placing_out);
 
 #endif

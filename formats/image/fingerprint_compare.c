@@ -36,14 +36,6 @@ struct placing {
     float y;
 };
 
-/* What both pictures show, in the pixels of the saved one. */
-struct overlap {
-    float x;
-    float y;
-    float width;
-    float height;
-};
-
 static float larger(float a, float b)
 {
     return a > b ? a : b;
@@ -133,8 +125,8 @@ static size_t try_placing(const struct pairs *pairs, const struct pair *a,
 }
 
 /* The bit of the cell in which a spot comes to lie; 0 outside the overlap. */
-static uint64_t cell_of(const struct overlap *overlap, struct placing placing,
-                        const struct fmt_spot *spot)
+static uint64_t cell_of(const struct fmt_overlap *overlap,
+                        struct placing placing, const struct fmt_spot *spot)
 {
     const float x = (spot->x * placing.scale + placing.x - overlap->x) * GRID /
                     overlap->width;
@@ -147,7 +139,8 @@ static uint64_t cell_of(const struct overlap *overlap, struct placing placing,
 }
 
 /* The cells that have two spots or more. */
-static uint64_t cells_of(const struct overlap *overlap, struct placing placing,
+static uint64_t cells_of(const struct fmt_overlap *overlap,
+                         struct placing placing,
                          const struct fmt_fingerprint *fingerprint)
 {
     uint64_t once = 0;
@@ -162,6 +155,52 @@ static uint64_t cells_of(const struct overlap *overlap, struct placing placing,
     return twice;
 }
 
+/* Fits a placing to all pairs that agree with it, by least squares. */
+static struct placing refined(const struct pairs *pairs, struct placing placing)
+{
+    struct fmt_spot from = {0};
+    struct fmt_spot to = {0};
+    float count = 0;
+    float squares = 0;
+    float products = 0;
+
+    for (size_t i = 0; i < pairs->count; i++) {
+        const struct pair *pair = &pairs->list[i];
+
+        if (agrees(placing, pair)) {
+            const float dx = pair->from->x - from.x;
+            const float dy = pair->from->y - from.y;
+
+            count++;
+            from.x += dx / count;
+            from.y += dy / count;
+            to.x += (pair->to->x - to.x) / count;
+            to.y += (pair->to->y - to.y) / count;
+            squares +=
+                dx * (pair->from->x - from.x) + dy * (pair->from->y - from.y);
+            products += dx * (pair->to->x - to.x) + dy * (pair->to->y - to.y);
+        }
+    }
+    const float scale =
+        squares > 1 && products > 0 ? products / squares : placing.scale;
+    return count == 0 ? placing
+                      : (struct placing){scale, to.x - from.x * scale,
+                                         to.y - from.y * scale};
+}
+
+static struct fmt_overlap overlap_of(const struct fmt_fingerprint *asked,
+                                     struct placing placing,
+                                     const struct fmt_fingerprint *saved)
+{
+    const float x = larger(placing.x, 0);
+    const float y = larger(placing.y, 0);
+
+    return (struct fmt_overlap){
+        x, y,
+        smaller(placing.x + asked->width * placing.scale, saved->width) - x,
+        smaller(placing.y + asked->height * placing.scale, saved->height) - y};
+}
+
 static float share_of(const struct pairs *pairs,
                       const struct fmt_fingerprint *asked,
                       struct placing placing,
@@ -169,12 +208,9 @@ static float share_of(const struct pairs *pairs,
 {
     const float width = asked->width * placing.scale;
     const float height = asked->height * placing.scale;
-    struct overlap overlap = {.x = larger(placing.x, 0),
-                              .y = larger(placing.y, 0)};
+    const struct fmt_overlap overlap = overlap_of(asked, placing, saved);
     uint64_t agreed = 0;
 
-    overlap.width = smaller(placing.x + width, saved->width) - overlap.x;
-    overlap.height = smaller(placing.y + height, saved->height) - overlap.y;
     if (overlap.width * overlap.height <=
         OVERLAP_MIN * smaller(width * height, saved->width * saved->height)) {
         return 0;
@@ -192,7 +228,8 @@ static float share_of(const struct pairs *pairs,
 }
 
 static float compare(const struct fmt_fingerprint *asked,
-                     const struct fmt_fingerprint *saved)
+                     const struct fmt_fingerprint *saved,
+                     struct fmt_placing *placing_out)
 {
     struct pairs pairs;
     struct placing best = {1, 0, 0};
@@ -211,8 +248,15 @@ static float compare(const struct fmt_fingerprint *asked,
             }
         }
     }
-    return best_count < FMT_SPOTS_MIN ? 0
-                                      : share_of(&pairs, asked, best, saved);
+    if (best_count < FMT_SPOTS_MIN) {
+        return 0;
+    }
+    const struct placing exact = refined(&pairs, refined(&pairs, best));
+    placing_out->scale = exact.scale;
+    placing_out->x = exact.x;
+    placing_out->y = exact.y;
+    placing_out->overlap = overlap_of(asked, exact, saved);
+    return share_of(&pairs, asked, best, saved);
 }
 
 static void mirror(struct fmt_fingerprint *fingerprint)
@@ -245,7 +289,8 @@ static void turn(struct fmt_fingerprint *fingerprint)
 }
 
 float fmt_fingerprint_likeness(const struct fmt_fingerprint *asked,
-                               const struct fmt_fingerprint *saved)
+                               const struct fmt_fingerprint *saved,
+                               struct fmt_placing *placing_out)
 {
     struct fmt_fingerprint moved = *asked;
     float best = 0;
@@ -256,7 +301,13 @@ float fmt_fingerprint_likeness(const struct fmt_fingerprint *asked,
             moved = *asked;
             mirror(&moved);
         }
-        best = larger(best, compare(&moved, saved));
+        struct fmt_placing placing = {.is_mirrored = i >= 4,
+                                      .turn_count = i % 4};
+        const float share = compare(&moved, saved, &placing);
+        if (share > best) {
+            best = share;
+            *placing_out = placing;
+        }
         turn(&moved);
     }
     return best;

@@ -2,6 +2,7 @@
 #include "image_copies.h"
 
 #include "formats/image/decode.h"
+#include "formats/image/overlap.h"
 #include "protocol/key.h"
 #include "protocol/kinds/capture.h"
 #include "protocol/reading/ascii.h"
@@ -15,14 +16,31 @@
 /* Released versions have cached that they can't read HEIC and AVIF. */
 #define CACHE_QUESTION_HEIF "picture print 1, heif"
 
+#define CACHE_QUESTION_GREYS "picture greys 1"
+
 struct search {
     struct store_ledger *ledger;
     const struct store_watch *watch;
     struct fmt_fingerprint asked;
+    struct assay_buffer greys;
     uint8_t sha256[ASSAY_HASH_SIZE]; /* Of the file. */
     struct search_copies *copies;
     size_t seen_count;
 };
+
+static enum assay_err decode(const struct search *search, const uint8_t *sha256,
+                             struct fmt_fingerprint *fingerprint_out,
+                             struct assay_buffer *greys_out)
+{
+    struct assay_bytes file;
+    enum assay_err err = store_captures_read(search->ledger, sha256, &file);
+
+    if (err == ASSAY_OK) {
+        err = fmt_image_fingerprint(file, fingerprint_out, greys_out);
+        store_captures_release(file);
+    }
+    return err;
+}
 
 /* The cache has an empty answer for a picture that can't be read, so that the
  * picture does not delay every search. */
@@ -38,7 +56,6 @@ static enum assay_err fingerprint_of(const struct search *search,
     const struct store_cache_slot slot =
         store_cache_slot(search->ledger, sha256, &question, 1);
     struct assay_buffer kept = {0};
-    struct assay_bytes file;
 
     if (store_cache_get(&slot, &kept)) {
         bool is_fingerprint =
@@ -47,12 +64,8 @@ static enum assay_err fingerprint_of(const struct search *search,
         assay_buffer_clear(&kept);
         return is_fingerprint ? ASSAY_OK : ASSAY_E_MALFORMED;
     }
-    enum assay_err err = store_captures_read(search->ledger, sha256, &file);
-    if (err != ASSAY_OK) {
-        return err;
-    }
-    err = fmt_image_fingerprint(file, fingerprint_out);
-    store_captures_release(file);
+    const enum assay_err err = decode(search, sha256, fingerprint_out, &kept);
+    assay_buffer_clear(&kept);
     if (err == ASSAY_OK) {
         store_cache_put(&slot,
                         (struct assay_bytes){(const uint8_t *)fingerprint_out,
@@ -62,6 +75,35 @@ static enum assay_err fingerprint_of(const struct search *search,
         store_cache_put(&slot, assay_bytes_of(""));
     }
     return err;
+}
+
+/* Pixels are 16 times the size of a fingerprint, so they are kept only for
+ * pictures whose spots have agreed. */
+static float likeness_of(const struct search *search, const uint8_t *sha256,
+                         const struct fmt_fingerprint *saved)
+{
+    const struct assay_bytes question = assay_bytes_of(CACHE_QUESTION_GREYS);
+    struct assay_buffer greys = {0};
+    struct fmt_fingerprint again;
+    struct fmt_placing placing;
+    const float likeness =
+        fmt_fingerprint_likeness(&search->asked, saved, &placing);
+
+    if (likeness <= 0) {
+        return 0;
+    }
+    const struct store_cache_slot slot =
+        store_cache_slot(search->ledger, sha256, &question, 1);
+    if (!store_cache_get(&slot, &greys) &&
+        decode(search, sha256, &again, &greys) == ASSAY_OK) {
+        store_cache_put(&slot, assay_buffer_bytes(&greys));
+    }
+    const bool differs = fmt_overlap_differs(
+        (struct fmt_greys){&search->asked, assay_buffer_bytes(&search->greys)},
+        &placing, (struct fmt_greys){saved, assay_buffer_bytes(&greys)});
+    assay_buffer_clear(&greys);
+    search->copies->other_text_count += differs;
+    return differs ? 0 : likeness;
 }
 
 static void look_at(struct search *search, const struct store_row *row)
@@ -83,7 +125,7 @@ static void look_at(struct search *search, const struct store_row *row)
             search->copies->unread_count++;
             return;
         }
-        copy.likeness = fmt_fingerprint_likeness(&search->asked, &fingerprint);
+        copy.likeness = likeness_of(search, capture.sha256, &fingerprint);
     }
     if (copy.likeness > 0) {
         SYSTEM_ARRAY_ADD(&search->copies->list, copy);
@@ -128,13 +170,15 @@ enum assay_err search_copies_find(struct store_ledger *ledger,
                                   struct search_copies *copies)
 {
     struct search search = {.ledger = ledger, .watch = watch, .copies = copies};
-    enum assay_err err = fmt_image_fingerprint(file, &search.asked);
+    enum assay_err err =
+        fmt_image_fingerprint(file, &search.asked, &search.greys);
 
     if (err == ASSAY_OK) {
         copies->lacks_detail = search.asked.count < FMT_SPOTS_MIN;
         assay_hash(file, search.sha256);
         err = look_at_all(&search, view);
     }
+    assay_buffer_clear(&search.greys);
     (void)system_array_unique(&copies->list, sizeof(struct search_copy),
                               compare_copies);
     return err;
