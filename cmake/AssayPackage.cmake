@@ -41,7 +41,8 @@ string(APPEND CPACK_DEBIAN_PROGRAMS_PACKAGE_DEPENDS
 # What draws the pictures for readers.
 string(APPEND CPACK_DEBIAN_PROGRAMS_PACKAGE_DEPENDS
   ", libheif1, libpangocairo-1.0-0")
-set(CPACK_DEBIAN_PROGRAMS_PACKAGE_RECOMMENDS "ffmpeg, fonts-noto-core")
+set(CPACK_DEBIAN_PROGRAMS_PACKAGE_RECOMMENDS
+  "ffmpeg, fonts-noto-core, tesseract-ocr")
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SUGGESTS
   "chromium, openssh-client, xdg-utils")
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_CONTROL_EXTRA

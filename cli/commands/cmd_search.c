@@ -61,8 +61,9 @@ const struct cli_command cli_cmd_search = {
     .positional_max = CLI_ARGS_MAX,
     .options = options,
     .details = "Searches claims, speakers, topics, quotes, rationales, notes "
-               "and saved pages. All words must be in one record. Capitals and "
-               "accents make no difference. After the exact hits come claims "
+               "and saved pages and pictures. All words must be in one record. "
+               "Capitals and accents make no difference. "
+               "After the exact hits come claims "
                "with other forms of the words, then with typing errors. "
                "Write '\"two words\"' for a phrase, 'vacc*' for the beginning "
                "of a word, and 'bridge -toll' to exclude a word.\n\n"

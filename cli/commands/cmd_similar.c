@@ -82,9 +82,6 @@ static enum cli_exit run(struct cli_context *context,
     if (code == CLI_DONE) {
         code = cli_image_find(&search, text);
     }
-    if (code == CLI_DONE) {
-        code = cli_search_print(&search, "No saved picture is like this one.");
-    }
     cli_search_end(&search);
     return code;
 }
@@ -107,7 +104,8 @@ const struct cli_command cli_cmd_similar = {
         "that are like the title in it. Nothing is fetched.\n\n"
         "A picture (JPEG, PNG, GIF or WebP), as a file or a capture, finds the "
         "claims with a saved copy of it, even if it was cropped, scaled, "
-        "mirrored or compressed again.\n\n"
+        "mirrored or compressed again. With Tesseract installed, the claims "
+        "that are like its text follow.\n\n"
         "Only words are compared, so the same claim in another language is not "
         "found.",
     .example = "assay similar \"Controls will take effect in November\"",

@@ -2,12 +2,17 @@
 #include "image_option.h"
 
 #include "../interrupt.h"
+#include "../render/json.h"
 #include "../report.h"
+#include "../terminal/term.h"
+#include "formats/image/ocr.h"
 #include "formats/image/picture.h"
 #include "formats/url/split.h"
 #include "search/similar/image_search.h"
+#include "search/words/image_words.h"
 #include "store/chain/picture.h"
 #include "system/files.h"
+#include "web/json/hits.h"
 
 #include <fcntl.h>
 #include <strings.h>
@@ -169,12 +174,132 @@ static enum cli_exit find(struct cli_search *search, struct assay_bytes file,
                  copies.unread_count,
                  copies.unread_count == 1 ? " was" : "s were");
     }
+    if (code == CLI_DONE && copies.other_text_count > 0) {
+        cli_note("%zu saved picture%s the same layout, but other content.",
+                 copies.other_text_count,
+                 copies.other_text_count == 1 ? " has" : "s have");
+    }
     err = code == CLI_DONE
               ? search_image_hits(&filter, &copies, asked, &search->hits)
               : ASSAY_OK;
     assay_buffer_clear(&copies.list);
     return err == ASSAY_OK ? code
                            : cli_report_err("reading the claims", err, NULL);
+}
+
+/* Whether it could be read. If not, the copies are still worth showing. */
+static bool read_words(const struct cli_search *search, struct assay_bytes file,
+                       struct assay_buffer *words_out)
+{
+    const enum assay_err err =
+        search_image_words(search->context->ledger, file, words_out);
+
+    if (err == ASSAY_E_NOT_FOUND) {
+        cli_note("The text in the picture was not read. Install the package "
+                 "tesseract-ocr.");
+    } else if (err == ASSAY_E_LIBRARY) {
+        cli_note(
+            "The text in the picture was not read. Install the package %s.",
+            fmt_picture_missing());
+    } else if (err == ASSAY_E_UNSAFE) {
+        cli_note("The text in the picture was not read. That needs Linux with "
+                 "Landlock, and Tesseract in /usr/bin.");
+    } else if (err != ASSAY_OK) {
+        cli_note("The text in the picture was not read: the picture is damaged "
+                 "or too large. Try a screenshot of it.");
+    }
+    return err == ASSAY_OK;
+}
+
+static enum cli_exit add_similar(struct cli_search *search)
+{
+    struct search_hits *copies = search->hits;
+
+    search->hits = NULL;
+    search->query.words = assay_buffer_bytes(&search->words);
+    search->query.is_joined_once = true;
+    const enum cli_exit code = cli_search_run(search, CLI_FIND_SIMILAR);
+    if (code == CLI_DONE) {
+        search_image_add_hits(&search->query, search->hits, copies);
+    }
+    search_hits_free(search->hits);
+    search->hits = copies;
+    return code;
+}
+
+static json_t *words_json(struct fmt_doc *doc, struct assay_bytes words)
+{
+    static const char *const edges[] = {"left", "top", "right", "bottom"};
+    json_t *list = fmt_doc_list(doc);
+    struct fmt_ocr_word word;
+
+    while (fmt_ocr_next(&words, &word)) {
+        json_t *object = fmt_doc_object(doc);
+
+        fmt_doc_put(doc, object, "gap", json_string(word.gap));
+        fmt_doc_put_text(doc, object, "text", word.text);
+        for (size_t i = 0; i < 4; i++) {
+            fmt_doc_put_number(doc, object, edges[i], word.box[i]);
+        }
+        fmt_doc_add(doc, list, object);
+    }
+    return list;
+}
+
+/* words is NULL if they were not read. */
+static enum cli_exit print_json(const struct cli_search *search,
+                                const struct assay_buffer *words)
+{
+    json_t *document = web_json_hits(search->view, search->hits);
+    struct fmt_doc doc = {document == NULL};
+
+    if (words != NULL) {
+        json_t *picture = fmt_doc_object(&doc);
+
+        fmt_doc_put_text(&doc, picture, "text", search->query.words);
+        fmt_doc_put(&doc, picture, "words",
+                    words_json(&doc, assay_buffer_bytes(words)));
+        fmt_doc_put(&doc, document, "picture", picture);
+    }
+    const enum cli_exit code = cli_doc_print(&doc, document);
+    return code == CLI_DONE && search->hits->count == 0 ? CLI_NO : code;
+}
+
+static enum cli_exit print(const struct cli_search *search)
+{
+    struct cli_term term;
+
+    if (search->query.words.len == 0) {
+        return cli_search_print(search, "No saved picture is like this one.");
+    }
+    cli_term_open(&term, stdout, NULL);
+    cli_put(&term, CLI_DIM, "Read in the picture, perhaps with mistakes: ");
+    cli_put_text(&term, CLI_PLAIN, search->query.words, CLI_LINE);
+    cli_end(&term);
+    if (search->hits->count > 0) {
+        cli_gap_line(&term);
+    }
+    cli_term_close(&term);
+    return cli_search_print(
+        search,
+        "No saved picture is like this one, and no claim like its text.");
+}
+
+static enum cli_exit find_by_text(struct cli_search *search,
+                                  struct assay_bytes file)
+{
+    struct assay_buffer words = {0};
+    const bool is_read = read_words(search, file, &words);
+
+    fmt_ocr_text(assay_buffer_bytes(&words), &search->words);
+    enum cli_exit code = search->words.len > 0 ? add_similar(search) : CLI_DONE;
+    if (code == CLI_DONE) {
+        code = search->context->json
+                   ? print_json(search, is_read ? &words : NULL)
+                   : print(search);
+    }
+    assay_buffer_clear(&words);
+    return code;
 }
 
 bool cli_image_is_meant(const char *text)
@@ -193,6 +318,9 @@ enum cli_exit cli_image_find(struct cli_search *search, const char *text)
 
     if (code == CLI_DONE) {
         code = find(search, assay_buffer_bytes(&file), &asked);
+    }
+    if (code == CLI_DONE) {
+        code = find_by_text(search, assay_buffer_bytes(&file));
     }
     assay_buffer_clear(&file);
     return code;

@@ -11,7 +11,8 @@
 /* Whether an argument is a capture's id or the name of a picture's file. */
 bool cli_image_is_meant(const char *text);
 
-/* Sets the hits for such an argument. */
+/* Prints the copies of such a picture, and the claims that are like its text.
+ */
 enum cli_exit cli_image_find(struct cli_search *search, const char *text);
 
 #endif

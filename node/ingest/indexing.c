@@ -3,6 +3,7 @@
 
 #include "../process/clock.h"
 #include "protocol/check.h"
+#include "system/sandbox.h"
 
 /* A search indexes the last few records itself, so this need not be short. */
 #define PAUSE_MS 500
@@ -88,11 +89,13 @@ void node_indexing_stop(struct node_indexing *indexing)
 {
     if (indexing->timer.data != NULL) {
         uv_close((uv_handle_t *)&indexing->timer, NULL);
+        system_sandbox_cancel(true); /* A picture may take many seconds. */
     }
 }
 
 void node_indexing_finish(struct node_indexing *indexing)
 {
+    system_sandbox_cancel(false);
     if (indexing->ledger != NULL) {
         indexing->err = search_index_wipe(indexing->ledger);
         log_failure(indexing);

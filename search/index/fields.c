@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "fields.h"
 
+#include "../words/image_words.h"
 #include "../words/url_terms.h"
+#include "protocol/reading/ascii.h"
 #include "protocol/reading/reading.h"
 #include "store/chain/chain.h"
 
@@ -128,6 +130,16 @@ void search_fields_of(const struct assay_record *record,
     }
 }
 
+bool search_fields_picture(const struct assay_record *capture,
+                           struct assay_capture *about_out)
+{
+    return capture->body.data != NULL &&
+           assay_record_about(capture, ASSAY_REL_BELONGS_TO) == NULL &&
+           assay_capture_read(capture->body, about_out, NULL) == ASSAY_OK &&
+           assay_ascii_has(about_out->media_type, 0, "image/") &&
+           !assay_reading_has_text(about_out->media_type);
+}
+
 /* This passes by the cache of texts, which would get a copy of every page. */
 enum assay_err search_fields_page(struct store_ledger *ledger,
                                   const struct assay_record *capture,
@@ -137,6 +149,11 @@ enum assay_err search_fields_page(struct store_ledger *ledger,
     struct assay_bytes bytes;
 
     *text_out = (struct assay_buffer){0};
+    if (search_fields_picture(capture, &about)) {
+        return search_image_text(ledger, about.sha256, text_out) == ASSAY_OK
+                   ? ASSAY_OK
+                   : ASSAY_E_NOT_FOUND;
+    }
     if (capture->body.data == NULL ||
         assay_capture_read(capture->body, &about, NULL) != ASSAY_OK ||
         !assay_reading_has_text(about.media_type)) {

@@ -6,6 +6,7 @@
 #define ASSAY_SEARCH_INDEX_FIELDS_H
 
 #include "protocol/buffer.h"
+#include "protocol/kinds/capture.h"
 #include "store/view.h"
 
 enum search_field {
@@ -58,9 +59,14 @@ bool search_fields_has_kind(uint64_t kind);
 void search_fields_of(const struct assay_record *record,
                       struct search_fields *fields_out);
 
-/* The text of a capture's page, as far as it is searched; the caller clears it.
- * It is empty for a type without text. ASSAY_E_NOT_FOUND if the page can't be
- * read, ASSAY_E_NOMEM. */
+/* Whether the text in a capture is read as that of a picture. A page's
+ * screenshot would only repeat the page. */
+bool search_fields_picture(const struct assay_record *capture,
+                           struct assay_capture *about_out);
+
+/* The text of a capture's page or picture, as far as it is searched; the caller
+ * clears it. It is empty for a type without text. ASSAY_E_NOT_FOUND if the page
+ * can't be read, ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err search_fields_page(struct store_ledger *ledger,
                                   const struct assay_record *capture,

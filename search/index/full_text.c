@@ -85,6 +85,21 @@ static void forget_unread(struct search_sql *sql, uint64_t lsn)
     SEARCH_SQL_RUN(sql, "DELETE FROM unread WHERE lsn = ?", lsn);
 }
 
+static bool queue_picture(struct search_sql *sql, const struct store_row *row)
+{
+    struct assay_capture capture;
+
+    if (!search_fields_picture(&row->record, &capture)) {
+        return false;
+    }
+    struct search_statement *put =
+        SEARCH_SQL(sql, "REPLACE INTO pictures VALUES(?, ?, 0)", row->lsn);
+    search_sql_bind(put, 2,
+                    (struct assay_bytes){capture.sha256, ASSAY_HASH_SIZE});
+    (void)search_sql_next(put);
+    return true;
+}
+
 /* Returns the length of the text. */
 static size_t add_page(struct search_index *index, struct store_view *view,
                        uint64_t lsn)
@@ -94,22 +109,19 @@ static size_t add_page(struct search_index *index, struct store_view *view,
     struct store_row row;
 
     if (!search_index_found(index, store_view_by_lsn(view, lsn, &row)) ||
-        !search_index_found(
-            index, search_fields_page(index->ledger, &row.record, &text))) {
+        !(queue_picture(&index->sql, &row) ||
+          search_index_found(
+              index, search_fields_page(index->ledger, &row.record, &text)))) {
         SEARCH_SQL_RUN(&index->sql, "REPLACE INTO unread VALUES(?, ?)", lsn,
                        now_s);
         assay_buffer_clear(&text);
         return 0;
     }
-    const struct search_field_text page = {SEARCH_FIELD_PAGE,
-                                           assay_buffer_bytes(&text)};
-    if (text.len > 0) {
-        insert(&index->sql, SEARCH_TEXT_ID(SEARCH_RANK_PAGE, lsn), NULL, &page,
-               1);
-    }
+    const size_t len = text.len;
+    search_texts_set_page(index, lsn, assay_buffer_bytes(&text));
     forget_unread(&index->sql, lsn);
     assay_buffer_clear(&text);
-    return page.text.len;
+    return len;
 }
 
 /* FTS5 writes a segment whenever a row's number is below the last one. */
@@ -151,6 +163,19 @@ void search_texts_remove(struct search_index *index, uint64_t lsn)
                        SEARCH_TEXT_ID(rank, lsn));
     }
     forget_unread(&index->sql, lsn);
+    SEARCH_SQL_RUN(&index->sql, "DELETE FROM pictures WHERE lsn = ?", lsn);
+}
+
+void search_texts_set_page(struct search_index *index, uint64_t lsn,
+                           struct assay_bytes text)
+{
+    const uint64_t id = SEARCH_TEXT_ID(SEARCH_RANK_PAGE, lsn);
+    const struct search_field_text page = {SEARCH_FIELD_PAGE, text};
+
+    SEARCH_SQL_RUN(&index->sql, "DELETE FROM texts WHERE rowid = ?", id);
+    if (text.len > 0) {
+        insert(&index->sql, id, NULL, &page, 1);
+    }
 }
 
 bool search_texts_has_pages(struct search_index *index, uint64_t after_lsn)

@@ -28,4 +28,8 @@ bool search_texts_has_pages(struct search_index *index, uint64_t after_lsn);
 void search_texts_add_pages(struct search_index *index, struct store_view *view,
                             uint64_t *after_lsn);
 
+/* Replaces the text of a capture's page or picture. */
+void search_texts_set_page(struct search_index *index, uint64_t lsn,
+                           struct assay_bytes text);
+
 #endif

@@ -34,6 +34,7 @@ static const char schema[] =
     "CREATE VIRTUAL TABLE vocabulary USING fts5vocab(texts, instance);"
     "CREATE TABLE bodiless(lsn INTEGER PRIMARY KEY);"
     "CREATE TABLE unread(lsn INTEGER PRIMARY KEY, tried);"
+    "CREATE TABLE pictures(lsn INTEGER PRIMARY KEY, sha256, languages);"
     "CREATE TABLE lists(facet, key, tie, claim,"
     " PRIMARY KEY(facet, key, tie, claim)) WITHOUT ROWID;"
     "CREATE TABLE claims(lsn INTEGER PRIMARY KEY, listings);"

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "maintenance.h"
 
+#include "pictures.h"
 #include "postings.h"
 #include "store/contents.h"
 #include "store/internal.h"
@@ -9,15 +10,23 @@
 #include <fcntl.h>
 #include <sys/file.h>
 
+/* In a step. Other work waits for it, so this is seldom more than one picture.
+ */
+#define PICTURES_MS 100
+
 static void update(struct search_index *index, void *context)
 {
+    struct search_update *follow = context;
     struct store_view *view = NULL;
 
     if (search_sql_ok(&index->sql,
                       store_view_begin(index->ledger, STORE_NOW, &view))) {
-        search_index_catch_up(index, view, context);
+        search_index_catch_up(index, view, follow);
     }
     store_view_end(view);
+    if (follow->with_pages && !follow->is_behind) {
+        (void)search_pictures_read(index, PICTURES_MS);
+    }
 }
 
 /* A vacuum copies the index, with its drafts. SQLite would put the copy into

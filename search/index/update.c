@@ -3,6 +3,7 @@
 
 #include "claims.h"
 #include "full_text.h"
+#include "pictures.h"
 #include "store/erased.h"
 #include "store/lists.h"
 #include "store/local.h"
@@ -17,6 +18,9 @@
 
 #define PATIENT_MS 60000
 #define BUDGET_MS 500
+
+/* A search reads pictures for so long, and leaves the rest to the node. */
+#define PICTURES_MS 3000
 
 struct step {
     struct search_index *index;
@@ -374,6 +378,9 @@ bool search_index_read(struct search_index *index, struct store_view *view,
     };
 
     search_index_catch_up(index, view, &follow);
+    if (follow.with_pages && search_pictures_read(index, PICTURES_MS)) {
+        follow.is_behind = true;
+    }
     /* A server on a full disk still answers from what the index has. */
     if (has_budget &&
         (index->sql.err == ASSAY_E_FULL || index->sql.err == ASSAY_E_IO ||

@@ -15,6 +15,11 @@ struct listing {
     bool has_claim;
 };
 
+static size_t limit_of(const struct search_query *query)
+{
+    return query->limit == 0 ? LIMIT_DEFAULT : query->limit;
+}
+
 static bool is_listed(const struct search_hits *hits,
                       const struct assay_id *claim)
 {
@@ -175,8 +180,7 @@ enum assay_err search_image_hits(const struct search_filter *filter,
 {
     const struct search_copy *copies = (const void *)found->list.data;
     const size_t count = found->list.len / sizeof(*copies);
-    const size_t limit =
-        filter->query->limit == 0 ? LIMIT_DEFAULT : filter->query->limit;
+    const size_t limit = limit_of(filter->query);
     struct listing listing = {
         .filter = *filter, .limit = limit, .asked = *asked};
     enum assay_err err = search_hits_new(filter->query, limit, &listing.hits);
@@ -191,4 +195,20 @@ enum assay_err search_image_hits(const struct search_filter *filter,
     }
     *hits_out = listing.hits;
     return err;
+}
+
+void search_image_add_hits(const struct search_query *query,
+                           struct search_hits *by_text,
+                           struct search_hits *hits)
+{
+    for (size_t i = 0; i < by_text->count && hits->count < limit_of(query);
+         i++) {
+        struct search_hit *hit = &by_text->list[i];
+
+        if (!is_listed(hits, &hit->chain->item.id)) {
+            hits->list[hits->count++] = *hit;
+            *hit = (struct search_hit){.chain = NULL};
+        }
+    }
+    hits->is_behind = by_text->is_behind;
 }

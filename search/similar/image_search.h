@@ -16,4 +16,10 @@ search_image_hits(const struct search_filter *filter,
                   const struct search_copies *found,
                   const struct assay_id *asked, struct search_hits **hits_out);
 
+/* Moves the claims that were found for the picture's text behind those hits, as
+ * far as they are new and the limit of the same query allows. */
+void search_image_add_hits(const struct search_query *query,
+                           struct search_hits *by_text,
+                           struct search_hits *hits);
+
 #endif

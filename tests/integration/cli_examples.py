@@ -8,6 +8,8 @@ import re
 import shutil
 import subprocess
 
+from PIL import Image, ImageDraw, ImageFont
+
 import json_form
 import nodes
 
@@ -247,6 +249,11 @@ def every_object_is_as_documented(folder, start):
     json("import checks.csv --own --as ann")
     for record in json("log")["records"]:
         json("show " + record["id"])
+    picture = Image.new("L", (500, 100), "white")
+    ImageDraw.Draw(picture).text((20, 20), "Purple zebras juggle", font=ImageFont.truetype(
+        "/usr/share/fonts/truetype/noto/NotoSans-Regular.ttf", 40))
+    picture.save(os.path.join(folder, "words.png"))
+    json("similar words.png", code=1)
     json("list claims")
     json("erasures list")
     json("list waiting")

@@ -2,6 +2,7 @@
 """A picture is found again by "assay similar"."""
 import os
 import random
+import shutil
 import struct
 import subprocess
 
@@ -9,6 +10,11 @@ from PIL import Image
 
 from copies import COPIES, caption, encode
 from desks import Desks, main
+from posts import meme, screenshot
+
+# Copies are found without Tesseract.
+HEIF_ENC = shutil.which("heif-enc")
+os.environ["PATH"] = "/nowhere"
 
 
 def clouds(seed):
@@ -48,13 +54,33 @@ def copies_are_found_and_others_are_not(folder, _):
     assert found(encode(picture), code=1) == []
 
 
+def a_frame_or_a_template_makes_no_copy(folder, _):
+    desks = Desks(folder, "Harbor")
+    ferry = "The night ferry will be sold for scrap in March, and nobody was told."
+    garlic = "Raw garlic cures the flu within a day, say doctors without a name."
+    late = meme(clouds(1), "When the ferry is late", "and nobody tells you")
+    for saved, copy, other in (
+            (screenshot(ferry),
+             screenshot(ferry, clock="09:47").resize((360, 640)).transpose(Image.TRANSPOSE),
+             screenshot(garlic)),
+            (late, caption(late),
+             meme(clouds(1), "When the ferry is late", "doctors hate this"))):
+        capture = desks("capture", desks.write("saved", encode(saved, "PNG")))
+        found = desks.json("similar", desks.write("copy", encode(copy)))
+        assert [hit["id"] for hit in found["hits"]] == [capture], found
+        assert found["picture"] is None
+        said = desks.on_terminal("similar", desks.write("other", encode(other)), code=1)
+        assert "1 saved picture has the same layout" in said, said
+        assert "Install the package tesseract-ocr" in said, said
+
+
 def heic_avif_and_all_orientations_are_found(folder, _):
     desks = Desks(folder, "Harbor")
     picture = clouds(1)
     png = desks.write("picture.png", encode(picture, "PNG"))
     heic, avif = (os.path.join(folder, name) for name in ("heic", "avif"))
     for words in (["-o", heic], ["--avif", "-o", avif]):
-        subprocess.run(["heif-enc", *words, png], check=True, capture_output=True)
+        subprocess.run([HEIF_ENC, *words, png], check=True, capture_output=True)
     capture = desks("capture", heic)
     assert desks.json("show", capture)["body"]["media_type"] == "image/heic"
     for asked in (avif, *(desks.write(f"{turn}.jpg", encode(picture.transpose(turn)))
@@ -78,4 +104,4 @@ def bad_pictures_are_refused(folder, _):
 
 
 main([copies_are_found_and_others_are_not, heic_avif_and_all_orientations_are_found,
-      bad_pictures_are_refused])
+      a_frame_or_a_template_makes_no_copy, bad_pictures_are_refused])

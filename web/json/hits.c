@@ -187,6 +187,7 @@ json_t *web_json_hits(struct store_view *view, const struct search_hits *hits)
                      hits->next[0] == '\0' ? NULL : hits->next);
     fmt_doc_put_bool(&doc, document, "is_similar", hits->is_similar);
     fmt_doc_put_bool(&doc, document, "is_behind", hits->is_behind);
+    fmt_doc_put(&doc, document, "picture", json_null());
     if (doc.has_failed) {
         json_decref(document);
         return NULL;
