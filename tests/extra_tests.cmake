@@ -4,10 +4,12 @@
 set(ASSAY_EXTRA_TESTS
   # These need packages of the group "extra" (tools/install_deps.sh).
   browser_desk_firefox
+  browser_picture_text
   cli_completion
   cli_hostile
   cli_reading
   install
+  joining_picture_text
   lints
   manual_recipes
   media_drawing

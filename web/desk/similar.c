@@ -136,10 +136,10 @@ static void put_pictured(struct web_desk_call *call, const json_t *hits)
     }
 }
 
-enum assay_err web_desk_similar(struct web_desk_call *call)
+static enum assay_err add_similar(struct web_desk_call *call,
+                                  struct assay_bytes text, json_t *list)
 {
-    const struct search_query query = {.words = fmt_doc_text(call->in, "text")};
-    json_t *list = web_desk_list(call, call->out, "claims");
+    const struct search_query query = {.words = text};
     struct search_asker asker = asker_of(call);
     struct search_hits *hits = NULL;
 
@@ -153,6 +153,25 @@ enum assay_err web_desk_similar(struct web_desk_call *call)
     }
     search_hits_free(hits);
     return err;
+}
+
+/* Searches again, so that no other team's draft changes what is likely. */
+static enum assay_err put_read(struct web_desk_call *call,
+                               const json_t *picture)
+{
+    const struct assay_bytes text = fmt_doc_text(picture, "text");
+    json_t *words = json_object_get(picture, "words");
+    json_t *list = web_desk_list(call, call->out, "by_text");
+
+    fmt_doc_put(&call->doc, call->out, "words",
+                words == NULL ? json_null() : json_incref(words));
+    return text.len == 0 ? ASSAY_OK : add_similar(call, text, list);
+}
+
+enum assay_err web_desk_similar(struct web_desk_call *call)
+{
+    return add_similar(call, fmt_doc_text(call->in, "text"),
+                       web_desk_list(call, call->out, "claims"));
 }
 
 enum assay_err web_desk_pictured(struct web_desk_call *call)
@@ -186,6 +205,7 @@ enum assay_err web_desk_pictured(struct web_desk_call *call)
 
         (void)json_object_clear(call->out);
         put_pictured(call, json_object_get(found, "hits"));
+        err = put_read(call, json_object_get(found, "picture"));
         json_decref(found);
     }
     return err;

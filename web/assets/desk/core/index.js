@@ -45,6 +45,7 @@ const reading = (member) => ({
   overview: views.overview.bind(null, member),
   chain: views.chain.bind(null, member),
   record: entryOf.bind(null, member.call),
+  pictured: views.pictured.bind(null, member),
   similar: views.similar.bind(null, member),
   work: views.work.bind(null, member),
   matches: views.matches.bind(null, member),

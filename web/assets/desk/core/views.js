@@ -93,6 +93,12 @@ export const versions = async ({ call }, id) =>
 export const notes = async ({ call }, id) =>
   notesIn((await call("notes", { id })).notes);
 
+/** @type {(member: Member, id: string) => Promise<Json>} */
+export async function pictured({ call }, id) {
+  const { claims, by_text: alike, words } = await call("pictured", { id });
+  return { claims: claims.map(claimIn), by_text: alike.map(claimIn), words };
+}
+
 /** @type {(member: Member, text: string) => Promise<Json[]>} */
 export async function similar({ call }, text) {
   if (/^capture1\w{58}$/.test(text)) {

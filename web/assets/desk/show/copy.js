@@ -14,6 +14,7 @@ import { PLAIN_TEXT, TextCopy } from "./text-copy.js";
 /** @import { Span } from "../core/blackout.js" */
 /** @import { Place, Quote } from "../core/drafts.js" */
 /** @import { Json } from "../page/dom.js" */
+/** @import { Word } from "./picture-text.js" */
 /** @import { Desk } from "../session.js" */
 /**
  * What the author has decided so far; plain JSON.
@@ -27,6 +28,8 @@ import { PLAIN_TEXT, TextCopy } from "./text-copy.js";
  * @property {Span} [span] The quote.
  * @property {string[]} hidden Words that are blacked out.
  * @property {number[][]} areas Parts of a picture that are blacked out.
+ * @property {Word[]} [words] Read in a picture; kept once a line is ticked.
+ * @property {number[]} [lines] Those that are ticked.
  * @property {{of: string, id: string}} [signed] A retry uses the same copy.
  */
 /**
@@ -37,6 +40,7 @@ import { PLAIN_TEXT, TextCopy } from "./text-copy.js";
  * @property {unknown} [tools]
  * @property {() => boolean} draw Gives whether any of the original goes out.
  * @property {() => void} [checkDone] Throws if the author left a step open.
+ * @property {(words: Word[]) => unknown} [offer] Shows a picture's text.
  * @property {() => string} suggestion Words for the claim.
  * @property {() => Promise<{file?: Blob, quote?: Partial<Quote>}>} make Without
  *   a file, the copy has the bytes of the original.
@@ -189,6 +193,7 @@ export async function copyMaker(desk, choices, onChange) {
     original: [h("p", "small", t(stays)), media, editor.original],
     outgoing:
       h("div", "making", shares, outcome, editor.tools, showing, texts),
+    offer: editor.offer?.bind(editor),
     suggestion: () => editor.suggestion(),
     async place() {
       const shown = showing.hidden ? {} : details();

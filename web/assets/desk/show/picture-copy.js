@@ -6,6 +6,7 @@ import { button, newId, quietButton } from "../page/controls.js";
 import { acts, h } from "../page/dom.js";
 import { whisper } from "../page/stage.js";
 import { problem, t } from "../page/words.js";
+import { PictureText } from "./picture-text.js";
 
 /** @import { Choices, Editor } from "./copy.js" */
 /** @typedef {number[]} Area Left, top, right and bottom, each from 0 to 1. */
@@ -60,6 +61,7 @@ export class PictureCopy {
     this.type = type === "image/jpeg" ? type : "image/png";
     this.choices = choices;
     this.changed = changed;
+    this.text = new PictureText(choices, changed);
     const { width, height } = image;
     const scale = Math.min(
       1,
@@ -141,6 +143,7 @@ export class PictureCopy {
   /** @param {Area[]} areas */
   setAreas(areas) {
     this.choices.areas = areas;
+    this.text.update();
     this.changed();
     this.canvas.focus({ preventScroll: true });
     const [left, top, right, bottom] =
@@ -171,8 +174,13 @@ export class PictureCopy {
     return this.choices.share === "picture";
   }
 
+  /** @param {import("./picture-text.js").Word[]} words */
+  offer(words) {
+    return this.text.offer(words);
+  }
+
   suggestion() {
-    return "";
+    return this.text.chosen();
   }
 
   async make() {

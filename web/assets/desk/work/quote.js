@@ -197,9 +197,9 @@ async function pageView(desk, work, text) {
 }
 
 /** @type {(desk: Desk, maker: Maker) => unknown} */
-const originalView = (desk, { original, kind, choices }) =>
+const originalView = (desk, { original, kind, choices, offer }) =>
   kind === "picture"
-    ? section("saved.picture", original, samePicture(desk, choices.id))
+    ? section("saved.picture", original, samePicture(desk, choices.id, offer))
     : section("saved.original", original);
 
 /**

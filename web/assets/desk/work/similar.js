@@ -4,6 +4,7 @@
 import { fill, h, list } from "../page/dom.js";
 import { explain, has, section, t } from "../page/words.js";
 import { checkedRow } from "../show/finding.js";
+import { readText } from "../show/picture-text.js";
 
 const PAUSE_MS = 250;
 const TEXT_MIN = 4;
@@ -17,17 +18,30 @@ function row(claim) {
 }
 
 /**
- * The claims that have the same picture as a saved one.
+ * The claims that have the same picture as a saved one, or are like its text.
  * @param {import("../session.js").Desk} desk
  * @param {string} capture
+ * @param {typeof readText} [textView]
  */
-export function samePicture(desk, capture) {
-  const box = h("div", { role: "status" });
-  desk.similar(capture).then(
-    (all) => fill(box, section("similar.seen", list("claims", all.map(row)))),
-    (error) => fill(box, h("p", "small", explain(error))),
+export function samePicture(desk, capture, textView = readText) {
+  const [text, found] = [h("div"), h("div", { role: "status" })];
+  /** @param {import("../page/dom.js").Json} answer */
+  function show({ claims, by_text: alike, words }) {
+    const copies = new Set(Array.from(claims, ({ id }) => id));
+    const others = Array.from(alike).filter(({ id }) => !copies.has(id));
+    const unread = h("p", "small", t("read.none"));
+    fill(text, words ? section("read", textView(words)) : unread);
+    fill(
+      found,
+      section("similar.seen", list("claims", claims.map(row))),
+      section("read.similar", list("claims", others.map(row))),
+    );
+  }
+  desk.pictured(capture).then(
+    show,
+    (error) => fill(found, h("p", "small", explain(error))),
   );
-  return box;
+  return h("div", "pictured", text, found);
 }
 
 /**
