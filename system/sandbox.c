@@ -18,13 +18,14 @@
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
+#include <sys/socket.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
 #define SECCOMP_MAP(X)                                                         \
     X(seccomp_export_bpf)                                                      \
-    X(seccomp_init) X(seccomp_release) X(seccomp_rule_add)                     \
-        X(seccomp_syscall_resolve_name)
+    X(seccomp_init)                                                            \
+    X(seccomp_release) X(seccomp_rule_add) X(seccomp_syscall_resolve_name)
 
 /* fchmodat2, whose name older versions of libseccomp don't know. */
 #define CALL_FCHMODAT2 452
@@ -40,6 +41,7 @@ struct task {
     bool (*work)(void *context);
     void *context;
     bool has_threads;
+    bool is_server;
     struct {
         SECCOMP_MAP(SYSTEM_LIBRARY_MEMBER)
     } lib;
@@ -140,6 +142,24 @@ static bool deny_truncating(const struct task *task, scmp_filter_ctx filter,
                task->lib.seccomp_syscall_resolve_name(name), 1, truncates) == 0;
 }
 
+/* A server may listen on a Unix socket, but can reach no other. */
+static bool deny_reaching_out(const struct task *task, scmp_filter_ctx filter)
+{
+    const struct scmp_arg_cmp is_far = {0, SCMP_CMP_NE, AF_UNIX, 0};
+    /* Datagrams, raw sockets and packets in sequence. */
+    const struct scmp_arg_cmp types[] = {{1, SCMP_CMP_MASKED_EQ, 2, 2},
+                                         {1, SCMP_CMP_MASKED_EQ, 4, 4}};
+    const uint32_t deny = SCMP_ACT_ERRNO(EPERM);
+    const int call = task->lib.seccomp_syscall_resolve_name("socket");
+
+    return task->lib.seccomp_rule_add(filter, deny, call, 1, is_far) == 0 &&
+           task->lib.seccomp_rule_add(filter, deny, call, 1, types[0]) == 0 &&
+           task->lib.seccomp_rule_add(filter, deny, call, 1, types[1]) == 0 &&
+           task->lib.seccomp_rule_add(
+               filter, deny, task->lib.seccomp_syscall_resolve_name("connect"),
+               0) == 0;
+}
+
 static bool keep_filter(struct task *task, scmp_filter_ctx filter)
 {
     const int fd = memfd_create("filter", MFD_CLOEXEC);
@@ -172,6 +192,10 @@ static enum assay_err make_filter(struct task *task, const char *const *names,
         /* A program may signal itself, as abort() does. */
         const unsigned condition_count = strstr(*names, "kill") != NULL;
 
+        if (task->is_server && strcmp(*names, "socket") == 0) {
+            is_made = deny_reaching_out(task, filter);
+            continue;
+        }
         is_made =
             task->has_threads && strstr(*names, "clone") != NULL
                 ? deny_clone(task, filter, *names)
@@ -219,7 +243,8 @@ static void allow_reading(long rules, const char *path)
                   &rule, 0);
 }
 
-static bool hide_files(const char *const *also)
+/* A socket may be made in socket_folder, unless that is -1. */
+static bool hide_files(const char *const *also, int socket_folder)
 {
     /* Every right that Landlock has had from the start, in Linux 5.13. */
     const struct landlock_ruleset_attr all = {
@@ -232,6 +257,13 @@ static bool hide_files(const char *const *also)
     }
     for (const char *const *path = readable; *path != NULL; path++) {
         allow_reading(rules, *path);
+    }
+    if (socket_folder >= 0) {
+        const struct landlock_path_beneath_attr rule = {
+            LANDLOCK_ACCESS_FS_MAKE_SOCK, socket_folder};
+
+        (void)syscall(SYS_landlock_add_rule, rules, LANDLOCK_RULE_PATH_BENEATH,
+                      &rule, 0);
     }
     return rules >= 0 && syscall(SYS_landlock_restrict_self, rules, 0) == 0;
 }
@@ -279,7 +311,7 @@ static int confine_program(void *context)
 
     if ((task->file != NULL && !reopen_input(task->file)) || clearenv() != 0 ||
         !filter_calls(task) ||
-        !hide_files((const char *[]){task->program, task->file, NULL})) {
+        !hide_files((const char *[]){task->program, task->file, NULL}, -1)) {
         return SYSTEM_EXIT_CANNOT_RUN;
     }
     set_limits(0);
@@ -441,7 +473,24 @@ enum assay_err system_sandbox_enter(void)
     /* Else each thread reserves 64 MiB of the limit. */
     (void)mallopt(M_ARENA_MAX, 1);
     set_limits(mapped);
-    return mapped > 0 && filter_calls(&task) && hide_files(font_lists)
+    return mapped > 0 && filter_calls(&task) && hide_files(font_lists, -1)
+               ? ASSAY_OK
+               : ASSAY_E_UNSAFE;
+}
+
+enum assay_err system_sandbox_enter_server(const char *const *paths)
+{
+    const rlim_t output = SYSTEM_SANDBOX_OUTPUT_MAX;
+    struct task task = {.has_threads = true, .is_server = true};
+    const enum assay_err err = make_filter(&task, denied_to_programs, false);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    (void)setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
+    (void)setrlimit(RLIMIT_FSIZE, &(struct rlimit){output, output});
+    return clearenv() == 0 && filter_calls(&task) &&
+                   hide_files(paths, open(".", O_PATH | O_CLOEXEC))
                ? ASSAY_OK
                : ASSAY_E_UNSAFE;
 }

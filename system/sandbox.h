@@ -51,4 +51,10 @@ void system_sandbox_cancel(bool cancels);
  * threads and look for fonts. ASSAY_E_UNSAFE, ASSAY_E_LIBRARY. */
 ASSAY_MUST_CHECK enum assay_err system_sandbox_enter(void);
 
+/* The same before a server's program replaces this process. It has no limit of
+ * memory, may read paths, which end with NULL, and may listen on a Unix socket
+ * in the current folder. */
+ASSAY_MUST_CHECK enum assay_err
+system_sandbox_enter_server(const char *const *paths);
+
 #endif

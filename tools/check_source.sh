@@ -195,8 +195,8 @@ function check_system(path,    to)
         FILENAME != "formats/warc/digest.c") {
         offence("only protocol/hash.c and formats/warc/digest.c include nettle")
     }
-    if (path == "curl/curl.h" && FILENAME !~ /^workflow\/capture\//) {
-        offence("only workflow/capture/ includes <curl/curl.h>")
+    if (path == "curl/curl.h" && FILENAME != "system/libcurl.h") {
+        offence("only system/libcurl.h includes <curl/curl.h>")
     }
     if (path == "uv.h" && folder != "node") {
         offence("only node/ includes <uv.h>")

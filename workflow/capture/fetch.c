@@ -2,8 +2,8 @@
 #include "fetch.h"
 
 #include "hollow_page.h"
-#include "libcurl.h"
 #include "public_address.h"
+#include "system/libcurl.h"
 #include "web_proxy.h"
 
 #include "formats/url/clean.h"
@@ -20,7 +20,7 @@
 
 /* libcurl, and its handle for all requests of a page. */
 struct client {
-    struct capture_curl lib;
+    struct system_curl lib;
     CURL *curl;
     const struct capture_terms *terms;
     struct assay_buffer
@@ -216,7 +216,7 @@ static CURLcode choose_proxy(const struct client *client,
             " must have the form " CAPTURE_WEB_PROXY_FORM;
         return CURLE_COULDNT_RESOLVE_PROXY;
     }
-    char *host = capture_curl_host(&client->lib, url);
+    char *host = system_curl_host(&client->lib, url);
 
     if (host == NULL) {
         transfer->phrase = client->lib.curl_easy_strerror(CURLE_URL_MALFORMAT);
@@ -411,7 +411,7 @@ enum capture_reason capture_fetch_on_terms(struct capture_job *job,
     struct client client = {.terms = terms, .forward = &forward};
     enum capture_reason reason;
 
-    if (!capture_curl_load(&client.lib)) {
+    if (!system_curl_load(&client.lib)) {
         return capture_fail_err(job, url, ASSAY_E_LIBRARY);
     }
     client.curl = client.lib.curl_easy_init();

@@ -132,7 +132,7 @@ bool website_resolve(const struct website_run *run, const char *base,
     const bool is_whole =
         fmt_url_begins(assay_bytes_of(link), 0) && strstr(link, "/.") == NULL;
     char *resolved =
-        is_whole ? NULL : capture_curl_resolve(&run->curl, base, link);
+        is_whole ? NULL : system_curl_resolve(&run->curl, base, link);
     const struct assay_bytes text = assay_bytes_of(is_whole ? link : resolved);
     const bool is_url = text.len > 0 && !fmt_url_has_user(text) &&
                         fmt_url_encode(text, false, &url) == ASSAY_OK &&

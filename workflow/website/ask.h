@@ -7,9 +7,9 @@
 #define ASSAY_WORKFLOW_WEBSITE_ASK_H
 
 #include "../capture/fetch.h"
-#include "../capture/libcurl.h"
 #include "formats/feeds/robots.h"
 #include "state.h"
+#include "system/libcurl.h"
 
 /* A site with and without "www.", both schemes, and hosts of its feeds. */
 #define WEBSITE_ORIGINS_MAX 8
@@ -34,7 +34,7 @@ struct website_run {
     struct website *site;
     struct search_sql *sql;
     const struct website_options *options;
-    struct capture_curl curl;
+    struct system_curl curl;
     struct website_report report;
     uint64_t number; /* Counts the site's visits, from 1. */
     uint64_t now_s;

@@ -2,10 +2,10 @@
 /*
  * libcurl.h - the functions of libcurl, loaded on demand.
  */
-#ifndef ASSAY_WORKFLOW_CAPTURE_LIBCURL_H
-#define ASSAY_WORKFLOW_CAPTURE_LIBCURL_H
+#ifndef ASSAY_SYSTEM_LIBCURL_H
+#define ASSAY_SYSTEM_LIBCURL_H
 
-#include "system/library.h"
+#include "library.h"
 
 #include <curl/curl.h>
 
@@ -13,7 +13,7 @@
 #undef curl_easy_getinfo
 #undef curl_easy_setopt
 
-#define CAPTURE_CURL_MAP(X)                                                    \
+#define SYSTEM_CURL_MAP(X)                                                     \
     X(curl_easy_cleanup)                                                       \
     X(curl_easy_getinfo)                                                       \
     X(curl_easy_init)                                                          \
@@ -29,20 +29,24 @@
     X(curl_url_get)                                                            \
     X(curl_url_set)
 
-struct capture_curl {
-    CAPTURE_CURL_MAP(SYSTEM_LIBRARY_MEMBER)
+struct system_curl {
+    SYSTEM_CURL_MAP(SYSTEM_LIBRARY_MEMBER)
 };
 
 /* Loads and starts libcurl. False stands for ASSAY_E_LIBRARY. */
-bool capture_curl_load(struct capture_curl *lib_out);
+bool system_curl_load(struct system_curl *lib_out);
+
+/* Frees what TLS keeps for this thread. The threads of libuv's pool end too
+ * late for that to happen by itself. */
+void system_curl_leave_thread(void);
 
 /* The address that a link on the page at base leads to. malloc'ed; NULL if the
  * link is malformed. */
-char *capture_curl_resolve(const struct capture_curl *lib, const char *base,
-                           const char *link);
+char *system_curl_resolve(const struct system_curl *lib, const char *base,
+                          const char *link);
 
 /* The host of an address as libcurl reads it, without brackets. malloc'ed; NULL
  * if the address is malformed. */
-char *capture_curl_host(const struct capture_curl *lib, const char *address);
+char *system_curl_host(const struct system_curl *lib, const char *address);
 
 #endif

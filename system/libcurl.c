@@ -3,17 +3,27 @@
 
 #include <string.h>
 
-bool capture_curl_load(struct capture_curl *lib_out)
+bool system_curl_load(struct system_curl *lib_out)
 {
-    static const char *const names[] = {CAPTURE_CURL_MAP(SYSTEM_LIBRARY_NAME)
+    static const char *const names[] = {SYSTEM_CURL_MAP(SYSTEM_LIBRARY_NAME)
                                             NULL};
 
     return system_library_load("libcurl.so.4", names, lib_out) &&
            lib_out->curl_global_init(CURL_GLOBAL_DEFAULT) == CURLE_OK;
 }
 
-char *capture_curl_resolve(const struct capture_curl *lib, const char *base,
-                           const char *link)
+void system_curl_leave_thread(void)
+{
+    static const char *const names[] = {"OPENSSL_thread_stop", NULL};
+    void (*stop)(void) = NULL;
+
+    if (system_library_load("libcrypto.so.3", names, &stop)) {
+        stop();
+    }
+}
+
+char *system_curl_resolve(const struct system_curl *lib, const char *base,
+                          const char *link)
 {
     CURLU *url = lib->curl_url();
     char *text = NULL;
@@ -32,7 +42,7 @@ char *capture_curl_resolve(const struct capture_curl *lib, const char *base,
     return copy;
 }
 
-char *capture_curl_host(const struct capture_curl *lib, const char *address)
+char *system_curl_host(const struct system_curl *lib, const char *address)
 {
     CURLU *url = lib->curl_url();
     char *host = NULL;
