@@ -37,6 +37,7 @@ enum store_owner { STORE_OF_LEDGER, STORE_OF_DESK };
 #define STORE_PATH_TOLD_STALE "told-stale"
 #define STORE_PATH_CACHE "cache"
 #define STORE_PATH_SEARCH "search"
+#define STORE_PATH_MODEL "model"
 #define STORE_PATH_WEBSITES "websites"
 #define STORE_PATH_INCOMING "incoming"
 #define STORE_PATH_ASIDE "aside"
@@ -64,6 +65,7 @@ enum store_owner { STORE_OF_LEDGER, STORE_OF_DESK };
     X(STORE_PATH_TOLD_STALE, STORE_KEPT, STORE_OF_LEDGER)                      \
     X(STORE_PATH_CACHE, STORE_REMADE, STORE_OF_LEDGER)                         \
     X(STORE_PATH_SEARCH, STORE_REMADE, STORE_OF_LEDGER)                        \
+    X(STORE_PATH_MODEL, STORE_REMADE, STORE_OF_LEDGER)                         \
     X(STORE_PATH_WEBSITES, STORE_REMADE, STORE_OF_LEDGER)                      \
     X(STORE_PATH_INCOMING, STORE_REMADE, STORE_OF_LEDGER)                      \
     X(STORE_PATH_ASIDE, STORE_DOOMED, STORE_OF_LEDGER)                         \

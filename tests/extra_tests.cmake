@@ -17,6 +17,7 @@ set(ASSAY_EXTRA_TESTS
   media_serving
   media_syncing
   media_uploading
+  search_standard_model
   systemd
   verify_js_package
 

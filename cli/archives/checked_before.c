@@ -64,8 +64,10 @@ static void show(struct search *search, const struct import_entry *entry,
 /* False when it is time to stop. */
 static bool look_up(struct search *search, const struct import_entry *entry)
 {
-    const struct search_query query = {
-        .words = entry->check.texts[FMT_CHECK_CLAIM], .is_joined_once = true};
+    const struct search_query query = {.words =
+                                           entry->check.texts[FMT_CHECK_CLAIM],
+                                       .is_joined_once = true,
+                                       .spares_model = true};
     struct search_hits *hits = NULL;
 
     do {

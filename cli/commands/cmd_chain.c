@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "../context.h"
+#include "../render/hits.h"
 #include "../render/render_dot.h"
 #include "../render/render_tree.h"
 #include "../report.h"
@@ -101,6 +102,29 @@ static enum cli_exit say_not_yet(const struct store_view *view,
     return CLI_NO;
 }
 
+static void write_originals(struct store_view *view,
+                            const struct store_chain *chain,
+                            struct store_chain_options options)
+{
+    options.after_count = 0;
+    for (size_t i = 0; i < chain->link_count; i++) {
+        const struct store_chain_link *link = &chain->links[i];
+        struct store_chain *original = NULL;
+        struct cli_term term;
+
+        if (search_link_translates(link) &&
+            store_chain_walk(view, NULL, &link->other.id, &options,
+                             &original) == ASSAY_OK &&
+            original->joint.standing != ASSAY_STANDING_NONE) {
+            cli_term_open(&term, stdout, NULL);
+            cli_gap_line(&term);
+            cli_original_write(&term, original);
+            cli_term_close(&term);
+        }
+        store_chain_free(original);
+    }
+}
+
 static enum cli_exit walk(struct cli_context *context,
                           const struct cli_args *args,
                           const struct assay_id *claim, struct store_view *view,
@@ -122,6 +146,10 @@ static enum cli_exit walk(struct cli_context *context,
     } else if (err == ASSAY_OK) {
         capture_pdf_check_chain(context->ledger, chain);
         err = render(args, context->json, chain);
+    }
+    if (err == ASSAY_OK && code == CLI_DONE && !context->json &&
+        !cli_args_has(args, "dot")) {
+        write_originals(view, chain, *options);
     }
     store_chain_free(chain);
     free(own);

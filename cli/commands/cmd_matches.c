@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../interrupt.h"
 #include "../query/search_options.h"
+#include "../query/vectors.h"
 #include "../render/hits.h"
 #include "../render/json.h"
 #include "../render/paging.h"
@@ -108,11 +109,14 @@ static void write_pair(const struct session *session,
         cli_gap_line(&term);
     }
     cli_putf(&term, CLI_BOLD, "Pair %" PRIu64 ": %s", session->pair_count,
-             match->hits->is_similar ? "similar words"
-                                     : "seen at the same address");
+             match->other->closeness > SEARCH_CLOSE ? "related in meaning"
+             : match->hits->is_similar              ? "similar words"
+                                       : "seen at the same address");
     cli_end(&term);
     for (size_t i = 0; i < 2; i++) {
         hits[i].is_likely = false;
+        hits[i].closeness = SEARCH_EXACT;
+        hits[i].asked.mark_count = 0;
         cli_node_begin(&term, i == 1);
         cli_hit_write(&term, &hits[i]);
         cli_put(&term, CLI_DIM, "Entered by: ");
@@ -317,6 +321,11 @@ static enum cli_exit run(struct cli_context *context,
         cli_note("To see the pairs without signing: assay matches --list");
         return code;
     }
+    code = cli_vectors_make_if_on(context);
+    if (code != CLI_DONE) {
+        cli_signer_clear(&session.signer);
+        return code;
+    }
     session.list = context->json ? fmt_doc_list(&session.doc) : NULL;
     code = take_all(&session);
     json_decref(session.list);
@@ -332,6 +341,7 @@ const struct cli_command cli_cmd_matches = {
     .options = options,
     .details =
         "Shows pairs of claims from different desks that have similar words or "
+        "meanings, or "
         "appeared at the same address, the newest first. Run it after an "
         "import.\n\nOn a terminal, one key answers each pair: j joins the "
         "claims, so that each shows the verdicts of both; a sets them apart; s "

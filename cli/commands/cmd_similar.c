@@ -62,8 +62,11 @@ static enum cli_exit find_words(struct cli_context *context,
     }
     if (code == CLI_DONE) {
         code = cli_search_print(
-            &search, "No similar claims. Only words are compared, so a check "
-                     "in another language would not be found.");
+            &search, search.hits->meaning != SEARCH_MEANING_OFF
+                         ? "Nothing found."
+                         : "Nothing found. Only words are compared, so a check "
+                           "in another language would be missed. To find "
+                           "those, too: assay model use");
     }
     cli_search_end(&search);
     return code;
@@ -98,16 +101,17 @@ const struct cli_command cli_cmd_similar = {
         "Paste a sentence or a whole post (- reads standard input), or give "
         "the id of a claim. The five most similar claims are shown, with what "
         "desks found. "
-        "The first is called likely if it stands well above the rest. If only "
-        "a number, a name or a negation differs, the answer says so.\n\n"
-        "A web address finds the claims that are known for it, or else those "
+        "The first is called likely if it stands well above the rest. Words "
+        "that differ are marked, and weak hits are set apart.\n\n"
+        "A web address, also in a post, finds the claims that are known for "
+        "it, or else those "
         "that are like the title in it. Nothing is fetched.\n\n"
         "A picture (JPEG, PNG, GIF or WebP), as a file or a capture, finds the "
         "claims with a saved copy of it, even if it was cropped, scaled, "
         "mirrored or compressed again. With Tesseract installed, the claims "
         "that are like its text follow.\n\n"
-        "Only words are compared, so the same claim in another language is not "
-        "found.",
+        "With a model, claims in other words and languages are found, too. "
+        "See: assay help model use",
     .example = "assay similar \"Controls will take effect in November\"",
     .run = run,
 };

@@ -101,6 +101,9 @@
     X(peer_add, UPKEEP, false) \
     X(peer_remove, UPKEEP, false) \
     X(follow, UPKEEP, false) \
+    X(model_use, UPKEEP, false) \
+    X(model_status, UPKEEP, false) \
+    X(model_off, UPKEEP, false) \
     X(backup, UPKEEP, false) \
     X(restore, UPKEEP, false) \
     X(check, UPKEEP, false) \

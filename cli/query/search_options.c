@@ -19,9 +19,6 @@
 /* Hurried searches that a hint spends on indexing: half a second in all. */
 #define HINT_TRIES 8
 
-/* A claim that shares a word or two with the new one is not worth a hint. */
-#define HINT_LIKENESS 0.25
-
 static struct assay_bytes option(const struct cli_args *args, const char *name)
 {
     return assay_bytes_of(cli_args_value(args, name));
@@ -181,6 +178,29 @@ static void write_page(const struct search_hits *hits)
     cli_term_close(&term);
 }
 
+static void explain(const struct search_hits *hits)
+{
+    size_t mark_count = 0;
+
+    for (size_t i = 0; i < hits->count; i++) {
+        const struct search_hit *hit = &hits->list[i];
+
+        if (hit->closeness == SEARCH_CLOSE) {
+            mark_count += hit->snippet.mark_count + hit->asked.mark_count;
+        }
+    }
+    if (mark_count > 0) {
+        cli_note("Marked words are in only one of the two texts.");
+    }
+    if (hits->meaning > SEARCH_MEANING_ON) {
+        cli_note(
+            "%s See: assay model status",
+            hits->meaning == SEARCH_MEANING_PARTIAL
+                ? "Some claims are not yet compared by meaning."
+                : "The model did not answer, so only words were compared.");
+    }
+}
+
 static void write_hint(const struct search_hits *hits,
                        const struct assay_id *claim)
 {
@@ -193,7 +213,7 @@ static void write_hint(const struct search_hits *hits,
     for (size_t i = 0; i < hits->count; i++) {
         const struct search_hit *hit = &hits->list[i];
 
-        if (hit->is_likely || hit->likeness >= HINT_LIKENESS) {
+        if (hit->closeness != SEARCH_WEAK) {
             if (count++ == 0) {
                 cli_note(
                     "The claim is saved. Similar claims are already here:");
@@ -299,6 +319,7 @@ enum cli_exit cli_search_print(const struct cli_search *search,
         } else if (hits->count == 0) {
             cli_note("%s", if_empty);
         }
+        explain(hits);
     }
     return code == CLI_DONE && hits->count == 0 ? CLI_NO : code;
 }

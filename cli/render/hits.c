@@ -148,19 +148,38 @@ static void write_findings(struct cli_term *term,
 
 static void write_likeness(struct cli_term *term, const struct search_hit *hit)
 {
-    const char *lead = "The same sentence, except for a";
+    const char *lead = "The same sentence, except for";
 
     cli_put(term, CLI_GOOD, hit->is_likely ? "Likely the same claim:" : "");
-    for (unsigned bit = SEARCH_DIFFERS_NUMBER; bit <= SEARCH_DIFFERS_NEGATION;
+    cli_put(term, CLI_WARN,
+            hit->closeness == SEARCH_RELATED
+                ? "Related in meaning; it may also say the opposite:"
+                : "");
+    for (unsigned bit = SEARCH_DIFFERS_NUMBER; bit <= SEARCH_DIFFERS_LAST;
          bit <<= 1) {
         if ((hit->differences & bit) != 0) {
-            cli_putf(term, CLI_WARN, "%s %s", lead,
+            cli_putf(term, CLI_WARN, "%s %s %s", lead,
+                     bit == SEARCH_DIFFERS_ORDER ? "the" : "a",
                      search_difference_name(bit));
-            lead = " and a";
+            lead = " and";
         }
     }
     cli_put(term, CLI_WARN, hit->differences != 0 ? ":" : "");
     cli_end(term);
+}
+
+static void write_all_findings(struct cli_term *term,
+                               const struct store_chain *chain)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i <= chain->joined_count; i++) {
+        write_findings(term, store_chain_at(chain, i), &count);
+    }
+    if (count > FINDINGS_MAX) {
+        cli_putf(term, CLI_DIM, "and %zu more", count - FINDINGS_MAX);
+        cli_end(term);
+    }
 }
 
 static void write_claim(struct cli_term *term, const struct search_hit *hit)
@@ -181,6 +200,11 @@ static void write_claim(struct cli_term *term, const struct search_hit *hit)
     put_snippet(term, &text);
     cli_put(term, CLI_PLAIN, "\u201d");
     cli_end(term);
+    if (hit->asked.mark_count > 0) {
+        cli_put(term, CLI_DIM, "Compared with: ");
+        put_snippet(term, &hit->asked);
+        cli_end(term);
+    }
     write_other(term, hit, SEARCH_FIELD_SPEAKER, hit->chain->claim.speaker);
 }
 
@@ -209,33 +233,62 @@ static void write_picture(struct cli_term *term, const struct search_hit *hit)
     cli_end(term);
 }
 
-void cli_hits_write(struct cli_term *term, const struct search_hits *hits)
+static void write_some(struct cli_term *term, const struct search_hits *hits,
+                       bool are_weak)
 {
-    for (size_t i = 0; i < hits->count; i++) {
-        if (i > 0) {
+    for (size_t i = 0, count = 0; i < hits->count; i++) {
+        if ((hits->list[i].closeness == SEARCH_WEAK) != are_weak) {
+            continue;
+        }
+        if (count++ > 0) {
             cli_gap_line(term);
         }
         cli_hit_write(term, &hits->list[i]);
     }
 }
 
+void cli_hits_write(struct cli_term *term, const struct search_hits *hits)
+{
+    const size_t strong_count = search_hits_count_strong(hits);
+
+    write_some(term, hits, false);
+    if (strong_count < hits->count) {
+        if (strong_count > 0) {
+            cli_gap_line(term);
+        }
+        cli_put(term, CLI_BOLD,
+                strong_count > 0
+                    ? "Only a little alike:"
+                    : "Nothing found. These claims are only a little alike:");
+        cli_end(term);
+        cli_gap_line(term);
+        write_some(term, hits, true);
+    }
+}
+
+void cli_original_write(struct cli_term *term,
+                        const struct store_chain *original)
+{
+    char id[ASSAY_ID_TEXT_MAX];
+
+    web_item_id(&original->item, 0, id);
+    cli_putf(term, CLI_DIM, "A translation of %s. On that original:", id);
+    cli_end(term);
+    write_all_findings(term, original);
+}
+
 void cli_hit_write(struct cli_term *term, const struct search_hit *hit)
 {
-    size_t count = 0;
-
     if (hit->chain == NULL) {
         write_page(term, hit);
     } else {
         write_likeness(term, hit);
         write_head(term, hit);
-        for (size_t i = 0; i <= hit->chain->joined_count; i++) {
-            write_findings(term, store_chain_at(hit->chain, i), &count);
-        }
-        if (count > FINDINGS_MAX) {
-            cli_putf(term, CLI_DIM, "and %zu more", count - FINDINGS_MAX);
-            cli_end(term);
-        }
+        write_all_findings(term, hit->chain);
         write_claim(term, hit);
+        if (hit->original != NULL) {
+            cli_original_write(term, hit->original);
+        }
     }
     write_field(term, &hit->snippet);
     if (hit->snippet.field == SEARCH_FIELD_PICTURE) {

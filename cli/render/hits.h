@@ -14,4 +14,8 @@ void cli_hits_write(struct cli_term *term, const struct search_hits *hits);
 
 void cli_hit_write(struct cli_term *term, const struct search_hit *hit);
 
+/* The verdicts on the claim that another one translates. */
+void cli_original_write(struct cli_term *term,
+                        const struct store_chain *original);
+
 #endif

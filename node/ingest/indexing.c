@@ -3,7 +3,10 @@
 
 #include "../process/clock.h"
 #include "protocol/check.h"
+#include "search/model/server.h"
 #include "system/sandbox.h"
+
+#include <stdio.h>
 
 /* A search indexes the last few records itself, so this need not be short. */
 #define PAUSE_MS 500
@@ -25,6 +28,40 @@ static void log_failure(struct node_indexing *indexing)
                            : assay_err_phrase(indexing->err));
     }
     indexing->logged = indexing->err;
+    if (indexing->model_trouble[0] != '\0' && !indexing->is_model_logged) {
+        node_log_event(indexing->log, NODE_LOG_WARN, "model-failed", "reason",
+                       indexing->model_trouble);
+    }
+    indexing->is_model_logged = indexing->model_trouble[0] != '\0';
+}
+
+/* A failure of the model is logged once, and delays nothing else. */
+static void embed(struct node_indexing *indexing)
+{
+    struct search_embedding *embedding = &indexing->embedding;
+    struct search_model model;
+
+    if (search_model_open(indexing->ledger, false, &model) == ASSAY_OK &&
+        model.choice.is_tried) {
+        search_server_wake(&model);
+        embedding->model = &model;
+        embedding->patience = SEARCH_BACKGROUND;
+        indexing->err = search_index_embed(indexing->ledger, embedding);
+        embedding->model = NULL;
+        if (embedding->err != ASSAY_OK && embedding->err != ASSAY_E_BUSY) {
+            search_server_set_resting(&model, true);
+        }
+        if (embedding->made_count > 0) {
+            indexing->model_trouble[0] = '\0';
+        } else if (search_server_is_resting(&model) &&
+                   indexing->model_trouble[0] == '\0') {
+            (void)snprintf(
+                indexing->model_trouble, sizeof(indexing->model_trouble), "%s",
+                embedding->err != ASSAY_OK ? model.detail
+                                           : "its server has just failed");
+        }
+    }
+    search_model_close(&model);
 }
 
 /* On the pool. */
@@ -34,6 +71,9 @@ static void on_work(uv_work_t *work)
     const uint64_t began_ms = node_clock_ms();
 
     indexing->err = ASSAY_OK;
+    /* The model is probed whenever work begins anew. */
+    indexing->embedding = (struct search_embedding){
+        .is_probed = indexing->embedding.made_count > 0};
     if (began_ms >= indexing->next_wipe_ms) {
         indexing->err = search_index_wipe(indexing->ledger);
         indexing->next_wipe_ms =
@@ -48,6 +88,9 @@ static void on_work(uv_work_t *work)
         (indexing->makes_index || search_index_exists(indexing->ledger))) {
         indexing->err =
             search_index_update(indexing->ledger, &indexing->follow);
+        if (indexing->err == ASSAY_OK) {
+            embed(indexing);
+        }
     }
 }
 
@@ -57,7 +100,9 @@ static void after_work(uv_work_t *work, int status)
 {
     struct node_indexing *indexing = work->data;
     const uint64_t pause_ms =
-        indexing->follow.is_behind ? STEP_PAUSE_MS : PAUSE_MS;
+        indexing->follow.is_behind || indexing->embedding.made_count > 0
+            ? STEP_PAUSE_MS
+            : PAUSE_MS;
 
     ASSAY_CHECK(status == 0); /* Work is never cancelled. */
     log_failure(indexing);

@@ -21,6 +21,9 @@ struct node_indexing {
     uv_timer_t timer;
     uv_work_t work;
     struct search_update follow;
+    struct search_embedding embedding;
+    char model_trouble[SEARCH_MODEL_DETAIL_SIZE];
+    bool is_model_logged;
     uint64_t next_wipe_ms;
     enum assay_err err;
     enum assay_err logged; /* The same failure is logged once. */

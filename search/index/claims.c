@@ -9,6 +9,7 @@
 #include "store/rows.h"
 #include "store/view_rules.h"
 #include "system/array.h"
+#include "vectors.h"
 
 /* Beyond this many links and verdicts, a group could have any standing. */
 #define GROUP_RECORDS_MAX 128
@@ -337,6 +338,7 @@ static void refresh(struct work *work, struct assay_buffer *again)
     if (!has_text) {
         work->wording.text.len = 0;
     }
+    search_vectors_note(work->index, work->row.lsn, has_text);
     search_postings_set(work->index, work->row.lsn, &work->wording,
                         &work->postings);
 }

@@ -42,6 +42,10 @@ static const char schema[] =
     "CREATE TABLE wordings(id INTEGER PRIMARY KEY, claim UNIQUE, hash,"
     " stems, pieces);"
     "CREATE TABLE postings(id INTEGER PRIMARY KEY, list);"
+    "CREATE TABLE unembedded(claim INTEGER PRIMARY KEY);"
+    "CREATE TABLE vectors(id INTEGER PRIMARY KEY, claim UNIQUE, vector);"
+    "CREATE TABLE signs(block INTEGER PRIMARY KEY, list);"
+    "CREATE TABLE model(id INTEGER PRIMARY KEY, choice, probe);"
     "PRAGMA user_version = " SEARCH_INDEX_FORMAT "; COMMIT";
 
 static const char settings[] =

@@ -29,6 +29,34 @@ static void update(struct search_index *index, void *context)
     }
 }
 
+static void embed(struct search_index *index, void *context)
+{
+    struct search_embedding *embedding = context;
+    struct store_view *view = NULL;
+
+    embedding->made_count = 0;
+    embedding->err = ASSAY_OK;
+    if ((embedding->patience == SEARCH_PATIENT ||
+         search_embedding_is_behind(index, embedding->model)) &&
+        search_sql_ok(&index->sql,
+                      store_view_begin(index->ledger, STORE_NOW, &view))) {
+        search_embedding_step(index, view, embedding);
+    }
+    store_view_end(view);
+}
+
+static void count_vectors(struct search_index *index, void *context)
+{
+    struct search_vector_counts *counts = context;
+    const uint64_t held = search_sql_value(
+        search_sql_begin(&index->sql, "SELECT count(*) FROM vectors", NULL, 0));
+
+    counts->all =
+        held + search_sql_value(search_sql_begin(
+                   &index->sql, "SELECT count(*) FROM unembedded", NULL, 0));
+    counts->made = search_embedding_fits(index, counts->model) ? held : 0;
+}
+
 /* A vacuum copies the index, with its drafts. SQLite would put the copy into
  * /var/tmp, which may lie outside an encrypted volume. */
 static void vacuum(struct search_index *index)
@@ -90,6 +118,19 @@ enum assay_err search_index_update(struct store_ledger *ledger,
                                    struct search_update *follow)
 {
     return search_index_use(ledger, SEARCH_FALLBACK_NONE, update, follow);
+}
+
+enum assay_err search_index_embed(struct store_ledger *ledger,
+                                  struct search_embedding *embedding)
+{
+    return search_index_use(ledger, SEARCH_FALLBACK_NONE, embed, embedding);
+}
+
+enum assay_err search_index_count_vectors(struct store_ledger *ledger,
+                                          struct search_vector_counts *counts)
+{
+    return search_index_use(ledger, SEARCH_FALLBACK_NONE, count_vectors,
+                            counts);
 }
 
 enum assay_err search_index_wipe(struct store_ledger *ledger)

@@ -6,12 +6,29 @@
 #ifndef ASSAY_SEARCH_INDEX_MAINTENANCE_H
 #define ASSAY_SEARCH_INDEX_MAINTENANCE_H
 
+#include "embedding.h"
 #include "update.h"
 
 /* Follows the ledger as it is now. Makes the index if there is none. */
 ASSAY_MUST_CHECK
 enum assay_err search_index_update(struct store_ledger *ledger,
                                    struct search_update *follow);
+
+/* One step of embedding.h. Only a patient caller probes without other work. */
+ASSAY_MUST_CHECK
+enum assay_err search_index_embed(struct store_ledger *ledger,
+                                  struct search_embedding *embedding);
+
+struct search_vector_counts {
+    const struct search_model *model; /* Set by the caller. */
+    uint64_t made;
+    uint64_t all;
+};
+
+/* Counts the claims that the index has, and those with this model's vector. */
+ASSAY_MUST_CHECK
+enum assay_err search_index_count_vectors(struct store_ledger *ledger,
+                                          struct search_vector_counts *counts);
 
 /*
  * Removes every trace of erased and dropped records from the files of the

@@ -12,7 +12,7 @@
 #include "protocol/err.h"
 
 /* More than there are in the source. */
-#define SEARCH_SQL_STATEMENTS 80
+#define SEARCH_SQL_STATEMENTS 112
 
 struct search_statement {
     struct search_sql *sql;

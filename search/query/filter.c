@@ -391,6 +391,34 @@ uint64_t search_filter_pass(const struct search_filter *filter,
     return dating.lsn;
 }
 
+bool search_link_translates(const struct store_chain_link *link)
+{
+    return link->is_outward && link->relation == ASSAY_REL_TRANSLATION_OF &&
+           is_in_force(&link->item) && link->other.is_held &&
+           is_in_force(&link->other);
+}
+
+void search_filter_original(struct search_filter *filter,
+                            struct search_hit *hit)
+{
+    for (size_t i = 0; hit->chain != NULL && hit->original == NULL &&
+                       i < hit->chain->link_count;
+         i++) {
+        const struct store_chain_link *link = &hit->chain->links[i];
+
+        if (search_link_translates(link) &&
+            search_filter_reads(filter, &link->item) &&
+            search_filter_reads(filter, &link->other)) {
+            hit->original = walk(filter, &link->other.id, 0);
+        }
+        if (hit->original != NULL &&
+            hit->original->joint.standing == ASSAY_STANDING_NONE) {
+            store_chain_free(hit->original);
+            hit->original = NULL;
+        }
+    }
+}
+
 bool search_query_admits(const struct search_query *query,
                          const struct assay_claim *claim,
                          const struct store_row *finding,

@@ -56,4 +56,8 @@ struct store_chain *search_filter_chain(struct search_filter *filter,
 uint64_t search_filter_pass(const struct search_filter *filter,
                             struct search_hit *hit);
 
+/* Sets the original of a hit, if its claim is linked as a translation. */
+void search_filter_original(struct search_filter *filter,
+                            struct search_hit *hit);
+
 #endif

@@ -33,6 +33,16 @@ void search_hits_empty(struct search_hits *hits)
     hits->next[0] = '\0';
 }
 
+size_t search_hits_count_strong(const struct search_hits *hits)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < hits->count; i++) {
+        count += hits->list[i].closeness != SEARCH_WEAK;
+    }
+    return count;
+}
+
 void search_hits_free(struct search_hits *hits)
 {
     if (hits != NULL) {
@@ -45,5 +55,6 @@ void search_hit_clear(struct search_hit *hit)
 {
     store_chain_free(hit->chain);
     assay_buffer_clear(&hit->passage);
-    hit->chain = NULL;
+    store_chain_free(hit->original);
+    hit->chain = hit->original = NULL;
 }

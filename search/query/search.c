@@ -9,8 +9,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define LIMIT_DEFAULT 20
-
 /* Claims whose position is remembered, since each is proposed several times. */
 #define JUDGED_MAX 512
 
@@ -127,6 +125,7 @@ static bool visit(void *context, const struct search_candidate *candidate)
     if (!is_hit(search, candidate, &hit)) {
         search_hit_clear(&hit);
     } else if (hits->count < search->limit) {
+        search_filter_original(filter, &hit);
         hits->list[hits->count++] = hit;
         search->last = candidate->position;
     } else {
@@ -203,7 +202,7 @@ enum assay_err search_claims(struct store_view *view,
 {
     struct search search = {
         .matcher.filter = {.view = view, .asker = asker, .query = query},
-        .limit = query->limit == 0 ? LIMIT_DEFAULT : query->limit,
+        .limit = query->limit == 0 ? SEARCH_LIMIT_DEFAULT : query->limit,
     };
     enum assay_err err = search_hits_new(query, search.limit, &search.hits);
 

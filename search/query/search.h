@@ -22,6 +22,7 @@
 #define SEARCH_PREFIXES_MAX 4
 /* Hits in a page; each has its chain in memory. */
 #define SEARCH_LIMIT_MAX 200
+#define SEARCH_LIMIT_DEFAULT 20
 #define SEARCH_CURSOR_SIZE 40
 #define SEARCH_SNIPPET_MARKS_MAX 16
 
@@ -73,6 +74,7 @@ struct search_query {
     bool is_joined_once; /* Of joined claims, only the first that fits. */
     bool with_withdrawn; /* Also retracted, superseded and invalid ones. */
     bool with_pages;     /* Also saved pages. Never for the public. */
+    bool spares_model; /* Similar claims by meaning only for a stored claim. */
     enum search_sort sort;
     struct assay_bytes after; /* next of the page before. */
     size_t limit;             /* 0: 20. */
@@ -98,7 +100,27 @@ struct search_snippet {
 enum search_difference {
     SEARCH_DIFFERS_NUMBER = 1,
     SEARCH_DIFFERS_NAME = 2,
-    SEARCH_DIFFERS_NEGATION = 4
+    SEARCH_DIFFERS_NEGATION = 4,
+    SEARCH_DIFFERS_WORD = 8,
+    SEARCH_DIFFERS_ORDER = 16,
+    SEARCH_DIFFERS_LAST = SEARCH_DIFFERS_ORDER
+};
+
+/* How a similar claim was found. */
+enum search_closeness {
+    SEARCH_EXACT,   /* Not by similarity. */
+    SEARCH_CLOSE,   /* By its words. */
+    SEARCH_RELATED, /* Only by the model, which can't tell it from its opposite.
+                     */
+    SEARCH_WEAK
+};
+
+/* Whether the model took part in a search. */
+enum search_meaning_state {
+    SEARCH_MEANING_OFF,
+    SEARCH_MEANING_ON,
+    SEARCH_MEANING_PARTIAL,    /* Some claims have no vector yet. */
+    SEARCH_MEANING_UNAVAILABLE /* Only words answered: don't cache this. */
 };
 
 struct search_hit {
@@ -111,6 +133,8 @@ struct search_hit {
     uint64_t published_s;
     uint32_t spread; /* Its places, and the claims linked as repeating it. */
 
+    struct store_chain *original; /* Of a translation, if that has verdicts. */
+
     /* Only for saved pages: */
     struct assay_capture page;
     struct assay_buffer passage; /* Owns the text of the snippet. */
@@ -118,7 +142,13 @@ struct search_hit {
     /* Only for similar claims: */
     double likeness;      /* Of the two wordings, from 0 to 1. */
     bool is_likely;       /* Likely the same claim; only ever the first hit. */
-    unsigned differences; /* enum search_difference; the snippet marks them. */
+    unsigned differences; /* enum search_difference */
+    enum search_closeness closeness;
+    float nearness; /* In meaning, up to 1; 0 without the model. */
+    /* The snippet marks the claim's words that the question lacks. This is the
+     * fitting passage of the question, if it has words that the claim lacks; it
+     * lies in passage. */
+    struct search_snippet asked;
 };
 
 /* Borrows from the view: free it first. */
@@ -130,7 +160,17 @@ struct search_hits {
     char next[SEARCH_CURSOR_SIZE];
     bool is_behind;  /* The index lacks records so far: don't cache this. */
     bool is_similar; /* These are similar claims, not exact matches. */
+    enum search_meaning_state meaning;
 };
+
+/* The hits that are not weak. */
+size_t search_hits_count_strong(const struct search_hits *hits);
+
+/* Whether the same search may soon find more. */
+static inline bool search_hits_are_partial(const struct search_hits *hits)
+{
+    return hits->is_behind || hits->meaning > SEARCH_MEANING_ON;
+}
 
 /*
  * Finds a page of hits. The view must not be a batch's. ASSAY_E_MALFORMED for a
@@ -151,6 +191,9 @@ bool search_query_admits(const struct search_query *query,
                          const struct assay_claim *claim,
                          const struct store_row *finding,
                          struct assay_bytes stated, enum assay_rating rating);
+
+/* Whether a link that is in force leads from a translation to its original. */
+bool search_link_translates(const struct store_chain_link *link);
 
 /* Reads "best", "newest", "spread" or "speaker". */
 bool search_sort_by_name(struct assay_bytes name, enum search_sort *sort_out);

@@ -1,209 +1,423 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "difference.h"
 
-#include "../query/snippet.h"
-#include "../words/terms.h"
-#include "protocol/text.h"
+#include "protocol/reading/ascii.h"
+#include "sentence.h"
+#include "system/array.h"
 
-#include <stdio.h>
-#include <unictype.h>
+/* Words that are compared; the table has a cell for each pair. */
+#define CLAIM_WORDS_MAX 256
+#define TEXT_WORDS_MAX 2048
 
-/* Longer texts are more than a sentence. */
-#define WORDS_MAX 128
+/* What a pair of equal words adds to a fit. Each word between costs 1. */
+#define FIT_OF_WORD 4
+#define FIT_OF_COMMON 1
 
-/* One other word may differ for this many that are the same. */
-#define SAME_FOR_ONE_OTHER 8
+/* Two sentences are nearly the same if one word differs for so many others. */
+#define SAME_FOR_ONE_OTHER 3
 
-#define ANY_OTHER 8U
+#define ANY_KIND (~0U)
+#define OTHERS                                                                 \
+    (SEARCH_DIFFERS_NUMBER | SEARCH_DIFFERS_NAME | SEARCH_DIFFERS_WORD)
 
-/* Folded: English, German, French, Spanish, Portuguese, Italian, Dutch, Polish,
- * Turkish, Indonesian, Russian, Arabic, Hindi, Chinese. */
-static const char negations[] =
-    " not no never none nobody nothing neither cannot without nicht kein keine "
-    "keinen keinem keiner nie niemals ohne ne pas jamais aucun aucune sans "
-    "nunca jamas ningun ninguna nao nenhum nenhuma non niet geen nooit nigdy "
-    "degil tidak bukan "
-    "не нет никогда "
-    "لا لم لن ليس "
-    "नहीं "
-    "不 没 沒 未 ";
+/* A word is in line with its partner, has one elsewhere, or has none. */
+enum state { ABSENT, IN_LINE, MOVED };
 
-static const char numbers[] =
-    " zero one two three four five six seven eight nine ten eleven twelve "
-    "fifteen twenty thirty forty fifty sixty seventy eighty ninety hundred "
-    "thousand million billion trillion hundreds "
-    "thousands millions billions half third quarter twice double triple "
-    "doubled tripled zwei drei vier funf sechs sieben "
-    "acht neun zehn hundert tausend millionen milliarden deux trois quatre "
-    "cinq "
-    "dix mille milliards dos tres cuatro cinco diez mil millones dois milhoes "
-    "bilhoes lakh crore "
-    "一 二 三 四 五 六 七 八 九 十 百 千 万 亿 ";
-
-struct token {
-    uint64_t hash;
-    unsigned kind; /* An enum search_difference, or ANY_OTHER. */
-    bool is_paired;
-    struct search_mark mark;
-};
-
-struct sentence {
-    struct token tokens[WORDS_MAX];
+struct side {
+    const struct search_token *tokens;
     size_t count;
+    size_t begin; /* The passage. */
+    size_t end;
+    uint8_t states[TEXT_WORDS_MAX];
 };
 
-/* Takes the 't of "don't", "isn't" and so on into the word. */
-static bool take_contraction(struct assay_bytes text, struct search_word *word)
-{
-    struct search_word next = *word;
+struct sides {
+    struct side claim;
+    struct side text;
+    size_t partners[CLAIM_WORDS_MAX]; /* Of the claim's words. */
+    uint16_t fits[];
+};
 
-    if (word->folded[word->len - 1] != 'n' || !search_word_next(text, &next) ||
-        strcmp(next.folded, "t") != 0 || text.data[next.begin - 1] == ' ') {
-        return false;
-    }
-    word->end = next.end;
-    return true;
+static bool are_same(const struct search_token *a, const struct search_token *b)
+{
+    return a->stem == b->stem || (a->letters != 0 && a->letters == b->letters);
 }
 
-static unsigned kind_of(struct assay_bytes text, struct search_word *word)
+/* The best fit that ends behind word i of the claim and word n of the text. */
+static uint16_t *fit_at(struct sides *sides, size_t i, size_t n)
 {
-    size_t pos = word->begin;
+    return &sides->fits[i * (sides->text.count + 1) + n];
+}
 
-    if (take_contraction(text, word) || search_word_is_in(word, negations)) {
-        return SEARCH_DIFFERS_NEGATION;
-    }
-    if (strpbrk(word->folded, "0123456789") != NULL ||
-        search_word_is_in(word, numbers)) {
-        return SEARCH_DIFFERS_NUMBER;
-    }
-    if (search_terms_skip(word)) {
+static int fit_by_pair(struct sides *sides, size_t i, size_t n)
+{
+    const struct search_token *token = &sides->claim.tokens[i - 1];
+
+    if (!are_same(token, &sides->text.tokens[n - 1])) {
         return 0;
     }
-    return uc_is_upper(assay_text_next(text, &pos)) ? SEARCH_DIFFERS_NAME
-                                                    : ANY_OTHER;
+    return *fit_at(sides, i - 1, n - 1) +
+           ((token->kind & OTHERS) != 0 ? FIT_OF_WORD : FIT_OF_COMMON);
 }
 
-/* "two" is "2". The list begins with the numbers up to twelve. */
-static void write_as_digits(struct search_word *word)
+static void pair(struct sides *sides, size_t i, size_t n, enum state state)
 {
-    const char *at = numbers + 1;
-
-    for (int value = 0; value <= 12; value++) {
-        const size_t len = strcspn(at, " ");
-
-        if (len == word->len && memcmp(at, word->folded, len) == 0) {
-            word->len = (size_t)snprintf(word->folded, sizeof(word->folded),
-                                         "%d", value);
-        }
-        at += len + 1;
-    }
+    sides->claim.states[i] = sides->text.states[n] = (uint8_t)state;
+    sides->partners[i] = n;
 }
 
-static bool read_sentence(struct search_stemmers *stemmers, unsigned language,
-                          struct assay_bytes text, struct sentence *sentence)
+static void trace_back(struct sides *sides, size_t i, size_t n)
 {
-    struct search_word word = {.end = 0};
-
-    while (sentence->count < WORDS_MAX && search_word_next(text, &word)) {
-        const unsigned kind = kind_of(text, &word);
-
-        if (kind == SEARCH_DIFFERS_NUMBER) {
-            write_as_digits(&word);
-        }
-        if (kind != 0) {
-            const struct assay_bytes stem =
-                search_stem(stemmers, language, &word);
-
-            sentence->tokens[sentence->count++] =
-                (struct token){search_words_mix(0, stem.data, stem.len),
-                               kind,
-                               false,
-                               {word.begin, word.end}};
+    sides->claim.begin = sides->claim.end = i;
+    sides->text.begin = sides->text.end = n;
+    while (*fit_at(sides, i, n) > 0) {
+        if (*fit_at(sides, i, n) == fit_by_pair(sides, i, n)) {
+            pair(sides, --i, --n, IN_LINE);
+            sides->claim.begin = i;
+            sides->text.begin = n;
+        } else if (*fit_at(sides, i, n) == *fit_at(sides, i - 1, n) - 1) {
+            i--;
+        } else {
+            n--;
         }
     }
-    return sentence->count < WORDS_MAX;
 }
 
-/* Numbers pair only in their order: "from 5 to 3" is not "from 3 to 5". */
-static size_t pair(struct sentence *a, struct sentence *b)
+/* Smith and Waterman's local alignment. */
+static void align(struct sides *sides)
 {
-    size_t next_number = 0;
-    size_t count = 0;
+    size_t best[2] = {0, 0};
 
-    for (size_t i = 0; i < a->count; i++) {
-        struct token *token = &a->tokens[i];
-        const bool is_number = token->kind == SEARCH_DIFFERS_NUMBER;
+    for (size_t i = 1; i <= sides->claim.count; i++) {
+        for (size_t n = 1; n <= sides->text.count; n++) {
+            const int above = *fit_at(sides, i - 1, n);
+            const int left = *fit_at(sides, i, n - 1);
+            const int skipping = (above > left ? above : left) - 1;
+            const int pairing = fit_by_pair(sides, i, n);
 
-        for (size_t n = is_number ? next_number : 0;
-             n < b->count && !token->is_paired; n++) {
-            if (!b->tokens[n].is_paired && b->tokens[n].hash == token->hash) {
-                token->is_paired = b->tokens[n].is_paired = true;
-                next_number = is_number ? n : next_number;
-                count++;
+            *fit_at(sides, i, n) =
+                (uint16_t)(pairing > skipping ? pairing : skipping);
+            if (*fit_at(sides, i, n) > *fit_at(sides, best[0], best[1])) {
+                best[0] = i;
+                best[1] = n;
             }
         }
     }
-    return count;
+    trace_back(sides, best[0], best[1]);
 }
 
-static size_t count_unpaired(const struct sentence *sentence, unsigned kinds)
+static bool is_out_of_line(const struct side *claim,
+                           const struct search_token *token)
+{
+    for (size_t i = 0; i < claim->count && (token->kind & OTHERS) != 0; i++) {
+        if (claim->states[i] == ABSENT && are_same(&claim->tokens[i], token)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* How many words of the clause beside the passage belong to it: as many as the
+ * claim has there, and a few more if they are all that is left, or end in a
+ * negation or in a word that the claim has elsewhere. */
+static size_t reach(const struct sides *sides, bool is_forward, size_t wanted)
+{
+    const struct side *text = &sides->text;
+    const size_t room = is_forward ? text->count - text->end : text->begin;
+    size_t taken = wanted;
+
+    for (size_t count = 0; count <= taken + 2; count++) {
+        const size_t at =
+            is_forward ? text->end + count : text->begin - count - 1;
+
+        if (count == room || text->tokens[at + !is_forward].begins_clause) {
+            return count <= taken + 1 ? count : taken;
+        }
+        if (count >= taken &&
+            (text->tokens[at].kind == SEARCH_DIFFERS_NEGATION ||
+             is_out_of_line(&sides->claim, &text->tokens[at]))) {
+            taken = count + 1;
+        }
+    }
+    return taken;
+}
+
+static void widen(struct sides *sides)
+{
+    struct side *claim = &sides->claim;
+    struct side *text = &sides->text;
+
+    if (text->end > text->begin) {
+        text->begin -= reach(sides, false, claim->begin);
+        text->end += reach(sides, true, claim->count - claim->end);
+    }
+    claim->begin = 0;
+    claim->end = claim->count;
+}
+
+/* A negation in another place says something else. */
+static void pair_moved(struct sides *sides, size_t begin, size_t end)
+{
+    for (size_t i = 0; i < sides->claim.count; i++) {
+        const struct search_token *token = &sides->claim.tokens[i];
+
+        for (size_t n = begin; n < end && sides->claim.states[i] == ABSENT &&
+                               (token->kind & OTHERS) != 0;
+             n++) {
+            if (sides->text.states[n] == ABSENT &&
+                are_same(token, &sides->text.tokens[n])) {
+                pair(sides, i, n, MOVED);
+            }
+        }
+    }
+}
+
+static size_t count_in(const struct side *side, unsigned kinds, bool is_absent)
 {
     size_t count = 0;
 
-    for (size_t i = 0; i < sentence->count; i++) {
-        count += !sentence->tokens[i].is_paired &&
-                 (sentence->tokens[i].kind & kinds) != 0;
+    for (size_t i = side->begin; i < side->end; i++) {
+        count += (side->states[i] == ABSENT) == is_absent &&
+                 (kinds == ANY_KIND || (side->tokens[i].kind & kinds) != 0);
     }
     return count;
 }
 
-/* A number or a name differs only if each side has one of its own. */
-static unsigned differences_of(const struct sentence *a,
-                               const struct sentence *b, size_t same_count)
+static bool both_have_own(const struct sides *sides, unsigned kinds)
 {
-    unsigned found = 0;
-
-    for (unsigned kind = SEARCH_DIFFERS_NUMBER; kind <= SEARCH_DIFFERS_NAME;
-         kind <<= 1) {
-        found |= count_unpaired(a, kind) > 0 && count_unpaired(b, kind) > 0
-                     ? kind
-                     : 0;
-    }
-    if ((count_unpaired(a, SEARCH_DIFFERS_NEGATION) > 0) !=
-        (count_unpaired(b, SEARCH_DIFFERS_NEGATION) > 0)) {
-        found |= SEARCH_DIFFERS_NEGATION;
-    }
-    const unsigned others = ~(found | SEARCH_DIFFERS_NEGATION);
-    /* A negation changes the verb, too: "won" and "did not win". */
-    const size_t allowed = same_count / SAME_FOR_ONE_OTHER +
-                           (found == SEARCH_DIFFERS_NEGATION && same_count > 2);
-
-    return same_count >= 2 && same_count >= count_unpaired(a, ~0U) &&
-                   same_count >= count_unpaired(b, ~0U) &&
-                   count_unpaired(a, others) <= allowed &&
-                   count_unpaired(b, others) <= allowed
-               ? found
-               : 0;
+    return count_in(&sides->claim, kinds, true) > 0 &&
+           count_in(&sides->text, kinds, true) > 0;
 }
 
-unsigned search_difference_find(struct search_stemmers *stemmers,
-                                struct assay_bytes lang,
-                                struct assay_bytes text,
-                                struct search_snippet *claim)
+static bool is_paired(const struct sides *sides, size_t i)
 {
-    const unsigned language = search_stems_language(lang);
-    struct sentence asked = {.count = 0};
-    struct sentence held = {.count = 0};
+    return sides->claim.states[i] != ABSENT &&
+           (sides->claim.tokens[i].kind & OTHERS) != 0;
+}
 
-    if (!read_sentence(stemmers, language, text, &asked) ||
-        !read_sentence(stemmers, language, claim->text, &held)) {
-        return 0;
-    }
-    const unsigned found = differences_of(&asked, &held, pair(&asked, &held));
-    for (size_t i = 0; i < held.count; i++) {
-        if (!held.tokens[i].is_paired && (held.tokens[i].kind & found) != 0) {
-            search_snippet_mark(claim, held.tokens[i].mark);
+static void unpair(struct sides *sides, size_t i)
+{
+    pair(sides, i, sides->partners[i], ABSENT);
+}
+
+static bool has_pivot(const struct sides *sides, size_t first, size_t last)
+{
+    for (size_t i = first + 1; i < last; i++) {
+        if (is_paired(sides, i) &&
+            sides->partners[first] > sides->partners[i] &&
+            sides->partners[i] > sides->partners[last]) {
+            return true;
         }
     }
-    return found;
+    return false;
+}
+
+/* Two numbers in the other order, or two words on the other sides of a third:
+ * "from 5 to 3", and "Norland attacked Sudland". */
+static unsigned find_exchange(struct sides *sides)
+{
+    const struct search_token *tokens = sides->claim.tokens;
+
+    for (size_t first = 0; first < sides->claim.count; first++) {
+        for (size_t last = sides->claim.count - 1;
+             is_paired(sides, first) && last > first; last--) {
+            const bool are_numbers = (tokens[first].kind & tokens[last].kind) ==
+                                     SEARCH_DIFFERS_NUMBER;
+
+            if (is_paired(sides, last) &&
+                sides->partners[first] > sides->partners[last] &&
+                (are_numbers || has_pivot(sides, first, last))) {
+                unpair(sides, first);
+                unpair(sides, last);
+                return are_numbers ? SEARCH_DIFFERS_NUMBER
+                                   : SEARCH_DIFFERS_ORDER;
+            }
+        }
+    }
+    return 0;
+}
+
+static size_t count_gaps(const struct side *side)
+{
+    size_t count = 0;
+
+    for (size_t i = side->begin; i < side->end; i++) {
+        count += side->states[i] != IN_LINE &&
+                 (i == side->begin || side->states[i - 1] == IN_LINE);
+    }
+    return count;
+}
+
+/* In any language, the one change in a copied sentence may turn it round: a
+ * word that is put in or left out, or an ending. English endings don't. */
+static bool has_lone_change(struct sides *sides, struct assay_bytes lang)
+{
+    const size_t in_claim = count_gaps(&sides->claim);
+    const size_t in_text = count_gaps(&sides->text);
+    size_t ending_count = 0;
+    size_t ending = 0;
+
+    for (size_t i = 0; i < sides->claim.count; i++) {
+        const struct search_token *token = &sides->claim.tokens[i];
+
+        if (sides->claim.states[i] == IN_LINE) {
+            const struct search_token *other =
+                &sides->text.tokens[sides->partners[i]];
+
+            if (token->form != other->form && token->stem == other->stem) {
+                ending_count++;
+                ending = i;
+            }
+        }
+    }
+    if (in_claim + in_text == 0 && ending_count == 1 &&
+        search_stems_language(lang) != 0) {
+        unpair(sides, ending);
+        return true;
+    }
+    return ending_count == 0 && in_claim <= 1 && in_text <= 1 &&
+           (both_have_own(sides, ANY_KIND) ||
+            count_in(&sides->claim, OTHERS, true) +
+                    count_in(&sides->text, OTHERS, true) >
+                0);
+}
+
+static bool is_nearly_same(const struct sides *sides, bool is_negated)
+{
+    const size_t same = count_in(&sides->claim, OTHERS, false);
+    /* A negation changes the verb, too: "won" and "did not win". */
+    const size_t allowed =
+        same / SAME_FOR_ONE_OTHER + (same < SAME_FOR_ONE_OTHER || is_negated);
+    const size_t in_claim = count_in(&sides->claim, OTHERS, true);
+    const size_t in_text = count_in(&sides->text, OTHERS, true);
+    /* Without spaces, a word is several tokens. */
+    const bool is_one_place = count_gaps(&sides->claim) <= 1 &&
+                              count_gaps(&sides->text) <= 1 &&
+                              in_claim < same && in_text < same;
+
+    return same > is_negated && sides->claim.count < CLAIM_WORDS_MAX &&
+           (is_one_place || (in_claim <= allowed && in_text <= allowed));
+}
+
+static unsigned differences_of(struct sides *sides, struct assay_bytes lang)
+{
+    const bool is_negated =
+        count_in(&sides->claim, SEARCH_DIFFERS_NEGATION, false) +
+            count_in(&sides->claim, SEARCH_DIFFERS_NEGATION, true) !=
+        count_in(&sides->text, SEARCH_DIFFERS_NEGATION, false) +
+            count_in(&sides->text, SEARCH_DIFFERS_NEGATION, true);
+    unsigned found = is_negated ? SEARCH_DIFFERS_NEGATION : 0;
+
+    if (!is_nearly_same(sides, is_negated)) {
+        pair_moved(sides, 0, sides->text.count);
+        return 0;
+    }
+    found |=
+        both_have_own(sides, SEARCH_DIFFERS_NUMBER) ? SEARCH_DIFFERS_NUMBER : 0;
+    found |=
+        both_have_own(sides, SEARCH_DIFFERS_NAME) ? SEARCH_DIFFERS_NAME : 0;
+    if (!is_negated && both_have_own(sides, OTHERS & ~found)) {
+        found |= SEARCH_DIFFERS_WORD;
+    }
+    found |= find_exchange(sides);
+    return found == 0 && has_lone_change(sides, lang) ? SEARCH_DIFFERS_WORD
+                                                      : found;
+}
+
+/* Words with only common ones between them get one mark, and so do all that are
+ * left when the marks run out. */
+static void mark(const struct side *side, bool marks_common, size_t offset,
+                 struct search_snippet *snippet)
+{
+    bool is_open = false;
+
+    for (size_t i = side->begin; i < side->end; i++) {
+        const struct search_token *token = &side->tokens[i];
+
+        if (side->states[i] != ABSENT) {
+            is_open = is_open && token->kind == 0;
+        } else if (token->kind != 0 || marks_common) {
+            if (!is_open && snippet->mark_count < SEARCH_SNIPPET_MARKS_MAX) {
+                snippet->marks[snippet->mark_count++].begin =
+                    token->mark.begin - offset;
+            }
+            snippet->marks[snippet->mark_count - 1].end =
+                token->mark.end - offset;
+            is_open = true;
+        }
+    }
+}
+
+static void describe(const struct sides *sides, struct assay_bytes text,
+                     struct search_comparison *comparison)
+{
+    const struct side *side = &sides->text;
+    const bool marks_common = comparison->differences == SEARCH_DIFFERS_WORD &&
+                              !both_have_own(sides, OTHERS);
+
+    mark(&sides->claim, marks_common, 0, &comparison->claim);
+    if (side->end > side->begin) {
+        const size_t begin = side->tokens[side->begin].mark.begin;
+
+        comparison->asked = (struct search_snippet){
+            .field = SEARCH_FIELD_CLAIM,
+            .text = assay_ascii_slice(text, begin,
+                                      side->tokens[side->end - 1].mark.end),
+            .is_cut_before = side->begin > 0,
+            .is_cut_after = side->end < side->count};
+        mark(side, marks_common, begin, &comparison->asked);
+    }
+}
+
+static void take_tokens(struct side *side, struct assay_buffer buffer)
+{
+    side->tokens = system_array_items(&buffer);
+    side->count = buffer.len / sizeof(*side->tokens);
+}
+
+enum assay_err search_difference_find(struct search_stemmers *stemmers,
+                                      struct assay_bytes lang,
+                                      struct assay_bytes text,
+                                      struct assay_bytes claim,
+                                      struct search_comparison *comparison_out)
+{
+    const size_t size = sizeof(struct search_token);
+    struct assay_buffer of_claim = {0};
+    struct assay_buffer of_text = {0};
+
+    search_sentence_read(stemmers, lang, claim, CLAIM_WORDS_MAX, &of_claim);
+    search_sentence_read(stemmers, lang, text, TEXT_WORDS_MAX, &of_text);
+    struct sides *sides =
+        calloc(1, sizeof(*sides) + (of_claim.len / size + 1) *
+                                       (of_text.len / size + 1) *
+                                       sizeof(sides->fits[0]));
+    const bool has_memory =
+        sides != NULL && !of_claim.has_failed && !of_text.has_failed;
+
+    if (has_memory) {
+        take_tokens(&sides->claim, of_claim);
+        take_tokens(&sides->text, of_text);
+        align(sides);
+        widen(sides);
+        pair_moved(sides, sides->text.begin, sides->text.end);
+        *comparison_out = (struct search_comparison){
+            .differences = differences_of(sides, lang),
+            .claim = {.field = SEARCH_FIELD_CLAIM, .text = claim}};
+        describe(sides, text, comparison_out);
+    }
+    free(sides);
+    assay_buffer_clear(&of_claim);
+    assay_buffer_clear(&of_text);
+    return has_memory ? ASSAY_OK : ASSAY_E_NOMEM;
+}
+
+const char *search_difference_name(enum search_difference difference)
+{
+    static const char *const names[] = {[SEARCH_DIFFERS_NUMBER] = "number",
+                                        [SEARCH_DIFFERS_NAME] = "name",
+                                        [SEARCH_DIFFERS_NEGATION] = "negation",
+                                        [SEARCH_DIFFERS_WORD] = "word",
+                                        [SEARCH_DIFFERS_ORDER] = "order"};
+
+    return names[difference];
 }

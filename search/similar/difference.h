@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * difference.h - tells when two sentences are the same but for a number, a name
- * or a negation. Such a pair ranks first, and may well need another verdict.
+ * difference.h - lays a claim on the passage of a text that fits it best, and
+ * marks the words in which the two differ. That needs no knowledge of their
+ * language. If they are the same but for a few words, the claim may well need
+ * another verdict.
  */
 #ifndef ASSAY_SEARCH_SIMILAR_DIFFERENCE_H
 #define ASSAY_SEARCH_SIMILAR_DIFFERENCE_H
@@ -9,12 +11,21 @@
 #include "../query/search.h"
 #include "../words/stems.h"
 
-/* Compares a text with the claim in a snippet, and marks there what differs.
- * Returns bits of enum search_difference; 0 if nothing differs, or more
- * does. */
-unsigned search_difference_find(struct search_stemmers *stemmers,
-                                struct assay_bytes lang,
-                                struct assay_bytes text,
-                                struct search_snippet *claim);
+struct search_comparison {
+    unsigned differences; /* 0 if nothing differs, or much does. */
+    struct search_snippet claim;
+    struct search_snippet asked; /* Only the passage. */
+};
+
+/* The snippets borrow from the texts. lang is the claim's. ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err search_difference_find(struct search_stemmers *stemmers,
+                                      struct assay_bytes lang,
+                                      struct assay_bytes text,
+                                      struct assay_bytes claim,
+                                      struct search_comparison *comparison_out);
+
+/* "number", "name", "negation", "word" or "order"; static, stable. */
+const char *search_difference_name(enum search_difference difference);
 
 #endif

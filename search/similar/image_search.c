@@ -211,4 +211,5 @@ void search_image_add_hits(const struct search_query *query,
         }
     }
     hits->is_behind = by_text->is_behind;
+    hits->meaning = by_text->meaning;
 }

@@ -13,6 +13,9 @@
 #define LIKENESS_MIN 0.55
 #define LIKELY_LIKENESS_MIN 0.4
 
+/* Or the model finds them this near. */
+#define NEARNESS_MIN 0.8F
+
 /* A page with more claims is a speech or a front page, and tells nothing. */
 #define PAGE_CLAIMS_MAX 4
 #define PLACES_MAX 4
@@ -88,8 +91,9 @@ static bool is_candidate(const struct search_match *match,
         return hit->snippet.field == SEARCH_FIELD_APPEARANCE &&
                match->hits->count <= PAGE_CLAIMS_MAX;
     }
-    return hit->likeness >=
-           (hit->is_likely ? LIKELY_LIKENESS_MIN : LIKENESS_MIN);
+    return hit->nearness >= NEARNESS_MIN ||
+           hit->likeness >=
+               (hit->is_likely ? LIKELY_LIKENESS_MIN : LIKENESS_MIN);
 }
 
 static enum assay_err try_query(struct search *search,
@@ -123,8 +127,8 @@ static enum assay_err try_query(struct search *search,
 static enum assay_err find_other(struct search *search)
 {
     const struct store_chain *chain = search->match.claim.chain;
-    struct search_query query = {.words = chain->claim.text,
-                                 .limit = CANDIDATES};
+    struct search_query query = {
+        .words = chain->claim.text, .spares_model = true, .limit = CANDIDATES};
     const struct search_filter filter = {
         .view = search->view, .asker = search->asker, .query = &query};
 

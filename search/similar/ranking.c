@@ -114,13 +114,12 @@ static void sift_down(struct search_ranking *ranking, size_t at)
 static void fill_heap(struct search_ranking *ranking,
                       const struct adding *adding, size_t count)
 {
-    float best[SEARCH_FAMILIES] = {0};
-
     for (size_t i = 0; i < count; i++) {
-        search_ranking_raise(best, adding->scores[i]);
+        search_ranking_raise(ranking->best, adding->scores[i]);
     }
     for (size_t i = 0; i < count; i++) {
-        const float score = search_ranking_sum(adding->scores[i], best);
+        const float score =
+            search_ranking_sum(adding->scores[i], ranking->best);
 
         ranking->heap[ranking->count] =
             (struct search_ranked){score, (uint32_t)i};
@@ -152,18 +151,22 @@ void search_ranking_init(struct search_ranking *ranking,
         for (size_t i = 0; i < question->count; i++) {
             ranking->weights[i] =
                 add_term(&adding, index, question->list[i].hash);
+            if (SEARCH_TERM_FAMILY(question->list[i].hash) == SEARCH_PIECES) {
+                ranking->total += ranking->weights[i];
+            }
         }
         (void)search_sql_ok(&index->sql, assay_buffer_err(&adding.list));
         fill_heap(ranking, &adding, count);
     }
     assay_buffer_clear(&adding.list);
-    free(adding.scores);
+    ranking->scores = adding.scores;
     free(adding.ends);
 }
 
 void search_ranking_clear(struct search_ranking *ranking)
 {
     free(ranking->weights);
+    free(ranking->scores);
     free(ranking->heap);
     memset(ranking, 0, sizeof(*ranking));
 }
@@ -178,6 +181,20 @@ uint64_t search_ranking_next(struct search_ranking *ranking)
         sift_down(ranking, 0);
     }
     return claim;
+}
+
+void search_ranking_recall(const struct search_ranking *ranking, uint64_t claim,
+                           float scores_out[SEARCH_FAMILIES])
+{
+    const uint64_t wording = search_sql_value(
+        SEARCH_SQL(&ranking->index->sql,
+                   "SELECT id FROM wordings WHERE claim = ?", claim));
+    const bool is_known =
+        wording > 0 && wording <= ranking->index->state.last_wording;
+
+    for (size_t i = 0; i < SEARCH_FAMILIES; i++) {
+        scores_out[i] = is_known ? ranking->scores[wording][i] : 0;
+    }
 }
 
 void search_ranking_score(const struct search_ranking *ranking,

@@ -18,6 +18,9 @@ struct search_ranking {
     struct search_index *index;
     const struct search_terms *question; /* Borrowed. */
     float *weights;                      /* Of its terms. */
+    float total;                         /* The weights of its pieces. */
+    float (*scores)[SEARCH_FAMILIES];    /* By wording. */
+    float best[SEARCH_FAMILIES];
     struct search_ranked *heap;
     size_t count;
 };
@@ -30,6 +33,10 @@ void search_ranking_clear(struct search_ranking *ranking);
 
 /* The LSN of the next best claim; 0 at the end. */
 uint64_t search_ranking_next(struct search_ranking *ranking);
+
+/* The two scores of a claim as the index has it, not divided. */
+void search_ranking_recall(const struct search_ranking *ranking, uint64_t claim,
+                           float scores_out[SEARCH_FAMILIES]);
 
 /* The two scores of any terms, not divided. */
 void search_ranking_score(const struct search_ranking *ranking,

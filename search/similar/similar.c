@@ -1,133 +1,39 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "similar.h"
 
-#include "../index/update.h"
-#include "../index/wording.h"
-#include "../query/filter.h"
+#include "../model/model.h"
 #include "../query/hits.h"
 #include "../words/url_terms.h"
-#include "difference.h"
-#include "ranking.h"
+#include "../words/words.h"
+#include "by_text.h"
+#include "formats/url/split.h"
+#include "protocol/reading/ascii.h"
 #include "store/internal.h"
-#include "system/array.h"
 
 #define LIMIT_DEFAULT 5
 
-/* Claims beyond the limit that are scored again. The first one is compared with
- * the mean of RIVALS others. */
-#define SPARE 7
-#define RIVALS 5
-
-/* The search ends after this many claims that are not alike at all. */
-#define UNLIKE_MAX 100
-
-/* A claim without a word in common needs this likeness to be listed. */
-#define LIKENESS_MIN 0.3
-
-/* The first claim is the likely one if it is nearly the same text; or if it has
- * this lead over its rivals, and the question has this share of its pieces. */
-#define LIKENESS_SURE 0.85
-#define LEAD_MIN 1.5
-#define SHARE_MIN 0.35
-
-/* With fewer words, a search means just these words. */
+/* With fewer words, a search means just these words. A model also finds two
+ * words in another language. */
 #define SENTENCE_WORDS 4
+#define MEANING_WORDS 2
 
-struct scored {
-    struct search_hit hit;
-    float scores[SEARCH_FAMILIES];
-    float score;
-    double share;
-    bool is_same_text;
-};
+/* Addresses in a message that are looked up. */
+#define ADDRESSES_MAX 4
 
 struct asking {
-    struct search_filter filter;
-    const struct assay_id *except;
-    struct assay_bytes text;
-    size_t limit;
-    struct search_hits *hits;
-    struct scored *scored;
-    size_t count;
-    struct search_ranking ranking;
-    struct search_terms question;
-    struct search_wording wording; /* These two are of one claim. */
-    struct search_terms terms;
+    struct store_view *view;
+    const struct search_asker *asker;
+    struct search_query query;
 };
 
-/* The index may have titles from drafts and from hidden records. */
-static void read_wording(struct asking *asking, const struct store_chain *chain)
+static bool has_claim(const struct search_hits *hits,
+                      const struct store_chain *chain)
 {
-    search_wording_begin(&asking->wording, &chain->claim);
-    for (size_t i = 0; i < chain->verdict_count; i++) {
-        const struct store_chain_verdict *verdict = &chain->verdicts[i];
-
-        if (search_filter_reads(&asking->filter, &verdict->item)) {
-            search_wording_add_review(
-                &asking->wording, verdict->verdict.review_url,
-                verdict->verdict.headline.len > 0 ? verdict->verdict.headline
-                                                  : verdict->verdict.rationale);
-        }
-    }
-    for (size_t i = 0; i < chain->source_count; i++) {
-        const struct assay_source *source = &chain->sources[i].source;
-
-        if (source->check.desk.len > 0 &&
-            search_filter_reads(&asking->filter, &chain->sources[i].item)) {
-            search_wording_add_review(&asking->wording, source->place.url,
-                                      source->note);
-        }
-    }
-}
-
-/* How many different pieces of some terms are among others. */
-static double pieces_in(const struct search_terms *terms,
-                        const struct search_terms *others)
-{
-    size_t count = 0;
-
-    for (size_t i = 0; i < terms->count; i++) {
-        const uint64_t hash = terms->list[i].hash;
-
-        count += SEARCH_TERM_FAMILY(hash) == SEARCH_PIECES &&
-                 (terms == others || search_terms_count(others, hash) > 0);
-    }
-    return (double)count;
-}
-
-/* Returns whether the claim is alike at all. */
-static bool score(struct asking *asking, struct scored *scored)
-{
-    struct search_stemmers *stemmers = &asking->filter.index->stemmers;
-    const struct store_chain *chain = scored->hit.chain;
-    struct search_terms *terms = &asking->terms;
-
-    read_wording(asking, chain);
-    search_terms_of(terms, stemmers, asking->wording.languages,
-                    assay_buffer_bytes(&asking->wording.text));
-    search_ranking_score(&asking->ranking, terms, scored->scores);
-    search_terms_of(terms, stemmers, 0, chain->claim.text);
-    const double shared = pieces_in(terms, &asking->question);
-    if (shared > 0) {
-        const double own = pieces_in(terms, terms);
-
-        scored->share = shared / own;
-        scored->hit.likeness =
-            2 * shared /
-            (own + pieces_in(&asking->question, &asking->question));
-    }
-    scored->is_same_text = search_words_equal(asking->text, chain->claim.text);
-    return scored->scores[SEARCH_STEMS] > 0 ||
-           scored->hit.likeness >= LIKENESS_MIN;
-}
-
-static bool is_joined_to_one(const struct asking *asking,
-                             const struct store_chain *chain)
-{
-    for (size_t i = 0; i < asking->count; i++) {
-        for (size_t n = 0; n < chain->joined_count; n++) {
-            if (assay_id_equal(&chain->joined[n].item.id,
-                               &asking->scored[i].hit.record)) {
+    for (size_t i = 0; i < hits->count; i++) {
+        for (size_t n = 0;
+             hits->list[i].chain != NULL && n <= chain->joined_count; n++) {
+            if (assay_id_equal(&hits->list[i].chain->item.id,
+                               &store_chain_at(chain, n)->item.id)) {
                 return true;
             }
         }
@@ -135,177 +41,120 @@ static bool is_joined_to_one(const struct asking *asking,
     return false;
 }
 
-static void gather(struct asking *asking)
+/* Moves a hit to the end of a page with room for limit, unless it is there. */
+static void take(struct search_hits *hits, size_t limit, struct search_hit *hit)
 {
-    struct search_filter *filter = &asking->filter;
-    struct store_row row;
-    size_t unlike_count = 0;
-
-    while (asking->count < asking->limit + SPARE && unlike_count < UNLIKE_MAX &&
-           !search_filter_is_spent(filter)) {
-        const uint64_t lsn = search_ranking_next(&asking->ranking);
-
-        if (lsn == 0) {
-            return;
-        }
-        if (!search_filter_row(filter, lsn, &row) ||
-            (asking->except != NULL &&
-             assay_id_equal(asking->except, &row.record.id))) {
-            continue;
-        }
-        struct scored scored = {.hit.chain = search_filter_chain(filter, &row)};
-        const bool passes = search_filter_pass(filter, &scored.hit) != 0 &&
-                            !(filter->query->is_joined_once &&
-                              is_joined_to_one(asking, scored.hit.chain));
-        if (passes && score(asking, &scored)) {
-            asking->scored[asking->count++] = scored;
-        } else {
-            unlike_count += passes;
-            search_hit_clear(&scored.hit);
-        }
+    if (hit->chain != NULL && hits->count < limit &&
+        !has_claim(hits, hit->chain)) {
+        hit->is_likely = hit->is_likely && hits->count == 0;
+        hits->list[hits->count++] = *hit;
+        *hit = (struct search_hit){.chain = NULL};
     }
 }
 
-/* Of claims that score the same, the older one comes first. */
-static int compare_scored(const void *left, const void *right)
+/* The first claim is the likely one if no other is known there in the same way.
+ * In a message, a page that is only somebody's source says too little. */
+static enum assay_err add_address(const struct asking *asking,
+                                  struct assay_bytes address, bool with_sources,
+                                  struct search_hits *hits)
 {
-    const struct scored *a = left;
-    const struct scored *b = right;
+    struct search_query query = asking->query;
+    struct search_hits *found = NULL;
 
-    if (a->is_same_text != b->is_same_text) {
-        return a->is_same_text ? -1 : 1;
-    }
-    if (a->score != b->score) {
-        return a->score > b->score ? -1 : 1;
-    }
-    return system_array_order(a->hit.chain->item.row->lsn,
-                              b->hit.chain->item.row->lsn);
-}
-
-static void sort(struct asking *asking)
-{
-    float best[SEARCH_FAMILIES] = {0};
-
-    for (size_t i = 0; i < asking->count; i++) {
-        search_ranking_raise(best, asking->scored[i].scores);
-    }
-    for (size_t i = 0; i < asking->count; i++) {
-        asking->scored[i].score =
-            search_ranking_sum(asking->scored[i].scores, best);
-    }
-    qsort(asking->scored, asking->count, sizeof(*asking->scored),
-          compare_scored);
-}
-
-/* A lead means little among a handful of claims, so the share must be larger.
- */
-static bool is_first_likely(const struct asking *asking)
-{
-    const struct scored *first = &asking->scored[0];
-    double rivals = 0;
-    size_t count = 0;
-
-    while (count < RIVALS && count + 1 < asking->count) {
-        rivals += asking->scored[++count].score;
-    }
-    return first->hit.likeness >= LIKENESS_SURE ||
-           (first->score * (double)count >= LEAD_MIN * rivals &&
-            first->share >= (count < RIVALS ? LEAD_MIN : 1) * SHARE_MIN);
-}
-
-static void hand_over(struct asking *asking)
-{
-    for (size_t i = 0; i < asking->count; i++) {
-        struct search_hit *hit = &asking->scored[i].hit;
-
-        if (i >= asking->limit) {
-            search_hit_clear(hit);
-            continue;
-        }
-        hit->snippet = (struct search_snippet){.field = SEARCH_FIELD_CLAIM,
-                                               .text = hit->chain->claim.text};
-        hit->differences = search_difference_find(
-            &asking->filter.index->stemmers, hit->chain->claim.lang,
-            asking->text, &hit->snippet);
-        hit->is_likely =
-            i == 0 && hit->differences == 0 && is_first_likely(asking);
-        asking->hits->list[asking->hits->count++] = *hit;
-    }
-    asking->count = 0;
-}
-
-static void find(struct search_index *index, void *context)
-{
-    struct asking *asking = context;
-    struct assay_buffer *buffer = &asking->question.buffer;
-
-    search_hits_empty(asking->hits);
-    search_filter_begin(&asking->filter, index);
-    asking->hits->is_similar = true;
-    asking->hits->is_behind = search_index_read(
-        index, asking->filter.view, asking->filter.asker->has_budget, false);
-    /* The question's language is not known: it may be any of the ledger's. */
-    search_terms_of(&asking->question, &index->stemmers, index->state.languages,
-                    asking->text);
-    search_ranking_init(&asking->ranking, index, &asking->question);
-    gather(asking);
-    sort(asking);
-    hand_over(asking);
-    search_ranking_clear(&asking->ranking);
-    assay_buffer_clear_for(&asking->wording.text, buffer);
-    assay_buffer_clear_for(&asking->terms.buffer, buffer);
-    (void)search_sql_ok(&index->sql, assay_buffer_err(buffer));
-    assay_buffer_clear(buffer);
-}
-
-/* Returns no hits, NULL, if the address is not known. */
-static enum assay_err find_address(const struct asking *asking,
-                                   struct search_hits **hits_out)
-{
-    struct search_query query = *asking->filter.query;
-    struct search_hits *hits = NULL;
-
-    query.sort = SEARCH_SORT_BEST;
-    query.after = ASSAY_BYTES_NONE;
-    query.with_pages = false;
-    query.limit = asking->limit;
+    query.words = address;
     const enum assay_err err =
-        search_claims(asking->filter.view, asking->filter.asker, &query, &hits);
-    if (err != ASSAY_OK || hits->count == 0) {
-        search_hits_free(hits);
-        return err;
+        search_claims(asking->view, asking->asker, &query, &found);
+
+    for (size_t i = 0; err == ASSAY_OK && i < found->count; i++) {
+        struct search_hit *hit = &found->list[i];
+        const enum search_field field = hit->snippet.field;
+
+        hit->is_likely =
+            i == 0 && field != SEARCH_FIELD_SOURCE &&
+            (found->count == 1 || found->list[1].snippet.field != field);
+        hits->is_behind = found->is_behind;
+        if (with_sources || field != SEARCH_FIELD_SOURCE) {
+            take(hits, query.limit, hit);
+        }
     }
-    const enum search_field field = hits->list[0].snippet.field;
-    hits->list[0].is_likely =
-        field != SEARCH_FIELD_SOURCE &&
-        (hits->count == 1 || hits->list[1].snippet.field != field);
-    hits->next[0] = '\0';
-    *hits_out = hits;
-    return ASSAY_OK;
+    search_hits_free(found);
+    return err;
 }
 
-static enum assay_err find_text(struct asking *asking)
+/* An address may stand right behind a word, and before a sentence's signs. */
+static struct assay_bytes address_in(struct assay_bytes run)
 {
-    const struct search_filter *filter = &asking->filter;
-    enum assay_err err =
-        search_hits_new(filter->query, asking->limit, &asking->hits);
+    size_t begin = 0;
 
-    if (err == ASSAY_OK) {
-        asking->scored = calloc(asking->limit + SPARE, sizeof(*asking->scored));
-        err = asking->scored == NULL
-                  ? ASSAY_E_NOMEM
-                  : search_index_use(filter->view->ledger,
-                                     filter->asker->has_budget
-                                         ? SEARCH_FALLBACK_QUICK
-                                         : SEARCH_FALLBACK_ANY,
-                                     find, asking);
+    while (begin < run.len && !fmt_url_begins(run, begin)) {
+        begin++;
     }
-    free(asking->scored);
+    run = assay_ascii_slice(
+        run, begin < run.len ? begin : run.len > 0 && run.data[0] == '(',
+        run.len);
+    while (run.len > 0 &&
+           strchr(".,;:!?'\"]>", run.data[run.len - 1]) != NULL) {
+        run.len--;
+    }
+    if (run.len > 0 && run.data[run.len - 1] == ')' &&
+        memchr(run.data, '(', run.len) == NULL) {
+        run.len--;
+    }
+    return search_address_is(run) ? run : ASSAY_BYTES_NONE;
+}
+
+static enum assay_err add_addresses(const struct asking *asking,
+                                    struct search_hits *hits)
+{
+    const struct assay_bytes text = asking->query.words;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t pos = 0, count = 0;
+         err == ASSAY_OK && pos < text.len && count < ADDRESSES_MAX;) {
+        const size_t end = assay_ascii_until(text, pos, " \t\r\n");
+        const struct assay_bytes address =
+            address_in(assay_ascii_slice(text, pos, end));
+
+        if (address.len > 0) {
+            err = add_address(asking, address, false, hits);
+            count++;
+        }
+        pos = end + 1;
+    }
+    return err;
+}
+
+/* What the words say about a claim comes before what an address does: a post
+ * may link to the page that it contradicts. */
+static enum assay_err add_message(const struct asking *asking,
+                                  const struct assay_id *except,
+                                  struct search_hits *hits)
+{
+    struct search_hits *found = NULL;
+    enum assay_err err = search_by_text(asking->view, asking->asker,
+                                        &asking->query, except, &found);
+
+    if (err == ASSAY_OK && found->count > 0 &&
+        (found->list[0].is_likely || found->list[0].differences != 0)) {
+        take(hits, asking->query.limit, &found->list[0]);
+    }
+    if (err == ASSAY_OK && except == NULL) {
+        err = add_addresses(asking, hits);
+    }
+    if (err == ASSAY_OK) {
+        for (size_t i = 0; i < found->count; i++) {
+            take(hits, asking->query.limit, &found->list[i]);
+        }
+        hits->is_similar = true;
+        hits->is_behind = found->is_behind;
+        hits->meaning = found->meaning;
+    }
+    search_hits_free(found);
     return err;
 }
 
 /* Whoever begins with a phrase or excludes a word wants exact matches. */
-static bool is_sentence(struct assay_bytes text)
+static bool is_sentence(struct assay_bytes text, size_t words_min)
 {
     struct search_word word = {.end = 0};
     size_t count = 0;
@@ -316,8 +165,50 @@ static bool is_sentence(struct assay_bytes text)
             word.begin >= 2 && memcmp(text.data + word.begin - 2, " -", 2) == 0;
         count++;
     }
-    return count >= SENTENCE_WORDS && !search_address_is(text) &&
+    return count >= words_min && !search_address_is(text) &&
            (count > 3 * SENTENCE_WORDS || (!excludes && text.data[0] != '"'));
+}
+
+/* Matches in the reader's language must not hide a check in another. */
+static enum assay_err add_related(const struct asking *asking, size_t limit,
+                                  struct search_hits *hits)
+{
+    struct search_hits *found = NULL;
+    const enum assay_err err = search_by_text(asking->view, asking->asker,
+                                              &asking->query, NULL, &found);
+
+    for (size_t i = 0; err == ASSAY_OK && i < found->count; i++) {
+        if (found->list[i].closeness == SEARCH_RELATED) {
+            take(hits, limit, &found->list[i]);
+        }
+    }
+    hits->meaning = err == ASSAY_OK ? found->meaning : hits->meaning;
+    search_hits_free(found);
+    return err;
+}
+
+static struct asking asking_of(struct store_view *view,
+                               const struct search_asker *asker,
+                               const struct search_query *query, size_t limit)
+{
+    struct asking asking = {view, asker, *query};
+
+    asking.query.sort = SEARCH_SORT_BEST;
+    asking.query.after = ASSAY_BYTES_NONE;
+    asking.query.with_pages = false;
+    asking.query.limit = limit == 0 ? LIMIT_DEFAULT : limit;
+    return asking;
+}
+
+static enum assay_err hand_over(enum assay_err err, struct search_hits *hits,
+                                struct search_hits **hits_out)
+{
+    if (err == ASSAY_OK) {
+        *hits_out = hits;
+    } else {
+        search_hits_free(hits);
+    }
+    return err;
 }
 
 enum assay_err search_similar(struct store_view *view,
@@ -326,26 +217,17 @@ enum assay_err search_similar(struct store_view *view,
                               const struct assay_id *except,
                               struct search_hits **hits_out)
 {
-    struct asking asking = {
-        .filter = {.view = view, .asker = asker, .query = query},
-        .except = except,
-        .text = query->words,
-        .limit = query->limit == 0 ? LIMIT_DEFAULT : query->limit,
-    };
-    enum assay_err err = ASSAY_OK;
+    const struct asking asking = asking_of(view, asker, query, query->limit);
+    struct search_hits *hits = NULL;
+    enum assay_err err = search_hits_new(query, asking.query.limit, &hits);
 
-    if (except == NULL && search_address_is(query->words)) {
-        err = find_address(&asking, &asking.hits);
+    if (err == ASSAY_OK && except == NULL && search_address_is(query->words)) {
+        err = add_address(&asking, query->words, true, hits);
     }
-    if (err == ASSAY_OK && asking.hits == NULL) {
-        err = find_text(&asking);
+    if (err == ASSAY_OK && hits->count == 0) {
+        err = add_message(&asking, except, hits);
     }
-    if (err == ASSAY_OK) {
-        *hits_out = asking.hits;
-    } else {
-        search_hits_free(asking.hits);
-    }
-    return err;
+    return hand_over(err, hits, hits_out);
 }
 
 enum assay_err search_or_similar(struct store_view *view,
@@ -353,30 +235,30 @@ enum assay_err search_or_similar(struct store_view *view,
                                  const struct search_query *query,
                                  struct search_hits **hits_out)
 {
-    struct search_query few = *query;
+    const struct asking asking = asking_of(
+        view, asker, query, query->limit < LIMIT_DEFAULT ? query->limit : 0);
+    const bool is_first_page = query->after.len == 0 && query->url.len == 0;
+    const bool asks_model = is_first_page && !query->is_typing &&
+                            is_sentence(query->words, MEANING_WORDS) &&
+                            search_model_is_on(view->ledger);
     struct search_hits *hits = NULL;
-    const enum assay_err err = search_claims(view, asker, query, &hits);
+    enum assay_err err = search_claims(view, asker, query, &hits);
+    const bool is_whole = err == ASSAY_OK && hits->next[0] == '\0';
     const bool has_nothing =
         err == ASSAY_OK
-            ? hits->count == 0 && hits->next[0] == '\0'
+            ? is_whole && hits->count == 0
             : err == ASSAY_E_LIMIT && query->limit <= SEARCH_LIMIT_MAX;
 
-    if (has_nothing && query->after.len == 0 && query->url.len == 0 &&
-        is_sentence(query->words)) {
+    if (has_nothing &&
+        (asks_model ||
+         (is_first_page && is_sentence(query->words, SENTENCE_WORDS)))) {
         search_hits_free(hits);
-        few.limit = few.limit < LIMIT_DEFAULT ? few.limit : 0;
-        return search_similar(view, asker, &few, NULL, hits_out);
+        return search_similar(view, asker, &asking.query, NULL, hits_out);
     }
-    if (err == ASSAY_OK) {
-        *hits_out = hits;
+    if (is_whole && asks_model && query->sort == SEARCH_SORT_BEST) {
+        err = add_related(
+            &asking, query->limit == 0 ? SEARCH_LIMIT_DEFAULT : query->limit,
+            hits);
     }
-    return err;
-}
-
-const char *search_difference_name(enum search_difference difference)
-{
-    if (difference == SEARCH_DIFFERS_NUMBER) {
-        return "number";
-    }
-    return difference == SEARCH_DIFFERS_NAME ? "name" : "negation";
+    return hand_over(err, hits, hits_out);
 }

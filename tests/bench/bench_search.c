@@ -9,6 +9,7 @@
 #include "machine.h"
 #include "protocol/check.h"
 #include "search/index/maintenance.h"
+#include "search/index/vectors.h"
 #include "search/similar/similar.h"
 #include "store/lists.h"
 #include "store/teams/trust.h"
@@ -22,6 +23,7 @@
 #define NOW_S 1760000000
 #define BATCH_CLAIMS 2000
 #define RUNS 51
+#define DIMENSIONS 384
 #define QUESTIONS 201
 #define TEXT_SIZE 1024
 
@@ -262,7 +264,9 @@ static void time_queries(struct store_view *view)
                    .words = assay_bytes_of("https://a.example/7/1")});
 }
 
-static void time_similar(struct store_view *view)
+static double time_similar(struct store_view *view,
+                           const struct assay_id *claim,
+                           enum search_meaning_state meaning)
 {
     uint64_t times[QUESTIONS];
     char text[TEXT_SIZE];
@@ -273,34 +277,92 @@ static void time_similar(struct store_view *view)
         const uint64_t began = bench_machine_now_ns();
         struct search_hits *hits = NULL;
 
-        must(search_similar(view, &owner, &query, NULL, &hits));
-        ASSAY_CHECK(hits->count > 0);
+        must(search_similar(view, &owner, &query, claim, &hits));
+        ASSAY_CHECK(hits->count > 0 && hits->meaning == meaning);
         search_hits_free(hits);
         times[i] = bench_machine_now_ns() - began;
     }
     printf("similar to 35 words: p50 %.2f ms, p99 %.2f ms\n",
            ms_at(times, QUESTIONS, 50), ms_at(times, QUESTIONS, 99));
+    return ms_at(times, QUESTIONS, 50);
+}
+
+static void make_up_vectors(struct search_index *index, void *context)
+{
+    struct search_vector vector = {.count = DIMENSIONS};
+    struct search_sql *sql = &index->sql;
+    uint64_t claim = 1;
+
+    (void)context;
+    search_sql_script(sql, "PRAGMA cache_size = -32768; BEGIN; REPLACE INTO "
+                           "model VALUES(1, 1, '')");
+    while (claim != 0) {
+        claim = search_sql_value(search_sql_begin(
+            sql, "SELECT max(claim) FROM unembedded", NULL, 0));
+        randombytes_buf(vector.values, vector.count);
+        search_vectors_put(index, claim, assay_bytes_of("en"), &vector);
+    }
+    search_sql_end(sql);
+    search_sql_script(
+        sql, "PRAGMA cache_size = -1024; PRAGMA wal_checkpoint(TRUNCATE)");
+}
+
+static double index_mb(struct store_ledger *ledger)
+{
+    char path[TEXT_SIZE];
+    struct stat file;
+
+    (void)snprintf(path, sizeof(path), "%s/search/index.db",
+                   store_ledger_dir(ledger));
+    must(stat(path, &file) == 0 ? ASSAY_OK : ASSAY_E_IO);
+    return (double)file.st_size / 1e6;
+}
+
+/* The question has the vector of a stored claim, so the model's own time is not
+ * in the figure. */
+static void time_meaning(struct store_ledger *ledger)
+{
+    const struct store_list_query claims = {.list = STORE_LIST_KIND,
+                                            .kind = ASSAY_KIND_CLAIM};
+    const double before_mb = index_mb(ledger);
+    struct store_view *view = NULL;
+    struct search_model model;
+    struct store_row row;
+    uint64_t cursor = 0;
+
+    must(search_index_use(ledger, SEARCH_FALLBACK_NONE, make_up_vectors, NULL));
+    must(store_view_begin(ledger, STORE_NOW, &view));
+    must(store_list_next(view, &claims, &cursor, &row));
+    const double words_ms =
+        time_similar(view, &row.record.id, SEARCH_MEANING_OFF);
+
+    ASSAY_CHECK(search_model_open(ledger, true, &model) == ASSAY_E_NOT_FOUND);
+    model.choice = (struct search_choice){.id = 1, .is_tried = true};
+    must(search_model_save(&model));
+    const double both_ms =
+        time_similar(view, &row.record.id, SEARCH_MEANING_ON);
+
+    printf("with made-up vectors: %.2f times as long, %.0f MB more\n",
+           both_ms / words_ms, index_mb(ledger) - before_mb);
+    model.choice.id = 0;
+    must(search_model_save(&model));
+    search_model_close(&model);
+    store_view_end(view);
 }
 
 static void time_indexing(struct store_ledger *ledger)
 {
     struct search_update follow = {.mode = SEARCH_UPDATE_ALL};
     struct store_stats stats;
-    char path[TEXT_SIZE];
-    struct stat file;
 
     must(search_index_delete(ledger));
     const uint64_t began = bench_machine_now_ns();
     must(search_index_update(ledger, &follow));
     must(store_ledger_stats(ledger, &stats));
-    (void)snprintf(path, sizeof(path), "%s/search/index.db",
-                   store_ledger_dir(ledger));
-    must(stat(path, &file) == 0 ? ASSAY_OK : ASSAY_E_IO);
     printf("%zu records, %zu claims, %.0f MB: indexed in %.1f s, %.0f MB\n",
            (size_t)stats.records, (size_t)stats.by_kind[ASSAY_KIND_CLAIM],
            (double)stats.disk_bytes / 1e6,
-           (double)(bench_machine_now_ns() - began) / 1e9,
-           (double)file.st_size / 1e6);
+           (double)(bench_machine_now_ns() - began) / 1e9, index_mb(ledger));
 }
 
 static void time_wiping(struct store_ledger *ledger)
@@ -339,8 +401,8 @@ int main(int argc, char **argv)
     time_indexing(ledger);
     must(store_view_begin(ledger, STORE_NOW, &view));
     time_queries(view);
-    time_similar(view);
     store_view_end(view);
+    time_meaning(ledger);
     time_wiping(ledger);
     store_ledger_close(ledger);
     return 0;

@@ -202,6 +202,8 @@ def every_example_runs(folder, start):
             line += " 2>&1 | grep 'add --allow-private'"
         if command == "host setup":
             line += " --print nginx"  # tests/package/ has machines to set up.
+        if command == "model use":  # tests/search/ has models.
+            line += " --program ./none 2>&1 | grep 'not a program'"
         if command == "follow":
             line = first_line(line)
         if command in NEEDS_NODE:
@@ -275,6 +277,7 @@ def every_object_is_as_documented(folder, start):
     json("room list")
     json("room reports", code=1)
     json("stats")
+    json("model status")
     json("check")
     ledger = os.path.join(folder, ".local/share/assay")
     other = start(nodes.new_ledger(folder, "other"), "--allow", "open")
@@ -307,6 +310,9 @@ def every_object_is_as_documented(folder, start):
     shell(folder, "echo Gulls >gulls.txt && assay capture gulls.txt --as ivo")
     json("search gulls")
     json("search")
+    shell(folder, "assay link $(assay claim add --text 'Gulls fly backwards.' --as ivo) "
+          f"translation-of {ids['claim1']} --as ivo")
+    json("similar Gulls fly forwards")
     unseen = set(json_form.read_table(page)) - seen
     nodes.check(unseen <= NOT_SEEN, f"no test has {unseen - NOT_SEEN}")
 

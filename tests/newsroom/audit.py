@@ -8,6 +8,7 @@ import pathlib
 import re
 
 from pictures import check_pictures
+from vectors import check_vectors
 from world import URL, expect, found_in, until
 
 STATE = ("stands", "is_waiting")
@@ -112,6 +113,8 @@ def audit(world, model):
         "csv": office.attempt("export", "--csv", "--team", world.team).stdout,
         "feed": office.attempt("export", "--feed", world.team, "--url", URL).stdout}
     check_secrets(world, model, site, whole + "".join(exports.values()))
+    if world.has_models:
+        check_vectors(world, model)
     if world.can_show:
         check_pictures(world, model, site)
         check_previews(site)

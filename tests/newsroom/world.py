@@ -68,6 +68,7 @@ class World:
             Ledger(folder, name) for name in ("office", "server", "valley"))
         self.can_try = "--dry-run" in self.office.run("help", "publish")
         self.can_show = "--moment" in self.office.run("help", "source", "add")
+        self.has_models = self.office.attempt("help", "model", "use").returncode == 0
         self.can_ask = "--answer" in self.office.run("help", "import")
         self.can_host = self.office.attempt("help", "alliance").returncode == 0
         self.editor = None

@@ -10,3 +10,7 @@ foreach(name IN ITEMS finding index public)
 endforeach()
 assay_script_test(NAME search_forms
   COMMAND "${ASSAY_PYTHON3}" forms.py LABELS slow TIMEOUT 300)
+foreach(name IN ITEMS differences meaning standard_model)
+  assay_script_test(NAME search_${name}
+    COMMAND "${ASSAY_PYTHON3}" ${name}.py LABELS slow TIMEOUT 600)
+endforeach()

@@ -168,13 +168,15 @@ static void the_last_word_may_be_unfinished(void **state)
 static unsigned differences(const char *text, const char *claim)
 {
     struct search_stemmers stemmers = {{NULL}};
-    struct search_snippet snippet = {.text = assay_bytes_of(claim)};
+    struct search_comparison found;
 
     assert_true(search_stems_load());
-    const unsigned found = search_difference_find(
-        &stemmers, ASSAY_BYTES_NONE, assay_bytes_of(text), &snippet);
+    assert_int_equal(search_difference_find(&stemmers, ASSAY_BYTES_NONE,
+                                            assay_bytes_of(text),
+                                            assay_bytes_of(claim), &found),
+                     ASSAY_OK);
     search_stemmers_clear(&stemmers);
-    return found;
+    return found.differences;
 }
 
 static void small_differences_are_named(void **state)

@@ -100,7 +100,7 @@ enum assay_err web_api_claims(struct web_call *call)
     } else if (err == ASSAY_OK) {
         err = web_call_json(call, web_json_hits(call->visit->view, hits),
                             ASSAY_OK);
-        call->response->is_partial = hits->is_behind;
+        call->response->is_partial = search_hits_are_partial(hits);
         search_hits_free(hits);
     }
     return call->is_refused ? ASSAY_OK : err;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "similar.h"
 
+#include "../json/hits.h"
 #include "captures.h"
 #include "entries.h"
 #include "protocol/reading/ascii.h"
@@ -44,6 +45,17 @@ static json_t *entry_of_hit(struct web_desk_call *call,
         &call->doc, entry, "difference",
         first == 0 ? NULL
                    : search_difference_name((enum search_difference)first));
+    fmt_doc_put_word(&call->doc, entry, "closeness",
+                     web_json_closeness(hit->closeness));
+    fmt_doc_put(&call->doc, entry, "marked",
+                hit->snippet.field == SEARCH_FIELD_CLAIM
+                    ? web_json_passage(&call->doc, &hit->snippet)
+                    : json_null());
+    fmt_doc_put(&call->doc, entry, "asked",
+                web_json_passage(&call->doc, &hit->asked));
+    fmt_doc_put(&call->doc, entry, "original",
+                hit->original != NULL ? web_entry_of_chain(call, hit->original)
+                                      : json_null());
     return entry;
 }
 
@@ -150,6 +162,10 @@ static enum assay_err add_similar(struct web_desk_call *call,
             : search_similar(call->view, &asker, &query, NULL, &hits);
     for (size_t i = 0; err == ASSAY_OK && i < hits->count; i++) {
         fmt_doc_add(&call->doc, list, entry_of_hit(call, &hits->list[i]));
+    }
+    if (err == ASSAY_OK) {
+        fmt_doc_put_word(&call->doc, call->out, "meaning",
+                         web_json_meaning(hits->meaning));
     }
     search_hits_free(hits);
     return err;

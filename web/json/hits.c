@@ -24,11 +24,9 @@ static void add_part(struct fmt_doc *doc, json_t *parts,
 }
 
 /* Parts instead of offsets, which each language counts in its own way. */
-static json_t *match_json(struct fmt_doc *doc, struct store_view *view,
-                          const struct search_hit *hit)
+static json_t *passage_json(struct fmt_doc *doc, json_t *match,
+                            const struct search_snippet *snippet)
 {
-    const struct search_snippet *snippet = &hit->snippet;
-    json_t *match = fmt_doc_object(doc);
     json_t *parts = fmt_doc_list(doc);
     size_t pos = 0;
 
@@ -40,12 +38,21 @@ static json_t *match_json(struct fmt_doc *doc, struct store_view *view,
     }
     add_part(doc, parts, snippet->text,
              (struct search_mark){pos, snippet->text.len}, false);
-    web_record_put_id(doc, match, "id", view, &hit->record);
-    fmt_doc_put_word(doc, match, "field", search_field_name(snippet->field));
     fmt_doc_put(doc, match, "parts", parts);
     fmt_doc_put_bool(doc, match, "is_cut_before", snippet->is_cut_before);
     fmt_doc_put_bool(doc, match, "is_cut_after", snippet->is_cut_after);
     return match;
+}
+
+static json_t *match_json(struct fmt_doc *doc, struct store_view *view,
+                          const struct search_hit *hit)
+{
+    json_t *match = fmt_doc_object(doc);
+
+    web_record_put_id(doc, match, "id", view, &hit->record);
+    fmt_doc_put_word(doc, match, "field",
+                     search_field_name(hit->snippet.field));
+    return passage_json(doc, match, &hit->snippet);
 }
 
 static void add_verdicts(struct fmt_doc *doc, json_t *list,
@@ -129,6 +136,22 @@ static json_t *claim_json(struct fmt_doc *doc, struct store_view *view,
     return claim;
 }
 
+static json_t *original_json(struct fmt_doc *doc, struct store_view *view,
+                             const struct store_chain *chain)
+{
+    json_t *original = fmt_doc_object(doc);
+    json_t *verdicts = fmt_doc_list(doc);
+
+    for (size_t i = 0; i <= chain->joined_count; i++) {
+        add_verdicts(doc, verdicts, view, store_chain_at(chain, i));
+    }
+    web_record_put_id(doc, original, "id", view, &chain->item.id);
+    fmt_doc_put_text(doc, original, "text", chain->claim.text);
+    fmt_doc_put_text(doc, original, "lang", chain->claim.lang);
+    fmt_doc_put(doc, original, "verdicts", verdicts);
+    return original;
+}
+
 static json_t *page_json(struct fmt_doc *doc,
                          const struct assay_capture *capture)
 {
@@ -139,6 +162,28 @@ static json_t *page_json(struct fmt_doc *doc,
     return page;
 }
 
+json_t *web_json_passage(struct fmt_doc *doc,
+                         const struct search_snippet *snippet)
+{
+    return snippet->mark_count == 0
+               ? json_null()
+               : passage_json(doc, fmt_doc_object(doc), snippet);
+}
+
+const char *web_json_closeness(enum search_closeness closeness)
+{
+    static const char *const names[] = {NULL, "close", "related", "weak"};
+
+    return names[closeness];
+}
+
+const char *web_json_meaning(enum search_meaning_state state)
+{
+    static const char *const names[] = {"off", "on", "partial", "unavailable"};
+
+    return names[state];
+}
+
 json_t *web_json_hit(struct fmt_doc *doc, struct store_view *view,
                      const struct search_hit *hit, bool is_similar)
 {
@@ -146,7 +191,7 @@ json_t *web_json_hit(struct fmt_doc *doc, struct store_view *view,
     json_t *object = fmt_doc_object(doc);
     json_t *differences = fmt_doc_list(doc);
 
-    for (unsigned bit = SEARCH_DIFFERS_NUMBER; bit <= SEARCH_DIFFERS_NEGATION;
+    for (unsigned bit = SEARCH_DIFFERS_NUMBER; bit <= SEARCH_DIFFERS_LAST;
          bit <<= 1) {
         if ((hit->differences & bit) != 0) {
             fmt_doc_add_text(doc, differences,
@@ -169,6 +214,12 @@ json_t *web_json_hit(struct fmt_doc *doc, struct store_view *view,
                            : json_null());
     fmt_doc_put_bool(doc, object, "is_likely", hit->is_likely);
     fmt_doc_put(doc, object, "differences", differences);
+    fmt_doc_put_word(doc, object, "closeness",
+                     web_json_closeness(hit->closeness));
+    fmt_doc_put(doc, object, "asked", web_json_passage(doc, &hit->asked));
+    fmt_doc_put(doc, object, "original",
+                hit->original != NULL ? original_json(doc, view, hit->original)
+                                      : json_null());
     return object;
 }
 
@@ -188,6 +239,8 @@ json_t *web_json_hits(struct store_view *view, const struct search_hits *hits)
     fmt_doc_put_bool(&doc, document, "is_similar", hits->is_similar);
     fmt_doc_put_bool(&doc, document, "is_behind", hits->is_behind);
     fmt_doc_put(&doc, document, "picture", json_null());
+    fmt_doc_put_word(&doc, document, "meaning",
+                     web_json_meaning(hits->meaning));
     if (doc.has_failed) {
         json_decref(document);
         return NULL;

@@ -16,4 +16,12 @@ json_t *web_json_hit(struct fmt_doc *doc, struct store_view *view,
 /* The document; NULL if memory ran out. */
 json_t *web_json_hits(struct store_view *view, const struct search_hits *hits);
 
+/* The parts of a snippet; null if it has no marks. */
+json_t *web_json_passage(struct fmt_doc *doc,
+                         const struct search_snippet *snippet);
+
+/* Static, stable names; NULL for an exact match. */
+const char *web_json_closeness(enum search_closeness closeness);
+const char *web_json_meaning(enum search_meaning_state state);
+
 #endif

@@ -64,8 +64,39 @@ static void write_match(struct web_html *html, const struct search_hit *hit)
         write_marked(html, &hit->snippet);
         WEB_HTML(html, "</bdi></p>");
     }
+}
+
+/* A link's maker chooses the question, so no more than a nearly equal sentence
+ * of it stands under the room's name. */
+static void write_difference(struct web_html *html,
+                             const struct search_hit *hit)
+{
     if (hit->differences != 0) {
         WEB_HTML(html, "<p class='small absent'>{search.differs}</p>");
+    } else if (hit->closeness == SEARCH_RELATED) {
+        WEB_HTML(html, "<p class='small absent'>{search.related}</p>");
+    } else if (hit->closeness == SEARCH_CLOSE &&
+               hit->snippet.mark_count + hit->asked.mark_count > 0) {
+        WEB_HTML(html, "<p class='small'>{search.marked}</p>");
+    }
+    if (hit->asked.mark_count > 0 &&
+        (hit->differences != 0 || hit->is_likely)) {
+        WEB_HTML(html, "<p class='small'><b>{search.asked}</b> <bdi>");
+        write_marked(html, &hit->asked);
+        WEB_HTML(html, "</bdi></p>");
+    }
+}
+
+static void write_original(struct web_page *page,
+                           const struct store_chain *original)
+{
+    if (original != NULL) {
+        WEB_HTML(&page->html,
+                 "<p class='small'>{search.original} <a href='{~}claim/{}/' "
+                 "dir='auto'>",
+                 web_item_address(&original->item));
+        web_part_headline(page, original, BRIEF_LEN_MAX);
+        WEB_HTML(&page->html, "</a></p>");
     }
 }
 
@@ -154,12 +185,30 @@ static void write_hit(struct web_page *page, const struct search_hit *hit,
     }
     if (form != WEB_HIT_BRIEF) {
         write_match(&page->html, hit);
+        write_difference(&page->html, hit);
+        write_original(page, hit->original);
         write_facts(page, hit);
     }
     if (form == WEB_HIT_FULL && page->room->is_static) {
         write_keywords(&page->html, hit->chain);
     }
     WEB_HTML(&page->html, "</li>\n");
+}
+
+/* Their verdicts must not look like answers. */
+static void write_weak(struct web_page *page, const struct search_hits *hits)
+{
+    if (search_hits_count_strong(hits) == hits->count) {
+        return;
+    }
+    WEB_HTML(&page->html,
+             "<details><summary>{search.weak}</summary><ul class='claims'>\n");
+    for (size_t i = 0; i < hits->count; i++) {
+        if (hits->list[i].closeness == SEARCH_WEAK) {
+            write_hit(page, &hits->list[i], WEB_HIT_FULL);
+        }
+    }
+    WEB_HTML(&page->html, "</ul></details>\n");
 }
 
 struct search_hits *web_hits_find(struct web_page *page,
@@ -169,7 +218,7 @@ struct search_hits *web_hits_find(struct web_page *page,
     if (!web_page_is_ok(page, web_visit_search(page->visit, query, &hits))) {
         return NULL;
     }
-    if (hits->is_behind) {
+    if (search_hits_are_partial(hits)) {
         page->response->exposure = WEB_PRIVATE;
     }
     return hits;
@@ -184,9 +233,12 @@ void web_hits_write(struct web_page *page, const struct search_hits *hits,
     }
     WEB_HTML(&page->html, "<ul class='claims'>\n");
     for (size_t i = 0; i < hits->count; i++) {
-        write_hit(page, &hits->list[i], i == 0 ? first : others);
+        if (hits->list[i].closeness != SEARCH_WEAK) {
+            write_hit(page, &hits->list[i], i == 0 ? first : others);
+        }
     }
     WEB_HTML(&page->html, "</ul>\n");
+    write_weak(page, hits);
 }
 
 bool web_hits_section(struct web_page *page, const char *heading_key,

@@ -77,10 +77,13 @@ static void write_results(struct web_page *page,
         return;
     }
     WEB_HTML(&page->html, "<div id='found'>");
-    if (hits->count == 0 && hits->next[0] == '\0') {
+    if (search_hits_count_strong(hits) == 0 && hits->next[0] == '\0') {
         WEB_HTML(&page->html, "<p>{search.none}</p>");
     } else if (hits->is_similar) {
         WEB_HTML(&page->html, "<p class='notice'>{search.similar}</p>");
+    }
+    if (hits->meaning == SEARCH_MEANING_UNAVAILABLE) {
+        WEB_HTML(&page->html, "<p class='small'>{search.words-only}</p>");
     }
     web_hits_write(page, hits, WEB_HIT_FULL);
     WEB_HTML(&page->html, "</div>\n");

@@ -47,6 +47,7 @@ const reading = (member) => ({
   record: entryOf.bind(null, member.call),
   pictured: views.pictured.bind(null, member),
   similar: views.similar.bind(null, member),
+  compare: views.compare.bind(null, member),
   work: views.work.bind(null, member),
   matches: views.matches.bind(null, member),
   notes: views.notes.bind(null, member),

@@ -42,6 +42,10 @@ const claimIn = (entry) => ({
   notes: notesIn(entry.notes),
 });
 
+/** @param {Json} entry Of a similar claim. */
+const hitIn = (entry) =>
+  ({ ...claimIn(entry), original: entry.original && claimIn(entry.original) });
+
 /** @type {(member: Member, how?: {wholeImports?: boolean}) => Promise<Json>} */
 export async function overview(member, { wholeImports } = {}) {
   const { call, me } = member;
@@ -96,16 +100,25 @@ export const notes = async ({ call }, id) =>
 /** @type {(member: Member, id: string) => Promise<Json>} */
 export async function pictured({ call }, id) {
   const { claims, by_text: alike, words } = await call("pictured", { id });
-  return { claims: claims.map(claimIn), by_text: alike.map(claimIn), words };
+  return { claims: claims.map(claimIn), by_text: alike.map(hitIn), words };
+}
+
+/**
+ * @type {(member: Member, text: string) =>
+ *   Promise<{claims: Json[], meaning: string}>}
+ */
+export async function compare({ call }, text) {
+  const { claims, meaning } = await call("similar", { text });
+  return { claims: claims.map(hitIn), meaning };
 }
 
 /** @type {(member: Member, text: string) => Promise<Json[]>} */
-export async function similar({ call }, text) {
+export async function similar(member, text) {
+  const { call } = member;
   if (/^capture1\w{58}$/.test(text)) {
     return (await call("pictured", { id: text })).claims.map(claimIn);
   }
-  const found = text.trim() ? (await call("similar", { text })).claims : [];
-  return found.map(claimIn);
+  return text.trim() ? (await compare(member, text)).claims : [];
 }
 
 /**

@@ -1,20 +1,59 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // "Has this been checked?", answered while a member types.
-import { fill, h, list } from "../page/dom.js";
+import { folded } from "../page/controls.js";
+import { fill, h, list, tame } from "../page/dom.js";
 import { explain, has, section, t } from "../page/words.js";
 import { checkedRow } from "../show/finding.js";
 import { readText } from "../show/picture-text.js";
+
+/** @typedef {import("../page/dom.js").Json} Json */
 
 const PAUSE_MS = 250;
 const TEXT_MIN = 4;
 const TEXT_MAX = 2000;
 
-/** @param {import("../page/dom.js").Json} claim */
+/** @param {Json} passage */
+const marked = ({ parts, is_cut_before: isCut, is_cut_after: goesOn }) =>
+  h(
+    "bdi",
+    "",
+    isCut && "… ",
+    parts.map((/** @type {Json} */ { text, is_marked: isMarked }) =>
+      isMarked ? h("mark", "", tame(text)) : tame(text)),
+    goesOn && " …",
+  );
+
+/** @param {Json} claim */
 function row(claim) {
-  const differs = `similar.differs.${claim.difference}`;
-  const key = has(differs) ? differs : claim.is_likely && "similar.likely";
-  return checkedRow(claim, key && h("b", "", t(key)));
+  const { asked, original, closeness } = claim;
+  const key = [
+    `similar.differs.${claim.difference}`,
+    claim.is_likely ? "similar.likely" : "",
+    closeness === "related" ? "similar.related" : "",
+  ].find(has);
+  const parts = checkedRow(claim, key && h("b", "", t(key)));
+  const [link] = /** @type {HTMLElement[]} */ (parts);
+  const quote = link.querySelector("q");
+  // The marks are the node's, but the words must be the signed ones.
+  const words = claim.marked?.parts.map((/** @type {Json} */ one) => one.text);
+  if (quote && words?.join("") === claim.body?.text) {
+    fill(quote, marked(claim.marked));
+  }
+  return [
+    parts,
+    asked && h("p", "small", t("similar.asked"), " ", marked(asked)),
+    original && [h("p", "small", t("similar.original")), checkedRow(original)],
+  ];
+}
+
+/** @type {(count: number, meaning: string) => unknown} */
+function summary(count, meaning) {
+  const none = meaning === "on" ? "similar.nothing" : "similar.none";
+  const isPartial = meaning === "partial" || meaning === "unavailable";
+  if (!isPartial) return t(count > 0 ? "similar.count" : none, { count });
+  return [count > 0 && `${t("similar.count", { count })}. `,
+    t("similar.partial")];
 }
 
 /**
@@ -25,10 +64,11 @@ function row(claim) {
  */
 export function samePicture(desk, capture, textView = readText) {
   const [text, found] = [h("div"), h("div", { role: "status" })];
-  /** @param {import("../page/dom.js").Json} answer */
+  /** @param {Json} answer */
   function show({ claims, by_text: alike, words }) {
     const copies = new Set(Array.from(claims, ({ id }) => id));
-    const others = Array.from(alike).filter(({ id }) => !copies.has(id));
+    const others = Array.from(alike).filter(({ id, closeness }) =>
+      !copies.has(id) && closeness !== "weak");
     const unread = h("p", "small", t("read.none"));
     fill(text, words ? section("read", textView(words)) : unread);
     fill(
@@ -61,11 +101,19 @@ export function similarTo(desk, form) {
     box.hidden = text.length < TEXT_MIN;
     if (box.hidden) return;
     try {
-      const found = await desk.similar(text);
+      const { claims, meaning } = await desk.compare(text);
       if (text !== typed()) return;
-      const count = found.length;
-      fill(status, t(count > 0 ? "similar.count" : "similar.none", { count }));
-      fill(rows, list("claims", found.map(row)));
+      const weak = claims.filter(({ closeness }) => closeness === "weak");
+      const found = claims.filter((claim) => !weak.includes(claim));
+      const hasMarks = found.some((claim) => claim.marked ?? claim.asked);
+      fill(status, summary(found.length, meaning));
+      fill(
+        rows,
+        list("claims", found.map(row)),
+        hasMarks && h("p", "small", t("similar.marked")),
+        weak.length > 0 &&
+          folded("similar.weak", list("claims", weak.map(row))),
+      );
     } catch (error) {
       fill(status, explain(error));
       fill(rows);

@@ -1,0 +1,325 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "embed.h"
+
+#include "../words/url_terms.h"
+#include "protocol/reading/ascii.h"
+#include "protocol/text.h"
+#include "server.h"
+#include "system/files.h"
+#include "system/libcurl.h"
+
+#include <fcntl.h>
+#include <float.h>
+#include <jansson.h>
+#include <poll.h>
+#include <stdio.h>
+#include <sys/file.h>
+
+/* About the 128 tokens on which such models are trained. A server refuses a
+ * text that is too long for it, which is then halved. */
+#define LETTERS_MAX 480
+#define LETTERS_MIN 60
+
+#define ANSWER_MAX ((size_t)SEARCH_EMBED_MAX * SEARCH_DIMENSIONS_MAX * 64)
+#define TURN "turn.lock"
+#define TURN_MS 300
+#define STEP_MS 20
+
+/* A large model takes long to load. */
+#define START_MS 120000
+
+/* Sentences of one meaning lead unrelated ones by this share of the rest. */
+#define LEAD_MIN 0.25F
+
+static const long timeouts_ms[] = {[SEARCH_HURRIED] = 1500,
+                                   [SEARCH_BACKGROUND] = 10000,
+                                   [SEARCH_PATIENT] = 30000};
+
+struct request {
+    struct search_model *model;
+    enum search_patience patience;
+    struct system_curl lib;
+    struct assay_buffer answer;
+    long status;
+};
+
+static json_t *input_of(struct assay_bytes text, size_t letters_max)
+{
+    struct assay_buffer kept = {0};
+    size_t count = 0;
+
+    for (size_t pos = 0; pos < text.len && count < letters_max;) {
+        const size_t end = assay_ascii_until(text, pos, " \t\r\n");
+        const struct assay_bytes run = assay_ascii_slice(text, pos, end);
+
+        if (run.len > 0 && !search_address_is(run)) {
+            assay_buffer_add(&kept, assay_bytes_of(count++ > 0 ? " " : ""));
+            for (size_t at = 0; at < run.len && count < letters_max; count++) {
+                const uint32_t code = assay_text_next(run, &at);
+
+                assay_buffer_add_char(&kept, code < ' ' ? ' ' : code);
+            }
+        }
+        pos = end + 1;
+    }
+    json_t *input =
+        json_stringn((const char *)assay_buffer_bytes(&kept).data, kept.len);
+    const bool is_usable = input != NULL && kept.len > 0;
+
+    assay_buffer_clear(&kept);
+    if (is_usable) {
+        return input;
+    }
+    json_decref(input);
+    return json_string("?");
+}
+
+static char *body_of(const struct search_choice *choice,
+                     const struct assay_bytes *texts, size_t count,
+                     size_t letters_max)
+{
+    json_t *inputs = json_array();
+
+    for (size_t i = 0; i < count; i++) {
+        (void)json_array_append_new(inputs, input_of(texts[i], letters_max));
+    }
+    json_t *object = json_pack("{s:o, s:s*}", "input", inputs, "model",
+                               choice->name[0] != '\0' ? choice->name : NULL);
+    char *body = json_dumps(object, JSON_COMPACT);
+
+    json_decref(object);
+    return body;
+}
+
+static size_t take_answer(void *data, size_t size, size_t count, void *context)
+{
+    struct assay_buffer *answer = context;
+
+    assay_buffer_add(answer, (struct assay_bytes){data, size * count});
+    return answer->len > ANSWER_MAX || answer->has_failed ? 0 : size * count;
+}
+
+static int is_stopped(void *model, curl_off_t a, curl_off_t b, curl_off_t c,
+                      curl_off_t d)
+{
+    (void)a, (void)b, (void)c, (void)d;
+    return search_model_is_stopped(model);
+}
+
+static CURLcode post(struct request *request, const char *body)
+{
+    const struct system_curl *lib = &request->lib;
+    const char *url = request->model->choice.url;
+    struct curl_slist *headers =
+        lib->curl_slist_append(NULL, "Content-Type: application/json");
+    CURL *curl = lib->curl_easy_init();
+    char socket_path[sizeof("/proc/self/fd/2147483647/" SEARCH_SERVER_SOCKET)];
+    CURLcode code = CURLE_OUT_OF_MEMORY;
+
+    /* The folder's own path may be too long for a socket. */
+    (void)snprintf(socket_path, sizeof(socket_path),
+                   "/proc/self/fd/%d/" SEARCH_SERVER_SOCKET,
+                   request->model->folder);
+    request->answer.len = 0;
+    request->status = 0;
+    if (curl != NULL && headers != NULL) {
+        (void)lib->curl_easy_setopt(
+            curl, CURLOPT_URL,
+            url[0] != '\0' ? url : "http://localhost/v1/embeddings");
+        (void)lib->curl_easy_setopt(curl, CURLOPT_UNIX_SOCKET_PATH,
+                                    url[0] != '\0' ? NULL : socket_path);
+        (void)lib->curl_easy_setopt(curl, CURLOPT_PROTOCOLS_STR, "http,https");
+        (void)lib->curl_easy_setopt(curl, CURLOPT_PROXY, ""); /* Drafts. */
+        (void)lib->curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L);
+        (void)lib->curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS,
+                                    timeouts_ms[request->patience]);
+        (void)lib->curl_easy_setopt(curl, CURLOPT_HTTPHEADER, headers);
+        (void)lib->curl_easy_setopt(curl, CURLOPT_POSTFIELDS, body);
+        (void)lib->curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, take_answer);
+        (void)lib->curl_easy_setopt(curl, CURLOPT_WRITEDATA, &request->answer);
+        (void)lib->curl_easy_setopt(curl, CURLOPT_NOPROGRESS, 0L);
+        (void)lib->curl_easy_setopt(curl, CURLOPT_XFERINFOFUNCTION, is_stopped);
+        (void)lib->curl_easy_setopt(curl, CURLOPT_XFERINFODATA, request->model);
+        code = lib->curl_easy_perform(curl);
+        (void)lib->curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE,
+                                     &request->status);
+    }
+    lib->curl_easy_cleanup(curl);
+    lib->curl_slist_free_all(headers);
+    return code;
+}
+
+/* ASSAY_E_LIMIT if shorter texts may help. */
+static enum assay_err send_once(struct request *request, const char *body)
+{
+    struct search_model *model = request->model;
+    const CURLcode code = post(request, body);
+    const bool is_ours = model->choice.url[0] == '\0';
+
+    if (search_model_is_stopped(model)) {
+        return search_model_fail(model, ASSAY_E_STOPPED, "interrupted");
+    }
+    if (request->status == 503 || (is_ours && code == CURLE_COULDNT_CONNECT)) {
+        return search_model_fail(model, ASSAY_E_BUSY, "its server is starting");
+    }
+    if (code != CURLE_OK) {
+        search_server_set_resting(model, true);
+        return search_model_fail(
+            model, code == CURLE_OPERATION_TIMEDOUT ? ASSAY_E_BUSY : ASSAY_E_IO,
+            request->lib.curl_easy_strerror(code));
+    }
+    /* The answer's own words may repeat a draft. */
+    (void)snprintf(model->detail, sizeof(model->detail),
+                   "its server answered with HTTP status %ld", request->status);
+    if (request->status == 400 || request->status == 413 ||
+        request->status == 500) {
+        return ASSAY_E_LIMIT;
+    }
+    return request->status == 200 ? ASSAY_OK : ASSAY_E_IO;
+}
+
+static enum assay_err send_when_up(struct request *request, const char *body)
+{
+    struct search_model *model = request->model;
+
+    for (int ms = 0;; ms += 5 * STEP_MS) {
+        if (search_server_is_resting(model)) {
+            return search_model_fail(model, ASSAY_E_BUSY,
+                                     "its server has just failed");
+        }
+        search_server_wake(model);
+        const enum assay_err err = send_once(request, body);
+
+        if (err != ASSAY_E_BUSY || request->patience != SEARCH_PATIENT ||
+            model->choice.url[0] != '\0' || ms > START_MS) {
+            return err;
+        }
+        (void)poll(NULL, 0, 5 * STEP_MS);
+    }
+}
+
+static bool read_vector(const json_t *numbers, struct search_vector *vector_out)
+{
+    float values[SEARCH_DIMENSIONS_MAX];
+    const size_t count = json_array_size(numbers);
+
+    if (count == 0 || count > SEARCH_DIMENSIONS_MAX) {
+        return false;
+    }
+    for (size_t i = 0; i < count; i++) {
+        const json_t *number = json_array_get(numbers, i);
+        const double value = json_number_value(number);
+
+        if (!json_is_number(number) || value > FLT_MAX || value < -FLT_MAX) {
+            return false;
+        }
+        values[i] = (float)value;
+    }
+    vector_out->count = count;
+    (void)search_vector_round(values, count, vector_out->values);
+    return true;
+}
+
+static enum assay_err read_answer(struct request *request, size_t count,
+                                  struct search_vector *vectors_out)
+{
+    json_t *answer =
+        json_loadb((const char *)assay_buffer_bytes(&request->answer).data,
+                   request->answer.len, 0, NULL);
+    const json_t *list = json_object_get(answer, "data");
+    unsigned missing = (1U << count) - 1;
+
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        const json_t *entry = json_array_get(list, i);
+        const json_t *index = json_object_get(entry, "index");
+        const size_t at = index != NULL ? (size_t)json_integer_value(index) : i;
+
+        if (at < count && read_vector(json_object_get(entry, "embedding"),
+                                      &vectors_out[at])) {
+            missing &= ~(1U << at);
+        }
+    }
+    json_decref(answer);
+    return missing == 0
+               ? ASSAY_OK
+               : search_model_fail(request->model, ASSAY_E_MALFORMED,
+                                   "its server's answer has no vectors");
+}
+
+/* A crowd of readers must not queue at the model. Returns the lock, or -1. */
+static int take_turn(const struct search_model *model)
+{
+    const int fd = openat(model->folder, TURN,
+                          O_RDONLY | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
+
+    for (int ms = 0; fd >= 0 && ms < TURN_MS; ms += STEP_MS) {
+        if (flock(fd, LOCK_EX | LOCK_NB) == 0) {
+            return fd;
+        }
+        (void)poll(NULL, 0, STEP_MS);
+    }
+    system_files_close(fd);
+    return -1;
+}
+
+enum assay_err search_embed(struct search_model *model,
+                            enum search_patience patience,
+                            const struct assay_bytes *texts, size_t count,
+                            struct search_vector *vectors_out)
+{
+    struct request request = {.model = model, .patience = patience};
+    enum assay_err err = ASSAY_E_LIMIT;
+
+    if (!system_curl_load(&request.lib)) {
+        return search_model_fail(model, ASSAY_E_LIBRARY,
+                                 "the package libcurl4 is missing");
+    }
+    const int turn = patience == SEARCH_HURRIED ? take_turn(model) : -1;
+
+    if (patience == SEARCH_HURRIED && turn < 0) {
+        return search_model_fail(model, ASSAY_E_BUSY, "its server is busy");
+    }
+    for (size_t letters = LETTERS_MAX;
+         err == ASSAY_E_LIMIT && letters >= LETTERS_MIN; letters /= 2) {
+        char *body = body_of(&model->choice, texts, count, letters);
+
+        err = body == NULL ? ASSAY_E_NOMEM : send_when_up(&request, body);
+        free(body);
+    }
+    if (err == ASSAY_OK) {
+        err = read_answer(&request, count, vectors_out);
+    }
+    system_files_close(turn);
+    system_curl_leave_thread();
+    assay_buffer_clear(&request.answer);
+    return err == ASSAY_E_LIMIT ? ASSAY_E_IO : err;
+}
+
+enum assay_err search_embed_try(struct search_model *model)
+{
+    const struct assay_bytes texts[] = {
+        assay_bytes_of("The bridge is closed to trucks."),
+        assay_bytes_of("Lorries may not cross the bridge."),
+        assay_bytes_of("The recipe needs two eggs."),
+        assay_bytes_of("Interest rates rose in March."),
+    };
+    struct search_vector vectors[4];
+    const enum assay_err err =
+        search_embed(model, SEARCH_PATIENT, texts, 4, vectors);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    const float unrelated = (search_vector_cosine(&vectors[0], &vectors[2]) +
+                             search_vector_cosine(&vectors[1], &vectors[3]) +
+                             search_vector_cosine(&vectors[2], &vectors[3])) /
+                            3;
+
+    model->choice.baseline = unrelated > 0 ? unrelated : 0;
+    return search_vector_cosine(&vectors[0], &vectors[1]) >
+                   unrelated + LEAD_MIN * (1 - unrelated) + FLT_EPSILON * 100
+               ? ASSAY_OK
+               : search_model_fail(model, ASSAY_E_MALFORMED,
+                                   "its vectors don't tell sentences of one "
+                                   "meaning from others");
+}

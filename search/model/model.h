@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * model.h - the sentence model that a ledger uses, as DIR/model/choice has
+ * it (docs/operators/model.md).
+ */
+#ifndef ASSAY_SEARCH_MODEL_MODEL_H
+#define ASSAY_SEARCH_MODEL_MODEL_H
+
+#include "store/ledger.h"
+#include "store/watch.h"
+
+#include <limits.h>
+
+/* The server's messages, in the model's folder. */
+#define SEARCH_MODEL_LOG "server.log"
+
+#define SEARCH_MODEL_DETAIL_SIZE 256
+
+/* The file has this struct as JSON. */
+struct search_choice {
+    uint64_t id;            /* New with each choice. */
+    bool is_tried;          /* Until then, nobody else asks the model. */
+    float baseline;         /* The cosine of unrelated sentences. */
+    char file[PATH_MAX];    /* A GGUF file, and */
+    char program[PATH_MAX]; /* the server for it; */
+    char url[PATH_MAX];     /* or else the operator's own server, and */
+    char name[NAME_MAX];    /* its name for the model. */
+};
+
+struct search_model {
+    int folder;
+    struct search_choice choice;
+    const struct store_watch *watch; /* Can stop a wait. May be NULL. */
+    /* After a failure: what the server or the network said, in English. */
+    char detail[SEARCH_MODEL_DETAIL_SIZE];
+};
+
+/* Opens the folder and reads the choice, which is zeros if there is none. Close
+ * the model in any case. ASSAY_E_NOT_FOUND if no model is chosen,
+ * ASSAY_E_MALFORMED, the errors of files. */
+ASSAY_MUST_CHECK
+enum assay_err search_model_open(struct store_ledger *ledger, bool makes_folder,
+                                 struct search_model *model_out);
+void search_model_close(struct search_model *model);
+
+/* Whether a ledger has a choice. */
+bool search_model_is_on(struct store_ledger *ledger);
+
+/* Reads and writes model->choice. Saving one with the id 0 turns the model off.
+ * The errors are as above. */
+ASSAY_MUST_CHECK enum assay_err search_model_load(struct search_model *model);
+ASSAY_MUST_CHECK enum assay_err
+search_model_save(const struct search_model *model);
+
+/* Sets the detail, and returns err. */
+enum assay_err search_model_fail(struct search_model *model, enum assay_err err,
+                                 const char *detail);
+
+/* Whether the watch wants the work to stop. */
+bool search_model_is_stopped(const struct search_model *model);
+
+#endif

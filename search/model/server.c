@@ -1,0 +1,172 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "server.h"
+
+#include "system/files.h"
+#include "system/process.h"
+#include "system/sandbox.h"
+
+#include <fcntl.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/file.h>
+#include <time.h>
+#include <unistd.h>
+
+#define WATCHER_NAME "assay-model"
+
+/* The watcher has a lock on this file. Its time is that of the last use. */
+#define LOCK "server.lock"
+#define RESTING "resting"
+
+#define IDLE_S 600
+#define REST_S 10
+#define LOOK_MS 200
+#define NICENESS 10
+
+/* The descriptors that the watcher gets. */
+enum { FOLDER_FD = 3, LOCK_FD };
+
+static int open_own(const struct search_model *model, const char *name)
+{
+    return openat(model->folder, name,
+                  O_WRONLY | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
+}
+
+static bool is_recent(int folder, const char *name, time_t seconds)
+{
+    struct stat info;
+
+    return fstatat(folder, name, &info, 0) == 0 &&
+           labs(time(NULL) - info.st_mtime) < seconds;
+}
+
+/* The program finds its libraries beside itself, or in ../lib. */
+static int confine(void *context)
+{
+    const struct search_choice *choice = context;
+    char own[PATH_MAX];
+    char libraries[PATH_MAX + sizeof("/../lib")];
+
+    if (realpath(choice->program, own) == NULL) {
+        (void)dprintf(STDERR_FILENO, "%s is missing\n", choice->program);
+        return SYSTEM_EXIT_NOT_FOUND;
+    }
+    *strrchr(own, '/') = '\0';
+    (void)snprintf(libraries, sizeof(libraries), "%s/../lib", own);
+    (void)close(FOLDER_FD);
+    (void)close(LOCK_FD);
+    (void)!nice(NICENESS);
+    if (system_sandbox_enter_server((const char *[]){
+            own, libraries, choice->file, "/proc/cpuinfo", "/proc/meminfo",
+            "/sys/devices/system/cpu", "/dev/urandom", NULL}) != ASSAY_OK) {
+        (void)dprintf(
+            STDERR_FILENO,
+            "confining it needs libseccomp2, and Linux 5.13 with Landlock\n");
+        return SYSTEM_EXIT_CANNOT_RUN;
+    }
+    /* Older versions pass over a variable, but not over an option. */
+    (void)setenv("LLAMA_ARG_CACHE_RAM", "0", 1);
+    (void)setenv("LLAMA_LOG_VERBOSITY", "1", 1);
+    /* Threads that spin would take the cores from the node. */
+    (void)setenv("OMP_WAIT_POLICY", "passive", 1);
+    return 0;
+}
+
+static int watch(void *context)
+{
+    struct search_model *model = context;
+    struct search_choice choice = model->choice;
+    const char *const argv[] = {choice.program,
+                                "--embeddings",
+                                "--model",
+                                choice.file,
+                                "--host",
+                                SEARCH_SERVER_SOCKET,
+                                "--parallel",
+                                "4",
+                                "--ctx-size",
+                                "2048",
+                                "--batch-size",
+                                "512",
+                                "--ubatch-size",
+                                "512",
+                                NULL};
+    const struct system_process server = {.argv = argv,
+                                          .orphan_signal = SIGKILL,
+                                          .in_child = confine,
+                                          .context = &choice};
+
+    (void)unlink(SEARCH_SERVER_SOCKET);
+    (void)!ftruncate(STDERR_FILENO, 0);
+    const pid_t pid = system_process_start(&server);
+    bool has_crashed = false;
+
+    while (!has_crashed && search_model_load(model) == ASSAY_OK &&
+           model->choice.id == choice.id &&
+           is_recent(FOLDER_FD, LOCK, IDLE_S)) {
+        has_crashed = system_process_poll(pid, LOOK_MS) >= 0;
+    }
+    if (has_crashed) {
+        search_server_set_resting(model, true);
+    } else {
+        (void)system_process_stop(pid, SIGKILL);
+    }
+    (void)unlink(SEARCH_SERVER_SOCKET);
+    return EXIT_SUCCESS;
+}
+
+/* The watcher is this program, started anew, so it has no keys or drafts in its
+ * memory. It forks once more, so that nobody has to wait for it. */
+__attribute__((constructor)) static void watch_if_child(int argc, char **argv)
+{
+    if (argc == 1 && strcmp(argv[0], WATCHER_NAME) == 0) {
+        struct search_model model = {.folder = FOLDER_FD};
+
+        _exit(fchdir(FOLDER_FD) != 0 || search_model_load(&model) != ASSAY_OK ||
+              system_process_start(&(struct system_process){
+                  .in_child = watch, .context = &model}) < 0);
+    }
+}
+
+static void start_watcher(const struct search_model *model, int lock)
+{
+    const char *const argv[] = {WATCHER_NAME, NULL};
+    const int log = open_own(model, SEARCH_MODEL_LOG);
+    const struct system_process watcher = {
+        .argv = argv,
+        .path = "/proc/self/exe",
+        .fds = {-1, log, log, model->folder, lock},
+        .fd_count = LOCK_FD + 1,
+        .is_detached = true};
+
+    if (system_process_wait(system_process_start(&watcher)) != 0) {
+        search_server_set_resting(model, true);
+    }
+    system_files_close(log);
+}
+
+void search_server_wake(const struct search_model *model)
+{
+    const int lock = model->choice.file[0] == '\0' ? -1 : open_own(model, LOCK);
+
+    if (lock >= 0 && futimens(lock, NULL) == 0 &&
+        flock(lock, LOCK_EX | LOCK_NB) == 0 &&
+        !search_server_is_resting(model)) {
+        start_watcher(model, lock);
+    }
+    system_files_close(lock);
+}
+
+void search_server_set_resting(const struct search_model *model, bool rests)
+{
+    (void)unlinkat(model->folder, RESTING, 0);
+    if (rests) {
+        system_files_close(open_own(model, RESTING));
+    }
+}
+
+bool search_server_is_resting(const struct search_model *model)
+{
+    return is_recent(model->folder, RESTING, REST_S);
+}

@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * server.h - runs llama-server for a GGUF file, confined, on a socket in
+ * the model's folder. Whoever needs the server starts it, and all share it. A
+ * process of ours watches it, and ends it when it is idle or the choice
+ * changes.
+ */
+#ifndef ASSAY_SEARCH_MODEL_SERVER_H
+#define ASSAY_SEARCH_MODEL_SERVER_H
+
+#include "model.h"
+
+#define SEARCH_SERVER_PROGRAM "llama-server"
+#define SEARCH_SERVER_SOCKET "server.sock"
+
+/* Starts the server unless it runs, and keeps it for ten more minutes. Does not
+ * wait for it. */
+void search_server_wake(const struct search_model *model);
+
+/* After a crash or a timeout, any server gets some seconds of rest. */
+void search_server_set_resting(const struct search_model *model, bool rests);
+bool search_server_is_resting(const struct search_model *model);
+
+#endif

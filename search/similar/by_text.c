@@ -1,0 +1,330 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "by_text.h"
+
+#include "../index/update.h"
+#include "../query/hits.h"
+#include "difference.h"
+#include "scoring.h"
+#include "store/internal.h"
+#include "store/rows.h"
+
+#include <stdlib.h>
+
+/* Claims beyond the limit that are scored again. The first one is compared with
+ * the mean of RIVALS others. */
+#define SPARE 7
+#define RIVALS 5
+
+/* The search ends after this many claims that are not alike at all. */
+#define UNLIKE_MAX 100
+
+/* The first claim is the likely one if it is nearly the same text; or if it has
+ * this lead over its rivals, and the question has this share of its pieces. */
+#define LIKENESS_SURE 0.85
+#define LEAD_MIN 1.5
+#define SHARE_MIN 0.35
+
+/* Claims that are so alike are wordings of one rumour, and no rivals. */
+#define TWIN_LIKENESS 0.7
+
+/* A hit is close from this share of its own pieces or of the question's weight.
+ */
+#define CLOSE_SHARE 0.35
+
+/* The nearness from which a claim is listed, and from which it is not weak. */
+#define NEARNESS_MIN 0.3F
+#define NEARNESS_RELATED 0.55F
+
+/* One of so many places is kept for another language. */
+#define PLACES 5
+
+struct asking {
+    struct search_scoring scoring;
+    size_t limit;
+    struct search_hits *hits;
+};
+
+static bool has_room(const struct search_scoring *scoring, size_t count_max)
+{
+    return scoring->count < count_max &&
+           !search_filter_is_spent(&scoring->filter);
+}
+
+static uint64_t next_by_words(struct search_scoring *scoring)
+{
+    const uint64_t claim = search_ranking_next(&scoring->ranking);
+
+    if (claim != 0 && scoring->meaning.count < SEARCH_MEANING_WORDED) {
+        search_meaning_add(&scoring->meaning, claim);
+    }
+    return claim;
+}
+
+static void gather_by_words(struct search_scoring *scoring, size_t count_max)
+{
+    size_t unlike_count = 0;
+    uint64_t claim = 0;
+
+    while (has_room(scoring, count_max) && unlike_count < UNLIKE_MAX &&
+           (claim = next_by_words(scoring)) != 0) {
+        unlike_count +=
+            search_scoring_add(scoring, claim, false) == SEARCH_UNLIKE;
+    }
+    search_scoring_sort(scoring, 0, false);
+}
+
+static uint8_t language_at(const struct search_scoring *scoring, size_t at)
+{
+    return search_vectors_language(scoring->list[at].hit.chain->claim.lang);
+}
+
+static void move_up(struct search_scoring *scoring, size_t from, size_t to)
+{
+    const struct search_scored moved = scoring->list[from];
+
+    memmove(&scoring->list[to + 1], &scoring->list[to],
+            (from - to) * sizeof(moved));
+    scoring->list[to] = moved;
+}
+
+/* Goes on through the related claims until one is in another language. */
+static void gather_other_language(struct search_scoring *scoring, size_t from)
+{
+    const struct search_meaning *meaning = &scoring->meaning;
+    const size_t count = scoring->count;
+
+    for (size_t i = from; i < meaning->count && has_room(scoring, count + 1);
+         i++) {
+        if (meaning->list[i].nearness >= NEARNESS_RELATED &&
+            search_scoring_add(scoring, meaning->list[i].claim, true) ==
+                SEARCH_ADDED &&
+            language_at(scoring, count) == language_at(scoring, 0)) {
+            search_hit_clear(&scoring->list[--scoring->count].hit);
+        }
+    }
+}
+
+/* Claims in the question's language share its words, and would fill the list.
+ */
+static void keep_place_for_other_language(struct search_scoring *scoring,
+                                          size_t limit, size_t next)
+{
+    const size_t place = (limit < PLACES ? limit : PLACES) - 1;
+
+    for (size_t i = 1;
+         place > 0 && i <= scoring->count && scoring->count > place; i++) {
+        if (i == scoring->count) {
+            gather_other_language(scoring, next);
+            search_scoring_sort(scoring, scoring->count, true);
+        }
+        if (i < scoring->count &&
+            language_at(scoring, i) != language_at(scoring, 0) &&
+            scoring->list[i].hit.nearness >= NEARNESS_RELATED) {
+            move_up(scoring, i, i < place ? i : place);
+            return;
+        }
+    }
+}
+
+/* The likely claim stays the first. */
+static void gather_by_meaning(struct search_scoring *scoring, size_t limit,
+                              bool keeps_first)
+{
+    struct search_meaning *meaning = &scoring->meaning;
+    const size_t count_max = scoring->count + limit + SPARE;
+    size_t next = 0;
+
+    while (meaning->count < SEARCH_MEANING_WORDED &&
+           next_by_words(scoring) != 0) {
+    }
+    search_meaning_rank(meaning, &scoring->ranking);
+    for (; next < meaning->count && has_room(scoring, count_max); next++) {
+        (void)search_scoring_add(scoring, meaning->list[next].claim,
+                                 meaning->list[next].nearness >= NEARNESS_MIN);
+    }
+    search_scoring_sort(scoring, keeps_first, true);
+    keep_place_for_other_language(scoring, limit, next);
+}
+
+static struct search_comparison compare(struct search_scoring *scoring,
+                                        size_t at)
+{
+    const struct assay_claim *claim = &scoring->list[at].hit.chain->claim;
+    struct search_index *index = scoring->filter.index;
+    struct search_comparison comparison = {.differences = 0};
+
+    (void)search_sql_ok(&index->sql,
+                        search_difference_find(&index->stemmers, claim->lang,
+                                               scoring->filter.query->words,
+                                               claim->text, &comparison));
+    return comparison;
+}
+
+static bool is_twin(struct search_scoring *scoring, size_t at)
+{
+    return search_scoring_compare(scoring, &scoring->list[0],
+                                  &scoring->list[at]) >= TWIN_LIKENESS;
+}
+
+/* A lead means little among a handful of claims, so the share must be larger.
+ */
+static bool stands_out(struct search_scoring *scoring)
+{
+    const struct search_scored *first = &scoring->list[0];
+    double rivals = 0;
+    size_t count = 0;
+
+    for (size_t i = 1; count < RIVALS && i < scoring->count; i++) {
+        if (!is_twin(scoring, i)) {
+            rivals += scoring->list[i].score;
+            count++;
+        }
+    }
+    return first->hit.likeness >= LIKENESS_SURE ||
+           (first->score * (double)count >= LEAD_MIN * rivals &&
+            first->share >= (count < RIVALS ? LEAD_MIN : 1) * SHARE_MIN);
+}
+
+/* If the first differs, a twin that is in the question word for word takes its
+ * place. */
+static bool find_likely(struct search_scoring *scoring)
+{
+    if (scoring->count == 0 || !stands_out(scoring)) {
+        return false;
+    }
+    for (size_t i = 0; i < scoring->count && i <= SPARE; i++) {
+        if (i == 0 || is_twin(scoring, i)) {
+            const struct search_comparison found = compare(scoring, i);
+
+            if (found.differences == 0 &&
+                (i == 0 ||
+                 found.claim.mark_count + found.asked.mark_count == 0)) {
+                move_up(scoring, i, 0);
+                return scoring->list[0].hit.is_likely = true;
+            }
+        }
+    }
+    return false;
+}
+
+static enum search_closeness closeness_of(const struct search_scoring *scoring,
+                                          const struct search_scored *scored)
+{
+    if (scored->hit.is_likely || scored->share >= CLOSE_SHARE ||
+        (scored->scores[SEARCH_PIECES] > 0 &&
+         scored->scores[SEARCH_PIECES] >=
+             CLOSE_SHARE * scoring->ranking.total)) {
+        return SEARCH_CLOSE;
+    }
+    return scored->hit.nearness >= NEARNESS_RELATED ? SEARCH_RELATED
+                                                    : SEARCH_WEAK;
+}
+
+/* Of a claim in other words, nearly every word would be marked. */
+static void describe(struct search_scoring *scoring, size_t at)
+{
+    struct search_hit *hit = &scoring->list[at].hit;
+
+    hit->closeness = closeness_of(scoring, &scoring->list[at]);
+    hit->snippet = (struct search_snippet){.field = SEARCH_FIELD_CLAIM,
+                                           .text = hit->chain->claim.text};
+    search_filter_original(&scoring->filter, hit);
+    if (hit->closeness != SEARCH_CLOSE) {
+        return;
+    }
+    const struct search_comparison found = compare(scoring, at);
+
+    hit->snippet = found.claim;
+    hit->differences = found.differences;
+    if (found.asked.mark_count > 0) {
+        assay_buffer_add(&hit->passage, found.asked.text);
+        if (search_sql_ok(&scoring->filter.index->sql,
+                          assay_buffer_err(&hit->passage))) {
+            hit->asked = found.asked;
+            hit->asked.text = assay_buffer_bytes(&hit->passage);
+        }
+    }
+}
+
+/* The weak hits come last. */
+static void hand_over(struct asking *asking)
+{
+    struct search_scoring *scoring = &asking->scoring;
+    struct search_hits *hits = asking->hits;
+    const size_t count =
+        scoring->count < asking->limit ? scoring->count : asking->limit;
+
+    for (size_t i = 0, strong_count = 0; i < count; i++) {
+        describe(scoring, i);
+        if (scoring->list[i].hit.closeness != SEARCH_WEAK) {
+            /* Within each five, so that a longer list begins the same. */
+            strong_count =
+                strong_count > i - i % PLACES ? strong_count : i - i % PLACES;
+            move_up(scoring, i, strong_count++);
+        }
+    }
+    for (; hits->count < count; hits->count++) {
+        hits->list[hits->count] = scoring->list[hits->count].hit;
+        scoring->list[hits->count].hit = (struct search_hit){.chain = NULL};
+    }
+}
+
+static void find(struct search_index *index, void *context)
+{
+    struct asking *asking = context;
+    struct search_scoring *scoring = &asking->scoring;
+    struct search_filter *filter = &scoring->filter;
+    uint64_t own_lsn = 0;
+
+    search_hits_empty(asking->hits);
+    search_filter_begin(filter, index);
+    asking->hits->is_similar = true;
+    asking->hits->is_behind = search_index_read(
+        index, filter->view, filter->asker->has_budget, false);
+    if (scoring->except != NULL) {
+        (void)search_index_found(
+            index, store_lsn_of(filter->view, scoring->except, &own_lsn));
+    }
+    search_meaning_begin(&scoring->meaning, filter, own_lsn);
+    search_scoring_begin(scoring);
+    gather_by_words(scoring, asking->limit + SPARE);
+    const bool has_likely = find_likely(scoring);
+
+    if (scoring->meaning.question.count > 0) {
+        gather_by_meaning(scoring, asking->limit, has_likely);
+    }
+    asking->hits->meaning = scoring->meaning.state;
+    hand_over(asking);
+    search_scoring_end(scoring);
+}
+
+enum assay_err search_by_text(struct store_view *view,
+                              const struct search_asker *asker,
+                              const struct search_query *query,
+                              const struct assay_id *except,
+                              struct search_hits **hits_out)
+{
+    struct asking asking = {
+        .scoring = {.filter = {.view = view, .asker = asker, .query = query},
+                    .except = except},
+        .limit = query->limit};
+    enum assay_err err = search_hits_new(query, asking.limit, &asking.hits);
+
+    if (err == ASSAY_OK) {
+        asking.scoring.list = calloc(2 * (asking.limit + SPARE) + 1,
+                                     sizeof(*asking.scoring.list));
+        err = asking.scoring.list == NULL
+                  ? ASSAY_E_NOMEM
+                  : search_index_use(view->ledger,
+                                     asker->has_budget ? SEARCH_FALLBACK_QUICK
+                                                       : SEARCH_FALLBACK_ANY,
+                                     find, &asking);
+    }
+    free(asking.scoring.list);
+    if (err == ASSAY_OK) {
+        *hits_out = asking.hits;
+    } else {
+        search_hits_free(asking.hits);
+    }
+    return err;
+}

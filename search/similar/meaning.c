@@ -1,0 +1,252 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "meaning.h"
+
+#include "../index/embedding.h"
+#include "../index/update.h"
+#include "store/internal.h"
+#include "system/array.h"
+
+/* Steps of making vectors before a search: a second or two. */
+#define TOP_UP_STEPS 8
+
+/* All claims about one subject lie close together. What the nearest CROWD of
+ * them share says nothing about which is meant, so most of it is taken away. */
+#define CROWD 30
+#define CROWD_SHARE 0.7F
+
+/* Beside the lead: the scores of words as shares of the best ones, and the
+ * share of the question's weight. docs/engineers/performance.md has the method.
+ */
+#define WEIGHT_OF_STEMS 0.15F
+#define WEIGHT_OF_PIECES 0.35F
+#define WEIGHT_OF_SHARE 0.4F
+
+static void top_up(struct search_filter *filter, struct search_model *model)
+{
+    struct search_embedding embedding = {.model = model,
+                                         .patience = SEARCH_PATIENT};
+    struct search_index *index = filter->index;
+
+    search_sql_end(&index->sql);
+    for (int i = 0; i < TOP_UP_STEPS &&
+                    (i == 0 || embedding.made_count == SEARCH_EMBED_MAX);
+         i++) {
+        search_embedding_step(index, filter->view, &embedding);
+    }
+    search_sql_script(&index->sql, "BEGIN");
+    search_index_load(index);
+}
+
+static enum search_meaning_state ask(struct search_meaning *meaning,
+                                     struct search_filter *filter,
+                                     struct search_model *model, uint64_t claim)
+{
+    const struct search_query *query = filter->query;
+    const bool is_hurried = filter->asker->has_budget;
+    struct search_index *index = filter->index;
+
+    if (!is_hurried && !query->spares_model && !index->is_temporary &&
+        search_embedding_is_behind(index, model)) {
+        top_up(filter, model);
+    }
+    if (!search_embedding_fits(index, model)) {
+        return SEARCH_MEANING_UNAVAILABLE;
+    }
+    if (!search_vectors_get(index, claim, &meaning->question) &&
+        (query->spares_model ||
+         search_embed(model, is_hurried ? SEARCH_HURRIED : SEARCH_PATIENT,
+                      &query->words, 1, &meaning->question) != ASSAY_OK)) {
+        meaning->question.count = 0;
+        return SEARCH_MEANING_UNAVAILABLE;
+    }
+    return search_embedding_is_behind(index, model) ? SEARCH_MEANING_PARTIAL
+                                                    : SEARCH_MEANING_ON;
+}
+
+static int compare_neighbours(const void *left, const void *right)
+{
+    const struct search_neighbour *a = left;
+    const struct search_neighbour *b = right;
+
+    if (a->score != b->score) {
+        return a->score > b->score ? -1 : 1;
+    }
+    return system_array_order(a->claim, b->claim);
+}
+
+static float inverse_length(const struct search_vector *vector)
+{
+    int32_t sum = 0;
+
+    for (size_t i = 0; i < vector->count; i++) {
+        sum += vector->values[i] * vector->values[i];
+    }
+    return search_vector_inverse_root((float)sum);
+}
+
+/* The cosine as seen from a centre. */
+static float lead_of(const struct search_vector *question,
+                     const struct search_vector *vector, const float *centre)
+{
+    const float scales[] = {inverse_length(question), inverse_length(vector)};
+    float both = 0;
+    float squares[] = {0, 0};
+
+    for (size_t i = 0; i < question->count; i++) {
+        const float a = (float)question->values[i] * scales[0] - centre[i];
+        const float b = (float)vector->values[i] * scales[1] - centre[i];
+
+        both += a * b;
+        squares[0] += a * a;
+        squares[1] += b * b;
+    }
+    return both * search_vector_inverse_root(squares[0] * squares[1]);
+}
+
+static bool get(struct search_meaning *meaning, struct search_index *index,
+                size_t at, struct search_vector *vector_out)
+{
+    if (!search_vectors_get(index, meaning->list[at].claim, vector_out)) {
+        return false;
+    }
+    if (vector_out->count != meaning->question.count) {
+        meaning->state = SEARCH_MEANING_UNAVAILABLE; /* A swapped model. */
+    }
+    return vector_out->count == meaning->question.count;
+}
+
+static void find_nearness(struct search_meaning *meaning,
+                          struct search_index *index)
+{
+    struct search_vector vector;
+
+    for (size_t i = 0; i < meaning->count; i++) {
+        struct search_neighbour *one = &meaning->list[i];
+
+        one->has_vector = get(meaning, index, i, &vector);
+        if (one->has_vector) {
+            one->nearness = (search_vector_cosine(&meaning->question, &vector) -
+                             meaning->baseline) /
+                            (1 - meaning->baseline);
+        }
+        one->score = one->nearness;
+    }
+    qsort(meaning->list, meaning->count, sizeof(meaning->list[0]),
+          compare_neighbours);
+}
+
+static void find_leads(struct search_meaning *meaning,
+                       struct search_index *index)
+{
+    float centre[SEARCH_DIMENSIONS_MAX] = {0};
+    struct search_vector vector;
+
+    for (size_t i = 0; i < meaning->count && i < CROWD; i++) {
+        if (get(meaning, index, i, &vector)) {
+            const float scale = inverse_length(&vector) * CROWD_SHARE / CROWD;
+
+            for (size_t n = 0; n < vector.count; n++) {
+                centre[n] += (float)vector.values[n] * scale;
+            }
+        }
+    }
+    for (size_t i = 0; i < meaning->count; i++) {
+        if (get(meaning, index, i, &vector)) {
+            meaning->list[i].lead =
+                lead_of(&meaning->question, &vector, centre);
+        }
+    }
+}
+
+/* A claim that has no vector yet must not fall behind those with worse words.
+ */
+static void guess_leads(struct search_meaning *meaning,
+                        const struct search_ranking *ranking)
+{
+    float scores[SEARCH_FAMILIES];
+    float lead = 0;
+
+    for (size_t i = 0; i < meaning->count; i++) {
+        search_ranking_recall(ranking, meaning->list[i].claim, scores);
+        meaning->list[i].score =
+            search_meaning_score(ranking, 0, scores, ranking->best);
+    }
+    qsort(meaning->list, meaning->count, sizeof(meaning->list[0]),
+          compare_neighbours);
+    for (size_t i = meaning->count; i-- > 0;) {
+        struct search_neighbour *one = &meaning->list[i];
+
+        lead = one->lead > lead && one->score > 0 ? one->lead : lead;
+        one->lead = one->has_vector ? one->lead : lead;
+        one->score += one->lead;
+    }
+}
+
+void search_meaning_begin(struct search_meaning *meaning,
+                          struct search_filter *filter, uint64_t claim)
+{
+    struct search_model model;
+    const enum assay_err err =
+        search_model_open(filter->view->ledger, false, &model);
+
+    meaning->count = meaning->question.count = 0;
+    meaning->baseline = model.choice.baseline;
+    if (err == ASSAY_OK && model.choice.is_tried) {
+        meaning->state = ask(meaning, filter, &model, claim);
+    } else {
+        meaning->state = err == ASSAY_E_NOT_FOUND ? SEARCH_MEANING_OFF
+                                                  : SEARCH_MEANING_UNAVAILABLE;
+    }
+    search_model_close(&model);
+}
+
+void search_meaning_add(struct search_meaning *meaning, uint64_t claim)
+{
+    if (meaning->count < sizeof(meaning->list) / sizeof(meaning->list[0]) &&
+        search_meaning_of(meaning, claim).claim == 0) {
+        meaning->list[meaning->count++] =
+            (struct search_neighbour){.claim = claim};
+    }
+}
+
+void search_meaning_rank(struct search_meaning *meaning,
+                         const struct search_ranking *ranking)
+{
+    uint64_t claims[SEARCH_NEAREST_MAX];
+    const size_t count =
+        search_vectors_nearest(ranking->index, &meaning->question, claims);
+
+    for (size_t i = 0; i < count; i++) {
+        search_meaning_add(meaning, claims[i]);
+    }
+    find_nearness(meaning, ranking->index);
+    find_leads(meaning, ranking->index);
+    guess_leads(meaning, ranking);
+    qsort(meaning->list, meaning->count, sizeof(meaning->list[0]),
+          compare_neighbours);
+}
+
+struct search_neighbour search_meaning_of(const struct search_meaning *meaning,
+                                          uint64_t claim)
+{
+    for (size_t i = 0; i < meaning->count; i++) {
+        if (meaning->list[i].claim == claim) {
+            return meaning->list[i];
+        }
+    }
+    return (struct search_neighbour){.claim = 0};
+}
+
+float search_meaning_score(const struct search_ranking *ranking, float lead,
+                           const float scores[SEARCH_FAMILIES],
+                           const float best[SEARCH_FAMILIES])
+{
+    const float stems = scores[SEARCH_STEMS];
+    const float pieces = scores[SEARCH_PIECES];
+
+    return lead +
+           (stems > 0 ? WEIGHT_OF_STEMS * stems / best[SEARCH_STEMS] : 0) +
+           (pieces > 0 ? WEIGHT_OF_PIECES * pieces / best[SEARCH_PIECES] +
+                             WEIGHT_OF_SHARE * pieces / ranking->total
+                       : 0);
+}

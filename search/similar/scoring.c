@@ -1,0 +1,208 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "scoring.h"
+
+#include "../query/hits.h"
+#include "system/array.h"
+
+/* A claim without a word in common needs this likeness to be listed. */
+#define LIKENESS_MIN 0.3
+
+/* The index may have titles from drafts and from hidden records. */
+static void read_wording(struct search_scoring *scoring,
+                         const struct store_chain *chain)
+{
+    search_wording_begin(&scoring->wording, &chain->claim);
+    for (size_t i = 0; i < chain->verdict_count; i++) {
+        const struct store_chain_verdict *verdict = &chain->verdicts[i];
+
+        if (search_filter_reads(&scoring->filter, &verdict->item)) {
+            search_wording_add_review(
+                &scoring->wording, verdict->verdict.review_url,
+                verdict->verdict.headline.len > 0 ? verdict->verdict.headline
+                                                  : verdict->verdict.rationale);
+        }
+    }
+    for (size_t i = 0; i < chain->source_count; i++) {
+        const struct assay_source *source = &chain->sources[i].source;
+
+        if (source->check.desk.len > 0 &&
+            search_filter_reads(&scoring->filter, &chain->sources[i].item)) {
+            search_wording_add_review(&scoring->wording, source->place.url,
+                                      source->note);
+        }
+    }
+}
+
+/* How many different pieces of some terms are among others. */
+static double pieces_in(const struct search_terms *terms,
+                        const struct search_terms *others)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < terms->count; i++) {
+        const uint64_t hash = terms->list[i].hash;
+
+        count += SEARCH_TERM_FAMILY(hash) == SEARCH_PIECES &&
+                 (terms == others || search_terms_count(others, hash) > 0);
+    }
+    return (double)count;
+}
+
+/* Returns whether the claim is alike at all. */
+static bool score(struct search_scoring *scoring, struct search_scored *scored)
+{
+    struct search_stemmers *stemmers = &scoring->filter.index->stemmers;
+    const struct store_chain *chain = scored->hit.chain;
+    struct search_terms *terms = &scoring->terms;
+
+    read_wording(scoring, chain);
+    search_terms_of(terms, stemmers, scoring->wording.languages,
+                    assay_buffer_bytes(&scoring->wording.text));
+    search_ranking_score(&scoring->ranking, terms, scored->scores);
+    search_terms_of(terms, stemmers, 0, chain->claim.text);
+    const double shared = pieces_in(terms, &scoring->question);
+    if (shared > 0) {
+        const double own = pieces_in(terms, terms);
+
+        scored->share = shared / own;
+        scored->hit.likeness =
+            2 * shared /
+            (own + pieces_in(&scoring->question, &scoring->question));
+    }
+    scored->is_same_text =
+        search_words_equal(scoring->filter.query->words, chain->claim.text);
+    return scored->scores[SEARCH_STEMS] > 0 ||
+           scored->hit.likeness >= LIKENESS_MIN;
+}
+
+static bool is_joined_to_one(const struct search_scoring *scoring,
+                             const struct store_chain *chain)
+{
+    for (size_t i = 0; i < scoring->count; i++) {
+        for (size_t n = 0; n < chain->joined_count; n++) {
+            if (assay_id_equal(&chain->joined[n].item.id,
+                               &scoring->list[i].hit.record)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static bool is_listed(const struct search_scoring *scoring, uint64_t claim)
+{
+    for (size_t i = 0; i < scoring->count; i++) {
+        if (scoring->list[i].hit.chain->item.row->lsn == claim) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Of claims that score the same, the older one comes first. */
+static int compare_scored(const void *left, const void *right)
+{
+    const struct search_scored *a = left;
+    const struct search_scored *b = right;
+
+    if (a->is_same_text != b->is_same_text) {
+        return a->is_same_text ? -1 : 1;
+    }
+    if (a->score != b->score) {
+        return a->score > b->score ? -1 : 1;
+    }
+    return system_array_order(a->hit.chain->item.row->lsn,
+                              b->hit.chain->item.row->lsn);
+}
+
+void search_scoring_begin(struct search_scoring *scoring)
+{
+    struct search_index *index = scoring->filter.index;
+
+    /* The question's language is not known: it may be any of the ledger's. */
+    search_terms_of(&scoring->question, &index->stemmers,
+                    index->state.languages, scoring->filter.query->words);
+    search_ranking_init(&scoring->ranking, index, &scoring->question);
+}
+
+void search_scoring_end(struct search_scoring *scoring)
+{
+    struct assay_buffer *buffer = &scoring->question.buffer;
+
+    while (scoring->count > 0) {
+        search_hit_clear(&scoring->list[--scoring->count].hit);
+    }
+    search_ranking_clear(&scoring->ranking);
+    assay_buffer_clear_for(&scoring->wording.text, buffer);
+    assay_buffer_clear_for(&scoring->terms.buffer, buffer);
+    (void)search_sql_ok(&scoring->filter.index->sql, assay_buffer_err(buffer));
+    assay_buffer_clear(buffer);
+}
+
+enum search_outcome search_scoring_add(struct search_scoring *scoring,
+                                       uint64_t claim, bool is_near)
+{
+    struct search_filter *filter = &scoring->filter;
+    struct store_row row;
+
+    if (is_listed(scoring, claim) || !search_filter_row(filter, claim, &row) ||
+        (scoring->except != NULL &&
+         assay_id_equal(scoring->except, &row.record.id))) {
+        return SEARCH_LEFT_OUT;
+    }
+    struct search_scored scored = {.hit.chain =
+                                       search_filter_chain(filter, &row)};
+    const bool passes = search_filter_pass(filter, &scored.hit) != 0 &&
+                        !(filter->query->is_joined_once &&
+                          is_joined_to_one(scoring, scored.hit.chain));
+
+    if (passes && (score(scoring, &scored) || is_near)) {
+        scoring->list[scoring->count++] = scored;
+        return SEARCH_ADDED;
+    }
+    search_hit_clear(&scored.hit);
+    return passes ? SEARCH_UNLIKE : SEARCH_LEFT_OUT;
+}
+
+void search_scoring_sort(struct search_scoring *scoring, size_t from,
+                         bool by_meaning)
+{
+    float best[SEARCH_FAMILIES] = {0};
+
+    for (size_t i = 0; i < scoring->count; i++) {
+        search_ranking_raise(best, scoring->list[i].scores);
+    }
+    for (size_t i = 0; i < scoring->count; i++) {
+        struct search_scored *one = &scoring->list[i];
+        const struct search_neighbour near =
+            search_meaning_of(&scoring->meaning, one->hit.chain->item.row->lsn);
+
+        one->hit.nearness = near.nearness;
+        one->score = by_meaning
+                         ? search_meaning_score(&scoring->ranking, near.lead,
+                                                one->scores, best)
+                         : search_ranking_sum(one->scores, best);
+    }
+    qsort(scoring->list + from, scoring->count - from, sizeof(*scoring->list),
+          compare_scored);
+}
+
+double search_scoring_compare(struct search_scoring *scoring,
+                              const struct search_scored *a,
+                              const struct search_scored *b)
+{
+    struct search_stemmers *stemmers = &scoring->filter.index->stemmers;
+    struct search_terms *terms = &scoring->terms;
+    struct search_terms others = {.count = 0};
+
+    search_terms_of(terms, stemmers, 0, a->hit.chain->claim.text);
+    search_terms_of(&others, stemmers, 0, b->hit.chain->claim.text);
+    const double shared = pieces_in(terms, &others);
+    const double likeness =
+        shared > 0 ? 2 * shared /
+                         (pieces_in(terms, terms) + pieces_in(&others, &others))
+                   : 0;
+
+    assay_buffer_clear_for(&others.buffer, &terms->buffer);
+    return likeness;
+}

@@ -1,0 +1,166 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "sentence.h"
+
+#include "../words/terms.h"
+#include "protocol/reading/ascii.h"
+#include "protocol/text.h"
+#include "system/array.h"
+
+#include <stdio.h>
+#include <unictype.h>
+
+/* In a word of so many bytes, exchanged letters are a typing error. */
+#define TYPO_LEN_MIN 6
+
+/* Folded: English, German, French, Spanish, Portuguese, Italian, Dutch, Polish,
+ * Turkish, Indonesian, Russian, Arabic, Hindi, Chinese. */
+static const char negations[] =
+    " not no never none nobody nothing neither cannot without nicht kein keine "
+    "keinen keinem keiner nie niemals ohne ne pas jamais aucun aucune sans "
+    "nunca jamas ningun ninguna nao nenhum nenhuma non niet geen nooit nigdy "
+    "degil tidak bukan "
+    "не нет никогда "
+    "لا لم لن ليس "
+    "नहीं "
+    "不 没 沒 未 ";
+
+static const char numbers[] =
+    " zero one two three four five six seven eight nine ten eleven twelve "
+    "fifteen twenty thirty forty fifty sixty seventy eighty ninety hundred "
+    "thousand million billion trillion hundreds "
+    "thousands millions billions half third quarter twice double triple "
+    "doubled tripled zwei drei vier funf sechs sieben "
+    "acht neun zehn hundert tausend millionen milliarden deux trois quatre "
+    "cinq "
+    "dix mille milliards dos tres cuatro cinco diez mil millones dois milhoes "
+    "bilhoes lakh crore "
+    "一 二 三 四 五 六 七 八 九 十 百 千 万 亿 ";
+
+/* Takes the 't of "don't", "isn't" and so on into the word. */
+static bool take_contraction(struct assay_bytes text, struct search_word *word)
+{
+    struct search_word next = *word;
+
+    if (word->folded[word->len - 1] != 'n' || !search_word_next(text, &next) ||
+        strcmp(next.folded, "t") != 0 || text.data[next.begin - 1] == ' ') {
+        return false;
+    }
+    word->end = next.end;
+    return true;
+}
+
+static bool is_negation(struct assay_bytes lang, const struct search_word *word)
+{
+    /* In Portuguese, "no" is "in the". */
+    return search_word_is_in(word, negations) &&
+           !(strcmp(word->folded, "no") == 0 && assay_ascii_has(lang, 0, "pt"));
+}
+
+static unsigned kind_of(struct assay_bytes lang, struct assay_bytes text,
+                        struct search_word *word)
+{
+    size_t pos = word->begin;
+
+    if (take_contraction(text, word) || is_negation(lang, word)) {
+        return SEARCH_DIFFERS_NEGATION;
+    }
+    if (strpbrk(word->folded, "0123456789") != NULL ||
+        search_word_is_in(word, numbers)) {
+        return SEARCH_DIFFERS_NUMBER;
+    }
+    if (search_terms_skip(word)) {
+        return 0;
+    }
+    return uc_is_upper(assay_text_next(text, &pos)) ? SEARCH_DIFFERS_NAME
+                                                    : SEARCH_DIFFERS_WORD;
+}
+
+/* "two" is "2". The list begins with the numbers up to twelve. */
+static void write_as_digits(struct search_word *word)
+{
+    const char *at = numbers + 1;
+
+    for (int value = 0; value <= 12; value++) {
+        const size_t len = strcspn(at, " ");
+
+        if (len == word->len && memcmp(at, word->folded, len) == 0) {
+            word->len = (size_t)snprintf(word->folded, sizeof(word->folded),
+                                         "%d", value);
+        }
+        at += len + 1;
+    }
+}
+
+/* The bytes of a minus sign that begins a word, as in "by -5%". */
+static size_t minus_before(struct assay_bytes text, size_t pos)
+{
+    size_t len = pos >= 1 && text.data[pos - 1] == '-';
+
+    if (pos >= 3 && assay_ascii_has(text, pos - 3, "\u2212")) {
+        len = 3;
+    }
+    return pos == len || text.data[pos - len - 1] <= ' ' ? len : 0;
+}
+
+static uint64_t letters_of(const struct search_word *word)
+{
+    uint64_t sum = (uint8_t)word->folded[0];
+
+    for (size_t i = 1; i < word->len; i++) {
+        sum += search_words_mix(0, &word->folded[i], 1);
+    }
+    return word->len >= TYPO_LEN_MIN ? sum : 0;
+}
+
+static bool ends_clause(struct assay_bytes between)
+{
+    for (size_t pos = 0; pos < between.len;) {
+        const uint32_t code = assay_text_next(between, &pos);
+
+        if (code == '\n' || uc_is_property_terminal_punctuation(code)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static struct search_token token_of(struct search_stemmers *stemmers,
+                                    struct assay_bytes lang,
+                                    struct assay_bytes text,
+                                    struct search_word *word)
+{
+    struct search_token token = {.kind = kind_of(lang, text, word)};
+
+    token.mark = (struct search_mark){word->begin, word->end};
+    if (token.kind == SEARCH_DIFFERS_NUMBER) {
+        write_as_digits(word);
+        token.mark.begin -= minus_before(text, word->begin);
+        token.stem = token.form = search_words_mix(
+            token.mark.begin < word->begin, word->folded, word->len);
+    } else if (token.kind != SEARCH_DIFFERS_NEGATION) {
+        const struct assay_bytes stem =
+            search_stem(stemmers, search_stems_language(lang), word);
+
+        token.stem = search_words_mix(0, stem.data, stem.len);
+        token.form = search_words_mix(0, word->folded, word->len);
+        token.letters = letters_of(word);
+    }
+    return token;
+}
+
+void search_sentence_read(struct search_stemmers *stemmers,
+                          struct assay_bytes lang, struct assay_bytes text,
+                          size_t count_max, struct assay_buffer *tokens)
+{
+    struct search_word word = {.end = 0};
+
+    for (size_t count = 0, end = 0;
+         count < count_max && search_word_next(text, &word); count++) {
+        struct search_token token = token_of(stemmers, lang, text, &word);
+
+        token.begins_clause =
+            count == 0 || ends_clause(assay_ascii_slice(text, end, word.begin));
+        SYSTEM_ARRAY_ADD(tokens, token);
+        end = word.end;
+    }
+}

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * sentence.h - a text as the words by which two texts can differ.
+ */
+#ifndef ASSAY_SEARCH_SIMILAR_SENTENCE_H
+#define ASSAY_SEARCH_SIMILAR_SENTENCE_H
+
+#include "../query/search.h"
+#include "../words/stems.h"
+
+struct search_token {
+    uint64_t stem;    /* Hashes: of the stem, */
+    uint64_t form;    /* of the word as it stands, */
+    uint64_t letters; /* and of its letters in any order; 0 if it is short. */
+    unsigned kind;    /* An enum search_difference; 0 for a common word. */
+    bool begins_clause;
+    struct search_mark mark;
+};
+
+/* Adds a struct search_token for each of the first count_max words. */
+void search_sentence_read(struct search_stemmers *stemmers,
+                          struct assay_bytes lang, struct assay_bytes text,
+                          size_t count_max, struct assay_buffer *tokens);
+
+#endif

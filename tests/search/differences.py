@@ -1,0 +1,84 @@
+# SPDX-License-Identifier: Apache-2.0
+"""assay similar never passes another claim off as the one that was asked for."""
+
+from shelf import Shelf, ask, check, claim, marked, nodes, same, verdict
+
+# A claim's language, the claim and a text with their marks, and what differs.
+PAIRS = """
+en|Crime in Eastport [rose] by 20 percent|Crime in Eastport [fell] by 20 percent|word
+en|Garlic is [safe]|Garlic is [unsafe]|word
+en|Prices changed by [5]% in May|Prices changed by [-5]% in May|number
+en|Tap water contains lead|Officials confirm today that tap water contains [no] lead|negation
+en|Mayor Lind closed [12] schools|Please share: Mayor Lind closed [40] schools|number
+en|[Norland] attacked [Sudland] on Monday|[Sudland] attacked [Norland] on Monday|order
+en|Voters were bribed [before] polling day|Voters were bribed [after] polling day|word
+sv|Vaccinet orsakar cancer hos barn|Vaccinet orsakar [inte] cancer hos barn|word
+tr|Belediye başkanı okulları [kapattı]|Belediye başkanı okulları [kapatmadı]|word
+th|กระเทียมป้องกันไข้หวัดได้|กระเทียมป้องกันไข้หวัด[ไม่]ได้|word
+bn|টিকায় ক্যান্সার হয়|টিকায় ক্যান্সার হয় [না]|word
+pt|O prefeito fechou escolas no centro|O prefeito [não] fechou escolas no centro|negation
+"""
+
+
+def plain(text):
+    return text.replace("[", "").replace("]", "")
+
+
+def what_differs_is_marked(folder, _):
+    shelf = Shelf(folder)
+    pairs = [line.split("|") for line in PAIRS.strip().splitlines()]
+    shelf.load(*(claim(f"c{n}", plain(pair[1]), lang=pair[0]) for n, pair in enumerate(pairs)))
+    for n, (_, held, asked, kind) in enumerate(pairs):
+        hit = shelf.ask("similar", "--", plain(asked))["hits"][0]
+        same((shelf.keys([hit]), hit["is_likely"], hit["differences"], marked(hit)),
+             (f"c{n}", False, [kind], held))
+        passage = marked({"match": hit["asked"]})
+        check("[" in passage and passage in asked, passage)
+
+
+def more_checks_of_a_rumour_keep_it_likely(folder, _):
+    shelf = Shelf(folder)
+    shelf.load(*(claim(f"c{n}", text) for n, text in enumerate([
+        "Warm salt water kills the harbour flu if you gargle",
+        "Harbour flu is killed by gargling warm salt water",
+        "Gargling with warm salt water kills the harbour flu",
+        "Gargling warm salt water can kill harbour flu"])))
+    hit = shelf.ask("similar", "Doctors say that gargling with warm salt water kills "
+                    "the harbour flu, tell your family")["hits"][0]
+    same((hit["is_likely"], "[" in marked(hit), hit["asked"]), (True, False, None))
+    hit = shelf.ask("similar", "My cat likes fresh water")["hits"][0]
+    same(hit["closeness"], "weak")
+    check(shelf("similar", "My cat likes fresh water").startswith("Nothing found."), "weak")
+
+
+def an_address_in_a_message_is_looked_up(folder, _):
+    shelf = Shelf(folder)
+    shelf.load(claim("post", "Otters vote.", places=[{"url": "https://a.example/1"}],
+                     sources=[{"url": "https://b.example/", "stance": "context"}]))
+    for text in "Is this true? https://a.example/1", "Seen (https://www.a.example/1).":
+        check(shelf.finds("post", text, command="similar")[0]["is_likely"], text)
+    shelf.finds("", "Read https://b.example/ today", command="similar")
+    hit, = shelf.finds("post", "Otters don't vote! https://a.example/1", command="similar")
+    same((hit["is_likely"], hit["differences"]), (False, ["negation"]))
+
+
+def a_translation_shows_the_verdict_on_its_original(folder, start):
+    shelf = Shelf(folder)
+    shelf.load(claim("en", "Garlic cures flu.", verdict("false")),
+               claim("es", "El ajo cura la gripe.", lang="es"))
+    link = shelf.sign("link", shelf.ids["es"], "translation-of", shelf.ids["en"])
+    for words in ("similar", "El ajo"), ("search", "ajo"), ("chain", shelf.ids["es"]):
+        check("On that original:\nFALSE" in shelf(*words), words)
+    node = start(shelf.path, "--http", "127.0.0.1:0")
+    hit, = ask(node, q="ajo")["hits"]
+    same((hit["claim"]["verdicts"], hit["original"]["verdicts"][0]["rating"]), ([], "false"))
+    shelf("hide", shelf.ids["en"])
+    same(ask(node, q="ajo")["hits"][0]["original"], None)
+    shelf.sign("retract", link, "--reason", "Wrong.")
+    same(shelf.finds("es", "ajo")[0]["original"], None)
+    node.end()
+
+
+nodes.main([what_differs_is_marked, more_checks_of_a_rumour_keep_it_likely,
+            an_address_in_a_message_is_looked_up,
+            a_translation_shows_the_verdict_on_its_original])

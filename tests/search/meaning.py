@@ -1,0 +1,160 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Claims by meaning, with an operator's own server (docs/operators/model.md)."""
+
+import contextlib
+import os
+import pathlib
+import sqlite3
+import threading
+
+from shelf import Shelf, ask, check, claim, nodes, same, until
+from word_model import WordModel, foreign
+
+OTTERS = "Otters bribed harbour voters"
+
+
+def with_model(folder, *claims):
+    shelf, model = Shelf(folder), WordModel()
+    shelf.load(*claims)
+    shelf("model", "use", model.url)
+    return shelf, model
+
+
+def vectors(shelf):
+    with contextlib.closing(sqlite3.connect(shelf.index)) as db:
+        return dict(db.execute("SELECT claim, vector FROM vectors"))
+
+
+def end_rest(shelf):
+    pathlib.Path(shelf.path, "model", "resting").unlink(missing_ok=True)
+
+
+def another_language_is_found_but_never_likely(folder, start):
+    shelf, model = with_model(
+        folder, claim("theirs", foreign(OTTERS + " today again"), lang="eo"),
+        *(claim(f"c{n}", f"{OTTERS} {n}x", lang="en") for n in range(130)))
+    same(model.texts[5], f"{OTTERS} 129x")
+    hit = shelf.ask("similar", OTTERS)["hits"][4]
+    same((shelf.keys([hit]), hit["closeness"], hit["is_likely"]), ("theirs", "related", False))
+    shelf.finds("theirs", "--lang", "eo", OTTERS, command="similar")
+    node = start(shelf.path, "--http", "127.0.0.1:0")
+    same(shelf.keys(ask(node, q=OTTERS + " 7x")["hits"]).split()[::-1][0], "theirs")
+    node.end()
+    shelf("model", "off")
+    same(shelf.ask("similar", OTTERS)["meaning"], "off")
+
+
+def desks_are_matched_across_languages(folder, _):
+    shelf, _ = with_model(folder, claim("ours", OTTERS, lang="en"))
+    other = Shelf(folder, "other")
+    other.load(claim("theirs", foreign(OTTERS), lang="eo"))
+    other("export", "--all", "--output", f"{folder}/all")
+    shelf("trust", "add", other.team)
+    shelf("import", f"{folder}/all")
+    check("related in meaning" in shelf("matches", "--list"), "no pair")
+
+
+def secrets_are_not_found_by_meaning(folder, start):
+    shelf, _ = with_model(folder, claim("hidden", OTTERS), claim("erased", "Puffins forged wills"))
+    shelf.sign("team", "profile", "--hold", "yes")
+    shelf.load(claim("draft", "Gannets stole ballots"))
+    shelf("hide", shelf.ids["hidden"])
+    node = start(shelf.path, "--http", "127.0.0.1:0")
+    until(lambda: len(vectors(shelf)) == 3, "the node makes the draft's vector")
+    for key, text in ("hidden", OTTERS), ("draft", "Gannets stole ballots"):
+        shelf.finds(key, foreign(text), command="similar")
+        same(ask(node, q=foreign(text))["hits"], [])
+    same(shelf.keys(ask(node, q=foreign("Puffins forged wills"))["hits"]), "erased")
+    before = set(vectors(shelf).values())
+    shelf("erase", shelf.ids["erased"], "--reason", "Order")
+    same(ask(node, q=foreign("Puffins forged wills"))["hits"], [])
+    node.end()
+    gone, = before - set(vectors(shelf).values())
+    signs = sum((0 < value < 128) << at for at, value in enumerate(gone)).to_bytes(32, "little")
+    for path in shelf.index.parent.iterdir():
+        check(gone not in path.read_bytes() and signs not in path.read_bytes(), path)
+
+
+def words_answer_while_the_model_does_not(folder, start):
+    shelf, model = with_model(folder, claim("otters", OTTERS))
+    same(shelf.ask("similar", OTTERS + " and so on" * 1500)["meaning"], "on")
+    for answer in (500, "{}"), (503, ""), (200, "<html>"), (200, '{"data":[{"embedding":[1]}]}'):
+        model.trouble = lambda _, answer=answer: answer
+        found = shelf.ask("similar", OTTERS)
+        same((found["meaning"], found["hits"][0]["is_likely"]), ("unavailable", True))
+    shelf("model", "status", code=4)
+    release = threading.Event()
+    model.trouble = lambda _: release.wait() and (503, "")
+    node = start(shelf.path, "--http", "127.0.0.1:0")
+    found = ask(node, q=OTTERS)
+    same((found["meaning"], shelf.keys(found["hits"])), ("unavailable", "otters"))
+    release.set()
+    shelf.load(claim("late", "Gannets stole ballots"))
+    model.trouble = None
+    end_rest(shelf)
+    until(lambda: len(vectors(shelf)) == 2, "the node goes on")
+    node.end()
+
+
+def vectors_are_remade_only_for_another_model(folder, _):
+    shelf, model = with_model(folder, claim("otters", OTTERS))
+    before = vectors(shelf)
+    shelf("model", "off")
+    shelf("model", "use", model.url)
+    same(model.texts.count(OTTERS), 1)
+    model.seed = "swapped"
+    shelf.load(claim("late", "Gannets stole ballots"))
+    shelf.finds("otters", foreign(OTTERS), command="similar")
+    check(not set(before.values()) & set(vectors(shelf).values()), "old vectors stay")
+    same(shelf.ask("model", "status")["vector_count"], 2)
+
+
+def a_wrong_model_is_refused_and_the_old_one_stays(folder, _):
+    shelf, model = with_model(folder, claim("otters", OTTERS))
+    files, deaf = pathlib.Path(folder, "files"), WordModel()
+    files.mkdir()
+    deaf.vector = lambda _: [1, 2, 3]
+    os.environ["HF_ENDPOINT"] = model.url
+
+    def refuses(why, code, *words):
+        shelf("model", "use", *words, code=code)
+        check(why in " ".join(shelf.said.split()), shelf.said)
+
+    refuses("don't tell sentences", 4, deaf.url)
+    refuses("is missing", 3, str(files), "--program", "true")
+    (files / "tokenizer.json").write_text("{")
+    refuses("cut short", 3, str(files), "--program", "true")
+    os.truncate(files / "tokenizer.json", 9081518)
+    refuses("damaged or of another", 3, str(files), "--program", "true")
+    refuses("not a program", 2, str(files), "--program", "./none")
+    shelf.finds("otters", foreign(OTTERS), command="similar")
+    shelf("model", "off")
+    refuses("in the download is cut short", 3, "--program", "true")
+
+
+def the_server_is_confined(folder, _):
+    shelf, model = Shelf(folder), WordModel()
+    program = pathlib.Path(folder, "llama", "bin", "server")
+    program.parent.mkdir(parents=True)
+    program.write_text(f"""#!/usr/bin/python3
+import os, socket
+def tries(harm):
+    try:
+        harm()
+    except OSError:
+        return "denied"
+os.write(2, str([tries(harm) for harm in (
+    lambda: socket.create_connection(("127.0.0.1", {model.server_port})),
+    lambda: socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM),
+    lambda: open("../db/data.mdb"), lambda: open("choice"), lambda: open("new", "w"),
+    lambda: os.listdir("../keys"), lambda: os.fstat(3))].count("denied")).encode())
+""")
+    program.chmod(0o755)
+    shelf("model", "use", shelf.file("some.gguf", "GGUF"), "--program", str(program), code=4)
+    check("said: 7" in shelf.said, shelf.said)
+
+
+nodes.main([another_language_is_found_but_never_likely, desks_are_matched_across_languages,
+            secrets_are_not_found_by_meaning, words_answer_while_the_model_does_not,
+            vectors_are_remade_only_for_another_model,
+            a_wrong_model_is_refused_and_the_old_one_stays, the_server_is_confined])
