@@ -27,9 +27,10 @@
 /* Claims that are so alike are wordings of one rumour, and no rivals. */
 #define TWIN_LIKENESS 0.7
 
-/* A hit is close from this share of its own pieces or of the question's weight.
- */
-#define CLOSE_SHARE 0.35
+/* A hit is close from this share of its own pieces or of the question's weight,
+ * or with this lead. */
+#define CLOSE_SHARE 0.3
+#define CLOSE_LEAD 1.35
 
 /* The nearness from which a claim is listed, and from which it is not weak. */
 #define NEARNESS_MIN 0.3F
@@ -170,7 +171,7 @@ static bool is_twin(struct search_scoring *scoring, size_t at)
  */
 static bool stands_out(struct search_scoring *scoring)
 {
-    const struct search_scored *first = &scoring->list[0];
+    struct search_scored *first = &scoring->list[0];
     double rivals = 0;
     size_t count = 0;
 
@@ -180,6 +181,8 @@ static bool stands_out(struct search_scoring *scoring)
             count++;
         }
     }
+    first->is_ahead =
+        count == RIVALS && first->score * RIVALS >= CLOSE_LEAD * rivals;
     return first->hit.likeness >= LIKENESS_SURE ||
            (first->score * (double)count >= LEAD_MIN * rivals &&
             first->share >= (count < RIVALS ? LEAD_MIN : 1) * SHARE_MIN);
@@ -210,7 +213,8 @@ static bool find_likely(struct search_scoring *scoring)
 static enum search_closeness closeness_of(const struct search_scoring *scoring,
                                           const struct search_scored *scored)
 {
-    if (scored->hit.is_likely || scored->share >= CLOSE_SHARE ||
+    if (scored->hit.is_likely || scored->is_ahead ||
+        scored->share >= CLOSE_SHARE ||
         (scored->scores[SEARCH_PIECES] > 0 &&
          scored->scores[SEARCH_PIECES] >=
              CLOSE_SHARE * scoring->ranking.total)) {
@@ -225,7 +229,6 @@ static void describe(struct search_scoring *scoring, size_t at)
 {
     struct search_hit *hit = &scoring->list[at].hit;
 
-    hit->closeness = closeness_of(scoring, &scoring->list[at]);
     hit->snippet = (struct search_snippet){.field = SEARCH_FIELD_CLAIM,
                                            .text = hit->chain->claim.text};
     search_filter_original(&scoring->filter, hit);
@@ -246,26 +249,31 @@ static void describe(struct search_scoring *scoring, size_t at)
     }
 }
 
-/* The weak hits come last. */
+/* The order is more reliable than the closeness. So no hit is weak if a later
+ * one of its five is not; by fives, a longer list begins the same. */
 static void hand_over(struct asking *asking)
 {
     struct search_scoring *scoring = &asking->scoring;
     struct search_hits *hits = asking->hits;
-    const size_t count =
-        scoring->count < asking->limit ? scoring->count : asking->limit;
+    enum search_closeness later = SEARCH_WEAK;
 
-    for (size_t i = 0, strong_count = 0; i < count; i++) {
-        describe(scoring, i);
-        if (scoring->list[i].hit.closeness != SEARCH_WEAK) {
-            /* Within each five, so that a longer list begins the same. */
-            strong_count =
-                strong_count > i - i % PLACES ? strong_count : i - i % PLACES;
-            move_up(scoring, i, strong_count++);
+    hits->count =
+        scoring->count < asking->limit ? scoring->count : asking->limit;
+    for (size_t i = hits->count; i-- > 0;) {
+        struct search_hit *hit = &scoring->list[i].hit;
+
+        hit->closeness = closeness_of(scoring, &scoring->list[i]);
+        if (hit->closeness == SEARCH_WEAK && later != SEARCH_WEAK &&
+            (i + 1) % PLACES != 0) {
+            hit->closeness = scoring->list[i].scores[SEARCH_STEMS] > 0 ||
+                                     hit->nearness < NEARNESS_MIN
+                                 ? SEARCH_CLOSE
+                                 : SEARCH_RELATED;
         }
-    }
-    for (; hits->count < count; hits->count++) {
-        hits->list[hits->count] = scoring->list[hits->count].hit;
-        scoring->list[hits->count].hit = (struct search_hit){.chain = NULL};
+        later = hit->closeness;
+        describe(scoring, i);
+        hits->list[i] = *hit;
+        *hit = (struct search_hit){.chain = NULL};
     }
 }
 

@@ -15,6 +15,7 @@ struct search_scored {
     float score;
     double share; /* Of its pieces, those that the question has. */
     bool is_same_text;
+    bool is_ahead; /* Of many rivals, by its words. */
 };
 
 /* The caller sets the filter and except; the rest begins as zeros. */
