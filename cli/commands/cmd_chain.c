@@ -106,13 +106,17 @@ static void write_originals(struct store_view *view,
                             const struct store_chain *chain,
                             struct store_chain_options options)
 {
+    const struct search_asker asker = {.own_teams = options.own_teams,
+                                       .own_team_count =
+                                           options.own_team_count};
+
     options.after_count = 0;
     for (size_t i = 0; i < chain->link_count; i++) {
         const struct store_chain_link *link = &chain->links[i];
         struct store_chain *original = NULL;
         struct cli_term term;
 
-        if (search_link_translates(link) &&
+        if (search_link_translates(view, &asker, link) &&
             store_chain_walk(view, NULL, &link->other.id, &options,
                              &original) == ASSAY_OK &&
             original->joint.standing != ASSAY_STANDING_NONE) {

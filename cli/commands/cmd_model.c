@@ -301,7 +301,8 @@ static enum cli_exit turn_off(struct cli_context *context,
         code = cli_context_err(context, search_model_save(&model));
     }
     if (code == CLI_DONE) {
-        cli_note("The model is off. Only words are compared.");
+        cli_note("The model is off, so only words are compared. Its files stay "
+                 "in the ledger's folder \"model\", which you may delete.");
     }
     search_model_close(&model);
     return code;

@@ -2,7 +2,10 @@
 #include "../query/image_option.h"
 #include "../query/search_options.h"
 #include "../report.h"
+#include "search/words/terms.h"
 #include "web/json/fields.h"
+
+#include <sys/stat.h>
 
 static const struct cli_option options[] = {
     CLI_SEARCH_OPTIONS,
@@ -44,6 +47,26 @@ static enum cli_exit take_claim(struct cli_search *search, const char *text,
     return CLI_DONE;
 }
 
+/* Otherwise these would look like a claim that nobody has checked. */
+static void note_unread(const struct cli_args *args, struct assay_bytes text)
+{
+    const char *first = cli_args_positional(args, 0);
+    struct search_terms terms = {.count = 0};
+    struct stat info;
+
+    search_terms_of(&terms, NULL, 0, text);
+    assay_buffer_clear(&terms.buffer);
+    if (args->positional_count == 1 && stat(first, &info) == 0 &&
+        S_ISREG(info.st_mode)) {
+        cli_note("Only the name was compared. For the text in that file, run: "
+                 "assay similar - <%s",
+                 first);
+    } else if (terms.is_cut) {
+        cli_note("Only the first 300 words were compared. Ask for the rest "
+                 "separately.");
+    }
+}
+
 static enum cli_exit find_words(struct cli_context *context,
                                 const struct cli_args *args)
 {
@@ -67,6 +90,9 @@ static enum cli_exit find_words(struct cli_context *context,
                          : "Nothing found. Only words are compared, so a check "
                            "in another language would be missed. To find "
                            "those, too: assay model use");
+    }
+    if (code <= CLI_NO && search.hits != NULL && !context->json) {
+        note_unread(args, search.query.words);
     }
     cli_search_end(&search);
     return code;
@@ -106,7 +132,8 @@ const struct cli_command cli_cmd_similar = {
         "A web address, also in a post, finds the claims that are known for "
         "it, or else those "
         "that are like the title in it. Nothing is fetched.\n\n"
-        "A picture (JPEG, PNG, GIF or WebP), as a file or a capture, finds the "
+        "A picture (JPEG, PNG, GIF, WebP, HEIC or AVIF), as a file or a "
+        "capture, finds the "
         "claims with a saved copy of it, even if it was cropped, scaled, "
         "mirrored or compressed again. With Tesseract installed, the claims "
         "that are like its text follow.\n\n"

@@ -265,10 +265,14 @@ static enum cli_exit print_json(const struct cli_search *search,
     return code == CLI_DONE && search->hits->count == 0 ? CLI_NO : code;
 }
 
-static enum cli_exit print(const struct cli_search *search)
+static enum cli_exit print(const struct cli_search *search, bool is_read)
 {
     struct cli_term term;
 
+    if (is_read && search_hits_count_strong(search->hits) == 0) {
+        cli_note("Text is read only in the languages whose packages are "
+                 "installed, such as tesseract-ocr-ara or tesseract-ocr-rus.");
+    }
     if (search->query.words.len == 0) {
         return cli_search_print(search, "No saved picture is like this one.");
     }
@@ -296,7 +300,7 @@ static enum cli_exit find_by_text(struct cli_search *search,
     if (code == CLI_DONE) {
         code = search->context->json
                    ? print_json(search, is_read ? &words : NULL)
-                   : print(search);
+                   : print(search, is_read);
     }
     assay_buffer_clear(&words);
     return code;

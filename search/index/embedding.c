@@ -83,6 +83,27 @@ static void read_batch(struct search_index *index, struct store_view *view,
     }
 }
 
+/* A text that a working server refuses gets zeros, so that the others go on. */
+static enum assay_err embed_singly(struct search_embedding *embedding,
+                                   struct batch *batch)
+{
+    const struct assay_bytes text = assay_bytes_of(PROBE);
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < batch->count; i++) {
+        struct search_vector *vector = &batch->vectors[i];
+
+        err = search_embed(embedding->model, embedding->patience,
+                           &batch->texts[i], 1, vector);
+        if (err == ASSAY_E_LIMIT) {
+            err = search_embed(embedding->model, embedding->patience, &text, 1,
+                               vector);
+            memset(vector->values, 0, sizeof(vector->values));
+        }
+    }
+    return err;
+}
+
 /* Somebody may have chosen another model meanwhile. */
 static void write_batch(struct search_index *index,
                         struct search_embedding *embedding,
@@ -124,6 +145,9 @@ void search_embedding_step(struct search_index *index, struct store_view *view,
     if (batch.count > 0) {
         embedding->err = search_embed(embedding->model, embedding->patience,
                                       batch.texts, batch.count, batch.vectors);
+    }
+    if (batch.count > 0 && embedding->err == ASSAY_E_LIMIT) {
+        embedding->err = embed_singly(embedding, &batch);
     }
     if (batch.count > 0 && embedding->err == ASSAY_OK) {
         write_batch(index, embedding, &batch);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "maintenance.h"
 
+#include "../model/server.h"
 #include "pictures.h"
 #include "postings.h"
 #include "store/contents.h"
@@ -37,6 +38,7 @@ static void embed(struct search_index *index, void *context)
     embedding->made_count = 0;
     embedding->err = ASSAY_OK;
     if ((embedding->patience == SEARCH_PATIENT ||
+         search_server_take_doubt(embedding->model) ||
          search_embedding_is_behind(index, embedding->model)) &&
         search_sql_ok(&index->sql,
                       store_view_begin(index->ledger, STORE_NOW, &view))) {

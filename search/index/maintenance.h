@@ -14,7 +14,8 @@ ASSAY_MUST_CHECK
 enum assay_err search_index_update(struct store_ledger *ledger,
                                    struct search_update *follow);
 
-/* One step of embedding.h. Only a patient caller probes without other work. */
+/* One step of embedding.h. Without work, it probes only for a patient caller,
+ * or if the server is in doubt. */
 ASSAY_MUST_CHECK
 enum assay_err search_index_embed(struct store_ledger *ledger,
                                   struct search_embedding *embedding);

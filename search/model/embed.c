@@ -163,7 +163,11 @@ static enum assay_err send_once(struct request *request, const char *body)
         return search_model_fail(model, ASSAY_E_BUSY, "its server is starting");
     }
     if (code != CURLE_OK) {
-        search_server_set_resting(model, true);
+        if (request->patience == SEARCH_HURRIED) {
+            search_server_doubt(model);
+        } else {
+            search_server_set_resting(model, true);
+        }
         return search_model_fail(
             model, code == CURLE_OPERATION_TIMEDOUT ? ASSAY_E_BUSY : ASSAY_E_IO,
             request->lib.curl_easy_strerror(code));
@@ -292,7 +296,7 @@ enum assay_err search_embed(struct search_model *model,
     system_files_close(turn);
     system_curl_leave_thread();
     assay_buffer_clear(&request.answer);
-    return err == ASSAY_E_LIMIT ? ASSAY_E_IO : err;
+    return err;
 }
 
 enum assay_err search_embed_try(struct search_model *model)

@@ -18,9 +18,9 @@ enum search_patience {
 };
 
 /* Only the beginning of a long text counts, and no address in it. ASSAY_E_BUSY
- * if the server is starting, resting or slow, ASSAY_E_IO if it fails,
- * ASSAY_E_MALFORMED for a wrong answer, ASSAY_E_STOPPED, ASSAY_E_LIBRARY,
- * ASSAY_E_NOMEM; each with a detail. */
+ * if the server is starting, resting or slow, ASSAY_E_LIMIT if it refuses a
+ * text, ASSAY_E_IO if it fails, ASSAY_E_MALFORMED for a wrong answer,
+ * ASSAY_E_STOPPED, ASSAY_E_LIBRARY, ASSAY_E_NOMEM; each with a detail. */
 ASSAY_MUST_CHECK
 enum assay_err search_embed(struct search_model *model,
                             enum search_patience patience,

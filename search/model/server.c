@@ -6,6 +6,7 @@
 #include "system/sandbox.h"
 
 #include <fcntl.h>
+#include <glob.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -18,10 +19,12 @@
 /* The watcher has a lock on this file. Its time is that of the last use. */
 #define LOCK "server.lock"
 #define RESTING "resting"
+#define DOUBTED "doubted"
 
 #define IDLE_S 600
 #define REST_S 10
 #define LOOK_MS 200
+#define PATHS_MAX 128
 #define NICENESS 10
 
 /* The descriptors that the watcher gets. */
@@ -41,25 +44,50 @@ static bool is_recent(int folder, const char *name, time_t seconds)
            labs(time(NULL) - info.st_mtime) < seconds;
 }
 
-/* The program finds its libraries beside itself, or in ../lib. */
+static const char *const facts[] = {"/proc/cpuinfo", "/proc/meminfo",
+                                    "/sys/devices/system/cpu", "/dev/urandom"};
+
+/* The program finds its libraries beside itself, or in ../lib. Not its whole
+ * folder: that may be the home with the ledger. */
+static void list_readable(const struct search_choice *choice,
+                          char program[PATH_MAX],
+                          const char *paths_out[PATHS_MAX])
+{
+    static char libraries[PATH_MAX + sizeof("/../lib")];
+    const int len = (int)(strrchr(program, '/') - program);
+    glob_t beside = {0};
+    size_t count = 0;
+
+    paths_out[count++] = program;
+    paths_out[count++] = choice->file;
+    paths_out[count++] = libraries;
+    for (size_t i = 0; i < sizeof(facts) / sizeof(facts[0]); i++) {
+        paths_out[count++] = facts[i];
+    }
+    (void)snprintf(libraries, sizeof(libraries), "%.*s/lib*.so*", len, program);
+    (void)glob(libraries, 0, NULL, &beside);
+    for (size_t i = 0; i < beside.gl_pathc && count + 1 < PATHS_MAX; i++) {
+        paths_out[count++] = beside.gl_pathv[i];
+    }
+    (void)snprintf(libraries, sizeof(libraries), "%.*s/../lib", len, program);
+    paths_out[count] = NULL;
+}
+
 static int confine(void *context)
 {
     const struct search_choice *choice = context;
-    char own[PATH_MAX];
-    char libraries[PATH_MAX + sizeof("/../lib")];
+    const char *paths[PATHS_MAX];
+    char program[PATH_MAX];
 
-    if (realpath(choice->program, own) == NULL) {
+    if (realpath(choice->program, program) == NULL) {
         (void)dprintf(STDERR_FILENO, "%s is missing\n", choice->program);
         return SYSTEM_EXIT_NOT_FOUND;
     }
-    *strrchr(own, '/') = '\0';
-    (void)snprintf(libraries, sizeof(libraries), "%s/../lib", own);
+    list_readable(choice, program, paths);
     (void)close(FOLDER_FD);
     (void)close(LOCK_FD);
     (void)!nice(NICENESS);
-    if (system_sandbox_enter_server((const char *[]){
-            own, libraries, choice->file, "/proc/cpuinfo", "/proc/meminfo",
-            "/sys/devices/system/cpu", "/dev/urandom", NULL}) != ASSAY_OK) {
+    if (system_sandbox_enter_server(paths) != ASSAY_OK) {
         (void)dprintf(
             STDERR_FILENO,
             "confining it needs libseccomp2, and Linux 5.13 with Landlock\n");
@@ -102,7 +130,8 @@ static int watch(void *context)
     const pid_t pid = system_process_start(&server);
     bool has_crashed = false;
 
-    while (!has_crashed && search_model_load(model) == ASSAY_OK &&
+    while (!has_crashed && !search_server_is_resting(model) &&
+           search_model_load(model) == ASSAY_OK &&
            model->choice.id == choice.id &&
            is_recent(FOLDER_FD, LOCK, IDLE_S)) {
         has_crashed = system_process_poll(pid, LOOK_MS) >= 0;
@@ -169,4 +198,14 @@ void search_server_set_resting(const struct search_model *model, bool rests)
 bool search_server_is_resting(const struct search_model *model)
 {
     return is_recent(model->folder, RESTING, REST_S);
+}
+
+void search_server_doubt(const struct search_model *model)
+{
+    system_files_close(open_own(model, DOUBTED));
+}
+
+bool search_server_take_doubt(const struct search_model *model)
+{
+    return unlinkat(model->folder, DOUBTED, 0) == 0;
 }

@@ -17,8 +17,14 @@
  * wait for it. */
 void search_server_wake(const struct search_model *model);
 
-/* After a crash or a timeout, any server gets some seconds of rest. */
+/* After a crash or a timeout, any server gets some seconds of rest. Ours is
+ * ended. */
 void search_server_set_resting(const struct search_model *model, bool rests);
 bool search_server_is_resting(const struct search_model *model);
+
+/* A reader's timeout proves little. It only has the node try the server, which
+ * takes the doubt. */
+void search_server_doubt(const struct search_model *model);
+bool search_server_take_doubt(const struct search_model *model);
 
 #endif

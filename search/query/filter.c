@@ -3,6 +3,7 @@
 
 #include "../index/listings.h"
 #include "store/fact_check/wordings.h"
+#include "store/teams/trust.h"
 #include "system/array.h"
 
 #include <strings.h>
@@ -391,11 +392,21 @@ uint64_t search_filter_pass(const struct search_filter *filter,
     return dating.lsn;
 }
 
-bool search_link_translates(const struct store_chain_link *link)
+bool search_link_translates(struct store_view *view,
+                            const struct search_asker *asker,
+                            const struct store_chain_link *link)
 {
-    return link->is_outward && link->relation == ASSAY_REL_TRANSLATION_OF &&
-           is_in_force(&link->item) && link->other.is_held &&
-           is_in_force(&link->other);
+    if (!link->is_outward || link->relation != ASSAY_REL_TRANSLATION_OF ||
+        !is_in_force(&link->item) || !link->other.is_held ||
+        !is_in_force(&link->other)) {
+        return false;
+    }
+    const struct assay_id *team = &link->item.validity.authority->team;
+
+    /* A chain of the asker's own has only the links that it shows. */
+    return asker->chain != NULL ||
+           system_array_has_id(asker->own_teams, asker->own_team_count, team) ||
+           store_trust_has(view, team);
 }
 
 void search_filter_original(struct search_filter *filter,
@@ -406,7 +417,7 @@ void search_filter_original(struct search_filter *filter,
          i++) {
         const struct store_chain_link *link = &hit->chain->links[i];
 
-        if (search_link_translates(link) &&
+        if (search_link_translates(filter->view, filter->asker, link) &&
             search_filter_reads(filter, &link->item) &&
             search_filter_reads(filter, &link->other)) {
             hit->original = walk(filter, &link->other.id, 0);

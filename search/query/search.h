@@ -192,8 +192,11 @@ bool search_query_admits(const struct search_query *query,
                          const struct store_row *finding,
                          struct assay_bytes stated, enum assay_rating rating);
 
-/* Whether a link that is in force leads from a translation to its original. */
-bool search_link_translates(const struct store_chain_link *link);
+/* Whether a link by a team that counts leads from a translation to its
+ * original. */
+bool search_link_translates(struct store_view *view,
+                            const struct search_asker *asker,
+                            const struct store_chain_link *link);
 
 /* Reads "best", "newest", "spread" or "speaker". */
 bool search_sort_by_name(struct assay_bytes name, enum search_sort *sort_out);

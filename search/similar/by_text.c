@@ -199,9 +199,7 @@ static bool find_likely(struct search_scoring *scoring)
         if (i == 0 || is_twin(scoring, i)) {
             const struct search_comparison found = compare(scoring, i);
 
-            if (found.differences == 0 &&
-                (i == 0 ||
-                 found.claim.mark_count + found.asked.mark_count == 0)) {
+            if (!found.is_doubtful && (i == 0 || found.is_literal)) {
                 move_up(scoring, i, 0);
                 return scoring->list[0].hit.is_likely = true;
             }
@@ -237,16 +235,8 @@ static void describe(struct search_scoring *scoring, size_t at)
     }
     const struct search_comparison found = compare(scoring, at);
 
-    hit->snippet = found.claim;
-    hit->differences = found.differences;
-    if (found.asked.mark_count > 0) {
-        assay_buffer_add(&hit->passage, found.asked.text);
-        if (search_sql_ok(&scoring->filter.index->sql,
-                          assay_buffer_err(&hit->passage))) {
-            hit->asked = found.asked;
-            hit->asked.text = assay_buffer_bytes(&hit->passage);
-        }
-    }
+    (void)search_sql_ok(&scoring->filter.index->sql,
+                        search_difference_show(&found, hit));
 }
 
 /* The order is more reliable than the closeness. So no hit is weak if a later

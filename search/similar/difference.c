@@ -16,6 +16,11 @@
 /* Two sentences are nearly the same if one word differs for so many others. */
 #define SAME_FOR_ONE_OTHER 3
 
+/* Words on each side of the passage that are shown with it. */
+#define CONTEXT_WORDS 8
+
+#define SLIP_LEN_MIN 6
+
 #define ANY_KIND (~0U)
 #define OTHERS                                                                 \
     (SEARCH_DIFFERS_NUMBER | SEARCH_DIFFERS_NAME | SEARCH_DIFFERS_WORD)
@@ -38,9 +43,22 @@ struct sides {
     uint16_t fits[];
 };
 
+/* A typing error: two neighbours exchanged in a word that is not short. */
+static bool is_slip(const char *a, const char *b)
+{
+    size_t at = 0;
+
+    while (a[at] != '\0' && a[at] == b[at]) {
+        at++;
+    }
+    return at > 0 && a[at] != '\0' && b[at] != '\0' && a[at] == b[at + 1] &&
+           a[at + 1] == b[at] && strcmp(a + at + 2, b + at + 2) == 0 &&
+           strlen(a) >= SLIP_LEN_MIN;
+}
+
 static bool are_same(const struct search_token *a, const struct search_token *b)
 {
-    return a->stem == b->stem || (a->letters != 0 && a->letters == b->letters);
+    return a->stem == b->stem || is_slip(a->letters, b->letters);
 }
 
 /* The best fit that ends behind word i of the claim and word n of the text. */
@@ -56,7 +74,10 @@ static int fit_by_pair(struct sides *sides, size_t i, size_t n)
     if (!are_same(token, &sides->text.tokens[n - 1])) {
         return 0;
     }
-    return *fit_at(sides, i - 1, n - 1) +
+    /* What stands in the next sentence fits less well. */
+    return *fit_at(sides, i - 1, n - 1) -
+           (i > 1 && sides->text.tokens[n - 1].begins_clause &&
+            !token->begins_clause) +
            ((token->kind & OTHERS) != 0 ? FIT_OF_WORD : FIT_OF_COMMON);
 }
 
@@ -172,13 +193,18 @@ static void pair_moved(struct sides *sides, size_t begin, size_t end)
     }
 }
 
+static bool has_kind(const struct search_token *token, unsigned kinds)
+{
+    return kinds == ANY_KIND || (token->kind & kinds) != 0;
+}
+
 static size_t count_in(const struct side *side, unsigned kinds, bool is_absent)
 {
     size_t count = 0;
 
     for (size_t i = side->begin; i < side->end; i++) {
         count += (side->states[i] == ABSENT) == is_absent &&
-                 (kinds == ANY_KIND || (side->tokens[i].kind & kinds) != 0);
+                 has_kind(&side->tokens[i], kinds);
     }
     return count;
 }
@@ -237,13 +263,18 @@ static unsigned find_exchange(struct sides *sides)
     return 0;
 }
 
-static size_t count_gaps(const struct side *side)
+/* The runs of words that are not in line, and have one of these kinds. */
+static size_t count_gaps(const struct side *side, unsigned kinds)
 {
     size_t count = 0;
+    bool is_counted = false;
 
     for (size_t i = side->begin; i < side->end; i++) {
-        count += side->states[i] != IN_LINE &&
-                 (i == side->begin || side->states[i - 1] == IN_LINE);
+        const bool counts = side->states[i] != IN_LINE &&
+                            (is_counted || has_kind(&side->tokens[i], kinds));
+
+        count += counts && !is_counted;
+        is_counted = counts;
     }
     return count;
 }
@@ -252,8 +283,8 @@ static size_t count_gaps(const struct side *side)
  * word that is put in or left out, or an ending. English endings don't. */
 static bool has_lone_change(struct sides *sides, struct assay_bytes lang)
 {
-    const size_t in_claim = count_gaps(&sides->claim);
-    const size_t in_text = count_gaps(&sides->text);
+    const size_t in_claim = count_gaps(&sides->claim, OTHERS);
+    const size_t in_text = count_gaps(&sides->text, OTHERS);
     size_t ending_count = 0;
     size_t ending = 0;
 
@@ -275,11 +306,15 @@ static bool has_lone_change(struct sides *sides, struct assay_bytes lang)
         unpair(sides, ending);
         return true;
     }
+    if (in_claim + in_text == 0) {
+        return ending_count == 0 && both_have_own(sides, ANY_KIND) &&
+               count_gaps(&sides->claim, ANY_KIND) == 1 &&
+               count_gaps(&sides->text, ANY_KIND) == 1;
+    }
     return ending_count == 0 && in_claim <= 1 && in_text <= 1 &&
-           (both_have_own(sides, ANY_KIND) ||
-            count_in(&sides->claim, OTHERS, true) +
-                    count_in(&sides->text, OTHERS, true) >
-                0);
+           count_in(&sides->claim, OTHERS, true) +
+                   count_in(&sides->text, OTHERS, true) >
+               0;
 }
 
 static bool is_nearly_same(const struct sides *sides, bool is_negated)
@@ -291,21 +326,24 @@ static bool is_nearly_same(const struct sides *sides, bool is_negated)
     const size_t in_claim = count_in(&sides->claim, OTHERS, true);
     const size_t in_text = count_in(&sides->text, OTHERS, true);
     /* Without spaces, a word is several tokens. */
-    const bool is_one_place = count_gaps(&sides->claim) <= 1 &&
-                              count_gaps(&sides->text) <= 1 &&
+    const bool is_one_place = count_gaps(&sides->claim, ANY_KIND) <= 1 &&
+                              count_gaps(&sides->text, ANY_KIND) <= 1 &&
                               in_claim < same && in_text < same;
 
     return same > is_negated && sides->claim.count < CLAIM_WORDS_MAX &&
            (is_one_place || (in_claim <= allowed && in_text <= allowed));
 }
 
+static size_t count_negations(const struct side *side)
+{
+    return count_in(side, SEARCH_DIFFERS_NEGATION, false) +
+           count_in(side, SEARCH_DIFFERS_NEGATION, true);
+}
+
 static unsigned differences_of(struct sides *sides, struct assay_bytes lang)
 {
     const bool is_negated =
-        count_in(&sides->claim, SEARCH_DIFFERS_NEGATION, false) +
-            count_in(&sides->claim, SEARCH_DIFFERS_NEGATION, true) !=
-        count_in(&sides->text, SEARCH_DIFFERS_NEGATION, false) +
-            count_in(&sides->text, SEARCH_DIFFERS_NEGATION, true);
+        count_negations(&sides->claim) != count_negations(&sides->text);
     unsigned found = is_negated ? SEARCH_DIFFERS_NEGATION : 0;
 
     if (!is_nearly_same(sides, is_negated)) {
@@ -322,6 +360,59 @@ static unsigned differences_of(struct sides *sides, struct assay_bytes lang)
     found |= find_exchange(sides);
     return found == 0 && has_lone_change(sides, lang) ? SEARCH_DIFFERS_WORD
                                                       : found;
+}
+
+/* Whether one side has no negation, and the other has one right before a word
+ * that they share. */
+static bool negates(const struct side *side, const struct side *other)
+{
+    bool is_found = false;
+
+    for (size_t i = 0; i < other->count; i++) {
+        if (other->tokens[i].kind == SEARCH_DIFFERS_NEGATION) {
+            return false;
+        }
+    }
+    for (size_t i = 1; i < side->count; i++) {
+        is_found |= side->tokens[i - 1].kind == SEARCH_DIFFERS_NEGATION &&
+                    side->states[i] != ABSENT && !side->tokens[i].begins_clause;
+    }
+    return is_found;
+}
+
+/* Whether the text has the words on both sides of one of the claim's, and one
+ * or two others in its place. */
+static bool replaces_word(const struct sides *sides)
+{
+    const struct side *claim = &sides->claim;
+
+    for (size_t i = 1; i + 1 < claim->count; i++) {
+        if (claim->states[i] != ABSENT ||
+            !has_kind(&claim->tokens[i], OTHERS) ||
+            claim->states[i - 1] != IN_LINE ||
+            claim->states[i + 1] != IN_LINE) {
+            continue;
+        }
+        const size_t first = sides->partners[i - 1] + 1;
+        const size_t count = sides->partners[i + 1] - first;
+
+        if ((count == 1 || count == 2) &&
+            has_kind(&sides->text.tokens[first], OTHERS) &&
+            sides->text.states[first] == ABSENT) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* What stands around the passage can turn it round, too. */
+static void take_context(struct side *text)
+{
+    text->begin =
+        text->begin <= CONTEXT_WORDS ? 0 : text->begin - CONTEXT_WORDS;
+    text->end = text->count - text->end <= CONTEXT_WORDS
+                    ? text->count
+                    : text->end + CONTEXT_WORDS;
 }
 
 /* Words with only common ones between them get one mark, and so do all that are
@@ -348,15 +439,24 @@ static void mark(const struct side *side, bool marks_common, size_t offset,
     }
 }
 
-static void describe(const struct sides *sides, struct assay_bytes text,
+static void describe(struct sides *sides, struct assay_bytes text,
                      struct search_comparison *comparison)
 {
     const struct side *side = &sides->text;
     const bool marks_common = comparison->differences == SEARCH_DIFFERS_WORD &&
                               !both_have_own(sides, OTHERS);
 
+    comparison->is_literal =
+        count_gaps(&sides->claim, ANY_KIND) + count_gaps(side, ANY_KIND) == 0;
+    comparison->is_doubtful =
+        comparison->differences != 0 || replaces_word(sides) ||
+        count_negations(&sides->claim) < count_negations(side) ||
+        negates(&sides->claim, side) || negates(side, &sides->claim);
     mark(&sides->claim, marks_common, 0, &comparison->claim);
     if (side->end > side->begin) {
+        if (comparison->differences == 0) {
+            take_context(&sides->text);
+        }
         const size_t begin = side->tokens[side->begin].mark.begin;
 
         comparison->asked = (struct search_snippet){
@@ -409,6 +509,21 @@ enum assay_err search_difference_find(struct search_stemmers *stemmers,
     assay_buffer_clear(&of_claim);
     assay_buffer_clear(&of_text);
     return has_memory ? ASSAY_OK : ASSAY_E_NOMEM;
+}
+
+enum assay_err
+search_difference_show(const struct search_comparison *comparison,
+                       struct search_hit *hit)
+{
+    hit->snippet = comparison->claim;
+    hit->differences = comparison->differences;
+    hit->passage.len = 0;
+    assay_buffer_add(&hit->passage, comparison->asked.text);
+    if (comparison->asked.mark_count > 0 && !hit->passage.has_failed) {
+        hit->asked = comparison->asked;
+        hit->asked.text = assay_buffer_bytes(&hit->passage);
+    }
+    return assay_buffer_err(&hit->passage);
 }
 
 const char *search_difference_name(enum search_difference difference)

@@ -13,6 +13,9 @@
 
 struct search_comparison {
     unsigned differences; /* 0 if nothing differs, or much does. */
+    bool is_doubtful; /* Those, a negation or a replaced word speak against the
+                         same claim. */
+    bool is_literal;  /* The text has the claim word for word. */
     struct search_snippet claim;
     struct search_snippet asked; /* Only the passage. */
 };
@@ -24,6 +27,12 @@ enum assay_err search_difference_find(struct search_stemmers *stemmers,
                                       struct assay_bytes text,
                                       struct assay_bytes claim,
                                       struct search_comparison *comparison_out);
+
+/* Gives a hit the differences and the marks. ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err
+search_difference_show(const struct search_comparison *comparison,
+                       struct search_hit *hit);
 
 /* "number", "name", "negation", "word" or "order"; static, stable. */
 const char *search_difference_name(enum search_difference difference);

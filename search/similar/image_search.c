@@ -197,6 +197,24 @@ enum assay_err search_image_hits(const struct search_filter *filter,
     return err;
 }
 
+/* A picture may be a copy but for one number. */
+static void warn(struct search_hits *copies, struct search_hit *by_text)
+{
+    for (size_t i = 0; i < copies->count; i++) {
+        struct search_hit *copy = &copies->list[i];
+
+        if (copy->chain != NULL &&
+            assay_id_equal(&copy->chain->item.id, &by_text->chain->item.id)) {
+            assay_buffer_clear(&copy->passage);
+            copy->differences = by_text->differences;
+            copy->asked = by_text->asked;
+            copy->passage = by_text->passage;
+            by_text->passage = (struct assay_buffer){0};
+            return;
+        }
+    }
+}
+
 void search_image_add_hits(const struct search_query *query,
                            struct search_hits *by_text,
                            struct search_hits *hits)
@@ -208,6 +226,8 @@ void search_image_add_hits(const struct search_query *query,
         if (!is_listed(hits, &hit->chain->item.id)) {
             hits->list[hits->count++] = *hit;
             *hit = (struct search_hit){.chain = NULL};
+        } else if (hit->differences != 0) {
+            warn(hits, hit);
         }
     }
     hits->is_behind = by_text->is_behind;

@@ -9,16 +9,13 @@
 #include <stdio.h>
 #include <unictype.h>
 
-/* In a word of so many bytes, exchanged letters are a typing error. */
-#define TYPO_LEN_MIN 6
-
 /* Folded: English, German, French, Spanish, Portuguese, Italian, Dutch, Polish,
  * Turkish, Indonesian, Russian, Arabic, Hindi, Chinese. */
 static const char negations[] =
     " not no never none nobody nothing neither cannot without nicht kein keine "
     "keinen keinem keiner nie niemals ohne ne pas jamais aucun aucune sans "
     "nunca jamas ningun ninguna nao nenhum nenhuma non niet geen nooit nigdy "
-    "degil tidak bukan "
+    "degil tidak bukan false fake untrue hoax falsch faux falso "
     "не нет никогда "
     "لا لم لن ليس "
     "नहीं "
@@ -68,7 +65,9 @@ static unsigned kind_of(struct assay_bytes lang, struct assay_bytes text,
         search_word_is_in(word, numbers)) {
         return SEARCH_DIFFERS_NUMBER;
     }
-    if (search_terms_skip(word)) {
+    /* These common words can turn a sentence round. */
+    if (search_terms_skip(word) &&
+        !search_word_is_in(word, " after all by from out than up ")) {
         return 0;
     }
     return uc_is_upper(assay_text_next(text, &pos)) ? SEARCH_DIFFERS_NAME
@@ -102,14 +101,19 @@ static size_t minus_before(struct assay_bytes text, size_t pos)
     return pos == len || text.data[pos - len - 1] <= ' ' ? len : 0;
 }
 
-static uint64_t letters_of(const struct search_word *word)
+/* Takes the rest of 2.5 or 2,5 into the word, and returns its hash. */
+static uint64_t take_fraction(struct assay_bytes text, struct search_word *word)
 {
-    uint64_t sum = (uint8_t)word->folded[0];
+    const int sign = assay_ascii_at(text, word->end);
+    const int digit = assay_ascii_at(text, word->end + 1);
+    struct search_word rest = *word;
 
-    for (size_t i = 1; i < word->len; i++) {
-        sum += search_words_mix(0, &word->folded[i], 1);
+    if ((sign != '.' && sign != ',') || digit < '0' || digit > '9' ||
+        !search_word_next(text, &rest)) {
+        return 0;
     }
-    return word->len >= TYPO_LEN_MIN ? sum : 0;
+    word->end = rest.end;
+    return search_words_mix(0, rest.folded, rest.len);
 }
 
 static bool ends_clause(struct assay_bytes between)
@@ -133,17 +137,22 @@ static struct search_token token_of(struct search_stemmers *stemmers,
 
     token.mark = (struct search_mark){word->begin, word->end};
     if (token.kind == SEARCH_DIFFERS_NUMBER) {
+        const uint64_t fraction = take_fraction(text, word);
+
         write_as_digits(word);
+        token.mark.end = word->end;
         token.mark.begin -= minus_before(text, word->begin);
-        token.stem = token.form = search_words_mix(
-            token.mark.begin < word->begin, word->folded, word->len);
+        token.stem = token.form =
+            search_words_mix(fraction + (token.mark.begin < word->begin),
+                             word->folded, word->len);
     } else if (token.kind != SEARCH_DIFFERS_NEGATION) {
         const struct assay_bytes stem =
             search_stem(stemmers, search_stems_language(lang), word);
 
         token.stem = search_words_mix(0, stem.data, stem.len);
         token.form = search_words_mix(0, word->folded, word->len);
-        token.letters = letters_of(word);
+        memcpy(token.letters, word->folded,
+               word->len < sizeof(token.letters) ? word->len : 0);
     }
     return token;
 }

@@ -10,8 +10,8 @@
 
 struct search_token {
     uint64_t stem;    /* Hashes: of the stem, */
-    uint64_t form;    /* of the word as it stands, */
-    uint64_t letters; /* and of its letters in any order; 0 if it is short. */
+    uint64_t form;    /* and of the word as it stands. */
+    char letters[24]; /* Folded; empty for a long word or a number. */
     unsigned kind;    /* An enum search_difference; 0 for a common word. */
     bool begins_clause;
     struct search_mark mark;

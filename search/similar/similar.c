@@ -17,6 +17,9 @@
 #define SENTENCE_WORDS 4
 #define MEANING_WORDS 2
 
+/* So many words can state something. */
+#define STATEMENT_WORDS 3
+
 /* Addresses in a message that are looked up. */
 #define ADDRESSES_MAX 4
 
@@ -53,9 +56,10 @@ static void take(struct search_hits *hits, size_t limit, struct search_hit *hit)
 }
 
 /* The first claim is the likely one if no other is known there in the same way.
- * In a message, a page that is only somebody's source says too little. */
+ * A message may contradict its link, and a page that is only somebody's source
+ * says too little there. */
 static enum assay_err add_address(const struct asking *asking,
-                                  struct assay_bytes address, bool with_sources,
+                                  struct assay_bytes address, bool is_alone,
                                   struct search_hits *hits)
 {
     struct search_query query = asking->query;
@@ -70,10 +74,10 @@ static enum assay_err add_address(const struct asking *asking,
         const enum search_field field = hit->snippet.field;
 
         hit->is_likely =
-            i == 0 && field != SEARCH_FIELD_SOURCE &&
+            is_alone && i == 0 && field != SEARCH_FIELD_SOURCE &&
             (found->count == 1 || found->list[1].snippet.field != field);
         hits->is_behind = found->is_behind;
-        if (with_sources || field != SEARCH_FIELD_SOURCE) {
+        if (is_alone || field != SEARCH_FIELD_SOURCE) {
             take(hits, query.limit, hit);
         }
     }
@@ -187,6 +191,31 @@ static enum assay_err add_related(const struct asking *asking, size_t limit,
     return err;
 }
 
+/* All words of "A attacked B" are in "B attacked A", and in its denial. */
+static enum assay_err warn_of_opposites(struct assay_bytes text,
+                                        struct search_hits *hits)
+{
+    struct search_stemmers stemmers = {{NULL}};
+    struct search_comparison found;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < hits->count; i++) {
+        struct search_hit *hit = &hits->list[i];
+
+        if (hit->snippet.field != SEARCH_FIELD_CLAIM) {
+            continue;
+        }
+        err = search_difference_find(&stemmers, hit->chain->claim.lang, text,
+                                     hit->chain->claim.text, &found);
+        if (err == ASSAY_OK &&
+            (found.differences & ~(unsigned)SEARCH_DIFFERS_WORD) != 0) {
+            err = search_difference_show(&found, hit);
+        }
+    }
+    search_stemmers_clear(&stemmers);
+    return err;
+}
+
 static struct asking asking_of(struct store_view *view,
                                const struct search_asker *asker,
                                const struct search_query *query, size_t limit)
@@ -255,7 +284,11 @@ enum assay_err search_or_similar(struct store_view *view,
         search_hits_free(hits);
         return search_similar(view, asker, &asking.query, NULL, hits_out);
     }
-    if (is_whole && asks_model && query->sort == SEARCH_SORT_BEST) {
+    if (err == ASSAY_OK && is_sentence(query->words, STATEMENT_WORDS)) {
+        err = warn_of_opposites(query->words, hits);
+    }
+    if (err == ASSAY_OK && is_whole && asks_model &&
+        query->sort == SEARCH_SORT_BEST) {
         err = add_related(
             &asking, query->limit == 0 ? SEARCH_LIMIT_DEFAULT : query->limit,
             hits);

@@ -13,7 +13,8 @@ static bool is_unreadable(enum assay_err err)
            err == ASSAY_E_LIMIT;
 }
 
-/* Without a file, reads the saved one. An unreadable picture is tried once. */
+/* Without a file, reads the saved one. A damaged picture is tried once; a limit
+ * may be due to a busy moment. */
 static enum assay_err words_of(struct store_ledger *ledger,
                                const uint8_t sha256[ASSAY_HASH_SIZE],
                                const struct assay_bytes *file,
@@ -42,7 +43,7 @@ static enum assay_err words_of(struct store_ledger *ledger,
     if (file == NULL) {
         store_captures_release(saved);
     }
-    if (err == ASSAY_OK || is_unreadable(err)) {
+    if (err == ASSAY_OK || (is_unreadable(err) && err != ASSAY_E_LIMIT)) {
         store_cache_put(&slot, assay_buffer_bytes(words_out));
     }
     return err;

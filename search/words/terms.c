@@ -217,6 +217,7 @@ void search_terms_of(struct search_terms *terms,
         }
         begin = pos + 1;
     }
+    terms->is_cut = reading.letter_count >= (size_t)WORDS_MAX * WORD_LETTERS;
     count_terms(terms);
 }
 

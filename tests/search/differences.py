@@ -12,6 +12,11 @@ en|Tap water contains lead|Officials confirm today that tap water contains [no] 
 en|Mayor Lind closed [12] schools|Please share: Mayor Lind closed [40] schools|number
 en|[Norland] attacked [Sudland] on Monday|[Sudland] attacked [Norland] on Monday|order
 en|Voters were bribed [before] polling day|Voters were bribed [after] polling day|word
+en|Joblessness grew by [5] percent|Joblessness grew by [0.5] percent|number
+en|Governor Oz sold [12] ferries|Governor Oz sold [40] ferries. 12 Reposts|number
+en|Otters chased seals in June|Otters [were] chased [by] seals in June|word
+en|The dam is safe to cross|It is [false] that the dam is safe to cross|negation
+en|The court [reverses] its ruling|The court [reserves] its ruling|word
 sv|Vaccinet orsakar cancer hos barn|Vaccinet orsakar [inte] cancer hos barn|word
 tr|Belediye başkanı okulları [kapattı]|Belediye başkanı okulları [kapatmadı]|word
 th|กระเทียมป้องกันไข้หวัดได้|กระเทียมป้องกันไข้หวัด[ไม่]ได้|word
@@ -24,7 +29,7 @@ def plain(text):
     return text.replace("[", "").replace("]", "")
 
 
-def what_differs_is_marked(folder, _):
+def what_differs_is_marked(folder, start):
     shelf = Shelf(folder)
     pairs = [line.split("|") for line in PAIRS.strip().splitlines()]
     shelf.load(*(claim(f"c{n}", plain(pair[1]), lang=pair[0]) for n, pair in enumerate(pairs)))
@@ -34,6 +39,21 @@ def what_differs_is_marked(folder, _):
              (f"c{n}", False, [kind], held))
         passage = marked({"match": hit["asked"]})
         check("[" in passage and passage in asked, passage)
+    node = start(shelf.path, "--http", "127.0.0.1:0")
+    same(ask(node, q="Sudland attacked Norland")["hits"][0]["differences"], ["order"])
+    node.end()
+
+
+def a_looser_opposite_is_not_likely(folder, _):
+    shelf = Shelf(folder)
+    shelf.load(claim("jab", "The measles vaccine causes autism in young children"),
+               claim("crime", "Crime rose in Harbor City last year"),
+               claim("fuel", "Fuel prices went up after the reform in Sudland"))
+    for text in ("New study: the measles vaccine does not actually cause any autism in kids",
+                 "Crime fell sharply in Harbor City this year",
+                 "Fuel prices went down in Sudland after the reform"):
+        hit = shelf.ask("similar", text)["hits"][0]
+        check(not hit["is_likely"] and hit["asked"], text)
 
 
 def more_checks_of_a_rumour_keep_it_likely(folder, _):
@@ -45,7 +65,11 @@ def more_checks_of_a_rumour_keep_it_likely(folder, _):
         "Gargling warm salt water can kill harbour flu"])))
     hit = shelf.ask("similar", "Doctors say that gargling with warm salt water kills "
                     "the harbour flu, tell your family")["hits"][0]
-    same((hit["is_likely"], "[" in marked(hit), hit["asked"]), (True, False, None))
+    same((hit["is_likely"], "[" in marked(hit), marked({"match": hit["asked"]})[:18]),
+         (True, False, "[Doctors say] that"))
+    hit = shelf.ask("similar", "Warm salt water is useless, and will never kill harbour flu "
+                    "when people gargle daily")["hits"][0]
+    same(hit["is_likely"], False)
     hit = shelf.ask("similar", "My cat likes fresh water")["hits"][0]
     same(hit["closeness"], "weak")
     check(shelf("similar", "My cat likes fresh water").startswith("Nothing found."), "weak")
@@ -56,7 +80,8 @@ def an_address_in_a_message_is_looked_up(folder, _):
     shelf.load(claim("post", "Otters vote.", places=[{"url": "https://a.example/1"}],
                      sources=[{"url": "https://b.example/", "stance": "context"}]))
     for text in "Is this true? https://a.example/1", "Seen (https://www.a.example/1).":
-        check(shelf.finds("post", text, command="similar")[0]["is_likely"], text)
+        hit, = shelf.finds("post", text, command="similar")
+        same((hit["match"]["field"], hit["is_likely"]), ("appearance", False))
     shelf.finds("", "Read https://b.example/ today", command="similar")
     hit, = shelf.finds("post", "Otters don't vote! https://a.example/1", command="similar")
     same((hit["is_likely"], hit["differences"]), (False, ["negation"]))
@@ -74,11 +99,18 @@ def a_translation_shows_the_verdict_on_its_original(folder, start):
     same((hit["claim"]["verdicts"], hit["original"]["verdicts"][0]["rating"]), ([], "false"))
     shelf("hide", shelf.ids["en"])
     same(ask(node, q="ajo")["hits"][0]["original"], None)
+    stranger = Shelf(folder, "stranger")
+    shelf("export", "--all", "--output", f"{folder}/ours")
+    stranger("import", f"{folder}/ours")
+    stranger.sign("link", shelf.ids["es"], "translation-of", shelf.ids["en"])
+    stranger("export", "--all", "--output", f"{folder}/theirs")
+    shelf("import", f"{folder}/theirs")
     shelf.sign("retract", link, "--reason", "Wrong.")
     same(shelf.finds("es", "ajo")[0]["original"], None)
     node.end()
 
 
-nodes.main([what_differs_is_marked, more_checks_of_a_rumour_keep_it_likely,
+nodes.main([what_differs_is_marked, a_looser_opposite_is_not_likely,
+            more_checks_of_a_rumour_keep_it_likely,
             an_address_in_a_message_is_looked_up,
             a_translation_shows_the_verdict_on_its_original])

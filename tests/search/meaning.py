@@ -90,9 +90,10 @@ def words_answer_while_the_model_does_not(folder, start):
     same((found["meaning"], shelf.keys(found["hits"])), ("unavailable", "otters"))
     release.set()
     shelf.load(claim("late", "Gannets stole ballots"))
-    model.trouble = None
+    shelf.load(claim("refused", "Unspeakable"))
+    model.trouble = lambda texts: (400, "") if "Unspeakable" in texts else model.answer(texts)
     end_rest(shelf)
-    until(lambda: len(vectors(shelf)) == 2, "the node goes on")
+    until(lambda: len(vectors(shelf)) == 3, "the node goes on")
     node.end()
 
 
@@ -134,8 +135,7 @@ def a_wrong_model_is_refused_and_the_old_one_stays(folder, _):
 
 def the_server_is_confined(folder, _):
     shelf, model = Shelf(folder), WordModel()
-    program = pathlib.Path(folder, "llama", "bin", "server")
-    program.parent.mkdir(parents=True)
+    program = pathlib.Path(folder, "server")  # Beside the ledger.
     program.write_text(f"""#!/usr/bin/python3
 import os, socket
 def tries(harm):
