@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { BAR } from "../../web/assets/desk/core/blackout.js";
 import { Person } from "./desk/person.js";
 import { create, startCheck, startDesk, step } from "./desk/world.js";
-import { launch, screenshot } from "./harness.js";
+import { axe, launch, screenshot } from "./harness.js";
 
 const RUMOUR = "says that all banks will close on Monday.";
 
@@ -60,6 +60,30 @@ await step("a picture finds a claim that is like its text", async () => {
   await drop("Urgent! All banks", "will close", "on Monday, she says.");
   await ann.sees("read.similar");
   await ann.reads(`Ms ${BAR} ${RUMOUR}`);
+});
+
+await step("what differs is marked, and weak hits are folded away", async () => {
+  const run = (...words) => harbor.ledger.run(...words).trim();
+  run("key", "new", "--name", "ida", "--no-passphrase");
+  run("team", "found", "--name", "Inland Desk", "--no-passphrase");
+  const [original, translation] = ["Kriminalität stieg in Eastport um 20 Prozent.",
+    "Crime in Eastport rose by 20 percent.", "The ferry to Eastport burns cooking oil all winter."]
+    .map((text) => run("claim", "add", "--text", text));
+  run("verdict", "add", original, "--rating", "true", "--rationale", "So it did.");
+  run("link", translation, "translation-of", original);
+  const text = "Please share: crime in Eastport fell by 20 percent";
+  await page.goto(`${harbor.node.url}search/?q=${encodeURIComponent(text)}`);
+  assert.deepEqual((await page.locator("#found mark").allInnerTexts()).slice(0, 2), ["rose", "fell"]);
+  assert.ok(await page.getByText("The verdict is on the original").isVisible());
+  assert.ok(!await page.getByText("cooking oil").isVisible());
+  await axe(page);
+  await screenshot(page, "similar-room");
+  await page.goBack();
+  await ann.open("today");
+  await ann.fill({ intake: text });
+  await ann.sees("similar.differs.word");
+  assert.deepEqual((await page.locator(".similar mark").allInnerTexts()).slice(0, 2), ["rose", "fell"]);
+  await screenshot(page, "similar-desk");
 });
 
 await browser.close();
