@@ -98,6 +98,9 @@ static int confine(void *context)
     (void)setenv("LLAMA_LOG_VERBOSITY", "1", 1);
     /* Threads that spin would take the cores from the node. */
     (void)setenv("OMP_WAIT_POLICY", "passive", 1);
+    /* The service may not pin threads to cores, and OpenMP would end at that.
+     */
+    (void)setenv("KMP_AFFINITY", "disabled", 1);
     return 0;
 }
 
