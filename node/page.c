@@ -14,6 +14,8 @@ static const struct {
     {"desk-in-subfolder", "The room's address has a folder, so other pages of "
                           "that site can use members' keys."},
     {"index-failed", "The search index could not be updated."},
+    {"model-failed",
+     "The sentence model gives no vectors. Words still answer."},
     {"ready, reloaded, stopping, stopped",
      "The node is ready, has read its configuration again, is stopping, or has "
      "stopped."},
