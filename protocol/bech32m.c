@@ -42,9 +42,8 @@ static uint32_t step(uint32_t remainder, uint8_t value)
 
     remainder = ((remainder & REMAINDER_LOW_MASK) << VALUE_BITS) ^ value;
     for (size_t bit = 0; bit < VALUE_BITS; bit++) {
-        if ((top >> bit) & 1) {
-            remainder ^= generator[bit];
-        }
+        /* A branch on these bits would be guessed wrong half of the time. */
+        remainder ^= generator[bit] * (top >> bit & 1);
     }
     return remainder;
 }

@@ -132,10 +132,10 @@ void assay_id_format(enum assay_id_type type, const uint8_t *bytes,
     uint8_t values[DATA_LEN] = {0};
 
     for (size_t bit = 0; bit < ID_BITS; bit++) {
-        if ((bytes[bit / 8] >> (7 - bit % 8)) & 1) {
-            values[bit / CHAR_BITS] |=
-                (uint8_t)(1U << (CHAR_BITS - 1 - bit % CHAR_BITS));
-        }
+        const unsigned is_set = (unsigned)bytes[bit / 8] >> (7 - bit % 8) & 1U;
+
+        values[bit / CHAR_BITS] |=
+            (uint8_t)(is_set << (CHAR_BITS - 1 - bit % CHAR_BITS));
     }
     assay_bech32m_write(assay_id_type_name(type), values, DATA_LEN, text_out);
 }
