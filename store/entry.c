@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "entry.h"
 
+#include "inputs.h"
 #include "protocol/key.h"
 #include "rows.h"
 
@@ -204,6 +205,12 @@ static void drop_cursor(struct store_view *view, MDB_cursor *cursor)
     if (view->is_batch) {
         mdb_cursor_close(cursor);
     }
+}
+
+uint32_t store_entry_input(const struct store_entry *entry)
+{
+    return store_input_of_key(entry->table,
+                              (struct assay_bytes){entry->key, entry->key_len});
 }
 
 enum assay_err store_index_seek(struct store_view *view,

@@ -67,6 +67,9 @@ uint64_t store_entry_seq(const struct store_entry *entry);
 /* The first 8 bytes of the id that an entry of ids stands for. */
 uint64_t store_entry_id_part(const struct store_entry *entry);
 
+/* Stands for all entries of the same key (inputs.h). */
+uint32_t store_entry_input(const struct store_entry *entry);
+
 /* Moves an entry to the first one of its key that is not below it.
  * ASSAY_E_NOT_FOUND; ASSAY_E_CORRUPT where a value has another length. */
 ASSAY_MUST_CHECK

@@ -2,6 +2,7 @@
 #include "lists.h"
 
 #include "entry.h"
+#include "inputs.h"
 #include "protocol/kinds/capture.h"
 #include "protocol/kinds/claim.h"
 #include "rows.h"
@@ -114,6 +115,13 @@ enum assay_err store_list_next(struct store_view *view,
     enum assay_err err =
         make_entry(view, query, first_lsn(view, query, *cursor_lsn), &entry);
 
+    if (err == ASSAY_OK) {
+        store_inputs_note(store_entry_input(&entry));
+    }
+    /* A late body joins or leaves these. */
+    if (query->list != STORE_LIST_KIND && query->list != STORE_LIST_SHA256) {
+        store_inputs_note(STORE_INPUT_BODILESS);
+    }
     while (err == ASSAY_OK) {
         err = find_next(view, query->newest_first, &entry);
         if (err == ASSAY_OK) {

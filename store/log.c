@@ -3,11 +3,21 @@
 
 #include "entry.h"
 #include "frontier.h"
+#include "inputs.h"
 #include "protocol/check.h"
 #include "rows.h"
 #include "system/array.h"
 
 #include <stdlib.h>
+
+/* store_log_find notes nothing: a chain asks it only for team and forks. */
+static void note_log(uint64_t log_lsn)
+{
+    struct store_entry entry;
+
+    store_entry_log(log_lsn, 0, 0, &entry);
+    store_inputs_note(store_entry_input(&entry));
+}
 
 static enum assay_err get_log(struct store_view *view, uint64_t log_lsn,
                               struct store_log *log_out)
@@ -48,6 +58,7 @@ enum assay_err store_log_next(struct store_view *view, uint64_t *after_log_lsn,
         err = get_log(view, log_lsn, log_out);
     }
     if (err == ASSAY_OK) {
+        note_log(log_lsn);
         *after_log_lsn = log_lsn;
     }
     return err;
@@ -93,6 +104,7 @@ enum assay_err store_log_next_of(struct store_view *view,
         }
         err = get_log(view, store_entry_lsn(&entry), &log);
         if (err == ASSAY_OK && is_meant(query, &log)) {
+            note_log(log.log_lsn);
             *after_log_lsn = log.log_lsn;
             *log_out = log;
             return ASSAY_OK;
@@ -131,6 +143,7 @@ enum assay_err store_log_next_row(struct store_view *view, uint64_t log_lsn,
     struct store_log_cursor next = *cursor;
     enum assay_err err = next_in_log(view, log_lsn, &next);
 
+    note_log(log_lsn);
     if (err == ASSAY_OK) {
         err = store_view_by_lsn(view, next.lsn, row_out);
         err = err == ASSAY_E_NOT_FOUND ? ASSAY_E_CORRUPT : err;

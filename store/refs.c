@@ -2,6 +2,7 @@
 #include "refs.h"
 
 #include "entry.h"
+#include "inputs.h"
 #include "rows.h"
 
 /* The LSN of a record that is held now, also beyond the view's last. */
@@ -24,6 +25,7 @@ static enum assay_err find_start(struct store_view *view,
     uint64_t named_lsn = 0;
     enum assay_err err = lsn_now(view, id, &named_lsn);
 
+    store_inputs_note(store_input_of_id(id));
     if (err == ASSAY_OK) {
         store_entry_ref(named_lsn, kind, after + 1, entry_out);
     } else if (err == ASSAY_E_NOT_FOUND) {

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "entry.h"
+#include "inputs.h"
 #include "protocol/limits.h"
 
 #define LOG_AT STORE_ROW_ID_SIZE
@@ -227,6 +228,7 @@ enum assay_err store_lsn_of(struct store_view *view, const struct assay_id *id,
     enum assay_err err = ASSAY_OK;
 
     if (lsn == 0) {
+        store_inputs_note(store_input_of_id(id));
         err = find_lsn(view, id, &lsn);
         if (err == ASSAY_OK) {
             store_lsn_note(view, id, lsn);

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "entry.h"
+#include "inputs.h"
 #include "internal.h"
 #include "protocol/check.h"
 #include "rows.h"
@@ -18,6 +19,17 @@ static void note_row(struct store_view *view, const struct store_row *row)
     }
     if (!assay_kind_is_root(row->record.payload.kind)) {
         store_lsn_note(view, &row->record.payload.auth, row->log_lsn);
+    }
+}
+
+static void note_input(const struct store_row *row)
+{
+    if (store_kind_is_about_authors(row->record.payload.kind)) {
+        return;
+    }
+    store_inputs_note(store_input_of_id(&row->record.id));
+    if (row->record.body.data == NULL && !row->is_erased) {
+        store_inputs_note(STORE_INPUT_BODILESS);
     }
 }
 
@@ -62,6 +74,7 @@ static enum assay_err read_row(struct store_view *view, uint64_t lsn,
     row_out->log_lsn = raw.log_lsn;
     row_out->is_erased = (raw.flags & STORE_ROW_ERASED) != 0;
     note_row(view, row_out);
+    note_input(row_out);
     if (raw.body.data != NULL && !store_filter_picks(view->mask, row_out)) {
         row_out->record.body = ASSAY_BYTES_NONE;
     }
@@ -104,6 +117,7 @@ enum assay_err store_view_next(struct store_view *view, uint64_t after_lsn,
     enum assay_err err;
 
     if (after_lsn >= view->last_lsn) {
+        store_inputs_note(STORE_INPUT_ANY);
         return ASSAY_E_NOT_FOUND;
     }
     err = store_view_by_lsn(view, lsn, row_out);
@@ -112,6 +126,9 @@ enum assay_err store_view_next(struct store_view *view, uint64_t after_lsn,
         if (err == ASSAY_OK) {
             err = store_view_by_lsn(view, lsn, row_out);
         }
+    }
+    if (err == ASSAY_E_NOT_FOUND) {
+        store_inputs_note(STORE_INPUT_ANY);
     }
     return err;
 }
@@ -134,6 +151,7 @@ enum assay_err store_view_by_id(struct store_view *view,
             err = ASSAY_E_NOT_FOUND;
         }
         if (err != ASSAY_OK) {
+            store_inputs_note(store_input_of_id(id));
             return err;
         }
         /* Another record's id may begin with the same bytes. */
@@ -152,7 +170,7 @@ enum assay_err store_view_by_id(struct store_view *view,
 static enum assay_err find_last_lsn(struct store_view *view)
 {
     uint64_t low = 0; /* Known to be in time; 0 stands for none. */
-    uint64_t high = view->last_lsn;
+    uint64_t high = store_view_last_lsn(view);
 
     while (low < high) {
         uint64_t middle = low + (high - low + 1) / 2;
@@ -321,5 +339,6 @@ uint64_t store_view_commits(const struct store_view *view)
 
 uint64_t store_view_last_lsn(const struct store_view *view)
 {
+    store_inputs_note(STORE_INPUT_ANY);
     return view->last_lsn;
 }

@@ -3,6 +3,7 @@
 #include "view_rules.h"
 
 #include "entry.h"
+#include "inputs.h"
 #include "refs.h"
 #include "rows.h"
 
@@ -137,6 +138,7 @@ enum assay_err store_view_by_prefix(struct store_view *view,
     size_t count = 0;
     enum assay_err err;
 
+    store_inputs_note(STORE_INPUT_ANY);
     assay_id_range(prefix, &at, &last);
     store_put_u64(first.hash, at);
     store_entry_id(&first, 0, &entry);

@@ -1,23 +1,29 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * cache.h - the replies that were made lately, by address. For one thread.
+ * cache.h - the replies that were made lately, by address. A reply stays until
+ * something that it was made from changes. For one thread.
  */
 #ifndef ASSAY_NODE_HTTP_CACHE_H
 #define ASSAY_NODE_HTTP_CACHE_H
 
 #include "reply.h"
+#include "store/changes/changes.h"
 
-#define NODE_CACHE_SLOTS 4096
+#define NODE_CACHE_SLOTS 32768
 
 /* Room for the largest capture that a node fetches by default, and pages. */
 #define NODE_CACHE_BYTES_MAX ((size_t)80 << 20)
 
-/* Pages also depend on what has no version: the time, and the search index. */
-#define NODE_CACHE_MS 2000
+/* Saved files, the search index and the keys change without a commit. Few
+ * replies depend on the last. */
+#define NODE_CACHE_BRIEF_MS 2000
+#define NODE_CACHE_MS 10000
+
+#define NODE_CACHE_INPUTS 65536
 
 struct node_cache_key {
     uint64_t hash[2];
-    uint64_t version; /* Of the room, before the reply was made. */
+    uint64_t round; /* Of the cache, before the reply was made. */
 };
 
 struct node_cache_slot {
@@ -32,13 +38,25 @@ struct node_cache {
     struct node_cache_slot slots[NODE_CACHE_SLOTS];
     size_t bytes;
     size_t next_evicted;
+    uint64_t commits; /* Of the ledger, at the checkpoint. */
+    struct store_checkpoint checkpoint;
+    uint64_t round;       /* How often it has been told of changes. */
+    uint64_t all_changed; /* The last such round, */
+    uint64_t changed[NODE_CACHE_INPUTS]; /* and that of each input. */
 };
 
+/* Learns what was written since the last call. The thread must hold no view. */
+void node_cache_follow(struct node_cache *cache, struct store_ledger *ledger);
+
+/* The part of that which needs no ledger. */
+void node_cache_tell(struct node_cache *cache,
+                     const struct store_changes *changes);
+
 struct node_cache_key node_cache_key(const struct node_cache *cache,
-                                     struct assay_bytes name, uint64_t version);
+                                     struct assay_bytes name);
 
 /* A reply that the caller then holds, or NULL. */
-struct node_reply *node_cache_find(const struct node_cache *cache,
+struct node_reply *node_cache_find(struct node_cache *cache,
                                    const struct node_cache_key *key,
                                    uint64_t now_ms);
 

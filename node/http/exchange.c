@@ -223,9 +223,8 @@ static void make_key(struct node_exchange *exchange)
     (void)snprintf(name, sizeof(name), "%d %.*s %s", (int)exchange->coding,
                    (int)request->host.len, (const char *)request->host.data,
                    request->target);
-    exchange->key =
-        node_cache_key(&exchange->all->cache, assay_bytes_of(name),
-                       web_answer_version(exchange->all->site.room));
+    node_cache_follow(&exchange->all->cache, exchange->all->site.room->ledger);
+    exchange->key = node_cache_key(&exchange->all->cache, assay_bytes_of(name));
     exchange->has_key = true;
 }
 
@@ -250,6 +249,15 @@ static bool let_peer_in(struct node_exchange *exchange)
     node_connection_enter(&exchange->connection, NODE_CONNECTION_WORKING,
                           node_clock_ms());
     return true;
+}
+
+static enum node_lane lane_of(const struct node_exchange *exchange)
+{
+    if (!exchange->has_key) {
+        return NODE_LANE_DESK;
+    }
+    return web_is_search(&exchange->request.web) ? NODE_LANE_SEARCH
+                                                 : NODE_LANE_READERS;
 }
 
 static bool take_end(struct node_exchange *exchange)
@@ -282,9 +290,8 @@ static bool take_end(struct node_exchange *exchange)
     node_connection_enter(&exchange->connection, NODE_CONNECTION_WORKING,
                           node_clock_ms());
     MHD_suspend_connection(exchange->handle);
-    node_workers_queue(
-        &exchange->all->lanes[is_reader ? NODE_LANE_READERS : NODE_LANE_DESK],
-        &exchange->job);
+    node_workers_queue(&exchange->all->lanes[lane_of(exchange)],
+                       &exchange->job);
     return true;
 }
 
@@ -365,6 +372,7 @@ void node_exchange_work(void *context)
     const struct node_request *request = &exchange->request;
     struct web_room room = *site->room;
     struct web_response response = {0};
+    struct store_inputs inputs = {0};
     char url[NODE_ENDPOINT_TEXT_MAX + sizeof("http:///")];
 
     if (room.url == NULL) {
@@ -377,8 +385,11 @@ void node_exchange_work(void *context)
         room.put_off = &exchange->put_off;
     }
     store_ledger_yield(room.ledger);
+    (void)store_inputs_into(exchange->has_key ? &inputs : NULL);
     site->answer(site->context, &room, &request->web, &response);
+    store_inputs_end(&inputs);
     if (exchange->put_off != 0) {
+        assay_buffer_clear(&inputs.list);
         web_response_clear(&response);
         return;
     }
@@ -387,6 +398,7 @@ void node_exchange_work(void *context)
     }
     exchange->reply =
         node_reply_new(&response, exchange->all->compressors, exchange->coding);
+    node_reply_take_inputs(exchange->reply, &inputs.list);
 }
 
 void node_exchanges_dispatch(struct node_exchanges *all, bool is_stopped)

@@ -12,10 +12,12 @@
 #include "request.h"
 #include "workers.h"
 
-/* The desk's requests can take long, so readers have workers of their own. A
- * reader's request moves on to the last lane if a picture must be drawn. */
+/* Searches and the desk's requests can take long, so readers have workers of
+ * their own. A reader's request moves on to the last lane if a picture must be
+ * drawn. */
 enum node_lane {
     NODE_LANE_READERS,
+    NODE_LANE_SEARCH,
     NODE_LANE_DESK,
     NODE_LANE_DRAWING,
     NODE_LANE_COUNT

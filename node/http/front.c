@@ -168,6 +168,9 @@ struct node_front *node_front_new(const struct node_site *site,
         node_workers_start(&all->lanes[NODE_LANE_READERS],
                            uv_available_parallelism() + 2, node_exchange_work,
                            wake) != ASSAY_OK ||
+        node_workers_start(&all->lanes[NODE_LANE_SEARCH],
+                           uv_available_parallelism(), node_exchange_work,
+                           wake) != ASSAY_OK ||
         node_workers_start(&all->lanes[NODE_LANE_DRAWING], DRAWING_WORKERS,
                            node_exchange_work, wake) != ASSAY_OK ||
         node_workers_start(&all->lanes[NODE_LANE_DESK], DESK_WORKERS,

@@ -252,6 +252,17 @@ struct node_reply *node_reply_new(struct web_response *response,
     return reply;
 }
 
+void node_reply_take_inputs(struct node_reply *reply,
+                            struct assay_buffer *inputs)
+{
+    if (reply == NULL) {
+        assay_buffer_clear(inputs);
+        return;
+    }
+    drop_spare_room(inputs);
+    reply->inputs = *inputs;
+}
+
 struct node_reply *node_reply_hold(struct node_reply *reply)
 {
     reply->holders++;
@@ -267,6 +278,7 @@ void node_reply_release(struct node_reply *reply)
         MHD_destroy_response(reply->whole);
     }
     web_response_clear(&reply->response);
+    assay_buffer_clear(&reply->inputs);
     free(reply);
 }
 

@@ -20,6 +20,7 @@ struct node_reply {
     enum node_coding coding;
     char tag[NODE_REPLY_TAG_SIZE]; /* Empty: the reply must not be cached. */
     struct MHD_Response *whole;    /* Made on first use. */
+    struct assay_buffer inputs;    /* As in store/inputs.h; owned. */
     size_t holders;
     size_t senders; /* How many of the holders are connections. */
 };
@@ -29,6 +30,10 @@ struct node_reply {
 struct node_reply *node_reply_new(struct web_response *response,
                                   const struct node_compressors *compressors,
                                   enum node_coding coding);
+
+/* Accepts NULL. */
+void node_reply_take_inputs(struct node_reply *reply,
+                            struct assay_buffer *inputs);
 
 struct node_reply *node_reply_hold(struct node_reply *reply);
 

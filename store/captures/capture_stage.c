@@ -2,6 +2,7 @@
 #include "capture_stage.h"
 
 #include "../contents.h"
+#include "../inputs.h"
 #include "file.h"
 #include "protocol/check.h"
 #include "upload.h"
@@ -19,6 +20,8 @@ store_capture_name(const uint8_t sha256[ASSAY_HASH_SIZE])
     struct store_capture_name name;
     char hex[STORE_CAPTURE_HEX_LEN + 1];
 
+    /* Whoever asks for the name looks at the file. */
+    store_inputs_note(STORE_INPUT_FILES + (uint32_t)sha256[0]);
     (void)sodium_bin2hex(hex, sizeof(hex), sha256, ASSAY_HASH_SIZE);
     memcpy(name.folder, hex, STORE_CAPTURE_FOLDER_LEN);
     name.folder[STORE_CAPTURE_FOLDER_LEN] = '\0';

@@ -5,6 +5,7 @@
 #include "../local.h"
 #include "../write/batch_internal.h"
 #include "protocol/buffer.h"
+#include "system/array.h"
 
 #define TIME_SIZE 8
 
@@ -239,4 +240,26 @@ enum assay_err store_choice_desk_hides(struct store_view *view,
     return err == ASSAY_OK && (!heard.is_on || undone_s > heard.at_s)
                ? ASSAY_E_NOT_FOUND
                : err;
+}
+
+enum assay_err store_choice_list_hidden(struct store_view *view,
+                                        struct assay_buffer *ids)
+{
+    struct store_choice choice = {0};
+    struct assay_id desk = {{0}};
+    enum assay_err err;
+
+    while ((err = store_choice_next(view, STORE_CHOICE_HIDDEN, &choice)) ==
+           ASSAY_OK) {
+        SYSTEM_ARRAY_ADD(ids, choice.id);
+    }
+    while (err == ASSAY_E_NOT_FOUND &&
+           (err = store_heard_next_desk(view, &desk)) == ASSAY_OK) {
+        struct store_decision heard = {.sort = STORE_DECISION_HIDDEN};
+
+        while ((err = store_heard_next(view, &desk, &heard)) == ASSAY_OK) {
+            SYSTEM_ARRAY_ADD(ids, heard.id);
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? assay_buffer_err(ids) : err;
 }

@@ -9,6 +9,7 @@
 
 #include "../write/batch.h"
 #include "heard.h"
+#include "protocol/buffer.h"
 
 /* The numbers are the tags in docs/engineers/store.md. */
 enum store_choice_list {
@@ -54,6 +55,12 @@ ASSAY_MUST_CHECK
 enum assay_err store_choice_next(struct store_view *view,
                                  enum store_choice_list list,
                                  struct store_choice *choice);
+
+/* Adds to an array the id of each record that any room of this ledger may hide.
+ * Also ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err store_choice_list_hidden(struct store_view *view,
+                                        struct assay_buffer *ids);
 
 /* For the lists that travel: fills in, by its id, the last thing that was done
  * about it here, be that to choose it or to undo that. */

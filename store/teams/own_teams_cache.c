@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "own_teams_cache.h"
 
+#include "../inputs.h"
 #include "../internal.h"
 
 #include <stdlib.h>
@@ -17,8 +18,11 @@ static enum assay_err find(struct store_ledger *ledger, struct store_view *view,
                            struct store_own_teams_cache **memo_out)
 {
     struct store_teams teams = {NULL, 0};
+    /* Of the logs that it reads, only the first record matters. */
+    struct store_inputs *inputs = store_inputs_into(NULL);
     const enum assay_err err = store_own_teams(ledger, view, &teams);
 
+    (void)store_inputs_into(inputs);
     if (err != ASSAY_OK) {
         return err;
     }

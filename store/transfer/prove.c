@@ -383,7 +383,7 @@ static enum assay_err write_paths(struct maker *maker)
 static enum assay_err make(struct maker *maker, const struct assay_id *subject,
                            struct assay_bytes *file_out)
 {
-    uint64_t last_lsn = store_view_last_lsn(maker->view);
+    uint64_t last_lsn = maker->view->last_lsn;
     enum assay_err err = store_view_validity(maker->view, &maker->validity);
 
     if (err == ASSAY_OK) {

@@ -80,29 +80,78 @@ static void a_network_has_the_addresses_of_its_prefix(void **state)
     }
 }
 
-static void the_cache_forgets_by_version_time_and_size(void **state)
+static void tell(struct node_cache *cache, uint32_t input, bool is_all)
+{
+    const struct store_changes changes = {
+        {.data = (uint8_t *)&input, .len = sizeof(input)}, is_all};
+
+    node_cache_tell(cache, &changes);
+}
+
+static bool has(struct node_cache *cache, const char *name, uint64_t now_ms)
+{
+    const struct node_cache_key key =
+        node_cache_key(cache, assay_bytes_of(name));
+    struct node_reply *reply = node_cache_find(cache, &key, now_ms);
+
+    node_reply_release(reply);
+    return reply != NULL;
+}
+
+static void keep(struct node_cache *cache, const char *name,
+                 struct node_reply *reply)
+{
+    const struct node_cache_key key =
+        node_cache_key(cache, assay_bytes_of(name));
+
+    node_cache_put(cache, &key, reply, 0);
+}
+
+static void the_cache_forgets_by_time_and_size(void **state)
 {
     static struct node_cache cache;
     static struct node_reply reply = {
         .tag = "t", .holders = 1, .response.body.len = NODE_CACHE_BYTES_MAX};
-    const struct node_cache_key key =
-        node_cache_key(&cache, assay_bytes_of("/a"), 1);
-    const struct node_cache_key newer =
-        node_cache_key(&cache, assay_bytes_of("/a"), 2);
-    const struct node_cache_key other =
-        node_cache_key(&cache, assay_bytes_of("/b"), 1);
 
     (void)state;
-    node_cache_put(&cache, &key, &reply, 0);
-    assert_ptr_equal(node_cache_find(&cache, &key, NODE_CACHE_MS - 1), &reply);
-    assert_null(node_cache_find(&cache, &key, NODE_CACHE_MS));
-    assert_null(node_cache_find(&cache, &newer, 0));
-    assert_null(node_cache_find(&cache, &other, 0));
-    node_cache_put(&cache, &other, &reply, 0);
-    assert_null(node_cache_find(&cache, &key, 0));
+    keep(&cache, "/a", &reply);
+    assert_true(has(&cache, "/a", NODE_CACHE_MS - 1));
+    assert_false(has(&cache, "/a", NODE_CACHE_MS));
+    assert_false(has(&cache, "/b", 0));
+    keep(&cache, "/b", &reply);
+    assert_false(has(&cache, "/a", 0));
     node_cache_sweep(&cache, NODE_CACHE_MS);
     assert_int_equal(cache.bytes, 0);
-    assert_int_equal(reply.holders, 2);
+    assert_int_equal(reply.holders, 1);
+}
+
+static void the_cache_forgets_only_what_has_changed(void **state)
+{
+    static struct node_cache cache;
+    static uint32_t input = 1000;
+    static struct node_reply reply = {
+        .tag = "t",
+        .holders = 1,
+        .inputs = {.data = (uint8_t *)&input, .len = sizeof(input)}};
+    const struct node_cache_key early =
+        node_cache_key(&cache, assay_bytes_of("/a"));
+
+    (void)state;
+    keep(&cache, "/a", &reply);
+    tell(&cache, input + 1, false);
+    assert_true(has(&cache, "/a", 0));
+    tell(&cache, input, false);
+    assert_false(has(&cache, "/a", 0));
+    node_cache_put(&cache, &early, &reply, 0); /* A slow worker's. */
+    assert_false(has(&cache, "/a", 0));
+    keep(&cache, "/a", &reply);
+    tell(&cache, input + 1, true);
+    assert_false(has(&cache, "/a", 0));
+
+    input = STORE_INPUT_FILES;
+    keep(&cache, "/a", &reply);
+    assert_true(has(&cache, "/a", NODE_CACHE_BRIEF_MS - 1));
+    assert_false(has(&cache, "/a", NODE_CACHE_BRIEF_MS));
 }
 
 static void a_client_without_a_worker_goes_first(void **state)
@@ -124,7 +173,8 @@ int main(void)
         cmocka_unit_test(a_ticket_works_for_an_hour_and_one_key),
         cmocka_unit_test(an_allowance_grows_back),
         cmocka_unit_test(a_network_has_the_addresses_of_its_prefix),
-        cmocka_unit_test(the_cache_forgets_by_version_time_and_size),
+        cmocka_unit_test(the_cache_forgets_by_time_and_size),
+        cmocka_unit_test(the_cache_forgets_only_what_has_changed),
         cmocka_unit_test(a_client_without_a_worker_goes_first),
     };
 

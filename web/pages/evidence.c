@@ -9,6 +9,7 @@
 #include "parts.h"
 #include "protocol/hash.h"
 #include "store/captures/file.h"
+#include "store/inputs.h"
 #include "system/program.h"
 #include "verdict_walk.h"
 
@@ -112,9 +113,13 @@ static bool can_draw(const struct web_shown *shown)
 {
     char path[PATH_MAX];
 
-    return shown->has_picture &&
-           (fmt_media_kind(shown->place->about.media_type) == NULL ||
-            system_program_find("ffmpeg", path));
+    if (shown->has_picture &&
+        fmt_media_kind(shown->place->about.media_type) != NULL &&
+        !system_program_find("ffmpeg", path)) {
+        store_inputs_note(STORE_INPUT_ANY); /* Somebody may install it. */
+        return false;
+    }
+    return shown->has_picture;
 }
 
 bool web_evidence_write_picture(struct web_page *page,

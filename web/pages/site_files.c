@@ -7,6 +7,7 @@
 #include "formats/url/split.h"
 #include "parts.h"
 #include "protocol/reading/ascii.h"
+#include "store/inputs.h"
 
 /* A sitemap has the claims among so many records, in the order of arrival. So
  * none costs more as the ledger grows, and a new claim changes only the last.
@@ -103,6 +104,16 @@ static uint64_t count_sitemaps(const struct web_page *page)
     return store_view_last_lsn(page->visit->view) / SITEMAP_RECORDS + 1;
 }
 
+/* One that is there stays, so the last LSN is no input of it. */
+static bool has_sitemap(const struct web_page *page, uint64_t number)
+{
+    struct store_inputs *inputs = store_inputs_into(NULL);
+    const bool is_there = number <= count_sitemaps(page);
+
+    (void)store_inputs_into(inputs);
+    return is_there;
+}
+
 static void write_index(struct web_page *page)
 {
     const uint64_t count = count_sitemaps(page);
@@ -163,7 +174,7 @@ static bool answer_sitemap(struct web_page *page, struct assay_bytes name)
         !fmt_chars_number(fmt_url_cut(&name, "."), SITEMAP_DIGITS_MAX,
                           &number) ||
         !assay_bytes_equal(name, assay_bytes_of("xml")) ||
-        number > count_sitemaps(page)) {
+        !has_sitemap(page, number)) {
         return false;
     }
     write_sitemap(page, number);

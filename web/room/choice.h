@@ -18,6 +18,10 @@ struct web_choice {
     enum assay_err err; /* The first failure. Nothing is shown after it. */
     bool has_teams;     /* They are read late: a cached answer needs none. */
     bool has_own;
+    bool has_hiding;
+    bool hides_anything;
+    struct assay_id last_team; /* The last that was asked about, */
+    unsigned last_shows;       /* and the answer. */
     struct store_teams own;
     struct store_teams chosen; /* By the room's desks, and these themselves. */
     struct assay_buffer counted; /* Ids of the teams whose verdicts show. */

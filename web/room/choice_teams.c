@@ -62,10 +62,15 @@ bool web_choice_hides_anything(struct web_choice *choice)
 {
     struct store_choice first = {0};
 
-    return web_choice_is_ok(
-               choice,
-               store_choice_next(choice->view, STORE_CHOICE_HIDDEN, &first)) ||
-           desk_hides(choice, NULL);
+    if (!choice->has_hiding) {
+        choice->has_hiding = true;
+        choice->hides_anything =
+            web_choice_is_ok(
+                choice,
+                store_choice_next(choice->view, STORE_CHOICE_HIDDEN, &first)) ||
+            desk_hides(choice, NULL);
+    }
+    return choice->hides_anything;
 }
 
 bool web_choice_has(struct web_choice *choice, enum store_choice_list list,
@@ -73,6 +78,9 @@ bool web_choice_has(struct web_choice *choice, enum store_choice_list list,
 {
     struct store_choice entry;
 
+    if (list == STORE_CHOICE_HIDDEN && !web_choice_hides_anything(choice)) {
+        return false;
+    }
     return web_choice_is_ok(choice,
                             store_choice_get(choice->view, list, id, &entry)) ||
            (list == STORE_CHOICE_HIDDEN && desk_hides(choice, id));
@@ -146,8 +154,11 @@ unsigned web_choice_of_team(struct web_choice *choice,
                             const struct assay_id *team)
 {
     read_teams(choice);
-    unsigned shows = shows_of(choice, team);
-    return choice->err == ASSAY_OK ? shows : 0;
+    if (!assay_id_equal(team, &choice->last_team)) {
+        choice->last_team = *team;
+        choice->last_shows = shows_of(choice, team);
+    }
+    return choice->err == ASSAY_OK ? choice->last_shows : 0;
 }
 
 const struct assay_id *web_choice_teams(struct web_choice *choice,

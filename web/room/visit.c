@@ -79,11 +79,6 @@ enum assay_err web_visit_err(const struct web_visit *visit)
     return visit->choice->err;
 }
 
-uint64_t web_visit_version(const struct web_visit *visit)
-{
-    return store_view_commits(visit->view);
-}
-
 const struct assay_id *web_visit_teams(const struct web_visit *visit,
                                        size_t *count_out)
 {

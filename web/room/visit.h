@@ -41,9 +41,6 @@ void web_visit_end(struct web_visit *visit);
 ASSAY_MUST_CHECK
 enum assay_err web_visit_err(const struct web_visit *visit);
 
-/* Changes whenever the room may show something else: a key for caches. */
-uint64_t web_visit_version(const struct web_visit *visit);
-
 /* The teams whose verdicts the room shows. */
 const struct assay_id *web_visit_teams(const struct web_visit *visit,
                                        size_t *count_out);

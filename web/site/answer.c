@@ -226,16 +226,11 @@ void web_answer(const struct web_room *room, const struct web_request *request,
     }
 }
 
-uint64_t web_answer_version(const struct web_room *room)
+bool web_is_search(const struct web_request *request)
 {
-    struct web_visit visit;
-    uint64_t version = 0;
-
-    if (web_visit_begin(&visit, room, STORE_NOW) == ASSAY_OK) {
-        version = web_visit_version(&visit);
-        web_visit_end(&visit);
-    }
-    return version;
+    return request->query.count > 0 &&
+           (strstr(request->path, "/search/") != NULL ||
+            strcmp(strrchr(request->path, '/'), "/claims") == 0);
 }
 
 bool web_is_desk_call(const struct web_request *request)

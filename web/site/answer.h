@@ -16,8 +16,8 @@ void web_answer(const struct web_room *room, const struct web_request *request,
 /* The server's one thread for all connections calls the following, so they must
  * be quick. */
 
-/* Changes whenever the room may show something else: a key for caches. */
-uint64_t web_answer_version(const struct web_room *room);
+/* Whether a request searches, which takes longer than a page. */
+bool web_is_search(const struct web_request *request);
 
 /* Whether a request goes to the desk's API: never cached, and maybe slow. */
 bool web_is_desk_call(const struct web_request *request);
