@@ -4,10 +4,13 @@
 #include "protocol/rules/holding.h"
 #include "protocol/rules/names.h"
 #include "store/desk/imports.h"
+#include "store/desk/unreleased.h"
 #include "store/lists.h"
 #include "store/log.h"
 #include "store/refs.h"
+#include "store/rows.h"
 #include "store/view_rules.h"
+#include "system/array.h"
 #include "workflow/publish/bundle.h"
 
 /* What goes out with an earlier entry gets none of its own. */
@@ -196,8 +199,7 @@ static bool is_new(const struct store_row *row,
     return row->record.body.data != NULL && !store_lsn_set_has(shown, row->lsn);
 }
 
-/* Adds a team's or a claim's record, and those that name it. All waiting
- * records name their team. */
+/* Adds a claim's record, and those that name it. */
 static enum assay_err add_around(const struct walk *walk,
                                  struct store_row *named,
                                  struct store_lsn_set *shown)
@@ -300,8 +302,28 @@ static enum assay_err add_import(const struct walk *walk,
     return cover_import(walk->view, import, shown);
 }
 
+/* Whether any of these records has arrived in the course of an import. */
+static bool spans_any(struct store_view *view, const struct store_row *import,
+                      const struct assay_buffer *lsns)
+{
+    const struct assay_id *first =
+        assay_record_about(&import->record, ASSAY_REL_ON);
+    const uint64_t *list = system_array_items(lsns);
+    uint64_t first_lsn = 0;
+    size_t at = 0;
+
+    if (first == NULL || store_lsn_of(view, first, &first_lsn) != ASSAY_OK) {
+        first_lsn = 0;
+    }
+    while (at < lsns->len / sizeof(*list) && list[at] < first_lsn) {
+        at++;
+    }
+    return at < lsns->len / sizeof(*list) && list[at] < import->lsn;
+}
+
 static enum assay_err add_imports(const struct walk *walk,
                                   const struct assay_id *team,
+                                  const struct assay_buffer *unreleased,
                                   struct store_lsn_set *shown)
 {
     const struct store_list_query query = {.list = STORE_LIST_KIND,
@@ -312,11 +334,79 @@ static enum assay_err add_imports(const struct walk *walk,
 
     while (err == ASSAY_OK) {
         err = store_list_next(walk->view, &query, &cursor, &import);
-        if (err == ASSAY_OK) {
+        if (err == ASSAY_OK && spans_any(walk->view, &import, unreleased)) {
             err = add_import(walk, team, &import, shown);
         }
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+/* A draft's place in the list. */
+struct draft {
+    uint64_t team_lsn;
+    size_t kind; /* Its index in kinds. */
+    uint64_t lsn;
+};
+
+static int compare_drafts(const void *left, const void *right)
+{
+    const struct draft *a = left;
+    const struct draft *b = right;
+
+    if (a->team_lsn != b->team_lsn) {
+        return system_array_order(a->team_lsn, b->team_lsn);
+    }
+    return a->kind != b->kind ? system_array_order(a->kind, b->kind)
+                              : system_array_order(a->lsn, b->lsn);
+}
+
+static void add_draft(struct store_view *view, const struct assay_id *team,
+                      const struct store_row *row, struct assay_buffer *drafts)
+{
+    const struct assay_id *held_for =
+        assay_record_about(&row->record, ASSAY_REL_HELD_FOR);
+    struct draft draft = {.lsn = row->lsn};
+
+    for (; draft.kind < sizeof(kinds) / sizeof(kinds[0]); draft.kind++) {
+        if (kinds[draft.kind] == row->record.payload.kind && held_for != NULL &&
+            (team == NULL || assay_id_equal(team, held_for)) &&
+            store_lsn_of(view, held_for, &draft.team_lsn) == ASSAY_OK) {
+            SYSTEM_ARRAY_ADD(drafts, draft);
+        }
+    }
+}
+
+static enum assay_err add_drafts(const struct walk *walk,
+                                 const struct assay_id *team,
+                                 const struct assay_buffer *unreleased,
+                                 struct store_lsn_set *shown)
+{
+    const uint64_t *lsns = system_array_items(unreleased);
+    struct assay_buffer drafts = {0};
+    struct store_row row;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < unreleased->len / sizeof(*lsns);
+         i++) {
+        err = store_view_by_lsn(walk->view, lsns[i], &row);
+        if (err == ASSAY_OK && is_new(&row, shown)) {
+            add_draft(walk->view, team, &row, &drafts);
+        }
+    }
+    err = err == ASSAY_OK ? assay_buffer_err(&drafts) : err;
+    const struct draft *list = system_array_items(&drafts);
+    const size_t count =
+        system_array_unique(&drafts, sizeof(*list), compare_drafts);
+
+    for (size_t i = 0; err == ASSAY_OK && i < count; i++) {
+        err = store_view_by_lsn(walk->view, list[i].lsn, &row);
+        if (err == ASSAY_OK && is_new(&row, shown)) {
+            err = add(walk, &row, shown);
+        }
+        err = err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+    }
+    assay_buffer_clear(&drafts);
+    return err;
 }
 
 enum assay_err web_waiting_each(struct store_view *view,
@@ -325,25 +415,22 @@ enum assay_err web_waiting_each(struct store_view *view,
                                 web_waiting_fn visit, void *context)
 {
     const struct walk walk = {view, visit, context};
-    const struct store_list_query query = {.list = STORE_LIST_KIND,
-                                           .kind = ASSAY_KIND_FOUND};
     struct store_lsn_set shown = {.count = 0};
-    struct store_row found;
-    uint64_t cursor = 0;
+    struct assay_buffer unreleased = {0};
     enum assay_err err = store_lsn_set_init(&shown, store_view_last_lsn(view));
 
+    if (err == ASSAY_OK) {
+        err = store_unreleased_list(view, &unreleased);
+    }
     if (err == ASSAY_OK && unit == WEB_WAITING_IMPORTS) {
-        err = add_imports(&walk, team, &shown);
+        err = add_imports(&walk, team, &unreleased, &shown);
     }
-    while (err == ASSAY_OK) {
-        err = store_list_next(view, &query, &cursor, &found);
-        if (err == ASSAY_OK &&
-            (team == NULL || assay_id_equal(team, &found.record.id))) {
-            err = add_around(&walk, &found, &shown);
-        }
+    if (err == ASSAY_OK) {
+        err = add_drafts(&walk, team, &unreleased, &shown);
     }
+    assay_buffer_clear(&unreleased);
     store_lsn_set_clear(&shown);
-    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+    return err;
 }
 
 enum assay_err web_waiting_on(struct store_view *view,

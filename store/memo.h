@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * memo.h - named files in DIR/cache that spare work. Anybody may delete them,
+ * and a crash or another writer may cut them, so their readers check them. They
+ * hold no text of records. Not installed.
+ */
+#ifndef ASSAY_STORE_MEMO_H
+#define ASSAY_STORE_MEMO_H
+
+#include "ledger.h"
+#include "protocol/buffer.h"
+
+/* Reads into an empty buffer, which the caller clears in any case. */
+bool store_memo_load(struct store_ledger *ledger, const char *name,
+                     struct assay_buffer *content);
+
+/* Writes if it can: a full or read-only disk only costs time. Removes other
+ * memos that nobody has written for a month. */
+void store_memo_save(struct store_ledger *ledger, const char *name,
+                     struct assay_bytes content);
+
+void store_memo_remove(struct store_ledger *ledger, const char *name);
+
+#endif
