@@ -4,14 +4,17 @@
 #include "report.h"
 #include "search/index/maintenance.h"
 #include "store/contents.h"
+#include "store/internal.h"
 #include "store/transfer/whole.h"
 #include "workflow/website/tidy.h"
 
 #include <dirent.h>
+#include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/file.h>
 #include <unistd.h>
 
 #define OLD_DATABASE (&STORE_PATH_DAMAGED[sizeof(STORE_PATH_DB)])
@@ -36,10 +39,20 @@ static void tidy(struct cli_context *context, enum store_tidy_mode mode)
     }
 }
 
+/* Commands share a lock on the folder while they tidy. One that has erased
+ * nothing leaves the work to those that are at it. */
 void cli_erasing_finish(struct cli_context *context)
 {
-    if (context->ledger != NULL) {
+    const struct store_ledger *ledger = context->ledger;
+
+    if (ledger == NULL || ledger->mode != STORE_WRITE) {
+        return;
+    }
+    if (ledger->has_erased || flock(ledger->dir_fd, LOCK_EX | LOCK_NB) == 0 ||
+        errno != EWOULDBLOCK) {
+        (void)flock(ledger->dir_fd, LOCK_SH | LOCK_NB);
         tidy(context, STORE_TIDY_DUE);
+        (void)flock(ledger->dir_fd, LOCK_UN);
     }
 }
 

@@ -189,5 +189,6 @@ enum assay_err store_erased_touch(struct store_view *view)
     enum assay_err err = store_erased_counts_get(view, &counts);
 
     counts.changed++;
+    view->ledger->has_erased = true;
     return err == ASSAY_OK ? store_erased_counts_put(view, &counts) : err;
 }

@@ -101,6 +101,7 @@ struct store_ledger {
     _Atomic(struct store_view *) rested; /* What the last view learnt. */
     const struct store_watch *watch;     /* Lent; NULL where nobody watches. */
     uint64_t lift_count; /* Erasures that the batches of this process lifted. */
+    atomic_bool has_erased; /* A batch of this process changed their list. */
     /* Changes to the list of erasures before env's first batch; until that
      * batch, UINT64_MAX. */
     _Atomic(uint64_t) clean_of;

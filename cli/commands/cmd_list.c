@@ -315,6 +315,7 @@ static enum cli_exit list_sorted(struct cli_context *context,
         finding.query.limit = CLI_PAGE_DEFAULT;
     }
     if (code == CLI_DONE) {
+        finding.waits_for_index = true;
         code = cli_search_run(&finding, CLI_FIND_MATCHES);
     }
     if (code == CLI_DONE) {

@@ -22,6 +22,7 @@ static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
     struct cli_search search = {
+        .waits_for_index = cli_args_has(args, "reindex"),
         .query.with_pages = true,
         .query.is_corrected = cli_args_has(args, "corrected"),
         .query.with_withdrawn = cli_args_has(args, "withdrawn"),

@@ -8,7 +8,9 @@
 #include "../report.h"
 #include "../values.h"
 #include "../write/input.h"
+#include "background_index.h"
 #include "formats/text/display.h"
+#include "search/index/maintenance.h"
 #include "system/files.h"
 #include "web/json/fields.h"
 #include "web/json/hits.h"
@@ -281,6 +283,11 @@ enum cli_exit cli_search_run(struct cli_search *search, enum cli_find find)
 {
     struct cli_watch watch;
 
+    /* A script could miss that hits are missing, so it waits. */
+    if (!search->context->json && !search->waits_for_index &&
+        cli_index_in_background(search->context->ledger, search->view)) {
+        search->asker.has_budget = true;
+    }
     cli_watch_begin(&watch, "records indexed");
     store_ledger_watch(search->context->ledger, &watch.store);
     const enum assay_err err =
@@ -314,21 +321,34 @@ enum cli_exit cli_search_print(const struct cli_search *search,
         write_page(hits);
         code = cli_report_output();
         if (hits->is_behind) {
-            cli_note(
-                "Not all records are indexed yet. Search again for the rest.");
+            cli_note("The index is catching up, so hits may be missing. Search "
+                     "again in a minute.");
         } else if (hits->count == 0) {
             cli_note("%s", if_empty);
         }
         explain(hits);
     }
-    return code == CLI_DONE && hits->count == 0 ? CLI_NO : code;
+    if (code != CLI_DONE || hits->count > 0) {
+        return code;
+    }
+    return search->asker.has_budget && hits->is_behind ? CLI_ENVIRONMENT
+                                                       : CLI_NO;
 }
 
-/* Each try indexes some more records. */
+/* Each try indexes some more records, unless another program holds the index.
+ */
 static void find_briefly(struct cli_search *search)
 {
+    uint64_t before = 0;
+    uint64_t lsn = 0;
+
     for (int i = 0; i < HINT_TRIES && (i == 0 || search->hits->is_behind);
          i++) {
+        if (search_index_position(search->context->ledger, &lsn) == ASSAY_OK &&
+            i > 0 && lsn == before) {
+            return;
+        }
+        before = lsn;
         search_hits_free(search->hits);
         search->hits = NULL;
         if (search_similar(search->view, &search->asker, &search->query,

@@ -32,6 +32,7 @@ struct cli_search {
     struct assay_id *own_teams;
     struct assay_id team;
     struct assay_buffer words;
+    bool waits_for_index; /* However far it is behind. */
 };
 
 enum cli_find { CLI_FIND_MATCHES, CLI_FIND_SIMILAR };

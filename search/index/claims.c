@@ -3,8 +3,11 @@
 
 #include "listings.h"
 #include "postings.h"
+#include "protocol/kinds/body.h"
 #include "protocol/kinds/source.h"
+#include "protocol/rules/endorsement.h"
 #include "store/desk/gate.h"
+#include "store/internal.h"
 #include "store/refs.h"
 #include "store/rows.h"
 #include "store/view_rules.h"
@@ -52,6 +55,7 @@ struct work {
     struct assay_buffer linked; /* LSNs. */
     uint32_t repeat_count;
     bool is_corrected;
+    bool has_sure_verdict;
 };
 
 static bool next_about(struct work *work, const struct assay_id *id,
@@ -113,11 +117,46 @@ static bool has_retraction(struct work *work, const struct store_row *row)
                       &retraction);
 }
 
+/* Whether a verdict counts for all who count its team and hide nothing. */
+static bool is_sure(struct work *work, const struct store_row *row)
+{
+    struct assay_validity *validity = NULL;
+    struct assay_validity_result result;
+    struct store_row later;
+    uint64_t cursor = 0;
+    size_t signoffs = 0;
+    bool is_public = false;
+
+    return assay_record_is_on(&row->record, &work->row.record.id) &&
+           assay_record_about(&row->record, ASSAY_REL_RESTS_ON) == NULL &&
+           !assay_body_is_malformed(&row->record) &&
+           search_index_found(work->index,
+                              store_view_validity(work->view, &validity)) &&
+           search_index_found(
+               work->index,
+               assay_validity_of(validity, &row->record, &result)) &&
+           result.state == ASSAY_STANDS &&
+           search_index_found(work->index,
+                              store_gate_shows(work->view, STORE_ANYBODY,
+                                               &row->record, &is_public)) &&
+           is_public && !has_retraction(work, row) &&
+           !next_about(work, &row->record.id, ASSAY_KIND_VERDICT, &cursor,
+                       &later) &&
+           (result.authority->signoffs == 0 ||
+            (search_index_found(
+                 work->index,
+                 assay_endorsement_count(store_view_logs(work->view), validity,
+                                         &row->record.id, result.authority,
+                                         &signoffs)) &&
+             signoffs >= result.authority->signoffs));
+}
+
 static void take_verdict(struct work *work, const struct store_row *row)
 {
     struct assay_verdict verdict = {.rating = 0};
 
     if (read_verdict(row, &verdict)) {
+        work->has_sure_verdict = work->has_sure_verdict || is_sure(work, row);
         count_verdict(&work->group, verdict.rating);
         search_wording_add_review(&work->wording, verdict.review_url,
                                   verdict.headline.len > 0 ? verdict.headline
@@ -276,6 +315,19 @@ static uint32_t speaker_key(struct work *work)
                : 0;
 }
 
+/* The claim is then in its team's list at all its dates. */
+static bool is_checked_by_own_team(const struct work *work)
+{
+    const struct dated *dated = system_array_items(&work->dated);
+
+    for (size_t i = 1; i < work->dated.len / sizeof(*dated); i++) {
+        if (dated[i].team != dated[0].team) {
+            return false;
+        }
+    }
+    return work->has_sure_verdict && work->group.claim_count == 1;
+}
+
 static void list_claim(struct work *work)
 {
     const struct assay_claim *claim = &work->claim;
@@ -291,6 +343,9 @@ static void list_claim(struct work *work)
     for (uint32_t facet = read_group(work); facet >= SEARCH_FACET_ALL;
          facet--) {
         list_at_all_dates(work, facet);
+    }
+    if (!is_checked_by_own_team(work)) {
+        list_at_all_dates(work, SEARCH_FACET_OPEN);
     }
     if (work->is_corrected) {
         list_at_all_dates(work, SEARCH_FACET_CORRECTED);
@@ -322,6 +377,7 @@ static void refresh(struct work *work, struct assay_buffer *again)
     }
     work->dated.len = work->listings.len = work->linked.len = 0;
     work->repeat_count = 0;
+    work->has_sure_verdict = false;
     work->is_corrected = has_retraction(work, &work->row);
     work->group = (struct group){.claims = {record->id}, .claim_count = 1};
     work->date = search_listing_date(&work->row, ASSAY_BYTES_NONE);
@@ -332,7 +388,8 @@ static void refresh(struct work *work, struct assay_buffer *again)
     if (has_text || work->linked.len > 0) {
         list_claim(work);
     }
-    if (search_listings_set(work->index, work->row.lsn, &work->listings)) {
+    if (search_listings_set(work->index, work->row.lsn, &work->listings,
+                            work->view->last_lsn)) {
         assay_buffer_add(again, assay_buffer_bytes(&work->linked));
     }
     if (!has_text) {

@@ -14,6 +14,148 @@
 #define STEP_BYTES ((size_t)2 * 1024 * 1024)
 #define PAGE_COST 2048
 
+/* LSNs in a part: merging one takes about a second. The first is small, so that
+ * no ledger of any size does without the others. */
+#define PART_LSNS 200000
+#define FIRST_PART_LSNS 200
+
+struct head {
+    struct search_statement *rows;
+    uint64_t id; /* 0: at the end. */
+};
+
+static uint64_t part_of(uint64_t id)
+{
+    return (SEARCH_TEXT_LSN(id) + PART_LSNS - FIRST_PART_LSNS) / PART_LSNS;
+}
+
+static void run_in(struct search_sql *sql, uint64_t part, const char *text)
+{
+    (void)search_sql_next(search_sql_begin_in(sql, part, text, NULL, 0));
+}
+
+static void delete_row(struct search_sql *sql, uint64_t id)
+{
+    (void)search_sql_next(search_sql_begin_in(
+        sql, part_of(id), "DELETE FROM texts# WHERE rowid = ?", &id, 1));
+}
+
+uint64_t search_texts_count_parts(const struct search_index *index)
+{
+    return index->state.lsn == 0 ? 0 : part_of(index->state.lsn) + 1;
+}
+
+void search_texts_add_parts(struct search_index *index, uint64_t count)
+{
+    for (uint64_t part = count; part < search_texts_count_parts(index);
+         part++) {
+        run_in(&index->sql, part,
+               "CREATE VIRTUAL TABLE texts# USING fts5(head, rest, columnsize "
+               "= 0, tokenize = \"ascii tokenchars '_'\")");
+        run_in(&index->sql, part,
+               "CREATE VIRTUAL TABLE vocabulary# USING fts5vocab(texts#, "
+               "instance)");
+    }
+}
+
+static void merge_part(struct search_sql *sql, uint64_t part)
+{
+    run_in(sql, part, "INSERT INTO texts#(texts#) VALUES('optimize')");
+}
+
+void search_texts_close_parts(struct search_index *index, uint64_t count)
+{
+    for (uint64_t next = count > 0 ? count : 1;
+         next < search_texts_count_parts(index); next++) {
+        merge_part(&index->sql, next - 1);
+    }
+}
+
+void search_texts_merge(struct search_index *index)
+{
+    struct search_sql *sql = &index->sql;
+
+    for (uint64_t part = 0; part < search_texts_count_parts(index); part++) {
+        if (search_sql_value(SEARCH_SQL(
+                sql, "SELECT 1 FROM unmerged WHERE part = ?", part)) != 0) {
+            merge_part(sql, part);
+        }
+    }
+    search_sql_script(sql, "DELETE FROM unmerged");
+}
+
+static void advance(struct head *head)
+{
+    head->id =
+        search_sql_next(head->rows) ? search_sql_number(head->rows, 0) : 0;
+}
+
+void search_texts_select(struct search_index *index,
+                         struct assay_buffer *expression, uint64_t first,
+                         uint64_t end, struct search_text_rows *rows)
+{
+    struct search_sql *sql = &index->sql;
+
+    (void)search_sql_ok(sql, assay_buffer_err(expression));
+    for (uint64_t part = 0; part < search_texts_count_parts(index); part++) {
+        struct head head = {
+            .rows = search_sql_begin_in(
+                sql, part,
+                "SELECT rowid FROM texts# WHERE texts# MATCH ?3 AND rowid >= "
+                "?1 AND rowid < ?2 ORDER BY rowid DESC",
+                (const uint64_t[]){first, end}, 2)};
+
+        search_sql_bind(head.rows, 3, assay_buffer_bytes(expression));
+        advance(&head);
+        SYSTEM_ARRAY_ADD(&rows->heads, head);
+    }
+    (void)search_sql_ok(sql, assay_buffer_err(&rows->heads));
+    assay_buffer_clear(expression);
+}
+
+bool search_texts_next(struct search_text_rows *rows)
+{
+    struct head *heads = system_array_items(&rows->heads);
+    const uint64_t last = rows->id;
+
+    rows->id = 0;
+    for (size_t i = 0; i < rows->heads.len / sizeof(*heads); i++) {
+        if (heads[i].id == last && last != 0) {
+            advance(&heads[i]);
+        }
+        rows->id = heads[i].id > rows->id ? heads[i].id : rows->id;
+    }
+    return rows->id != 0;
+}
+
+size_t search_texts_next_word(struct search_index *index,
+                              struct assay_bytes from, uint8_t *out, size_t cap)
+{
+    size_t len = 0;
+
+    for (uint64_t part = 0; part < search_texts_count_parts(index); part++) {
+        struct search_statement *next = search_sql_begin_in(
+            &index->sql, part,
+            "SELECT term FROM vocabulary# WHERE term >= CAST(? AS TEXT)", NULL,
+            0);
+
+        search_sql_bind(next, 1, from);
+        if (!search_sql_next(next)) {
+            continue;
+        }
+        const struct assay_bytes term = search_sql_bytes(next, 0);
+        const size_t term_len = term.len < cap ? term.len : cap;
+        const int order =
+            memcmp(term.data, out, term_len < len ? term_len : len);
+
+        if (len == 0 || order < 0 || (order == 0 && term_len < len)) {
+            memcpy(out, term.data, term_len);
+            len = term_len;
+        }
+    }
+    return len;
+}
+
 /* A claim has a reader, for the other forms of its words. */
 static void insert(struct search_sql *sql, uint64_t id,
                    const struct search_reader *reader,
@@ -22,8 +164,9 @@ static void insert(struct search_sql *sql, uint64_t id,
     struct assay_buffer head = {0};
     struct assay_buffer rest = {0};
     char key[SEARCH_ADDRESS_KEY_SIZE];
-    struct search_statement *put = SEARCH_SQL(
-        sql, "INSERT INTO texts(rowid, head, rest) VALUES(?, ?, ?)", id);
+    struct search_statement *put = search_sql_begin_in(
+        sql, part_of(id),
+        "INSERT INTO texts#(rowid, head, rest) VALUES(?, ?, ?)", &id, 1);
 
     for (size_t i = 0; i < count; i++) {
         if (SEARCH_FIELD_IS_ADDRESS(list[i].field)) {
@@ -159,9 +302,10 @@ void search_texts_add(struct search_index *index, struct store_view *view,
 void search_texts_remove(struct search_index *index, uint64_t lsn)
 {
     for (int rank = SEARCH_RANK_PAGE; rank <= SEARCH_RANK_MAX; rank++) {
-        SEARCH_SQL_RUN(&index->sql, "DELETE FROM texts WHERE rowid = ?",
-                       SEARCH_TEXT_ID(rank, lsn));
+        delete_row(&index->sql, SEARCH_TEXT_ID(rank, lsn));
     }
+    SEARCH_SQL_RUN(&index->sql, "REPLACE INTO unmerged VALUES(?)",
+                   part_of(lsn));
     forget_unread(&index->sql, lsn);
     SEARCH_SQL_RUN(&index->sql, "DELETE FROM pictures WHERE lsn = ?", lsn);
 }
@@ -172,7 +316,7 @@ void search_texts_set_page(struct search_index *index, uint64_t lsn,
     const uint64_t id = SEARCH_TEXT_ID(SEARCH_RANK_PAGE, lsn);
     const struct search_field_text page = {SEARCH_FIELD_PAGE, text};
 
-    SEARCH_SQL_RUN(&index->sql, "DELETE FROM texts WHERE rowid = ?", id);
+    delete_row(&index->sql, id);
     if (text.len > 0) {
         insert(&index->sql, id, NULL, &page, 1);
     }

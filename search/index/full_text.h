@@ -3,6 +3,9 @@
  * full_text.h - the full text of records and saved pages, in FTS5. A row's
  * number is its rank and then its LSN, so FTS5 gives the best matches first
  * without reading the others.
+ *
+ * The rows are in several tables, the parts, by LSN. FTS5 keeps deleted words
+ * until a whole table is merged, and an erasure should not wait for all.
  */
 #ifndef ASSAY_SEARCH_INDEX_FULL_TEXT_H
 #define ASSAY_SEARCH_INDEX_FULL_TEXT_H
@@ -13,6 +16,39 @@
 #define SEARCH_TEXT_ID(rank, lsn) ((uint64_t)(rank) << 48 | (lsn))
 #define SEARCH_TEXT_RANK(id) ((id) >> 48)
 #define SEARCH_TEXT_LSN(id) ((id) & ((UINT64_C(1) << 48) - 1))
+
+/* The parts of the index's state. */
+uint64_t search_texts_count_parts(const struct search_index *index);
+
+/* Makes those that it has beyond a count. */
+void search_texts_add_parts(struct search_index *index, uint64_t count);
+
+/* Merges the parts that have become full since it had so many. A search looks
+ * for each word in each segment. */
+void search_texts_close_parts(struct search_index *index, uint64_t count);
+
+/* Merges the parts from which records were removed. */
+void search_texts_merge(struct search_index *index);
+
+/* The rows that fit an expression. Begins as zeros; the caller clears heads. */
+struct search_text_rows {
+    struct assay_buffer heads;
+    uint64_t id; /* Of the current row. */
+};
+
+/* Selects rows from one number to below another, and clears the expression. */
+void search_texts_select(struct search_index *index,
+                         struct assay_buffer *expression, uint64_t first,
+                         uint64_t end, struct search_text_rows *rows);
+
+/* Moves to the next lower number; false at the end. */
+bool search_texts_next(struct search_text_rows *rows);
+
+/* Copies up to cap bytes of the first word that is not below from. Returns how
+ * many; 0 if there is none. */
+size_t search_texts_next_word(struct search_index *index,
+                              struct assay_bytes from, uint8_t *out,
+                              size_t cap);
 
 /* Adds the records of an array of STORE_TEXT_IDs. Their pages are unread. */
 void search_texts_add(struct search_index *index, struct store_view *view,

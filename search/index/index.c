@@ -13,9 +13,7 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-#define DATABASE STORE_PATH_SEARCH "/index.db"
 #define WIPED STORE_PATH_SEARCH "/wiped"
-#define PAGE_BYTES 4096
 #define IDLE_MAX 16
 #define ATTEMPTS 4
 
@@ -29,15 +27,14 @@ enum source { SOURCE_FILE, SOURCE_FROZEN, SOURCE_TEMPORARY };
 static const char schema[] =
     "PRAGMA page_size = 4096; PRAGMA journal_mode = WAL; BEGIN;"
     "CREATE TABLE state(id INTEGER PRIMARY KEY, value, checksum);"
-    "CREATE VIRTUAL TABLE texts USING fts5(head, rest, columnsize = 0,"
-    " tokenize = \"ascii tokenchars '_'\");"
-    "CREATE VIRTUAL TABLE vocabulary USING fts5vocab(texts, instance);"
+    "CREATE TABLE unmerged(part INTEGER PRIMARY KEY);"
     "CREATE TABLE bodiless(lsn INTEGER PRIMARY KEY);"
     "CREATE TABLE unread(lsn INTEGER PRIMARY KEY, tried);"
     "CREATE TABLE pictures(lsn INTEGER PRIMARY KEY, sha256, languages);"
     "CREATE TABLE lists(facet, key, tie, claim,"
     " PRIMARY KEY(facet, key, tie, claim)) WITHOUT ROWID;"
-    "CREATE TABLE claims(lsn INTEGER PRIMARY KEY, listings);"
+    "CREATE TABLE claims(lsn INTEGER PRIMARY KEY, listings, changed);"
+    "CREATE INDEX claims_by_change ON claims(changed);"
     "CREATE TABLE speakers(id INTEGER PRIMARY KEY, key UNIQUE);"
     "CREATE TABLE wordings(id INTEGER PRIMARY KEY, claim UNIQUE, hash,"
     " stems, pieces);"
@@ -51,7 +48,7 @@ static const char schema[] =
 static const char settings[] =
     "PRAGMA synchronous = NORMAL; PRAGMA trusted_schema = OFF;"
     "PRAGMA cell_size_check = ON; PRAGMA cache_size = -1024;"
-    "PRAGMA journal_size_limit = 8388608";
+    "PRAGMA journal_size_limit = 8388608; PRAGMA secure_delete = ON";
 
 /* The connections that no thread is using. */
 struct pool {
@@ -114,8 +111,9 @@ static enum assay_err lock_folder(struct store_ledger *ledger, int *folder)
 
 static enum assay_err delete_files(struct store_ledger *ledger)
 {
-    static const char *const names[] = {WIPED, DATABASE, DATABASE "-wal",
-                                        DATABASE "-shm", DATABASE "-journal"};
+    static const char *const names[] = {
+        WIPED, SEARCH_INDEX_FILE, SEARCH_INDEX_FILE "-wal",
+        SEARCH_INDEX_FILE "-shm", SEARCH_INDEX_FILE "-journal"};
 
     for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
         if (unlinkat(ledger->dir_fd, names[i], 0) != 0 && errno != ENOENT) {
@@ -128,10 +126,10 @@ static enum assay_err delete_files(struct store_ledger *ledger)
 /* False if the database is missing or plainly cut. */
 static bool look_at_file(struct store_ledger *ledger, struct stat *file_out)
 {
-    return fstatat(ledger->dir_fd, DATABASE, file_out, AT_SYMLINK_NOFOLLOW) ==
-               0 &&
+    return fstatat(ledger->dir_fd, SEARCH_INDEX_FILE, file_out,
+                   AT_SYMLINK_NOFOLLOW) == 0 &&
            S_ISREG(file_out->st_mode) && file_out->st_size > 0 &&
-           file_out->st_size % PAGE_BYTES == 0;
+           file_out->st_size % SEARCH_PAGE_SIZE == 0;
 }
 
 static bool is_in_place(const struct search_index *index)
@@ -146,7 +144,7 @@ static bool is_in_place(const struct search_index *index)
 static void make_file(struct search_index *index)
 {
     if (search_sql_ok(&index->sql, delete_files(index->ledger))) {
-        const int fd = openat(index->ledger->dir_fd, DATABASE,
+        const int fd = openat(index->ledger->dir_fd, SEARCH_INDEX_FILE,
                               O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 
         (void)search_sql_ok(&index->sql,
@@ -177,7 +175,7 @@ static void open_file(struct search_index *index)
     char path[PATH_MAX];
     int folder = -1;
     /* SQLite would take a folder called "file:..." for a URI. */
-    const int len = snprintf(path, sizeof(path), "%s%s/" DATABASE,
+    const int len = snprintf(path, sizeof(path), "%s%s/" SEARCH_INDEX_FILE,
                              dir[0] == '/' ? "" : "./", dir);
 
     if (search_sql_ok(&index->sql, len < PATH_MAX
@@ -202,7 +200,8 @@ static void open_frozen(struct search_index *index)
     struct stat log;
 
     if (!look_at_file(index->ledger, &index->file) ||
-        (fstatat(index->ledger->dir_fd, DATABASE "-wal", &log, 0) == 0 &&
+        (fstatat(index->ledger->dir_fd, SEARCH_INDEX_FILE "-wal", &log, 0) ==
+             0 &&
          log.st_size > 0)) {
         index->sql.err = ASSAY_E_FULL;
         return;
@@ -215,7 +214,8 @@ static void open_frozen(struct search_index *index)
                        (unsigned)(uint8_t)*at);
         assay_buffer_add(&uri, assay_bytes_of(escape));
     }
-    assay_buffer_add(&uri, assay_bytes_of("/" DATABASE "?mode=ro&immutable=1"));
+    assay_buffer_add(
+        &uri, assay_bytes_of("/" SEARCH_INDEX_FILE "?mode=ro&immutable=1"));
     assay_buffer_add_byte(&uri, 0);
     if (search_sql_ok(&index->sql, assay_buffer_err(&uri))) {
         open_database(&index->sql, (const char *)uri.data, false);

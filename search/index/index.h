@@ -17,6 +17,9 @@
 /* An index of any other format is made again. */
 #define SEARCH_INDEX_FORMAT "3"
 
+#define SEARCH_INDEX_FILE STORE_PATH_SEARCH "/index.db"
+#define SEARCH_PAGE_SIZE 4096
+
 /* Counters of the ledger that change whenever text leaves it. */
 struct search_removals {
     uint64_t changes; /* To the list of erasures. */

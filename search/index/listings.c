@@ -2,9 +2,17 @@
 #include "listings.h"
 
 #include "protocol/date.h"
+#include "store/inputs.h"
 #include "system/array.h"
 
 #define DAY_S 86400
+
+/* An input is a list's keys with the same first bits; the last are hours. */
+#define SPAN_BITS_MIN 14
+#define SPAN_BITS_MAX 32
+
+/* Some thousand claims. With more, the whole index counts as changed. */
+#define CHANGES_BYTES_MAX ((size_t)8 << 20)
 
 static int compare(const void *left, const void *right)
 {
@@ -110,7 +118,7 @@ size_t search_listings_get(struct search_index *index, uint64_t claim,
 }
 
 bool search_listings_set(struct search_index *index, uint64_t claim,
-                         struct assay_buffer *listings)
+                         struct assay_buffer *listings, uint64_t last_lsn)
 {
     struct assay_buffer old = {0};
     bool has_standing = false;
@@ -121,15 +129,71 @@ bool search_listings_set(struct search_index *index, uint64_t claim,
     if (!assay_bytes_equal(assay_buffer_bytes(&old),
                            assay_buffer_bytes(listings))) {
         struct search_statement *put =
-            SEARCH_SQL(&index->sql, "REPLACE INTO claims VALUES(?, ?)", claim);
+            SEARCH_SQL(&index->sql, "REPLACE INTO claims VALUES(?1, ?3, ?2)",
+                       claim, last_lsn);
 
-        search_sql_bind(put, 2, assay_buffer_bytes(listings));
+        search_sql_bind(put, 3, assay_buffer_bytes(listings));
         (void)search_sql_next(put);
         (void)change(index, claim, &old, listings, false);
         has_standing = change(index, claim, listings, &old, true);
     }
     assay_buffer_clear(&old);
     return has_standing;
+}
+
+static uint32_t span_input(uint32_t facet, unsigned bits, uint64_t number)
+{
+    return store_input_of_key(
+        (uint64_t)facet << 32 | bits << 16,
+        (struct assay_bytes){(const uint8_t *)&number, sizeof(number)});
+}
+
+void search_listings_note(uint32_t facet, uint64_t low, uint64_t high)
+{
+    uint64_t first = low >> SPAN_BITS_MIN;
+    uint64_t end =
+        ((high < UINT32_MAX ? high : UINT32_MAX) >> SPAN_BITS_MIN) + 1;
+
+    for (unsigned bits = SPAN_BITS_MIN; first < end; bits++) {
+        if (first % 2 == 1) {
+            store_inputs_note(span_input(facet, bits, first++));
+        }
+        if (end % 2 == 1) {
+            store_inputs_note(span_input(facet, bits, --end));
+        }
+        first /= 2;
+        end /= 2;
+    }
+}
+
+void search_listings_changes(struct search_index *index, uint64_t lsn,
+                             struct assay_buffer *inputs)
+{
+    struct search_statement *rows = SEARCH_SQL(
+        &index->sql, "SELECT listings FROM claims WHERE changed >= ?", lsn);
+    struct search_listing listing;
+
+    while (search_sql_next(rows)) {
+        const struct assay_bytes all = search_sql_bytes(rows, 0);
+
+        if (inputs->len > CHANGES_BYTES_MAX) {
+            const uint32_t input = STORE_INPUT_INDEX;
+
+            SYSTEM_ARRAY_ADD(inputs, input);
+            break;
+        }
+        for (size_t at = 0; at + sizeof(listing) <= all.len;
+             at += sizeof(listing)) {
+            memcpy(&listing, all.data + at, sizeof(listing));
+            for (unsigned bits = SPAN_BITS_MIN; bits <= SPAN_BITS_MAX; bits++) {
+                const uint32_t input = span_input(
+                    listing.facet, bits, (uint64_t)listing.key >> bits);
+
+                SYSTEM_ARRAY_ADD(inputs, input);
+            }
+        }
+    }
+    (void)search_sql_ok(&index->sql, assay_buffer_err(inputs));
 }
 
 uint64_t search_listings_speaker(struct search_index *index, uint32_t hash)

@@ -4,8 +4,11 @@
  *
  * A claim's date and standing depend on whose records count for the asker. So a
  * claim is listed at every position that it could have for anybody, and a
- * search takes it at the one that is right. Trust, revocations, retractions and
+ * search takes it at the one that is right. Trust and
  * hiding then change nothing in the index.
+ *
+ * For somebody, any claim is open. So that list alone leaves claims out, and a
+ * search adds those whose team it doesn't count or whose records it hides.
  */
 #ifndef ASSAY_SEARCH_INDEX_LISTINGS_H
 #define ASSAY_SEARCH_INDEX_LISTINGS_H
@@ -22,6 +25,7 @@ enum search_facet {
     SEARCH_FACET_CORRECTED,  /* Claim or verdict: replaced or retracted. */
     SEARCH_FACET_BY_SPREAD,  /* The key is its spread. */
     SEARCH_FACET_BY_SPEAKER, /* The key is a hash of its speaker; 0: nobody. */
+    SEARCH_FACET_OPEN, /* Unless its team alone has checked it, for sure. */
     SEARCH_FACET_TEAM,
     SEARCH_FACET_TOPIC,
     SEARCH_FACET_SPEAKER,
@@ -54,9 +58,18 @@ bool search_listing_spreads(uint64_t relation);
 size_t search_listings_get(struct search_index *index, uint64_t claim,
                            struct assay_buffer *listings);
 
-/* Replaces them with those of an array. True if a list by standing changed. */
+/* Replaces them with those of an array, as a view up to last_lsn has them. True
+ * if a list by standing changed. */
 bool search_listings_set(struct search_index *index, uint64_t claim,
-                         struct assay_buffer *listings);
+                         struct assay_buffer *listings, uint64_t last_lsn);
+
+/* Notes a list from one key to another as an input (store/inputs.h). */
+void search_listings_note(uint32_t facet, uint64_t low, uint64_t high);
+
+/* Adds those inputs for the claims whose listings were changed by a view that
+ * had this LSN. */
+void search_listings_changes(struct search_index *index, uint64_t lsn,
+                             struct assay_buffer *inputs);
 
 /* Where a speaker is among all: its number of claims << 32, plus its hash. */
 uint64_t search_listings_speaker(struct search_index *index, uint32_t hash);

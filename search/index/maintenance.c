@@ -2,12 +2,17 @@
 #include "maintenance.h"
 
 #include "../model/server.h"
+#include "full_text.h"
+#include "listings.h"
 #include "pictures.h"
 #include "postings.h"
+#include "scrub.h"
 #include "store/contents.h"
 #include "store/internal.h"
+#include "system/array.h"
 #include "system/files.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <sys/file.h>
 
@@ -28,6 +33,25 @@ static void update(struct search_index *index, void *context)
     if (follow->with_pages && !follow->is_behind) {
         (void)search_pictures_read(index, PICTURES_MS);
     }
+}
+
+static void read_position(struct search_index *index, void *lsn)
+{
+    search_index_load(index);
+    *(uint64_t *)lsn = index->state.lsn;
+}
+
+struct asking {
+    uint64_t lsn;
+    struct assay_buffer *inputs;
+};
+
+static void add_changes(struct search_index *index, void *context)
+{
+    const struct asking *asking = context;
+
+    update(index, &(struct search_update){.mode = SEARCH_UPDATE_ALL});
+    search_listings_changes(index, asking->lsn, asking->inputs);
 }
 
 static void embed(struct search_index *index, void *context)
@@ -59,47 +83,18 @@ static void count_vectors(struct search_index *index, void *context)
     counts->made = search_embedding_fits(index, counts->model) ? held : 0;
 }
 
-/* A vacuum copies the index, with its drafts. SQLite would put the copy into
- * /var/tmp, which may lie outside an encrypted volume. */
-static void vacuum(struct search_index *index)
-{
-    struct assay_buffer script = {0};
-
-    assay_buffer_add(&script,
-                     assay_bytes_of("PRAGMA temp_store_directory = '"));
-    for (const char *at = store_ledger_dir(index->ledger); *at != '\0'; at++) {
-        if (*at == '\'') {
-            assay_buffer_add_byte(&script, '\'');
-        }
-        assay_buffer_add_byte(&script, (uint8_t)*at);
-    }
-    assay_buffer_add(&script,
-                     assay_bytes_of("/" STORE_PATH_SEARCH "'; VACUUM"));
-    assay_buffer_add_byte(&script, 0);
-    if (search_sql_ok(&index->sql, assay_buffer_err(&script))) {
-        search_sql_script(&index->sql, (const char *)script.data);
-    }
-    assay_buffer_clear(&script);
-}
-
-/* Deleted words stay in the segments of FTS5 until they are merged, in unused
- * parts of pages until a vacuum, and in the log until it is truncated. */
 static void wipe(struct search_index *index, void *context)
 {
     struct search_sql *sql = &index->sql;
 
     update(index, context);
-    search_sql_script(
-        sql, "BEGIN IMMEDIATE; INSERT INTO texts(texts) VALUES('optimize')");
+    search_sql_script(sql, "BEGIN IMMEDIATE");
     search_index_load(index);
+    search_texts_merge(index);
     search_postings_prune(index);
     search_index_save(index);
     search_sql_end(sql);
-    vacuum(index);
-    if (search_sql_value(search_sql_begin(
-            sql, "PRAGMA wal_checkpoint(TRUNCATE)", NULL, 0)) != 0) {
-        (void)search_sql_ok(sql, ASSAY_E_BUSY);
-    }
+    search_scrub(index);
     search_index_set_wiped(index);
 }
 
@@ -120,6 +115,27 @@ enum assay_err search_index_update(struct store_ledger *ledger,
                                    struct search_update *follow)
 {
     return search_index_use(ledger, SEARCH_FALLBACK_NONE, update, follow);
+}
+
+enum assay_err search_index_position(struct store_ledger *ledger,
+                                     uint64_t *lsn_out)
+{
+    return search_index_use(ledger, SEARCH_FALLBACK_NONE, read_position,
+                            lsn_out);
+}
+
+enum assay_err search_index_add_changes(struct store_ledger *ledger,
+                                        uint64_t last_lsn,
+                                        struct store_changes *changes)
+{
+    const uint32_t *inputs = system_array_items(&changes->inputs);
+    struct asking asking = {last_lsn + 1, &changes->inputs};
+
+    /* A late body changes lists, but not the last LSN. */
+    for (size_t i = 0; i < changes->inputs.len / sizeof(*inputs); i++) {
+        asking.lsn = inputs[i] == STORE_INPUT_BODILESS ? last_lsn : asking.lsn;
+    }
+    return search_index_use(ledger, SEARCH_FALLBACK_ANY, add_changes, &asking);
 }
 
 enum assay_err search_index_embed(struct store_ledger *ledger,
@@ -153,11 +169,14 @@ enum assay_err search_index_wipe(struct store_ledger *ledger)
         search_index_is_wiped(ledger, &removals)) {
         return err;
     }
-    /* A command and the node beside it both come here; the second one waits. */
+    /* A command and the node beside it both come here. The one that has erased
+     * waits. */
     const int lock = openat(ledger->dir_fd, STORE_PATH_SEARCH "/wipe.lock",
                             O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
-    (void)flock(lock, LOCK_EX);
-    err = wipe_if_due(ledger, &removals);
+    if (flock(lock, LOCK_EX | (ledger->has_erased ? 0 : LOCK_NB)) == 0 ||
+        errno != EWOULDBLOCK) {
+        err = wipe_if_due(ledger, &removals);
+    }
     system_files_close(lock);
     return err;
 }

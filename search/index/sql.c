@@ -1,11 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "sql.h"
 
+#include "protocol/buffer.h"
 #include "protocol/check.h"
 #include "system/library.h"
 
+#include <inttypes.h>
 #include <pthread.h>
 #include <sqlite3.h>
+#include <stdio.h>
+#include <stdlib.h>
 
 /* Readers wait only while another connection recovers or closes the log. */
 #define WAIT_MS 10000
@@ -15,6 +19,7 @@
     X(sqlite3_bind_blob64) X(sqlite3_bind_int64) X(sqlite3_busy_timeout) \
     X(sqlite3_close) X(sqlite3_column_blob) X(sqlite3_column_bytes) \
     X(sqlite3_column_int64) X(sqlite3_config) X(sqlite3_exec) \
+    X(sqlite3_file_control) \
     X(sqlite3_finalize) X(sqlite3_get_autocommit) X(sqlite3_initialize) \
     X(sqlite3_open_v2) X(sqlite3_prepare_v2) X(sqlite3_reset) X(sqlite3_step)
 /* clang-format on */
@@ -89,10 +94,14 @@ void search_sql_open(struct search_sql *sql, const char *path)
 
 void search_sql_close(struct search_sql *sql)
 {
+    while (sql->statements != NULL) {
+        struct search_statement *statement = sql->statements;
+
+        sql->statements = statement->next;
+        (void)library.sqlite3_finalize(statement->prepared);
+        free(statement);
+    }
     if (sql->db != NULL) {
-        for (size_t i = 0; i < SEARCH_SQL_STATEMENTS; i++) {
-            (void)library.sqlite3_finalize(sql->statements[i].prepared);
-        }
         (void)library.sqlite3_close(sql->db);
     }
     memset(sql, 0, sizeof(*sql));
@@ -136,8 +145,9 @@ void search_sql_end(struct search_sql *sql)
     if (sql->db == NULL) {
         return;
     }
-    for (size_t i = 0; sql->statements[i].text != NULL; i++) {
-        (void)library.sqlite3_reset(sql->statements[i].prepared);
+    for (const struct search_statement *statement = sql->statements;
+         statement != NULL; statement = statement->next) {
+        (void)library.sqlite3_reset(statement->prepared);
     }
     if (library.sqlite3_get_autocommit(sql->db) == 0) {
         note(sql, library.sqlite3_exec(
@@ -146,24 +156,56 @@ void search_sql_end(struct search_sql *sql)
     }
 }
 
-struct search_statement *search_sql_begin(struct search_sql *sql,
-                                          const char *text,
-                                          const uint64_t *numbers, size_t count)
+static void prepare(struct search_statement *statement)
 {
-    struct search_statement *statement = sql->statements;
+    struct search_sql *sql = statement->sql;
+    struct assay_buffer text = {0};
+    char number[sizeof("18446744073709551615")];
 
-    while (statement->text != NULL && statement->text != text) {
-        statement++;
+    (void)snprintf(number, sizeof(number), "%" PRIu64, statement->part);
+    for (const char *at = statement->text; *at != '\0'; at++) {
+        assay_buffer_add(
+            &text, *at == '#' ? assay_bytes_of(number)
+                              : (struct assay_bytes){(const uint8_t *)at, 1});
     }
-    ASSAY_CHECK(statement + 1 < sql->statements + SEARCH_SQL_STATEMENTS);
-    statement->sql = sql;
-    statement->text = text;
-    if (sql->err != ASSAY_OK) {
-        return statement;
+    if (search_sql_ok(sql, assay_buffer_err(&text))) {
+        note(sql, library.sqlite3_prepare_v2(sql->db, (const char *)text.data,
+                                             (int)text.len,
+                                             &statement->prepared, NULL));
+    }
+    assay_buffer_clear(&text);
+}
+
+static struct search_statement *find(struct search_sql *sql, uint64_t part,
+                                     const char *text)
+{
+    struct search_statement **at = &sql->statements;
+
+    while (*at != NULL && ((*at)->text != text || (*at)->part != part)) {
+        at = &(*at)->next;
+    }
+    if (*at == NULL && (*at = malloc(sizeof(**at))) != NULL) {
+        **at =
+            (struct search_statement){.sql = sql, .text = text, .part = part};
+    }
+    return *at;
+}
+
+struct search_statement *search_sql_begin_in(struct search_sql *sql,
+                                             uint64_t part, const char *text,
+                                             const uint64_t *numbers,
+                                             size_t count)
+{
+    struct search_statement *statement =
+        sql->err == ASSAY_OK ? find(sql, part, text) : NULL;
+
+    if (statement == NULL) {
+        (void)search_sql_ok(sql, ASSAY_E_NOMEM);
+        sql->failed.sql = sql;
+        return &sql->failed;
     }
     if (statement->prepared == NULL) {
-        note(sql, library.sqlite3_prepare_v2(sql->db, text, -1,
-                                             &statement->prepared, NULL));
+        prepare(statement);
     }
     (void)library.sqlite3_reset(statement->prepared);
     for (size_t i = 0; i < count && sql->err == ASSAY_OK; i++) {
@@ -171,6 +213,13 @@ struct search_statement *search_sql_begin(struct search_sql *sql,
                                              (sqlite3_int64)numbers[i]));
     }
     return statement;
+}
+
+struct search_statement *search_sql_begin(struct search_sql *sql,
+                                          const char *text,
+                                          const uint64_t *numbers, size_t count)
+{
+    return search_sql_begin_in(sql, 0, text, numbers, count);
 }
 
 void search_sql_bind(struct search_statement *statement, int number,
@@ -223,4 +272,47 @@ uint64_t search_sql_value(struct search_statement *statement)
         (void)library.sqlite3_reset(statement->prepared);
     }
     return value;
+}
+
+/* NULL after a failure. */
+static sqlite3_file *file_of(struct search_sql *sql)
+{
+    sqlite3_file *file = NULL;
+
+    if (sql->err == ASSAY_OK) {
+        note(sql, library.sqlite3_file_control(
+                      sql->db, "main", SQLITE_FCNTL_FILE_POINTER, &file));
+    }
+    return sql->err == ASSAY_OK ? file : NULL;
+}
+
+void search_sql_file_read(struct search_sql *sql, uint64_t offset, uint8_t *out,
+                          size_t len)
+{
+    sqlite3_file *file = file_of(sql);
+
+    if (file != NULL) {
+        note(sql,
+             file->pMethods->xRead(file, out, (int)len, (sqlite3_int64)offset));
+    }
+}
+
+void search_sql_file_write(struct search_sql *sql, uint64_t offset,
+                           struct assay_bytes bytes)
+{
+    sqlite3_file *file = file_of(sql);
+
+    if (file != NULL) {
+        note(sql, file->pMethods->xWrite(file, bytes.data, (int)bytes.len,
+                                         (sqlite3_int64)offset));
+    }
+}
+
+void search_sql_file_sync(struct search_sql *sql)
+{
+    sqlite3_file *file = file_of(sql);
+
+    if (file != NULL) {
+        note(sql, file->pMethods->xSync(file, SQLITE_SYNC_NORMAL));
+    }
 }

@@ -11,13 +11,12 @@
 #include "protocol/bytes.h"
 #include "protocol/err.h"
 
-/* More than there are in the source. */
-#define SEARCH_SQL_STATEMENTS 112
-
 struct search_statement {
     struct search_sql *sql;
     const char *text;
+    uint64_t part;
     struct sqlite3_stmt *prepared;
+    struct search_statement *next;
 };
 
 /* For one thread at a time. Begins as zeros, and must not move. */
@@ -25,7 +24,8 @@ struct search_sql {
     struct sqlite3 *db;
     enum assay_err err;
     bool is_damaged; /* err is about the content of this database. */
-    struct search_statement statements[SEARCH_SQL_STATEMENTS];
+    struct search_statement *statements;
+    struct search_statement failed; /* Stands for any after a failure. */
 };
 
 /* Opens a file that exists, by its path or a URI; "" opens a temporary
@@ -61,6 +61,12 @@ struct search_statement *search_sql_begin(struct search_sql *sql,
                      sizeof((const uint64_t[]){__VA_ARGS__}) /                 \
                          sizeof(uint64_t))
 
+/* The same for one of several tables: each # in text becomes its number. */
+struct search_statement *search_sql_begin_in(struct search_sql *sql,
+                                             uint64_t part, const char *text,
+                                             const uint64_t *numbers,
+                                             size_t count);
+
 /* The same for a statement without rows, and runs it. */
 #define SEARCH_SQL_RUN(...) ((void)search_sql_next(SEARCH_SQL(__VA_ARGS__)))
 
@@ -75,6 +81,14 @@ bool search_sql_next(struct search_statement *statement);
 uint64_t search_sql_number(struct search_statement *statement, int column);
 struct assay_bytes search_sql_bytes(struct search_statement *statement,
                                     int column);
+
+/* Read and write the database's file past SQLite, by its own descriptor:
+ * closing another would drop its locks. */
+void search_sql_file_read(struct search_sql *sql, uint64_t offset, uint8_t *out,
+                          size_t len);
+void search_sql_file_write(struct search_sql *sql, uint64_t offset,
+                           struct assay_bytes bytes);
+void search_sql_file_sync(struct search_sql *sql);
 
 /* Runs a statement for one number; 0 without a row. */
 uint64_t search_sql_value(struct search_statement *statement);

@@ -3,8 +3,10 @@
 
 #include "claims.h"
 #include "full_text.h"
+#include "listings.h"
 #include "pictures.h"
 #include "store/erased.h"
+#include "store/inputs.h"
 #include "store/lists.h"
 #include "store/local.h"
 #include "store/rows.h"
@@ -37,13 +39,30 @@ static bool found(struct step *step, enum assay_err err)
     return search_index_found(step->index, err);
 }
 
+/* Approvals and releases of a verdict bear on its claim. */
+static void note_subject(struct step *step, const struct assay_id *id)
+{
+    struct store_row row;
+
+    if (!found(step, store_view_by_id(step->view, id, &row))) {
+        return;
+    }
+    const struct assay_id *on = assay_record_about(&row.record, ASSAY_REL_ON);
+
+    if (row.record.payload.kind == ASSAY_KIND_CLAIM ||
+        (row.record.payload.kind == ASSAY_KIND_VERDICT && on != NULL &&
+         found(step, store_lsn_of(step->view, on, &row.lsn)))) {
+        SYSTEM_ARRAY_ADD(&step->claims, row.lsn);
+    }
+}
+
 static void note_claims(struct step *step, const struct store_row *row)
 {
     const struct assay_payload *payload = &row->record.payload;
     const uint64_t kind = payload->kind;
-    const bool is_on_claim = kind == ASSAY_KIND_VERDICT ||
-                             kind == ASSAY_KIND_SOURCE ||
-                             kind == ASSAY_KIND_LINK;
+    const bool is_on_claim =
+        kind == ASSAY_KIND_VERDICT || kind == ASSAY_KIND_SOURCE ||
+        kind == ASSAY_KIND_LINK || kind == ASSAY_KIND_ENDORSE;
 
     if (kind == ASSAY_KIND_CLAIM) {
         SYSTEM_ARRAY_ADD(&step->claims, row->lsn);
@@ -53,11 +72,9 @@ static void note_claims(struct step *step, const struct store_row *row)
         const bool bears = is_on_claim ? relation == ASSAY_REL_ON ||
                                              assay_relation_is_link(relation)
                                        : relation == ASSAY_REL_RELEASES;
-        uint64_t lsn = 0;
 
-        if (bears && found(step, store_lsn_of(step->view, &payload->about[i].id,
-                                              &lsn))) {
-            SYSTEM_ARRAY_ADD(&step->claims, lsn);
+        if (bears) {
+            note_subject(step, &payload->about[i].id);
         }
     }
 }
@@ -75,12 +92,40 @@ static void note_retracted(struct step *step,
     }
 }
 
+/* Any verdict of a team may fall when one of its keys ends. */
+static void note_team(struct step *step, const struct store_row *ending)
+{
+    struct store_log log;
+
+    if (!found(step, store_log_find(step->view,
+                                    assay_record_log(&ending->record), &log))) {
+        return;
+    }
+    const uint32_t facet = search_facet_of(
+        SEARCH_FACET_TEAM, (struct assay_bytes){log.team.hash, ASSAY_ID_SIZE});
+    struct search_statement *rows =
+        SEARCH_SQL(&step->index->sql,
+                   "SELECT lsn FROM claims WHERE changed < ?2 AND lsn IN "
+                   "(SELECT claim FROM lists WHERE facet = ?1)",
+                   facet, ending->lsn);
+
+    while (search_sql_next(rows)) {
+        const uint64_t lsn = search_sql_number(rows, 0);
+
+        SYSTEM_ARRAY_ADD(&step->claims, lsn);
+    }
+}
+
 static void take(struct step *step, const struct store_row *row)
 {
     struct search_fields fields;
 
     if (row->record.payload.kind == ASSAY_KIND_RETRACT) {
         note_retracted(step, &row->record.payload);
+    }
+    if (row->record.payload.kind == ASSAY_KIND_REVOKE ||
+        row->record.payload.kind == ASSAY_KIND_ROTATE) {
+        note_team(step, row);
     }
     note_claims(step, row);
     search_fields_of(&row->record, &fields);
@@ -268,10 +313,13 @@ static void write_step(struct step *step)
     };
     struct search_index *index = step->index;
     struct search_update *follow = step->follow;
+    const uint64_t part_count = search_texts_count_parts(index);
 
     take_changes(step);
     take_new_records(step, records[follow->mode]);
+    search_texts_add_parts(index, part_count);
     search_texts_add(index, step->view, &step->texts);
+    search_texts_close_parts(index, part_count);
     assay_buffer_clear_for(&step->texts, &step->claims);
     search_claims_refresh(index, step->view, &step->claims);
     if (follow->with_pages && !has_records(step) && !is_overtaken(step)) {
@@ -377,7 +425,12 @@ bool search_index_read(struct search_index *index, struct store_view *view,
         .with_pages = with_pages && !has_budget,
     };
 
+    /* What is indexed on the way is no input of the answer. */
+    struct store_inputs *inputs = store_inputs_into(NULL);
+
     search_index_catch_up(index, view, &follow);
+    (void)store_inputs_into(inputs);
+    store_inputs_note(STORE_INPUT_INDEX);
     if (follow.with_pages && search_pictures_read(index, PICTURES_MS)) {
         follow.is_behind = true;
     }

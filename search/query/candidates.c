@@ -3,6 +3,8 @@
 
 #include "../index/full_text.h"
 #include "../index/listings.h"
+#include "open.h"
+#include "store/inputs.h"
 #include "system/array.h"
 
 /* Up to this many matches are sorted in memory. With more, a list soon comes to
@@ -26,24 +28,6 @@ static bool visit(const struct search_candidates *walk,
            walk->visit(walk->context, &candidate);
 }
 
-/* Rows from one number to below another that fit an expression, which is
- * cleared. */
-static struct search_statement *select_texts(struct search_sql *sql,
-                                             struct assay_buffer *expression,
-                                             uint64_t first, uint64_t end)
-{
-    struct search_statement *rows =
-        SEARCH_SQL(sql,
-                   "SELECT rowid FROM texts WHERE texts MATCH ?3 AND rowid >= "
-                   "?1 AND rowid < ?2 ORDER BY rowid DESC",
-                   first, end);
-
-    (void)search_sql_ok(sql, assay_buffer_err(expression));
-    search_sql_bind(rows, 3, assay_buffer_bytes(expression));
-    assay_buffer_clear(expression);
-    return rows;
-}
-
 /* Walks the rows of some ranks that fit an expression, which is cleared. A
  * row's key is base and its rank. */
 static bool walk_rows(const struct search_candidates *walk, uint64_t base,
@@ -54,19 +38,34 @@ static bool walk_rows(const struct search_candidates *walk, uint64_t base,
     const uint64_t end = after.key <= base + high
                              ? SEARCH_TEXT_ID(after.key - base, after.tie)
                              : SEARCH_TEXT_ID(high + 1, 0);
-    struct search_statement *rows =
-        select_texts(sql_of(walk), expression, SEARCH_TEXT_ID(low, 0), end);
+    struct search_text_rows rows = {.id = 0};
+    bool goes_on = true;
 
-    while (search_sql_next(rows)) {
-        const uint64_t id = search_sql_number(rows, 0);
-        const uint64_t lsn = SEARCH_TEXT_LSN(id);
+    search_texts_select(walk->matcher->filter.index, expression,
+                        SEARCH_TEXT_ID(low, 0), end, &rows);
+    while (goes_on && search_texts_next(&rows)) {
+        const uint64_t lsn = SEARCH_TEXT_LSN(rows.id);
 
-        if (!visit(walk, (struct search_candidate){
-                             {base + SEARCH_TEXT_RANK(id), lsn}, lsn})) {
-            return false;
-        }
+        goes_on =
+            visit(walk, (struct search_candidate){
+                            {base + SEARCH_TEXT_RANK(rows.id), lsn}, lsn});
     }
-    return true;
+    assay_buffer_clear(&rows.heads);
+    return goes_on;
+}
+
+/* Whether any row fits an expression, which is cleared. */
+static bool has_rows(const struct search_candidates *walk,
+                     struct assay_buffer *expression)
+{
+    struct search_text_rows rows = {.id = 0};
+
+    search_texts_select(walk->matcher->filter.index, expression, 0, INT64_MAX,
+                        &rows);
+    const bool has_any = search_texts_next(&rows);
+
+    assay_buffer_clear(&rows.heads);
+    return has_any;
 }
 
 static bool walk_ranks(const struct search_candidates *walk,
@@ -98,6 +97,10 @@ static bool walk_loose(const struct search_candidates *walk,
     struct assay_buffer expression = {0};
 
     if (walk->after.key < (uint64_t)looseness + SEARCH_RANK_CLAIM ||
+        (looseness == SEARCH_LOOSE_FORM &&
+         search_loose_express_sample(
+             &walk->matcher->loose, walk->matcher->filter.index, &expression) &&
+         !has_rows(walk, &expression)) ||
         !express_loose(walk->matcher, looseness, &expression)) {
         return true;
     }
@@ -108,23 +111,32 @@ static bool walk_loose(const struct search_candidates *walk,
                      SEARCH_RANK_MAX);
 }
 
-static void walk_words(const struct search_candidates *walk)
+static bool walk_exact(const struct search_candidates *walk)
 {
     const struct search_matcher *matcher = walk->matcher;
+    struct assay_buffer sample = {0};
     enum search_match_level match = matcher->pattern.whole.word_count > 0
                                         ? SEARCH_MATCH_WHOLE
                                         : SEARCH_MATCH_CLAIM;
 
+    if (search_pattern_express_sample(&matcher->pattern, &sample) &&
+        !has_rows(walk, &sample)) {
+        return true;
+    }
     for (; match != SEARCH_MATCH_NONE; match--) {
         if (!walk_ranks(walk, match, SEARCH_RANK_CLAIM, SEARCH_RANK_MAX)) {
-            return;
+            return false;
         }
     }
-    (void)(walk_ranks(walk, SEARCH_MATCH_RECORD,
+    return walk_ranks(walk, SEARCH_MATCH_RECORD,
                       matcher->filter.query->with_pages ? SEARCH_RANK_PAGE
                                                         : SEARCH_RANK_NOTE,
-                      SEARCH_RANK_VERDICT) &&
-           walk_loose(walk, SEARCH_LOOSE_FORM) &&
+                      SEARCH_RANK_VERDICT);
+}
+
+static void walk_words(const struct search_candidates *walk)
+{
+    (void)(walk_exact(walk) && walk_loose(walk, SEARCH_LOOSE_FORM) &&
            walk_loose(walk, SEARCH_LOOSE_TYPO));
 }
 
@@ -168,10 +180,36 @@ static bool walk_list(const struct search_candidates *walk, uint32_t facet,
                                  : 0;
 
         if (!visit(walk, (struct search_candidate){position, lsn})) {
+            search_listings_note(facet, position.key - shift, end.key);
             return false;
         }
     }
+    search_listings_note(facet, low, end.key);
     return true;
+}
+
+/* False if there is no quick way to the open claims. */
+static bool walk_open(const struct search_candidates *walk,
+                      struct search_position end, uint64_t low)
+{
+    struct search_open open = {0};
+    struct search_open_row row = {end.key, end.tie, 0};
+    const bool is_quick = search_open_begin(&open, &walk->matcher->filter, row);
+    bool goes_on = is_quick;
+
+    while (goes_on && search_open_next(&open, &row) && row.key >= low) {
+        const struct search_position position = {row.key, row.tie};
+
+        goes_on =
+            visit(walk, (struct search_candidate){
+                            position,
+                            is_in_other_lists(walk, SEARCH_FACET_OPEN, position)
+                                ? row.claim
+                                : 0});
+    }
+    search_open_note(&open, row.key, end.key);
+    assay_buffer_clear(&open.heads);
+    return is_quick;
 }
 
 static void walk_speakers(const struct search_candidates *walk)
@@ -317,6 +355,7 @@ static bool walk_matches(const struct search_candidates *walk)
     struct search_matcher *matcher = walk->matcher;
     const bool has_address = matcher->address[0] != '\0';
     struct assay_buffer expression = {0};
+    struct search_text_rows rows = {.id = 0};
     struct assay_buffer ids = {0};
     struct assay_buffer claims = {0};
 
@@ -329,18 +368,18 @@ static bool walk_matches(const struct search_candidates *walk)
         search_pattern_express(&matcher->pattern, SEARCH_MATCH_RECORD, false,
                                &expression);
     }
-    struct search_statement *rows = select_texts(
-        sql_of(walk), &expression,
+    search_texts_select(
+        matcher->filter.index, &expression,
         SEARCH_TEXT_ID(has_address ? SEARCH_RANK_CAPTURE : SEARCH_RANK_NOTE, 0),
-        INT64_MAX);
-    while (search_sql_next(rows)) {
-        const uint64_t id = search_sql_number(rows, 0);
-
-        if (!has_address && ids.len == FEW_MATCHES * sizeof(id)) {
-            assay_buffer_clear(&ids);
-            return false;
-        }
-        SYSTEM_ARRAY_ADD(&ids, id);
+        INT64_MAX, &rows);
+    while (search_texts_next(&rows) &&
+           (has_address || ids.len < FEW_MATCHES * sizeof(rows.id))) {
+        SYSTEM_ARRAY_ADD(&ids, rows.id);
+    }
+    assay_buffer_clear_for(&rows.heads, &ids);
+    if (rows.id != 0) {
+        assay_buffer_clear(&ids);
+        return false;
     }
     const uint64_t *list = system_array_items(&ids);
     for (size_t i = 0; i < ids.len / sizeof(*list); i++) {
@@ -379,7 +418,9 @@ static void walk_lists(const struct search_candidates *walk)
         if (query->until_s != 0 && query->until_s <= end.key) {
             end = (struct search_position){query->until_s, 0};
         }
-        (void)walk_list(walk, facet, end, query->since_s, 0);
+        if (is_short || !walk_open(walk, end, query->since_s)) {
+            (void)walk_list(walk, facet, end, query->since_s, 0);
+        }
     } else if (is_short) {
         walk_short_list(walk, facet);
     } else if (walk->matcher->sort == SEARCH_SORT_SPREAD) {
@@ -393,6 +434,11 @@ void search_candidates_walk(const struct search_candidates *walk)
 {
     const struct search_matcher *matcher = walk->matcher;
 
+    /* Only lists by date can tell which part of the index they have read. */
+    if (matcher->sort != SEARCH_SORT_NEWEST || matcher->address[0] != '\0' ||
+        matcher->pattern.count > 0) {
+        store_inputs_note(STORE_INPUT_ANY);
+    }
     if (matcher->address[0] != '\0') {
         (void)walk_matches(walk);
     } else if (matcher->sort == SEARCH_SORT_BEST) {

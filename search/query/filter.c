@@ -337,6 +337,15 @@ bool search_filter_reads_verdict(const struct search_filter *filter,
            search_filter_reads(filter, &verdict->item);
 }
 
+bool search_filter_counts(const struct search_filter *filter,
+                          const struct assay_id *team)
+{
+    const struct search_asker *asker = filter->asker;
+
+    return system_array_has_id(asker->own_teams, asker->own_team_count, team) ||
+           (asker->chain == NULL && store_trust_has(filter->view, team));
+}
+
 bool search_filter_has_team(const struct search_filter *filter,
                             const struct store_item *item)
 {

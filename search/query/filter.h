@@ -41,6 +41,10 @@ bool search_filter_reads(const struct search_filter *filter,
 bool search_filter_reads_verdict(const struct search_filter *filter,
                                  const struct store_chain_verdict *verdict);
 
+/* Whether a team's verdicts count for the asker. */
+bool search_filter_counts(const struct search_filter *filter,
+                          const struct assay_id *team);
+
 /* Whether a record is of the query's team, and a date within its time. */
 bool search_filter_has_team(const struct search_filter *filter,
                             const struct store_item *item);

@@ -33,6 +33,14 @@ void search_hits_empty(struct search_hits *hits)
     hits->next[0] = '\0';
 }
 
+void search_hits_cut(struct search_hits *hits, size_t count)
+{
+    while (hits->count > count) {
+        search_hit_clear(&hits->list[--hits->count]);
+        memcpy(hits->next, hits->list[count - 1].cursor, sizeof(hits->next));
+    }
+}
+
 size_t search_hits_count_strong(const struct search_hits *hits)
 {
     size_t count = 0;

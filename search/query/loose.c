@@ -304,6 +304,44 @@ static bool scan_fields(struct scan *scan, const struct search_fields *fields,
     return (scan->as_forms | scan->as_typos) == BIT(scan->loose->count) - 1;
 }
 
+static void put_word(struct search_loose *loose, struct search_index *index,
+                     size_t word, enum search_looseness looseness,
+                     struct assay_buffer *out)
+{
+    /* No row has this first alternative. */
+    put(out, "(_");
+    if (loose->words[word].is_unspaced) {
+        put_neighbours(loose, word, out);
+    } else {
+        put_forms(loose, index, word, out);
+    }
+    if (looseness == SEARCH_LOOSE_TYPO) {
+        search_typos_express(index, &loose->words[word], out);
+    }
+    put(out, ")");
+}
+
+bool search_loose_express_sample(struct search_loose *loose,
+                                 struct search_index *index,
+                                 struct assay_buffer *out)
+{
+    size_t lens[SEARCH_LOOSE_MAX] = {0};
+
+    if (!has_words(loose) || loose->count <= SEARCH_SAMPLE_WORDS) {
+        return false;
+    }
+    for (size_t i = 0; i < loose->count; i++) {
+        lens[i] = loose->words[i].len;
+    }
+    for (size_t i = 0; i < loose->count; i++) {
+        if (search_pattern_is_in_sample(lens, loose->count, i)) {
+            put(out, out->len > 0 ? " AND " : "");
+            put_word(loose, index, i, SEARCH_LOOSE_FORM, out);
+        }
+    }
+    return true;
+}
+
 bool search_loose_express(struct search_loose *loose,
                           struct search_index *index,
                           enum search_looseness looseness,
@@ -315,17 +353,8 @@ bool search_loose_express(struct search_loose *loose,
     }
     put(out, "(");
     for (size_t i = 0; i < loose->count; i++) {
-        /* No row has this first alternative. */
-        put(out, i == 0 ? "(_" : " AND (_");
-        if (loose->words[i].is_unspaced) {
-            put_neighbours(loose, i, out);
-        } else {
-            put_forms(loose, index, i, out);
-        }
-        if (looseness == SEARCH_LOOSE_TYPO) {
-            search_typos_express(&index->sql, &loose->words[i], out);
-        }
-        put(out, ")");
+        put(out, i == 0 ? "" : " AND ");
+        put_word(loose, index, i, looseness, out);
     }
     search_pattern_express_strict(loose->pattern, out);
     put(out, ")");

@@ -45,4 +45,10 @@ bool search_loose_match(struct search_loose *loose, struct search_index *index,
                         enum search_looseness *looseness_out,
                         struct search_snippet *snippet_out);
 
+/* Fills an empty buffer with an expression for the forms of the longest words,
+ * as in pattern.h. False if there are few others. */
+bool search_loose_express_sample(struct search_loose *loose,
+                                 struct search_index *index,
+                                 struct assay_buffer *out);
+
 #endif

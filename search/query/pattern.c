@@ -189,6 +189,38 @@ void search_pattern_express(const struct search_pattern *pattern,
     }
 }
 
+bool search_pattern_is_in_sample(const size_t *lens, size_t count, size_t at)
+{
+    size_t before = 0;
+
+    for (size_t i = 0; i < count; i++) {
+        before += lens[i] > lens[at] || (lens[i] == lens[at] && i < at);
+    }
+    return lens[at] > 0 && before < SEARCH_SAMPLE_WORDS;
+}
+
+bool search_pattern_express_sample(const struct search_pattern *pattern,
+                                   struct assay_buffer *out)
+{
+    size_t lens[SEARCH_WORDS_MAX] = {0};
+
+    if (pattern->wanted_count <= SEARCH_SAMPLE_WORDS) {
+        return false;
+    }
+    for (size_t i = 0; i < pattern->count; i++) {
+        if (!pattern->phrases[i].is_unwanted) {
+            lens[i] =
+                strlen(search_pattern_phrase(pattern, &pattern->phrases[i]));
+        }
+    }
+    for (size_t i = 0; i < pattern->count; i++) {
+        if (search_pattern_is_in_sample(lens, pattern->count, i)) {
+            put_phrase(pattern, &pattern->phrases[i], out);
+        }
+    }
+    return true;
+}
+
 void search_pattern_express_strict(const struct search_pattern *pattern,
                                    struct assay_buffer *out)
 {

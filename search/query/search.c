@@ -24,7 +24,6 @@ struct judged {
 struct search {
     struct search_matcher matcher;
     struct search_position after;
-    struct search_position last; /* Of the last hit. */
     size_t limit;
     struct search_hits *hits;
     struct judged judged[JUDGED_MAX];
@@ -126,11 +125,12 @@ static bool visit(void *context, const struct search_candidate *candidate)
         search_hit_clear(&hit);
     } else if (hits->count < search->limit) {
         search_filter_original(filter, &hit);
+        write_cursor(search->matcher.sort, candidate->position, hit.cursor);
         hits->list[hits->count++] = hit;
-        search->last = candidate->position;
     } else {
         search_hit_clear(&hit);
-        write_cursor(search->matcher.sort, search->last, hits->next);
+        memcpy(hits->next, hits->list[hits->count - 1].cursor,
+               sizeof(hits->next));
         return false;
     }
     if (search_filter_is_spent(filter)) {

@@ -28,12 +28,13 @@
 
 /* Who asks. Zeros: the ledger's owner, who sees all and can wait. */
 struct search_asker {
-    /* Teams that count besides the trust list. Unused with chain. */
+    /* Teams that count besides the trust list; with chain, all that count. */
     const struct assay_id *own_teams;
     size_t own_team_count;
     void *context;
     /* Whether a claim may be a hit, and whether any other record may lead to
-     * one. May be NULL. */
+     * one. Of a team that counts, it may refuse only drafts, and what the
+     * operator hides. May be NULL. */
     bool (*shows)(void *context, const struct store_row *row);
     /* In place of store_chain_walk; ASSAY_E_NOT_FOUND leaves the claim out. May
      * be NULL. */
@@ -131,6 +132,8 @@ struct search_hit {
     /* Of the newest current verdict (of the team and rating, if asked for),
      * else of another desk's check, else of the claim. */
     uint64_t published_s;
+    char
+        cursor[SEARCH_CURSOR_SIZE]; /* Of the hits behind it; not if similar. */
     uint32_t spread; /* Its places, and the claims linked as repeating it. */
 
     struct store_chain *original; /* Of a translation, if that has verdicts. */
@@ -162,6 +165,9 @@ struct search_hits {
     bool is_similar; /* These are similar claims, not exact matches. */
     enum search_meaning_state meaning;
 };
+
+/* Ends a page of search_claims after so many hits, at least one. */
+void search_hits_cut(struct search_hits *hits, size_t count);
 
 /* The hits that are not weak. */
 size_t search_hits_count_strong(const struct search_hits *hits);

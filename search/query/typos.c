@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "typos.h"
 
+#include "../index/full_text.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 
@@ -40,23 +41,22 @@ static void put_word(struct assay_buffer *out,
 
 /* Tries each letter that follows head in a word of the index, before tail and
  * in place of its first letter. False if there is none. */
-static bool put_letters(struct search_sql *sql, struct assay_bytes head,
+static bool put_letters(struct search_index *index, struct assay_bytes head,
                         struct assay_bytes tail, struct assay_buffer *out)
 {
     uint8_t from[SEARCH_WORD_MAX + sizeof("1234x")];
+    uint8_t word[sizeof(from)];
     size_t len = head.len;
     size_t count = 0;
 
     memcpy(from, head.data, head.len);
     for (; count < ALPHABET_MAX; count++) {
-        struct search_statement *next = search_sql_begin(
-            sql, "SELECT term FROM vocabulary WHERE term >= CAST(? AS TEXT)",
-            NULL, 0);
-
         from[len] = count == 0 ? 'a' : UINT8_MAX;
-        search_sql_bind(next, 1, (struct assay_bytes){from, len + 1});
-        const struct assay_bytes term =
-            search_sql_next(next) ? search_sql_bytes(next, 0) : head;
+        const struct assay_bytes term = {
+            word,
+            search_texts_next_word(index, (struct assay_bytes){from, len + 1},
+                                   word, sizeof(word))};
+
         if (term.len <= head.len ||
             memcmp(term.data, head.data, head.len) != 0) {
             break;
@@ -103,7 +103,7 @@ bool search_typos_explain(const struct search_word *typed,
             assay_bytes_equal(behind_letter(a_rest), behind_letter(b_rest)));
 }
 
-void search_typos_express(struct search_sql *sql,
+void search_typos_express(struct search_index *index,
                           const struct search_word *typed,
                           struct assay_buffer *out)
 {
@@ -120,6 +120,6 @@ void search_typos_express(struct search_sql *sql,
         put_word(out, (struct assay_bytes[4]){head, first_letter(rest),
                                               first_letter(tail),
                                               behind_letter(rest)});
-        goes_on = put_letters(sql, head, tail, out);
+        goes_on = put_letters(index, head, tail, out);
     }
 }

@@ -6,7 +6,7 @@
 #ifndef ASSAY_SEARCH_QUERY_TYPOS_H
 #define ASSAY_SEARCH_QUERY_TYPOS_H
 
-#include "../index/sql.h"
+#include "../index/index.h"
 #include "../words/words.h"
 
 /* In a number or a short word, one error makes another that was not meant. */
@@ -17,7 +17,7 @@ bool search_typos_explain(const struct search_word *typed,
                           const struct search_word *meant);
 
 /* Adds " OR word" for each such word that the index could have. */
-void search_typos_express(struct search_sql *sql,
+void search_typos_express(struct search_index *index,
                           const struct search_word *typed,
                           struct assay_buffer *out);
 

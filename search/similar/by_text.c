@@ -5,6 +5,7 @@
 #include "../query/hits.h"
 #include "difference.h"
 #include "scoring.h"
+#include "store/inputs.h"
 #include "store/internal.h"
 #include "store/rows.h"
 
@@ -277,6 +278,7 @@ static void find(struct search_index *index, void *context)
     search_hits_empty(asking->hits);
     search_filter_begin(filter, index);
     asking->hits->is_similar = true;
+    store_inputs_note(STORE_INPUT_ANY);
     asking->hits->is_behind = search_index_read(
         index, filter->view, filter->asker->has_budget, false);
     if (scoring->except != NULL) {

@@ -112,19 +112,25 @@ static enum assay_err merge(struct store_ledger *ledger, uint64_t now_s)
     return err;
 }
 
-static enum assay_err save(struct store_batch *batch)
-{
-    struct store_erasures list = {NULL, 0, 0};
-    enum assay_err err = store_erasures_of_view(&list, &batch->view);
+/* The list for the folder, and the count of changes that it has. */
+struct copy {
+    struct store_erasures list;
+    uint64_t changed;
+};
 
-    if (err == ASSAY_OK) {
-        err = store_erasures_add_marks(&list, &batch->view);
+/* Reads every import's marks, unless the copy is up to date. */
+static enum assay_err update_copy(struct store_view *view, struct copy *copy)
+{
+    struct store_erased_counts counts = {0, 0};
+    enum assay_err err = store_erased_counts_get(view, &counts);
+
+    if (err != ASSAY_OK || counts.changed == copy->changed) {
+        return err;
     }
-    if (err == ASSAY_OK) {
-        err = store_erasures_save(&list, batch->view.ledger->dir_fd);
-    }
-    store_erasures_clear(&list);
-    return err;
+    copy->changed = counts.changed;
+    store_erasures_clear(&copy->list);
+    err = store_erasures_of_view(&copy->list, view);
+    return err == ASSAY_OK ? store_erasures_add_marks(&copy->list, view) : err;
 }
 
 /* LMDB tells of readers only in lines of text. That of an active reader ends
@@ -185,10 +191,40 @@ static enum assay_err wipe(struct store_batch *batch)
                            : err;
 }
 
+/* The copy is made before the batch, so that writers need not wait for it. */
+static enum assay_err save_and_wipe(struct store_ledger *ledger, uint64_t now_s)
+{
+    struct copy copy = {.changed = UINT64_MAX};
+    struct store_batch *batch = NULL;
+    struct store_view *view = NULL;
+    enum assay_err err = store_view_begin(ledger, STORE_NOW, &view);
+
+    if (err == ASSAY_OK) {
+        err = update_copy(view, &copy);
+    }
+    store_view_end(view);
+    if (err == ASSAY_OK) {
+        err = store_batch_begin_wiping(ledger, now_s, &batch);
+    }
+    if (err == ASSAY_OK) {
+        err = store_erase_aside_sweep(batch);
+    }
+    if (err == ASSAY_OK) {
+        err = update_copy(&batch->view, &copy);
+    }
+    if (err == ASSAY_OK) {
+        err = store_erasures_save(&copy.list, ledger->dir_fd);
+    }
+    store_erasures_clear(&copy.list);
+    if (err == ASSAY_OK) {
+        err = wipe(batch);
+    }
+    return store_batch_end(batch, err);
+}
+
 enum assay_err store_tidy(struct store_ledger *ledger,
                           enum store_tidy_mode mode, uint64_t now_s)
 {
-    struct store_batch *batch = NULL;
     enum assay_err err;
 
     if (ledger->mode != STORE_WRITE ||
@@ -203,17 +239,5 @@ enum assay_err store_tidy(struct store_ledger *ledger,
     if (err == ASSAY_OK) {
         err = store_incoming_prune(ledger);
     }
-    if (err == ASSAY_OK) {
-        err = store_batch_begin_wiping(ledger, now_s, &batch);
-    }
-    if (err == ASSAY_OK) {
-        err = store_erase_aside_sweep(batch);
-    }
-    if (err == ASSAY_OK) {
-        err = save(batch);
-    }
-    if (err == ASSAY_OK) {
-        err = wipe(batch);
-    }
-    return store_batch_end(batch, err);
+    return err == ASSAY_OK ? save_and_wipe(ledger, now_s) : err;
 }

@@ -14,3 +14,8 @@ foreach(name IN ITEMS differences meaning standard_model)
   assay_script_test(NAME search_${name}
     COMMAND "${ASSAY_PYTHON3}" ${name}.py LABELS slow TIMEOUT 600)
 endforeach()
+# Sanitizers would take minutes for so many records.
+if(NOT ASSAY_SANITIZE)
+  assay_script_test(NAME search_catching_up
+    COMMAND "${ASSAY_PYTHON3}" catching_up.py TIMEOUT 300)
+endif()

@@ -49,7 +49,7 @@ def a_bad_index_is_made_again(folder, _):
         shelf.finds("b a", "otters")
     same(sql(shelf, "PRAGMA user_version"), [(3,)])
     same(shelf.index.stat().st_mode & 0o777, 0o600)
-    sql(shelf, "UPDATE texts SET head = 'walrus'")
+    sql(shelf, "UPDATE texts0 SET head = 'walrus'")
     shelf.finds("", "walrus")
     shelf.finds("b a", "otters", "--reindex")
     shutil.copytree(f"{folder}/db", f"{shelf.path}/db", dirs_exist_ok=True)
@@ -76,6 +76,27 @@ def erased_text_leaves_and_can_return(folder, _):
     shelf("import", f"{folder}/all")
     shelf.finds("secret page", SECRET)
     shelf.finds("secret", SECRET, command="similar")
+
+
+def rows_that_have_moved_leave_no_copy(folder, _):
+    """SQLite moves rows between pages as others come and go."""
+    shelf = Shelf(folder)
+    names = [f"q{n * 7919 % 10000:04}zebra" for n in range(300)]
+    for first in range(0, len(names), 50):
+        shelf.load(*(claim(name, f"{name} {'leaks ' * (1 + n % 40)}",
+                           verdict("true", rationale=f"{name} {'so ' * (n * 7 % 99)}"))
+                     for n, name in enumerate(names[first:first + 50])))
+        shelf.finds(names[first], names[first])
+    whole = shelf.index.read_bytes()
+    copied = [name for name in names if whole.count(f"{name} leaks".encode()) > 1
+              or whole.count(f"{name} so".encode()) > 1]
+    erased = [*copied[:2], names[0], names[-1]]
+    for name in erased:
+        shelf("erase", shelf.ids[name], "--all", "--reason", "Order")
+    same([name for name in erased if shelf.has_indexed(name[1:])], [])
+    same(sql(shelf, "PRAGMA integrity_check"), [("ok",)])
+    same(len(shelf.ask("search", "leaks", "--limit", "200")["hits"]), 200)
+    check(copied, "no row has left a copy")
 
 
 def late_pages_and_dropped_teams(folder, _):
@@ -111,4 +132,5 @@ def a_node_follows_by_itself(folder, start):
 
 
 nodes.main([a_bad_index_is_made_again, erased_text_leaves_and_can_return,
+            rows_that_have_moved_leave_no_copy,
             late_pages_and_dropped_teams, a_node_follows_by_itself])

@@ -51,22 +51,19 @@ static struct search_query query_of(const struct list *list,
 
 /* A static page ends at the smallest id in a range. With pages of a fixed
  * length, each new claim would change all files of the list. */
-static size_t static_count(struct web_page *page, struct search_query query)
+static void cut_static(struct search_hits *hits)
 {
-    query.limit = STATIC_COUNT_MAX;
-    struct search_hits *hits = web_hits_find(page, &query);
     size_t last = STATIC_COUNT_MAX - 1;
-    if (hits != NULL && hits->count == STATIC_COUNT_MAX) {
-        for (size_t i = PAGE_COUNT; i < hits->count; i++) {
-            if (memcmp(hits->list[i].chain->item.id.hash,
-                       hits->list[last].chain->item.id.hash,
-                       ASSAY_ID_SIZE) < 0) {
-                last = i;
-            }
+    if (hits->count != STATIC_COUNT_MAX) {
+        return;
+    }
+    for (size_t i = PAGE_COUNT; i < hits->count; i++) {
+        if (memcmp(hits->list[i].chain->item.id.hash,
+                   hits->list[last].chain->item.id.hash, ASSAY_ID_SIZE) < 0) {
+            last = i;
         }
     }
-    search_hits_free(hits);
-    return last + 1;
+    search_hits_cut(hits, last + 1);
 }
 
 static void write_next(struct web_page *page, const struct assay_id *team,
@@ -91,6 +88,7 @@ static void write_list(struct web_page *page, const struct list *list,
     if (hits == NULL) {
         return;
     }
+    cut_static(hits);
     if (hits->count == 0 && hits->next[0] == '\0' && !hits->is_behind) {
         WEB_HTML(&page->html, "<p>{list.empty}</p>");
     }
@@ -111,7 +109,7 @@ bool web_list_page(struct web_page *page, const struct assay_id *team,
     struct search_query query = query_of(list, team);
     query.after = after;
     if (page->room->is_static) {
-        query.limit = static_count(page, query);
+        query.limit = STATIC_COUNT_MAX;
     }
     web_page_begin(page, &head);
     WEB_HTML(&page->html, "<div class='narrow'>");

@@ -19,13 +19,14 @@ enum assay_err web_visit_search(struct web_visit *visit,
                                 const struct search_query *query,
                                 struct search_hits **hits_out)
 {
-    const struct search_asker asker = {.context = visit,
-                                       .shows = shows,
-                                       .chain = chain,
-                                       .has_budget = !visit->room->is_static};
+    struct search_asker asker = {.context = visit,
+                                 .shows = shows,
+                                 .chain = chain,
+                                 .has_budget = !visit->room->is_static};
     struct search_query ours = *query;
     struct search_hits *hits = NULL;
 
+    asker.own_teams = web_visit_teams(visit, &asker.own_team_count);
     ours.with_pages = false;
     enum assay_err err = search_or_similar(visit->view, &asker, &ours, &hits);
     if (err == ASSAY_OK) {
