@@ -85,6 +85,7 @@ set(ASSAY_EXTRA_TESTS
   release_stored_d3d3196
   repair
   room_choices
+  room_following
   room_own_site
   search_index
   session_put_off

@@ -5,36 +5,25 @@
 #include "../static_room.h"
 #include "web/html/messages.h"
 #include "web/html/preview.h"
-#include "web/site/crawl.h"
-#include "web/site/folder.h"
+#include "web/site/update.h"
 
+#include <poll.h>
 #include <stdio.h>
+#include <time.h>
 
-struct site {
-    struct web_folder folder;
-    struct cli_progress progress;
-};
+/* How often --follow looks for commits, and for files, which come without. */
+#define FOLLOW_MS 500
+#define FOLLOW_FILES_MS 30000
 
-static enum assay_err put(void *context, const char *path,
-                          const struct web_response *content)
+static enum cli_exit report(const struct web_update *update, enum assay_err err)
 {
-    struct site *site = context;
+    const char *name = update->folder;
 
-    cli_progress_show(&site->progress,
-                      site->folder.written_count + site->folder.unchanged_count,
-                      0, "files");
-    return cli_interrupt_has_come()
-               ? ASSAY_E_STOPPED
-               : web_folder_put(&site->folder, path, content);
-}
-
-static enum cli_exit report(const char *name, const struct web_folder *folder,
-                            enum assay_err err)
-{
     if (err == ASSAY_E_EXISTS) {
-        cli_report("%s holds something other than a reading room. Give a new "
-                   "or empty folder.",
-                   name);
+        cli_report(
+            "%s has files, but no .assay-site that lists them as a reading "
+            "room's. Nothing in it was updated. Give a new or empty folder.",
+            name);
         return CLI_REFUSED;
     }
     if (err == ASSAY_E_BUSY) {
@@ -42,6 +31,11 @@ static enum cli_exit report(const char *name, const struct web_folder *folder,
             "another assay site is writing to %s. Try again when it has ended.",
             name);
         return CLI_ENVIRONMENT;
+    }
+    if (err == ASSAY_E_NOT_FOUND) {
+        cli_report("\"%s\" can't be made. Make the folder above it first.",
+                   name);
+        return CLI_NO;
     }
     if (err == ASSAY_E_STOPPED) {
         cli_report("interrupted: some files in %s are out of date. Run the "
@@ -53,29 +47,58 @@ static enum cli_exit report(const char *name, const struct web_folder *folder,
         return cli_report_err(name, err, NULL);
     }
     printf("files: %zu written, %zu unchanged, %zu removed\n",
-           folder->written_count, folder->unchanged_count,
-           folder->removed_count);
+           update->written_count, update->unchanged_count,
+           update->removed_count);
+    (void)fflush(stdout);
+    if (update->is_new) {
+        cli_note("Let your web server send \"Cache-Control: no-cache\" with "
+                 "these files. Otherwise browsers may show a verdict for days "
+                 "after its correction.");
+    }
     return CLI_DONE;
 }
 
-static enum cli_exit write_site(const struct web_room *room, const char *name,
-                                uint64_t now_s)
+/* False after Ctrl-C. */
+static bool wait_for_change(struct store_ledger *ledger, uint64_t commits)
 {
-    struct site site;
-    enum assay_err err = web_folder_open(&site.folder, name);
+    for (int ms = 0; ms < FOLLOW_FILES_MS && !cli_interrupt_has_come() &&
+                     store_ledger_commits(ledger) == commits;
+         ms += FOLLOW_MS) {
+        (void)poll(NULL, 0, FOLLOW_MS);
+    }
+    return !cli_interrupt_has_come();
+}
 
-    cli_interrupt_catch();
-    cli_progress_begin(&site.progress);
-    if (err == ASSAY_OK) {
-        web_folder_offer_previews(&site.folder, room->previews);
-        err = web_crawl(room, now_s, put, &site);
+static enum assay_err write_once(struct web_update *update)
+{
+    struct cli_watch watch;
+
+    cli_watch_begin(&watch, "files");
+    update->watch = &watch.store;
+    const enum assay_err err = web_update_run(update);
+
+    update->watch = NULL;
+    cli_watch_end(&watch);
+    return err;
+}
+
+static enum cli_exit write_site(struct web_update *update, bool follows)
+{
+    struct store_ledger *ledger = update->room->ledger;
+    uint64_t commits = store_ledger_commits(ledger);
+    enum cli_exit code = report(update, write_once(update));
+
+    update->is_full = false;
+    while (code == CLI_DONE && follows && wait_for_change(ledger, commits)) {
+        commits = store_ledger_commits(ledger);
+        update->now_s = (uint64_t)time(NULL);
+        const enum assay_err err = write_once(update);
+
+        if (err != ASSAY_OK ||
+            update->written_count + update->removed_count > 0) {
+            code = report(update, err);
+        }
     }
-    if (err == ASSAY_OK) {
-        err = web_folder_prune(&site.folder);
-    }
-    cli_progress_end(&site.progress);
-    enum cli_exit code = report(name, &site.folder, err);
-    web_folder_close(&site.folder);
     return code;
 }
 
@@ -116,8 +139,12 @@ static enum cli_exit run(struct cli_context *context,
     if (code == CLI_DONE) {
         choose_languages(site.languages, args);
         site.room.previews = web_previews_new();
-        code = write_site(&site.room, cli_args_positional(args, 0),
-                          context->now_s);
+        code = write_site(
+            &(struct web_update){.room = &site.room,
+                                 .folder = cli_args_positional(args, 0),
+                                 .now_s = context->now_s,
+                                 .is_full = cli_args_has(args, "full")},
+            cli_args_has(args, "follow"));
     }
     if (web_previews_missing(site.room.previews) != NULL) {
         cli_note("Link previews have a plain picture without the finding. To "
@@ -137,6 +164,9 @@ static const struct cli_option options[] = {
     {"lang", "TAG",
      "a language to write beside English (repeatable; default: de)", false,
      true},
+    {"follow", NULL, "keep the folder up to date, until Ctrl-C", false, false},
+    {"full", NULL, "compare every file, not only those that may have changed",
+     false, false},
     {0}};
 
 const struct cli_command cli_cmd_site = {

@@ -31,6 +31,13 @@ def public_answers(world, model):
             paths += [f"claim/{wording.id}/", f"card/{wording.id}/",
                       f"api/v1/claims/{wording.id}/chain.json",
                       f"api/v1/claims/{wording.id}/proof"]
+            # The cache may have this from the last audit, but no other spelling.
+            world.asked_count += 1
+            unseen = "".join(f"%{ord(letter):02x}" if world.asked_count >> at & 1
+                             else letter for at, letter in enumerate(wording.id))
+            expect(world.get(f"api/v1/claims/{wording.id}/chain.json") ==
+                   world.get(f"api/v1/claims/{unseen}/chain.json"),
+                   "the cache is stale", wording.id)
     paths += [f"api/v1/records/{text.id}/body" for text in model.texts()]
     answers = [world.get(path) for path in paths]
     for text in model.texts():

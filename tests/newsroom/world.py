@@ -62,6 +62,7 @@ class World:
         self.keeper = None
         self.backup = None
         self.move_count = 0
+        self.asked_count = 0
         self.clock = Clock(folder)
         self.ahead_s = 0
         self.office, self.server, self.valley = (
@@ -70,6 +71,7 @@ class World:
         self.can_show = "--moment" in self.office.run("help", "source", "add")
         self.has_models = self.office.attempt("help", "model", "use").returncode == 0
         self.can_ask = "--answer" in self.office.run("help", "import")
+        self.can_follow = "--follow" in self.office.run("help", "site")
         self.can_host = self.office.attempt("help", "alliance").returncode == 0
         self.editor = None
         self.editor_count = 0
@@ -269,6 +271,10 @@ class World:
     def site(self, ledger):
         folder = pathlib.Path(ledger.path + ".site")
         ledger.run("site", str(folder), "--url", URL)
+        if self.can_follow and ledger is self.server:
+            said = ledger.run("site", str(folder), "--url", URL, "--full")
+            expect(" 0 written" in said and " 0 removed" in said,
+                   "the static site was stale", said)
         return folder
 
     def get(self, path):

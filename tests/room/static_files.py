@@ -59,6 +59,15 @@ def other_files_are_left_alone(folder, _):
     check(not list(room.site.rglob(claim)), "the hidden claim is still there")
 
 
+def a_damaged_list_keeps_no_page_public(folder, _):
+    room = Room(folder)
+    claim = Check(room, "a").claim
+    write(room)
+    (room.site / ".assay-site").write_text("junk")
+    room.run("hide", claim)
+    check(not [name for name in write(room) if claim in name], "a page is left")
+
+
 def two_runs_do_not_mix(folder, _):
     room = Room(folder)
     write(room)
@@ -69,4 +78,5 @@ def two_runs_do_not_mix(folder, _):
 
 
 new.main([every_link_leads_to_a_file, only_changes_are_written,
-          other_files_are_left_alone, two_runs_do_not_mix])
+          other_files_are_left_alone, a_damaged_list_keeps_no_page_public,
+          two_runs_do_not_mix])

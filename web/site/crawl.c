@@ -1,132 +1,75 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "crawl.h"
 
-#include "../assets.h"
-#include "../html/messages.h"
-#include "../pages/site_files.h"
 #include "answer.h"
-#include "paths.h"
-#include "protocol/reading/ascii.h"
-
-#include <stdio.h>
-
-#define PREVIEW "\"og:image\" "
+#include "links.h"
+#include "store/inputs.h"
+#include "store/workers.h"
+#include "system/array.h"
 
 struct crawl {
     const struct web_room *room;
-    struct web_paths paths;
+    uint64_t now_s;
+    web_crawl_fn take;
+    void *context;
+    pthread_mutex_t lock; /* For all below. */
+    pthread_cond_t has_changed;
+    struct web_paths *paths;
+    struct assay_buffer queue; /* Numbers of the paths that are reached. */
+    size_t taken_count;
+    size_t busy_count;
     enum assay_err err;
 };
 
-static void add(struct crawl *crawl, const char *before,
-                struct assay_bytes part, const char *after)
-{
-    char path[WEB_PATH_SIZE];
-    int len = snprintf(path, sizeof(path), "%s%.*s%s", before, (int)part.len,
-                       (const char *)part.data, after);
+/* What a thread has found out about a path. */
+struct finding {
+    struct store_inputs inputs;
+    struct web_links links;
+    bool is_file;
+    enum assay_err err;
+};
 
-    if (crawl->err == ASSAY_OK && len < WEB_PATH_SIZE &&
-        web_path_is_plain(path)) {
-        crawl->err = web_paths_add(&crawl->paths, path);
-    }
+static void fail(struct crawl *crawl, enum assay_err err)
+{
+    crawl->err = crawl->err == ASSAY_OK ? err : crawl->err;
 }
 
-/* A link to another site is not a plain path, so add drops it. */
-static void follow(struct crawl *crawl, const char *page,
-                   struct assay_bytes link)
+static void reach(struct crawl *crawl, struct web_numbers numbers)
 {
-    const char *home = crawl->room->url;
-    char folder[WEB_PATH_SIZE];
-    size_t pos = assay_ascii_has(link, 0, "./") ? 2 : 0;
+    for (size_t i = 0; i < numbers.count; i++) {
+        struct web_path *path = web_paths_at(crawl->paths, numbers.list[i]);
 
-    if (home != NULL &&
-        assay_bytes_equal(assay_ascii_slice(link, 0, strlen(home)),
-                          assay_bytes_of(home))) {
-        page = "/";
-        pos = strlen(home);
-    }
-    (void)snprintf(folder, sizeof(folder), "%s", page);
-    strrchr(folder, '/')[1] = '\0';
-    for (; folder[1] != '\0' && assay_ascii_has(link, pos, "../"); pos += 3) {
-        strrchr(folder, '/')[0] = '\0';
-        strrchr(folder, '/')[1] = '\0';
-    }
-    add(crawl, folder,
-        assay_ascii_slice(link, pos, assay_ascii_until(link, pos, "?#")), "");
-}
-
-/* Our pages escape quotation marks in text, so each =" begins an attribute. */
-static void follow_all(struct crawl *crawl, const char *page,
-                       struct assay_bytes html)
-{
-    size_t pos = assay_ascii_find(html, 0, "=\"");
-
-    while (pos < html.len) {
-        size_t end = assay_ascii_until(html, pos + 2, "\"");
-        size_t name = pos;
-
-        while (name > 0 && !assay_ascii_is_space(html.data[name - 1])) {
-            name--;
-        }
-        if (assay_ascii_has(html, name, "href=") ||
-            assay_ascii_has(html, name, "src=") ||
-            assay_ascii_has(html, name, "poster=") ||
-            assay_ascii_has(html, name, "action=") ||
-            (name >= strlen(PREVIEW) &&
-             assay_ascii_has(html, name - strlen(PREVIEW), PREVIEW))) {
-            follow(crawl, page, assay_ascii_slice(html, pos + 2, end));
-        }
-        pos = assay_ascii_find(html, end, "=\"");
-    }
-}
-
-static void follow_sitemap(struct crawl *crawl, struct assay_bytes xml)
-{
-    for (size_t pos = assay_ascii_find(xml, 0, "<loc>"); pos < xml.len;
-         pos = assay_ascii_find(xml, pos, "<loc>")) {
-        pos += strlen("<loc>");
-        follow(crawl, "/",
-               assay_ascii_slice(xml, pos, assay_ascii_until(xml, pos, "<")));
-    }
-}
-
-/* What scripts and other sites ask for, though no page may link to it. */
-static void add_companions(struct crawl *crawl, const char *page)
-{
-    struct assay_bytes path = assay_bytes_of(page);
-    struct assay_bytes id =
-        assay_ascii_slice(path, assay_ascii_until(path, 1, "/"), path.len);
-
-    if (assay_ascii_has(path, 0, "/claim/")) {
-        add(crawl, "/card", id, "");
-        add(crawl, "/api/v1/claims", id, "chain.json");
-        add(crawl, "/api/v1/claims", id, "proof");
-    } else if (assay_ascii_has(path, 0, "/team/")) {
-        add(crawl, "/api/v1/teams", id, "feed.json");
-    }
-}
-
-static void add_roots(struct crawl *crawl)
-{
-    struct web_language language;
-
-    for (size_t i = 0; web_languages_at(crawl->room->languages, i, &language);
-         i++) {
-        add(crawl, "/assets/" WEB_MESSAGES_FOLDER, assay_bytes_of(language.tag),
-            ".json");
-        add(crawl, "/", assay_bytes_of(language.folder), WEB_MISSING_FILE);
-    }
-    for (const struct web_asset *asset = web_assets; asset->path != NULL;
-         asset++) {
-        if (!assay_ascii_has(assay_bytes_of(asset->path), 0, "desk/")) {
-            add(crawl, "/assets/", assay_bytes_of(asset->path), "");
+        if (!path->is_reached) {
+            path->is_reached = true;
+            SYSTEM_ARRAY_ADD(&crawl->queue, path->number);
         }
     }
-    add(crawl, "/", assay_bytes_of(""), "");
-    add(crawl, "/", assay_bytes_of(""), WEB_ROBOTS_FILE);
-    add(crawl, "/", assay_bytes_of(""), WEB_SITEMAP_FILE);
-    /* A desk links its corrections from its own site, however few they are. */
-    add(crawl, "/corrections/", assay_bytes_of(""), "");
+    fail(crawl, assay_buffer_err(&crawl->queue));
+}
+
+static struct web_numbers number_links(struct crawl *crawl,
+                                       struct web_links *links)
+{
+    const char *texts = (const char *)links->paths.data;
+    struct assay_buffer numbers = {0};
+    struct web_numbers kept = {NULL, 0};
+
+    for (size_t at = 0; at < links->paths.len; at += strlen(texts + at) + 1) {
+        const struct web_path *path = web_paths_add(crawl->paths, texts + at);
+
+        if (path == NULL) {
+            numbers.has_failed = true;
+        } else if (!path->is_root) {
+            SYSTEM_ARRAY_ADD(&numbers, path->number);
+        }
+    }
+    assay_buffer_clear_for(&links->paths, &numbers);
+    (void)system_array_unique(&numbers, sizeof(uint32_t), store_inputs_compare);
+    if (!web_paths_keep(crawl->paths, &numbers, &kept)) {
+        fail(crawl, ASSAY_E_NOMEM);
+    }
+    assay_buffer_clear(&numbers);
+    return kept;
 }
 
 /* A plain web server would not keep a saved page from running. */
@@ -136,33 +79,123 @@ static bool is_file(const char *path, const struct web_response *response)
            strcmp(strrchr(path, '/'), "/bytes") != 0;
 }
 
-enum assay_err web_crawl(const struct web_room *room, uint64_t now_s,
-                         web_crawl_fn take, void *context)
+static void answer(const struct crawl *crawl, struct web_path *path,
+                   struct finding *finding)
 {
-    struct crawl crawl = {.room = room};
-    struct web_request request = {.method = "GET", .now_s = now_s};
-    const struct web_path *cursor = NULL;
+    const struct web_request request = {
+        .method = "GET", .path = path->text, .now_s = crawl->now_s};
+    struct web_response response = {0};
 
-    add_roots(&crawl);
-    while (crawl.err == ASSAY_OK &&
-           (request.path = web_paths_next(&crawl.paths, &cursor)) != NULL) {
-        struct web_response response = {0};
-
-        web_answer(room, &request, &response);
-        struct assay_bytes body = assay_buffer_bytes(&response.body);
-        if (response.status >= 500) {
-            crawl.err = ASSAY_E_IO;
-        } else if (is_file(request.path, &response)) {
-            crawl.err = take(context, request.path, &response);
-            if (strstr(response.media_type, "text/html") != NULL) {
-                follow_all(&crawl, request.path, body);
-                add_companions(&crawl, request.path);
-            } else if (strcmp(response.media_type, "application/xml") == 0) {
-                follow_sitemap(&crawl, body);
-            }
-        }
-        web_response_clear(&response);
+    (void)store_inputs_into(&finding->inputs);
+    web_answer(crawl->room, &request, &response);
+    /* What is missing may come with a package that the operator installs. */
+    if (response.status != 200 || response.is_partial ||
+        response.exposure == WEB_PRIVATE) {
+        store_inputs_note(STORE_INPUT_ANY);
     }
-    web_paths_clear(&crawl.paths);
+    store_inputs_end(&finding->inputs);
+    finding->is_file = is_file(path->text, &response);
+    if (response.status >= 500) {
+        finding->err = ASSAY_E_IO;
+    } else if (finding->is_file) {
+        finding->err = crawl->take(crawl->context, path, &response);
+        web_links_add(&finding->links, path->text, &response);
+    }
+    web_response_clear(&response);
+}
+
+/* Gives up the lock while the answer is made. */
+static void renew(struct crawl *crawl, struct web_path *path)
+{
+    struct finding finding = {.links.room = crawl->room};
+
+    crawl->busy_count++;
+    (void)pthread_mutex_unlock(&crawl->lock);
+    answer(crawl, path, &finding);
+    (void)pthread_mutex_lock(&crawl->lock);
+    crawl->busy_count--;
+    fail(crawl, finding.err);
+    path->links = number_links(crawl, &finding.links);
+    path->is_file = finding.is_file;
+    path->is_current = true;
+    if (!web_paths_keep(crawl->paths, &finding.inputs.list, &path->inputs)) {
+        fail(crawl, ASSAY_E_NOMEM);
+    }
+    assay_buffer_clear(&finding.inputs.list);
+}
+
+/* NULL at the end. */
+static struct web_path *take_next(struct crawl *crawl)
+{
+    while (crawl->err == ASSAY_OK) {
+        const uint32_t *queue = system_array_items(&crawl->queue);
+
+        if (crawl->taken_count < crawl->queue.len / sizeof(*queue)) {
+            return web_paths_at(crawl->paths, queue[crawl->taken_count++]);
+        }
+        if (crawl->busy_count == 0) {
+            break;
+        }
+        (void)pthread_cond_wait(&crawl->has_changed, &crawl->lock);
+    }
+    return NULL;
+}
+
+static void *work(void *context)
+{
+    struct crawl *crawl = context;
+    struct web_path *path;
+
+    (void)pthread_mutex_lock(&crawl->lock);
+    while ((path = take_next(crawl)) != NULL) {
+        if (!path->is_current) {
+            renew(crawl, path);
+            (void)pthread_cond_broadcast(&crawl->has_changed);
+        }
+        reach(crawl, path->links);
+    }
+    (void)pthread_mutex_unlock(&crawl->lock);
+    return NULL;
+}
+
+static void begin(struct crawl *crawl)
+{
+    struct web_links links = {.room = crawl->room};
+
+    for (size_t i = 0; i < web_paths_count(crawl->paths); i++) {
+        struct web_path *path = web_paths_at(crawl->paths, i);
+
+        path->is_reached = path->is_root = false;
+    }
+    web_links_add_roots(&links);
+    const struct web_numbers roots = number_links(crawl, &links);
+
+    for (size_t i = 0; i < roots.count; i++) {
+        web_paths_at(crawl->paths, roots.list[i])->is_root = true;
+    }
+    reach(crawl, roots);
+}
+
+enum assay_err web_crawl(const struct web_room *room, struct web_paths *paths,
+                         uint64_t now_s, web_crawl_fn take, void *context)
+{
+    struct crawl crawl = {.room = room,
+                          .now_s = now_s,
+                          .take = take,
+                          .context = context,
+                          .lock = PTHREAD_MUTEX_INITIALIZER,
+                          .has_changed = PTHREAD_COND_INITIALIZER,
+                          .paths = paths};
+    pthread_t threads[STORE_WORKERS_MAX];
+    size_t count = 0;
+
+    begin(&crawl);
+    const enum assay_err err = store_workers_start(
+        threads, store_workers_count(0) - 1, work, &crawl, &count);
+
+    (void)err; /* Fewer threads only take longer. */
+    (void)work(&crawl);
+    store_workers_join(threads, count);
+    assay_buffer_clear(&crawl.queue);
     return crawl.err;
 }

@@ -8,15 +8,17 @@
 
 #include "../request.h"
 #include "../room/room.h"
+#include "paths.h"
 
-/* Takes one file. A path that ends in a slash is a page. */
-typedef enum assay_err (*web_crawl_fn)(void *context, const char *path,
+/* Takes one file, on any thread. */
+typedef enum assay_err (*web_crawl_fn)(void *context, struct web_path *path,
                                        const struct web_response *response);
 
-/* Stops at the first error of take. ASSAY_E_IO if a page can't be made,
- * ASSAY_E_NOMEM. */
+/* Marks the paths that links reach, and adds new ones. Answers those that are
+ * not current, on all cores. Stops at the first error of take. ASSAY_E_IO if a
+ * page can't be made, ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
-enum assay_err web_crawl(const struct web_room *room, uint64_t now_s,
-                         web_crawl_fn take, void *context);
+enum assay_err web_crawl(const struct web_room *room, struct web_paths *paths,
+                         uint64_t now_s, web_crawl_fn take, void *context);
 
 #endif

@@ -19,12 +19,30 @@
 #define PARTIAL_NAME ".assay-partial"
 #define INDEX_NAME "index.html"
 #define FILE_SIZE (WEB_PATH_SIZE + sizeof(INDEX_NAME))
+#define PARTIAL_SIZE (sizeof(PARTIAL_NAME) + 16)
+#define PARTIALS_MAX 64
 
-struct web_folder_stream {
-    struct web_folder_stream *next;
-    struct stat source;
+/* A file of this run whose content may come again. */
+struct web_folder_twin {
+    struct web_folder_twin *next;
+    char key[FILE_SIZE];
     char name[FILE_SIZE];
 };
+
+static void name_file(const struct web_path *path, char name_out[FILE_SIZE])
+{
+    const size_t len = strlen(path->text + 1);
+
+    memcpy(name_out, path->text + 1, len + 1);
+    if (path->text[len] == '/') {
+        memcpy(name_out + len, INDEX_NAME, sizeof(INDEX_NAME));
+    }
+}
+
+static void name_partial(unsigned number, char name_out[PARTIAL_SIZE])
+{
+    (void)snprintf(name_out, PARTIAL_SIZE, PARTIAL_NAME "%.0u", number);
+}
 
 static enum assay_err checked(int result)
 {
@@ -62,7 +80,8 @@ static enum assay_err check_empty(int folder)
     return err;
 }
 
-static enum assay_err read_list(struct web_folder *folder)
+enum assay_err web_folder_read_list(const struct web_folder *folder,
+                                    struct web_paths *paths)
 {
     struct assay_buffer list = {0};
     enum assay_err err = load(folder->fd, LIST_NAME, &list);
@@ -70,16 +89,62 @@ static enum assay_err read_list(struct web_folder *folder)
 
     while (err == ASSAY_OK && rest.len > 0) {
         struct assay_bytes line = assay_ascii_line(&rest);
-        char path[FILE_SIZE];
+        char text[FILE_SIZE];
 
-        (void)snprintf(path, sizeof(path), "%.*s", (int)line.len,
+        (void)snprintf(text, sizeof(text), "%.*s", (int)line.len,
                        (const char *)line.data);
-        if (web_path_is_plain(path)) {
-            err = web_paths_add(&folder->before, path);
+        char *last = strrchr(text, '/');
+
+        if (!web_path_is_plain(text) || last[1] == '\0') {
+            continue;
+        }
+        if (strcmp(last + 1, INDEX_NAME) == 0) {
+            last[1] = '\0';
+        }
+        struct web_path *path = web_paths_add(paths, text);
+
+        if (path == NULL) {
+            err = ASSAY_E_NOMEM;
+        } else {
+            path->is_listed = true;
         }
     }
     assay_buffer_clear(&list);
-    return err == ASSAY_E_NOT_FOUND ? check_empty(folder->fd) : err;
+    return err;
+}
+
+static uint64_t stamp_of(int folder, const char *name)
+{
+    struct stat info;
+
+    if (fstatat(folder, name, &info, AT_SYMLINK_NOFOLLOW) != 0) {
+        return 0;
+    }
+    return ((uint64_t)info.st_mtim.tv_sec << 30 |
+            (uint64_t)info.st_mtim.tv_nsec) +
+           (uint64_t)info.st_size * UINT64_C(0x9e3779b97f4a7c15);
+}
+
+uint64_t web_folder_stamp(const struct web_folder *folder,
+                          const struct web_path *path)
+{
+    char name[FILE_SIZE] = LIST_NAME;
+
+    if (path != NULL) {
+        name_file(path, name);
+    }
+    return stamp_of(folder->fd, name);
+}
+
+/* What a run that was killed has left. */
+static void remove_partials(int folder)
+{
+    char name[PARTIAL_SIZE];
+
+    for (unsigned i = 0; i < PARTIALS_MAX; i++) {
+        name_partial(i, name);
+        (void)unlinkat(folder, name, 0);
+    }
 }
 
 static enum assay_err make(const char *path)
@@ -97,11 +162,25 @@ static enum assay_err make(const char *path)
     return err == ASSAY_E_EXISTS ? ASSAY_OK : err;
 }
 
+static enum assay_err open_list(struct web_folder *folder)
+{
+    system_files_close(folder->list_fd);
+    system_user_begin_writing(folder->fd);
+    folder->list_fd =
+        openat(folder->fd, LIST_NAME,
+               O_WRONLY | O_CREAT | O_APPEND | O_NOFOLLOW | O_CLOEXEC, 0666);
+    const enum assay_err err = checked(folder->list_fd);
+
+    system_user_end_writing();
+    return err;
+}
+
 enum assay_err web_folder_open(struct web_folder *folder, const char *name)
 {
     enum assay_err err = make(name);
 
-    *folder = (struct web_folder){.fd = -1, .list_fd = -1};
+    *folder = (struct web_folder){
+        .fd = -1, .list_fd = -1, .lock = PTHREAD_MUTEX_INITIALIZER};
     if (err != ASSAY_OK) {
         return err;
     }
@@ -112,41 +191,41 @@ enum assay_err web_folder_open(struct web_folder *folder, const char *name)
     if (flock(folder->fd, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) {
         return ASSAY_E_BUSY;
     }
-    err = read_list(folder);
+    folder->is_new = web_folder_stamp(folder, NULL) == 0;
+    err = folder->is_new ? check_empty(folder->fd) : ASSAY_OK;
     if (err != ASSAY_OK) {
         return err;
     }
     system_user_begin_writing(folder->fd);
-    folder->list_fd =
-        openat(folder->fd, LIST_NAME,
-               O_WRONLY | O_CREAT | O_APPEND | O_NOFOLLOW | O_CLOEXEC, 0666);
+    remove_partials(folder->fd);
     system_user_end_writing();
-    return checked(folder->list_fd);
+    return open_list(folder);
 }
 
 void web_folder_offer_previews(const struct web_folder *folder,
+                               const struct web_paths *paths,
                                struct web_previews *previews)
 {
-    const struct web_path *cursor = NULL;
-    const char *path;
-
-    while ((path = web_paths_next(&folder->before, &cursor)) != NULL) {
-        const char *name = strrchr(path, '/') + 1;
+    for (size_t i = 0; i < web_paths_count(paths); i++) {
+        const char *text = web_paths_at(paths, i)->text;
+        const char *name = strrchr(text, '/') + 1;
         struct assay_buffer png = {0};
 
         if (web_previews_want(previews, name) &&
-            load(folder->fd, path + 1, &png) == ASSAY_OK) {
+            load(folder->fd, text + 1, &png) == ASSAY_OK) {
             web_previews_offer(previews, name, assay_buffer_bytes(&png));
         }
         assay_buffer_clear(&png);
     }
 }
 
-static enum assay_err write_partial(int folder,
+/* The first run after a power cut compares all pages, so only streams are
+ * synced. */
+static enum assay_err write_partial(int folder, const char *partial,
                                     const struct web_response *content)
 {
-    const int fd = openat(folder, PARTIAL_NAME,
-                          O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+    const int fd =
+        openat(folder, partial, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
     enum assay_err err = checked(fd);
 
     if (err == ASSAY_OK && content->file.is_open) {
@@ -159,39 +238,72 @@ static enum assay_err write_partial(int folder,
     return err;
 }
 
-/* The next run mends a page that a power cut has damaged, so only streams are
- * synced. A twin is a file with the same content, or NULL. */
-static enum assay_err replace(int folder, const char *name,
-                              const struct web_response *content,
-                              const char *twin)
-{
-    enum assay_err err = ASSAY_OK;
-
-    unlinkat(folder, PARTIAL_NAME, 0);
-    if (twin == NULL || linkat(folder, twin, folder, PARTIAL_NAME, 0) != 0) {
-        err = write_partial(folder, content);
-    }
-    if (err == ASSAY_OK) {
-        err = checked(renameat(folder, PARTIAL_NAME, folder, name));
-    }
-    if (err != ASSAY_OK) {
-        unlinkat(folder, PARTIAL_NAME, 0);
-    }
-    return err;
-}
-
+/* Makes the folders above a file, the innermost first: mostly that is all. */
 static enum assay_err make_parents(int folder, char *name)
 {
-    enum assay_err err = ASSAY_OK;
+    char *last = strrchr(name, '/');
+    enum assay_err err = ASSAY_E_NOT_FOUND;
 
-    for (char *slash = strchr(name, '/'); err == ASSAY_OK && slash != NULL;
+    if (last == NULL) {
+        return ASSAY_OK;
+    }
+    *last = '\0';
+    err = checked(mkdirat(folder, name, 0777));
+    *last = '/';
+    for (char *slash = strchr(name, '/');
+         err == ASSAY_E_NOT_FOUND && slash != NULL;
          slash = strchr(slash + 1, '/')) {
         *slash = '\0';
         if (mkdirat(folder, name, 0777) != 0 && errno != EEXIST) {
             err = system_files_err(errno);
+        } else if (slash == last) {
+            err = ASSAY_OK;
         }
         *slash = '/';
     }
+    return err == ASSAY_E_EXISTS ? ASSAY_OK : err;
+}
+
+static unsigned take_partial(struct web_folder *folder)
+{
+    unsigned number = 0;
+
+    (void)pthread_mutex_lock(&folder->lock);
+    while ((folder->partials >> number & 1U) != 0) {
+        number++;
+    }
+    folder->partials |= UINT64_C(1) << number;
+    (void)pthread_mutex_unlock(&folder->lock);
+    return number;
+}
+
+/* A twin is a file with the same content, or "". */
+static enum assay_err replace(struct web_folder *folder, char *name,
+                              const struct web_response *content,
+                              const char *twin)
+{
+    const unsigned number = take_partial(folder);
+    char partial[PARTIAL_SIZE];
+
+    name_partial(number, partial);
+    system_user_begin_writing(folder->fd);
+    enum assay_err err = make_parents(folder->fd, name);
+
+    if (err == ASSAY_OK &&
+        (twin[0] == '\0' ||
+         linkat(folder->fd, twin, folder->fd, partial, 0) != 0)) {
+        err = write_partial(folder->fd, partial, content);
+    }
+    if (err == ASSAY_OK) {
+        err = checked(renameat(folder->fd, partial, folder->fd, name));
+    }
+    if (err != ASSAY_OK) {
+        unlinkat(folder->fd, partial, 0);
+    }
+    system_user_end_writing();
+    (void)pthread_mutex_lock(&folder->lock);
+    folder->partials &= ~(UINT64_C(1) << number);
+    (void)pthread_mutex_unlock(&folder->lock);
     return err;
 }
 
@@ -215,30 +327,70 @@ static bool has_content(int folder, const char *name,
     return is_same;
 }
 
-/* The name under which this run has put the same stream; else NULL, and it
- * notes this one. */
-static const char *find_twin(struct web_folder *folder, const char *name,
-                             const struct web_file *file)
+/* What is the same for all files with this content; "" if it comes only once.
+ */
+static void name_twins(const struct web_path *path,
+                       const struct web_response *content,
+                       char key_out[FILE_SIZE])
 {
-    struct web_folder_stream *stream = folder->streams;
+    const char *last = strrchr(path->text, '/') + 1;
     struct stat source;
 
-    if (!file->is_open || fstat(file->fd, &source) != 0) {
-        return NULL;
+    key_out[0] = '\0';
+    if (content->file.is_open && fstat(content->file.fd, &source) == 0) {
+        (void)snprintf(key_out, FILE_SIZE, "%ju %ju", (uintmax_t)source.st_dev,
+                       (uintmax_t)source.st_ino);
+    } else if (strncmp(last, WEB_PREVIEW_NAME, strlen(WEB_PREVIEW_NAME)) == 0) {
+        (void)snprintf(key_out, FILE_SIZE, "%s %zu", last, content->body.len);
     }
-    for (; stream != NULL; stream = stream->next) {
-        if (stream->source.st_dev == source.st_dev &&
-            stream->source.st_ino == source.st_ino) {
-            return stream->name;
-        }
+}
+
+/* With the lock. Adds one without a name if there is none; NULL without memory.
+ */
+static struct web_folder_twin *find_twin(struct web_folder *folder,
+                                         const char key[FILE_SIZE])
+{
+    struct web_folder_twin *twin = folder->twins;
+
+    while (twin != NULL && strcmp(twin->key, key) != 0) {
+        twin = twin->next;
     }
-    stream = malloc(sizeof(*stream));
-    if (stream != NULL) {
-        *stream = (struct web_folder_stream){folder->streams, source, ""};
-        (void)snprintf(stream->name, sizeof(stream->name), "%s", name);
-        folder->streams = stream;
+    if (twin == NULL && (twin = calloc(1, sizeof(*twin))) != NULL) {
+        memcpy(twin->key, key, strlen(key));
+        twin->next = folder->twins;
+        folder->twins = twin;
     }
-    return NULL;
+    return twin;
+}
+
+static enum assay_err write_file(struct web_folder *folder,
+                                 struct web_path *path, char name[FILE_SIZE],
+                                 const struct web_response *content)
+{
+    struct web_folder_twin *twin = NULL;
+    char twin_name[FILE_SIZE] = "";
+    char key[FILE_SIZE];
+    enum assay_err err = ASSAY_OK;
+
+    name_twins(path, content, key);
+    if (key[0] != '\0') {
+        (void)pthread_mutex_lock(&folder->lock);
+        twin = find_twin(folder, key);
+        (void)snprintf(twin_name, FILE_SIZE, "%s",
+                       twin != NULL ? twin->name : "");
+        (void)pthread_mutex_unlock(&folder->lock);
+    }
+    if (!has_content(folder->fd, name, content)) {
+        path->is_written = true;
+        err = replace(folder, name, content, twin_name);
+    }
+    /* The last name is taken, since a file can have only so many. */
+    if (err == ASSAY_OK && twin != NULL) {
+        (void)pthread_mutex_lock(&folder->lock);
+        (void)snprintf(twin->name, FILE_SIZE, "%s", name);
+        (void)pthread_mutex_unlock(&folder->lock);
+    }
+    return err;
 }
 
 /* Whether the folder's owner has put a robots.txt or the like of their own. */
@@ -265,46 +417,45 @@ static bool is_owners(int folder, const char *name)
     return is_foreign;
 }
 
-enum assay_err web_folder_put(struct web_folder *folder, const char *path,
+/* The line break comes first, in case the last line was cut. */
+static void add_line(struct assay_buffer *list, const char *name)
+{
+    assay_buffer_add(list, assay_bytes_of("\n/"));
+    assay_buffer_add(list, assay_bytes_of(name));
+}
+
+enum assay_err web_folder_put(struct web_folder *folder, struct web_path *path,
                               const struct web_response *content)
 {
-    char file[FILE_SIZE];
+    struct assay_buffer line = {0};
+    char name[FILE_SIZE];
+    enum assay_err err = ASSAY_OK;
 
-    (void)snprintf(file, sizeof(file), "%s%s", path,
-                   path[strlen(path) - 1] == '/' ? INDEX_NAME : "");
-    if (is_owners(folder->fd, file + 1)) {
+    name_file(path, name);
+    if (is_owners(folder->fd, name)) {
+        path->stamp = stamp_of(folder->fd, name);
         return ASSAY_OK;
     }
-    enum assay_err err = web_paths_add(&folder->now, file);
-    /* The line break comes first, in case the last line was cut. */
-    if (err == ASSAY_OK && !web_paths_have(&folder->before, file)) {
-        err = checked(dprintf(folder->list_fd, "\n%s", file));
+    if (!path->is_listed) {
+        add_line(&line, name);
+        err = assay_buffer_err(&line);
+        if (err == ASSAY_OK) {
+            err =
+                system_files_write(folder->list_fd, assay_buffer_bytes(&line));
+        }
+        assay_buffer_clear(&line);
+        path->is_listed = true;
     }
-    if (err != ASSAY_OK) {
-        return err;
-    }
-    const char *twin = find_twin(folder, file + 1, &content->file);
-
-    if (has_content(folder->fd, file + 1, content)) {
-        folder->unchanged_count++;
-        return ASSAY_OK;
-    }
-    folder->written_count++;
-    system_user_begin_writing(folder->fd);
-    err = make_parents(folder->fd, file + 1);
     if (err == ASSAY_OK) {
-        err = replace(folder->fd, file + 1, content, twin);
+        err = write_file(folder, path, name, content);
     }
-    system_user_end_writing();
+    path->stamp = stamp_of(folder->fd, name);
     return err;
 }
 
 /* Removes the folders that become empty, too. */
-static enum assay_err remove_file(int folder, const char *path)
+static enum assay_err remove_file(int folder, char *name)
 {
-    char name[FILE_SIZE];
-
-    (void)snprintf(name, sizeof(name), "%s", path + 1);
     if (unlinkat(folder, name, 0) != 0 && errno != ENOENT && errno != EISDIR) {
         return system_files_err(errno);
     }
@@ -316,57 +467,62 @@ static enum assay_err remove_file(int folder, const char *path)
     return ASSAY_OK;
 }
 
-static enum assay_err write_list(struct web_folder *folder)
+enum assay_err web_folder_write_list(struct web_folder *folder,
+                                     const struct web_paths *paths)
 {
     struct assay_buffer list = {0};
-    const struct web_path *cursor = NULL;
-    const char *path;
+    char name[FILE_SIZE];
 
-    while ((path = web_paths_next(&folder->now, &cursor)) != NULL) {
-        assay_buffer_add_byte(&list, '\n');
-        assay_buffer_add(&list, assay_bytes_of(path));
+    for (size_t i = 0; i < web_paths_count(paths); i++) {
+        if (web_paths_at(paths, i)->is_listed) {
+            name_file(web_paths_at(paths, i), name);
+            add_line(&list, name);
+        }
     }
     enum assay_err err = assay_buffer_err(&list);
     if (err == ASSAY_OK) {
-        err = replace(folder->fd, LIST_NAME,
-                      &(struct web_response){.body = list}, NULL);
+        memcpy(name, LIST_NAME, sizeof(LIST_NAME));
+        err = replace(folder, name, &(struct web_response){.body = list}, "");
     }
     assay_buffer_clear(&list);
-    return err;
+    return err == ASSAY_OK ? open_list(folder) : err;
 }
 
-enum assay_err web_folder_prune(struct web_folder *folder)
+enum assay_err web_folder_prune(struct web_folder *folder,
+                                struct web_paths *paths)
 {
-    const struct web_path *cursor = NULL;
-    const char *path;
+    const size_t before = folder->removed_count;
+    char name[FILE_SIZE];
     enum assay_err err = ASSAY_OK;
 
     system_user_begin_writing(folder->fd);
-    while (err == ASSAY_OK &&
-           (path = web_paths_next(&folder->before, &cursor)) != NULL) {
-        if (!web_paths_have(&folder->now, path) &&
-            !is_owners(folder->fd, path + 1)) {
-            err = remove_file(folder->fd, path);
+    for (size_t i = 0; err == ASSAY_OK && i < web_paths_count(paths); i++) {
+        struct web_path *path = web_paths_at(paths, i);
+
+        if (!path->is_listed || (path->is_reached && path->is_file)) {
+            continue;
+        }
+        name_file(path, name);
+        path->is_listed = path->is_current = false;
+        if (!is_owners(folder->fd, name)) {
+            err = remove_file(folder->fd, name);
             folder->removed_count++;
         }
     }
-    if (err == ASSAY_OK && folder->removed_count > 0) {
-        err = write_list(folder);
-    }
     system_user_end_writing();
-    return err;
+    return err == ASSAY_OK && folder->removed_count > before
+               ? web_folder_write_list(folder, paths)
+               : err;
 }
 
 void web_folder_close(struct web_folder *folder)
 {
-    while (folder->streams != NULL) {
-        struct web_folder_stream *stream = folder->streams;
+    while (folder->twins != NULL) {
+        struct web_folder_twin *twin = folder->twins;
 
-        folder->streams = stream->next;
-        free(stream);
+        folder->twins = twin->next;
+        free(twin);
     }
     system_files_close(folder->list_fd);
     system_files_close(folder->fd);
-    web_paths_clear(&folder->before);
-    web_paths_clear(&folder->now);
 }

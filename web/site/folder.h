@@ -12,17 +12,18 @@
 #include "../request.h"
 #include "paths.h"
 
-struct web_folder_stream;
+#include <pthread.h>
+
+struct web_folder_twin;
 struct web_previews;
 
 struct web_folder {
     int fd;
     int list_fd;
-    struct web_paths before; /* The files of earlier runs. */
-    struct web_paths now;
-    struct web_folder_stream *streams; /* Those of this run. */
-    size_t written_count;
-    size_t unchanged_count;
+    bool is_new;          /* It had no list. */
+    pthread_mutex_t lock; /* For the two below. */
+    struct web_folder_twin *twins;
+    uint64_t partials; /* A bit for each partial file that is in use. */
     size_t removed_count;
 };
 
@@ -31,20 +32,38 @@ struct web_folder {
 ASSAY_MUST_CHECK
 enum assay_err web_folder_open(struct web_folder *folder, const char *name);
 
+/* Adds the files that its list names. */
+ASSAY_MUST_CHECK
+enum assay_err web_folder_read_list(const struct web_folder *folder,
+                                    struct web_paths *paths);
+
+/* Replaces the list with the paths that are listed. */
+ASSAY_MUST_CHECK
+enum assay_err web_folder_write_list(struct web_folder *folder,
+                                     const struct web_paths *paths);
+
+/* The size and time of a path's file, or with NULL of the list, as one number;
+ * 0 if it is missing. */
+uint64_t web_folder_stamp(const struct web_folder *folder,
+                          const struct web_path *path);
+
 /* Offers the pictures of link previews that earlier runs have drawn, since
  * drawing takes longer than writing a small site. */
 void web_folder_offer_previews(const struct web_folder *folder,
+                               const struct web_paths *paths,
                                struct web_previews *previews);
 
-/* Writes a file unless it has this content. A path that ends in a slash means
- * its index.html. A stream is copied once, and linked where it comes again. */
+/* Writes a file unless it has this content; for up to 64 threads at once. A
+ * path that ends in a slash means its index.html. Streams and link previews
+ * are written once, and linked where they come again. */
 ASSAY_MUST_CHECK
-enum assay_err web_folder_put(struct web_folder *folder, const char *path,
+enum assay_err web_folder_put(struct web_folder *folder, struct web_path *path,
                               const struct web_response *content);
 
-/* Deletes the files of earlier runs that were not put again. */
+/* Deletes the files that the last crawl has not found. */
 ASSAY_MUST_CHECK
-enum assay_err web_folder_prune(struct web_folder *folder);
+enum assay_err web_folder_prune(struct web_folder *folder,
+                                struct web_paths *paths);
 
 void web_folder_close(struct web_folder *folder);
 

@@ -1,15 +1,24 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "paths.h"
 
-#include <stdlib.h>
+#include "system/array.h"
 
 #define HASH_NONFATAL_OOM 1
 #include <uthash.h>
 
-struct web_path {
+#define BLOCK_SIZE 65536
+
+struct web_path_entry {
+    struct web_path path;
     UT_hash_handle hh;
     char text[];
 };
+
+void web_paths_init(struct web_paths *paths)
+{
+    *paths = (struct web_paths){.table = NULL};
+    system_arena_init(&paths->arena, BLOCK_SIZE);
+}
 
 bool web_path_is_plain(const char *path)
 {
@@ -20,50 +29,66 @@ bool web_path_is_plain(const char *path)
            strstr(path, "/.") == NULL && strstr(path, "//") == NULL;
 }
 
-bool web_paths_have(const struct web_paths *paths, const char *path)
+struct web_path *web_paths_add(struct web_paths *paths, const char *text)
 {
-    struct web_path *found = NULL;
+    const unsigned len = (unsigned)strlen(text);
+    struct web_path_entry *entry = NULL;
+    unsigned hash = 0;
 
-    HASH_FIND_STR(paths->first, path, found);
-    return found != NULL;
-}
-
-enum assay_err web_paths_add(struct web_paths *paths, const char *path)
-{
-    size_t size = strlen(path) + 1;
-
-    if (web_paths_have(paths, path)) {
-        return ASSAY_OK;
+    HASH_VALUE(text, len, hash);
+    HASH_FIND_BYHASHVALUE(hh, paths->table, text, len, hash, entry);
+    if (entry != NULL) {
+        return &entry->path;
     }
-    struct web_path *entry = calloc(1, sizeof(*entry) + size);
+    entry = system_arena_alloc(&paths->arena, sizeof(*entry) + len + 1);
     if (entry == NULL) {
-        return ASSAY_E_NOMEM;
+        return NULL;
     }
-    memcpy(entry->text, path, size);
-    HASH_ADD_STR(paths->first, text, entry);
-    if (entry->hh.tbl == NULL) {
-        free(entry);
-        return ASSAY_E_NOMEM;
+    struct web_path *path = &entry->path;
+
+    memcpy(entry->text, text, len);
+    path->text = entry->text;
+    path->number = (uint32_t)web_paths_count(paths);
+    assay_buffer_add(&paths->list, (struct assay_bytes){(const uint8_t *)&path,
+                                                        sizeof(void *)});
+    if (assay_buffer_err(&paths->list) != ASSAY_OK) {
+        return NULL;
     }
-    return ASSAY_OK;
+    HASH_ADD_KEYPTR_BYHASHVALUE(hh, paths->table, entry->text, len, hash,
+                                entry);
+    return entry->hh.tbl != NULL ? path : NULL;
 }
 
-const char *web_paths_next(const struct web_paths *paths,
-                           const struct web_path **cursor)
+size_t web_paths_count(const struct web_paths *paths)
 {
-    *cursor = *cursor == NULL ? paths->first : (*cursor)->hh.next;
-    return *cursor == NULL ? NULL : (*cursor)->text;
+    return paths->list.len / sizeof(void *);
+}
+
+struct web_path *web_paths_at(const struct web_paths *paths, size_t number)
+{
+    struct web_path *const *list = system_array_items(&paths->list);
+
+    return list[number];
+}
+
+bool web_paths_keep(struct web_paths *paths, const struct assay_buffer *array,
+                    struct web_numbers *numbers_out)
+{
+    const uint32_t *list = system_arena_copy(
+        &paths->arena, assay_buffer_bytes(array).data, array->len);
+
+    if (list == NULL || assay_buffer_err(array) != ASSAY_OK) {
+        return false;
+    }
+    *numbers_out =
+        (struct web_numbers){list, (uint32_t)(array->len / sizeof(*list))};
+    return true;
 }
 
 void web_paths_clear(struct web_paths *paths)
 {
-    struct web_path *entry = paths->first;
-
-    HASH_CLEAR(hh, paths->first);
-    while (entry != NULL) {
-        struct web_path *next = entry->hh.next;
-
-        free(entry);
-        entry = next;
-    }
+    HASH_CLEAR(hh, paths->table);
+    system_arena_clear(&paths->arena);
+    assay_buffer_clear(&paths->list);
+    web_paths_init(paths);
 }

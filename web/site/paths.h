@@ -1,39 +1,63 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * paths.h - the paths of a site: each once, in the order in which they came.
+ * paths.h - the paths of a site, each once, with what is known of their
+ * answers.
  */
 #ifndef ASSAY_WEB_SITE_PATHS_H
 #define ASSAY_WEB_SITE_PATHS_H
 
-#include "protocol/bytes.h"
-#include "protocol/err.h"
+#include "protocol/buffer.h"
+#include "system/arena.h"
 
 /* Longer than any path of the room. */
 #define WEB_PATH_SIZE 256
 
-struct web_path;
-
-/* Zeros are an empty set. */
-struct web_paths {
-    struct web_path *first;
+struct web_numbers {
+    const uint32_t *list;
+    uint32_t count;
 };
+
+struct web_path {
+    const char *text;          /* A page ends in a slash. */
+    uint32_t number;           /* From 0, in the order in which they came. */
+    struct web_numbers inputs; /* As in store/inputs.h. */
+    struct web_numbers links;  /* To other paths. */
+    uint64_t stamp;            /* Of its file: size and time. */
+    bool is_current;           /* Else it must be answered again. */
+    bool is_file;              /* Its answer belongs in the folder. */
+    bool is_listed;            /* The folder's list names it. */
+    bool is_written;           /* By this run. */
+    bool is_root;              /* Needs no link, so none is kept. */
+    bool is_reached;           /* By the last crawl. */
+};
+
+struct web_path_entry;
+
+struct web_paths {
+    struct system_arena arena;
+    struct web_path_entry *table;
+    struct assay_buffer list; /* Of pointers. */
+};
+
+void web_paths_init(struct web_paths *paths);
 
 /* Whether a path begins with a slash and can name only a file below a folder:
  * letters, digits and "-._/", and no part that is empty or begins with a dot.
  */
 bool web_path_is_plain(const char *path);
 
-/* Adds a path unless it is there. ASSAY_E_NOMEM. */
-ASSAY_MUST_CHECK
-enum assay_err web_paths_add(struct web_paths *paths, const char *path);
+/* Finds a path, or adds it. NULL without memory. */
+struct web_path *web_paths_add(struct web_paths *paths, const char *text);
 
-bool web_paths_have(const struct web_paths *paths, const char *path);
+size_t web_paths_count(const struct web_paths *paths);
+struct web_path *web_paths_at(const struct web_paths *paths, size_t number);
 
-/* The path after *cursor (begin with NULL), or NULL. Paths may be added on the
- * way. */
-const char *web_paths_next(const struct web_paths *paths,
-                           const struct web_path **cursor);
+/* Copies an array of uint32_t, for as long as the paths live. False without
+ * memory. */
+bool web_paths_keep(struct web_paths *paths, const struct assay_buffer *array,
+                    struct web_numbers *numbers_out);
 
+/* Leaves an empty set. */
 void web_paths_clear(struct web_paths *paths);
 
 #endif

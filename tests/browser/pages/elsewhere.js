@@ -59,21 +59,55 @@ export async function checkCard(browser, { url, ledger, as }) {
 function serveFile(request, response) {
   const { pathname } = new URL(request.url, "http://127.0.0.1");
   const file = join(scratch, "www", pathname.replace(/\/$/, "/index.html"));
-  if (!fs.existsSync(file)) return response.writeHead(404).end();
+  if (!fs.existsSync(file)) return response.writeHead(404).end("Not found");
   response.setHeader("Content-Type", TYPES[extname(file)] ?? "text/plain");
+  response.setHeader("Last-Modified", fs.statSync(file).mtime.toUTCString());
   response.end(fs.readFileSync(file));
 }
 
-export async function checkStatic(page, { ledger, ids }) {
+// The context has no routes, which would turn the browser's cache off.
+async function comeBack(browser, { ledger, as }, site, folder) {
+  const claims = [{ key: "claim", text: "The ferry is fast." }];
+  const { claim } = load(ledger, { claims });
+  const context = await browser.newContext();
+  const page = await context.newPage();
+  const write = (daysAgo) => {
+    const file = join(folder, "claim", claim, "index.html");
+    const time = new Date(Date.now() - daysAgo * 86_400_000);
+    ledger.run("site", folder, "--url", site);
+    if (fs.existsSync(file)) fs.utimesSync(file, time, time);
+  };
+  const visit = async (selector) => {
+    await page.goto("about:blank");
+    await page.goto(`${site}claim/${claim}/`, { waitUntil: "commit" });
+    await page.locator(selector).waitFor();
+  };
+  write(30);
+  await visit("h1");
+  const verdict = ["verdict", "add", claim, "--rating=false", "--rationale=No."];
+  as("Harbor")(...verdict);
+  write(20);
+  await visit("h1 .false");
+  ledger.run("hide", claim);
+  write(0);
+  await visit("text=Not found");
+  await context.close();
+}
+
+export async function checkStatic(page, room) {
+  const { ledger, ids } = room;
+  const site = `${await serve(serveFile)}checks/`;
+  const folder = join(scratch, "www/checks");
+  fs.mkdirSync(folder, { recursive: true });
+  await check("a reader who comes back sees what has changed", () =>
+    comeBack(page.context().browser(), room, site, folder),
+  );
   await check("static files have every claim, and a search", async () => {
-    const site = `${await serve(serveFile)}checks/`;
-    const folder = join(scratch, "www/checks");
     const claims = Array.from({ length: 165 }, (_, i) => ({
       key: `pier-${i}`,
       text: `Pier ${i} is closed.`,
     }));
     const piers = Object.values(load(ledger, { claims }));
-    fs.mkdirSync(folder, { recursive: true });
     ledger.run("site", folder, "--url", site);
     for (const id of [...piers, ids.hindi]) {
       assert.ok(fs.existsSync(join(folder, "de/claim", id, "index.html")), id);

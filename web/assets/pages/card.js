@@ -19,7 +19,8 @@ async function refresh() {
       .parseFromString(await response.text(), "text/html")
       .getElementById("card");
     if (fresh && !fresh.isEqualNode(card)) card?.replaceWith(fresh);
-  } else if (response.status === 404 && gone) {
+  } else if ([403, 404].includes(response.status) && gone) {
+    // S3 answers 403 for a file that is gone.
     card?.replaceChildren(gone.cloneNode(true));
   }
 }

@@ -57,6 +57,23 @@ function offerCheck(section) {
   follow();
 }
 
+/**
+ * A plain web server lets browsers guess how long a file stays the same. If
+ * this page came from such a guess, it asks.
+ */
+async function reloadIfOutdated() {
+  const [arrival] = performance.getEntriesByType("navigation");
+  if (!(arrival instanceof PerformanceNavigationTiming)) return;
+  if (arrival.transferSize > 0 || arrival.type === "reload") return;
+  const { status, headers } = await fetch(location.href, { cache: "no-cache" });
+  const changed = Date.parse(headers.get("Last-Modified") ?? "");
+  // S3 answers 403 for a file that is gone.
+  const isGone = status === 403 || status === 404;
+  if (isGone || changed > Date.parse(document.lastModified)) location.reload();
+}
+
+// Offline, the page stays as it is.
+reloadIfOutdated().catch(() => {});
 for (const address of document.querySelectorAll(".tools .address")) {
   address.textContent = new URL(address.textContent ?? "", location.href).href;
 }

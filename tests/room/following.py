@@ -1,0 +1,201 @@
+# SPDX-License-Identifier: Apache-2.0
+"""After each kind of write, what was kept is the same as what is made anew: the
+node's cache, the static files, and the list of open claims."""
+
+import itertools
+import json
+import pathlib
+import re
+import shutil
+import signal
+import subprocess
+
+from public import Check, Room, check, new
+from desk import until
+
+URL = "https://a.example/checks/"
+UNSEEN = itertools.count(1)
+
+
+def contents(folder):
+    return {str(file.relative_to(folder)): file.read_bytes()
+            for file in folder.rglob("[!.]*") if file.is_file()}
+
+
+def respelled(path):
+    """The same address in a spelling that the cache has not seen."""
+    number, at = next(UNSEEN), re.search(r"[a-z]+1\w{20}", path).start()
+    return path[:at] + "".join(f"%{ord(letter):02x}" if number >> bit & 1 else letter
+                               for bit, letter in enumerate(path[at:]))
+
+
+class Followed(Room):
+    def __init__(self, folder, start):
+        super().__init__(folder, options=("--signoffs", "1"))
+        config = pathlib.Path(folder, "config")
+        config.write_text("[http]\nrequests-per-second = 100000\n")
+        node = start(self.path, "--config", str(config), "--http", "127.0.0.1:0")
+        self.address = node.ready()["http"][0]
+        self.asked = {f"/team/{self.team}/", f"/team/{self.team}/feed.atom",
+                      f"/api/v1/teams/{self.team}/team.json"}
+
+    def watch(self, claim):
+        self.asked |= {f"/claim/{claim}/", f"/api/v1/claims/{claim}/chain.json",
+                       f"/api/v1/claims/{claim}/proof"}
+        return claim
+
+    def open_claims(self, more=""):
+        status, body = self.get("/api/v1/claims?standing=none" + more)
+        check(status == 200, body)
+        return [hit["id"] for hit in json.loads(body)["hits"]]
+
+    def compare(self, what):
+        self.run("site", str(self.site), "--url", URL)
+        said = self.run("site", str(self.site), "--url", URL, "--full")
+        check(re.fullmatch(r"files: 0 written, \d+ unchanged, 0 removed", said),
+              f"after {what}, a full run finds more: {said}")
+        for path in self.asked:
+            check(self.get(path) == self.get(respelled(path)),
+                  f"after {what}, {path} is stale")
+        # A look at the past goes through all claims.
+        check(self.open_claims() == self.open_claims("&as_of=2999-01-01"),
+              f"after {what}, other claims are open")
+
+
+def own_work(room):
+    """Names each step when it is done."""
+    first = Check(room, "first")
+    room.watch(first.claim)
+    yield "a draft"
+    approval = room.by("cyd", "endorse", first.verdict)
+    yield "its approval"
+    second = room.watch(room.claim("Second."))
+    room.by("cyd", "publish", second)
+    yield "an open claim"
+    check(room.open_claims() == [second], "the open claim is not listed")
+    room.by("cyd", "link", second, "same-as", first.claim)
+    yield "a link"
+    room.by("cyd", "endorse", room.judge(first.claim, "true", "Now.", "--supersedes",
+                                         first.verdict, "--correction", "Misread."))
+    yield "a correction"
+    room.by("cyd", "retract", approval, "--reason", "Too early.")
+    yield "a retraction"
+    room.by("ben", "name", "set", "B. Ito")
+    yield "a byline"
+    third = Check(room, "third")
+    room.watch(third.claim)
+    room.by("cyd", "endorse", third.verdict)
+    yield "another check"
+    room.run("hide", third.verdict)
+    yield "hiding"
+    check(room.open_claims() == [third.claim], "a hidden verdict counts")
+    room.run("hide", third.verdict, "--undo")
+    captures = pathlib.Path(room.path, "captures")
+    yield "showing again"
+    shutil.move(captures, room.site.parent / "away")
+    room.asked.clear()  # The node notices files within two seconds.
+    yield "the loss of saved files"
+    shutil.move(room.site.parent / "away", captures)
+    yield "their return"
+    room.watch(first.claim)
+    room.watch(third.claim)
+    room.by("harbor", "team", "revoke", "ben", "--last", third.source)
+    yield "a revocation"
+    check(third.claim in room.open_claims(), "a revoked verdict counts")
+    room.run("erase", first.claim, "--all", "--reason", "Order")
+    yield "an erasure"
+
+
+def others_work(room):
+    ours = Check(room, "ours")
+    room.watch(ours.claim)
+    room.by("cyd", "endorse", ours.verdict)
+    other = room.reader("valley")
+    team = new.new_team(other.path, "Valley")
+    other.run("import", room.export())
+    theirs = room.watch(other.run("claim", "add", "--text", "Theirs."))
+    other.run("verdict", "add", theirs, "--rating", "true", "--rationale", "So.")
+    room.run("import", other.export())
+    yield "a stranger's check"
+    room.by("cyd", "carry", theirs)
+    yield "passing a claim on"
+    check(room.open_claims() == [theirs], "a stranger's verdict counts")
+    room.run("trust", "add", team)
+    yield "trust"
+    other.run("team", "profile", "--hold", "yes")
+    verdict = other.run("verdict", "add", ours.claim, "--rating", "true",
+                        "--rationale", "Late words.")
+    late = room.watch(other.run("claim", "add", "--text", "Late."))
+    room.run("import", other.export())
+    yield "their drafts"
+    other.run("publish", verdict)
+    other.run("publish", late)
+    room.run("import", other.export())
+    yield "their words"
+    check(b"Late words." in room.get(f"/claim/{ours.claim}/")[1], "no verdict")
+    other.run("challenge", ours.verdict, "--reason", "No.")
+    room.run("import", other.export())
+    yield "an objection"
+    repeat = room.watch(room.claim("Theirs, translated."))
+    basis = other.run("verdict", "add", late, "--rating", "true", "--rationale", "So.")
+    other.run("publish", basis)
+    room.run("import", other.export())
+    room.by("cyd", "endorse", room.judge(repeat, "true", "As they say.", "--rests-on", basis))
+    yield "a verdict that rests on theirs"
+    other.run("retract", basis, "--reason", "Wrong.")
+    room.run("import", other.export())
+    yield "the end of its basis"
+
+
+def play(steps, room):
+    for what in steps(room):
+        room.compare(what)
+
+
+def a_desk_works(folder, start):
+    play(own_work, Followed(folder, start))
+
+
+def another_desk_works(folder, start):
+    play(others_work, Followed(folder, start))
+
+
+def long_lists_change_in_one_place(folder, _):
+    room = Room(folder)
+    sheet = pathlib.Path(folder, "checks.csv")
+
+    def add(years):
+        sheet.write_text("claim,rating,url,published\n" + "".join(
+            f"Boat {year} leaks.,False,https://a.example/{year},{year:.0f}-0{at % 9 + 1}-01\n"
+            for at, year in enumerate(years)))
+        room.by("cyd", "import", str(sheet), "--own", "--publish")
+        return room.run("site", str(room.site), "--lang", "en")
+
+    add(1971 + n / 5 for n in range(250))
+    written = int(add([1980.01]).split()[1])
+    check(0 < written < 30, f"{written} files were written")
+    anew = room.site.with_name("anew")
+    room.run("site", str(anew), "--lang", "en")
+    check(contents(room.site) == contents(anew), "the folders differ")
+
+
+def a_site_follows(folder, _):
+    room = Room(folder)
+    with subprocess.Popen([new.ASSAY, "--ledger", room.path, "site", str(room.site),
+                           "--follow"], stdout=subprocess.PIPE,
+                          stderr=subprocess.PIPE, text=True) as follower:
+        try:
+            check("files:" in follower.stdout.readline(), "no first run")
+            claim = Check(room, "a").claim
+            page = room.site / "claim" / claim / "index.html"
+            until(page.exists, "the page comes")
+            room.run("hide", claim)
+            until(lambda: not page.parent.exists(), "the page goes")
+        finally:
+            follower.terminate()
+        check("Cache-Control" in follower.communicate()[1], "no word of caches")
+    check(follower.returncode == -signal.SIGTERM, follower.returncode)
+
+
+new.main([a_desk_works, another_desk_works, long_lists_change_in_one_place,
+          a_site_follows])

@@ -1,0 +1,155 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "links.h"
+
+#include "../assets.h"
+#include "../html/messages.h"
+#include "../pages/site_files.h"
+#include "paths.h"
+#include "protocol/reading/ascii.h"
+
+#include <stdio.h>
+
+#define PREVIEW "\"og:image\" "
+
+static void add(struct web_links *links, const char *before,
+                struct assay_bytes part, const char *after)
+{
+    char path[WEB_PATH_SIZE];
+    int len = snprintf(path, sizeof(path), "%s%.*s%s", before, (int)part.len,
+                       (const char *)part.data, after);
+
+    if (len < WEB_PATH_SIZE && web_path_is_plain(path)) {
+        assay_buffer_add(
+            &links->paths,
+            (struct assay_bytes){(const uint8_t *)path, (size_t)len + 1});
+    }
+}
+
+/* A link to another site is not a plain path, so add drops it. */
+static void follow(struct web_links *links, const char *page,
+                   struct assay_bytes link)
+{
+    const char *home = links->room->url;
+    char folder[WEB_PATH_SIZE];
+    size_t pos = assay_ascii_has(link, 0, "./") ? 2 : 0;
+
+    if (home != NULL &&
+        assay_bytes_equal(assay_ascii_slice(link, 0, strlen(home)),
+                          assay_bytes_of(home))) {
+        page = "/";
+        pos = strlen(home);
+    }
+    (void)snprintf(folder, sizeof(folder), "%s", page);
+    strrchr(folder, '/')[1] = '\0';
+    for (; folder[1] != '\0' && assay_ascii_has(link, pos, "../"); pos += 3) {
+        strrchr(folder, '/')[0] = '\0';
+        strrchr(folder, '/')[1] = '\0';
+    }
+    add(links, folder,
+        assay_ascii_slice(link, pos, assay_ascii_until(link, pos, "?#")), "");
+}
+
+/* The next quotation mark; the length if there is none. */
+static size_t find_quote(struct assay_bytes html, size_t pos)
+{
+    const uint8_t *found =
+        pos < html.len ? memchr(html.data + pos, '"', html.len - pos) : NULL;
+
+    return found == NULL ? html.len : (size_t)(found - html.data);
+}
+
+/* The next =" after a position. */
+static size_t find_attribute(struct assay_bytes html, size_t pos)
+{
+    do {
+        pos = find_quote(html, pos + 1);
+    } while (pos < html.len && html.data[pos - 1] != '=');
+    return pos < html.len ? pos - 1 : html.len;
+}
+
+/* Our pages escape quotation marks in text, so each =" begins an attribute. */
+static void follow_all(struct web_links *links, const char *page,
+                       struct assay_bytes html)
+{
+    size_t pos = find_attribute(html, 0);
+
+    while (pos < html.len) {
+        size_t end = find_quote(html, pos + 2);
+        size_t name = pos;
+
+        while (name > 0 && !assay_ascii_is_space(html.data[name - 1])) {
+            name--;
+        }
+        if (assay_ascii_has(html, name, "href=") ||
+            assay_ascii_has(html, name, "src=") ||
+            assay_ascii_has(html, name, "poster=") ||
+            assay_ascii_has(html, name, "action=") ||
+            (name >= strlen(PREVIEW) &&
+             assay_ascii_has(html, name - strlen(PREVIEW), PREVIEW))) {
+            follow(links, page, assay_ascii_slice(html, pos + 2, end));
+        }
+        pos = find_attribute(html, end);
+    }
+}
+
+static void follow_sitemap(struct web_links *links, struct assay_bytes xml)
+{
+    for (size_t pos = assay_ascii_find(xml, 0, "<loc>"); pos < xml.len;
+         pos = assay_ascii_find(xml, pos, "<loc>")) {
+        pos += strlen("<loc>");
+        follow(links, "/",
+               assay_ascii_slice(xml, pos, assay_ascii_until(xml, pos, "<")));
+    }
+}
+
+/* What scripts and other sites ask for, though no page may link to it. */
+static void add_companions(struct web_links *links, const char *page)
+{
+    struct assay_bytes path = assay_bytes_of(page);
+    struct assay_bytes id =
+        assay_ascii_slice(path, assay_ascii_until(path, 1, "/"), path.len);
+
+    if (assay_ascii_has(path, 0, "/claim/")) {
+        add(links, "/card", id, "");
+        add(links, "/api/v1/claims", id, "chain.json");
+        add(links, "/api/v1/claims", id, "proof");
+    } else if (assay_ascii_has(path, 0, "/team/")) {
+        add(links, "/api/v1/teams", id, "feed.json");
+    }
+}
+
+void web_links_add_roots(struct web_links *links)
+{
+    struct web_language language;
+
+    for (size_t i = 0; web_languages_at(links->room->languages, i, &language);
+         i++) {
+        add(links, "/assets/" WEB_MESSAGES_FOLDER, assay_bytes_of(language.tag),
+            ".json");
+        add(links, "/", assay_bytes_of(language.folder), WEB_MISSING_FILE);
+    }
+    for (const struct web_asset *asset = web_assets; asset->path != NULL;
+         asset++) {
+        if (!assay_ascii_has(assay_bytes_of(asset->path), 0, "desk/")) {
+            add(links, "/assets/", assay_bytes_of(asset->path), "");
+        }
+    }
+    add(links, "/", assay_bytes_of(""), "");
+    add(links, "/", assay_bytes_of(""), WEB_ROBOTS_FILE);
+    add(links, "/", assay_bytes_of(""), WEB_SITEMAP_FILE);
+    /* A desk links its corrections from its own site, however few they are. */
+    add(links, "/corrections/", assay_bytes_of(""), "");
+}
+
+void web_links_add(struct web_links *links, const char *path,
+                   const struct web_response *response)
+{
+    const struct assay_bytes body = assay_buffer_bytes(&response->body);
+
+    if (strstr(response->media_type, "text/html") != NULL) {
+        follow_all(links, path, body);
+        add_companions(links, path);
+    } else if (strcmp(response->media_type, "application/xml") == 0) {
+        follow_sitemap(links, body);
+    }
+}
