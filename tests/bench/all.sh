@@ -1,7 +1,8 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# Prints every figure of docs/engineers/performance.md, each below its command.
+# Prints the figures of docs/engineers/performance.md that need no other files,
+# each below its command.
 # Needs a release build: cmake --preset release && cmake --build build/release
 set -eu
 

@@ -1,0 +1,244 @@
+# SPDX-License-Identifier: Apache-2.0
+"""An election night: ten desks' archives on one node, and what people do with it
+while the desks write. Two builds take turns on copies of one ledger.
+
+Sentences are halves of the claims of CheckThat! 2022, task 2A, and readers
+search for its tweets. Needs wrk."""
+
+import argparse
+import contextlib
+import csv
+import fcntl
+import http.client
+import json
+import pathlib
+import random
+import shutil
+import socket
+import statistics
+import subprocess
+import tempfile
+import threading
+import time
+import urllib.parse
+
+DESKS = 10
+URL = "https://room.example/"
+WRITE_PAUSE_S = 0.2
+LOAD = """
+local paths, count = {}, 0
+for line in io.lines("%s") do paths[#paths + 1] = line end
+function request()
+  count = count + 1
+  return wrk.format("GET", paths[count %% #paths + 1])
+end
+function done(summary, latency)
+  print(summary.requests / summary.duration * 1e6, latency:percentile(99) / 1e3,
+        summary.errors.status + summary.errors.timeout)
+end
+"""
+
+
+def texts_in(path):
+    with open(path, encoding="utf-8") as file:
+        return [line.rstrip("\n").split("\t")[1] for line in file if "\t" in line]
+
+
+def seconds_of(work, *arguments):
+    began = time.perf_counter()
+    work(*arguments)
+    return time.perf_counter() - began
+
+
+class Night:
+    """One build with its own ledger. Each step yields names and figures."""
+
+    def __init__(self, options, build, folder):
+        self.options, self.build, self.folder = options, build, folder
+        self.ledger = folder / "ledger"
+        self.chance = random.Random(1)
+        self.claims = [text.split() for text in texts_in(options.claims)]
+        folder.mkdir(parents=True, exist_ok=True)
+
+    def run(self, *words):
+        done = subprocess.run(
+            [self.build / "cli/assay", "--ledger", self.ledger, *words], check=False,
+            stdin=subprocess.DEVNULL, capture_output=True, text=True)
+        # A search may find nothing, and an import may leave out twins.
+        if done.returncode not in (0, 1, 5):
+            raise SystemExit(f"{words}: {done.stderr}")
+        return done.stdout.strip()
+
+    def sentence(self):
+        first, second = self.chance.choices(self.claims, k=2)
+        return " ".join(first[:len(first) // 2] + second[len(second) // 2:])[:900]
+
+    def add_claim(self):
+        return self.run("--as", "d0", "claim", "add", "--text", self.sentence(),
+                        "--url", f"https://post.example/{time.time()}")
+
+    def import_archive(self, desk, count):
+        chance, sheet = self.chance, self.folder / "sheet.csv"
+        with sheet.open("w", newline="", encoding="utf-8") as file:
+            rows = csv.writer(file)
+            rows.writerow("claim rating url published speaker rationale sources "
+                          "topics language".split())
+            rows.writerows(
+                [self.sentence(), chance.choice(["False"] * 4 + ["Misleading", "True"]),
+                 f"https://{desk}.example/{row}",
+                 time.strftime("%F", time.gmtime(chance.uniform(1.42e9, 1.76e9))),
+                 f"Speaker {int(chance.paretovariate(0.5)) % 5000}",
+                 " ".join(self.sentence() for _ in range(6)),
+                 f"https://a.example/{desk}/{row}\nhttps://b.example/{desk}/{row}",
+                 f"topic{chance.randrange(12)}", "en"] for row in range(count))
+        self.run("key", "new", "--name", desk, "--no-passphrase")
+        self.run("--as", desk, "team", "found", "--name", desk, "--no-passphrase")
+        return seconds_of(self.run, "--as", desk, "import", sheet, "--own")
+
+    def fill(self):
+        self.run("init")
+        for desk in range(DESKS):
+            self.import_archive(f"d{desk}", self.options.checks // DESKS)
+
+    @contextlib.contextmanager
+    def writing(self):
+        """Gives the list of the seconds that each write has taken."""
+        times, is_over = [], threading.Event()
+
+        def write():
+            while not is_over.wait(WRITE_PAUSE_S):
+                times.append(seconds_of(self.add_claim))
+
+        writer = threading.Thread(target=write)
+        writer.start()
+        try:
+            yield times
+        finally:
+            is_over.set()
+            writer.join()
+
+    def index(self):
+        shutil.rmtree(self.ledger / "search", ignore_errors=True)
+        began = time.perf_counter()
+        yield "first search, s", seconds_of(self.run, "search", "video")
+        with (self.ledger / "search/background.lock").open("a") as lock:
+            fcntl.flock(lock, fcntl.LOCK_EX)
+        yield "until the index is whole, s", time.perf_counter() - began
+
+    def lists(self):
+        """Before the writes, whose claims are open and easy to find."""
+        with self.node() as (address, _):
+            for path in "/", "/open/", "/feed.atom":
+                yield f"{path} not cached, ms", 1e3 * statistics.median(
+                    seconds_of(get, address, f"{path}?{n}") for n in range(9))
+
+    def commands(self):
+        yield "list waiting, ms", 1e3 * statistics.median(
+            seconds_of(self.run, "--as", "d0", "list", "waiting") for _ in range(3))
+        claim = json.loads(self.run("--json", "search", "video"))["hits"][0]["id"]
+        with self.writing() as times:
+            erasing = seconds_of(self.run, "erase", claim, "--all", "--reason", "Asked")
+        yield "erase an old check, s", erasing
+        yield "the slowest write meanwhile, s", max(times, default=0)
+
+    def site(self):
+        words = "site", self.folder / "site", "--url", URL
+        yield "a full site, s", seconds_of(self.run, *words)
+        yield "its files", sum(file.is_file() for file in words[1].rglob("*"))
+        self.add_claim()
+        yield "site after one claim, s", seconds_of(self.run, *words)
+        shutil.rmtree(words[1])
+
+    @contextlib.contextmanager
+    def node(self):
+        with socket.socket() as probe:
+            probe.bind(("127.0.0.1", 0))
+            address = f"127.0.0.1:{probe.getsockname()[1]}"
+        config = self.folder / "config"
+        config.write_text(f"[http]\nlisten = {address}\nrequests-per-second = 1000000\n")
+        with subprocess.Popen(
+                [self.build / "node/assayd", "--config", config, "--ledger", self.ledger,
+                 "--listen", "127.0.0.1:0"], stderr=subprocess.DEVNULL) as node:
+            try:
+                time.sleep(3)
+                yield address, node.pid
+            finally:
+                node.terminate()
+
+    def load(self, address, name, paths, connections):
+        listed, script = self.folder / name, self.folder / f"{name}.lua"
+        listed.write_text("\n".join(paths))
+        script.write_text(LOAD % listed)
+        return subprocess.Popen(
+            ["wrk", "-t1", f"-c{connections}", "-d8", "--timeout", "30", "-s", script,
+             f"http://{address}"], stdout=subprocess.PIPE, text=True)
+
+    def room(self):
+        chance, posts = random.Random(2), texts_in(self.options.posts)
+        listed = json.loads(self.run("--json", "list", "claims", "--limit", "5000"))
+        pages = [f"/claim/{each['id']}/" for each in listed["records"]
+                 if each["state"]["erasure"] is None]
+        pages = chance.choices(pages, [1 / (n + 1) for n in range(len(pages))], k=50000)
+        mixed = [chance.choices([page, "/", "/search/?q=" + urllib.parse.quote(chance.choice(
+            [chance.choice(posts)[:300], " ".join(chance.choice(self.claims)[1:3])]))],
+                                [85, 10, 5])[0] for page in pages]
+        with self.node() as (address, pid):
+            with self.writing():
+                alone = figures_of(self.load(address, "pages", pages, 64))
+                watcher = self.load(address, "pages", pages, 1)
+                beside = figures_of(watcher, self.load(address, "mixed", mixed, 63))
+                together = figures_of(self.load(address, "mixed", mixed, 64))
+            yield "pages beside writes, a second", alone[0]
+            yield "with front page and searches, a second", together[0]
+            yield "p99 of pages beside searches, ms", beside[1]
+            status = pathlib.Path(f"/proc/{pid}/status").read_text()
+            yield "the node's own memory, MB", int(status.split("RssAnon:")[1].split()[0]) / 1e3
+
+    def archive(self):
+        yield "import one more archive, s", self.import_archive(
+            f"more{time.time():.0f}", self.options.checks // DESKS)
+
+
+def get(address, path):
+    with contextlib.closing(http.client.HTTPConnection(address)) as connection:
+        connection.request("GET", path)
+        connection.getresponse().read()
+
+
+def figures_of(*loads):
+    """Requests a second and p99 of the first of some runs of wrk."""
+    lines = [load.communicate()[0].splitlines()[-1].split() for load in loads]
+    if any(line[2] != "0" for line in lines):
+        print("some requests have failed:", *(line[2] for line in lines))
+    return [float(each) for each in lines[0]]
+
+
+def main():
+    steps = ["index", "lists", "commands", "site", "room", "archive"]
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("old", type=pathlib.Path, help="the folder of an optimised build")
+    parser.add_argument("new", type=pathlib.Path, help="the same")
+    parser.add_argument("claims", help="TSV: id, text")
+    parser.add_argument("posts", help="TSV: id, text")
+    parser.add_argument("--checks", type=int, default=25000)
+    parser.add_argument("--steps", nargs="+", choices=steps, default=steps)
+    parser.add_argument("--keep", type=pathlib.Path, metavar="FOLDER",
+                        help="where the ledgers stay for the next run")
+    options = parser.parse_args()
+    with tempfile.TemporaryDirectory() as scratch:
+        folder = options.keep or pathlib.Path(scratch)
+        old, new = (Night(options, getattr(options, name).resolve(), folder / name)
+                    for name in ("old", "new"))
+        if not old.ledger.exists():
+            old.fill()
+        if not new.ledger.exists():
+            shutil.copytree(old.ledger, new.ledger)
+        print(f"{f'{options.checks:,} checks':40} {'old':>10} {'new':>10} {'new/old':>8}")
+        for step in options.steps:
+            before, after = (dict(getattr(night, step)()) for night in (old, new))
+            for name, figure in before.items():
+                print(f"{name:40} {figure:10.2f} {after[name]:10.2f} "
+                      f"{after[name] / figure if figure else 0:8.3f}", flush=True)
+
+
+main()
