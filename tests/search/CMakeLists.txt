@@ -12,7 +12,7 @@ assay_script_test(NAME search_forms
   COMMAND "${ASSAY_PYTHON3}" forms.py LABELS slow TIMEOUT 300)
 foreach(name IN ITEMS differences meaning standard_model)
   assay_script_test(NAME search_${name}
-    COMMAND "${ASSAY_PYTHON3}" ${name}.py LABELS slow TIMEOUT 600)
+    COMMAND "${ASSAY_PYTHON3}" ${name}.py LABELS slow TIMEOUT 900)
 endforeach()
 # Sanitizers would take minutes for so many records.
 if(NOT ASSAY_SANITIZE)

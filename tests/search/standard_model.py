@@ -76,4 +76,6 @@ def claims_are_found_across_languages(folder, start):
 
 
 SERVER = find_server()
+# The download is large, and the server gives way to all other tests.
+nodes.PATIENCE_S = 500
 nodes.main([claims_are_found_across_languages])
