@@ -83,7 +83,7 @@ static void add_teams(struct search_open *open, struct search_open_row end)
     }
 }
 
-/* The claim that a record is about; 0 for a claim itself, which is no hit. */
+/* The claim that a record is about. 0 if the record is itself a claim. */
 static uint64_t claim_under(const struct search_filter *filter,
                             struct assay_id id)
 {
