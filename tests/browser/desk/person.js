@@ -91,7 +91,14 @@ export class Person {
   }
 
   async paste(text) {
-    await this.page.evaluate((it) => navigator.clipboard.writeText(it), text);
+    const copy = (it) => navigator.clipboard.writeText(it).catch(String);
+    const count = await this.page.evaluate("inputCount");
+    // Firefox lets a page write only for five seconds after a key or a click.
+    for (let tries = 1; await this.page.evaluate(copy, text); tries++) {
+      assert.ok(tries < 10, "the page may not write to the clipboard");
+      await this.page.keyboard.press("End");
+    }
+    await this.page.evaluate(`inputCount = ${count}`);
     await this.page.keyboard.press("Control+V");
   }
 
