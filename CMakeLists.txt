@@ -14,6 +14,7 @@ option(ASSAY_PROGRAMS "Build assay and assayd, not only the libraries"
 option(ASSAY_BENCH "Build the benchmarks" OFF)
 set(ASSAY_SANITIZE "" CACHE STRING
   "Sanitizers to build with: 'address,undefined' or 'thread'")
+option(ASSAY_SANITIZE_TRAP "Undefined behaviour traps, without a message" OFF)
 if(ASSAY_TESTS OR ASSAY_BENCH OR ASSAY_FUZZ)
   set(ASSAY_PROGRAMS ON)
 endif()

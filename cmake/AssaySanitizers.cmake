@@ -15,6 +15,14 @@ if(ASSAY_SANITIZE)
   target_link_options(assay_options INTERFACE ${assay_sanitize_flags})
 endif()
 
+# The texts of undefined behaviour's reports slow the compiler, and every start
+# of a program. With a trap in their place the same faults end the program, and
+# the address sanitizer reports the line (handle_sigill).
+if(ASSAY_SANITIZE_TRAP AND ASSAY_SANITIZE MATCHES "undefined")
+  target_compile_options(assay_options INTERFACE
+    -fsanitize-undefined-trap-on-error)
+endif()
+
 # Everything reports its coverage to the fuzzer; the fuzzers alone bring its
 # main function (tests/fuzz/CMakeLists.txt).
 if(ASSAY_FUZZ)

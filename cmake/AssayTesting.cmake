@@ -30,6 +30,8 @@ include("${PROJECT_SOURCE_DIR}/tests/extra_tests.cmake")
 add_custom_target(tsan_tests)
 add_dependencies(tsan_tests assay assayd)
 
+add_custom_target(fuzzers)
+
 find_program(ASSAY_PYTHON3 python3 PATHS /usr/bin NO_DEFAULT_PATH)
 if(NOT ASSAY_PYTHON3)
   find_program(ASSAY_PYTHON3 python3)
@@ -47,7 +49,7 @@ function(assay_test_environment name labels timeout)
     LABELS "${labels}"
     TIMEOUT "${timeout}"
     COST "${timeout}"
-    ENVIRONMENT "HOME=${home};LC_ALL=C.UTF-8;TZ=UTC;ASAN_OPTIONS=detect_stack_use_after_return=1:strict_string_checks=1;UBSAN_OPTIONS=halt_on_error=1:print_stacktrace=1;TSAN_OPTIONS=halt_on_error=1:second_deadlock_stack=1"
+    ENVIRONMENT "HOME=${home};LC_ALL=C.UTF-8;TZ=UTC;ASAN_OPTIONS=detect_stack_use_after_return=1:strict_string_checks=1:handle_sigill=1;UBSAN_OPTIONS=halt_on_error=1:print_stacktrace=1;TSAN_OPTIONS=halt_on_error=1:second_deadlock_stack=1"
     ENVIRONMENT_MODIFICATION "XDG_DATA_HOME=unset:;XDG_CONFIG_HOME=unset:;ASSAY_LEDGER=unset:;ASSAY_PASSPHRASE_FILE=unset:;EDITOR=unset:;VISUAL=unset:")
 endfunction()
 
@@ -130,6 +132,7 @@ function(assay_fuzzer)
     set(arg_TIMEOUT 60)
   endif()
   add_executable(fuzz_${arg_NAME} ${arg_SOURCES})
+  add_dependencies(fuzzers fuzz_${arg_NAME})
   target_include_directories(fuzz_${arg_NAME} PRIVATE "${PROJECT_SOURCE_DIR}")
   target_link_libraries(fuzz_${arg_NAME} PRIVATE assay_options ${arg_LIBS})
   if(ASSAY_FUZZ)

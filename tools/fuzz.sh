@@ -26,7 +26,7 @@ cd "$root"
 out=$root/build/fuzz
 mkdir -p "$out"
 
-if ! { cmake --preset fuzz && cmake --build build/fuzz; } \
+if ! { cmake --preset fuzz && cmake --build build/fuzz --target fuzzers; } \
     >"$out/build.log" 2>&1 </dev/null; then
     cat "$out/build.log" >&2
     exit 4
