@@ -10,6 +10,7 @@
 
 #include "formats/text/characters.h"
 #include "hints.h"
+#include "interrupt.h"
 #include "report.h"
 #include "store/chain/chain.h"
 #include "store/contents.h"
@@ -18,6 +19,7 @@
 #include "store/teams/counted.h"
 #include "store/where.h"
 #include "web/effect/effect.h"
+#include "workflow/bucket/fetcher.h"
 
 /* How many of several that could be meant are listed. */
 #define CANDIDATES_MAX 10
@@ -108,6 +110,8 @@ enum cli_exit cli_context_open(struct cli_context *context,
     err = store_ledger_open(folder, mode, &context->ledger, &fault);
     if (err != ASSAY_OK) {
         code = report_open(folder, err, &fault);
+    } else {
+        bucket_fetcher_attach(context->ledger, cli_interrupt_has_come);
     }
     free(folder);
     return code;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "erasing.h"
 
+#include "bucket.h"
 #include "report.h"
 #include "search/index/maintenance.h"
 #include "store/contents.h"
@@ -54,6 +55,9 @@ void cli_erasing_finish(struct cli_context *context)
         tidy(context, STORE_TIDY_DUE);
         (void)flock(ledger->dir_fd, LOCK_UN);
     }
+    if (ledger->has_erased || ledger->has_doomed) {
+        cli_bucket_delete(context->ledger);
+    }
 }
 
 static void close_ledger(struct cli_context *context)
@@ -74,6 +78,7 @@ void cli_erasing_enforce(struct cli_context *context)
             store_ledger_open(folder, STORE_WRITE, &context->ledger, NULL) ==
                 ASSAY_OK) {
             tidy(context, STORE_TIDY_ALL);
+            cli_bucket_delete(context->ledger);
         }
         free(folder);
     }

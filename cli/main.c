@@ -8,6 +8,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "bucket.h"
 #include "commands/table.h"
 #include "context.h"
 #include "erasing.h"
@@ -132,6 +133,7 @@ static enum cli_exit run_command(struct cli_context *context,
         if (code == CLI_DONE) {
             cli_stale_tell(context);
         }
+        (void)cli_bucket_tell_missed(context->ledger);
         store_ledger_close(context->ledger);
         context->ledger = NULL;
         code = cli_spool_end(&spool, code);

@@ -210,6 +210,7 @@ enum cli_exit cli_exit_of(enum assay_err err)
     case ASSAY_E_CORRUPT:
     case ASSAY_E_BUSY:
     case ASSAY_E_LIBRARY:
+    case ASSAY_E_REMOTE:
         return CLI_ENVIRONMENT;
     }
     return CLI_ENVIRONMENT;

@@ -14,6 +14,7 @@
 #include "store/where.h"
 #include "sync_once.h"
 #include "system/files.h"
+#include "workflow/bucket/fetcher.h"
 #include "workflow/capture/web_proxy.h"
 
 #include <signal.h>
@@ -63,6 +64,7 @@ static enum node_exit open_ledger(struct node *node)
                  fault.rule != NULL ? fault.rule : assay_err_phrase(err));
         return NODE_EXIT_ENVIRONMENT;
     }
+    bucket_fetcher_attach(node->ledger, NULL);
     err = node_lock(node->dir, &node->lock_fd);
     if (err == ASSAY_E_BUSY) {
         node_say(node->options, node->dir, "another assayd serves this ledger");
@@ -494,13 +496,17 @@ static enum node_exit begin_tidying(struct node *node)
     return NODE_EXIT_DONE;
 }
 
-static enum node_exit begin_indexing(struct node *node)
+static enum node_exit begin_upkeep(struct node *node)
 {
     node->indexing.makes_index = node->room.server != NULL;
     node_indexing_start(&node->indexing, &node->loop);
-    node_missing_files_start(&node->missing_files, &node->loop, node->ledger);
+    node_missing_files_start(&node->missing_files, &node->loop, node->ledger,
+                             &node->config);
     node_visits_start(&node->visits, &node->loop, node->ledger, &node->log);
-    return NODE_EXIT_DONE;
+    const enum assay_err err =
+        node_uploader_start(&node->uploader, node->ledger, &node->log);
+
+    return err == ASSAY_OK ? NODE_EXIT_DONE : fail(node, "a thread", err);
 }
 
 typedef enum node_exit (*step_fn)(struct node *node);
@@ -508,10 +514,9 @@ typedef enum node_exit (*step_fn)(struct node *node);
 static enum node_exit start(struct node *node)
 {
     static const step_fn all[] = {
-        open_ledger,  open_key,   watch_signals,  begin_tidying,
-        listen_all,   host_teams, open_peers,     open_control,
-        open_metrics, open_room,  begin_sweeping, begin_indexing,
-        say_ready,    NULL};
+        open_ledger,    open_key,     watch_signals, begin_tidying, listen_all,
+        host_teams,     open_peers,   open_control,  open_metrics,  open_room,
+        begin_sweeping, begin_upkeep, say_ready,     NULL};
     static const step_fn once[] = {open_ledger,   open_key,   watch_signals,
                                    begin_tidying, open_peers, begin_once,
                                    NULL};
@@ -558,6 +563,9 @@ void node_stop(struct node *node)
     if (!node->pause->is_asked) {
         node_notify("STOPPING=1");
     }
+    if (node->ledger != NULL) {
+        bucket_fetcher_stop(node->ledger);
+    }
     node_room_close(node, node->pause->is_asked ? &node->pause->http : NULL);
     node_listeners_close(node->listeners);
     node->listeners = NULL;
@@ -598,9 +606,13 @@ static enum node_exit run(const struct node_options *options,
     }
     ASSAY_CHECK(uv_run(&node->loop, UV_RUN_DEFAULT) == 0);
     ASSAY_CHECK(uv_loop_close(&node->loop) == 0);
+    node_uploader_stop(&node->uploader);
     node_visits_finish(&node->visits);
     node_tidy_finish(&node->tidy);
     node_indexing_finish(&node->indexing);
+    if (code == NODE_EXIT_DONE && options->task == NODE_SYNC_ONCE) {
+        node_uploader_delete_once(node->ledger, &node->log);
+    }
     if (code == NODE_EXIT_DONE) {
         node_log_event(&node->log, NODE_LOG_INFO, "stopped", NULL, NULL);
         code = node->exit;

@@ -11,6 +11,7 @@
 #define ASSAY_NODE_NODE_H
 
 #include "captures/missing_files.h"
+#include "captures/uploader.h"
 #include "captures/visits.h"
 #include "ingest/indexing.h"
 #include "ingest/tidy.h"
@@ -46,6 +47,7 @@ struct node {
     uv_timer_t sweep;
     struct node_tidy tidy;
     struct node_missing_files missing_files;
+    struct node_uploader uploader;
     struct node_visits visits;
     struct node_indexing indexing;
     struct node_listeners *listeners;

@@ -49,6 +49,12 @@ static const struct {
      "it."},
     {"captures-quota-reached",
      "The disk space for saved pages is used up, so no more are fetched."},
+    {"captures-team-quota-reached",
+     "The saved pages of this team take all of quota-per-team, so no more of "
+     "them are fetched."},
+    {"bucket-failed",
+     "Saved files could not be read from the bucket, moved there, or deleted "
+     "there. New files stay on the disk, and the node tries again."},
     {"capture-not-written", "A saved page could not be written to disk."},
     {"language-wrong", "A file in the ledger's folder languages, or one of its "
                        "messages, is wrong and was left out."},

@@ -132,9 +132,9 @@ static void log_language(void *context, const char *path, const char *reason)
 
 static void limit_media(const struct node *node)
 {
-    web_desk_limit_media(node->room.web.desk,
-                         node_config_media_max(&node->config),
-                         node->config.captures_quota);
+    web_desk_limit_media(
+        node->room.web.desk, node_config_media_max(&node->config),
+        node->config.captures_quota, node_config_team_quota(&node->config));
 }
 
 /* The address is for a room that has neither sockets nor a configured one. */

@@ -27,6 +27,12 @@ enum store_owner { STORE_OF_LEDGER, STORE_OF_DESK };
 #define STORE_PATH_DATA_LOCK STORE_PATH_DB "/lock.mdb"
 #define STORE_PATH_DAMAGED STORE_PATH_DB "/damaged-"
 #define STORE_PATH_CAPTURES "captures"
+#define STORE_PATH_BUCKET "bucket"
+#define STORE_PATH_BUCKET_SETTINGS STORE_PATH_BUCKET "/settings"
+#define STORE_PATH_BUCKET_IN_USE STORE_PATH_BUCKET "/in-use"
+#define STORE_PATH_BUCKET_STORED STORE_PATH_BUCKET "/stored"
+#define STORE_PATH_BUCKET_DOOMED STORE_PATH_BUCKET "/doomed"
+#define STORE_PATH_BUCKET_CACHE STORE_PATH_BUCKET "/cache"
 #define STORE_PATH_REPORTS "reports"
 #define STORE_PATH_ERASURES "erasures"
 #define STORE_PATH_KEYS "keys"
@@ -49,12 +55,18 @@ enum store_owner { STORE_OF_LEDGER, STORE_OF_DESK };
 #define STORE_PATH_PEER_STATES "peers.state"
 
 /* A path stands for all that is below it. One that ends in "-" stands for all
- * names that begin so. */
+ * names that begin so. The first line that fits counts. */
 #define STORE_PATH_MAP(X)                                                      \
     X(STORE_PATH_DATA, STORE_KEPT, STORE_OF_DESK)                              \
     X(STORE_PATH_DATA_LOCK, STORE_RUNNING, STORE_OF_LEDGER)                    \
     X(STORE_PATH_DAMAGED, STORE_DOOMED, STORE_OF_LEDGER)                       \
     X(STORE_PATH_CAPTURES, STORE_KEPT, STORE_OF_DESK)                          \
+    X(STORE_PATH_BUCKET_SETTINGS, STORE_KEPT, STORE_OF_LEDGER)                 \
+    X(STORE_PATH_BUCKET_IN_USE, STORE_RUNNING, STORE_OF_LEDGER)                \
+    X(STORE_PATH_BUCKET_STORED, STORE_REMADE, STORE_OF_LEDGER)                 \
+    X(STORE_PATH_BUCKET_DOOMED, STORE_REMADE, STORE_OF_LEDGER)                 \
+    X(STORE_PATH_BUCKET_CACHE, STORE_REMADE, STORE_OF_LEDGER)                  \
+    X(STORE_PATH_BUCKET, STORE_REMADE, STORE_OF_LEDGER)                        \
     X(STORE_PATH_REPORTS, STORE_KEPT, STORE_OF_DESK)                           \
     X(STORE_PATH_ERASURES, STORE_KEPT, STORE_OF_LEDGER)                        \
     X(STORE_PATH_KEYS, STORE_KEPT, STORE_OF_LEDGER)                            \

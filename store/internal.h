@@ -102,11 +102,14 @@ struct store_ledger {
     const struct store_watch *watch;     /* Lent; NULL where nobody watches. */
     uint64_t lift_count; /* Erasures that the batches of this process lifted. */
     atomic_bool has_erased; /* A batch of this process changed their list. */
+    atomic_bool has_doomed; /* This process made an object deletable. */
     /* Changes to the list of erasures before env's first batch; until that
      * batch, UINT64_MAX. */
     _Atomic(uint64_t) clean_of;
     /* Connections to the search index; of search/index/index.c. */
     _Atomic(struct store_kept *) search_indexes;
+    /* Fetches saved files from a bucket; of captures/remote.c. May be NULL. */
+    struct store_kept *remote;
     /* One block of memory; of store/teams/own_teams_cache.c. */
     _Atomic(struct store_own_teams_cache *) own_teams;
 };

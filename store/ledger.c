@@ -191,6 +191,9 @@ void store_ledger_close(struct store_ledger *ledger)
     if (ledger == NULL) {
         return;
     }
+    if (ledger->remote != NULL) {
+        ledger->remote->free(ledger->remote);
+    }
     struct store_kept *search_indexes = atomic_load(&ledger->search_indexes);
     if (search_indexes != NULL) {
         search_indexes->free(search_indexes);

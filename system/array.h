@@ -61,6 +61,15 @@ system_array_unique(struct assay_buffer *buffer, size_t size,
     return len / size;
 }
 
+/* Whether a sorted buffer has an item. */
+static inline bool system_array_has(const struct assay_buffer *buffer,
+                                    const void *item, size_t size,
+                                    int (*compare)(const void *, const void *))
+{
+    return buffer->len > 0 && bsearch(item, buffer->data, buffer->len / size,
+                                      size, compare) != NULL;
+}
+
 static inline bool system_array_has_id(const struct assay_id *ids, size_t count,
                                        const struct assay_id *id)
 {

@@ -5,6 +5,7 @@ set(ASSAY_EXTRA_TESTS
   # These need packages of the group "extra" (tools/install_deps.sh).
   browser_desk_firefox
   browser_picture_text
+  bucket_files
   cli_completion
   cli_hostile
   cli_reading

@@ -64,6 +64,10 @@ static void tell_of_all(struct store_ledger *ledger, const char *dir,
              "private. To get it back: assay restore %s",
              dir, report->pages, report->pages == 1 ? "" : "s",
              report->settings, report->settings == 1 ? "" : "s", dir);
+    if (report->has_bucket) {
+        cli_note("Saved files that are in the bucket were not copied. The "
+                 "backup has the bucket's address and key.");
+    }
     if (report->damaged_pages > 0) {
         cli_note("Damaged saved pages were left out: %" PRIu64
                  ". See: assay check",

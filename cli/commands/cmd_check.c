@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "../bucket.h"
 #include "../client.h"
 #include "../erasing.h"
 #include "../interrupt.h"
@@ -15,6 +16,8 @@
 #include "store/check/unlisted.h"
 #include "store/desk/files.h"
 #include "store/guard.h"
+#include "workflow/bucket/saved_file.h"
+#include "workflow/bucket/survey.h"
 
 struct told {
     struct cli_progress progress;
@@ -23,6 +26,10 @@ struct told {
     uint64_t recovered;
     struct store_files_missing missing;
     json_t *unlisted; /* NULL likewise. */
+    bool downloads;
+    bool has_bucket;
+    uint64_t object_count;
+    uint64_t damaged_count; /* Of those. */
 };
 
 static void say_problem(void *context, uint64_t lsn, const char *sentence)
@@ -68,6 +75,52 @@ static enum assay_err look_at_folder(struct store_ledger *ledger,
 
     return err == ASSAY_OK ? store_files_count_missing(ledger, &told->missing)
                            : err;
+}
+
+static enum assay_err survey(struct bucket_session *session, struct told *told)
+{
+    enum assay_err err =
+        bucket_settings_load(session->ledger, &session->settings);
+
+    told->has_bucket = err != ASSAY_E_NOT_FOUND;
+    if (err == ASSAY_OK) {
+        err = bucket_session_check_owner(session);
+    }
+    if (err == ASSAY_OK) {
+        err =
+            bucket_survey_check(session, told->downloads, &told->object_count);
+    }
+    if (err == ASSAY_OK) {
+        err = bucket_session_check_safety(session);
+    }
+    return told->has_bucket ? err : ASSAY_OK;
+}
+
+/* Returns the number of problems. */
+static uint64_t check_bucket(struct store_ledger *ledger, struct told *told)
+{
+    char sentence[2 * BUCKET_WHY_SIZE];
+    struct cli_bucket bucket;
+    const struct assay_buffer *damaged = &bucket.session.damaged;
+
+    cli_bucket_begin(&bucket, ledger, "files of the bucket read");
+    const enum assay_err err = survey(&bucket.session, told);
+
+    cli_watch_end(&bucket.watch);
+    for (size_t at = 0; at < damaged->len; at += ASSAY_HASH_SIZE) {
+        (void)snprintf(sentence, sizeof(sentence),
+                       "missing or damaged in the bucket: %s",
+                       bucket_name_of(damaged->data + at).text);
+        say_problem(told, 0, sentence);
+        told->damaged_count++;
+    }
+    if (err != ASSAY_OK) {
+        (void)snprintf(sentence, sizeof(sentence), "the bucket: %s",
+                       bucket_session_why(&bucket.session, err));
+        say_problem(told, 0, sentence);
+    }
+    bucket_session_clear(&bucket.session);
+    return told->damaged_count + (err != ASSAY_OK);
 }
 
 static void say_missing(uint64_t count, const char *whose)
@@ -117,6 +170,7 @@ static enum cli_exit print_json(const struct store_check_report *report,
     fmt_doc_put_number(doc, document, "records", report->records);
     fmt_doc_put_number(doc, document, "index_entries", report->index_entries);
     fmt_doc_put_number(doc, document, "captures", report->captures);
+    fmt_doc_put_number(doc, document, "bucket_files", told->object_count);
     fmt_doc_put_number(doc, document, "recovered", told->recovered);
     fmt_doc_put_number(doc, document, "missing_own_captures",
                        told->missing.own);
@@ -142,8 +196,31 @@ static enum cli_exit print(const struct store_check_report *report,
         (void)printf("%" PRIu64 " lost record%s fetched and verified\n",
                      told->recovered, told->recovered == 1 ? "" : "s");
     }
+    if (told->object_count > 0) {
+        (void)printf("%" PRIu64 " file%s in the bucket %s\n",
+                     told->object_count, told->object_count == 1 ? "" : "s",
+                     told->downloads ? "hashed" : "compared by name and size");
+    }
     summarise(report, repaired, &told->missing);
     return code;
+}
+
+static void advise(const struct told *told, bool is_sound)
+{
+    if (told->missing.own > 0) {
+        cli_note("Copy the folder captures from a backup into the ledger's "
+                 "folder, or sync with a node that has the pages.");
+    }
+    if (!is_sound) {
+        cli_note("To copy all undamaged records to a new database: assay check "
+                 "--repair. To restore a damaged copy of a page, capture the "
+                 "page again.");
+    }
+    if (told->damaged_count > 0) {
+        cli_note("Put good copies of those objects into the bucket. Or delete "
+                 "them there, so that they are taken from the cache or from "
+                 "peers, and run: assay files move");
+    }
 }
 
 static enum cli_exit check(struct cli_context *context,
@@ -180,17 +257,14 @@ static enum cli_exit check(struct cli_context *context,
         cli_note("Missing pages could not be counted: %s.",
                  assay_err_phrase(err));
     }
+    const bool is_sound = report.problems == 0;
+
+    report.problems += check_bucket(context->ledger, told);
     code = print(&report, false, told);
-    if (told->missing.own > 0 && told->problems == NULL) {
-        cli_note("Copy the folder captures from a backup into the ledger's "
-                 "folder, or sync with a node that has the pages.");
+    if (told->problems == NULL) {
+        advise(told, is_sound);
     }
-    if (report.problems > 0 && told->problems == NULL) {
-        cli_note("To copy all undamaged records to a new database: assay check "
-                 "--repair. To restore a damaged copy of a page, capture the "
-                 "page again.");
-    }
-    if (report.problems == 0) {
+    if (is_sound) {
         cli_erasing_enforce(context);
     }
     return code;
@@ -227,7 +301,7 @@ static enum cli_exit repair(struct cli_context *context,
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    struct told told = {.problems = NULL};
+    struct told told = {.downloads = cli_args_has(args, "download")};
     struct store_check_hooks hooks = {
         .context = &told, .problem = say_problem, .progress = show_progress};
     const bool is_repair = cli_args_has(args, "repair");
@@ -256,6 +330,7 @@ static enum cli_exit run(struct cli_context *context,
 static const struct cli_option options[] = {
     {"complete", NULL, "exit with 1 if saved pages of own desks are missing",
      false, false},
+    {"download", NULL, "hash the files in the bucket, too", false, false},
     {"repair", NULL, "copy what is undamaged to a new database", false, false},
     {"from", "NODE@HOST:PORT",
      "with --repair: fetch lost records from this node", false, false},

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
+#include "../bucket.h"
 #include "../context.h"
 #include "../erasing.h"
 #include "../interrupt.h"
@@ -200,6 +201,9 @@ static enum cli_exit restore_all(struct cli_context *context,
     if (err == ASSAY_OK) {
         tell_of_all(&restore, &report);
         cli_erasing_enforce(context);
+        if (report.has_bucket) {
+            cli_bucket_recover(context);
+        }
     } else {
         code = report_failure(&restore, report.path, err, &fault);
     }

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+#include "../bucket.h"
 #include "../context.h"
 #include "../interrupt.h"
 #include "../report.h"
@@ -88,6 +89,9 @@ static enum cli_exit write_site(struct web_update *update, bool follows)
     uint64_t commits = store_ledger_commits(ledger);
     enum cli_exit code = report(update, write_once(update));
 
+    if (cli_bucket_tell_missed(ledger) && code == CLI_DONE && !follows) {
+        return CLI_ENVIRONMENT;
+    }
     update->is_full = false;
     while (code == CLI_DONE && follows && wait_for_change(ledger, commits)) {
         commits = store_ledger_commits(ledger);
@@ -97,6 +101,7 @@ static enum cli_exit write_site(struct web_update *update, bool follows)
         if (err != ASSAY_OK ||
             update->written_count + update->removed_count > 0) {
             code = report(update, err);
+            (void)cli_bucket_tell_missed(ledger);
         }
     }
     return code;

@@ -104,6 +104,8 @@
     X(model_use, UPKEEP, false) \
     X(model_status, UPKEEP, false) \
     X(model_off, UPKEEP, false) \
+    X(files_move, UPKEEP, false) \
+    X(files_status, UPKEEP, false) \
     X(backup, UPKEEP, false) \
     X(restore, UPKEEP, false) \
     X(check, UPKEEP, false) \

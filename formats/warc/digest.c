@@ -2,6 +2,7 @@
 #include "digest.h"
 
 #include "protocol/reading/ascii.h"
+#include "system/files.h"
 
 #include <nettle/md5.h>
 #include <nettle/nettle-meta.h>
@@ -137,4 +138,26 @@ enum assay_err fmt_digest_check(const struct fmt_digest *digest,
     hasher.algorithm->init(&hasher.state);
     enum assay_err err = fmt_span_pour(span, add, &hasher);
     return err != ASSAY_OK || ends_as(&hasher, digest) ? err : ASSAY_E_BODY;
+}
+
+static enum assay_err add_to_md5(void *state, struct assay_bytes piece)
+{
+    if (piece.len > 0) {
+        md5_update(state, piece.len, piece.data);
+    }
+    return ASSAY_OK;
+}
+
+enum assay_err fmt_digest_md5(int fd, struct assay_bytes bytes,
+                              uint8_t md5_out[FMT_MD5_SIZE])
+{
+    struct md5_ctx state;
+
+    md5_init(&state);
+    const enum assay_err err = fd >= 0
+                                   ? system_files_stream(fd, add_to_md5, &state)
+                                   : add_to_md5(&state, bytes);
+
+    md5_digest(&state, FMT_MD5_SIZE, md5_out);
+    return err;
 }

@@ -29,4 +29,12 @@ ASSAY_MUST_CHECK
 enum assay_err fmt_digest_check(const struct fmt_digest *digest,
                                 struct fmt_span span);
 
+#define FMT_MD5_SIZE 16
+
+/* Of a regular file, or with -1 of the bytes; S3 wants it. The errors of files.
+ */
+ASSAY_MUST_CHECK
+enum assay_err fmt_digest_md5(int fd, struct assay_bytes bytes,
+                              uint8_t md5_out[FMT_MD5_SIZE]);
+
 #endif

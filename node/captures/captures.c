@@ -44,6 +44,10 @@ static void begin_again(struct node_captures *captures)
     if (err == ASSAY_OK) {
         err = store_captures_usage(captures->ledger, &captures->used);
     }
+    assay_buffer_clear(&captures->found_usage);
+    if (err == ASSAY_OK) {
+        err = store_usage_count(captures->ledger, NULL, &captures->found_usage);
+    }
     look->after_lsn[NODE_LOOK_CAPTURES] = 0;
     if (err == ASSAY_OK &&
         store_ledger_stats(captures->ledger, &stats) == ASSAY_OK) {
@@ -122,25 +126,27 @@ static void want(struct node_captures *captures,
         found->is_media && found->size > NODE_CAPTURES_LARGE_SIZE;
     const uint64_t need =
         found->size > found->held ? found->size - found->held : 0;
-    struct node_fetch *fetch = captures->fetches;
+    struct node_fetch *place = captures->fetches;
+    /* A large one takes its share only when a peer sends it. */
+    struct node_fetch fetch = {.captures = captures,
+                               .is_used = true,
+                               .team = found->team,
+                               .is_media = found->is_media,
+                               .is_large = is_large,
+                               .total = UINT64_MAX,
+                               .need = is_large ? 0 : need,
+                               .wanted_ms = node_clock_ms()};
 
     if (find(captures, found->sha256) != NULL ||
-        !node_fetch_fits(captures, NULL,
-                         need + node_fetch_spare(captures, is_large)) ||
+        !node_fetch_fits(&fetch, need) ||
         (is_large && !make_room_for_large(captures, found->sha256))) {
         return;
     }
-    while (fetch->is_used) {
-        fetch++;
+    while (place->is_used) {
+        place++;
     }
-    fetch->is_used = true;
-    fetch->is_media = found->is_media;
-    fetch->is_large = is_large;
-    fetch->total = UINT64_MAX;
-    /* A large one takes its share only when a peer sends it. */
-    fetch->need = is_large ? 0 : need;
-    fetch->wanted_ms = node_clock_ms();
-    memcpy(fetch->sha256, found->sha256, sizeof(fetch->sha256));
+    memcpy(fetch.sha256, found->sha256, sizeof(fetch.sha256));
+    *place = fetch;
     captures->wanted++;
 }
 
@@ -158,7 +164,11 @@ static void after_look(uv_work_t *request, int status)
     if (captures->is_full_look) {
         captures->is_full_look = false;
         captures->counts.used = captures->used;
+        assay_buffer_clear(&captures->usage);
+        captures->usage = captures->found_usage;
+        captures->found_usage = (struct assay_buffer){0};
         captures->is_quota_told = false;
+        captures->told_teams.len = 0;
     }
     captures->has_more =
         !look->is_done || captures->has_news || captures->wants_full_look;
@@ -339,6 +349,7 @@ void node_captures_configure(struct node_captures *captures,
     captures->size_max = config->capture_size_max;
     captures->media_max = node_config_media_max(config);
     captures->quota = config->captures_quota;
+    captures->team_quota = node_config_team_quota(config);
     look_at_all(captures);
 }
 
@@ -426,5 +437,8 @@ void node_captures_free(struct node_captures *captures)
             node_fetch_release(&captures->fetches[i], true);
         }
     }
+    assay_buffer_clear(&captures->usage);
+    assay_buffer_clear(&captures->found_usage);
+    assay_buffer_clear(&captures->told_teams);
     free(captures);
 }

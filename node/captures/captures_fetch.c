@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* One capture's way from a peer to its place. */
 #include "captures_internal.h"
+#include "system/array.h"
 
 #include "../process/clock.h"
 #include "protocol/check.h"
@@ -17,22 +18,61 @@
 /* How long to wait for busy peers when the others do not have the bytes. */
 #define WAIT_MS ((uint64_t)2 * 60 * 1000)
 
-bool node_fetch_fits(struct node_captures *captures,
-                     const struct node_fetch *of, uint64_t len)
+static bool is_within(const struct node_fetch *fetch, uint64_t quota,
+                      uint64_t used, uint64_t len)
 {
+    const uint64_t spare =
+        fetch->is_large && fetch->total == UINT64_MAX ? quota / 10 : 0;
+
+    return used <= quota && len + spare <= quota - used;
+}
+
+static void tell_team_quota(const struct node_fetch *fetch)
+{
+    struct node_captures *captures = fetch->captures;
+    struct assay_buffer *told = &captures->told_teams;
+    char team[ASSAY_ID_TEXT_MAX];
+
+    if (!system_array_has_id(system_array_items(told),
+                             told->len / sizeof(fetch->team), &fetch->team)) {
+        SYSTEM_ARRAY_ADD(told, fetch->team);
+        assay_id_format(ASSAY_ID_TEAM, fetch->team.hash, team);
+        node_log_event(captures->log, NODE_LOG_WARN,
+                       "captures-team-quota-reached", "team", team);
+    }
+}
+
+bool node_fetch_fits(const struct node_fetch *fetch, uint64_t len)
+{
+    struct node_captures *captures = fetch->captures;
+    const struct store_usage *usage =
+        store_usage_of(&captures->usage, &fetch->team);
+    uint64_t of_team = fetch->held + (usage != NULL ? usage->size : 0);
     uint64_t used = captures->counts.used;
-    bool fits = false;
 
     for (size_t i = 0; i < NODE_CAPTURES_WANTED_MAX; i++) {
-        used += &captures->fetches[i] == of ? 0 : captures->fetches[i].need;
+        const struct node_fetch *other = &captures->fetches[i];
+
+        if (other != fetch && other->is_used) {
+            used += other->need;
+            of_team += assay_id_equal(&other->team, &fetch->team)
+                           ? other->need + other->held
+                           : 0;
+        }
     }
-    fits = used <= captures->quota && len <= captures->quota - used;
-    if (!fits && !captures->is_quota_told) {
+    if (!is_within(fetch, captures->quota, used, len)) {
+        if (!captures->is_quota_told) {
+            node_log_event(captures->log, NODE_LOG_WARN,
+                           "captures-quota-reached", NULL, NULL);
+        }
         captures->is_quota_told = true;
-        node_log_event(captures->log, NODE_LOG_WARN, "captures-quota-reached",
-                       NULL, NULL);
+        return false;
     }
-    return fits;
+    if (!is_within(fetch, captures->team_quota, of_team, len)) {
+        tell_team_quota(fetch);
+        return false;
+    }
+    return true;
 }
 
 static void free_parts(struct node_part *part)
@@ -65,6 +105,11 @@ void node_fetch_release(struct node_fetch *fetch, bool keep)
     struct node_captures *captures = fetch->captures;
 
     ASSAY_CHECK(fetch->is_used && !fetch->is_working);
+    struct store_usage *usage = store_usage_of(&captures->usage, &fetch->team);
+
+    if (fetch->is_kept && usage != NULL) {
+        usage->size += fetch->held;
+    }
     if (!keep) {
         give_back(fetch);
     }
@@ -438,13 +483,11 @@ void node_fetch_take(struct node_fetch *fetch, const struct assay_blob *blob)
     struct node_captures *captures = fetch->captures;
     const struct node_captures_hooks *hooks = &captures->hooks;
     const uint64_t need = less(blob->total, fetch->held);
-    const uint64_t spare = node_fetch_spare(
-        captures, fetch->is_large && fetch->total == UINT64_MAX);
 
     ASSAY_CHECK(blob->offset == fetch->offset);
     fetch->is_over = blob->total > (fetch->is_media ? captures->media_max
                                                     : captures->size_max) ||
-                     !node_fetch_fits(captures, fetch, need + spare);
+                     !node_fetch_fits(fetch, need);
     if (fetch->is_over || !queue_bytes(fetch, blob->bytes)) {
         hooks->cancel(hooks->context, fetch->peer, fetch->sha256);
         hooks->taken(hooks->context, fetch->peer, blob->bytes.len);

@@ -12,6 +12,7 @@
 #include "captures.h"
 #include "captures_look.h"
 #include "store/captures/incoming.h"
+#include "store/desk/usage.h"
 
 /* Bytes on their way to the file, from one peer. Small messages share a part.
  */
@@ -31,9 +32,10 @@ struct node_fetch {
     struct node_captures *captures;
     bool is_used;
     uint8_t sha256[ASSAY_HASH_SIZE];
-    uint64_t offset; /* Of the next bytes from a peer. */
-    uint64_t total;  /* UINT64_MAX: not known. */
-    uint64_t need;   /* Of the quota, for what is not written yet. */
+    struct assay_id team; /* Whose quota it takes. */
+    uint64_t offset;      /* Of the next bytes from a peer. */
+    uint64_t total;       /* UINT64_MAX: not known. */
+    uint64_t need;        /* Of the quota, for what is not written yet. */
     bool is_media;
     bool is_large;
     uint32_t peer; /* It was asked and answers; 0: none. */
@@ -71,12 +73,16 @@ struct node_captures {
     uint64_t size_max;
     uint64_t media_max;
     uint64_t quota;
+    uint64_t team_quota;
 
     struct node_fetch fetches[NODE_CAPTURES_WANTED_MAX];
     size_t wanted;
     size_t working; /* Tasks on the pool, the look's too. */
     struct node_captures_counts counts;
+    struct assay_buffer
+        usage; /* Of struct store_usage, without what is being fetched. */
     bool is_quota_told;
+    struct assay_buffer told_teams; /* Their quotas were logged. */
 
     uv_work_t look_work;
     struct node_look look;
@@ -88,6 +94,7 @@ struct node_captures {
     uint64_t late_lsn; /* The next step goes back to this capture; or 0. */
     uint64_t full_ms;  /* When the last full look began; 0: never. */
     uint64_t used;     /* What the full look found. */
+    struct assay_buffer found_usage;
 
     bool has_new_peer;   /* Since the last full look began. */
     uint8_t round;       /* Counts the full looks. */
@@ -107,16 +114,9 @@ void node_fetch_release(struct node_fetch *fetch, bool keep);
 void node_fetch_take(struct node_fetch *fetch, const struct assay_blob *blob);
 void node_fetch_turn_away(struct node_fetch *fetch);
 
-/* Whether len bytes for a fetch (NULL: a new one) are within the quota, with
- * what the others need. Logs it once if not. */
-bool node_fetch_fits(struct node_captures *captures,
-                     const struct node_fetch *of, uint64_t len);
-
-/* What a large fetch must leave of the quota when it begins. */
-static inline uint64_t node_fetch_spare(const struct node_captures *captures,
-                                        bool is_large)
-{
-    return is_large ? captures->quota / 10 : 0;
-}
+/* Whether len more bytes for a fetch, which need not be in the list yet, are
+ * within the quotas, with what the others need. A large fetch that begins must
+ * leave a tenth of each. Logs it once if not. */
+bool node_fetch_fits(const struct node_fetch *fetch, uint64_t len);
 
 #endif

@@ -54,6 +54,7 @@ static void look_at(struct store_ledger *ledger, struct store_view *view,
                     const struct assay_record *record, struct node_look *look)
 {
     struct assay_capture capture;
+    struct store_log log;
 
     if (record->payload.kind != ASSAY_KIND_CAPTURE ||
         record->body.data == NULL ||
@@ -73,6 +74,10 @@ static void look_at(struct store_ledger *ledger, struct store_view *view,
     }
     struct node_look_found *found = &look->found[look->found_count++];
 
+    found->team =
+        store_log_find(view, assay_record_log(record), &log) == ASSAY_OK
+            ? log.team
+            : (struct assay_id){{0}};
     memcpy(found->sha256, capture.sha256, sizeof(found->sha256));
     found->size = capture.size;
     found->held = store_incoming_size(ledger, capture.sha256);

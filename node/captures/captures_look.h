@@ -17,6 +17,7 @@
 
 struct node_look_found {
     uint8_t sha256[ASSAY_HASH_SIZE];
+    struct assay_id team;
     uint64_t size; /* As its record says. */
     uint64_t held; /* From an earlier fetch. */
     bool is_media;

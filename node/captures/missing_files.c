@@ -4,6 +4,7 @@
 #include "../process/clock.h"
 #include "protocol/check.h"
 #include "store/captures/upload.h"
+#include "store/desk/usage.h"
 #include "store/lists.h"
 #include "store/write/batch.h"
 
@@ -49,6 +50,7 @@ static void on_work(uv_work_t *work)
         err = store_files_note_missing(missing->ledger, &missing->found);
     }
     (void)err;
+    store_usage_note_quota(missing->ledger, missing->team_quota);
     sweep_uploads(missing->ledger, node_clock_wall_s());
 }
 
@@ -71,13 +73,16 @@ static void on_timer(uv_timer_t *timer)
 {
     struct node_missing_files *missing = timer->data;
 
+    missing->team_quota = node_config_team_quota(missing->config);
     ASSAY_CHECK(
         uv_queue_work(timer->loop, &missing->work, on_work, after_work) == 0);
 }
 
 void node_missing_files_start(struct node_missing_files *missing,
-                              uv_loop_t *loop, struct store_ledger *ledger)
+                              uv_loop_t *loop, struct store_ledger *ledger,
+                              const struct node_config *config)
 {
+    missing->config = config;
     missing->ledger = ledger;
     ASSAY_CHECK(uv_timer_init(loop, &missing->timer) == 0);
     missing->timer.data = missing;

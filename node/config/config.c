@@ -326,3 +326,9 @@ uint64_t node_config_media_max(const struct node_config *config)
                ? config->capture_size_max
                : config->media_size_max;
 }
+
+uint64_t node_config_team_quota(const struct node_config *config)
+{
+    return config->quota_per_team > 0 ? config->quota_per_team
+                                      : config->captures_quota;
+}

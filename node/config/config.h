@@ -99,7 +99,8 @@ struct node_config {
     bool has_capture_size_max; /* The operator has set it. */
     bool has_media_size_max;
     uint64_t captures_quota;
-    uint64_t captures_rate; /* Bytes a second to one peer. */
+    uint64_t quota_per_team; /* See node_config_team_quota. */
+    uint64_t captures_rate;  /* Bytes a second to one peer. */
 
     struct node_list metrics;
     struct node_config_http http;
@@ -219,5 +220,8 @@ void node_config_print_sample(FILE *out);
 
 /* The largest video or sound: media-max, unless only size-max is set. */
 uint64_t node_config_media_max(const struct node_config *config);
+
+/* The most that one team's saved files may take. */
+uint64_t node_config_team_quota(const struct node_config *config);
 
 #endif

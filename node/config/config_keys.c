@@ -106,8 +106,14 @@ static const struct node_config_key keys[] = {
     {"captures", "quota", NODE_CONFIG_SIZE, "BYTES", "10G",
      "The most disk space for saved pages. When it is used up, no more are "
      "fetched; existing ones stay. Large video and sound leave a tenth of it "
-     "to other files, also when a member uploads them.",
+     "to other files, also when a member uploads them. Files in a bucket don't "
+     "count.",
      true, AT(captures_quota), 0, ASSAY_NUMBER_MAX, NULL},
+    {"captures", "quota-per-team", NODE_CONFIG_SIZE, "BYTES", "0",
+     "The same for the saved pages of each team, on the disk and in a bucket "
+     "together. With 0 it is as large as quota. assay files status shows what "
+     "each team uses.",
+     true, AT(quota_per_team), 0, ASSAY_NUMBER_MAX, NULL},
     {"captures", "rate", NODE_CONFIG_SIZE, "BYTES", "4M",
      "The most bytes per second of saved pages to send to a peer. A change "
      "applies to new connections.",

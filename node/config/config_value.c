@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* One value of a configuration: from text into its field. */
 #include "config_internal.h"
+#include "formats/input/size.h"
 
 #include "formats/text/characters.h"
 #include "protocol/check.h"
@@ -63,42 +64,12 @@ static bool read_number(struct assay_bytes text, uint64_t *number_out)
     return fmt_chars_number(text, 16, number_out);
 }
 
-/* How far a unit's letter shifts; 0 for none of them. */
-static unsigned unit_shift(uint8_t letter)
-{
-    switch (letter) {
-    case 'K':
-        return 10;
-    case 'M':
-        return 20;
-    case 'G':
-        return 30;
-    case 'T':
-        return 40;
-    default:
-        return 0;
-    }
-}
-
-static bool read_size(struct assay_bytes text, uint64_t *number_out)
-{
-    unsigned shift = text.len == 0 ? 0 : unit_shift(text.data[text.len - 1]);
-    uint64_t number = 0;
-
-    text.len -= shift == 0 ? 0 : 1;
-    if (!read_number(text, &number) || number > UINT64_MAX >> shift) {
-        return false;
-    }
-    *number_out = number << shift;
-    return true;
-}
-
 static enum assay_err set_number(const struct node_config_key *key,
                                  struct assay_bytes text, uint64_t *field,
                                  struct node_config_fault *fault_out)
 {
     uint64_t number = 0;
-    bool is_read = key->kind == NODE_CONFIG_SIZE ? read_size(text, &number)
+    bool is_read = key->kind == NODE_CONFIG_SIZE ? fmt_size_read(text, &number)
                                                  : read_number(text, &number);
 
     if (!is_read) {

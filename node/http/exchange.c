@@ -24,6 +24,16 @@
  * long as other requests. */
 #define DRAWING_PATIENCE 4
 
+/* How long a lane waits for files from the bucket. After that a page does
+ * without them, and a file is refused for now. */
+#define PAGE_WAIT_MS 2000
+#define FILE_WAIT_MS 20000
+static const uint64_t waits_ms[NODE_LANE_COUNT] = {
+    [NODE_LANE_SEARCH] = PAGE_WAIT_MS / 4,
+    [NODE_LANE_DESK] = FILE_WAIT_MS / 4,
+    [NODE_LANE_FILES] = PAGE_WAIT_MS,
+    [NODE_LANE_DRAWING] = FILE_WAIT_MS / 4};
+
 static bool has_room(size_t in_flight, size_t len)
 {
     return len <= SMALL_MAX || in_flight < IN_FLIGHT_MAX;
@@ -260,6 +270,13 @@ static enum node_lane lane_of(const struct node_exchange *exchange)
                                                  : NODE_LANE_READERS;
 }
 
+static void queue(struct node_exchange *exchange, enum node_lane lane)
+{
+    exchange->lane = lane;
+    exchange->patience = (struct store_patience){.wait_ms = waits_ms[lane]};
+    node_workers_queue(&exchange->all->lanes[lane], &exchange->job);
+}
+
 static bool take_end(struct node_exchange *exchange)
 {
     const struct web_request *web = &exchange->request.web;
@@ -290,8 +307,7 @@ static bool take_end(struct node_exchange *exchange)
     node_connection_enter(&exchange->connection, NODE_CONNECTION_WORKING,
                           node_clock_ms());
     MHD_suspend_connection(exchange->handle);
-    node_workers_queue(&exchange->all->lanes[lane_of(exchange)],
-                       &exchange->job);
+    queue(exchange, lane_of(exchange));
     return true;
 }
 
@@ -322,13 +338,35 @@ static void queue_drawing(struct node_exchange *exchange)
         return;
     }
     exchange->job.topic = exchange->put_off;
-    node_workers_queue(lane, &exchange->job);
+    queue(exchange, NODE_LANE_DRAWING);
+}
+
+/* Only with a free worker, so that a slow bucket makes no queue. */
+static bool wait_for_file(struct node_exchange *exchange)
+{
+    if (!exchange->patience.is_coming || exchange->lane != NODE_LANE_READERS ||
+        exchange->reply == NULL ||
+        !node_workers_have_room(&exchange->all->lanes[NODE_LANE_FILES])) {
+        return false;
+    }
+    const bool is_needed = exchange->reply->response.status != 200;
+
+    node_reply_release(exchange->reply);
+    exchange->reply = NULL;
+    queue(exchange, NODE_LANE_FILES);
+    if (is_needed) {
+        exchange->patience.wait_ms = FILE_WAIT_MS;
+    }
+    return true;
 }
 
 static void finish(struct node_exchange *exchange)
 {
     if (exchange->put_off != 0) {
         queue_drawing(exchange);
+        return;
+    }
+    if (wait_for_file(exchange)) {
         return;
     }
     if (exchange->reply != NULL && exchange->reply->response.status == 500) {
@@ -386,8 +424,17 @@ void node_exchange_work(void *context)
     }
     store_ledger_yield(room.ledger);
     (void)store_inputs_into(exchange->has_key ? &inputs : NULL);
+    (void)store_patience_use(&exchange->patience);
     site->answer(site->context, &room, &request->web, &response);
+    (void)store_patience_use(NULL);
     store_inputs_end(&inputs);
+    response.is_partial |= exchange->patience.has_missed;
+    if (exchange->patience.has_missed && response.status >= 400) {
+        web_response_clear(&response);
+        response = (struct web_response){0};
+        web_problem(&response, 503,
+                    "A saved file can't be read just now. Try again later.");
+    }
     if (exchange->put_off != 0) {
         assay_buffer_clear(&inputs.list);
         web_response_clear(&response);

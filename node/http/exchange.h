@@ -10,15 +10,17 @@
 #include "connections.h"
 #include "front.h"
 #include "request.h"
+#include "store/captures/remote.h"
 #include "workers.h"
 
 /* Searches and the desk's requests can take long, so readers have workers of
- * their own. A reader's request moves on to the last lane if a picture must be
- * drawn. */
+ * their own. A reader's request moves on if it must wait for a file from the
+ * bucket, or if a picture must be drawn. */
 enum node_lane {
     NODE_LANE_READERS,
     NODE_LANE_SEARCH,
     NODE_LANE_DESK,
+    NODE_LANE_FILES,
     NODE_LANE_DRAWING,
     NODE_LANE_COUNT
 };
@@ -59,7 +61,9 @@ struct node_exchange {
     bool has_key;
     struct node_cache_key key;
     struct node_job job;
-    uint64_t put_off; /* As in struct web_room. */
+    enum node_lane lane;
+    struct store_patience patience; /* For files from the bucket. */
+    uint64_t put_off;               /* As in struct web_room. */
     struct node_reply *reply;
 };
 

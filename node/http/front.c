@@ -21,6 +21,7 @@
 
 /* As many as may draw at a time (formats/image/picture.h). */
 #define DRAWING_WORKERS 2
+#define FILE_WORKERS 8
 
 struct node_front {
     struct MHD_Daemon *daemon;
@@ -171,6 +172,8 @@ struct node_front *node_front_new(const struct node_site *site,
         node_workers_start(&all->lanes[NODE_LANE_SEARCH],
                            uv_available_parallelism(), node_exchange_work,
                            wake) != ASSAY_OK ||
+        node_workers_start(&all->lanes[NODE_LANE_FILES], FILE_WORKERS,
+                           node_exchange_work, wake) != ASSAY_OK ||
         node_workers_start(&all->lanes[NODE_LANE_DRAWING], DRAWING_WORKERS,
                            node_exchange_work, wake) != ASSAY_OK ||
         node_workers_start(&all->lanes[NODE_LANE_DESK], DESK_WORKERS,

@@ -86,6 +86,16 @@ size_t node_workers_count_queued(const struct node_workers *all)
     return count;
 }
 
+bool node_workers_have_room(const struct node_workers *all)
+{
+    size_t count = node_workers_count_queued(all);
+
+    for (size_t i = 0; i < all->count; i++) {
+        count += all->list[i].job != NULL;
+    }
+    return count < all->count;
+}
+
 struct node_job *node_workers_next(struct node_workers *all)
 {
     struct node_job *best = NULL;

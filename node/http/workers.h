@@ -49,6 +49,9 @@ enum assay_err node_workers_start(struct node_workers *all, size_t count,
 void node_workers_queue(struct node_workers *all, struct node_job *job);
 size_t node_workers_count_queued(const struct node_workers *all);
 
+/* Whether one more job would find a free worker. */
+bool node_workers_have_room(const struct node_workers *all);
+
 /* If a worker is free, takes the oldest job of the clients that occupy the
  * fewest workers off the queue. Run the job or drop it. Else NULL. */
 struct node_job *node_workers_next(struct node_workers *all);

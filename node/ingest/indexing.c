@@ -4,6 +4,7 @@
 #include "../process/clock.h"
 #include "protocol/check.h"
 #include "search/model/server.h"
+#include "store/captures/remote.h"
 #include "system/sandbox.h"
 
 #include <stdio.h>
@@ -14,6 +15,9 @@
 /* Between steps, other writers of the index get their turn. */
 #define STEP_PAUSE_MS 20
 #define FAILURE_PAUSE_MS 10000
+
+/* A step holds the index. Pages that a bucket gives later are read then. */
+#define BUCKET_WAIT_MS 5000
 
 /* Any followed team can erase. So the pause after a wipe is this many times as
  * long as the wipe was. */
@@ -86,8 +90,12 @@ static void on_work(uv_work_t *work)
     };
     if (indexing->err == ASSAY_OK &&
         (indexing->makes_index || search_index_exists(indexing->ledger))) {
+        struct store_patience patience = {.wait_ms = BUCKET_WAIT_MS};
+
+        (void)store_patience_use(&patience);
         indexing->err =
             search_index_update(indexing->ledger, &indexing->follow);
+        (void)store_patience_use(NULL);
         if (indexing->err == ASSAY_OK) {
             embed(indexing);
         }

@@ -15,7 +15,8 @@
 struct assay_blob_view {
     void *context;
 
-    /* The length of what has this hash; ASSAY_E_NOT_FOUND. */
+    /* The length of what has this hash; ASSAY_E_NOT_FOUND. With ASSAY_E_BUSY
+     * the bytes are on their way, and the session asks again soon. */
     enum assay_err (*size)(void *context, const uint8_t sha256[ASSAY_HASH_SIZE],
                            uint64_t *size_out);
 

@@ -10,6 +10,11 @@
 
 /* ------------------------------------------------------------- served */
 
+/* Bytes that are on their way hold up the jobs behind them for ten seconds at
+ * most. The peer asks again later. */
+#define RETRY_MS 25
+#define RETRIES_MAX 400
+
 void assay_session_on_blob_want(struct session_call *call,
                                 struct assay_message *message)
 {
@@ -31,6 +36,8 @@ void assay_session_on_blob_want(struct session_call *call,
         memcpy(job->blob.sha256, want.sha256, sizeof(want.sha256));
         job->blob.offset = want.offset;
         job->blob.end = want.offset + want.len; /* Both below 2^53. */
+        job->blob.retry_ms = 0;
+        job->blob.retries = 0;
     }
 }
 
@@ -59,7 +66,8 @@ static const struct session_job *first_job(const struct assay_session *session)
 static bool may_send(const struct assay_session *session,
                      const struct session_job *job, uint64_t now_ms)
 {
-    return assay_session_bucket_has(&session->blob_bucket, now_ms,
+    return now_ms >= job->blob.retry_ms &&
+           assay_session_bucket_has(&session->blob_bucket, now_ms,
                                     ASSAY_BLOB_CHUNK_MAX) &&
            (job->is_begun ||
             assay_session_bucket_has(&session->job_bucket, now_ms, 1));
@@ -129,12 +137,19 @@ struct assay_bytes assay_session_say_blob(struct session_call *call,
     }
     job = &session->jobs[first_job(session) - session->jobs];
     assay_session_job_begin(session, job);
+    const enum assay_err err =
+        session->blobs == NULL ? ASSAY_E_NOT_FOUND
+                               : session->blobs->size(session->blobs->context,
+                                                      job->blob.sha256, &total);
+
+    if (err == ASSAY_E_BUSY && job->blob.retries++ < RETRIES_MAX) {
+        job->blob.retry_ms = session->now_ms + RETRY_MS;
+        return ASSAY_BYTES_NONE;
+    }
     /* PROTOCOL 7: "offset MUST be below total, or 0: otherwise the answer is
      * blob-lack." What cannot be read is not here either: a disk that fails is
      * no reason to end a session, and is told by who reads it. */
-    if (session->blobs == NULL ||
-        session->blobs->size(session->blobs->context, job->blob.sha256,
-                             &total) != ASSAY_OK ||
+    if (err != ASSAY_OK ||
         (job->blob.offset >= total && job->blob.offset > 0)) {
         return say_blob_lack(session, job, buffer);
     }
@@ -348,6 +363,9 @@ static uint64_t token_deadline(const struct assay_session *session)
 
     if (job == NULL) {
         return UINT64_MAX;
+    }
+    if (job->blob.retry_ms > bytes_ms) {
+        return job->blob.retry_ms;
     }
     return job->is_begun || bytes_ms > turn_ms ? bytes_ms : turn_ms;
 }

@@ -61,7 +61,9 @@ struct session_job {
         struct {
             uint8_t sha256[ASSAY_HASH_SIZE];
             uint64_t offset;
-            uint64_t end; /* Not above the total once that is known. */
+            uint64_t end;      /* Not above the total once that is known. */
+            uint64_t retry_ms; /* While the bytes are on their way here. */
+            unsigned retries;
         } blob;
     };
 };

@@ -212,6 +212,10 @@ static uint64_t last_arrival_s(struct store_ledger *ledger)
         }
     }
     (void)closedir(folder);
+    if (fstatat(ledger->dir_fd, STORE_PATH_BUCKET_CACHE, &info, 0) == 0 &&
+        info.st_ctime > last_s) {
+        last_s = info.st_ctime;
+    }
     return (uint64_t)last_s;
 }
 

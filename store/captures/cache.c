@@ -3,6 +3,7 @@
 
 #include "../contents.h"
 #include "capture_stage.h"
+#include "file.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -29,19 +30,6 @@ static enum assay_err open_folder(struct store_ledger *ledger, bool make,
         (void)mkdir(path, 0700);
     }
     return system_files_folder(AT_FDCWD, path, false, folder_out);
-}
-
-static bool stat_capture(struct store_ledger *ledger,
-                         const uint8_t sha256[ASSAY_HASH_SIZE],
-                         struct stat *status_out)
-{
-    struct store_capture_name name = store_capture_name(sha256);
-    char path[PATH_MAX];
-    int len = snprintf(path, sizeof(path), "%s/" STORE_PATH_CAPTURES "/%s/%s",
-                       store_ledger_dir(ledger), name.folder, name.file);
-
-    return len > 0 && (size_t)len < sizeof(path) &&
-           lstat(path, status_out) == 0;
 }
 
 /* An entry is the answer and this hash. */
@@ -95,7 +83,7 @@ struct store_cache_slot store_cache_slot(struct store_ledger *ledger,
     struct assay_hasher hasher;
     struct stat status;
 
-    if (!stat_capture(ledger, sha256, &status)) {
+    if (!store_captures_stat(ledger, sha256, &status)) {
         return (struct store_cache_slot){.ledger = NULL};
     }
     struct store_cache_slot slot = {
@@ -164,7 +152,7 @@ void store_cache_put(const struct store_cache_slot *slot,
         openat(folder, name, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
     /* If the capture is still here, its erasure will find the new file. */
     if (fd >= 0 &&
-        (!stat_capture(slot->ledger, slot->sha256, &status) ||
+        (!store_captures_stat(slot->ledger, slot->sha256, &status) ||
          system_files_write(fd, answer) != ASSAY_OK ||
          system_files_write(fd, (struct assay_bytes){hash, sizeof(hash)}) !=
              ASSAY_OK)) {

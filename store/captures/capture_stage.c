@@ -36,7 +36,7 @@ enum assay_err store_captures_folder(struct store_ledger *ledger, bool make,
                                   make, folder_out);
 }
 
-enum assay_err store_capture_bucket(struct store_ledger *ledger,
+enum assay_err store_capture_folder(struct store_ledger *ledger,
                                     const struct store_capture_name *name,
                                     bool make, int *folder_out)
 {
@@ -157,23 +157,23 @@ enum assay_err store_capture_stage_keep(struct store_capture_stage *stage,
                                         struct store_capture_info *info)
 {
     struct store_capture_name name = store_capture_name(info->sha256);
-    int bucket = -1;
+    int subfolder = -1;
     enum assay_err err =
-        system_files_folder(stage->captures, name.folder, true, &bucket);
+        system_files_folder(stage->captures, name.folder, true, &subfolder);
 
     if (err == ASSAY_OK) {
         store_uploads_claim(stage->ledger, info->sha256);
-        info->was_held =
-            store_capture_verify(bucket, name.file, info->sha256) == ASSAY_OK;
+        info->was_held = store_capture_verify(subfolder, name.file,
+                                              info->sha256) == ASSAY_OK;
         if (!info->was_held) {
-            err = system_aside_place(&stage->aside, bucket, name.file,
+            err = system_aside_place(&stage->aside, subfolder, name.file,
                                      SYSTEM_ASIDE_REPLACE);
         }
     }
     if (err == ASSAY_OK) {
         store_captures_note_sound(stage->ledger, info->sha256, info->size);
     }
-    system_files_close(bucket);
+    system_files_close(subfolder);
     return err;
 }
 

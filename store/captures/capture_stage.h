@@ -90,7 +90,7 @@ enum assay_err store_captures_folder(struct store_ledger *ledger, bool make,
 
 /* The same for the folder in it that holds the file of a name. */
 ASSAY_MUST_CHECK
-enum assay_err store_capture_bucket(struct store_ledger *ledger,
+enum assay_err store_capture_folder(struct store_ledger *ledger,
                                     const struct store_capture_name *name,
                                     bool make, int *folder_out);
 

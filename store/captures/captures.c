@@ -2,15 +2,13 @@
 #include "captures.h"
 
 #include "cache.h"
-#include "capture_stage.h"
 #include "file.h"
 #include "protocol/key.h"
+#include "remote.h"
+#include "remote_marks.h"
 #include "upload.h"
 
-#include <errno.h>
-#include <fcntl.h>
 #include <stdlib.h>
-#include <unistd.h>
 
 enum assay_err store_captures_put(struct store_ledger *ledger, int fd,
                                   uint64_t max_bytes,
@@ -54,10 +52,9 @@ static enum assay_err read_file(int fd, size_t size,
     return ASSAY_OK;
 }
 
-static enum assay_err get_up_to(struct store_ledger *ledger,
-                                const uint8_t sha256[ASSAY_HASH_SIZE],
-                                uint64_t size_max,
-                                struct assay_bytes *bytes_out)
+static enum assay_err get_once(struct store_ledger *ledger,
+                               const uint8_t sha256[ASSAY_HASH_SIZE],
+                               uint64_t size_max, struct assay_bytes *bytes_out)
 {
     struct assay_bytes bytes = ASSAY_BYTES_NONE;
     uint8_t hash[ASSAY_HASH_SIZE];
@@ -81,6 +78,24 @@ static enum assay_err get_up_to(struct store_ledger *ledger,
     }
     *bytes_out = bytes;
     return ASSAY_OK;
+}
+
+static enum assay_err get_up_to(struct store_ledger *ledger,
+                                const uint8_t sha256[ASSAY_HASH_SIZE],
+                                uint64_t size_max,
+                                struct assay_bytes *bytes_out)
+{
+    uint64_t size = 0;
+
+    if (store_marks_size(ledger, sha256, &size) == ASSAY_OK &&
+        size > size_max) {
+        return ASSAY_E_LIMIT;
+    }
+    const enum assay_err err = get_once(ledger, sha256, size_max, bytes_out);
+
+    return err == ASSAY_E_CORRUPT && store_remote_uncache(ledger, sha256)
+               ? get_once(ledger, sha256, size_max, bytes_out)
+               : err;
 }
 
 enum assay_err store_captures_get(struct store_ledger *ledger,
@@ -109,37 +124,23 @@ void store_captures_release(struct assay_bytes bytes)
 bool store_captures_has(struct store_ledger *ledger,
                         const uint8_t sha256[ASSAY_HASH_SIZE])
 {
-    struct store_capture_name name = store_capture_name(sha256);
     struct stat status;
-    int bucket = -1;
 
-    if (store_capture_bucket(ledger, &name, false, &bucket) != ASSAY_OK) {
-        return false;
-    }
-    bool is_there =
-        fstatat(bucket, name.file, &status, AT_SYMLINK_NOFOLLOW) == 0 &&
-        S_ISREG(status.st_mode);
-    system_files_close(bucket);
-    return is_there;
+    return store_captures_stat(ledger, sha256, &status);
 }
 
 enum assay_err store_captures_drop(struct store_ledger *ledger,
                                    const uint8_t sha256[ASSAY_HASH_SIZE])
 {
-    struct store_capture_name name = store_capture_name(sha256);
-    int bucket = -1;
-    enum assay_err err = store_capture_bucket(ledger, &name, false, &bucket);
-
     store_uploads_drop(ledger, sha256);
     /* The cache goes first, so that a crash leaves no text without its capture,
      * and again last, since a reader may have filled it in between. */
+    enum assay_err err = store_captures_has(ledger, sha256)
+                             ? store_cache_drop(ledger)
+                             : ASSAY_OK;
+
     if (err == ASSAY_OK) {
-        err = store_cache_drop(ledger);
+        err = store_marks_drop(ledger, sha256);
     }
-    if (err == ASSAY_OK) {
-        err = unlinkat(bucket, name.file, 0) == 0 ? system_files_sync(bucket)
-                                                  : system_files_err(errno);
-    }
-    system_files_close(bucket);
     return err == ASSAY_OK ? store_cache_drop(ledger) : err;
 }

@@ -27,7 +27,8 @@ enum assay_err store_captures_put(struct store_ledger *ledger, int fd,
 /* Reads a held capture into memory; free it with store_captures_release. The
  * bytes are hashed again: ASSAY_E_CORRUPT when they are not what their name
  * says, or the disk cannot read them. ASSAY_E_NOT_FOUND, ASSAY_E_NOMEM,
- * ASSAY_E_LIMIT above 1 GiB. */
+ * ASSAY_E_LIMIT above 1 GiB. ASSAY_E_REMOTE if the file is in a bucket and not
+ * in the cache; only the programs can fetch it. */
 ASSAY_MUST_CHECK
 enum assay_err store_captures_get(struct store_ledger *ledger,
                                   const uint8_t sha256[ASSAY_HASH_SIZE],
@@ -41,7 +42,8 @@ enum assay_err store_captures_read(struct store_ledger *ledger,
                                    struct assay_bytes *bytes_out);
 void store_captures_release(struct assay_bytes bytes);
 
-/* Whether a file of that name is there (its content unchecked). */
+/* Whether a file of that name is on the disk or in the bucket (its content
+ * unchecked). */
 bool store_captures_has(struct store_ledger *ledger,
                         const uint8_t sha256[ASSAY_HASH_SIZE]);
 

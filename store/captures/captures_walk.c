@@ -84,8 +84,8 @@ static bool is_dots(const char *name)
     return strcmp(name, ".") == 0 || strcmp(name, "..") == 0;
 }
 
-static enum assay_err walk_bucket(struct walk *walk, int captures,
-                                  const char *folder)
+static enum assay_err walk_subfolder(struct walk *walk, int captures,
+                                     const char *folder)
 {
     uint8_t sha256[ASSAY_HASH_SIZE];
     const struct dirent *entry = NULL;
@@ -141,7 +141,7 @@ enum assay_err store_captures_verify(struct store_ledger *ledger,
          * removed when the next is stored. */
         if (!is_dots(entry->d_name) && !system_aside_is_named(entry->d_name) &&
             strcmp(entry->d_name, SYSTEM_FILES_VOLUME) != 0) {
-            err = walk_bucket(&walk, captures, entry->d_name);
+            err = walk_subfolder(&walk, captures, entry->d_name);
         }
     }
     (void)closedir(list);

@@ -13,7 +13,8 @@
  * Opens a held capture for reading; the caller closes *fd_out. A small file is
  * hashed at each call. A large one is hashed when it is stored, and again only
  * if it has changed or the cache was emptied; callers that come meanwhile don't
- * wait for that. ASSAY_E_NOT_FOUND, ASSAY_E_CORRUPT, ASSAY_E_NOMEM.
+ * wait for that. ASSAY_E_NOT_FOUND, ASSAY_E_CORRUPT, ASSAY_E_NOMEM,
+ * and the codes of remote.h.
  */
 ASSAY_MUST_CHECK
 enum assay_err store_captures_open(struct store_ledger *ledger,
@@ -26,6 +27,18 @@ enum assay_err
 store_captures_open_unchecked(struct store_ledger *ledger,
                               const uint8_t sha256[ASSAY_HASH_SIZE],
                               int *fd_out, uint64_t *size_out);
+
+/* Of the file, or else of the mark that says that it is in the bucket. False if
+ * there is neither. */
+bool store_captures_stat(struct store_ledger *ledger,
+                         const uint8_t sha256[ASSAY_HASH_SIZE],
+                         struct stat *status_out);
+
+/* Fetches nothing. ASSAY_E_NOT_FOUND. */
+ASSAY_MUST_CHECK
+enum assay_err store_captures_size(struct store_ledger *ledger,
+                                   const uint8_t sha256[ASSAY_HASH_SIZE],
+                                   uint64_t *size_out);
 
 /* Hashes a whole file. ASSAY_E_CORRUPT if it has another hash or the disk can't
  * read it; ASSAY_E_NOMEM. */

@@ -162,21 +162,21 @@ static enum assay_err copy_over(struct store_incoming *incoming)
 static enum assay_err place(struct store_incoming *incoming)
 {
     struct store_capture_name name = store_capture_name(incoming->sha256);
-    int bucket = -1;
+    int subfolder = -1;
     enum assay_err err =
-        store_capture_bucket(incoming->ledger, &name, true, &bucket);
+        store_capture_folder(incoming->ledger, &name, true, &subfolder);
 
     if (err == ASSAY_OK &&
-        renameat(incoming->folder, incoming->name, bucket, name.file) != 0) {
+        renameat(incoming->folder, incoming->name, subfolder, name.file) != 0) {
         err = errno == EXDEV ? copy_over(incoming) : system_files_err(errno);
     }
     if (err == ASSAY_OK) {
         incoming->name[0] = '\0';
-        err = system_files_sync(bucket);
+        err = system_files_sync(subfolder);
         store_captures_note_sound(incoming->ledger, incoming->sha256,
                                   incoming->size);
     }
-    system_files_close(bucket);
+    system_files_close(subfolder);
     return err;
 }
 

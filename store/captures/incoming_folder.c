@@ -44,12 +44,12 @@ static enum assay_err add_captures(struct store_ledger *ledger, uint64_t *size)
         err = system_files_entries(captures, &list);
     }
     while (list != NULL && err == ASSAY_OK && (entry = readdir(list)) != NULL) {
-        int bucket = -1;
+        int subfolder = -1;
 
         if (entry->d_name[0] != '.' &&
-            system_files_folder(dirfd(list), entry->d_name, false, &bucket) ==
-                ASSAY_OK) {
-            err = add_sizes(bucket, size);
+            system_files_folder(dirfd(list), entry->d_name, false,
+                                &subfolder) == ASSAY_OK) {
+            err = add_sizes(subfolder, size);
         }
     }
     if (list != NULL) {

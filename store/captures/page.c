@@ -3,6 +3,7 @@
 
 #include "file.h"
 #include "protocol/reading/reading.h"
+#include "remote_marks.h"
 
 static enum assay_err make_text(const struct store_cache_slot *slot,
                                 struct store_page *open)
@@ -28,11 +29,16 @@ static enum assay_err read_bytes(struct store_ledger *ledger,
 {
     uint64_t size = 0;
     int fd = -1;
+    const bool is_stream = assay_capture_is_media(capture->media_type) &&
+                           !assay_reading_has_text(capture->media_type);
+
+    /* Nobody should wait for a video that is not read. */
+    if (is_stream && store_marks_have(ledger, capture->sha256)) {
+        return ASSAY_OK;
+    }
     const enum assay_err err =
-        assay_capture_is_media(capture->media_type) &&
-                !assay_reading_has_text(capture->media_type)
-            ? store_captures_open(ledger, capture->sha256, &fd, &size)
-            : store_captures_read(ledger, capture->sha256, bytes_out);
+        is_stream ? store_captures_open(ledger, capture->sha256, &fd, &size)
+                  : store_captures_read(ledger, capture->sha256, bytes_out);
 
     system_files_close(fd);
     return err == ASSAY_E_LIMIT ? ASSAY_E_NOT_FOUND : err;

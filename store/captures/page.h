@@ -16,8 +16,8 @@ struct store_page {
 };
 
 /* Reads the bytes, and their text if the media type has one. Video and sound
- * are checked, but not read. ASSAY_E_NOT_FOUND, ASSAY_E_CORRUPT, ASSAY_E_NOMEM.
- */
+ * are checked, but not read. ASSAY_E_NOT_FOUND, ASSAY_E_CORRUPT, ASSAY_E_NOMEM,
+ * ASSAY_E_REMOTE. */
 ASSAY_MUST_CHECK
 enum assay_err store_page_open(struct store_ledger *ledger,
                                const struct assay_capture *capture,

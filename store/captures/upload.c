@@ -311,7 +311,7 @@ static enum assay_err move(const struct store_upload *upload, int fd,
     struct stat checked;
     struct stat named;
     int folder = -1;
-    int bucket = -1;
+    int subfolder = -1;
     enum assay_err err = lock_folder(upload->ledger, &folder);
 
     if (err == ASSAY_OK &&
@@ -324,15 +324,15 @@ static enum assay_err move(const struct store_upload *upload, int fd,
         err = mark(upload, folder, is_marked_out);
     }
     if (err == ASSAY_OK) {
-        err = store_capture_bucket(upload->ledger, &to, true, &bucket);
+        err = store_capture_folder(upload->ledger, &to, true, &subfolder);
     }
     if (err == ASSAY_OK) {
-        *is_moved_out = renameat(folder, from.text, bucket, to.file) == 0;
-        err = *is_moved_out    ? system_files_sync(bucket)
+        *is_moved_out = renameat(folder, from.text, subfolder, to.file) == 0;
+        err = *is_moved_out    ? system_files_sync(subfolder)
               : errno == EXDEV ? ASSAY_OK
                                : system_files_err(errno);
     }
-    system_files_close(bucket);
+    system_files_close(subfolder);
     unlock(folder);
     return err;
 }

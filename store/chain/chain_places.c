@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+#include "../captures/remote_marks.h"
 #include "chain_walk.h"
 #include "picture.h"
 #include "protocol/check.h"
@@ -194,11 +195,17 @@ static enum assay_err check_bytes(struct store_chain_walk *walk,
         place->state = STORE_PLACE_NO_BYTES;
         return ASSAY_OK;
     }
-    if (!walk->options->check_captures || walk->search_left == 0) {
+    if (!walk->options->check_captures || walk->search_left == 0 ||
+        (assay_capture_is_media(place->about.media_type) &&
+         store_marks_have(walk->captures_of, place->about.sha256))) {
         place->state = STORE_PLACE_UNCHECKED;
         return ASSAY_OK;
     }
     enum assay_err err = check_quote(walk, place);
+    if (err == ASSAY_E_REMOTE) {
+        place->state = STORE_PLACE_UNCHECKED;
+        return ASSAY_OK;
+    }
     if (err != ASSAY_E_CORRUPT && err != ASSAY_E_NOT_FOUND) {
         return err;
     }

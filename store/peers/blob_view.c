@@ -1,29 +1,24 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "blob_view.h"
 
-#include "../captures/capture_stage.h"
+#include "../captures/file.h"
+#include "../captures/remote.h"
 
 #include <errno.h>
 #include <unistd.h>
 
-/* Opens the file of a hash; the caller closes it. */
+/* Opens the file of a hash, without waiting; the caller closes it. */
 static enum assay_err open_capture(struct store_ledger *ledger,
                                    const uint8_t sha256[ASSAY_HASH_SIZE],
                                    int *fd_out, uint64_t *size_out)
 {
-    struct store_capture_name name = store_capture_name(sha256);
-    struct stat info = {0};
-    int bucket = -1;
-    enum assay_err err = store_capture_bucket(ledger, &name, false, &bucket);
+    struct store_patience none = {.wait_ms = 0};
+    struct store_patience *before = store_patience_use(&none);
+    const enum assay_err err =
+        store_captures_open_unchecked(ledger, sha256, fd_out, size_out);
 
-    if (err == ASSAY_OK) {
-        err = system_files_open(bucket, name.file, fd_out, &info);
-    }
-    system_files_close(bucket);
-    if (err == ASSAY_OK) {
-        *size_out = info.st_size > 0 ? (uint64_t)info.st_size : 0;
-    }
-    return err;
+    (void)store_patience_use(before);
+    return none.is_coming ? ASSAY_E_BUSY : err;
 }
 
 static enum assay_err get_size(void *context,

@@ -3,6 +3,7 @@
 #include "desk_file.h"
 
 #include "../captures/capture_stage.h"
+#include "../captures/file.h"
 #include "../desk/decisions.h"
 #include "../desk/files.h"
 #include "../desk/move.h"
@@ -93,35 +94,16 @@ static void write_head(struct writing *writing)
     add(writing->file, &writing->out, (struct assay_bytes){head, writer.len});
 }
 
-static enum assay_err open_page(struct store_ledger *ledger,
-                                const uint8_t sha256[ASSAY_HASH_SIZE],
-                                int *fd_out, struct stat *status_out)
-{
-    const struct store_capture_name name = store_capture_name(sha256);
-    int bucket = -1;
-    enum assay_err err = store_capture_bucket(ledger, &name, false, &bucket);
-
-    if (err == ASSAY_OK) {
-        err = system_files_open(bucket, name.file, fd_out, status_out);
-    }
-    system_files_close(bucket);
-    return err == ASSAY_E_UNSAFE ? ASSAY_E_NOT_FOUND : err;
-}
-
 static enum assay_err note_page(struct store_desk_file *file,
                                 const struct assay_record *record)
 {
     struct page page = {.size = 0};
-    struct stat status;
-    int fd = -1;
     const enum assay_err err =
         store_erase_bytes_of(record, page.sha256)
-            ? open_page(file->ledger, page.sha256, &fd, &status)
+            ? store_captures_size(file->ledger, page.sha256, &page.size)
             : ASSAY_E_NOT_FOUND;
 
-    system_files_close(fd);
-    if (err == ASSAY_OK && (uint64_t)status.st_size <= STORE_CAPTURE_SIZE_MAX) {
-        page.size = (uint64_t)status.st_size;
+    if (err == ASSAY_OK && page.size <= STORE_CAPTURE_SIZE_MAX) {
         SYSTEM_ARRAY_ADD(&file->pages, page);
     }
     return err == ASSAY_OK || err == ASSAY_E_NOT_FOUND
@@ -260,10 +242,11 @@ static enum assay_err read_page(struct store_desk_file *file,
                                 const struct page *page, uint8_t *chunk,
                                 size_t len)
 {
-    struct stat status;
+    uint64_t size = 0;
     size_t got = 0;
     int fd = -1;
-    enum assay_err err = open_page(file->ledger, page->sha256, &fd, &status);
+    enum assay_err err =
+        store_captures_open_unchecked(file->ledger, page->sha256, &fd, &size);
 
     if (err == ASSAY_OK) {
         err = lseek(fd, (off_t)file->place.page_offset, SEEK_SET) < 0
@@ -272,7 +255,10 @@ static enum assay_err read_page(struct store_desk_file *file,
     }
     memset(chunk + got, 0, len - got);
     system_files_close(fd);
-    return err == ASSAY_E_NOT_FOUND || err == ASSAY_E_IO ? ASSAY_OK : err;
+    return err == ASSAY_E_NOT_FOUND || err == ASSAY_E_UNSAFE ||
+                   err == ASSAY_E_IO
+               ? ASSAY_OK
+               : err;
 }
 
 static enum assay_err add_chunk(struct store_desk_file *file,

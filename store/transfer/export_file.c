@@ -2,6 +2,7 @@
 #include "export_file.h"
 
 #include "../captures/file.h"
+#include "../captures/remote.h"
 #include "../internal.h"
 #include "desk_records.h"
 #include "protocol/kinds/capture.h"
@@ -166,6 +167,12 @@ static enum assay_err write_capture(struct store_export *export, uint64_t lsn,
 
     if (err == ASSAY_OK) {
         err = store_captures_check_file(fd, sha256);
+    }
+    if (err == ASSAY_E_CORRUPT &&
+        store_remote_uncache(export->captures_of, sha256)) {
+        system_files_close(fd);
+        fd = -1;
+        err = store_captures_open(export->captures_of, sha256, &fd, &size);
     }
     if (err == ASSAY_OK) {
         err = write_bytes(export, store_sequence_write_bytes(size, head));

@@ -36,14 +36,14 @@ static enum assay_err copy_page(const struct store_fresh *fresh,
 }
 
 /* One by one, since the folder may have pages of a ledger that was there. path
- * is captures/BUCKET/FILE. */
+ * is captures/AB/FILE. */
 static bool move_page(void *context, const char *path, enum assay_err state)
 {
     struct store_fresh *fresh = context;
     const int top = fresh->database.folder;
     char name[STORE_CAPTURE_FOLDER_LEN + 1] = "";
     int captures = -1;
-    int bucket = -1;
+    int subfolder = -1;
     enum assay_err err = state;
 
     if (err == ASSAY_OK) {
@@ -52,16 +52,16 @@ static bool move_page(void *context, const char *path, enum assay_err state)
         err = system_files_folder(top, STORE_PATH_CAPTURES, true, &captures);
     }
     if (err == ASSAY_OK) {
-        err = system_files_folder(captures, name, true, &bucket);
+        err = system_files_folder(captures, name, true, &subfolder);
     }
     if (err == ASSAY_OK &&
         renameat(fresh->ledger->dir_fd, path, top, path) != 0) {
         err = errno == EXDEV ? copy_page(fresh, path) : system_files_err(errno);
     }
     if (err == ASSAY_OK) {
-        err = system_files_sync(bucket);
+        err = system_files_sync(subfolder);
     }
-    system_files_close(bucket);
+    system_files_close(subfolder);
     system_files_close(captures);
     fresh->err = err;
     return err == ASSAY_OK;

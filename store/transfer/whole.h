@@ -15,6 +15,7 @@ struct store_whole_report {
     uint64_t damaged_pages; /* They were left out. */
     uint64_t settings;      /* Files. */
     bool has_node_key;
+    bool has_bucket;
     /* After a failure: the file at fault, or empty. It may be relative to the
      * backup's folder or the ledger's. */
     char path[PATH_MAX];

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Writes a whole backup beside the last one, and then removes that. */
+#include "../captures/file.h"
 #include "whole.h"
 
 #include "../captures/capture_stage.h"
@@ -287,6 +288,8 @@ static enum assay_err add_file(void *context,
         backing->report->settings +=
             store_contents_of_path(place) ==
             store_contents_of_path(STORE_PATH_SETTINGS);
+        backing->report->has_bucket |=
+            strcmp(place, STORE_PATH_BUCKET_SETTINGS) == 0;
         backing->report->has_node_key |=
             strcmp(place, STORE_PATH_NODE_KEY) == 0;
         err = store_manifest_add(&backing->manifest, path, copy.sha256);
@@ -395,14 +398,14 @@ static bool has_page(struct backing *backing, const char *path,
                      const uint8_t *sha256)
 {
     struct stat ours;
-    struct stat theirs;
+    uint64_t size = 0;
 
     if (fstatat(backing->folder, path, &ours, AT_SYMLINK_NOFOLLOW) != 0) {
         return false;
     }
     return (S_ISREG(ours.st_mode) && ours.st_mtime < backing->last_s &&
-            fstatat(backing->ledger->dir_fd, path, &theirs, 0) == 0 &&
-            theirs.st_size == ours.st_size) ||
+            store_captures_size(backing->ledger, sha256, &size) == ASSAY_OK &&
+            size == (uint64_t)ours.st_size) ||
            store_manifest_verify(backing->folder, path, sha256,
                                  &backing->progress) == ASSAY_OK;
 }
@@ -412,19 +415,19 @@ static enum assay_err link_page(struct backing *backing, const char *path,
                                 const uint8_t *sha256)
 {
     const char *name = NULL;
-    int bucket = -1;
+    int subfolder = -1;
     enum assay_err err =
-        system_tree_parent(backing->folder, path, true, &bucket, &name);
+        system_tree_parent(backing->folder, path, true, &subfolder, &name);
 
     if (err == ASSAY_OK) {
-        system_user_begin_writing(bucket);
-        (void)unlinkat(bucket, name, 0);
-        err = linkat(backing->ledger->dir_fd, path, bucket, name, 0) == 0
+        system_user_begin_writing(subfolder);
+        (void)unlinkat(subfolder, name, 0);
+        err = linkat(backing->ledger->dir_fd, path, subfolder, name, 0) == 0
                   ? ASSAY_OK
                   : ASSAY_E_EXISTS;
         system_user_end_writing();
     }
-    system_files_close(bucket);
+    system_files_close(subfolder);
     return err == ASSAY_OK ? store_manifest_verify(backing->folder, path,
                                                    sha256, &backing->progress)
                            : err;

@@ -181,6 +181,7 @@ static enum assay_err put_file(struct restoring *restoring,
                        STORE_NEW_DATABASE "/" STORE_PATH_DATA);
     }
     report->has_node_key |= is_in(file, STORE_PATH_NODE_KEY);
+    report->has_bucket |= is_in(file, STORE_PATH_BUCKET_SETTINGS);
     report->settings += is_in(file, STORE_PATH_SETTINGS);
     err = restoring->settings >= 0 && is_in(file, STORE_PATH_SETTINGS)
               ? put_setting(restoring, file)

@@ -3,12 +3,15 @@
 
 #include "../captures/capture_stage.h"
 #include "../captures/file.h"
+#include "../captures/remote_marks.h"
 #include "../contents.h"
 #include "../keys/node_key.h"
 #include "../rows.h"
 #include "batch_internal.h"
 #include "protocol/key.h"
 #include "protocol/rules/holding.h"
+#include "system/array.h"
+#include "system/tree.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -19,6 +22,7 @@
 
 #define BODY ".body"
 #define PAGE ".page"
+#define HASH ".hash" /* Of a page that stays in the bucket. */
 #define HEX_LEN ((size_t)2 * ASSAY_ID_SIZE)
 
 /* A file's path in the ledger's folder. */
@@ -107,18 +111,18 @@ static bool link_page(struct store_ledger *ledger, struct path path,
                       const uint8_t sha256[ASSAY_HASH_SIZE])
 {
     const struct store_capture_name name = store_capture_name(sha256);
-    int bucket = -1;
+    int subfolder = -1;
     int folder = -1;
 
     (void)unlinkat(ledger->dir_fd, path.text, 0);
     const bool is_linked =
-        store_capture_bucket(ledger, &name, false, &bucket) == ASSAY_OK &&
-        linkat(bucket, name.file, ledger->dir_fd, path.text, 0) == 0 &&
+        store_capture_folder(ledger, &name, false, &subfolder) == ASSAY_OK &&
+        linkat(subfolder, name.file, ledger->dir_fd, path.text, 0) == 0 &&
         system_files_folder(ledger->dir_fd, STORE_PATH_ASIDE, false, &folder) ==
             ASSAY_OK &&
         system_files_sync(folder) == ASSAY_OK;
 
-    system_files_close(bucket);
+    system_files_close(subfolder);
     system_files_close(folder);
     return is_linked;
 }
@@ -130,11 +134,15 @@ static enum assay_err keep_page(struct store_ledger *ledger,
     uint8_t sha256[ASSAY_HASH_SIZE];
     uint64_t size = 0;
     int fd = -1;
-    enum assay_err err = ASSAY_E_NOT_FOUND;
 
-    if (store_erase_bytes_of(record, sha256)) {
-        err = store_captures_open(ledger, sha256, &fd, &size);
+    if (!store_erase_bytes_of(record, sha256)) {
+        return ASSAY_OK;
     }
+    if (store_marks_have(ledger, sha256)) {
+        return write_file(ledger, path_of(&record->id, HASH),
+                          (struct assay_bytes){sha256, sizeof(sha256)}, -1);
+    }
+    enum assay_err err = store_captures_open(ledger, sha256, &fd, &size);
     if (err != ASSAY_OK) {
         return err == ASSAY_E_NOMEM ? err : ASSAY_OK; /* There is no copy. */
     }
@@ -176,14 +184,14 @@ static bool link_back(struct store_ledger *ledger, struct path path,
                       const uint8_t sha256[ASSAY_HASH_SIZE])
 {
     const struct store_capture_name name = store_capture_name(sha256);
-    int bucket = -1;
+    int subfolder = -1;
     const bool is_linked =
-        store_capture_bucket(ledger, &name, true, &bucket) == ASSAY_OK &&
-        (linkat(ledger->dir_fd, path.text, bucket, name.file, 0) == 0 ||
+        store_capture_folder(ledger, &name, true, &subfolder) == ASSAY_OK &&
+        (linkat(ledger->dir_fd, path.text, subfolder, name.file, 0) == 0 ||
          errno == EEXIST) &&
-        system_files_sync(bucket) == ASSAY_OK;
+        system_files_sync(subfolder) == ASSAY_OK;
 
-    system_files_close(bucket);
+    system_files_close(subfolder);
     return is_linked;
 }
 
@@ -202,6 +210,9 @@ static enum assay_err return_page(struct store_ledger *ledger,
                             !store_erase_bytes_of(record, sha256) ||
                             !link_back(ledger, path, sha256))) {
         err = store_captures_put(ledger, fd, STORE_CAPTURE_SIZE_MAX, &info);
+    } else if (err == ASSAY_E_NOT_FOUND &&
+               store_erase_bytes_of(record, sha256)) {
+        err = store_marks_revive(ledger, sha256);
     }
     system_files_close(fd);
     return err;
@@ -262,6 +273,36 @@ bool store_erase_aside_has(struct store_ledger *ledger,
     return faccessat(ledger->dir_fd, path.text, F_OK, 0) == 0;
 }
 
+static enum assay_err note_hash(void *hashes,
+                                const struct system_tree_entry *entry)
+{
+    uint8_t hash[ASSAY_HASH_SIZE] = {0};
+    struct stat status;
+    size_t len = 0;
+    int fd = -1;
+    enum assay_err err =
+        strstr(entry->name, HASH) == NULL
+            ? ASSAY_E_NOT_FOUND
+            : system_files_open(entry->folder, entry->name, &fd, &status);
+
+    if (err == ASSAY_OK) {
+        err = system_files_read(fd, hash, sizeof(hash), &len);
+        SYSTEM_ARRAY_ADD(hashes, hash);
+    }
+    system_files_close(fd);
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+enum assay_err store_erase_aside_objects(struct store_ledger *ledger,
+                                         struct assay_buffer *hashes)
+{
+    const enum assay_err err =
+        system_tree_walk(ledger->dir_fd, STORE_PATH_ASIDE, note_hash, hashes);
+
+    (void)system_array_unique(hashes, ASSAY_HASH_SIZE, store_captures_compare);
+    return err == ASSAY_OK ? assay_buffer_err(hashes) : err;
+}
+
 /* A file stays only while a retraction erases its record, and not too long. */
 static bool must_go(struct store_view *view, const char *name, uint64_t now_s)
 {
@@ -319,6 +360,9 @@ enum assay_err store_erase_aside_sweep(struct store_batch *batch)
         return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
     }
     while ((name = next_due(&batch->view, list, batch->now_s)) != NULL) {
+        if (strstr(name, HASH) != NULL) {
+            batch->view.ledger->has_doomed = true;
+        }
         if (unlinkat(dirfd(list), name, 0) != 0) {
             err = system_files_err(errno);
         }

@@ -8,6 +8,7 @@
 #define ASSAY_STORE_WRITE_ERASE_ASIDE_H
 
 #include "batch.h"
+#include "protocol/buffer.h"
 
 /* Time enough to notice a theft and to fetch the root key from its safe. */
 #define STORE_ERASE_ASIDE_S (UINT64_C(7) * 24 * 60 * 60)
@@ -26,6 +27,12 @@ enum assay_err store_erase_aside_return(struct store_batch *batch,
 /* Whether the body of a record is kept. */
 bool store_erase_aside_has(struct store_ledger *ledger,
                            const struct assay_id *id);
+
+/* Adds the hashes of the pages that are kept in the bucket, sorted. Their
+ * objects must not be deleted yet. */
+ASSAY_MUST_CHECK
+enum assay_err store_erase_aside_objects(struct store_ledger *ledger,
+                                         struct assay_buffer *hashes);
 
 /* Whether anything is kept that must go at now_s. */
 bool store_erase_aside_is_due(struct store_view *view, uint64_t now_s);

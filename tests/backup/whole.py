@@ -21,7 +21,7 @@ def the_list_is_documented_and_used(_folder, _start):
     page = (SOURCE / "docs/engineers/store.md").read_text()
     for name, text in re.findall(r'#define (STORE_PATH_\w+) .*"/?(.*)"', header):
         check(f"X({name}," in header or name == "STORE_PATH_DB", name)
-        check(re.search(rf"^\|.*`(db/)?{re.escape(text)}", page, re.M), text)
+        check(re.search(rf"^\|.*`(db/|bucket/)?{re.escape(text)}", page, re.M), text)
     tags = page[page.index("| tag of local"):]
     for tag in re.findall(r"X\(STORE_LOCAL_\w+, (\d+),", header):
         check(f"\n| {tag} |" in tags, f"tag {tag} is not in store.md")

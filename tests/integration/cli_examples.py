@@ -280,6 +280,12 @@ def every_object_is_as_documented(folder, start):
     json("model status")
     json("check")
     ledger = os.path.join(folder, ".local/share/assay")
+    os.mkdir(f"{ledger}/bucket")  # tests/bucket/ has a real one.
+    with open(f"{ledger}/bucket/settings", "w", encoding="utf-8") as file:
+        file.write('{"url": "http://127.0.0.1/a", "region": "", "key": "", '
+                   '"secret": "", "owner": "", "cache_size": 0, "is_leaving": false}')
+    json("files status")
+    os.remove(f"{ledger}/bucket/settings")
     other = start(nodes.new_ledger(folder, "other"), "--allow", "open")
     node = start(ledger)
     node.ready()

@@ -28,6 +28,7 @@ struct web_desk {
     atomic_bool is_stopping;
     atomic_uint_fast64_t media_max; /* For uploads above ASSAY_CAPTURE_MAX. */
     atomic_uint_fast64_t media_quota;
+    atomic_uint_fast64_t team_quota;
     struct web_callers callers;
     struct web_transfers transfers;
 };

@@ -274,9 +274,10 @@ enum assay_err web_desk_new(struct store_ledger *ledger,
 }
 
 void web_desk_limit_media(struct web_desk *desk, uint64_t size_max,
-                          uint64_t quota)
+                          uint64_t quota, uint64_t team_quota)
 {
     if (desk != NULL) {
+        desk->team_quota = team_quota - team_quota / 10;
         desk->media_max = size_max;
         desk->media_quota = quota - quota / 10;
     }

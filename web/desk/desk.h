@@ -21,10 +21,11 @@ enum assay_err web_desk_new(struct store_ledger *ledger,
                             const struct assay_key *node,
                             struct web_desk **desk_out);
 
-/* Sets the largest video or sound that members may upload, and the quota of all
- * captures. Accepts NULL, and works while the desk answers. */
+/* Sets the largest video or sound that members may upload, and the quotas of
+ * all captures and of one team's. Accepts NULL, and works while the desk
+ * answers. */
 void web_desk_limit_media(struct web_desk *desk, uint64_t size_max,
-                          uint64_t quota);
+                          uint64_t quota, uint64_t team_quota);
 
 /* Ends the fetches that are running, so that their threads return. Both accept
  * NULL. */

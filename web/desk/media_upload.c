@@ -7,6 +7,7 @@
 #include "protocol/kinds/capture.h"
 #include "store/captures/incoming.h"
 #include "store/captures/upload.h"
+#include "store/desk/usage.h"
 #include "system/files.h"
 
 #include <sodium.h>
@@ -78,19 +79,39 @@ static enum assay_err find_upload(struct web_desk_call *call,
     return check_size(call, upload->size, true);
 }
 
+static uint64_t team_quota_left(const struct web_desk *desk,
+                                const struct assay_id *team)
+{
+    const uint64_t quota = desk->team_quota;
+    struct assay_buffer list = {0};
+    const struct store_usage *usage =
+        store_usage_count(desk->ledger, team, &list) == ASSAY_OK
+            ? store_usage_of(&list, team)
+            : NULL;
+    const uint64_t left =
+        usage != NULL && usage->size < quota ? quota - usage->size : 0;
+
+    assay_buffer_clear(&list);
+    return left;
+}
+
 /* The quota has never kept a desk from saving a file of the usual size. */
-static uint64_t quota_left(const struct web_desk_call *call, uint64_t size)
+static uint64_t quota_left(const struct web_desk_call *call,
+                           const struct store_upload *upload)
 {
     const uint64_t quota = call->desk->media_quota;
     uint64_t used = 0;
 
-    if (size <= ASSAY_CAPTURE_MAX) {
+    if (upload->size <= ASSAY_CAPTURE_MAX) {
         return UINT64_MAX;
     }
-    return store_captures_usage(call->desk->ledger, &used) == ASSAY_OK &&
-                   used < quota
-               ? quota - used
-               : 0;
+    if (store_captures_usage(call->desk->ledger, &used) != ASSAY_OK ||
+        used >= quota) {
+        return 0;
+    }
+    return upload->size > team_quota_left(call->desk, &upload->team)
+               ? 0
+               : quota - used;
 }
 
 /* A key has one upload whose hash is being checked. */
@@ -210,7 +231,7 @@ enum assay_err web_desk_media_begin(struct web_desk_call *call)
     if (err != ASSAY_OK) {
         return err;
     }
-    err = store_upload_begin(&upload, quota_left(call, upload.size), &held);
+    err = store_upload_begin(&upload, quota_left(call, &upload), &held);
     fmt_doc_put_number(&call->doc, call->out, "held", held);
     return explain(call, err == ASSAY_E_LIMIT ? ASSAY_E_FULL : err);
 }

@@ -36,11 +36,15 @@ static bool has_bytes(const struct store_place *place)
 
 /* Returns the variant of the message "quote"; NULL without a passage. */
 static const char *write_passage(struct web_page *page,
-                                 const struct store_place *place)
+                                 const struct store_place *place,
+                                 bool *can_look)
 {
     struct web_passage passage;
+    const enum assay_err err = web_passage_open(page->visit, place, &passage);
+
     page->passage_count++;
-    if (!web_page_is_ok(page, web_passage_open(page->visit, place, &passage))) {
+    *can_look = err != ASSAY_E_REMOTE;
+    if (!*can_look || !web_page_is_ok(page, err)) {
         return NULL;
     }
     WEB_HTML(&page->html,
@@ -62,7 +66,7 @@ static const char *write_quote(struct web_page *page,
     bool can_look = has_bytes(place) &&
                     assay_reading_has_text(place->about.media_type) &&
                     page->passage_count < PASSAGES_MAX;
-    const char *state = can_look ? write_passage(page, place) : NULL;
+    const char *state = can_look ? write_passage(page, place, &can_look) : NULL;
     if (state != NULL) {
         return state;
     }

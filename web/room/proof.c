@@ -19,7 +19,8 @@ struct making {
 
 static bool is_ok(struct making *making, enum assay_err err)
 {
-    if (making->err == ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
+    if (making->err == ASSAY_OK && err != ASSAY_E_NOT_FOUND &&
+        err != ASSAY_E_REMOTE) {
         making->err = err;
     }
     return err == ASSAY_OK;

@@ -3,6 +3,7 @@
 
 #include "answer.h"
 #include "links.h"
+#include "store/captures/remote.h"
 #include "store/inputs.h"
 #include "store/workers.h"
 #include "system/array.h"
@@ -84,10 +85,14 @@ static void answer(const struct crawl *crawl, struct web_path *path,
 {
     const struct web_request request = {
         .method = "GET", .path = path->text, .now_s = crawl->now_s};
+    struct store_patience patience = {.wait_ms = STORE_PATIENCE_ENDLESS};
     struct web_response response = {0};
 
     (void)store_inputs_into(&finding->inputs);
+    (void)store_patience_use(&patience);
     web_answer(crawl->room, &request, &response);
+    (void)store_patience_use(NULL);
+    response.is_partial |= patience.has_missed;
     /* What is missing may come with a package that the operator installs. */
     if (response.status != 200 || response.is_partial ||
         response.exposure == WEB_PRIVATE) {
@@ -95,7 +100,8 @@ static void answer(const struct crawl *crawl, struct web_path *path,
     }
     store_inputs_end(&finding->inputs);
     finding->is_file = is_file(path->text, &response);
-    if (response.status >= 500) {
+    /* A bucket that is down must not hold up a correction. */
+    if (response.status >= 500 && !patience.has_missed) {
         finding->err = ASSAY_E_IO;
     } else if (finding->is_file) {
         finding->err = crawl->take(crawl->context, path, &response);

@@ -1,0 +1,113 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "bucket.h"
+
+#include "report.h"
+#include "store/internal.h"
+#include "workflow/bucket/fetcher.h"
+#include "workflow/bucket/move.h"
+
+/* A node that holds the lock for longer deletes the objects itself. */
+#define LOCK_WAIT_MS 5000
+
+void cli_bucket_begin(struct cli_bucket *bucket, struct store_ledger *ledger,
+                      const char *what)
+{
+    cli_watch_begin(&bucket->watch, what);
+    bucket_session_init(&bucket->session, ledger, &bucket->watch.store);
+}
+
+enum cli_exit cli_bucket_report(struct cli_bucket *bucket, enum assay_err err)
+{
+    const struct bucket_session *session = &bucket->session;
+
+    cli_watch_end(&bucket->watch);
+    if (err == ASSAY_E_STOPPED) {
+        cli_report("interrupted. No file is lost. Run the command again.");
+    } else if (err == ASSAY_E_REMOTE) {
+        cli_report("%s: %s.", session->settings.address.url,
+                   bucket_session_why(session, err));
+        cli_note(session->clients->status == 403
+                     ? "Check " BUCKET_KEY_VARIABLE ", " BUCKET_SECRET_VARIABLE
+                       " and " BUCKET_REGION_VARIABLE ", and the key's rights."
+                     : "This has cost no file. When that is mended, run the "
+                       "command again.");
+    } else if (err == ASSAY_E_CORRUPT || err == ASSAY_E_BUSY) {
+        cli_report("%s.", bucket_session_why(session, err));
+    } else if (err != ASSAY_OK) {
+        return cli_report_err(store_ledger_dir(session->ledger), err, NULL);
+    }
+    return cli_exit_of(err);
+}
+
+enum cli_exit cli_bucket_address(struct bucket_address *address,
+                                 const char *url)
+{
+    if (url != NULL && !bucket_address_set_url(address, url)) {
+        cli_report("a bucket's address has the form " BUCKET_ADDRESS_FORM
+                   ", with only letters, digits and -._ in the names. For "
+                   "example: https://s3.eu-west-1.amazonaws.com/checks");
+        return CLI_USAGE;
+    }
+    if (!bucket_address_take_variables(address)) {
+        cli_report(
+            "the bucket's key is missing, or has a blank in it. Set "
+            "the variables " BUCKET_KEY_VARIABLE " and " BUCKET_SECRET_VARIABLE
+            ", and " BUCKET_REGION_VARIABLE " if the store has regions.");
+        return CLI_USAGE;
+    }
+    return CLI_DONE;
+}
+
+void cli_bucket_delete(struct store_ledger *ledger)
+{
+    struct bucket_session session;
+
+    bucket_session_init(&session, ledger, NULL);
+    session.wait_ms = LOCK_WAIT_MS;
+    const enum assay_err err = bucket_move_delete(&session);
+
+    if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
+        cli_note("Erased files may still be in the bucket: %s. A running node "
+                 "keeps trying. To see what is left: assay files status",
+                 bucket_session_why(&session, err));
+    }
+    bucket_session_clear(&session);
+}
+
+bool cli_bucket_tell_missed(struct store_ledger *ledger)
+{
+    char why[BUCKET_WHY_SIZE];
+    const bool has_missed =
+        ledger != NULL && bucket_fetcher_take_failure(ledger, why);
+
+    if (has_missed) {
+        cli_note("Saved files could not be fetched from the bucket (%s). For a "
+                 "whole result, run the command again later.",
+                 why);
+    }
+    return has_missed;
+}
+
+void cli_bucket_recover(struct cli_context *context)
+{
+    struct bucket_session session;
+
+    if (cli_context_open(context, STORE_WRITE) != CLI_DONE) {
+        return;
+    }
+    bucket_session_init(&session, context->ledger, NULL);
+    const enum assay_err err = bucket_move_recover(&session);
+
+    if (err == ASSAY_OK) {
+        cli_note("More saved files are in %s. This ledger only reads there. If "
+                 "it replaces the old one, run: assay files move --take-over",
+                 session.settings.address.url);
+    } else if (err != ASSAY_E_NOT_FOUND) {
+        cli_note("The saved files in the bucket count as missing for now: %s. "
+                 "To try again: assay files move",
+                 bucket_session_why(&session, err));
+    }
+    bucket_session_clear(&session);
+    store_ledger_close(context->ledger);
+    context->ledger = NULL;
+}

@@ -1,0 +1,126 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "settings.h"
+
+#include "store/contents.h"
+#include "store/internal.h"
+#include "system/tree.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <jansson.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#define FILE_MAX 8192
+#define FORM "{s:s, s:s, s:s, s:s, s:s, s:I, s:b}"
+
+static bool copy(char *field, size_t size, const char *text)
+{
+    return (size_t)snprintf(field, size, "%s", text) < size;
+}
+
+static bool unpack(json_t *document, struct bucket_settings *settings)
+{
+    struct bucket_address *address = &settings->address;
+    const char *url = "";
+    const char *region = "";
+    const char *key = "";
+    const char *secret = "";
+    const char *owner = "";
+    json_int_t cache_size = 0;
+    int is_leaving = 0;
+    const bool is_whole =
+        json_unpack(document, FORM, "url", &url, "region", &region, "key", &key,
+                    "secret", &secret, "owner", &owner, "cache_size",
+                    &cache_size, "is_leaving", &is_leaving) == 0;
+
+    settings->cache_size = (uint64_t)cache_size;
+    settings->is_leaving = is_leaving != 0;
+    return is_whole && cache_size >= 0 &&
+           bucket_address_set_url(address, url) &&
+           copy(address->region, BUCKET_TEXT_SIZE, region) &&
+           copy(address->key, BUCKET_TEXT_SIZE, key) &&
+           copy(address->secret, BUCKET_TEXT_SIZE, secret) &&
+           copy(settings->owner, BUCKET_OWNER_SIZE, owner);
+}
+
+enum assay_err bucket_settings_load(struct store_ledger *ledger,
+                                    struct bucket_settings *settings_out)
+{
+    struct bucket_settings settings = {.cache_size = 0};
+    struct stat status;
+    uint8_t text[FILE_MAX];
+    size_t len = 0;
+    int fd = -1;
+    enum assay_err err = system_files_open(
+        ledger->dir_fd, STORE_PATH_BUCKET_SETTINGS, &fd, &status);
+
+    if (err == ASSAY_OK) {
+        err = system_files_read(fd, text, sizeof(text), &len);
+    }
+    system_files_close(fd);
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    json_t *document = json_loadb((const char *)text, len, 0, NULL);
+    const bool is_whole = document != NULL && unpack(document, &settings);
+
+    json_decref(document);
+    if (is_whole) {
+        *settings_out = settings;
+    }
+    return is_whole ? ASSAY_OK : ASSAY_E_CORRUPT;
+}
+
+enum assay_err bucket_settings_save(struct store_ledger *ledger,
+                                    const struct bucket_settings *settings)
+{
+    const struct bucket_address *address = &settings->address;
+    json_t *document = json_pack(FORM, "url", address->url, "region",
+                                 address->region, "key", address->key, "secret",
+                                 address->secret, "owner", settings->owner,
+                                 "cache_size", (json_int_t)settings->cache_size,
+                                 "is_leaving", (int)settings->is_leaving);
+    char *text = json_dumps(document, JSON_INDENT(2));
+    struct system_aside file = {.fd = -1};
+    const char *name = NULL;
+    int folder = -1;
+    enum assay_err err =
+        text == NULL
+            ? ASSAY_E_NOMEM
+            : system_tree_parent(ledger->dir_fd, STORE_PATH_BUCKET_SETTINGS,
+                                 true, &folder, &name);
+
+    if (err == ASSAY_OK) {
+        system_aside_sweep(folder);
+        err = system_aside_begin(folder, &file);
+    }
+    if (err == ASSAY_OK) {
+        err = system_files_write(file.fd, assay_bytes_of(text));
+    }
+    if (err == ASSAY_OK) {
+        err = system_aside_place(&file, folder, name, SYSTEM_ASIDE_REPLACE);
+    }
+    system_aside_drop(&file);
+    system_files_close(folder);
+    free(text);
+    json_decref(document);
+    return err;
+}
+
+bool bucket_flag_is_set(struct store_ledger *ledger, const char *path)
+{
+    return faccessat(ledger->dir_fd, path, F_OK, AT_EACCESS) == 0;
+}
+
+enum assay_err bucket_flag_set(struct store_ledger *ledger, const char *path)
+{
+    const int fd = openat(ledger->dir_fd, path,
+                          O_WRONLY | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
+    const enum assay_err err =
+        fd < 0 ? system_files_err(errno) : system_files_sync(fd);
+
+    system_files_close(fd);
+    return err;
+}
