@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Looks for captures that are wanted, and drives their fetches. */
+#include "store/captures/captures.h"
 #include "captures_internal.h"
 
 #include "../process/clock.h"
@@ -137,7 +138,9 @@ static void want(struct node_captures *captures,
                                .need = is_large ? 0 : need,
                                .wanted_ms = node_clock_ms()};
 
+    /* It may have come during the look. */
     if (find(captures, found->sha256) != NULL ||
+        store_captures_has(captures->ledger, found->sha256) ||
         !node_fetch_fits(&fetch, need) ||
         (is_large && !make_room_for_large(captures, found->sha256))) {
         return;

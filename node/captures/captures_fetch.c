@@ -42,6 +42,12 @@ static void tell_team_quota(const struct node_fetch *fetch)
     }
 }
 
+/* Not by held, which the pool may be writing. */
+static uint64_t share_of(const struct node_fetch *fetch)
+{
+    return fetch->total != UINT64_MAX ? fetch->total : fetch->need;
+}
+
 bool node_fetch_fits(const struct node_fetch *fetch, uint64_t len)
 {
     struct node_captures *captures = fetch->captures;
@@ -56,7 +62,7 @@ bool node_fetch_fits(const struct node_fetch *fetch, uint64_t len)
         if (other != fetch && other->is_used) {
             used += other->need;
             of_team += assay_id_equal(&other->team, &fetch->team)
-                           ? other->need + other->held
+                           ? share_of(other)
                            : 0;
         }
     }

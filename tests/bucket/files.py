@@ -238,6 +238,7 @@ def each_team_has_its_quota(folder, start):
     config = room.folder / "room.conf"
     config.write_text("[captures]\nquota-per-team = 1000\n")
     node = start(str(room.path), "--config", str(config))
+    node.ready()
     for desk in (large, small):
         room("peer", "add", start(str(desk.path), "--allow", "open").address())
     node.wait("captures-team-quota-reached", team=large.team)

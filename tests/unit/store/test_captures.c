@@ -13,25 +13,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-/* All that captures need of a ledger is its folder. */
-struct store_ledger {
-    char dir[TEST_PATH_MAX];
-};
-
-const char *store_ledger_dir(const struct store_ledger *ledger)
-{
-    return ledger->dir;
-}
-
-static const struct store_watch *watch;
-
-const struct store_watch *
-store_ledger_watcher(const struct store_ledger *ledger)
-{
-    (void)ledger;
-    return watch;
-}
-
 static const char text[] = "abc";
 
 /* SHA-256 of "abc" (FIPS 180-4) as a folder and a file. */
@@ -39,19 +20,24 @@ static const char text_path[] =
     "captures/ba/"
     "7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
 
-static struct store_ledger ledger;
+static char dir[TEST_PATH_MAX];
+static struct store_ledger *ledger;
 
 static int make_ledger(void **state)
 {
     (void)state;
-    test_folder_make(ledger.dir);
+    test_folder_make(dir);
+    assert_int_equal(store_ledger_init(dir, NULL), ASSAY_OK);
+    assert_int_equal(store_ledger_open(dir, STORE_WRITE, &ledger, NULL),
+                     ASSAY_OK);
     return 0;
 }
 
 static int remove_ledger(void **state)
 {
     (void)state;
-    test_folder_remove(ledger.dir);
+    store_ledger_close(ledger);
+    test_folder_remove(dir);
     return 0;
 }
 
@@ -59,7 +45,7 @@ static int open_bytes(const void *data, size_t len)
 {
     char path[TEST_PATH_MAX];
 
-    test_path(path, ledger.dir, "input");
+    test_path(path, dir, "input");
     test_file_write(path, data, len, 0600);
     int fd = open(path, O_RDONLY | O_CLOEXEC);
     assert_true(fd >= 0);
@@ -70,7 +56,7 @@ static enum assay_err put(const void *data, size_t len, uint64_t max,
                           struct store_capture_info *info)
 {
     int fd = open_bytes(data, len);
-    enum assay_err err = store_captures_put(&ledger, fd, max, info);
+    enum assay_err err = store_captures_put(ledger, fd, max, info);
 
     assert_int_equal(close(fd), 0);
     return err;
@@ -100,7 +86,7 @@ static struct seen walk(void)
 {
     struct seen seen = {0, 0, ""};
 
-    assert_int_equal(store_captures_walk(&ledger, count_file, &seen), ASSAY_OK);
+    assert_int_equal(store_captures_walk(ledger, count_file, &seen), ASSAY_OK);
     return seen;
 }
 
@@ -116,12 +102,12 @@ static void bytes_are_kept_under_their_hash(void **state)
     assert_int_equal(put(text, 3, 100, &info), ASSAY_OK);
     assert_int_equal(info.size, 3);
     assert_false(info.was_held);
-    test_path(path, ledger.dir, text_path);
+    test_path(path, dir, text_path);
     assert_int_equal(test_file_read(path, held, sizeof(held)), 3);
     assert_memory_equal(held, text, 3);
     assert_int_equal(stat(path, &status), 0);
     assert_int_equal(status.st_mode & 07777, 0600);
-    test_path(path, ledger.dir, "captures/ba");
+    test_path(path, dir, "captures/ba");
     assert_int_equal(stat(path, &status), 0);
     assert_int_equal(status.st_mode & 07777, 0700);
 }
@@ -152,8 +138,8 @@ static void what_was_put_is_got(void **state)
     }
     for (size_t index = 0; index < sizeof(lens) / sizeof(lens[0]); index++) {
         assert_int_equal(put(data, lens[index], 200000, &info), ASSAY_OK);
-        assert_true(store_captures_has(&ledger, info.sha256));
-        assert_int_equal(store_captures_get(&ledger, info.sha256, &bytes),
+        assert_true(store_captures_has(ledger, info.sha256));
+        assert_int_equal(store_captures_get(ledger, info.sha256, &bytes),
                          ASSAY_OK);
         assert_int_equal(bytes.len, lens[index]);
         assert_non_null(bytes.data);
@@ -183,19 +169,19 @@ static void a_changed_byte_is_noticed(void **state)
     (void)state;
 
     assert_int_equal(put(text, 3, 3, &info), ASSAY_OK);
-    test_path(path, ledger.dir, text_path);
+    test_path(path, dir, text_path);
     for (size_t index = 0; index < 3; index++) {
         char bad[] = "abc";
 
         bad[index] ^= 1;
         test_file_write(path, bad, 3, 0600);
-        assert_int_equal(store_captures_get(&ledger, info.sha256, &bytes),
+        assert_int_equal(store_captures_get(ledger, info.sha256, &bytes),
                          ASSAY_E_CORRUPT);
         assert_int_equal(walk().unsound, 1);
         assert_string_equal(walk().last_unsound, text_path);
     }
     test_file_write(path, text, 2, 0600);
-    assert_int_equal(store_captures_get(&ledger, info.sha256, &bytes),
+    assert_int_equal(store_captures_get(ledger, info.sha256, &bytes),
                      ASSAY_E_CORRUPT);
 }
 
@@ -227,7 +213,7 @@ static void a_bad_sector_is_damage(void **state)
 
     assert_int_equal(put(text, 3, 3, &info), ASSAY_OK);
     is_disk_bad = true;
-    enum assay_err err = store_captures_get(&ledger, info.sha256, &bytes);
+    enum assay_err err = store_captures_get(ledger, info.sha256, &bytes);
     is_disk_bad = false;
     assert_int_equal(err, ASSAY_E_CORRUPT);
 }
@@ -240,7 +226,7 @@ static void putting_again_mends_a_damaged_file(void **state)
     (void)state;
 
     assert_int_equal(put(text, 3, 3, &info), ASSAY_OK);
-    test_path(path, ledger.dir, text_path);
+    test_path(path, dir, text_path);
     test_file_write(path, "xyz", 3, 0600);
     assert_int_equal(put(text, 3, 3, &info), ASSAY_OK);
     assert_false(info.was_held);
@@ -258,17 +244,17 @@ static void links_and_pipes_are_not_read(void **state)
     (void)state;
 
     assert_int_equal(put(text, 3, 3, &info), ASSAY_OK);
-    test_path(path, ledger.dir, text_path);
-    test_path(other, ledger.dir, "other");
+    test_path(path, dir, text_path);
+    test_path(other, dir, "other");
     assert_int_equal(rename(path, other), 0);
     assert_int_equal(symlink(other, path), 0);
-    assert_int_equal(store_captures_get(&ledger, info.sha256, &bytes),
+    assert_int_equal(store_captures_get(ledger, info.sha256, &bytes),
                      ASSAY_E_UNSAFE);
-    assert_false(store_captures_has(&ledger, info.sha256));
+    assert_false(store_captures_has(ledger, info.sha256));
     assert_int_equal(walk().unsound, 1);
     assert_int_equal(unlink(path), 0);
     assert_int_equal(mkfifo(path, 0600), 0);
-    assert_int_equal(store_captures_get(&ledger, info.sha256, &bytes),
+    assert_int_equal(store_captures_get(ledger, info.sha256, &bytes),
                      ASSAY_E_UNSAFE);
     assert_int_equal(walk().unsound, 1);
 }
@@ -280,8 +266,8 @@ static void a_linked_folder_is_not_followed(void **state)
     char other[TEST_PATH_MAX];
     (void)state;
 
-    test_path(path, ledger.dir, "captures");
-    test_path(other, ledger.dir, "elsewhere");
+    test_path(path, dir, "captures");
+    test_path(other, dir, "elsewhere");
     assert_int_equal(mkdir(other, 0700), 0);
     assert_int_equal(symlink(other, path), 0);
     assert_int_equal(put(text, 3, 3, &info), ASSAY_E_UNSAFE);
@@ -294,11 +280,11 @@ static void dropped_bytes_are_gone(void **state)
     (void)state;
 
     assert_int_equal(put(text, 3, 3, &info), ASSAY_OK);
-    assert_int_equal(store_captures_drop(&ledger, info.sha256), ASSAY_OK);
-    assert_false(store_captures_has(&ledger, info.sha256));
-    assert_int_equal(store_captures_get(&ledger, info.sha256, &bytes),
+    assert_int_equal(store_captures_drop(ledger, info.sha256), ASSAY_OK);
+    assert_false(store_captures_has(ledger, info.sha256));
+    assert_int_equal(store_captures_get(ledger, info.sha256, &bytes),
                      ASSAY_E_NOT_FOUND);
-    assert_int_equal(store_captures_drop(&ledger, info.sha256),
+    assert_int_equal(store_captures_drop(ledger, info.sha256),
                      ASSAY_E_NOT_FOUND);
 }
 
@@ -318,7 +304,7 @@ static size_t count_entries(void)
     char path[TEST_PATH_MAX];
     size_t count = 0;
 
-    test_path(path, ledger.dir, "captures");
+    test_path(path, dir, "captures");
     DIR *list = opendir(path);
     assert_non_null(list);
     while (readdir(list) != NULL) {
@@ -344,7 +330,7 @@ static void what_a_crash_left_is_swept_away(void **state)
     (void)state;
 
     assert_int_equal(put(text, 3, 3, &info), ASSAY_OK);
-    test_path(path, ledger.dir, "captures");
+    test_path(path, dir, "captures");
     folder = open(path, O_RDONLY | O_DIRECTORY);
     assert_true(folder >= 0);
     assert_int_equal(system_aside_begin(folder, &aside), ASSAY_OK);
@@ -373,15 +359,15 @@ static void the_walk_names_what_does_not_belong(void **state)
     (void)state;
 
     assert_int_equal(put(text, 3, 3, &info), ASSAY_OK);
-    test_path(path, ledger.dir, "captures/mine");
+    test_path(path, dir, "captures/mine");
     test_file_write(path, text, 3, 0600);
     assert_int_equal(walk().unsound, 1);
     assert_string_equal(walk().last_unsound, "captures/mine");
-    test_path(path, ledger.dir, "captures/ba/README");
+    test_path(path, dir, "captures/ba/README");
     test_file_write(path, text, 3, 0600);
     assert_int_equal(walk().unsound, 2);
     assert_int_equal(walk().sound, 1);
-    assert_int_equal(store_captures_walk(&ledger, stop_at_once, &count),
+    assert_int_equal(store_captures_walk(ledger, stop_at_once, &count),
                      ASSAY_OK);
     assert_int_equal(count, 1);
 }
@@ -390,11 +376,11 @@ static void the_walk_names_what_does_not_belong(void **state)
 static void an_unreadable_input_leaves_nothing(void **state)
 {
     struct store_capture_info info;
-    int fd = open(ledger.dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    int fd = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     (void)state;
 
     assert_true(fd >= 0);
-    assert_int_equal(store_captures_put(&ledger, fd, 10, &info), ASSAY_E_IO);
+    assert_int_equal(store_captures_put(ledger, fd, 10, &info), ASSAY_E_IO);
     assert_int_equal(close(fd), 0);
     assert_int_equal(walk().sound + walk().unsound, 0);
 }
@@ -417,9 +403,9 @@ static void what_is_stopped_leaves_nothing(void **state)
     struct store_capture_info info;
     (void)state;
 
-    watch = &stops;
+    store_ledger_watch(ledger, &stops);
     assert_int_equal(put(text, 3, 3, &info), ASSAY_E_STOPPED);
-    watch = NULL;
+    store_ledger_watch(ledger, NULL);
     assert_int_equal(told, 3);
     assert_int_equal(count_entries(), 0);
 }
@@ -437,10 +423,10 @@ static void a_silent_pipe_is_left_when_told(void **state)
     assert_int_equal(pipe(stop), 0);
     assert_int_equal(write(stop[1], "", 1), 1);
     stops.stop_fd = stop[0];
-    watch = &stops;
-    assert_int_equal(store_captures_put(&ledger, silent[0], 3, &info),
+    store_ledger_watch(ledger, &stops);
+    assert_int_equal(store_captures_put(ledger, silent[0], 3, &info),
                      ASSAY_E_STOPPED);
-    watch = NULL;
+    store_ledger_watch(ledger, NULL);
     assert_int_equal(count_entries(), 0);
     for (size_t i = 0; i < 2; i++) {
         (void)close(silent[i]);
