@@ -17,7 +17,7 @@
 #     builds bench_<n>, which only people start
 #
 # LABELS: "slow" is not repeated in the optimised build, unless it is JavaScript
-# without "once" (tests/browser/once.sh); "tsan" is run again under the thread
+# without "once" (tests/support/once.sh); "tsan" is run again under the thread
 # sanitizer. Two labels come by themselves: "extra" for what only
 # ./test --all runs (tests/extra_tests.cmake), and "javascript" for a command
 # that names a .js file. TIMEOUT is in seconds, and far from what a slow machine

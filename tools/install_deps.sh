@@ -126,8 +126,10 @@ export DEBIAN_FRONTEND=noninteractive
 
 install_missing()
 {
-    # The list is words, and meant to be split.
-    as_root apt-get install -y -q --no-install-recommends $missing </dev/null &&
+    # The list is words, and meant to be split. CI's machine is thrown away, and
+    # need not wait for its disk.
+    as_root apt-get install -y -q --no-install-recommends \
+        ${CI:+-o Dpkg::Options::=--force-unsafe-io} $missing </dev/null &&
         { has_wordpress || unpack_wordpress; }
 }
 

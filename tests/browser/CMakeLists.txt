@@ -7,10 +7,10 @@ list(REMOVE_ITEM scripts desk_test.js)
 foreach(script IN LISTS scripts)
   string(REPLACE _test.js "" name "browser_${script}")
   assay_script_test(NAME ${name} LABELS slow once TIMEOUT 600
-    COMMAND sh once.sh ${script})
+    COMMAND sh ../support/once.sh sh run.sh ${script})
 endforeach()
 assay_script_test(NAME browser_guide LABELS slow once TIMEOUT 600
-  COMMAND sh once.sh guide_pictures.js)
+  COMMAND sh ../support/once.sh sh run.sh guide_pictures.js)
 
 # The core flow runs in every build, and with both versions of Node.
 assay_script_test(NAME browser_desk LABELS slow tsan TIMEOUT 600
