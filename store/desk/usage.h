@@ -29,7 +29,7 @@ struct store_usage *store_usage_of(struct assay_buffer *list,
                                    const struct assay_id *team);
 
 /* A running node notes what each team may take, so that commands can show it.
- * The second is false if there is no note. */
+ * Reading fails if no node has noted it. */
 void store_usage_note_quota(struct store_ledger *ledger, uint64_t quota);
 bool store_usage_noted_quota(struct store_ledger *ledger, uint64_t *quota_out);
 

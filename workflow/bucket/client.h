@@ -64,7 +64,7 @@ ASSAY_MUST_CHECK
 enum assay_err bucket_put(struct bucket_client *client, const char *name,
                           const struct bucket_content *content);
 
-/* A missing object is no error. */
+/* Succeeds if the object is missing. */
 ASSAY_MUST_CHECK
 enum assay_err bucket_delete(struct bucket_client *client, const char *name);
 

@@ -24,14 +24,14 @@ enum assay_err bucket_file_verify(struct bucket_client *client,
 
 /* Moves a file from "captures" to the bucket, once it has read it back from
  * there. ASSAY_E_CORRUPT if the file on the disk is damaged. A file that is
- * gone is no error. */
+ * gone is skipped. */
 ASSAY_MUST_CHECK
 enum assay_err bucket_file_upload(struct bucket_client *client,
                                   struct store_ledger *ledger,
                                   const uint8_t sha256[ASSAY_HASH_SIZE]);
 
 /* Copies a file into the cache, or else into "captures". A file that was
- * dropped is no error. */
+ * dropped is skipped. */
 ASSAY_MUST_CHECK
 enum assay_err bucket_file_download(struct bucket_client *client,
                                     struct store_ledger *ledger,

@@ -107,7 +107,7 @@ enum assay_err bucket_survey_mend(struct bucket_session *session)
                : err;
 }
 
-/* A file that is erased meanwhile is no damage. */
+/* Skips a file that is erased meanwhile. */
 static enum assay_err verify(struct bucket_client *client,
                              struct store_ledger *ledger, const uint8_t *sha256)
 {
