@@ -104,7 +104,7 @@ static enum cli_exit write_site(struct web_update *update, bool follows)
             (void)cli_bucket_tell_missed(ledger);
         }
     }
-    return code;
+    return code == CLI_DONE && follows ? CLI_INTERRUPTED : code;
 }
 
 /* Each language adds a copy of every page, so none comes unasked but German,
