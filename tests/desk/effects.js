@@ -27,6 +27,13 @@ async function published(text) {
   return work;
 }
 
+/** Each signature takes a second of the clock. */
+async function signingSlowly({ signer }, work) {
+  const [{ now }, { count }] = [Date, signer];
+  Date.now = () => now() + (signer.count - count) * 1000;
+  await work().finally(() => (Date.now = now));
+}
+
 /** A session whose calls of one name are changed on their way. */
 const altering = (member, name, { request, answer }) =>
   logIn(node, member, async (url, options) => {
@@ -198,7 +205,7 @@ await check("all drafts of a text are kept, over all wordings", async () => {
 await check("a revocation keeps a write whole, and names set hours", async () => {
   const [now, later] = [await draft(ben, "Trams fly."), await draft(ben, "Buses fly.")];
   for (const { claim } of [now, later]) await eve.chain(claim);
-  await eve.approve(now.verdict);
+  await signingSlowly(eve, () => eve.approve(now.verdict));
   const { schedule } = await eve.approve(later.verdict, { at });
   const [, publication, approval] = await ann.signedBy(eve.grant);
   const tryOut = (last) =>

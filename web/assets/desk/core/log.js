@@ -5,7 +5,7 @@ import { isRootKind } from "../../verify/kinds.js";
 import { expect } from "./error.js";
 import { provenRecordOf } from "./evidence.js";
 import { hex } from "./input.js";
-import { seal } from "./seal.js";
+import { now, seal } from "./seal.js";
 
 /** @import { Draft } from "./drafts.js" */
 /** @import { Json } from "./evidence.js" */
@@ -75,6 +75,8 @@ export class Batch {
     this.member = member;
     this.heads = heads;
     this.holds = holds;
+    // A revocation tells the records of one write by their common time.
+    this.time = now();
     /** @type {Sealed[]} */
     this.records = [];
     /** @type {Sealed[] | undefined} What has the effect, if records don't. */
@@ -109,6 +111,7 @@ export class Batch {
       auth: hex(this.member.me.grant),
       seq,
       prev: prev.slice(0, PREV_MAX).map(({ id }) => hex(id)),
+      time: this.time,
     });
     this.records.push(record);
     return record.id;

@@ -21,7 +21,10 @@ import { need } from "./error.js";
  * @property {Uint8Array} publicKey
  * @property {(bytes: Uint8Array<ArrayBuffer>) => Promise<Uint8Array>} sign
  */
-/** @typedef {{auth: string, seq: number, prev: string[]}} Position In hex. */
+/**
+ * @typedef {{auth: string, seq: number, prev: string[], time?: number}}
+ *   Position The ids are in hex.
+ */
 /** @typedef {{id: string, seq: number, item: Uint8Array[]}} Sealed */
 
 const SALT_SIZE = 16;
@@ -41,7 +44,7 @@ function sorted(about) {
 }
 
 /** @type {(signer: Signer, draft: Draft, at: Position) => Promise<Sealed>} */
-export async function seal(signer, draft, { auth, seq, prev }) {
+export async function seal(signer, draft, { auth, seq, prev, time = now() }) {
   const salt = crypto.getRandomValues(new Uint8Array(SALT_SIZE));
   const body = encode(mapOf({ ...draft.body, 0: salt }));
   const payload = encode(mapOf({
@@ -49,7 +52,7 @@ export async function seal(signer, draft, { auth, seq, prev }) {
     2: fromHex(auth),
     3: seq,
     4: [...new Set(prev)].sort().map(fromHex),
-    5: now(),
+    5: time,
     6: sha256(body),
     7: draft.grant,
     8: draft.about.length > 0 ? sorted(draft.about) : undefined,
