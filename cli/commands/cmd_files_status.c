@@ -46,15 +46,12 @@ static enum assay_err count_folder(struct store_ledger *ledger,
     return err;
 }
 
-/* An upload that is under way is doomed, too, but its file is still held. */
 static enum assay_err count_doomed(struct store_ledger *ledger, uint64_t *count)
 {
     struct assay_buffer hashes = {0};
-    const enum assay_err err = bucket_move_list_doomed(ledger, &hashes);
+    const enum assay_err err = bucket_move_list_doomed(ledger, false, &hashes);
 
-    for (size_t at = 0; at < hashes.len; at += ASSAY_HASH_SIZE) {
-        *count += !store_captures_has(ledger, hashes.data + at);
-    }
+    *count = hashes.len / ASSAY_HASH_SIZE;
     assay_buffer_clear(&hashes);
     return err;
 }

@@ -115,12 +115,14 @@ def no_file_is_lost_to_a_bad_store(folder, _start):
         desk.move(code=4)
         check(sentence in desk.said and desk.pages(), desk.said)
     STORE.mend()
-    for how in (signal.SIGINT, signal.SIGKILL):
-        STORE.hold()
+    STORE.hold()
+    for count, how in enumerate((signal.SIGINT, signal.SIGKILL), 1):
         move = subprocess.Popen(desk.command("files", "move"))
-        STORE.wait_for_request()
+        STORE.wait_for_request(count)
         move.send_signal(how)
         check(move.wait(nodes.PATIENCE_S) == -how and desk.pages(), "not stopped")
+    check({request.command for request in STORE.held} == {"PUT"},
+          "a deletion may come after the next upload")
     STORE.mend()
     desk("files", "move")
     STORE.delete(f"{desk.prefix}/{name_of(PIER)}")
@@ -156,7 +158,7 @@ def text_pages_outlast_the_store(folder, start):
     desk.node.wait("bucket-failed")
     STORE.hold()
     STORE.fault = None
-    until(lambda: desk.get(f"/claim/{desk.pier}/")[0] == 200 and STORE.waiting,
+    until(lambda: desk.get(f"/claim/{desk.pier}/")[0] == 200 and STORE.held,
           "a page waits for a slow store")
     desk.capture("Saved meanwhile.")
     STORE.mend()

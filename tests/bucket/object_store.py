@@ -83,9 +83,15 @@ class Proxy(http.server.BaseHTTPRequestHandler):
         store = self.server.store
         body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
         is_file = len(self.path.rsplit("/", 1)[-1]) == 64
-        if is_file:
-            store.waiting += 1
+        if is_file and not store.is_quick.is_set():
+            store.held.add(self)
             store.is_quick.wait()
+        try:
+            self.answer(store, body, is_file)
+        finally:
+            store.held.discard(self)
+
+    def answer(self, store, body, is_file):
         if store.fault == "down":
             self.close_connection = True
         elif store.fault == "busy" or store.busy_count > 0:
@@ -108,7 +114,7 @@ class Store:
 
     def __init__(self):
         self.folder = tempfile.mkdtemp(prefix="assay-store.")
-        self.fault, self.busy_count, self.waiting = None, 0, 0
+        self.fault, self.busy_count, self.held = None, 0, set()
         self.is_quick = threading.Event()
         self.is_quick.set()
         names = [part + ending for part in ("s3", "filer", "master", "volume")
@@ -122,7 +128,7 @@ class Store:
             {"name": "anonymous", "actions": [
                 "Read:public", "Admin:versions", "Write:versions"]}]}))
         self.process = subprocess.Popen(
-            [find_program(), "server", "-s3", f"-dir={self.folder}",
+            [find_program(), f"-logdir={self.folder}", "server", "-s3", f"-dir={self.folder}",
              "-ip=127.0.0.1", "-ip.bind=127.0.0.1", "-master.telemetry=false",
              "-s3.port.iceberg=0", f"-s3.config={rights}", "-volume.max=100",
              "-master.volumeSizeLimitMB=100", "-volume.minFreeSpace=0",
@@ -178,12 +184,13 @@ class Store:
 
     def hold(self):
         """Requests for files wait from now on."""
-        self.waiting = 0
         self.is_quick.clear()
 
-    def wait_for_request(self):
-        until(lambda: self.waiting > 0, "a file is asked for")
+    def wait_for_request(self, count):
+        until(lambda: len(self.held) >= count, "a file is asked for")
 
     def mend(self):
+        """Returns when the held requests are done, so that none comes late."""
         self.fault, self.busy_count = None, 0
         self.is_quick.set()
+        until(lambda: not self.held, "the held requests are answered")

@@ -186,6 +186,7 @@ enum assay_err bucket_move_recover(struct bucket_session *session)
 
 /* A page is set aside before it is doomed, so the doomed are listed first. */
 enum assay_err bucket_move_list_doomed(struct store_ledger *ledger,
+                                       bool is_leaving,
                                        struct assay_buffer *hashes)
 {
     struct assay_buffer kept = {0};
@@ -194,8 +195,11 @@ enum assay_err bucket_move_list_doomed(struct store_ledger *ledger,
 
     if (err == ASSAY_OK && hashes->len > 0) {
         err = store_erase_aside_objects(ledger, &kept);
-        leave_out(hashes, &kept);
     }
+    if (err == ASSAY_OK && hashes->len > 0 && !is_leaving) {
+        err = store_marks_list(ledger, STORE_PATH_CAPTURES, &kept);
+    }
+    leave_out(hashes, &kept);
     assay_buffer_clear(&kept);
     return err;
 }
@@ -236,7 +240,8 @@ static enum assay_err delete_all(struct bucket_session *session,
 static enum assay_err delete_doomed(struct bucket_session *session)
 {
     struct assay_buffer hashes = {0};
-    enum assay_err err = bucket_move_list_doomed(session->ledger, &hashes);
+    enum assay_err err = bucket_move_list_doomed(
+        session->ledger, session->settings.is_leaving, &hashes);
 
     if (err == ASSAY_OK) {
         err = delete_all(session, &hashes);

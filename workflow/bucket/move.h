@@ -35,9 +35,12 @@ enum assay_err bucket_move_up(struct bucket_session *session);
 ASSAY_MUST_CHECK
 enum assay_err bucket_move_back(struct bucket_session *session);
 
-/* The hashes whose objects are still to be deleted. */
+/* The hashes whose objects are still to be deleted. A file that is going to be
+ * uploaded is not among them: a slow store could carry out the deletion last.
+ */
 ASSAY_MUST_CHECK
 enum assay_err bucket_move_list_doomed(struct store_ledger *ledger,
+                                       bool is_leaving,
                                        struct assay_buffer *hashes);
 
 #endif
