@@ -16,13 +16,12 @@
 #   assay_bench(NAME n SOURCES … LIBS …)
 #     builds bench_<n>, which only people start
 #
-# LABELS: "slow" is not repeated in the optimised build, unless it is JavaScript
-# without "once" (tests/support/once.sh); "tsan" is run again under the thread
-# sanitizer. Two labels come by themselves: "extra" for what only
-# ./test --all runs (tests/extra_tests.cmake), and "javascript" for a command
-# that names a .js file. TIMEOUT is in seconds, and far from what a slow machine
-# needs; tests with a high one begin first, so that none of them is left running
-# alone at the end.
+# LABELS: "slow" is not repeated in the optimised build; "tsan" is run again
+# under the thread sanitizer. Two labels come by themselves: "extra" for what
+# only ./test --all runs (tests/extra_tests.cmake), and "javascript" for a
+# command that names a .js file. TIMEOUT is in seconds, and far from what a slow
+# machine needs; tests with a high one begin first, so that none of them is left
+# running alone at the end.
 
 include("${PROJECT_SOURCE_DIR}/tests/extra_tests.cmake")
 
@@ -78,12 +77,14 @@ function(assay_script_test)
   if(NOT arg_TIMEOUT)
     set(arg_TIMEOUT 240)
   endif()
+  if(arg_COMMAND MATCHES "\\.m?js(;|$)")
+    list(APPEND arg_LABELS javascript)
+    list(PREPEND arg_COMMAND
+      sh "${PROJECT_SOURCE_DIR}/tests/support/chosen_node.sh")
+  endif()
   add_test(NAME ${arg_NAME} COMMAND ${arg_COMMAND}
     WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}")
   set_tests_properties(${arg_NAME} PROPERTIES SKIP_RETURN_CODE 77)
-  if(arg_COMMAND MATCHES "\\.m?js(;|$)")
-    list(APPEND arg_LABELS javascript)
-  endif()
   assay_test_environment(${arg_NAME} "${arg_LABELS}" ${arg_TIMEOUT})
   set_property(TEST ${arg_NAME} APPEND PROPERTY ENVIRONMENT
     "PYTHON3=${ASSAY_PYTHON3}" "PYTHONDONTWRITEBYTECODE=1"

@@ -43,11 +43,11 @@ assay_script_test(NAME verify_proofs
   COMMAND "${ASSAY_PYTHON3}" -B verify_proofs.py $<TARGET_FILE:make_proofs>)
 
 # The linter for all JavaScript, and the types of what browsers run.
-assay_script_test(NAME eslint LABELS slow once
-  COMMAND sh tests/support/once.sh "${PROJECT_SOURCE_DIR}/tools/npm_run.sh"
+assay_script_test(NAME eslint LABELS slow
+  COMMAND "${PROJECT_SOURCE_DIR}/tools/npm_run.sh"
     "${PROJECT_BINARY_DIR}/eslint" tools/eslint/lint.js tests tools web)
-assay_script_test(NAME tsc LABELS slow once
-  COMMAND sh tests/support/once.sh "${PROJECT_SOURCE_DIR}/tools/npm_run.sh"
+assay_script_test(NAME tsc LABELS slow
+  COMMAND "${PROJECT_SOURCE_DIR}/tools/npm_run.sh"
     "${PROJECT_BINARY_DIR}/eslint" tools/eslint/types.js web/assets)
 set_tests_properties(eslint tsc PROPERTIES RESOURCE_LOCK eslint
   WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")

@@ -107,7 +107,7 @@ cp build/package/libassay-dev_*.deb "$work/root/dev.deb"
 # The version that is upgraded differs only in the time of its commit.
 dpkg-deb -R "$work/root/new.deb" "$work/old"
 sed -i '/^Version: /s/+[0-9]*/+1700000000/' "$work/old/DEBIAN/control"
-dpkg-deb -b "$work/old" "$work/root/old.deb" >/dev/null
+dpkg-deb -Znone -b "$work/old" "$work/root/old.deb" >/dev/null
 # A system that is thrown away need not wait for the disk.
 echo force-unsafe-io >"$work/root/etc/dpkg/dpkg.cfg.d/unsafe-io"
 

@@ -5,6 +5,6 @@ file(GLOB scripts CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}"
   *_test.js)
 foreach(script IN LISTS scripts)
   string(REPLACE _test.js "" name "wordpress_${script}")
-  assay_script_test(NAME ${name} LABELS slow once extra TIMEOUT 600
-    COMMAND sh ../support/once.sh sh ../browser/run.sh ${script})
+  assay_script_test(NAME ${name} LABELS slow extra TIMEOUT 600
+    COMMAND sh ../browser/run.sh ${script})
 endforeach()

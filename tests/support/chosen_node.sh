@@ -1,8 +1,8 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# Runs the command of a test with the label "once". CI doesn't repeat it with
-# Debian's Node, so it sets ASSAY_DEBIAN_NODE to have that Node do the only run.
+# Runs the command of a JavaScript test: with Debian's Node if ASSAY_DEBIAN_NODE
+# is set, as in CI, whichever Node is installed.
 set -eu
 
 if [ -n "${ASSAY_DEBIAN_NODE:-}" ]; then
