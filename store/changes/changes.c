@@ -9,6 +9,7 @@
 #include "../teams/choices.h"
 #include "protocol/hash.h"
 #include "system/array.h"
+#include "takedowns.h"
 
 static enum assay_err walked(enum assay_err err)
 {
@@ -293,38 +294,20 @@ enum assay_err store_changes_since(struct store_view *view,
     return err;
 }
 
-static enum assay_err touch_erased(struct store_view *view,
-                                   struct store_changes *changes)
-{
-    uint8_t from[ASSAY_ID_SIZE + 1] = {0};
-    struct assay_bytes key;
-    struct assay_bytes value;
-    struct assay_id id;
-    enum assay_err err;
-
-    while ((err = store_local_next(view, STORE_LOCAL_ERASED,
-                                   (struct assay_bytes){from, sizeof(from)},
-                                   &key, &value)) == ASSAY_OK) {
-        if (key.len != ASSAY_ID_SIZE) {
-            return ASSAY_E_CORRUPT;
-        }
-        memcpy(from, key.data, ASSAY_ID_SIZE);
-        memcpy(id.hash, key.data, ASSAY_ID_SIZE);
-        touch(changes, store_input_of_id(&id));
-    }
-    return walked(err);
-}
-
 enum assay_err store_changes_add_takedowns(struct store_view *view,
                                            struct store_changes *changes)
 {
-    struct assay_buffer hidden = {0};
-    const enum assay_err err = store_choice_list_hidden(view, &hidden);
-    const struct assay_id *ids = system_array_items(&hidden);
+    struct assay_buffer all = {0};
+    enum assay_err err = store_choice_list_hidden(view, &all);
 
-    for (size_t i = 0; i < hidden.len / sizeof(*ids); i++) {
+    if (err == ASSAY_OK) {
+        err = store_takedowns_list(view, &all);
+    }
+    const struct assay_id *ids = system_array_items(&all);
+
+    for (size_t i = 0; i < all.len / sizeof(*ids); i++) {
         touch(changes, store_input_of_id(&ids[i]));
     }
-    assay_buffer_clear(&hidden);
-    return err == ASSAY_OK ? touch_erased(view, changes) : err;
+    assay_buffer_clear(&all);
+    return err;
 }

@@ -242,24 +242,65 @@ enum assay_err store_choice_desk_hides(struct store_view *view,
                : err;
 }
 
-enum assay_err store_choice_list_hidden(struct store_view *view,
-                                        struct assay_buffer *ids)
+static enum assay_err list_chosen(struct store_view *view,
+                                  struct assay_buffer *ids)
 {
     struct store_choice choice = {0};
-    struct assay_id desk = {{0}};
     enum assay_err err;
 
     while ((err = store_choice_next(view, STORE_CHOICE_HIDDEN, &choice)) ==
            ASSAY_OK) {
         SYSTEM_ARRAY_ADD(ids, choice.id);
     }
-    while (err == ASSAY_E_NOT_FOUND &&
-           (err = store_heard_next_desk(view, &desk)) == ASSAY_OK) {
-        struct store_decision heard = {.sort = STORE_DECISION_HIDDEN};
+    return err == ASSAY_E_NOT_FOUND ? assay_buffer_err(ids) : err;
+}
 
-        while ((err = store_heard_next(view, &desk, &heard)) == ASSAY_OK) {
-            SYSTEM_ARRAY_ADD(ids, heard.id);
-        }
+enum assay_err store_choice_list_heard(struct store_view *view,
+                                       const struct assay_id *desk,
+                                       struct assay_buffer *ids)
+{
+    struct store_decision heard = {.sort = STORE_DECISION_HIDDEN};
+    enum assay_err err;
+
+    while ((err = store_heard_next(view, desk, &heard)) == ASSAY_OK) {
+        SYSTEM_ARRAY_ADD(ids, heard.id);
     }
     return err == ASSAY_E_NOT_FOUND ? assay_buffer_err(ids) : err;
+}
+
+enum assay_err store_choice_list_hidden(struct store_view *view,
+                                        struct assay_buffer *ids)
+{
+    struct assay_id desk = {{0}};
+    enum assay_err err = list_chosen(view, ids);
+
+    while (err == ASSAY_OK &&
+           (err = store_heard_next_desk(view, &desk)) == ASSAY_OK) {
+        err = store_choice_list_heard(view, &desk, ids);
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+enum assay_err store_choice_list_ever_hidden(struct store_view *view,
+                                             struct assay_buffer *ids)
+{
+    /* With a zero byte at the end: the least key behind an id. */
+    uint8_t from[1 + ASSAY_ID_SIZE + 1] = {STORE_CHOICE_HIDDEN};
+    struct assay_bytes key;
+    struct assay_bytes value;
+    enum assay_err err = list_chosen(view, ids);
+
+    while (err == ASSAY_OK &&
+           (err = store_local_next(view, STORE_LOCAL_UNDONE,
+                                   (struct assay_bytes){from, sizeof(from)},
+                                   &key, &value)) == ASSAY_OK &&
+           key.len == 1 + ASSAY_ID_SIZE && key.data[0] == STORE_CHOICE_HIDDEN) {
+        if (memcmp(key.data, from, key.len) <= 0) {
+            return ASSAY_E_CORRUPT;
+        }
+        memcpy(from, key.data, key.len);
+        assay_buffer_add(ids, (struct assay_bytes){from + 1, ASSAY_ID_SIZE});
+    }
+    return err == ASSAY_OK || err == ASSAY_E_NOT_FOUND ? assay_buffer_err(ids)
+                                                       : err;
 }

@@ -62,6 +62,16 @@ ASSAY_MUST_CHECK
 enum assay_err store_choice_list_hidden(struct store_view *view,
                                         struct assay_buffer *ids);
 
+/* The same for those that are hidden here or were once, and for those that a
+ * desk's other nodes hide or did once. */
+ASSAY_MUST_CHECK
+enum assay_err store_choice_list_ever_hidden(struct store_view *view,
+                                             struct assay_buffer *ids);
+ASSAY_MUST_CHECK
+enum assay_err store_choice_list_heard(struct store_view *view,
+                                       const struct assay_id *desk,
+                                       struct assay_buffer *ids);
+
 /* For the lists that travel: fills in, by its id, the last thing that was done
  * about it here, be that to choose it or to undo that. */
 ASSAY_MUST_CHECK

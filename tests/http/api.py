@@ -205,5 +205,50 @@ def words_are_served_only_while_public(folder, start):
     room.node.end()
 
 
+def a_follower_learns_of_takedowns(folder, start):
+    room = Room(folder)
+    team = nodes.new_team(room.ledger, "Harbor")
+    one, two, three = (nodes.add_claim(room.ledger, f"Claim {n}.") for n in range(3))
+    verdict = room.run("verdict", "add", three, "--rating=false", "--rationale=No.")
+    room.run("team", "profile", "--hold=yes")
+    hidden_draft, erased_draft = (nodes.add_claim(room.ledger, text) for text in "AB")
+    api = Api(room.serve(start))
+    page = {"next": 0, "takedowns_next": 0}
+
+    def ask():
+        page.update(api.get("changes", after=page["next"], limit=1,
+                            takedowns=page["takedowns_next"]))
+        return {each["id"]: (each["claim"], each["change"]) for each in page["takedowns"]}
+
+    def follow():
+        told = ask()
+        while page["has_more"]:
+            told |= ask()
+        return told
+
+    same(follow(), {})
+    for record in one, verdict, hidden_draft:
+        room.run("hide", record, "--reason=Secret")
+    for record in two, erased_draft:
+        room.run("erase", record, "--reason=Secret")
+    wanted = {one: (one, "hidden"), two: (two, "erased"), verdict: (three, "hidden")}
+    same(follow(), wanted)
+    same(follow(), {})
+    same(api.get("changes")["takedowns"], [])
+    same(b"Secret" in room.ask("/api/v1/changes?takedowns=0").data, False)
+
+    room.run("hide", one, "--undo")
+    ask()
+    room.run("hide", verdict, "--undo")  # In the middle of a pass.
+    wanted |= {one: (one, "restored"), verdict: (three, "restored")}
+    same(follow(), wanted)
+    room.run("hide", team)
+    same(follow()[team], (None, "hidden"))
+    for wrong in "", "1", page["takedowns_next"][:-2], page["takedowns_next"] + "00":
+        same(api.get("changes", 400, takedowns=wrong)["detail"].split()[0], "takedowns")
+    room.node.end()
+
+
 if __name__ == "__main__":
-    nodes.main([the_sample_thread_is_served, words_are_served_only_while_public])
+    nodes.main([the_sample_thread_is_served, words_are_served_only_while_public,
+                a_follower_learns_of_takedowns])

@@ -329,7 +329,7 @@ NOT_SEEN = {"body of unknown", "fault"}
 NOT_SEEN |= {"imported file", "imported speaker", "offered link",
              "proposed finding", "question"}
 # Only over HTTP: tests/http/api.py.
-NOT_SEEN |= {"assay-changes/1"}
+NOT_SEEN |= {"assay-changes/1", "takedown"}
 # With a website: tests/website/visits.py.
 NOT_SEEN |= {"assay-visit/1", "website"}
 # tests/room/owner.py has this one.

@@ -7,14 +7,15 @@ import sys
 
 # Patterns for "object/member", or for a member of any object.
 IDS = ("id|key|log|team|cut_by|by|auth|prev|last|ends|node|capture|picture|"
-       "missing|cites|superseded_by|replaced_by|root_key|grant|claims")
+       "missing|cites|superseded_by|replaced_by|root_key|grant|claims|"
+       "takedown/claim")
 LISTS = ("records|about|prev|last|langs|words|topics|places|verdicts|sources|"
          "links|challenges|endorsements|missing|cites|cited|joined|teams|"
-         "grants|claims|hits|parts|differences|other_checks")
+         "grants|claims|hits|parts|differences|other_checks|takedowns")
 TYPES = {
     "is_.*|has_.*|stands|counts": ["boolean"],
     ".*_(count|more|total|number|needed)|lsn|seq|spread": ["integer"],
-    "assay-hits/1/next": ["string", "null"],
+    "assay-hits/1/next|takedowns_next": ["string", "null"],
     ".*_next|next|signoffs|size|text_rule|quote_offset": ["integer", "null"],
     "likeness|(.*place|body of source)/page|moment_s": ["integer", "null"],
     "time|received|at|captured_at|as_of|hit/published": ["string", "integer", "null"],

@@ -1,6 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What has arrived since an LSN, and which claims it concerns. */
+/* What has arrived since an LSN, which claims it concerns, and what was taken
+ * down. */
+#include "../room/takedowns.h"
 #include "routes.h"
+#include "store/changes/takedowns.h"
+#include "system/array.h"
+
+#include <sodium.h>
 
 /* Records to look at for one page, of which the room may show few. */
 #define SCANNED_MAX 2000
@@ -8,39 +14,52 @@
 /* From an approval of an answer to an objection, down to the claim. */
 #define DEPTH_MAX 8
 
+/* Where a follower stands among the takedowns. It goes through all of them, and
+ * again if they have changed since it began. */
+struct place {
+    uint8_t version[sizeof(uint64_t)];
+    struct assay_id after; /* Zeros: between two passes. */
+};
+
 struct changes {
     struct web_call *call;
     json_t *document;
     json_t *seen; /* The ids in its list of claims, as keys. */
 };
 
-/* Adds the claim that a record is, or is about. */
+/* The claim that a record is, or is about. */
+static bool find_claim(struct store_view *view, struct assay_id id,
+                       struct store_row *row_out)
+{
+    for (int depth = 0;
+         depth < DEPTH_MAX && store_view_by_id(view, &id, row_out) == ASSAY_OK;
+         depth++) {
+        const struct assay_id *on =
+            assay_record_about(&row_out->record, ASSAY_REL_ON);
+
+        if (row_out->record.payload.kind == ASSAY_KIND_CLAIM || on == NULL) {
+            return row_out->record.payload.kind == ASSAY_KIND_CLAIM;
+        }
+        id = *on;
+    }
+    return false;
+}
+
 static void add_claim_of(struct changes *changes, struct assay_id id)
 {
     struct web_call *call = changes->call;
     struct store_row row;
     char text[ASSAY_ID_TEXT_MAX];
 
-    for (int depth = 0;
-         depth < DEPTH_MAX &&
-         store_view_by_id(call->visit->view, &id, &row) == ASSAY_OK;
-         depth++) {
-        const struct assay_id *on =
-            assay_record_about(&row.record, ASSAY_REL_ON);
-
-        if (row.record.payload.kind != ASSAY_KIND_CLAIM && on != NULL) {
-            id = *on;
-            continue;
-        }
-        assay_id_format(ASSAY_ID_CLAIM, id.hash, text);
-        if (row.record.payload.kind == ASSAY_KIND_CLAIM &&
-            json_object_get(changes->seen, text) == NULL &&
-            web_visit_shows(call->visit, &row)) {
-            fmt_doc_put_null(&call->doc, changes->seen, text);
-            fmt_doc_add_id(&call->doc, changes->document, "claims",
-                           ASSAY_ID_CLAIM, id.hash);
-        }
+    if (!find_claim(call->visit->view, id, &row)) {
         return;
+    }
+    assay_id_format(ASSAY_ID_CLAIM, row.record.id.hash, text);
+    if (json_object_get(changes->seen, text) == NULL &&
+        web_visit_shows(call->visit, &row)) {
+        fmt_doc_put_null(&call->doc, changes->seen, text);
+        fmt_doc_add_id(&call->doc, changes->document, "claims", ASSAY_ID_CLAIM,
+                       row.record.id.hash);
     }
 }
 
@@ -57,38 +76,162 @@ static void add_claims(struct changes *changes,
     }
 }
 
+/* --- Takedowns */
+
+/* False unless the caller asks for takedowns. */
+static bool read_place(struct web_call *call, struct place *place_out)
+{
+    const struct assay_bytes text = web_call_text(call, "takedowns");
+    size_t len = 0;
+
+    *place_out = (struct place){.version = {0}};
+    if (text.data != NULL && !assay_bytes_equal(text, assay_bytes_of("0")) &&
+        (sodium_hex2bin((uint8_t *)place_out, sizeof(*place_out),
+                        (const char *)text.data, text.len, NULL, &len,
+                        NULL) != 0 ||
+         len != sizeof(*place_out))) {
+        web_call_refuse(call, "takedowns",
+                        "must be 0, or takedowns_next of the page before");
+    }
+    return text.data != NULL;
+}
+
+static void add_takedown(struct web_call *call, struct web_takedowns *takedowns,
+                         const struct assay_id *id, json_t *list)
+{
+    struct store_view *view = takedowns->unhidden.view;
+    struct store_row row;
+    const char *word =
+        web_choice_is_ok(&takedowns->unhidden, store_view_by_id(view, id, &row))
+            ? web_takedowns_word(takedowns, &row)
+            : NULL;
+
+    if (word == NULL) {
+        return;
+    }
+    json_t *entry = fmt_doc_object(&call->doc);
+
+    fmt_doc_put_id(&call->doc, entry, "id",
+                   assay_id_type_of_kind(row.record.payload.kind), id->hash);
+    const bool has_claim = find_claim(view, *id, &row) &&
+                           web_takedowns_would_show(takedowns, &row);
+
+    fmt_doc_put_id(&call->doc, entry, "claim", ASSAY_ID_CLAIM,
+                   has_claim ? row.record.id.hash : NULL);
+    fmt_doc_put_word(&call->doc, entry, "change", word);
+    fmt_doc_add(&call->doc, list, entry);
+}
+
+/* Moves after on; to zeros at the end. */
+static enum assay_err add_takedowns(struct web_call *call, size_t limit,
+                                    struct assay_id *after, json_t *list)
+{
+    struct web_takedowns takedowns;
+    const enum assay_err err = web_takedowns_begin(&takedowns, call->visit);
+    const struct assay_id *ids = system_array_items(&takedowns.ids);
+    const size_t count = takedowns.ids.len / sizeof(*ids);
+    size_t at = 0;
+
+    while (at < count && memcmp(&ids[at], after, sizeof(*after)) <= 0) {
+        at++;
+    }
+    for (const size_t end = at + SCANNED_MAX;
+         at < count && at < end && json_array_size(list) < limit; at++) {
+        add_takedown(call, &takedowns, &ids[at], list);
+    }
+    *after = at < count ? ids[at - 1] : (struct assay_id){{0}};
+    const enum assay_err failure = web_takedowns_end(&takedowns);
+
+    return err != ASSAY_OK ? err : failure;
+}
+
+static bool is_in_pass(const struct place *place)
+{
+    return !sodium_is_zero(place->after.hash, ASSAY_ID_SIZE);
+}
+
+/* With NULL, the members stay empty. */
+static enum assay_err put_takedowns(struct changes *changes, size_t limit,
+                                    struct place *place, bool *has_more)
+{
+    struct web_call *call = changes->call;
+    json_t *list = fmt_doc_list(&call->doc);
+    char next[2 * sizeof(*place) + 1];
+    uint64_t version = 0;
+    enum assay_err err = ASSAY_OK;
+
+    if (place != NULL) {
+        err = store_takedowns_version(call->visit->choice->view, &version);
+        const bool is_old =
+            memcmp(place->version, &version, sizeof(version)) != 0;
+
+        if (!is_in_pass(place)) {
+            memcpy(place->version, &version, sizeof(version));
+        } else {
+            *has_more |= is_old;
+        }
+        if (err == ASSAY_OK && (is_old || is_in_pass(place))) {
+            err = add_takedowns(call, limit, &place->after, list);
+        }
+        *has_more |= is_in_pass(place);
+        (void)sodium_bin2hex(next, sizeof(next), (const uint8_t *)place,
+                             sizeof(*place));
+    }
+    fmt_doc_put(&call->doc, changes->document, "takedowns", list);
+    fmt_doc_put_word(&call->doc, changes->document, "takedowns_next",
+                     place != NULL ? next : NULL);
+    return err;
+}
+
+/* --- The page */
+
+static enum assay_err put_records(struct changes *changes, size_t limit,
+                                  uint64_t after, bool *has_more_out)
+{
+    struct web_call *call = changes->call;
+    struct store_view *view = call->visit->view;
+    json_t *records = fmt_doc_list(&call->doc);
+    struct store_row row;
+    enum assay_err err = ASSAY_OK;
+
+    fmt_doc_put_ids(&call->doc, changes->document, "claims");
+    for (int count = 0; err == ASSAY_OK && count < SCANNED_MAX &&
+                        json_array_size(records) < limit;
+         count++) {
+        err = store_view_next(view, after, &row);
+        after = err == ASSAY_OK ? row.lsn : store_view_last_lsn(view);
+        if (err == ASSAY_OK && web_call_shows(call, &row)) {
+            add_claims(changes, &row.record);
+            err = web_call_add_record(call, records, &row);
+        }
+    }
+    fmt_doc_put(&call->doc, changes->document, "records", records);
+    fmt_doc_put_number(&call->doc, changes->document, "next", after);
+    *has_more_out = after < store_view_last_lsn(view);
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
 enum assay_err web_api_changes(struct web_call *call)
 {
     const size_t limit = web_call_limit(call, 50);
-    uint64_t after = web_call_number(call, "after");
+    const uint64_t after = web_call_number(call, "after");
+    struct place place;
+    const bool wants_takedowns = read_place(call, &place);
     struct fmt_doc *doc = &call->doc;
-    struct store_row row;
-    enum assay_err err = ASSAY_OK;
+    bool has_more = false;
 
     if (call->is_refused) {
         return ASSAY_OK;
     }
     struct changes changes = {call, fmt_doc_begin(doc, "assay-changes/1"),
                               fmt_doc_object(doc)};
-    json_t *records = fmt_doc_list(doc);
+    enum assay_err err = put_records(&changes, limit, after, &has_more);
 
-    fmt_doc_put_ids(doc, changes.document, "claims");
-    for (int count = 0; err == ASSAY_OK && count < SCANNED_MAX &&
-                        json_array_size(records) < limit;
-         count++) {
-        err = store_view_next(call->visit->view, after, &row);
-        after =
-            err == ASSAY_OK ? row.lsn : store_view_last_lsn(call->visit->view);
-        if (err == ASSAY_OK && web_call_shows(call, &row)) {
-            add_claims(&changes, &row.record);
-            err = web_call_add_record(call, records, &row);
-        }
+    if (err == ASSAY_OK) {
+        err = put_takedowns(&changes, limit, wants_takedowns ? &place : NULL,
+                            &has_more);
     }
     json_decref(changes.seen);
-    fmt_doc_put(doc, changes.document, "records", records);
-    fmt_doc_put_number(doc, changes.document, "next", after);
-    fmt_doc_put_bool(doc, changes.document, "has_more",
-                     after < store_view_last_lsn(call->visit->view));
-    return web_call_json(call, changes.document,
-                         err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err);
+    fmt_doc_put_bool(doc, changes.document, "has_more", has_more);
+    return web_call_json(call, changes.document, err);
 }

@@ -1,0 +1,44 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "takedowns.h"
+
+#include "../erased.h"
+#include "../local.h"
+#include "../teams/choices.h"
+#include "protocol/key.h"
+#include "system/array.h"
+
+static enum assay_err add_erased(struct store_view *view,
+                                 struct assay_buffer *ids)
+{
+    struct store_erased entry = {.order = STORE_ORDER_NONE};
+    enum assay_err err;
+
+    while ((err = store_erased_next(view, &entry)) == ASSAY_OK) {
+        if (entry.order != STORE_ORDER_NONE || entry.has_by) {
+            SYSTEM_ARRAY_ADD(ids, entry.id);
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? assay_buffer_err(ids) : err;
+}
+
+enum assay_err store_takedowns_list(struct store_view *view,
+                                    struct assay_buffer *ids)
+{
+    const enum assay_err err = store_choice_list_ever_hidden(view, ids);
+
+    return err == ASSAY_OK ? add_erased(view, ids) : err;
+}
+
+enum assay_err store_takedowns_version(struct store_view *view,
+                                       uint64_t *version_out)
+{
+    struct store_erased_counts counts = {0, 0};
+    const enum assay_err err = store_erased_counts_get(view, &counts);
+    const uint64_t numbers[] = {counts.changed, store_heard_changes(view)};
+    uint8_t hash[ASSAY_HASH_SIZE];
+
+    assay_hash((struct assay_bytes){(const uint8_t *)numbers, sizeof(numbers)},
+               hash);
+    *version_out = store_get_u64(hash);
+    return err;
+}

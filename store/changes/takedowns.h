@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * takedowns.h - the records that are hidden or erased, or were once. Errors are
+ * the view's and ASSAY_E_NOMEM. Not installed.
+ */
+#ifndef ASSAY_STORE_CHANGES_TAKEDOWNS_H
+#define ASSAY_STORE_CHANGES_TAKEDOWNS_H
+
+#include "../view.h"
+#include "protocol/buffer.h"
+
+/* Adds their ids to an array, in no order and some twice. What only a desk's
+ * other nodes have hidden is left out (../teams/choices.h). */
+ASSAY_MUST_CHECK
+enum assay_err store_takedowns_list(struct store_view *view,
+                                    struct assay_buffer *ids);
+
+/* A number that changes with each such decision, also of a desk. */
+ASSAY_MUST_CHECK
+enum assay_err store_takedowns_version(struct store_view *view,
+                                       uint64_t *version_out);
+
+#endif

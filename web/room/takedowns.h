@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * takedowns.h - what a room has stopped showing, or shows again. It tells
+ * nothing of records that it would not show anyway.
+ */
+#ifndef ASSAY_WEB_ROOM_TAKEDOWNS_H
+#define ASSAY_WEB_ROOM_TAKEDOWNS_H
+
+#include "choice.h"
+#include "visit.h"
+
+/* Lives within a visit. */
+struct web_takedowns {
+    struct web_visit *visit;
+    struct web_choice unhidden; /* The room as if nothing were hidden. */
+    struct assay_buffer ids;    /* Of the records in question, sorted. */
+};
+
+/* End it also after a failure. */
+ASSAY_MUST_CHECK
+enum assay_err web_takedowns_begin(struct web_takedowns *takedowns,
+                                   struct web_visit *visit);
+
+/* Whether the room would show a record if nothing were hidden. */
+bool web_takedowns_would_show(struct web_takedowns *takedowns,
+                              const struct store_row *row);
+
+/* For one of the ids: "hidden", "erased", "restored", or NULL if it is not the
+ * public's business. */
+const char *web_takedowns_word(struct web_takedowns *takedowns,
+                               const struct store_row *row);
+
+/* Returns the first failure since the beginning. */
+ASSAY_MUST_CHECK
+enum assay_err web_takedowns_end(struct web_takedowns *takedowns);
+
+#endif
