@@ -6,6 +6,7 @@ set(ASSAY_EXTRA_TESTS
   browser_desk_firefox
   browser_picture_text
   bucket_files
+  bucket_static_site
   cli_completion
   cli_hostile
   cli_reading

@@ -31,3 +31,14 @@ const char *web_pairs_get(struct web_pairs pairs, const char *name)
     }
     return NULL;
 }
+
+/* Browsers ask each time. Two shared caches in a row forget within 40 s. */
+const char *web_exposure_caching(enum web_exposure exposure)
+{
+    if (exposure == WEB_PRIVATE) {
+        return "no-store";
+    }
+    return exposure == WEB_ASSET
+               ? "public, max-age=20"
+               : "public, max-age=0, s-maxage=20, must-revalidate";
+}

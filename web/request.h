@@ -39,6 +39,9 @@ enum web_exposure {
     WEB_ASSET     /* Part of the program; any site may load it. */
 };
 
+/* The value of Cache-Control. */
+const char *web_exposure_caching(enum web_exposure exposure);
+
 #define WEB_LOCATION_SIZE 512
 #define WEB_LINK_SIZE 128
 

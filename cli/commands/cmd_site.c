@@ -6,6 +6,8 @@
 #include "../static_room.h"
 #include "web/html/messages.h"
 #include "web/html/preview.h"
+#include "web/site/bucket.h"
+#include "web/site/folder.h"
 #include "web/site/update.h"
 
 #include <poll.h>
@@ -16,15 +18,27 @@
 #define FOLLOW_MS 500
 #define FOLLOW_FILES_MS 30000
 
-static enum cli_exit report(const struct web_update *update, enum assay_err err)
+/* How long --follow lets a store rest that has failed. */
+#define RETRY_MS 5000
+
+struct site {
+    struct web_update update;
+    const char *name;
+    bool is_bucket;
+    struct bucket_address address;
+    bool is_new;
+    char why[BUCKET_WHY_SIZE]; /* Of ASSAY_E_REMOTE. */
+};
+
+static enum cli_exit report_failure(const struct site *site, enum assay_err err)
 {
-    const char *name = update->folder;
+    const char *name = site->name;
 
     if (err == ASSAY_E_EXISTS) {
         cli_report(
-            "%s has files, but no .assay-site that lists them as a reading "
+            "%s has files, but no %s that lists them as a reading "
             "room's. Nothing in it was updated. Give a new or empty folder.",
-            name);
+            name, site->is_bucket ? ".assay-bucket" : ".assay-site");
         return CLI_REFUSED;
     }
     if (err == ASSAY_E_BUSY) {
@@ -44,14 +58,26 @@ static enum cli_exit report(const struct web_update *update, enum assay_err err)
                    name);
         return CLI_INTERRUPTED;
     }
+    if (err == ASSAY_E_REMOTE) {
+        cli_report("%s is not up to date: %s.", name, site->why);
+        return CLI_ENVIRONMENT;
+    }
+    return cli_report_err(name, err, NULL);
+}
+
+static enum cli_exit report(const struct site *site, enum assay_err err)
+{
     if (err != ASSAY_OK) {
-        return cli_report_err(name, err, NULL);
+        return report_failure(site, err);
     }
     printf("files: %zu written, %zu unchanged, %zu removed\n",
-           update->written_count, update->unchanged_count,
-           update->removed_count);
+           site->update.written_count, site->update.unchanged_count,
+           site->update.removed_count);
     (void)fflush(stdout);
-    if (update->is_new) {
+    if (site->is_new && site->is_bucket) {
+        cli_note("Let the store or the CDN serve the folder as a website, with "
+                 "index.html for folders and 404.html for what is missing.");
+    } else if (site->is_new) {
         cli_note("Let your web server send \"Cache-Control: no-cache\" with "
                  "these files. Otherwise browsers may show a verdict for days "
                  "after its correction.");
@@ -60,9 +86,10 @@ static enum cli_exit report(const struct web_update *update, enum assay_err err)
 }
 
 /* False after Ctrl-C. */
-static bool wait_for_change(struct store_ledger *ledger, uint64_t commits)
+static bool wait_for_change(struct store_ledger *ledger, uint64_t commits,
+                            int max_ms)
 {
-    for (int ms = 0; ms < FOLLOW_FILES_MS && !cli_interrupt_has_come() &&
+    for (int ms = 0; ms < max_ms && !cli_interrupt_has_come() &&
                      store_ledger_commits(ledger) == commits;
          ms += FOLLOW_MS) {
         (void)poll(NULL, 0, FOLLOW_MS);
@@ -70,41 +97,91 @@ static bool wait_for_change(struct store_ledger *ledger, uint64_t commits)
     return !cli_interrupt_has_come();
 }
 
-static enum assay_err write_once(struct web_update *update)
+static enum assay_err write_to(struct site *site, struct web_target *target)
+{
+    site->is_new = target->is_new;
+    site->update.target = target;
+    const enum assay_err err = web_update_run(&site->update);
+
+    site->update.target = NULL;
+    return err;
+}
+
+static enum assay_err write_folder(struct site *site)
+{
+    struct web_folder folder;
+    enum assay_err err = web_folder_open(&folder, site->name);
+
+    err = err == ASSAY_OK ? write_to(site, &folder.target) : err;
+    web_folder_close(&folder);
+    return err;
+}
+
+static enum assay_err write_bucket(struct site *site)
+{
+    struct web_bucket bucket;
+    enum assay_err err =
+        web_bucket_open(&bucket, &site->address, site->update.watch->stop_fd);
+
+    err = err == ASSAY_OK ? write_to(site, &bucket.target) : err;
+    memcpy(site->why, bucket.why, sizeof(site->why));
+    web_bucket_close(&bucket);
+    return err;
+}
+
+static enum assay_err write_once(struct site *site)
 {
     struct cli_watch watch;
 
     cli_watch_begin(&watch, "files");
-    update->watch = &watch.store;
-    const enum assay_err err = web_update_run(update);
+    site->update.watch = &watch.store;
+    const enum assay_err err =
+        site->is_bucket ? write_bucket(site) : write_folder(site);
 
-    update->watch = NULL;
+    site->update.watch = NULL;
     cli_watch_end(&watch);
     return err;
 }
 
-static enum cli_exit write_site(struct web_update *update, bool follows)
+/* Outlasts a store that fails, and says so once. */
+static enum cli_exit follow(struct site *site, uint64_t commits)
 {
+    struct web_update *update = &site->update;
     struct store_ledger *ledger = update->room->ledger;
-    uint64_t commits = store_ledger_commits(ledger);
-    enum cli_exit code = report(update, write_once(update));
+    enum assay_err err = ASSAY_OK;
 
-    if (cli_bucket_tell_missed(ledger) && code == CLI_DONE && !follows) {
-        return CLI_ENVIRONMENT;
-    }
     update->is_full = false;
-    while (code == CLI_DONE && follows && wait_for_change(ledger, commits)) {
+    while (wait_for_change(ledger, commits,
+                           err == ASSAY_OK ? FOLLOW_FILES_MS : RETRY_MS)) {
+        const enum assay_err last = err;
+
         commits = store_ledger_commits(ledger);
         update->now_s = (uint64_t)time(NULL);
-        const enum assay_err err = write_once(update);
-
-        if (err != ASSAY_OK ||
-            update->written_count + update->removed_count > 0) {
-            code = report(update, err);
+        err = write_once(site);
+        if (err != ASSAY_OK && err != ASSAY_E_REMOTE) {
+            return report(site, err);
+        }
+        if (err != last ||
+            (err == ASSAY_OK &&
+             update->written_count + update->removed_count > 0)) {
+            (void)report(site, err);
             (void)cli_bucket_tell_missed(ledger);
         }
     }
-    return code == CLI_DONE && follows ? CLI_INTERRUPTED : code;
+    return CLI_INTERRUPTED;
+}
+
+static enum cli_exit write_site(struct site *site, bool follows)
+{
+    struct store_ledger *ledger = site->update.room->ledger;
+    const uint64_t commits = store_ledger_commits(ledger);
+    const enum cli_exit code = report(site, write_once(site));
+    const bool has_missed = cli_bucket_tell_missed(ledger);
+
+    if (code == CLI_DONE && follows) {
+        return follow(site, commits);
+    }
+    return code == CLI_DONE && has_missed ? CLI_ENVIRONMENT : code;
 }
 
 /* Each language adds a copy of every page, so none comes unasked but German,
@@ -135,30 +212,41 @@ static void choose_languages(struct web_languages *set,
     }
 }
 
+static enum cli_exit write_room(struct site *site, struct cli_context *context,
+                                const struct cli_args *args)
+{
+    struct cli_static_room room;
+    enum cli_exit code = cli_static_room_open(&room, context, args);
+
+    if (code == CLI_DONE) {
+        choose_languages(room.languages, args);
+        room.room.previews = web_previews_new();
+        site->update =
+            (struct web_update){.room = &room.room,
+                                .now_s = context->now_s,
+                                .is_full = cli_args_has(args, "full")};
+        code = write_site(site, cli_args_has(args, "follow"));
+        site->update.room = NULL;
+    }
+    if (web_previews_missing(room.room.previews) != NULL) {
+        cli_note("Link previews have a plain picture without the finding. To "
+                 "draw the finding, install the package %s.",
+                 web_previews_missing(room.room.previews));
+    }
+    web_previews_free(room.room.previews);
+    cli_static_room_close(&room);
+    return code;
+}
+
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    struct cli_static_room site;
-    enum cli_exit code = cli_static_room_open(&site, context, args);
+    const char *name = cli_args_positional(args, 0);
+    struct site site = {.name = name, .is_bucket = strstr(name, "://") != NULL};
+    const enum cli_exit code =
+        site.is_bucket ? cli_bucket_address(&site.address, name) : CLI_DONE;
 
-    if (code == CLI_DONE) {
-        choose_languages(site.languages, args);
-        site.room.previews = web_previews_new();
-        code = write_site(
-            &(struct web_update){.room = &site.room,
-                                 .folder = cli_args_positional(args, 0),
-                                 .now_s = context->now_s,
-                                 .is_full = cli_args_has(args, "full")},
-            cli_args_has(args, "follow"));
-    }
-    if (web_previews_missing(site.room.previews) != NULL) {
-        cli_note("Link previews have a plain picture without the finding. To "
-                 "draw the finding, install the package %s.",
-                 web_previews_missing(site.room.previews));
-    }
-    web_previews_free(site.room.previews);
-    cli_static_room_close(&site);
-    return code;
+    return code == CLI_DONE ? write_room(&site, context, args) : code;
 }
 
 static const struct cli_option options[] = {
@@ -169,7 +257,7 @@ static const struct cli_option options[] = {
     {"lang", "TAG",
      "a language to write beside English (repeatable; default: de)", false,
      true},
-    {"follow", NULL, "keep the folder up to date, until Ctrl-C", false, false},
+    {"follow", NULL, "keep the files up to date, until Ctrl-C", false, false},
     {"full", NULL, "compare every file, not only those that may have changed",
      false, false},
     {0}};
@@ -178,14 +266,17 @@ const struct cli_command cli_cmd_site = {
     .name = "site",
     .team = CLI_TEAM_HEEDED,
     .summary = "Write the reading room as static files.",
-    .arguments = "FOLDER",
+    .arguments = "FOLDER|BUCKET",
     .positional_min = 1,
     .positional_max = 1,
     .options = options,
     .details = "Any web server, object store or CDN can serve the folder. A "
                "later run writes only the files that have changed, and deletes "
                "what was hidden or erased. It leaves your own files alone. "
-               "With --team, it writes the room of that desk.",
+               "BUCKET is a folder in an S3 store, " BUCKET_ADDRESS_FORM
+               "; the key comes from " BUCKET_KEY_VARIABLE
+               " and " BUCKET_SECRET_VARIABLE
+               ". With --team, it writes the room of that desk.",
     .example = "assay site public --url https://checks.example.org/",
     .run = run,
 };

@@ -11,9 +11,6 @@
 /* Less than this fits into one packet anyway. */
 #define COMPRESSED_MIN 512
 
-/* Browsers ask each time. Two shared caches in a row forget within 40 s. */
-#define BRIEFLY "public, max-age=0, s-maxage=20, must-revalidate"
-
 #define OWN_SOURCES                                                            \
     "default-src 'none'; base-uri 'none'; form-action 'self'; "                \
     "style-src 'self'; font-src 'self'; connect-src 'self'; "                  \
@@ -31,15 +28,14 @@
 
 static const struct terms {
     const char *policy;
-    const char *caching;
     bool is_for_any_site;
 } terms[] = {
-    [WEB_PAGE] = {OWN_SOURCES UNFRAMED, BRIEFLY, false},
-    [WEB_DATA] = {INERT_POLICY, BRIEFLY, true},
-    [WEB_CARD] = {OWN_SOURCES, BRIEFLY, true},
-    [WEB_DOWNLOAD] = {INERT_POLICY, BRIEFLY, true},
-    [WEB_PRIVATE] = {APP_POLICY, "no-store", false},
-    [WEB_ASSET] = {APP_POLICY, "public, max-age=20", true},
+    [WEB_PAGE] = {OWN_SOURCES UNFRAMED, false},
+    [WEB_DATA] = {INERT_POLICY, true},
+    [WEB_CARD] = {OWN_SOURCES, true},
+    [WEB_DOWNLOAD] = {INERT_POLICY, true},
+    [WEB_PRIVATE] = {APP_POLICY, false},
+    [WEB_ASSET] = {APP_POLICY, true},
 };
 
 static bool is_text(const char *type)
@@ -119,7 +115,9 @@ static bool add_headers(struct MHD_Response *to, const struct node_reply *reply,
         {"Location", from->location},
         {"Link", from->link},
         {"ETag", reply->tag},
-        {"Cache-Control", is_cached ? its->caching : "no-store"},
+        {"Cache-Control",
+         web_exposure_caching(is_cached ? reply->response.exposure
+                                        : WEB_PRIVATE)},
         {"Vary", only_if(is_cached, "Accept-Encoding")},
         {"Accept-Ranges", only_if(is_cached, "bytes")},
         {"Allow", only_if(from->status == 405, "GET, HEAD, OPTIONS")},

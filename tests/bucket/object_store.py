@@ -61,6 +61,10 @@ def ask(port, method, path, body=None, headers=()):
         connection.close()
 
 
+def is_file(request):
+    return len(request.path.rsplit("/", 1)[-1]) == 64
+
+
 class Proxy(http.server.BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
 
@@ -82,16 +86,16 @@ class Proxy(http.server.BaseHTTPRequestHandler):
     def pass_on(self):
         store = self.server.store
         body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
-        is_file = len(self.path.rsplit("/", 1)[-1]) == 64
-        if is_file and not store.is_quick.is_set():
+        store.methods.append(self.command)
+        if not store.is_quick.is_set() and store.is_slow(self):
             store.held.add(self)
             store.is_quick.wait()
         try:
-            self.answer(store, body, is_file)
+            self.answer(store, body)
         finally:
             store.held.discard(self)
 
-    def answer(self, store, body, is_file):
+    def answer(self, store, body):
         if store.fault == "down":
             self.close_connection = True
         elif store.fault == "busy" or store.busy_count > 0:
@@ -102,7 +106,7 @@ class Proxy(http.server.BaseHTTPRequestHandler):
         else:
             status, headers, answer = ask(store.port, self.command, self.path,
                                           body, self.headers)
-            if store.fault == "lying" and is_file and status == 200:
+            if store.fault == "lying" and is_file(self) and status == 200:
                 answer = answer.swapcase()
             self.send(status, headers, answer)
 
@@ -115,6 +119,7 @@ class Store:
     def __init__(self):
         self.folder = tempfile.mkdtemp(prefix="assay-store.")
         self.fault, self.busy_count, self.held = None, 0, set()
+        self.methods, self.is_slow = [], is_file
         self.is_quick = threading.Event()
         self.is_quick.set()
         names = [part + ending for part in ("s3", "filer", "master", "volume")
@@ -135,6 +140,7 @@ class Store:
              *(f"-{name}={port}" for name, port in ports.items())],
             cwd=self.folder, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         self.proxy = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Proxy)
+        self.proxy.socket.listen(128)
         self.proxy.store = self
         self.proxy.handle_error = lambda *_: None  # Clients hang up.
         threading.Thread(target=self.proxy.serve_forever, daemon=True).start()
@@ -182,8 +188,9 @@ class Store:
         entries = json.loads(body)["Entries"] if status == 200 else []
         return {entry["FullPath"].rsplit("/", 1)[1] for entry in entries or []}
 
-    def hold(self):
-        """Requests for files wait from now on."""
+    def hold(self, is_slow=is_file):
+        """Some requests wait from now on."""
+        self.is_slow = is_slow
         self.is_quick.clear()
 
     def wait_for_request(self, count):

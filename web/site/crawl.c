@@ -8,17 +8,20 @@
 #include "store/workers.h"
 #include "system/array.h"
 
+/* Each crawl walks over all links, so it checks this share of the paths, and a
+ * few more, before it gives way to news. */
+#define SLICE_COUNT 128
+#define SLICE_MIN 64
+
 struct crawl {
-    const struct web_room *room;
-    uint64_t now_s;
-    web_crawl_fn take;
-    void *context;
-    pthread_mutex_t lock; /* For all below. */
+    struct web_crawl *job;
+    pthread_mutex_t lock; /* For all below, and is_cut. */
     pthread_cond_t has_changed;
     struct web_paths *paths;
     struct assay_buffer queue; /* Numbers of the paths that are reached. */
     size_t taken_count;
     size_t busy_count;
+    size_t checked_count;
     enum assay_err err;
 };
 
@@ -84,13 +87,13 @@ static void answer(const struct crawl *crawl, struct web_path *path,
                    struct finding *finding)
 {
     const struct web_request request = {
-        .method = "GET", .path = path->text, .now_s = crawl->now_s};
+        .method = "GET", .path = path->text, .now_s = crawl->job->now_s};
     struct store_patience patience = {.wait_ms = STORE_PATIENCE_ENDLESS};
     struct web_response response = {0};
 
     (void)store_inputs_into(&finding->inputs);
     (void)store_patience_use(&patience);
-    web_answer(crawl->room, &request, &response);
+    web_answer(crawl->job->room, &request, &response);
     (void)store_patience_use(NULL);
     response.is_partial |= patience.has_missed;
     /* What is missing may come with a package that the operator installs. */
@@ -104,7 +107,7 @@ static void answer(const struct crawl *crawl, struct web_path *path,
     if (response.status >= 500 && !patience.has_missed) {
         finding->err = ASSAY_E_IO;
     } else if (finding->is_file) {
-        finding->err = crawl->take(crawl->context, path, &response);
+        finding->err = crawl->job->take(crawl->job->context, path, &response);
         web_links_add(&finding->links, path->text, &response);
     }
     web_response_clear(&response);
@@ -113,7 +116,7 @@ static void answer(const struct crawl *crawl, struct web_path *path,
 /* Gives up the lock while the answer is made. */
 static void renew(struct crawl *crawl, struct web_path *path)
 {
-    struct finding finding = {.links.room = crawl->room};
+    struct finding finding = {.links.room = crawl->job->room};
 
     crawl->busy_count++;
     (void)pthread_mutex_unlock(&crawl->lock);
@@ -124,6 +127,7 @@ static void renew(struct crawl *crawl, struct web_path *path)
     path->links = number_links(crawl, &finding.links);
     path->is_file = finding.is_file;
     path->is_current = true;
+    path->is_unchecked = false;
     if (!web_paths_keep(crawl->paths, &finding.inputs.list, &path->inputs)) {
         fail(crawl, ASSAY_E_NOMEM);
     }
@@ -147,6 +151,18 @@ static struct web_path *take_next(struct crawl *crawl)
     return NULL;
 }
 
+static bool may_check(struct crawl *crawl)
+{
+    struct web_crawl *job = crawl->job;
+
+    job->is_cut =
+        job->is_cut ||
+        (crawl->checked_count++ >
+             SLICE_MIN + web_paths_count(crawl->paths) / SLICE_COUNT &&
+         store_ledger_commits(job->room->ledger) != job->commits);
+    return !job->is_cut;
+}
+
 static void *work(void *context)
 {
     struct crawl *crawl = context;
@@ -154,7 +170,7 @@ static void *work(void *context)
 
     (void)pthread_mutex_lock(&crawl->lock);
     while ((path = take_next(crawl)) != NULL) {
-        if (!path->is_current) {
+        if (!path->is_current || (path->is_unchecked && may_check(crawl))) {
             renew(crawl, path);
             (void)pthread_cond_broadcast(&crawl->has_changed);
         }
@@ -166,7 +182,7 @@ static void *work(void *context)
 
 static void begin(struct crawl *crawl)
 {
-    struct web_links links = {.room = crawl->room};
+    struct web_links links = {.room = crawl->job->room};
 
     for (size_t i = 0; i < web_paths_count(crawl->paths); i++) {
         struct web_path *path = web_paths_at(crawl->paths, i);
@@ -182,13 +198,9 @@ static void begin(struct crawl *crawl)
     reach(crawl, roots);
 }
 
-enum assay_err web_crawl(const struct web_room *room, struct web_paths *paths,
-                         uint64_t now_s, web_crawl_fn take, void *context)
+enum assay_err web_crawl_run(struct web_crawl *job, struct web_paths *paths)
 {
-    struct crawl crawl = {.room = room,
-                          .now_s = now_s,
-                          .take = take,
-                          .context = context,
+    struct crawl crawl = {.job = job,
                           .lock = PTHREAD_MUTEX_INITIALIZER,
                           .has_changed = PTHREAD_COND_INITIALIZER,
                           .paths = paths};
@@ -197,7 +209,7 @@ enum assay_err web_crawl(const struct web_room *room, struct web_paths *paths,
 
     begin(&crawl);
     const enum assay_err err = store_workers_start(
-        threads, store_workers_count(0) - 1, work, &crawl, &count);
+        threads, job->thread_count - 1, work, &crawl, &count);
 
     (void)err; /* Fewer threads only take longer. */
     (void)work(&crawl);

@@ -14,11 +14,20 @@
 typedef enum assay_err (*web_crawl_fn)(void *context, struct web_path *path,
                                        const struct web_response *response);
 
+struct web_crawl {
+    const struct web_room *room;
+    uint64_t now_s;
+    size_t thread_count;
+    uint64_t commits; /* Of the ledger, when the paths were marked. */
+    web_crawl_fn take;
+    void *context;
+    bool is_cut; /* In and out: unchecked paths are left for later. */
+};
+
 /* Marks the paths that links reach, and adds new ones. Answers those that are
- * not current, on all cores. Stops at the first error of take. ASSAY_E_IO if a
- * page can't be made, ASSAY_E_NOMEM. */
+ * not current, and the unchecked ones until the ledger has news. Stops at the
+ * first error of take. ASSAY_E_IO if a page can't be made, ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
-enum assay_err web_crawl(const struct web_room *room, struct web_paths *paths,
-                         uint64_t now_s, web_crawl_fn take, void *context);
+enum assay_err web_crawl_run(struct web_crawl *job, struct web_paths *paths);
 
 #endif

@@ -2,14 +2,15 @@
 #include "folder.h"
 
 #include "../html/preview.h"
-#include "../pages/site_files.h"
 #include "protocol/buffer.h"
 #include "protocol/reading/ascii.h"
+#include "store/workers.h"
 #include "system/files.h"
 #include "system/user.h"
 
 #include <errno.h>
 #include <fcntl.h>
+#include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/file.h>
@@ -17,27 +18,18 @@
 
 #define LIST_NAME ".assay-site"
 #define PARTIAL_NAME ".assay-partial"
-#define INDEX_NAME "index.html"
-#define FILE_SIZE (WEB_PATH_SIZE + sizeof(INDEX_NAME))
 #define PARTIAL_SIZE (sizeof(PARTIAL_NAME) + 16)
-#define PARTIALS_MAX 64
+#define PARTIALS_MAX STORE_WORKERS_MAX
+
+/* Files that a run looks at to notice that somebody has changed the folder. */
+#define SAMPLE_COUNT 4096
 
 /* A file of this run whose content may come again. */
 struct web_folder_twin {
     struct web_folder_twin *next;
-    char key[FILE_SIZE];
-    char name[FILE_SIZE];
+    char key[WEB_FILE_SIZE];
+    char name[WEB_FILE_SIZE];
 };
-
-static void name_file(const struct web_path *path, char name_out[FILE_SIZE])
-{
-    const size_t len = strlen(path->text + 1);
-
-    memcpy(name_out, path->text + 1, len + 1);
-    if (path->text[len] == '/') {
-        memcpy(name_out + len, INDEX_NAME, sizeof(INDEX_NAME));
-    }
-}
 
 static void name_partial(unsigned number, char name_out[PARTIAL_SIZE])
 {
@@ -80,39 +72,6 @@ static enum assay_err check_empty(int folder)
     return err;
 }
 
-enum assay_err web_folder_read_list(const struct web_folder *folder,
-                                    struct web_paths *paths)
-{
-    struct assay_buffer list = {0};
-    enum assay_err err = load(folder->fd, LIST_NAME, &list);
-    struct assay_bytes rest = assay_buffer_bytes(&list);
-
-    while (err == ASSAY_OK && rest.len > 0) {
-        struct assay_bytes line = assay_ascii_line(&rest);
-        char text[FILE_SIZE];
-
-        (void)snprintf(text, sizeof(text), "%.*s", (int)line.len,
-                       (const char *)line.data);
-        char *last = strrchr(text, '/');
-
-        if (!web_path_is_plain(text) || last[1] == '\0') {
-            continue;
-        }
-        if (strcmp(last + 1, INDEX_NAME) == 0) {
-            last[1] = '\0';
-        }
-        struct web_path *path = web_paths_add(paths, text);
-
-        if (path == NULL) {
-            err = ASSAY_E_NOMEM;
-        } else {
-            path->is_listed = true;
-        }
-    }
-    assay_buffer_clear(&list);
-    return err;
-}
-
 static uint64_t stamp_of(int folder, const char *name)
 {
     struct stat info;
@@ -125,15 +84,33 @@ static uint64_t stamp_of(int folder, const char *name)
            (uint64_t)info.st_size * UINT64_C(0x9e3779b97f4a7c15);
 }
 
-uint64_t web_folder_stamp(const struct web_folder *folder,
-                          const struct web_path *path)
+static uint64_t stamp_list(struct web_target *target)
 {
-    char name[FILE_SIZE] = LIST_NAME;
+    return stamp_of(((struct web_folder *)target)->fd, LIST_NAME);
+}
 
-    if (path != NULL) {
-        name_file(path, name);
+static bool is_as_left(struct web_target *target, const struct web_paths *paths)
+{
+    const size_t count = web_paths_count(paths);
+    const size_t step = count / SAMPLE_COUNT + 1;
+    char name[WEB_FILE_SIZE];
+
+    for (size_t i = randombytes_uniform((uint32_t)step); i < count; i += step) {
+        const struct web_path *path = web_paths_at(paths, i);
+
+        web_target_name_file(path, name);
+        if (path->is_file &&
+            stamp_of(((struct web_folder *)target)->fd, name) != path->stamp) {
+            return false;
+        }
     }
-    return stamp_of(folder->fd, name);
+    return true;
+}
+
+static enum assay_err load_file(struct web_target *target, const char *name,
+                                struct assay_buffer *content)
+{
+    return load(((struct web_folder *)target)->fd, name, content);
 }
 
 /* What a run that was killed has left. */
@@ -173,50 +150,6 @@ static enum assay_err open_list(struct web_folder *folder)
 
     system_user_end_writing();
     return err;
-}
-
-enum assay_err web_folder_open(struct web_folder *folder, const char *name)
-{
-    enum assay_err err = make(name);
-
-    *folder = (struct web_folder){
-        .fd = -1, .list_fd = -1, .lock = PTHREAD_MUTEX_INITIALIZER};
-    if (err != ASSAY_OK) {
-        return err;
-    }
-    folder->fd = open(name, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (folder->fd < 0) {
-        return errno == ENOTDIR ? ASSAY_E_EXISTS : system_files_err(errno);
-    }
-    if (flock(folder->fd, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) {
-        return ASSAY_E_BUSY;
-    }
-    folder->is_new = web_folder_stamp(folder, NULL) == 0;
-    err = folder->is_new ? check_empty(folder->fd) : ASSAY_OK;
-    if (err != ASSAY_OK) {
-        return err;
-    }
-    system_user_begin_writing(folder->fd);
-    remove_partials(folder->fd);
-    system_user_end_writing();
-    return open_list(folder);
-}
-
-void web_folder_offer_previews(const struct web_folder *folder,
-                               const struct web_paths *paths,
-                               struct web_previews *previews)
-{
-    for (size_t i = 0; i < web_paths_count(paths); i++) {
-        const char *text = web_paths_at(paths, i)->text;
-        const char *name = strrchr(text, '/') + 1;
-        struct assay_buffer png = {0};
-
-        if (web_previews_want(previews, name) &&
-            load(folder->fd, text + 1, &png) == ASSAY_OK) {
-            web_previews_offer(previews, name, assay_buffer_bytes(&png));
-        }
-        assay_buffer_clear(&png);
-    }
 }
 
 /* The first run after a power cut compares all pages, so only streams are
@@ -331,24 +264,25 @@ static bool has_content(int folder, const char *name,
  */
 static void name_twins(const struct web_path *path,
                        const struct web_response *content,
-                       char key_out[FILE_SIZE])
+                       char key_out[WEB_FILE_SIZE])
 {
     const char *last = strrchr(path->text, '/') + 1;
     struct stat source;
 
     key_out[0] = '\0';
     if (content->file.is_open && fstat(content->file.fd, &source) == 0) {
-        (void)snprintf(key_out, FILE_SIZE, "%ju %ju", (uintmax_t)source.st_dev,
-                       (uintmax_t)source.st_ino);
+        (void)snprintf(key_out, WEB_FILE_SIZE, "%ju %ju",
+                       (uintmax_t)source.st_dev, (uintmax_t)source.st_ino);
     } else if (strncmp(last, WEB_PREVIEW_NAME, strlen(WEB_PREVIEW_NAME)) == 0) {
-        (void)snprintf(key_out, FILE_SIZE, "%s %zu", last, content->body.len);
+        (void)snprintf(key_out, WEB_FILE_SIZE, "%s %zu", last,
+                       content->body.len);
     }
 }
 
 /* With the lock. Adds one without a name if there is none; NULL without memory.
  */
 static struct web_folder_twin *find_twin(struct web_folder *folder,
-                                         const char key[FILE_SIZE])
+                                         const char key[WEB_FILE_SIZE])
 {
     struct web_folder_twin *twin = folder->twins;
 
@@ -364,19 +298,20 @@ static struct web_folder_twin *find_twin(struct web_folder *folder,
 }
 
 static enum assay_err write_file(struct web_folder *folder,
-                                 struct web_path *path, char name[FILE_SIZE],
+                                 struct web_path *path,
+                                 char name[WEB_FILE_SIZE],
                                  const struct web_response *content)
 {
     struct web_folder_twin *twin = NULL;
-    char twin_name[FILE_SIZE] = "";
-    char key[FILE_SIZE];
+    char twin_name[WEB_FILE_SIZE] = "";
+    char key[WEB_FILE_SIZE];
     enum assay_err err = ASSAY_OK;
 
     name_twins(path, content, key);
     if (key[0] != '\0') {
         (void)pthread_mutex_lock(&folder->lock);
         twin = find_twin(folder, key);
-        (void)snprintf(twin_name, FILE_SIZE, "%s",
+        (void)snprintf(twin_name, WEB_FILE_SIZE, "%s",
                        twin != NULL ? twin->name : "");
         (void)pthread_mutex_unlock(&folder->lock);
     }
@@ -387,34 +322,10 @@ static enum assay_err write_file(struct web_folder *folder,
     /* The last name is taken, since a file can have only so many. */
     if (err == ASSAY_OK && twin != NULL) {
         (void)pthread_mutex_lock(&folder->lock);
-        (void)snprintf(twin->name, FILE_SIZE, "%s", name);
+        (void)snprintf(twin->name, WEB_FILE_SIZE, "%s", name);
         (void)pthread_mutex_unlock(&folder->lock);
     }
     return err;
-}
-
-/* Whether the folder's owner has put a robots.txt or the like of their own. */
-static bool is_owners(int folder, const char *name)
-{
-    const char *slash = strrchr(name, '/');
-    const char *last = slash == NULL ? name : slash + 1;
-    struct assay_buffer held = {0};
-
-    if (strcmp(last, WEB_ROBOTS_FILE) != 0 &&
-        strcmp(last, WEB_SITEMAP_FILE) != 0 &&
-        strcmp(last, WEB_MISSING_FILE) != 0) {
-        return false;
-    }
-    const enum assay_err err = load(folder, name, &held);
-    const struct assay_bytes text = assay_buffer_bytes(&held);
-    const bool is_foreign =
-        err == ASSAY_OK
-            ? text.len > 0 &&
-                  assay_ascii_find(text, 0, "made by assay.") == text.len
-            : err != ASSAY_E_NOT_FOUND;
-
-    assay_buffer_clear(&held);
-    return is_foreign;
 }
 
 /* The line break comes first, in case the last line was cut. */
@@ -424,15 +335,16 @@ static void add_line(struct assay_buffer *list, const char *name)
     assay_buffer_add(list, assay_bytes_of(name));
 }
 
-enum assay_err web_folder_put(struct web_folder *folder, struct web_path *path,
-                              const struct web_response *content)
+static enum assay_err put(struct web_target *target, struct web_path *path,
+                          const struct web_response *content)
 {
+    struct web_folder *folder = (struct web_folder *)target;
     struct assay_buffer line = {0};
-    char name[FILE_SIZE];
+    char name[WEB_FILE_SIZE];
     enum assay_err err = ASSAY_OK;
 
-    name_file(path, name);
-    if (is_owners(folder->fd, name)) {
+    web_target_name_file(path, name);
+    if (content == NULL) {
         path->stamp = stamp_of(folder->fd, name);
         return ASSAY_OK;
     }
@@ -454,28 +366,34 @@ enum assay_err web_folder_put(struct web_folder *folder, struct web_path *path,
 }
 
 /* Removes the folders that become empty, too. */
-static enum assay_err remove_file(int folder, char *name)
+static enum assay_err remove_file(struct web_target *target, char *name)
 {
-    if (unlinkat(folder, name, 0) != 0 && errno != ENOENT && errno != EISDIR) {
-        return system_files_err(errno);
-    }
-    for (char *slash = strrchr(name, '/'); slash != NULL;
-         slash = strrchr(name, '/')) {
+    const int folder = ((struct web_folder *)target)->fd;
+
+    system_user_begin_writing(folder);
+    const enum assay_err err =
+        unlinkat(folder, name, 0) != 0 && errno != ENOENT && errno != EISDIR
+            ? system_files_err(errno)
+            : ASSAY_OK;
+
+    for (char *slash; (slash = strrchr(name, '/')) != NULL;) {
         *slash = '\0';
         unlinkat(folder, name, AT_REMOVEDIR);
     }
-    return ASSAY_OK;
+    system_user_end_writing();
+    return err;
 }
 
-enum assay_err web_folder_write_list(struct web_folder *folder,
-                                     const struct web_paths *paths)
+static enum assay_err write_list(struct web_target *target,
+                                 const struct web_paths *paths)
 {
+    struct web_folder *folder = (struct web_folder *)target;
     struct assay_buffer list = {0};
-    char name[FILE_SIZE];
+    char name[WEB_FILE_SIZE];
 
     for (size_t i = 0; i < web_paths_count(paths); i++) {
         if (web_paths_at(paths, i)->is_listed) {
-            name_file(web_paths_at(paths, i), name);
+            web_target_name_file(web_paths_at(paths, i), name);
             add_line(&list, name);
         }
     }
@@ -488,31 +406,62 @@ enum assay_err web_folder_write_list(struct web_folder *folder,
     return err == ASSAY_OK ? open_list(folder) : err;
 }
 
-enum assay_err web_folder_prune(struct web_folder *folder,
-                                struct web_paths *paths)
+static enum assay_err read_list(struct web_target *target,
+                                struct web_paths *paths, bool is_damaged)
 {
-    const size_t before = folder->removed_count;
-    char name[FILE_SIZE];
-    enum assay_err err = ASSAY_OK;
+    struct assay_buffer list = {0};
+    enum assay_err err = load_file(target, LIST_NAME, &list);
+    struct assay_bytes rest = assay_buffer_bytes(&list);
+    struct web_path *path;
 
-    system_user_begin_writing(folder->fd);
-    for (size_t i = 0; err == ASSAY_OK && i < web_paths_count(paths); i++) {
-        struct web_path *path = web_paths_at(paths, i);
+    while (err == ASSAY_OK && rest.len > 0) {
+        const struct assay_bytes line = assay_ascii_line(&rest);
 
-        if (!path->is_listed || (path->is_reached && path->is_file)) {
-            continue;
-        }
-        name_file(path, name);
-        path->is_listed = path->is_current = false;
-        if (!is_owners(folder->fd, name)) {
-            err = remove_file(folder->fd, name);
-            folder->removed_count++;
+        if (line.len > 0 && line.data[0] == '/') {
+            err = web_target_list(
+                paths, (struct assay_bytes){line.data + 1, line.len - 1},
+                &path);
         }
     }
+    assay_buffer_clear(&list);
+    return err == ASSAY_OK && is_damaged ? write_list(target, paths) : err;
+}
+
+enum assay_err web_folder_open(struct web_folder *folder, const char *name)
+{
+    static const struct web_target_type type = {
+        stamp_list, is_as_left, read_list,  write_list,
+        load_file,  put,        remove_file};
+    struct stat info = {0};
+    enum assay_err err = make(name);
+
+    *folder = (struct web_folder){
+        .target = {.type = &type, .thread_count = store_workers_count(0)},
+        .fd = -1,
+        .list_fd = -1,
+        .lock = PTHREAD_MUTEX_INITIALIZER};
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    folder->fd = open(name, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (folder->fd < 0) {
+        return errno == ENOTDIR ? ASSAY_E_EXISTS : system_files_err(errno);
+    }
+    if (flock(folder->fd, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) {
+        return ASSAY_E_BUSY;
+    }
+    (void)fstat(folder->fd, &info);
+    (void)snprintf(folder->target.name, WEB_TARGET_NAME_SIZE, "site-%jx-%jx",
+                   (uintmax_t)info.st_dev, (uintmax_t)info.st_ino);
+    folder->target.is_new = stamp_list(&folder->target) == 0;
+    err = folder->target.is_new ? check_empty(folder->fd) : ASSAY_OK;
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    system_user_begin_writing(folder->fd);
+    remove_partials(folder->fd);
     system_user_end_writing();
-    return err == ASSAY_OK && folder->removed_count > before
-               ? web_folder_write_list(folder, paths)
-               : err;
+    return open_list(folder);
 }
 
 void web_folder_close(struct web_folder *folder)

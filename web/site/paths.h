@@ -22,10 +22,11 @@ struct web_path {
     uint32_t number;           /* From 0, in the order in which they came. */
     struct web_numbers inputs; /* As in store/inputs.h. */
     struct web_numbers links;  /* To other paths. */
-    uint64_t stamp;            /* Of its file: size and time. */
+    uint64_t stamp;            /* Of its file, for the target. */
     bool is_current;           /* Else it must be answered again. */
-    bool is_file;              /* Its answer belongs in the folder. */
-    bool is_listed;            /* The folder's list names it. */
+    bool is_unchecked;         /* It must be, too, but that can wait. */
+    bool is_file;              /* Its answer belongs in the site. */
+    bool is_listed;            /* The target has its file. */
     bool is_written;           /* By this run. */
     bool is_root;              /* Needs no link, so none is kept. */
     bool is_reached;           /* By the last crawl. */

@@ -5,7 +5,6 @@
 #include "../html/messages.h"
 #include "../html/preview.h"
 #include "crawl.h"
-#include "folder.h"
 #include "notes.h"
 #include "protocol/key.h"
 #include "search/index/maintenance.h"
@@ -15,13 +14,8 @@
 #include "system/array.h"
 #include "system/files.h"
 
+#include <pthread.h>
 #include <sodium.h>
-#include <stdio.h>
-
-#define NAME_SIZE 64
-
-/* Files that a run looks at to notice that somebody has changed the folder. */
-#define SAMPLE_COUNT 4096
 
 /* With more new records, little is spared. */
 #define RECORDS_MAX 200000
@@ -31,12 +25,13 @@
 
 struct run {
     struct web_update *update;
-    struct web_folder folder;
+    struct web_target *target;
+    struct web_crawl crawl;
     struct web_paths paths;
-    char notes_name[NAME_SIZE];
     struct web_notes notes;
     struct assay_buffer notes_memory;
     struct store_changes changes;
+    bool owes_pass; /* Anything may have changed during the pass over all. */
     pthread_mutex_t lock; /* For the watch and made_count. */
     uint64_t made_count;
 };
@@ -90,74 +85,52 @@ static void find_setting(const struct web_room *room, struct store_view *view,
     assay_buffer_clear(&all);
 }
 
-static bool is_as_left(const struct run *run)
+/* Takes the notes away, so that a run that breaks off leaves none. */
+static enum assay_err recall(struct run *run)
 {
-    const size_t count = web_paths_count(&run->paths);
-    const size_t step = count / SAMPLE_COUNT + 1;
+    const struct web_room *room = run->update->room;
+    struct web_target *target = run->target;
+    struct store_view *view = NULL;
+    uint8_t setting[ASSAY_HASH_SIZE];
+    const enum assay_err err = store_view_begin(room->ledger, STORE_NOW, &view);
 
-    for (size_t i = randombytes_uniform((uint32_t)step); i < count; i += step) {
-        const struct web_path *path = web_paths_at(&run->paths, i);
-
-        if (path->is_file &&
-            web_folder_stamp(&run->folder, path) != path->stamp) {
-            return false;
-        }
+    if (err != ASSAY_OK) {
+        return err;
     }
-    return web_folder_stamp(&run->folder, NULL) == run->notes.list_stamp;
-}
+    find_setting(room, view, setting);
+    store_view_end(view);
+    const bool has_notes =
+        !target->is_new &&
+        web_notes_load(room->ledger, target->name, &run->notes, &run->paths,
+                       &run->notes_memory);
+    const bool has_same_list =
+        has_notes && target->type->stamp(target) == run->notes.list_stamp;
 
-static void mark_all(struct run *run)
-{
+    store_memo_remove(room->ledger, target->name);
+    if (has_same_list && !run->update->is_full &&
+        memcmp(setting, run->notes.setting, sizeof(setting)) == 0 &&
+        target->type->is_as_left(target, &run->paths)) {
+        return ASSAY_OK;
+    }
     for (size_t i = 0; i < web_paths_count(&run->paths); i++) {
         web_paths_at(&run->paths, i)->is_current = false;
     }
-}
-
-/* Takes the notes away, so that a run that breaks off leaves none. */
-static enum assay_err recall(struct run *run, struct store_view *view)
-{
-    const struct web_room *room = run->update->room;
-    uint8_t setting[ASSAY_HASH_SIZE];
-    struct stat folder = {0};
-
-    (void)fstat(run->folder.fd, &folder);
-    (void)snprintf(run->notes_name, NAME_SIZE, "site-%jx-%jx",
-                   (uintmax_t)folder.st_dev, (uintmax_t)folder.st_ino);
-    find_setting(room, view, setting);
-    const bool has_notes =
-        !run->folder.is_new &&
-        web_notes_load(room->ledger, run->notes_name, &run->notes, &run->paths,
-                       &run->notes_memory);
-
-    store_memo_remove(room->ledger, run->notes_name);
-    if (has_notes && !run->update->is_full &&
-        memcmp(setting, run->notes.setting, sizeof(setting)) == 0 &&
-        is_as_left(run)) {
-        return ASSAY_OK;
-    }
-    /* The notes still know which files are ours, should the list be damaged. */
-    const bool mends_list = has_notes && web_folder_stamp(&run->folder, NULL) !=
-                                             run->notes.list_stamp;
-    const enum assay_err err = web_folder_read_list(&run->folder, &run->paths);
-
-    mark_all(run);
     run->notes = (struct web_notes){.list_stamp = 0};
     memcpy(run->notes.setting, setting, sizeof(setting));
-    return err == ASSAY_OK && mends_list
-               ? web_folder_write_list(&run->folder, &run->paths)
-               : err;
+    return target->type->read_list(target, &run->paths,
+                                   has_notes && !has_same_list);
 }
 
 static enum assay_err find_changes(struct run *run)
 {
     struct store_ledger *ledger = run->update->room->ledger;
     struct store_view *view = NULL;
-    enum assay_err err = store_view_begin(ledger, STORE_NOW, &view);
-
-    if (err == ASSAY_OK) {
-        err = recall(run, view);
-    }
     const uint64_t last_lsn = run->notes.checkpoint.last_lsn;
+
+    run->crawl.commits = store_ledger_commits(ledger);
+    run->changes.inputs.len = 0;
+    run->changes.is_all = false;
+    enum assay_err err = store_view_begin(ledger, STORE_NOW, &view);
 
     if (err == ASSAY_OK) {
         err = store_changes_since(view, &run->notes.checkpoint, RECORDS_MAX,
@@ -223,15 +196,14 @@ static enum assay_err put(void *context, struct web_path *path,
         store_watch_tell(run->update->watch, run->made_count++, 0);
 
     (void)pthread_mutex_unlock(&run->lock);
-    return err == ASSAY_OK ? web_folder_put(&run->folder, path, content) : err;
+    return err == ASSAY_OK ? web_target_put(run->target, path, content) : err;
 }
 
 static enum assay_err write_marked(struct run *run)
 {
-    const enum assay_err err =
-        web_crawl(run->update->room, &run->paths, run->update->now_s, put, run);
+    const enum assay_err err = web_crawl_run(&run->crawl, &run->paths);
 
-    return err == ASSAY_OK ? web_folder_prune(&run->folder, &run->paths) : err;
+    return err == ASSAY_OK ? web_target_prune(run->target, &run->paths) : err;
 }
 
 /* Makes sure that a run tries to draw. */
@@ -246,6 +218,25 @@ static void mark_a_preview(struct run *run)
     }
 }
 
+/* Corrections and takedowns that come meanwhile don't wait for the end. */
+static enum assay_err write_all(struct run *run)
+{
+    for (size_t i = 0; i < web_paths_count(&run->paths); i++) {
+        web_paths_at(&run->paths, i)->is_unchecked = true;
+    }
+    enum assay_err err = write_marked(run);
+
+    while (err == ASSAY_OK && run->crawl.is_cut) {
+        err = find_changes(run);
+        run->owes_pass |= run->changes.is_all;
+        err = err == ASSAY_OK ? mark_changed(run) : err;
+        err = err == ASSAY_OK ? write_marked(run) : err; /* Only the news. */
+        run->crawl.is_cut = false;
+        err = err == ASSAY_OK ? write_marked(run) : err;
+    }
+    return err;
+}
+
 /* If anything may have changed, corrections and takedowns still go first. */
 static enum assay_err write_changes(struct run *run, bool has_notes)
 {
@@ -254,7 +245,7 @@ static enum assay_err write_changes(struct run *run, bool has_notes)
     if (run->notes.has_plain_previews) {
         mark_a_preview(run);
     }
-    web_folder_offer_previews(&run->folder, &run->paths,
+    web_target_offer_previews(run->target, &run->paths,
                               run->update->room->previews);
     if (err == ASSAY_OK) {
         err = write_marked(run);
@@ -264,11 +255,8 @@ static enum assay_err write_changes(struct run *run, bool has_notes)
 
     run->changes.is_all |= run->notes.has_plain_previews && can_draw;
     run->notes.has_plain_previews = !can_draw;
-    if (err != ASSAY_OK || !has_notes || !run->changes.is_all) {
-        return err;
-    }
-    mark_all(run);
-    return write_marked(run);
+    return err == ASSAY_OK && has_notes && run->changes.is_all ? write_all(run)
+                                                               : err;
 }
 
 /* A choice made during the run may be in some files, and be undone before the
@@ -278,7 +266,8 @@ static void note_late_choices(struct run *run)
     struct store_checkpoint now = run->notes.checkpoint;
     struct store_view *view = NULL;
 
-    if (store_view_begin(run->update->room->ledger, STORE_NOW, &view) !=
+    if (run->owes_pass ||
+        store_view_begin(run->update->room->ledger, STORE_NOW, &view) !=
             ASSAY_OK ||
         store_changes_since(view, &now, 0, &run->changes) != ASSAY_OK ||
         memcmp(now.choices, run->notes.checkpoint.choices,
@@ -292,8 +281,7 @@ static void finish(struct run *run)
 {
     struct web_update *update = run->update;
 
-    update->is_new = run->folder.is_new;
-    update->removed_count = run->folder.removed_count;
+    update->removed_count = run->target->removed_count;
     update->written_count = update->unchanged_count = 0;
     for (size_t i = 0; i < web_paths_count(&run->paths); i++) {
         const struct web_path *path = web_paths_at(&run->paths, i);
@@ -302,17 +290,25 @@ static void finish(struct run *run)
         update->unchanged_count += path->is_listed && !path->is_written;
     }
     note_late_choices(run);
-    run->notes.list_stamp = web_folder_stamp(&run->folder, NULL);
-    web_notes_save(update->room->ledger, run->notes_name, &run->notes,
+    run->notes.list_stamp = run->target->type->stamp(run->target);
+    web_notes_save(update->room->ledger, run->target->name, &run->notes,
                    &run->paths);
 }
 
 enum assay_err web_update_run(struct web_update *update)
 {
-    struct run run = {.update = update, .lock = PTHREAD_MUTEX_INITIALIZER};
-    enum assay_err err = web_folder_open(&run.folder, update->folder);
+    struct run run = {.update = update,
+                      .target = update->target,
+                      .crawl = {.room = update->room,
+                                .now_s = update->now_s,
+                                .thread_count = update->target->thread_count,
+                                .take = put,
+                                .context = &run},
+                      .lock = PTHREAD_MUTEX_INITIALIZER};
 
     web_paths_init(&run.paths);
+    enum assay_err err = recall(&run);
+
     if (err == ASSAY_OK) {
         err = find_changes(&run);
     }
@@ -325,6 +321,5 @@ enum assay_err web_update_run(struct web_update *update)
     assay_buffer_clear(&run.changes.inputs);
     web_paths_clear(&run.paths);
     assay_buffer_clear(&run.notes_memory);
-    web_folder_close(&run.folder);
     return err;
 }

@@ -11,6 +11,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <strings.h>
 
 /* The pauses between the tries are 0.1, 0.4 and 1.6 seconds. */
 #define TRIES_MAX 4
@@ -24,6 +25,8 @@
 /* A page of a listing names 1,000 objects. */
 #define ANSWER_MAX ((size_t)4 << 20)
 #define ERROR_MAX ((size_t)16 << 10)
+
+#define MARK "x-amz-meta-assay-name: "
 
 #define URL_SIZE (4 * BUCKET_XML_TEXT_SIZE)
 #define FIELD_SIZE 320
@@ -97,6 +100,19 @@ static size_t on_body(char *data, size_t size, size_t count, void *context)
     return attempt->err == ASSAY_OK ? piece.len : 0;
 }
 
+/* NOLINTNEXTLINE(readability-non-const-parameter): the library's signature. */
+static size_t on_header(char *line, size_t size, size_t count, void *context)
+{
+    struct bucket_request *request = context;
+    const size_t len = request->name != NULL ? strlen(request->name) : 0;
+
+    request->is_marked |= len > 0 &&
+                          size * count == strlen(MARK) + len + strlen("\r\n") &&
+                          strncasecmp(line, MARK, strlen(MARK)) == 0 &&
+                          memcmp(line + strlen(MARK), request->name, len) == 0;
+    return size * count;
+}
+
 static size_t on_read(char *out, size_t size, size_t count, void *context)
 {
     struct attempt *attempt = context;
@@ -159,6 +175,9 @@ static void set_content(struct attempt *attempt,
                             sodium_base64_VARIANT_ORIGINAL);
     add_field(attempt, "Content-MD5: ", md5);
     add_field(attempt, "Content-Type: ", content->media_type);
+    add_field(attempt, "Cache-Control: ", content->caching);
+    add_field(attempt, MARK,
+              content->is_marked ? attempt->request->name : NULL);
     SET(attempt, CURLOPT_UPLOAD, 1L);
     SET(attempt, CURLOPT_INFILESIZE_LARGE, (curl_off_t)content->size);
     SET(attempt, CURLOPT_READFUNCTION, on_read);
@@ -244,6 +263,8 @@ static CURLcode perform(struct attempt *attempt)
     SET(attempt, CURLOPT_ERRORBUFFER, attempt->curl_error);
     SET(attempt, CURLOPT_WRITEFUNCTION, on_body);
     SET(attempt, CURLOPT_WRITEDATA, attempt);
+    SET(attempt, CURLOPT_HEADERFUNCTION, on_header);
+    SET(attempt, CURLOPT_HEADERDATA, attempt->request);
     SET(attempt, CURLOPT_XFERINFOFUNCTION, on_progress);
     SET(attempt, CURLOPT_XFERINFODATA, client);
     SET(attempt, CURLOPT_NOPROGRESS, 0L);
@@ -400,21 +421,31 @@ enum assay_err bucket_delete(struct bucket_client *client, const char *name)
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
+struct loading {
+    struct assay_buffer *body;
+    size_t size_max;
+};
+
 static enum assay_err add_piece(void *context, struct assay_bytes piece)
 {
-    struct assay_buffer *body = context;
+    const struct loading *loading = context;
 
-    assay_buffer_add(body, piece);
-    return body->len > ANSWER_MAX ? ASSAY_E_LIMIT : assay_buffer_err(body);
+    assay_buffer_add(loading->body, piece);
+    return loading->body->len > loading->size_max
+               ? ASSAY_E_LIMIT
+               : assay_buffer_err(loading->body);
 }
 
 enum assay_err bucket_load(struct bucket_client *client,
                            struct bucket_request request,
                            struct assay_buffer *body)
 {
+    struct loading loading = {body, request.size_max > 0 ? request.size_max
+                                                         : ANSWER_MAX};
+
     request.method = "GET";
     request.take = add_piece;
-    request.context = body;
+    request.context = &loading;
     const enum assay_err err = bucket_request(client, &request);
 
     return err == ASSAY_E_LIMIT

@@ -34,6 +34,8 @@ struct bucket_content {
     int fd;
     struct assay_bytes bytes;
     const char *media_type; /* May be NULL. */
+    const char *caching;    /* Cache-Control, or NULL. */
+    bool is_marked; /* Its metadata get the name under which it is put. */
     /* By bucket_content_hash: */
     uint64_t size;
     uint8_t sha256[ASSAY_HASH_SIZE];
@@ -49,6 +51,8 @@ struct bucket_request {
     /* Gets the body of a good answer; its errors end the request. */
     system_piece_fn take;
     void *context;
+    size_t size_max; /* For bucket_load; 0: a few megabytes. */
+    bool is_marked;  /* Out: the object has the mark of this name. */
 };
 
 ASSAY_MUST_CHECK
@@ -68,7 +72,7 @@ enum assay_err bucket_put(struct bucket_client *client, const char *name,
 ASSAY_MUST_CHECK
 enum assay_err bucket_delete(struct bucket_client *client, const char *name);
 
-/* Makes a request whose answer is small, and adds that to body. */
+/* Makes a request and adds its answer to body. */
 ASSAY_MUST_CHECK
 enum assay_err bucket_load(struct bucket_client *client,
                            struct bucket_request request,

@@ -4,6 +4,7 @@
 #include "formats/text/characters.h"
 #include "xml.h"
 
+#include <sodium.h>
 #include <stdio.h>
 
 #define NOT_S3                                                                 \
@@ -42,6 +43,9 @@ static void hear_page(void *context, const char *name, const char *text)
     } else if (strcmp(name, "Size") == 0) {
         (void)fmt_chars_number(assay_bytes_of(text), FMT_DIGITS_MAX,
                                &page->object.size);
+    } else if (strcmp(name, "ETag") == 0) {
+        (void)sodium_hex2bin(page->object.md5, FMT_MD5_SIZE, text, strlen(text),
+                             "\"", NULL, NULL);
     } else if (strcmp(name, "Contents") == 0) {
         end_object(page);
     } else if (strcmp(name, "IsTruncated") == 0) {

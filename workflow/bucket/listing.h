@@ -10,6 +10,7 @@
 struct bucket_object {
     const char *name; /* In the address's folder. */
     uint64_t size;
+    uint8_t md5[FMT_MD5_SIZE]; /* Its ETag, which some stores make otherwise. */
 };
 
 typedef enum assay_err (*bucket_object_fn)(void *context,
