@@ -15,6 +15,7 @@
 #include "store/chain/chain.h"
 #include "store/contents.h"
 #include "store/lists.h"
+#include "store/mirror/start.h"
 #include "store/service.h"
 #include "store/teams/counted.h"
 #include "store/where.h"
@@ -110,6 +111,13 @@ enum cli_exit cli_context_open(struct cli_context *context,
     err = store_ledger_open(folder, mode, &context->ledger, &fault);
     if (err != ASSAY_OK) {
         code = report_open(folder, err, &fault);
+    } else if (mode == STORE_WRITE && store_is_mirror(context->ledger)) {
+        cli_report("%s is a mirror, which only copies its first node. Run the "
+                   "command there.",
+                   folder);
+        store_ledger_close(context->ledger);
+        context->ledger = NULL;
+        code = CLI_REFUSED;
     } else {
         bucket_fetcher_attach(context->ledger, cli_interrupt_has_come);
     }

@@ -11,6 +11,7 @@
 #include "ready.h"
 #include "requests.h"
 #include "store/contents.h"
+#include "store/mirror/start.h"
 #include "store/where.h"
 #include "sync_once.h"
 #include "system/files.h"
@@ -71,6 +72,30 @@ static enum node_exit open_ledger(struct node *node)
         return NODE_EXIT_ENVIRONMENT;
     }
     return err == ASSAY_OK ? NODE_EXIT_DONE : fail(node, node->dir, err);
+}
+
+static enum node_exit prepare_mirror(struct node *node)
+{
+    const size_t count = node->config.mirror_of.count;
+    const char *why = NULL;
+    enum assay_err err = ASSAY_OK;
+
+    if (count > 1) {
+        why = "[network] mirror-of can name only one node";
+    } else if (count == 0 && store_is_mirror(node->ledger)) {
+        why = "this ledger is a mirror's. Set [network] mirror-of, or use "
+              "another ledger";
+    } else if (count == 1 &&
+               (err = store_mirror_start(node->ledger)) != ASSAY_OK) {
+        why = err == ASSAY_E_EXISTS
+                  ? "a mirror needs an empty ledger, and this one has records. "
+                    "Create one with: assay --ledger DIR init"
+                  : assay_err_phrase(err);
+    }
+    if (why != NULL) {
+        node_say(node->options, node->dir, why);
+    }
+    return why == NULL ? NODE_EXIT_DONE : NODE_EXIT_ENVIRONMENT;
 }
 
 static void on_refused_key(void *context, const struct node_config_key *key)
@@ -276,6 +301,21 @@ static void on_failed(void *context, enum assay_err err)
     node_stop(node);
 }
 
+static void on_restart(void *context)
+{
+    struct node *node = context;
+    const enum assay_err err =
+        node->listeners == NULL
+            ? ASSAY_E_STOPPED
+            : node_pause_begin(node->pause, node->listeners, node->peers);
+
+    if (err == ASSAY_OK) {
+        node_stop(node);
+    } else if (!node->is_stopping) {
+        on_failed(node, err);
+    }
+}
+
 /* A node that lives for one sync ends when the sync has failed, or when nothing
  * is left to fetch. */
 static void on_once_synced(void *context, const struct node_sync_result *result)
@@ -328,6 +368,7 @@ static enum node_exit open_peers(struct node *node)
         .news = on_news,
         .synced = is_once ? on_once_synced : node_requests_synced,
         .idle = is_once ? on_once_idle : NULL,
+        .restart = on_restart,
         .failed = on_failed};
     enum assay_err err = node_peers_new(&config, &node->peers);
 
@@ -502,7 +543,9 @@ static enum node_exit begin_upkeep(struct node *node)
     node_indexing_start(&node->indexing, &node->loop);
     node_missing_files_start(&node->missing_files, &node->loop, node->ledger,
                              &node->config);
-    node_visits_start(&node->visits, &node->loop, node->ledger, &node->log);
+    if (!node_config_is_mirror(&node->config)) {
+        node_visits_start(&node->visits, &node->loop, node->ledger, &node->log);
+    }
     const enum assay_err err =
         node_uploader_start(&node->uploader, node->ledger, &node->log);
 
@@ -514,12 +557,12 @@ typedef enum node_exit (*step_fn)(struct node *node);
 static enum node_exit start(struct node *node)
 {
     static const step_fn all[] = {
-        open_ledger,    open_key,     watch_signals, begin_tidying, listen_all,
-        host_teams,     open_peers,   open_control,  open_metrics,  open_room,
-        begin_sweeping, begin_upkeep, say_ready,     NULL};
-    static const step_fn once[] = {open_ledger,   open_key,   watch_signals,
-                                   begin_tidying, open_peers, begin_once,
-                                   NULL};
+        open_ledger, prepare_mirror, open_key,     watch_signals, begin_tidying,
+        listen_all,  host_teams,     open_peers,   open_control,  open_metrics,
+        open_room,   begin_sweeping, begin_upkeep, say_ready,     NULL};
+    static const step_fn once[] = {
+        open_ledger,   prepare_mirror, open_key,   watch_signals,
+        begin_tidying, open_peers,     begin_once, NULL};
     const step_fn *step = node->options->task == NODE_SYNC_ONCE ? once : all;
     enum node_exit code = NODE_EXIT_DONE;
 

@@ -64,6 +64,11 @@ static const struct {
     {"desk-not-in-step",
      "What another node of a desk has decided, or a step of a move, could not "
      "be stored. The node tries again."},
+    {"mirror-in-step", "This mirror has all that the first node's room shows."},
+    {"mirror-behind", "This mirror has not been in step for ten seconds, so "
+                      "its health address fails."},
+    {"mirror-starts-over", "The first node no longer has records that this "
+                           "mirror has, so it copies everything anew."},
     {"erasure-unfinished", "Erased text is no longer sent, but is still on the "
                            "disk. The node tries again."},
     {"visit-failed", "A desk's website could not be visited, because the "

@@ -31,6 +31,42 @@ static void write_overview(void *context)
     node_overview_write(overview->node, &overview->page);
 }
 
+static void answer_operator(struct overview *overview,
+                            const struct web_request *request,
+                            struct web_response *response)
+{
+    const struct node_room *room = &overview->node->room;
+
+    if (!node_ticket_is_good(&room->ticket_key,
+                             web_pairs_get(request->query, "ticket"),
+                             request->now_s)) {
+        web_page_notice(&overview->page, 403, "operator.closed");
+    } else if (!node_loop_calls_run(room->loop_calls, write_overview,
+                                    overview)) {
+        web_problem(response, 503, "The node is stopping.");
+    }
+}
+
+static void answer_health(const struct node *node,
+                          struct web_response *response)
+{
+    if (node_peers_is_behind(node->peers)) {
+        web_problem(response, 503,
+                    "This mirror is not in step with the first node.");
+    } else {
+        response->status = 200;
+        response->media_type = "text/plain; charset=utf-8";
+        assay_buffer_add(&response->body, assay_bytes_of("ok\n"));
+    }
+}
+
+static bool is_for_first_node(const struct web_request *request)
+{
+    return strcmp(request->method, "POST") == 0 ||
+           strcmp(request->path, "/desk") == 0 ||
+           strncmp(request->path, "/desk/", strlen("/desk/")) == 0;
+}
+
 /* On a worker's thread. */
 static void answer(void *context, const struct web_room *room,
                    const struct web_request *request,
@@ -40,19 +76,19 @@ static void answer(void *context, const struct web_room *room,
     struct overview overview = {.node = node};
 
     web_page_init(&overview.page, room, request, response);
-    if (strcmp(overview.page.path, "operator/") != 0) {
+    response->exposure = WEB_PRIVATE;
+    if (strcmp(overview.page.path, "operator/") == 0) {
+        answer_operator(&overview, request, response);
+    } else if (strcmp(request->path, "/health") == 0) {
+        answer_health(node, response);
+    } else if (node->room.is_mirror && is_for_first_node(request)) {
+        web_problem(
+            response, 421,
+            "This server is a mirror, and can only be read. Its operator "
+            "must send such requests to the first node.");
+    } else {
         *response = (struct web_response){0};
         web_answer(room, request, response);
-        return;
-    }
-    response->exposure = WEB_PRIVATE;
-    if (!node_ticket_is_good(&node->room.ticket_key,
-                             web_pairs_get(request->query, "ticket"),
-                             request->now_s)) {
-        web_page_notice(&overview.page, 403, "operator.closed");
-    } else if (!node_loop_calls_run(node->room.loop_calls, write_overview,
-                                    &overview)) {
-        web_problem(response, 503, "The node is stopping.");
     }
 }
 
@@ -172,8 +208,14 @@ static enum assay_err start(struct node *node, struct node_sockets *kept,
                                  &room->languages);
     }
     room->web.languages = room->languages;
+    room->is_mirror = node_config_is_mirror(&node->config);
+    /* A desk's contact names the node with which partners work. */
     if (err == ASSAY_OK) {
-        err = web_desk_new(node->ledger, &node->key->pair.key, &room->web.desk);
+        err = web_desk_new(node->ledger,
+                           room->is_mirror
+                               ? &node->config.mirror_of.addresses->node
+                               : &node->key->pair.key,
+                           &room->web.desk);
     }
     if (err == ASSAY_OK) {
         limit_media(node);
@@ -243,6 +285,10 @@ enum assay_err node_room_host(struct node *node)
 {
     const struct node_list *teams = &node->config.http.write;
     const uint64_t now_s = node_clock_wall_s();
+
+    if (node_config_is_mirror(&node->config)) {
+        return ASSAY_OK; /* The first node decides. */
+    }
     const enum assay_err err =
         store_hosted_set_address(node->ledger, node->config.http.url, now_s);
 

@@ -106,7 +106,8 @@ enum store_owner { STORE_OF_LEDGER, STORE_OF_DESK };
     X(STORE_LOCAL_PARTNERS, 19, STORE_KEPT, STORE_OF_DESK)                     \
     X(STORE_LOCAL_UNDONE, 20, STORE_KEPT, STORE_OF_DESK)                       \
     X(STORE_LOCAL_HEARD, 21, STORE_KEPT, STORE_OF_DESK)                        \
-    X(STORE_LOCAL_MOVE, 22, STORE_KEPT, STORE_OF_LEDGER)
+    X(STORE_LOCAL_MOVE, 22, STORE_KEPT, STORE_OF_LEDGER)                       \
+    X(STORE_LOCAL_MIRROR, 23, STORE_KEPT, STORE_OF_LEDGER)
 
 enum store_local_tag {
 #define STORE_LOCAL_ENUM(name, number, fate, owner) name = (number),

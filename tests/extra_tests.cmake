@@ -88,6 +88,7 @@ set(ASSAY_EXTRA_TESTS
   repair
   room_choices
   room_following
+  room_mirrors
   room_own_site
   search_index
   session_put_off

@@ -29,7 +29,7 @@ test="binutils chromium chromium-headless-shell chromium-sandbox
     python3-zstandard
     util-linux"
 extra="clang clang-tidy debootstrap dpkg-dev file firefox-esr
-    git graphviz make mariadb-server-core php-cli php-mysql php-xml systemd
+    git graphviz haproxy make mariadb-server-core php-cli php-mysql php-xml systemd
     systemd-container tesseract-ocr tesseract-ocr-ara tesseract-ocr-deu wget zsh"
 lint="git clang clang-format clang-tidy libclang-rt-dev llvm python3
     python3-pyflakes shellcheck wrk"

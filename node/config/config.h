@@ -77,9 +77,11 @@ struct node_config {
 
     struct node_list listen;
     struct node_list peers;
-    bool allow_all;           /* Any node may connect. */
-    struct node_list allow;   /* Nodes beside the peers above. */
-    uint64_t is_open_at_room; /* allow_all counts for WebSockets, too. */
+    bool allow_all;         /* Any node may connect. */
+    struct node_list allow; /* Nodes beside the peers above. */
+    struct node_list mirrors;
+    struct node_list mirror_of; /* One address, or none. */
+    uint64_t is_open_at_room;   /* allow_all counts for WebSockets, too. */
     uint64_t allows_private;
     uint64_t active_view;
     uint64_t connections_max;
@@ -117,6 +119,7 @@ enum node_config_kind {
     NODE_CONFIG_LISTEN,   /* A list of endpoints, port 0 allowed. */
     NODE_CONFIG_PEERS,    /* A list of addresses. */
     NODE_CONFIG_ALLOW,    /* "open", or a list of node ids. */
+    NODE_CONFIG_NODES,    /* A list of node ids. */
     NODE_CONFIG_ACCEPT,   /* trusted, vouched:N or open. */
     NODE_CONFIG_TEAMS,    /* A list of team ids. */
     NODE_CONFIG_WORD,     /* One of some words. */
@@ -143,6 +146,28 @@ struct node_config_fault {
     unsigned line;  /* 0: no single line. */
     char text[256]; /* Safe to print; without a full stop. */
 };
+
+static inline bool node_list_has_key(const struct node_list *list,
+                                     const struct assay_key *key)
+{
+    size_t index = 0;
+
+    while (index < list->count && !assay_key_equal(&list->keys[index], key)) {
+        index++;
+    }
+    return index < list->count;
+}
+
+static inline bool node_config_is_mirror(const struct node_config *config)
+{
+    return config->mirror_of.count > 0;
+}
+
+static inline bool node_config_has_mirror(const struct node_config *config,
+                                          const struct assay_key *node)
+{
+    return node_list_has_key(&config->mirrors, node);
+}
 
 /* The table. The keys of a section are side by side. */
 const struct node_config_key *node_config_keys(size_t *count_out);

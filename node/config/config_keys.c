@@ -44,6 +44,14 @@ static const struct node_config_key keys[] = {
      "Nodes that may connect here, besides the peers above. \"open\" allows "
      "any node.",
      true, AT(allow), 0, 0, NULL},
+    {"network", "mirrors", NODE_CONFIG_NODES, "NODE...", "",
+     "Nodes that may connect here and copy the reading room, with your reasons "
+     "for hiding and erasing.",
+     true, AT(mirrors), 0, 0, NULL},
+    {"network", "mirror-of", NODE_CONFIG_PEERS, "NODE@HOST:PORT", "",
+     "Makes this node a mirror: it serves the same reading room as that node, "
+     "and has no other peers. Its ledger must be empty at first.",
+     false, AT(mirror_of), 0, 0, NULL},
     {"network", "open-at-room", NODE_CONFIG_WORD, "no | yes", "no",
      "Whether allow = open also lets any node connect at the room's address, "
      "which a firewall in front of the port above doesn't cover.",

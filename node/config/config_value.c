@@ -191,6 +191,7 @@ size_t node_config_item_size(const struct node_config_key *key)
     case NODE_CONFIG_PEERS:
         return sizeof(struct node_address);
     case NODE_CONFIG_ALLOW:
+    case NODE_CONFIG_NODES:
     case NODE_CONFIG_TEAMS:
         return sizeof(struct assay_key);
     default:
@@ -334,6 +335,7 @@ enum assay_err node_config_set(struct node_config *config,
     case NODE_CONFIG_LISTEN:
     case NODE_CONFIG_PEERS:
     case NODE_CONFIG_ALLOW:
+    case NODE_CONFIG_NODES:
     case NODE_CONFIG_TEAMS:
         return set_list(config, key, text, fault_out);
     }

@@ -10,56 +10,6 @@
 
 #include <stdlib.h>
 
-/* --- Letters */
-
-struct node_desk_letter *
-node_desk_letters_add(struct node_desk_letters *letters, uint32_t link,
-                      struct assay_bytes message)
-{
-    struct node_desk_letter *letter = calloc(1, sizeof(*letter) + message.len);
-
-    if (letter == NULL) {
-        return NULL;
-    }
-    letter->link = link;
-    letter->len = message.len;
-    if (message.len > 0) {
-        memcpy(letter->bytes, message.data, message.len);
-    }
-    node_desk_letters_put(letters, letter);
-    return letter;
-}
-
-struct node_desk_letter *
-node_desk_letters_take(struct node_desk_letters *letters)
-{
-    struct node_desk_letter *letter = letters->first;
-
-    if (letter != NULL) {
-        letters->first = letter->next;
-    }
-    return letter;
-}
-
-void node_desk_letters_put(struct node_desk_letters *letters,
-                           struct node_desk_letter *letter)
-{
-    letter->next = NULL;
-    if (letters->first == NULL) {
-        letters->first = letter;
-    } else {
-        letters->last->next = letter;
-    }
-    letters->last = letter;
-}
-
-void node_desk_letters_clear(struct node_desk_letters *letters)
-{
-    while (letters->first != NULL) {
-        free(node_desk_letters_take(letters));
-    }
-}
-
 /* --- Who talks about which desk */
 
 static struct node_desk_seat *seat_of(const struct node_desk_job *job,
@@ -242,20 +192,15 @@ static void on_send(void *context, uint32_t link,
                     const struct assay_desk_message *message)
 {
     struct node_desk_job *job = context;
-    uint8_t space[ASSAY_MESSAGE_MAX];
-    struct assay_cbor_writer writer;
 
-    assay_cbor_writer_init(&writer, space, sizeof(space));
-    assay_desk_message_write(&writer, message);
-    (void)node_desk_letters_add(&job->said, link,
-                                (struct assay_bytes){space, writer.len});
+    node_letters_write(&job->said, link, message);
 }
 
 static void on_fetch(void *context, uint32_t link, const struct assay_id *id)
 {
     struct node_desk_job *job = context;
-    struct node_desk_letter *letter =
-        node_desk_letters_add(&job->said, link, ASSAY_BYTES_NONE);
+    struct node_letter *letter =
+        node_letters_add(&job->said, link, ASSAY_BYTES_NONE);
 
     if (letter != NULL) {
         letter->fetch = *id;
@@ -282,8 +227,7 @@ static struct node_desk_world world_of(struct node_desk_job *job,
                                     .look_for_files = on_files};
 }
 
-static void hear(struct node_desk_job *job,
-                 const struct node_desk_letter *letter)
+static void hear(struct node_desk_job *job, const struct node_letter *letter)
 {
     struct assay_desk_message message;
     struct node_desk_seat *seat = NULL;
@@ -327,14 +271,14 @@ static void work(struct node_desk_job *job)
 
 void node_desk_job_run(struct node_desk_job *job)
 {
-    struct node_desk_letter *letter = NULL;
+    struct node_letter *letter = NULL;
 
     job->err = ASSAY_OK;
     job->wants_files = false;
     if (job->has_changes) {
         search(job);
     }
-    while ((letter = node_desk_letters_take(&job->heard)) != NULL) {
+    while ((letter = node_letters_take(&job->heard)) != NULL) {
         hear(job, letter);
         free(letter);
     }
@@ -346,7 +290,7 @@ void node_desk_job_clear(struct node_desk_job *job)
     while (job->seat_count > 0) {
         free(job->seats[--job->seat_count]);
     }
-    node_desk_letters_clear(&job->heard);
-    node_desk_letters_clear(&job->said);
+    node_letters_clear(&job->heard);
+    node_letters_clear(&job->said);
     assay_buffer_clear(&job->peers);
 }

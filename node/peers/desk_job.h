@@ -7,37 +7,11 @@
 #define ASSAY_NODE_PEERS_DESK_JOB_H
 
 #include "desk_talk.h"
+#include "letters.h"
 #include "store/desk/decisions.h"
 
 /* Talks at a time, of 9 KB each: hundreds of desks with a few nodes each. */
 #define NODE_DESK_TALKS_MAX 1024
-
-/* A message from or for a link; or a record to fetch there, if len is 0. */
-struct node_desk_letter {
-    struct node_desk_letter *next;
-    uint32_t link;
-    struct assay_id fetch;
-    size_t len;
-    uint8_t bytes[];
-};
-
-/* Begins as zeros. */
-struct node_desk_letters {
-    struct node_desk_letter *first;
-    struct node_desk_letter *last;
-};
-
-/* NULL: no memory. */
-struct node_desk_letter *
-node_desk_letters_add(struct node_desk_letters *letters, uint32_t link,
-                      struct assay_bytes message);
-
-/* Takes out the first one, which the caller frees or puts into a list. */
-struct node_desk_letter *
-node_desk_letters_take(struct node_desk_letters *letters);
-void node_desk_letters_put(struct node_desk_letters *letters,
-                           struct node_desk_letter *letter);
-void node_desk_letters_clear(struct node_desk_letters *letters);
 
 struct node_desk_peer {
     uint32_t link;
@@ -58,10 +32,10 @@ struct node_desk_job {
     /* In. */
     struct assay_buffer peers; /* Of struct node_desk_peer. */
     bool has_changes;          /* Of the ledger or of the peers. */
-    struct node_desk_letters heard;
+    struct node_letters heard;
 
     /* Out. */
-    struct node_desk_letters said;
+    struct node_letters said;
     bool wants_files;
     enum assay_err err;
     uint64_t commits;   /* Of the ledger, as the search saw it. */

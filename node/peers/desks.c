@@ -15,9 +15,6 @@
 #define SEARCH_PAUSE_MS 20
 #define SEARCH_PAUSE_FACTOR 10
 
-/* A link whose queue is full is tried again after this. */
-#define RETRY_MS 10
-
 /* Messages of one link that wait, in each direction. A talk has one piece under
  * way, and more are dropped. */
 #define LINK_BYTES_MAX ((size_t)2 << 20)
@@ -48,22 +45,16 @@ struct node_desks {
     uint64_t busy_ms;
     uint64_t files_ms;
     uint64_t log_ms;
-    struct node_desk_letters in;
-    struct node_desk_letters out;
+    struct node_letters in;
+    struct node_letters out;
     struct node_desk_job job;
 };
 
-static bool can_talk(const struct node_link *link)
-{
-    return link->knows_desks && (link->state == NODE_LINK_OPEN ||
-                                 link->state == NODE_LINK_NEIGHBOUR);
-}
-
-static bool has_room(const struct node_desk_letters *letters, uint32_t link)
+static bool has_room(const struct node_letters *letters, uint32_t link)
 {
     size_t cost = 0;
 
-    for (const struct node_desk_letter *at = letters->first; at != NULL;
+    for (const struct node_letter *at = letters->first; at != NULL;
          at = at->next) {
         cost += at->link == link ? at->len + LETTER_COST : 0;
     }
@@ -88,12 +79,12 @@ static void mark_talking(struct node_desks *desks)
 
 static void take_said(struct node_desks *desks)
 {
-    struct node_desk_letter *letter = NULL;
+    struct node_letter *letter = NULL;
 
-    while ((letter = node_desk_letters_take(&desks->job.said)) != NULL) {
+    while ((letter = node_letters_take(&desks->job.said)) != NULL) {
         desks->busy_ms = node_clock_ms() + QUIET_MS;
         if (has_room(&desks->out, letter->link)) {
-            node_desk_letters_put(&desks->out, letter);
+            node_letters_put(&desks->out, letter);
         } else {
             free(letter);
         }
@@ -136,58 +127,12 @@ static void after_work(uv_work_t *work, int status)
 
 /* --- On the loop */
 
-/* False if the link has no room now. */
-static bool deliver(const struct node_desks *desks,
-                    const struct node_desk_letter *letter)
-{
-    const struct node_link *link =
-        node_links_by_number(desks->links, letter->link);
-    struct assay_session *session =
-        link == NULL ? NULL : node_peer_session(link->peer);
-
-    if (session == NULL) {
-        return true;
-    }
-    if (letter->len == 0) {
-        /* Without room, the next check of the inventory asks again. */
-        const enum assay_err err = assay_session_fetch(session, &letter->fetch);
-
-        (void)err;
-        return true;
-    }
-    return assay_session_pass(
-               session, (struct assay_bytes){letter->bytes, letter->len}) ==
-           ASSAY_OK;
-}
-
-static bool has_link(const struct node_desk_letters *letters, uint32_t link)
-{
-    const struct node_desk_letter *at = letters->first;
-
-    while (at != NULL && at->link != link) {
-        at = at->next;
-    }
-    return at != NULL;
-}
-
-/* The letters of a link keep their order. */
 static void send_all(struct node_desks *desks)
 {
-    struct node_desk_letters waiting = {NULL, NULL};
-    struct node_desk_letter *letter = NULL;
-
-    if (node_clock_ms() < desks->retry_ms) {
-        return;
+    if (node_clock_ms() >= desks->retry_ms &&
+        !node_letters_send(&desks->out, desks->links)) {
+        desks->retry_ms = node_clock_ms() + NODE_LETTERS_RETRY_MS;
     }
-    while ((letter = node_desk_letters_take(&desks->out)) != NULL) {
-        if (!has_link(&waiting, letter->link) && deliver(desks, letter)) {
-            free(letter);
-        } else {
-            node_desk_letters_put(&waiting, letter);
-            desks->retry_ms = node_clock_ms() + RETRY_MS;
-        }
-    }
-    desks->out = waiting;
 }
 
 static bool has_changes(const struct node_desks *desks)
@@ -208,14 +153,14 @@ static void begin_turn(struct node_desks *desks)
     while ((link = node_links_after(desks->links, link)) != NULL) {
         const struct node_desk_peer peer = {link->number, link->address.node};
 
-        if (can_talk(link)) {
+        if (node_link_knows_desks(link)) {
             assay_buffer_add(
                 &job->peers,
                 (struct assay_bytes){(const uint8_t *)&peer, sizeof(peer)});
         }
     }
     job->heard = desks->in;
-    desks->in = (struct node_desk_letters){NULL, NULL};
+    desks->in = (struct node_letters){NULL, NULL};
     desks->is_working = true;
     ASSAY_CHECK(uv_queue_work(desks->given->loop, &desks->work, on_work,
                               after_work) == 0);
@@ -280,7 +225,7 @@ void node_desks_message(struct node_desks *desks, struct node_link *link,
         node_link_close(link, ASSAY_CLOSE_MALFORMED, "desk message");
     } else if (link->shares_desk && has_room(&desks->in, link->number)) {
         desks->busy_ms = node_clock_ms() + QUIET_MS;
-        (void)node_desk_letters_add(&desks->in, link->number, bytes);
+        (void)node_letters_add(&desks->in, link->number, bytes);
     }
 }
 
@@ -328,8 +273,8 @@ bool node_desks_have_stopped(const struct node_desks *desks)
 void node_desks_free(struct node_desks *desks)
 {
     if (desks != NULL) {
-        node_desk_letters_clear(&desks->in);
-        node_desk_letters_clear(&desks->out);
+        node_letters_clear(&desks->in);
+        node_letters_clear(&desks->out);
         node_desk_job_clear(&desks->job);
         free(desks);
     }

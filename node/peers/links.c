@@ -349,6 +349,15 @@ static void on_hello(struct own_link *link, const struct assay_hello *hello)
     set_state(link, NODE_LINK_OPEN);
 }
 
+/* A mirror needs no team in common. */
+static bool is_for_mirror(const struct own_link *link)
+{
+    const struct node_config *config = link->links->given->config;
+
+    return node_config_is_mirror(config) ||
+           node_config_has_mirror(config, link->shown.node);
+}
+
 static void on_synced(struct own_link *link,
                       const struct assay_session_event *said)
 {
@@ -359,7 +368,7 @@ static void on_synced(struct own_link *link,
                   is_equal ? "peer-in-step" : "peer-differs", NULL);
     link->is_compared = true;
     link->shown.is_in_step = is_equal;
-    link->shown.shares_no_team = said->shares_no_team;
+    link->shown.shares_no_team = said->shares_no_team && !is_for_mirror(link);
 }
 
 static void wake(struct node_links *links, struct own_link *link)

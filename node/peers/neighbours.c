@@ -55,14 +55,11 @@ static struct kept *find_kept(struct node_neighbours *neighbours,
 static bool is_listed(struct node_neighbours *neighbours,
                       const struct assay_key *node)
 {
-    const struct node_list *allow = &neighbours->given->config->allow;
-    size_t index = 0;
+    const struct node_config *config = neighbours->given->config;
 
-    while (index < allow->count &&
-           !assay_key_equal(&allow->keys[index], node)) {
-        index++;
-    }
-    return index < allow->count || find_kept(neighbours, node) != NULL ||
+    return node_list_has_key(&config->allow, node) ||
+           node_config_has_mirror(config, node) ||
+           find_kept(neighbours, node) != NULL ||
            node_known_has(&neighbours->known, node);
 }
 
@@ -388,7 +385,9 @@ static void keep_all_learnt(struct node_neighbours *neighbours)
 
 void node_neighbours_configure(struct node_neighbours *neighbours)
 {
-    const struct node_list *peers = &neighbours->given->config->peers;
+    const struct node_config *config = neighbours->given->config;
+    const struct node_list *peers =
+        node_config_is_mirror(config) ? &config->mirror_of : &config->peers;
     struct assay_membership_event event = {.type = ASSAY_MEMBERSHIP_TICK};
     struct node_link *link = NULL;
 

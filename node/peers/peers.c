@@ -53,7 +53,9 @@ static void on_said(const struct node_peers *peers, struct node_link *link,
 {
     if (said->type == ASSAY_SESSION_PASS &&
         said->message_type == ASSAY_MSG_DESK) {
-        node_desks_message(peers->desks, link, said->message);
+        if (!node_mirrors_take(peers->mirrors, link, said->message)) {
+            node_desks_message(peers->desks, link, said->message);
+        }
         return;
     }
     if (said->type == ASSAY_SESSION_PASS &&
@@ -81,6 +83,9 @@ static void tell(const struct node_peers *peers)
 
     if (news.failed != ASSAY_OK) {
         peers->with.failed(peers->with.context, news.failed);
+    }
+    if (node_mirrors_take_restart(peers->mirrors)) {
+        peers->with.restart(peers->with.context);
     }
     if (news.has_nodes) {
         node_neighbours_learn(peers->neighbours, news.nodes);
@@ -111,10 +116,12 @@ static void work(struct node_peers *peers)
     const uint64_t desks_ms = node_desks_work(peers->desks);
     const bool is_idle = node_captures_are_idle(peers->captures) &&
                          node_desks_are_idle(peers->desks);
-    const uint64_t others_ms[] = {
-        desks_ms, node_neighbours_work(peers->neighbours),
-        node_records_work(peers->records), node_states_work(peers->states),
-        node_waits_work(peers->waits, is_idle)};
+    const uint64_t others_ms[] = {desks_ms,
+                                  node_mirrors_work(peers->mirrors),
+                                  node_neighbours_work(peers->neighbours),
+                                  node_records_work(peers->records),
+                                  node_states_work(peers->states),
+                                  node_waits_work(peers->waits, is_idle)};
 
     for (size_t i = 0; i < sizeof(others_ms) / sizeof(others_ms[0]); i++) {
         due_ms = others_ms[i] < due_ms ? others_ms[i] : due_ms;
@@ -155,6 +162,7 @@ static void before_sleep(uv_prepare_t *prepare)
     if (peers->done != NULL && node_links_after(peers->links, NULL) == NULL &&
         node_records_have_stopped(peers->records) &&
         node_desks_have_stopped(peers->desks) &&
+        node_mirrors_have_stopped(peers->mirrors) &&
         node_captures_have_stopped(peers->captures)) {
         void (*done)(void *context) = peers->done;
 
@@ -185,6 +193,10 @@ static enum assay_err open_all(struct node_peers *peers)
     }
     if (err == ASSAY_OK) {
         err = node_captured_new(peers);
+    }
+    if (err == ASSAY_OK) {
+        peers->mirrors = node_mirrors_new(given, peers->links, peers->captures);
+        err = peers->mirrors == NULL ? ASSAY_E_NOMEM : ASSAY_OK;
     }
     return err == ASSAY_OK ? node_desks_new(given, peers->links,
                                             peers->captures, &peers->desks)
@@ -222,6 +234,11 @@ void node_peers_configure(struct node_peers *peers)
     node_records_configure(peers->records);
     node_captures_configure(peers->captures, peers->with.given.config);
     node_neighbours_configure(peers->neighbours);
+}
+
+bool node_peers_is_behind(const struct node_peers *peers)
+{
+    return node_mirrors_is_behind(peers->mirrors);
 }
 
 void node_peers_accept(struct node_peers *peers, uv_stream_t *server)
@@ -308,6 +325,7 @@ void node_peers_stop(struct node_peers *peers, void (*done)(void *context))
     node_waits_stop(peers->waits);
     node_links_stop(peers->links);
     node_desks_stop(peers->desks);
+    node_mirrors_stop(peers->mirrors);
     node_captures_stop(peers->captures);
     node_records_stop(peers->records);
 }
@@ -327,6 +345,7 @@ void node_peers_free(struct node_peers *peers)
 {
     if (peers != NULL) {
         node_desks_free(peers->desks);
+        node_mirrors_free(peers->mirrors);
         node_captures_free(peers->captures);
         node_states_free(peers->states);
         node_waits_free(peers->waits);

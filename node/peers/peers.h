@@ -26,8 +26,9 @@ struct node_peers_config {
     void *context;
     void (*news)(void *context); /* The ledger has new records. */
     void (*synced)(void *context, const struct node_sync_result *result);
-    void (*idle)(void *context); /* NULL, or: no connection is left, and no
-                                    captured bytes are being written. */
+    void (*idle)(void *context);    /* NULL, or: no connection is left, and no
+                                       captured bytes are being written. */
+    void (*restart)(void *context); /* A mirror must start over. */
     void (*failed)(void *context, enum assay_err err); /* The ledger is damaged:
                                                           the node must end. */
 };
@@ -39,6 +40,9 @@ enum assay_err node_peers_new(const struct node_peers_config *config,
 
 /* Takes over the configuration, which has changed in place. */
 void node_peers_configure(struct node_peers *peers);
+
+/* Whether this node is a mirror that is not in step. On any thread. */
+bool node_peers_is_behind(const struct node_peers *peers);
 
 /* Takes a connection that waits at a server, or refuses it. */
 void node_peers_accept(struct node_peers *peers, uv_stream_t *server);

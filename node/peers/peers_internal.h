@@ -8,6 +8,7 @@
 
 #include "../captures/captures.h"
 #include "desks.h"
+#include "mirrors.h"
 #include "neighbours.h"
 #include "peers.h"
 #include "records.h"
@@ -26,6 +27,7 @@ struct node_peers {
     struct node_states *states;
     struct node_captures *captures;
     struct node_desks *desks;
+    struct node_mirrors *mirrors;
     bool is_stopping;
     void (*done)(void *context);
     char text[NODE_PLACE_TEXT_MAX]; /* Both are lent by node_peers_at. */

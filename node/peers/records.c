@@ -337,6 +337,10 @@ static void on_foreign(void *context, struct store_view *view,
     node_log_number(&line, "count", last_lsn - after_lsn);
     node_log_number(&line, "lsn", last_lsn);
     node_log_end(&line);
+    records->news.has_grown = true;
+    if (node_config_is_mirror(records->given->config)) {
+        return; /* They came from the first node, which passes them on. */
+    }
     for (uint64_t lsn = after_lsn + 1; !are_many && lsn <= last_lsn; lsn++) {
         if (store_view_by_lsn(view, lsn, &row) != ASSAY_OK) {
             continue;
@@ -359,7 +363,6 @@ static void on_foreign(void *context, struct store_view *view,
     if (is_refresh_due) {
         node_policy_refresh(records->policy);
     }
-    records->news.has_grown = true;
 }
 
 static void on_trust(void *context)

@@ -4,6 +4,7 @@
 #include "policy_named.h"
 #include "policy_sets.h"
 #include "protocol/check.h"
+#include "store/teams/mirrored.h"
 
 #include <stdlib.h>
 
@@ -134,7 +135,8 @@ enum assay_err node_policy_configure(struct node_policy *policy,
                                      const struct node_config *config)
 {
     struct store_teams more = {NULL, config->follow.count};
-    bool is_open = config->accept == NODE_ACCEPT_OPEN;
+    bool is_open =
+        config->accept == NODE_ACCEPT_OPEN && !node_config_is_mirror(config);
 
     if (more.count > 0) {
         more.ids = malloc(more.count * sizeof(more.ids[0]));
@@ -168,6 +170,12 @@ static void find_teams(uv_work_t *work)
 
     refresh->teams = (struct store_teams){NULL, 0};
     refresh->err = store_view_begin(refresh->ledger, STORE_NOW, &view);
+    /* A mirror follows no team, and works with no other node. */
+    if (refresh->err == ASSAY_OK &&
+        store_mirrored_role(view) != STORE_NO_MIRROR) {
+        store_view_end(view);
+        return;
+    }
     if (refresh->err == ASSAY_OK) {
         refresh->err =
             store_followed_teams(refresh->ledger, view, &refresh->more,

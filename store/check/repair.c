@@ -122,6 +122,8 @@ static bool is_note(enum store_local_tag tag, struct assay_bytes key,
         return value.len >= time_len;
     case STORE_LOCAL_MOVE:
         return key.len == ASSAY_ID_SIZE && store_move_is_entry(value);
+    case STORE_LOCAL_MIRROR:
+        return key.len == 1 ? value.len == 1 : key.len == 1 + ASSAY_ID_SIZE;
     case STORE_LOCAL_WIPED:
         return key.len == 0;
     case STORE_LOCAL_WANTED:

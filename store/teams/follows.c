@@ -7,6 +7,7 @@
 #include "../view_rules.h"
 #include "hosted.h"
 #include "lost.h"
+#include "mirrored.h"
 #include "team_list.h"
 #include "ties.h"
 #include "trust.h"
@@ -46,14 +47,16 @@ static enum assay_err gather_of_key(struct store_view *view,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
-static enum assay_err gather_hosted(struct store_view *view,
-                                    struct store_team_list *list)
+static enum assay_err gather_each(
+    struct store_view *view,
+    enum assay_err (*next)(struct store_view *view, struct assay_id *team),
+    struct store_team_list *list)
 {
     struct assay_id team = {{0}};
     enum assay_err err = ASSAY_OK;
 
     while (err == ASSAY_OK) {
-        err = store_hosted_next(view, &team);
+        err = next(view, &team);
         if (err == ASSAY_OK) {
             err = store_team_list_add(list, &team);
         }
@@ -73,7 +76,10 @@ static enum assay_err gather_own(struct store_ledger *ledger,
         err = gather_of_key(view, &keys[i].key, list);
     }
     free(keys);
-    return err == ASSAY_OK ? gather_hosted(view, list) : err;
+    if (err == ASSAY_OK) {
+        err = gather_each(view, store_hosted_next, list);
+    }
+    return err == ASSAY_OK ? gather_each(view, store_mirrored_next, list) : err;
 }
 
 /* Peers that know only this node still get the records of a desk that has moved

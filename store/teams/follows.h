@@ -19,7 +19,8 @@ struct store_teams {
 };
 
 /* The teams in which a key of the keyring has a grant that stands and has
- * signed under it: who was only made a member did not ask for that.
+ * signed under it: who was only made a member did not ask for that. Also the
+ * hosted ones, and in a mirror those of the first node.
  * ASSAY_E_NOMEM and the codes of keyring and view. */
 ASSAY_MUST_CHECK
 enum assay_err store_own_teams(struct store_ledger *ledger,

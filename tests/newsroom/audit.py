@@ -23,6 +23,16 @@ def headline_in(path):
     return [html.unescape(re.sub("<[^>]*>", "", part)).strip() for part in parts]
 
 
+def check_mirror(world, model, paths):
+    world.point_mirror()
+    for path in paths:
+        until(lambda path=path: world.fetch(path, world.mirror) == world.fetch(path),
+              f"the mirror has the same {path}")
+    inside = {each.marker for each in model.texts()
+              if each.is_erased or not each.may_reach_partners()}
+    until(lambda: not found_in(world.mirror.path, inside), "the mirror has no secret")
+
+
 def public_answers(world, model):
     paths = ["", "list/", "corrections/", "open/", "feed.atom", "api/v1/claims",
              "api/v1/changes?limit=200", f"api/v1/teams/{world.team}/feed.json"]
@@ -40,6 +50,8 @@ def public_answers(world, model):
                    "the cache is stale", wording.id)
     paths += [f"api/v1/records/{text.id}/body" for text in model.texts()]
     answers = [world.get(path) for path in paths]
+    if world.can_mirror:
+        check_mirror(world, model, paths)
     for text in model.texts():
         if not text.may_reach_readers():
             # The answer repeats the question, but not the full stop after it.

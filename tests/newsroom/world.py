@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Three nodes: Harbor's office and its server, and the partner Valley.
+"""Three nodes: Harbor's office and its server, and the partner Valley. A fourth
+mirrors the server.
 
 The office trusts Valley. The server counts it through an alliance, whose keeper
 works at Valley's node. 48cc4dc has no alliances; its server trusts Valley."""
@@ -8,6 +9,7 @@ import json
 import os
 import pathlib
 import shutil
+import signal
 import socket
 import subprocess
 import sys
@@ -61,6 +63,8 @@ class World:
         self.client = None
         self.keeper = None
         self.backup = None
+        self.mirror = None
+        self.mirrored = None  # The address that it was given.
         self.move_count = 0
         self.asked_count = 0
         self.clock = Clock(folder)
@@ -72,6 +76,8 @@ class World:
         self.has_models = self.office.attempt("help", "model", "use").returncode == 0
         self.can_ask = "--answer" in self.office.run("help", "import")
         self.can_follow = "--follow" in self.office.run("help", "site")
+        self.can_mirror = "mirror-of" in subprocess.check_output(
+            [new.ASSAYD, "--sample-config"], text=True)
         self.can_host = self.office.attempt("help", "alliance").returncode == 0
         self.editor = None
         self.editor_count = 0
@@ -101,9 +107,10 @@ class World:
     def configure(self, more=""):
         """The server has all of Valley's records, whether it counts them or not."""
         at = f"127.0.0.1:{free_port()}"
+        self.url = f"http://{at}/"
         self.config.write_text(
             f"[policy]\nfollow = {self.partner}\n[http]\nlisten = {at}\n"
-            f"url = http://{at}/\nrequests-per-second = 10000\n{more}\n",
+            f"url = {self.url}\nrequests-per-second = 10000\n{more}\n",
             encoding="utf-8")
 
     def form_alliance(self):
@@ -277,11 +284,32 @@ class World:
                    "the static site was stale", said)
         return folder
 
+    def point_mirror(self):
+        """The mirror keeps its ledger through the server's restores and moves."""
+        first = self.server.node
+        if self.mirrored == first.address():
+            return
+        self.mirrored = first.address()
+        self.mirror = self.mirror or Ledger(self.folder, "mirror")
+        if self.mirror.node:
+            self.mirror.node.kill()
+        config = self.folder / "mirror.conf"
+        config.write_text(
+            f"[network]\nmirror-of = {self.mirrored}\n[http]\nlisten = 127.0.0.1:0\n"
+            f"url = {self.url}\nrequests-per-second = 10000\n", encoding="utf-8")
+        self.launch(self.mirror, "--config", str(config), env=self.clock.env)
+        if "mirrors" not in self.config.read_text(encoding="utf-8"):
+            with self.config.open("a", encoding="utf-8") as file:
+                file.write(f"[network]\nmirrors = {self.mirror.node.id}\n")
+            first.process.send_signal(signal.SIGHUP)
+            first.wait("reloaded")
+        self.mirror.node.wait("mirror-in-step")
+
     def get(self, path):
         return self.fetch(path).decode(errors="replace")
 
-    def fetch(self, path):
-        url = url_of(self.server) + path
+    def fetch(self, path, ledger=None):
+        url = url_of(ledger or self.server) + path
         opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
         try:
             with opener.open(url, timeout=new.PATIENCE_S) as answer:

@@ -173,10 +173,10 @@ class Check:
         self.words = self.texts | {self.page}
         file = pathlib.Path(desk.path + ".txt")
         file.write_text(self.page, encoding="utf-8")
-        capture = desk.by("ben", "capture", str(file), "--title",
-                          f"{tag}-title")
+        self.capture = desk.by("ben", "capture", str(file), "--title",
+                               f"{tag}-title")
         self.claim = desk.by("ben", "claim", "add", "--text", f"{tag}-claim",
-                             "--capture", capture)
+                             "--capture", self.capture)
         self.source = desk.by("ben", "source", "add", self.claim, "--stance",
                               "refutes", "--url",
                               f"https://a.example/{tag}-source")

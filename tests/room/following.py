@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """After each kind of write, what was kept is the same as what is made anew: the
-node's cache, the static files, and the list of open claims."""
+node's cache, a mirror, the static files, and the list of open claims."""
 
 import itertools
 import json
@@ -10,6 +10,7 @@ import shutil
 import signal
 import subprocess
 
+from mirrored import Rooms
 from public import Check, Room, check, new
 from desk import until
 
@@ -32,10 +33,8 @@ def respelled(path):
 class Followed(Room):
     def __init__(self, folder, start):
         super().__init__(folder, options=("--signoffs", "1"))
-        config = pathlib.Path(folder, "config")
-        config.write_text("[http]\nrequests-per-second = 100000\n")
-        node = start(self.path, "--config", str(config), "--http", "127.0.0.1:0")
-        self.address = node.ready()["http"][0]
+        self.rooms = Rooms(self, start)
+        self.mirror = self.rooms.add_mirror()
         self.asked = {f"/team/{self.team}/", f"/team/{self.team}/feed.atom",
                       f"/api/v1/teams/{self.team}/team.json"}
 
@@ -57,6 +56,7 @@ class Followed(Room):
         for path in self.asked:
             check(self.get(path) == self.get(respelled(path)),
                   f"after {what}, {path} is stale")
+        self.rooms.agree(self.mirror, self.asked, what)
         # A look at the past goes through all claims.
         check(self.open_claims() == self.open_claims("&as_of=2999-01-01"),
               f"after {what}, other claims are open")

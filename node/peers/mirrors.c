@@ -1,0 +1,382 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "mirrors.h"
+
+#include "../process/clock.h"
+#include "protocol/check.h"
+#include "store/mirror/round.h"
+#include "store/mirror/source.h"
+
+#include <sodium.h>
+#include <stdatomic.h>
+#include <stdlib.h>
+
+#define ROUND_MS 1000
+
+/* A round vouches for so long. With the caches, a takedown takes a minute. */
+#define IN_STEP_MS 10000
+
+/* Then a want counts as lost. */
+#define ANSWER_MS 5000
+#define ANSWER_MAX_MS 80000
+
+/* At its start, a mirror has the files when none has come for so long. */
+#define FILES_MS 3000
+
+/* One turn on the pool. */
+struct job {
+    uv_work_t work;
+    struct node_letters heard;
+    struct node_letters said;
+    struct store_mirror mirror;
+    uint32_t link;   /* To the first node; 0: none. */
+    uint64_t number; /* Of the last want. */
+    enum store_mirror_outcome outcome;
+    enum assay_err err;
+};
+
+struct node_mirrors {
+    const struct node_given *given;
+    struct node_links *links;
+    struct node_captures *captures;
+    bool is_mirror;
+    bool is_working; /* The job belongs to the pool. */
+    bool is_stopping;
+    bool must_restart;
+    struct node_letters in;
+    struct node_letters out;
+    struct job job;
+
+    /* Of a mirror. */
+    bool is_asking;
+    uint64_t round_ms; /* When the last one began. */
+    uint64_t due_ms;   /* Of the next round, or of the answer. */
+    uint64_t answer_ms;
+    uint64_t copied_ms; /* When the last round began that ended in step. */
+    uint64_t file_count;
+    uint64_t files_ms; /* When that last changed. */
+    uint64_t warn_ms;  /* UINT64_MAX: it has been said. */
+    enum assay_err err;
+    _Atomic uint64_t in_step_ms; /* Until when. */
+};
+
+/* --- On the pool */
+
+static void answer(struct job *job, uint32_t link,
+                   struct assay_desk_message *message)
+{
+    uint8_t space[ASSAY_DESK_DATA_MAX];
+    struct assay_cbor_writer piece;
+
+    assay_cbor_writer_init(&piece, space, sizeof(space));
+    if (store_mirror_answer(job->mirror.ledger, message->list, message->data,
+                            &piece) == ASSAY_OK) {
+        message->step = ASSAY_DESK_PIECE;
+        message->place = ASSAY_BYTES_NONE;
+        message->data = (struct assay_bytes){space, piece.len};
+        node_letters_write(&job->said, link, message);
+    }
+}
+
+static void ask(struct job *job)
+{
+    uint8_t space[ASSAY_DESK_DATA_MAX];
+    struct assay_cbor_writer want;
+
+    assay_cbor_writer_init(&want, space, sizeof(space));
+    job->err = store_mirror_want(&job->mirror, &want);
+    if (job->err == ASSAY_OK) {
+        node_letters_write(
+            &job->said, job->link,
+            &(struct assay_desk_message){.step = ASSAY_DESK_WANT,
+                                         .number = ++job->number,
+                                         .list = job->mirror.list,
+                                         .data = {space, want.len}});
+    }
+}
+
+static void on_work(uv_work_t *work)
+{
+    struct job *job = (struct job *)work;
+    struct assay_desk_message message;
+
+    job->err = ASSAY_OK;
+    job->outcome = STORE_MIRROR_GOES_ON;
+    for (struct node_letter *letter;
+         (letter = node_letters_take(&job->heard)) != NULL;) {
+        ASSAY_CHECK(assay_desk_message_read(
+                        (struct assay_bytes){letter->bytes, letter->len},
+                        &message) == ASSAY_OK);
+        if (message.step == ASSAY_DESK_WANT) {
+            answer(job, letter->link, &message);
+        } else {
+            job->err = store_mirror_take(&job->mirror, message.data,
+                                         node_clock_wall_s(), &job->outcome);
+        }
+        free(letter);
+    }
+    if (job->link != 0 && job->err == ASSAY_OK &&
+        job->outcome == STORE_MIRROR_GOES_ON) {
+        ask(job);
+    }
+}
+
+/* --- A mirror, on the loop */
+
+static void end_round(struct node_mirrors *mirrors)
+{
+    mirrors->is_asking = false;
+    mirrors->due_ms = mirrors->round_ms + ROUND_MS;
+}
+
+static void follow_job(struct node_mirrors *mirrors)
+{
+    struct job *job = &mirrors->job;
+
+    if (job->mirror.capture_lsn != UINT64_MAX) {
+        node_captures_late(mirrors->captures, job->mirror.capture_lsn);
+        job->mirror.capture_lsn = UINT64_MAX;
+    }
+    mirrors->due_ms = node_clock_ms() + mirrors->answer_ms;
+    if (job->err != ASSAY_OK) {
+        mirrors->err = job->err;
+        store_mirror_forget(&job->mirror);
+        end_round(mirrors);
+    } else if (job->outcome == STORE_MIRROR_DIVERGED) {
+        node_log_event(mirrors->given->log, NODE_LOG_WARN, "mirror-starts-over",
+                       NULL, NULL);
+        mirrors->in_step_ms = 0;
+        mirrors->must_restart = !mirrors->is_stopping;
+        mirrors->is_stopping = true;
+    } else if (job->outcome != STORE_MIRROR_GOES_ON) {
+        end_round(mirrors);
+        if (job->mirror.has_new_rows) {
+            node_captures_news(mirrors->captures);
+        }
+    }
+    if (job->outcome == STORE_MIRROR_IN_STEP) {
+        mirrors->files_ms =
+            mirrors->copied_ms == 0 ? node_clock_ms() : mirrors->files_ms;
+        mirrors->copied_ms = mirrors->round_ms;
+        mirrors->answer_ms = ANSWER_MS;
+        mirrors->err = ASSAY_OK;
+    }
+}
+
+/* The first node may lack some files itself, so they can't all be awaited. */
+static bool has_files(struct node_mirrors *mirrors, uint64_t now_ms)
+{
+    struct node_captures_counts counts;
+
+    node_captures_count(mirrors->captures, &counts);
+    if (counts.fetched != mirrors->file_count) {
+        mirrors->file_count = counts.fetched;
+        mirrors->files_ms = now_ms;
+    }
+    return mirrors->in_step_ms != 0 ||
+           node_captures_are_idle(mirrors->captures) ||
+           now_ms > mirrors->files_ms + FILES_MS;
+}
+
+static const char *why_behind(const struct node_mirrors *mirrors)
+{
+    if (mirrors->job.link == 0) {
+        return "there is no connection to the first node";
+    }
+    if (mirrors->err != ASSAY_OK) {
+        return assay_err_phrase(mirrors->err);
+    }
+    return mirrors->answer_ms > ANSWER_MS
+               ? "the first node doesn't answer. It must name this node in "
+                 "[network] mirrors"
+               : "it is still copying";
+}
+
+static void judge_health(struct node_mirrors *mirrors, uint64_t now_ms)
+{
+    const struct node_log *log = mirrors->given->log;
+    const uint64_t until_ms = mirrors->copied_ms + IN_STEP_MS;
+
+    if (mirrors->copied_ms != 0 && until_ms > now_ms &&
+        has_files(mirrors, now_ms)) {
+        const bool is_news =
+            mirrors->in_step_ms == 0 || mirrors->warn_ms == UINT64_MAX;
+
+        mirrors->in_step_ms = mirrors->warn_ms = until_ms;
+        if (is_news) {
+            node_log_event(log, NODE_LOG_INFO, "mirror-in-step", NULL, NULL);
+        }
+    } else if (now_ms >= mirrors->warn_ms) {
+        mirrors->warn_ms = UINT64_MAX;
+        node_log_event(log, NODE_LOG_WARN, "mirror-behind", "reason",
+                       why_behind(mirrors));
+    }
+}
+
+static uint32_t link_to_first(const struct node_mirrors *mirrors)
+{
+    const struct node_link *link = node_links_to(
+        mirrors->links, &mirrors->given->config->mirror_of.addresses->node);
+
+    return link != NULL && node_link_knows_desks(link) ? link->number : 0;
+}
+
+/* Whether a round is to begin. On a new link nothing is believed, since the
+ * first node may have been restored. A slow line gets more time for each try.
+ */
+static bool begin_round(struct node_mirrors *mirrors, uint64_t now_ms)
+{
+    struct job *job = &mirrors->job;
+    const uint32_t link = link_to_first(mirrors);
+
+    if (link == job->link &&
+        (now_ms < mirrors->due_ms || mirrors->in.first != NULL)) {
+        return false;
+    }
+    if (link != job->link) {
+        mirrors->answer_ms = ANSWER_MS;
+    } else if (mirrors->is_asking && mirrors->answer_ms < ANSWER_MAX_MS) {
+        mirrors->answer_ms *= 2;
+    }
+    if (link != job->link || mirrors->is_asking) {
+        store_mirror_forget(&job->mirror);
+        node_letters_clear(&mirrors->in);
+    }
+    job->link = link;
+    mirrors->is_asking = link != 0;
+    mirrors->round_ms = now_ms;
+    mirrors->due_ms = now_ms + ROUND_MS;
+    return link != 0;
+}
+
+/* --- Both */
+
+static void after_work(uv_work_t *work, int status)
+{
+    struct node_mirrors *mirrors = work->data;
+    struct node_letter *letter = NULL;
+
+    ASSAY_CHECK(status == 0); /* Work is never cancelled. */
+    mirrors->is_working = false;
+    while ((letter = node_letters_take(&mirrors->job.said)) != NULL) {
+        node_letters_put(&mirrors->out, letter);
+    }
+    if (mirrors->is_mirror) {
+        follow_job(mirrors);
+    }
+}
+
+/* PROTOCOL 7.3: "A side MUST heed messages with a team of zeros only from a
+ * node that its operator has named for this." */
+static bool is_awaited(const struct node_mirrors *mirrors,
+                       const struct node_link *link,
+                       const struct assay_desk_message *message)
+{
+    if (mirrors->is_mirror) {
+        return !mirrors->is_working && mirrors->is_asking &&
+               link->number == mirrors->job.link &&
+               message->step == ASSAY_DESK_PIECE &&
+               message->number == mirrors->job.number;
+    }
+    return message->step == ASSAY_DESK_WANT &&
+           node_config_has_mirror(mirrors->given->config, link->node) &&
+           !node_letters_have_link(&mirrors->out, link->number);
+}
+
+bool node_mirrors_take(struct node_mirrors *mirrors,
+                       const struct node_link *link, struct assay_bytes bytes)
+{
+    struct assay_desk_message message;
+
+    if (assay_desk_message_read(bytes, &message) != ASSAY_OK ||
+        !sodium_is_zero(message.team.hash, ASSAY_ID_SIZE)) {
+        return false;
+    }
+    if (is_awaited(mirrors, link, &message) &&
+        !node_letters_have_link(&mirrors->in, link->number)) {
+        (void)node_letters_add(&mirrors->in, link->number, bytes);
+    }
+    return true;
+}
+
+uint64_t node_mirrors_work(struct node_mirrors *mirrors)
+{
+    const uint64_t now_ms = node_clock_ms();
+
+    if (mirrors->is_stopping || mirrors->is_working) {
+        return UINT64_MAX;
+    }
+    const bool is_sent = node_letters_send(&mirrors->out, mirrors->links);
+    const bool begins = mirrors->is_mirror && begin_round(mirrors, now_ms);
+
+    if (mirrors->is_mirror) {
+        judge_health(mirrors, now_ms);
+    }
+    if (begins || mirrors->in.first != NULL) {
+        mirrors->job.heard = mirrors->in;
+        mirrors->in = (struct node_letters){NULL, NULL};
+        mirrors->is_working = true;
+        ASSAY_CHECK(uv_queue_work(mirrors->given->loop, &mirrors->job.work,
+                                  on_work, after_work) == 0);
+        return UINT64_MAX;
+    }
+    if (!is_sent) {
+        return now_ms + NODE_LETTERS_RETRY_MS;
+    }
+    if (!mirrors->is_mirror) {
+        return UINT64_MAX;
+    }
+    return mirrors->warn_ms < mirrors->due_ms ? mirrors->warn_ms
+                                              : mirrors->due_ms;
+}
+
+bool node_mirrors_is_behind(struct node_mirrors *mirrors)
+{
+    return mirrors->is_mirror && node_clock_ms() >= mirrors->in_step_ms;
+}
+
+bool node_mirrors_take_restart(struct node_mirrors *mirrors)
+{
+    const bool must_restart = mirrors->must_restart;
+
+    mirrors->must_restart = false;
+    return must_restart;
+}
+
+struct node_mirrors *node_mirrors_new(const struct node_given *given,
+                                      struct node_links *links,
+                                      struct node_captures *captures)
+{
+    struct node_mirrors *mirrors = calloc(1, sizeof(*mirrors));
+
+    if (mirrors != NULL) {
+        mirrors->given = given;
+        mirrors->links = links;
+        mirrors->captures = captures;
+        mirrors->is_mirror = node_config_is_mirror(given->config);
+        mirrors->warn_ms = node_clock_ms() + IN_STEP_MS;
+        mirrors->job.work.data = mirrors;
+        mirrors->job.mirror.ledger = given->ledger;
+        store_mirror_forget(&mirrors->job.mirror);
+    }
+    return mirrors;
+}
+
+void node_mirrors_stop(struct node_mirrors *mirrors)
+{
+    mirrors->is_stopping = true;
+}
+
+bool node_mirrors_have_stopped(const struct node_mirrors *mirrors)
+{
+    return !mirrors->is_working;
+}
+
+void node_mirrors_free(struct node_mirrors *mirrors)
+{
+    if (mirrors != NULL) {
+        node_letters_clear(&mirrors->in);
+        node_letters_clear(&mirrors->out);
+        store_mirror_forget(&mirrors->job.mirror);
+        free(mirrors);
+    }
+}

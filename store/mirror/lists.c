@@ -1,0 +1,120 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "lists.h"
+
+#include "../teams/access_entries.h"
+#include "../teams/heard.h"
+#include "../teams/partners.h"
+
+/* Of an entry whose key is too short, 0. */
+static unsigned byte_at(const struct store_mirror_entry *entry, size_t at)
+{
+    return at < entry->key_len ? entry->key[at] : 0;
+}
+
+/* Codes, invitations, requests and reports stay behind. */
+static bool is_choice(const struct store_mirror_entry *entry)
+{
+    const unsigned first = byte_at(entry, 0);
+
+    switch ((int)entry->tag) {
+    case STORE_LOCAL_TRUST:
+    case STORE_LOCAL_HIDDEN:
+    case STORE_LOCAL_SHOWN:
+    case STORE_LOCAL_RELEASED:
+    case STORE_LOCAL_DOMAIN:
+    case STORE_LOCAL_UNDONE:
+        return true;
+    case STORE_LOCAL_ACCESS:
+        return first == STORE_ACCESS_HOSTED ||
+               first == STORE_ACCESS_CONFIGURED ||
+               first == STORE_ACCESS_ADDRESS;
+    case STORE_LOCAL_PARTNERS:
+        return byte_at(entry, ASSAY_ID_SIZE) == STORE_PARTNER ||
+               byte_at(entry, ASSAY_ID_SIZE) == STORE_ALLIANCE;
+    case STORE_LOCAL_HEARD:
+        return first == 0 || (first == 1 && byte_at(entry, 1 + ASSAY_ID_SIZE) ==
+                                                STORE_DECISION_HIDDEN);
+    default:
+        return false;
+    }
+}
+
+bool store_mirror_entry_is_in(const struct store_mirror_entry *entry,
+                              enum store_mirror_list list)
+{
+    return list == STORE_MIRROR_ERASURES ? entry->tag == STORE_LOCAL_ERASED
+                                         : is_choice(entry);
+}
+
+/* Long tags that a list lacks are not walked. */
+static bool has_tag(enum store_mirror_list list, enum store_local_tag tag)
+{
+    const struct store_mirror_entry sample = {.tag = tag};
+
+    return store_mirror_entry_is_in(&sample, list) ||
+           (list == STORE_MIRROR_CHOICES &&
+            (tag == STORE_LOCAL_ACCESS || tag == STORE_LOCAL_PARTNERS));
+}
+
+static enum assay_err step(struct store_view *view,
+                           struct store_mirror_entry *entry)
+{
+    struct assay_bytes key;
+
+    entry->key[entry->key_len] = 0; /* The least key behind this one. */
+    const enum assay_err err = store_local_next(
+        view, entry->tag,
+        (struct assay_bytes){entry->key, entry->key_len + (entry->key_len > 0)},
+        &key, &entry->value);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    if (key.len == 0 || key.len + 1 >= STORE_KEY_MAX) {
+        return ASSAY_E_CORRUPT;
+    }
+    memcpy(entry->key, key.data, key.len);
+    entry->key_len = key.len;
+    return ASSAY_OK;
+}
+
+enum assay_err store_mirror_entry_next(struct store_view *view,
+                                       enum store_mirror_list list,
+                                       struct store_mirror_entry *entry)
+{
+    while (entry->tag < STORE_LOCAL_MIRROR) {
+        const enum assay_err err =
+            has_tag(list, entry->tag) ? step(view, entry) : ASSAY_E_NOT_FOUND;
+
+        if (err == ASSAY_E_NOT_FOUND) {
+            entry->tag++;
+            entry->key_len = 0;
+        } else if (err != ASSAY_OK || store_mirror_entry_is_in(entry, list)) {
+            return err;
+        }
+    }
+    return ASSAY_E_NOT_FOUND;
+}
+
+void store_mirror_entry_write_place(struct assay_cbor_writer *writer,
+                                    const struct store_mirror_entry *entry)
+{
+    assay_cbor_write_uint(writer, entry->tag);
+    assay_cbor_write_bytes(writer,
+                           (struct assay_bytes){entry->key, entry->key_len});
+}
+
+void store_mirror_entry_read_place(struct assay_cbor_reader *reader,
+                                   struct store_mirror_entry *entry_out)
+{
+    const uint64_t tag = assay_cbor_read_uint(reader);
+    const struct assay_bytes key =
+        assay_cbor_read_bytes(reader, STORE_KEY_MAX - 2);
+
+    entry_out->tag = tag < STORE_LOCAL_MIRROR ? (enum store_local_tag)tag
+                                              : STORE_LOCAL_MIRROR;
+    entry_out->key_len = key.len;
+    if (key.len > 0) {
+        memcpy(entry_out->key, key.data, key.len);
+    }
+}

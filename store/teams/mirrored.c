@@ -1,0 +1,78 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "mirrored.h"
+
+#include "../local.h"
+
+enum { PART_ROLE, PART_TEAM };
+
+#define KEY_SIZE (1 + ASSAY_ID_SIZE)
+
+static const uint8_t role_key[] = {PART_ROLE};
+
+enum store_mirror_role store_mirrored_role(struct store_view *view)
+{
+    struct assay_bytes value;
+
+    if (store_local_get(view, STORE_LOCAL_MIRROR,
+                        (struct assay_bytes){role_key, 1},
+                        &value) != ASSAY_OK) {
+        return STORE_NO_MIRROR;
+    }
+    return value.len == 1 && value.data[0] == 0 ? STORE_MIRROR
+                                                : STORE_MIRROR_STALE;
+}
+
+enum assay_err store_mirrored_set_role(struct store_view *view,
+                                       enum store_mirror_role role)
+{
+    const uint8_t is_stale = role == STORE_MIRROR_STALE;
+
+    return store_local_put(view, STORE_LOCAL_MIRROR,
+                           (struct assay_bytes){role_key, 1},
+                           (struct assay_bytes){&is_stale, 1});
+}
+
+enum assay_err store_mirrored_next(struct store_view *view,
+                                   struct assay_id *team)
+{
+    /* With a zero byte at the end: the least key behind an id. */
+    uint8_t from[KEY_SIZE + 1] = {PART_TEAM};
+    struct assay_bytes key;
+    struct assay_bytes value;
+
+    memcpy(from + 1, team->hash, ASSAY_ID_SIZE);
+    const enum assay_err err = store_local_next(
+        view, STORE_LOCAL_MIRROR, (struct assay_bytes){from, sizeof(from)},
+        &key, &value);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    if (key.len != KEY_SIZE || memcmp(key.data, from, KEY_SIZE) <= 0) {
+        return ASSAY_E_CORRUPT;
+    }
+    memcpy(team->hash, key.data + 1, ASSAY_ID_SIZE);
+    return ASSAY_OK;
+}
+
+enum assay_err store_mirrored_set_teams(struct store_view *view,
+                                        struct assay_bytes teams)
+{
+    uint8_t bytes[KEY_SIZE] = {PART_TEAM};
+    const struct assay_bytes key = {bytes, sizeof(bytes)};
+    struct assay_id team = {{0}};
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = store_mirrored_next(view, &team)) == ASSAY_OK) {
+        memcpy(bytes + 1, team.hash, ASSAY_ID_SIZE);
+        err = store_local_del(view, STORE_LOCAL_MIRROR, key);
+    }
+    err = err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+    for (size_t at = 0; err == ASSAY_OK && at + ASSAY_ID_SIZE <= teams.len;
+         at += ASSAY_ID_SIZE) {
+        memcpy(bytes + 1, teams.data + at, ASSAY_ID_SIZE);
+        err = store_local_put(view, STORE_LOCAL_MIRROR, key, ASSAY_BYTES_NONE);
+    }
+    return err;
+}

@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * mirrored.h - whether a ledger is a mirror, and which teams are at home in
+ * the ledger that it copies. Errors are the view's. Not installed.
+ */
+#ifndef ASSAY_STORE_TEAMS_MIRRORED_H
+#define ASSAY_STORE_TEAMS_MIRRORED_H
+
+#include "../view.h"
+
+enum store_mirror_role {
+    STORE_NO_MIRROR,
+    STORE_MIRROR,
+    STORE_MIRROR_STALE /* It must start over. */
+};
+
+enum store_mirror_role store_mirrored_role(struct store_view *view);
+
+/* These write in a batch's view. teams has ids, side by side. */
+ASSAY_MUST_CHECK
+enum assay_err store_mirrored_set_role(struct store_view *view,
+                                       enum store_mirror_role role);
+ASSAY_MUST_CHECK
+enum assay_err store_mirrored_set_teams(struct store_view *view,
+                                        struct assay_bytes teams);
+
+/* Moves to the team with the next id; begin with zeros. ASSAY_E_NOT_FOUND. */
+ASSAY_MUST_CHECK
+enum assay_err store_mirrored_next(struct store_view *view,
+                                   struct assay_id *team);
+
+#endif

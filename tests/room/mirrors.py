@@ -1,0 +1,166 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Mirrors: what they keep, when they are healthy, and three rooms behind HAProxy.
+following.py compares their pages after each kind of write."""
+
+import concurrent.futures
+import os
+import pathlib
+import re
+import shutil
+import signal
+import socket
+import subprocess
+import threading
+
+from mirrored import Rooms, get, serves
+from public import Check, Room, check, new
+from desk import found_in, until
+
+SAMPLE = pathlib.Path(os.environ["ASSAY_SOURCE_DIR"], "docs/operators/haproxy.cfg")
+LISTS = "/", "/open/", "/feed.atom", "/api/v1/claims?limit=1", "/api/v1/teams.json"
+
+
+def published(room, name):
+    work = Check(room, name)
+    room.by("cyd", "endorse", work.verdict)
+    return work
+
+
+def health(node):
+    return get(serves(node), "/health")[0]
+
+
+def a_mirror_has_only_what_is_public(folder, start):
+    room = Room(folder, options=("--signoffs", "1"))
+    shown, hidden, erased = (published(room, name) for name in ("shown", "hidden", "erased"))
+    draft = Check(room, "draft")
+    room.run("hide", hidden.claim)
+    room.run("room", "release", shown.capture)
+    rooms = Rooms(room, start)
+    mirror = rooms.start_mirror()
+    check((health(rooms.first), health(mirror)) == (200, 503), "a stranger is in step")
+    rooms.admit()
+    mirror.wait("mirror-in-step")
+    check(health(mirror) == 200, "it is not healthy")
+    paths = {*LISTS, *room.paths([]), f"/team/{room.team}/contact.json"}
+    rooms.agree(mirror, paths, "the first copy")
+    until(lambda: found_in(mirror.ledger, erased.words) == erased.words, "it has a check")
+    check(not found_in(mirror.ledger, draft.words), "it has a draft")
+
+    room.run("erase", erased.claim, "--all", "--reason", "Order")
+    until(lambda: not found_in(mirror.ledger, erased.words), "the mirror erases")
+    room.by("cyd", "endorse", draft.verdict)
+    room.run("room", "release", draft.capture)
+    rooms.agree(mirror, paths, "an erasure and a publication")
+
+    for method, path in ("GET", "/desk/"), ("POST", f"/report/{shown.claim}/"):
+        check(get(serves(mirror), path, method)[0] == 421, path)
+    new.run("--ledger", mirror.ledger, "hide", shown.claim, code=3)
+    new.run("--ledger", mirror.ledger, "check")
+    mirror.end()
+    check("is a mirror's" in new.run_daemon("--ledger", mirror.ledger, code=4), "it ran")
+    rooms.first.end()
+    said = new.run_daemon("--ledger", room.path, "--config", f"{folder}/mirror.conf", code=4)
+    check("needs an empty ledger" in said, said)
+
+
+def it_starts_over_when_records_are_gone(folder, start):
+    room = Room(folder, options=("--signoffs", "1"))
+    other, _ = room.other_team("valley", ("claim", "add", "--text", "Dropped words."))
+    room.run("trust", "add", other)
+    published(room, "old")
+    shutil.copytree(room.path, f"{folder}/backup")
+    lost = published(room, "lost")
+    rooms = Rooms(room, start)
+    mirror = rooms.add_mirror()
+    check(found_in(mirror.ledger, ["Dropped words."]), "it lacks the partner's claim")
+
+    room.run("trust", "remove", other, "--drop")
+    mirror.wait("mirror-starts-over")
+    mirror.wait("mirror-in-step")
+    until(lambda: not found_in(mirror.ledger, ["Dropped words."]), "the words go")
+    rooms.agree(mirror, LISTS, "a drop")
+
+    rooms.first.end()
+    shutil.copy(f"{room.path}/node.key", f"{folder}/backup")
+    shutil.rmtree(room.path)
+    shutil.move(f"{folder}/backup", room.path)
+    later = published(room, "later")
+    rooms.start_first(rooms.first.found["listen"][0])
+    mirror.wait("mirror-starts-over")
+    mirror.wait("mirror-in-step")
+    rooms.agree(mirror, [*LISTS, f"/claim/{lost.claim}/", f"/claim/{later.claim}/"], "a restore")
+    new.run("--ledger", mirror.ledger, "check")
+    mirror.end()
+
+
+def start_balancer(folder, nodes):
+    """The manual's sample, on a socket of this process and without TLS."""
+    door = socket.create_server(("127.0.0.1", 0))
+    text = re.sub(r"bind .*", f"bind fd@{door.fileno()}", SAMPLE.read_text())
+    for number, node in enumerate(nodes, 1):
+        text = text.replace(f"10.0.0.{number}:8420", serves(node))
+    config = pathlib.Path(folder, "haproxy.cfg")
+    config.write_text(text)
+    program = shutil.which("haproxy", path=os.environ["PATH"] + ":/usr/sbin")
+    check(program, "HAProxy is missing. Install the package haproxy.")
+    with door:
+        return f"127.0.0.1:{door.getsockname()[1]}", subprocess.Popen(
+            [program, "-q", "-f", config], pass_fds=[door.fileno()])
+
+
+class Readers:
+    """Four threads, each of which fails at its first wrong answer."""
+
+    def __init__(self, address, pages):
+        self.count, self.is_over = 0, threading.Event()
+        self.pool = concurrent.futures.ThreadPoolExecutor()
+        self.all = [self.pool.submit(self.read, address, pages) for _ in range(4)]
+
+    def read(self, address, pages):
+        while not self.is_over.wait(0.01):
+            for path, page in pages.items():
+                answer = get(address, path)
+                check(answer == page, f"{path}: {answer}"[:300])
+                self.count += 1
+
+    def go_on(self):
+        wanted = self.count + 200
+        until(lambda: self.count > wanted or any(each.done() for each in self.all), "readers read")
+
+    def end(self):
+        self.is_over.set()
+        for each in self.all:
+            each.result()
+
+
+def readers_outlast_a_killed_room(folder, start):
+    room = Room(folder, options=("--signoffs", "1"))
+    work = published(room, "a")
+    rooms = Rooms(room, start)
+    one, two = rooms.add_mirror(), rooms.add_mirror()
+    paths = "/feed.atom", f"/claim/{work.claim}/", f"/api/v1/claims/{work.claim}/proof"
+    for mirror in one, two:
+        rooms.agree(mirror, paths, "the first copy")
+    address, balancer = start_balancer(folder, [rooms.first, one, two])
+    readers = Readers(address, {path: room.get(path) for path in paths})
+    try:
+        check(all(get(address, "/desk/")[0] == 200 for _ in range(6)), "a mirror got the desk")
+        readers.go_on()
+        one.end(signal.SIGKILL, -signal.SIGKILL)
+        readers.go_on()
+        rooms.first.end(signal.SIGKILL, -signal.SIGKILL)
+        readers.go_on()
+        two.wait("mirror-behind", reason="there is no connection to the first node")
+        check(health(two) == 503, "it is healthy without the first node")
+        readers.go_on()
+    finally:
+        try:
+            readers.end()
+        finally:
+            balancer.kill()
+            balancer.wait()
+
+
+new.main([a_mirror_has_only_what_is_public, it_starts_over_when_records_are_gone,
+          readers_outlast_a_killed_room])
