@@ -111,7 +111,7 @@ struct store_ledger {
     /* Fetches saved files from a bucket; of captures/remote.c. May be NULL. */
     struct store_kept *remote;
     /* One block of memory; of store/teams/own_teams_cache.c. */
-    _Atomic(struct store_own_teams_cache *) own_teams;
+    struct store_own_teams_cache *own_teams;
 };
 
 /* Ids that a view remembers: those of a chain, or of a batch's last records.

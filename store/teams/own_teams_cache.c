@@ -42,32 +42,43 @@ static enum assay_err find(struct store_ledger *ledger, struct store_view *view,
     return memo == NULL ? ASSAY_E_NOMEM : ASSAY_OK;
 }
 
+static enum assay_err copy(const struct store_own_teams_cache *memo,
+                           struct store_teams *teams_out)
+{
+    struct assay_id *ids = calloc(memo->count + 1, sizeof(*ids));
+
+    if (ids == NULL) {
+        return ASSAY_E_NOMEM;
+    }
+    memcpy(ids, memo->ids, memo->count * sizeof(*ids));
+    *teams_out = (struct store_teams){ids, memo->count};
+    return ASSAY_OK;
+}
+
 enum assay_err store_own_teams_cached(struct store_ledger *ledger,
                                       struct store_view *view,
                                       struct store_teams *teams_out)
 {
+    static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
+
     if (view->is_trial) {
         return store_own_teams(ledger, view, teams_out);
     }
-    /* A thread that finds the memo taken makes another. */
-    struct store_own_teams_cache *memo =
-        atomic_exchange(&ledger->own_teams, NULL);
+    (void)pthread_mutex_lock(&lock);
+    struct store_own_teams_cache *memo = ledger->own_teams;
+    const bool fits = memo != NULL &&
+                      memo->commits == store_view_commits(view) &&
+                      memo->second == time(NULL);
+    enum assay_err err = fits ? copy(memo, teams_out) : ASSAY_OK;
 
-    if (memo == NULL || memo->commits != store_view_commits(view) ||
-        memo->second != time(NULL)) {
-        free(memo);
-        const enum assay_err err = find(ledger, view, &memo);
-
-        if (err != ASSAY_OK) {
-            return err;
-        }
+    (void)pthread_mutex_unlock(&lock);
+    if (fits || (err = find(ledger, view, &memo)) != ASSAY_OK) {
+        return err;
     }
-    struct assay_id *ids = calloc(memo->count + 1, sizeof(*ids));
-
-    if (ids != NULL) {
-        memcpy(ids, memo->ids, memo->count * sizeof(*ids));
-        *teams_out = (struct store_teams){ids, memo->count};
-    }
-    free(atomic_exchange(&ledger->own_teams, memo));
-    return ids == NULL ? ASSAY_E_NOMEM : ASSAY_OK;
+    err = copy(memo, teams_out);
+    (void)pthread_mutex_lock(&lock);
+    free(ledger->own_teams);
+    ledger->own_teams = memo;
+    (void)pthread_mutex_unlock(&lock);
+    return err;
 }
