@@ -108,6 +108,9 @@ def a_takedown_overtakes_a_long_pass(folder, _start):
     desk("import", sheet, "--own")
     desk.site()
     desk("team", "profile", "--name", "A name on every page")
+    STORE.fault = "full"
+    desk.refuses("507", *desk.words(), env=KEYED)
+    STORE.mend()
     STORE.hold(lambda request: "/claim/" in request.path)
     STORE.methods.clear()
     with subprocess.Popen(desk.command(*desk.words()), env=KEYED) as run:

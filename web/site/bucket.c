@@ -73,7 +73,7 @@ static enum assay_err renew_stamp(struct web_bucket *bucket,
         stamp |= 1;
         err = bucket_content_hash(&content);
         err = err == ASSAY_OK ? bucket_put(client, STAMP_NAME, &content) : err;
-        bucket->stamp = stamp;
+        bucket->stamp = err == ASSAY_OK ? stamp : bucket->stamp;
         bucket->has_new_stamp = err == ASSAY_OK;
     }
     (void)pthread_mutex_unlock(&bucket->lock);
@@ -151,7 +151,8 @@ static enum assay_err upload(struct web_bucket *bucket, struct web_path *path,
     if (err == ASSAY_OK) {
         err = bucket_put(client, name, content);
     }
-    path->stamp = stamp_of(content->md5);
+    /* After a failure, the object may be there or not. */
+    path->stamp = err == ASSAY_OK ? stamp_of(content->md5) : 0;
     path->is_listed = path->is_written = true;
     return give_back(bucket, client, err);
 }
@@ -160,7 +161,8 @@ static enum assay_err upload(struct web_bucket *bucket, struct web_path *path,
 static enum assay_err put(struct web_target *target, struct web_path *path,
                           const struct web_response *response)
 {
-    if (response == NULL || (response->file.is_open && path->is_listed)) {
+    if (response == NULL ||
+        (response->file.is_open && path->is_listed && path->stamp != 0)) {
         return ASSAY_OK;
     }
     struct bucket_content content = {

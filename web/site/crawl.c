@@ -126,7 +126,7 @@ static void renew(struct crawl *crawl, struct web_path *path)
     fail(crawl, finding.err);
     path->links = number_links(crawl, &finding.links);
     path->is_file = finding.is_file;
-    path->is_current = true;
+    path->is_current = finding.err == ASSAY_OK;
     path->is_unchecked = false;
     if (!web_paths_keep(crawl->paths, &finding.inputs.list, &path->inputs)) {
         fail(crawl, ASSAY_E_NOMEM);

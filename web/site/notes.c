@@ -13,7 +13,7 @@ struct head {
     uint16_t text_size;
     uint8_t is_file;
     uint8_t is_listed;
-    uint32_t zero;
+    uint32_t is_current;
 };
 
 /* NULL if the rest is too short. */
@@ -72,7 +72,7 @@ static bool read_path(struct assay_bytes *rest, uint32_t count,
     path->stamp = head.stamp;
     path->is_file = head.is_file != 0;
     path->is_listed = head.is_listed != 0;
-    path->is_current = true;
+    path->is_current = head.is_current != 0;
     return true;
 }
 
@@ -106,7 +106,8 @@ static void write_path(const struct web_path *path, const uint32_t *renumbered,
                               .text_size =
                                   (uint16_t)(text.len / sizeof(zeros) + 1),
                               .is_file = path->is_file,
-                              .is_listed = path->is_listed};
+                              .is_listed = path->is_listed,
+                              .is_current = path->is_current};
 
     SYSTEM_ARRAY_ADD(out, head);
     assay_buffer_add(

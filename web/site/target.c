@@ -133,6 +133,7 @@ static void remove_path(struct pruning *pruning, struct web_path *path)
     if (err == ASSAY_OK) {
         pruning->removed_count++;
     } else if (err != ASSAY_E_EXISTS) {
+        path->is_listed = true;
         pruning->err = err;
     }
 }

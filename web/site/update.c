@@ -277,6 +277,18 @@ static void note_late_choices(struct run *run)
     store_view_end(view);
 }
 
+/* So that after a store's failure takedowns still go first. */
+static void keep_unfinished(struct run *run)
+{
+    for (size_t i = 0; i < web_paths_count(&run->paths); i++) {
+        struct web_path *path = web_paths_at(&run->paths, i);
+
+        run->owes_pass |= path->is_unchecked;
+        path->is_reached = true;
+    }
+    run->owes_pass |= run->changes.is_all;
+}
+
 static void finish(struct run *run)
 {
     struct web_update *update = run->update;
@@ -314,9 +326,12 @@ enum assay_err web_update_run(struct web_update *update)
     }
     if (err == ASSAY_OK) {
         err = write_changes(&run, run.notes.list_stamp != 0);
-    }
-    if (err == ASSAY_OK) {
-        finish(&run);
+        if (err == ASSAY_E_REMOTE) {
+            keep_unfinished(&run);
+        }
+        if (err == ASSAY_OK || err == ASSAY_E_REMOTE) {
+            finish(&run);
+        }
     }
     assay_buffer_clear(&run.changes.inputs);
     web_paths_clear(&run.paths);
