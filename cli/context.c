@@ -111,7 +111,8 @@ enum cli_exit cli_context_open(struct cli_context *context,
     err = store_ledger_open(folder, mode, &context->ledger, &fault);
     if (err != ASSAY_OK) {
         code = report_open(folder, err, &fault);
-    } else if (mode == STORE_WRITE && store_is_mirror(context->ledger)) {
+    } else if (mode == STORE_WRITE &&
+               store_mirror_role(context->ledger) != STORE_NO_MIRROR) {
         cli_report("%s is a mirror, which only copies its first node. Run the "
                    "command there.",
                    folder);

@@ -82,7 +82,8 @@ static enum node_exit prepare_mirror(struct node *node)
 
     if (count > 1) {
         why = "[network] mirror-of can name only one node";
-    } else if (count == 0 && store_is_mirror(node->ledger)) {
+    } else if (count == 0 &&
+               store_mirror_role(node->ledger) != STORE_NO_MIRROR) {
         why = "this ledger is a mirror's. Set [network] mirror-of, or use "
               "another ledger";
     } else if (count == 1 &&

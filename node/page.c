@@ -67,6 +67,8 @@ static const struct {
     {"mirror-in-step", "This mirror has all that the first node's room shows."},
     {"mirror-behind", "This mirror has not been in step for ten seconds, so "
                       "its health address fails."},
+    {"mirror-not-served",
+     "What a mirror asks for can't be read from the ledger."},
     {"mirror-starts-over", "The first node no longer has records that this "
                            "mirror has, so it copies everything anew."},
     {"erasure-unfinished", "Erased text is no longer sent, but is still on the "

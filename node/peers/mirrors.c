@@ -19,7 +19,7 @@
 #define ANSWER_MS 5000
 #define ANSWER_MAX_MS 80000
 
-/* At its start, a mirror has the files when none has come for so long. */
+/* At its start, a mirror has the files when no byte has come for so long. */
 #define FILES_MS 3000
 
 /* One turn on the pool. */
@@ -52,9 +52,9 @@ struct node_mirrors {
     uint64_t due_ms;   /* Of the next round, or of the answer. */
     uint64_t answer_ms;
     uint64_t copied_ms; /* When the last round began that ended in step. */
-    uint64_t file_count;
-    uint64_t files_ms; /* When that last changed. */
-    uint64_t warn_ms;  /* UINT64_MAX: it has been said. */
+    uint64_t received;  /* Bytes of files. */
+    uint64_t files_ms;  /* When that last changed. */
+    uint64_t warn_ms;   /* UINT64_MAX: it has been said. */
     enum assay_err err;
     _Atomic uint64_t in_step_ms; /* Until when. */
 };
@@ -68,12 +68,16 @@ static void answer(struct job *job, uint32_t link,
     struct assay_cbor_writer piece;
 
     assay_cbor_writer_init(&piece, space, sizeof(space));
-    if (store_mirror_answer(job->mirror.ledger, message->list, message->data,
-                            &piece) == ASSAY_OK) {
+    const enum assay_err err = store_mirror_answer(
+        job->mirror.ledger, message->list, message->data, &piece);
+
+    if (err == ASSAY_OK) {
         message->step = ASSAY_DESK_PIECE;
         message->place = ASSAY_BYTES_NONE;
         message->data = (struct assay_bytes){space, piece.len};
         node_letters_write(&job->said, link, message);
+    } else if (err != ASSAY_E_NOT_FOUND) {
+        job->err = err;
     }
 }
 
@@ -168,8 +172,8 @@ static bool has_files(struct node_mirrors *mirrors, uint64_t now_ms)
     struct node_captures_counts counts;
 
     node_captures_count(mirrors->captures, &counts);
-    if (counts.fetched != mirrors->file_count) {
-        mirrors->file_count = counts.fetched;
+    if (counts.used != mirrors->received) {
+        mirrors->received = counts.used;
         mirrors->files_ms = now_ms;
     }
     return mirrors->in_step_ms != 0 ||
@@ -262,6 +266,9 @@ static void after_work(uv_work_t *work, int status)
     }
     if (mirrors->is_mirror) {
         follow_job(mirrors);
+    } else if (mirrors->job.err != ASSAY_OK) {
+        node_log_event(mirrors->given->log, NODE_LOG_WARN, "mirror-not-served",
+                       "reason", assay_err_phrase(mirrors->job.err));
     }
 }
 

@@ -3,6 +3,7 @@
 
 #include "../teams/access_entries.h"
 #include "../teams/heard.h"
+#include "../teams/mirrored.h"
 #include "../teams/partners.h"
 
 /* Of an entry whose key is too short, 0. */
@@ -34,6 +35,9 @@ static bool is_choice(const struct store_mirror_entry *entry)
     case STORE_LOCAL_HEARD:
         return first == 0 || (first == 1 && byte_at(entry, 1 + ASSAY_ID_SIZE) ==
                                                 STORE_DECISION_HIDDEN);
+    case STORE_LOCAL_MIRROR:
+        return store_mirrored_is_page_key(
+            (struct assay_bytes){entry->key, entry->key_len});
     default:
         return false;
     }
@@ -53,7 +57,8 @@ static bool has_tag(enum store_mirror_list list, enum store_local_tag tag)
 
     return store_mirror_entry_is_in(&sample, list) ||
            (list == STORE_MIRROR_CHOICES &&
-            (tag == STORE_LOCAL_ACCESS || tag == STORE_LOCAL_PARTNERS));
+            (tag == STORE_LOCAL_ACCESS || tag == STORE_LOCAL_PARTNERS ||
+             tag == STORE_LOCAL_MIRROR));
 }
 
 static enum assay_err step(struct store_view *view,
@@ -82,7 +87,7 @@ enum assay_err store_mirror_entry_next(struct store_view *view,
                                        enum store_mirror_list list,
                                        struct store_mirror_entry *entry)
 {
-    while (entry->tag < STORE_LOCAL_MIRROR) {
+    while (entry->tag <= STORE_LOCAL_MIRROR) {
         const enum assay_err err =
             has_tag(list, entry->tag) ? step(view, entry) : ASSAY_E_NOT_FOUND;
 
@@ -111,8 +116,8 @@ void store_mirror_entry_read_place(struct assay_cbor_reader *reader,
     const struct assay_bytes key =
         assay_cbor_read_bytes(reader, STORE_KEY_MAX - 2);
 
-    entry_out->tag = tag < STORE_LOCAL_MIRROR ? (enum store_local_tag)tag
-                                              : STORE_LOCAL_MIRROR;
+    entry_out->tag =
+        (enum store_local_tag)(tag <= STORE_LOCAL_MIRROR ? tag : 0);
     entry_out->key_len = key.len;
     if (key.len > 0) {
         memcpy(entry_out->key, key.data, key.len);

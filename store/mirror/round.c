@@ -167,6 +167,13 @@ static bool is_due(const struct store_mirror *mirror)
     }
 }
 
+static enum assay_err diverge(struct store_mirror *mirror,
+                              enum store_mirror_outcome *outcome_out)
+{
+    *outcome_out = STORE_MIRROR_DIVERGED;
+    return store_mirror_set_role(mirror->ledger, STORE_MIRROR_STALE);
+}
+
 /* Rows up to the state's LSN can only have vanished since. */
 static enum assay_err end_round(struct store_mirror *mirror,
                                 enum store_mirror_outcome *outcome_out)
@@ -182,13 +189,12 @@ static enum assay_err end_round(struct store_mirror *mirror,
     mirror->has_copied = true;
     if (stats.records == mirror->theirs.record_count) {
         *outcome_out = STORE_MIRROR_IN_STEP;
-    } else if (stats.records < mirror->theirs.record_count &&
-               mirror->has_new_rows) {
-        *outcome_out = STORE_MIRROR_AGAIN;
-    } else {
-        *outcome_out = STORE_MIRROR_DIVERGED;
+        return store_mirror_set_role(mirror->ledger, STORE_MIRROR);
     }
-    return ASSAY_OK;
+    *outcome_out = STORE_MIRROR_AGAIN;
+    return stats.records < mirror->theirs.record_count && mirror->has_new_rows
+               ? ASSAY_OK
+               : diverge(mirror, outcome_out);
 }
 
 static enum assay_err end_list(struct store_mirror *mirror,
@@ -224,17 +230,14 @@ enum assay_err store_mirror_take(struct store_mirror *mirror,
     if (mirror->list == STORE_MIRROR_STATE) {
         err = take_state(mirror, piece, &fits);
     } else if (piece.len > 0) {
-        return take_piece(mirror, piece, now_s);
+        err = take_piece(mirror, piece, now_s);
+        return err == ASSAY_E_EXISTS ? diverge(mirror, outcome_out) : err;
     } else if (mirror->list == STORE_MIRROR_BODIES && mirror->asked_lsn != 0) {
         mirror->after_lsn = mirror->asked_lsn;
         return ASSAY_OK;
     }
-    if (err == ASSAY_OK && fits) {
-        err = end_list(mirror, outcome_out);
+    if (err != ASSAY_OK) {
+        return err;
     }
-    if (err == ASSAY_OK && (!fits || *outcome_out == STORE_MIRROR_DIVERGED)) {
-        *outcome_out = STORE_MIRROR_DIVERGED;
-        err = store_mirror_mark_stale(mirror->ledger);
-    }
-    return err;
+    return fits ? end_list(mirror, outcome_out) : diverge(mirror, outcome_out);
 }

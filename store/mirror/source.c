@@ -4,7 +4,9 @@
 #include "../desk/gate.h"
 #include "../erased.h"
 #include "../teams/heard.h"
+#include "../teams/mirrored.h"
 #include "../teams/own_teams_cache.h"
+#include "../write/batch_internal.h"
 
 /* The numbers and heads of one item. */
 #define HEADS_SIZE 32
@@ -14,8 +16,8 @@ static bool has_room(const struct assay_cbor_writer *piece, size_t len)
     return piece->len + len + HEADS_SIZE <= piece->cap;
 }
 
-/* The long lists have a counter. */
-static enum assay_err hash_choices(struct store_view *view,
+/* The long lists have a counter. An erased capture hides no twin any more. */
+static enum assay_err hash_choices(struct store_view *view, uint64_t erasures,
                                    uint8_t hash_out[ASSAY_HASH_SIZE])
 {
     static const enum store_local_tag tags[] = {
@@ -25,6 +27,7 @@ static enum assay_err hash_choices(struct store_view *view,
 
     memset(hash_out, 0, ASSAY_HASH_SIZE);
     store_put_u64(hash_out, store_heard_changes(view));
+    store_put_u64(hash_out + sizeof(uint64_t), erasures);
     for (size_t i = 0; err == ASSAY_OK && i < sizeof(tags) / sizeof(*tags);
          i++) {
         err = store_local_hash(view, tags[i], hash_out);
@@ -62,8 +65,8 @@ static enum assay_err write_state(struct store_view *view,
     enum assay_err err = store_meta_get(view->ledger, view->txn, &meta);
 
     err = err == ASSAY_OK ? find_anchor(view, want, &fits) : err;
-    err = err == ASSAY_OK ? hash_choices(view, choices) : err;
     err = err == ASSAY_OK ? store_erased_counts_get(view, &erased) : err;
+    err = err == ASSAY_OK ? hash_choices(view, erased.changed, choices) : err;
     err = err == ASSAY_OK ? store_own_teams_cached(view->ledger, view, &own)
                           : err;
     if (err == ASSAY_OK) {
@@ -82,6 +85,32 @@ static enum assay_err write_state(struct store_view *view,
     return err;
 }
 
+/* It comes before its entry, since the last one of a piece is the next place.
+ */
+static enum assay_err write_hidden_page(struct store_view *view,
+                                        const struct store_mirror_entry *entry,
+                                        struct assay_cbor_writer *piece)
+{
+    struct store_mirror_entry page = {.tag = STORE_LOCAL_MIRROR,
+                                      .key_len = STORE_MIRRORED_KEY_SIZE};
+    struct assay_id id;
+    struct store_row row;
+    uint8_t sha256[ASSAY_HASH_SIZE];
+
+    if (entry->tag != STORE_LOCAL_HIDDEN || entry->key_len != ASSAY_ID_SIZE) {
+        return ASSAY_OK;
+    }
+    memcpy(id.hash, entry->key, ASSAY_ID_SIZE);
+    const enum assay_err err = store_view_by_id(view, &id, &row);
+
+    if (err == ASSAY_OK && store_erase_bytes_of(&row.record, sha256)) {
+        store_mirrored_page_key(sha256, page.key);
+        store_mirror_entry_write_place(piece, &page);
+        assay_cbor_write_bytes(piece, ASSAY_BYTES_NONE);
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
 static enum assay_err write_entries(struct store_view *view,
                                     enum store_mirror_list list,
                                     struct assay_cbor_reader *want,
@@ -94,7 +123,8 @@ static enum assay_err write_entries(struct store_view *view,
         store_mirror_entry_read_place(want, &entry);
     }
     while ((err = store_mirror_entry_next(view, list, &entry)) == ASSAY_OK &&
-           has_room(piece, entry.key_len + entry.value.len)) {
+           has_room(piece, 2 * STORE_KEY_MAX + entry.value.len) &&
+           (err = write_hidden_page(view, &entry, piece)) == ASSAY_OK) {
         store_mirror_entry_write_place(piece, &entry);
         assay_cbor_write_bytes(piece, entry.value);
     }

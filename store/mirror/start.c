@@ -3,20 +3,20 @@
 
 #include "../erased.h"
 #include "../local.h"
-#include "../teams/mirrored.h"
 #include "../write/batch_end.h"
 #include "../write/batch_internal.h"
 #include "system/tree.h"
 
-bool store_is_mirror(struct store_ledger *ledger)
+enum store_mirror_role store_mirror_role(struct store_ledger *ledger)
 {
     struct store_view *view = NULL;
-    const bool is_mirror =
-        store_view_begin(ledger, STORE_NOW, &view) == ASSAY_OK &&
-        store_mirrored_role(view) != STORE_NO_MIRROR;
+    const enum store_mirror_role role =
+        store_view_begin(ledger, STORE_NOW, &view) == ASSAY_OK
+            ? store_mirrored_role(view)
+            : STORE_NO_MIRROR;
 
     store_view_end(view);
-    return is_mirror;
+    return role;
 }
 
 static enum assay_err remove_files(struct store_ledger *ledger)
@@ -85,7 +85,7 @@ enum assay_err store_mirror_start(struct store_ledger *ledger)
     }
     const enum store_mirror_role role = store_mirrored_role(&batch->view);
 
-    if (role == STORE_MIRROR) {
+    if (role == STORE_MIRROR || role == STORE_MIRROR_NEW) {
         store_batch_abort(batch);
         return ASSAY_OK;
     }
@@ -97,17 +97,21 @@ enum assay_err store_mirror_start(struct store_ledger *ledger)
     }
     return store_batch_end(
         batch, err == ASSAY_OK
-                   ? store_mirrored_set_role(&batch->view, STORE_MIRROR)
+                   ? store_mirrored_set_role(&batch->view, STORE_MIRROR_NEW)
                    : err);
 }
 
-enum assay_err store_mirror_mark_stale(struct store_ledger *ledger)
+enum assay_err store_mirror_set_role(struct store_ledger *ledger,
+                                     enum store_mirror_role role)
 {
     struct store_batch *batch = NULL;
+
+    if (store_mirror_role(ledger) == role) {
+        return ASSAY_OK;
+    }
     const enum assay_err err = store_batch_begin(ledger, 0, &batch);
 
     return store_batch_end(
-        batch, err == ASSAY_OK
-                   ? store_mirrored_set_role(&batch->view, STORE_MIRROR_STALE)
-                   : err);
+        batch,
+        err == ASSAY_OK ? store_mirrored_set_role(&batch->view, role) : err);
 }

@@ -6,16 +6,17 @@
 #ifndef ASSAY_STORE_MIRROR_START_H
 #define ASSAY_STORE_MIRROR_START_H
 
-#include "../ledger.h"
+#include "../teams/mirrored.h"
 
-bool store_is_mirror(struct store_ledger *ledger);
+enum store_mirror_role store_mirror_role(struct store_ledger *ledger);
 
 /* Right after opening: much in a process counts on rows to stay.
  * ASSAY_E_EXISTS if the ledger has records, and is no mirror. */
 ASSAY_MUST_CHECK enum assay_err store_mirror_start(struct store_ledger *ledger);
 
-/* The next start empties it. */
-ASSAY_MUST_CHECK enum assay_err
-store_mirror_mark_stale(struct store_ledger *ledger);
+/* Writes only if it has another. The next start empties a stale one. */
+ASSAY_MUST_CHECK
+enum assay_err store_mirror_set_role(struct store_ledger *ledger,
+                                     enum store_mirror_role role);
 
 #endif

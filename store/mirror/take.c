@@ -122,7 +122,7 @@ static enum assay_err put_row(struct store_batch *batch,
         lsn < *capture_lsn) {
         *capture_lsn = lsn;
     }
-    return lsn == row->lsn ? ASSAY_OK : ASSAY_E_SEQ;
+    return lsn == row->lsn ? ASSAY_OK : ASSAY_E_EXISTS;
 }
 
 enum assay_err store_mirror_take_rows(struct store_ledger *ledger,

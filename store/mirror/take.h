@@ -21,7 +21,7 @@ enum assay_err store_mirror_take_erasures(struct store_ledger *ledger,
 
 /* Appends new rows, and gives held ones their bodies. *lsn is the last LSN so
  * far, and moves on; *capture_lsn is lowered to that of a capture whose body
- * has come late. */
+ * has come late. ASSAY_E_EXISTS if a record has another LSN here. */
 ASSAY_MUST_CHECK
 enum assay_err store_mirror_take_rows(struct store_ledger *ledger,
                                       struct assay_bytes rows, uint64_t *lsn,

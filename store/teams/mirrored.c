@@ -3,9 +3,9 @@
 
 #include "../local.h"
 
-enum { PART_ROLE, PART_TEAM };
+enum { PART_ROLE, PART_TEAM, PART_PAGE };
 
-#define KEY_SIZE (1 + ASSAY_ID_SIZE)
+#define KEY_SIZE STORE_MIRRORED_KEY_SIZE
 
 static const uint8_t role_key[] = {PART_ROLE};
 
@@ -18,18 +18,20 @@ enum store_mirror_role store_mirrored_role(struct store_view *view)
                         &value) != ASSAY_OK) {
         return STORE_NO_MIRROR;
     }
-    return value.len == 1 && value.data[0] == 0 ? STORE_MIRROR
-                                                : STORE_MIRROR_STALE;
+    return value.len == 1 && value.data[0] >= STORE_MIRROR_NEW &&
+                   value.data[0] <= STORE_MIRROR
+               ? (enum store_mirror_role)value.data[0]
+               : STORE_MIRROR_STALE;
 }
 
 enum assay_err store_mirrored_set_role(struct store_view *view,
                                        enum store_mirror_role role)
 {
-    const uint8_t is_stale = role == STORE_MIRROR_STALE;
+    const uint8_t value = (uint8_t)role;
 
     return store_local_put(view, STORE_LOCAL_MIRROR,
                            (struct assay_bytes){role_key, 1},
-                           (struct assay_bytes){&is_stale, 1});
+                           (struct assay_bytes){&value, 1});
 }
 
 enum assay_err store_mirrored_next(struct store_view *view,
@@ -45,8 +47,8 @@ enum assay_err store_mirrored_next(struct store_view *view,
         view, STORE_LOCAL_MIRROR, (struct assay_bytes){from, sizeof(from)},
         &key, &value);
 
-    if (err != ASSAY_OK) {
-        return err;
+    if (err != ASSAY_OK || store_mirrored_is_page_key(key)) {
+        return err != ASSAY_OK ? err : ASSAY_E_NOT_FOUND;
     }
     if (key.len != KEY_SIZE || memcmp(key.data, from, KEY_SIZE) <= 0) {
         return ASSAY_E_CORRUPT;
@@ -75,4 +77,27 @@ enum assay_err store_mirrored_set_teams(struct store_view *view,
         err = store_local_put(view, STORE_LOCAL_MIRROR, key, ASSAY_BYTES_NONE);
     }
     return err;
+}
+
+void store_mirrored_page_key(const uint8_t sha256[ASSAY_HASH_SIZE],
+                             uint8_t key_out[STORE_MIRRORED_KEY_SIZE])
+{
+    key_out[0] = PART_PAGE;
+    memcpy(key_out + 1, sha256, ASSAY_HASH_SIZE);
+}
+
+bool store_mirrored_is_page_key(struct assay_bytes key)
+{
+    return key.len == KEY_SIZE && key.data[0] == PART_PAGE;
+}
+
+enum assay_err store_mirrored_hides_page(struct store_view *view,
+                                         const uint8_t sha256[ASSAY_HASH_SIZE])
+{
+    uint8_t key[KEY_SIZE];
+    struct assay_bytes value;
+
+    store_mirrored_page_key(sha256, key);
+    return store_local_get(view, STORE_LOCAL_MIRROR,
+                           (struct assay_bytes){key, sizeof(key)}, &value);
 }

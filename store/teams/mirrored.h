@@ -8,8 +8,10 @@
 
 #include "../view.h"
 
+/* The numbers are those of docs/engineers/store.md. */
 enum store_mirror_role {
     STORE_NO_MIRROR,
+    STORE_MIRROR_NEW, /* It has not been in step yet. */
     STORE_MIRROR,
     STORE_MIRROR_STALE /* It must start over. */
 };
@@ -23,6 +25,18 @@ enum assay_err store_mirrored_set_role(struct store_view *view,
 ASSAY_MUST_CHECK
 enum assay_err store_mirrored_set_teams(struct store_view *view,
                                         struct assay_bytes teams);
+
+/* The key of the entry that says: a draft with these bytes is hidden at the
+ * first node. The mirror lacks its body, and must still hide its twins. */
+#define STORE_MIRRORED_KEY_SIZE (1 + ASSAY_HASH_SIZE)
+void store_mirrored_page_key(const uint8_t sha256[ASSAY_HASH_SIZE],
+                             uint8_t key_out[STORE_MIRRORED_KEY_SIZE]);
+bool store_mirrored_is_page_key(struct assay_bytes key);
+
+/* ASSAY_OK if there is that entry, else ASSAY_E_NOT_FOUND. */
+ASSAY_MUST_CHECK
+enum assay_err store_mirrored_hides_page(struct store_view *view,
+                                         const uint8_t sha256[ASSAY_HASH_SIZE]);
 
 /* Moves to the team with the next id; begin with zeros. ASSAY_E_NOT_FOUND. */
 ASSAY_MUST_CHECK

@@ -242,6 +242,12 @@ def a_follower_learns_of_takedowns(folder, start):
     room.run("hide", verdict, "--undo")  # In the middle of a pass.
     wanted |= {one: (one, "restored"), verdict: (three, "restored")}
     same(follow(), wanted)
+    room.run("team", "profile", "--hold=no")
+    room.run("key", "new", "--name", "ben")
+    room.run("--as", "harbor", "team", "member", "ben", "--name", "Ben", "--role", "editor")
+    old_name, _ = (room.run("--as", "ben", "name", "set", name) for name in ("Real Name", "Staff"))
+    room.run("erase", old_name, "--reason=Secret")
+    same(follow()[old_name], (None, "erased"))
     room.run("hide", team)
     same(follow()[team], (None, "hidden"))
     for wrong in "", "1", page["takedowns_next"][:-2], page["takedowns_next"] + "00":

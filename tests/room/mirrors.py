@@ -37,12 +37,17 @@ def a_mirror_has_only_what_is_public(folder, start):
     room.run("hide", hidden.claim)
     room.run("room", "release", shown.capture)
     rooms = Rooms(room, start)
+    room.by("harbor", "desk", "add")
     mirror = rooms.start_mirror()
     check((health(rooms.first), health(mirror)) == (200, 503), "a stranger is in step")
+    check(get(serves(mirror), "/")[0] == 503, "it shows an empty room")
     rooms.admit()
     mirror.wait("mirror-in-step")
     check(health(mirror) == 200, "it is not healthy")
-    paths = {*LISTS, *room.paths([]), f"/team/{room.team}/contact.json"}
+    file = f"/api/v1/captures/{shown.capture}/bytes"
+    served = {*LISTS, file, f"/team/{room.team}/contact.json"}
+    check({room.get(path)[0] for path in served} == {200}, "a path has moved")
+    paths = {*served, *room.paths([])}
     rooms.agree(mirror, paths, "the first copy")
     until(lambda: found_in(mirror.ledger, erased.words) == erased.words, "it has a check")
     check(not found_in(mirror.ledger, draft.words), "it has a draft")
@@ -52,6 +57,12 @@ def a_mirror_has_only_what_is_public(folder, start):
     room.by("cyd", "endorse", draft.verdict)
     room.run("room", "release", draft.capture)
     rooms.agree(mirror, paths, "an erasure and a publication")
+
+    page = pathlib.Path(folder, "twin.txt")
+    page.write_text(shown.page)
+    room.run("hide", room.by("ben", "capture", str(page)))
+    check(room.get(file)[0] == 404, "a hidden draft leaves its twin")
+    rooms.agree(mirror, [file], "hiding a draft")
 
     for method, path in ("GET", "/desk/"), ("POST", f"/report/{shown.claim}/"):
         check(get(serves(mirror), path, method)[0] == 421, path)
@@ -68,6 +79,8 @@ def it_starts_over_when_records_are_gone(folder, start):
     room = Room(folder, options=("--signoffs", "1"))
     other, _ = room.other_team("valley", ("claim", "add", "--text", "Dropped words."))
     room.run("trust", "add", other)
+    again, _ = room.other_team("hill", ("claim", "add", "--text", "Back again."))
+    room.run("trust", "add", again)
     published(room, "old")
     shutil.copytree(room.path, f"{folder}/backup")
     lost = published(room, "lost")
@@ -80,6 +93,13 @@ def it_starts_over_when_records_are_gone(folder, start):
     mirror.wait("mirror-in-step")
     until(lambda: not found_in(mirror.ledger, ["Dropped words."]), "the words go")
     rooms.agree(mirror, LISTS, "a drop")
+
+    mirror.process.send_signal(signal.SIGSTOP)
+    room.run("trust", "remove", again, "--drop")
+    room.run("import", room.path.replace("/desk", "/hill") + ".assay")
+    mirror.process.send_signal(signal.SIGCONT)
+    mirror.wait("mirror-starts-over")
+    mirror.wait("mirror-in-step")
 
     rooms.first.end()
     shutil.copy(f"{room.path}/node.key", f"{folder}/backup")

@@ -52,6 +52,11 @@ bool web_choice_is_ok(struct web_choice *choice, enum assay_err err);
 bool web_choice_shows(struct web_choice *choice,
                       const struct assay_record *record);
 
+/* The same, or it is public and may have been shown once: an old byline, or
+ * what a revoked key has signed. */
+bool web_choice_may_have_shown(struct web_choice *choice,
+                               const struct assay_record *record);
+
 /* Whether pages may read a record's body: that of a shown record, or a name,
  * which stands beside a stranger's record that was passed on. */
 bool web_choice_gives_body(struct web_choice *choice,

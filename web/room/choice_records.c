@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "choice.h"
+#include "store/teams/mirrored.h"
 
 #include "protocol/kind_row.h"
 #include "protocol/kinds/capture.h"
@@ -232,7 +233,8 @@ static bool has_hidden_twin(struct web_choice *choice,
             return true;
         }
     }
-    return false;
+    return web_choice_is_ok(
+        choice, store_mirrored_hides_page(choice->view, body.sha256));
 }
 
 /* A saved page comes and goes with the claims and sources that use it. */
@@ -332,6 +334,19 @@ bool web_choice_shows(struct web_choice *choice,
                       const struct assay_record *record)
 {
     return shows(choice, record) && choice->err == ASSAY_OK;
+}
+
+bool web_choice_may_have_shown(struct web_choice *choice,
+                               const struct assay_record *record)
+{
+    struct assay_validity *validity = NULL;
+    const struct assay_authority *author =
+        judge(choice, record, &validity).authority;
+
+    return shows(choice, record) ||
+           (author != NULL && is_public(choice, record) &&
+            (web_choice_of_team(choice, &author->team) != 0 ||
+             is_named(choice, &record->id, ASSAY_KIND_CARRY, is_chosen)));
 }
 
 bool web_choice_upholds(struct web_choice *choice,

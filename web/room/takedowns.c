@@ -42,13 +42,18 @@ bool web_takedowns_would_show(struct web_takedowns *takedowns,
 const char *web_takedowns_word(struct web_takedowns *takedowns,
                                const struct store_row *row)
 {
-    if (!web_takedowns_would_show(takedowns, row)) {
+    if (!web_choice_may_have_shown(&takedowns->unhidden, &row->record)) {
         return NULL;
     }
-    if (!web_visit_shows(takedowns->visit, row)) {
+    if (web_visit_shows(takedowns->visit, row)) {
+        return row->is_erased ? "erased" : "restored";
+    }
+    if (web_takedowns_would_show(takedowns, row) ||
+        web_choice_has(takedowns->visit->choice, STORE_CHOICE_HIDDEN,
+                       &row->record.id)) {
         return "hidden";
     }
-    return row->is_erased ? "erased" : "restored";
+    return row->is_erased ? "erased" : NULL;
 }
 
 enum assay_err web_takedowns_end(struct web_takedowns *takedowns)

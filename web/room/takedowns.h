@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * takedowns.h - what a room has stopped showing, or shows again. It tells
- * nothing of records that it would not show anyway.
+ * nothing of records that it could never have shown.
  */
 #ifndef ASSAY_WEB_ROOM_TAKEDOWNS_H
 #define ASSAY_WEB_ROOM_TAKEDOWNS_H
