@@ -3,6 +3,7 @@
 following.py compares their pages after each kind of write."""
 
 import concurrent.futures
+import csv
 import os
 import pathlib
 import re
@@ -121,12 +122,22 @@ def start_balancer(folder, nodes):
     for number, node in enumerate(nodes, 1):
         text = text.replace(f"10.0.0.{number}:8420", serves(node))
     config = pathlib.Path(folder, "haproxy.cfg")
-    config.write_text(text)
+    config.write_text(f"global\n    stats socket {folder}/stats\n{text}")
     program = shutil.which("haproxy", path=os.environ["PATH"] + ":/usr/sbin")
     check(program, "HAProxy is missing. Install the package haproxy.")
     with door:
         return f"127.0.0.1:{door.getsockname()[1]}", subprocess.Popen(
             [program, "-q", "-f", config], pass_fds=[door.fileno()])
+
+
+def healthy_rooms(folder):
+    """The servers whose last health check has passed, by HAProxy's word."""
+    with socket.socket(socket.AF_UNIX) as link:
+        if link.connect_ex(f"{folder}/stats") != 0:
+            return None
+        link.sendall(b"show stat\n")
+        return {row["svname"] for row in csv.DictReader(link.makefile())
+                if row["# pxname"] == "rooms" and "L7OK" in row["check_status"]}
 
 
 class Readers:
@@ -165,6 +176,7 @@ def readers_outlast_a_killed_room(folder, start):
     address, balancer = start_balancer(folder, [rooms.first, one, two])
     readers = Readers(address, {path: room.get(path) for path in paths})
     try:
+        until(lambda: healthy_rooms(folder) == {"first", "mirror1", "mirror2"}, "all are used")
         check(all(get(address, "/desk/")[0] == 200 for _ in range(6)), "a mirror got the desk")
         readers.go_on()
         one.end(signal.SIGKILL, -signal.SIGKILL)
@@ -173,6 +185,7 @@ def readers_outlast_a_killed_room(folder, start):
         readers.go_on()
         two.wait("mirror-behind", reason="there is no connection to the first node")
         check(health(two) == 503, "it is healthy without the first node")
+        until(lambda: healthy_rooms(folder) == set(), "HAProxy notices")
         readers.go_on()
     finally:
         try:
