@@ -4,15 +4,16 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
+#include <stdatomic.h>
 #include <stddef.h>
 #include <unistd.h>
 
 static const int ending[] = {SIGHUP, SIGINT, SIGQUIT, SIGTERM};
 enum { ENDING_COUNT = sizeof(ending) / sizeof(ending[0]) };
 
-/* The one kind of object that a signal handler may use: the signal that has
- * come, and the two ends of a pipe that tells so to those who wait. 0: none. */
-static volatile sig_atomic_t has_come;
+/* The signal that has come, which any thread may ask for, and the two ends of a
+ * pipe that tells so to those who wait. 0: none. */
+static atomic_int has_come;
 static volatile sig_atomic_t told_end;
 static volatile sig_atomic_t telling_end;
 
