@@ -21,7 +21,8 @@ struct kept {
 };
 
 struct web_previews {
-    pthread_mutex_t lock;
+    pthread_mutex_t drawing; /* Threads mostly want the same picture. */
+    pthread_mutex_t lock;    /* For all below. */
     struct kept list[KEPT_MAX];
     size_t next; /* The oldest. */
     const char *missing;
@@ -125,11 +126,6 @@ static void keep(struct web_previews *previews, const char *version,
 static void draw(struct web_page *page, const struct plan *plan)
 {
     struct assay_buffer *png = &page->response->body;
-
-    if (page->room->put_off != NULL) {
-        *page->room->put_off = 1; /* One card at a time. */
-        return;
-    }
     const enum assay_err err = fmt_picture_card(&plan->card, png);
 
     if (err != ASSAY_OK) {
@@ -141,6 +137,23 @@ static void draw(struct web_page *page, const struct plan *plan)
         err != ASSAY_OK && err != ASSAY_E_LIBRARY && err != ASSAY_E_UNSAFE;
     if (!page->response->is_partial && assay_buffer_err(png) == ASSAY_OK) {
         keep(page->room->previews, plan->version, assay_buffer_bytes(png), err);
+    }
+}
+
+static void draw_in_turn(struct web_page *page, const struct plan *plan)
+{
+    struct web_previews *previews = page->room->previews;
+
+    if (page->room->put_off != NULL) {
+        *page->room->put_off = 1; /* One card at a time. */
+    } else if (previews == NULL) {
+        draw(page, plan);
+    } else {
+        (void)pthread_mutex_lock(&previews->drawing);
+        if (!recall(previews, plan->version, &page->response->body)) {
+            draw(page, plan);
+        }
+        (void)pthread_mutex_unlock(&previews->drawing);
     }
 }
 
@@ -163,9 +176,9 @@ struct web_previews *web_previews_new(void)
 {
     struct web_previews *previews = calloc(1, sizeof(*previews));
 
-    if (previews != NULL && pthread_mutex_init(&previews->lock, NULL) != 0) {
-        free(previews);
-        return NULL;
+    if (previews != NULL) {
+        (void)pthread_mutex_init(&previews->drawing, NULL);
+        (void)pthread_mutex_init(&previews->lock, NULL);
     }
     return previews;
 }
@@ -178,6 +191,7 @@ void web_previews_free(struct web_previews *previews)
     for (size_t i = 0; i < KEPT_MAX; i++) {
         assay_buffer_clear(&previews->list[i].png);
     }
+    (void)pthread_mutex_destroy(&previews->drawing);
     (void)pthread_mutex_destroy(&previews->lock);
     free(previews);
 }
@@ -261,7 +275,7 @@ void web_preview_answer(struct web_page *page, const struct store_chain *chain)
     page->response->media_type = "image/png";
     page->response->exposure = WEB_DATA;
     if (!recall(page->room->previews, plan.version, &page->response->body)) {
-        draw(page, &plan);
+        draw_in_turn(page, &plan);
     }
     plan_clear(&plan, page);
 }
