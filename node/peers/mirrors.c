@@ -62,20 +62,20 @@ struct node_mirrors {
 /* --- On the pool */
 
 static void answer(struct job *job, uint32_t link,
-                   struct assay_desk_message *message)
+                   struct assay_desk_message message)
 {
     uint8_t space[ASSAY_DESK_DATA_MAX];
     struct assay_cbor_writer piece;
 
     assay_cbor_writer_init(&piece, space, sizeof(space));
     const enum assay_err err = store_mirror_answer(
-        job->mirror.ledger, message->list, message->data, &piece);
+        job->mirror.ledger, message.list, message.data, &piece);
 
     if (err == ASSAY_OK) {
-        message->step = ASSAY_DESK_PIECE;
-        message->place = ASSAY_BYTES_NONE;
-        message->data = (struct assay_bytes){space, piece.len};
-        node_letters_write(&job->said, link, message);
+        message.step = ASSAY_DESK_PIECE;
+        message.place = ASSAY_BYTES_NONE;
+        message.data = (struct assay_bytes){space, piece.len};
+        node_letters_write(&job->said, link, &message);
     } else if (err != ASSAY_E_NOT_FOUND) {
         job->err = err;
     }
@@ -111,7 +111,7 @@ static void on_work(uv_work_t *work)
                         (struct assay_bytes){letter->bytes, letter->len},
                         &message) == ASSAY_OK);
         if (message.step == ASSAY_DESK_WANT) {
-            answer(job, letter->link, &message);
+            answer(job, letter->link, message);
         } else {
             job->err = store_mirror_take(&job->mirror, message.data,
                                          node_clock_wall_s(), &job->outcome);
