@@ -10,19 +10,19 @@ from object_store import KEYS, Store, ask
 from ledgers import Ledger, check, nodes, until
 
 KEYED = {**os.environ, **KEYS}
-OPTIONS = "--url", "https://a.example/", "--lang", "en"
 
 
 class Desk(Ledger):
-    def __init__(self, folder):
+    def __init__(self, folder, *options):
         super().__init__(folder, "desk")
+        self.options = "--lang", "en", *options
         STORE.mend()
         self.prefix = f"public/{self.folder.name}"
         self.found()
         self.pier = self("claim", "add", "--text", "A pier.")
 
     def words(self, below=""):
-        return "site", STORE.url(self.prefix + below), *OPTIONS
+        return "site", STORE.url(self.prefix + below), *self.options
 
     def site(self, *more, below=""):
         return self(*self.words(below), *more, env=KEYED)
@@ -45,7 +45,7 @@ def wait_for(follower, words):
 
 
 def the_bucket_has_what_a_folder_has(folder, _start):
-    desk = Desk(folder)
+    desk = Desk(folder, "--url", "https://a.example/")
     secret = desk("claim", "add", "--text", "A secret.")
     desk.site()
     check("404.html" in desk.said, desk.said)
@@ -59,7 +59,7 @@ def the_bucket_has_what_a_folder_has(folder, _start):
     check(desk.site("--full").startswith("files: 1 written"), "not mended, or too much")
 
     copy = desk.folder / "copy"
-    desk("site", copy, *OPTIONS)
+    desk("site", copy, *desk.options)
     files = {str(file.relative_to(copy)): file.read_bytes()
              for file in copy.rglob("[!.]*") if file.is_file()}
     check("404.html" in files and not desk.shows(secret), "the takedown is missed")
@@ -104,7 +104,7 @@ def a_takedown_overtakes_a_long_pass(folder, _start):
     desk = Desk(folder)
     sheet = desk.folder / "checks.csv"
     sheet.write_text("claim,rating,url\n" + "".join(
-        f"Boat {number} leaks.,False,https://a.example/{number}\n" for number in range(80)))
+        f"Boat {number} leaks.,False,https://a.example/{number}\n" for number in range(120)))
     desk("import", sheet, "--own")
     desk.site()
     desk("team", "profile", "--name", "A name on every page")
