@@ -41,6 +41,7 @@ assay_test(NAME ledger SOURCES test_ledger.c
   LIBS assay_children assay_test_ledgers)
 assay_test(NAME making SOURCES test_making.c
   LIBS assay_children assay_test_ledgers)
+assay_test(NAME mirror SOURCES test_mirror.c LIBS assay_test_ledgers)
 assay_test(NAME node_key SOURCES test_node_key.c LIBS assay_store assay_folders)
 assay_test(NAME peer_state SOURCES test_peer_state.c
   LIBS assay_store assay_folders)
