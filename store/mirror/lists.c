@@ -43,8 +43,8 @@ static bool is_choice(const struct store_mirror_entry *entry)
     }
 }
 
-bool store_mirror_entry_is_in(const struct store_mirror_entry *entry,
-                              enum store_mirror_list list)
+static bool is_in(const struct store_mirror_entry *entry,
+                  enum store_mirror_list list)
 {
     return list == STORE_MIRROR_ERASURES ? entry->tag == STORE_LOCAL_ERASED
                                          : is_choice(entry);
@@ -55,7 +55,7 @@ static bool has_tag(enum store_mirror_list list, enum store_local_tag tag)
 {
     const struct store_mirror_entry sample = {.tag = tag};
 
-    return store_mirror_entry_is_in(&sample, list) ||
+    return is_in(&sample, list) ||
            (list == STORE_MIRROR_CHOICES &&
             (tag == STORE_LOCAL_ACCESS || tag == STORE_LOCAL_PARTNERS ||
              tag == STORE_LOCAL_MIRROR));
@@ -94,7 +94,7 @@ enum assay_err store_mirror_entry_next(struct store_view *view,
         if (err == ASSAY_E_NOT_FOUND) {
             entry->tag++;
             entry->key_len = 0;
-        } else if (err != ASSAY_OK || store_mirror_entry_is_in(entry, list)) {
+        } else if (err != ASSAY_OK || is_in(entry, list)) {
             return err;
         }
     }
@@ -122,4 +122,19 @@ void store_mirror_entry_read_place(struct assay_cbor_reader *reader,
     if (key.len > 0) {
         memcpy(entry_out->key, key.data, key.len);
     }
+}
+
+bool store_mirror_entry_read(struct assay_cbor_reader *reader,
+                             enum store_mirror_list list,
+                             struct store_mirror_entry *entry_out)
+{
+    if (assay_cbor_peek(reader) == ASSAY_CBOR_NOTHING) {
+        return false;
+    }
+    store_mirror_entry_read_place(reader, entry_out);
+    entry_out->value = assay_cbor_read_bytes(reader, reader->input.len);
+    if (entry_out->key_len == 0 || !is_in(entry_out, list)) {
+        assay_cbor_fail(reader, ASSAY_E_MALFORMED, "an entry of another list");
+    }
+    return reader->err == ASSAY_OK;
 }

@@ -29,11 +29,7 @@ struct store_mirror_entry {
     struct assay_bytes value; /* Borrowed. */
 };
 
-/* Whether the choices or the erasures have such an entry. */
-bool store_mirror_entry_is_in(const struct store_mirror_entry *entry,
-                              enum store_mirror_list list);
-
-/* Moves to the next entry of one of these. ASSAY_E_NOT_FOUND. */
+/* Moves to the next entry of the choices or the erasures. ASSAY_E_NOT_FOUND. */
 ASSAY_MUST_CHECK
 enum assay_err store_mirror_entry_next(struct store_view *view,
                                        enum store_mirror_list list,
@@ -44,5 +40,10 @@ void store_mirror_entry_write_place(struct assay_cbor_writer *writer,
                                     const struct store_mirror_entry *entry);
 void store_mirror_entry_read_place(struct assay_cbor_reader *reader,
                                    struct store_mirror_entry *entry_out);
+
+/* Reads the next entry of a list; false at the end, and after a failure. */
+bool store_mirror_entry_read(struct assay_cbor_reader *reader,
+                             enum store_mirror_list list,
+                             struct store_mirror_entry *entry_out);
 
 #endif

@@ -121,7 +121,7 @@ static enum assay_err take_entries(struct store_mirror *mirror,
     struct assay_cbor_reader reader;
 
     assay_cbor_reader_init(&reader, piece);
-    while (store_mirror_read_entry(&reader, mirror->list, &mirror->place)) {
+    while (store_mirror_entry_read(&reader, mirror->list, &mirror->place)) {
     }
     if (reader.err != ASSAY_OK) {
         return reader.err;

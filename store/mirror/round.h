@@ -29,8 +29,8 @@ enum store_mirror_outcome {
 struct store_mirror {
     struct store_ledger *ledger;
     enum store_mirror_list list; /* That is being fetched. */
-    uint64_t
-        capture_lsn; /* As in take.h; the caller resets it to UINT64_MAX. */
+    /* As in take.h; the caller resets it to UINT64_MAX. */
+    uint64_t capture_lsn;
 
     struct store_mirror_state theirs;
     struct store_mirror_state copied; /* By the last round. */

@@ -16,7 +16,8 @@ static bool has_room(const struct assay_cbor_writer *piece, size_t len)
     return piece->len + len + HEADS_SIZE <= piece->cap;
 }
 
-/* The long lists have a counter. An erased capture hides no twin any more. */
+/* A counter stands for the long lists. Erasures count too, since they change
+ * which saved pages are hidden. */
 static enum assay_err hash_choices(struct store_view *view, uint64_t erasures,
                                    uint8_t hash_out[ASSAY_HASH_SIZE])
 {
@@ -132,7 +133,7 @@ static enum assay_err write_entries(struct store_view *view,
     return err == ASSAY_OK && piece->len == 0 ? ASSAY_E_LIMIT : err;
 }
 
-/* ASSAY_E_NOT_FOUND if there is no room. */
+/* ASSAY_E_NOT_FOUND if the piece is full. */
 static enum assay_err write_row(struct store_view *view, struct store_row *row,
                                 struct assay_cbor_writer *piece)
 {

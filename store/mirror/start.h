@@ -11,7 +11,7 @@
 enum store_mirror_role store_mirror_role(struct store_ledger *ledger);
 
 /* Right after opening: much in a process counts on rows to stay.
- * ASSAY_E_EXISTS if the ledger has records, and is no mirror. */
+ * ASSAY_E_EXISTS if the ledger has records but is not a mirror. */
 ASSAY_MUST_CHECK enum assay_err store_mirror_start(struct store_ledger *ledger);
 
 /* Writes only if it has another. The next start empties a stale one. */

@@ -11,21 +11,6 @@ static struct assay_bytes key_of(const struct store_mirror_entry *entry)
     return (struct assay_bytes){entry->key, entry->key_len};
 }
 
-bool store_mirror_read_entry(struct assay_cbor_reader *reader,
-                             enum store_mirror_list list,
-                             struct store_mirror_entry *entry_out)
-{
-    if (assay_cbor_peek(reader) == ASSAY_CBOR_NOTHING) {
-        return false;
-    }
-    store_mirror_entry_read_place(reader, entry_out);
-    entry_out->value = assay_cbor_read_bytes(reader, reader->input.len);
-    if (entry_out->key_len == 0 || !store_mirror_entry_is_in(entry_out, list)) {
-        assay_cbor_fail(reader, ASSAY_E_MALFORMED, "an entry of another list");
-    }
-    return reader->err == ASSAY_OK;
-}
-
 static enum assay_err replace_choices(struct store_view *view,
                                       struct assay_bytes entries)
 {
@@ -41,7 +26,7 @@ static enum assay_err replace_choices(struct store_view *view,
     err = err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
     assay_cbor_reader_init(&reader, entries);
     while (err == ASSAY_OK &&
-           store_mirror_read_entry(&reader, STORE_MIRROR_CHOICES, &entry)) {
+           store_mirror_entry_read(&reader, STORE_MIRROR_CHOICES, &entry)) {
         err = store_local_put(view, entry.tag, key_of(&entry), entry.value);
     }
     return err == ASSAY_OK ? reader.err : err;
@@ -71,7 +56,7 @@ enum assay_err store_mirror_take_erasures(struct store_ledger *ledger,
 
     assay_cbor_reader_init(&reader, entries);
     while (err == ASSAY_OK &&
-           store_mirror_read_entry(&reader, STORE_MIRROR_ERASURES, &entry)) {
+           store_mirror_entry_read(&reader, STORE_MIRROR_ERASURES, &entry)) {
         err = store_erased_parse(entry.value, &erased);
         err = err == ASSAY_OK ? store_erase_list_take(batch, &erased) : err;
     }

@@ -27,9 +27,4 @@ enum assay_err store_mirror_take_rows(struct store_ledger *ledger,
                                       struct assay_bytes rows, uint64_t *lsn,
                                       uint64_t *capture_lsn);
 
-/* Reads the next entry of a list; false at the end, and after a failure. */
-bool store_mirror_read_entry(struct assay_cbor_reader *reader,
-                             enum store_mirror_list list,
-                             struct store_mirror_entry *entry_out);
-
 #endif

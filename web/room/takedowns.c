@@ -1,13 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "takedowns.h"
 
+#include "protocol/record/envelope.h"
 #include "store/changes/takedowns.h"
 #include "system/array.h"
-
-static int compare_ids(const void *left, const void *right)
-{
-    return memcmp(left, right, ASSAY_ID_SIZE);
-}
 
 enum assay_err web_takedowns_begin(struct web_takedowns *takedowns,
                                    struct web_visit *visit)
@@ -29,7 +25,8 @@ enum assay_err web_takedowns_begin(struct web_takedowns *takedowns,
             err = store_choice_list_heard(view, &desk, &takedowns->ids);
         }
     }
-    (void)system_array_unique(&takedowns->ids, ASSAY_ID_SIZE, compare_ids);
+    (void)system_array_unique(&takedowns->ids, ASSAY_ID_SIZE,
+                              assay_envelope_compare_ids);
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 

@@ -8,8 +8,8 @@
 #include "store/workers.h"
 #include "system/array.h"
 
-/* Each crawl walks over all links, so it checks this share of the paths, and a
- * few more, before it gives way to news. */
+/* After a write to the ledger, a crawl stops checking. Starting again is
+ * costly, so it first checks SLICE_MIN paths and one in SLICE_COUNT of all. */
 #define SLICE_COUNT 128
 #define SLICE_MIN 64
 

@@ -25,7 +25,7 @@ struct web_crawl {
 };
 
 /* Marks the paths that links reach, and adds new ones. Answers those that are
- * not current, and the unchecked ones until the ledger has news. Stops at the
+ * not current, and the unchecked ones until the ledger changes. Stops at the
  * first error of take. ASSAY_E_IO if a page can't be made, ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err web_crawl_run(struct web_crawl *job, struct web_paths *paths);

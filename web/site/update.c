@@ -230,7 +230,8 @@ static enum assay_err write_all(struct run *run)
         err = find_changes(run);
         run->owes_pass |= run->changes.is_all;
         err = err == ASSAY_OK ? mark_changed(run) : err;
-        err = err == ASSAY_OK ? write_marked(run) : err; /* Only the news. */
+        /* First only what has changed, then the rest of the pass. */
+        err = err == ASSAY_OK ? write_marked(run) : err;
         run->crawl.is_cut = false;
         err = err == ASSAY_OK ? write_marked(run) : err;
     }
