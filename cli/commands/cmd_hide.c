@@ -26,10 +26,10 @@ static void warn_of_joined(struct cli_context *context,
             web_item_id(&joined->item, 0, other);
             if (!joined->item.is_waiting &&
                 !(takes_all && store_wordings_have(chain, joined))) {
-                cli_note(
-                    "Another version of this claim stays visible. To hide it, "
-                    "too: assay hide %s",
-                    other);
+                cli_note("Another version of this claim stays visible, without "
+                         "this one's verdicts and sources. To hide it, "
+                         "too: assay hide %s",
+                         other);
             }
         }
     }

@@ -88,8 +88,7 @@ static struct fmt_order order_of(const struct fmt_picture_finding *finding)
             order.sign = (enum fmt_sign)i;
         }
     }
-    order.colour =
-        finding->colour != 0 ? finding->colour : signs[order.sign].colour;
+    order.colour = signs[order.sign].colour;
     return order;
 }
 

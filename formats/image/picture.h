@@ -24,7 +24,6 @@
 struct fmt_picture_finding {
     struct assay_bytes words; /* "False". Empty: there is no finding. */
     struct assay_bytes by;    /* The desks' names. May be empty. */
-    uint32_t colour;          /* 0xRRGGBB; 0: the sign's own, as in room.css. */
     /* A class of room.css: "true", "mixed", "differ", "false" or "misleading".
      * NULL and all others give the question mark. */
     const char *sign;

@@ -54,14 +54,14 @@ static enum assay_err check_once(struct store_ledger *ledger,
     if (flock(fd, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) {
         return ASSAY_OK;
     }
-    const enum assay_err err = store_captures_check_file(fd, sha256);
+    const enum assay_err err = store_capture_verify_file(fd, sha256);
 
     if (err == ASSAY_OK || err == ASSAY_E_CORRUPT) {
         store_cache_put(&slot,
                         assay_bytes_of(err == ASSAY_OK ? SOUND : DAMAGED));
     }
     (void)flock(fd, LOCK_UN);
-    return err;
+    return err == ASSAY_E_IO ? ASSAY_E_CORRUPT : err;
 }
 
 static enum assay_err open_checked(struct store_ledger *ledger,

@@ -41,7 +41,7 @@ def sign_in(picture):
 def check_wording(world, site, check, wording):
     folder = site / "claim" / wording.id
     has_page = wording.may_reach_readers()
-    is_current = has_page and wording is check.public_wordings()[-1]
+    is_current = has_page and check.public_wordings()[-1].may_reach_readers()
     files = [("preview-*.png", "preview-0.png", has_page)]
     if check.video:
         still = f"evidence/{check.video}-1.jpg"

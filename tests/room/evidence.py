@@ -89,12 +89,50 @@ def only_what_the_author_chose_is_served(folder, start):
     better = room.by("ben", "claim", "correct", claim, "--url", "https://a.example/",
                      "--add-place")
     check(len(room.ask("chain", better)["claim"]["places"]) == 2, "a place is lost")
-    check(room.get(files["-2.jpg"])[0] == 404, "an old wording has its still")
+    check(room.get(files["-2.jpg"])[0] == 200, "the old link has lost its still")
     still = files_of(room, better)["-2.jpg"]
     for id, has_markup in (claim, False), (better, True):
         check((b'"ClaimReview"' in room.get(f"/claim/{id}/")[1]) == has_markup, id)
     room.by("cyd", "retract", flood, "--reason", "Not ours.")
     check(room.get(still)[0] == 404, "a withdrawn copy has its still")
+
+
+def a_takedown_brings_no_picture_back(folder, start):
+    room = Room(folder, start)
+
+    def corrected(colour):
+        meme = picture(room, colour)
+        old = add_claim(room, "--capture", meme, "--show", "picture")
+        path = files_of(room, old)["-0.jpg"]
+        better = room.by("ben", "claim", "correct", old, "--url", f"https://{colour}.example/")
+        return old, better, meme, path
+
+    for colour, *words in ("red", "hide"), ("blue", "retract", "--reason", "Wrong."):
+        old, better, _, path = corrected(colour)
+        listed = room.get("/sitemap.xml")[1] + room.get("/sitemap-1.xml")[1]
+        check(old.encode() not in listed and better.encode() in listed, listed)
+        room.by("cyd", words[0], better, *words[1:])
+        check(not files_of(room, old) and room.get(path)[0] == 404, words)
+    old, better, meme, _ = corrected("green")
+    add_source(room, better, "--capture", meme, "--show", "picture")
+    path = files_of(room, better)["-0.jpg"]
+    room.run("hide", old)
+    check(not files_of(room, better) and room.get(path)[0] == 404, "it goes out bare")
+
+
+def a_late_source_has_its_picture(folder, start):
+    room = Room(folder, start)
+    sources = [{"url": f"https://a.example/{n}", "stance": "context"} for n in range(100)]
+    manifest = room.site.with_name("many.json")
+    manifest.write_text(json.dumps({
+        "format": "assay-manifest/1", "claims": [{"text": "A.", "sources": sources}]}))
+    room.by("ben", "load", str(manifest))
+    claim = room.ask("list", "claims")["records"][0]["id"]
+    picture(room)
+    chart = room.by("ben", "capture", str(room.site.with_name("blue.jpg")),
+                    "--media-type", "image/jpg; charset=binary")
+    add_source(room, claim, "--capture", chart, "--show", "picture")
+    check(room.get(f"/claim/{claim}/evidence/{chart}-0.jpg")[0] == 200, "no picture")
 
 
 def a_wrong_option_is_explained(folder, _):
@@ -162,7 +200,8 @@ def an_import_keeps_what_a_sheet_lacks(folder, start):
     check(">A montage</h4>" in html and "<strong>Two</strong> old" in html, html)
 
 
-new.main([an_import_keeps_what_a_sheet_lacks,
+new.main([an_import_keeps_what_a_sheet_lacks, a_takedown_brings_no_picture_back,
+          a_late_source_has_its_picture,
           the_checked_picture_never_goes_out_bare,
           only_what_the_author_chose_is_served, a_wrong_option_is_explained,
           reasons_are_plain_unless_they_say_otherwise])

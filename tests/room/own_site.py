@@ -229,6 +229,12 @@ def a_language_is_one_file(folder, start):
     check(languages("--lang=ar", "--lang=pt-BR") == {"en", "ar", "pt-BR"}, "others")
     check("Latest checks" in (site / "pt-BR/index.html").read_text(), "no English")
     check("pt-BR" in room.attempt("site", str(site), "--lang=it").stderr, "no list")
+    for tag, own, one in (("it", {}, "Checked by one desk"), ("ru", {}, None),
+                          ("nl", {"claim.found": "{count} redacties"}, None)):
+        (files / f"{tag}.json").write_text(json.dumps({"language": tag, **own}))
+        languages(f"--lang={tag}")
+        words = json.loads((site / f"assets/messages/{tag}.json").read_text())
+        check(words.get("claim.found.one") == one, tag)
 
     (files / "es.json").write_text('{"front.title": "Nuevo", "quoted": "x"}')
     node = start(room.path, "--http", "127.0.0.1:0")

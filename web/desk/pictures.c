@@ -59,7 +59,7 @@ enum assay_err web_desk_draw(struct web_desk_call *call)
     }
     const struct web_drawing drawing = {&capture, (uint32_t)moment_s,
                                         finding_of(call->in),
-                                        call->request->now_s};
+                                        call->request->now_s, true};
 
     err = web_drawing_make(call->desk->ledger, &drawing, &call->response->body,
                            &missing);

@@ -45,6 +45,9 @@ static const char *why_none(const struct web_finding *finding)
     if (finding->has_retraction) {
         return "retracted";
     }
+    if (finding->is_erased) {
+        return "erased";
+    }
     return finding->has_other_check ? "elsewhere" : "none";
 }
 
@@ -62,6 +65,7 @@ struct web_finding web_finding_of(const struct store_chain *chain)
         .standing = chain->joint.standing,
         .summary = assay_joint_summary(&chain->joint),
         .is_withdrawn = chain->item.is_retracted,
+        .is_erased = chain->item.body == STORE_BODY_ERASED,
     };
     for (size_t i = 0; i <= chain->joined_count; i++) {
         add_chain(&finding, store_chain_at(chain, i));

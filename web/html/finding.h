@@ -16,6 +16,7 @@ struct web_finding {
     enum assay_rating last_rating;
     struct assay_bytes word; /* A single desk's own word; may be none. */
     bool is_withdrawn;       /* The claim itself. */
+    bool is_erased;          /* Likewise. */
     bool has_retraction;     /* Of a verdict. */
     bool has_other_check;    /* By a desk that has not signed it. */
 };

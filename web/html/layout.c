@@ -140,10 +140,11 @@ static void write_masthead(struct web_page *page)
     }
     WEB_HTML(html,
              "><input type='search' name='q' value='{}' dir='auto' "
-             "maxlength='800' autocomplete='off' aria-label='{search}' "
+             "maxlength='{}' autocomplete='off' aria-label='{search}' "
              "placeholder='{search.hint}'>"
              "<button>{search}</button></form></header>\n",
-             web_string(web_pairs_get(page->request->query, "q")));
+             web_string(web_pairs_get(page->request->query, "q")),
+             web_digits(WEB_SEARCH_BOX_MAX));
 }
 
 static void write_language_link(struct web_page *page,

@@ -10,6 +10,9 @@
 #include "../room/visit.h"
 #include "html.h"
 
+/* UTF-16 units in the search box: more would not fit into an address. */
+#define WEB_SEARCH_BOX_MAX 800
+
 /* Beside the page of a claim. */
 #define WEB_OEMBED_FILE "oembed.json"
 

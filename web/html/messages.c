@@ -35,16 +35,33 @@ static size_t index_of(const struct web_languages *set, const char *tag)
     return i;
 }
 
-/* Without plural forms: "One check" would also stand for 21 in Russian. */
-static json_t *fallback_of(json_t *english)
+/* "One check" must not stand for 21 in Russian, or for 0 in French. */
+static bool counts_like_english(const char *tag)
 {
+    char category[WEB_PLURAL_SIZE];
+    bool is_like = true;
+
+    for (size_t count = 0; is_like && count < PLURALS_COUNT; count++) {
+        web_plural_category(tag, count, category);
+        is_like = (strcmp(category, "one") == 0) == (count == 1);
+    }
+    return is_like;
+}
+
+/* English for the gaps of a language's own messages. */
+static json_t *fallback_of(json_t *english, const char *tag, const json_t *own)
+{
+    const bool has_forms = json_object_size(own) < json_object_size(english) &&
+                           counts_like_english(tag);
     json_t *messages = json_object();
 
     for (void *at = json_object_iter(english); at != NULL;
          at = json_object_iter_next(english, at)) {
         const char *key = json_object_iter_key(at);
+        const size_t stem_len = web_message_stem_len(key);
 
-        if (key[web_message_stem_len(key)] == '\0' &&
+        if ((key[stem_len] == '\0' ||
+             (has_forms && json_object_getn(own, key, stem_len) == NULL)) &&
             json_object_set(messages, key, json_object_iter_value(at)) != 0) {
             json_decref(messages);
             return NULL;
@@ -158,7 +175,8 @@ enum assay_err web_languages_add(struct web_languages *set, const char *tag,
     struct entry *entry = &set->list[index];
 
     if (index == set->count) {
-        *entry = (struct entry){.messages = fallback_of(set->list[0].messages)};
+        *entry = (struct entry){
+            .messages = fallback_of(set->list[0].messages, tag, messages)};
         (void)snprintf(entry->tag, sizeof(entry->tag), "%s", tag);
         if (set->count++ > 0) {
             (void)snprintf(entry->folder, sizeof(entry->folder), "%s/", tag);

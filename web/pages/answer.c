@@ -77,13 +77,13 @@ static bool turns_to_day(struct web_page *page)
     return true;
 }
 
-static struct store_chain *find_chain(struct web_page *page,
-                                      struct assay_bytes text)
+static struct store_chain *
+find_chain(struct web_page *page, struct assay_bytes text, uint32_t page_max)
 {
     const char *cursor = web_pairs_get(page->request->query, "after");
     uint64_t after = cursor != NULL ? strtoull(cursor, NULL, 10) : 0;
     const struct store_chain_options options = {
-        .page_max = web_entries_max(page),
+        .page_max = page_max,
         .after = &after,
         .after_count = 1,
     };
@@ -98,7 +98,8 @@ static struct store_chain *find_chain(struct web_page *page,
 
 static bool answer_claim(struct web_page *page, const struct path *path)
 {
-    struct store_chain *chain = find_chain(page, path->steps[1]);
+    struct store_chain *chain =
+        find_chain(page, path->steps[1], web_entries_max(page));
     bool is_found = true;
     if (has_step(path, 0, "card")) {
         web_card_page(page, chain);
@@ -137,7 +138,7 @@ static bool answer_evidence(struct web_page *page)
     if (name == NULL || strcmp(page->request->method, "GET") != 0) {
         return false;
     }
-    struct store_chain *chain = find_chain(page, claim);
+    struct store_chain *chain = find_chain(page, claim, WEB_ENTRIES_ALL);
     if (chain == NULL || !web_evidence_answer(page, chain, name)) {
         web_page_notice(page, 404, "missing");
     }

@@ -21,12 +21,6 @@ static bool is_mail_address(struct assay_bytes text)
     return at_count == 1 && text.data[0] != '@';
 }
 
-bool web_item_speaks(const struct store_item *item)
-{
-    return item->is_held && item->validity.state == ASSAY_STANDS &&
-           !item->is_retracted && item->body == STORE_BODY_HELD;
-}
-
 struct web_value web_item_address(const struct store_item *item)
 {
     return web_id(assay_id_type_of_kind(item->row->record.payload.kind),
@@ -64,7 +58,7 @@ void web_part_desk(struct web_page *page, const struct store_item *item)
 uint32_t web_entries_max(const struct web_page *page)
 {
     /* A static file has no next page. */
-    return page->room->is_static ? 4096 : 100;
+    return page->room->is_static ? WEB_ENTRIES_ALL : 100;
 }
 
 bool web_id_read(struct assay_bytes text, enum assay_id_type type,

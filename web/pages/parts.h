@@ -7,8 +7,8 @@
 
 #include "../html/layout.h"
 
-/* Whether a record stands, was not withdrawn and has its words. */
-bool web_item_speaks(const struct store_item *item);
+/* The most that a chain gives of each list. */
+#define WEB_ENTRIES_ALL 4096
 
 /* The whole id of a record that is held. */
 struct web_value web_item_address(const struct store_item *item);

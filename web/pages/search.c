@@ -3,6 +3,7 @@
 
 #include "hits.h"
 #include "parts.h"
+#include "protocol/text.h"
 
 #define TYPING_COUNT 6
 
@@ -69,6 +70,17 @@ static void write_next(struct web_page *page, const char *cursor)
     WEB_HTML(&page->html, "'>{search.more}</a></p>\n");
 }
 
+/* Browsers cut what is pasted without a word. */
+static bool fills_box(struct assay_bytes words)
+{
+    size_t units = 0;
+
+    for (size_t pos = 0; pos < words.len;) {
+        units += assay_text_next(words, &pos) > UINT16_MAX ? 2 : 1;
+    }
+    return units == WEB_SEARCH_BOX_MAX || units == WEB_SEARCH_BOX_MAX - 1;
+}
+
 static void write_results(struct web_page *page,
                           const struct search_query *query)
 {
@@ -77,6 +89,9 @@ static void write_results(struct web_page *page,
         return;
     }
     WEB_HTML(&page->html, "<div id='found'>");
+    if (fills_box(query->words)) {
+        WEB_HTML(&page->html, "<p class='notice'>{search.cut}</p>");
+    }
     if (search_hits_count_strong(hits) == 0 && hits->next[0] == '\0') {
         WEB_HTML(&page->html, "<p>{search.none}</p>");
     } else if (hits->is_similar) {

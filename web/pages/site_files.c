@@ -7,6 +7,7 @@
 #include "formats/url/split.h"
 #include "parts.h"
 #include "protocol/reading/ascii.h"
+#include "store/fact_check/wordings.h"
 #include "store/inputs.h"
 
 /* A sitemap has the claims among so many records, in the order of arrival. So
@@ -130,9 +131,14 @@ static void write_index(struct web_page *page)
 
 static bool is_listed(struct web_page *page, const struct store_row *row)
 {
+    struct store_wordings wordings;
+
     return row->record.payload.kind == ASSAY_KIND_CLAIM &&
            row->record.body.data != NULL && web_visit_shows(page->visit, row) &&
-           web_visit_upholds(page->visit, row);
+           web_visit_upholds(page->visit, row) &&
+           store_wordings_find(page->visit->view, &row->record.id,
+                               STORE_FOR_PUBLIC, &wordings) == ASSAY_OK &&
+           assay_id_equal(&wordings.current, &row->record.id);
 }
 
 static void write_sitemap(struct web_page *page, uint64_t number)

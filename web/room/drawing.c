@@ -76,7 +76,9 @@ static enum assay_err take_still(struct store_ledger *ledger,
     }
     err = fmt_media_still(fd, drawing->moment_s, still_out);
     (void)close(fd);
-    remember(&slot, drawing->now_s, err, still_out);
+    if (!drawing->is_trial) {
+        remember(&slot, drawing->now_s, err, still_out);
+    }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_E_LIBRARY : err;
 }
 

@@ -14,6 +14,7 @@ struct web_drawing {
     uint32_t moment_s;
     struct fmt_picture_finding finding; /* Zeros for none. */
     uint64_t now_s;
+    bool is_trial; /* No record names the moment, so the still is not kept. */
 };
 
 /* Gives a JPEG, which the caller clears. ASSAY_E_NOT_FOUND if the file is not

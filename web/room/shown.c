@@ -1,7 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "shown.h"
 
+#include "choice.h"
 #include "protocol/reading/ascii.h"
+#include "protocol/reading/headers.h"
+#include "store/fact_check/wordings.h"
+#include "store/refs.h"
 
 struct wanted {
     const struct assay_id *capture;
@@ -18,13 +22,14 @@ static bool is_video(struct assay_bytes media_type)
 
 static bool is_picture(struct assay_bytes media_type)
 {
-    static const char *const types[] = {"image/png", "image/jpeg", "image/webp",
-                                        "image/gif", "image/heic", "image/heif",
-                                        "image/avif"};
+    static const char *const types[] = {
+        "image/png",  "image/jpeg", "image/webp", "image/gif",
+        "image/heic", "image/heif", "image/avif", "image/jpg"};
+    const struct assay_bytes type = assay_header_essence(media_type);
     bool is_known = false;
 
     for (size_t i = 0; i < sizeof(types) / sizeof(types[0]); i++) {
-        is_known = is_known || assay_ascii_is(media_type, types[i]);
+        is_known = is_known || assay_ascii_is(type, types[i]);
     }
     return is_known;
 }
@@ -36,13 +41,6 @@ bool web_shown_suits(enum assay_show show, struct assay_bytes media_type)
     }
     return show == ASSAY_SHOW_PICTURE &&
            (is_picture(media_type) || is_video(media_type));
-}
-
-static bool speaks(const struct store_item *item)
-{
-    return item != NULL && item->is_held &&
-           item->validity.state == ASSAY_STANDS && !item->is_retracted &&
-           item->body == STORE_BODY_HELD;
 }
 
 /* A source with the same bytes must not give the checked picture out bare. */
@@ -62,6 +60,69 @@ static bool is_checked(const struct store_chain *whole,
     return false;
 }
 
+static bool was_made_in(struct store_view *view, const struct assay_id *claim,
+                        const struct assay_capture *file)
+{
+    struct store_row row;
+    struct store_row saved;
+    struct assay_capture about;
+
+    if (store_view_by_id(view, claim, &row) != ASSAY_OK) {
+        return false;
+    }
+    for (size_t i = 0; i < row.record.payload.about_count; i++) {
+        const struct assay_about *named = &row.record.payload.about[i];
+
+        if (named->relation == ASSAY_REL_CAPTURE &&
+            store_view_by_id(view, &named->id, &saved) == ASSAY_OK &&
+            assay_capture_read(saved.record.body, &about, NULL) == ASSAY_OK &&
+            memcmp(about.sha256, file->sha256, sizeof(about.sha256)) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The same as is_checked, with the wordings that the room doesn't show. */
+static bool was_checked(struct web_choice *choice, const struct assay_id *claim,
+                        const struct assay_capture *file)
+{
+    struct store_wordings wordings;
+    bool is_found = !web_choice_is_ok(
+        choice,
+        store_wordings_find(choice->view, claim, STORE_FOR_PUBLIC, &wordings));
+
+    for (size_t i = 0; !is_found && i < wordings.all.count; i++) {
+        is_found = was_made_in(choice->view, &wordings.all.claims[i].id, file);
+    }
+    return is_found;
+}
+
+/* A new wording may have taken the picture out, and taking that wording down
+ * must not bring it back. */
+static bool was_reworded(struct web_choice *choice,
+                         const struct store_item *claim)
+{
+    struct store_row row;
+    struct store_item link;
+    uint64_t lsn = 0;
+
+    while (web_choice_is_ok(choice,
+                            store_refs_next(choice->view, &claim->id,
+                                            ASSAY_KIND_LINK, &lsn, &row))) {
+        if (assay_record_names(&row.record, ASSAY_REL_REPLACES, &claim->id) &&
+            web_choice_is_ok(
+                choice, store_item_fill(choice->view, &row, false, &link)) &&
+            link.validity.state == ASSAY_STANDS && !link.is_waiting &&
+            !link.is_retracted &&
+            assay_id_equal(&link.validity.authority->team,
+                           &claim->validity.authority->team)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* The desk app draws an edited copy without the original's metadata. */
 static const char *signed_ending_of(const struct store_place *place)
 {
@@ -76,6 +137,34 @@ static const char *signed_ending_of(const struct store_place *place)
                                                                  : NULL;
 }
 
+static bool has_place(const struct store_chain *wording,
+                      const struct store_place *place)
+{
+    for (size_t i = 0; i < wording->place_count; i++) {
+        const struct assay_place *other = &wording->places[i].place;
+
+        if (wording->places[i].capture != NULL &&
+            assay_id_equal(&other->capture, &place->place.capture) &&
+            other->show == place->place.show &&
+            other->moment_s == place->place.moment_s) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Links to an earlier wording keep what the current one shows, too. */
+static bool is_current(struct web_visit *visit, const struct store_chain *whole,
+                       const struct store_item *item,
+                       const struct store_place *place)
+{
+    const struct store_chain *current = store_wordings_current(whole, whole);
+
+    return web_item_speaks(&current->item) &&
+           (item != &whole->item || has_place(current, place)) &&
+           !was_reworded(visit->choice, &current->item);
+}
+
 static enum assay_show show_of(struct web_visit *visit,
                                const struct store_chain *whole,
                                const struct store_item *item,
@@ -83,9 +172,8 @@ static enum assay_show show_of(struct web_visit *visit,
 {
     const bool is_claim = item == &whole->item;
 
-    /* A new wording may have taken the picture out. */
-    if (!speaks(&whole->item) || whole->is_replaced || !speaks(item) ||
-        !speaks(place->capture)) {
+    if (!web_item_speaks(&whole->item) || !web_item_speaks(item) ||
+        !web_item_speaks(place->capture)) {
         return ASSAY_SHOW_NOTHING;
     }
     if (is_claim && is_picture(place->about.media_type) &&
@@ -106,11 +194,16 @@ bool web_shown_of(struct web_visit *visit, const struct store_chain *whole,
     const enum assay_show show = show_of(visit, whole, item, place);
 
     /* The past must not bring back what was taken out since. */
-    if (whole->as_of_s != STORE_NOW || !web_shown_suits(show, type)) {
+    if (whole->as_of_s != STORE_NOW || !web_shown_suits(show, type) ||
+        !is_current(visit, whole, item, place)) {
         return false;
     }
     const bool checked = is_checked(whole, &place->about);
 
+    if (!checked &&
+        was_checked(visit->choice, &whole->item.id, &place->about)) {
+        return false;
+    }
     *shown_out = (struct web_shown){
         .place = place,
         .player = show == ASSAY_SHOW_PLAYER ? fmt_media_playable(type) : NULL,

@@ -267,13 +267,10 @@ static void name_twins(const struct web_path *path,
                        char key_out[WEB_FILE_SIZE])
 {
     const char *last = strrchr(path->text, '/') + 1;
-    struct stat source;
+    const char *begin = content->file.is_open ? "capture1" : WEB_PREVIEW_NAME;
 
     key_out[0] = '\0';
-    if (content->file.is_open && fstat(content->file.fd, &source) == 0) {
-        (void)snprintf(key_out, WEB_FILE_SIZE, "%ju %ju",
-                       (uintmax_t)source.st_dev, (uintmax_t)source.st_ino);
-    } else if (strncmp(last, WEB_PREVIEW_NAME, strlen(WEB_PREVIEW_NAME)) == 0) {
+    if (strncmp(last, begin, strlen(begin)) == 0) {
         (void)snprintf(key_out, WEB_FILE_SIZE, "%s %zu", last,
                        content->body.len);
     }

@@ -63,7 +63,8 @@ function reasonsForNone(rules, claims) {
     return ["retracted"];
   }
   const reason = otherChecks(rules, claims).length > 0 ? "elsewhere" : "none";
-  return retracted.length > 0 ? [reason, "retracted"] : [reason];
+  const reasons = rules.bodyOf(claims[0]) ? [reason] : [reason, "erased"];
+  return retracted.length > 0 ? [...reasons, "retracted"] : reasons;
 }
 
 /**

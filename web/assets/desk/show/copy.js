@@ -50,11 +50,14 @@ import { PLAIN_TEXT, TextCopy } from "./text-copy.js";
 export const firstChoices = (id, from = "") =>
   ({ id, from, hidden: [], areas: [] });
 
+/** @param {string} type */
+const opaque = (type) => type === "application/pdf" ? "pdf" : "opaque";
+
 /** @type {(choices: Choices, type: string) => Editor} */
 const fileCopy = (choices, type) => ({
   kind: "file",
   shares: ["nothing", "file"],
-  original: say(isRecording(type) ? "edited.recording" : "edited.opaque"),
+  original: say(`edited.${isRecording(type) ? "recording" : opaque(type)}`),
   draw: () => choices.share === "file",
   suggestion: () => "",
   make: async () => ({}),

@@ -14,7 +14,7 @@ import { problem, t } from "../page/words.js";
  * @typedef {{show?: string, moment?: string}} Showing
  */
 
-export const PICTURE = /^image\/(png|jpeg|webp|gif|hei[cf]|avif)$/;
+export const PICTURE = /^image\/(png|jpe?g|webp|gif|hei[cf]|avif) *(;|$)/i;
 const MOMENT = /^\d{1,6}(:[0-5]\d){0,2}$/;
 
 /** @param {string} type */

@@ -40,6 +40,7 @@ export function intake(desk) {
   async function send(values, progress) {
     if (!values.text && !values.file) throw problem("nothing", "text");
     const { text, file } = values;
+    if (file?.size === 0) throw problem("empty", "text");
     const url = bareAddress(text);
     /** @type {Awaited<ReturnType<typeof save>>} */
     let saved = { pages: [] };
@@ -61,9 +62,8 @@ export function intake(desk) {
       originals.push(firstChoices(kept));
     }
     const id = crypto.randomUUID();
-    if (!keepUnsent(`taken/${id}`, { pages: saved.pages, url, originals })) {
-      throw problem("no-storage");
-    }
+    const taken = { pages: saved.pages, url, originals, name: file?.name };
+    if (!keepUnsent(`taken/${id}`, taken)) throw problem("no-storage");
     go(`quote=${id}`);
   }
 

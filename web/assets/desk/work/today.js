@@ -104,9 +104,10 @@ function work({ me, team, ...overview }) {
 
 /** @param {string} name Of something that was taken in, but is no claim yet. */
 function takenRow(name) {
-  const { text, url } = { ...unsent(name), ...unsent(`${name}/form`) };
+  const taken = { ...unsent(name), ...unsent(`${name}/form`) };
+  const words = taken.text || taken.url || taken.name || t("saved.file");
   const href = `#quote=${name.split("/")[1]}`;
-  return h("a", { href }, said(excerpt(text || url || t("saved.file"))));
+  return h("a", { href }, said(excerpt(words)));
 }
 
 /** @param {Json} overview */
