@@ -102,31 +102,24 @@ static enum cli_exit say_not_yet(const struct store_view *view,
     return CLI_NO;
 }
 
-static void write_originals(struct store_view *view,
-                            const struct store_chain *chain,
-                            struct store_chain_options options)
+static void write_original(struct store_view *view,
+                           const struct store_chain *chain,
+                           struct store_chain_options options)
 {
     const struct search_asker asker = {.own_teams = options.own_teams,
                                        .own_team_count =
                                            options.own_team_count};
+    struct store_chain *original = NULL;
+    struct cli_term term;
 
-    options.after_count = 0;
-    for (size_t i = 0; i < chain->link_count; i++) {
-        const struct store_chain_link *link = &chain->links[i];
-        struct store_chain *original = NULL;
-        struct cli_term term;
-
-        if (search_link_translates(view, &asker, link) &&
-            store_chain_walk(view, NULL, &link->other.id, &options,
-                             &original) == ASSAY_OK &&
-            original->joint.standing != ASSAY_STANDING_NONE) {
-            cli_term_open(&term, stdout, NULL);
-            cli_gap_line(&term);
-            cli_original_write(&term, original);
-            cli_term_close(&term);
-        }
-        store_chain_free(original);
+    if (search_original_find(view, &asker, chain, &original) == ASSAY_OK &&
+        original != NULL) {
+        cli_term_open(&term, stdout, NULL);
+        cli_gap_line(&term);
+        cli_original_write(&term, original);
+        cli_term_close(&term);
     }
+    store_chain_free(original);
 }
 
 static enum cli_exit walk(struct cli_context *context,
@@ -153,7 +146,7 @@ static enum cli_exit walk(struct cli_context *context,
     }
     if (err == ASSAY_OK && code == CLI_DONE && !context->json &&
         !cli_args_has(args, "dot")) {
-        write_originals(view, chain, *options);
+        write_original(view, chain, *options);
     }
     store_chain_free(chain);
     free(own);

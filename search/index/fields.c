@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "fields.h"
 
-#include "../words/image_words.h"
 #include "../words/url_terms.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/reading.h"
@@ -149,11 +148,6 @@ enum assay_err search_fields_page(struct store_ledger *ledger,
     struct assay_bytes bytes;
 
     *text_out = (struct assay_buffer){0};
-    if (search_fields_picture(capture, &about)) {
-        return search_image_text(ledger, about.sha256, text_out) == ASSAY_OK
-                   ? ASSAY_OK
-                   : ASSAY_E_NOT_FOUND;
-    }
     if (capture->body.data == NULL ||
         assay_capture_read(capture->body, &about, NULL) != ASSAY_OK ||
         !assay_reading_has_text(about.media_type)) {

@@ -64,7 +64,7 @@ void search_fields_of(const struct assay_record *record,
 bool search_fields_picture(const struct assay_record *capture,
                            struct assay_capture *about_out);
 
-/* The text of a capture's page or picture, as far as it is searched; the caller
+/* The text of a capture's page, as far as it is searched; the caller
  * clears it. It is empty for a type without text. ASSAY_E_NOT_FOUND if the page
  * can't be read, ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK

@@ -326,6 +326,19 @@ void search_texts_set_page(struct search_index *index, uint64_t lsn,
     }
 }
 
+void search_texts_get_page(struct search_index *index, uint64_t lsn,
+                           struct assay_buffer *text_out)
+{
+    const uint64_t id = SEARCH_TEXT_ID(SEARCH_RANK_PAGE, lsn);
+    struct search_statement *row =
+        search_sql_begin_in(&index->sql, part_of(id),
+                            "SELECT rest FROM texts# WHERE rowid = ?", &id, 1);
+
+    while (search_sql_next(row)) {
+        assay_buffer_add(text_out, search_sql_bytes(row, 0));
+    }
+}
+
 bool search_texts_has_pages(struct search_index *index, uint64_t after_lsn)
 {
     return next_unread(&index->sql, after_lsn, INT64_MAX) != 0 &&

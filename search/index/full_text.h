@@ -68,4 +68,8 @@ void search_texts_add_pages(struct search_index *index, struct store_view *view,
 void search_texts_set_page(struct search_index *index, uint64_t lsn,
                            struct assay_bytes text);
 
+/* Adds that text, as folded words. */
+void search_texts_get_page(struct search_index *index, uint64_t lsn,
+                           struct assay_buffer *text_out);
+
 #endif

@@ -7,10 +7,15 @@
 
 #include <time.h>
 
+/* Above all sets of languages. */
+#define FAILED (UINT64_C(1) << 32)
+#define DAY_S 86400
+
 struct picture {
     uint64_t lsn;
     uint8_t sha256[ASSAY_HASH_SIZE];
     uint32_t languages;
+    uint64_t failed_today; /* Stands in place of the languages. */
 };
 
 static int64_t now_ms(void)
@@ -25,9 +30,9 @@ static bool find_next(struct search_sql *sql, struct picture *picture)
 {
     struct search_statement *row =
         SEARCH_SQL(sql,
-                   "SELECT lsn, sha256 FROM pictures WHERE languages <> ?"
-                   " ORDER BY lsn DESC LIMIT 1",
-                   picture->languages);
+                   "SELECT lsn, sha256 FROM pictures WHERE languages NOT IN"
+                   " (?, ?) ORDER BY lsn DESC LIMIT 1",
+                   picture->languages, picture->failed_today);
 
     picture->lsn = 0;
     while (search_sql_next(row)) {
@@ -44,9 +49,9 @@ static bool find_next(struct search_sql *sql, struct picture *picture)
 }
 
 /* A picture that was erased while it was read has left the table. One whose
- * file is gone waits for it again. */
+ * file is gone waits for it again. One that fails is tried again tomorrow. */
 static void put(struct search_index *index, const struct picture *picture,
-                const struct assay_buffer *text)
+                enum assay_err err, const struct assay_buffer *text)
 {
     struct search_sql *sql = &index->sql;
     const uint64_t lsn = picture->lsn;
@@ -55,46 +60,55 @@ static void put(struct search_index *index, const struct picture *picture,
                                     lsn)) == 0) {
         return;
     }
-    if (text == NULL) {
+    if (err == ASSAY_E_NOT_FOUND) {
         SEARCH_SQL_RUN(sql, "DELETE FROM pictures WHERE lsn = ?", lsn);
         SEARCH_SQL_RUN(sql, "REPLACE INTO unread VALUES(?, ?)", lsn,
                        (uint64_t)time(NULL) - 1);
         return;
     }
     SEARCH_SQL_RUN(sql, "UPDATE pictures SET languages = ? WHERE lsn = ?",
-                   picture->languages, lsn);
-    search_texts_set_page(index, lsn, assay_buffer_bytes(text));
+                   err == ASSAY_OK ? picture->languages : picture->failed_today,
+                   lsn);
+    if (err == ASSAY_OK) {
+        search_texts_set_page(index, lsn, assay_buffer_bytes(text));
+    }
 }
 
-/* False if pictures can't be read now. If another writer is at work, the text
- * comes from the cache next time. */
-static bool read_one(struct search_index *index, const struct picture *picture)
+/* If another writer is at work, the text comes from the cache next time. */
+static void read_one(struct search_index *index, const struct picture *picture)
 {
     struct assay_buffer text = {0};
     const enum assay_err err =
         search_image_text(index->ledger, picture->sha256, &text);
-    const bool is_done = err == ASSAY_OK || err == ASSAY_E_NOT_FOUND;
 
-    if (is_done && search_sql_try_write(&index->sql)) {
-        put(index, picture, err == ASSAY_OK ? &text : NULL);
+    if (search_sql_try_write(&index->sql)) {
+        put(index, picture, err, &text);
         search_sql_end(&index->sql);
     }
     assay_buffer_clear(&text);
-    return is_done;
 }
 
 bool search_pictures_read(struct search_index *index, int time_ms)
 {
     const int64_t end_ms = now_ms() + time_ms;
-    struct picture picture = {.languages = fmt_ocr_languages()};
+    struct picture picture = {.languages = fmt_ocr_languages(),
+                              .failed_today =
+                                  FAILED + (uint64_t)time(NULL) / DAY_S};
 
     while (picture.languages != 0 && find_next(&index->sql, &picture)) {
         if (now_ms() > end_ms) {
             return true;
         }
-        if (!read_one(index, &picture)) {
-            break;
-        }
+        read_one(index, &picture);
     }
     return false;
+}
+
+void search_pictures_text(struct search_index *index, uint64_t lsn,
+                          const uint8_t sha256[ASSAY_HASH_SIZE],
+                          struct assay_buffer *text_out)
+{
+    if (!search_image_kept_text(index->ledger, sha256, text_out)) {
+        search_texts_get_page(index, lsn, text_out);
+    }
 }

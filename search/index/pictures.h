@@ -13,4 +13,10 @@
  * left that could be read. */
 bool search_pictures_read(struct search_index *index, int time_ms);
 
+/* Adds the text of a picture that was read. After the ledger's cache was
+ * emptied, it has no capitals, accents or signs. */
+void search_pictures_text(struct search_index *index, uint64_t lsn,
+                          const uint8_t sha256[ASSAY_HASH_SIZE],
+                          struct assay_buffer *text_out);
+
 #endif

@@ -20,6 +20,7 @@ struct scan {
     /* For each byte of signs: the sum of the question's numbers at its bits. */
     int16_t (*sums)[UINT8_MAX + 1];
     size_t signs_len;
+    const struct search_sight *sight; /* NULL: all claims are taken. */
     struct near best[SEARCH_NEAREST]; /* The best first. */
     struct near by_language[SEARCH_LANGUAGE_MARKS];
 };
@@ -76,8 +77,14 @@ static bool beats(struct near one, struct near other)
 static void offer(struct scan *scan, struct near near, uint8_t language)
 {
     size_t at = SEARCH_NEAREST;
+    const bool leads_language = beats(near, scan->by_language[language]);
 
-    if (beats(near, scan->by_language[language])) {
+    if (!(leads_language || beats(near, scan->best[at - 1])) ||
+        (scan->sight != NULL &&
+         !scan->sight->sees(scan->sight->context, near.claim))) {
+        return;
+    }
+    if (leads_language) {
         scan->by_language[language] = near;
     }
     while (at > 0 && beats(near, scan->best[at - 1])) {
@@ -117,6 +124,32 @@ static size_t copy_claims(const struct near *list, size_t count, uint64_t *out)
         }
     }
     return copied;
+}
+
+static size_t scan_all(struct search_index *index,
+                       const struct search_vector *vector,
+                       const struct search_sight *sight,
+                       uint64_t claims_out[SEARCH_NEAREST_MAX])
+{
+    struct scan scan = {.signs_len = SIGNS_LEN(vector->count), .sight = sight};
+
+    scan.sums = calloc(scan.signs_len, sizeof(*scan.sums));
+    if (scan.sums == NULL) {
+        (void)search_sql_ok(&index->sql, ASSAY_E_NOMEM);
+        return 0;
+    }
+    struct search_statement *row =
+        search_sql_begin(&index->sql, "SELECT block, list FROM signs", NULL, 0);
+
+    fill_sums(&scan, vector);
+    while (search_sql_next(row)) {
+        scan_block(&scan, search_sql_number(row, 0), search_sql_bytes(row, 1));
+    }
+    free(scan.sums);
+    const size_t count = copy_claims(scan.best, SEARCH_NEAREST, claims_out);
+
+    return count + copy_claims(scan.by_language, SEARCH_LANGUAGE_MARKS,
+                               claims_out + count);
 }
 
 void search_vectors_note(struct search_index *index, uint64_t claim,
@@ -189,27 +222,19 @@ void search_vectors_drop(struct search_index *index)
 
 size_t search_vectors_nearest(struct search_index *index,
                               const struct search_vector *vector,
+                              const struct search_sight *sight,
                               uint64_t claims_out[SEARCH_NEAREST_MAX])
 {
-    struct scan scan = {.signs_len = SIGNS_LEN(vector->count)};
+    const size_t count = scan_all(index, vector, NULL, claims_out);
 
-    scan.sums = calloc(scan.signs_len, sizeof(*scan.sums));
-    if (scan.sums == NULL) {
-        (void)search_sql_ok(&index->sql, ASSAY_E_NOMEM);
-        return 0;
+    /* Many claims lead for a while, so it is quicker to ask only about those
+     * that stay. */
+    for (size_t i = 0; i < count; i++) {
+        if (!sight->sees(sight->context, claims_out[i])) {
+            return scan_all(index, vector, sight, claims_out);
+        }
     }
-    struct search_statement *row =
-        search_sql_begin(&index->sql, "SELECT block, list FROM signs", NULL, 0);
-
-    fill_sums(&scan, vector);
-    while (search_sql_next(row)) {
-        scan_block(&scan, search_sql_number(row, 0), search_sql_bytes(row, 1));
-    }
-    free(scan.sums);
-    const size_t count = copy_claims(scan.best, SEARCH_NEAREST, claims_out);
-
-    return count + copy_claims(scan.by_language, SEARCH_LANGUAGE_MARKS,
-                               claims_out + count);
+    return count;
 }
 
 uint8_t search_vectors_language(struct assay_bytes tag)

@@ -34,9 +34,16 @@ bool search_vectors_get(struct search_index *index, uint64_t claim,
 /* Makes all claims need a vector again. */
 void search_vectors_drop(struct search_index *index);
 
+/* Which claims an asker sees. The others take nobody's place. */
+struct search_sight {
+    bool (*sees)(void *context, uint64_t claim);
+    void *context;
+};
+
 /* Gives LSNs in no order, some perhaps twice, and returns their count. */
 size_t search_vectors_nearest(struct search_index *index,
                               const struct search_vector *vector,
+                              const struct search_sight *sight,
                               uint64_t claims_out[SEARCH_NEAREST_MAX]);
 
 /* One byte for a tag's language; "pt-BR" has that of "pt". */

@@ -113,13 +113,14 @@ static CURLcode post(struct request *request, const char *body)
     struct curl_slist *headers =
         lib->curl_slist_append(NULL, "Content-Type: application/json");
     CURL *curl = lib->curl_easy_init();
-    char socket_path[sizeof("/proc/self/fd/2147483647/" SEARCH_SERVER_SOCKET)];
+    char name[SEARCH_SERVER_SOCKET_SIZE];
+    char socket_path[sizeof("/proc/self/fd/2147483647/") + sizeof(name)];
     CURLcode code = CURLE_OUT_OF_MEMORY;
 
+    search_server_name_socket(&request->model->choice, name);
     /* The folder's own path may be too long for a socket. */
-    (void)snprintf(socket_path, sizeof(socket_path),
-                   "/proc/self/fd/%d/" SEARCH_SERVER_SOCKET,
-                   request->model->folder);
+    (void)snprintf(socket_path, sizeof(socket_path), "/proc/self/fd/%d/%s",
+                   request->model->folder, name);
     request->answer.len = 0;
     request->status = 0;
     if (curl != NULL && headers != NULL) {
@@ -190,6 +191,10 @@ static enum assay_err send_when_up(struct request *request, const char *body)
         if (search_server_is_resting(model)) {
             return search_model_fail(model, ASSAY_E_BUSY,
                                      "its server has just failed");
+        }
+        if (ms > 0 && search_server_is_replaced(model)) {
+            return search_model_fail(model, ASSAY_E_BUSY,
+                                     "another model was chosen meanwhile");
         }
         search_server_wake(model);
         const enum assay_err err = send_once(request, body);

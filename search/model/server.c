@@ -7,6 +7,7 @@
 
 #include <fcntl.h>
 #include <glob.h>
+#include <inttypes.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -108,12 +109,13 @@ static int watch(void *context)
 {
     struct search_model *model = context;
     struct search_choice choice = model->choice;
+    char socket_name[SEARCH_SERVER_SOCKET_SIZE];
     const char *const argv[] = {choice.program,
                                 "--embeddings",
                                 "--model",
                                 choice.file,
                                 "--host",
-                                SEARCH_SERVER_SOCKET,
+                                socket_name,
                                 "--parallel",
                                 "4",
                                 "--ctx-size",
@@ -128,14 +130,14 @@ static int watch(void *context)
                                           .in_child = confine,
                                           .context = &choice};
 
-    (void)unlink(SEARCH_SERVER_SOCKET);
+    search_server_name_socket(&choice, socket_name);
+    (void)unlink(socket_name);
     (void)!ftruncate(STDERR_FILENO, 0);
     const pid_t pid = system_process_start(&server);
     bool has_crashed = false;
 
     while (!has_crashed && !search_server_is_resting(model) &&
-           search_model_load(model) == ASSAY_OK &&
-           model->choice.id == choice.id &&
+           !search_server_is_replaced(model) &&
            is_recent(FOLDER_FD, LOCK, IDLE_S)) {
         has_crashed = system_process_poll(pid, LOOK_MS) >= 0;
     }
@@ -144,7 +146,7 @@ static int watch(void *context)
     } else {
         (void)system_process_stop(pid, SIGKILL);
     }
-    (void)unlink(SEARCH_SERVER_SOCKET);
+    (void)unlink(socket_name);
     return EXIT_SUCCESS;
 }
 
@@ -178,6 +180,21 @@ static void start_watcher(const struct search_model *model, int lock)
     system_files_close(log);
 }
 
+void search_server_name_socket(const struct search_choice *choice,
+                               char name_out[SEARCH_SERVER_SOCKET_SIZE])
+{
+    (void)snprintf(name_out, SEARCH_SERVER_SOCKET_SIZE, "%" PRIx64 ".sock",
+                   choice->id);
+}
+
+bool search_server_is_replaced(const struct search_model *model)
+{
+    struct search_model now = {.folder = model->folder};
+
+    return search_model_load(&now) != ASSAY_OK ||
+           now.choice.id != model->choice.id;
+}
+
 void search_server_wake(const struct search_model *model)
 {
     const int lock = model->choice.file[0] == '\0' ? -1 : open_own(model, LOCK);
@@ -193,7 +210,7 @@ void search_server_wake(const struct search_model *model)
 void search_server_set_resting(const struct search_model *model, bool rests)
 {
     (void)unlinkat(model->folder, RESTING, 0);
-    if (rests) {
+    if (rests && !search_server_is_replaced(model)) {
         system_files_close(open_own(model, RESTING));
     }
 }

@@ -11,7 +11,15 @@
 #include "model.h"
 
 #define SEARCH_SERVER_PROGRAM "llama-server"
-#define SEARCH_SERVER_SOCKET "server.sock"
+#define SEARCH_SERVER_SOCKET_SIZE sizeof("ffffffffffffffff.sock")
+
+/* Each choice has a socket of its own, so that nobody asks a server that is
+ * about to end. */
+void search_server_name_socket(const struct search_choice *choice,
+                               char name_out[SEARCH_SERVER_SOCKET_SIZE]);
+
+/* Whether somebody has chosen another model, or none, since this was read. */
+bool search_server_is_replaced(const struct search_model *model);
 
 /* Starts the server unless it runs, and keeps it for ten more minutes. Does not
  * wait for it. */

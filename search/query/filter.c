@@ -62,8 +62,10 @@ static bool shows(const struct search_filter *filter,
            filter->asker->shows(filter->asker->context, row);
 }
 
-static struct store_chain *walk(struct search_filter *filter,
-                                const struct assay_id *claim, uint32_t page_max)
+/* Leaves NULL for a claim that the asker doesn't get. */
+static enum assay_err walk(struct search_filter *filter,
+                           const struct assay_id *claim, uint32_t page_max,
+                           struct store_chain **chain_out)
 {
     const struct search_asker *asker = filter->asker;
     const struct store_chain_options options = {.page_max = page_max,
@@ -71,20 +73,21 @@ static struct store_chain *walk(struct search_filter *filter,
                                                 .own_team_count =
                                                     asker->own_team_count};
     struct store_chain *chain = NULL;
+    const enum assay_err err =
+        asker->chain != NULL
+            ? asker->chain(asker->context, claim, &options, &chain)
+            : store_chain_walk(filter->view, NULL, claim, &options, &chain);
 
-    if (!search_index_found(
-            filter->index,
-            asker->chain != NULL
-                ? asker->chain(asker->context, claim, &options, &chain)
-                : store_chain_walk(filter->view, NULL, claim, &options,
-                                   &chain))) {
+    if (err != ASSAY_OK) {
         store_chain_free(chain);
-        return NULL;
+        *chain_out = NULL;
+        return err == ASSAY_E_NOT_FOUND || err == ASSAY_E_AUTH ? ASSAY_OK : err;
     }
     filter->work += CHAIN_WORK * (1 + chain->joined_count) +
                     chain->verdict_count + chain->source_count +
                     chain->link_count;
-    return chain;
+    *chain_out = chain;
+    return ASSAY_OK;
 }
 
 static bool is_in_force(const struct store_item *item)
@@ -280,6 +283,60 @@ static uint32_t spread_of(const struct store_chain *chain)
     return (uint32_t)(chain->claim.place_count + count);
 }
 
+/* A chain of the asker's own has only the links that it shows. */
+static bool translates(const struct search_filter *filter,
+                       const struct store_chain_link *link)
+{
+    return link->is_outward && link->relation == ASSAY_REL_TRANSLATION_OF &&
+           is_in_force(&link->item) &&
+           search_filter_reads(filter, &link->item) &&
+           search_filter_reads(filter, &link->other) &&
+           is_in_force(&link->other) &&
+           (filter->asker->chain != NULL ||
+            search_filter_counts(filter, &link->item.validity.authority->team));
+}
+
+static enum assay_err follow_links(struct search_filter *filter,
+                                   const struct store_chain *chain,
+                                   struct store_chain **original)
+{
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && *original == NULL && chain != NULL &&
+                       i < chain->link_count;
+         i++) {
+        if (translates(filter, &chain->links[i])) {
+            err = walk(filter, &chain->links[i].other.id, 0, original);
+        }
+        if (*original != NULL &&
+            (*original)->joint.standing == ASSAY_STANDING_NONE) {
+            store_chain_free(*original);
+            *original = NULL;
+        }
+    }
+    return err;
+}
+
+/* The link may be on another wording, whose joined chain has no links. */
+static enum assay_err find_original(struct search_filter *filter,
+                                    const struct store_chain *chain,
+                                    struct store_chain **original)
+{
+    enum assay_err err = follow_links(filter, chain, original);
+
+    for (size_t i = 0;
+         err == ASSAY_OK && *original == NULL && i < chain->joined_count; i++) {
+        struct store_chain *wording = NULL;
+
+        if (store_wordings_have(chain, &chain->joined[i])) {
+            err = walk(filter, &chain->joined[i].item.id, 0, &wording);
+        }
+        err = err == ASSAY_OK ? follow_links(filter, wording, original) : err;
+        store_chain_free(wording);
+    }
+    return err;
+}
+
 void search_filter_begin(struct search_filter *filter,
                          struct search_index *index)
 {
@@ -369,14 +426,17 @@ struct store_chain *search_filter_chain(struct search_filter *filter,
         (filter->facet_count > 0 && !has_facets(filter, claim->lsn))) {
         return NULL;
     }
-    struct store_chain *chain = walk(filter, &claim->record.id, 0);
+    struct store_chain *chain = NULL;
+    enum assay_err err = walk(filter, &claim->record.id, 0, &chain);
+
     if (chain != NULL && chain->verdict_more.count + chain->source_more.count +
                                  chain->link_more.count +
                                  chain->challenges.more.count >
                              0) {
         store_chain_free(chain);
-        chain = walk(filter, &claim->record.id, LONG_PAGE);
+        err = walk(filter, &claim->record.id, LONG_PAGE, &chain);
     }
+    (void)search_sql_ok(&filter->index->sql, err);
     return chain;
 }
 
@@ -401,42 +461,25 @@ uint64_t search_filter_pass(const struct search_filter *filter,
     return dating.lsn;
 }
 
-bool search_link_translates(struct store_view *view,
-                            const struct search_asker *asker,
-                            const struct store_chain_link *link)
-{
-    if (!link->is_outward || link->relation != ASSAY_REL_TRANSLATION_OF ||
-        !is_in_force(&link->item) || !link->other.is_held ||
-        !is_in_force(&link->other)) {
-        return false;
-    }
-    const struct assay_id *team = &link->item.validity.authority->team;
-
-    /* A chain of the asker's own has only the links that it shows. */
-    return asker->chain != NULL ||
-           system_array_has_id(asker->own_teams, asker->own_team_count, team) ||
-           store_trust_has(view, team);
-}
-
 void search_filter_original(struct search_filter *filter,
                             struct search_hit *hit)
 {
-    for (size_t i = 0; hit->chain != NULL && hit->original == NULL &&
-                       i < hit->chain->link_count;
-         i++) {
-        const struct store_chain_link *link = &hit->chain->links[i];
-
-        if (search_link_translates(filter->view, filter->asker, link) &&
-            search_filter_reads(filter, &link->item) &&
-            search_filter_reads(filter, &link->other)) {
-            hit->original = walk(filter, &link->other.id, 0);
-        }
-        if (hit->original != NULL &&
-            hit->original->joint.standing == ASSAY_STANDING_NONE) {
-            store_chain_free(hit->original);
-            hit->original = NULL;
-        }
+    if (hit->chain != NULL) {
+        (void)search_sql_ok(&filter->index->sql,
+                            find_original(filter, hit->chain, &hit->original));
     }
+}
+
+enum assay_err search_original_find(struct store_view *view,
+                                    const struct search_asker *asker,
+                                    const struct store_chain *chain,
+                                    struct store_chain **original_out)
+{
+    const struct search_query query = {.limit = 0};
+    struct search_filter filter = {
+        .view = view, .asker = asker, .query = &query};
+
+    return find_original(&filter, chain, original_out);
 }
 
 bool search_query_admits(const struct search_query *query,

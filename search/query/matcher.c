@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "matcher.h"
 
+#include "../index/pictures.h"
 #include "snippet.h"
 #include "store/refs.h"
 #include "system/array.h"
@@ -251,10 +252,16 @@ static bool take_page(struct search_matcher *matcher,
 {
     struct search_index *index = matcher->filter.index;
     struct search_fields fields = {.rank = SEARCH_RANK_PAGE, .count = 1};
-    struct assay_buffer text;
-    bool fits = search_index_found(
-        index, search_fields_page(index->ledger, &capture->record, &text));
+    struct assay_buffer text = {0};
+    struct assay_capture about;
+    bool fits = true;
 
+    if (search_fields_picture(&capture->record, &about)) {
+        search_pictures_text(index, capture->lsn, about.sha256, &text);
+    } else {
+        fits = search_index_found(
+            index, search_fields_page(index->ledger, &capture->record, &text));
+    }
     fields.list[0] = (struct search_field_text){SEARCH_FIELD_PAGE,
                                                 assay_buffer_bytes(&text)};
     fits = fits && matches(&matcher->pattern, &fields);

@@ -198,11 +198,14 @@ bool search_query_admits(const struct search_query *query,
                          const struct store_row *finding,
                          struct assay_bytes stated, enum assay_rating rating);
 
-/* Whether a link by a team that counts leads from a translation to its
- * original. */
-bool search_link_translates(struct store_view *view,
-                            const struct search_asker *asker,
-                            const struct store_chain_link *link);
+/* Finds the checked claim that a claim translates in any of its wordings, as a
+ * team that counts says. *original_out is NULL before, and stays so without
+ * one. The errors of store_chain_walk. */
+ASSAY_MUST_CHECK
+enum assay_err search_original_find(struct store_view *view,
+                                    const struct search_asker *asker,
+                                    const struct store_chain *chain,
+                                    struct store_chain **original_out);
 
 /* Reads "best", "newest", "spread" or "speaker". */
 bool search_sort_by_name(struct assay_bytes name, enum search_sort *sort_out);

@@ -137,6 +137,7 @@ static void gather_by_meaning(struct search_scoring *scoring, size_t limit,
     size_t next = 0;
 
     while (meaning->count < SEARCH_MEANING_WORDED &&
+           !search_filter_is_spent(&scoring->filter) &&
            next_by_words(scoring) != 0) {
     }
     search_meaning_rank(meaning, &scoring->ranking);

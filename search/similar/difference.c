@@ -21,6 +21,10 @@
 
 #define SLIP_LEN_MIN 6
 
+/* A text that is not much longer than the claim, with few words of its own. */
+#define LONGER_BY_MAX 8
+#define SWAPPED_MAX 4
+
 #define ANY_KIND (~0U)
 #define OTHERS                                                                 \
     (SEARCH_DIFFERS_NUMBER | SEARCH_DIFFERS_NAME | SEARCH_DIFFERS_WORD)
@@ -58,7 +62,8 @@ static bool is_slip(const char *a, const char *b)
 
 static bool are_same(const struct search_token *a, const struct search_token *b)
 {
-    return a->stem == b->stem || is_slip(a->letters, b->letters);
+    return (a->stem == b->stem || is_slip(a->letters, b->letters)) &&
+           (a->currency == 0 || b->currency == 0 || a->currency == b->currency);
 }
 
 /* The best fit that ends behind word i of the claim and word n of the text. */
@@ -405,6 +410,17 @@ static bool replaces_word(const struct sides *sides)
     return false;
 }
 
+/* Whether the text says little that the claim doesn't, and leaves something
+ * out: "crime has fallen" for "crime rose last year". */
+static bool swaps_words(const struct sides *sides)
+{
+    const size_t own = count_in(&sides->text, OTHERS, true);
+
+    return own > 0 && own <= SWAPPED_MAX &&
+           sides->text.count <= sides->claim.count + LONGER_BY_MAX &&
+           count_in(&sides->claim, OTHERS, true) > 0;
+}
+
 /* What stands around the passage can turn it round, too. */
 static void take_context(struct side *text)
 {
@@ -450,6 +466,7 @@ static void describe(struct sides *sides, struct assay_bytes text,
         count_gaps(&sides->claim, ANY_KIND) + count_gaps(side, ANY_KIND) == 0;
     comparison->is_doubtful =
         comparison->differences != 0 || replaces_word(sides) ||
+        swaps_words(sides) || both_have_own(sides, SEARCH_DIFFERS_NUMBER) ||
         count_negations(&sides->claim) < count_negations(side) ||
         negates(&sides->claim, side) || negates(side, &sides->claim);
     mark(&sides->claim, marks_common, 0, &comparison->claim);

@@ -219,11 +219,11 @@ void search_image_add_hits(const struct search_query *query,
                            struct search_hits *by_text,
                            struct search_hits *hits)
 {
-    for (size_t i = 0; i < by_text->count && hits->count < limit_of(query);
-         i++) {
+    for (size_t i = 0; i < by_text->count; i++) {
         struct search_hit *hit = &by_text->list[i];
 
-        if (!is_listed(hits, &hit->chain->item.id)) {
+        if (!is_listed(hits, &hit->chain->item.id) &&
+            hits->count < limit_of(query)) {
             hits->list[hits->count++] = *hit;
             *hit = (struct search_hit){.chain = NULL};
         } else if (hit->differences != 0) {

@@ -182,6 +182,27 @@ static void guess_leads(struct search_meaning *meaning,
     }
 }
 
+static bool sees(void *context, uint64_t claim)
+{
+    struct search_filter *filter = context;
+    struct store_row row;
+    struct store_item item;
+
+    return search_filter_row(filter, claim, &row) &&
+           search_sql_ok(&filter->index->sql,
+                         store_item_fill(filter->view, &row, false, &item)) &&
+           search_filter_reads(filter, &item);
+}
+
+static void add(struct search_meaning *meaning, uint64_t claim)
+{
+    if (meaning->count < sizeof(meaning->list) / sizeof(meaning->list[0]) &&
+        search_meaning_of(meaning, claim).claim == 0) {
+        meaning->list[meaning->count++] =
+            (struct search_neighbour){.claim = claim};
+    }
+}
+
 void search_meaning_begin(struct search_meaning *meaning,
                           struct search_filter *filter, uint64_t claim)
 {
@@ -190,6 +211,7 @@ void search_meaning_begin(struct search_meaning *meaning,
         search_model_open(filter->view->ledger, false, &model);
 
     meaning->count = meaning->question.count = 0;
+    meaning->sight = (struct search_sight){sees, filter};
     meaning->baseline = model.choice.baseline;
     if (err == ASSAY_OK && model.choice.is_tried) {
         meaning->state = ask(meaning, filter, &model, claim);
@@ -202,10 +224,8 @@ void search_meaning_begin(struct search_meaning *meaning,
 
 void search_meaning_add(struct search_meaning *meaning, uint64_t claim)
 {
-    if (meaning->count < sizeof(meaning->list) / sizeof(meaning->list[0]) &&
-        search_meaning_of(meaning, claim).claim == 0) {
-        meaning->list[meaning->count++] =
-            (struct search_neighbour){.claim = claim};
+    if (meaning->question.count > 0 && sees(meaning->sight.context, claim)) {
+        add(meaning, claim);
     }
 }
 
@@ -213,11 +233,11 @@ void search_meaning_rank(struct search_meaning *meaning,
                          const struct search_ranking *ranking)
 {
     uint64_t claims[SEARCH_NEAREST_MAX];
-    const size_t count =
-        search_vectors_nearest(ranking->index, &meaning->question, claims);
+    const size_t count = search_vectors_nearest(
+        ranking->index, &meaning->question, &meaning->sight, claims);
 
     for (size_t i = 0; i < count; i++) {
-        search_meaning_add(meaning, claims[i]);
+        add(meaning, claims[i]);
     }
     find_nearness(meaning, ranking->index);
     find_leads(meaning, ranking->index);

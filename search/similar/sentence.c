@@ -8,6 +8,7 @@
 
 #include <stdio.h>
 #include <unictype.h>
+#include <unistr.h>
 
 /* Folded: English, German, French, Spanish, Portuguese, Italian, Dutch, Polish,
  * Turkish, Indonesian, Russian, Arabic, Hindi, Chinese. */
@@ -15,7 +16,8 @@ static const char negations[] =
     " not no never none nobody nothing neither cannot without nicht kein keine "
     "keinen keinem keiner nie niemals ohne ne pas jamais aucun aucune sans "
     "nunca jamas ningun ninguna nao nenhum nenhuma non niet geen nooit nigdy "
-    "degil tidak bukan false fake untrue hoax falsch faux falso "
+    "degil tidak bukan false fake untrue hoax myth falsch faux falso "
+    "mythos mythe mito "
     "не нет никогда "
     "لا لم لن ليس "
     "नहीं "
@@ -67,7 +69,7 @@ static unsigned kind_of(struct assay_bytes lang, struct assay_bytes text,
     }
     /* These common words can turn a sentence round. */
     if (search_terms_skip(word) &&
-        !search_word_is_in(word, " after all by from out than up ")) {
+        !search_word_is_in(word, " after all by for from out than up ")) {
         return 0;
     }
     return uc_is_upper(assay_text_next(text, &pos)) ? SEARCH_DIFFERS_NAME
@@ -116,6 +118,27 @@ static uint64_t take_fraction(struct assay_bytes text, struct search_word *word)
     return search_words_mix(0, rest.folded, rest.len);
 }
 
+/* Takes the sign of "$40", "40$" or "40 €" into the mark. */
+static void take_currency(struct assay_bytes text, struct search_token *token)
+{
+    struct search_mark *mark = &token->mark;
+    const uint8_t *before =
+        u8_prev(&token->currency, text.data + mark->begin, text.data);
+    size_t end = mark->end + (assay_ascii_at(text, mark->end) == ' ');
+
+    if (before != NULL && uc_is_property_currency_symbol(token->currency)) {
+        mark->begin = (size_t)(before - text.data);
+        return;
+    }
+    token->currency = end < text.len ? assay_text_next(text, &end) : 0;
+    if (uc_is_property_currency_symbol(token->currency) &&
+        !uc_is_digit((ucs4_t)assay_ascii_at(text, end))) {
+        mark->end = end;
+    } else {
+        token->currency = 0;
+    }
+}
+
 static bool ends_clause(struct assay_bytes between)
 {
     for (size_t pos = 0; pos < between.len;) {
@@ -145,6 +168,7 @@ static struct search_token token_of(struct search_stemmers *stemmers,
         token.stem = token.form =
             search_words_mix(fraction + (token.mark.begin < word->begin),
                              word->folded, word->len);
+        take_currency(text, &token);
     } else if (token.kind != SEARCH_DIFFERS_NEGATION) {
         const struct assay_bytes stem =
             search_stem(stemmers, search_stems_language(lang), word);
@@ -157,14 +181,35 @@ static struct search_token token_of(struct search_stemmers *stemmers,
     return token;
 }
 
+/* "#MayorLind" has two words. *is_tag tells whether the last was of a tag. */
+static bool next_word(struct assay_bytes text, struct search_word *word,
+                      bool *is_tag)
+{
+    const size_t last_end = word->end;
+
+    if (!search_word_next(text, word)) {
+        return false;
+    }
+    *is_tag =
+        word->begin == last_end ? *is_tag : text.data[word->begin - 1] == '#';
+    for (size_t pos = word->begin + 1; *is_tag && pos < word->end; pos++) {
+        if (search_terms_tag_parts_at(text, pos)) {
+            word->end = word->begin;
+            return search_word_next(assay_ascii_slice(text, 0, pos), word);
+        }
+    }
+    return true;
+}
+
 void search_sentence_read(struct search_stemmers *stemmers,
                           struct assay_bytes lang, struct assay_bytes text,
                           size_t count_max, struct assay_buffer *tokens)
 {
     struct search_word word = {.end = 0};
+    bool is_tag = false;
 
     for (size_t count = 0, end = 0;
-         count < count_max && search_word_next(text, &word); count++) {
+         count < count_max && next_word(text, &word, &is_tag); count++) {
         struct search_token token = token_of(stemmers, lang, text, &word);
 
         token.begins_clause =

@@ -9,10 +9,11 @@
 #include "../words/stems.h"
 
 struct search_token {
-    uint64_t stem;    /* Hashes: of the stem, */
-    uint64_t form;    /* and of the word as it stands. */
-    char letters[24]; /* Folded; empty for a long word or a number. */
-    unsigned kind;    /* An enum search_difference; 0 for a common word. */
+    uint64_t stem;     /* Hashes: of the stem, */
+    uint64_t form;     /* and of the word as it stands. */
+    char letters[24];  /* Folded; empty for a long word or a number. */
+    unsigned kind;     /* An enum search_difference; 0 for a common word. */
+    uint32_t currency; /* The sign beside a number; 0 without one. */
     bool begins_clause;
     struct search_mark mark;
 };

@@ -8,7 +8,10 @@
 #include "by_text.h"
 #include "formats/url/split.h"
 #include "protocol/reading/ascii.h"
+#include "protocol/text.h"
 #include "store/internal.h"
+
+#include <unictype.h>
 
 #define LIMIT_DEFAULT 5
 
@@ -66,6 +69,7 @@ static enum assay_err add_address(const struct asking *asking,
     struct search_hits *found = NULL;
 
     query.words = address;
+    query.limit += query.limit == 1; /* The second tells whether it is alone. */
     const enum assay_err err =
         search_claims(asking->view, asking->asker, &query, &found);
 
@@ -78,11 +82,27 @@ static enum assay_err add_address(const struct asking *asking,
             (found->count == 1 || found->list[1].snippet.field != field);
         hits->is_behind = found->is_behind;
         if (is_alone || field != SEARCH_FIELD_SOURCE) {
-            take(hits, query.limit, hit);
+            take(hits, asking->query.limit, hit);
         }
     }
     search_hits_free(found);
     return err;
+}
+
+/* The bytes before the first sign beyond ASCII, such as “ or an emoji. */
+static size_t len_before_sign(struct assay_bytes run)
+{
+    for (size_t pos = 0, next = 0; pos < run.len; pos = next) {
+        const uint32_t code = assay_text_next(run, &next);
+
+        if (code > INT8_MAX &&
+            !uc_is_general_category_withtable(code, UC_CATEGORY_MASK_L |
+                                                        UC_CATEGORY_MASK_M |
+                                                        UC_CATEGORY_MASK_N)) {
+            return pos;
+        }
+    }
+    return run.len;
 }
 
 /* An address may stand right behind a word, and before a sentence's signs. */
@@ -96,8 +116,9 @@ static struct assay_bytes address_in(struct assay_bytes run)
     run = assay_ascii_slice(
         run, begin < run.len ? begin : run.len > 0 && run.data[0] == '(',
         run.len);
+    run.len = len_before_sign(run);
     while (run.len > 0 &&
-           strchr(".,;:!?'\"]>", run.data[run.len - 1]) != NULL) {
+           strchr(".,;:!?'\"]>*", run.data[run.len - 1]) != NULL) {
         run.len--;
     }
     if (run.len > 0 && run.data[run.len - 1] == ')' &&

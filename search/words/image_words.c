@@ -7,10 +7,20 @@
 /* Count this up whenever reading changes. */
 #define CACHE_QUESTION "picture words 1"
 
-static bool is_unreadable(enum assay_err err)
+static bool is_damaged(enum assay_err err)
 {
-    return err == ASSAY_E_MALFORMED || err == ASSAY_E_TRUNCATED ||
-           err == ASSAY_E_LIMIT;
+    return err == ASSAY_E_MALFORMED || err == ASSAY_E_TRUNCATED;
+}
+
+static struct store_cache_slot slot_of(struct store_ledger *ledger,
+                                       const uint8_t sha256[ASSAY_HASH_SIZE])
+{
+    const uint32_t languages = fmt_ocr_languages();
+    const struct assay_bytes question[] = {
+        assay_bytes_of(CACHE_QUESTION),
+        {(const uint8_t *)&languages, sizeof(languages)}};
+
+    return store_cache_slot(ledger, sha256, question, 2);
 }
 
 /* Without a file, reads the saved one. A damaged picture is tried once; a limit
@@ -20,15 +30,10 @@ static enum assay_err words_of(struct store_ledger *ledger,
                                const struct assay_bytes *file,
                                struct assay_buffer *words_out)
 {
-    const uint32_t languages = fmt_ocr_languages();
-    const struct assay_bytes question[] = {
-        assay_bytes_of(CACHE_QUESTION),
-        {(const uint8_t *)&languages, sizeof(languages)}};
-    const struct store_cache_slot slot =
-        store_cache_slot(ledger, sha256, question, 2);
+    const struct store_cache_slot slot = slot_of(ledger, sha256);
     struct assay_bytes saved = ASSAY_BYTES_NONE;
 
-    if (languages == 0) {
+    if (fmt_ocr_languages() == 0) {
         return ASSAY_E_NOT_FOUND;
     }
     if (store_cache_get(&slot, words_out)) {
@@ -43,7 +48,7 @@ static enum assay_err words_of(struct store_ledger *ledger,
     if (file == NULL) {
         store_captures_release(saved);
     }
-    if (err == ASSAY_OK || (is_unreadable(err) && err != ASSAY_E_LIMIT)) {
+    if (err == ASSAY_OK || is_damaged(err)) {
         store_cache_put(&slot, assay_buffer_bytes(words_out));
     }
     return err;
@@ -68,6 +73,19 @@ enum assay_err search_image_text(struct store_ledger *ledger,
 
     fmt_ocr_text(assay_buffer_bytes(&words), text_out);
     assay_buffer_clear(&words);
-    return err == ASSAY_OK || is_unreadable(err) ? assay_buffer_err(text_out)
-                                                 : err;
+    return err == ASSAY_OK || is_damaged(err) ? assay_buffer_err(text_out)
+                                              : err;
+}
+
+bool search_image_kept_text(struct store_ledger *ledger,
+                            const uint8_t sha256[ASSAY_HASH_SIZE],
+                            struct assay_buffer *text_out)
+{
+    const struct store_cache_slot slot = slot_of(ledger, sha256);
+    struct assay_buffer words = {0};
+    const bool is_kept = store_cache_get(&slot, &words);
+
+    fmt_ocr_text(assay_buffer_bytes(&words), text_out);
+    assay_buffer_clear(&words);
+    return is_kept;
 }

@@ -15,11 +15,16 @@ enum assay_err search_image_words(struct store_ledger *ledger,
                                   struct assay_bytes file,
                                   struct assay_buffer *words_out);
 
-/* Adds the text of a saved picture; none if it is damaged or too large.
+/* Adds the text of a saved picture; none if it is damaged.
  * ASSAY_E_NOT_FOUND if it is not here; the other errors of fmt_ocr_read. */
 ASSAY_MUST_CHECK
 enum assay_err search_image_text(struct store_ledger *ledger,
                                  const uint8_t sha256[ASSAY_HASH_SIZE],
                                  struct assay_buffer *text_out);
+
+/* The same if the cache has it; reads no picture. */
+bool search_image_kept_text(struct store_ledger *ledger,
+                            const uint8_t sha256[ASSAY_HASH_SIZE],
+                            struct assay_buffer *text_out);
 
 #endif

@@ -128,7 +128,7 @@ static bool is_between(struct assay_bytes text, size_t pos, char low, char high)
 }
 
 /* #StopTheWHOTreaty2024 has five words. */
-static bool begins_word_of_tag(struct assay_bytes tag, size_t pos)
+bool search_terms_tag_parts_at(struct assay_bytes tag, size_t pos)
 {
     if (is_between(tag, pos, 'A', 'Z')) {
         return !is_between(tag, pos - 1, 'A', 'Z') ||
@@ -163,7 +163,7 @@ static void add_run(struct reading *reading, struct assay_bytes run)
     bool is_tag = false;
 
     for (size_t pos = 0; pos < len; pos++) {
-        if (is_tag && begins_word_of_tag(run, pos)) {
+        if (is_tag && search_terms_tag_parts_at(run, pos)) {
             add_words(reading,
                       (struct assay_bytes){run.data + begin, pos - begin});
             begin = pos;

@@ -40,4 +40,7 @@ uint64_t search_terms_count(const struct search_terms *terms, uint64_t hash);
 /* Whether a word is one of the commonest English ones, which give no terms. */
 bool search_terms_skip(const struct search_word *word);
 
+/* Whether a new word of a hashtag begins at an offset above 0. */
+bool search_terms_tag_parts_at(struct assay_bytes run, size_t pos);
+
 #endif

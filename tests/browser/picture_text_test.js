@@ -74,7 +74,7 @@ await step("what differs is marked, and weak hits are folded away", async () => 
   const text = "Please share: crime in Eastport fell by 20 percent";
   await page.goto(`${harbor.node.url}search/?q=${encodeURIComponent(text)}`);
   assert.deepEqual((await page.locator("#found mark").allInnerTexts()).slice(0, 2), ["rose", "fell"]);
-  assert.ok(await page.getByText("The verdict is on the original").isVisible());
+  assert.ok(await page.getByText("On the original").isVisible());
   assert.ok(!await page.getByText("cooking oil").isVisible());
   await axe(page);
   await screenshot(page, "similar-room");

@@ -131,7 +131,8 @@ noise.resize((480, 360)).save(sys.stdout.buffer, sys.argv[1])`;
   const claim = await ben.claim({ text: "Clouds.", places });
   const found = await ann.similar(await save(ann, "JPEG"));
   assert.deepEqual(found.map(({ id }) => id), [claim]);
-  assert.deepEqual(await other.ann.similar(await save(other.ann, "JPEG")), []);
+  const theirs = await other.ann.pictured(await save(other.ann, "JPEG"));
+  assert.deepEqual([theirs.claims, theirs.by_text], [[], []]);
   assert.deepEqual(await ann.similar(await save(ann, "BMP")), []);
 });
 

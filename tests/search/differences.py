@@ -13,6 +13,7 @@ en|Mayor Lind closed [12] schools|Please share: Mayor Lind closed [40] schools|n
 en|[Norland] attacked [Sudland] on Monday|[Sudland] attacked [Norland] on Monday|order
 en|Voters were bribed [before] polling day|Voters were bribed [after] polling day|word
 en|Joblessness grew by [5] percent|Joblessness grew by [0.5] percent|number
+en|The tunnel cost [€40] million|The tunnel cost [$40] million|number
 en|Governor Oz sold [12] ferries|Governor Oz sold [40] ferries. 12 Reposts|number
 en|Otters chased seals in June|Otters [were] chased [by] seals in June|word
 en|The dam is safe to cross|It is [false] that the dam is safe to cross|negation
@@ -41,6 +42,8 @@ def what_differs_is_marked(folder, start):
         check("[" in passage and passage in asked, passage)
     node = start(shelf.path, "--http", "127.0.0.1:0")
     same(ask(node, q="Sudland attacked Norland")["hits"][0]["differences"], ["order"])
+    shelf.load(claim("myth", "It is a myth that wind turbines kill whales."))
+    same(ask(node, q="wind turbines kill whales")["hits"][0]["differences"], ["negation"])
     node.end()
 
 
@@ -48,10 +51,16 @@ def a_looser_opposite_is_not_likely(folder, _):
     shelf = Shelf(folder)
     shelf.load(claim("jab", "The measles vaccine causes autism in young children"),
                claim("crime", "Crime rose in Harbor City last year"),
-               claim("fuel", "Fuel prices went up after the reform in Sudland"))
+               claim("fuel", "Fuel prices went up after the reform in Sudland"),
+               claim("vote", "The senator voted for the pension bill on Tuesday."),
+               claim("thefts", "Bicycle thefts rose in Old Westport last year."),
+               claim("schools", "Mayor Lind closed 12 schools in the northern district."))
     for text in ("New study: the measles vaccine does not actually cause any autism in kids",
                  "Crime fell sharply in Harbor City this year",
-                 "Fuel prices went down in Sudland after the reform"):
+                 "Fuel prices went down in Sudland after the reform",
+                 "Bicycle thefts in Old Westport have fallen", "Old Westport: bicycle thefts fall",
+                 "On Tuesday the senator voted against the pension bill",
+                 "Last year Mayor Lind shut down 40 northern district schools, parents say"):
         hit = shelf.ask("similar", text)["hits"][0]
         check(not hit["is_likely"] and hit["asked"], text)
 
@@ -79,7 +88,9 @@ def an_address_in_a_message_is_looked_up(folder, _):
     shelf = Shelf(folder)
     shelf.load(claim("post", "Otters vote.", places=[{"url": "https://a.example/1"}],
                      sources=[{"url": "https://b.example/", "stance": "context"}]))
-    for text in "Is this true? https://a.example/1", "Seen (https://www.a.example/1).":
+    for text in ("Is this true? https://a.example/1", "Seen (https://www.a.example/1).",
+                 "guck „https://a.example/1“", "看看https://a.example/1，是真的吗",
+                 "see https://a.example/1😱😱", "see *https://a.example/1*"):
         hit, = shelf.finds("post", text, command="similar")
         same((hit["match"]["field"], hit["is_likely"]), ("appearance", False))
     shelf.finds("", "Read https://b.example/ today", command="similar")
@@ -94,6 +105,10 @@ def a_translation_shows_the_verdict_on_its_original(folder, start):
     link = shelf.sign("link", shelf.ids["es"], "translation-of", shelf.ids["en"])
     for words in ("similar", "El ajo"), ("search", "ajo"), ("chain", shelf.ids["es"]):
         check("On that original:\nFALSE" in shelf(*words), words)
+    better = shelf.sign("claim", "correct", shelf.ids["es"], "--text", "Ajos curan gripes.")
+    for words in ("similar", "Ajos curan gripes"), ("chain", better):
+        check("On that original:\nFALSE" in shelf(*words), words)
+    shelf.sign("retract", better, "--reason", "It was right.")
     node = start(shelf.path, "--http", "127.0.0.1:0")
     hit, = ask(node, q="ajo")["hits"]
     same((hit["claim"]["verdicts"], hit["original"]["verdicts"][0]["rating"]), ([], "false"))

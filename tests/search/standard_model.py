@@ -63,6 +63,9 @@ def claims_are_found_across_languages(folder, start):
     node = start(shelf.path, "--http", "127.0.0.1:0")
     until(lambda: shelf.keys(ask(node, q=QUESTIONS["water"])["hits"][:1]) == "water",
           "the node starts the server again")
+    for _ in range(2):
+        shelf("model", "use", f"{shelf.path}/model/standard.gguf")
+    same(shelf.ask("model", "status")["vector_count"], 3)
     node.end()
 
     cut = pathlib.Path(folder, "cut.gguf")

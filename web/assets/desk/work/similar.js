@@ -69,11 +69,15 @@ export function samePicture(desk, capture, textView = readText) {
     const copies = new Set(Array.from(claims, ({ id }) => id));
     const others = Array.from(alike).filter(({ id, closeness }) =>
       !copies.has(id) && closeness !== "weak");
+    // A copy may be the same picture but for one number.
+    const warned = (/** @type {Json} */ copy) =>
+      alike.find((/** @type {Json} */ { id, difference }) =>
+        id === copy.id && difference) ?? copy;
     const unread = h("p", "small", t("read.none"));
     fill(text, words ? section("read", textView(words)) : unread);
     fill(
       found,
-      section("similar.seen", list("claims", claims.map(row))),
+      section("similar.seen", list("claims", claims.map(warned).map(row))),
       section("read.similar", list("claims", others.map(row))),
     );
   }
