@@ -21,9 +21,8 @@
 
 #define SLIP_LEN_MIN 6
 
-/* A text that is not much longer than the claim, with few words of its own. */
-#define LONGER_BY_MAX 8
-#define SWAPPED_MAX 4
+/* The words of its own up to which a text is short. */
+#define SHORT_MAX 8
 
 #define ANY_KIND (~0U)
 #define OTHERS                                                                 \
@@ -410,15 +409,17 @@ static bool replaces_word(const struct sides *sides)
     return false;
 }
 
-/* Whether the text says little that the claim doesn't, and leaves something
- * out: "crime has fallen" for "crime rose last year". */
+/* In a short text, any words in place of the claim's may turn it round: "crime
+ * has fallen" for "crime rose last year". */
 static bool swaps_words(const struct sides *sides)
 {
-    const size_t own = count_in(&sides->text, OTHERS, true);
+    const struct side *text = &sides->text;
+    size_t own = 0;
 
-    return own > 0 && own <= SWAPPED_MAX &&
-           sides->text.count <= sides->claim.count + LONGER_BY_MAX &&
-           count_in(&sides->claim, OTHERS, true) > 0;
+    for (size_t i = 0; i < text->count; i++) {
+        own += text->states[i] == ABSENT && has_kind(&text->tokens[i], OTHERS);
+    }
+    return own <= SHORT_MAX && both_have_own(sides, OTHERS);
 }
 
 /* What stands around the passage can turn it round, too. */
@@ -466,7 +467,7 @@ static void describe(struct sides *sides, struct assay_bytes text,
         count_gaps(&sides->claim, ANY_KIND) + count_gaps(side, ANY_KIND) == 0;
     comparison->is_doubtful =
         comparison->differences != 0 || replaces_word(sides) ||
-        swaps_words(sides) || both_have_own(sides, SEARCH_DIFFERS_NUMBER) ||
+        swaps_words(sides) ||
         count_negations(&sides->claim) < count_negations(side) ||
         negates(&sides->claim, side) || negates(side, &sides->claim);
     mark(&sides->claim, marks_common, 0, &comparison->claim);
