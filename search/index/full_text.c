@@ -19,6 +19,9 @@
 #define PART_LSNS 200000
 #define FIRST_PART_LSNS 200
 
+/* Pages of segments that are merged after a write, beside one for each row. */
+#define TIDY_PAGES 16
+
 struct head {
     struct search_statement *rows;
     uint64_t id; /* 0: at the end. */
@@ -55,6 +58,8 @@ void search_texts_add_parts(struct search_index *index, uint64_t count)
         run_in(&index->sql, part,
                "CREATE VIRTUAL TABLE vocabulary# USING fts5vocab(texts#, "
                "instance)");
+        run_in(&index->sql, part,
+               "INSERT INTO texts#(texts#, rank) VALUES('usermerge', 2)");
     }
 }
 
@@ -68,6 +73,17 @@ void search_texts_close_parts(struct search_index *index, uint64_t count)
     for (uint64_t next = count > 0 ? count : 1;
          next < search_texts_count_parts(index); next++) {
         merge_part(&index->sql, next - 1);
+    }
+}
+
+void search_texts_tidy(struct search_index *index, uint64_t added_count)
+{
+    const uint64_t pages = TIDY_PAGES + added_count;
+
+    if (added_count > 0) {
+        (void)search_sql_next(search_sql_begin_in(
+            &index->sql, part_of(index->state.lsn),
+            "INSERT INTO texts#(texts#, rank) VALUES('merge', ?)", &pages, 1));
     }
 }
 

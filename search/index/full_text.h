@@ -27,6 +27,10 @@ void search_texts_add_parts(struct search_index *index, uint64_t count);
  * for each word in each segment. */
 void search_texts_close_parts(struct search_index *index, uint64_t count);
 
+/* Merges some segments of the last part. FTS5 alone would let small writes
+ * leave dozens. */
+void search_texts_tidy(struct search_index *index, uint64_t added_count);
+
 /* Merges the parts from which records were removed. */
 void search_texts_merge(struct search_index *index);
 

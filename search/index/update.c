@@ -29,6 +29,7 @@ struct step {
     struct search_update *follow;
     struct store_view *view;
     uint64_t record_bytes;
+    uint64_t added_count; /* Texts, in all steps. */
     struct search_removals removals;
     struct assay_buffer texts;  /* STORE_TEXT_IDs to add. */
     struct assay_buffer claims; /* LSNs to refresh. */
@@ -320,6 +321,10 @@ static void write_step(struct step *step)
     search_texts_add_parts(index, part_count);
     search_texts_add(index, step->view, &step->texts);
     search_texts_close_parts(index, part_count);
+    step->added_count += step->texts.len / sizeof(uint64_t);
+    if (!has_records(step)) {
+        search_texts_tidy(index, step->added_count);
+    }
     assay_buffer_clear_for(&step->texts, &step->claims);
     search_claims_refresh(index, step->view, &step->claims);
     if (follow->with_pages && !has_records(step) && !is_overtaken(step)) {

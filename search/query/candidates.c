@@ -137,6 +137,8 @@ static bool walk_exact(const struct search_candidates *walk)
 static void walk_words(const struct search_candidates *walk)
 {
     (void)(walk_exact(walk) && walk_loose(walk, SEARCH_LOOSE_FORM) &&
+           search_loose_may_have_typos(&walk->matcher->loose) &&
+           walk->wants_typos(walk->context) &&
            walk_loose(walk, SEARCH_LOOSE_TYPO));
 }
 

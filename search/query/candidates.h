@@ -20,6 +20,8 @@ struct search_candidates {
     struct search_position after; /* Only positions below this one. */
     /* False ends the walk. */
     bool (*visit)(void *context, const struct search_candidate *candidate);
+    /* Asked when all other candidates for the words have come. */
+    bool (*wants_typos)(void *context);
     void *context;
 };
 

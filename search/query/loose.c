@@ -321,6 +321,11 @@ static void put_word(struct search_loose *loose, struct search_index *index,
     put(out, ")");
 }
 
+bool search_loose_may_have_typos(struct search_loose *loose)
+{
+    return has_words(loose) && loose->allows_typos;
+}
+
 bool search_loose_express_sample(struct search_loose *loose,
                                  struct search_index *index,
                                  struct assay_buffer *out)
@@ -347,8 +352,7 @@ bool search_loose_express(struct search_loose *loose,
                           enum search_looseness looseness,
                           struct assay_buffer *out)
 {
-    if (!has_words(loose) ||
-        (looseness == SEARCH_LOOSE_TYPO && !loose->allows_typos)) {
+    if (!has_words(loose)) {
         return false;
     }
     put(out, "(");

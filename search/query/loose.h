@@ -51,4 +51,7 @@ bool search_loose_express_sample(struct search_loose *loose,
                                  struct search_index *index,
                                  struct assay_buffer *out);
 
+/* Whether the words are few and long enough to guess at typing errors. */
+bool search_loose_may_have_typos(struct search_loose *loose);
+
 #endif

@@ -12,6 +12,9 @@
 /* Claims whose position is remembered, since each is proposed several times. */
 #define JUDGED_MAX 512
 
+/* With so many hits, the words have no typing error. */
+#define ENOUGH_HITS 5
+
 /* A cursor is the letter of its order, then key-tie in hexadecimal. */
 static const char sort_letters[] = "rnws";
 static const char *const sort_names[] = {"best", "newest", "spread", "speaker"};
@@ -25,6 +28,7 @@ struct search {
     struct search_matcher matcher;
     struct search_position after;
     size_t limit;
+    size_t counted; /* Hits from the first page on. */
     struct search_hits *hits;
     struct judged judged[JUDGED_MAX];
 };
@@ -140,13 +144,47 @@ static bool visit(void *context, const struct search_candidate *candidate)
     return filter->index->sql.err == ASSAY_OK;
 }
 
+static bool count_hit(void *context, const struct search_candidate *candidate)
+{
+    struct search *search = context;
+    struct search_hit hit = {.chain = NULL};
+
+    search->counted += is_hit(search, candidate, &hit);
+    search_hit_clear(&hit);
+    return search->counted < ENOUGH_HITS &&
+           !search_filter_is_spent(&search->matcher.filter);
+}
+
+static bool wants_none(void *context)
+{
+    (void)context;
+    return false;
+}
+
+/* A later page counts the hits of the earlier ones again. */
+static bool wants_typos(void *context)
+{
+    struct search *search = context;
+
+    if (search->after.key < SEARCH_LOOSE_FORM + SEARCH_RANK_CLAIM) {
+        return true;
+    }
+    search->counted = search->hits->count;
+    if (search->counted < ENOUGH_HITS && search->after.key != INT64_MAX) {
+        search->counted = 0;
+        search_candidates_walk(&(struct search_candidates){
+            &search->matcher, {INT64_MAX, 0}, count_hit, wants_none, search});
+    }
+    return search->counted < ENOUGH_HITS;
+}
+
 static void find(struct search_index *index, void *context)
 {
     struct search *search = context;
     struct search_matcher *matcher = &search->matcher;
     const struct search_filter *filter = &matcher->filter;
     const struct search_candidates walk = {matcher, search->after, visit,
-                                           search};
+                                           wants_typos, search};
 
     search_hits_empty(search->hits);
     memset(search->judged, 0, sizeof(search->judged));

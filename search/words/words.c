@@ -85,7 +85,12 @@ static enum role role_of(uint32_t code)
 
 static void append(struct search_word *word, uint32_t code)
 {
-    if (code != 0 && word->len + 4 <= SEARCH_WORD_MAX) {
+    if (code == 0 || word->len + 4 > SEARCH_WORD_MAX) {
+        return;
+    }
+    if (code < 0x80) {
+        word->folded[word->len++] = (char)code;
+    } else {
         word->len +=
             (size_t)u8_uctomb((uint8_t *)word->folded + word->len, code, 4);
     }

@@ -66,6 +66,23 @@ def exact_hits_come_first(folder, start):
     node.end()
 
 
+def enough_hits_have_no_typing_error(folder, _):
+    shelf = Shelf(folder)
+    shelf.load(claim("typo", "Old brides sing."),
+               *(claim(f"c{n}", f"Bridges fell {n} times.") for n in range(4)))
+
+    def paged(limit):
+        pages = [shelf.ask("search", "bridges", "--limit", limit)]
+        while pages[-1]["next"]:
+            pages.append(shelf.ask("search", "bridges", "--limit", limit,
+                                   "--after", pages[-1]["next"]))
+        return shelf.keys([hit for page in pages for hit in page["hits"]])
+
+    same({paged(limit) for limit in "1349"}, {"c3 c2 c1 c0 typo"})
+    shelf.load(claim("form", "A bridge."))
+    same({paged(limit) for limit in "1349"}, {"c3 c2 c1 c0 form"})
+
+
 def all_of_a_post_and_a_headline_counts(folder, _):
     shelf = Shelf(folder)
     thai = "น้ำมะนาวผสมโซดารักษามะเร็งได้"
@@ -77,4 +94,4 @@ def all_of_a_post_and_a_headline_counts(folder, _):
 
 
 nodes.main([other_forms_are_found_and_marked, exact_hits_come_first,
-            all_of_a_post_and_a_headline_counts])
+            enough_hits_have_no_typing_error, all_of_a_post_and_a_headline_counts])
