@@ -84,7 +84,6 @@ enum store_list_tag {
 
 struct store_ended_logs;
 struct store_kept;
-struct store_own_teams_cache;
 
 struct store_ledger {
     char *dir;
@@ -110,8 +109,8 @@ struct store_ledger {
     _Atomic(struct store_kept *) search_indexes;
     /* Fetches saved files from a bucket; of captures/remote.c. May be NULL. */
     struct store_kept *remote;
-    /* One block of memory; of store/teams/own_teams_cache.c. */
-    struct store_own_teams_cache *own_teams;
+    /* Of teams/own_teams_cache.c. May be NULL. */
+    struct store_kept *own_teams;
 };
 
 /* Ids that a view remembers: those of a chain, or of a batch's last records.

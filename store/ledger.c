@@ -206,7 +206,9 @@ void store_ledger_close(struct store_ledger *ledger)
     (void)pthread_rwlock_destroy(&ledger->map_lock);
     (void)pthread_mutex_destroy(&ledger->turnstile);
     store_ended_logs_free(ledger->ended_logs);
-    free(ledger->own_teams);
+    if (ledger->own_teams != NULL) {
+        ledger->own_teams->free(ledger->own_teams);
+    }
     free(ledger->dir);
     free(ledger);
 }

@@ -23,6 +23,9 @@
 #define DRAWING_WORKERS 2
 #define FILE_WORKERS 8
 
+/* Searches can fill all cores, and must give way to pages. */
+#define SEARCH_NICENESS 8
+
 struct node_front {
     struct MHD_Daemon *daemon;
     uv_async_t *wake;
@@ -163,6 +166,7 @@ struct node_front *node_front_new(const struct node_site *site,
     all->clients.config = site->config;
     node_random(all->clients.secret, sizeof(all->clients.secret));
     node_random(all->cache.secret, sizeof(all->cache.secret));
+    all->lanes[NODE_LANE_SEARCH].niceness = SEARCH_NICENESS;
     all->compressors = node_compressors_new();
     front->daemon = start_daemon(front, site->config);
     if (all->compressors == NULL || front->daemon == NULL ||
@@ -170,7 +174,7 @@ struct node_front *node_front_new(const struct node_site *site,
                            uv_available_parallelism() + 2, node_exchange_work,
                            wake) != ASSAY_OK ||
         node_workers_start(&all->lanes[NODE_LANE_SEARCH],
-                           uv_available_parallelism(), node_exchange_work,
+                           uv_available_parallelism() + 1, node_exchange_work,
                            wake) != ASSAY_OK ||
         node_workers_start(&all->lanes[NODE_LANE_FILES], FILE_WORKERS,
                            node_exchange_work, wake) != ASSAY_OK ||

@@ -3,10 +3,17 @@
 
 #include "protocol/check.h"
 
+#include <sys/resource.h>
+
 static void serve(void *context)
 {
     struct node_worker *worker = context;
 
+    /* On Linux, this concerns only the calling thread. */
+    if (worker->all->niceness != 0) {
+        (void)setpriority(PRIO_PROCESS, 0,
+                          getpriority(PRIO_PROCESS, 0) + worker->all->niceness);
+    }
     for (;;) {
         uv_sem_wait(&worker->start);
         if (worker->job == NULL || atomic_load(&worker->is_done)) {

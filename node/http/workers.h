@@ -34,6 +34,7 @@ struct node_worker {
 };
 
 struct node_workers {
+    int niceness; /* May be set before the start. */
     node_work_fn work;
     uv_async_t *done; /* Sent after each job. */
     TAILQ_HEAD(, node_job) queue;

@@ -8,6 +8,7 @@
 #include "hosted.h"
 #include "lost.h"
 #include "mirrored.h"
+#include "own_teams_cache.h"
 #include "team_list.h"
 #include "ties.h"
 #include "trust.h"
@@ -64,18 +65,15 @@ static enum assay_err gather_each(
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
-static enum assay_err gather_own(struct store_ledger *ledger,
-                                 struct store_view *view,
+static enum assay_err gather_own(const struct store_key_info *keys,
+                                 size_t key_count, struct store_view *view,
                                  struct store_team_list *list)
 {
-    struct store_key_info *keys = NULL;
-    size_t key_count = 0;
-    enum assay_err err = store_keyring_list(ledger, &keys, &key_count);
+    enum assay_err err = ASSAY_OK;
 
     for (size_t i = 0; err == ASSAY_OK && i < key_count; i++) {
         err = gather_of_key(view, &keys[i].key, list);
     }
-    free(keys);
     if (err == ASSAY_OK) {
         err = gather_each(view, store_hosted_next, list);
     }
@@ -179,14 +177,30 @@ static enum assay_err gather_lost(struct store_view *view,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
+enum assay_err store_own_teams_of_keys(const struct store_key_info *keys,
+                                       size_t key_count,
+                                       struct store_view *view,
+                                       struct store_teams *teams_out)
+{
+    struct store_team_list list = {.ids = NULL};
+    enum assay_err err = gather_own(keys, key_count, view, &list);
+
+    return store_team_list_finish(&list, err, teams_out);
+}
+
 enum assay_err store_own_teams(struct store_ledger *ledger,
                                struct store_view *view,
                                struct store_teams *teams_out)
 {
-    struct store_team_list list = {.ids = NULL};
-    enum assay_err err = gather_own(ledger, view, &list);
+    struct store_key_info *keys = NULL;
+    size_t key_count = 0;
+    enum assay_err err = store_keyring_list(ledger, &keys, &key_count);
 
-    return store_team_list_finish(&list, err, teams_out);
+    if (err == ASSAY_OK) {
+        err = store_own_teams_of_keys(keys, key_count, view, teams_out);
+    }
+    free(keys);
+    return err;
 }
 
 static enum assay_err gather_tie(void *list, const struct store_tie *tie)

@@ -15,4 +15,18 @@ enum assay_err store_own_teams_cached(struct store_ledger *ledger,
                                       struct store_view *view,
                                       struct store_teams *teams_out);
 
+/* Likewise, store_counted_at_home for these teams. */
+ASSAY_MUST_CHECK
+enum assay_err store_counted_at_home_cached(struct store_ledger *ledger,
+                                            struct store_view *view,
+                                            struct store_teams *teams_out);
+
+/* store_own_teams for keys that were listed before. */
+struct store_key_info;
+ASSAY_MUST_CHECK
+enum assay_err store_own_teams_of_keys(const struct store_key_info *keys,
+                                       size_t key_count,
+                                       struct store_view *view,
+                                       struct store_teams *teams_out);
+
 #endif

@@ -128,10 +128,10 @@ static void read_teams(struct web_choice *choice)
     choice->has_teams = true;
     read_own(choice);
     web_choice_is_ok(
-        choice,
-        choice->team != NULL
-            ? store_counted_by_desk(view, choice->team, &choice->chosen)
-            : store_counted_at_home(view, &choice->own, &choice->chosen));
+        choice, choice->team != NULL
+                    ? store_counted_by_desk(view, choice->team, &choice->chosen)
+                    : store_counted_at_home_cached(choice->ledger, view,
+                                                   &choice->chosen));
     for (size_t index = 0; index < choice->chosen.count; index++) {
         count_team(choice, &choice->chosen.ids[index]);
     }
