@@ -129,13 +129,15 @@ enum assay_id_type assay_id_type_of_kind(uint64_t kind)
 void assay_id_format(enum assay_id_type type, const uint8_t *bytes,
                      char *text_out)
 {
-    uint8_t values[DATA_LEN] = {0};
+    uint8_t values[DATA_LEN];
 
-    for (size_t bit = 0; bit < ID_BITS; bit++) {
-        const unsigned is_set = (unsigned)bytes[bit / 8] >> (7 - bit % 8) & 1U;
+    for (size_t i = 0; i < DATA_LEN; i++) {
+        const size_t at = i * CHAR_BITS / 8;
+        const unsigned pair = (unsigned)bytes[at] << 8 |
+                              (at + 1 < ID_BITS / 8 ? bytes[at + 1] : 0U);
 
-        values[bit / CHAR_BITS] |=
-            (uint8_t)(is_set << (CHAR_BITS - 1 - bit % CHAR_BITS));
+        values[i] = (uint8_t)(pair >> (16 - CHAR_BITS - i * CHAR_BITS % 8) &
+                              ((1U << CHAR_BITS) - 1));
     }
     assay_bech32m_write(assay_id_type_name(type), values, DATA_LEN, text_out);
 }

@@ -5,6 +5,7 @@
 #include "system/files.h"
 
 #include <fcntl.h>
+#include <sys/mman.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -47,40 +48,81 @@ static void remove_old(int folder)
     (void)closedir(list);
 }
 
+/* -1 if there is none. */
+static int open_memo(struct store_ledger *ledger, const char *name,
+                     struct stat *info_out)
+{
+    const int folder = open_folder(ledger, false);
+    int fd = -1;
+
+    if (folder >= 0 &&
+        system_files_open(folder, name, &fd, info_out) != ASSAY_OK) {
+        fd = -1;
+    }
+    system_files_close(folder);
+    return fd;
+}
+
 bool store_memo_load(struct store_ledger *ledger, const char *name,
                      struct assay_buffer *content)
 {
-    const int folder = open_folder(ledger, false);
     struct stat info;
-    int fd = -1;
+    const int fd = open_memo(ledger, name, &info);
     const bool is_read =
-        folder >= 0 &&
-        system_files_open(folder, name, &fd, &info) == ASSAY_OK &&
-        system_files_load(fd, SIZE_MAX, -1, content) == ASSAY_OK;
+        fd >= 0 && system_files_load(fd, SIZE_MAX, -1, content) == ASSAY_OK;
 
     system_files_close(fd);
-    system_files_close(folder);
     return is_read;
 }
 
-void store_memo_save(struct store_ledger *ledger, const char *name,
-                     struct assay_bytes content)
+bool store_memo_map(struct store_ledger *ledger, const char *name,
+                    struct assay_bytes *content_out)
+{
+    struct stat info = {.st_size = 0};
+    const int fd = open_memo(ledger, name, &info);
+    const void *data = fd < 0 ? MAP_FAILED
+                              : mmap(NULL, (size_t)info.st_size, PROT_READ,
+                                     MAP_PRIVATE, fd, 0);
+
+    system_files_close(fd);
+    if (data != MAP_FAILED) {
+        *content_out = (struct assay_bytes){data, (size_t)info.st_size};
+    }
+    return data != MAP_FAILED;
+}
+
+void store_memo_unmap(struct assay_bytes content)
+{
+    if (content.len > 0) {
+        (void)munmap((void *)(uintptr_t)content.data, content.len);
+    }
+}
+
+int store_memo_create(struct store_ledger *ledger, const char *name)
 {
     const int folder = open_folder(ledger, true);
 
     if (folder < 0) {
-        return;
+        return -1;
     }
     remove_old(folder);
     (void)unlinkat(folder, name, 0);
     const int fd =
         openat(folder, name, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 
+    system_files_close(folder);
+    return fd;
+}
+
+void store_memo_save(struct store_ledger *ledger, const char *name,
+                     struct assay_bytes content)
+{
+    const int fd = store_memo_create(ledger, name);
+
     if (fd >= 0 && system_files_write(fd, content) != ASSAY_OK) {
-        (void)unlinkat(folder, name, 0);
+        store_memo_remove(ledger, name);
     }
     system_files_close(fd);
-    system_files_close(folder);
 }
 
 void store_memo_remove(struct store_ledger *ledger, const char *name)

@@ -21,4 +21,12 @@ void store_memo_save(struct store_ledger *ledger, const char *name,
 
 void store_memo_remove(struct store_ledger *ledger, const char *name);
 
+/* For large memos: the content until it is unmapped, and a new file to write
+ * and close, or -1. Whoever reads such a memo must notice if it is cut short.
+ */
+bool store_memo_map(struct store_ledger *ledger, const char *name,
+                    struct assay_bytes *content_out);
+void store_memo_unmap(struct assay_bytes content);
+int store_memo_create(struct store_ledger *ledger, const char *name);
+
 #endif

@@ -154,11 +154,11 @@ static enum assay_err open_list(struct web_folder *folder)
 
 /* The first run after a power cut compares all pages, so only streams are
  * synced. */
-static enum assay_err write_partial(int folder, const char *partial,
-                                    const struct web_response *content)
+static enum assay_err write_new(int folder, const char *name,
+                                const struct web_response *content)
 {
     const int fd =
-        openat(folder, partial, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+        openat(folder, name, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
     enum assay_err err = checked(fd);
 
     if (err == ASSAY_OK && content->file.is_open) {
@@ -211,6 +211,34 @@ static unsigned take_partial(struct web_folder *folder)
 }
 
 /* A twin is a file with the same content, or "". */
+static enum assay_err create(int folder, const char *name,
+                             const struct web_response *content,
+                             const char *twin)
+{
+    return twin[0] != '\0' && linkat(folder, twin, folder, name, 0) == 0
+               ? ASSAY_OK
+               : write_new(folder, name, content);
+}
+
+/* Nobody reads a site yet that is written for the first time. ASSAY_E_EXISTS.
+ */
+static enum assay_err add(int folder, char *name,
+                          const struct web_response *content, const char *twin)
+{
+    system_user_begin_writing(folder);
+    enum assay_err err = create(folder, name, content, twin);
+
+    if (err == ASSAY_E_NOT_FOUND) {
+        err = make_parents(folder, name);
+        err = err == ASSAY_OK ? create(folder, name, content, twin) : err;
+    }
+    if (err != ASSAY_OK && err != ASSAY_E_EXISTS) {
+        unlinkat(folder, name, 0);
+    }
+    system_user_end_writing();
+    return err;
+}
+
 static enum assay_err replace(struct web_folder *folder, char *name,
                               const struct web_response *content,
                               const char *twin)
@@ -222,10 +250,8 @@ static enum assay_err replace(struct web_folder *folder, char *name,
     system_user_begin_writing(folder->fd);
     enum assay_err err = make_parents(folder->fd, name);
 
-    if (err == ASSAY_OK &&
-        (twin[0] == '\0' ||
-         linkat(folder->fd, twin, folder->fd, partial, 0) != 0)) {
-        err = write_partial(folder->fd, partial, content);
+    if (err == ASSAY_OK) {
+        err = create(folder->fd, partial, content, twin);
     }
     if (err == ASSAY_OK) {
         err = checked(renameat(folder->fd, partial, folder->fd, name));
@@ -302,7 +328,6 @@ static enum assay_err write_file(struct web_folder *folder,
     struct web_folder_twin *twin = NULL;
     char twin_name[WEB_FILE_SIZE] = "";
     char key[WEB_FILE_SIZE];
-    enum assay_err err = ASSAY_OK;
 
     name_twins(path, content, key);
     if (key[0] != '\0') {
@@ -312,7 +337,14 @@ static enum assay_err write_file(struct web_folder *folder,
                        twin != NULL ? twin->name : "");
         (void)pthread_mutex_unlock(&folder->lock);
     }
-    if (!has_content(folder->fd, name, content)) {
+    enum assay_err err = folder->target.is_new
+                             ? add(folder->fd, name, content, twin_name)
+                             : ASSAY_E_EXISTS;
+    if (err != ASSAY_E_EXISTS) {
+        path->is_written = true;
+    } else if (has_content(folder->fd, name, content)) {
+        err = ASSAY_OK;
+    } else {
         path->is_written = true;
         err = replace(folder, name, content, twin_name);
     }

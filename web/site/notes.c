@@ -3,6 +3,9 @@
 
 #include "store/memo.h"
 #include "system/array.h"
+#include "system/files.h"
+
+#define PIECE_SIZE ((size_t)256 << 10)
 
 /* The file has the notes, the number of paths, and each path: this head, its
  * inputs and links, and its text with zeros up to a multiple of four. */
@@ -14,6 +17,7 @@ struct head {
     uint8_t is_file;
     uint8_t is_listed;
     uint32_t is_current;
+    uint64_t hash;
 };
 
 /* NULL if the rest is too short. */
@@ -41,7 +45,6 @@ static bool take_copy(struct assay_bytes *rest, void *out, size_t len)
 static bool read_path(struct assay_bytes *rest, uint32_t count,
                       struct web_paths *paths)
 {
-    const size_t number = web_paths_count(paths);
     struct head head;
 
     if (!take_copy(rest, &head, sizeof(head))) {
@@ -57,9 +60,9 @@ static bool read_path(struct assay_bytes *rest, uint32_t count,
         !web_path_is_plain(text)) {
         return false;
     }
-    struct web_path *path = web_paths_add(paths, text);
+    struct web_path *path = web_paths_append(paths, text, (uint32_t)head.hash);
 
-    if (path == NULL || path->number != number) {
+    if (path == NULL) {
         return false;
     }
     for (size_t i = 0; i < head.link_count; i++) {
@@ -78,10 +81,10 @@ static bool read_path(struct assay_bytes *rest, uint32_t count,
 
 bool web_notes_load(struct store_ledger *ledger, const char *name,
                     struct web_notes *notes, struct web_paths *paths,
-                    struct assay_buffer *memory)
+                    struct assay_bytes *memory_out)
 {
-    bool is_whole = store_memo_load(ledger, name, memory);
-    struct assay_bytes rest = assay_buffer_bytes(memory);
+    bool is_whole = store_memo_map(ledger, name, memory_out);
+    struct assay_bytes rest = *memory_out;
     uint32_t count = 0;
 
     is_whole = is_whole && take_copy(&rest, notes, sizeof(*notes)) &&
@@ -107,7 +110,8 @@ static void write_path(const struct web_path *path, const uint32_t *renumbered,
                                   (uint16_t)(text.len / sizeof(zeros) + 1),
                               .is_file = path->is_file,
                               .is_listed = path->is_listed,
-                              .is_current = path->is_current};
+                              .is_current = path->is_current,
+                              .hash = path->hash};
 
     SYSTEM_ARRAY_ADD(out, head);
     assay_buffer_add(
@@ -127,25 +131,30 @@ void web_notes_save(struct store_ledger *ledger, const char *name,
 {
     uint32_t *renumbered =
         calloc(web_paths_count(paths) + 1, sizeof(*renumbered));
+    const int fd = renumbered == NULL ? -1 : store_memo_create(ledger, name);
     struct assay_buffer out = {0};
     uint32_t count = 0;
 
-    if (renumbered == NULL) {
-        return;
-    }
-    for (size_t i = 0; i < web_paths_count(paths); i++) {
+    for (size_t i = 0; fd >= 0 && i < web_paths_count(paths); i++) {
         renumbered[i] = web_paths_at(paths, i)->is_reached ? count++ : 0;
     }
     SYSTEM_ARRAY_ADD(&out, *notes);
     SYSTEM_ARRAY_ADD(&out, count);
-    for (size_t i = 0; i < web_paths_count(paths); i++) {
+    /* Notes that are cut short don't load. */
+    bool goes_on = fd >= 0;
+
+    for (size_t i = 0; goes_on && i < web_paths_count(paths); i++) {
         if (web_paths_at(paths, i)->is_reached) {
             write_path(web_paths_at(paths, i), renumbered, &out);
         }
+        if (out.len >= PIECE_SIZE || i + 1 == web_paths_count(paths)) {
+            goes_on =
+                assay_buffer_err(&out) == ASSAY_OK &&
+                system_files_write(fd, assay_buffer_bytes(&out)) == ASSAY_OK;
+            out.len = 0;
+        }
     }
-    if (assay_buffer_err(&out) == ASSAY_OK) {
-        store_memo_save(ledger, name, assay_buffer_bytes(&out));
-    }
+    system_files_close(fd);
     assay_buffer_clear(&out);
     free(renumbered);
 }

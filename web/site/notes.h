@@ -19,11 +19,11 @@ struct web_notes {
     struct store_file_stamps files;
 };
 
-/* Fills notes and an empty set of paths, which borrows from *memory. The caller
- * clears that. False, and no path, if there are no whole notes. */
+/* Fills notes and an empty set of paths, which borrows from *memory_out. The
+ * caller unmaps that. False, and no path, if there are no whole notes. */
 bool web_notes_load(struct store_ledger *ledger, const char *name,
                     struct web_notes *notes, struct web_paths *paths,
-                    struct assay_buffer *memory);
+                    struct assay_bytes *memory_out);
 
 /* Keeps the paths that are reached, if it can. */
 void web_notes_save(struct store_ledger *ledger, const char *name,

@@ -3,20 +3,69 @@
 
 #include "system/array.h"
 
-#define HASH_NONFATAL_OOM 1
-#include <uthash.h>
+#include <sodium.h>
 
 #define BLOCK_SIZE 65536
+#define SLOTS_MIN 1024
 
-struct web_path_entry {
-    struct web_path path;
-    UT_hash_handle hh;
-    char text[];
-};
+static uint32_t hash_of(const char *text)
+{
+    static const uint8_t key[crypto_shorthash_KEYBYTES];
+    uint32_t hash[crypto_shorthash_BYTES / sizeof(uint32_t)];
+
+    (void)crypto_shorthash((uint8_t *)hash, (const uint8_t *)text, strlen(text),
+                           key);
+    return hash[0];
+}
+
+/* The slot of a path, or the free one for it. */
+static uint32_t *slot_of(const struct web_paths *paths, const char *text,
+                         uint32_t hash)
+{
+    for (size_t at = hash;; at++) {
+        uint32_t *slot = &paths->slots[at & (paths->slot_count - 1)];
+        const struct web_path *path =
+            *slot == 0 ? NULL : web_paths_at(paths, *slot - 1);
+
+        if (path == NULL ||
+            (path->hash == hash && strcmp(path->text, text) == 0)) {
+            return slot;
+        }
+    }
+}
+
+/* Keeps three of four slots free. */
+static bool make_room(struct web_paths *paths)
+{
+    const size_t count = web_paths_count(paths);
+
+    if (count * 4 < paths->slot_count) {
+        return true;
+    }
+    size_t slot_count = SLOTS_MIN;
+
+    while (slot_count <= count * 4) {
+        slot_count *= 2;
+    }
+    uint32_t *slots = calloc(slot_count, sizeof(*slots));
+
+    if (slots == NULL) {
+        return false;
+    }
+    free(paths->slots);
+    paths->slots = slots;
+    paths->slot_count = slot_count;
+    for (size_t i = 0; i < count; i++) {
+        const struct web_path *path = web_paths_at(paths, i);
+
+        *slot_of(paths, path->text, path->hash) = path->number + 1;
+    }
+    return true;
+}
 
 void web_paths_init(struct web_paths *paths)
 {
-    *paths = (struct web_paths){.table = NULL};
+    *paths = (struct web_paths){.slots = NULL};
     system_arena_init(&paths->arena, BLOCK_SIZE);
 }
 
@@ -29,34 +78,38 @@ bool web_path_is_plain(const char *path)
            strstr(path, "/.") == NULL && strstr(path, "//") == NULL;
 }
 
-struct web_path *web_paths_add(struct web_paths *paths, const char *text)
+struct web_path *web_paths_append(struct web_paths *paths, const char *text,
+                                  uint32_t hash)
 {
-    const unsigned len = (unsigned)strlen(text);
-    struct web_path_entry *entry = NULL;
-    unsigned hash = 0;
+    struct web_path *path = system_arena_alloc(&paths->arena, sizeof(*path));
 
-    HASH_VALUE(text, len, hash);
-    HASH_FIND_BYHASHVALUE(hh, paths->table, text, len, hash, entry);
-    if (entry != NULL) {
-        return &entry->path;
-    }
-    entry = system_arena_alloc(&paths->arena, sizeof(*entry) + len + 1);
-    if (entry == NULL) {
+    if (path == NULL) {
         return NULL;
     }
-    struct web_path *path = &entry->path;
-
-    memcpy(entry->text, text, len);
-    path->text = entry->text;
-    path->number = (uint32_t)web_paths_count(paths);
+    *path = (struct web_path){
+        .text = text, .hash = hash, .number = (uint32_t)web_paths_count(paths)};
     assay_buffer_add(&paths->list, (struct assay_bytes){(const uint8_t *)&path,
                                                         sizeof(void *)});
-    if (assay_buffer_err(&paths->list) != ASSAY_OK) {
+    return assay_buffer_err(&paths->list) == ASSAY_OK ? path : NULL;
+}
+
+struct web_path *web_paths_add(struct web_paths *paths, const char *text)
+{
+    if (!make_room(paths)) {
         return NULL;
     }
-    HASH_ADD_KEYPTR_BYHASHVALUE(hh, paths->table, entry->text, len, hash,
-                                entry);
-    return entry->hh.tbl != NULL ? path : NULL;
+    const uint32_t hash = hash_of(text);
+    uint32_t *slot = slot_of(paths, text, hash);
+
+    if (*slot != 0) {
+        return web_paths_at(paths, *slot - 1);
+    }
+    const char *copy = system_arena_copy(&paths->arena, text, strlen(text) + 1);
+    struct web_path *path =
+        copy == NULL ? NULL : web_paths_append(paths, copy, hash);
+
+    *slot = path == NULL ? 0 : path->number + 1;
+    return path;
 }
 
 size_t web_paths_count(const struct web_paths *paths)
@@ -87,7 +140,7 @@ bool web_paths_keep(struct web_paths *paths, const struct assay_buffer *array,
 
 void web_paths_clear(struct web_paths *paths)
 {
-    HASH_CLEAR(hh, paths->table);
+    free(paths->slots);
     system_arena_clear(&paths->arena);
     assay_buffer_clear(&paths->list);
     web_paths_init(paths);

@@ -20,6 +20,7 @@ struct web_numbers {
 struct web_path {
     const char *text;          /* A page ends in a slash. */
     uint32_t number;           /* From 0, in the order in which they came. */
+    uint32_t hash;             /* Of the text. */
     struct web_numbers inputs; /* As in store/inputs.h. */
     struct web_numbers links;  /* To other paths. */
     uint64_t stamp;            /* Of its file, for the target. */
@@ -32,11 +33,11 @@ struct web_path {
     bool is_reached;           /* By the last crawl. */
 };
 
-struct web_path_entry;
-
 struct web_paths {
     struct system_arena arena;
-    struct web_path_entry *table;
+    uint32_t
+        *slots; /* A hash table of numbers from 1; made when first needed. */
+    size_t slot_count;
     struct assay_buffer list; /* Of pointers. */
 };
 
@@ -49,6 +50,11 @@ bool web_path_is_plain(const char *path);
 
 /* Finds a path, or adds it. NULL without memory. */
 struct web_path *web_paths_add(struct web_paths *paths, const char *text);
+
+/* Before the first web_paths_add: adds a path that an earlier set had, and
+ * borrows its text. NULL without memory. */
+struct web_path *web_paths_append(struct web_paths *paths, const char *text,
+                                  uint32_t hash);
 
 size_t web_paths_count(const struct web_paths *paths);
 struct web_path *web_paths_at(const struct web_paths *paths, size_t number);

@@ -29,7 +29,7 @@ struct run {
     struct web_crawl crawl;
     struct web_paths paths;
     struct web_notes notes;
-    struct assay_buffer notes_memory;
+    struct assay_bytes notes_memory;
     struct store_changes changes;
     bool owes_pass; /* Anything may have changed during the pass over all. */
     pthread_mutex_t lock; /* For the watch and made_count. */
@@ -336,6 +336,6 @@ enum assay_err web_update_run(struct web_update *update)
     }
     assay_buffer_clear(&run.changes.inputs);
     web_paths_clear(&run.paths);
-    assay_buffer_clear(&run.notes_memory);
+    store_memo_unmap(run.notes_memory);
     return err;
 }
