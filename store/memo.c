@@ -93,8 +93,11 @@ bool store_memo_map(struct store_ledger *ledger, const char *name,
 
 void store_memo_unmap(struct assay_bytes content)
 {
+    void *data = NULL;
+
+    memcpy(&data, &content.data, sizeof(data));
     if (content.len > 0) {
-        (void)munmap((void *)(uintptr_t)content.data, content.len);
+        (void)munmap(data, content.len);
     }
 }
 
