@@ -23,7 +23,7 @@
 #define DRAWING_WORKERS 2
 #define FILE_WORKERS 8
 
-/* Searches can fill all cores, and must give way to pages. */
+/* Searches can fill all cores, so they get a lower priority than pages. */
 #define SEARCH_NICENESS 8
 
 struct node_front {
