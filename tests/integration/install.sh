@@ -114,7 +114,10 @@ cmp "$work/zsh" "$share/zsh/site-functions/_assay"
 
 # Each command that help lists has a section, in the source and in the page.
 "$ASSAY_BIN" help --scdoc >"$work/scd"
-scdoc <"$work/scd" >"$work/page" || fail 'scdoc refuses the source'
+# The page has the day on which it was built, which may be over by now.
+built=$(sed -n 's/^\.TH .*"\([0-9]\{4\}-[0-9-]*\)".*/\1/p' "$share/man/man1/assay.1")
+SOURCE_DATE_EPOCH=$(date -u -d "$built" +%s) scdoc <"$work/scd" >"$work/page" ||
+    fail 'scdoc refuses the source'
 cmp "$work/page" "$share/man/man1/assay.1"
 "$ASSAY_BIN" help | sed -n 's/^  \([a-z][a-z ]*[a-z]\)   *[A-Z].*/\1/p' \
     >"$work/commands"
