@@ -547,9 +547,13 @@ static enum node_exit begin_upkeep(struct node *node)
     if (!node_config_is_mirror(&node->config)) {
         node_visits_start(&node->visits, &node->loop, node->ledger, &node->log);
     }
-    const enum assay_err err =
+    enum assay_err err =
         node_uploader_start(&node->uploader, node->ledger, &node->log);
 
+    if (err == ASSAY_OK) {
+        err = node_stamper_start(&node->stamper, node->ledger, node->key,
+                                 &node->config, &node->log);
+    }
     return err == ASSAY_OK ? NODE_EXIT_DONE : fail(node, "a thread", err);
 }
 
@@ -651,6 +655,7 @@ static enum node_exit run(const struct node_options *options,
     ASSAY_CHECK(uv_run(&node->loop, UV_RUN_DEFAULT) == 0);
     ASSAY_CHECK(uv_loop_close(&node->loop) == 0);
     node_uploader_stop(&node->uploader);
+    node_stamper_stop(&node->stamper);
     node_visits_finish(&node->visits);
     node_tidy_finish(&node->tidy);
     node_indexing_finish(&node->indexing);

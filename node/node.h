@@ -14,6 +14,7 @@
 #include "captures/uploader.h"
 #include "captures/visits.h"
 #include "ingest/indexing.h"
+#include "ingest/stamper.h"
 #include "ingest/tidy.h"
 #include "net/listener.h"
 #include "operator/control.h"
@@ -48,6 +49,7 @@ struct node {
     struct node_tidy tidy;
     struct node_missing_files missing_files;
     struct node_uploader uploader;
+    struct node_stamper stamper;
     struct node_visits visits;
     struct node_indexing indexing;
     struct node_listeners *listeners;

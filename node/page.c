@@ -55,6 +55,11 @@ static const struct {
     {"bucket-failed",
      "Saved files could not be read from the bucket, moved there, or deleted "
      "there. New files stay on the disk, and the node tries again."},
+    {"receipt-failed, receipt-forged",
+     "Receipts could not be signed or stored, or a peer sent one that is "
+     "malformed or has a wrong signature."},
+    {"time-stamp-failed", "The time-stamp authority gave no valid token; "
+                          "reason says why. The node tries again."},
     {"capture-not-written", "A saved page could not be written to disk."},
     {"language-wrong", "A file in the ledger's folder languages, or one of its "
                        "messages, is wrong and was left out."},

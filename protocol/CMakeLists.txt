@@ -33,6 +33,8 @@ set(ASSAY_PROTOCOL_HEADERS
   proof/proof.h
   random.h
   reading/reading.h
+  receipts/receipt.h
+  receipts/witness.h
   record/grant.h
   record/links.h
   record/record.h

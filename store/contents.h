@@ -107,7 +107,10 @@ enum store_owner { STORE_OF_LEDGER, STORE_OF_DESK };
     X(STORE_LOCAL_UNDONE, 20, STORE_KEPT, STORE_OF_DESK)                       \
     X(STORE_LOCAL_HEARD, 21, STORE_KEPT, STORE_OF_DESK)                        \
     X(STORE_LOCAL_MOVE, 22, STORE_KEPT, STORE_OF_LEDGER)                       \
-    X(STORE_LOCAL_MIRROR, 23, STORE_KEPT, STORE_OF_LEDGER)
+    X(STORE_LOCAL_MIRROR, 23, STORE_KEPT, STORE_OF_LEDGER)                     \
+    X(STORE_LOCAL_SERIES, 24, STORE_KEPT, STORE_OF_LEDGER)                     \
+    X(STORE_LOCAL_WITNESSED, 25, STORE_KEPT, STORE_OF_LEDGER)                  \
+    X(STORE_LOCAL_RECEIPTS, 26, STORE_KEPT, STORE_OF_LEDGER)
 
 enum store_local_tag {
 #define STORE_LOCAL_ENUM(name, number, fate, owner) name = (number),

@@ -15,6 +15,7 @@ void web_response_file(struct web_response *response, int fd, uint64_t size,
 
 void web_response_clear(struct web_response *response)
 {
+    assay_buffer_clear(&response->origins);
     assay_buffer_clear(&response->body);
     if (response->file.is_open) {
         (void)close(response->file.fd);

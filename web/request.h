@@ -62,6 +62,9 @@ struct web_response {
     unsigned retry_s; /* With 429 or 503: how long to wait; 0: unknown. */
     char location[WEB_LOCATION_SIZE]; /* Of a redirect. */
     char link[WEB_LINK_SIZE];         /* A Link header (RFC 8288). */
+    /* Other origins from which the page's scripts may fetch, each behind a
+     * space, and a final zero; or empty. */
+    struct assay_buffer origins;
     struct assay_buffer body;
     struct web_file file; /* In place of the body. */
 };

@@ -182,7 +182,8 @@ static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
     struct store_chain_options options = {.verify_signatures = true,
-                                          .check_captures = true};
+                                          .check_captures = true,
+                                          .finds_witnesses = true};
     const char *as_of = cli_args_value(args, "as-of");
     uint64_t as_of_s = STORE_NOW;
     uint64_t limit = 0;

@@ -3,6 +3,7 @@
 #include "../output_file.h"
 #include "../report.h"
 #include "../static_room.h"
+#include "../verify/folder.h"
 #include "../write/visibility.h"
 #include "formats/text/display.h"
 #include "store/transfer/prove.h"
@@ -51,12 +52,22 @@ static enum cli_exit write_file(const struct cli_args *args,
     return code;
 }
 
+/* With the proof that the page has: the room's. */
+static enum cli_exit write_folder(struct cli_context *context,
+                                  const struct cli_args *args,
+                                  const struct web_claim_file *file)
+{
+    return cli_folder_write(context->ledger, cli_args_value(args, "output"),
+                            assay_buffer_bytes(&file->proof),
+                            assay_buffer_bytes(&file->page), context->now_s);
+}
+
 static enum cli_exit write_page(struct cli_context *context,
                                 const struct cli_args *args,
                                 const struct assay_id *claim)
 {
     const char *text = cli_args_positional(args, 0);
-    struct assay_buffer page = {0};
+    struct web_claim_file page = {{0}, {0}};
     struct cli_static_room site;
     enum cli_exit code = cli_static_room_open(&site, context, args);
 
@@ -73,22 +84,30 @@ static enum cli_exit write_page(struct cli_context *context,
                    "or its team is not shown. See: assay room list",
                    text);
         code = CLI_REFUSED;
+    } else if (err != ASSAY_OK) {
+        code = report(text, err);
     } else {
-        code = err == ASSAY_OK ? write_file(args, assay_buffer_bytes(&page))
-                               : report(text, err);
+        code = cli_args_has(args, "folder")
+                   ? write_folder(context, args, &page)
+                   : write_file(args, assay_buffer_bytes(&page.page));
     }
-    assay_buffer_clear(&page);
+    assay_buffer_clear(&page.page);
+    assay_buffer_clear(&page.proof);
     cli_static_room_close(&site);
     return code;
+}
+
+static bool wants_page(const struct cli_args *args)
+{
+    return cli_args_has(args, "html") || cli_args_has(args, "folder");
 }
 
 static enum cli_exit check_options(const struct cli_args *args)
 {
     const char *tag = cli_args_value(args, "lang");
 
-    if (!cli_args_has(args, "html") &&
-        (tag != NULL || cli_args_has(args, "url") ||
-         cli_args_has(args, "title"))) {
+    if (!wants_page(args) && (tag != NULL || cli_args_has(args, "url") ||
+                              cli_args_has(args, "title"))) {
         cli_report("--lang, --title and --url are for a web page. Add --html.");
         return CLI_USAGE;
     }
@@ -110,7 +129,7 @@ static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
     const char *text = cli_args_positional(args, 0);
-    const bool is_html = cli_args_has(args, "html");
+    const bool is_html = wants_page(args);
     struct store_view *view = NULL;
     struct store_proof proof = {0};
     struct assay_id id;
@@ -142,6 +161,8 @@ static const struct cli_option options[] = {
     {"output", "FILE", "the file to write; -o is short for --output", true,
      false},
     {"html", NULL, "write a web page that checks itself", false, false},
+    {"folder", NULL, "write a folder for a court, with the saved files", false,
+     false},
     {"url", "URL", "your reading room, where the page asks for news", false,
      false},
     {"title", "TITLE", "the name at the top of the page", false, false},
@@ -167,7 +188,9 @@ const struct cli_command cli_cmd_prove = {
         "pages are not in it, only their addresses and hashes.\n\n"
         "With --html, the file is the claim's page as your reading room shows "
         "it, with the proof and the passages around the quotes. It works from "
-        "a disk, without a network.\n\nA proof "
+        "a disk, without a network.\n\nWith --folder, -o names a new folder. "
+        "It gets that page, the proof, all saved files, the time-stamps, and a "
+        "page that says how to check them.\n\nA proof "
         "cannot be imported. To write a file for import, use: assay export",
     .example = "assay prove claim1qxy... -o claim.proof",
     .run = run,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../report.h"
 #include "../verify/verify.h"
+#include "../verify/verify_proof.h"
 
 #include <strings.h>
 #include <sys/stat.h>
@@ -63,7 +64,12 @@ static enum cli_exit run(struct cli_context *context,
         return CLI_USAGE;
     }
     if (text != NULL && is_path(text)) {
-        return cli_verify_file(text, context->now_s, context->json);
+        return cli_verify_file(args, context->now_s, context->json);
+    }
+    if (cli_verify_asks(args)) {
+        cli_report("--ask and --room need a proof. To write one: assay prove "
+                   "CLAIM -o FILE");
+        return CLI_USAGE;
     }
     if (text != NULL && !is_id(text)) {
         cli_report("\"%s\" is neither a file nor the id of a record. To see "
@@ -76,6 +82,12 @@ static enum cli_exit run(struct cli_context *context,
 
 static const struct cli_option options[] = {
     {"all", NULL, "verify every record in this ledger", false, false},
+    {"ask", NULL, "ask the rooms that a proof names for a second opinion",
+     false, false},
+    {"room", "URL", "ask this room instead", false, true},
+    {"allow-private", NULL, "also ask rooms in your own network", false, false},
+    {"ca", "FILE", "trust time-stamps by these certificates, not the system's",
+     false, false},
     {0},
 };
 
@@ -93,7 +105,12 @@ const struct cli_command cli_cmd_verify = {
         "code is 1 if anything is wrong. A withdrawn record passes, and the "
         "output says that it was withdrawn.\n\nFor a file from \"assay "
         "export\" or \"assay prove\", checks everything in it and shows the "
-        "verdicts. You need no ledger for that.",
+        "verdicts. You need no ledger for that. Of a proof, it also shows who "
+        "else had each verdict and saved page, and by when. Of a folder from "
+        "\"assay prove --folder\", it checks the saved files, too.\n\n"
+        "With --ask, it fetches the claim's proof from partners' rooms and "
+        "judges all records together. The exit code is 1 if the file lacks a "
+        "correction, a retraction or a revocation, and 4 if no room answered.",
     .example = "assay verify ./proof.assay",
     .run = run,
 };

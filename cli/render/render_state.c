@@ -182,7 +182,7 @@ static void put_forks(struct cli_term *term, const struct store_item *item)
     const struct assay_authority *authority = item->validity.authority;
 
     if (item->is_log_forked) {
-        put_marked(term, CLI_WARN, "! ", "its author's log is forked");
+        put_marked(term, CLI_DIM, "\u25cb ", "its author's log is forked");
     }
     if (authority != NULL && authority->has_root_fork) {
         put_marked(term, CLI_BAD, "! ", "two root keys claim this team");

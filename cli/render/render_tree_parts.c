@@ -5,6 +5,7 @@
 #include "formats/quote/cut.h"
 #include "protocol/kind_row.h"
 #include "web/item_id.h"
+#include "witness_words.h"
 
 #include <inttypes.h>
 
@@ -235,6 +236,17 @@ static bool is_in_trouble(const struct store_item *item)
             item->signature == STORE_SIGNATURE_BAD);
 }
 
+void cli_tree_witnesses(struct cli_tree *tree, const struct store_item *item)
+{
+    for (size_t i = 0; i < item->witness_count; i++) {
+        cli_witness_put(&tree->term, &item->witnesses[i]);
+        cli_end(&tree->term);
+    }
+    if (item->witness_count > 0) {
+        cli_dating_write(&tree->term, item->dating, &item->row->record);
+    }
+}
+
 void cli_tree_place(struct cli_tree *tree, const struct store_place *place)
 {
     write_capture(tree, place);
@@ -252,6 +264,9 @@ void cli_tree_place(struct cli_tree *tree, const struct store_place *place)
         cli_put(&tree->term, CLI_PLAIN,
                 "no web address was given; only the saved copy shows it");
         cli_end(&tree->term);
+    }
+    if (place->capture != NULL) {
+        cli_tree_witnesses(tree, place->capture);
     }
     if (place->capture != NULL && is_in_trouble(place->capture)) {
         cli_put(&tree->term, CLI_PLAIN, "The capture's record:");

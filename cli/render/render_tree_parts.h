@@ -54,4 +54,7 @@ void cli_tree_replies(struct cli_tree *tree,
 size_t cli_tree_find_source(const struct store_chain *chain,
                             const struct assay_id *id);
 
+/* Who else had a verdict or capture. */
+void cli_tree_witnesses(struct cli_tree *tree, const struct store_item *item);
+
 #endif

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "render_tree_parts.h"
+#include "witness_words.h"
 
 #include "chain_words.h"
 #include "web/json/chain.h"
@@ -132,6 +133,11 @@ void cli_tree_verdict(struct cli_tree *tree,
     write_basis(tree, &verdict->item);
     write_status(tree, verdict);
     cli_render_state(term, &verdict->item, tree->id_chars);
+    cli_tree_witnesses(tree, &verdict->item);
+    if (verdict->other_history != NULL) {
+        cli_histories_write(term, &verdict->other_history->item.id,
+                            tree->id_chars);
+    }
     write_children(tree, verdict);
     cli_node_end(term);
 }

@@ -4,11 +4,13 @@
 #include <stdlib.h>
 
 #include "../render/chain_words.h"
+#include "../render/witness_words.h"
 #include "protocol/kind_row.h"
 #include "protocol/kinds/capture.h"
 #include "protocol/kinds/claim.h"
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/team.h"
+#include "protocol/rules/histories.h"
 #include "verify_proof.h"
 
 /* What is being told. */
@@ -205,6 +207,28 @@ static void write_status(struct cli_term *term,
     }
 }
 
+static bool was_published(const struct assay_proof_verdict *verdict)
+{
+    return verdict->finding.stands && verdict->finding.is_published;
+}
+
+static void write_histories(const struct telling *telling,
+                            const struct assay_proof_verdict *verdict)
+{
+    bool differ = false;
+
+    for (size_t i = 0; !differ && i < telling->verdict_count; i++) {
+        const struct assay_proof_verdict *other = &telling->verdicts[i];
+
+        if (was_published(verdict) && was_published(other) &&
+            assay_histories_differ(telling->view, verdict->item.record,
+                                   other->item.record, &differ) == ASSAY_OK &&
+            differ) {
+            cli_histories_write(telling->term, &other->finding.id, 0);
+        }
+    }
+}
+
 static enum assay_err write_verdict(struct telling *telling,
                                     const struct assay_proof_verdict *verdict,
                                     bool is_last)
@@ -231,6 +255,7 @@ static enum assay_err write_verdict(struct telling *telling,
     write_status(term, verdict);
     write_trouble(term, &verdict->item);
     write_signer(term, &verdict->item);
+    write_histories(telling, verdict);
     err = write_cites(telling, &verdict->item.record->payload);
     cli_node_end(term);
     return err;

@@ -41,10 +41,11 @@ void cli_verify_put_report(struct fmt_doc *doc, json_t *document,
 enum cli_exit cli_verify_record(struct store_view *view,
                                 const struct assay_id *id, bool is_json);
 
-/* A file of records or a proof, without any ledger but one that is made for it
- * and removed, whatever interrupts. CLI_DONE where all of it is whole and
- * verifies. */
-enum cli_exit cli_verify_file(const char *path, uint64_t now_s, bool is_json);
+/* The argument: a file of records, a proof or its folder, without any ledger
+ * but one that is made for it and removed, whatever interrupts. CLI_DONE where
+ * all of it is whole and verifies. */
+enum cli_exit cli_verify_file(const struct cli_args *args, uint64_t now_s,
+                              bool is_json);
 
 /* Every record of the ledger. CLI_DONE where each is what was signed; that
  * some were revoked since is no fault. */

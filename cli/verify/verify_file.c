@@ -18,6 +18,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 /* Claims whose standing is said, and teams that are counted: a file with more
@@ -495,22 +496,34 @@ static enum cli_exit verify_as_json(int fd, const char *path, uint64_t now_s)
 }
 
 /* Verifies a file that can be read from any place. */
-static enum cli_exit verify_open(int fd, const char *path, uint64_t now_s,
-                                 bool is_json)
+static enum cli_exit verify_open(int fd, const struct cli_args *args,
+                                 uint64_t now_s, bool is_json)
 {
+    const char *path = cli_args_positional(args, 0);
     struct output for_people = {.document = NULL};
+    struct stat status;
 
+    if (fstat(fd, &status) == 0 && S_ISDIR(status.st_mode)) {
+        return cli_verify_folder(fd, args, is_json);
+    }
     if (cli_is_proof(fd)) {
-        return cli_verify_proof(fd, path, is_json);
+        return cli_verify_proof(fd, args, is_json);
+    }
+    if (cli_verify_asks(args)) {
+        cli_report("%s is not a proof, so no room can be asked about it. See: "
+                   "assay help prove",
+                   path);
+        return CLI_USAGE;
     }
     return is_json ? verify_as_json(fd, path, now_s)
                    : read_apart(&for_people, fd, path, now_s);
 }
 
 /* The same for a pipe. */
-static enum cli_exit verify_copy(int fd, const char *path, uint64_t now_s,
-                                 bool is_json)
+static enum cli_exit verify_copy(int fd, const struct cli_args *args,
+                                 uint64_t now_s, bool is_json)
 {
+    const char *path = cli_args_positional(args, 0);
     int copy = -1;
     enum cli_exit code;
     enum assay_err err = cli_scratch_copy(fd, &copy);
@@ -519,13 +532,15 @@ static enum cli_exit verify_copy(int fd, const char *path, uint64_t now_s,
         return err == ASSAY_E_STOPPED ? say_stopped(path)
                                       : cli_report_err(path, err, NULL);
     }
-    code = verify_open(copy, path, now_s, is_json);
+    code = verify_open(copy, args, now_s, is_json);
     (void)close(copy);
     return code;
 }
 
-enum cli_exit cli_verify_file(const char *path, uint64_t now_s, bool is_json)
+enum cli_exit cli_verify_file(const struct cli_args *args, uint64_t now_s,
+                              bool is_json)
 {
+    const char *path = cli_args_positional(args, 0);
     enum cli_exit code;
     int fd;
 
@@ -539,8 +554,8 @@ enum cli_exit cli_verify_file(const char *path, uint64_t now_s, bool is_json)
         cli_report("%s cannot be opened: %s.", path, strerror(errno));
         return CLI_ENVIRONMENT;
     }
-    code = lseek(fd, 0, SEEK_CUR) == 0 ? verify_open(fd, path, now_s, is_json)
-                                       : verify_copy(fd, path, now_s, is_json);
+    code = lseek(fd, 0, SEEK_CUR) == 0 ? verify_open(fd, args, now_s, is_json)
+                                       : verify_copy(fd, args, now_s, is_json);
     (void)close(fd);
     return code;
 }

@@ -6,11 +6,15 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "../interrupt.h"
 #include "../render/json.h"
 #include "../report.h"
+#include "ask.h"
 #include "bodiless.h"
+#include "folder.h"
 #include "formats/text/display.h"
 #include "store/transfer/transfer.h"
+#include "system/files.h"
 #include "verify.h"
 #include "web/json/chain.h"
 #include "web/json/fields.h"
@@ -19,6 +23,33 @@
 static const char head[] = "\x82\x6d"
                            "assay-records\x02";
 #define HEAD_LEN (sizeof(head) - 1)
+
+struct checking {
+    const struct cli_args *args;
+    int folder; /* -1: it is a file. */
+    struct assay_proof *proof;
+    struct cli_receipts receipts;
+    struct cli_folder_counts files;
+    struct cli_opinion opinion;
+};
+
+/* With a second opinion, all records are judged together. */
+static const struct assay_proof *judged(const struct checking *checking)
+{
+    const struct assay_proof *merged = checking->opinion.merged.proof;
+
+    return merged != NULL ? merged : checking->proof;
+}
+
+static bool has_fault(const struct checking *checking)
+{
+    return checking->receipts.has_fault || checking->files.changed > 0;
+}
+
+bool cli_verify_asks(const struct cli_args *args)
+{
+    return cli_args_has(args, "ask") || cli_args_has(args, "room");
+}
 
 bool cli_is_proof(int fd)
 {
@@ -79,14 +110,16 @@ static void write_limits(struct cli_term *term, const struct assay_proof *proof)
     cli_putf(term, CLI_PLAIN,
              "A proof shows who signed what. It cannot show what happened "
              "later: a newer verdict, a withdrawal or the revocation of a "
-             "stolen key may be missing. To see the current state in a ledger "
+             "stolen key may be missing. To ask other desks' rooms, add --ask. "
+             "To see the current state in a ledger "
              "that has the claim: assay chain %s",
              id);
     cli_end(term);
 }
 
-static enum cli_exit tell_people(const struct assay_proof *proof)
+static enum cli_exit tell_people(struct checking *checking)
 {
+    const struct assay_proof *proof = checking->proof;
     struct cli_bodiless bodiless;
     struct cli_term term;
     enum assay_err err = cli_bodiless_of_proof(proof, &bodiless);
@@ -96,8 +129,20 @@ static enum cli_exit tell_people(const struct assay_proof *proof)
     }
     cli_term_open(&term, stdout, NULL);
     write_counts(&term, proof, &bodiless);
-    err = cli_proof_tell(&term, proof);
-    write_limits(&term, proof);
+    err = cli_proof_tell(&term, judged(checking));
+    cli_receipts_write(&checking->receipts, &term);
+    if (checking->folder >= 0) {
+        cli_gap_line(&term);
+        checking->files = cli_folder_check(checking->folder, proof, &term);
+        cli_verify_count(&term, CLI_STEP_GOOD, checking->files.sound,
+                         "saved file is unchanged, byte for byte.",
+                         "saved files are unchanged, byte for byte.");
+    }
+    if (cli_verify_asks(checking->args)) {
+        cli_opinion_write(&checking->opinion, &checking->receipts, &term);
+    } else {
+        write_limits(&term, proof);
+    }
     cli_term_close(&term);
     return err == ASSAY_OK ? cli_report_output()
                            : cli_report_err("the proof", err, NULL);
@@ -158,11 +203,37 @@ static enum assay_err add_claim(struct fmt_doc *doc, json_t *claims,
     return err;
 }
 
-/* proof is NULL where it was refused for the fault. */
-static enum cli_exit print_json(const struct assay_proof *proof,
+static void put_checks(struct fmt_doc *doc, json_t *document,
+                       struct checking *checking)
+{
+    json_t *files = json_null();
+
+    if (checking->proof != NULL && checking->folder >= 0) {
+        checking->files =
+            cli_folder_check(checking->folder, checking->proof, NULL);
+        files = fmt_doc_object(doc);
+        fmt_doc_put_number(doc, files, "sound", checking->files.sound);
+        fmt_doc_put_number(doc, files, "changed", checking->files.changed);
+        fmt_doc_put_number(doc, files, "missing", checking->files.missing);
+    }
+    if (has_fault(checking)) {
+        fmt_doc_put_bool(doc, document, "is_good", false);
+    }
+    cli_receipts_put(&checking->receipts, doc, document);
+    fmt_doc_put(doc, document, "saved_files", files);
+    fmt_doc_put(
+        doc, document, "second_opinion",
+        checking->opinion.first == NULL
+            ? json_null()
+            : cli_opinion_json(&checking->opinion, &checking->receipts, doc));
+}
+
+/* The proof is NULL where it was refused for the fault. */
+static enum cli_exit print_json(struct checking *checking,
                                 const struct assay_fault *fault,
                                 enum assay_err why)
 {
+    const struct assay_proof *proof = checking->proof;
     struct fmt_doc doc = {false};
     json_t *document = fmt_doc_begin(&doc, "assay-verify-file/1");
     json_t *faults = fmt_doc_list(&doc);
@@ -182,7 +253,7 @@ static enum cli_exit print_json(const struct assay_proof *proof,
     } else {
         report.records = assay_proof_record_count(proof);
         report.added = report.records;
-        err = add_claim(&doc, claims, proof);
+        err = add_claim(&doc, claims, judged(checking));
     }
     if (proof != NULL && err == ASSAY_OK) {
         err = cli_bodiless_of_proof(proof, &bodiless);
@@ -196,6 +267,7 @@ static enum cli_exit print_json(const struct assay_proof *proof,
     fmt_doc_put_id(&doc, document, "proof_of", ASSAY_ID_CLAIM,
                    proof == NULL ? NULL : assay_proof_claim(proof)->id.hash);
     fmt_doc_put_bool(&doc, document, "has_more_claims", false);
+    put_checks(&doc, document, checking);
     return cli_doc_print(&doc, document);
 }
 
@@ -219,30 +291,100 @@ static bool is_of_file(enum assay_err err)
     return cli_exit_of(err) == CLI_REFUSED || err == ASSAY_E_EXISTS;
 }
 
-enum cli_exit cli_verify_proof(int fd, const char *path, bool is_json)
+/* Checks what stands beside the records, and asks other rooms. */
+static enum cli_exit check_more(struct checking *checking)
 {
-    struct assay_proof *proof = NULL;
+    checking->receipts.proof = checking->proof;
+    checking->receipts.ca_file = cli_args_value(checking->args, "ca");
+    const enum assay_err err = cli_receipts_check(&checking->receipts);
+
+    if (err == ASSAY_E_NOT_FOUND) {
+        cli_report("no certificate can be read from %s. Give --ca a file in "
+                   "the PEM format.",
+                   checking->receipts.ca_file);
+        return CLI_REFUSED;
+    }
+    if (err != ASSAY_OK) {
+        return cli_report_err("the receipts", err, NULL);
+    }
+    return cli_verify_asks(checking->args)
+               ? cli_opinion_ask(&checking->opinion, checking->proof,
+                                 checking->args)
+               : CLI_DONE;
+}
+
+static enum cli_exit tell_sound(struct checking *checking, bool is_json)
+{
+    enum cli_exit code = check_more(checking);
+
+    if (code == CLI_DONE) {
+        code = is_json ? print_json(checking, &(struct assay_fault){0, ""},
+                                    ASSAY_OK)
+                       : tell_people(checking);
+    }
+    if (code != CLI_DONE) {
+        return code;
+    }
+    if (has_fault(checking)) {
+        return CLI_NO;
+    }
+    return cli_verify_asks(checking->args)
+               ? cli_opinion_exit(&checking->opinion)
+               : CLI_DONE;
+}
+
+static enum cli_exit verify(int fd, struct checking *checking, bool is_json)
+{
+    const char *path = cli_args_positional(checking->args, 0);
     struct assay_fault fault = {0, ""};
     uint8_t *bytes = NULL;
     size_t len = 0;
     enum cli_exit code = CLI_NO;
     enum assay_err err = read_file(fd, &bytes, &len);
 
+    cli_interrupt_release(); /* Nothing is made that would have to go. */
     if (err == ASSAY_OK) {
-        err =
-            assay_proof_open((struct assay_bytes){bytes, len}, &proof, &fault);
+        err = assay_proof_open((struct assay_bytes){bytes, len},
+                               &checking->proof, &fault);
     }
-    if (err != ASSAY_OK && !is_of_file(err)) {
+    if (err == ASSAY_OK) {
+        code = tell_sound(checking, is_json);
+    } else if (!is_of_file(err)) {
         code = cli_report_err(path, err, NULL);
     } else if (is_json) {
-        enum cli_exit printed = print_json(proof, &fault, err);
-
-        code = printed != CLI_DONE || err == ASSAY_OK ? printed : CLI_NO;
+        code = print_json(checking, &fault, err);
+        code = code == CLI_DONE ? CLI_NO : code;
     } else {
-        code = err == ASSAY_OK ? tell_people(proof)
-                               : tell_fault(path, err, &fault);
+        code = tell_fault(path, err, &fault);
     }
-    assay_proof_free(proof);
+    cli_opinion_clear(&checking->opinion);
+    cli_receipts_clear(&checking->receipts);
+    assay_proof_free(checking->proof);
     free(bytes);
+    return code;
+}
+
+enum cli_exit cli_verify_proof(int fd, const struct cli_args *args,
+                               bool is_json)
+{
+    return verify(fd, &(struct checking){.args = args, .folder = -1}, is_json);
+}
+
+enum cli_exit cli_verify_folder(int folder, const struct cli_args *args,
+                                bool is_json)
+{
+    struct stat status;
+    int fd = -1;
+
+    if (system_files_open(folder, WEB_FOLDER_PROOF, &fd, &status) != ASSAY_OK) {
+        cli_report("%s is a folder without " WEB_FOLDER_PROOF
+                   ". Give a file, or a folder from: assay prove --folder",
+                   cli_args_positional(args, 0));
+        return CLI_ENVIRONMENT;
+    }
+    const enum cli_exit code =
+        verify(fd, &(struct checking){.args = args, .folder = folder}, is_json);
+
+    system_files_close(fd);
     return code;
 }

@@ -14,7 +14,15 @@ bool cli_is_proof(int fd);
 
 /* Verifies the proof in a file that is read from its begin. CLI_DONE where all
  * of it is right; a fault is told as part of the answer, with CLI_NO. */
-enum cli_exit cli_verify_proof(int fd, const char *path, bool is_json);
+enum cli_exit cli_verify_proof(int fd, const struct cli_args *args,
+                               bool is_json);
+
+/* The same for a folder of assay prove, with its saved files. */
+enum cli_exit cli_verify_folder(int folder, const struct cli_args *args,
+                                bool is_json);
+
+/* Whether a second opinion is wanted. */
+bool cli_verify_asks(const struct cli_args *args);
 
 /* What it proves, for people. ASSAY_E_NOMEM is the only error. */
 ASSAY_MUST_CHECK

@@ -104,6 +104,10 @@ struct node_config {
     uint64_t quota_per_team; /* See node_config_team_quota. */
     uint64_t captures_rate;  /* Bytes a second to one peer. */
 
+    uint64_t receipt_s;
+    char authority[NODE_TEXT_MAX];
+    char authority_ca[NODE_PATH_MAX];
+
     struct node_list metrics;
     struct node_config_http http;
 };
@@ -112,7 +116,8 @@ enum node_config_kind {
     NODE_CONFIG_PATH,
     NODE_CONFIG_SOCKET,
     NODE_CONFIG_TEXT,
-    NODE_CONFIG_URL,
+    NODE_CONFIG_URL,     /* Of a folder: it gets a final slash. */
+    NODE_CONFIG_SERVICE, /* A URL as it is given. */
     NODE_CONFIG_PROXY,
     NODE_CONFIG_HOSTS,    /* A list of host names. */
     NODE_CONFIG_NETWORKS, /* A list of IP addresses and ranges. */

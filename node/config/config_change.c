@@ -16,6 +16,7 @@ static size_t text_size(const struct node_config_key *key)
         return NODE_SOCKET_PATH_MAX;
     case NODE_CONFIG_TEXT:
     case NODE_CONFIG_URL:
+    case NODE_CONFIG_SERVICE:
     case NODE_CONFIG_PROXY:
         return NODE_TEXT_MAX;
     default:

@@ -127,6 +127,19 @@ static const struct node_config_key keys[] = {
      "applies to new connections.",
      true, AT(captures_rate), 1024, ASSAY_NUMBER_MAX, NULL},
 
+    {"receipts", "seconds", NODE_CONFIG_NUMBER, "N", "600",
+     "How often to sign a receipt for other desks' new records. Without new "
+     "records, none is signed.",
+     false, AT(receipt_s), 1, 3600, NULL},
+    {"receipts", "authority", NODE_CONFIG_SERVICE, "URL", "",
+     "A time-stamp authority (RFC 3161). It is asked a sixth as often, "
+     "and gets only a hash. If empty, none is contacted.",
+     false, AT(authority), 0, 0, NULL},
+    {"receipts", "authority-ca", NODE_CONFIG_PATH, "FILE", "",
+     "The certificates, in PEM, that the authority's must lead to. Default: "
+     "the system's.",
+     false, AT(authority_ca), 0, 0, NULL},
+
     {"metrics", "listen", NODE_CONFIG_LISTEN, "HOST:PORT...", "",
      "The address where Prometheus can fetch /metrics over HTTP. It is not "
      "encrypted, so use a loopback address. If empty, there are no metrics.",

@@ -141,6 +141,11 @@ static enum assay_err set_text(const struct node_config_key *key,
     if (text.len >= NODE_TEXT_MAX - 1) {
         return refuse(fault_out, text, "is too long");
     }
+    if (key->kind == NODE_CONFIG_SERVICE && text.len > 0 &&
+        !assay_text_is_url(text)) {
+        return refuse(fault_out, text,
+                      "must be an address such as https://tsa.example.org/tsr");
+    }
     if (is_url && (!assay_text_is_url(text) ||
                    assay_ascii_until(text, 0, "?#@") < text.len)) {
         return refuse(fault_out, text,
@@ -327,6 +332,7 @@ enum assay_err node_config_set(struct node_config *config,
                           fault_out);
     case NODE_CONFIG_TEXT:
     case NODE_CONFIG_URL:
+    case NODE_CONFIG_SERVICE:
     case NODE_CONFIG_PROXY:
         return set_text(key, text, NODE_CONFIG_FIELD(config, key, char),
                         fault_out);

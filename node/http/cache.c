@@ -10,7 +10,8 @@
 
 static size_t size_of(const struct node_reply *reply)
 {
-    return reply->response.body.len + reply->inputs.cap;
+    return reply->response.body.len + reply->response.origins.cap +
+           reply->inputs.cap;
 }
 
 static void evict(struct node_cache *cache, struct node_cache_slot *slot)

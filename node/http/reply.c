@@ -11,9 +11,13 @@
 /* Less than this fits into one packet anyway. */
 #define COMPRESSED_MIN 512
 
+/* With the origins of eight rooms. */
+#define POLICY_SIZE 2560
+
+#define CONNECT "connect-src 'self'"
 #define OWN_SOURCES                                                            \
     "default-src 'none'; base-uri 'none'; form-action 'self'; "                \
-    "style-src 'self'; font-src 'self'; connect-src 'self'; "                  \
+    "style-src 'self'; font-src 'self'; " CONNECT "; "                         \
     "media-src 'self' blob:; "                                                 \
     "frame-src 'self'; img-src 'self' data: blob:; script-src 'self'"
 #define UNFRAMED "; frame-ancestors 'none'"
@@ -91,6 +95,28 @@ static const char *only_if(bool is_wanted, const char *value)
     return is_wanted ? value : NULL;
 }
 
+/* A claim's page may ask partners' rooms for a second opinion. */
+static const char *policy_of(const struct web_response *response,
+                             char space[POLICY_SIZE])
+{
+    const char *policy = terms[response->exposure].policy;
+    const char *connect = strstr(policy, CONNECT);
+
+    if (response->file.is_open && is_media(response->media_type)) {
+        return PLAYER_POLICY;
+    }
+    if (response->origins.len == 0 || connect == NULL) {
+        return policy;
+    }
+    const char *rest = connect + strlen(CONNECT);
+
+    return snprintf(space, POLICY_SIZE, "%.*s%s%s", (int)(rest - policy),
+                    policy, (const char *)response->origins.data,
+                    rest) < POLICY_SIZE
+               ? space
+               : policy;
+}
+
 static bool add_headers(struct MHD_Response *to, const struct node_reply *reply,
                         const char *range)
 {
@@ -103,6 +129,7 @@ static bool add_headers(struct MHD_Response *to, const struct node_reply *reply,
     const bool is_played = is_file && is_media(from->media_type);
     const bool is_preflight = its->is_for_any_site && from->status == 204;
     char retry[sizeof("4294967295")];
+    char policy[POLICY_SIZE];
 
     (void)snprintf(retry, sizeof(retry), "%u", from->retry_s);
     const struct web_pair headers[] = {
@@ -123,7 +150,7 @@ static bool add_headers(struct MHD_Response *to, const struct node_reply *reply,
         {"Allow", only_if(from->status == 405, "GET, HEAD, OPTIONS")},
         {"Retry-After",
          from->retry_s > 0 ? retry : only_if(from->status == 503, "10")},
-        {"Content-Security-Policy", is_played ? PLAYER_POLICY : its->policy},
+        {"Content-Security-Policy", policy_of(from, policy)},
         {"X-Content-Type-Options", "nosniff"},
         {"Referrer-Policy", "same-origin"},
         {"Access-Control-Allow-Origin", only_if(its->is_for_any_site, "*")},
@@ -245,6 +272,7 @@ struct node_reply *node_reply_new(struct web_response *response,
         }
     }
     drop_spare_room(&reply->response.body);
+    response->origins = (struct assay_buffer){0};
     response->body = (struct assay_buffer){0};
     response->file = (struct web_file){0};
     return reply;

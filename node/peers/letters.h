@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * letters.h - messages of PROTOCOL 7.1 to 7.3 between the links and the pool.
+ * letters.h - messages of PROTOCOL 7.1 to 7.4 between the links and the pool.
  */
 #ifndef ASSAY_NODE_PEERS_LETTERS_H
 #define ASSAY_NODE_PEERS_LETTERS_H

@@ -53,7 +53,8 @@ static void on_said(const struct node_peers *peers, struct node_link *link,
 {
     if (said->type == ASSAY_SESSION_PASS &&
         said->message_type == ASSAY_MSG_DESK) {
-        if (!node_mirrors_take(peers->mirrors, link, said->message)) {
+        if (!node_receipts_take(peers->receipts, link, said->message) &&
+            !node_mirrors_take(peers->mirrors, link, said->message)) {
             node_desks_message(peers->desks, link, said->message);
         }
         return;
@@ -118,6 +119,7 @@ static void work(struct node_peers *peers)
                          node_desks_are_idle(peers->desks);
     const uint64_t others_ms[] = {desks_ms,
                                   node_mirrors_work(peers->mirrors),
+                                  node_receipts_work(peers->receipts),
                                   node_neighbours_work(peers->neighbours),
                                   node_records_work(peers->records),
                                   node_states_work(peers->states),
@@ -163,6 +165,7 @@ static void before_sleep(uv_prepare_t *prepare)
         node_records_have_stopped(peers->records) &&
         node_desks_have_stopped(peers->desks) &&
         node_mirrors_have_stopped(peers->mirrors) &&
+        node_receipts_have_stopped(peers->receipts) &&
         node_captures_have_stopped(peers->captures)) {
         void (*done)(void *context) = peers->done;
 
@@ -196,7 +199,9 @@ static enum assay_err open_all(struct node_peers *peers)
     }
     if (err == ASSAY_OK) {
         peers->mirrors = node_mirrors_new(given, peers->links, peers->captures);
-        err = peers->mirrors == NULL ? ASSAY_E_NOMEM : ASSAY_OK;
+        peers->receipts = node_receipts_new(given, peers->links);
+        err = peers->mirrors == NULL || peers->receipts == NULL ? ASSAY_E_NOMEM
+                                                                : ASSAY_OK;
     }
     return err == ASSAY_OK ? node_desks_new(given, peers->links,
                                             peers->captures, &peers->desks)
@@ -326,6 +331,7 @@ void node_peers_stop(struct node_peers *peers, void (*done)(void *context))
     node_links_stop(peers->links);
     node_desks_stop(peers->desks);
     node_mirrors_stop(peers->mirrors);
+    node_receipts_stop(peers->receipts);
     node_captures_stop(peers->captures);
     node_records_stop(peers->records);
 }
@@ -346,6 +352,7 @@ void node_peers_free(struct node_peers *peers)
     if (peers != NULL) {
         node_desks_free(peers->desks);
         node_mirrors_free(peers->mirrors);
+        node_receipts_free(peers->receipts);
         node_captures_free(peers->captures);
         node_states_free(peers->states);
         node_waits_free(peers->waits);

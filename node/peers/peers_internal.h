@@ -11,6 +11,7 @@
 #include "mirrors.h"
 #include "neighbours.h"
 #include "peers.h"
+#include "receipts.h"
 #include "records.h"
 #include "states.h"
 
@@ -28,6 +29,7 @@ struct node_peers {
     struct node_captures *captures;
     struct node_desks *desks;
     struct node_mirrors *mirrors;
+    struct node_receipts *receipts;
     bool is_stopping;
     void (*done)(void *context);
     char text[NODE_PLACE_TEXT_MAX]; /* Both are lent by node_peers_at. */

@@ -19,7 +19,9 @@ enum assay_desk_step {
     ASSAY_DESK_WANT,  /* The piece of a list that begins at place. */
     ASSAY_DESK_PIECE, /* place is where the next begins; empty at the end. */
     ASSAY_DESK_LACKS, /* data says what the desk's new node lacks. */
-    ASSAY_DESK_MOVED  /* The sender has handed the desk over. */
+    ASSAY_DESK_MOVED, /* The sender has handed the desk over. */
+    ASSAY_DESK_WANT_RECEIPTS, /* These two are about no team (7.4). */
+    ASSAY_DESK_RECEIPTS
 };
 
 enum assay_desk_list {

@@ -14,6 +14,7 @@
 #include <stdlib.h>
 
 struct assay_proof {
+    struct assay_bytes file;
     struct assay_proof_set set;
     struct assay_validity *validity;
     const struct assay_record *claim;
@@ -30,6 +31,7 @@ enum assay_err assay_proof_open(struct assay_bytes file,
     if (proof == NULL) {
         return ASSAY_E_NOMEM;
     }
+    proof->file = file;
     assay_proof_set_init(&proof->set);
     err = assay_proof_read(file, ASSAY_KIND_CLAIM, &proof->set, &claim,
                            fault_out);
@@ -53,6 +55,33 @@ void assay_proof_free(struct assay_proof *proof)
     assay_validity_free(proof->validity);
     assay_proof_set_clear(&proof->set);
     free(proof);
+}
+
+bool assay_proof_next_item(const struct assay_proof *proof, const char *word,
+                           size_t *cursor, struct assay_bytes *value_out)
+{
+    struct assay_cbor_reader reader;
+
+    assay_cbor_reader_init(&reader, proof->file);
+    reader.pos = *cursor;
+    while (assay_cbor_peek(&reader) == ASSAY_CBOR_ARRAY) {
+        struct assay_bytes first = ASSAY_BYTES_NONE;
+
+        (void)assay_cbor_read_array(&reader, 2);
+        if (assay_cbor_peek(&reader) == ASSAY_CBOR_TEXT) {
+            first = assay_cbor_read_text(&reader, proof->file.len);
+        } else {
+            (void)assay_cbor_skip(&reader);
+        }
+        const struct assay_bytes value = assay_cbor_skip(&reader);
+
+        if (assay_bytes_equal(first, assay_bytes_of(word))) {
+            *cursor = reader.pos;
+            *value_out = value;
+            return true;
+        }
+    }
+    return false;
 }
 
 const struct assay_record *assay_proof_claim(const struct assay_proof *proof)

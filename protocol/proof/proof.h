@@ -54,6 +54,11 @@ enum assay_err assay_proof_open(struct assay_bytes file,
 /* Accepts NULL. */
 void assay_proof_free(struct assay_proof *proof);
 
+/* Moves to the next item that begins with a word, such as "room", and lends the
+ * CBOR of its value. Begin with a cursor of 0. False at the end. */
+bool assay_proof_next_item(const struct assay_proof *proof, const char *word,
+                           size_t *cursor, struct assay_bytes *value_out);
+
 /* The claim that it is about, which is among its records. */
 const struct assay_record *assay_proof_claim(const struct assay_proof *proof);
 

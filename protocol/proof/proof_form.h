@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * proof_form.h - the items of a proof's file (docs/engineers/records.md,
- * section 10.1), for the two files that read and write it. Not installed.
+ * section 10.1), for the files that read and write it. Not installed.
  */
 #ifndef ASSAY_PROTOCOL_PROOF_PROOF_FORM_H
 #define ASSAY_PROTOCOL_PROOF_PROOF_FORM_H
@@ -12,6 +12,8 @@
 
 #define ASSAY_PROOF_SUBJECT "proof"
 #define ASSAY_PROOF_PATH "path"
+#define ASSAY_PROOF_RECEIPT "receipt"
+#define ASSAY_PROOF_ROOM "room"
 #define ASSAY_PROOF_END "end"
 
 /* The longest text that an item begins with; those not known are shorter, too.

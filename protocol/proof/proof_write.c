@@ -89,6 +89,11 @@ void assay_proof_write_step(struct assay_proof_writer *writer,
         (struct assay_bytes){payload.data + third_at, payload.len - third_at});
 }
 
+void assay_proof_write_word(struct assay_proof_writer *writer, const char *word)
+{
+    write_word(&writer->out, word);
+}
+
 enum assay_err assay_proof_write_end(struct assay_proof_writer *writer,
                                      struct assay_bytes *file_out)
 {

@@ -116,17 +116,6 @@ enum assay_err assay_holding_defers(const struct assay_log_view *view,
     return err;
 }
 
-static bool read_node(const struct assay_record *record,
-                      struct assay_key *key_out)
-{
-    struct assay_note note;
-
-    return record->body.data != NULL &&
-           assay_note_read(ASSAY_KIND_DESK, record->body, &note, NULL) ==
-               ASSAY_OK &&
-           assay_desk_parse_node(note.text, key_out);
-}
-
 /* RECORDS 12.2: "A node MUST count as part of a team's desk only while a desk
  * record of that team names it, stands and is not retracted, and its author's
  * grant is a root's or has no standing revocation." */
@@ -148,7 +137,7 @@ enum assay_err assay_desk_next(const struct assay_log_view *view,
         if (err != ASSAY_OK || by.state != ASSAY_STANDS ||
             !assay_id_equal(&by.authority->team, team) ||
             (by.authority->is_ended && !by.authority->is_root) ||
-            !read_node(&node->record, &node->key)) {
+            !assay_desk_node_of(&node->record, &node->key)) {
             continue;
         }
         node->by = by.authority;
@@ -177,6 +166,54 @@ enum assay_err assay_desk_has_node(const struct assay_log_view *view,
     }
     *has_out = err == ASSAY_OK;
     return ASSAY_OK;
+}
+
+enum assay_err assay_desk_ever_had_node(const struct assay_log_view *view,
+                                        struct assay_validity *validity,
+                                        const struct assay_id *team,
+                                        const struct assay_key *key,
+                                        bool *had_out)
+{
+    struct assay_validity_result by;
+    struct assay_record desk;
+    uint64_t cursor = 0;
+    bool had = false;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK && !had) {
+        err = view->next_naming(view->context, team, ASSAY_KIND_DESK, &cursor,
+                                &desk);
+        if (err == ASSAY_OK && assay_desk_names(&desk, key)) {
+            err = assay_validity_of(validity, &desk, &by);
+            had = err == ASSAY_OK && by.authority != NULL &&
+                  assay_id_equal(&by.authority->team, team);
+        }
+    }
+    if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
+        return err;
+    }
+    *had_out = had;
+    return ASSAY_OK;
+}
+
+bool assay_desk_node_of(const struct assay_record *record,
+                        struct assay_key *key_out)
+{
+    struct assay_note note;
+
+    return record->payload.kind == ASSAY_KIND_DESK &&
+           record->body.data != NULL &&
+           assay_note_read(ASSAY_KIND_DESK, record->body, &note, NULL) ==
+               ASSAY_OK &&
+           assay_desk_parse_node(note.text, key_out);
+}
+
+bool assay_desk_names(const struct assay_record *record,
+                      const struct assay_key *key)
+{
+    struct assay_key named;
+
+    return assay_desk_node_of(record, &named) && assay_key_equal(&named, key);
 }
 
 bool assay_desk_parse_node(struct assay_bytes text, struct assay_key *key_out)

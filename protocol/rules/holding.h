@@ -63,6 +63,21 @@ enum assay_err assay_desk_has_node(const struct assay_log_view *view,
                                    const struct assay_id *team,
                                    const struct assay_key *key, bool *has_out);
 
+/* Whether any desk record of a team names a node, also one that was retracted
+ * or has fallen. */
+ASSAY_MUST_CHECK
+enum assay_err assay_desk_ever_had_node(const struct assay_log_view *view,
+                                        struct assay_validity *validity,
+                                        const struct assay_id *team,
+                                        const struct assay_key *key,
+                                        bool *had_out);
+
+/* The node of a desk record. False for other records, and without a body. */
+bool assay_desk_node_of(const struct assay_record *record,
+                        struct assay_key *key_out);
+bool assay_desk_names(const struct assay_record *record,
+                      const struct assay_key *key);
+
 /* Reads a whole node1...; false for any other text. */
 bool assay_desk_parse_node(struct assay_bytes text, struct assay_key *key_out);
 

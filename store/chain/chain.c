@@ -344,6 +344,9 @@ static enum assay_err take_all(struct store_chain_walk *walk)
     if (err == ASSAY_OK) {
         err = store_chain_joined(walk);
     }
+    if (err == ASSAY_OK && walk->options->finds_witnesses) {
+        err = store_chain_witnesses(walk);
+    }
     if (err == ASSAY_OK) {
         err = take_missing(walk);
     }

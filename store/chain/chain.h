@@ -15,6 +15,7 @@
 #include "protocol/kinds/claim.h"
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/team.h"
+#include "protocol/receipts/witness.h"
 #include "protocol/rules/joint.h"
 #include "protocol/rules/review.h"
 #include "protocol/rules/sighting.h"
@@ -59,6 +60,12 @@ struct store_item {
     struct assay_bytes word;  /* Its label, else its team's word then. */
     struct assay_basis basis;
     struct assay_bytes basis_team_name;
+
+    /* Of a verdict or capture, with the option finds_witnesses: who else had
+     * it, those that vouch first. */
+    const struct assay_witness *witnesses;
+    size_t witness_count;
+    enum assay_dating dating;
 };
 
 enum store_place_state {
@@ -154,6 +161,9 @@ struct store_chain_verdict {
     struct store_replies endorsements; /* Those that count first. */
     struct store_replies challenges;
     enum assay_part part; /* In the joint standing. */
+    /* With finds_witnesses: a verdict in this page with another rating, which
+     * the same key has signed on another branch of its log; or NULL. */
+    const struct store_chain_verdict *other_history;
 };
 
 struct store_chain_link {
@@ -225,6 +235,7 @@ struct store_chain_options {
     /* The records that lists have. A verdict that is left out does not count,
      * but still supersedes; sign-offs and cited sources always stay. */
     struct store_filter filter;
+    bool finds_witnesses; /* And two histories. */
 };
 
 /*

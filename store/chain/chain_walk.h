@@ -9,6 +9,7 @@
  *   chain_sources.c   a page of sources, and what the verdicts cite
  *   chain_replies.c   challenges and links
  *   chain_joined.c    which claims are joined; the joint standing
+ *   chain_witnesses.c who else had the verdicts and captures; two histories
  *   chain_places.c    captures, and quotes looked for in them
  */
 #ifndef ASSAY_STORE_CHAIN_CHAIN_WALK_H
@@ -175,5 +176,9 @@ enum assay_err store_chain_challenges(struct store_chain_walk *walk,
 ASSAY_MUST_CHECK
 enum assay_err store_chain_reply(struct store_chain_walk *walk,
                                  struct store_reply *reply);
+
+/* After all else. */
+ASSAY_MUST_CHECK
+enum assay_err store_chain_witnesses(struct store_chain_walk *walk);
 
 #endif

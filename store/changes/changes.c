@@ -4,6 +4,7 @@
 #include "../erased.h"
 #include "../index.h"
 #include "../local.h"
+#include "../receipts/receipts.h"
 #include "../refs.h"
 #include "../rows.h"
 #include "../teams/choices.h"
@@ -32,7 +33,9 @@ static bool is_hashed(enum store_local_tag tag)
 {
     return tag != STORE_LOCAL_ERASURE && tag != STORE_LOCAL_ERASED &&
            tag != STORE_LOCAL_WIPED && tag != STORE_LOCAL_WANTED &&
-           tag != STORE_LOCAL_DROP && tag != STORE_LOCAL_IMPORTED;
+           tag != STORE_LOCAL_DROP && tag != STORE_LOCAL_IMPORTED &&
+           tag != STORE_LOCAL_SERIES && tag != STORE_LOCAL_WITNESSED &&
+           tag != STORE_LOCAL_RECEIPTS;
 }
 
 static enum assay_err hash_choices(struct store_view *view,
@@ -227,6 +230,29 @@ static enum assay_err touch_records(struct store_view *view, uint64_t after_lsn,
     return walked(err);
 }
 
+static enum assay_err touch_receipts(struct store_view *view, uint64_t row,
+                                     uint64_t last_row, uint64_t ids_max,
+                                     struct store_changes *changes)
+{
+    struct assay_testimony testimony;
+    uint64_t id_count = 0;
+    enum assay_err err = ASSAY_OK;
+
+    changes->is_all |= row > last_row;
+    while (err == ASSAY_OK && !changes->is_all && row < last_row) {
+        err = store_receipts_get(view, ++row, &testimony);
+        for (size_t i = 0; err == ASSAY_OK && i < testimony.receipt.count;
+             i++) {
+            const struct assay_id id = assay_receipt_id(&testimony.receipt, i);
+
+            touch(changes, store_input_of_id(&id));
+            changes->is_all |= ++id_count > ids_max;
+        }
+        err = walked(err);
+    }
+    return err;
+}
+
 static enum assay_err id_at(struct store_view *view, uint64_t lsn,
                             struct assay_id *id_out)
 {
@@ -254,6 +280,10 @@ static enum assay_err compare(struct store_view *view,
         err = touch_records(view, old->last_lsn, &bytes, changes);
     }
     changes->is_all |= memcmp(now->choices, old->choices, ASSAY_HASH_SIZE) != 0;
+    if (err == ASSAY_OK) {
+        err = touch_receipts(view, old->receipts, now->receipts, records_max,
+                             changes);
+    }
     if (bytes != now->record_bytes) {
         touch(changes, STORE_INPUT_BODILESS);
     }
@@ -278,6 +308,9 @@ enum assay_err store_changes_since(struct store_view *view,
         now.last_lsn = meta.last_lsn;
         now.record_bytes = meta.stats.record_bytes;
         err = id_at(view, now.last_lsn, &now.last_id);
+    }
+    if (err == ASSAY_OK) {
+        err = store_receipts_count(view, &now.receipts);
     }
     if (err == ASSAY_OK) {
         err = hash_choices(view, &meta, now.choices);

@@ -16,6 +16,7 @@ struct store_checkpoint {
     uint64_t last_lsn;
     struct assay_id last_id;
     uint64_t record_bytes;
+    uint64_t receipts;
     uint8_t choices[ASSAY_HASH_SIZE]; /* The operator's; erasures; forks. */
     uint8_t authors[ASSAY_HASH_SIZE]; /* Which of their bodies are held. */
 };

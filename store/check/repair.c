@@ -8,6 +8,7 @@
 #include "../entry.h"
 #include "../erased.h"
 #include "../local.h"
+#include "../receipts/receipts.h"
 #include "../rows.h"
 #include "../teams/lost.h"
 #include "../teams/partners.h"
@@ -124,6 +125,10 @@ static bool is_note(enum store_local_tag tag, struct assay_bytes key,
         return key.len == ASSAY_ID_SIZE && store_move_is_entry(value);
     case STORE_LOCAL_MIRROR:
         return key.len == 1 ? value.len == 1 : key.len == 1 + ASSAY_ID_SIZE;
+    case STORE_LOCAL_SERIES:
+    case STORE_LOCAL_WITNESSED:
+    case STORE_LOCAL_RECEIPTS:
+        return store_receipts_is_entry(tag, key, value);
     case STORE_LOCAL_WIPED:
         return key.len == 0;
     case STORE_LOCAL_WANTED:

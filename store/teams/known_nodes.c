@@ -2,10 +2,8 @@
 #include "known_nodes.h"
 
 #include "../local.h"
-#include "../refs.h"
 #include "access_entries.h"
 #include "hosted.h"
-#include "protocol/kinds/team.h"
 #include "protocol/rules/holding.h"
 #include "system/array.h"
 
@@ -80,33 +78,17 @@ static enum assay_err add_desk_nodes(const struct search *search,
 static bool is_removed(struct store_view *view, const struct assay_id *team,
                        const struct assay_key *key)
 {
+    const struct assay_log_view *logs = store_view_logs(view);
     struct assay_validity *validity = NULL;
-    const struct assay_authority *by = NULL;
-    struct assay_note note;
-    struct assay_key named;
-    struct store_row row;
-    uint64_t lsn = 0;
     bool has = true;
+    bool had = false;
 
-    if (store_view_validity(view, &validity) != ASSAY_OK ||
-        assay_desk_has_node(store_view_logs(view), validity, team, key, &has) !=
-            ASSAY_OK) {
-        return false;
-    }
-    while (!has && store_refs_next(view, team, ASSAY_KIND_DESK, &lsn, &row) ==
-                       ASSAY_OK) {
-        if (row.record.body.data != NULL &&
-            assay_note_read(ASSAY_KIND_DESK, row.record.body, &note, NULL) ==
-                ASSAY_OK &&
-            assay_desk_parse_node(note.text, &named) &&
-            assay_key_equal(&named, key) &&
-            assay_validity_authority(validity, assay_record_log(&row.record),
-                                     &by) == ASSAY_OK &&
-            by != NULL && assay_id_equal(&by->team, team)) {
-            return true;
-        }
-    }
-    return false;
+    return store_view_validity(view, &validity) == ASSAY_OK &&
+           assay_desk_has_node(logs, validity, team, key, &has) == ASSAY_OK &&
+           !has &&
+           assay_desk_ever_had_node(logs, validity, team, key, &had) ==
+               ASSAY_OK &&
+           had;
 }
 
 static enum assay_err add_tie(void *context, const struct store_tie *tie)

@@ -8,13 +8,18 @@
 
 #include "../desk/gate.h"
 #include "../internal.h"
+#include "../refs.h"
+#include "../teams/rooms.h"
 #include "evidence.h"
 #include "protocol/id_table.h"
+#include "protocol/proof/proof_form.h"
 #include "protocol/proof/proof_write.h"
 #include "protocol/rules/alliance.h"
 #include "protocol/rules/path.h"
 #include "protocol/rules/profile.h"
 #include "protocol/rules/team_name.h"
+#include "prove_receipts.h"
+#include "system/array.h"
 
 #include <stdlib.h>
 
@@ -33,6 +38,7 @@ struct maker {
     struct store_lsn_set records;
     struct store_lsn_set steps;
     struct assay_id_entry *shown;
+    struct assay_buffer receipts;
     struct assay_proof_writer writer;
 };
 
@@ -142,11 +148,72 @@ static enum assay_err add_authority(struct maker *maker, uint64_t lsn)
     return err;
 }
 
+static bool is_counted(void *context, const struct assay_id *team)
+{
+    const struct store_prove_options *options =
+        ((const struct maker *)context)->options;
+
+    return system_array_has_id(options->teams, options->team_count, team);
+}
+
+static enum assay_err add_grant_if_fallen(struct maker *maker,
+                                          const struct store_row *row)
+{
+    struct assay_validity_result by;
+    const enum assay_err err =
+        assay_validity_of(maker->validity, &row->record, &by);
+
+    return err == ASSAY_OK && by.state != ASSAY_STANDS &&
+                   by.authority != NULL &&
+                   is_counted(maker, &by.authority->team)
+               ? store_lsn_set_add(&maker->records, row->log_lsn)
+               : err;
+}
+
+/* A verdict that fell, or lost a sign-off, may be left out. Its grant still
+ * brings the revocation, for a reader who holds a proof with that verdict. */
+static enum assay_err add_fallen_grants(struct maker *maker,
+                                        const struct assay_id *claim)
+{
+    struct store_row verdict;
+    struct store_row row;
+    uint64_t lsn = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = store_refs_next(maker->view, claim, ASSAY_KIND_VERDICT, &lsn,
+                                  &verdict)) == ASSAY_OK) {
+        uint64_t cursor = 0;
+
+        for (row = verdict; err == ASSAY_OK;) {
+            err = add_grant_if_fallen(maker, &row);
+            err = err == ASSAY_OK
+                      ? store_refs_next(maker->view, &verdict.record.id,
+                                        ASSAY_KIND_ENDORSE, &cursor, &row)
+                      : err;
+        }
+        err = err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
 static enum assay_err add_evidence(struct maker *maker,
                                    const struct assay_id *claim)
 {
-    return store_evidence_gather(maker->view, claim, maker->options->filter,
-                                 &maker->records);
+    struct store_witness_search search = {
+        .view = maker->view, .accepts = is_counted, .context = maker};
+    enum assay_err err = store_evidence_gather(
+        maker->view, claim, maker->options->filter, &maker->records);
+
+    if (err == ASSAY_OK) {
+        err = add_fallen_grants(maker, claim);
+    }
+    if (err == ASSAY_OK) {
+        err = store_prove_gather_receipts(&search, &maker->records,
+                                          &maker->receipts);
+    }
+    store_witness_search_clear(&search);
+    return err;
 }
 
 /* Adds a desk record, and what gives its team's site and alliance. */
@@ -380,6 +447,28 @@ static enum assay_err write_paths(struct maker *maker)
     return err;
 }
 
+static enum assay_err write_rooms(struct maker *maker)
+{
+    const struct store_prove_options *options = maker->options;
+    struct assay_buffer rooms = {0};
+    const enum assay_err err =
+        options->team_count == 0
+            ? ASSAY_OK
+            : store_rooms_find(maker->view, options->teams, options->team_count,
+                               &rooms);
+
+    for (size_t at = 0; err == ASSAY_OK && at < rooms.len;) {
+        const struct assay_bytes room =
+            assay_bytes_of((const char *)rooms.data + at);
+
+        assay_proof_write_word(&maker->writer, ASSAY_PROOF_ROOM);
+        assay_cbor_write_text(&maker->writer.out, room);
+        at += room.len + 1;
+    }
+    assay_buffer_clear(&rooms);
+    return err;
+}
+
 static enum assay_err make(struct maker *maker, const struct assay_id *subject,
                            struct assay_bytes *file_out)
 {
@@ -400,6 +489,13 @@ static enum assay_err make(struct maker *maker, const struct assay_id *subject,
     }
     if (err == ASSAY_OK) {
         err = write_paths(maker);
+    }
+    if (err == ASSAY_OK) {
+        err = write_rooms(maker);
+    }
+    if (err == ASSAY_OK) {
+        err = store_prove_write_receipts(maker->view, &maker->receipts,
+                                         &maker->writer);
     }
     return err == ASSAY_OK ? assay_proof_write_end(&maker->writer, file_out)
                            : err;
@@ -436,6 +532,7 @@ static enum assay_err prove(struct maker maker, const struct assay_id *subject,
     }
     store_lsn_set_clear(&maker.records);
     store_lsn_set_clear(&maker.steps);
+    assay_buffer_clear(&maker.receipts);
     for (struct assay_id_entry *entry = assay_id_table_pop(&maker.shown);
          entry != NULL; entry = assay_id_table_pop(&maker.shown)) {
         free(entry);
@@ -447,8 +544,17 @@ enum assay_err store_prove(struct store_view *view,
                            const struct assay_id *claim,
                            struct store_proof *proof_out)
 {
-    return store_prove_with(view, claim, &(struct store_prove_options){0},
-                            proof_out);
+    struct store_teams teams = {NULL, 0};
+    enum assay_err err = store_followed_teams(
+        view->ledger, view, &(struct store_teams){0}, 0, &teams);
+    const struct store_prove_options options = {.teams = teams.ids,
+                                                .team_count = teams.count};
+
+    if (err == ASSAY_OK) {
+        err = store_prove_with(view, claim, &options, proof_out);
+    }
+    store_teams_clear(&teams);
+    return err;
 }
 
 enum assay_err store_prove_with(struct store_view *view,

@@ -34,6 +34,9 @@ struct store_prove_options {
      */
     void (*add_items)(void *context, const struct assay_record *record,
                       struct assay_cbor_writer *out);
+    /* Whose receipts it has, and whose rooms it names for a second opinion. */
+    const struct assay_id *teams;
+    size_t team_count;
 };
 
 /* The same with options. */

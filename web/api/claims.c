@@ -32,7 +32,8 @@ enum assay_err web_api_chain(struct web_call *call)
     const struct store_chain_options options = {
         .page_max = (uint32_t)web_call_limit(call, 50),
         .after = after,
-        .after_count = read_after(call, after)};
+        .after_count = read_after(call, after),
+        .finds_witnesses = true};
     struct store_chain *chain = NULL;
 
     if (call->is_refused) {

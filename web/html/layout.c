@@ -294,10 +294,15 @@ void web_page_doctype(struct web_page *page)
              web_string(page->html.language.tag));
     /* A node sends the policy as a header. */
     if (page->room->is_static) {
-        WEB_HTML(&page->html,
-                 "<meta http-equiv='Content-Security-Policy' content='{}'>\n",
-                 web_string("default-src 'self'; object-src 'none'; "
-                            "base-uri 'none'; form-action 'self'"));
+        const char *origins = (const char *)page->response->origins.data;
+
+        WEB_HTML(
+            &page->html,
+            "<meta http-equiv='Content-Security-Policy' content='{}{}{}'>\n",
+            web_string("default-src 'self'; object-src 'none'; "
+                       "base-uri 'none'; form-action 'self'"),
+            web_string(origins != NULL ? "; connect-src 'self'" : ""),
+            web_string(origins));
     }
 }
 

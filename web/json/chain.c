@@ -6,6 +6,18 @@
 
 #define FORMAT "assay-chain/1"
 
+static void put_witnesses(struct fmt_doc *doc, json_t *object,
+                          const struct store_item *item)
+{
+    json_t *list = fmt_doc_list(doc);
+
+    for (size_t i = 0; i < item->witness_count; i++) {
+        fmt_doc_add(doc, list, web_witness_json(doc, &item->witnesses[i]));
+    }
+    fmt_doc_put(doc, object, "witnesses", list);
+    fmt_doc_put_word(doc, object, "dating", assay_dating_name(item->dating));
+}
+
 /* The capture's record, with what its body says where that is held. */
 static json_t *archived_of(struct fmt_doc *doc, const struct store_place *place)
 {
@@ -33,6 +45,7 @@ static json_t *archived_of(struct fmt_doc *doc, const struct store_place *place)
         fmt_doc_put_null(doc, object, "captured_at");
     }
     fmt_doc_put_text(doc, object, "tool", about->tool);
+    put_witnesses(doc, object, place->capture);
     return object;
 }
 
@@ -269,6 +282,11 @@ static json_t *verdict_of(struct fmt_doc *doc,
     }
     put_replies(doc, object, "endorsements", &verdict->endorsements);
     put_replies(doc, object, "challenges", &verdict->challenges);
+    put_witnesses(doc, object, &verdict->item);
+    fmt_doc_put_id(doc, object, "other_history", ASSAY_ID_VERDICT,
+                   verdict->other_history != NULL
+                       ? verdict->other_history->item.id.hash
+                       : NULL);
     return object;
 }
 
@@ -368,6 +386,21 @@ static void put_lists(struct fmt_doc *doc, json_t *document,
         fmt_doc_add_id(doc, document, "missing", ASSAY_ID_RECORD,
                        chain->missing[i].hash);
     }
+}
+
+json_t *web_witness_json(struct fmt_doc *doc,
+                         const struct assay_witness *witness)
+{
+    json_t *object = fmt_doc_object(doc);
+
+    fmt_doc_put_word(doc, object, "state",
+                     assay_witness_state_name(witness->state));
+    fmt_doc_put_id(doc, object, "team", ASSAY_ID_TEAM,
+                   witness->has_team ? witness->team.hash : NULL);
+    fmt_doc_put_text(doc, object, "name", witness->name);
+    fmt_doc_put_id(doc, object, "node", ASSAY_ID_NODE, witness->node.bytes);
+    fmt_doc_put_time(doc, object, "time", witness->time_s);
+    return object;
 }
 
 json_t *web_standing_json(struct fmt_doc *doc,

@@ -30,4 +30,7 @@ static inline bool web_verdict_counts(const struct store_chain_verdict *verdict)
            verdict->part == ASSAY_PART_REPEAT;
 }
 
+json_t *web_witness_json(struct fmt_doc *doc,
+                         const struct assay_witness *witness);
+
 #endif

@@ -16,6 +16,7 @@
 #include "tools.h"
 #include "verdict_walk.h"
 #include "verdicts.h"
+#include "witnesses.h"
 
 /* A longer claim is set in smaller type. */
 #define LARGE_LEN_MAX 130
@@ -217,6 +218,7 @@ static void write_confirmed(struct web_page *page,
 
 void web_claim_page(struct web_page *page, const struct store_chain *chain)
 {
+    web_witnesses_allow_rooms(page);
     begin(page, chain);
     web_claim_write(page, chain);
     web_page_end(page);

@@ -155,7 +155,8 @@ static enum assay_err write_file(struct web_page *page,
                                  const struct assay_id *claim,
                                  struct parts *parts)
 {
-    const struct store_chain_options options = {.page_max = ENTRIES_MAX};
+    const struct store_chain_options options = {.page_max = ENTRIES_MAX,
+                                                .finds_witnesses = true};
     struct store_chain *chain = NULL;
     enum assay_err err = web_proof_make(page->visit, claim, &parts->proof);
 
@@ -184,8 +185,9 @@ static enum assay_err write_file(struct web_page *page,
 enum assay_err web_file_make(const struct web_room *room,
                              const struct assay_id *claim,
                              const struct web_language *language,
-                             uint64_t now_s, struct assay_buffer *out)
+                             uint64_t now_s, struct web_claim_file *file)
 {
+    struct assay_buffer *out = &file->page;
     struct parts parts = {.now_s = now_s};
     struct web_room fixed = *room;
     struct web_visit visit;
@@ -206,6 +208,6 @@ enum assay_err web_file_make(const struct web_room *room,
     }
     assay_buffer_clear_for(&parts.style, out);
     assay_buffer_clear_for(&parts.script, out);
-    assay_buffer_clear(&parts.proof);
+    file->proof = parts.proof;
     return err == ASSAY_OK ? assay_buffer_err(out) : err;
 }

@@ -11,12 +11,18 @@
 #include "protocol/buffer.h"
 #include "protocol/id.h"
 
-/* Adds the file to out. It links to the room, and asks there for news, if the
+/* Begins as zeros. The caller clears both in any case. */
+struct web_claim_file {
+    struct assay_buffer page;
+    struct assay_buffer proof; /* The one that is in the page. */
+};
+
+/* Makes the file. It links to the room, and asks there for news, if the
  * room has a url. The errors are those of web_proof_make. */
 ASSAY_MUST_CHECK
 enum assay_err web_file_make(const struct web_room *room,
                              const struct assay_id *claim,
                              const struct web_language *language,
-                             uint64_t now_s, struct assay_buffer *out);
+                             uint64_t now_s, struct web_claim_file *file);
 
 #endif

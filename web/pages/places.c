@@ -10,6 +10,7 @@
 #include "parts.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/reading.h"
+#include "witnesses.h"
 
 #include <stdio.h>
 
@@ -233,6 +234,9 @@ void web_place_quote(struct web_page *page, const struct store_place *place)
         write_saved(page, place);
     }
     WEB_HTML(&page->html, "</p>\n");
+    if (is_saved) {
+        web_witnesses_write(page, place->capture);
+    }
 }
 
 void web_places_write(struct web_page *page, const struct store_chain *chain)

@@ -11,6 +11,7 @@
 #include "reasons.h"
 #include "sources.h"
 #include "verdict_walk.h"
+#include "witnesses.h"
 
 #define WORDING_LEN_MAX 240
 
@@ -179,6 +180,8 @@ static void write_verdict(struct web_page *page,
     }
     WEB_HTML(html, "</h3>\n");
     write_byline(page, verdict);
+    web_witnesses_write(page, &verdict->item);
+    web_histories_write(page, verdict);
     write_state(page, verdict);
     if (has_words) {
         write_reasons(page, walk);

@@ -205,7 +205,8 @@ enum assay_err web_proof_make(struct web_visit *visit,
                               struct assay_buffer *out)
 {
     struct making making = {.visit = visit};
-    const struct store_prove_options options = {{belongs, &making}, add_items};
+    struct store_prove_options options = {.filter = {belongs, &making},
+                                          .add_items = add_items};
     struct store_proof proof = {0};
     struct store_row row;
     enum assay_err err = store_view_by_id(visit->view, claim, &row);
@@ -217,6 +218,7 @@ enum assay_err web_proof_make(struct web_visit *visit,
                   : ASSAY_E_NOT_FOUND;
     }
     if (err == ASSAY_OK) {
+        options.teams = web_visit_teams(visit, &options.team_count);
         err = store_prove_with(visit->view, claim, &options, &proof);
     }
     if (!is_ok(&making, web_visit_err(visit)) || making.err != ASSAY_OK) {

@@ -206,18 +206,9 @@ static void set_signature(struct attempt *attempt)
 
 static void set_way(struct attempt *attempt)
 {
-    const char *named = getenv(CAPTURE_WEB_PROXY_VARIABLE);
-    const char *authorities = getenv("SSL_CERT_FILE");
-    struct capture_web_proxy proxy = {.port = 0};
-    const bool has_proxy =
-        named != NULL && capture_web_proxy_parse(assay_bytes_of(named), &proxy);
-
-    SET(attempt, CURLOPT_PROXY, has_proxy ? named : "");
-    SET(attempt, CURLOPT_PROXYPORT, (long)proxy.port);
+    attempt->has_failed |=
+        !capture_web_proxy_set(&attempt->client->lib, attempt->client->curl);
     SET(attempt, CURLOPT_HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1);
-    if (authorities != NULL && authorities[0] != '\0') {
-        SET(attempt, CURLOPT_CAINFO, authorities);
-    }
     SET(attempt, CURLOPT_NOSIGNAL, 1L);
     SET(attempt, CURLOPT_CONNECTTIMEOUT, CONNECT_S);
     SET(attempt, CURLOPT_LOW_SPEED_TIME, SLOW_S);

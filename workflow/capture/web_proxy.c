@@ -107,3 +107,20 @@ bool capture_web_proxy_may_look_up(const char *host)
            !capture_web_proxy_list_has(
                "localhost,localdomain,local,internal,home.arpa,lan,corp", host);
 }
+
+bool capture_web_proxy_set(const struct system_curl *lib, CURL *curl)
+{
+    const char *named = getenv(CAPTURE_WEB_PROXY_VARIABLE);
+    const char *authorities = getenv("SSL_CERT_FILE");
+    struct capture_web_proxy proxy = {.port = 0};
+    const bool has_proxy =
+        named != NULL && capture_web_proxy_parse(assay_bytes_of(named), &proxy);
+
+    return lib->curl_easy_setopt(curl, CURLOPT_PROXY, has_proxy ? named : "") ==
+               CURLE_OK &&
+           lib->curl_easy_setopt(curl, CURLOPT_PROXYPORT, (long)proxy.port) ==
+               CURLE_OK &&
+           (authorities == NULL || authorities[0] == '\0' ||
+            lib->curl_easy_setopt(curl, CURLOPT_CAINFO, authorities) ==
+                CURLE_OK);
+}

@@ -9,6 +9,7 @@
 #define ASSAY_WORKFLOW_CAPTURE_WEB_PROXY_H
 
 #include "protocol/bytes.h"
+#include "system/libcurl.h"
 
 /* The variable that names the proxy for pages and links. A node sets it from
  * its configuration. */
@@ -38,5 +39,9 @@ bool capture_web_proxy_is_bypassed(const char *host);
 /* Behind a proxy, public names often have no address here. Whether such a name
  * may be left to the proxy: not one that only private networks use. */
 bool capture_web_proxy_may_look_up(const char *host);
+
+/* Sends a request to a server that the operator has named through that proxy,
+ * if there is one, and trusts $SSL_CERT_FILE. False without memory. */
+bool capture_web_proxy_set(const struct system_curl *lib, CURL *curl);
 
 #endif

@@ -32,6 +32,30 @@ function read(path, max) {
 
 const oneLine = (text = "(no text)") => harmless(text).replace(/\s+/g, " ");
 
+const STATES = {
+  sound: "had it by",
+  former: "had it on a former server by",
+  stamp: "is said to have stamped it (assay verify checks that) at",
+  clock: "has a wrong clock, or the author has, and dates it",
+  own: "is the author's own server, does not count, and dates it",
+  unknown: "belongs to no desk, does not count, and dates it",
+};
+
+/** @param {import("./index.js").Chain} chain */
+function* describeWitnesses({ witnessed, histories }) {
+  for (const { id, witnesses, dating } of witnessed) {
+    yield `Witnesses of ${id}`;
+    for (const { name, node, state, time } of witnesses) {
+      const date = new Date(time * 1000).toJSON()?.slice(0, 16) ?? time;
+      yield `  ${oneLine(name ?? node)} ${STATES[state]} ${date} UTC`;
+    }
+    if (dating === "late") {
+      yield "  Its own date is much earlier, and only its desk's statement.";
+    }
+  }
+  yield* histories.map((id) => `Two histories: ${id}`);
+}
+
 /** @param {import("./index.js").Report} report */
 function* describe({ ok, problems, chain }) {
   const file = new URL("cli.json", import.meta.url);
@@ -44,6 +68,7 @@ function* describe({ ok, problems, chain }) {
     for (const { body, team } of countedVerdicts(chain)) {
       yield `  ${body?.rating}: ${oneLine(team?.name)}\n    ${team?.id}`;
     }
+    yield* describeWitnesses(chain);
     yield `All ${chain.records.length} signatures are valid.`;
   }
   for (const { code, isFailure, record, rule } of problems) {

@@ -12,6 +12,9 @@ import { checkRecord } from "./record.js";
 import { Refusal } from "./refusal.js";
 import { Rules } from "./rules/counting.js";
 import { jointOf, standingOf } from "./rules/standing.js";
+import { historiesOf, witnessesOf } from "./rules/witnesses.js";
+
+export { roomsOf, secondOpinion } from "./opinion.js";
 
 /** @import { Problem } from "./problems.js" */
 /** @import { Proof } from "./proof.js" */
@@ -32,6 +35,11 @@ import { jointOf, standingOf } from "./rules/standing.js";
  * @property {Chain} [chain] Absent if the proof is refused as a whole.
  */
 
+/** @type {Problem} */
+const FORGED_RECEIPT = {
+  code: "receipt", isFailure: true, rule: "a receipt is signed by its node",
+};
+
 /**
  * @param {Proof} proof
  * @param {Options} options
@@ -46,6 +54,7 @@ async function judge(proof, { loadCapture, onProgress }) {
   const joint = jointOf(rules, claim);
   const { standing, ratings, claims, verdicts } = joint;
   const joined = claims.map(({ id }) => id);
+  const { witnessed, forgedCount } = witnessesOf(rules);
   const chain = {
     claim: idOf(claim),
     standing: standingOf(rules, claim),
@@ -54,11 +63,14 @@ async function judge(proof, { loadCapture, onProgress }) {
     },
     headline: headlineOf(rules, joint),
     records: entriesOf(rules),
+    witnessed,
+    histories: historiesOf(rules),
     ...(await checkQuotes(rules, joined, loadCapture)),
   };
   const problems = [
     ...problemsOfRecords(rules, joined),
     ...problemsOfQuotes(chain),
+    ...(forgedCount > 0 ? [FORGED_RECEIPT] : []),
   ];
   return { ok: !problems.some(({ isFailure }) => isFailure), problems, chain };
 }

@@ -12,7 +12,7 @@ import { subjectOf } from "./rules/counting.js";
  * @typedef {object} Problem
  * @property {RefusalCode | "other-claim" | "no-authority" | "root-fork" |
  *   "names-missing" | "capture-changed" | "passage-changed" | "quote-absent" |
- *   "quote-unseen" | "quote-unchecked" | "quote-cut"} code
+ *   "quote-unseen" | "quote-unchecked" | "quote-cut" | "receipt"} code
  * @property {boolean} isFailure If not, something is only left open.
  * @property {string} [record]
  * @property {string} [rule] The rule of the format that was broken.

@@ -3,6 +3,7 @@
 // Checks a proof and the page around it, and shows the result.
 import { verify } from "../index.js";
 import { comparer } from "./compare.js";
+import { offerOpinion } from "./opinion.js";
 import { badge, listSteps, outcomeOf } from "./steps.js";
 import { element } from "./words.js";
 
@@ -58,6 +59,7 @@ export async function check(section, { say, proof, loadCapture, isFile }) {
     root: section.dataset.root ?? "",
     language: document.documentElement.lang,
     isFile: !!isFile,
+    witnessed: chain.witnessed,
   });
   const isLater = new URLSearchParams(location.search).has("after");
   const differences = compare?.(page, isLater) ?? [];
@@ -76,6 +78,15 @@ export async function check(section, { say, proof, loadCapture, isFile }) {
   result.dataset.outcome = outcome;
   if (outcome === "failed") {
     raiseAlarm(say, page, problems);
+  }
+  if (chain && section.dataset.root) {
+    limits.before(offerOpinion(say, proof, chain.claim, () => {
+      result.dataset.outcome = "failed";
+      summary.replaceChildren(badge("failed", say("result.failed")),
+        ` ${say("opinion.failed")}`);
+      page.querySelector(".check-alarm")?.remove();
+      raiseAlarm(say, page, []);
+    }));
   }
   return { chain, summary };
 }

@@ -11,10 +11,10 @@ const PATIENCE_MS = 120_000;
  * @param {string | URL} url
  * @param {number} max
  */
-export async function download(url, max) {
+export async function download(url, max, patienceMs = PATIENCE_MS) {
   const response = await fetch(url, {
     cache: "no-cache",
-    signal: AbortSignal.timeout(PATIENCE_MS),
+    signal: AbortSignal.timeout(patienceMs),
   });
   if (response.status === 404) {
     return undefined;
@@ -36,6 +36,6 @@ export async function download(url, max) {
   return concat(...pieces);
 }
 
-/** @param {HTMLElement} section */
+/** @param {{dataset: DOMStringMap}} section */
 export const proofUrl = ({ dataset: { root, claim } }) =>
   `${root}api/v1/claims/${claim}/proof`;

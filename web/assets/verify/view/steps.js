@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Tells a report as the steps that a reader sees.
+import { vouches } from "../rules/witnesses.js";
 import {
-  countedVerdicts, element, findingWords, harmless, isolated, ratingWord,
+  countedVerdicts, datingWords, element, findingWords, harmless, isolated,
+  ratingWord, witnessWords,
 } from "./words.js";
 
 /** @import { Entry } from "../entries.js" */
@@ -74,6 +76,28 @@ function tellFinding(say, chain) {
 }
 
 /**
+ * The page has each record's witnesses. This adds what a reader must not miss.
+ * @type {Tell}
+ */
+function tellWitnesses(say, { witnessed, histories }) {
+  const all = witnessed.flatMap(({ witnesses }) => witnesses);
+  const vouched = witnessed.filter(({ witnesses }) =>
+    witnesses.some((each) => vouches(each) && each.state !== "stamp"));
+  const doubts = [
+    ...all.filter((each) => !vouches(each))
+      .map((each) => witnessWords(say, each, isolated)),
+    ...witnessed.filter(({ dating }) => dating === "late")
+      .flatMap((each) => datingWords(say, each)),
+  ];
+  return [
+    ...ifAny(say, "did.witnessed", vouched),
+    ...[...new Set(doubts)].slice(0, LISTED_MAX),
+    ...(all.some(({ state }) => state === "stamp") ? [say("did.stamps")] : []),
+    ...(histories.length > 0 ? [say("did.histories")] : []),
+  ];
+}
+
+/**
  * Each step with the problems that belong to it, and what it says of a chain.
  * @type {[name: string, codes: string[], tell: Tell][]}
  */
@@ -86,6 +110,7 @@ const STEPS = [
   ["quotes", ["capture-changed", "passage-changed", "quote-absent",
     "quote-unseen", "quote-unchecked", "quote-cut"], tellQuotes],
   ["finding", [], tellFinding],
+  ["witnesses", ["receipt"], tellWitnesses],
   ["page", ["headline", "words", "link", "state", "unproved", "left-out",
     "record-left-out", "unshown", "passage-unshown", "passage-unproved",
     "older", "erased", "drawn", "recording"], () => []],
@@ -130,6 +155,9 @@ export function listSteps(say, problems, chain) {
       ...ifAny(say, "problem.more", own.slice(LISTED_MAX)),
       ...(chain && outcome !== "failed" ? tell(say, chain) : []),
     ];
+    if (name === "witnesses" && own.length + lines.length === 0) {
+      continue;
+    }
     list.append(element(
       "li",
       { "data-step": name, "data-outcome": outcome },

@@ -6,6 +6,7 @@ import { RATINGS, RATING_SIDES } from "../kinds.js";
 /** @import { Entry } from "../entries.js" */
 /** @import { Headline } from "../headline.js" */
 /** @import { Chain } from "../index.js" */
+/** @import { Witness, Witnessed } from "../rules/witnesses.js" */
 /** @typedef {ReturnType<typeof import("./messages.js").translator>} Say */
 
 // Characters that could make a text read as another. Pages spell them out.
@@ -103,3 +104,32 @@ export function findingSign(headline) {
     ? "differ"
     : ratingSign(ratingsOf(headline)[0]);
 }
+
+/** @type {(say: Say, date: string) => string} */
+export function dateWords(say, date) {
+  const [year, month, day] = date.slice(0, 10).split("-");
+  const values = { year, month: say(`month.${month}`), day: +day };
+  return month ? say(day ? "date.day" : "date.month", values) : year;
+}
+
+/** @type {(say: Say, time: number) => string} */
+export function dayWords(say, time) {
+  const date = new Date(time * 1000).toJSON() ?? "";
+  return /^\d{4}-/.test(date) ? dateWords(say, date) : "?";
+}
+
+/**
+ * @param {Say} say
+ * @param {Witness} witness
+ * @param {(name: string) => string} show Prepares a stranger's text.
+ */
+export const witnessWords = (say, { state, name, time }, show) =>
+  say(`witness.${state}`, {
+    name: show(name || say("team.unnamed")),
+    date: dayWords(say, time),
+    text: `${new Date((time % 86400) * 1000).toJSON().slice(11, 16)} UTC`,
+  });
+
+/** @type {(say: Say, witnessed: Witnessed) => string[]} */
+export const datingWords = (say, { dating, time }) =>
+  (dating ? [say(`dating.${dating}`, { date: dayWords(say, time) })] : []);

@@ -8,11 +8,14 @@ import { formatId, idOf } from "../../id.js";
 import { profileOf } from "../../rules/names.js";
 import { jointOf } from "../../rules/standing.js";
 import { literal, marked, tidy, unmarked } from "../shown.js";
-import { findingSign, findingWords, harmless } from "../words.js";
+import {
+  dateWords, dayWords, findingSign, findingWords, harmless,
+} from "../words.js";
 
 /** @import { Quote } from "../../quotes.js" */
 /** @import { SignedRecord } from "../../record.js" */
 /** @import { Rules } from "../../rules/counting.js" */
+/** @import { Witnessed } from "../../rules/witnesses.js" */
 /** @import { Say } from "../words.js" */
 /**
  * A line: its text, several texts that are all right, or a test.
@@ -36,6 +39,7 @@ import { findingSign, findingWords, harmless } from "../words.js";
  * @property {string} language
  * @property {boolean} isFile
  * @property {(record: string) => Quote[]} quotesOf
+ * @property {Witnessed[]} witnessed
  */
 
 // An excerpt ends at a space if one is this near to its limit.
@@ -146,15 +150,12 @@ export class Page {
 
   /** @param {string} date A year, a month, a day or a time. */
   date(date) {
-    const [year, month, day] = date.slice(0, 10).split("-");
-    const values = { year, month: this.say(`month.${month}`), day: +day };
-    return month ? this.say(day ? "date.day" : "date.month", values) : year;
+    return dateWords(this.say, date);
   }
 
   /** @param {number} time */
   day(time) {
-    const date = new Date(time * 1000).toJSON() ?? "";
-    return /^\d{4}-/.test(date) ? this.date(date) : "?";
+    return dayWords(this.say, time);
   }
 
   /**

@@ -12,6 +12,7 @@ import {
   excerpt, join, link, optional, required, signed, siteOf,
 } from "./page.js";
 import { passageOf } from "./passage.js";
+import { witnesses } from "./witnesses.js";
 
 /** @import { Body } from "../../body.js" */
 /** @import { SignedRecord } from "../../record.js" */
@@ -161,6 +162,7 @@ export function places(page) {
           join([finding, say("claim.said-in"), placeLink(page, place)])))
         : placeLink(page, place),
       quoteAt(page, claim, index),
+      witnesses(page, captureOf(page, place).record),
       evidence(page, claim, place),
       picture(page, place),
     ]),

@@ -4,10 +4,11 @@
 import { otherChecks } from "../../headline.js";
 import { idOf } from "../../id.js";
 import { sourcesOf } from "./citations.js";
-import { evidence } from "./evidence.js";
+import { captureOf, evidence } from "./evidence.js";
 import { objections } from "./objections.js";
 import { join, link, signed } from "./page.js";
 import { placeLink, quoteAt } from "./places.js";
+import { witnesses } from "./witnesses.js";
 
 /** @import { Item, List, Page } from "./page.js" */
 
@@ -39,6 +40,7 @@ export function sources(page) {
       `${placeLink(page, body)} · ${by}`,
       signed(body.note),
       quoteAt(page, source, 0),
+      witnesses(page, captureOf(page, body).record),
       evidence(page, source, body),
       ...objections(page, source),
     ];

@@ -17,6 +17,7 @@ import {
   excerpt, join, link, optional, required, signed, siteOf,
 } from "./page.js";
 import { reasons } from "./reasons.js";
+import { histories, witnesses } from "./witnesses.js";
 
 /** @import { SignedRecord } from "../../record.js" */
 /** @import { Item, List, Page, Part } from "./page.js" */
@@ -176,6 +177,8 @@ function partOf(page, verdict) {
         rating && marked(`finding ${ratingSign(rating)}`, word),
       ]),
       byline(page, verdict),
+      witnesses(page, verdict),
+      histories(page, verdict),
       ...state(page, verdict),
       ...(rating ? contents(page, verdict) : [say("text.gone")]),
       ...objections(page, verdict),

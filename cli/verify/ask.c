@@ -1,0 +1,317 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "ask.h"
+
+#include "../report.h"
+#include "formats/url/split.h"
+#include "formats/warc/content_coding.h"
+#include "protocol/proof/proof_form.h"
+#include "protocol/text.h"
+#include "system/array.h"
+#include "verify.h"
+#include "workflow/capture/fetch.h"
+
+#define TIMEOUT_S 15
+
+static const struct {
+    const char *name;
+    const char *phrase;
+} states[] = {
+    [CLI_ROOM_ANSWERED] = {"answered", " answered."},
+    [CLI_ROOM_UNREACHABLE] = {"unreachable", " did not answer."},
+    [CLI_ROOM_PRIVATE] = {"private",
+                          " is on this computer or in a private "
+                          "network. To ask it, add --allow-private."},
+    [CLI_ROOM_NO_CLAIM] = {"no-claim", " does not show this claim."},
+    [CLI_ROOM_WRONG] = {"wrong", " sent no valid proof of this claim."}};
+
+static void release(struct cli_held_proof *held)
+{
+    assay_proof_free(held->proof);
+    assay_buffer_clear(&held->file);
+    held->proof = NULL;
+}
+
+static bool add_room(struct cli_opinion *opinion, struct assay_bytes url)
+{
+    if (opinion->room_count == ASSAY_ROOMS_MAX || url.len >= ASSAY_URL_MAX ||
+        !assay_text_is_url(url)) {
+        return false;
+    }
+    (void)snprintf(opinion->rooms[opinion->room_count++].url, ASSAY_URL_MAX + 1,
+                   "%.*s%s", (int)url.len, (const char *)url.data,
+                   url.data[url.len - 1] == '/' ? "" : "/");
+    return true;
+}
+
+static enum cli_exit choose_rooms(struct cli_opinion *opinion,
+                                  const struct cli_args *args)
+{
+    const size_t count = cli_args_count(args, "room");
+    struct assay_cbor_reader reader;
+    struct assay_bytes value;
+
+    for (size_t i = 0; i < count; i++) {
+        const char *given = cli_args_value_at(args, "room", i);
+        const char *page = strstr(given, "/claim/");
+
+        if (!add_room(opinion,
+                      (struct assay_bytes){(const uint8_t *)given,
+                                           page != NULL ? (size_t)(page - given)
+                                                        : strlen(given)})) {
+            cli_report("--room takes the address of a reading room, such as "
+                       "https://desk.example/checks/, up to %d times.",
+                       ASSAY_ROOMS_MAX);
+            return CLI_USAGE;
+        }
+    }
+    for (size_t cursor = 0;
+         count == 0 && assay_proof_next_item(opinion->first, ASSAY_PROOF_ROOM,
+                                             &cursor, &value);) {
+        assay_cbor_reader_init(&reader, value);
+        (void)add_room(opinion, assay_cbor_read_text(&reader, ASSAY_URL_MAX));
+    }
+    return CLI_DONE;
+}
+
+static enum assay_err put(void *file, struct assay_bytes bytes)
+{
+    assay_buffer_add(file, bytes);
+    return assay_buffer_err(file);
+}
+
+static enum cli_room_state read_answer(const struct fmt_exchange *page,
+                                       const struct assay_id *claim,
+                                       struct cli_held_proof *answer)
+{
+    const unsigned status = fmt_http_status(assay_buffer_bytes(&page->head));
+
+    if (status != 200) {
+        return status == 404 ? CLI_ROOM_NO_CLAIM : CLI_ROOM_UNREACHABLE;
+    }
+    return fmt_unpack(page, ASSAY_PROOF_MAX, put, &answer->file) == ASSAY_OK &&
+                   assay_proof_open(assay_buffer_bytes(&answer->file),
+                                    &answer->proof, NULL) == ASSAY_OK &&
+                   assay_id_equal(&assay_proof_claim(answer->proof)->id, claim)
+               ? CLI_ROOM_ANSWERED
+               : CLI_ROOM_WRONG;
+}
+
+static void fetch(struct cli_room *room, const struct assay_id *claim,
+                  bool allows_private)
+{
+    struct capture_job job = {.allows_private = allows_private,
+                              .timeout_s = TIMEOUT_S};
+    const struct capture_terms terms = {.size_max = ASSAY_PROOF_MAX};
+    struct capture_visit visit = {0};
+    char url[2 * ASSAY_URL_MAX];
+    char id[ASSAY_ID_TEXT_MAX];
+
+    assay_id_format(ASSAY_ID_CLAIM, claim->hash, id);
+    (void)snprintf(url, sizeof(url), "%sapi/v1/claims/%s/proof", room->url, id);
+    const enum capture_reason reason =
+        capture_fetch_on_terms(&job, url, &terms, &visit);
+
+    if (reason == CAPTURE_OK) {
+        room->state =
+            read_answer(capture_visit_page(&visit), claim, &room->answer);
+    } else {
+        room->state = reason == CAPTURE_PRIVATE_ADDRESS ? CLI_ROOM_PRIVATE
+                                                        : CLI_ROOM_UNREACHABLE;
+    }
+    capture_visit_clear(&visit);
+}
+
+static bool merge(struct cli_opinion *opinion, const struct assay_proof *answer)
+{
+    const struct assay_proof *so_far =
+        opinion->merged.proof != NULL ? opinion->merged.proof : opinion->first;
+    struct cli_held_proof next = {.proof = NULL};
+
+    if (assay_proof_merge(so_far, answer, &next.file) != ASSAY_OK ||
+        assay_proof_open(assay_buffer_bytes(&next.file), &next.proof, NULL) !=
+            ASSAY_OK) {
+        release(&next);
+        return false;
+    }
+    release(&opinion->merged);
+    opinion->merged = next;
+    return true;
+}
+
+static bool has(const struct cli_room *room, const struct assay_id *id)
+{
+    return room->state == CLI_ROOM_ANSWERED &&
+           assay_proof_find(room->answer.proof, id) != NULL;
+}
+
+static void write_room(const struct cli_room *room,
+                       const struct cli_receipts *receipts,
+                       struct cli_term *term)
+{
+    const bool has_answered = room->state == CLI_ROOM_ANSWERED;
+    struct assay_bytes name;
+    struct assay_id team;
+
+    cli_verify_mark(term, has_answered ? CLI_STEP_GOOD : CLI_STEP_UNKNOWN);
+    cli_put_text(term, CLI_PLAIN, fmt_url_site(assay_bytes_of(room->url)),
+                 CLI_LINE);
+    cli_put(term, CLI_PLAIN, states[room->state].phrase);
+    for (size_t cursor = 0;
+         has_answered &&
+         cli_receipts_next_team(receipts, &cursor, &team, &name);) {
+        if (!has(room, &team)) {
+            cli_put(term, CLI_WARN, " It does not confirm the witness ");
+            cli_put_text(term, CLI_WARN, name, CLI_LINE);
+            cli_put(term, CLI_WARN, ".");
+        }
+    }
+    cli_end(term);
+}
+
+static void write_omission(const struct assay_omission *omission,
+                           struct cli_term *term)
+{
+    const struct assay_proof_item *item = &omission->item;
+
+    cli_verify_mark(term, CLI_STEP_BAD);
+    cli_putf(term, CLI_BAD, "The file lacks a %s by ",
+             assay_omission_name(omission->sort));
+    cli_put_text(term, CLI_BAD, item->team_name, CLI_LINE);
+    cli_put(term, CLI_PLAIN, ", dated ");
+    cli_put_time(term, CLI_PLAIN, item->record->payload.time_s);
+    cli_put(term, CLI_PLAIN, ".");
+    cli_end(term);
+}
+
+enum cli_exit cli_opinion_ask(struct cli_opinion *opinion,
+                              const struct assay_proof *first,
+                              const struct cli_args *args)
+{
+    opinion->first = first;
+    const enum cli_exit code = choose_rooms(opinion, args);
+
+    for (size_t i = 0; code == CLI_DONE && i < opinion->room_count; i++) {
+        struct cli_room *room = &opinion->rooms[i];
+
+        fetch(room, &assay_proof_claim(first)->id,
+              cli_args_has(args, "allow-private"));
+        if (room->state == CLI_ROOM_ANSWERED &&
+            !merge(opinion, room->answer.proof)) {
+            room->state = CLI_ROOM_WRONG;
+        }
+        opinion->answer_count += room->state == CLI_ROOM_ANSWERED;
+    }
+    const enum assay_err err =
+        opinion->answer_count == 0
+            ? ASSAY_OK
+            : assay_proof_omissions(first, opinion->merged.proof,
+                                    &opinion->omissions);
+
+    return err == ASSAY_OK ? code : cli_report_err("the proofs", err, NULL);
+}
+
+enum cli_exit cli_opinion_exit(const struct cli_opinion *opinion)
+{
+    if (opinion->answer_count == 0) {
+        return CLI_ENVIRONMENT;
+    }
+    return opinion->omissions.len > 0 ? CLI_NO : CLI_DONE;
+}
+
+void cli_opinion_write(const struct cli_opinion *opinion,
+                       const struct cli_receipts *receipts,
+                       struct cli_term *term)
+{
+    const struct assay_omission *all = system_array_items(&opinion->omissions);
+    const size_t count = opinion->omissions.len / sizeof(*all);
+
+    cli_gap_line(term);
+    cli_put(term, CLI_BOLD, "Second opinion");
+    cli_end(term);
+    for (size_t i = 0; i < opinion->room_count; i++) {
+        write_room(&opinion->rooms[i], receipts, term);
+    }
+    for (size_t i = 0; i < count; i++) {
+        write_omission(&all[i], term);
+    }
+    if (opinion->answer_count == 0) {
+        cli_verify_mark(term, CLI_STEP_UNKNOWN);
+        cli_putf(term, CLI_PLAIN,
+                 "%s, so something newer may be missing. To ask a room that "
+                 "you know, add: --room URL",
+                 opinion->room_count == 0 ? "The file names no partner to ask"
+                                          : "No partner answered");
+    } else if (count == 0) {
+        cli_verify_mark(term, CLI_STEP_GOOD);
+        cli_put(term, CLI_PLAIN,
+                "The answers have no correction, retraction or revocation that "
+                "the file lacks.");
+    } else {
+        cli_put(term, CLI_PLAIN,
+                "Its room left that out, or the file is older. The verdicts "
+                "above are judged with all records together.");
+    }
+    cli_end(term);
+}
+
+static json_t *room_json(const struct cli_room *room,
+                         const struct cli_receipts *receipts,
+                         struct fmt_doc *doc)
+{
+    json_t *object = fmt_doc_object(doc);
+    struct assay_bytes name;
+    struct assay_id team;
+
+    fmt_doc_put_word(doc, object, "url", room->url);
+    fmt_doc_put_word(doc, object, "state", states[room->state].name);
+    fmt_doc_put_ids(doc, object, "unconfirmed");
+    for (size_t cursor = 0;
+         room->state == CLI_ROOM_ANSWERED &&
+         cli_receipts_next_team(receipts, &cursor, &team, &name);) {
+        if (!has(room, &team)) {
+            fmt_doc_add_id(doc, object, "unconfirmed", ASSAY_ID_TEAM,
+                           team.hash);
+        }
+    }
+    return object;
+}
+
+json_t *cli_opinion_json(const struct cli_opinion *opinion,
+                         const struct cli_receipts *receipts,
+                         struct fmt_doc *doc)
+{
+    const struct assay_omission *all = system_array_items(&opinion->omissions);
+    json_t *object = fmt_doc_object(doc);
+    json_t *rooms = fmt_doc_list(doc);
+    json_t *left_out = fmt_doc_list(doc);
+
+    for (size_t i = 0; i < opinion->room_count; i++) {
+        fmt_doc_add(doc, rooms, room_json(&opinion->rooms[i], receipts, doc));
+    }
+    for (size_t i = 0; i < opinion->omissions.len / sizeof(*all); i++) {
+        const struct assay_record *record = all[i].item.record;
+        json_t *one = fmt_doc_object(doc);
+
+        fmt_doc_put_word(doc, one, "what", assay_omission_name(all[i].sort));
+        fmt_doc_put_id(doc, one, "id",
+                       record->payload.kind == ASSAY_KIND_VERDICT
+                           ? ASSAY_ID_VERDICT
+                           : ASSAY_ID_RECORD,
+                       record->id.hash);
+        fmt_doc_put_id(doc, one, "team", ASSAY_ID_TEAM,
+                       all[i].item.validity.authority->team.hash);
+        fmt_doc_add(doc, left_out, one);
+    }
+    fmt_doc_put(doc, object, "rooms", rooms);
+    fmt_doc_put(doc, object, "left_out", left_out);
+    return object;
+}
+
+void cli_opinion_clear(struct cli_opinion *opinion)
+{
+    for (size_t i = 0; i < opinion->room_count; i++) {
+        release(&opinion->rooms[i].answer);
+    }
+    release(&opinion->merged);
+    assay_buffer_clear(&opinion->omissions);
+}

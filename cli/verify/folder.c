@@ -1,0 +1,247 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "folder.h"
+
+#include "../interrupt.h"
+#include "../report.h"
+#include "protocol/proof/proof_receipts.h"
+#include "store/captures/file.h"
+#include "system/array.h"
+#include "system/tree.h"
+#include "verify.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <sodium.h>
+#include <unistd.h>
+
+struct writing {
+    struct store_ledger *ledger;
+    int top;
+    struct web_folder folder;
+    size_t file_count;
+    struct assay_buffer sums;
+};
+
+static enum assay_err create(struct writing *writing, const char *path,
+                             const uint8_t hash[ASSAY_HASH_SIZE], int *fd_out)
+{
+    char hex[2 * ASSAY_HASH_SIZE + 1];
+
+    if (hash != NULL) {
+        sodium_bin2hex(hex, sizeof(hex), hash, ASSAY_HASH_SIZE);
+        assay_buffer_add(&writing->sums, assay_bytes_of(hex));
+        assay_buffer_add(&writing->sums, assay_bytes_of("  "));
+        assay_buffer_add(&writing->sums, assay_bytes_of(path));
+        assay_buffer_add_byte(&writing->sums, '\n');
+    }
+    *fd_out = openat(writing->top, path,
+                     O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+    return *fd_out < 0 ? system_files_err(errno) : ASSAY_OK;
+}
+
+static enum assay_err finish(int fd, enum assay_err err)
+{
+    if (fd >= 0 && close(fd) != 0 && err == ASSAY_OK) {
+        return system_files_err(errno);
+    }
+    return err;
+}
+
+static enum assay_err put(struct writing *writing, const char *path,
+                          struct assay_bytes bytes)
+{
+    uint8_t hash[ASSAY_HASH_SIZE];
+    int fd = -1;
+
+    assay_hash(bytes, hash);
+    const enum assay_err err = create(
+        writing, path, strcmp(path, WEB_FOLDER_SUMS) == 0 ? NULL : hash, &fd);
+
+    return finish(fd, err == ASSAY_OK ? system_files_write(fd, bytes) : err);
+}
+
+static enum assay_err put_piece(void *fd, struct assay_bytes piece)
+{
+    return cli_interrupt_has_come() ? ASSAY_E_STOPPED
+                                    : system_files_write(*(int *)fd, piece);
+}
+
+static enum assay_err put_file(struct writing *writing,
+                               const struct web_folder_file *file)
+{
+    uint64_t size = 0;
+    int from = -1;
+    int to = -1;
+    enum assay_err err = store_captures_open(
+        writing->ledger, file->capture.sha256, &from, &size);
+
+    if (err == ASSAY_E_NOT_FOUND) {
+        SYSTEM_ARRAY_ADD(&writing->folder.missing, file->record->id);
+        return assay_buffer_err(&writing->folder.missing);
+    }
+    if (err == ASSAY_OK) {
+        err = create(writing, file->path, file->capture.sha256, &to);
+    }
+    if (err == ASSAY_OK) {
+        err = system_files_stream(from, put_piece, &to);
+    }
+    writing->file_count++;
+    system_files_close(from);
+    return finish(to, err);
+}
+
+static enum assay_err put_stamp(struct writing *writing,
+                                const struct assay_receipt *receipt)
+{
+    const size_t number = ++writing->folder.stamp_count;
+    uint8_t space[ASSAY_RECEIPT_MESSAGE_MAX];
+    char path[WEB_FOLDER_PATH_SIZE];
+
+    (void)snprintf(path, sizeof(path), WEB_FOLDER_STAMPS "/%zu.tsr", number);
+    const enum assay_err err = put(writing, path, receipt->stamp.token);
+
+    (void)snprintf(path, sizeof(path), WEB_FOLDER_STAMPS "/%zu.receipt",
+                   number);
+    return err == ASSAY_OK
+               ? put(writing, path, assay_receipt_message(receipt, space))
+               : err;
+}
+
+static enum assay_err put_evidence(struct writing *writing)
+{
+    const struct assay_proof *proof = writing->folder.proof;
+    struct assay_testimony testimony;
+    struct web_folder_file file;
+    bool is_sound = false;
+    enum assay_err err =
+        mkdirat(writing->top, WEB_FOLDER_FILES, 0777) == 0 &&
+                mkdirat(writing->top, WEB_FOLDER_STAMPS, 0777) == 0
+            ? ASSAY_OK
+            : system_files_err(errno);
+
+    for (size_t cursor = 0;
+         err == ASSAY_OK && web_folder_next_file(proof, &cursor, &file);) {
+        err = put_file(writing, &file);
+    }
+    for (size_t cursor = 0;
+         err == ASSAY_OK &&
+         assay_proof_next_receipt(proof, &cursor, &testimony, &is_sound);) {
+        if (is_sound && testimony.receipt.is_stamped) {
+            err = put_stamp(writing, &testimony.receipt);
+        }
+    }
+    return err;
+}
+
+/* The proof comes last, so that a folder cut off by a crash can't be verified.
+ */
+static enum assay_err put_all(struct writing *writing, struct assay_bytes proof,
+                              struct assay_bytes page)
+{
+    struct assay_buffer guide = {0};
+    enum assay_err err = put_evidence(writing);
+
+    web_folder_write_guide(&writing->folder, &guide);
+    if (err == ASSAY_OK && (err = assay_buffer_err(&guide)) == ASSAY_OK) {
+        err = put(writing, WEB_FOLDER_GUIDE, assay_buffer_bytes(&guide));
+    }
+    if (err == ASSAY_OK) {
+        err = put(writing, WEB_FOLDER_PAGE, page);
+    }
+    if (err == ASSAY_OK) {
+        err = put(writing, WEB_FOLDER_PROOF, proof);
+    }
+    if (err == ASSAY_OK &&
+        (err = assay_buffer_err(&writing->sums)) == ASSAY_OK) {
+        err = put(writing, WEB_FOLDER_SUMS, assay_buffer_bytes(&writing->sums));
+    }
+    assay_buffer_clear(&guide);
+    return err;
+}
+
+static enum cli_exit report(const struct writing *writing, const char *path,
+                            enum assay_err err)
+{
+    const size_t missing =
+        writing->folder.missing.len / sizeof(struct assay_id);
+
+    if (err == ASSAY_E_EXISTS) {
+        cli_report("%s already exists. Name a new folder.", path);
+        return CLI_REFUSED;
+    }
+    if (err != ASSAY_OK) {
+        return cli_report_err(path, err, NULL);
+    }
+    cli_note("The folder is %s. Saved files: %zu. Time-stamps: %zu. Its "
+             "page " WEB_FOLDER_GUIDE " says how to check them.",
+             path, writing->file_count, writing->folder.stamp_count);
+    if (missing > 0) {
+        cli_note("This ledger lacks %zu of the claim's saved files. The page "
+                 "lists them.",
+                 missing);
+    }
+    return CLI_DONE;
+}
+
+enum cli_exit cli_folder_write(struct store_ledger *ledger, const char *path,
+                               struct assay_bytes proof,
+                               struct assay_bytes page, uint64_t now_s)
+{
+    struct writing writing = {
+        .ledger = ledger, .top = -1, .folder.now_s = now_s};
+    struct assay_proof *opened = NULL;
+    enum assay_err err = assay_proof_open(proof, &opened, NULL);
+
+    cli_interrupt_catch();
+    writing.folder.proof = opened;
+    if (err == ASSAY_OK && mkdir(path, 0777) != 0) {
+        err = errno == EEXIST ? ASSAY_E_EXISTS : system_files_err(errno);
+    } else if (err == ASSAY_OK) {
+        err = system_tree_open(path, false, &writing.top);
+        err = err == ASSAY_OK ? put_all(&writing, proof, page) : err;
+        if (err != ASSAY_OK && system_tree_remove(AT_FDCWD, path) != ASSAY_OK) {
+            cli_note("%s is incomplete. Delete it.", path);
+        }
+    }
+    const enum cli_exit code = report(&writing, path, err);
+
+    system_files_close(writing.top);
+    assay_buffer_clear(&writing.folder.missing);
+    assay_buffer_clear(&writing.sums);
+    assay_proof_free(opened);
+    return code;
+}
+
+struct cli_folder_counts cli_folder_check(int folder,
+                                          const struct assay_proof *proof,
+                                          struct cli_term *term)
+{
+    struct cli_folder_counts counts = {0, 0, 0};
+    struct web_folder_file file;
+    struct stat status;
+
+    for (size_t cursor = 0; web_folder_next_file(proof, &cursor, &file);) {
+        int fd = -1;
+        const bool is_there =
+            system_files_open(folder, file.path, &fd, &status) == ASSAY_OK;
+        const bool is_sound =
+            is_there &&
+            store_captures_check_file(fd, file.capture.sha256) == ASSAY_OK;
+
+        system_files_close(fd);
+        counts.sound += is_sound;
+        counts.changed += is_there && !is_sound;
+        counts.missing += !is_there;
+        if (term != NULL && !is_sound) {
+            cli_verify_mark(term, is_there ? CLI_STEP_BAD : CLI_STEP_UNKNOWN);
+            cli_put(term, CLI_PLAIN, "The saved file of ");
+            cli_put_id(term, CLI_PLAIN, ASSAY_ID_CAPTURE, file.record->id.hash,
+                       0);
+            cli_put(term, CLI_PLAIN,
+                    is_there ? " was changed after it was signed."
+                             : " is not in the folder.");
+            cli_end(term);
+        }
+    }
+    return counts;
+}

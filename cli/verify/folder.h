@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * folder.h - a claim as a folder for a court (web/pages/folder.h): writing it,
+ * and checking its saved files.
+ */
+#ifndef ASSAY_CLI_VERIFY_FOLDER_H
+#define ASSAY_CLI_VERIFY_FOLDER_H
+
+#include "../command.h"
+#include "../terminal/term.h"
+#include "store/ledger.h"
+#include "web/pages/folder.h"
+
+/* Writes a new folder, whole or not at all, and says what is in it or what is
+ * wrong. */
+enum cli_exit cli_folder_write(struct store_ledger *ledger, const char *path,
+                               struct assay_bytes proof,
+                               struct assay_bytes page, uint64_t now_s);
+
+struct cli_folder_counts {
+    uint64_t sound;
+    uint64_t changed;
+    uint64_t missing;
+};
+
+/* Hashes the proof's saved files in an open folder. Names each that is not
+ * sound, unless term is NULL. */
+struct cli_folder_counts cli_folder_check(int folder,
+                                          const struct assay_proof *proof,
+                                          struct cli_term *term);
+
+#endif

@@ -1,0 +1,308 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "receipts.h"
+
+#include "../process/clock.h"
+#include "protocol/check.h"
+#include "store/receipts/exchange.h"
+#include "store/receipts/signing.h"
+#include "system/array.h"
+
+/* How often peers are asked. A mirror must show what its first node shows. */
+#define ASK_MS 60000
+#define MIRROR_ASK_MS 1000
+
+/* One turn on the pool. */
+struct job {
+    uv_work_t work;
+    struct store_receipt_signer signer;
+    bool is_mirror;
+    struct assay_key first_node;
+    struct assay_buffer wanted;
+
+    /* In. */
+    bool signs;
+    struct assay_buffer links; /* Of uint32_t: the peers to ask. */
+    struct node_letters heard;
+
+    /* Out. */
+    struct node_letters said;
+    bool has_more;
+    uint32_t forger; /* A link; 0: none. */
+    enum assay_err err;
+};
+
+struct node_receipts {
+    const struct node_given *given;
+    struct node_links *links;
+    bool is_working; /* The job belongs to the pool. */
+    bool is_stopping;
+    uint64_t sign_ms;
+    uint64_t ask_ms;
+    struct node_letters wants;
+    struct node_letters answers;
+    struct node_letters out;
+    struct job job;
+};
+
+/* --- On the pool */
+
+static void note(struct job *job, enum assay_err err)
+{
+    job->err = job->err == ASSAY_OK ? err : job->err;
+}
+
+static void say(struct job *job, uint32_t link, enum assay_desk_step step,
+                const struct assay_cbor_writer *data)
+{
+    if (data->len > 0) {
+        node_letters_write(&job->said, link,
+                           &(struct assay_desk_message){
+                               .step = step, .data = {data->data, data->len}});
+    }
+}
+
+static void ask(struct job *job, const uint32_t *links, size_t count)
+{
+    uint8_t space[ASSAY_DESK_DATA_MAX];
+    struct assay_cbor_writer want;
+
+    assay_cbor_writer_init(&want, space, sizeof(space));
+    note(job,
+         store_receipts_write_want(job->signer.ledger, &job->wanted, &want));
+    for (size_t i = 0; i < count; i++) {
+        say(job, links[i], ASSAY_DESK_WANT_RECEIPTS, &want);
+    }
+}
+
+static void answer(struct job *job, uint32_t link, struct assay_bytes want)
+{
+    uint8_t space[ASSAY_DESK_DATA_MAX];
+    struct assay_cbor_writer receipts;
+
+    assay_cbor_writer_init(&receipts, space, sizeof(space));
+    note(job, store_receipts_answer(job->signer.ledger, want, &receipts));
+    say(job, link, ASSAY_DESK_RECEIPTS, &receipts);
+}
+
+/* Only a mirror wants stamps, and it has one peer. */
+static void take(struct job *job, uint32_t link, struct assay_bytes receipts)
+{
+    struct store_receipts_intake intake = {.wanted = &job->wanted,
+                                           .sender = &job->first_node,
+                                           .now_s = node_clock_wall_s()};
+    const enum assay_err err =
+        store_receipts_take(job->signer.ledger, receipts, &intake);
+
+    note(job, err);
+    if (intake.has_forgery) {
+        job->forger = link;
+    } else if (err == ASSAY_OK && intake.added_count > 0) {
+        ask(job, &link, 1);
+    }
+}
+
+static void on_work(uv_work_t *work)
+{
+    struct job *job = (struct job *)work;
+    struct assay_desk_message message;
+
+    if (job->signs) {
+        note(job, store_receipts_sign(&job->signer, node_clock_wall_s(),
+                                      &job->has_more));
+    }
+    for (struct node_letter *letter;
+         (letter = node_letters_take(&job->heard)) != NULL;) {
+        ASSAY_CHECK(assay_desk_message_read(
+                        (struct assay_bytes){letter->bytes, letter->len},
+                        &message) == ASSAY_OK);
+        if (message.step == ASSAY_DESK_WANT_RECEIPTS) {
+            answer(job, letter->link, message.data);
+        } else {
+            take(job, letter->link, message.data);
+        }
+        free(letter);
+    }
+    if (job->links.len > 0) {
+        note(job, store_receipts_wanted(
+                      job->signer.ledger,
+                      job->is_mirror ? &job->first_node : NULL, &job->wanted));
+        ask(job, system_array_items(&job->links),
+            job->links.len / sizeof(uint32_t));
+    }
+}
+
+/* --- On the loop */
+
+static void move_letters(struct node_letters *from, struct node_letters *to)
+{
+    for (struct node_letter *letter;
+         (letter = node_letters_take(from)) != NULL;) {
+        node_letters_put(to, letter);
+    }
+}
+
+static void after_work(uv_work_t *work, int status)
+{
+    struct node_receipts *receipts = work->data;
+    struct job *job = &receipts->job;
+    struct node_link *forger =
+        node_links_by_number(receipts->links, job->forger);
+
+    ASSAY_CHECK(status == 0); /* Work is never cancelled. */
+    receipts->is_working = false;
+    move_letters(&job->said, &receipts->out);
+    if (job->has_more) {
+        receipts->sign_ms = 0;
+    }
+    if (job->forger != 0 && forger != NULL) {
+        node_link_log(forger, NODE_LOG_WARN, "receipt-forged", NULL);
+    }
+    if (job->err != ASSAY_OK && node_links_may_log(receipts->links)) {
+        node_log_event(receipts->given->log, NODE_LOG_WARN, "receipt-failed",
+                       "reason", assay_err_phrase(job->err));
+    }
+}
+
+static uint64_t sign_pause_ms(const struct node_receipts *receipts)
+{
+    return receipts->given->config->receipt_s * 1000;
+}
+
+static uint64_t ask_pause_ms(const struct node_receipts *receipts)
+{
+    const uint64_t pause_ms = receipts->job.is_mirror ? MIRROR_ASK_MS : ASK_MS;
+
+    return sign_pause_ms(receipts) < pause_ms ? sign_pause_ms(receipts)
+                                              : pause_ms;
+}
+
+static void list_peers(struct node_receipts *receipts)
+{
+    for (const struct node_link *link = node_links_after(receipts->links, NULL);
+         link != NULL; link = node_links_after(receipts->links, link)) {
+        if (node_link_knows_desks(link) &&
+            !node_letters_have_link(&receipts->out, link->number)) {
+            SYSTEM_ARRAY_ADD(&receipts->job.links, link->number);
+        }
+    }
+}
+
+/* Whether there is anything for the pool to do. */
+static bool fill_job(struct node_receipts *receipts, uint64_t now_ms)
+{
+    struct job *job = &receipts->job;
+
+    job->has_more = false;
+    job->forger = 0;
+    job->err = ASSAY_OK;
+    job->links.len = 0;
+    job->signs = now_ms >= receipts->sign_ms;
+    if (job->signs) {
+        receipts->sign_ms = now_ms + sign_pause_ms(receipts);
+    }
+    if (now_ms >= receipts->ask_ms) {
+        receipts->ask_ms = now_ms + ask_pause_ms(receipts);
+        list_peers(receipts);
+    }
+    move_letters(&receipts->answers, &job->heard);
+    move_letters(&receipts->wants, &job->heard);
+    return job->signs || job->links.len > 0 || job->heard.first != NULL;
+}
+
+uint64_t node_receipts_work(struct node_receipts *receipts)
+{
+    const uint64_t now_ms = node_clock_ms();
+
+    if (receipts->is_stopping || receipts->is_working) {
+        return UINT64_MAX;
+    }
+    const bool is_sent = node_letters_send(&receipts->out, receipts->links);
+
+    if (fill_job(receipts, now_ms)) {
+        receipts->is_working = true;
+        ASSAY_CHECK(uv_queue_work(receipts->given->loop, &receipts->job.work,
+                                  on_work, after_work) == 0);
+        return UINT64_MAX;
+    }
+    if (!is_sent) {
+        return now_ms + NODE_LETTERS_RETRY_MS;
+    }
+    return receipts->sign_ms < receipts->ask_ms ? receipts->sign_ms
+                                                : receipts->ask_ms;
+}
+
+bool node_receipts_take(struct node_receipts *receipts,
+                        const struct node_link *link, struct assay_bytes bytes)
+{
+    struct assay_desk_message message;
+
+    if (assay_desk_message_read(bytes, &message) != ASSAY_OK ||
+        (message.step != ASSAY_DESK_WANT_RECEIPTS &&
+         message.step != ASSAY_DESK_RECEIPTS)) {
+        return false;
+    }
+    const bool is_want = message.step == ASSAY_DESK_WANT_RECEIPTS;
+    struct node_letters *queue =
+        is_want ? &receipts->wants : &receipts->answers;
+
+    /* What is dropped here is asked for again. */
+    if (!receipts->is_stopping &&
+        !node_letters_have_link(queue, link->number) &&
+        !(is_want && node_letters_have_link(&receipts->out, link->number))) {
+        (void)node_letters_add(queue, link->number, bytes);
+    }
+    return true;
+}
+
+struct node_receipts *node_receipts_new(const struct node_given *given,
+                                        struct node_links *links)
+{
+    struct node_receipts *receipts = calloc(1, sizeof(*receipts));
+
+    if (receipts == NULL) {
+        return NULL;
+    }
+    struct job *job = &receipts->job;
+
+    receipts->given = given;
+    receipts->links = links;
+    receipts->is_stopping = given->is_alone;
+    job->work.data = receipts;
+    job->signer =
+        (struct store_receipt_signer){.ledger = given->ledger,
+                                      .key = given->key,
+                                      .backlog_s = given->config->receipt_s};
+    job->is_mirror = node_config_is_mirror(given->config);
+    if (job->is_mirror) {
+        job->first_node = given->config->mirror_of.addresses->node;
+    }
+    /* A restored node gets its own receipts back before it signs the next. */
+    receipts->ask_ms = node_clock_ms() + ask_pause_ms(receipts);
+    receipts->sign_ms = job->is_mirror
+                            ? UINT64_MAX
+                            : node_clock_ms() + sign_pause_ms(receipts) +
+                                  ask_pause_ms(receipts) / 2;
+    return receipts;
+}
+
+void node_receipts_stop(struct node_receipts *receipts)
+{
+    receipts->is_stopping = true;
+}
+
+bool node_receipts_have_stopped(const struct node_receipts *receipts)
+{
+    return !receipts->is_working;
+}
+
+void node_receipts_free(struct node_receipts *receipts)
+{
+    if (receipts != NULL) {
+        node_letters_clear(&receipts->wants);
+        node_letters_clear(&receipts->answers);
+        node_letters_clear(&receipts->out);
+        assay_buffer_clear(&receipts->job.wanted);
+        assay_buffer_clear(&receipts->job.links);
+        free(receipts);
+    }
+}

@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * second_opinion.h - judges several proofs of one claim together, to find
+ * what the first has left out (docs/engineers/records.md section 14.5). Not
+ * installed.
+ */
+#ifndef ASSAY_PROTOCOL_PROOF_SECOND_OPINION_H
+#define ASSAY_PROTOCOL_PROOF_SECOND_OPINION_H
+
+#include "../buffer.h"
+#include "proof.h"
+
+/* Rooms that one proof names, and that a reader asks. */
+#define ASSAY_ROOMS_MAX 8
+
+enum assay_omission_sort {
+    ASSAY_OMITS_RETRACTION,
+    ASSAY_OMITS_CORRECTION,
+    ASSAY_OMITS_VERDICT, /* Another one by a team that the proof has one of. */
+    ASSAY_OMITS_REVOCATION /* Or a rotation. */
+};
+
+struct assay_omission {
+    enum assay_omission_sort sort;
+    struct assay_proof_item item; /* The record that was left out. */
+};
+
+/* Makes the proof that has the records and paths of both, in an empty buffer,
+ * which the caller clears in any case. ASSAY_E_LIMIT, ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err assay_proof_merge(const struct assay_proof *first,
+                                 const struct assay_proof *other,
+                                 struct assay_buffer *file);
+
+/* Adds a struct assay_omission for each record of merged that first lacks. They
+ * live as long as merged. ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err assay_proof_omissions(const struct assay_proof *first,
+                                     const struct assay_proof *merged,
+                                     struct assay_buffer *omissions);
+
+/* For programs and people; static. */
+const char *assay_omission_name(enum assay_omission_sort sort);
+
+#endif

@@ -1,0 +1,215 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "exchange.h"
+
+#include "../refs.h"
+#include "../teams/known_nodes.h"
+#include "protocol/rules/holding.h"
+#include "system/array.h"
+
+/* As many as one want has room for. */
+#define WANTED_MAX 1400
+
+static int compare_series(const void *left, const void *right)
+{
+    const struct store_series *a = left;
+    const struct store_series *b = right;
+    const int order = memcmp(a->node.bytes, b->node.bytes, ASSAY_KEY_SIZE);
+
+    return order != 0 ? order : a->is_stamped - b->is_stamped;
+}
+
+/* A team's former nodes have vouched for its time with them. */
+static enum assay_err add_nodes(struct store_view *view,
+                                const struct assay_id *team,
+                                struct assay_buffer *wanted)
+{
+    struct store_series series = {.is_stamped = false};
+    struct assay_validity *validity = NULL;
+    struct assay_validity_result by;
+    struct store_row row;
+    uint64_t lsn = 0;
+    size_t count = 0;
+    enum assay_err err = store_view_validity(view, &validity);
+
+    while (err == ASSAY_OK && count < STORE_TEAM_NODES_MAX &&
+           wanted->len < WANTED_MAX * sizeof(series)) {
+        err = store_refs_next(view, team, ASSAY_KIND_DESK, &lsn, &row);
+        if (err == ASSAY_OK) {
+            err = assay_validity_of(validity, &row.record, &by);
+        }
+        if (err == ASSAY_OK && by.state == ASSAY_STANDS &&
+            assay_id_equal(&by.authority->team, team) &&
+            assay_desk_node_of(&row.record, &series.node)) {
+            SYSTEM_ARRAY_ADD(wanted, series);
+            count++;
+        }
+    }
+    (void)system_array_unique(wanted, sizeof(series), compare_series);
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+enum assay_err store_receipts_wanted(struct store_ledger *ledger,
+                                     const struct assay_key *stamps_of,
+                                     struct assay_buffer *wanted)
+{
+    struct store_teams teams = {NULL, 0};
+    struct store_view *view = NULL;
+    enum assay_err err = store_view_begin(ledger, STORE_NOW, &view);
+
+    assay_buffer_clear(wanted);
+    if (stamps_of != NULL) {
+        const struct store_series stamps = {.node = *stamps_of,
+                                            .is_stamped = true};
+
+        SYSTEM_ARRAY_ADD(wanted, stamps);
+    }
+    if (err == ASSAY_OK) {
+        err = store_followed_teams(ledger, view, &(struct store_teams){0}, 0,
+                                   &teams);
+    }
+    for (size_t i = 0; err == ASSAY_OK && i < teams.count; i++) {
+        err = add_nodes(view, &teams.ids[i], wanted);
+    }
+    store_teams_clear(&teams);
+    store_view_end(view);
+    return err == ASSAY_OK ? assay_buffer_err(wanted) : err;
+}
+
+enum assay_err store_receipts_write_want(struct store_ledger *ledger,
+                                         const struct assay_buffer *wanted,
+                                         struct assay_cbor_writer *want)
+{
+    const struct store_series *all = system_array_items(wanted);
+    struct store_view *view = NULL;
+    enum assay_err err = store_view_begin(ledger, STORE_NOW, &view);
+
+    for (size_t i = 0; err == ASSAY_OK && i < wanted->len / sizeof(*all); i++) {
+        struct store_series series = all[i];
+
+        err = store_series_find(view, &series);
+        assay_cbor_write_bytes(
+            want, (struct assay_bytes){series.node.bytes, ASSAY_KEY_SIZE});
+        assay_cbor_write_bool(want, series.is_stamped);
+        assay_cbor_write_uint(want, series.last);
+    }
+    store_view_end(view);
+    return err;
+}
+
+/* ASSAY_E_LIMIT once the answer is full. */
+static enum assay_err write_series(struct store_view *view,
+                                   struct store_series *series, uint64_t after,
+                                   struct assay_cbor_writer *answer)
+{
+    struct assay_testimony testimony;
+    uint64_t row = 0;
+    enum assay_err err = store_series_find(view, series);
+
+    for (; err == ASSAY_OK && after < series->last; after++) {
+        const struct assay_cbor_writer before = *answer;
+
+        err = store_series_row(view, series, after + 1, &row);
+        if (err == ASSAY_OK) {
+            err = store_receipts_get(view, row, &testimony);
+        }
+        if (err == ASSAY_OK) {
+            assay_receipt_write(&testimony.receipt, answer);
+        }
+        if (answer->has_overflowed) {
+            *answer = before;
+            return ASSAY_E_LIMIT;
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+enum assay_err store_receipts_answer(struct store_ledger *ledger,
+                                     struct assay_bytes want,
+                                     struct assay_cbor_writer *answer)
+{
+    struct assay_cbor_reader reader;
+    struct store_view *view = NULL;
+    enum assay_err err = store_view_begin(ledger, STORE_NOW, &view);
+
+    assay_cbor_reader_init(&reader, want);
+    while (err == ASSAY_OK && assay_cbor_peek(&reader) != ASSAY_CBOR_NOTHING) {
+        struct store_series series = {.slot = 0};
+
+        assay_cbor_read_fixed(&reader, series.node.bytes, ASSAY_KEY_SIZE);
+        series.is_stamped = assay_cbor_read_bool(&reader);
+        const uint64_t last = assay_cbor_read_uint(&reader);
+
+        if (reader.err == ASSAY_OK) {
+            err = write_series(view, &series, last, answer);
+        }
+    }
+    store_view_end(view);
+    return err == ASSAY_E_LIMIT ? ASSAY_OK : err;
+}
+
+/* PROTOCOL 7.4: "A side MUST take a stamped receipt only from the node that
+ * signed it." Nothing but that node's word covers the authority's name. */
+static bool is_wanted(const struct store_receipts_intake *intake,
+                      const struct store_series *series)
+{
+    return system_array_has(intake->wanted, series, sizeof(*series),
+                            compare_series) &&
+           (!series->is_stamped ||
+            assay_key_equal(&series->node, intake->sender));
+}
+
+/* Checks the signatures before the write lock is taken. */
+static void pick(struct assay_bytes answer,
+                 struct store_receipts_intake *intake,
+                 struct assay_buffer *picked)
+{
+    struct assay_cbor_reader reader;
+
+    assay_cbor_reader_init(&reader, answer);
+    while (!intake->has_forgery &&
+           assay_cbor_peek(&reader) != ASSAY_CBOR_NOTHING) {
+        struct assay_testimony got = {.received_s = 0};
+
+        assay_receipt_read(&reader, &got.receipt);
+        intake->has_forgery =
+            reader.err != ASSAY_OK || got.receipt.places.len > 0 ||
+            assay_receipt_check(&got.receipt, &got.node) != ASSAY_OK;
+        if (!intake->has_forgery &&
+            is_wanted(intake, &(struct store_series){
+                                  .node = got.node,
+                                  .is_stamped = got.receipt.is_stamped})) {
+            SYSTEM_ARRAY_ADD(picked, got);
+        }
+    }
+}
+
+enum assay_err store_receipts_take(struct store_ledger *ledger,
+                                   struct assay_bytes answer,
+                                   struct store_receipts_intake *intake)
+{
+    struct assay_buffer picked = {0};
+    struct store_batch *batch = NULL;
+
+    pick(answer, intake, &picked);
+    const struct assay_testimony *all = system_array_items(&picked);
+    enum assay_err err = assay_buffer_err(&picked);
+
+    if (err == ASSAY_OK && picked.len > 0) {
+        err = store_batch_begin(ledger, intake->now_s, &batch);
+    }
+    for (size_t i = 0; err == ASSAY_OK && i < picked.len / sizeof(*all); i++) {
+        struct store_series series = {.node = all[i].node,
+                                      .is_stamped = all[i].receipt.is_stamped};
+
+        err =
+            store_series_append(batch, &series, &all[i].receipt, intake->now_s);
+        intake->added_count += err == ASSAY_OK;
+        err = err == ASSAY_E_SEQ ? ASSAY_OK : err;
+    }
+    assay_buffer_clear(&picked);
+    if (err == ASSAY_OK && intake->added_count > 0) {
+        return store_batch_commit(batch);
+    }
+    store_batch_abort(batch);
+    return err;
+}

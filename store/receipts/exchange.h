@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * exchange.h - receipts between nodes (docs/engineers/protocol.md section
+ * 7.4). The calling thread must have no view open. Errors are the ledger's. Not
+ * installed.
+ */
+#ifndef ASSAY_STORE_RECEIPTS_EXCHANGE_H
+#define ASSAY_STORE_RECEIPTS_EXCHANGE_H
+
+#include "protocol/buffer.h"
+#include "receipts.h"
+
+/* Finds the series that a ledger keeps, as struct store_series: those of the
+ * nodes that its followed teams have named, and the stamps of one node unless
+ * that is NULL. Empties the buffer first. */
+ASSAY_MUST_CHECK
+enum assay_err store_receipts_wanted(struct store_ledger *ledger,
+                                     const struct assay_key *stamps_of,
+                                     struct assay_buffer *wanted);
+
+/* Writes how far the ledger has these series. */
+ASSAY_MUST_CHECK
+enum assay_err store_receipts_write_want(struct store_ledger *ledger,
+                                         const struct assay_buffer *wanted,
+                                         struct assay_cbor_writer *want);
+
+/* Writes as many of the receipts that a peer lacks as fit. */
+ASSAY_MUST_CHECK
+enum assay_err store_receipts_answer(struct store_ledger *ledger,
+                                     struct assay_bytes want,
+                                     struct assay_cbor_writer *answer);
+
+struct store_receipts_intake {
+    const struct assay_buffer *wanted;
+    const struct assay_key *sender;
+    uint64_t now_s;
+
+    size_t added_count;
+    bool has_forgery; /* The rest of the answer was not read. */
+};
+
+/* Stores those receipts of an answer that continue a wanted series. */
+ASSAY_MUST_CHECK
+enum assay_err store_receipts_take(struct store_ledger *ledger,
+                                   struct assay_bytes answer,
+                                   struct store_receipts_intake *intake);
+
+#endif

@@ -1,0 +1,385 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "signing.h"
+
+#include "../teams/follows.h"
+#include "protocol/rules/holding.h"
+#include "system/array.h"
+
+/* Eight hashes lead from an id to the root. Tokens are dearer than hashes. */
+#define IDS_MAX 256
+#define STAMPED_IDS_MAX ASSAY_RECEIPT_IDS_MAX
+
+/* One step holds up writers and old pages only briefly. */
+#define STEP_IDS_MAX 4096
+#define STEP_ROWS_MAX 50000
+
+struct step {
+    struct store_receipt_signer *signer;
+    struct store_view *view;
+    struct store_series series;
+    struct store_teams teams;
+    uint64_t *since_s; /* For each team: when its first receipt was stored. */
+    uint64_t last_s;   /* The same for the last receipt of all. */
+    uint64_t lsn;
+    bool is_at_end;
+    struct assay_buffer due[ASSAY_RECEIPT_SORT_COUNT]; /* Of ids. */
+};
+
+static int compare_ids(const void *a, const void *b)
+{
+    return memcmp(a, b, sizeof(struct assay_id));
+}
+
+static enum assay_err walked(enum assay_err err)
+{
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+static bool is_desk_node(const struct step *step, const struct store_teams *own)
+{
+    struct assay_validity *validity = NULL;
+    bool has = false;
+    enum assay_err err = store_view_validity(step->view, &validity);
+
+    for (size_t i = 0; err == ASSAY_OK && !has && i < own->count; i++) {
+        err = assay_desk_has_node(store_view_logs(step->view), validity,
+                                  &own->ids[i], &step->series.node, &has);
+    }
+    return has;
+}
+
+/* Nobody takes the word of a node that no desk has named, or of a desk's own.
+ */
+static enum assay_err keep_others(struct step *step)
+{
+    struct store_teams own = {NULL, 0};
+    const enum assay_err err =
+        store_own_teams(step->signer->ledger, step->view, &own);
+    const size_t count = is_desk_node(step, &own) ? step->teams.count : 0;
+
+    step->teams.count = 0;
+    for (size_t i = 0; i < count; i++) {
+        if (!store_teams_have(&own, &step->teams.ids[i])) {
+            step->teams.ids[step->teams.count++] = step->teams.ids[i];
+        }
+    }
+    store_teams_clear(&own);
+    return err;
+}
+
+static enum assay_err choose_teams(struct step *step)
+{
+    struct store_receipt_signer *signer = step->signer;
+    uint8_t hash[ASSAY_HASH_SIZE];
+    enum assay_err err = store_followed_teams(
+        signer->ledger, step->view, &(struct store_teams){0}, 0, &step->teams);
+
+    if (err == ASSAY_OK && !step->series.is_stamped) {
+        err = keep_others(step);
+    }
+    if (err != ASSAY_OK || step->teams.count == 0) {
+        return err;
+    }
+    /* A team that is new here may have older records. */
+    assay_hash((struct assay_bytes){step->teams.ids->hash,
+                                    step->teams.count * ASSAY_ID_SIZE},
+               hash);
+    if (memcmp(hash, signer->teams, sizeof(hash)) != 0) {
+        memcpy(signer->teams, hash, sizeof(hash));
+        signer->lsn = 0;
+    }
+    step->since_s = calloc(step->teams.count, sizeof(*step->since_s));
+    return step->since_s == NULL ? ASSAY_E_NOMEM : ASSAY_OK;
+}
+
+static enum assay_err time_of_row(struct store_view *view, uint64_t row,
+                                  uint64_t *time_s_out)
+{
+    struct assay_testimony testimony;
+    const enum assay_err err = store_receipts_get(view, row, &testimony);
+
+    if (err == ASSAY_OK) {
+        *time_s_out = testimony.received_s;
+    }
+    return walked(err);
+}
+
+/* A team's first receipt names its found record. */
+static enum assay_err find_times(struct step *step)
+{
+    uint64_t row = 0;
+    enum assay_err err =
+        store_series_row(step->view, &step->series, step->series.last, &row);
+
+    err = walked(err == ASSAY_OK ? time_of_row(step->view, row, &step->last_s)
+                                 : err);
+    for (size_t i = 0; err == ASSAY_OK && i < step->teams.count; i++) {
+        err = store_series_naming(step->view, &step->series,
+                                  &step->teams.ids[i], &row);
+        err = walked(err == ASSAY_OK
+                         ? time_of_row(step->view, row, &step->since_s[i])
+                         : err);
+    }
+    return err;
+}
+
+/* When the first receipt for a record's team was stored; NULL for a team that
+ * gets none. */
+static const uint64_t *since_of(const struct step *step,
+                                const struct assay_record *record)
+{
+    struct store_log log;
+
+    if (store_log_find(step->view, assay_record_log(record), &log) !=
+        ASSAY_OK) {
+        return NULL;
+    }
+    const struct assay_id *team =
+        bsearch(&log.team, step->teams.ids, step->teams.count, sizeof(log.team),
+                compare_ids);
+
+    return team == NULL ? NULL : &step->since_s[team - step->teams.ids];
+}
+
+static enum assay_receipt_sort
+sort_of(const struct step *step, const struct store_row *row, uint64_t since_s)
+{
+    const struct assay_record *record = &row->record;
+
+    if (since_s == 0 || row->received_s <= since_s + step->signer->backlog_s) {
+        return ASSAY_RECEIPT_BACKLOG;
+    }
+    return record->payload.kind == ASSAY_KIND_VERDICT &&
+                   assay_holding_is_marked(record) &&
+                   !assay_time_is_far_before(record->payload.time_s,
+                                             row->received_s)
+               ? ASSAY_RECEIPT_RELEASED
+               : ASSAY_RECEIPT_NEW;
+}
+
+/* RECORDS 14.1: "A node MUST NOT name a verdict while it waits." A desk could
+ * otherwise have both answers dated, and publish the right one later. */
+static enum assay_err offer(struct step *step, const struct store_row *row)
+{
+    const struct assay_record *record = &row->record;
+    struct assay_validity *validity = NULL;
+    uint64_t earlier = 0;
+    bool waits = false;
+    enum assay_err err =
+        store_series_naming(step->view, &step->series, &record->id, &earlier);
+    const uint64_t *since_s =
+        err == ASSAY_E_NOT_FOUND ? since_of(step, record) : NULL;
+
+    if (since_s == NULL) {
+        return walked(err);
+    }
+    err = store_view_validity(step->view, &validity);
+    if (err == ASSAY_OK && record->payload.kind == ASSAY_KIND_VERDICT) {
+        err = assay_holding_waits(store_view_logs(step->view), validity, record,
+                                  &waits);
+    }
+    if (err == ASSAY_OK && !waits) {
+        SYSTEM_ARRAY_ADD(&step->due[sort_of(step, row, *since_s)], record->id);
+    }
+    return err;
+}
+
+/* The verdicts that waited when an earlier step met them. */
+static enum assay_err offer_released(struct step *step,
+                                     const struct assay_payload *publish)
+{
+    struct store_row row;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < publish->about_count; i++) {
+        err = store_view_by_id(step->view, &publish->about[i].id, &row);
+        if (err == ASSAY_OK && row.lsn <= step->signer->lsn &&
+            row.record.payload.kind == ASSAY_KIND_VERDICT) {
+            err = offer(step, &row);
+        }
+        err = walked(err);
+    }
+    return err;
+}
+
+static size_t due_count(const struct step *step)
+{
+    size_t len = 0;
+
+    for (size_t sort = 0; sort < ASSAY_RECEIPT_SORT_COUNT; sort++) {
+        len += step->due[sort].len;
+    }
+    return len / ASSAY_ID_SIZE;
+}
+
+/* The first sort of which ids are due, or else the last. */
+static enum assay_receipt_sort first_sort(const struct step *step)
+{
+    size_t sort = 0;
+
+    while (sort + 1 < ASSAY_RECEIPT_SORT_COUNT && step->due[sort].len == 0) {
+        sort++;
+    }
+    return (enum assay_receipt_sort)sort;
+}
+
+static enum assay_err gather_records(struct step *step)
+{
+    struct store_row row = {.lsn = step->signer->lsn};
+    enum assay_err err = ASSAY_OK;
+
+    step->lsn = row.lsn;
+    for (size_t i = 0;
+         err == ASSAY_OK && i < STEP_ROWS_MAX && due_count(step) < STEP_IDS_MAX;
+         i++) {
+        err = store_view_next(step->view, step->lsn, &row);
+        if (err != ASSAY_OK) {
+            break;
+        }
+        const uint64_t kind = row.record.payload.kind;
+
+        step->lsn = row.lsn;
+        if (assay_kind_is_witnessed(kind) || kind == ASSAY_KIND_FOUND) {
+            err = offer(step, &row);
+        } else if (kind == ASSAY_KIND_PUBLISH) {
+            err = offer_released(step, &row.record.payload);
+        }
+    }
+    step->is_at_end = err == ASSAY_E_NOT_FOUND;
+    return walked(err);
+}
+
+/* Verdicts and captures are named by the rules above, also as heads. */
+static enum assay_err offer_heads(struct step *step,
+                                  const struct store_log *log)
+{
+    struct store_row row;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < log->head_count; i++) {
+        const uint64_t lsn = log->heads[i].lsn;
+
+        if (lsn <= step->signer->lsn || lsn > step->lsn) {
+            continue;
+        }
+        err = store_view_by_lsn(step->view, lsn, &row);
+        if (err == ASSAY_OK && row.received_s > step->last_s &&
+            !assay_kind_is_witnessed(row.record.payload.kind) &&
+            row.record.payload.kind != ASSAY_KIND_FOUND) {
+            /* The sort says nothing about a head, so it joins any receipt. */
+            SYSTEM_ARRAY_ADD(&step->due[first_sort(step)], row.record.id);
+        }
+    }
+    return err;
+}
+
+static enum assay_err gather_heads(struct step *step)
+{
+    struct store_log log;
+    uint64_t after = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = store_log_next(step->view, &after, &log)) == ASSAY_OK) {
+        if (store_teams_have(&step->teams, &log.team)) {
+            err = offer_heads(step, &log);
+        }
+    }
+    return walked(err);
+}
+
+static enum assay_err gather(struct step *step)
+{
+    static enum assay_err (*const parts[])(struct step * step) = {
+        choose_teams, find_times, gather_records, gather_heads};
+    enum assay_err err =
+        store_view_begin(step->signer->ledger, STORE_NOW, &step->view);
+
+    if (err == ASSAY_OK) {
+        err = store_series_find(step->view, &step->series);
+    }
+    for (size_t i = 0; err == ASSAY_OK && i < sizeof(parts) / sizeof(*parts) &&
+                       (i == 0 || step->teams.count > 0);
+         i++) {
+        err = parts[i](step);
+    }
+    for (size_t i = 0; err == ASSAY_OK && i < ASSAY_RECEIPT_SORT_COUNT; i++) {
+        err = assay_buffer_err(&step->due[i]);
+    }
+    store_view_end(step->view);
+    return err;
+}
+
+/* Takes ids from the end of the first list that has any. They stay valid. */
+static struct assay_receipt next_receipt(struct step *step, uint64_t now_s)
+{
+    const size_t len_max =
+        (size_t)(step->series.is_stamped ? STAMPED_IDS_MAX : IDS_MAX) *
+        ASSAY_ID_SIZE;
+    struct assay_receipt receipt = {.is_stamped = step->series.is_stamped,
+                                    .sort = first_sort(step),
+                                    .number = step->series.last + 1,
+                                    .time_s = now_s};
+    struct assay_buffer *due = &step->due[receipt.sort];
+    const size_t len = due->len < len_max ? due->len : len_max;
+
+    due->len -= len;
+    receipt.ids = (struct assay_bytes){due->data + due->len, len};
+    assay_receipt_sign(&receipt, step->signer->key->pair.secret);
+    return receipt;
+}
+
+static enum assay_err store_due(struct step *step, uint64_t now_s)
+{
+    const struct store_receipt_signer *signer = step->signer;
+    struct assay_receipt receipt = next_receipt(step, now_s);
+    uint8_t space[ASSAY_RECEIPT_MESSAGE_MAX];
+    struct store_batch *batch = NULL;
+    enum assay_err err = ASSAY_OK;
+
+    if (receipt.is_stamped) {
+        err = signer->stamp(signer->context,
+                            assay_receipt_message(&receipt, space),
+                            &receipt.stamp);
+    }
+    if (err == ASSAY_OK) {
+        err = store_batch_begin(signer->ledger, now_s, &batch);
+    }
+    while (err == ASSAY_OK) {
+        err = store_series_append(batch, &step->series, &receipt, now_s);
+        if (err == ASSAY_OK && (receipt.is_stamped || due_count(step) == 0)) {
+            return store_batch_commit(batch);
+        }
+        if (err == ASSAY_OK) {
+            receipt = next_receipt(step, now_s);
+        }
+    }
+    store_batch_abort(batch);
+    return err;
+}
+
+enum assay_err store_receipts_sign(struct store_receipt_signer *signer,
+                                   uint64_t now_s, bool *has_more_out)
+{
+    struct step step = {.signer = signer,
+                        .series = {.node = signer->key->pair.key,
+                                   .is_stamped = signer->stamp != NULL},
+                        .lsn = signer->lsn,
+                        .is_at_end = true};
+    enum assay_err err = gather(&step);
+
+    if (err == ASSAY_OK && due_count(&step) > 0) {
+        err = store_due(&step, now_s);
+    }
+    if (err == ASSAY_OK && due_count(&step) == 0) {
+        signer->lsn = step.lsn;
+    }
+    *has_more_out =
+        err == ASSAY_OK && (!step.is_at_end || due_count(&step) > 0);
+    for (size_t sort = 0; sort < ASSAY_RECEIPT_SORT_COUNT; sort++) {
+        assay_buffer_clear(&step.due[sort]);
+    }
+    store_teams_clear(&step.teams);
+    free(step.since_s);
+    return err;
+}

@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * signing.h - a node signs receipts for what has come into its ledger
+ * (docs/engineers/records.md section 14.1). Not installed.
+ */
+#ifndef ASSAY_STORE_RECEIPTS_SIGNING_H
+#define ASSAY_STORE_RECEIPTS_SIGNING_H
+
+#include "../keys/node_key.h"
+#include "receipts.h"
+
+/* Gets a stamp for a receipt's message. The bytes stay valid until the next
+ * call. No view is open meanwhile. */
+typedef enum assay_err (*store_stamp_fn)(void *context,
+                                         struct assay_bytes message,
+                                         struct assay_stamp *stamp_out);
+
+/* Set the first five, and leave zeros in the others. */
+struct store_receipt_signer {
+    struct store_ledger *ledger;
+    const struct store_node_key *key;
+    /* What comes so soon after a team's first receipt is backlog, too. */
+    uint64_t backlog_s;
+    /* With it, receipts are stamped, and also name the own teams' records. */
+    store_stamp_fn stamp;
+    void *context;
+
+    uint64_t lsn;                   /* Up to which all has its receipt, */
+    uint8_t teams[ASSAY_HASH_SIZE]; /* of the teams with this hash. */
+};
+
+/* Signs and stores some of the receipts that are due; with a stamp, one at
+ * most. Call it again while *has_more_out. This thread must have no view open.
+ * Errors are those of the ledger and of stamp. */
+ASSAY_MUST_CHECK
+enum assay_err store_receipts_sign(struct store_receipt_signer *signer,
+                                   uint64_t now_s, bool *has_more_out);
+
+#endif

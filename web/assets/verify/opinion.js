@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// A second opinion: what a proof has left out, by other proofs of its claim
+// (records.md, 14.5).
+import { headlineOf } from "./headline.js";
+import { formatId, idOf } from "./id.js";
+import { KIND, RELATION } from "./kinds.js";
+import { named } from "./payload.js";
+import { extrasOf, readProof } from "./proof.js";
+import { checkRecord } from "./record.js";
+import { unlessRefused } from "./refusal.js";
+import { Rules, subjectOf } from "./rules/counting.js";
+import { profileOf } from "./rules/names.js";
+import { jointOf } from "./rules/standing.js";
+import { historiesOf, witnessesOf } from "./rules/witnesses.js";
+
+/** @import { Proof } from "./proof.js" */
+/** @import { SignedRecord } from "./record.js" */
+
+const ROOMS_MAX = 8;
+
+/**
+ * The addresses of the rooms that a proof names. Nobody has signed them.
+ * @param {Uint8Array} bytes
+ */
+export const roomsOf = (bytes) =>
+  extrasOf(readProof(bytes), "room")
+    .flatMap((url) => (typeof url === "string" ? url : []))
+    .filter((url) => /^https?:\/\/[\w.:[\]-]+\/\S*$/i.test(url))
+    .slice(0, ROOMS_MAX);
+
+/** @type {(bytes: Uint8Array, claim: string) => Proof | undefined} */
+const open = (bytes, claim) => unlessRefused(() => {
+  const proof = readProof(bytes);
+  proof.records.forEach((record) => checkRecord(record));
+  return proof.claim === claim ? proof : undefined;
+});
+
+/**
+ * Whom the first room doesn't count is not counted; nor are strangers to it.
+ * @type {(first: Proof, others: Proof[]) => Rules}
+ */
+function merge(first, others) {
+  const [records, steps] = [new Map(first.records), new Map(first.steps)];
+  const extras = [...first.extras];
+  for (const other of others) {
+    other.steps.forEach((step, id) => steps.set(id, step));
+    other.records.forEach((record, id) => {
+      if (!records.get(id)?.body) {
+        records.set(id, record);
+      }
+    });
+  }
+  const rules = new Rules({ claim: first.claim, records, steps, extras });
+  [...records.values()]
+    .filter(({ id, kind }) => kind === KIND.found && !first.records.has(id))
+    .forEach(({ id }) => rules.uncounted.add(id));
+  return rules;
+}
+
+/** @type {(rules: Rules, id: string) => boolean} */
+function hasEffect(rules, id) {
+  const verdict = rules.proof.records.get(id);
+  return !!verdict && rules.isUpheld(verdict) && rules.isPublished(verdict) &&
+    (!!verdict.body || named(verdict, RELATION.supersedes).length > 0);
+}
+
+/** @type {(first: Rules, all: Rules, verdict: SignedRecord) =>
+ *   string | undefined} */
+function sortOfVerdict(first, all, verdict) {
+  const team = all.authorOf(verdict)?.team.id;
+  /** @param {SignedRecord} [other] */
+  const isOwn = (other) =>
+    other?.kind === KIND.verdict && first.authorOf(other)?.team.id === team;
+  if (!hasEffect(all, verdict.id) || hasEffect(first, verdict.id)) {
+    return undefined;
+  }
+  const older = named(verdict, RELATION.supersedes);
+  if (older.some((id) => isOwn(first.proof.records.get(id)))) {
+    return "correction";
+  }
+  const siblings = first.naming(subjectOf(verdict) ?? "", KIND.verdict);
+  return siblings.some(isOwn) ? "verdict" : undefined;
+}
+
+/** @type {(first: Rules, all: Rules, record: SignedRecord) =>
+ *   string | undefined} */
+function sortOf(first, all, record) {
+  const { records } = first.proof;
+  if (record.kind === KIND.retract) {
+    const target = records.get(subjectOf(record) ?? "");
+    const twin = all.proof.records.get(target?.id ?? "");
+    return target && twin && !first.isRetracted(target) &&
+      all.retractionOf(twin) === record ? "retraction" : undefined;
+  }
+  if (record.kind === KIND.revoke || record.kind === KIND.rotate) {
+    const grant = all.proof.records.get(record.grant.revoked ?? record.auth);
+    return grant && records.has(grant.id) && !records.has(record.id) &&
+      all.isSameTeam(grant, record) ? "revocation" : undefined;
+  }
+  return record.kind === KIND.verdict
+    ? sortOfVerdict(first, all, record)
+    : undefined;
+}
+
+/** @type {(first: Rules, all: Rules) =>
+ *   {what: string, id: string, name?: string}[]} */
+const leftOutOf = (first, all) =>
+  [...all.proof.records.values()].flatMap((record) => {
+    const team = all.stateOf(record) === "stands" && all.authorOf(record)?.team;
+    const what = team && sortOf(first, all, record);
+    return team && what
+      ? { what, id: idOf(record), name: profileOf(all, team).name }
+      : [];
+  });
+
+/**
+ * Judges a proof that verify() has accepted together with others' answers.
+ * @param {Uint8Array} bytes
+ * @param {Uint8Array[]} answers
+ */
+export function secondOpinion(bytes, answers) {
+  const first = new Rules(readProof(bytes));
+  const others = answers.map((answer) => open(answer, first.proof.claim));
+  const all = merge(first.proof, others.flatMap((other) => other ?? []));
+  const claim = /** @type {SignedRecord} */ (
+    all.proof.records.get(all.proof.claim));
+  const witnesses = new Map(witnessesOf(first).witnessed
+    .flatMap((each) => each.witnesses)
+    .flatMap(({ team, name }) => (team ? [[team, { team, name }]] : [])));
+  return {
+    /** For each answer, unless it is no valid proof of the claim. */
+    answers: others.map((other) => {
+      const teams = [...other?.records.values() ?? []]
+        .filter(({ kind }) => kind === KIND.found)
+        .map(({ id }) => formatId("team", id));
+      return other && {
+        unconfirmed:
+          [...witnesses.values()].filter(({ team }) => !teams.includes(team)),
+      };
+    }),
+    leftOut: leftOutOf(first, all),
+    histories: historiesOf(all),
+    headline: headlineOf(all, jointOf(all, claim)),
+  };
+}

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// The button that asks other rooms for a second opinion, and their answer.
+import { roomsOf, secondOpinion } from "../opinion.js";
+import { PROOF_MAX } from "../proof.js";
+import { download, proofUrl } from "./download.js";
+import { element, findingWords, isolated } from "./words.js";
+
+/** @import { Say } from "./words.js" */
+
+const PATIENCE_MS = 15_000;
+
+/** @param {string} room */
+const hostOf = (room) => room.split("/")[2];
+
+/** @type {(text: string, look?: string) => Element} */
+const line = (text, look = "") => element("p", { class: look }, text);
+
+/** @type {(root: string, claim: string) => Promise<Uint8Array | string>} */
+const ask = (root, claim) =>
+  download(proofUrl({ dataset: { root, claim } }), PROOF_MAX, PATIENCE_MS)
+    .then((answer) => answer ?? "no-claim", () => "unreachable");
+
+/**
+ * @param {Say} say
+ * @param {string[]} rooms
+ * @param {(Uint8Array | string)[]} answers A text says why there is none.
+ * @param {ReturnType<typeof secondOpinion>} opinion
+ */
+function tellRooms(say, rooms, answers, opinion) {
+  return rooms.flatMap((room, i) => {
+    const [text, judged] = [hostOf(room), opinion.answers[i]];
+    const why = typeof answers[i] === "string" ? answers[i] : "wrong";
+    return [
+      line(say(`opinion.${judged ? "answered" : why}`, { text })),
+      ...(judged?.unconfirmed ?? []).map(({ name = say("team.unnamed") }) =>
+        line(say("opinion.unconfirmed", { text, name: isolated(name) }),
+          "gap")),
+    ];
+  });
+}
+
+/** @type {(say: Say, opinion: ReturnType<typeof secondOpinion>) =>
+ *   Element[]} */
+function tellResult(say, { answers, leftOut, histories, headline }) {
+  if (!answers.some(Boolean)) {
+    return [line(say("opinion.none"), "gap")];
+  }
+  const word = isolated(findingWords(say, headline)[0]);
+  return leftOut.length === 0 ? [line(say("opinion.same"))] : [
+    ...leftOut.map(({ what, name = say("team.unnamed") }) =>
+      line(say(`opinion.${what}`, { name: isolated(name) }), "failure")),
+    ...(histories.length > 0 ? [line(say("did.histories"), "gap")] : []),
+    line(say("opinion.together", { word })),
+  ];
+}
+
+/**
+ * Nothing is fetched before the reader presses the button.
+ * @param {Say} say
+ * @param {Uint8Array} proof It has been verified.
+ * @param {string} claim
+ * @param {() => void} alarm Called if the proof has left something out.
+ */
+export function offerOpinion(say, proof, claim, alarm) {
+  const rooms = roomsOf(proof);
+  const title = element("h3", {}, say("opinion"));
+  const told = element("div", { role: "status" });
+  const box = element("div", { class: "check-opinion" }, title);
+  if (rooms.length === 0) {
+    box.append(line(say("opinion.nobody")));
+    return box;
+  }
+  const button = element("button", {}, say("opinion.ask"));
+  button.onclick = async () => {
+    told.replaceChildren(
+      element("progress", { "aria-label": say("result.busy") }));
+    const answers = await Promise.all(rooms.map((room) => ask(room, claim)));
+    const opinion = secondOpinion(proof, answers.map((answer) =>
+      (typeof answer === "string" ? new Uint8Array() : answer)));
+    told.replaceChildren(
+      ...tellRooms(say, rooms, answers, opinion), ...tellResult(say, opinion));
+    if (opinion.leftOut.length > 0) {
+      alarm();
+    }
+  };
+  const hosts = [...new Set(rooms.map(hostOf))].join(", ");
+  box.append(line(say("opinion.text", { text: hosts })), button, told);
+  return box;
+}

@@ -1,0 +1,248 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "token.h"
+
+#include "protocol/key.h"
+#include "protocol/text.h"
+#include "system/library.h"
+
+#include <openssl/err.h>
+#include <openssl/ts.h>
+
+#define DAY_S 86400
+
+#define FUNCTIONS(X)                                                           \
+    X(ASN1_STRING_get0_data)                                                   \
+    X(ASN1_STRING_length)                                                      \
+    X(ASN1_STRING_to_UTF8)                                                     \
+    X(ASN1_TIME_diff)                                                          \
+    X(ASN1_TIME_free)                                                          \
+    X(ASN1_TIME_set)                                                           \
+    X(CRYPTO_free)                                                             \
+    X(ERR_clear_error)                                                         \
+    X(OBJ_nid2obj)                                                             \
+    X(OBJ_obj2nid)                                                             \
+    X(OPENSSL_sk_free)                                                         \
+    X(OPENSSL_sk_value)                                                        \
+    X(PKCS7_get0_signers)                                                      \
+    X(PKCS7_verify)                                                            \
+    X(TS_MSG_IMPRINT_free)                                                     \
+    X(TS_MSG_IMPRINT_get_algo)                                                 \
+    X(TS_MSG_IMPRINT_get_msg)                                                  \
+    X(TS_MSG_IMPRINT_new)                                                      \
+    X(TS_MSG_IMPRINT_set_msg)                                                  \
+    X(TS_REQ_free)                                                             \
+    X(TS_REQ_new)                                                              \
+    X(TS_REQ_set_cert_req)                                                     \
+    X(TS_REQ_set_msg_imprint)                                                  \
+    X(TS_REQ_set_version)                                                      \
+    X(TS_RESP_free)                                                            \
+    X(TS_RESP_get_token)                                                       \
+    X(TS_RESP_get_tst_info)                                                    \
+    X(TS_RESP_verify_signature)                                                \
+    X(TS_TST_INFO_get_msg_imprint)                                             \
+    X(TS_TST_INFO_get_time)                                                    \
+    X(X509_ALGOR_set0)                                                         \
+    X(X509_NAME_ENTRY_get_data)                                                \
+    X(X509_NAME_get_entry)                                                     \
+    X(X509_NAME_get_index_by_NID)                                              \
+    X(X509_STORE_free)                                                         \
+    X(X509_STORE_get0_param)                                                   \
+    X(X509_STORE_load_file)                                                    \
+    X(X509_STORE_new)                                                          \
+    X(X509_STORE_set_default_paths)                                            \
+    X(X509_VERIFY_PARAM_set_time)                                              \
+    X(X509_get_subject_name)                                                   \
+    X(d2i_TS_RESP)                                                             \
+    X(i2d_TS_REQ)
+
+struct openssl {
+    FUNCTIONS(SYSTEM_LIBRARY_MEMBER)
+};
+
+static const struct {
+    const char *name;
+    const char *phrase;
+} states[] = {
+    [TIMESTAMP_GOOD] = {"good", "is valid"},
+    [TIMESTAMP_UNTRUSTED] = {"untrusted",
+                             "is by an authority that is not trusted here"},
+    [TIMESTAMP_DAMAGED] = {"damaged", "is cut off, damaged or missing"},
+    [TIMESTAMP_FORGED] = {"forged", "has a wrong signature"},
+    [TIMESTAMP_OTHER_HASH] = {"other-hash", "is for another hash"}};
+
+static bool load(struct openssl *lib_out)
+{
+    static const char *const names[] = {FUNCTIONS(SYSTEM_LIBRARY_NAME) NULL};
+
+    return system_library_load("libcrypto.so.3", names, lib_out);
+}
+
+static bool covers(const struct openssl *lib, TS_TST_INFO *info,
+                   struct assay_bytes message)
+{
+    TS_MSG_IMPRINT *imprint = lib->TS_TST_INFO_get_msg_imprint(info);
+    const ASN1_OCTET_STRING *named = lib->TS_MSG_IMPRINT_get_msg(imprint);
+    uint8_t hash[ASSAY_HASH_SIZE];
+
+    assay_hash(message, hash);
+    return lib->OBJ_obj2nid(lib->TS_MSG_IMPRINT_get_algo(imprint)->algorithm) ==
+               NID_sha256 &&
+           lib->ASN1_STRING_length(named) == ASSAY_HASH_SIZE &&
+           memcmp(lib->ASN1_STRING_get0_data(named), hash, sizeof(hash)) == 0;
+}
+
+static bool read_time(const struct openssl *lib, const TS_TST_INFO *info,
+                      uint64_t *time_s_out)
+{
+    ASN1_TIME *epoch = lib->ASN1_TIME_set(NULL, 0);
+    int days = -1;
+    int seconds = -1;
+
+    if (epoch != NULL) {
+        (void)lib->ASN1_TIME_diff(&days, &seconds, epoch,
+                                  lib->TS_TST_INFO_get_time(info));
+    }
+    lib->ASN1_TIME_free(epoch);
+    *time_s_out = (uint64_t)days * DAY_S + (uint64_t)seconds;
+    return days >= 0 && seconds >= 0;
+}
+
+/* Leaves out as it is unless the signer has a name that a record could have. */
+static void read_name(const struct openssl *lib, const X509 *signer, int field,
+                      char out[ASSAY_NAME_MAX + 1])
+{
+    const X509_NAME *subject = lib->X509_get_subject_name(signer);
+    const int index = lib->X509_NAME_get_index_by_NID(subject, field, -1);
+    unsigned char *text = NULL;
+    const int len =
+        index < 0 ? -1
+                  : lib->ASN1_STRING_to_UTF8(
+                        &text, lib->X509_NAME_ENTRY_get_data(
+                                   lib->X509_NAME_get_entry(subject, index)));
+
+    if (len > 0 && len <= ASSAY_NAME_MAX &&
+        assay_text_check((struct assay_bytes){text, (size_t)len}, NULL) ==
+            ASSAY_OK) {
+        memcpy(out, text, (size_t)len);
+        out[len] = '\0';
+    }
+    lib->CRYPTO_free(text, NULL, 0);
+}
+
+static void read_authority(const struct openssl *lib, PKCS7 *signed_data,
+                           char out[ASSAY_NAME_MAX + 1])
+{
+    OPENSSL_STACK *signers =
+        (OPENSSL_STACK *)lib->PKCS7_get0_signers(signed_data, NULL, 0);
+    const X509 *signer = lib->OPENSSL_sk_value(signers, 0);
+
+    memcpy(out, "?", sizeof("?"));
+    if (signer != NULL) {
+        read_name(lib, signer, NID_organizationName, out);
+        read_name(lib, signer, NID_commonName, out);
+    }
+    lib->OPENSSL_sk_free(signers);
+}
+
+static enum timestamp_state judge(const struct openssl *lib, TS_RESP *answer,
+                                  struct assay_bytes message, X509_STORE *store,
+                                  struct timestamp_token *token)
+{
+    PKCS7 *signed_data = lib->TS_RESP_get_token(answer);
+    TS_TST_INFO *info = lib->TS_RESP_get_tst_info(answer);
+
+    if (signed_data == NULL || info == NULL ||
+        !read_time(lib, info, &token->time_s)) {
+        return TIMESTAMP_DAMAGED;
+    }
+    if (lib->PKCS7_verify(signed_data, NULL, NULL, NULL, NULL,
+                          PKCS7_NOVERIFY) != 1) {
+        return TIMESTAMP_FORGED;
+    }
+    if (!covers(lib, info, message)) {
+        return TIMESTAMP_OTHER_HASH;
+    }
+    read_authority(lib, signed_data, token->authority);
+    lib->X509_VERIFY_PARAM_set_time(lib->X509_STORE_get0_param(store),
+                                    (time_t)token->time_s);
+    return lib->TS_RESP_verify_signature(signed_data, NULL, store, NULL) == 1
+               ? TIMESTAMP_GOOD
+               : TIMESTAMP_UNTRUSTED;
+}
+
+enum assay_err timestamp_request(struct assay_bytes message,
+                                 struct assay_buffer *request)
+{
+    struct openssl lib;
+    uint8_t hash[ASSAY_HASH_SIZE];
+    unsigned char *der = NULL;
+    int len = 0;
+
+    if (!load(&lib)) {
+        return ASSAY_E_LIBRARY;
+    }
+    TS_REQ *asked = lib.TS_REQ_new();
+    TS_MSG_IMPRINT *imprint = lib.TS_MSG_IMPRINT_new();
+
+    /* No two messages are the same, so a nonce would add nothing. */
+    assay_hash(message, hash);
+    if (asked != NULL && imprint != NULL &&
+        lib.X509_ALGOR_set0(lib.TS_MSG_IMPRINT_get_algo(imprint),
+                            lib.OBJ_nid2obj(NID_sha256), V_ASN1_NULL, NULL) &&
+        lib.TS_MSG_IMPRINT_set_msg(imprint, hash, sizeof(hash)) &&
+        lib.TS_REQ_set_version(asked, 1) && lib.TS_REQ_set_cert_req(asked, 1) &&
+        lib.TS_REQ_set_msg_imprint(asked, imprint)) {
+        len = lib.i2d_TS_REQ(asked, &der);
+    }
+    if (len > 0) {
+        assay_buffer_add(request, (struct assay_bytes){der, (size_t)len});
+    }
+    lib.CRYPTO_free(der, NULL, 0);
+    lib.TS_MSG_IMPRINT_free(imprint);
+    lib.TS_REQ_free(asked);
+    return len > 0 ? assay_buffer_err(request) : ASSAY_E_NOMEM;
+}
+
+enum assay_err timestamp_check(struct assay_bytes token,
+                               struct assay_bytes message, const char *ca_file,
+                               struct timestamp_token *token_out)
+{
+    struct timestamp_token read = {.state = TIMESTAMP_DAMAGED};
+    const unsigned char *end = token.data;
+    struct openssl lib;
+    enum assay_err err = ASSAY_E_NOMEM;
+
+    if (!load(&lib)) {
+        return ASSAY_E_LIBRARY;
+    }
+    X509_STORE *store = lib.X509_STORE_new();
+    TS_RESP *answer =
+        token.len == 0 ? NULL : lib.d2i_TS_RESP(NULL, &end, (long)token.len);
+
+    if (store != NULL) {
+        err = (ca_file != NULL ? lib.X509_STORE_load_file(store, ca_file)
+                               : lib.X509_STORE_set_default_paths(store)) == 1
+                  ? ASSAY_OK
+                  : ASSAY_E_NOT_FOUND;
+    }
+    if (err == ASSAY_OK && answer != NULL && end == token.data + token.len) {
+        read.state = judge(&lib, answer, message, store, &read);
+    }
+    if (err == ASSAY_OK) {
+        *token_out = read;
+    }
+    lib.TS_RESP_free(answer);
+    lib.X509_STORE_free(store);
+    lib.ERR_clear_error();
+    return err;
+}
+
+const char *timestamp_state_name(enum timestamp_state state)
+{
+    return states[state].name;
+}
+
+const char *timestamp_state_phrase(enum timestamp_state state)
+{
+    return states[state].phrase;
+}
