@@ -99,12 +99,13 @@ export async function serve(answer) {
 
 /**
  * Starts a node that serves the ledger's room. `config` follows the listen
- * line of [http] and may open other sections; `args` go to assayd. Give an
+ * line of [http] and may open other sections; `args` go to assayd. `log` is
+ * a descriptor for its log, and `env` its environment. Give an
  * earlier node's `port` to restart it. Returns url, pid, port, peer, stop()
  * and kill().
  */
 export async function startNode(ledger, options = {}) {
-  const { config = "", args = [], port, program = assayd } = options;
+  const { config = "", args = [], port, program = assayd, env, log = 2 } = options;
   const listen = `127.0.0.1:${port ?? 0}`;
   const configFile = `${ledger.folder}.conf`;
   const readyFile = `${ledger.folder}.ready`;
@@ -114,7 +115,7 @@ export async function startNode(ledger, options = {}) {
     ...["--config", configFile, "--ledger", ledger.folder, "--log", "warn"],
     ...["--listen", "127.0.0.1:0", "--ready-file", readyFile, ...args],
   ];
-  const child = spawn(program, words, { stdio: ["ignore", 1, 2] });
+  const child = spawn(program, words, { stdio: ["ignore", 1, log], env });
   const ended = once(child, "exit").finally(() => running.delete(child));
   running.add(child);
   const ready = await until("the node", () => {

@@ -3,12 +3,14 @@
  * fuzz_proof.c - proofs and contacts, as anybody sends them.
  *
  * Whatever the bytes, a proof that opens can be judged whole, names only its
- * own records, and is refused without its last byte.
+ * own records, lacks nothing beside itself, and is refused without its last
+ * byte.
  */
 #include "protocol/check.h"
 #include "protocol/kinds/roster.h"
 #include "protocol/proof/contact.h"
-#include "protocol/proof/proof.h"
+#include "protocol/proof/proof_receipts.h"
+#include "protocol/proof/second_opinion.h"
 
 #include <stdlib.h>
 
@@ -39,6 +41,37 @@ static void judge_all(const struct assay_proof *proof)
     free(verdicts);
 }
 
+static void hear_all(const struct assay_proof *proof)
+{
+    struct assay_testimony testimony;
+    struct assay_witness witness;
+    bool is_sound = false;
+
+    for (size_t cursor = 0;
+         assay_proof_next_receipt(proof, &cursor, &testimony, &is_sound);) {
+        ASSAY_CHECK(!is_sound ||
+                    assay_witness_judge(assay_proof_view(proof),
+                                        assay_proof_validity(proof), &testimony,
+                                        assay_proof_claim(proof),
+                                        &witness) == ASSAY_OK);
+    }
+}
+
+static void merge_with_itself(const struct assay_proof *proof)
+{
+    struct assay_buffer file = {0};
+    struct assay_buffer omissions = {0};
+    struct assay_proof *merged = NULL;
+
+    ASSAY_CHECK(assay_proof_merge(proof, proof, &file) == ASSAY_OK);
+    ASSAY_CHECK(assay_proof_open(assay_buffer_bytes(&file), &merged, NULL) ==
+                ASSAY_OK);
+    ASSAY_CHECK(assay_proof_omissions(proof, merged, &omissions) == ASSAY_OK &&
+                omissions.len == 0);
+    assay_proof_free(merged);
+    assay_buffer_clear(&file);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t data_len)
 {
     struct assay_proof *proof = NULL;
@@ -55,6 +88,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t data_len)
         return 0;
     }
     judge_all(proof);
+    hear_all(proof);
+    merge_with_itself(proof);
     assay_proof_free(proof);
     ASSAY_CHECK(assay_proof_open((struct assay_bytes){data, data_len - 1},
                                  &proof, NULL) == ASSAY_E_TRUNCATED);

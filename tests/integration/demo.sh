@@ -72,6 +72,9 @@ fi
 LC_ALL=C "$ASSAY_SOURCE_DIR/samples/demo.sh" "$ASSAY_BIN" "$ASSAYD_BIN" \
     >"$scratch/out" </dev/null
 shows 'now at valley: MISLEADING'
+verdict_count=$(grep -c '^  [A-Z].* · verdict1' "$scratch/out")
+test "$(grep -c '^    ✓ .* had this by .* UTC$' "$scratch/out")" -eq \
+    $((2 * verdict_count)) || fail "a verdict lacks its two witnesses"
 
 if [ -n "$(ls -A "$TMPDIR")" ]; then
     fail "the demonstration left something behind"

@@ -15,6 +15,7 @@ import tempfile
 from actions import WEIGHTS, Week
 from audit import audit
 from model import Model
+from witnesses import check_witnesses
 from world import Fault, World
 
 STEPS = 16
@@ -50,6 +51,8 @@ def play(steps):
             week = Week(world, Model())
             for count, (name, number) in enumerate(steps, 1):
                 getattr(week, name)(number)
+                if count == len(steps) and world.can_witness:
+                    check_witnesses(world, week.model)
                 if count % STEPS_BETWEEN_AUDITS == 0 or count == len(steps):
                     audit(world, week.model)
             world.check_contents()

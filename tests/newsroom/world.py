@@ -75,6 +75,7 @@ class World:
         self.can_show = "--moment" in self.office.run("help", "source", "add")
         self.has_models = self.office.attempt("help", "model", "use").returncode == 0
         self.can_ask = "--answer" in self.office.run("help", "import")
+        self.can_witness = "--folder" in self.office.run("help", "prove")
         self.can_follow = "--follow" in self.office.run("help", "site")
         self.can_mirror = "mirror-of" in subprocess.check_output(
             [new.ASSAYD, "--sample-config"], text=True)

@@ -67,6 +67,7 @@ assay_test(NAME reconcile_stories
   SOURCES test_reconcile_stories.c message_text.c message_text.h
   session_play.c session_play.h
   LIBS assay_pairs assay_sim assay_stories)
+assay_test(NAME receipt SOURCES test_receipt.c LIBS assay_histories)
 assay_test(NAME record SOURCES test_record.c LIBS assay_samples)
 assay_test(NAME seen SOURCES test_seen.c LIBS assay_protocol)
 assay_test(NAME session SOURCES test_session.c LIBS assay_pairs)

@@ -52,6 +52,8 @@ assay_test(NAME proof_tampered SOURCES test_proof_tampered.c
   LIBS assay_test_ledgers)
 assay_test(NAME pages SOURCES test_pages.c LIBS assay_test_ledgers)
 assay_test(NAME prove SOURCES test_prove.c LIBS assay_test_ledgers)
+assay_test(NAME receipts SOURCES test_receipts.c LIBS assay_test_ledgers
+  TIMEOUT 600)
 assay_test(NAME repair SOURCES test_repair.c LIBS assay_test_ledgers TIMEOUT 240)
 assay_test(NAME rows SOURCES test_rows.c LIBS assay_test_ledgers)
 assay_test(NAME sequence SOURCES test_sequence.c LIBS assay_record_files)

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Released programs accept proofs with receipts, and sync with a witness.
+import assert from "node:assert/strict";
+import fs from "node:fs";
+import { join } from "node:path";
+
+import { check, makeLedger, scratch, until } from "../browser/harness.js";
+import { bePartners, itemsOf, newDesk, proofAt, publish, receiptsOf, witnessed } from "./desks.js";
+
+const harbor = await newDesk("Harbor");
+const inland = await newDesk("Inland");
+bePartners(harbor, inland);
+const made = publish(harbor.ledger, "The pier is sinking.");
+await witnessed(harbor, made, "Inland sound");
+const proof = await proofAt(harbor, made.claim);
+const old = makeLedger("old", join(process.env.RELEASED_DIR, "assay"));
+
+await check("the released verifiers accept the proof", async () => {
+  const module = join(process.env.RELEASED_DIR, "source/web/assets/verify/index.js");
+  if (process.env.RELEASED_DIR.endsWith("d3d3196")) return; // It has no proofs.
+  assert.ok(receiptsOf(itemsOf(proof)).length > 0);
+  fs.writeFileSync(join(scratch, "new.proof"), proof);
+  assert.equal(old.json("verify", "new.proof").claims[0].standing.name, "single");
+  const { ok, problems } = await (await import(module)).verify(proof);
+  assert.deepEqual([ok, problems], [true, []]);
+});
+
+await check("a released node gets the records, and nothing else", async () => {
+  await harbor.node.stop();
+  await harbor.start("allow = open");
+  for (const { team } of [harbor, inland]) old.run("trust", "add", team);
+  await until("the records", () => {
+    old.run("sync", harbor.node.peer);
+    return old.json("stats").records === harbor.ledger.json("stats").records;
+  });
+});
+
+await Promise.all([harbor, inland].map(({ node }) => node.stop()));
