@@ -226,6 +226,7 @@ start_node()
     rm -f "$scratch/$name.ready"
     starting=yes
     "$assayd" --ledger "$scratch/$name" --listen 127.0.0.1:0 --allow open \
+        --config "$scratch/assayd.conf" \
         --ready-file "$scratch/$name.ready" "$@" \
         >>"$scratch/$name.log" 2>&1 </dev/null &
     running="$running $!"
@@ -245,6 +246,24 @@ await_record()
 {
     for newsroom in $newsrooms; do
         await "$newsroom did not get $(short "$1")" has_record "$newsroom" "$1"
+    done
+}
+
+# Whether the two other newsrooms vouch for each verdict and saved page of a
+# claim, as far as one knows: is_witnessed NEWSROOM CLAIM
+is_witnessed()
+{
+    at "$1" --json chain "$2" | awk '
+        /"witnesses": \[/ { lists++ }
+        /"state": "sound"/ { witnesses++ }
+        END { exit !(lists > 0 && witnesses == 2 * lists) }'
+}
+
+# await_witnesses CLAIM
+await_witnesses()
+{
+    for newsroom in $newsrooms; do
+        await "$newsroom lacked receipts" is_witnessed "$newsroom" "$1"
     done
 }
 
@@ -273,6 +292,9 @@ if [ "${#tmp}" -gt 60 ]; then
     tmp=/tmp # A node's control socket has a path of 107 bytes at most.
 fi
 scratch=$(mktemp -d "$tmp/assay-demo.XXXXXX")
+
+# Nobody wants to wait ten minutes for a receipt here.
+printf '[receipts]\nseconds = 1\n' >"$scratch/assayd.conf"
 
 # shellcheck source=/dev/null
 . "$here/story_$story.sh"

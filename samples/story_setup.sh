@@ -43,7 +43,11 @@ tell "Their connections are encrypted. Ids are shortened here."
 start_node harbor
 start_node coast harbor
 start_node valley harbor coast
-await_count 4
+tell "Each names its node, which can then vouch for the time of the others' work."
+for name in $newsrooms; do
+    try "$name" desk add --as "$name" >"$scratch/shown"
+done
+await_count 7
 tell "All three know all four desks now."
 
 say "4. Harbor loads a thread from a forum, with nine claims made in it."
@@ -57,3 +61,6 @@ cat "$scratch/ids"
 await_count "$(count_records harbor)"
 tell "All three newsrooms now have the thread, the claims, their sources and" \
     "the verdicts. Each has checked every signature itself."
+for key in asml-magnets ai-roi-95 mountain-pass; do
+    await_witnesses "$(id_of "$key")"
+done

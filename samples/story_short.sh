@@ -21,17 +21,25 @@ chain_has()
         grep -q "$3" "$scratch/shown"
 }
 
-# The claim, its quote, the current verdicts, and the sites of their sources.
+# The claim, its quote, the current verdicts, who else had them, and the sites
+# of their sources.
 short_chain()
 {
     print_command "$1" chain "$(id_of "$2")"
     await "$1 did not get the saved page" chain_has "$1" "$2" '✓ quote'
+    await_witnesses "$(id_of "$2")"
+    at "$1" chain "$(id_of "$2")" >"$scratch/shown"
     awk '
         /^entered by/ { is_below = 1 }
         NR > 1 && !is_below { print }
         /Earlier verdicts|Sources that no/ { exit }
         sub(/.*✓ quote/, "✓ quote") { print "  " $0 }
-        /· verdict1/ { sub(/.*─ /, ""); print "  " $0 }
+        /· verdict1/ { sub(/.*─ /, ""); print "  " $0; witnesses = 2 }
+        witnesses > 0 && / had this by / {
+            sub(/.*✓/, "✓")
+            print "    " $0
+            witnesses--
+        }
         /· source1/ && !/shown above/ {
             sub(/.*─ /, "")
             getline address
