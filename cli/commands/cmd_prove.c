@@ -81,7 +81,8 @@ static enum cli_exit write_page(struct cli_context *context,
         web_file_make(&site.room, claim, &language, context->now_s, &page);
     if (err == ASSAY_E_NOT_FOUND) {
         cli_report("your reading room does not show %s: the claim is hidden, "
-                   "or its team is not shown. See: assay room list",
+                   "its key was revoked, or its team is not shown. See: assay "
+                   "room list",
                    text);
         code = CLI_REFUSED;
     } else if (err != ASSAY_OK) {
@@ -106,6 +107,11 @@ static enum cli_exit check_options(const struct cli_args *args)
 {
     const char *tag = cli_args_value(args, "lang");
 
+    if (cli_args_has(args, "folder") &&
+        strcmp(cli_args_value(args, "output"), "-") == 0) {
+        cli_report("a folder can't be printed. Name a new one: -o FOLDER");
+        return CLI_USAGE;
+    }
     if (!wants_page(args) && (tag != NULL || cli_args_has(args, "url") ||
                               cli_args_has(args, "title"))) {
         cli_report("--lang, --title and --url are for a web page. Add --html.");
@@ -190,7 +196,8 @@ const struct cli_command cli_cmd_prove = {
         "it, with the proof and the passages around the quotes. It works from "
         "a disk, without a network.\n\nWith --folder, -o names a new folder. "
         "It gets that page, the proof, all saved files, the time-stamps, and a "
-        "page that says how to check them.\n\nA proof "
+        "page that says how to check them. In a ledger with several desks, "
+        "--team chooses whose partners are the witnesses.\n\nA proof "
         "cannot be imported. To write a file for import, use: assay export",
     .example = "assay prove claim1qxy... -o claim.proof",
     .run = run,

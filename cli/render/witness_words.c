@@ -13,8 +13,8 @@ static const struct {
     [ASSAY_WITNESS_CLOCK] = {"", " dates this ",
                              ", but its clock or the author's is wrong"},
     [ASSAY_WITNESS_OWN] = {"", " dates this ",
-                           ", but that is the author's own server, which does "
-                           "not count"},
+                           ", but the author has named that server as its "
+                           "own, so it does not count"},
     [ASSAY_WITNESS_UNKNOWN] = {"", " dates this ",
                                ", but no desk has named that node, so it does "
                                "not count"}};

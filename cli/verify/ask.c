@@ -97,7 +97,7 @@ static enum cli_room_state read_answer(const struct fmt_exchange *page,
 }
 
 static void fetch(struct cli_room *room, const struct assay_id *claim,
-                  bool allows_private)
+                  const char *what, bool allows_private)
 {
     struct capture_job job = {.allows_private = allows_private,
                               .timeout_s = TIMEOUT_S};
@@ -107,7 +107,8 @@ static void fetch(struct cli_room *room, const struct assay_id *claim,
     char id[ASSAY_ID_TEXT_MAX];
 
     assay_id_format(ASSAY_ID_CLAIM, claim->hash, id);
-    (void)snprintf(url, sizeof(url), "%sapi/v1/claims/%s/proof", room->url, id);
+    (void)snprintf(url, sizeof(url), "%sapi/v1/claims/%s/%s", room->url, id,
+                   what);
     const enum capture_reason reason =
         capture_fetch_on_terms(&job, url, &terms, &visit);
 
@@ -138,10 +139,66 @@ static bool merge(struct cli_opinion *opinion, const struct assay_proof *answer)
     return true;
 }
 
-static bool has(const struct cli_room *room, const struct assay_id *id)
+static void ask(struct cli_opinion *opinion, struct cli_room *room,
+                bool allows_private)
 {
-    return room->state == CLI_ROOM_ANSWERED &&
-           assay_proof_find(room->answer.proof, id) != NULL;
+    const struct assay_id *claim = &assay_proof_claim(opinion->first)->id;
+
+    fetch(room, claim, "proof", allows_private);
+    if (room->state == CLI_ROOM_NO_CLAIM) {
+        fetch(room, claim, "revocation", allows_private);
+    }
+    room->receipts.proof = room->answer.proof;
+    if (room->state == CLI_ROOM_ANSWERED &&
+        (cli_receipts_check(&room->receipts) != ASSAY_OK ||
+         !merge(opinion, room->answer.proof))) {
+        room->state = CLI_ROOM_WRONG;
+    }
+    opinion->answer_count += room->state == CLI_ROOM_ANSWERED;
+}
+
+static bool next_unconfirmed(const struct cli_room *room,
+                             const struct cli_receipts *receipts,
+                             size_t *cursor, struct assay_id *team_out,
+                             struct assay_bytes *name_out)
+{
+    const struct assay_proof *answer = room->answer.proof;
+
+    /* An answer without the claim's words says nothing of witnesses. */
+    while (room->state == CLI_ROOM_ANSWERED &&
+           assay_proof_claim(answer)->body.data != NULL &&
+           cli_receipts_next_team(receipts, cursor, team_out, name_out)) {
+        if (!assay_proof_counts_team(answer, team_out)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static const struct assay_record *next_late(const struct cli_room *room,
+                                            const struct cli_receipts *receipts,
+                                            size_t *cursor)
+{
+    while (room->state == CLI_ROOM_ANSWERED &&
+           *cursor < assay_proof_record_count(receipts->proof)) {
+        const struct assay_record *record =
+            assay_proof_record(receipts->proof, (*cursor)++);
+
+        if (cli_receipts_miss_late(receipts, &room->receipts, record)) {
+            return record;
+        }
+    }
+    return NULL;
+}
+
+static void write_late(const struct assay_record *record, struct cli_term *term)
+{
+    cli_put(term, CLI_WARN, "! Its witnesses got ");
+    cli_put_id(term, CLI_WARN, cli_witnessed_type(record), record->id.hash, 0);
+    cli_put(term, CLI_WARN, " long after its date, ");
+    cli_put_time(term, CLI_WARN, record->payload.time_s);
+    cli_put(term, CLI_WARN, ". The file does not say so.");
+    cli_end(term);
 }
 
 static void write_room(const struct cli_room *room,
@@ -149,23 +206,26 @@ static void write_room(const struct cli_room *room,
                        struct cli_term *term)
 {
     const bool has_answered = room->state == CLI_ROOM_ANSWERED;
+    const struct assay_bytes url = assay_bytes_of(room->url);
+    const struct assay_record *late;
     struct assay_bytes name;
     struct assay_id team;
 
     cli_verify_mark(term, has_answered ? CLI_STEP_GOOD : CLI_STEP_UNKNOWN);
-    cli_put_text(term, CLI_PLAIN, fmt_url_site(assay_bytes_of(room->url)),
+    cli_put_text(term, CLI_PLAIN, room->is_given ? url : fmt_url_site(url),
                  CLI_LINE);
     cli_put(term, CLI_PLAIN, states[room->state].phrase);
     for (size_t cursor = 0;
-         has_answered &&
-         cli_receipts_next_team(receipts, &cursor, &team, &name);) {
-        if (!has(room, &team)) {
-            cli_put(term, CLI_WARN, " It does not confirm the witness ");
-            cli_put_text(term, CLI_WARN, name, CLI_LINE);
-            cli_put(term, CLI_WARN, ".");
-        }
+         next_unconfirmed(room, receipts, &cursor, &team, &name);) {
+        cli_put(term, CLI_WARN, " It does not confirm the witness ");
+        cli_put_text(term, CLI_WARN, name, CLI_LINE);
+        cli_put(term, CLI_WARN, ".");
     }
     cli_end(term);
+    for (size_t cursor = 0;
+         (late = next_late(room, receipts, &cursor)) != NULL;) {
+        write_late(late, term);
+    }
 }
 
 static void write_omission(const struct assay_omission *omission,
@@ -191,15 +251,8 @@ enum cli_exit cli_opinion_ask(struct cli_opinion *opinion,
     const enum cli_exit code = choose_rooms(opinion, args);
 
     for (size_t i = 0; code == CLI_DONE && i < opinion->room_count; i++) {
-        struct cli_room *room = &opinion->rooms[i];
-
-        fetch(room, &assay_proof_claim(first)->id,
-              cli_args_has(args, "allow-private"));
-        if (room->state == CLI_ROOM_ANSWERED &&
-            !merge(opinion, room->answer.proof)) {
-            room->state = CLI_ROOM_WRONG;
-        }
-        opinion->answer_count += room->state == CLI_ROOM_ANSWERED;
+        opinion->rooms[i].is_given = cli_args_has(args, "room");
+        ask(opinion, &opinion->rooms[i], cli_args_has(args, "allow-private"));
     }
     const enum assay_err err =
         opinion->answer_count == 0
@@ -236,11 +289,12 @@ void cli_opinion_write(const struct cli_opinion *opinion,
     }
     if (opinion->answer_count == 0) {
         cli_verify_mark(term, CLI_STEP_UNKNOWN);
-        cli_putf(term, CLI_PLAIN,
-                 "%s, so something newer may be missing. To ask a room that "
-                 "you know, add: --room URL",
+        cli_putf(term, CLI_PLAIN, "%s, so something newer may be missing.%s",
                  opinion->room_count == 0 ? "The file names no partner to ask"
-                                          : "No partner answered");
+                                          : "No partner answered with a proof",
+                 opinion->rooms[0].is_given
+                     ? ""
+                     : " To ask a room that you know, add: --room URL");
     } else if (count == 0) {
         cli_verify_mark(term, CLI_STEP_GOOD);
         cli_put(term, CLI_PLAIN,
@@ -248,8 +302,7 @@ void cli_opinion_write(const struct cli_opinion *opinion,
                 "the file lacks.");
     } else {
         cli_put(term, CLI_PLAIN,
-                "Its room left that out, or the file is older. The verdicts "
-                "above are judged with all records together.");
+                "Its room left that out, or the file is older.");
     }
     cli_end(term);
 }
@@ -259,19 +312,22 @@ static json_t *room_json(const struct cli_room *room,
                          struct fmt_doc *doc)
 {
     json_t *object = fmt_doc_object(doc);
+    const struct assay_record *late;
     struct assay_bytes name;
     struct assay_id team;
 
     fmt_doc_put_word(doc, object, "url", room->url);
     fmt_doc_put_word(doc, object, "state", states[room->state].name);
     fmt_doc_put_ids(doc, object, "unconfirmed");
+    fmt_doc_put_ids(doc, object, "late");
     for (size_t cursor = 0;
-         room->state == CLI_ROOM_ANSWERED &&
-         cli_receipts_next_team(receipts, &cursor, &team, &name);) {
-        if (!has(room, &team)) {
-            fmt_doc_add_id(doc, object, "unconfirmed", ASSAY_ID_TEAM,
-                           team.hash);
-        }
+         next_unconfirmed(room, receipts, &cursor, &team, &name);) {
+        fmt_doc_add_id(doc, object, "unconfirmed", ASSAY_ID_TEAM, team.hash);
+    }
+    for (size_t cursor = 0;
+         (late = next_late(room, receipts, &cursor)) != NULL;) {
+        fmt_doc_add_id(doc, object, "late", cli_witnessed_type(late),
+                       late->id.hash);
     }
     return object;
 }
@@ -310,6 +366,7 @@ json_t *cli_opinion_json(const struct cli_opinion *opinion,
 void cli_opinion_clear(struct cli_opinion *opinion)
 {
     for (size_t i = 0; i < opinion->room_count; i++) {
+        cli_receipts_clear(&opinion->rooms[i].receipts);
         release(&opinion->rooms[i].answer);
     }
     release(&opinion->merged);

@@ -28,7 +28,9 @@ struct cli_held_proof {
 struct cli_room {
     char url[ASSAY_URL_MAX + 1];
     enum cli_room_state state;
+    bool is_given; /* By --room. */
     struct cli_held_proof answer;
+    struct cli_receipts receipts; /* Of the answer. */
 };
 
 /* Begins as zeros. */

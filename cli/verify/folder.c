@@ -14,6 +14,17 @@
 #include <sodium.h>
 #include <unistd.h>
 
+#define STAMP_FILES 2
+
+/* A token, and the message that it covers. Begins as zeros. */
+struct stamp {
+    size_t cursor;
+    size_t number;
+    char paths[STAMP_FILES][WEB_FOLDER_PATH_SIZE];
+    struct assay_bytes bytes[STAMP_FILES];
+    uint8_t space[ASSAY_RECEIPT_MESSAGE_MAX];
+};
+
 struct writing {
     struct store_ledger *ledger;
     int top;
@@ -90,29 +101,33 @@ static enum assay_err put_file(struct writing *writing,
     return finish(to, err);
 }
 
-static enum assay_err put_stamp(struct writing *writing,
-                                const struct assay_receipt *receipt)
+static bool next_stamp(const struct assay_proof *proof, struct stamp *stamp)
 {
-    const size_t number = ++writing->folder.stamp_count;
-    uint8_t space[ASSAY_RECEIPT_MESSAGE_MAX];
-    char path[WEB_FOLDER_PATH_SIZE];
+    static const char *const endings[STAMP_FILES] = {"tsr", "receipt"};
+    struct assay_testimony testimony;
+    bool is_sound = false;
 
-    (void)snprintf(path, sizeof(path), WEB_FOLDER_STAMPS "/%zu.tsr", number);
-    const enum assay_err err = put(writing, path, receipt->stamp.token);
-
-    (void)snprintf(path, sizeof(path), WEB_FOLDER_STAMPS "/%zu.receipt",
-                   number);
-    return err == ASSAY_OK
-               ? put(writing, path, assay_receipt_message(receipt, space))
-               : err;
+    do {
+        if (!assay_proof_next_receipt(proof, &stamp->cursor, &testimony,
+                                      &is_sound)) {
+            return false;
+        }
+    } while (!is_sound || !testimony.receipt.is_stamped);
+    stamp->number++;
+    stamp->bytes[0] = testimony.receipt.stamp.token;
+    stamp->bytes[1] = assay_receipt_message(&testimony.receipt, stamp->space);
+    for (size_t i = 0; i < STAMP_FILES; i++) {
+        (void)snprintf(stamp->paths[i], WEB_FOLDER_PATH_SIZE,
+                       WEB_FOLDER_STAMPS "/%zu.%s", stamp->number, endings[i]);
+    }
+    return true;
 }
 
 static enum assay_err put_evidence(struct writing *writing)
 {
     const struct assay_proof *proof = writing->folder.proof;
-    struct assay_testimony testimony;
     struct web_folder_file file;
-    bool is_sound = false;
+    struct stamp stamp = {.cursor = 0};
     enum assay_err err =
         mkdirat(writing->top, WEB_FOLDER_FILES, 0777) == 0 &&
                 mkdirat(writing->top, WEB_FOLDER_STAMPS, 0777) == 0
@@ -123,13 +138,12 @@ static enum assay_err put_evidence(struct writing *writing)
          err == ASSAY_OK && web_folder_next_file(proof, &cursor, &file);) {
         err = put_file(writing, &file);
     }
-    for (size_t cursor = 0;
-         err == ASSAY_OK &&
-         assay_proof_next_receipt(proof, &cursor, &testimony, &is_sound);) {
-        if (is_sound && testimony.receipt.is_stamped) {
-            err = put_stamp(writing, &testimony.receipt);
+    while (err == ASSAY_OK && next_stamp(proof, &stamp)) {
+        for (size_t i = 0; err == ASSAY_OK && i < STAMP_FILES; i++) {
+            err = put(writing, stamp.paths[i], stamp.bytes[i]);
         }
     }
+    writing->folder.stamp_count = stamp.number;
     return err;
 }
 
@@ -212,35 +226,50 @@ enum cli_exit cli_folder_write(struct store_ledger *ledger, const char *path,
     return code;
 }
 
+/* Counts a file that is not as the proof says, and names it. */
+static bool check_file(int folder, const char *path,
+                       const uint8_t hash[ASSAY_HASH_SIZE],
+                       struct cli_folder_counts *counts, struct cli_term *term)
+{
+    struct stat status;
+    int fd = -1;
+    const bool is_there =
+        system_files_open(folder, path, &fd, &status) == ASSAY_OK;
+    const bool is_sound =
+        is_there && store_captures_check_file(fd, hash) == ASSAY_OK;
+
+    system_files_close(fd);
+    counts->changed += is_there && !is_sound;
+    counts->missing += !is_there;
+    if (term != NULL && !is_sound) {
+        cli_verify_mark(term, CLI_STEP_BAD);
+        cli_putf(term, CLI_PLAIN, "%s %s", path,
+                 is_there ? "was changed after it was signed."
+                          : "is not in the folder.");
+        cli_end(term);
+    }
+    return is_sound;
+}
+
 struct cli_folder_counts cli_folder_check(int folder,
                                           const struct assay_proof *proof,
                                           struct cli_term *term)
 {
     struct cli_folder_counts counts = {0, 0, 0};
     struct web_folder_file file;
-    struct stat status;
+    struct stamp stamp = {.cursor = 0};
+    uint8_t hash[ASSAY_HASH_SIZE];
 
     for (size_t cursor = 0; web_folder_next_file(proof, &cursor, &file);) {
-        int fd = -1;
-        const bool is_there =
-            system_files_open(folder, file.path, &fd, &status) == ASSAY_OK;
         const bool is_sound =
-            is_there &&
-            store_captures_check_file(fd, file.capture.sha256) == ASSAY_OK;
+            check_file(folder, file.path, file.capture.sha256, &counts, term);
 
-        system_files_close(fd);
         counts.sound += is_sound;
-        counts.changed += is_there && !is_sound;
-        counts.missing += !is_there;
-        if (term != NULL && !is_sound) {
-            cli_verify_mark(term, is_there ? CLI_STEP_BAD : CLI_STEP_UNKNOWN);
-            cli_put(term, CLI_PLAIN, "The saved file of ");
-            cli_put_id(term, CLI_PLAIN, ASSAY_ID_CAPTURE, file.record->id.hash,
-                       0);
-            cli_put(term, CLI_PLAIN,
-                    is_there ? " was changed after it was signed."
-                             : " is not in the folder.");
-            cli_end(term);
+    }
+    while (next_stamp(proof, &stamp)) {
+        for (size_t i = 0; i < STAMP_FILES; i++) {
+            assay_hash(stamp.bytes[i], hash);
+            (void)check_file(folder, stamp.paths[i], hash, &counts, term);
         }
     }
     return counts;

@@ -18,13 +18,13 @@ enum cli_exit cli_folder_write(struct store_ledger *ledger, const char *path,
                                struct assay_bytes page, uint64_t now_s);
 
 struct cli_folder_counts {
-    uint64_t sound;
+    uint64_t sound; /* Only saved files. */
     uint64_t changed;
     uint64_t missing;
 };
 
-/* Hashes the proof's saved files in an open folder. Names each that is not
- * sound, unless term is NULL. */
+/* Hashes the proof's saved files and time-stamps in an open folder. Names each
+ * that is not sound, unless term is NULL. */
 struct cli_folder_counts cli_folder_check(int folder,
                                           const struct assay_proof *proof,
                                           struct cli_term *term);

@@ -109,18 +109,37 @@ static bool next_group(const struct cli_receipts *receipts, struct group *group)
     return true;
 }
 
-static enum assay_dating dating_of(const struct group *group)
+/* Adds those that can be believed. Returns the new count. */
+static size_t add_witnesses(const struct group *group,
+                            struct assay_witness witnesses[DATING_MAX],
+                            size_t count)
 {
-    struct assay_witness witnesses[DATING_MAX];
-    size_t count = 0;
-
     for (size_t i = 0; i < group->count && count < DATING_MAX; i++) {
         if (group->first[i].token.state == TIMESTAMP_GOOD &&
-            assay_witness_vouches(&group->first[i].witness)) {
+            group->first[i].witness.state != ASSAY_WITNESS_UNKNOWN) {
             witnesses[count++] = group->first[i].witness;
         }
     }
-    return assay_dating_of(group->first->record, witnesses, count);
+    return count;
+}
+
+static enum assay_dating dating_of(const struct group *group)
+{
+    struct assay_witness witnesses[DATING_MAX];
+
+    return assay_dating_of(group->first->record, witnesses,
+                           add_witnesses(group, witnesses, 0));
+}
+
+static struct group group_of(const struct cli_receipts *receipts,
+                             const struct assay_id *id)
+{
+    for (struct group group = {NULL, 0}; next_group(receipts, &group);) {
+        if (assay_id_equal(&group.first->record->id, id)) {
+            return group;
+        }
+    }
+    return (struct group){NULL, 0};
 }
 
 static void write_heading(struct cli_term *term,
@@ -143,8 +162,7 @@ static void write_heading(struct cli_term *term,
         cli_put_text(term, CLI_BOLD, item.team_name, CLI_LINE);
     }
     cli_dot(term);
-    cli_put_id(term, CLI_DIM, is_verdict ? ASSAY_ID_VERDICT : ASSAY_ID_CAPTURE,
-               record->id.hash, 0);
+    cli_put_id(term, CLI_DIM, cli_witnessed_type(record), record->id.hash, 0);
     cli_end(term);
 }
 
@@ -167,29 +185,6 @@ static void write_entry(struct cli_term *term, const struct entry *entry)
              timestamp_state_phrase(entry->token.state),
              has_authority(entry) ? ". To trust it, add: --ca FILE" : "");
     cli_end(term);
-}
-
-static void write_teams(const struct cli_receipts *receipts,
-                        struct cli_term *term)
-{
-    struct assay_bytes name;
-    struct assay_id team;
-    bool is_first = true;
-
-    for (size_t cursor = 0;
-         cli_receipts_next_team(receipts, &cursor, &team, &name);) {
-        if (is_first) {
-            cli_put(term, CLI_DIM,
-                    "Anybody can found a team and choose its name. Compare "
-                    "each witness's id with that desk's own site:");
-            cli_end(term);
-        }
-        is_first = false;
-        cli_put_text(term, CLI_PLAIN, name, CLI_LINE);
-        cli_put(term, CLI_PLAIN, " ");
-        cli_put_id(term, CLI_DIM, ASSAY_ID_TEAM, team.hash, ASSAY_ID_TEXT_MAX);
-        cli_end(term);
-    }
 }
 
 enum assay_err cli_receipts_check(struct cli_receipts *receipts)
@@ -238,7 +233,6 @@ void cli_receipts_write(const struct cli_receipts *receipts,
     cli_verify_count(term, CLI_STEP_BAD, receipts->forged_count,
                      "receipt was changed or forged, and does not count.",
                      "receipts were changed or forged, and do not count.");
-    write_teams(receipts, term);
 }
 
 static json_t *group_json(struct fmt_doc *doc, const struct group *group)
@@ -257,10 +251,7 @@ static json_t *group_json(struct fmt_doc *doc, const struct group *group)
         }
         fmt_doc_add(doc, list, one);
     }
-    fmt_doc_put_id(doc, object, "id",
-                   record->payload.kind == ASSAY_KIND_VERDICT
-                       ? ASSAY_ID_VERDICT
-                       : ASSAY_ID_CAPTURE,
+    fmt_doc_put_id(doc, object, "id", cli_witnessed_type(record),
                    record->id.hash);
     fmt_doc_put(doc, object, "witnesses", list);
     fmt_doc_put_word(doc, object, "dating",
@@ -279,6 +270,21 @@ void cli_receipts_put(const struct cli_receipts *receipts, struct fmt_doc *doc,
     fmt_doc_put(doc, document, "witnessed", list);
     fmt_doc_put_number(doc, document, "forged_receipts",
                        receipts->forged_count);
+}
+
+bool cli_receipts_miss_late(const struct cli_receipts *receipts,
+                            const struct cli_receipts *other,
+                            const struct assay_record *record)
+{
+    struct assay_witness witnesses[DATING_MAX];
+    const struct group own = group_of(receipts, &record->id);
+    const struct group more = group_of(other, &record->id);
+    const size_t count = add_witnesses(&own, witnesses, 0);
+
+    return assay_dating_of(record, witnesses, count) != ASSAY_DATING_LATE &&
+           assay_dating_of(record, witnesses,
+                           add_witnesses(&more, witnesses, count)) ==
+               ASSAY_DATING_LATE;
 }
 
 bool cli_receipts_next_team(const struct cli_receipts *receipts, size_t *cursor,

@@ -5,6 +5,7 @@
 #include "../render/record_text.h"
 #include "../report.h"
 #include "bodiless.h"
+#include "receipts.h"
 #include "scratch.h"
 #include "store/chain/chain.h"
 #include "store/lists.h"
@@ -485,6 +486,10 @@ static enum cli_exit verify_as_json(int fd, const char *path, uint64_t now_s)
     output.claims = fmt_doc_list(doc);
     fmt_doc_put(doc, output.document, "faults", output.faults);
     fmt_doc_put(doc, output.document, "claims", output.claims);
+    cli_receipts_put(&(struct cli_receipts){.proof = NULL}, doc,
+                     output.document);
+    fmt_doc_put_null(doc, output.document, "saved_files");
+    fmt_doc_put_null(doc, output.document, "second_opinion");
     code = doc->has_failed ? cli_report_err(path, ASSAY_E_NOMEM, NULL)
                            : read_apart(&output, fd, path, now_s);
     if (code != CLI_DONE && code != CLI_NO) {

@@ -43,7 +43,8 @@ static const struct assay_proof *judged(const struct checking *checking)
 
 static bool has_fault(const struct checking *checking)
 {
-    return checking->receipts.has_fault || checking->files.changed > 0;
+    return checking->receipts.has_fault ||
+           checking->files.changed + checking->files.missing > 0;
 }
 
 bool cli_verify_asks(const struct cli_args *args)
@@ -99,6 +100,43 @@ static void write_counts(struct cli_term *term, const struct assay_proof *proof,
     cli_gap_line(term);
 }
 
+static void write_teams(struct cli_term *term, const struct assay_proof *proof)
+{
+    struct assay_proof_item item;
+
+    cli_gap_line(term);
+    cli_put(term, CLI_DIM,
+            "Anybody can found a team and choose its name. Compare each id "
+            "with that desk's own site:");
+    cli_end(term);
+    for (size_t i = 0; i < assay_proof_record_count(proof); i++) {
+        const struct assay_record *record = assay_proof_record(proof, i);
+
+        if (record->payload.kind == ASSAY_KIND_FOUND &&
+            assay_proof_judge(proof, record, &item) == ASSAY_OK) {
+            cli_put_text(term, CLI_PLAIN, item.team_name, CLI_LINE);
+            cli_put(term, CLI_PLAIN, " ");
+            cli_put_id(term, CLI_DIM, ASSAY_ID_TEAM, record->id.hash,
+                       ASSAY_ID_TEXT_MAX);
+            cli_end(term);
+        }
+    }
+}
+
+static void write_folder(struct cli_term *term, struct checking *checking)
+{
+    cli_gap_line(term);
+    checking->files = cli_folder_check(checking->folder, checking->proof, term);
+    cli_verify_count(term, CLI_STEP_GOOD, checking->files.sound,
+                     "saved file is unchanged, byte for byte.",
+                     "saved files are unchanged, byte for byte.");
+    cli_verify_mark(term, CLI_STEP_UNKNOWN);
+    cli_put(term, CLI_PLAIN,
+            "Nobody has signed the folder's web pages, or any other file in "
+            "it. Rely on what is printed here.");
+    cli_end(term);
+}
+
 /* What the reader has to find out elsewhere. */
 static void write_limits(struct cli_term *term, const struct assay_proof *proof)
 {
@@ -129,14 +167,21 @@ static enum cli_exit tell_people(struct checking *checking)
     }
     cli_term_open(&term, stdout, NULL);
     write_counts(&term, proof, &bodiless);
+    if (checking->opinion.omissions.len > 0) {
+        cli_verify_mark(&term, CLI_STEP_BAD);
+        cli_put(&term, CLI_BAD,
+                "Other rooms have records that it lacks. What follows is "
+                "judged with all records together.");
+        cli_end(&term);
+        cli_gap_line(&term);
+    }
     err = cli_proof_tell(&term, judged(checking));
     cli_receipts_write(&checking->receipts, &term);
+    if (checking->folder >= 0 || checking->receipts.entries.len > 0) {
+        write_teams(&term, proof);
+    }
     if (checking->folder >= 0) {
-        cli_gap_line(&term);
-        checking->files = cli_folder_check(checking->folder, proof, &term);
-        cli_verify_count(&term, CLI_STEP_GOOD, checking->files.sound,
-                         "saved file is unchanged, byte for byte.",
-                         "saved files are unchanged, byte for byte.");
+        write_folder(&term, checking);
     }
     if (cli_verify_asks(checking->args)) {
         cli_opinion_write(&checking->opinion, &checking->receipts, &term);

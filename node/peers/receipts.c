@@ -11,6 +11,9 @@
 #define ASK_MS 60000
 #define MIRROR_ASK_MS 1000
 
+/* How long a node waits for a peer to ask, before it signs without. */
+#define LONELY_ROUNDS 6
+
 /* One turn on the pool. */
 struct job {
     uv_work_t work;
@@ -36,6 +39,7 @@ struct node_receipts {
     struct node_links *links;
     bool is_working; /* The job belongs to the pool. */
     bool is_stopping;
+    bool has_asked;
     uint64_t sign_ms;
     uint64_t ask_ms;
     struct node_letters wants;
@@ -87,9 +91,10 @@ static void answer(struct job *job, uint32_t link, struct assay_bytes want)
 /* Only a mirror wants stamps, and it has one peer. */
 static void take(struct job *job, uint32_t link, struct assay_bytes receipts)
 {
-    struct store_receipts_intake intake = {.wanted = &job->wanted,
-                                           .sender = &job->first_node,
-                                           .now_s = node_clock_wall_s()};
+    struct store_receipts_intake intake = {
+        .wanted = &job->wanted,
+        .first_node = job->is_mirror ? &job->first_node : NULL,
+        .now_s = node_clock_wall_s()};
     const enum assay_err err =
         store_receipts_take(job->signer.ledger, receipts, &intake);
 
@@ -123,9 +128,10 @@ static void on_work(uv_work_t *work)
         free(letter);
     }
     if (job->links.len > 0) {
-        note(job, store_receipts_wanted(
-                      job->signer.ledger,
-                      job->is_mirror ? &job->first_node : NULL, &job->wanted));
+        note(job,
+             store_receipts_wanted(job->signer.ledger,
+                                   job->is_mirror ? &job->first_node : NULL,
+                                   node_clock_wall_s(), &job->wanted));
         ask(job, system_array_items(&job->links),
             job->links.len / sizeof(uint32_t));
     }
@@ -187,6 +193,16 @@ static void list_peers(struct node_receipts *receipts)
     }
 }
 
+/* A restored node gets its own receipts back before it signs the next. */
+static void begin_signing(struct node_receipts *receipts, uint64_t now_ms)
+{
+    if (!receipts->has_asked && !receipts->job.is_mirror &&
+        receipts->job.links.len > 0) {
+        receipts->has_asked = true;
+        receipts->sign_ms = now_ms + ask_pause_ms(receipts) / 2;
+    }
+}
+
 /* Whether there is anything for the pool to do. */
 static bool fill_job(struct node_receipts *receipts, uint64_t now_ms)
 {
@@ -203,6 +219,7 @@ static bool fill_job(struct node_receipts *receipts, uint64_t now_ms)
     if (now_ms >= receipts->ask_ms) {
         receipts->ask_ms = now_ms + ask_pause_ms(receipts);
         list_peers(receipts);
+        begin_signing(receipts, now_ms);
     }
     move_letters(&receipts->answers, &job->heard);
     move_letters(&receipts->wants, &job->heard);
@@ -276,12 +293,11 @@ struct node_receipts *node_receipts_new(const struct node_given *given,
     if (job->is_mirror) {
         job->first_node = given->config->mirror_of.addresses->node;
     }
-    /* A restored node gets its own receipts back before it signs the next. */
     receipts->ask_ms = node_clock_ms() + ask_pause_ms(receipts);
-    receipts->sign_ms = job->is_mirror
-                            ? UINT64_MAX
-                            : node_clock_ms() + sign_pause_ms(receipts) +
-                                  ask_pause_ms(receipts) / 2;
+    receipts->sign_ms =
+        job->is_mirror
+            ? UINT64_MAX
+            : node_clock_ms() + LONELY_ROUNDS * sign_pause_ms(receipts);
     return receipts;
 }
 

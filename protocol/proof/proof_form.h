@@ -14,6 +14,7 @@
 #define ASSAY_PROOF_PATH "path"
 #define ASSAY_PROOF_RECEIPT "receipt"
 #define ASSAY_PROOF_ROOM "room"
+#define ASSAY_PROOF_UNCOUNTED "uncounted"
 #define ASSAY_PROOF_END "end"
 
 /* The longest text that an item begins with; those not known are shorter, too.

@@ -26,6 +26,19 @@ static void copy_paths(const struct assay_proof *proof,
     }
 }
 
+/* Another room must not bring in teams of its choice. */
+static bool is_of_known_team(const struct assay_proof *first,
+                             const struct assay_proof *other,
+                             const struct assay_record *record)
+{
+    struct assay_validity_result by;
+
+    return assay_validity_of(assay_proof_validity(other), record, &by) ==
+               ASSAY_OK &&
+           by.authority != NULL &&
+           assay_proof_find(first, &by.authority->team) != NULL;
+}
+
 static void copy_records(const struct assay_proof *first,
                          const struct assay_proof *other,
                          struct assay_proof_writer *writer)
@@ -40,7 +53,8 @@ static void copy_records(const struct assay_proof *first,
     for (size_t i = 0; i < assay_proof_record_count(other); i++) {
         const struct assay_record *record = assay_proof_record(other, i);
 
-        if (assay_proof_find(first, &record->id) == NULL) {
+        if (assay_proof_find(first, &record->id) == NULL &&
+            is_of_known_team(first, other, record)) {
             assay_proof_write_record(writer, record);
         }
     }
@@ -92,7 +106,8 @@ static bool retracts(const struct pair *pair, const struct assay_record *record)
     struct assay_validity_result of;
     struct assay_record retraction;
 
-    return target != NULL && !is_retracted(pair->first, on) &&
+    return target != NULL && target->payload.kind != ASSAY_KIND_DESK &&
+           !is_retracted(pair->first, on) &&
            assay_validity_of(validity, target, &of) == ASSAY_OK &&
            of.authority != NULL &&
            assay_retraction_find(assay_proof_view(pair->merged), validity,
@@ -188,6 +203,15 @@ static bool has_sibling(const struct assay_proof *first,
     return false;
 }
 
+static bool adds_words(const struct pair *pair,
+                       const struct assay_record *record)
+{
+    const struct assay_record *twin =
+        assay_proof_find(pair->first, &record->id);
+
+    return record->body.data != NULL && twin != NULL && twin->body.data == NULL;
+}
+
 static bool is_left_out(const struct pair *pair,
                         struct assay_omission *omission)
 {
@@ -205,7 +229,9 @@ static bool is_left_out(const struct pair *pair,
     case ASSAY_KIND_VERDICT:
         omission->sort = corrects(pair->first, item) ? ASSAY_OMITS_CORRECTION
                                                      : ASSAY_OMITS_VERDICT;
-        return has_effect(pair->merged, id) && !has_effect(pair->first, id) &&
+        return has_effect(pair->merged, id) &&
+               (!has_effect(pair->first, id) ||
+                adds_words(pair, item->record)) &&
                (omission->sort == ASSAY_OMITS_CORRECTION ||
                 has_sibling(pair->first, item));
     default:
@@ -234,6 +260,25 @@ enum assay_err assay_proof_omissions(const struct assay_proof *first,
         }
     }
     return err == ASSAY_OK ? assay_buffer_err(omissions) : err;
+}
+
+bool assay_proof_counts_team(const struct assay_proof *proof,
+                             const struct assay_id *team)
+{
+    struct assay_cbor_reader reader;
+    struct assay_bytes value;
+
+    for (size_t cursor = 0; assay_proof_next_item(proof, ASSAY_PROOF_UNCOUNTED,
+                                                  &cursor, &value);) {
+        struct assay_id id = {{0}};
+
+        assay_cbor_reader_init(&reader, value);
+        assay_cbor_read_fixed(&reader, id.hash, ASSAY_ID_SIZE);
+        if (assay_id_equal(&id, team)) {
+            return false;
+        }
+    }
+    return assay_proof_find(proof, team) != NULL;
 }
 
 const char *assay_omission_name(enum assay_omission_sort sort)

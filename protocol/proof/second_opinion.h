@@ -25,8 +25,9 @@ struct assay_omission {
     struct assay_proof_item item; /* The record that was left out. */
 };
 
-/* Makes the proof that has the records and paths of both, in an empty buffer,
- * which the caller clears in any case. ASSAY_E_LIMIT, ASSAY_E_NOMEM. */
+/* Makes the proof that has the records and paths of both, as far as first knows
+ * their teams, in an empty buffer, which the caller clears in any case.
+ * ASSAY_E_LIMIT, ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err assay_proof_merge(const struct assay_proof *first,
                                  const struct assay_proof *other,
@@ -38,6 +39,10 @@ ASSAY_MUST_CHECK
 enum assay_err assay_proof_omissions(const struct assay_proof *first,
                                      const struct assay_proof *merged,
                                      struct assay_buffer *omissions);
+
+/* Whether the room that made a proof shows in it that it counts a team. */
+bool assay_proof_counts_team(const struct assay_proof *proof,
+                             const struct assay_id *team);
 
 /* For programs and people; static. */
 const char *assay_omission_name(enum assay_omission_sort sort);

@@ -63,9 +63,11 @@ static enum assay_err find_state(const struct hearing *hearing,
     enum assay_err err = assay_validity_of(hearing->validity, record, &author);
 
     if (err == ASSAY_OK && author.authority != NULL) {
-        err = assay_desk_ever_had_node(hearing->view, hearing->validity,
-                                       &author.authority->team, &witness->node,
-                                       &is_own);
+        err = assay_desk_find_naming(hearing->view, hearing->validity,
+                                     &author.authority->team, &witness->node,
+                                     true, &witness->own_desk);
+        is_own = err == ASSAY_OK;
+        err = found_or_not(err);
     }
     if (err == ASSAY_OK && witness->has_team) {
         err = assay_desk_has_node(hearing->view, hearing->validity,
@@ -119,29 +121,58 @@ static bool was_captured_far_before(const struct assay_record *record,
            assay_time_is_far_before(capture.captured_at_s, time_s);
 }
 
+/* The author's own node signs the sort of a stamp, so a partner's word counts
+ * for more. */
+static bool excuses(const struct assay_witness *witness,
+                    const struct assay_record *record, bool was_watched)
+{
+    return witness->sort == ASSAY_RECEIPT_RELEASED &&
+           record->payload.kind == ASSAY_KIND_VERDICT &&
+           assay_holding_is_marked(record) &&
+           !(was_watched && witness->state == ASSAY_WITNESS_STAMP);
+}
+
+/* An author can name any node as its own, and must not silence it so. */
+static bool warns(const struct assay_witness *witness,
+                  const struct assay_record *record)
+{
+    return (assay_witness_vouches(witness) ||
+            witness->state == ASSAY_WITNESS_OWN) &&
+           witness->sort == ASSAY_RECEIPT_NEW &&
+           assay_time_is_far_before(record->payload.time_s, witness->time_s);
+}
+
 enum assay_dating assay_dating_of(const struct assay_record *record,
                                   const struct assay_witness *witnesses,
                                   size_t count)
 {
     uint64_t first_s = UINT64_MAX;
-    bool has_sort[ASSAY_RECEIPT_SORT_COUNT] = {false};
+    bool is_warned = false;
 
     for (size_t i = 0; i < count; i++) {
-        if (assay_witness_vouches(&witnesses[i])) {
-            has_sort[witnesses[i].sort] = true;
-            first_s =
-                witnesses[i].time_s < first_s ? witnesses[i].time_s : first_s;
+        is_warned |= warns(&witnesses[i], record);
+    }
+    for (size_t i = 0; i < count; i++) {
+        const struct assay_witness *witness = &witnesses[i];
+
+        if (assay_witness_vouches(witness) &&
+            excuses(witness, record, is_warned)) {
+            return ASSAY_DATING_PLAIN;
+        }
+        if (assay_witness_vouches(witness) && witness->time_s < first_s) {
+            first_s = witness->time_s;
         }
     }
-    if (first_s == UINT64_MAX || has_sort[ASSAY_RECEIPT_RELEASED]) {
-        return ASSAY_DATING_PLAIN;
+    const bool is_far =
+        assay_time_is_far_before(record->payload.time_s, first_s);
+
+    if (is_far && is_warned) {
+        return ASSAY_DATING_LATE;
     }
-    if (assay_time_is_far_before(record->payload.time_s, first_s)) {
-        return has_sort[ASSAY_RECEIPT_NEW] ? ASSAY_DATING_LATE
-                                           : ASSAY_DATING_OLDER;
-    }
-    return was_captured_far_before(record, first_s) ? ASSAY_DATING_OLDER
-                                                    : ASSAY_DATING_PLAIN;
+    return first_s != UINT64_MAX &&
+                   (is_far || was_captured_far_before(record, first_s))
+               ? ASSAY_DATING_OLDER
+               : ASSAY_DATING_PLAIN;
 }
 
 const char *assay_witness_state_name(enum assay_witness_state state)

@@ -28,6 +28,7 @@ struct assay_witness {
     struct assay_id team;
     struct assay_bytes name; /* The team's or the authority's; or none. */
     uint64_t time_s;
+    struct assay_id own_desk; /* The record that makes it the author's own. */
 };
 
 /* How a record's own date compares with its first witness. */

@@ -168,32 +168,31 @@ enum assay_err assay_desk_has_node(const struct assay_log_view *view,
     return ASSAY_OK;
 }
 
-enum assay_err assay_desk_ever_had_node(const struct assay_log_view *view,
-                                        struct assay_validity *validity,
-                                        const struct assay_id *team,
-                                        const struct assay_key *key,
-                                        bool *had_out)
+enum assay_err assay_desk_find_naming(const struct assay_log_view *view,
+                                      struct assay_validity *validity,
+                                      const struct assay_id *team,
+                                      const struct assay_key *key,
+                                      bool must_stand,
+                                      struct assay_id *desk_out)
 {
     struct assay_validity_result by;
     struct assay_record desk;
     uint64_t cursor = 0;
-    bool had = false;
     enum assay_err err = ASSAY_OK;
 
-    while (err == ASSAY_OK && !had) {
+    while (err == ASSAY_OK) {
         err = view->next_naming(view->context, team, ASSAY_KIND_DESK, &cursor,
                                 &desk);
-        if (err == ASSAY_OK && assay_desk_names(&desk, key)) {
-            err = assay_validity_of(validity, &desk, &by);
-            had = err == ASSAY_OK && by.authority != NULL &&
-                  assay_id_equal(&by.authority->team, team);
+        if (err == ASSAY_OK && assay_desk_names(&desk, key) &&
+            (err = assay_validity_of(validity, &desk, &by)) == ASSAY_OK &&
+            (by.state == ASSAY_STANDS ||
+             (!must_stand && by.authority != NULL)) &&
+            assay_id_equal(&by.authority->team, team)) {
+            *desk_out = desk.id;
+            break;
         }
     }
-    if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
-        return err;
-    }
-    *had_out = had;
-    return ASSAY_OK;
+    return err;
 }
 
 bool assay_desk_node_of(const struct assay_record *record,

@@ -63,14 +63,15 @@ enum assay_err assay_desk_has_node(const struct assay_log_view *view,
                                    const struct assay_id *team,
                                    const struct assay_key *key, bool *has_out);
 
-/* Whether any desk record of a team names a node, also one that was retracted
- * or has fallen. */
+/* Finds a desk record of a team that names a node, also one that was
+ * retracted. ASSAY_E_NOT_FOUND. */
 ASSAY_MUST_CHECK
-enum assay_err assay_desk_ever_had_node(const struct assay_log_view *view,
-                                        struct assay_validity *validity,
-                                        const struct assay_id *team,
-                                        const struct assay_key *key,
-                                        bool *had_out);
+enum assay_err assay_desk_find_naming(const struct assay_log_view *view,
+                                      struct assay_validity *validity,
+                                      const struct assay_id *team,
+                                      const struct assay_key *key,
+                                      bool must_stand,
+                                      struct assay_id *desk_out);
 
 /* The node of a desk record. False for other records, and without a body. */
 bool assay_desk_node_of(const struct assay_record *record,

@@ -1,13 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "exchange.h"
 
+#include "../internal.h"
 #include "../refs.h"
 #include "../teams/known_nodes.h"
 #include "protocol/rules/holding.h"
+#include "protocol/rules/retraction.h"
 #include "system/array.h"
 
 /* As many as one want has room for. */
 #define WANTED_MAX 1400
+
+/* How long a removed node is still heard. Its key may have been stolen. */
+#define FORMER_S 86400
 
 static int compare_series(const void *left, const void *right)
 {
@@ -18,59 +23,119 @@ static int compare_series(const void *left, const void *right)
     return order != 0 ? order : a->is_stamped - b->is_stamped;
 }
 
-/* A team's former nodes have vouched for its time with them. */
-static enum assay_err add_nodes(struct store_view *view,
-                                const struct assay_id *team,
-                                struct assay_buffer *wanted)
+static void add_node(struct assay_buffer *wanted, const struct assay_key *node)
 {
-    struct store_series series = {.is_stamped = false};
-    struct assay_validity *validity = NULL;
+    const struct store_series series = {.node = *node};
+
+    if (wanted->len < WANTED_MAX * sizeof(series)) {
+        SYSTEM_ARRAY_ADD(wanted, series);
+        (void)system_array_unique(wanted, sizeof(series), compare_series);
+    }
+}
+
+static enum assay_err add_current(struct store_view *view,
+                                  struct assay_validity *validity,
+                                  const struct assay_id *team,
+                                  struct assay_buffer *wanted)
+{
+    struct assay_desk_node node = {.cursor = 0};
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t count = 0; err == ASSAY_OK && count < STORE_TEAM_NODES_MAX;
+         count++) {
+        err = assay_desk_next(store_view_logs(view), validity, team, &node);
+        if (err == ASSAY_OK) {
+            add_node(wanted, &node.key);
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+static bool was_removed_before(struct store_view *view,
+                               struct assay_validity *validity,
+                               const struct assay_record *desk,
+                               const struct assay_authority *by,
+                               uint64_t time_s)
+{
+    struct assay_record retraction;
+    struct store_row row;
+
+    return assay_retraction_find(store_view_logs(view), validity, desk, by,
+                                 &retraction) == ASSAY_OK &&
+           store_view_by_id(view, &retraction.id, &row) == ASSAY_OK &&
+           row.received_s < time_s;
+}
+
+/* A team's former nodes have vouched for its time with them. */
+static enum assay_err add_former(struct store_view *view,
+                                 struct assay_validity *validity,
+                                 const struct assay_id *team, uint64_t since_s,
+                                 struct assay_buffer *wanted)
+{
     struct assay_validity_result by;
+    struct assay_key node;
     struct store_row row;
     uint64_t lsn = 0;
     size_t count = 0;
-    enum assay_err err = store_view_validity(view, &validity);
+    enum assay_err err = ASSAY_OK;
 
-    while (err == ASSAY_OK && count < STORE_TEAM_NODES_MAX &&
-           wanted->len < WANTED_MAX * sizeof(series)) {
+    while (err == ASSAY_OK && count < STORE_TEAM_NODES_MAX) {
         err = store_refs_next(view, team, ASSAY_KIND_DESK, &lsn, &row);
         if (err == ASSAY_OK) {
             err = assay_validity_of(validity, &row.record, &by);
         }
         if (err == ASSAY_OK && by.state == ASSAY_STANDS &&
             assay_id_equal(&by.authority->team, team) &&
-            assay_desk_node_of(&row.record, &series.node)) {
-            SYSTEM_ARRAY_ADD(wanted, series);
+            assay_desk_node_of(&row.record, &node) &&
+            !was_removed_before(view, validity, &row.record, by.authority,
+                                since_s)) {
+            add_node(wanted, &node);
             count++;
         }
     }
-    (void)system_array_unique(wanted, sizeof(series), compare_series);
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
-enum assay_err store_receipts_wanted(struct store_ledger *ledger,
-                                     const struct assay_key *stamps_of,
-                                     struct assay_buffer *wanted)
+static enum assay_err add_teams(struct store_view *view, uint64_t since_s,
+                                struct assay_buffer *wanted)
 {
     struct store_teams teams = {NULL, 0};
+    struct assay_validity *validity = NULL;
+    enum assay_err err = store_followed_teams(
+        view->ledger, view, &(struct store_teams){0}, 0, &teams);
+
+    if (err == ASSAY_OK) {
+        err = store_view_validity(view, &validity);
+    }
+    for (size_t i = 0; err == ASSAY_OK && i < teams.count; i++) {
+        err = add_current(view, validity, &teams.ids[i], wanted);
+    }
+    for (size_t i = 0; err == ASSAY_OK && i < teams.count; i++) {
+        err = add_former(view, validity, &teams.ids[i], since_s, wanted);
+    }
+    store_teams_clear(&teams);
+    return err;
+}
+
+enum assay_err store_receipts_wanted(struct store_ledger *ledger,
+                                     const struct assay_key *first_node,
+                                     uint64_t now_s,
+                                     struct assay_buffer *wanted)
+{
     struct store_view *view = NULL;
     enum assay_err err = store_view_begin(ledger, STORE_NOW, &view);
 
     assay_buffer_clear(wanted);
-    if (stamps_of != NULL) {
-        const struct store_series stamps = {.node = *stamps_of,
+    if (first_node != NULL) {
+        const struct store_series stamps = {.node = *first_node,
                                             .is_stamped = true};
 
         SYSTEM_ARRAY_ADD(wanted, stamps);
     }
     if (err == ASSAY_OK) {
-        err = store_followed_teams(ledger, view, &(struct store_teams){0}, 0,
-                                   &teams);
+        err =
+            add_teams(view, first_node != NULL ? 0 : now_s - FORMER_S, wanted);
     }
-    for (size_t i = 0; err == ASSAY_OK && i < teams.count; i++) {
-        err = add_nodes(view, &teams.ids[i], wanted);
-    }
-    store_teams_clear(&teams);
     store_view_end(view);
     return err == ASSAY_OK ? assay_buffer_err(wanted) : err;
 }
@@ -113,6 +178,7 @@ static enum assay_err write_series(struct store_view *view,
             err = store_receipts_get(view, row, &testimony);
         }
         if (err == ASSAY_OK) {
+            assay_cbor_write_uint(answer, testimony.received_s);
             assay_receipt_write(&testimony.receipt, answer);
         }
         if (answer->has_overflowed) {
@@ -155,7 +221,8 @@ static bool is_wanted(const struct store_receipts_intake *intake,
     return system_array_has(intake->wanted, series, sizeof(*series),
                             compare_series) &&
            (!series->is_stamped ||
-            assay_key_equal(&series->node, intake->sender));
+            (intake->first_node != NULL &&
+             assay_key_equal(&series->node, intake->first_node)));
 }
 
 /* Checks the signatures before the write lock is taken. */
@@ -168,8 +235,12 @@ static void pick(struct assay_bytes answer,
     assay_cbor_reader_init(&reader, answer);
     while (!intake->has_forgery &&
            assay_cbor_peek(&reader) != ASSAY_CBOR_NOTHING) {
-        struct assay_testimony got = {.received_s = 0};
+        struct assay_testimony got = {.received_s =
+                                          assay_cbor_read_uint(&reader)};
 
+        if (intake->first_node == NULL || got.received_s > ASSAY_NUMBER_MAX) {
+            got.received_s = intake->now_s;
+        }
         assay_receipt_read(&reader, &got.receipt);
         intake->has_forgery =
             reader.err != ASSAY_OK || got.receipt.places.len > 0 ||
@@ -201,8 +272,8 @@ enum assay_err store_receipts_take(struct store_ledger *ledger,
         struct store_series series = {.node = all[i].node,
                                       .is_stamped = all[i].receipt.is_stamped};
 
-        err =
-            store_series_append(batch, &series, &all[i].receipt, intake->now_s);
+        err = store_series_append(batch, &series, &all[i].receipt,
+                                  all[i].received_s);
         intake->added_count += err == ASSAY_OK;
         err = err == ASSAY_E_SEQ ? ASSAY_OK : err;
     }

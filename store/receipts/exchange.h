@@ -11,11 +11,12 @@
 #include "receipts.h"
 
 /* Finds the series that a ledger keeps, as struct store_series: those of the
- * nodes that its followed teams have named, and the stamps of one node unless
- * that is NULL. Empties the buffer first. */
+ * nodes that its followed teams have named. A mirror names its first node, and
+ * gets that one's stamps, too. Empties the buffer first. */
 ASSAY_MUST_CHECK
 enum assay_err store_receipts_wanted(struct store_ledger *ledger,
-                                     const struct assay_key *stamps_of,
+                                     const struct assay_key *first_node,
+                                     uint64_t now_s,
                                      struct assay_buffer *wanted);
 
 /* Writes how far the ledger has these series. */
@@ -32,7 +33,8 @@ enum assay_err store_receipts_answer(struct store_ledger *ledger,
 
 struct store_receipts_intake {
     const struct assay_buffer *wanted;
-    const struct assay_key *sender;
+    /* The sender, if this is its mirror: its times of arrival are kept. */
+    const struct assay_key *first_node;
     uint64_t now_s;
 
     size_t added_count;

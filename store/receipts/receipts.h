@@ -49,6 +49,18 @@ ASSAY_MUST_CHECK
 enum assay_err store_receipts_count(struct store_view *view,
                                     uint64_t *count_out);
 
+/* Puts receipts in an order that is the same in every ledger, as rows are not.
+ */
+static inline uint64_t store_receipt_rank(const struct assay_receipt *receipt)
+{
+    uint64_t rank = 0;
+
+    for (size_t i = 0; i < sizeof(rank); i++) {
+        rank = rank << 8 | receipt->signature[i];
+    }
+    return rank;
+}
+
 /* Leaves desk as zeros. The view lends the bytes. ASSAY_E_NOT_FOUND if a repair
  * has lost the row. */
 ASSAY_MUST_CHECK

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "signing.h"
 
-#include "../teams/follows.h"
+#include "../teams/ties.h"
 #include "protocol/rules/holding.h"
 #include "system/array.h"
 
@@ -18,8 +18,8 @@ struct step {
     struct store_view *view;
     struct store_series series;
     struct store_teams teams;
-    uint64_t *since_s; /* For each team: when its first receipt was stored. */
-    uint64_t last_s;   /* The same for the last receipt of all. */
+    uint64_t *since_s; /* For each team: since when it gets receipts. */
+    uint64_t last_s;   /* When the last receipt was stored. */
     uint64_t lsn;
     bool is_at_end;
     struct assay_buffer due[ASSAY_RECEIPT_SORT_COUNT]; /* Of ids. */
@@ -123,22 +123,49 @@ static enum assay_err find_times(struct step *step)
     return err;
 }
 
-/* When the first receipt for a record's team was stored; NULL for a team that
- * gets none. */
+static uint64_t *since_of_team(const struct step *step,
+                               const struct assay_id *id)
+{
+    const struct assay_id *team = bsearch(
+        id, step->teams.ids, step->teams.count, sizeof(*id), compare_ids);
+
+    return team == NULL ? NULL : &step->since_s[team - step->teams.ids];
+}
+
+static enum assay_err take_tie(void *step, const struct store_tie *tie)
+{
+    uint64_t *since_s = since_of_team(step, &tie->team);
+
+    if (since_s != NULL && *since_s != 0 && *since_s < tie->since_s) {
+        *since_s = tie->since_s;
+    }
+    return ASSAY_OK;
+}
+
+/* A partnership that begins, or begins again, brings older work. */
+static enum assay_err heed_ties(struct step *step)
+{
+    struct store_teams own = {NULL, 0};
+    enum assay_err err =
+        store_own_teams(step->signer->ledger, step->view, &own);
+
+    if (err == ASSAY_OK) {
+        err = store_ties_walk_all(step->view, &own, take_tie, step);
+    }
+    store_teams_clear(&own);
+    return err;
+}
+
+/* NULL for a team that gets no receipts. */
 static const uint64_t *since_of(const struct step *step,
                                 const struct assay_record *record)
 {
     struct store_log log;
 
-    if (store_log_find(step->view, assay_record_log(record), &log) !=
-        ASSAY_OK) {
-        return NULL;
-    }
-    const struct assay_id *team =
-        bsearch(&log.team, step->teams.ids, step->teams.count, sizeof(log.team),
-                compare_ids);
-
-    return team == NULL ? NULL : &step->since_s[team - step->teams.ids];
+    return store_log_find(step->view, assay_record_log(record), &log) ==
+                   ASSAY_OK
+               ? since_of_team(step, &log.team)
+               : NULL;
 }
 
 static enum assay_receipt_sort
@@ -291,7 +318,7 @@ static enum assay_err gather_heads(struct step *step)
 static enum assay_err gather(struct step *step)
 {
     static enum assay_err (*const parts[])(struct step * step) = {
-        choose_teams, find_times, gather_records, gather_heads};
+        choose_teams, find_times, heed_ties, gather_records, gather_heads};
     enum assay_err err =
         store_view_begin(step->signer->ledger, STORE_NOW, &step->view);
 

@@ -9,19 +9,29 @@
 struct desk {
     struct assay_key node;
     bool is_former;
+    uint64_t time_s;
     struct assay_id team;
     struct assay_id id;
 };
 
 struct candidate {
     uint64_t time_s;
+    uint64_t rank;
     uint64_t row;
 };
 
-/* So desks on one server count once, and under the same name everywhere. */
-static int compare_desks(const void *a, const void *b)
+/* Desks on one server count once, under the name of the first that named it. */
+static int compare_desks(const void *left, const void *right)
 {
-    return memcmp(a, b, sizeof(struct desk));
+    const struct desk *a = left;
+    const struct desk *b = right;
+
+    if (a->is_former != b->is_former) {
+        return a->is_former - b->is_former;
+    }
+    return a->time_s != b->time_s
+               ? system_array_order(a->time_s, b->time_s)
+               : memcmp(a->id.hash, b->id.hash, ASSAY_ID_SIZE);
 }
 
 static int compare_candidates(const void *left, const void *right)
@@ -30,7 +40,7 @@ static int compare_candidates(const void *left, const void *right)
     const struct candidate *b = right;
 
     return a->time_s != b->time_s ? system_array_order(a->time_s, b->time_s)
-                                  : system_array_order(a->row, b->row);
+                                  : system_array_order(a->rank, b->rank);
 }
 
 static enum assay_err add_team(struct store_witness_search *search,
@@ -42,7 +52,8 @@ static enum assay_err add_team(struct store_witness_search *search,
 
     while ((err = assay_desk_next(store_view_logs(search->view), validity, team,
                                   &node)) == ASSAY_OK) {
-        const struct desk desk = {node.key, false, *team, node.record.id};
+        const struct desk desk = {node.key, false, node.record.payload.time_s,
+                                  *team, node.record.id};
 
         SYSTEM_ARRAY_ADD(&search->desks, desk);
     }
@@ -54,7 +65,8 @@ static enum assay_err add_desk(struct store_witness_search *search,
                                const struct assay_record *record,
                                struct assay_buffer *teams)
 {
-    struct desk desk = {.is_former = true, .id = record->id};
+    struct desk desk = {
+        .is_former = true, .time_s = record->payload.time_s, .id = record->id};
     struct assay_validity *validity = NULL;
     struct assay_validity_result by;
     enum assay_err err = store_view_validity(search->view, &validity);
@@ -100,12 +112,15 @@ static enum assay_err load_desks(struct store_witness_search *search)
 }
 
 static struct assay_id desk_of(const struct store_witness_search *search,
-                               const struct assay_key *node)
+                               const struct assay_key *node,
+                               const struct assay_authority *author)
 {
     const struct desk *desks = system_array_items(&search->desks);
 
     for (size_t i = 0; i < search->desks.len / sizeof(*desks); i++) {
-        if (assay_key_equal(&desks[i].node, node)) {
+        if (assay_key_equal(&desks[i].node, node) &&
+            (author == NULL ||
+             !assay_id_equal(&desks[i].team, &author->team))) {
             return desks[i].id;
         }
     }
@@ -117,7 +132,7 @@ static enum assay_err gather(struct store_view *view, const struct assay_id *id,
 {
     struct assay_testimony testimony;
     const struct assay_receipt *receipt = &testimony.receipt;
-    struct candidate candidate = {0, 0};
+    struct candidate candidate = {.row = 0};
     uint64_t slot = 0;
     enum assay_err err;
 
@@ -128,6 +143,7 @@ static enum assay_err gather(struct store_view *view, const struct assay_id *id,
             testimony.received_s <= store_view_as_of(view)) {
             candidate.time_s =
                 receipt->is_stamped ? receipt->stamp.time_s : receipt->time_s;
+            candidate.rank = store_receipt_rank(receipt);
             SYSTEM_ARRAY_ADD(candidates, candidate);
         } else if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
             return err;
@@ -165,25 +181,30 @@ static enum assay_err hear(struct store_witness_search *search,
 {
     struct assay_validity *validity = NULL;
     struct assay_testimony testimony;
+    struct assay_validity_result by;
     struct assay_witness witness;
     enum assay_err err = store_receipts_get(search->view, row, &testimony);
 
     if (err == ASSAY_OK) {
         err = store_view_validity(search->view, &validity);
     }
+    if (err == ASSAY_OK) {
+        err = assay_validity_of(validity, record, &by);
+    }
     if (err != ASSAY_OK) {
         return err;
     }
     if (!testimony.receipt.is_stamped) {
-        testimony.desk = desk_of(search, &testimony.node);
+        testimony.desk = desk_of(search, &testimony.node, by.authority);
     }
     err = assay_witness_judge(store_view_logs(search->view), validity,
                               &testimony, record, &witness);
-    if (err == ASSAY_OK && witness.state <= ASSAY_WITNESS_CLOCK &&
+    if (err == ASSAY_OK && (witness.has_team || testimony.receipt.is_stamped) &&
         assay_witness_vouches(&witness) == wants_sound &&
         !is_listed(found, &witness) && has_room(found, &witness)) {
         found->list[found->count] = witness;
         found->rows[found->count] = row;
+        found->ranks[found->count] = store_receipt_rank(&testimony.receipt);
         found->desks[found->count++] = testimony.desk;
     }
     return err;
@@ -204,7 +225,7 @@ enum assay_err store_witnesses_find(struct store_witness_search *search,
     if (err == ASSAY_OK && count > 0 && !search->has_desks) {
         err = load_desks(search);
     }
-    /* Twice through: for those that vouch, and for those with a wrong clock. */
+    /* Twice through: for those that vouch, and for the others. */
     for (size_t i = 0; err == ASSAY_OK && i < 2 * count &&
                        witnesses_out->count < STORE_WITNESSES_MAX;
          i++) {

@@ -28,10 +28,11 @@ struct store_witnesses {
     size_t count;
     struct assay_witness list[STORE_WITNESSES_MAX];
     uint64_t rows[STORE_WITNESSES_MAX];
+    uint64_t ranks[STORE_WITNESSES_MAX];
     struct assay_id desks[STORE_WITNESSES_MAX]; /* As in a testimony. */
 };
 
-/* Leaves out the author's own nodes, and nodes of no accepted team. */
+/* Leaves out nodes that no other accepted team has named. */
 ASSAY_MUST_CHECK
 enum assay_err store_witnesses_find(struct store_witness_search *search,
                                     const struct assay_record *record,

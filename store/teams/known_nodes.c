@@ -81,14 +81,13 @@ static bool is_removed(struct store_view *view, const struct assay_id *team,
     const struct assay_log_view *logs = store_view_logs(view);
     struct assay_validity *validity = NULL;
     bool has = true;
-    bool had = false;
+    struct assay_id desk;
 
     return store_view_validity(view, &validity) == ASSAY_OK &&
            assay_desk_has_node(logs, validity, team, key, &has) == ASSAY_OK &&
            !has &&
-           assay_desk_ever_had_node(logs, validity, team, key, &had) ==
-               ASSAY_OK &&
-           had;
+           assay_desk_find_naming(logs, validity, team, key, false, &desk) ==
+               ASSAY_OK;
 }
 
 static enum assay_err add_tie(void *context, const struct store_tie *tie)

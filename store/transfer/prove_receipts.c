@@ -8,6 +8,7 @@
 
 /* That the receipt in a row names a record. */
 struct part {
+    uint64_t rank;
     uint64_t row;
     struct assay_id record;
     struct assay_id desk;
@@ -23,9 +24,22 @@ static int compare_parts(const void *left, const void *right)
     const struct part *a = left;
     const struct part *b = right;
 
+    if (a->rank != b->rank) {
+        return system_array_order(a->rank, b->rank);
+    }
     return a->row != b->row
                ? system_array_order(a->row, b->row)
                : memcmp(a->record.hash, b->record.hash, ASSAY_ID_SIZE);
+}
+
+static enum assay_err add_desk(struct store_view *view,
+                               const struct assay_id *id,
+                               struct store_lsn_set *records)
+{
+    struct store_row desk;
+    const enum assay_err err = store_view_by_id(view, id, &desk);
+
+    return err == ASSAY_OK ? store_lsn_set_add(records, desk.lsn) : err;
 }
 
 static enum assay_err gather_one(struct store_witness_search *search,
@@ -34,16 +48,18 @@ static enum assay_err gather_one(struct store_witness_search *search,
                                  struct assay_buffer *parts)
 {
     struct store_witnesses found = {.count = 0};
-    struct store_row desk;
     enum assay_err err = store_witnesses_find(search, record, &found);
 
     for (size_t i = 0; err == ASSAY_OK && i < found.count; i++) {
-        const struct part part = {found.rows[i], record->id, found.desks[i]};
+        const struct part part = {found.ranks[i], found.rows[i], record->id,
+                                  found.desks[i]};
 
         SYSTEM_ARRAY_ADD(parts, part);
         if (found.list[i].has_team) {
-            err = store_view_by_id(search->view, &part.desk, &desk);
-            err = err == ASSAY_OK ? store_lsn_set_add(records, desk.lsn) : err;
+            err = add_desk(search->view, &part.desk, records);
+        }
+        if (err == ASSAY_OK && found.list[i].state == ASSAY_WITNESS_OWN) {
+            err = add_desk(search->view, &found.list[i].own_desk, records);
         }
     }
     return err;

@@ -330,6 +330,9 @@ NOT_SEEN |= {"imported file", "imported speaker", "offered link",
              "proposed finding", "question"}
 # Only over HTTP: tests/http/api.py.
 NOT_SEEN |= {"assay-changes/1", "takedown"}
+# With partners' receipts: tests/time/desks.js.
+NOT_SEEN |= {"witness", "witnessed record", "files of a folder", "second opinion",
+             "asked room", "omission"}
 # With a website: tests/website/visits.py.
 NOT_SEEN |= {"assay-visit/1", "website"}
 # tests/room/owner.py has this one.

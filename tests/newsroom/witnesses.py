@@ -23,18 +23,19 @@ def start_signing(world):
 
 
 def witnesses_of(world, claim):
-    """The teams for each verdict and saved page, and what they should be."""
+    """The witnesses of each verdict and saved page, and what they should be."""
     chain = world.json(world.server, "chain", claim)
     places = chain["claim"]["places"] + [each["place"] for each in chain["sources"]]
     for item in chain["verdicts"] + [each["archived"] for each in places if each["archived"]]:
         record = item["record"]
-        other = world.partner if record["speaker"]["team"] == world.team else world.team
+        other = world.valley if record["speaker"]["team"] == world.team else world.server
         waits = record["kind"] == "verdict" and record["state"]["is_waiting"]
-        yield [each["team"] for each in item["witnesses"]], [] if waits else [other]
+        due = [] if waits or record["state"]["body"] != "held" else [other.node.id]
+        yield [each["node"] for each in item.get("witnesses", [])], due
 
 
 def check_witnesses(world, model):
-    """Whatever became of it, all has the other desk as its witness, but no draft."""
+    """All has the other desk's node as its witness, unless it is a draft or erased."""
     if model.is_valley_expelled:
         return
     start_signing(world)
@@ -43,4 +44,4 @@ def check_witnesses(world, model):
             until(lambda claim=wording.id: all(
                 len(got) >= len(due) for got, due in witnesses_of(world, claim)), "receipts")
             for got, due in witnesses_of(world, wording.id):
-                expect(got == due, "a wrong witness", wording.marker, got)
+                expect(got == due, "a wrong witness", wording.marker, got, due)

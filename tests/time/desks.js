@@ -2,7 +2,7 @@
 //
 // Desks whose servers sign receipts every second, with clocks that can be set.
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import fs from "node:fs";
 import { join } from "node:path";
 
@@ -10,7 +10,7 @@ import { encode } from "../../web/assets/verify/cbor-write.js";
 import { Reader } from "../../web/assets/verify/cbor.js";
 import { verify } from "../../web/assets/verify/index.js";
 import { json } from "../alliance/servers.js";
-import { assay, makeLedger, scratch, startNode, until } from "../browser/harness.js";
+import { assay, makeLedger, scratch, source, startNode, until } from "../browser/harness.js";
 
 export const DAY = 86400;
 
@@ -106,11 +106,19 @@ export function edited(proof, change) {
 
 export const receiptsOf = (items) => items.filter(([word]) => word === "receipt").map(([, value]) => value);
 
+export function expectDocumented(text) {
+  fs.writeFileSync(join(scratch, "some.json"), text);
+  execFileSync("/usr/bin/python3", ["-B", join(source, "tests/integration/json_form.py"),
+    join(scratch, "some.json"), join(source, "docs/engineers/json.md"), "True"]);
+}
+
 /** What `assay verify` says of a proof. The browser's verifier must agree about all but tokens. */
 export async function verified(proof, ...options) {
   fs.writeFileSync(join(scratch, "some.proof"), proof);
   const { status, text } = attempt(["verify", "some.proof", ...options]);
-  const report = JSON.parse(attempt(["verify", "some.proof", "--json", ...options]).stdout);
+  const { stdout } = attempt(["verify", "some.proof", "--json", ...options]);
+  const report = JSON.parse(stdout);
+  expectDocumented(stdout);
   const { chain, problems } = await verify(new Uint8Array(proof));
   const ofNodes = (all) => all.map(({ id, witnesses, dating }) => [
     id, witnesses.filter(({ team, name }) => team || !name)
@@ -120,5 +128,5 @@ export async function verified(proof, ...options) {
   assert.deepEqual(ofNodes(chain.witnessed), ofNodes(report.witnessed));
   assert.equal(problems.some(({ code }) => code === "receipt"), report.forged_receipts > 0);
   const of = (id) => report.witnessed.find((each) => each.id === id);
-  return { status, text, report, of, standing: report.claims[0].standing.name };
+  return { status, text, report, problems, of, standing: report.claims[0].standing.name };
 }

@@ -11,7 +11,7 @@ import {
 } from "../browser/harness.js";
 import { checkAt } from "../browser/verify/story.js";
 import {
-  attempt, bePartners, chainAt, newDesk, proofAt, publish, verified, witnessed,
+  DAY, attempt, bePartners, chainAt, edited, newDesk, proofAt, publish, verified, witnessed,
 } from "./desks.js";
 
 const harbor = await newDesk("Harbor");
@@ -24,8 +24,8 @@ const asked = [];
 page.on("request", (request) => request.url().startsWith(inland.url) && asked.push(request.url()));
 
 /** Publishes a check. The reader's page and proof then stay as they are, as in a lying room. */
-async function snapshot(text) {
-  const made = publish(harbor.ledger, text);
+async function snapshot(text, ...more) {
+  const made = publish(harbor.ledger, text, 0, ...more);
   await witnessed(harbor, made, "Inland sound");
   await witnessed(inland, made, "Inland sound");
   const url = `${harbor.url}claim/${made.claim}/`;
@@ -50,7 +50,6 @@ async function exposes(made, what, words, standing) {
   assert.deepEqual(result.report.second_opinion.left_out.map((each) => each.what), [what]);
   assert.deepEqual([result.status, result.standing], [1, standing]);
   assert.match(result.text, new RegExp(`The file lacks a ${what} by Harbor`));
-  assert.deepEqual(secondOpinion(made.proof, [await proofAt(inland, made.claim)]).leftOut.map((each) => each.what), [what]);
   const { text, outcome } = await askInBrowser();
   assert.equal(outcome, "failed");
   assert.match(text, words);
@@ -86,6 +85,38 @@ await check("a withheld correction is exposed", async () => {
   assert.equal((await chainAt(harbor, made.claim)).verdicts[0].other_history, null);
 });
 
+await check("a hidden correction is exposed", async () => {
+  const made = await snapshot("The tram is slow.");
+  const verdict = harbor.run("verdict", "add", made.claim, "--rating", "true", "--rationale", "Yes.", "--correction", "We misread.");
+  await witnessed(inland, { ...made, verdict }, "Inland sound");
+  harbor.run("hide", verdict, "--reason", "Embarrassing.");
+  assert.equal(await checkAt(page, made.url), "passed");
+  await exposes({ ...made, proof: await proofAt(harbor, made.claim) }, "correction", /the result is: True/, "single");
+});
+
+await check("a partner shows a late date whose receipts the room has dropped", async () => {
+  const made = publish(harbor.ledger, "The mast will fall.", -400 * DAY);
+  assert.equal((await witnessed(inland, made, "Inland sound")).dating, "late");
+  const bare = edited(await proofAt(harbor, made.claim), (items) => items.filter(([word]) => word !== "receipt"));
+  const { text, report } = await verified(bare, ...ASK);
+  const late = [made.capture, made.verdict];
+  assert.deepEqual(report.second_opinion.rooms[0].late.sort(), late);
+  assert.match(text, /Its witnesses got verdict1\w+ long after its date/);
+  assert.deepEqual(secondOpinion(Uint8Array.from(bare), [await proofAt(inland, made.claim)]).answers[0].late.sort(), late);
+});
+
+await check("another room's own verdicts change nothing", async () => {
+  const { claim } = publish(harbor.ledger, "The quay is long.");
+  harbor.run("export", "--all", "-o", "quay.assay");
+  const stranger = await newDesk("Stranger");
+  stranger.run("trust", "add", harbor.team);
+  stranger.run("import", "quay.assay");
+  stranger.run("verdict", "add", claim, "--rating", "true", "--rationale", "Yes.");
+  const { status, standing } = await verified(await proofAt(harbor, claim), "--room", stranger.url, "--allow-private");
+  assert.deepEqual([status, standing], [0, "single"]);
+  await stranger.node.stop();
+});
+
 /** Signs in a copy of the ledger, as after a restore, and gives that to a ledger. */
 function inCopy(copy, to, ...words) {
   const run = (...all) => attempt(["--ledger", join(scratch, copy), ...all]).stdout.trim();
@@ -118,12 +149,16 @@ await check("two histories stay visible, with both signatures", async () => {
   harbor.run("verdict", "add", claim, "--rating", "mixed", "--rationale", "Both.", "--correction", "Neither.");
   const { verdicts } = await chainAt(harbor, claim);
   assert.deepEqual(verdicts.flatMap((each) => each.other_history ?? []).sort(), [verdict, other].sort());
-  assert.equal(await checkAt(page, url), "passed");
+  assert.equal(await checkAt(page, url), "open page");
   const notices = await page.locator("article .notice", { hasText: "Two histories" }).allInnerTexts();
   assert.equal(new Set(notices.map((each) => /(?:[0-9a-f]{16}\s*){8}/.exec(each)[0])).size, 2);
   assert.match(await page.innerText("[data-step=witnesses]"), /in two histories/);
   await fits(page);
   await screenshot(page, "time-histories");
+  await page.goto(url);
+  await page.locator("article .notice", { hasText: "Two histories" }).first().evaluate((notice) => notice.remove());
+  await page.press("#check a", "Enter");
+  await page.waitForSelector(".check-result[data-outcome=failed]");
 });
 
 await check("forks from a restore or a schedule raise no alarm", async () => {
@@ -147,6 +182,7 @@ await check("a withheld revocation is exposed", async () => {
   const verdict = harbor.run("verdict", "add", claim, "--rating", "true", "--rationale", "Yes.", "--beside", "--as", "ben");
   await witnessed(harbor, { claim, verdict }, "Inland sound");
   const proof = await proofAt(harbor, claim);
+  const stolen = await snapshot("The thief wrote this.", "--as", "ben");
   harbor.run("team", "revoke", "ben", "--nothing-good", "--as", "root");
   const { report, standing } = await until("the revocation", async () => {
     const got = await verified(proof, ...ASK);
@@ -154,6 +190,11 @@ await check("a withheld revocation is exposed", async () => {
   });
   assert.deepEqual([report.second_opinion.left_out.map(({ what }) => what), standing], [["revocation"], "single"]);
   assert.equal(secondOpinion(proof, [await proofAt(inland, claim)]).leftOut[0].what, "revocation");
+
+  await exposes(stolen, "revocation", /Harbor has revoked or replaced a key/, "none");
+  const answer = await fetch(`${inland.url}api/v1/claims/${stolen.claim}/revocation`);
+  assert.deepEqual([answer.status, (await answer.text()).includes("thief")], [200, false]);
+  assert.equal((await fetch(`${inland.url}api/v1/claims/${claim}/revocation`)).status, 404);
 });
 
 await check("a partner does not confirm a witness that the desk made up", async () => {
@@ -171,6 +212,10 @@ await check("a partner does not confirm a witness that the desk made up", async 
   await checkAt(page, `${harbor.url}claim/${made.claim}/`);
   await page.click(".check-opinion button");
   await page.getByText(/does not confirm the witness .Reuters/).waitFor();
+
+  puppet.run("desk", "remove", puppet.node.peer.split("@")[0]);
+  await witnessed(harbor, made, "Inland sound,Reuters former");
+  assert.equal((await verified(proof, "--room", harbor.url, "--allow-private")).status, 0, "a removed server is no retraction");
 
   await Promise.all([puppet.node.stop(), inland.node.stop()]);
   const alone = await verified(proof, ...ASK);

@@ -12,7 +12,7 @@ import {
 } from "../browser/harness.js";
 import { checkAt, resultOf } from "../browser/verify/story.js";
 import {
-  DAY, attempt, bePartners, edited, newDesk, proofAt, publish, receiptsOf, verified, witnessed,
+  DAY, attempt, bePartners, edited, expectDocumented, newDesk, proofAt, publish, receiptsOf, verified, witnessed,
 } from "./desks.js";
 
 const inScratch = (name) => join(scratch, name);
@@ -115,6 +115,17 @@ await check("a token that is forged, cut or for another hash is named", async ()
   assert.equal((await verified(renamed, ...CA)).text, (await verified(proof, ...CA)).text);
 });
 
+await check("a stamp's unsigned time does not excuse a late date", async () => {
+  const late = publish(harbor.ledger, "The bridge will fall.", -400 * DAY);
+  assert.equal((await witnessed(harbor, late, BOTH)).dating, "late");
+  const { of, problems } = await verified(edited(await proofAt(harbor, late.claim), (items) => {
+    for (const [, , receipt] of receiptsOf(items)) if (receipt.length > 9) receipt[11] -= 400 * DAY;
+    return items;
+  }), ...CA);
+  assert.equal(of(late.verdict).dating, "late");
+  assert.ok(problems.some(({ code, record }) => code === "stamp" && record === late.verdict));
+});
+
 await check("a folder for a court can be checked as its page says", async () => {
   harbor.run("prove", made.claim, "--folder", "-o", "court");
   const folder = inScratch("court");
@@ -138,7 +149,11 @@ await check("a folder for a court can be checked as its page says", async () => 
   fs.appendFileSync(saved, "!");
   assert.deepEqual([verifyFolder().status, /was changed after/.test(verifyFolder().text)], [1, true]);
   fs.rmSync(saved);
-  assert.match(verifyFolder().text, /is not in the folder/);
+  assert.deepEqual([verifyFolder().status, /is not in the folder/.test(verifyFolder().text)], [1, true]);
+  fs.writeFileSync(join(folder, "time-stamps/1.tsr"), "junk");
+  assert.match(verifyFolder().text, /1\.tsr was changed/);
+  assert.ok(verifyFolder().text.includes(`Harbor ${harbor.team}`));
+  expectDocumented(attempt(["verify", "court", "--json"]).stdout);
   const again = attempt(["--ledger", harbor.ledger.folder, "prove", made.claim, "--folder", "-o", "court"]);
   assert.deepEqual([again.status, fs.existsSync(join(folder, "claim.proof"))], [3, true]);
 });

@@ -89,14 +89,14 @@ await check("a backdated verdict is exposed", async () => {
   await screenshot(page, "time-backdated-phone");
   assert.equal(await checkAt(page, `${harbor.url}ar/claim/${late.claim}/`), "passed");
 
-  const lie = async (change) => {
+  const lie = async (selector, change) => {
     await page.goto(pageOf(late));
-    await page.evaluate(change);
+    await page.locator(selector).first().evaluate(change);
     await page.press("#check a", "Enter");
     return (await page.waitForSelector(".check-result[data-outcome]")).getAttribute("data-outcome");
   };
-  assert.equal(await lie(() => document.querySelector(".verdicts .notice").remove()), "open");
-  assert.equal(await lie(() => (document.querySelector(".witness").textContent = "Inland had this by 2017.")), "failed");
+  assert.equal(await lie(".verdicts .notice", (notice) => notice.remove()), "open");
+  assert.equal(await lie(".witness", (line) => (line.textContent = "Inland had this by 2017.")), "failed");
 });
 
 await check("an imported check has no remark", async () => {
@@ -178,6 +178,7 @@ await check("a mirror, a static site, a backup and a repair keep the witnesses",
   await harbor.start(`mirrors = ${first.peer.split("@")[0]}`);
   const mirror = await startNode(copy, { config: `[network]\nmirror-of = ${harbor.node.peer}` });
   await witnessed({ ...mirror, name: "the mirror" }, before, BOTH);
+  assert.deepEqual(await proofAt(mirror, before.claim), await proofAt(harbor, before.claim));
   await mirror.stop();
 
   await inland.node.stop();
@@ -208,19 +209,43 @@ await check("a server that its desk has left is a former one", async () => {
   assert.equal(await checkAt(page, pageOf(before)), "passed");
 });
 
-await check("a desk's own server is no witness, under any name", async () => {
-  const proof = await proofAt(harbor, before.claim);
-  found(harbor.ledger, "Neighbour", "other");
-  harbor.run("desk", "add", "--as", "other");
-  const desk = harbor.run("desk", "add", inland.node.peer.split("@")[0], "--as", "root");
-  await witnessed({ ...harbor, url: `${harbor.url}desks/${harbor.team}/` }, before, "Coast former");
-  harbor.run("export", "--all", "-o", "all.assay");
-  const records = itemsOf(new Uint8Array(fs.readFileSync(join(scratch, "all.assay"))));
-  const named = records.findLast(([, body]) => body instanceof Uint8Array &&
-    Buffer.from(body).includes(inland.node.peer.split("@")[0]));
-  const { text, of } = await verified(edited(proof, (items) => [...items, named]));
-  assert.equal(names(of(before.verdict).witnesses), "Coast former,Inland own", desk);
-  assert.match(text, /the author's own server, which does not count/);
+await check("a server that the author names as its own can't vouch, but still warns", async () => {
+  const late = publish(harbor.ledger, "The tower will fall.", -9 * 365 * DAY);
+  await witnessed(inland, late, "Inland sound");
+  const node = inland.node.peer.split("@")[0];
+  harbor.run("desk", "add", node);
+  harbor.run("desk", "remove", node);
+  assert.equal((await witnessed(inland, late, "Inland own")).dating, "late");
+  const { text, of } = await verified(await proofAt(inland, late.claim));
+  assert.deepEqual([names(of(late.verdict).witnesses), of(late.verdict).dating], ["Inland own", "late"]);
+  assert.match(text, /has named that server as its own, so it does not count/);
+  assert.equal(await checkAt(page, pageOf(late, inland)), "passed");
+});
+
+await check("a new neighbour does not take over its server's receipts", async () => {
+  const made = publish(inland.ledger, "The lake is deep.");
+  await witnessed(harbor, made, "Harbor sound");
+  for (const name of ["a", "b", "c"]) {
+    found(harbor.ledger, name, name);
+    harbor.run("desk", "add", "--as", name);
+  }
+  harbor.run("prove", made.claim, "-o", "lake.proof");
+  const { of } = await verified(fs.readFileSync(join(scratch, "lake.proof")));
+  assert.equal(names(of(made.verdict).witnesses), "Harbor sound");
+});
+
+await check("a team that was only trusted brings older work when it becomes a partner", async () => {
+  const hill = await newDesk("Hill");
+  hill.run("export", "--all", "-o", "hill.assay");
+  inland.run("trust", "add", hill.team);
+  inland.run("import", "hill.assay");
+  const old = publish(hill.ledger, "The hill is old.", -400 * DAY);
+  for (const text of ["One.", "Two.", "Three."]) {
+    await witnessed(inland, publish(harbor.ledger, text, 0, "--as", "root"), "Inland own");
+  }
+  bePartners(inland, hill);
+  assert.equal((await witnessed(hill, old, "Inland sound")).dating, "older");
+  await hill.node.stop();
 });
 
 await browser.close();

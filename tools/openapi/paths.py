@@ -84,6 +84,8 @@ OPERATIONS = [
      "id limit afters as_of", "assay-chain/1"),
     ("claims/{id}/proof", "getProof", "A claim's small proof, with passages",
      "id as_of", ["application/cbor-seq"]),
+    ("claims/{id}/revocation", "getRevocation",
+     "The proof that a claim's key was revoked", "id", ["application/cbor-seq"]),
     ("verdicts/{id}/claimreview.json", "getClaimReview",
      "A current verdict as ClaimReview", "id", REVIEW),
     ("teams.json", "listTeams", "The teams whose verdicts the room shows",

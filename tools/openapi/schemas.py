@@ -6,10 +6,10 @@ import re
 import sys
 
 # Patterns for "object/member", or for a member of any object.
-IDS = ("id|key|log|team|cut_by|by|auth|prev|last|ends|node|capture|picture|"
+IDS = ("id|other_history|key|log|team|cut_by|by|auth|prev|last|ends|node|capture|picture|"
        "missing|cites|superseded_by|replaced_by|root_key|grant|claims|"
        "takedown/claim")
-LISTS = ("records|about|prev|last|langs|words|topics|places|verdicts|sources|"
+LISTS = ("records|witnesses|about|prev|last|langs|words|topics|places|verdicts|sources|"
          "links|challenges|endorsements|missing|cites|cited|joined|teams|"
          "grants|claims|hits|parts|differences|other_checks|takedowns")
 TYPES = {

@@ -58,6 +58,19 @@ static void write_file(struct web_html *html, const struct web_folder *folder,
     WEB_HTML(html, "<br>SHA-256 <code>{}</code></li>\n", web_string(hash));
 }
 
+static size_t count_withheld(const struct assay_proof *proof)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < assay_proof_record_count(proof); i++) {
+        const struct assay_record *record = assay_proof_record(proof, i);
+
+        count += record->payload.kind == ASSAY_KIND_CAPTURE &&
+                 record->body.data == NULL;
+    }
+    return count;
+}
+
 static void write_files(struct web_html *html, const struct web_folder *folder)
 {
     struct web_folder_file file;
@@ -69,10 +82,18 @@ static void write_files(struct web_html *html, const struct web_folder *folder)
         write_file(html, folder, &file);
     }
     WEB_HTML(html, "</ol><p>{}</p>\n",
-             web_string(count == 0 ? "This claim has none."
+             web_string(count == 0 ? "None is in this folder."
                                    : "The names of web pages end in .txt, so "
                                      "that opening them runs none of their "
                                      "scripts."));
+    const size_t withheld = count_withheld(folder->proof);
+
+    if (withheld > 0) {
+        WEB_HTML(html,
+                 "<p>Files that were erased, hidden or never published, and "
+                 "are not here: {}</p>\n",
+                 web_digits(withheld));
+    }
 }
 
 static void write_stamp(struct web_html *html, const struct web_folder *folder,
@@ -141,11 +162,11 @@ static void write_steps(struct web_html *html)
         "signatures in your browser, without a network.</li>\n"
         "<li>That page came with this folder. To be independent of it, run "
         "your own copy of Assay in the folder. It checks the signatures, the "
-        "receipts, the time-stamps and each saved file:<pre>assay verify "
-        ".</pre>"
-        "</li>\n"
-        "<li>Compare the id of each desk with the one on its own site. Anybody "
-        "can choose a name.</li>\n"
+        "receipts, the time-stamps and each saved file, and prints the "
+        "verdicts:<pre>assay verify .</pre>If it does not know a time-stamp’s "
+        "authority, add <code>--ca CA.pem</code>.</li>\n"
+        "<li>It also prints the id of each desk. Compare that with the one on "
+        "the desk’s own site. Anybody can choose a name.</li>\n"
         "<li>To learn whether a correction or retraction was left out, or came "
         "later, ask other desks’ sites:<pre>assay verify --ask .</pre></li>\n"
         "</ol><p>To see only whether a copy of the folder is complete:</p>"
@@ -194,7 +215,8 @@ void web_folder_write_guide(const struct web_folder *folder,
         "<meta name='viewport' content='width=device-width'>"
         "<title>Evidence for a claim</title><style>{}</style></head>\n"
         "<body><main><h1>Evidence for a claim</h1>"
-        "<p>Desks have checked this claim. It may be false:</p>"
+        "<p>This folder has fact-checkers’ signed verdicts on this claim, with "
+        "their evidence:</p>"
         "<blockquote dir='auto'>{}</blockquote>"
         "<p><code>{}</code><br>This folder was made at {}.</p>\n",
         web_string("body{font:1rem/1.5 sans-serif;max-width:46rem;"

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "proof.h"
 
+#include "choice.h"
 #include "passage.h"
+#include "protocol/proof/proof_form.h"
 #include "protocol/rules/endorsement.h"
 #include "store/refs.h"
 #include "store/transfer/prove.h"
@@ -187,7 +189,7 @@ static void add_items(void *context, const struct assay_record *record,
 
     if (kind == ASSAY_KIND_FOUND &&
         !web_visit_shows_team(making->visit, &record->id)) {
-        write_word(out, "uncounted");
+        write_word(out, ASSAY_PROOF_UNCOUNTED);
         write_hash(out, record->id.hash);
     }
     if (kind == ASSAY_KIND_CAPTURE && !making->visit->room->is_static &&
@@ -200,29 +202,45 @@ static void add_items(void *context, const struct assay_record *record,
     }
 }
 
-enum assay_err web_proof_make(struct web_visit *visit,
-                              const struct assay_id *claim,
-                              struct assay_buffer *out)
+static bool is_shown(struct making *making, const struct store_row *claim)
 {
-    struct making making = {.visit = visit};
-    struct store_prove_options options = {.filter = {belongs, &making},
-                                          .add_items = add_items};
+    return web_visit_shows(making->visit, claim);
+}
+
+static bool has_fallen(struct making *making, const struct store_row *claim)
+{
+    return author_of(making, &claim->record) == NULL &&
+           web_choice_may_have_shown(making->visit->choice, &claim->record);
+}
+
+static bool picks_nothing(void *context, const struct store_row *row)
+{
+    (void)context;
+    (void)row;
+    return false;
+}
+
+static enum assay_err
+make(struct making *making, const struct assay_id *claim,
+     bool (*is_given)(struct making *making, const struct store_row *claim),
+     const struct store_prove_options *options, struct assay_buffer *out)
+{
+    struct web_visit *visit = making->visit;
     struct store_proof proof = {0};
     struct store_row row;
-    enum assay_err err = store_view_by_id(visit->view, claim, &row);
+    enum assay_err err = store_view_validity(visit->view, &making->validity);
 
     if (err == ASSAY_OK) {
-        err = row.record.payload.kind == ASSAY_KIND_CLAIM &&
-                      web_visit_shows(visit, &row)
-                  ? store_view_validity(visit->view, &making.validity)
-                  : ASSAY_E_NOT_FOUND;
+        err = store_view_by_id(visit->view, claim, &row);
     }
     if (err == ASSAY_OK) {
-        options.teams = web_visit_teams(visit, &options.team_count);
-        err = store_prove_with(visit->view, claim, &options, &proof);
+        err = row.record.payload.kind == ASSAY_KIND_CLAIM &&
+                      is_given(making, &row)
+                  ? store_prove_with(visit->view, claim, options, &proof)
+                  : ASSAY_E_NOT_FOUND;
     }
-    if (!is_ok(&making, web_visit_err(visit)) || making.err != ASSAY_OK) {
-        err = making.err;
+    if (!is_ok(making, web_visit_err(visit)) || making->err != ASSAY_OK) {
+        err = making->err;
     }
     if (err == ASSAY_OK) {
         assay_buffer_add(out, (struct assay_bytes){proof.bytes, proof.len});
@@ -230,4 +248,27 @@ enum assay_err web_proof_make(struct web_visit *visit,
     }
     store_proof_clear(&proof);
     return err;
+}
+
+enum assay_err web_proof_make(struct web_visit *visit,
+                              const struct assay_id *claim,
+                              struct assay_buffer *out)
+{
+    struct making making = {.visit = visit};
+    struct store_prove_options options = {.filter = {belongs, &making},
+                                          .add_items = add_items};
+
+    options.teams = web_visit_teams(visit, &options.team_count);
+    return make(&making, claim, is_shown, &options, out);
+}
+
+enum assay_err web_proof_make_revocation(struct web_visit *visit,
+                                         const struct assay_id *claim,
+                                         struct assay_buffer *out)
+{
+    const struct store_prove_options options = {
+        .filter = {picks_nothing, NULL}};
+
+    return make(&(struct making){.visit = visit}, claim, has_fallen, &options,
+                out);
 }

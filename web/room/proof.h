@@ -18,4 +18,11 @@ enum assay_err web_proof_make(struct web_visit *visit,
                               const struct assay_id *claim,
                               struct assay_buffer *out);
 
+/* The same for a claim that the room no longer shows because its key has ended:
+ * its envelope, and what ended the key. */
+ASSAY_MUST_CHECK
+enum assay_err web_proof_make_revocation(struct web_visit *visit,
+                                         const struct assay_id *claim,
+                                         struct assay_buffer *out);
+
 #endif

@@ -226,7 +226,7 @@ static void a_series_is_taken_once_whole_and_only_if_wanted(void **state)
 
     assert_int_equal(
         take(&asker, &(struct assay_buffer){0}, answer).added_count, 0);
-    space[answer.len / 2] ^= 1;
+    space[answer.len - 1] ^= 1;
     for (bool is_first = true; answer.len > 0; is_first = false) {
         const struct store_receipts_intake intake =
             take(&asker, &wanted, answer);

@@ -5,7 +5,9 @@
 import { entriesOf } from "./entries.js";
 import { headlineOf } from "./headline.js";
 import { idOf, parseId } from "./id.js";
-import { problemsOfQuotes, problemsOfRecords } from "./problems.js";
+import {
+  problemsOfQuotes, problemsOfReceipts, problemsOfRecords,
+} from "./problems.js";
 import { readProof } from "./proof.js";
 import { checkQuotes } from "./quotes.js";
 import { checkRecord } from "./record.js";
@@ -34,11 +36,6 @@ export { roomsOf, secondOpinion } from "./opinion.js";
  * @property {Problem[]} problems
  * @property {Chain} [chain] Absent if the proof is refused as a whole.
  */
-
-/** @type {Problem} */
-const FORGED_RECEIPT = {
-  code: "receipt", isFailure: true, rule: "a receipt is signed by its node",
-};
 
 /**
  * @param {Proof} proof
@@ -70,7 +67,7 @@ async function judge(proof, { loadCapture, onProgress }) {
   const problems = [
     ...problemsOfRecords(rules, joined),
     ...problemsOfQuotes(chain),
-    ...(forgedCount > 0 ? [FORGED_RECEIPT] : []),
+    ...problemsOfReceipts(witnessed, forgedCount),
   ];
   return { ok: !problems.some(({ isFailure }) => isFailure), problems, chain };
 }

@@ -12,7 +12,7 @@ import { unlessRefused } from "./refusal.js";
 import { Rules, subjectOf } from "./rules/counting.js";
 import { profileOf } from "./rules/names.js";
 import { jointOf } from "./rules/standing.js";
-import { historiesOf, witnessesOf } from "./rules/witnesses.js";
+import { datingOf, historiesOf, witnessesOf } from "./rules/witnesses.js";
 
 /** @import { Proof } from "./proof.js" */
 /** @import { SignedRecord } from "./record.js" */
@@ -72,7 +72,9 @@ function sortOfVerdict(first, all, verdict) {
   /** @param {SignedRecord} [other] */
   const isOwn = (other) =>
     other?.kind === KIND.verdict && first.authorOf(other)?.team.id === team;
-  if (!hasEffect(all, verdict.id) || hasEffect(first, verdict.id)) {
+  const addsWords = verdict.body && !first.proof.records.get(verdict.id)?.body;
+  if (!hasEffect(all, verdict.id) ||
+    (hasEffect(first, verdict.id) && !addsWords)) {
     return undefined;
   }
   const older = named(verdict, RELATION.supersedes);
@@ -90,8 +92,11 @@ function sortOf(first, all, record) {
   if (record.kind === KIND.retract) {
     const target = records.get(subjectOf(record) ?? "");
     const twin = all.proof.records.get(target?.id ?? "");
-    return target && twin && !first.isRetracted(target) &&
-      all.retractionOf(twin) === record ? "retraction" : undefined;
+    const isNew = target && target.kind !== KIND.desk &&
+      !first.isRetracted(target);
+    return isNew && twin && all.retractionOf(twin) === record
+      ? "retraction"
+      : undefined;
   }
   if (record.kind === KIND.revoke || record.kind === KIND.rotate) {
     const grant = all.proof.records.get(record.grant.revoked ?? record.auth);
@@ -115,6 +120,37 @@ const leftOutOf = (first, all) =>
   });
 
 /**
+ * The witnesses that another room doesn't count, and the records that are late
+ * only once its witnesses are heard.
+ * @param {Rules} first
+ * @param {Rules} other
+ */
+function hear(first, other) {
+  const { claim, records } = other.proof;
+  const counted = [...records.values()]
+    .filter(({ id, kind }) => kind === KIND.found && !other.uncounted.has(id))
+    .map(({ id }) => formatId("team", id));
+  const own = witnessesOf(first).witnessed;
+  const teams = new Map(own.flatMap(({ witnesses }) => witnesses)
+    .flatMap(({ team, name }) => (team ? [[team, { team, name }]] : [])));
+  const more = witnessesOf(other).witnessed;
+  /** @param {SignedRecord} record */
+  const isLateOnlyThere = (record) => {
+    const [here, there] = [own, more].map((all) =>
+      all.find(({ id }) => id === idOf(record))?.witnesses ?? []);
+    const checked = there.filter(({ state }) => state !== "stamp");
+    return datingOf(first, record, here) !== "late" &&
+      datingOf(first, record, [...here, ...checked]) === "late";
+  };
+  return {
+    // An answer without the claim's words says nothing of witnesses.
+    unconfirmed: [...teams.values()].filter(({ team }) =>
+      records.get(claim)?.body && !counted.includes(team)),
+    late: [...first.proof.records.values()].filter(isLateOnlyThere).map(idOf),
+  };
+}
+
+/**
  * Judges a proof that verify() has accepted together with others' answers.
  * @param {Uint8Array} bytes
  * @param {Uint8Array[]} answers
@@ -125,20 +161,9 @@ export function secondOpinion(bytes, answers) {
   const all = merge(first.proof, others.flatMap((other) => other ?? []));
   const claim = /** @type {SignedRecord} */ (
     all.proof.records.get(all.proof.claim));
-  const witnesses = new Map(witnessesOf(first).witnessed
-    .flatMap((each) => each.witnesses)
-    .flatMap(({ team, name }) => (team ? [[team, { team, name }]] : [])));
   return {
     /** For each answer, unless it is no valid proof of the claim. */
-    answers: others.map((other) => {
-      const teams = [...other?.records.values() ?? []]
-        .filter(({ kind }) => kind === KIND.found)
-        .map(({ id }) => formatId("team", id));
-      return other && {
-        unconfirmed:
-          [...witnesses.values()].filter(({ team }) => !teams.includes(team)),
-      };
-    }),
+    answers: others.map((other) => other && hear(first, new Rules(other))),
     leftOut: leftOutOf(first, all),
     histories: historiesOf(all),
     headline: headlineOf(all, jointOf(all, claim)),

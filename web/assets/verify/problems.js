@@ -12,7 +12,8 @@ import { subjectOf } from "./rules/counting.js";
  * @typedef {object} Problem
  * @property {RefusalCode | "other-claim" | "no-authority" | "root-fork" |
  *   "names-missing" | "capture-changed" | "passage-changed" | "quote-absent" |
- *   "quote-unseen" | "quote-unchecked" | "quote-cut" | "receipt"} code
+ *   "quote-unseen" | "quote-unchecked" | "quote-cut" | "receipt" |
+ *   "stamp"} code
  * @property {boolean} isFailure If not, something is only left open.
  * @property {string} [record]
  * @property {string} [rule] The rule of the format that was broken.
@@ -69,5 +70,20 @@ export function* problemsOfQuotes({ captures, quotes }) {
     } else if (counts && isCut) {
       yield { code: "quote-cut", isFailure: false, record };
     }
+  }
+}
+
+/**
+ * @param {import("./rules/witnesses.js").Witnessed[]} witnessed
+ * @param {number} forgedCount
+ * @returns {Generator<Problem>}
+ */
+export function* problemsOfReceipts(witnessed, forgedCount) {
+  if (forgedCount > 0) {
+    const rule = "a receipt is signed by its node";
+    yield { code: "receipt", isFailure: true, rule };
+  }
+  for (const { id } of witnessed.filter(({ needsStamp }) => needsStamp)) {
+    yield { code: "stamp", isFailure: false, record: id };
   }
 }

@@ -30,6 +30,7 @@ import { profileOf } from "./names.js";
  * @property {number} time The record's own.
  * @property {Witness[]} witnesses Those that vouch first, and each by time.
  * @property {"older" | "late"} [dating]
+ * @property {boolean} needsStamp It would be late without its unchecked stamps.
  */
 
 const [HOUR, DAY] = [3600, 86400];
@@ -42,7 +43,7 @@ export const vouches = ({ state }) =>
  *   SignedRecord[]} */
 const desksNaming = (rules, team, node) =>
   rules.naming(team?.id ?? "", KIND.desk).filter((desk) =>
-    rules.authorOf(desk)?.team === team &&
+    rules.authorOf(desk)?.team === team && rules.stateOf(desk) === "stands" &&
     rules.bodyOf(desk)?.node.toLowerCase() === node);
 
 /** @type {(rules: Rules, desk: SignedRecord) => boolean} */
@@ -59,8 +60,7 @@ function judge(rules, { desk, node, sort, time, received, stamp }, record) {
   const given = rules.proof.records.get(desk);
   const by = given && rules.authorOf(given)?.team;
   const desks = desksNaming(rules, by, node);
-  const team = given && desks.includes(given) &&
-    rules.stateOf(given) === "stands" ? by : undefined;
+  const team = given && desks.includes(given) ? by : undefined;
   const facts = {
     sort, node, time,
     team: team && formatId("team", team.id),
@@ -81,17 +81,23 @@ function judge(rules, { desk, node, sort, time, received, stamp }, record) {
 
 /** @type {(rules: Rules, record: SignedRecord, all: Witness[]) =>
  *   Witnessed["dating"]} */
-function datingOf(rules, record, all) {
+export function datingOf(rules, record, all) {
   const sound = all.filter(vouches);
-  const sorts = sound.map(({ sort }) => sort);
-  if (sound.length === 0 || sorts.includes("released")) {
+  const isWarned = all.some((each) => (vouches(each) || each.state === "own") &&
+    each.sort === "new" && record.time + DAY < each.time);
+  const wasDraft = record.kind === KIND.verdict &&
+    named(record, RELATION.heldFor).length > 0;
+  if (wasDraft && sound.some(({ sort, state }) =>
+    sort === "released" && !(isWarned && state === "stamp"))) {
     return undefined;
   }
-  if (record.time + DAY < sound[0].time) {
-    return sorts.includes("new") ? "late" : "older";
+  const first = sound.reduce((min, { time }) => Math.min(min, time), Infinity);
+  if (isWarned && record.time + DAY < first) {
+    return "late";
   }
   const capturedAt = rules.bodyOf(record)?.capturedAt ?? Infinity;
-  return capturedAt + DAY < sound[0].time ? "older" : undefined;
+  const isOlder = Math.min(record.time, capturedAt) + DAY < first;
+  return sound.length > 0 && isOlder ? "older" : undefined;
 }
 
 /** @param {Rules} rules */
@@ -109,7 +115,11 @@ export function witnessesOf(rules) {
         .map((receipt) => judge(rules, receipt, record))
         .sort((a, b) => +vouches(b) - +vouches(a) || a.time - b.time);
       const dating = datingOf(rules, record, witnesses);
-      return { id: idOf(record), time: record.time, witnesses, dating };
+      const checked = witnesses.filter(({ state }) => state !== "stamp");
+      const needsStamp =
+        dating !== "late" && datingOf(rules, record, checked) === "late";
+      const { time } = record;
+      return { id: idOf(record), time, witnesses, dating, needsStamp };
     });
   return { witnessed, forgedCount: items.length - receipts.length };
 }

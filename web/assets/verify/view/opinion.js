@@ -3,7 +3,7 @@
 // The button that asks other rooms for a second opinion, and their answer.
 import { roomsOf, secondOpinion } from "../opinion.js";
 import { PROOF_MAX } from "../proof.js";
-import { download, proofUrl } from "./download.js";
+import { download } from "./download.js";
 import { element, findingWords, isolated } from "./words.js";
 
 /** @import { Say } from "./words.js" */
@@ -17,9 +17,16 @@ const hostOf = (room) => room.split("/")[2];
 const line = (text, look = "") => element("p", { class: look }, text);
 
 /** @type {(root: string, claim: string) => Promise<Uint8Array | string>} */
-const ask = (root, claim) =>
-  download(proofUrl({ dataset: { root, claim } }), PROOF_MAX, PATIENCE_MS)
-    .then((answer) => answer ?? "no-claim", () => "unreachable");
+async function ask(root, claim) {
+  /** @param {string} what */
+  const get = (what) =>
+    download(`${root}api/v1/claims/${claim}/${what}`, PROOF_MAX, PATIENCE_MS);
+  try {
+    return await get("proof") ?? await get("revocation") ?? "no-claim";
+  } catch {
+    return "unreachable";
+  }
+}
 
 /**
  * @param {Say} say
@@ -36,6 +43,9 @@ function tellRooms(say, rooms, answers, opinion) {
       ...(judged?.unconfirmed ?? []).map(({ name = say("team.unnamed") }) =>
         line(say("opinion.unconfirmed", { text, name: isolated(name) }),
           "gap")),
+      ...(judged?.late.length
+        ? [line(say("opinion.late", { text }), "gap")]
+        : []),
     ];
   });
 }

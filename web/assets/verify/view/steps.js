@@ -110,10 +110,10 @@ const STEPS = [
   ["quotes", ["capture-changed", "passage-changed", "quote-absent",
     "quote-unseen", "quote-unchecked", "quote-cut"], tellQuotes],
   ["finding", [], tellFinding],
-  ["witnesses", ["receipt"], tellWitnesses],
+  ["witnesses", ["receipt", "stamp"], tellWitnesses],
   ["page", ["headline", "words", "link", "state", "unproved", "left-out",
     "record-left-out", "unshown", "passage-unshown", "passage-unproved",
-    "older", "erased", "drawn", "recording"], () => []],
+    "older", "erased", "drawn", "recording", "histories"], () => []],
 ];
 
 /** @type {(say: Say, problem: Difference) => Element} */

@@ -3,9 +3,9 @@
 // Who else had a verdict or saved page, and two histories.
 import { toHex } from "../../bytes.js";
 import { idOf } from "../../id.js";
-import { rivalsOf } from "../../rules/witnesses.js";
+import { historiesOf, rivalsOf } from "../../rules/witnesses.js";
 import { datingWords, witnessWords } from "../words.js";
-import { link, optional, signed } from "./page.js";
+import { link, signed } from "./page.js";
 
 /** @import { SignedRecord } from "../../record.js" */
 /** @import { Item, Page } from "./page.js" */
@@ -39,16 +39,25 @@ export function witnesses({ say, setting }, record) {
 }
 
 /**
- * Only whole logs show that two verdicts are on different branches.
+ * Where their seq differs, only whole logs show that two verdicts are on
+ * different branches.
  * @type {(page: Page, verdict: SignedRecord) => Item}
  */
 export function histories({ say, rules }, verdict) {
   const others = rivalsOf(rules, verdict).map((other) =>
     link(`#${idOf(other)}`, say("histories.other")));
   const groups = toHex(verdict.signature).replace(/.{16}/g, " $&");
-  return others.length > 0 && optional(
+  if (others.length === 0) {
+    return false;
+  }
+  const lines = [
     say("histories"),
     others.map((other) => `${say("histories.text")} ${other}`),
     say("histories.signature") + groups,
-  );
+  ];
+  const isProven = historiesOf(rules).includes(idOf(verdict));
+  return {
+    options: [{ lines, gap: "histories" }, { lines: [] }]
+      .slice(0, isProven ? 1 : 2),
+  };
 }
