@@ -63,7 +63,10 @@ def a_team_has_the_history_of_its_keys(api, team):
     run("key", "new", "--name", "ben")
     run("team", "member", "ben", "--name=Ben Secret", "--role=checker",
         "--as=harbor")
+    claim = run("claim", "add", "--text", "Forged words.", "--as=ben")
+    api.get(f"claims/{claim}/revocation", 404)
     run("team", "revoke", "ben", "--nothing-good", "--as=harbor")
+    same(b"Forged" in api.get(f"claims/{claim}/revocation"), False)
     run("team", "rotate", "--no-passphrase", "--as=harbor")
     same(team in [one["id"] for one in api.get("teams.json")["teams"]], True)
     grants = api.get(f"teams/{team}/team.json")["grants"]
