@@ -50,6 +50,12 @@ static inline bool assay_id_equal(const struct assay_id *a,
     return memcmp(a->hash, b->hash, sizeof(a->hash)) == 0;
 }
 
+/* For qsort and bsearch: ids, or structs that begin with one, bytewise. */
+static inline int assay_id_compare(const void *a, const void *b)
+{
+    return memcmp(a, b, sizeof(struct assay_id));
+}
+
 static inline bool assay_key_equal(const struct assay_key *a,
                                    const struct assay_key *b)
 {

@@ -13,16 +13,12 @@ static const char *const role_names[] = {
 
 #define ROLE_NAME_COUNT (sizeof(role_names) / sizeof(role_names[0]))
 
-static int compare_ids(const void *a, const void *b)
-{
-    return memcmp(a, b, sizeof(struct assay_id));
-}
-
 static void sort_last(struct assay_grant *grant)
 {
     size_t kept = 0;
 
-    qsort(grant->last, grant->last_count, sizeof(grant->last[0]), compare_ids);
+    qsort(grant->last, grant->last_count, sizeof(grant->last[0]),
+          assay_id_compare);
     for (size_t index = 0; index < grant->last_count; index++) {
         if (kept == 0 ||
             !assay_id_equal(&grant->last[kept - 1], &grant->last[index])) {
@@ -53,8 +49,8 @@ static void read_last(struct assay_cbor_reader *reader,
         size_t at = reader->pos;
 
         assay_cbor_read_fixed(reader, grant->last[index].hash, ASSAY_ID_SIZE);
-        if (index > 0 &&
-            compare_ids(&grant->last[index - 1], &grant->last[index]) >= 0) {
+        if (index > 0 && assay_id_compare(&grant->last[index - 1],
+                                          &grant->last[index]) >= 0) {
             assay_cbor_fail_at(reader, at, ASSAY_E_MALFORMED,
                                "last good records are sorted and unique");
         }

@@ -24,16 +24,10 @@ struct search {
     struct assay_buffer apart;
 };
 
-/* Also for structs that begin with an id. */
-static int compare_ids(const void *a, const void *b)
-{
-    return memcmp(a, b, ASSAY_ID_SIZE);
-}
-
 static bool has_id(const struct assay_buffer *ids, const struct assay_id *id)
 {
     return ids->len > 0 && bsearch(id, ids->data, ids->len / ASSAY_ID_SIZE,
-                                   ASSAY_ID_SIZE, compare_ids) != NULL;
+                                   ASSAY_ID_SIZE, assay_id_compare) != NULL;
 }
 
 /* Who speaks in a record that stands and is neither retracted nor another
@@ -119,7 +113,8 @@ static enum assay_err find_apart(const struct assay_asker *asker,
         err = next_edge(asker, claim, parts, &edge);
     }
     if (ids->len > 0) {
-        qsort(ids->data, ids->len / ASSAY_ID_SIZE, ASSAY_ID_SIZE, compare_ids);
+        qsort(ids->data, ids->len / ASSAY_ID_SIZE, ASSAY_ID_SIZE,
+              assay_id_compare);
     }
     return err == ASSAY_E_NOT_FOUND ? assay_buffer_err(ids) : err;
 }
@@ -146,7 +141,7 @@ static enum assay_err note_replacement(const struct assay_asker *asker,
     }
     if (upholder != NULL &&
         (!claim->is_replaced ||
-         compare_ids(&better->id, &claim->replaced_by) < 0)) {
+         assay_id_compare(&better->id, &claim->replaced_by) < 0)) {
         claim->is_replaced = true;
         claim->replaced_by = better->id;
     }
@@ -221,7 +216,7 @@ enum assay_err assay_joining_find(const struct assay_asker *asker,
     assay_buffer_clear(&search.apart);
     if (err == ASSAY_OK) {
         qsort(joined->claims + 1, joined->count - 1, sizeof(joined->claims[0]),
-              compare_ids);
+              assay_id_compare);
         *joined_out = *joined;
     }
     return err;

@@ -101,11 +101,6 @@ uint64_t assay_sync_log_key(const struct assay_sync_key *key,
     return get_u64(hash);
 }
 
-static int compare_ids(const void *left, const void *right)
-{
-    return memcmp(left, right, ASSAY_ID_SIZE);
-}
-
 void assay_sync_entry_hash(const struct assay_sync_key *key,
                            const struct assay_sync_log *log,
                            uint8_t hash_out[ASSAY_SYNC_HASH_SIZE])
@@ -120,7 +115,7 @@ void assay_sync_entry_hash(const struct assay_sync_key *key,
         for (size_t i = 0; i < log->head_count; i++) {
             heads[i] = log->heads[i].id;
         }
-        qsort(heads, log->head_count, sizeof(heads[0]), compare_ids);
+        qsort(heads, log->head_count, sizeof(heads[0]), assay_id_compare);
         for (size_t i = 0; i < log->head_count; i++) {
             hash_add(&state, &heads[i]);
         }

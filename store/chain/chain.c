@@ -22,11 +22,6 @@ struct chain_memory {
     struct system_arena arena;
 };
 
-static int compare_ids(const void *a, const void *b)
-{
-    return memcmp(a, b, sizeof(struct assay_id));
-}
-
 enum assay_err store_id_list_add(struct store_id_list *list,
                                  struct system_arena *scratch,
                                  const struct assay_id *id)
@@ -56,7 +51,7 @@ void store_id_list_sort(struct store_id_list *list)
     if (list->count == 0) {
         return;
     }
-    qsort(list->ids, list->count, sizeof(*list->ids), compare_ids);
+    qsort(list->ids, list->count, sizeof(*list->ids), assay_id_compare);
     for (size_t i = 0; i < list->count; i++) {
         if (count == 0 ||
             !assay_id_equal(&list->ids[i], &list->ids[count - 1])) {
@@ -70,7 +65,7 @@ bool store_id_list_has(const struct store_id_list *list,
                        const struct assay_id *id)
 {
     return list->count > 0 && bsearch(id, list->ids, list->count, sizeof(*id),
-                                      compare_ids) != NULL;
+                                      assay_id_compare) != NULL;
 }
 
 bool store_chain_has_room(const struct store_chain_walk *walk)

@@ -25,11 +25,6 @@ struct step {
     struct assay_buffer due[ASSAY_RECEIPT_SORT_COUNT]; /* Of ids. */
 };
 
-static int compare_ids(const void *a, const void *b)
-{
-    return memcmp(a, b, sizeof(struct assay_id));
-}
-
 static enum assay_err walked(enum assay_err err)
 {
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
@@ -127,7 +122,7 @@ static uint64_t *since_of_team(const struct step *step,
                                const struct assay_id *id)
 {
     const struct assay_id *team = bsearch(
-        id, step->teams.ids, step->teams.count, sizeof(*id), compare_ids);
+        id, step->teams.ids, step->teams.count, sizeof(*id), assay_id_compare);
 
     return team == NULL ? NULL : &step->since_s[team - step->teams.ids];
 }

@@ -3,11 +3,6 @@
 
 #include "system/array.h"
 
-static int compare_ids(const void *a, const void *b)
-{
-    return memcmp(a, b, sizeof(struct assay_id));
-}
-
 void store_team_list_settle(struct store_team_list *list)
 {
     size_t kept = 0;
@@ -15,7 +10,7 @@ void store_team_list_settle(struct store_team_list *list)
     if (list->settled == list->count) {
         return;
     }
-    qsort(list->ids, list->count, sizeof(list->ids[0]), compare_ids);
+    qsort(list->ids, list->count, sizeof(list->ids[0]), assay_id_compare);
     for (size_t i = 1; i < list->count; i++) {
         if (!assay_id_equal(&list->ids[kept], &list->ids[i])) {
             list->ids[++kept] = list->ids[i];
@@ -29,7 +24,7 @@ bool store_teams_have(const struct store_teams *teams,
                       const struct assay_id *team)
 {
     return teams->count > 0 && bsearch(team, teams->ids, teams->count,
-                                       sizeof(*team), compare_ids) != NULL;
+                                       sizeof(*team), assay_id_compare) != NULL;
 }
 
 void store_teams_clear(struct store_teams *teams)

@@ -141,11 +141,6 @@ static enum assay_err put_piece(struct web_desk_call *call,
     return web_desk_walked(err);
 }
 
-static int compare_ids(const void *a, const void *b)
-{
-    return memcmp(a, b, ASSAY_ID_SIZE);
-}
-
 /* Lists what the team's records after after_lsn have changed. A further import
  * may have brought the same checks. */
 static enum assay_err list_changed(struct web_desk_call *call,
@@ -171,7 +166,7 @@ static enum assay_err list_changed(struct web_desk_call *call,
             }
         }
     }
-    (void)system_array_unique(ids, ASSAY_ID_SIZE, compare_ids);
+    (void)system_array_unique(ids, ASSAY_ID_SIZE, assay_id_compare);
     return err == ASSAY_E_NOT_FOUND ? assay_buffer_err(ids) : err;
 }
 
@@ -186,7 +181,7 @@ static bool is_outdated(struct web_desk_call *call,
     for (size_t i = 0; changed->len > 0 && i < payload->about_count; i++) {
         if (bsearch(&payload->about[i].id, changed->data,
                     changed->len / ASSAY_ID_SIZE, ASSAY_ID_SIZE,
-                    compare_ids) != NULL) {
+                    assay_id_compare) != NULL) {
             return true;
         }
     }
