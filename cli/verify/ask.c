@@ -252,6 +252,7 @@ enum cli_exit cli_opinion_ask(struct cli_opinion *opinion,
 
     for (size_t i = 0; code == CLI_DONE && i < opinion->room_count; i++) {
         opinion->rooms[i].is_given = cli_args_has(args, "room");
+        opinion->rooms[i].receipts.ca_file = cli_args_value(args, "ca");
         ask(opinion, &opinion->rooms[i], cli_args_has(args, "allow-private"));
     }
     const enum assay_err err =

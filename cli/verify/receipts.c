@@ -9,9 +9,6 @@
 #include "web/json/chain.h"
 #include "workflow/timestamp/token.h"
 
-/* The first witnesses of a record decide its dating. */
-#define DATING_MAX 16
-
 /* What one receipt says about one record. */
 struct entry {
     const struct assay_record *record;
@@ -109,26 +106,32 @@ static bool next_group(const struct cli_receipts *receipts, struct group *group)
     return true;
 }
 
-/* Adds those that can be believed. Returns the new count. */
-static size_t add_witnesses(const struct group *group,
-                            struct assay_witness witnesses[DATING_MAX],
-                            size_t count)
+/* By the witnesses of two groups that can be believed. Without memory, none is.
+ */
+static enum assay_dating dating_with(const struct assay_record *record,
+                                     struct group one, struct group other)
 {
-    for (size_t i = 0; i < group->count && count < DATING_MAX; i++) {
-        if (group->first[i].token.state == TIMESTAMP_GOOD &&
-            group->first[i].witness.state != ASSAY_WITNESS_UNKNOWN) {
-            witnesses[count++] = group->first[i].witness;
+    struct assay_buffer all = {0};
+
+    for (size_t i = 0; i < one.count + other.count; i++) {
+        const struct entry *entry =
+            i < one.count ? &one.first[i] : &other.first[i - one.count];
+
+        if (entry->token.state == TIMESTAMP_GOOD) {
+            SYSTEM_ARRAY_ADD(&all, entry->witness);
         }
     }
-    return count;
+    const enum assay_dating dating = assay_dating_of(
+        record, system_array_items(&all),
+        all.has_failed ? 0 : all.len / sizeof(struct assay_witness));
+
+    assay_buffer_clear(&all);
+    return dating;
 }
 
 static enum assay_dating dating_of(const struct group *group)
 {
-    struct assay_witness witnesses[DATING_MAX];
-
-    return assay_dating_of(group->first->record, witnesses,
-                           add_witnesses(group, witnesses, 0));
+    return dating_with(group->first->record, *group, (struct group){NULL, 0});
 }
 
 static struct group group_of(const struct cli_receipts *receipts,
@@ -276,14 +279,10 @@ bool cli_receipts_miss_late(const struct cli_receipts *receipts,
                             const struct cli_receipts *other,
                             const struct assay_record *record)
 {
-    struct assay_witness witnesses[DATING_MAX];
     const struct group own = group_of(receipts, &record->id);
-    const struct group more = group_of(other, &record->id);
-    const size_t count = add_witnesses(&own, witnesses, 0);
 
-    return assay_dating_of(record, witnesses, count) != ASSAY_DATING_LATE &&
-           assay_dating_of(record, witnesses,
-                           add_witnesses(&more, witnesses, count)) ==
+    return (own.count == 0 || dating_of(&own) != ASSAY_DATING_LATE) &&
+           dating_with(record, own, group_of(other, &record->id)) ==
                ASSAY_DATING_LATE;
 }
 

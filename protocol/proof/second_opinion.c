@@ -157,6 +157,7 @@ static bool has_effect(const struct assay_proof *proof,
            !defers;
 }
 
+/* One without words may be of a team that the room does not count. */
 static bool is_verdict_of(const struct assay_proof *proof,
                           const struct assay_record *record,
                           const struct assay_id *team)
@@ -164,6 +165,7 @@ static bool is_verdict_of(const struct assay_proof *proof,
     struct assay_validity_result by;
 
     return record != NULL && record->payload.kind == ASSAY_KIND_VERDICT &&
+           record->body.data != NULL &&
            assay_validity_of(assay_proof_validity(proof), record, &by) ==
                ASSAY_OK &&
            by.authority != NULL && assay_id_equal(&by.authority->team, team);

@@ -11,7 +11,8 @@ struct walk {
 };
 
 static enum assay_err visit_allies(const struct walk *walk,
-                                   const struct assay_id *keeper)
+                                   const struct assay_id *keeper,
+                                   uint64_t since_s)
 {
     struct assay_alliance alliance;
     const struct assay_roster *roster = &alliance.roster;
@@ -30,6 +31,7 @@ static enum assay_err visit_allies(const struct walk *walk,
                                       .team = entry->team,
                                       .counts = is_listed,
                                       .keeper = *keeper,
+                                      .since_s = since_s,
                                       .node = entry->node,
                                       .address = entry->address};
 
@@ -59,8 +61,9 @@ static enum assay_err visit_entry(const struct walk *walk,
     }
     enum assay_err err = walk->visit(walk->context, &tie);
 
-    return err != ASSAY_OK || is_partner ? err
-                                         : visit_allies(walk, &entry->team);
+    return err != ASSAY_OK || is_partner
+               ? err
+               : visit_allies(walk, &entry->team, entry->time_s);
 }
 
 /* A desk's own entry, even an ended one, goes before the whole ledger's. */
@@ -104,7 +107,7 @@ enum assay_err store_ties_walk(struct store_view *view,
         return err;
     }
     err = visit_entries(&walk, STORE_EVERY_DESK, STORE_ALLIANCE);
-    return err == ASSAY_OK ? visit_allies(&walk, desk) : err;
+    return err == ASSAY_OK ? visit_allies(&walk, desk, 0) : err;
 }
 
 enum assay_err store_ties_walk_all(struct store_view *view,

@@ -23,7 +23,7 @@ struct store_tie {
     struct assay_id team;
     bool counts;            /* The desk counts the team's verdicts. */
     struct assay_id keeper; /* Unless it is a partner. */
-    uint64_t since_s;       /* Unless it is an ally. */
+    uint64_t since_s;       /* Of an ally: since the desk joined; or 0. */
     /* From the link or the roster. The team's records are newer. */
     struct assay_key node;
     struct assay_bytes name;

@@ -97,11 +97,18 @@ await check("a hidden correction is exposed", async () => {
 await check("a partner shows a late date whose receipts the room has dropped", async () => {
   const made = publish(harbor.ledger, "The mast will fall.", -400 * DAY);
   assert.equal((await witnessed(inland, made, "Inland sound")).dating, "late");
+  await witnessed(harbor, made, "Inland sound");
   const bare = edited(await proofAt(harbor, made.claim), (items) => items.filter(([word]) => word !== "receipt"));
   const { text, report } = await verified(bare, ...ASK);
   const late = [made.capture, made.verdict];
   assert.deepEqual(report.second_opinion.rooms[0].late.sort(), late);
   assert.match(text, /Its witnesses got verdict1\w+ long after its date/);
+  const padded = edited(await proofAt(harbor, made.claim), (items) => [
+    ...items,
+    ...Array(20).fill(items.filter(([word]) => word === "receipt")).flat()
+      .map(([word, [desk, , receipt]]) => [word, [desk, 0, receipt]]),
+  ]);
+  assert.equal((await verified(padded)).of(made.verdict).dating, "late", "receipts with a wrong clock hide nothing");
   assert.deepEqual(secondOpinion(Uint8Array.from(bare), [await proofAt(inland, made.claim)]).answers[0].late.sort(), late);
 });
 

@@ -129,7 +129,8 @@ static json_t *team_of(const struct network *network,
     }
     fmt_doc_put_id(doc, object, "id", ASSAY_ID_TEAM, tie->team.hash);
     fmt_doc_put_text(doc, object, "name", name);
-    put_time(doc, object, "since", tie->since_s);
+    put_time(doc, object, "since",
+             tie->sort == STORE_TIE_ALLY ? 0 : tie->since_s);
     put_connection(network, object, tie);
     return object;
 }

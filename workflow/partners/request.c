@@ -149,7 +149,9 @@ static enum assay_err grant(struct store_batch *batch,
                       store_partner_find(view, 0, &old) == ASSAY_OK;
     if (*is_granted_out && !assay_key_equal(&old.node, &request->node) &&
         !is_desk_node(view, request)) {
-        return store_partner_put(batch, &partner);
+        /* The partnership keeps its age, by which receipts judge older work. */
+        partner.time_s = old.time_s + 1;
+        return store_partner_merge(batch, &partner);
     }
     if (request->sort == STORE_ASKS_MEMBER) {
         err = is_member(view, request, is_granted_out);

@@ -70,8 +70,8 @@ function hasEffect(rules, id) {
 function sortOfVerdict(first, all, verdict) {
   const team = all.authorOf(verdict)?.team.id;
   /** @param {SignedRecord} [other] */
-  const isOwn = (other) =>
-    other?.kind === KIND.verdict && first.authorOf(other)?.team.id === team;
+  const isOwn = (other) => other?.kind === KIND.verdict && !!other.body &&
+    first.authorOf(other)?.team.id === team;
   const addsWords = verdict.body && !first.proof.records.get(verdict.id)?.body;
   if (!hasEffect(all, verdict.id) ||
     (hasEffect(first, verdict.id) && !addsWords)) {
@@ -136,11 +136,12 @@ function hear(first, other) {
   const more = witnessesOf(other).witnessed;
   /** @param {SignedRecord} record */
   const isLateOnlyThere = (record) => {
+    // Stamps are not checked here, so they must not excuse a date.
     const [here, there] = [own, more].map((all) =>
-      all.find(({ id }) => id === idOf(record))?.witnesses ?? []);
-    const checked = there.filter(({ state }) => state !== "stamp");
+      (all.find(({ id }) => id === idOf(record))?.witnesses ?? [])
+        .filter(({ state }) => state !== "stamp"));
     return datingOf(first, record, here) !== "late" &&
-      datingOf(first, record, [...here, ...checked]) === "late";
+      datingOf(first, record, [...here, ...there]) === "late";
   };
   return {
     // An answer without the claim's words says nothing of witnesses.
