@@ -88,7 +88,6 @@ static void answer(struct job *job, uint32_t link, struct assay_bytes want)
     say(job, link, ASSAY_DESK_RECEIPTS, &receipts);
 }
 
-/* Only a mirror wants stamps, and it has one peer. */
 static void take(struct job *job, uint32_t link, struct assay_bytes receipts)
 {
     struct store_receipts_intake intake = {
@@ -182,11 +181,20 @@ static uint64_t ask_pause_ms(const struct node_receipts *receipts)
                                               : pause_ms;
 }
 
+/* A mirror meets other nodes, too, but must show what its first node shows. */
+static bool is_source(const struct node_receipts *receipts,
+                      const struct node_link *link)
+{
+    return node_link_knows_desks(link) &&
+           (!receipts->job.is_mirror ||
+            assay_key_equal(link->node, &receipts->job.first_node));
+}
+
 static void list_peers(struct node_receipts *receipts)
 {
     for (const struct node_link *link = node_links_after(receipts->links, NULL);
          link != NULL; link = node_links_after(receipts->links, link)) {
-        if (node_link_knows_desks(link) &&
+        if (is_source(receipts, link) &&
             !node_letters_have_link(&receipts->out, link->number)) {
             SYSTEM_ARRAY_ADD(&receipts->job.links, link->number);
         }
@@ -263,7 +271,7 @@ bool node_receipts_take(struct node_receipts *receipts,
         is_want ? &receipts->wants : &receipts->answers;
 
     /* What is dropped here is asked for again. */
-    if (!receipts->is_stopping &&
+    if (!receipts->is_stopping && (is_want || is_source(receipts, link)) &&
         !node_letters_have_link(queue, link->number) &&
         !(is_want && node_letters_have_link(&receipts->out, link->number))) {
         (void)node_letters_add(queue, link->number, bytes);

@@ -109,7 +109,7 @@ static enum assay_err put_page(struct web_desk_call *call,
         fmt_doc_put_text(&call->doc, call->out, "page",
                          assay_buffer_bytes(&response.body));
     }
-    assay_buffer_clear(&response.body);
+    web_response_clear(&response);
     return web_desk_walked(err);
 }
 

@@ -17,7 +17,9 @@ export async function changeEverything({ html, proof, isFile }) {
   const language = page.documentElement.lang;
   const words = await (await fetch(`/assets/messages/${language}.json`)).json();
   const bytes = Uint8Array.from(proof);
-  const compare = comparer(bytes, (await verify(bytes)).chain.quotes, {
+  const { quotes, witnessed } = (await verify(bytes)).chain;
+  const compare = comparer(bytes, quotes, {
+    witnessed,
     say: translator(language, words),
     root: page.querySelector("#check").dataset.root,
     language,
