@@ -8,6 +8,7 @@ import * as http2 from "node:http2";
 import { buffer } from "node:stream/consumers";
 
 import { connect } from "../../web/assets/desk/core/index.js";
+import { verify } from "../../web/assets/verify/index.js";
 
 globalThis.crypto ??= webcrypto;
 
@@ -39,6 +40,18 @@ async function post(url, { headers, body }) {
   } finally {
     session.close();
   }
+}
+
+// A proof gains records of these kinds when receipts come.
+const OF_WITNESSES = ["found", "member", "profile", "byline", "desk", "retract"];
+
+/** What a valid proof shows: the words, who signed each, and whether it stands. */
+async function evidenceIn(proof) {
+  const { ok, problems, chain } = await verify(new Uint8Array(proof));
+  assert.ok(ok, JSON.stringify(problems));
+  const records = chain.records.filter(({ kind }) => !OF_WITNESSES.includes(kind));
+  assert.ok(records.some(({ kind }) => kind === "verdict"));
+  return { records, quotes: chain.quotes, joint: chain.joint };
 }
 
 export class Desk {
@@ -135,7 +148,7 @@ export class Desk {
       standing: chain.standing,
       verdicts: chain.verdicts.map(({ record }) => record.id),
       body: await this.read(`api/v1/records/${verdict}/body`, room),
-      proof: await this.read(`api/v1/claims/${claim}/proof`, room),
+      proof: await evidenceIn(await this.read(`api/v1/claims/${claim}/proof`, room)),
     };
   }
 
