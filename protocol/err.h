@@ -59,6 +59,12 @@ struct assay_fault {
     const char *rule; /* A static sentence: the rule that is broken. */
 };
 
+/* For the end of a walk, or a look-up that may find nothing. */
+static inline enum assay_err assay_allow_not_found(enum assay_err err)
+{
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
 /* The phrase of a code: static, lower case, without a full stop. */
 const char *assay_err_phrase(enum assay_err err);
 

@@ -194,7 +194,8 @@ static const struct assay_record *next_late(const struct cli_room *room,
 static void write_late(const struct assay_record *record, struct cli_term *term)
 {
     cli_put(term, CLI_WARN, "! Its witnesses got ");
-    cli_put_id(term, CLI_WARN, cli_witnessed_type(record), record->id.hash, 0);
+    cli_put_id(term, CLI_WARN, assay_id_type_of_kind(record->payload.kind),
+               record->id.hash, 0);
     cli_put(term, CLI_WARN, " long after its date, ");
     cli_put_time(term, CLI_WARN, record->payload.time_s);
     cli_put(term, CLI_WARN, ". The file does not say so.");
@@ -327,7 +328,8 @@ static json_t *room_json(const struct cli_room *room,
     }
     for (size_t cursor = 0;
          (late = next_late(room, receipts, &cursor)) != NULL;) {
-        fmt_doc_add_id(doc, object, "late", cli_witnessed_type(late),
+        fmt_doc_add_id(doc, object, "late",
+                       assay_id_type_of_kind(late->payload.kind),
                        late->id.hash);
     }
     return object;
@@ -351,9 +353,7 @@ json_t *cli_opinion_json(const struct cli_opinion *opinion,
 
         fmt_doc_put_word(doc, one, "what", assay_omission_name(all[i].sort));
         fmt_doc_put_id(doc, one, "id",
-                       record->payload.kind == ASSAY_KIND_VERDICT
-                           ? ASSAY_ID_VERDICT
-                           : ASSAY_ID_RECORD,
+                       assay_id_type_of_kind(record->payload.kind),
                        record->id.hash);
         fmt_doc_put_id(doc, one, "team", ASSAY_ID_TEAM,
                        all[i].item.validity.authority->team.hash);

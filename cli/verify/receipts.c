@@ -165,7 +165,8 @@ static void write_heading(struct cli_term *term,
         cli_put_text(term, CLI_BOLD, item.team_name, CLI_LINE);
     }
     cli_dot(term);
-    cli_put_id(term, CLI_DIM, cli_witnessed_type(record), record->id.hash, 0);
+    cli_put_id(term, CLI_DIM, assay_id_type_of_kind(record->payload.kind),
+               record->id.hash, 0);
     cli_end(term);
 }
 
@@ -254,7 +255,8 @@ static json_t *group_json(struct fmt_doc *doc, const struct group *group)
         }
         fmt_doc_add(doc, list, one);
     }
-    fmt_doc_put_id(doc, object, "id", cli_witnessed_type(record),
+    fmt_doc_put_id(doc, object, "id",
+                   assay_id_type_of_kind(record->payload.kind),
                    record->id.hash);
     fmt_doc_put(doc, object, "witnesses", list);
     fmt_doc_put_word(doc, object, "dating",

@@ -35,13 +35,6 @@ bool cli_receipts_miss_late(const struct cli_receipts *receipts,
                             const struct cli_receipts *other,
                             const struct assay_record *record);
 
-static inline enum assay_id_type
-cli_witnessed_type(const struct assay_record *record)
-{
-    return record->payload.kind == ASSAY_KIND_VERDICT ? ASSAY_ID_VERDICT
-                                                      : ASSAY_ID_CAPTURE;
-}
-
 /* Moves to the next team that is a witness; begin with a cursor of 0. */
 bool cli_receipts_next_team(const struct cli_receipts *receipts, size_t *cursor,
                             struct assay_id *team_out,

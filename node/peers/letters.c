@@ -41,6 +41,14 @@ void node_letters_put(struct node_letters *letters, struct node_letter *letter)
     letters->last = letter;
 }
 
+void node_letters_move(struct node_letters *from, struct node_letters *to)
+{
+    for (struct node_letter *letter;
+         (letter = node_letters_take(from)) != NULL;) {
+        node_letters_put(to, letter);
+    }
+}
+
 void node_letters_clear(struct node_letters *letters)
 {
     while (letters->first != NULL) {

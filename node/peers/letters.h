@@ -36,6 +36,7 @@ struct node_letter *node_letters_add(struct node_letters *letters,
 /* Takes out the first one, which the caller frees or puts into a list. */
 struct node_letter *node_letters_take(struct node_letters *letters);
 void node_letters_put(struct node_letters *letters, struct node_letter *letter);
+void node_letters_move(struct node_letters *from, struct node_letters *to);
 void node_letters_clear(struct node_letters *letters);
 
 /* Without memory, the message is lost. */

@@ -257,13 +257,10 @@ static bool begin_round(struct node_mirrors *mirrors, uint64_t now_ms)
 static void after_work(uv_work_t *work, int status)
 {
     struct node_mirrors *mirrors = work->data;
-    struct node_letter *letter = NULL;
 
     ASSAY_CHECK(status == 0); /* Work is never cancelled. */
     mirrors->is_working = false;
-    while ((letter = node_letters_take(&mirrors->job.said)) != NULL) {
-        node_letters_put(&mirrors->out, letter);
-    }
+    node_letters_move(&mirrors->job.said, &mirrors->out);
     if (mirrors->is_mirror) {
         follow_job(mirrors);
     } else if (mirrors->job.err != ASSAY_OK) {

@@ -138,14 +138,6 @@ static void on_work(uv_work_t *work)
 
 /* --- On the loop */
 
-static void move_letters(struct node_letters *from, struct node_letters *to)
-{
-    for (struct node_letter *letter;
-         (letter = node_letters_take(from)) != NULL;) {
-        node_letters_put(to, letter);
-    }
-}
-
 static void after_work(uv_work_t *work, int status)
 {
     struct node_receipts *receipts = work->data;
@@ -155,7 +147,7 @@ static void after_work(uv_work_t *work, int status)
 
     ASSAY_CHECK(status == 0); /* Work is never cancelled. */
     receipts->is_working = false;
-    move_letters(&job->said, &receipts->out);
+    node_letters_move(&job->said, &receipts->out);
     if (job->has_more) {
         receipts->sign_ms = 0;
     }
@@ -229,8 +221,8 @@ static bool fill_job(struct node_receipts *receipts, uint64_t now_ms)
         list_peers(receipts);
         begin_signing(receipts, now_ms);
     }
-    move_letters(&receipts->answers, &job->heard);
-    move_letters(&receipts->wants, &job->heard);
+    node_letters_move(&receipts->answers, &job->heard);
+    node_letters_move(&receipts->wants, &job->heard);
     return job->signs || job->links.len > 0 || job->heard.first != NULL;
 }
 

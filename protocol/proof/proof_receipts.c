@@ -33,7 +33,7 @@ void assay_proof_write_receipt(
     struct assay_proof_writer *writer, const struct assay_testimony *testimony,
     bool (*picks)(void *context, const struct assay_id *id), void *context)
 {
-    assay_proof_write_word(writer, ASSAY_PROOF_RECEIPT);
+    assay_proof_write_word(&writer->out, ASSAY_PROOF_RECEIPT);
     assay_cbor_write_array(&writer->out, 3);
     assay_cbor_write_bytes(
         &writer->out,

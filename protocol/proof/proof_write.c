@@ -5,7 +5,7 @@
 #include "proof_form.h"
 
 /* Begins an item of two whose first part is a text. */
-static void write_word(struct assay_cbor_writer *out, const char *word)
+void assay_proof_write_word(struct assay_cbor_writer *out, const char *word)
 {
     assay_cbor_write_array(out, 2);
     assay_cbor_write_text(out, assay_bytes_of(word));
@@ -21,9 +21,9 @@ void assay_proof_write_begin(struct assay_proof_writer *writer, uint8_t *data,
 {
     writer->record_count = 0;
     assay_cbor_writer_init(&writer->out, data, cap);
-    write_word(&writer->out, ASSAY_PROOF_HEAD);
+    assay_proof_write_word(&writer->out, ASSAY_PROOF_HEAD);
     assay_cbor_write_uint(&writer->out, ASSAY_PROOF_VERSION);
-    write_word(&writer->out, ASSAY_PROOF_SUBJECT);
+    assay_proof_write_word(&writer->out, ASSAY_PROOF_SUBJECT);
     write_id(&writer->out, claim);
 }
 
@@ -46,7 +46,7 @@ void assay_proof_write_path(struct assay_proof_writer *writer,
 {
     struct assay_cbor_writer *out = &writer->out;
 
-    write_word(out, ASSAY_PROOF_PATH);
+    assay_proof_write_word(out, ASSAY_PROOF_PATH);
     assay_cbor_write_array(out, 4);
     assay_cbor_write_bytes(
         out, (struct assay_bytes){log->key.bytes, ASSAY_KEY_SIZE});
@@ -89,15 +89,10 @@ void assay_proof_write_step(struct assay_proof_writer *writer,
         (struct assay_bytes){payload.data + third_at, payload.len - third_at});
 }
 
-void assay_proof_write_word(struct assay_proof_writer *writer, const char *word)
-{
-    write_word(&writer->out, word);
-}
-
 enum assay_err assay_proof_write_end(struct assay_proof_writer *writer,
                                      struct assay_bytes *file_out)
 {
-    write_word(&writer->out, ASSAY_PROOF_END);
+    assay_proof_write_word(&writer->out, ASSAY_PROOF_END);
     assay_cbor_write_uint(&writer->out, writer->record_count);
     return assay_cbor_writer_finish(&writer->out, file_out);
 }

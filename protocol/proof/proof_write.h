@@ -30,9 +30,8 @@ void assay_proof_write_step(struct assay_proof_writer *writer,
                             const struct assay_record *record,
                             const struct assay_id *below);
 
-/* Begins any other item. The caller writes its value. */
-void assay_proof_write_word(struct assay_proof_writer *writer,
-                            const char *word);
+/* Begins an item. The caller writes its value. */
+void assay_proof_write_word(struct assay_cbor_writer *out, const char *word);
 
 /* ASSAY_E_LIMIT where it did not fit. */
 ASSAY_MUST_CHECK

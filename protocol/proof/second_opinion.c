@@ -21,7 +21,7 @@ static void copy_paths(const struct assay_proof *proof,
 
     for (size_t cursor = 0;
          assay_proof_next_item(proof, ASSAY_PROOF_PATH, &cursor, &path);) {
-        assay_proof_write_word(writer, ASSAY_PROOF_PATH);
+        assay_proof_write_word(&writer->out, ASSAY_PROOF_PATH);
         assay_cbor_write_raw(&writer->out, path);
     }
 }

@@ -14,11 +14,6 @@ struct hearing {
     const struct assay_testimony *testimony;
 };
 
-static enum assay_err found_or_not(enum assay_err err)
-{
-    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
-}
-
 /* The team that has named the node in a desk record that stands. */
 static enum assay_err find_team(const struct hearing *hearing,
                                 struct assay_witness *witness)
@@ -34,12 +29,13 @@ static enum assay_err find_team(const struct hearing *hearing,
     if (err != ASSAY_OK || by.state != ASSAY_STANDS ||
         !assay_record_is_on(&desk, &by.authority->team) ||
         !assay_desk_names(&desk, &witness->node)) {
-        return found_or_not(err);
+        return assay_allow_not_found(err);
     }
     witness->has_team = true;
     witness->team = by.authority->team;
-    return found_or_not(assay_team_name(hearing->view, hearing->validity,
-                                        &witness->team, &witness->name, NULL));
+    return assay_allow_not_found(
+        assay_team_name(hearing->view, hearing->validity, &witness->team,
+                        &witness->name, NULL));
 }
 
 static bool has_wrong_clock(const struct assay_testimony *testimony,
@@ -67,7 +63,7 @@ static enum assay_err find_state(const struct hearing *hearing,
                                      &author.authority->team, &witness->node,
                                      true, &witness->own_desk);
         is_own = err == ASSAY_OK;
-        err = found_or_not(err);
+        err = assay_allow_not_found(err);
     }
     if (err == ASSAY_OK && witness->has_team) {
         err = assay_desk_has_node(hearing->view, hearing->validity,

@@ -12,11 +12,6 @@
 #include "system/array.h"
 #include "takedowns.h"
 
-static enum assay_err walked(enum assay_err err)
-{
-    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
-}
-
 static void add_number(struct assay_hasher *hasher, uint64_t number)
 {
     assay_hasher_add(
@@ -62,7 +57,7 @@ static enum assay_err hash_choices(struct store_view *view,
         }
     }
     assay_hasher_end(&hasher, hash_out);
-    err = walked(err);
+    err = assay_allow_not_found(err);
     for (size_t i = 0; err == ASSAY_OK && i < sizeof(tags) / sizeof(*tags);
          i++) {
         if (is_hashed(tags[i])) {
@@ -95,7 +90,7 @@ static enum assay_err add_kind(struct store_view *view, uint64_t kind,
          store_entry_step(&entry)) {
         err = add_if_bodiless(view, store_entry_lsn(&entry), hasher);
     }
-    return walked(err);
+    return assay_allow_not_found(err);
 }
 
 /* The body of a hidden capture hides other captures of the same bytes. */
@@ -109,8 +104,8 @@ static enum assay_err add_hidden(struct store_view *view,
 
     for (size_t i = 0; err == ASSAY_OK && i < hidden.len / sizeof(*ids); i++) {
         err = store_lsn_of(view, &ids[i], &lsn);
-        err =
-            err == ASSAY_OK ? add_if_bodiless(view, lsn, hasher) : walked(err);
+        err = err == ASSAY_OK ? add_if_bodiless(view, lsn, hasher)
+                              : assay_allow_not_found(err);
     }
     assay_buffer_clear(&hidden);
     return err;
@@ -183,7 +178,7 @@ static enum assay_err touch_named(struct store_view *view,
                 err == ASSAY_OK &&
                 store_kind_is_about_authors(named.record.payload.kind);
         }
-        err = walked(err);
+        err = assay_allow_not_found(err);
     }
     return err;
 }
@@ -204,7 +199,7 @@ static enum assay_err touch_record(struct store_view *view,
     if (err == ASSAY_OK) {
         err = store_lsn_of(view, &log.team, &team_lsn);
     }
-    if (walked(err) == ASSAY_OK) {
+    if (assay_allow_not_found(err) == ASSAY_OK) {
         err = store_index_each(view, row, team_lsn, touch_entry, changes);
     }
     if (err == ASSAY_OK) {
@@ -227,7 +222,7 @@ static enum assay_err touch_records(struct store_view *view, uint64_t after_lsn,
         *bytes += row.record.envelope.len + row.record.body.len;
         err = touch_record(view, &row, changes);
     }
-    return walked(err);
+    return assay_allow_not_found(err);
 }
 
 static enum assay_err touch_receipts(struct store_view *view, uint64_t row,
@@ -248,7 +243,7 @@ static enum assay_err touch_receipts(struct store_view *view, uint64_t row,
             touch(changes, store_input_of_id(&id));
             changes->is_all |= ++id_count > ids_max;
         }
-        err = walked(err);
+        err = assay_allow_not_found(err);
     }
     return err;
 }
@@ -260,7 +255,7 @@ static enum assay_err id_at(struct store_view *view, uint64_t lsn,
     const enum assay_err err = store_view_by_lsn(view, lsn, &row);
 
     *id_out = err == ASSAY_OK ? row.record.id : (struct assay_id){{0}};
-    return walked(err);
+    return assay_allow_not_found(err);
 }
 
 static enum assay_err compare(struct store_view *view,

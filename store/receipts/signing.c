@@ -25,11 +25,6 @@ struct step {
     struct assay_buffer due[ASSAY_RECEIPT_SORT_COUNT]; /* Of ids. */
 };
 
-static enum assay_err walked(enum assay_err err)
-{
-    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
-}
-
 static bool is_desk_node(const struct step *step, const struct store_teams *own)
 {
     struct assay_validity *validity = NULL;
@@ -96,7 +91,7 @@ static enum assay_err time_of_row(struct store_view *view, uint64_t row,
     if (err == ASSAY_OK) {
         *time_s_out = testimony.received_s;
     }
-    return walked(err);
+    return assay_allow_not_found(err);
 }
 
 /* A team's first receipt names its found record. */
@@ -106,14 +101,14 @@ static enum assay_err find_times(struct step *step)
     enum assay_err err =
         store_series_row(step->view, &step->series, step->series.last, &row);
 
-    err = walked(err == ASSAY_OK ? time_of_row(step->view, row, &step->last_s)
-                                 : err);
+    err = assay_allow_not_found(
+        err == ASSAY_OK ? time_of_row(step->view, row, &step->last_s) : err);
     for (size_t i = 0; err == ASSAY_OK && i < step->teams.count; i++) {
         err = store_series_naming(step->view, &step->series,
                                   &step->teams.ids[i], &row);
-        err = walked(err == ASSAY_OK
-                         ? time_of_row(step->view, row, &step->since_s[i])
-                         : err);
+        err = assay_allow_not_found(
+            err == ASSAY_OK ? time_of_row(step->view, row, &step->since_s[i])
+                            : err);
     }
     return err;
 }
@@ -193,7 +188,7 @@ static enum assay_err offer(struct step *step, const struct store_row *row)
         err == ASSAY_E_NOT_FOUND ? since_of(step, record) : NULL;
 
     if (since_s == NULL) {
-        return walked(err);
+        return assay_allow_not_found(err);
     }
     err = store_view_validity(step->view, &validity);
     if (err == ASSAY_OK && record->payload.kind == ASSAY_KIND_VERDICT) {
@@ -219,7 +214,7 @@ static enum assay_err offer_released(struct step *step,
             row.record.payload.kind == ASSAY_KIND_VERDICT) {
             err = offer(step, &row);
         }
-        err = walked(err);
+        err = assay_allow_not_found(err);
     }
     return err;
 }
@@ -268,7 +263,7 @@ static enum assay_err gather_records(struct step *step)
         }
     }
     step->is_at_end = err == ASSAY_E_NOT_FOUND;
-    return walked(err);
+    return assay_allow_not_found(err);
 }
 
 /* Verdicts and captures are named by the rules above, also as heads. */
@@ -307,7 +302,7 @@ static enum assay_err gather_heads(struct step *step)
             err = offer_heads(step, &log);
         }
     }
-    return walked(err);
+    return assay_allow_not_found(err);
 }
 
 static enum assay_err gather(struct step *step)

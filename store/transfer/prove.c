@@ -461,7 +461,7 @@ static enum assay_err write_rooms(struct maker *maker)
         const struct assay_bytes room =
             assay_bytes_of((const char *)rooms.data + at);
 
-        assay_proof_write_word(&maker->writer, ASSAY_PROOF_ROOM);
+        assay_proof_write_word(&maker->writer.out, ASSAY_PROOF_ROOM);
         assay_cbor_write_text(&maker->writer.out, room);
         at += room.len + 1;
     }

@@ -57,7 +57,7 @@ static enum assay_err add_record(struct web_desk_call *call,
     fmt_doc_put_id(&call->doc, entry, "picture", ASSAY_ID_CAPTURE,
                    has_picture ? other.hash : NULL);
     fmt_doc_add(&call->doc, list, entry);
-    return web_desk_walked(err);
+    return assay_allow_not_found(err);
 }
 
 static enum assay_err put_rewordings(struct web_desk_call *call,
@@ -71,7 +71,7 @@ static enum assay_err put_rewordings(struct web_desk_call *call,
     if (err == ASSAY_OK) {
         web_entries_put_rewordings(call, &wordings);
     }
-    return web_desk_walked(err);
+    return assay_allow_not_found(err);
 }
 
 /* Notes and drafts need no retraction: they are erased with their record. */
@@ -164,7 +164,7 @@ enum assay_err web_desk_log(struct web_desk_call *call)
     for (size_t i = 0; err == ASSAY_OK && i < PAGE_MAX; i++) {
         err = store_log_next_row(call->view, log.log_lsn, &cursor, &row);
         if (err != ASSAY_OK || cursor.seq > (uint64_t)to) {
-            return web_desk_walked(err);
+            return assay_allow_not_found(err);
         }
         fmt_doc_add(&call->doc, list, web_entry(call, &row));
     }

@@ -143,10 +143,4 @@ bool web_desk_is_ours(const struct web_desk_call *call,
 const struct assay_authority *web_desk_signer(const struct web_desk_call *call,
                                               const struct assay_id *grant);
 
-/* A walk that has reached its end has not failed. */
-static inline enum assay_err web_desk_walked(enum assay_err err)
-{
-    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
-}
-
 #endif

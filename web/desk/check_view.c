@@ -75,7 +75,7 @@ static enum assay_err put_wordings(struct web_desk_call *call,
     fmt_doc_put_id(&call->doc, call->out, "last_published", ASSAY_ID_CLAIM,
                    err == ASSAY_OK ? published.hash : NULL);
     web_entries_put_rewordings(call, wordings);
-    return web_desk_walked(err);
+    return assay_allow_not_found(err);
 }
 
 static enum assay_err find_wordings(struct web_desk_call *call,

@@ -79,7 +79,7 @@ static bool next_on(struct web_desk_call *call, const struct assay_id *on,
     } while (err == ASSAY_OK && !(assay_record_is_on(&row->record, on) &&
                                   web_desk_is_ours(call, &row->record) &&
                                   web_entry_is_live(call, row)));
-    call->doc.has_failed |= web_desk_walked(err) != ASSAY_OK;
+    call->doc.has_failed |= assay_allow_not_found(err) != ASSAY_OK;
     return err == ASSAY_OK;
 }
 
@@ -222,7 +222,7 @@ json_t *web_entry_of(struct web_desk_call *call, const struct assay_id *id)
     struct store_row row;
     enum assay_err err = store_view_by_id(call->view, id, &row);
 
-    call->doc.has_failed |= web_desk_walked(err) != ASSAY_OK;
+    call->doc.has_failed |= assay_allow_not_found(err) != ASSAY_OK;
     return err == ASSAY_OK ? web_entry(call, &row) : json_null();
 }
 
@@ -348,7 +348,7 @@ void web_entries_put_rewordings(struct web_desk_call *call,
                 fmt_doc_add(&call->doc, list, whole(call, &row));
             }
         }
-        call->doc.has_failed |= web_desk_walked(err) != ASSAY_OK;
+        call->doc.has_failed |= assay_allow_not_found(err) != ASSAY_OK;
     }
 }
 

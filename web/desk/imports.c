@@ -23,7 +23,7 @@ static enum assay_err add_imports(struct web_desk_call *call, uint64_t before,
             fmt_doc_add(&call->doc, list, web_entry(call, &row));
         }
     }
-    return web_desk_walked(err);
+    return assay_allow_not_found(err);
 }
 
 static enum assay_err add_checks(struct web_desk_call *call, uint64_t before,
@@ -45,7 +45,7 @@ static enum assay_err add_checks(struct web_desk_call *call, uint64_t before,
             fmt_doc_add(&call->doc, list, web_entry(call, &row));
         }
     }
-    return web_desk_walked(err);
+    return assay_allow_not_found(err);
 }
 
 enum assay_err web_desk_imports(struct web_desk_call *call)

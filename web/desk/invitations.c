@@ -148,7 +148,7 @@ enum assay_err web_invitations_put_requests(struct web_desk_call *call)
             fmt_doc_add(&call->doc, list, request);
         }
     }
-    return web_desk_walked(err);
+    return assay_allow_not_found(err);
 }
 
 enum assay_err web_invitations_close(struct web_desk_call *call,
@@ -259,5 +259,5 @@ enum assay_err web_desk_grants(struct web_desk_call *call)
         fmt_doc_put_number(doc, grant, "record_count", log.record_count);
         fmt_doc_add(doc, list, grant);
     }
-    return web_desk_walked(err);
+    return assay_allow_not_found(err);
 }

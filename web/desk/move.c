@@ -46,7 +46,7 @@ static enum assay_err find_address(struct web_desk_call *call,
                                "First add the other server to the desk, with "
                                "its address.");
     }
-    return web_desk_walked(err);
+    return assay_allow_not_found(err);
 }
 
 /* A plan has nothing but the member's retractions of the desk's servers. */
@@ -98,7 +98,7 @@ static enum assay_err end_request(struct web_desk_call *call,
                                     .sort = STORE_ASKS_MOVE};
 
     memcpy(request.team.hash, node->bytes, ASSAY_ID_SIZE);
-    return web_desk_walked(store_partner_end(call->batch, &request));
+    return assay_allow_not_found(store_partner_end(call->batch, &request));
 }
 
 enum assay_err web_desk_move(struct web_desk_call *call)
@@ -167,7 +167,7 @@ static enum assay_err put_requests(struct web_desk_call *call)
         fmt_doc_put_time(&call->doc, server, "time", request.time_s);
         fmt_doc_add(&call->doc, list, server);
     }
-    return web_desk_walked(err);
+    return assay_allow_not_found(err);
 }
 
 enum assay_err web_move_put(struct web_desk_call *call)
@@ -189,7 +189,7 @@ enum assay_err web_move_put(struct web_desk_call *call)
                            move.counts.files_lacking);
         fmt_doc_put(doc, call->out, "move", server);
     }
-    return web_desk_walked(err) == ASSAY_OK ? put_requests(call) : err;
+    return assay_allow_not_found(err) == ASSAY_OK ? put_requests(call) : err;
 }
 
 enum assay_err web_move_put_gone(struct web_desk_call *call)
@@ -207,7 +207,7 @@ enum assay_err web_move_put_gone(struct web_desk_call *call)
             fmt_doc_add(&call->doc, list, team);
         }
     }
-    return web_desk_walked(err);
+    return assay_allow_not_found(err);
 }
 
 enum assay_err web_move_check(struct web_desk_call *call,

@@ -123,5 +123,5 @@ enum assay_err web_desk_part(struct web_desk_call *call)
             : !is_for(call, "partner")) {
         return ASSAY_E_MALFORMED;
     }
-    return web_desk_walked(store_partner_end(call->batch, &entry));
+    return assay_allow_not_found(store_partner_end(call->batch, &entry));
 }

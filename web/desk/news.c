@@ -245,5 +245,5 @@ enum assay_err web_desk_news(struct web_desk_call *call)
     }
     put_group(call, list, &news.contradictions, true);
     put_group(call, list, &news.others, false);
-    return web_desk_walked(err);
+    return assay_allow_not_found(err);
 }

@@ -75,7 +75,7 @@ static enum assay_err touch_log(struct store_view *view,
             touch(recent, on, row.lsn);
         }
     }
-    return web_desk_walked(err);
+    return assay_allow_not_found(err);
 }
 
 /* Keeps each check once, in its current wording. */
@@ -118,7 +118,7 @@ static enum assay_err put_claims(struct web_desk_call *call)
                         web_entry_of_claim(call, &row.record.id));
         }
     }
-    return web_desk_walked(err);
+    return assay_allow_not_found(err);
 }
 
 static bool awaits_answer(struct web_desk_call *call,
@@ -155,7 +155,7 @@ static enum assay_err put_objections(struct web_desk_call *call)
             fmt_doc_add(&call->doc, list, web_entry(call, &row));
         }
     }
-    return web_desk_walked(err);
+    return assay_allow_not_found(err);
 }
 
 static enum assay_err put_nodes(struct web_desk_call *call)
@@ -174,7 +174,7 @@ static enum assay_err put_nodes(struct web_desk_call *call)
             fmt_doc_add(&call->doc, list, web_entry_of(call, &node.record.id));
         }
     }
-    return web_desk_walked(err);
+    return assay_allow_not_found(err);
 }
 
 static enum assay_err put_team(struct web_desk_call *call)
@@ -248,7 +248,7 @@ static enum assay_err put_desk_requests(struct web_desk_call *call)
                                          &request)) == ASSAY_OK) {
             count++;
         }
-        err = web_desk_walked(err);
+        err = assay_allow_not_found(err);
     }
     fmt_doc_put_number(&call->doc, call->out, "desk_request_count", count);
     return err;
@@ -285,6 +285,6 @@ enum assay_err web_desk_close_report(struct web_desk_call *call)
     const char *id = json_string_value(json_object_get(call->in, "id"));
 
     return id == NULL ? ASSAY_E_MALFORMED
-                      : web_desk_walked(web_reports_close(call->desk->ledger,
-                                                          &call->me.team, id));
+                      : assay_allow_not_found(web_reports_close(
+                            call->desk->ledger, &call->me.team, id));
 }

@@ -138,7 +138,7 @@ static enum assay_err put_piece(struct web_desk_call *call,
            (err = store_unsigned_next(write, &record)) == ASSAY_OK) {
         fmt_doc_add(&call->doc, list, web_entry_bytes(call, &record));
     }
-    return web_desk_walked(err);
+    return assay_allow_not_found(err);
 }
 
 /* Lists what the team's records after after_lsn have changed. A further import

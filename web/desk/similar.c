@@ -78,7 +78,7 @@ static enum assay_err add_pair(struct web_desk_call *call,
     enum assay_err err = search_match_find(call->view, &asker, claim, &match);
 
     if (err != ASSAY_OK) {
-        return web_desk_walked(err);
+        return assay_allow_not_found(err);
     }
     const bool is_ours = concerns_us(call, match.claim.chain);
     if (is_ours || concerns_us(call, match.other->chain)) {
@@ -113,7 +113,7 @@ static enum assay_err add_pairs(struct web_desk_call *call, enum store_list of,
             err = add_pair(call, &row.record.id, list);
         }
     }
-    return web_desk_walked(err);
+    return assay_allow_not_found(err);
 }
 
 /* Whether an object's "id" names a record of this kind that the member may

@@ -110,7 +110,7 @@ static enum assay_err put_page(struct web_desk_call *call,
                          assay_buffer_bytes(&response.body));
     }
     web_response_clear(&response);
-    return web_desk_walked(err);
+    return assay_allow_not_found(err);
 }
 
 static enum assay_err compare(struct web_desk_call *call,

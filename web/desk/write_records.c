@@ -245,7 +245,7 @@ enum assay_err web_desk_check_outcome(struct web_desk_call *call,
             }
         }
     }
-    return web_desk_walked(err);
+    return assay_allow_not_found(err);
 }
 
 enum assay_err web_desk_write(struct web_desk_call *call)

@@ -109,12 +109,10 @@ static void write_stamp(struct web_html *html, const struct web_folder *folder,
         const struct assay_record *record =
             assay_proof_find(folder->proof, &id);
 
-        WEB_HTML(
-            html, "<br><code>{}</code>",
-            web_id(record != NULL && record->payload.kind == ASSAY_KIND_VERDICT
-                       ? ASSAY_ID_VERDICT
-                       : ASSAY_ID_CAPTURE,
-                   &id));
+        WEB_HTML(html, "<br><code>{}</code>",
+                 web_id(assay_id_type_of_kind(
+                            record != NULL ? record->payload.kind : 0),
+                        &id));
     }
     WEB_HTML(html,
              "<pre>openssl ts -verify -in " WEB_FOLDER_STAMPS "/{}.tsr "

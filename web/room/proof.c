@@ -4,6 +4,7 @@
 #include "choice.h"
 #include "passage.h"
 #include "protocol/proof/proof_form.h"
+#include "protocol/proof/proof_write.h"
 #include "protocol/rules/endorsement.h"
 #include "store/refs.h"
 #include "store/transfer/prove.h"
@@ -119,12 +120,6 @@ static bool belongs(void *context, const struct store_row *row)
     }
 }
 
-static void write_word(struct assay_cbor_writer *out, const char *word)
-{
-    assay_cbor_write_array(out, 2);
-    assay_cbor_write_text(out, assay_bytes_of(word));
-}
-
 static void write_hash(struct assay_cbor_writer *out, const uint8_t *hash)
 {
     assay_cbor_write_bytes(out, (struct assay_bytes){hash, ASSAY_HASH_SIZE});
@@ -147,7 +142,7 @@ static void add_passage(struct making *making, const struct assay_id *id,
     }
     making->read_len += passage.page_len;
     if (passage.lines.data != NULL) {
-        write_word(out, "passage");
+        assay_proof_write_word(out, "passage");
         assay_cbor_write_array(out, 6);
         write_hash(out, id->hash);
         assay_cbor_write_uint(out, index);
@@ -189,12 +184,12 @@ static void add_items(void *context, const struct assay_record *record,
 
     if (kind == ASSAY_KIND_FOUND &&
         !web_visit_shows_team(making->visit, &record->id)) {
-        write_word(out, ASSAY_PROOF_UNCOUNTED);
+        assay_proof_write_word(out, ASSAY_PROOF_UNCOUNTED);
         write_hash(out, record->id.hash);
     }
     if (kind == ASSAY_KIND_CAPTURE && !making->visit->room->is_static &&
         web_visit_releases(making->visit, &record->id)) {
-        write_word(out, "released");
+        assay_proof_write_word(out, "released");
         write_hash(out, record->id.hash);
     }
     if (record->body.data != NULL && !assay_body_is_malformed(record)) {
