@@ -61,7 +61,7 @@ await check("verdicts and saved pages get witnesses without any set-up", async (
 
 await check("a room names only the witnesses that it counts", () => witnessed(inland, fresh, "Inland sound"));
 
-await check("receipts are no records, and an idle network writes none", async () => {
+await check("receipts are not listed as records, and an idle network writes none", async () => {
   const { records, teams } = harbor.ledger.json("stats");
   assert.deepEqual([teams, harbor.ledger.json("log", "--limit", "1000").records.length], [3, records]);
   const first = await settle("The ferry is late.");
