@@ -183,6 +183,11 @@ static enum cli_exit report(const struct writing *writing, const char *path,
         cli_report("%s already exists. Name a new folder.", path);
         return CLI_REFUSED;
     }
+    if (err == ASSAY_E_NOT_FOUND) {
+        cli_report("%s can't be made: the folder above it does not exist.",
+                   path);
+        return CLI_ENVIRONMENT;
+    }
     if (err != ASSAY_OK) {
         return cli_report_err(path, err, NULL);
     }

@@ -154,6 +154,8 @@ await check("a folder for a court can be checked as its page says", async () => 
   assert.match(verifyFolder().text, /1\.tsr was changed/);
   assert.ok(verifyFolder().text.includes(`Harbor ${harbor.team}`));
   expectDocumented(attempt(["verify", "court", "--json"]).stdout);
+  const nowhere = attempt(["--ledger", harbor.ledger.folder, "prove", made.claim, "--folder", "-o", "no/such"]);
+  assert.deepEqual([nowhere.status, /folder above it does not exist/.test(nowhere.stderr)], [4, true]);
   const again = attempt(["--ledger", harbor.ledger.folder, "prove", made.claim, "--folder", "-o", "court"]);
   assert.deepEqual([again.status, fs.existsSync(join(folder, "claim.proof"))], [3, true]);
 });
