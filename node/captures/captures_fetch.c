@@ -484,6 +484,20 @@ static bool queue_bytes(struct node_fetch *fetch, struct assay_bytes bytes)
     return true;
 }
 
+/* A record that understates a size must not get past the limits for large
+ * files. */
+static uint64_t size_max_of(const struct node_fetch *fetch)
+{
+    const struct node_captures *captures = fetch->captures;
+
+    if (!fetch->is_media) {
+        return captures->size_max;
+    }
+    return fetch->is_large || captures->media_max < NODE_CAPTURES_LARGE_SIZE
+               ? captures->media_max
+               : NODE_CAPTURES_LARGE_SIZE;
+}
+
 void node_fetch_take(struct node_fetch *fetch, const struct assay_blob *blob)
 {
     struct node_captures *captures = fetch->captures;
@@ -491,9 +505,8 @@ void node_fetch_take(struct node_fetch *fetch, const struct assay_blob *blob)
     const uint64_t need = less(blob->total, fetch->held);
 
     ASSAY_CHECK(blob->offset == fetch->offset);
-    fetch->is_over = blob->total > (fetch->is_media ? captures->media_max
-                                                    : captures->size_max) ||
-                     !node_fetch_fits(fetch, need);
+    fetch->is_over =
+        blob->total > size_max_of(fetch) || !node_fetch_fits(fetch, need);
     if (fetch->is_over || !queue_bytes(fetch, blob->bytes)) {
         hooks->cancel(hooks->context, fetch->peer, fetch->sha256);
         hooks->taken(hooks->context, fetch->peer, blob->bytes.len);
