@@ -191,14 +191,31 @@ struct import_change import_change_of(struct import_job *job,
     return change;
 }
 
-/* Reasons keep their format, and their headline while they begin with it. */
+/* A cell has the headline, an empty line and the reasons. Returns the length of
+ * the headline if one of the two is as it was; else 0. */
+static size_t headline_len(const struct workflow_reasons *held,
+                           struct assay_bytes text)
+{
+    const size_t len = assay_ascii_until(text, 0, "\n");
+    const struct assay_bytes first = {text.data, len};
+    const struct assay_bytes rest = assay_ascii_slice(text, len + 2, text.len);
+
+    return held->headline.len > 0 && rest.len > 0 && len <= ASSAY_TITLE_MAX &&
+                   assay_ascii_has(text, len, "\n\n") &&
+                   (assay_bytes_equal(first, held->headline) ||
+                    assay_bytes_equal(rest, held->text))
+               ? len
+               : 0;
+}
+
+/* Reasons keep their format and their headline. */
 static void keep_reasons(struct import_job *job, struct import_entry *entry)
 {
     const struct workflow_reasons *held = &job->held.reasons;
     const struct assay_bytes text = entry->check.texts[FMT_CHECK_RATIONALE];
-    const size_t len = held->headline.len;
+    const size_t len = headline_len(held, text);
 
-    if (text.len == 0 || (len == 0 && !held->is_commonmark)) {
+    if (text.len == 0 || (held->headline.len == 0 && !held->is_commonmark)) {
         return;
     }
     entry->reasons = (struct workflow_reasons){
@@ -206,9 +223,7 @@ static void keep_reasons(struct import_job *job, struct import_entry *entry)
     if (!differs(job, &entry->check, FMT_CHECK_RATIONALE)) {
         entry->reasons.headline = keep(job, held->headline);
         entry->reasons.text = keep(job, held->text);
-    } else if (len > 0 && text.len > len + 2 &&
-               memcmp(text.data, held->headline.data, len) == 0 &&
-               memcmp(text.data + len, "\n\n", 2) == 0) {
+    } else if (len > 0) {
         entry->reasons.headline = (struct assay_bytes){text.data, len};
         entry->reasons.text =
             (struct assay_bytes){text.data + len + 2, text.len - len - 2};
