@@ -18,7 +18,7 @@ import { chromiumPath } from "./chromium.js";
 import { checkAt } from "./verify/story.js";
 
 const ARABIC = "أعلنت الوزارة أن عدد المدارس الجديدة ارتفع هذا العام في جميع المحافظات.";
-const SPEECH = ["Crime has halved.", "We built 900 homes.", "Taxes never rose."];
+const SPEECH = ["Crime has halved.", "Dr. Roe saw the U.S. Navy build 900 homes.", "Taxes never rose."];
 const PARAGRAPH = `${"The timetable and the harbour master both say otherwise. ".repeat(11)}\n\n`;
 const SCRIPT = "<img src=x onerror=alert(1)>";
 
@@ -195,11 +195,15 @@ await step("an Arabic PDF is quoted by sentence, with its page", async () => {
   await pick("أعلنت");
   assert.equal(await ann.field("quote.claim").inputValue(), ARABIC);
   await ann.look("pdf");
+  await ann.press("quote.do");
+  await ann.sees("error.script");
+  await ann.field("field.language").selectOption("ar");
   await startCheck(ann);
-  const claim = await publish("لم يرتفع العدد. انظر [التقرير](https://ministry.example/).");
+  const claim = await publish("WHO: لم يرتفع العدد. انظر [التقرير](https://ministry.example/).");
   assert.equal((await read(claim, "انظر", "pdf")).outcome, "passed");
   assert.match(await reader.innerText("figcaption"), /Document · page 2/);
   assert.equal(await reader.innerText("figure mark"), ARABIC);
+  assert.equal(await reader.$eval(".reasons p", (it) => getComputedStyle(it).direction), "rtl");
 });
 
 const claims = [];
@@ -255,9 +259,9 @@ await step("600 words with six sources can be read and checked", async () => {
     await ann.press("edited.share.file");
     await ann.confirm("edited.source");
   });
-  await addSource({ file: ffmpeg("testsrc=s=320x240:d=3", "camera.webm") }, "context", async () => {
+  await addSource({ file: ffmpeg("testsrc=s=320x240:d=3", "camera.webm"), "source.position": "2" }, "context", async () => {
     await ann.press("edited.share.file");
-    await ann.fill({ "showing.moment": "2" });
+    assert.match(await ann.field("showing.moment").inputValue(), /^(0:0)?2$/);
     await ann.confirm("edited.source");
   });
   await page.locator(".sources > li", { hasText: "Recording" })
@@ -269,13 +273,21 @@ await step("600 words with six sources can be read and checked", async () => {
   await ann.confirm("edit-source");
   await ann.press("talk.open");
   await ann.fill({
-    "talk.who": "Dr. Ida Roe, police statistician",
+    "talk.who": "Dr. Ida Row, police statistician",
     "talk.date": "2025-05-03",
     "talk.words": "It fell by four percent.",
   });
   await ann.press("source.refutes");
   await ann.look("interview");
   await ann.confirm("talk");
+  await page.locator(".sources > li", { hasText: "Ida Row" })
+    .getByText(ann.t("edit-source.open"), { exact: true }).click();
+  await ann.fill({ "talk.who": "Dr. Ida Roe, police statistician", "talk.date": "2999-01-01" });
+  await ann.press("edit-source.do");
+  await ann.sees("error.future");
+  await ann.fill({ "talk.date": "2025-05-03" });
+  await ann.confirm("edit-source");
+  await page.locator(".sources > li", { hasText: "Ida Roe" }).waitFor();
 
   const box = ann.field("judge.reasons");
   const { height } = await box.boundingBox();

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Each message that the C code names exists."""
+"""Each message that the C code names exists, and each key stands once."""
 import json
 import re
 from pathlib import Path
@@ -15,3 +15,7 @@ for path in [*WEB.glob("pages/*.c"), *WEB.glob("html/*.c")]:
         assert key in ENGLISH, f"{path}: no message {key}"
     for key in re.findall(r'(?:WEB_SAY|web_word)\(\s*"(.*?)"', code):
         assert key in ENGLISH or key in stems, f"{path}: no message {key}"
+
+for path in WEB.glob("assets/**/messages/*.json"):
+    keys = json.loads(path.read_text(), object_pairs_hook=lambda pairs: [k for k, _ in pairs])
+    assert len(keys) == len(set(keys)), f"{path}: a key stands twice"

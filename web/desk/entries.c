@@ -3,6 +3,7 @@
 
 #include "../json/chain.h"
 #include "../json/waiting.h"
+#include "../room/visit.h"
 #include "store/chain/answer.h"
 #include "store/refs.h"
 
@@ -226,6 +227,33 @@ json_t *web_entry_of(struct web_desk_call *call, const struct assay_id *id)
     return err == ASSAY_OK ? web_entry(call, &row) : json_null();
 }
 
+void web_entry_put_hidden(struct web_desk_call *call, json_t *entry,
+                          const struct assay_id *claim)
+{
+    struct web_visit visit;
+
+    if (web_visit_begin_on(&visit, &call->own.room, call->unmasked) !=
+        ASSAY_OK) {
+        call->doc.has_failed = true;
+        return;
+    }
+    fmt_doc_put_bool(&call->doc, entry, "is_hidden",
+                     web_visit_hides(&visit, claim));
+    web_visit_end(&visit);
+}
+
+/* The first check of a desk that is not on Assay. */
+static json_t *elsewhere_of(struct web_desk_call *call,
+                            const struct store_chain *chain)
+{
+    for (size_t i = 0; i < chain->source_count; i++) {
+        if (chain->sources[i].is_check) {
+            return web_entry_of(call, &chain->sources[i].item.id);
+        }
+    }
+    return json_null();
+}
+
 json_t *web_entry_of_chain(struct web_desk_call *call,
                            const struct store_chain *chain)
 {
@@ -234,6 +262,8 @@ json_t *web_entry_of_chain(struct web_desk_call *call,
 
     fmt_doc_put(&call->doc, entry, "standing",
                 web_standing_json(&call->doc, &chain->standing));
+    fmt_doc_put(&call->doc, entry, "elsewhere", elsewhere_of(call, chain));
+    web_entry_put_hidden(call, entry, &chain->item.id);
     add_verdicts(call, chain, verdicts);
     for (size_t i = 0; i < chain->joined_count; i++) {
         add_verdicts(call, &chain->joined[i], verdicts);

@@ -27,6 +27,10 @@ json_t *web_entry_of_chain(struct web_desk_call *call,
 json_t *web_entry_of_claim(struct web_desk_call *call,
                            const struct assay_id *claim);
 
+/* Adds whether a claim is hidden from the room. */
+void web_entry_put_hidden(struct web_desk_call *call, json_t *entry,
+                          const struct assay_id *claim);
+
 /* Whether a record stands, was not withdrawn and can be read. */
 bool web_entry_is_live(struct web_desk_call *call, struct store_row *row);
 

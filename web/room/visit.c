@@ -208,6 +208,11 @@ enum assay_err web_visit_chain(struct web_visit *visit,
     return err;
 }
 
+bool web_visit_hides(struct web_visit *visit, const struct assay_id *id)
+{
+    return web_choice_has(visit->choice, STORE_CHOICE_HIDDEN, id);
+}
+
 bool web_visit_releases(struct web_visit *visit, const struct assay_id *capture)
 {
     return web_choice_has(visit->choice, STORE_CHOICE_RELEASED, capture) &&

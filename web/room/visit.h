@@ -76,4 +76,7 @@ enum assay_err web_visit_chain(struct web_visit *visit,
 bool web_visit_releases(struct web_visit *visit,
                         const struct assay_id *capture);
 
+/* Whether somebody has hidden this very record. */
+bool web_visit_hides(struct web_visit *visit, const struct assay_id *id);
+
 #endif

@@ -64,12 +64,40 @@ function submitted(form, button) {
     if (control.required && !values[name]) {
       throw problem(type === "radio" ? "unchosen" : "empty", name);
     }
+    if (type === "date" && validity.rangeOverflow) {
+      throw problem("future", name);
+    }
     if (!validity.valid) throw problem(type === "url" ? "url" : "date", name);
   }
   if (button instanceof HTMLButtonElement && button.name) {
     values[button.name] = button.value;
   }
   return values;
+}
+
+const warned = new Set();
+
+/**
+ * Stops a form the first time, for something that may be right after all.
+ * @type {(code: string, field: string, text: string) => void}
+ */
+export function warnOnce(code, field, text) {
+  if (warned.has(code + text)) return;
+  warned.add(code + text);
+  throw problem(code, field);
+}
+
+/**
+ * The language is preset, in a closed part of the form.
+ * @type {(text: string, lang?: string) => void}
+ */
+export function warnOfLanguage(text, lang) {
+  const letters = text.match(/\p{L}/gu) ?? [];
+  const latin = letters.filter((letter) => /\p{sc=Latin}/u.test(letter));
+  const isLatin = lang && new Intl.Locale(lang).maximize().script === "Latn";
+  if (isLatin && 2 * latin.length < letters.length) {
+    warnOnce("script", "lang", text);
+  }
 }
 
 /** @type {(form: HTMLFormElement, error: any) => void} */

@@ -85,10 +85,12 @@ export const publishedOn = ({ verdicts = [] }) =>
 export function checkedRow(claim, ...facts) {
   const verdicts = publishedOn(claim);
   const date = verdicts[0]?.body?.published;
+  const other = verdicts.length === 0 && claim.elsewhere?.body;
   return claimRow(
     claim,
-    finding(verdicts),
+    other ? h("span", "finding", t("finding.elsewhere")) : finding(verdicts),
     ...facts,
+    other && t("source.check", { name: other.desk, text: other.desk_word }),
     verdicts.some(({ rests_on }) => rests_on?.is_stale) &&
       h("mark", "", t("check.stale")),
     ...notesOf(claim, "on-it")

@@ -21,6 +21,10 @@ const CONTEXT = 500;
 // In a PDF, a line ends with a space if its sentence goes on in the next page.
 const PAGE_BREAK = " \n";
 
+// The segmenter would end a sentence at an initial or a title.
+const ABBREVIATION =
+  /(?<=(?:^|[\s.(])(?:\p{L}|Dra?|Mrs?|Ms|Prof|St|Sra?|Gov|Sen|Rep|Gen))\. /gu;
+
 const segmenter = new Intl.Segmenter(undefined, { granularity: "sentence" });
 
 class Picker {
@@ -40,7 +44,9 @@ class Picker {
     this.pages = pages;
     this.text = text;
     this.onPick = onPick;
-    this.sentences = segmenter.segment(text.replaceAll(PAGE_BREAK, "  "));
+    this.sentences = segmenter.segment(
+      text.replace(ABBREVIATION, ", ").replaceAll(PAGE_BREAK, "  "),
+    );
     this.page = h("div", {
       class: "saved-page",
       tabindex: 0,

@@ -59,6 +59,7 @@ function row(team, claim) {
     (isDone || ours.length > 0) && finding(isDone ? published : ours),
     ...claim.states.map((/** @type {string} */ state) =>
       h("b", "", t(`all.state.${state}`))),
+    claim.is_hidden && h("mark", "", t("check.hidden")),
     ...(isDone ? [] : notesOf(claim, "on-it").map(onIt)),
     ...[...authors, ...(claim.body?.topics ?? [])].map(said),
     day(claim.dated.slice(0, "YYYY-MM-DD".length)),

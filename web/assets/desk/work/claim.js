@@ -204,11 +204,14 @@ function draw(session, check) {
   const mark = stage ? h("span", "finding", t(stage)) : finding(found);
   const page = publicAddress(session.overview, "claim", publicId(check));
   const isInside = state.is_waiting && !check.chain.last_published;
+  const isHidden = check.chain.is_hidden;
   const facts = byline(
     claim.speaker && t("check.speaker", { name: claim.speaker }),
     claim.said && day(claim.said),
     ...(claim.topics ?? []).map(said),
-    isInside ? t("check.inside") : link("check.page", page),
+    isInside && t("check.inside"),
+    isHidden && h("mark", "", t("check.hidden")),
+    !isInside && !isHidden && link("check.page", page),
   );
   const { key } = session.overview.me;
   if (check.published.some(({ record }) => record.key === key)) endGuide();

@@ -10,6 +10,10 @@ import { h } from "../page/dom.js";
 import { problem, t } from "../page/words.js";
 import { showingFields, showingOf } from "../show/showing.js";
 import { isLive } from "./check.js";
+import {
+  interviewFields, interviewPlace, interviewValues,
+} from "./interview.js";
+import { placeFinder } from "./new-place.js";
 import { askWithPage } from "./publish.js";
 import { mayWithdraw } from "./withdraw.js";
 
@@ -87,10 +91,6 @@ export const mayReword = (check) =>
 export const rewordButton = ({ desk }, check) =>
   mayReword(check) && quietButton("reword", () => reword(desk, check));
 
-/** @type {(desk: Desk, values: Json) => Promise<Json>} */
-const newPlace = async (desk, { url, unsaved }) =>
-  unsaved ? { url } : desk.place(await desk.captureUrl(url));
-
 /**
  * The fields for what readers see of a place of a chain.
  * @type {(desk: Desk, place: Json) => ReturnType<typeof showingFields>}
@@ -102,18 +102,45 @@ export const showingEditor = (desk, place) =>
     showingOf(place),
   );
 
+/**
+ * The fields that give a source another place, and a function for that place.
+ * @type {(desk: Desk, place: Json) => {values: Json, fields: unknown[],
+ *   find: ReturnType<typeof placeFinder>}}
+ */
+function placeEditor(desk, place) {
+  if (place.interview) {
+    const values = interviewValues(place);
+    return {
+      values,
+      fields: interviewFields(values.words !== ""),
+      find: (typed) => interviewPlace(desk, typed, place.capture),
+    };
+  }
+  return {
+    values: { url: place.url ?? place.archived?.url ?? "" },
+    fields: [
+      input("url", "edit-source.url", { type: "url" }),
+      checkbox("browser", "source.browser"),
+      checkbox("unsaved", "source.unsaved"),
+    ],
+    find: placeFinder(desk),
+  };
+}
+
 /** @type {(desk: Desk, source: Json) => Promise<boolean>} */
 async function editSource(desk, { record, stance, note, place }) {
   const { media, fields, details } = await showingEditor(desk, place);
-  const url = place.url ?? place.archived?.url ?? "";
-  /** @param {Json} values */
-  async function send(values) {
-    const isMoved = values.url !== url;
-    if (isMoved && !values.url) throw problem("url", "url");
+  const where = placeEditor(desk, place);
+  /** @type {import("../page/form.js").Plan["send"]} */
+  async function send(values, progress) {
+    const isMoved = Object.entries(where.values)
+      .some(([name, value]) => values[name] !== value);
+    const moved = isMoved ? await where.find(values, progress) : undefined;
+    if (isMoved && !moved) throw problem("unsent");
     const said = {
       stance: values.stance,
       note: values.note,
-      place: isMoved ? await newPlace(desk, values) : undefined,
+      place: moved,
       showing: fields ? details() : undefined,
       reason: t("edit-source.reason"),
     };
@@ -126,9 +153,12 @@ async function editSource(desk, { record, stance, note, place }) {
   }
   return ask(
     "edit-source",
-    { send, values: { url, stance, note }, keep: `${record.id}/edit` },
-    input("url", "edit-source.url", { type: "url" }),
-    checkbox("unsaved", "source.unsaved"),
+    {
+      send,
+      values: { ...where.values, stance, note },
+      keep: `${record.id}/edit`,
+    },
+    where.fields,
     media,
     fields,
     choice("stance", "edit-source.stance", worded("source", STANCES)),

@@ -40,7 +40,7 @@ export function intake(desk) {
   async function send(values, progress) {
     if (!values.text && !values.file) throw problem("nothing", "text");
     const { text, file } = values;
-    if (file?.size === 0) throw problem("empty", "text");
+    if (file?.size === 0) throw problem("empty-file", "text");
     const url = bareAddress(text);
     /** @type {Awaited<ReturnType<typeof save>>} */
     let saved = { pages: [] };

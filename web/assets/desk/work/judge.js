@@ -7,7 +7,7 @@ import {
   textarea, worded,
 } from "../page/controls.js";
 import { acts, columns, h } from "../page/dom.js";
-import { form, valuesOf } from "../page/form.js";
+import { form, valuesOf, warnOfLanguage, warnOnce } from "../page/form.js";
 import { go, watch } from "../page/stage.js";
 import { language, problem, section, t } from "../page/words.js";
 import { badge, deskOf, headline, ownWord } from "../show/finding.js";
@@ -92,6 +92,15 @@ function verdictOf(check, { rating, rationale, lang, url, ...values }) {
   };
 }
 
+/** @type {(check: Check, values: Json) => void} */
+function warnOfLeftovers({ published: [last] }, values) {
+  const { headline, rating, rationale, lang } = values;
+  if (headline && last?.headline === headline && last.rating !== rating) {
+    warnOnce("old-headline", "headline", headline);
+  }
+  warnOfLanguage(rationale, lang);
+}
+
 /**
  * Gives whether the verdict was written.
  * @param {Session} session
@@ -133,6 +142,7 @@ function verdictForm(session, live, source) {
     if (baseOf(now) !== baseOf(opened) || (now.published[0] && !values.cause)) {
       throw problem("newer-verdict");
     }
+    warnOfLeftovers(now, values);
     if (!(await write(session, now, values, draft))) return;
     draft.finish();
     go(`claim=${now.id}`);

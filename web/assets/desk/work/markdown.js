@@ -145,6 +145,10 @@ const wordsOf = (pieces) =>
   pieces.map((one) => (typeof one === "string" ? one : wordsOf(one.children)))
     .join("");
 
+/** @param {{rationale?: string, format?: string}} verdict */
+export const withoutMarks = ({ rationale = "", format }) =>
+  readReasons(rationale, format).map((block) => wordsOf([block])).join(" ");
+
 /**
  * Plain text that CommonMark would read otherwise gets backslashes.
  * @param {string} text

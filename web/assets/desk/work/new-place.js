@@ -30,11 +30,12 @@ async function askForPassage(desk, saved) {
   return place;
 }
 
-/** @type {(desk: Desk, saved: Json, wantsPassage: boolean) => Promise<any>} */
-async function askAboutPage(desk, saved, wantsPassage) {
-  const { media, fields, details } = await showingFields(desk, saved, {});
+/** @type {(desk: Desk, saved: Json, values: Json) => Promise<any>} */
+async function askAboutPage(desk, saved, { passage, position: moment }) {
+  const { media, fields, details } =
+    await showingFields(desk, saved, { moment });
   if (!fields) {
-    return wantsPassage ? askForPassage(desk, saved) : desk.place(saved.id);
+    return passage ? askForPassage(desk, saved) : desk.place(saved.id);
   }
   let place;
   const send = async () =>
@@ -48,7 +49,7 @@ async function askAboutPage(desk, saved, wantsPassage) {
  * Erases the original if the member cancels.
  * @type {(desk: Desk, original: string, values: Json) => Promise<any>}
  */
-async function askForCopy(desk, original, { url, title, moment }) {
+async function askForCopy(desk, original, { url, title, position: moment }) {
   const choices =
     { ...firstChoices(original, url), title, showing: { moment } };
   const maker = await copyMaker(desk, choices, () => {});
@@ -94,7 +95,7 @@ export function placeFinder(desk) {
 
   /** @type {(values: Json, tell: (text: string) => void) => Promise<any>} */
   async function find(values, progress) {
-    const { url, file, browser, title, position } = values;
+    const { url, file, browser, title } = values;
     const key = file ?? JSON.stringify([url, browser, title]);
     if (values.unsaved && !file) return { url };
     if (copies.get(file)) return copies.get(file);
@@ -103,9 +104,7 @@ export function placeFinder(desk) {
       const what = { url, file, browser, title };
       const { pages, original } = await save(desk, what, progress);
       if (original) {
-        const moment = position?.includes(":") ? position : "";
-        const given = { url, title, moment };
-        copies.set(file, await askForCopy(desk, original, given));
+        copies.set(file, await askForCopy(desk, original, values));
         return copies.get(file);
       }
       captures.set(key, pages[0]);
@@ -114,7 +113,7 @@ export function placeFinder(desk) {
     if (isNew && saved.warning) {
       throw problem(`copy-${saved.warning}`, "browser");
     }
-    return askAboutPage(desk, saved, values.passage);
+    return askAboutPage(desk, saved, values);
   }
 
   /** @type {typeof find} */
@@ -122,10 +121,8 @@ export function placeFinder(desk) {
     if (!values.url && !values.file) throw problem("url", "url");
     const { page, moment_s: moment } = positionOf(values.position);
     const place = await find(values, progress);
-    return place && {
-      ...place,
-      page: place.page ?? page,
-      moment_s: place.moment_s ?? moment,
-    };
+    // A recording has taken "83" as its moment.
+    if (!place || place.moment_s !== undefined) return place;
+    return { ...place, page: place.page ?? page, moment_s: moment };
   };
 }

@@ -10,6 +10,7 @@ import { say, section, t, when } from "../page/words.js";
 import {
   claimRow, deskOf, excerpt, finding, publishedOn,
 } from "../show/finding.js";
+import { withoutMarks } from "./markdown.js";
 import { objectionView } from "./objections.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -32,7 +33,7 @@ const newsRow = (_, { claim, theirs, ours, contradicts, arrived }) => [
     when(arrived),
     ours && [t("others.ours"), " ", finding([ours])],
   ),
-  prose(excerpt(theirs.body?.headline ?? theirs.body?.rationale)),
+  prose(excerpt(theirs.body?.headline ?? withoutMarks(theirs.body ?? {}))),
 ];
 
 /** @type {Row} */

@@ -8,7 +8,7 @@ import {
   submit, textarea,
 } from "../page/controls.js";
 import { acts, columns, fill, h, tame } from "../page/dom.js";
-import { form } from "../page/form.js";
+import { form, warnOfLanguage } from "../page/form.js";
 import {
   dropUnsent, keepUnsent, prefer, preferred, unsent,
 } from "../page/local.js";
@@ -71,6 +71,7 @@ function claimForm(desk, work) {
   const { name, taken, makers } = work;
   /** @param {Json} values */
   async function send(values) {
+    warnOfLanguage(values.text, values.lang);
     taken.claim ??= await writeClaim(desk, work, values);
     keepUnsent(name, taken);
     await takeOn(desk, taken.claim, values.hours);

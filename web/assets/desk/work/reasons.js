@@ -64,15 +64,18 @@ async function addLink(box) {
   if (await ask("reasons.link", { send, values }, fields)) insert(box, link);
 }
 
+/** @param {Json} place */
+const addressOf = ({ capture, moment_s: moment, archived }) =>
+  moment && archived.media_type.startsWith("video")
+    ? `${capture}#t=${moment}`
+    : capture;
+
 /** @type {(check: Check) => [string, string][]} Addresses, with titles. */
 const picturesOf = ({ chain, sources }) =>
   [...chain.claim.places ?? [], ...sources.map(({ place }) => place)]
     .filter(({ show }) => show)
     .filter(({ archived }) => /^(image|video)/.test(archived?.media_type))
-    .map((place) => [
-      place.capture + (place.moment_s ? `#t=${place.moment_s}` : ""),
-      placeName(place),
-    ]);
+    .map((place) => [addressOf(place), placeName(place)]);
 
 /** @type {(box: HTMLTextAreaElement, check: Check) => Promise<void>} */
 async function addPicture(box, check) {

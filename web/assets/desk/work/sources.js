@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Adding sources to a claim.
-import { INTERVIEWS, STANCES } from "../../verify/kinds.js";
-import { name as cleanName, text as cleanText } from "../core/input.js";
+import { STANCES } from "../../verify/kinds.js";
 import {
-  FIRST, REQUIRED, choice, folded, hotkey, input, quietButton, submit, textarea,
-  worded,
+  choice, folded, hotkey, input, quietButton, submit, textarea, worded,
 } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
 import { acts, h } from "../page/dom.js";
@@ -13,9 +11,9 @@ import { acceptFiles, form } from "../page/form.js";
 import { refresh, whisper } from "../page/stage.js";
 import { problem, t } from "../page/words.js";
 import { savedButton } from "../show/saved.js";
-import { PLAIN_TEXT } from "../show/text-copy.js";
 import { sourceList } from "../show/verdict.js";
 import { editSourceButton } from "./edit.js";
+import { interviewFields, interviewPlace } from "./interview.js";
 import { placeFields, placeFinder } from "./new-place.js";
 import { mayWithdraw, withdraw } from "./withdraw.js";
 
@@ -23,28 +21,17 @@ import { mayWithdraw, withdraw } from "./withdraw.js";
 /** @typedef {import("../session.js").Desk} Desk */
 /** @typedef {import("./check.js").Check} Check */
 
-/**
- * What was said is saved as a file, since every source needs a copy or an
- * address.
- * @type {(desk: Desk, claim: string) => Promise<boolean>}
- */
+/** @type {(desk: Desk, claim: string) => Promise<boolean>} */
 function addInterview(desk, claim) {
   /** @param {Json} values */
-  async function send({ how, who, date, words, stance, note }) {
-    const exact = cleanText("words", words) ?? "";
-    const interview = { how, who: cleanName("who", who) ?? "", date };
-    const file = new Blob([exact], { type: PLAIN_TEXT });
-    const [capture] = await desk.captureFile(file, { type: PLAIN_TEXT });
-    const place = { ...(await desk.place(capture, { exact })), interview };
+  async function send({ stance, note, ...values }) {
+    const place = await interviewPlace(desk, values);
     await desk.source({ claim, stance, place, note });
   }
   return ask(
     "talk",
     { send, values: { how: "phone" }, keep: `${claim}/interview` },
-    input("who", "talk.who", FIRST),
-    choice("how", "talk.how", worded("talk.how", INTERVIEWS)),
-    input("date", "talk.date", { type: "date" }),
-    textarea("words", "talk.words", REQUIRED),
+    interviewFields(true),
     textarea("note", "source.note", { rows: 2 }),
     choice("stance", "edit-source.stance", worded("source", STANCES)),
   );
