@@ -2,14 +2,37 @@
 #include "../report.h"
 #include "../write/room_choice.h"
 #include "store/fact_check/wordings.h"
+#include "store/refs.h"
 #include "web/item_id.h"
 #include "web/room/visit.h"
 
 /* Bytes of a reason: a paragraph. */
 #define REASON_MAX 1024
 
-/* A corrected or joined claim may have the same words. */
-static void warn_of_joined(struct cli_context *context,
+static void warn_of_file(struct web_visit *visit,
+                         const struct store_chain *chain,
+                         const struct store_item *capture)
+{
+    char text[ASSAY_ID_TEXT_MAX];
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    while (store_refs_next(visit->view, &capture->id, ASSAY_KIND_CLAIM, &lsn,
+                           &row) == ASSAY_OK) {
+        if (!store_chain_has(chain, &row.record.id) &&
+            web_visit_shows(visit, &row)) {
+            web_item_id(capture, 0, text);
+            cli_note("Another check still has this claim's saved file. To hide "
+                     "the file in all: assay hide %s",
+                     text);
+            return;
+        }
+    }
+}
+
+/* A corrected or joined claim may have the same words, and another check the
+ * same file. */
+static void warn_of_others(struct cli_context *context,
                            const struct assay_id *id, bool takes_all)
 {
     const struct web_room room = {.ledger = context->ledger};
@@ -30,6 +53,11 @@ static void warn_of_joined(struct cli_context *context,
                          "this one's verdicts and sources. To hide it, "
                          "too: assay hide %s",
                          other);
+            }
+        }
+        for (size_t i = 0; i < chain->place_count; i++) {
+            if (chain->places[i].capture != NULL) {
+                warn_of_file(&visit, chain, chain->places[i].capture);
             }
         }
     }
@@ -82,7 +110,7 @@ static enum cli_exit run(struct cli_context *context,
         return code;
     }
     if (!undoes) {
-        warn_of_joined(context, &id, takes_all);
+        warn_of_others(context, &id, takes_all);
     }
     code = takes_all ? choose_wordings(context, &id, undoes ? NULL : &reason)
                      : cli_choose(context, STORE_CHOICE_HIDDEN, &id,

@@ -546,17 +546,6 @@ static void write_source(struct graph *graph,
     write_challenges(graph, id, &source->challenges);
 }
 
-static bool is_drawn(const struct store_chain *chain,
-                     const struct assay_id *claim)
-{
-    for (size_t i = 0; i <= chain->joined_count; i++) {
-        if (assay_id_equal(&store_chain_at(chain, i)->item.id, claim)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static void write_link(struct graph *graph, const struct store_chain_link *link)
 {
     const struct assay_id *claim = &graph->chain->item.id;
@@ -568,7 +557,7 @@ static void write_link(struct graph *graph, const struct store_chain_link *link)
             : ", color=\"#9a9a9a\", style=dashed";
     struct label label;
 
-    if (!is_drawn(graph->chain, &link->other.id)) {
+    if (!store_chain_has(graph->chain, &link->other.id)) {
         label_begin(&label);
         label_words(&label, "LINKED CLAIM");
         label_text(&label, "", link->other_text, "");

@@ -80,11 +80,14 @@ static enum cli_exit try_drawing(const struct cli_statement *statement,
                    "installed.",
                    missing);
     }
-    if (err != ASSAY_E_MALFORMED && err != ASSAY_E_TRUNCATED) {
+    if (err != ASSAY_E_MALFORMED && err != ASSAY_E_TRUNCATED &&
+        err != ASSAY_E_LIMIT) {
         return CLI_DONE;
     }
     cli_report("--show: no picture can be made of that file. It may be cut "
-               "short or damaged. Capture it again, or leave out --show.");
+               "short, damaged or above %d megapixels. Capture a whole or "
+               "smaller copy, or leave out --show.",
+               FMT_PICTURE_PIXELS_MAX / 1000000);
     return CLI_REFUSED;
 }
 

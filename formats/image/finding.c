@@ -184,7 +184,7 @@ void fmt_finding_draw_band(const struct fmt_painter *painter)
     const struct fmt_lettering by = fmt_lettering_set(
         painter, FMT_ORDER_BY,
         (struct fmt_style){FMT_FACE_SANS, by_size, by_size * 0.85, 0.86 * width,
-                           1, true});
+                           2, true});
     struct fmt_box box = measure(&words);
     const double padding = size * 0.26;
     const double height = box.height + 2 * padding +

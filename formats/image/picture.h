@@ -23,7 +23,7 @@
 
 struct fmt_picture_finding {
     struct assay_bytes words; /* "False". Empty: there is no finding. */
-    struct assay_bytes by;    /* The desks' names. May be empty. */
+    struct assay_bytes by;    /* Who found it, and of what; or empty. */
     /* A class of room.css: "true", "mixed", "differ", "false" or "misleading".
      * NULL and all others give the question mark. */
     const char *sign;

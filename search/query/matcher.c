@@ -2,6 +2,7 @@
 #include "matcher.h"
 
 #include "../index/pictures.h"
+#include "formats/input/reasons.h"
 #include "snippet.h"
 #include "store/refs.h"
 #include "system/array.h"
@@ -145,6 +146,26 @@ static void find_address(struct best *best, const struct store_chain *chain)
     best->position.tie = chain->item.row->lsn;
 }
 
+/* A snippet has the reasons without the marks of CommonMark. */
+static void take_marks_out(const struct assay_record *record,
+                           struct search_fields *fields,
+                           struct assay_buffer *words)
+{
+    struct assay_verdict verdict;
+
+    if (record->payload.kind != ASSAY_KIND_VERDICT ||
+        assay_verdict_read(record->body, &verdict, NULL) != ASSAY_OK) {
+        return;
+    }
+    words->len = 0;
+    fmt_reasons_words(&verdict, words);
+    for (size_t i = 0; i < fields->count && words->len > 0; i++) {
+        if (fields->list[i].text.data == verdict.rationale.data) {
+            fields->list[i].text = assay_buffer_bytes(words);
+        }
+    }
+}
+
 /* Puts a match into a hit; false if there is none. */
 static bool take(const struct best *best, struct search_hit *hit)
 {
@@ -159,6 +180,7 @@ static bool take(const struct best *best, struct search_hit *hit)
                                                .text = best->address.text};
     } else {
         search_fields_of(best->record, &fields);
+        take_marks_out(best->record, &fields, &hit->passage);
         search_snippet_make(&best->matcher->pattern, &fields, &hit->snippet);
     }
     return true;

@@ -138,9 +138,8 @@ struct search_hit {
 
     struct store_chain *original; /* Of a translation, if that has verdicts. */
 
-    /* Only for saved pages: */
-    struct assay_capture page;
-    struct assay_buffer passage; /* Owns the text of the snippet. */
+    struct assay_capture page;   /* Only for saved pages. */
+    struct assay_buffer passage; /* Owns the snippet of a page or of reasons. */
 
     /* Only for similar claims: */
     double likeness;      /* Of the two wordings, from 0 to 1. */

@@ -400,3 +400,14 @@ void store_chain_free(struct store_chain *chain)
         free(memory);
     }
 }
+
+bool store_chain_has(const struct store_chain *whole,
+                     const struct assay_id *claim)
+{
+    for (size_t i = 0; i <= whole->joined_count; i++) {
+        if (assay_id_equal(&store_chain_at(whole, i)->item.id, claim)) {
+            return true;
+        }
+    }
+    return false;
+}

@@ -259,6 +259,10 @@ store_chain_at(const struct store_chain *chain, size_t index)
     return index == 0 ? chain : &chain->joined[index - 1];
 }
 
+/* Whether a claim is the chain's own or a joined one. */
+bool store_chain_has(const struct store_chain *whole,
+                     const struct assay_id *claim);
+
 /* Fills an item for one record alone (show, log, list use it). chain's memory
  * is not needed: row must outlive the item. */
 ASSAY_MUST_CHECK

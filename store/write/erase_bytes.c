@@ -42,8 +42,10 @@ enum assay_err store_erase_bytes_note(struct store_batch *batch,
 {
     uint8_t sha256[ASSAY_HASH_SIZE];
 
-    /* The cache tells where in a page a quote was. */
-    if (assay_record_about(&row->record, ASSAY_REL_CAPTURE) != NULL) {
+    /* The cache tells where in a page a quote was, and has claims drawn across
+     * pictures. */
+    if (row->record.payload.kind == ASSAY_KIND_CLAIM ||
+        assay_record_about(&row->record, ASSAY_REL_CAPTURE) != NULL) {
         enum assay_err err = store_cache_drop(batch->view.ledger);
 
         (void)err; /* The erasure matters more. */

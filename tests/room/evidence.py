@@ -120,6 +120,29 @@ def a_takedown_brings_no_picture_back(folder, start):
     check(not files_of(room, better) and room.get(path)[0] == 404, "it goes out bare")
 
 
+def a_source_outlasts_a_wording_but_is_never_the_bare_picture(folder, start):
+    room = Room(folder, start)
+
+    def loads(claim):
+        return re.findall(r"evidence/(capture1\w+)", room.get(f"/claim/{claim}/")[1].decode())
+
+    meme, twin, chart = picture(room), picture(room), picture(room, "green")
+    claim, other = (add_claim(room, "--capture", meme, "--show", "picture",
+                              "--speaker", name) for name in ("Mia", "Ole"))
+    for each in claim, other:
+        add_source(room, each, "--capture", twin, "--show", "picture")
+    add_source(room, claim, "--capture", chart, "--show", "picture")
+    hiding = room.attempt("hide", other).stderr
+    check(f"assay hide {meme[:16]}" in hiding, hiding)
+    room.run("hide", "--undo", other)
+    better = room.by("ben", "claim", "correct", claim, "--speaker", "Max")
+    room.by("cyd", "retract", better, "--reason", "Wrong.")
+    check(loads(claim) == [chart] and twin in loads(other), loads(claim))
+    room.run("erase", meme, "--reason", "Asked.")
+    path = f"/claim/{other}/evidence/{twin}-0.jpg"
+    check(not loads(other) and room.get(path)[0] == 404, "it goes out bare")
+
+
 def a_late_source_has_its_picture(folder, start):
     room = Room(folder, start)
     sources = [{"url": f"https://a.example/{n}", "stance": "context"} for n in range(100)]
@@ -141,7 +164,11 @@ def a_wrong_option_is_explained(folder, _):
     url = "--url", "https://a.example/"
     cut = room.site.with_name("cut.jpg")
     cut.write_bytes(room.site.with_name("blue.jpg").read_bytes()[:900])
+    huge = room.site.with_name("huge.png")
+    Image.new("1", (12000, 12000)).save(huge)
     for why, *words in (
+            ("120 megapixels", "--capture", room.by("ben", "capture", str(huge)),
+             "--show", "picture"),
             ("needs --capture", *url, "--show", "picture"),
             ("needs --capture", *url, "--interview", "Ida Roe"),
             ("needs --interview", "--capture", meme, "--interview-by", "phone"),
@@ -172,6 +199,9 @@ def reasons_are_plain_unless_they_say_otherwise(folder, start):
     check('description" content="It &lt;never&gt; ran"' in pages[1], pages[1])
     check(re.search(r"ran –\s+No. See the log.", room.get("/feed.atom")[1].decode()),
           "the feed has marks")
+    check('"No. See the log.' in pages[1], "the ClaimReview has marks")
+    found = room.get("/search/?q=log")[1].decode()
+    check("No. See the <mark>log</mark>." in found, found)
     check(room.ask("search", "never")["hits"], "the headline is not found")
 
     feed = room.run("export", "--feed", room.team, "--url", "https://harbor.example/")
@@ -198,10 +228,15 @@ def an_import_keeps_what_a_sheet_lacks(folder, start):
     html = room.get(f"/claim/{better}/")[1].decode()
     check(files_of(room, better) and "Quill" in html, html)
     check(">A montage</h4>" in html and "<strong>Two</strong> old" in html, html)
+    file.write_text(room.run("export", "--csv").replace("A montage", "A collage"),
+                    encoding="utf-8")
+    room.by("cyd", "import", str(file), "--own")
+    check(">A collage</h4>" in room.get(f"/claim/{better}/")[1].decode(), "no headline")
 
 
 new.main([an_import_keeps_what_a_sheet_lacks, a_takedown_brings_no_picture_back,
           a_late_source_has_its_picture,
+          a_source_outlasts_a_wording_but_is_never_the_bare_picture,
           the_checked_picture_never_goes_out_bare,
           only_what_the_author_chose_is_served, a_wrong_option_is_explained,
           reasons_are_plain_unless_they_say_otherwise])

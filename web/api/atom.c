@@ -168,17 +168,6 @@ static void write_head(struct web_html *xml, const struct web_call *call,
              web_text(path), web_text(path), web_text(folder));
 }
 
-static bool has_claim(const struct store_chain *whole,
-                      const struct assay_id *id)
-{
-    for (size_t i = 0; i <= whole->joined_count; i++) {
-        if (assay_id_equal(&store_chain_at(whole, i)->item.id, id)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* Whether subscribers may have an entry for a claim: it had a verdict, or has
  * lost the records that would tell, by a rewording or an erasure. */
 static bool was_in_feed(const struct store_chain *chain,
@@ -224,7 +213,7 @@ static enum assay_err add_subject(struct feed *feed, struct store_row *row)
                   : ASSAY_E_NOT_FOUND;
     }
     for (size_t i = 0; err == ASSAY_OK && i < feed->count; i++) {
-        err = has_claim(feed->entries[i].chain, &row->record.id)
+        err = store_chain_has(feed->entries[i].chain, &row->record.id)
                   ? ASSAY_E_NOT_FOUND
                   : ASSAY_OK;
     }

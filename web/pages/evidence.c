@@ -9,6 +9,7 @@
 #include "parts.h"
 #include "protocol/hash.h"
 #include "store/captures/file.h"
+#include "store/fact_check/wordings.h"
 #include "store/inputs.h"
 #include "system/program.h"
 #include "verdict_walk.h"
@@ -19,6 +20,7 @@
 
 /* As many names as fit across a picture. */
 #define DESKS_MAX 3
+#define QUOTE_LEN_MAX 120
 #define VERSION_LEN 4
 #define DESCRIPTION_LEN_MAX 160
 
@@ -28,6 +30,17 @@ struct stamp {
     struct assay_buffer by;
     const char *sign;
 };
+
+/* A picture may state several things, so the stamp quotes the one it is for. */
+static void add_claim(struct assay_buffer *by, const struct store_chain *whole)
+{
+    struct web_html plain = {
+        .out = by, .is_unescaped = true, .is_text_only = true};
+
+    WEB_HTML(&plain, " · “{}”",
+             web_excerpt(store_wordings_current(whole, whole)->claim.text,
+                         QUOTE_LEN_MAX));
+}
 
 static struct stamp stamp_of(const struct web_page *page,
                              const struct store_chain *whole)
@@ -49,6 +62,7 @@ static struct stamp stamp_of(const struct web_page *page,
     if (count == 0) {
         assay_buffer_add(&stamp.by, whole->item.team_name);
     }
+    add_claim(&stamp.by, whole);
     return stamp;
 }
 

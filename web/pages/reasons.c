@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "reasons.h"
 
+#include "../json/chain.h"
 #include "evidence.h"
 #include "formats/input/reasons.h"
 
 struct writing {
     struct web_page *page;
     const struct store_chain *whole;
+    bool counts;
 };
 
 static const char *const tags[] = {
@@ -18,7 +20,8 @@ static const char *const tags[] = {
     [FMT_REASONS_ITEM] = "li",     [FMT_REASONS_PREFORMATTED] = "pre",
 };
 
-/* A picture that the page doesn't have leaves its description. */
+/* A picture that the page doesn't have leaves its description. So does one that
+ * would put today's finding into a past verdict. */
 static void write_picture(const struct writing *writing,
                           const struct fmt_reasons_event *event)
 {
@@ -27,6 +30,7 @@ static void write_picture(const struct writing *writing,
 
     if (!web_shown_find_picture(page->visit, writing->whole, &event->capture,
                                 event->moment_s, &shown) ||
+        (shown.is_checked && !writing->counts) ||
         !web_evidence_write_picture(page, writing->whole, &shown,
                                     web_text(event->text))) {
         WEB_HTML(&page->html, "<i>{}</i>", web_text(event->text));
@@ -56,9 +60,10 @@ static void write_part(void *context, const struct fmt_reasons_event *event)
 }
 
 void web_reasons_write(struct web_page *page, const struct store_chain *whole,
-                       const struct assay_verdict *verdict)
+                       const struct store_chain_verdict *of)
 {
-    struct writing writing = {page, whole};
+    const struct assay_verdict *verdict = &of->verdict;
+    struct writing writing = {page, whole, web_verdict_counts(of)};
 
     if (verdict->headline.len > 0) {
         WEB_HTML(&page->html,

@@ -8,6 +8,6 @@
 #include "../html/layout.h"
 
 void web_reasons_write(struct web_page *page, const struct store_chain *whole,
-                       const struct assay_verdict *verdict);
+                       const struct store_chain_verdict *of);
 
 #endif

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "review.h"
 
+#include "formats/input/reasons.h"
 #include "formats/url/split.h"
 #include "protocol/reading/ascii.h"
 #include "store/fact_check/wordings.h"
@@ -37,6 +38,21 @@ static bool is_this_page(const struct web_page *page, struct assay_bytes url)
            assay_ascii_find(url, 0, page->path) < url.len;
 }
 
+/* An export keeps the marks of CommonMark, since it may be imported again. */
+static void take_marks_out(struct web_page *page,
+                           const struct assay_verdict *verdict, json_t *review)
+{
+    struct assay_buffer words = {0};
+
+    fmt_reasons_words(verdict, &words);
+    if (words.len > 0) {
+        words.has_failed |=
+            json_string_setn(json_object_get(review, "reviewBody"),
+                             (const char *)words.data, words.len) != 0;
+    }
+    assay_buffer_clear_for(&words, page->html.out);
+}
+
 json_t *web_review_of(struct web_page *page, const struct store_chain *chain)
 {
     const struct store_chain_verdict *own = find_own(page, chain);
@@ -55,5 +71,8 @@ json_t *web_review_of(struct web_page *page, const struct store_chain *chain)
     }
     web_page_is_ok(page, export_claimreview(page->visit->view, &own->item.id,
                                             &address, &review));
+    if (review != NULL && own->verdict.is_commonmark) {
+        take_marks_out(page, &own->verdict, review);
+    }
     return review;
 }

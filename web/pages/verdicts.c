@@ -146,7 +146,7 @@ static void write_reasons(struct web_page *page,
         web_part_prose(page, verdict->change.what);
         WEB_HTML(&page->html, "</div>\n");
     }
-    web_reasons_write(page, walk->whole, verdict);
+    web_reasons_write(page, walk->whole, walk->verdict);
     if (verdict->review_url.len > 0) {
         WEB_HTML(&page->html, "<p class='small'><a href='{}'>{}</a></p>",
                  web_url(verdict->review_url),

@@ -60,6 +60,7 @@ static bool is_checked(const struct store_chain *whole,
     return false;
 }
 
+/* Nobody can tell any more which file an erased capture had. */
 static bool was_made_in(struct store_view *view, const struct assay_id *claim,
                         const struct assay_capture *file)
 {
@@ -75,8 +76,8 @@ static bool was_made_in(struct store_view *view, const struct assay_id *claim,
 
         if (named->relation == ASSAY_REL_CAPTURE &&
             store_view_by_id(view, &named->id, &saved) == ASSAY_OK &&
-            assay_capture_read(saved.record.body, &about, NULL) == ASSAY_OK &&
-            memcmp(about.sha256, file->sha256, sizeof(about.sha256)) == 0) {
+            (assay_capture_read(saved.record.body, &about, NULL) != ASSAY_OK ||
+             memcmp(about.sha256, file->sha256, sizeof(about.sha256)) == 0)) {
             return true;
         }
     }
@@ -162,7 +163,8 @@ static bool is_current(struct web_visit *visit, const struct store_chain *whole,
 
     return web_item_speaks(&current->item) &&
            (item != &whole->item || has_place(current, place)) &&
-           !was_reworded(visit->choice, &current->item);
+           !(is_checked(whole, &place->about) &&
+             was_reworded(visit->choice, &current->item));
 }
 
 static enum assay_show show_of(struct web_visit *visit,
