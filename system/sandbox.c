@@ -478,9 +478,9 @@ enum assay_err system_sandbox_enter(void)
                : ASSAY_E_UNSAFE;
 }
 
-enum assay_err system_sandbox_enter_server(const char *const *paths)
+enum assay_err system_sandbox_enter_server(const char *const *paths,
+                                           size_t log_max)
 {
-    const rlim_t output = SYSTEM_SANDBOX_OUTPUT_MAX;
     struct task task = {.has_threads = true, .is_server = true};
     const enum assay_err err = make_filter(&task, denied_to_programs, false);
 
@@ -488,7 +488,8 @@ enum assay_err system_sandbox_enter_server(const char *const *paths)
         return err;
     }
     (void)setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
-    (void)setrlimit(RLIMIT_FSIZE, &(struct rlimit){output, output});
+    (void)setrlimit(RLIMIT_FSIZE, &(struct rlimit){log_max, log_max});
+    (void)signal(SIGXFSZ, SIG_IGN);
     return clearenv() == 0 && filter_calls(&task) &&
                    hide_files(paths, open(".", O_PATH | O_CLOEXEC))
                ? ASSAY_OK

@@ -53,8 +53,8 @@ ASSAY_MUST_CHECK enum assay_err system_sandbox_enter(void);
 
 /* The same before a server's program replaces this process. It has no limit of
  * memory, may read paths, which end with NULL, and may listen on a Unix socket
- * in the current folder. */
+ * in the current folder. Of what it writes, log_max bytes are kept. */
 ASSAY_MUST_CHECK enum assay_err
-system_sandbox_enter_server(const char *const *paths);
+system_sandbox_enter_server(const char *const *paths, size_t log_max);
 
 #endif

@@ -3,6 +3,7 @@
 #include "../query/search_options.h"
 #include "../report.h"
 #include "search/words/terms.h"
+#include "search/words/url_terms.h"
 #include "web/json/fields.h"
 
 #include <sys/stat.h>
@@ -67,6 +68,20 @@ static void note_unread(const struct cli_args *args, struct assay_bytes text)
     }
 }
 
+static const char *nothing_found(const struct cli_search *search)
+{
+    if (search_address_is(search->query.words)) {
+        return "Nothing found. The address was not opened, so a short link is "
+               "not followed. Try the words of the post.";
+    }
+    return search->hits->meaning != SEARCH_MEANING_OFF
+               ? "Nothing found."
+               : "Nothing found. Only words are compared, so a check in "
+                 "another "
+                 "language would be missed. To find those, too: assay model "
+                 "use";
+}
+
 static enum cli_exit find_words(struct cli_context *context,
                                 const struct cli_args *args)
 {
@@ -84,12 +99,7 @@ static enum cli_exit find_words(struct cli_context *context,
         code = cli_search_run(&search, CLI_FIND_SIMILAR);
     }
     if (code == CLI_DONE) {
-        code = cli_search_print(
-            &search, search.hits->meaning != SEARCH_MEANING_OFF
-                         ? "Nothing found."
-                         : "Nothing found. Only words are compared, so a check "
-                           "in another language would be missed. To find "
-                           "those, too: assay model use");
+        code = cli_search_print(&search, nothing_found(&search));
     }
     if (code <= CLI_NO && search.hits != NULL && !context->json) {
         note_unread(args, search.query.words);

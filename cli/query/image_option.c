@@ -70,8 +70,9 @@ static enum cli_exit report(const char *what, enum assay_err err)
         return CLI_ENVIRONMENT;
     }
     if (err == ASSAY_E_MALFORMED || err == ASSAY_E_LIMIT) {
-        cli_report("the picture is damaged, too large, or an animated WebP. "
-                   "Save it again as a JPEG of up to 100 megapixels.");
+        cli_report(
+            "the picture is damaged, too large, or an animated WebP. "
+            "Save it again as a JPEG of up to 64 MiB and 120 megapixels.");
         return CLI_REFUSED;
     }
     if (err == ASSAY_E_UNSAFE) {
@@ -204,6 +205,9 @@ static bool read_words(const struct cli_search *search, struct assay_bytes file,
     } else if (err == ASSAY_E_UNSAFE) {
         cli_note("The text in the picture was not read. That needs Linux with "
                  "Landlock, and Tesseract in /usr/bin.");
+    } else if (err == ASSAY_E_IO) {
+        cli_note("The text in the picture was not read: Tesseract has failed. "
+                 "Check its language files with: tesseract --list-langs");
     } else if (err != ASSAY_OK) {
         cli_note("The text in the picture was not read: the picture is damaged "
                  "or too large. Try a screenshot of it.");

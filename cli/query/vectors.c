@@ -4,6 +4,7 @@
 #include "../interrupt.h"
 #include "../report.h"
 #include "protocol/reading/ascii.h"
+#include "search/model/install.h"
 #include "search/model/server.h"
 #include "search_options.h"
 #include "system/files.h"
@@ -133,6 +134,10 @@ enum cli_exit cli_vectors_report(const struct search_model *model,
                    "file of a sentence model.",
                    model->detail, model->choice.file);
         show_log(model);
+        if (strstr(model->choice.file, "/" SEARCH_STANDARD_FILE) != NULL) {
+            cli_note(
+                "To get it anew, delete that file and run: assay model use");
+        }
     }
     return CLI_ENVIRONMENT;
 }

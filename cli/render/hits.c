@@ -164,7 +164,12 @@ static void write_likeness(struct cli_term *term, const struct search_hit *hit)
             lead = " and";
         }
     }
-    cli_put(term, CLI_WARN, hit->differences != 0 ? ":" : "");
+    if (search_hit_is_doubtful(hit)) {
+        cli_put(term, CLI_WARN,
+                hit->differences != 0
+                    ? ":"
+                    : "Partly the same words; the verdict may not apply:");
+    }
     cli_end(term);
 }
 

@@ -260,6 +260,8 @@ enum assay_err fmt_ocr_read(struct assay_bytes file,
     }
     if (err == ASSAY_OK) {
         err = run(assay_buffer_bytes(&drawn), languages.names, &result);
+        /* We have drawn this picture, so the fault is Tesseract's. */
+        err = err == ASSAY_E_MALFORMED ? ASSAY_E_IO : err;
     }
     if (err == ASSAY_OK) {
         take_table((const char *)result.output.data, words_out);

@@ -185,6 +185,9 @@ static bool fits_part(struct assay_bytes form, struct assay_bytes part,
     if (strchr("$#~@>", sign) == NULL) {
         return sign == '*' ? part.len > 0 : is_one_of(part, form);
     }
+    if (sign == '#' && ends_with(part, assay_bytes_of(".html"))) {
+        part.len -= strlen(".html");
+    }
     if (part.len <= start || memcmp(part.data, form.data, start) != 0 ||
         (sign == '#' && !is_number(part)) ||
         (sign == '@' && !assay_ascii_has(part, 0, "http:") &&

@@ -83,6 +83,11 @@ static void read_batch(struct search_index *index, struct store_view *view,
     }
 }
 
+static bool may_be_the_text(enum assay_err err)
+{
+    return err == ASSAY_E_LIMIT || err == ASSAY_E_MALFORMED;
+}
+
 /* A text that a working server refuses gets zeros, so that the others go on. */
 static enum assay_err embed_singly(struct search_embedding *embedding,
                                    struct batch *batch)
@@ -95,7 +100,7 @@ static enum assay_err embed_singly(struct search_embedding *embedding,
 
         err = search_embed(embedding->model, embedding->patience,
                            &batch->texts[i], 1, vector);
-        if (err == ASSAY_E_LIMIT) {
+        if (may_be_the_text(err)) {
             err = search_embed(embedding->model, embedding->patience, &text, 1,
                                vector);
             memset(vector->values, 0, sizeof(vector->values));
@@ -146,8 +151,13 @@ void search_embedding_step(struct search_index *index, struct store_view *view,
         embedding->err = search_embed(embedding->model, embedding->patience,
                                       batch.texts, batch.count, batch.vectors);
     }
-    if (batch.count > 0 && embedding->err == ASSAY_E_LIMIT) {
+    if (batch.count > 0 && may_be_the_text(embedding->err)) {
         embedding->err = embed_singly(embedding, &batch);
+    }
+    for (size_t i = 0; i < batch.count; i++) {
+        if (!search_embed_has_words(batch.texts[i])) {
+            memset(batch.vectors[i].values, 0, sizeof(batch.vectors[i].values));
+        }
     }
     if (batch.count > 0 && embedding->err == ASSAY_OK) {
         write_batch(index, embedding, &batch);

@@ -74,18 +74,20 @@ static void put(struct search_index *index, const struct picture *picture,
     }
 }
 
-/* If another writer is at work, the text comes from the cache next time. */
-static void read_one(struct search_index *index, const struct picture *picture)
+/* If another writer is at work, the text comes from the cache next time. False
+ * after an interruption, which is no fault of the picture's. */
+static bool read_one(struct search_index *index, const struct picture *picture)
 {
     struct assay_buffer text = {0};
     const enum assay_err err =
         search_image_text(index->ledger, picture->sha256, &text);
 
-    if (search_sql_try_write(&index->sql)) {
+    if (err != ASSAY_E_STOPPED && search_sql_try_write(&index->sql)) {
         put(index, picture, err, &text);
         search_sql_end(&index->sql);
     }
     assay_buffer_clear(&text);
+    return err != ASSAY_E_STOPPED;
 }
 
 bool search_pictures_read(struct search_index *index, int time_ms)
@@ -96,10 +98,9 @@ bool search_pictures_read(struct search_index *index, int time_ms)
                                   FAILED + (uint64_t)time(NULL) / DAY_S};
 
     while (picture.languages != 0 && find_next(&index->sql, &picture)) {
-        if (now_ms() > end_ms) {
+        if (now_ms() > end_ms || !read_one(index, &picture)) {
             return true;
         }
-        read_one(index, &picture);
     }
     return false;
 }

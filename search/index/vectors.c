@@ -239,10 +239,24 @@ size_t search_vectors_nearest(struct search_index *index,
 
 uint8_t search_vectors_language(struct assay_bytes tag)
 {
+    /* These have a mark of their own. The others share the remaining marks. */
+    static const char common[] =
+        " af am ar az be bg bn bs ca cs da de el en es et eu fa fi fr gl gu ha "
+        "he hi hr hu hy id ig is it ja ka kk km kn ko ku ky lo lt lv mk ml mn "
+        "mr "
+        "ms my ne nl no or pa pl ps pt ro ru si sk sl so sq sr sv sw ta te th "
+        "tl "
+        "tr uk ur uz vi yo zh ";
+    const size_t count = sizeof(common) / 3;
     struct search_word first = {.end = 0};
 
     (void)search_word_next(tag, &first);
-    return (uint8_t)search_words_mix(0, first.folded, first.len);
+    const char *at = first.len == 2 ? strstr(common, first.folded) : NULL;
+
+    return (uint8_t)(at != NULL ? (size_t)(at - common) / 3
+                                : count + search_words_mix(0, first.folded,
+                                                           first.len) %
+                                              (SEARCH_LANGUAGE_MARKS - count));
 }
 
 bool search_vectors_read(struct assay_bytes bytes,

@@ -2,6 +2,7 @@
 #include "embed.h"
 
 #include "../words/url_terms.h"
+#include "../words/words.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 #include "server.h"
@@ -40,6 +41,7 @@ struct request {
     enum search_patience patience;
     struct system_curl lib;
     struct assay_buffer answer;
+    long timeout_ms;
     long status;
 };
 
@@ -133,7 +135,7 @@ static CURLcode post(struct request *request, const char *body)
         (void)lib->curl_easy_setopt(curl, CURLOPT_PROXY, ""); /* Drafts. */
         (void)lib->curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L);
         (void)lib->curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS,
-                                    timeouts_ms[request->patience]);
+                                    request->timeout_ms);
         (void)lib->curl_easy_setopt(curl, CURLOPT_HTTPHEADER, headers);
         (void)lib->curl_easy_setopt(curl, CURLOPT_POSTFIELDS, body);
         (void)lib->curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, take_answer);
@@ -177,7 +179,7 @@ static enum assay_err send_once(struct request *request, const char *body)
     (void)snprintf(model->detail, sizeof(model->detail),
                    "its server answered with HTTP status %ld", request->status);
     if (request->status == 400 || request->status == 413 ||
-        request->status == 500) {
+        request->status == 422 || request->status == 500) {
         return ASSAY_E_LIMIT;
     }
     return request->status == 200 ? ASSAY_OK : ASSAY_E_IO;
@@ -271,12 +273,32 @@ static int take_turn(const struct search_model *model)
     return -1;
 }
 
+bool search_embed_has_words(struct assay_bytes text)
+{
+    for (size_t pos = 0; pos < text.len;) {
+        const size_t end = assay_ascii_until(text, pos, " \t\r\n");
+        const struct assay_bytes run = assay_ascii_slice(text, pos, end);
+        struct search_word word = {.end = 0};
+
+        if (!search_address_is(run) && search_word_next(run, &word)) {
+            return true;
+        }
+        pos = end + 1;
+    }
+    return false;
+}
+
 enum assay_err search_embed(struct search_model *model,
                             enum search_patience patience,
                             const struct assay_bytes *texts, size_t count,
                             struct search_vector *vectors_out)
 {
-    struct request request = {.model = model, .patience = patience};
+    /* One text is soon read, and somebody may be waiting for the answer. */
+    const bool is_brief = patience == SEARCH_PATIENT && count == 1;
+    struct request request = {
+        .model = model,
+        .patience = patience,
+        .timeout_ms = timeouts_ms[is_brief ? SEARCH_BACKGROUND : patience]};
     enum assay_err err = ASSAY_E_LIMIT;
 
     if (!system_curl_load(&request.lib)) {

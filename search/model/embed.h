@@ -17,6 +17,9 @@ enum search_patience {
     SEARCH_PATIENT
 };
 
+/* Addresses and signs alone have no meaning for a model. */
+bool search_embed_has_words(struct assay_bytes text);
+
 /* Only the beginning of a long text counts, and no address in it. ASSAY_E_BUSY
  * if the server is starting, resting or slow, ASSAY_E_LIMIT if it refuses a
  * text, ASSAY_E_IO if it fails, ASSAY_E_MALFORMED for a wrong answer,

@@ -26,6 +26,9 @@
 #define REST_S 10
 #define LOOK_MS 200
 #define PATHS_MAX 128
+
+/* Older versions log every text, but their start has filled so much by then. */
+#define LOG_MAX 512
 #define NICENESS 10
 
 /* The descriptors that the watcher gets. */
@@ -88,7 +91,7 @@ static int confine(void *context)
     (void)close(FOLDER_FD);
     (void)close(LOCK_FD);
     (void)!nice(NICENESS);
-    if (system_sandbox_enter_server(paths) != ASSAY_OK) {
+    if (system_sandbox_enter_server(paths, LOG_MAX) != ASSAY_OK) {
         (void)dprintf(
             STDERR_FILENO,
             "confining it needs libseccomp2, and Linux 5.13 with Landlock\n");

@@ -51,6 +51,13 @@ size_t search_hits_count_strong(const struct search_hits *hits)
     return count;
 }
 
+bool search_hit_is_doubtful(const struct search_hit *hit)
+{
+    return hit->differences != 0 ||
+           (hit->closeness == SEARCH_CLOSE && !hit->is_likely &&
+            hit->snippet.mark_count + hit->asked.mark_count > 0);
+}
+
 void search_hits_free(struct search_hits *hits)
 {
     if (hits != NULL) {

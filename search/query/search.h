@@ -171,6 +171,10 @@ void search_hits_cut(struct search_hits *hits, size_t count);
 /* The hits that are not weak. */
 size_t search_hits_count_strong(const struct search_hits *hits);
 
+/* Whether the claim shares words with the question, but may say something else.
+ */
+bool search_hit_is_doubtful(const struct search_hit *hit);
+
 /* Whether the same search may soon find more. */
 static inline bool search_hits_are_partial(const struct search_hits *hits)
 {

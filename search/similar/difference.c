@@ -410,16 +410,21 @@ static bool replaces_word(const struct sides *sides)
 }
 
 /* In a short text, any words in place of the claim's may turn it round: "crime
- * has fallen" for "crime rose last year". */
+ * has fallen" for "crime rose last year". So may a "no" anywhere. */
 static bool swaps_words(const struct sides *sides)
 {
     const struct side *text = &sides->text;
     size_t own = 0;
+    bool denies = false;
 
     for (size_t i = 0; i < text->count; i++) {
-        own += text->states[i] == ABSENT && has_kind(&text->tokens[i], OTHERS);
+        if (text->states[i] == ABSENT) {
+            own += has_kind(&text->tokens[i], OTHERS);
+            denies |= text->tokens[i].kind == SEARCH_DIFFERS_NEGATION;
+        }
     }
-    return own <= SHORT_MAX && both_have_own(sides, OTHERS);
+    return own <= SHORT_MAX &&
+           (denies || (own > 0 && count_in(&sides->claim, OTHERS, true) > 0));
 }
 
 /* What stands around the passage can turn it round, too. */
@@ -472,7 +477,8 @@ static void describe(struct sides *sides, struct assay_bytes text,
         negates(&sides->claim, side) || negates(side, &sides->claim);
     mark(&sides->claim, marks_common, 0, &comparison->claim);
     if (side->end > side->begin) {
-        if (comparison->differences == 0) {
+        if (comparison->differences == 0 ||
+            count_in(side, ANY_KIND, true) == 0) {
             take_context(&sides->text);
         }
         const size_t begin = side->tokens[side->begin].mark.begin;

@@ -26,10 +26,8 @@ static bool is_listed(const struct search_hits *hits,
     for (size_t i = 0; i < hits->count; i++) {
         const struct store_chain *chain = hits->list[i].chain;
 
-        for (size_t at = 0; chain != NULL && at <= chain->joined_count; at++) {
-            if (assay_id_equal(&store_chain_at(chain, at)->item.id, claim)) {
-                return true;
-            }
+        if (chain != NULL && store_chain_has(chain, claim)) {
+            return true;
         }
     }
     return false;
@@ -60,8 +58,10 @@ static enum assay_err add_claim(struct listing *listing, struct store_row *row)
         return err == ASSAY_E_NOT_FOUND || err == ASSAY_E_AUTH ? ASSAY_OK : err;
     }
     hit.record = listing->copy.record;
+    err = search_original_find(filter->view, filter->asker, hit.chain,
+                               &hit.original);
     listing->hits->list[listing->hits->count++] = hit;
-    return ASSAY_OK;
+    return err;
 }
 
 static enum assay_err add_claims(struct listing *listing,
@@ -204,7 +204,7 @@ static void warn(struct search_hits *copies, struct search_hit *by_text)
         struct search_hit *copy = &copies->list[i];
 
         if (copy->chain != NULL &&
-            assay_id_equal(&copy->chain->item.id, &by_text->chain->item.id)) {
+            store_chain_has(copy->chain, &by_text->chain->item.id)) {
             assay_buffer_clear(&copy->passage);
             copy->differences = by_text->differences;
             copy->asked = by_text->asked;

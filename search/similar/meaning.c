@@ -21,6 +21,12 @@
 #define WEIGHT_OF_PIECES 0.35F
 #define WEIGHT_OF_SHARE 0.4F
 
+/* Which claims may pass the filters. */
+struct passing {
+    struct search_filter *filter;
+    uint8_t *counts; /* By LSN: in how many of the filter's lists it is. */
+};
+
 static void top_up(struct search_filter *filter, struct search_model *model)
 {
     struct search_embedding embedding = {.model = model,
@@ -45,6 +51,9 @@ static enum search_meaning_state ask(struct search_meaning *meaning,
     const bool is_hurried = filter->asker->has_budget;
     struct search_index *index = filter->index;
 
+    if (!search_embed_has_words(query->words)) {
+        return SEARCH_MEANING_ON;
+    }
     if (!is_hurried && !query->spares_model && !index->is_temporary &&
         search_embedding_is_behind(index, model)) {
         top_up(filter, model);
@@ -182,9 +191,8 @@ static void guess_leads(struct search_meaning *meaning,
     }
 }
 
-static bool sees(void *context, uint64_t claim)
+static bool sees(struct search_filter *filter, uint64_t claim)
 {
-    struct search_filter *filter = context;
     struct store_row row;
     struct store_item item;
 
@@ -192,6 +200,59 @@ static bool sees(void *context, uint64_t claim)
            search_sql_ok(&filter->index->sql,
                          store_item_fill(filter->view, &row, false, &item)) &&
            search_filter_reads(filter, &item);
+}
+
+static bool may_pass(void *context, uint64_t claim)
+{
+    const struct passing *passing = context;
+    struct search_filter *filter = passing->filter;
+
+    return claim <= filter->view->last_lsn &&
+           (filter->facet_count == 0 ||
+            passing->counts[claim] == filter->facet_count) &&
+           sees(filter, claim);
+}
+
+/* One pass through each list is quicker than a look-up for each near claim. */
+static void count_lists(struct passing *passing)
+{
+    const struct search_filter *filter = passing->filter;
+
+    for (size_t i = 0; i < filter->facet_count; i++) {
+        struct search_statement *rows = SEARCH_SQL(
+            &filter->index->sql, "SELECT claim FROM lists WHERE facet = ?",
+            filter->facets[i]);
+
+        while (search_sql_next(rows)) {
+            const uint64_t claim = search_sql_number(rows, 0);
+
+            if (claim <= filter->view->last_lsn &&
+                passing->counts[claim] == i) {
+                passing->counts[claim]++;
+            }
+        }
+    }
+}
+
+static size_t find_nearest(struct search_meaning *meaning,
+                           uint64_t claims_out[SEARCH_NEAREST_MAX])
+{
+    struct search_filter *filter = meaning->filter;
+    struct passing passing = {
+        filter,
+        calloc(filter->facet_count > 0 ? filter->view->last_lsn + 1 : 1, 1)};
+
+    if (passing.counts == NULL) {
+        (void)search_sql_ok(&filter->index->sql, ASSAY_E_NOMEM);
+        return 0;
+    }
+    count_lists(&passing);
+    const size_t count = search_vectors_nearest(
+        filter->index, &meaning->question,
+        &(struct search_sight){may_pass, &passing}, claims_out);
+
+    free(passing.counts);
+    return count;
 }
 
 static void add(struct search_meaning *meaning, uint64_t claim)
@@ -211,7 +272,7 @@ void search_meaning_begin(struct search_meaning *meaning,
         search_model_open(filter->view->ledger, false, &model);
 
     meaning->count = meaning->question.count = 0;
-    meaning->sight = (struct search_sight){sees, filter};
+    meaning->filter = filter;
     meaning->baseline = model.choice.baseline;
     if (err == ASSAY_OK && model.choice.is_tried) {
         meaning->state = ask(meaning, filter, &model, claim);
@@ -224,7 +285,7 @@ void search_meaning_begin(struct search_meaning *meaning,
 
 void search_meaning_add(struct search_meaning *meaning, uint64_t claim)
 {
-    if (meaning->question.count > 0 && sees(meaning->sight.context, claim)) {
+    if (meaning->question.count > 0 && sees(meaning->filter, claim)) {
         add(meaning, claim);
     }
 }
@@ -233,8 +294,7 @@ void search_meaning_rank(struct search_meaning *meaning,
                          const struct search_ranking *ranking)
 {
     uint64_t claims[SEARCH_NEAREST_MAX];
-    const size_t count = search_vectors_nearest(
-        ranking->index, &meaning->question, &meaning->sight, claims);
+    const size_t count = find_nearest(meaning, claims);
 
     for (size_t i = 0; i < count; i++) {
         add(meaning, claims[i]);

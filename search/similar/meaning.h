@@ -25,7 +25,7 @@ struct search_neighbour {
 struct search_meaning {
     enum search_meaning_state state;
     float baseline;
-    struct search_sight sight;
+    struct search_filter *filter;
     struct search_vector question; /* Its count is 0 if it has none. */
     struct search_neighbour list[SEARCH_NEAREST_MAX + SEARCH_MEANING_WORDED];
     size_t count;

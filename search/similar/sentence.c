@@ -17,7 +17,7 @@ static const char negations[] =
     "keinen keinem keiner nie niemals ohne ne pas jamais aucun aucune sans "
     "nunca jamas ningun ninguna nao nenhum nenhuma non niet geen nooit nigdy "
     "degil tidak bukan false fake untrue hoax myth falsch faux falso "
-    "mythos mythe mito "
+    "mythos mythe mito debunked "
     "не нет никогда "
     "لا لم لن ليس "
     "नहीं "

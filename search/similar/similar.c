@@ -30,18 +30,16 @@ struct asking {
     struct store_view *view;
     const struct search_asker *asker;
     struct search_query query;
+    bool has_searched; /* For these very words, in vain. */
 };
 
 static bool has_claim(const struct search_hits *hits,
                       const struct store_chain *chain)
 {
     for (size_t i = 0; i < hits->count; i++) {
-        for (size_t n = 0;
-             hits->list[i].chain != NULL && n <= chain->joined_count; n++) {
-            if (assay_id_equal(&hits->list[i].chain->item.id,
-                               &store_chain_at(chain, n)->item.id)) {
-                return true;
-            }
+        if (hits->list[i].chain != NULL &&
+            store_chain_has(chain, &hits->list[i].chain->item.id)) {
+            return true;
         }
     }
     return false;
@@ -56,6 +54,20 @@ static void take(struct search_hits *hits, size_t limit, struct search_hit *hit)
         hits->list[hits->count++] = *hit;
         *hit = (struct search_hit){.chain = NULL};
     }
+}
+
+/* Finds what a text and a hit's claim don't share. */
+static enum assay_err compare(struct assay_bytes text,
+                              const struct search_hit *hit,
+                              struct search_comparison *found_out)
+{
+    struct search_stemmers stemmers = {{NULL}};
+    const enum assay_err err =
+        search_difference_find(&stemmers, hit->chain->claim.lang, text,
+                               hit->chain->claim.text, found_out);
+
+    search_stemmers_clear(&stemmers);
+    return err;
 }
 
 /* The first claim is the likely one if no other is known there in the same way.
@@ -149,6 +161,62 @@ static enum assay_err add_addresses(const struct asking *asking,
     return err;
 }
 
+/* Whoever begins with a phrase or excludes a word wants exact matches. */
+static bool is_sentence(struct assay_bytes text, size_t words_min)
+{
+    struct search_word word = {.end = 0};
+    size_t count = 0;
+    bool excludes = false;
+
+    while (search_word_next(text, &word)) {
+        excludes |=
+            word.begin >= 2 && memcmp(text.data + word.begin - 2, " -", 2) == 0;
+        count++;
+    }
+    return count >= words_min && !search_address_is(text) &&
+           (count > 3 * SENTENCE_WORDS || (!excludes && text.data[0] != '"'));
+}
+
+/* A claim that the words find, too, keeps its marks. */
+static void keep_marks(struct search_hits *hits, struct search_hit *by_words)
+{
+    for (size_t i = 0; by_words->chain != NULL && i < hits->count; i++) {
+        struct search_hit *hit = &hits->list[i];
+
+        if (by_words->closeness == SEARCH_CLOSE &&
+            by_words->asked.mark_count > 0 &&
+            store_chain_has(hit->chain, &by_words->chain->item.id)) {
+            search_hit_clear(hit);
+            *hit = *by_words;
+            *by_words = (struct search_hit){.chain = NULL};
+        }
+    }
+}
+
+/* Words that are mostly mistyped share too few pieces with their claim. */
+static enum assay_err add_mistyped(const struct asking *asking,
+                                   struct search_hits *hits)
+{
+    struct search_hits *found = NULL;
+    struct search_comparison comparison;
+    enum assay_err err =
+        search_claims(asking->view, asking->asker, &asking->query, &found);
+
+    for (size_t i = 0; err == ASSAY_OK && i < found->count; i++) {
+        struct search_hit *hit = &found->list[i];
+
+        if (hit->snippet.field == SEARCH_FIELD_CLAIM) {
+            hit->closeness = SEARCH_CLOSE;
+            err = compare(asking->query.words, hit, &comparison);
+            err = err == ASSAY_OK ? search_difference_show(&comparison, hit)
+                                  : err;
+            take(hits, asking->query.limit, hit);
+        }
+    }
+    search_hits_free(found);
+    return err == ASSAY_E_LIMIT ? ASSAY_OK : err;
+}
+
 /* What the words say about a claim comes before what an address does: a post
  * may link to the page that it contradicts. */
 static enum assay_err add_message(const struct asking *asking,
@@ -166,8 +234,14 @@ static enum assay_err add_message(const struct asking *asking,
     if (err == ASSAY_OK && except == NULL) {
         err = add_addresses(asking, hits);
     }
+    if (err == ASSAY_OK && except == NULL && !asking->has_searched &&
+        hits->count + search_hits_count_strong(found) == 0 &&
+        is_sentence(asking->query.words, MEANING_WORDS)) {
+        err = add_mistyped(asking, hits);
+    }
     if (err == ASSAY_OK) {
         for (size_t i = 0; i < found->count; i++) {
+            keep_marks(hits, &found->list[i]);
             take(hits, asking->query.limit, &found->list[i]);
         }
         hits->is_similar = true;
@@ -176,22 +250,6 @@ static enum assay_err add_message(const struct asking *asking,
     }
     search_hits_free(found);
     return err;
-}
-
-/* Whoever begins with a phrase or excludes a word wants exact matches. */
-static bool is_sentence(struct assay_bytes text, size_t words_min)
-{
-    struct search_word word = {.end = 0};
-    size_t count = 0;
-    bool excludes = false;
-
-    while (search_word_next(text, &word)) {
-        excludes |=
-            word.begin >= 2 && memcmp(text.data + word.begin - 2, " -", 2) == 0;
-        count++;
-    }
-    return count >= words_min && !search_address_is(text) &&
-           (count > 3 * SENTENCE_WORDS || (!excludes && text.data[0] != '"'));
 }
 
 /* Matches in the reader's language must not hide a check in another. */
@@ -212,11 +270,11 @@ static enum assay_err add_related(const struct asking *asking, size_t limit,
     return err;
 }
 
-/* All words of "A attacked B" are in "B attacked A", and in its denial. */
+/* All words of "A attacked B" are in "B attacked A", and in its denial. "Legal"
+ * is found in "illegal". */
 static enum assay_err warn_of_opposites(struct assay_bytes text,
                                         struct search_hits *hits)
 {
-    struct search_stemmers stemmers = {{NULL}};
     struct search_comparison found;
     enum assay_err err = ASSAY_OK;
 
@@ -226,14 +284,13 @@ static enum assay_err warn_of_opposites(struct assay_bytes text,
         if (hit->snippet.field != SEARCH_FIELD_CLAIM) {
             continue;
         }
-        err = search_difference_find(&stemmers, hit->chain->claim.lang, text,
-                                     hit->chain->claim.text, &found);
-        if (err == ASSAY_OK &&
-            (found.differences & ~(unsigned)SEARCH_DIFFERS_WORD) != 0) {
+        err = compare(text, hit, &found);
+        if (err == ASSAY_OK && found.differences != 0 &&
+            (found.differences != SEARCH_DIFFERS_WORD ||
+             found.asked.mark_count > 0)) {
             err = search_difference_show(&found, hit);
         }
     }
-    search_stemmers_clear(&stemmers);
     return err;
 }
 
@@ -241,7 +298,7 @@ static struct asking asking_of(struct store_view *view,
                                const struct search_asker *asker,
                                const struct search_query *query, size_t limit)
 {
-    struct asking asking = {view, asker, *query};
+    struct asking asking = {view, asker, *query, false};
 
     asking.query.sort = SEARCH_SORT_BEST;
     asking.query.after = ASSAY_BYTES_NONE;
@@ -261,6 +318,23 @@ static enum assay_err hand_over(enum assay_err err, struct search_hits *hits,
     return err;
 }
 
+static enum assay_err find_similar(const struct asking *asking,
+                                   const struct assay_id *except,
+                                   struct search_hits **hits_out)
+{
+    const struct search_query *query = &asking->query;
+    struct search_hits *hits = NULL;
+    enum assay_err err = search_hits_new(query, query->limit, &hits);
+
+    if (err == ASSAY_OK && except == NULL && search_address_is(query->words)) {
+        err = add_address(asking, query->words, true, hits);
+    }
+    if (err == ASSAY_OK && hits->count == 0) {
+        err = add_message(asking, except, hits);
+    }
+    return hand_over(err, hits, hits_out);
+}
+
 enum assay_err search_similar(struct store_view *view,
                               const struct search_asker *asker,
                               const struct search_query *query,
@@ -268,16 +342,8 @@ enum assay_err search_similar(struct store_view *view,
                               struct search_hits **hits_out)
 {
     const struct asking asking = asking_of(view, asker, query, query->limit);
-    struct search_hits *hits = NULL;
-    enum assay_err err = search_hits_new(query, asking.query.limit, &hits);
 
-    if (err == ASSAY_OK && except == NULL && search_address_is(query->words)) {
-        err = add_address(&asking, query->words, true, hits);
-    }
-    if (err == ASSAY_OK && hits->count == 0) {
-        err = add_message(&asking, except, hits);
-    }
-    return hand_over(err, hits, hits_out);
+    return find_similar(&asking, except, hits_out);
 }
 
 enum assay_err search_or_similar(struct store_view *view,
@@ -285,7 +351,7 @@ enum assay_err search_or_similar(struct store_view *view,
                                  const struct search_query *query,
                                  struct search_hits **hits_out)
 {
-    const struct asking asking = asking_of(
+    struct asking asking = asking_of(
         view, asker, query, query->limit < LIMIT_DEFAULT ? query->limit : 0);
     const bool is_first_page = query->after.len == 0 && query->url.len == 0;
     const bool asks_model = is_first_page && !query->is_typing &&
@@ -303,7 +369,8 @@ enum assay_err search_or_similar(struct store_view *view,
         (asks_model ||
          (is_first_page && is_sentence(query->words, SENTENCE_WORDS)))) {
         search_hits_free(hits);
-        return search_similar(view, asker, &asking.query, NULL, hits_out);
+        asking.has_searched = true;
+        return find_similar(&asking, NULL, hits_out);
     }
     if (err == ASSAY_OK && is_sentence(query->words, STATEMENT_WORDS)) {
         err = warn_of_opposites(query->words, hits);

@@ -57,6 +57,9 @@ def a_looser_opposite_is_not_likely(folder, _):
                claim("schools", "Mayor Lind closed 12 schools in the northern district."))
     for text in ("New study: the measles vaccine does not actually cause any autism in kids",
                  "Crime fell sharply in Harbor City this year",
+                 "Last year in Harbor City, crime fell", "Harbor City: crime is down",
+                 "Crime rose in Harbor City last year? No way. It halved.",
+                 "Doctors have debunked that the measles vaccine causes autism in young children",
                  "Fuel prices went down in Sudland after the reform",
                  "Bicycle thefts in Old Westport have fallen", "Old Westport: bicycle thefts fall",
                  "On Tuesday the senator voted against the pension bill",
@@ -96,6 +99,22 @@ def an_address_in_a_message_is_looked_up(folder, _):
     shelf.finds("", "Read https://b.example/ today", command="similar")
     hit, = shelf.finds("post", "Otters don't vote! https://a.example/1", command="similar")
     same((hit["is_likely"], hit["differences"]), (False, ["negation"]))
+    shelf.load(claim("crime", "Crime rose in Harbor City last year", places=[{"url": "https://a.example/2"}]))
+    hit = shelf.ask("similar", "Crime has fallen in Harbor City https://a.example/2")["hits"][0]
+    check("[rose]" in marked(hit) and "fallen]" in marked({"match": hit["asked"]}), hit)
+
+
+def a_partial_match_says_that_it_may_not_apply(folder, start):
+    shelf = Shelf(folder)
+    shelf.load(claim("law", "The new election law is unconstitutional"),
+               claim("jab", "Vaccines cause autism in children"))
+    check("may not apply" in shelf("similar", "vaccines cure kids of autism"), "no warning")
+    hit, = shelf.finds("jab", "vacines casue autsim", command="similar")
+    same((hit["closeness"], hit["is_likely"]), ("close", False))
+    node = start(shelf.path, "--http", "127.0.0.1:0")
+    hit, = ask(node, q="The new election law is constitutional")["hits"]
+    same(hit["differences"], ["word"])
+    node.end()
 
 
 def a_translation_shows_the_verdict_on_its_original(folder, start):
@@ -125,7 +144,8 @@ def a_translation_shows_the_verdict_on_its_original(folder, start):
     node.end()
 
 
-nodes.main([what_differs_is_marked, a_looser_opposite_is_not_likely,
+nodes.main([what_differs_is_marked, a_partial_match_says_that_it_may_not_apply,
+            a_looser_opposite_is_not_likely,
             more_checks_of_a_rumour_keep_it_likely,
             an_address_in_a_message_is_looked_up,
             a_translation_shows_the_verdict_on_its_original])

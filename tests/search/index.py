@@ -47,7 +47,7 @@ def a_bad_index_is_made_again(folder, _):
             lambda: sql(shelf, "PRAGMA user_version = 99")):
         spoil()
         shelf.finds("b a", "otters")
-    same(sql(shelf, "PRAGMA user_version"), [(3,)])
+    same(sql(shelf, "PRAGMA user_version"), [(4,)])
     same(shelf.index.stat().st_mode & 0o777, 0o600)
     sql(shelf, "UPDATE texts0 SET head = 'walrus'")
     shelf.finds("", "walrus")

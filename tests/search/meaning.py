@@ -7,7 +7,7 @@ import pathlib
 import sqlite3
 import threading
 
-from shelf import Shelf, ask, check, claim, nodes, same, until
+from shelf import Shelf, ask, check, claim, nodes, same, until, verdict
 from word_model import WordModel, foreign
 
 OTTERS = "Otters bribed harbour voters"
@@ -46,6 +46,27 @@ def another_language_is_found_but_never_likely(folder, start):
     node.end()
     shelf("model", "off")
     same(shelf.ask("similar", OTTERS)["meaning"], "off")
+
+
+def a_filter_comes_before_the_nearest(folder, _):
+    shelf, _ = with_model(
+        folder, claim("theirs", foreign(OTTERS + " today again"), verdict("false"), lang="fr"),
+        *(claim(f"c{n}", f"{OTTERS} {n}x", lang="pt") for n in range(130)))
+    same(shelf.keys(shelf.ask("similar", OTTERS)["hits"][4:]), "theirs")
+    shelf.load(claim("nearer", foreign(OTTERS), lang="fr"))
+    shelf.finds("theirs", "--standing", "checked", OTTERS, command="similar")
+
+
+def a_text_without_meaning_holds_nothing_up(folder, _):
+    shelf, model = with_model(folder, claim("link", "https://a.example/1"))
+    model.trouble = lambda texts: (422, "{}") if "Odd" in texts else model.answer(texts)
+    shelf.load(claim("otters", OTTERS), claim("odd", "Odd"))
+    shelf.finds("otters", foreign(OTTERS), command="similar")
+    same(len(vectors(shelf)), 3)
+    model.texts.clear()
+    for text in "https://b.example/2", "😂😂":
+        shelf.finds("", text, command="similar")
+    same(model.texts, [])
 
 
 def desks_are_matched_across_languages(folder, _):
@@ -158,7 +179,8 @@ os.write(2, str([tries(harm) for harm in (
     check("said: 7" in shelf.said, shelf.said)
 
 
-nodes.main([another_language_is_found_but_never_likely, desks_are_matched_across_languages,
+nodes.main([another_language_is_found_but_never_likely, a_filter_comes_before_the_nearest, a_text_without_meaning_holds_nothing_up,
+            desks_are_matched_across_languages,
             secrets_are_not_found_by_meaning, words_answer_while_the_model_does_not,
             vectors_are_remade_only_for_another_model,
             a_wrong_model_is_refused_and_the_old_one_stays, the_server_is_confined])

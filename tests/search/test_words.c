@@ -81,6 +81,7 @@ static const struct {
     {9, "facebook.com/ben/photos/a.1"},
     {10, "tiktok.com/@ann/video/9?_r=1&_t=8k"},
     {10, "m.tiktok.com/embed/v2/9"},
+    {10, "m.tiktok.com/v/9.html"},
     {11, "instagram.com/p/Cx/"},
     {11, "instagram.com/reel/Cx/?hl=de"},
     {11, "instagram.com/ann/p/Cx"},

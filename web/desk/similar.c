@@ -6,6 +6,7 @@
 #include "entries.h"
 #include "protocol/reading/ascii.h"
 #include "run_assay.h"
+#include "search/query/hits.h"
 #include "search/similar/matches.h"
 #include "store/lists.h"
 
@@ -129,6 +130,26 @@ static bool names_readable(struct web_desk_call *call, const json_t *object,
            row.record.payload.kind == kind && is_readable(NULL, &row);
 }
 
+static json_t *entry_of_pictured(struct web_desk_call *call,
+                                 const struct assay_id *claim)
+{
+    const struct search_asker asker = asker_of(call);
+    const struct store_chain_options options = {
+        .own_teams = asker.own_teams, .own_team_count = asker.own_team_count};
+    struct search_hit hit = {.chain = NULL};
+    json_t *entry = NULL;
+
+    if (store_chain_walk(call->view, NULL, claim, &options, &hit.chain) ==
+            ASSAY_OK &&
+        search_original_find(call->view, &asker, hit.chain, &hit.original) ==
+            ASSAY_OK) {
+        entry = entry_of_hit(call, &hit);
+    }
+    call->doc.has_failed |= entry == NULL;
+    search_hit_clear(&hit);
+    return entry;
+}
+
 /* The command has seen every team's drafts, so only ids are taken from it. */
 static void put_pictured(struct web_desk_call *call, const json_t *hits)
 {
@@ -143,7 +164,7 @@ static void put_pictured(struct web_desk_call *call, const json_t *hits)
         if (names_readable(call, json_object_get(hit, "match"),
                            ASSAY_KIND_CAPTURE, &capture) &&
             names_readable(call, hit, ASSAY_KIND_CLAIM, &claim)) {
-            fmt_doc_add(&call->doc, list, web_entry_of_claim(call, &claim));
+            fmt_doc_add(&call->doc, list, entry_of_pictured(call, &claim));
         }
     }
 }

@@ -71,7 +71,7 @@ static void write_match(struct web_html *html, const struct search_hit *hit)
 static void write_difference(struct web_html *html,
                              const struct search_hit *hit)
 {
-    if (hit->differences != 0) {
+    if (search_hit_is_doubtful(hit)) {
         WEB_HTML(html, "<p class='small absent'>{search.differs}</p>");
     } else if (hit->closeness == SEARCH_RELATED) {
         WEB_HTML(html, "<p class='small absent'>{search.related}</p>");

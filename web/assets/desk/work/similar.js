@@ -11,7 +11,7 @@ import { readText } from "../show/picture-text.js";
 
 const PAUSE_MS = 250;
 const TEXT_MIN = 4;
-const TEXT_MAX = 2000;
+const TEXT_MAX = 1800;
 
 /** @param {Json} passage */
 const marked = ({ parts, is_cut_before: isCut, is_cut_after: goesOn }) =>
@@ -31,6 +31,7 @@ function row(claim) {
     `similar.differs.${claim.difference}`,
     claim.is_likely ? "similar.likely" : "",
     closeness === "related" ? "similar.related" : "",
+    closeness === "close" && (asked ?? claim.marked) ? "similar.partly" : "",
   ].find(has);
   const parts = checkedRow(claim, key && h("b", "", t(key)));
   const [link] = /** @type {HTMLElement[]} */ (parts);
@@ -113,6 +114,7 @@ export function similarTo(desk, form) {
       fill(status, summary(found.length, meaning));
       fill(
         rows,
+        text !== form.text.value.trim() && h("p", "notice", t("search.cut")),
         list("claims", found.map(row)),
         hasMarks && h("p", "small", t("similar.marked")),
         weak.length > 0 &&
