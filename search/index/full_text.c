@@ -14,13 +14,15 @@
 #define STEP_BYTES ((size_t)2 * 1024 * 1024)
 #define PAGE_COST 2048
 
-/* LSNs in a part: merging one takes about a second. The first is small, so that
- * no ledger of any size does without the others. */
+/* LSNs in a pair of parts: merging it takes about a second. The first is small,
+ * so that no ledger of any size does without the others. */
 #define PART_LSNS 200000
 #define FIRST_PART_LSNS 200
 
 /* Pages of segments that are merged after a write, beside one for each row. */
 #define TIDY_PAGES 16
+
+#define FIRST_CLAIM SEARCH_TEXT_ID(SEARCH_RANK_CLAIM, 0)
 
 struct head {
     struct search_statement *rows;
@@ -29,7 +31,15 @@ struct head {
 
 static uint64_t part_of(uint64_t id)
 {
-    return (SEARCH_TEXT_LSN(id) + PART_LSNS - FIRST_PART_LSNS) / PART_LSNS;
+    const uint64_t pair =
+        (SEARCH_TEXT_LSN(id) + PART_LSNS - FIRST_PART_LSNS) / PART_LSNS;
+
+    return 2 * pair + (id < FIRST_CLAIM);
+}
+
+static bool has_claims(uint64_t part)
+{
+    return part % 2 == 0;
 }
 
 static void run_in(struct search_sql *sql, uint64_t part, const char *text)
@@ -70,9 +80,9 @@ static void merge_part(struct search_sql *sql, uint64_t part)
 
 void search_texts_close_parts(struct search_index *index, uint64_t count)
 {
-    for (uint64_t next = count > 0 ? count : 1;
+    for (uint64_t next = count > 0 ? count : 2;
          next < search_texts_count_parts(index); next++) {
-        merge_part(&index->sql, next - 1);
+        merge_part(&index->sql, next - 2);
     }
 }
 
@@ -80,9 +90,9 @@ void search_texts_tidy(struct search_index *index, uint64_t added_count)
 {
     const uint64_t pages = TIDY_PAGES + added_count;
 
-    if (added_count > 0) {
+    for (uint64_t back = 0; added_count > 0 && back < 2; back++) {
         (void)search_sql_next(search_sql_begin_in(
-            &index->sql, part_of(index->state.lsn),
+            &index->sql, part_of(index->state.lsn) - back,
             "INSERT INTO texts#(texts#, rank) VALUES('merge', ?)", &pages, 1));
     }
 }
@@ -114,6 +124,9 @@ void search_texts_select(struct search_index *index,
 
     (void)search_sql_ok(sql, assay_buffer_err(expression));
     for (uint64_t part = 0; part < search_texts_count_parts(index); part++) {
+        if (has_claims(part) ? end <= FIRST_CLAIM : first >= FIRST_CLAIM) {
+            continue;
+        }
         struct head head = {
             .rows = search_sql_begin_in(
                 sql, part,
@@ -149,7 +162,7 @@ size_t search_texts_next_word(struct search_index *index,
 {
     size_t len = 0;
 
-    for (uint64_t part = 0; part < search_texts_count_parts(index); part++) {
+    for (uint64_t part = 0; part < search_texts_count_parts(index); part += 2) {
         struct search_statement *next = search_sql_begin_in(
             &index->sql, part,
             "SELECT term FROM vocabulary# WHERE term >= CAST(? AS TEXT)", NULL,
@@ -324,7 +337,7 @@ void search_texts_remove(struct search_index *index, uint64_t lsn)
     for (int rank = SEARCH_RANK_PAGE; rank <= SEARCH_RANK_MAX; rank++) {
         delete_row(&index->sql, SEARCH_TEXT_ID(rank, lsn));
     }
-    SEARCH_SQL_RUN(&index->sql, "REPLACE INTO unmerged VALUES(?)",
+    SEARCH_SQL_RUN(&index->sql, "REPLACE INTO unmerged VALUES(?1), (?1 - 1)",
                    part_of(lsn));
     forget_unread(&index->sql, lsn);
     SEARCH_SQL_RUN(&index->sql, "DELETE FROM pictures WHERE lsn = ?", lsn);

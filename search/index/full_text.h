@@ -5,7 +5,9 @@
  * without reading the others.
  *
  * The rows are in several tables, the parts, by LSN. FTS5 keeps deleted words
- * until a whole table is merged, and an erasure should not wait for all.
+ * until a whole table is merged, and an erasure should not wait for all. Parts
+ * come in pairs: the even one has the claims, the odd one all other rows. FTS5
+ * would otherwise go through these, too, whenever no claim fits.
  */
 #ifndef ASSAY_SEARCH_INDEX_FULL_TEXT_H
 #define ASSAY_SEARCH_INDEX_FULL_TEXT_H
@@ -27,7 +29,7 @@ void search_texts_add_parts(struct search_index *index, uint64_t count);
  * for each word in each segment. */
 void search_texts_close_parts(struct search_index *index, uint64_t count);
 
-/* Merges some segments of the last part. FTS5 alone would let small writes
+/* Merges some segments of the last parts. FTS5 alone would let small writes
  * leave dozens. */
 void search_texts_tidy(struct search_index *index, uint64_t added_count);
 
@@ -48,8 +50,8 @@ void search_texts_select(struct search_index *index,
 /* Moves to the next lower number; false at the end. */
 bool search_texts_next(struct search_text_rows *rows);
 
-/* Copies up to cap bytes of the first word that is not below from. Returns how
- * many; 0 if there is none. */
+/* Copies up to cap bytes of the first word in a claim that is not below from.
+ * Returns how many; 0 if there is none. */
 size_t search_texts_next_word(struct search_index *index,
                               struct assay_bytes from, uint8_t *out,
                               size_t cap);

@@ -6,6 +6,10 @@
 #define BLOCK_SIZE (UINT64_C(1) << SEARCH_BLOCK_BITS)
 #define COUNT_MAX 4
 
+/* A list's id is its block's group, its term, and the block in the group. */
+#define GROUP_BITS 4
+#define GROUP_BLOCKS (UINT64_C(1) << GROUP_BITS)
+
 /* What is pending is of one block: a term in the upper bits of a uint64_t, and
  * a posting in these lower ones. */
 #define POSTING_BITS (8 * SEARCH_POSTING_SIZE)
@@ -14,6 +18,26 @@
 static uint64_t at_most(uint64_t value, uint64_t max)
 {
     return value < max ? value : max;
+}
+
+static uint64_t id_of(uint64_t block, uint64_t term)
+{
+    return ((block >> GROUP_BITS) << SEARCH_TERM_BITS | term) << GROUP_BITS |
+           block % GROUP_BLOCKS;
+}
+
+static uint64_t block_of(uint64_t id)
+{
+    return id >> (SEARCH_TERM_BITS + GROUP_BITS) << GROUP_BITS |
+           id % GROUP_BLOCKS;
+}
+
+static struct assay_bytes get_list(struct search_sql *sql, uint64_t id)
+{
+    struct search_statement *row =
+        SEARCH_SQL(sql, "SELECT list FROM postings WHERE id = ?", id);
+
+    return search_sql_next(row) ? search_sql_bytes(row, 0) : assay_bytes_of("");
 }
 
 static void put_list(struct search_sql *sql, uint64_t id,
@@ -84,22 +108,26 @@ static bool sort_pending(uint64_t *list, size_t count)
     return true;
 }
 
-static void prune_lists(struct search_sql *sql, uint64_t block,
+static void prune_lists(struct search_sql *sql, uint64_t last_wording,
                         const bool *is_live)
 {
     struct assay_buffer kept = {0};
     /* SQLite allows a scan to change the row at which it stands. */
-    struct search_statement *row = SEARCH_SQL(
-        sql, "SELECT id, list FROM postings WHERE id >= ? AND id < ?",
-        block << SEARCH_TERM_BITS, (block + 1) << SEARCH_TERM_BITS);
+    struct search_statement *row =
+        search_sql_begin(sql, "SELECT id, list FROM postings", NULL, 0);
 
     while (search_sql_next(row)) {
         const struct assay_bytes list = search_sql_bytes(row, 1);
+        const uint64_t first = block_of(search_sql_number(row, 0))
+                               << SEARCH_BLOCK_BITS;
 
         kept.len = 0;
         for (size_t at = 0; at + SEARCH_POSTING_SIZE <= list.len;
              at += SEARCH_POSTING_SIZE) {
-            if (is_live[search_posting_read(list.data + at).index]) {
+            const uint64_t wording =
+                first + search_posting_read(list.data + at).index;
+
+            if (wording <= last_wording && is_live[wording]) {
                 assay_buffer_add(
                     &kept,
                     (struct assay_bytes){list.data + at, SEARCH_POSTING_SIZE});
@@ -154,7 +182,7 @@ void search_postings_flush(struct search_index *index,
         const uint64_t term = entries[i] >> POSTING_BITS;
 
         list.len = 0;
-        assay_buffer_add(&list, search_postings_get(index, block, term));
+        assay_buffer_add(&list, get_list(&index->sql, id_of(block, term)));
         for (; i < count && entries[i] >> POSTING_BITS == term; i++) {
             const uint8_t posting[] = {(uint8_t)(entries[i] >> 16),
                                        (uint8_t)(entries[i] >> 8),
@@ -162,7 +190,7 @@ void search_postings_flush(struct search_index *index,
 
             SYSTEM_ARRAY_ADD(&list, posting);
         }
-        put_list(&index->sql, block << SEARCH_TERM_BITS | term, &list);
+        put_list(&index->sql, id_of(block, term), &list);
     }
     assay_buffer_clear(&list);
     assay_buffer_clear(pending);
@@ -171,38 +199,48 @@ void search_postings_flush(struct search_index *index,
 void search_postings_prune(struct search_index *index)
 {
     struct search_index_state *state = &index->state;
+    bool *is_live = calloc(state->last_wording + 1, sizeof(*is_live));
+
+    if (is_live == NULL) {
+        (void)search_sql_ok(&index->sql, ASSAY_E_NOMEM);
+        return;
+    }
+    struct search_statement *row = SEARCH_SQL(
+        &index->sql,
+        "SELECT id, stems, pieces FROM wordings WHERE id BETWEEN 0 AND ?",
+        state->last_wording);
 
     state->wording_count = 0;
     memset(state->lengths, 0, sizeof(state->lengths));
-    for (uint64_t first = 0; first <= state->last_wording;
-         first += BLOCK_SIZE) {
-        const uint64_t count_before = state->wording_count;
-        bool is_live[BLOCK_SIZE] = {false};
-        struct search_statement *row = SEARCH_SQL(
-            &index->sql,
-            "SELECT id, stems, pieces FROM wordings WHERE id >= ? AND id < ?",
-            first, first + BLOCK_SIZE);
-
-        while (search_sql_next(row)) {
-            is_live[search_sql_number(row, 0) % BLOCK_SIZE] = true;
-            state->wording_count++;
-            state->lengths[SEARCH_STEMS] += search_sql_number(row, 1);
-            state->lengths[SEARCH_PIECES] += search_sql_number(row, 2);
-        }
-        if (state->wording_count - count_before < BLOCK_SIZE) {
-            prune_lists(&index->sql, first >> SEARCH_BLOCK_BITS, is_live);
-        }
+    while (search_sql_next(row)) {
+        is_live[search_sql_number(row, 0)] = true;
+        state->wording_count++;
+        state->lengths[SEARCH_STEMS] += search_sql_number(row, 1);
+        state->lengths[SEARCH_PIECES] += search_sql_number(row, 2);
     }
+    prune_lists(&index->sql, state->last_wording, is_live);
+    free(is_live);
 }
 
-struct assay_bytes search_postings_get(struct search_index *index,
-                                       uint64_t block, uint64_t term)
+bool search_lists_next(struct search_lists *lists)
 {
-    struct search_statement *row =
-        SEARCH_SQL(&index->sql, "SELECT list FROM postings WHERE id = ?",
-                   block << SEARCH_TERM_BITS | term);
+    const uint64_t last = lists->index->state.last_wording >> SEARCH_BLOCK_BITS;
 
-    return search_sql_next(row) ? search_sql_bytes(row, 0) : assay_bytes_of("");
+    while (lists->rows == NULL || !search_sql_next(lists->rows)) {
+        const uint64_t block = lists->next_group++ << GROUP_BITS;
+
+        if (block > last) {
+            return false;
+        }
+        lists->rows = SEARCH_SQL(
+            &lists->index->sql,
+            "SELECT id, list FROM postings WHERE id BETWEEN ? AND ?",
+            id_of(block, lists->term),
+            id_of(at_most(block + GROUP_BLOCKS - 1, last), lists->term));
+    }
+    lists->block = block_of(search_sql_number(lists->rows, 0));
+    lists->list = search_sql_bytes(lists->rows, 1);
+    return true;
 }
 
 uint64_t search_postings_claim(struct search_index *index, uint64_t wording)

@@ -4,7 +4,8 @@
  *
  * Wordings are numbered from 1; a claim whose wording changes gets a new
  * number. Each block of 16,384 numbers has its own lists, so that writing
- * touches only the end of the table. A posting has all that BM25 needs, so a
+ * changes only short rows. A term's lists of 16 blocks lie side by side, so
+ * that reading takes few look-ups. A posting has all that BM25 needs, so a
  * question is answered by adding up lists.
  */
 #ifndef ASSAY_SEARCH_INDEX_POSTINGS_H
@@ -41,9 +42,18 @@ void search_postings_flush(struct search_index *index,
 /* Removes the postings of wordings that were replaced or removed. */
 void search_postings_prune(struct search_index *index);
 
-/* A term's postings in a block, lent until the next call. */
-struct assay_bytes search_postings_get(struct search_index *index,
-                                       uint64_t block, uint64_t term);
+/* Goes through a term's lists. Set index and term, and zeros. */
+struct search_lists {
+    struct search_index *index;
+    uint64_t term;
+    uint64_t block;
+    struct assay_bytes list; /* Lent until the next call. */
+    struct search_statement *rows;
+    uint64_t next_group;
+};
+
+/* Moves to the next block that has the term; false at the end. */
+bool search_lists_next(struct search_lists *lists);
 
 /* The LSN of a wording's claim; 0 if the wording was replaced or removed. */
 uint64_t search_postings_claim(struct search_index *index, uint64_t wording);

@@ -54,14 +54,14 @@ static bool walk_rows(const struct search_candidates *walk, uint64_t base,
     return goes_on;
 }
 
-/* Whether any row fits an expression, which is cleared. */
+/* Whether any row from a rank on fits an expression, which is cleared. */
 static bool has_rows(const struct search_candidates *walk,
-                     struct assay_buffer *expression)
+                     struct assay_buffer *expression, enum search_rank low)
 {
     struct search_text_rows rows = {.id = 0};
 
-    search_texts_select(walk->matcher->filter.index, expression, 0, INT64_MAX,
-                        &rows);
+    search_texts_select(walk->matcher->filter.index, expression,
+                        SEARCH_TEXT_ID(low, 0), INT64_MAX, &rows);
     const bool has_any = search_texts_next(&rows);
 
     assay_buffer_clear(&rows.heads);
@@ -100,7 +100,7 @@ static bool walk_loose(const struct search_candidates *walk,
         (looseness == SEARCH_LOOSE_FORM &&
          search_loose_express_sample(
              &walk->matcher->loose, walk->matcher->filter.index, &expression) &&
-         !has_rows(walk, &expression)) ||
+         !has_rows(walk, &expression, SEARCH_RANK_CLAIM)) ||
         !express_loose(walk->matcher, looseness, &expression)) {
         return true;
     }
@@ -120,7 +120,7 @@ static bool walk_exact(const struct search_candidates *walk)
                                         : SEARCH_MATCH_CLAIM;
 
     if (search_pattern_express_sample(&matcher->pattern, &sample) &&
-        !has_rows(walk, &sample)) {
+        !has_rows(walk, &sample, SEARCH_RANK_PAGE)) {
         return true;
     }
     for (; match != SEARCH_MATCH_NONE; match--) {

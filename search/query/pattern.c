@@ -199,26 +199,43 @@ bool search_pattern_is_in_sample(const size_t *lens, size_t count, size_t at)
     return lens[at] > 0 && before < SEARCH_SAMPLE_WORDS;
 }
 
+/* The words that every hit has; a prefix is none. Returns how many. */
+static size_t list_wanted(const struct search_pattern *pattern,
+                          const char *words[SEARCH_WORDS_MAX],
+                          size_t lens[SEARCH_WORDS_MAX])
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < pattern->count; i++) {
+        const struct search_phrase *phrase = &pattern->phrases[i];
+        const char *space = search_pattern_phrase(pattern, phrase);
+
+        for (size_t n = phrase->is_prefix;
+             !phrase->is_unwanted && n < phrase->word_count; n++) {
+            words[count] = space + 1;
+            lens[count] = strcspn(space + 1, " ");
+            space += 1 + lens[count++];
+        }
+    }
+    return count;
+}
+
 bool search_pattern_express_sample(const struct search_pattern *pattern,
                                    struct assay_buffer *out)
 {
+    const char *words[SEARCH_WORDS_MAX];
     size_t lens[SEARCH_WORDS_MAX] = {0};
+    const size_t count = list_wanted(pattern, words, lens);
 
-    if (pattern->wanted_count <= SEARCH_SAMPLE_WORDS) {
-        return false;
-    }
-    for (size_t i = 0; i < pattern->count; i++) {
-        if (!pattern->phrases[i].is_unwanted) {
-            lens[i] =
-                strlen(search_pattern_phrase(pattern, &pattern->phrases[i]));
+    for (size_t i = 0; i < count && count > SEARCH_SAMPLE_WORDS; i++) {
+        if (search_pattern_is_in_sample(lens, count, i)) {
+            put(out, " \"");
+            assay_buffer_add(
+                out, (struct assay_bytes){(const uint8_t *)words[i], lens[i]});
+            put(out, "\"");
         }
     }
-    for (size_t i = 0; i < pattern->count; i++) {
-        if (search_pattern_is_in_sample(lens, pattern->count, i)) {
-            put_phrase(pattern, &pattern->phrases[i], out);
-        }
-    }
-    return true;
+    return count > SEARCH_SAMPLE_WORDS;
 }
 
 void search_pattern_express_strict(const struct search_pattern *pattern,

@@ -8,15 +8,31 @@
 #define K1 1.2F
 #define B 0.75F
 
+/* A piece that so many wordings have, and one in COMMON_SHARE, tells little and
+ * costs the most. It doesn't help to find candidates, but counts when these are
+ * scored. */
+#define COMMON_MIN 2000
+#define COMMON_SHARE 125
+
+/* The heap has the wordings from a score on. Below this one, it has all. */
+#define FLOOR_MIN 0.2F
+
 #define LOG_BITS 24
 #define COUNTS 4
 #define LENGTHS 256
 
+/* A block's part of a term's postings. */
+struct run {
+    uint64_t block;
+    size_t end;
+};
+
 struct adding {
-    float (*scores)[SEARCH_FAMILIES]; /* By wording, in whole blocks. */
-    size_t block_count;
-    size_t *ends; /* Of each block's part of list. */
-    struct assay_buffer list;
+    struct search_ranking *ranking;
+    struct assay_buffer postings;
+    struct assay_buffer runs;
+    float found_weight; /* Of the pieces that some wording has, */
+    float added_weight; /* and of those that are not common. */
     float gains[SEARCH_FAMILIES][COUNTS][LENGTHS];
 };
 
@@ -62,40 +78,70 @@ static void fill_gains(struct adding *adding,
     }
 }
 
-/* Returns the term's weight: the rarer, the more. */
-static float add_term(struct adding *adding, struct search_index *index,
-                      uint64_t term)
+/* Returns how many wordings have the term. For a common piece that is an
+ * estimate, and no postings are given. */
+static float read_term(struct adding *adding, uint64_t term)
 {
-    const size_t family = SEARCH_TERM_FAMILY(term);
-    size_t at = 0;
+    struct search_lists lists = {.index = adding->ranking->index, .term = term};
+    const struct search_index_state *state = &lists.index->state;
+    size_t count = 0;
 
-    adding->list.len = 0;
-    for (size_t block = 0; block < adding->block_count; block++) {
-        assay_buffer_add(&adding->list,
-                         search_postings_get(index, block, term));
-        adding->ends[block] = adding->list.len;
+    adding->postings.len = adding->runs.len = 0;
+    while (search_lists_next(&lists)) {
+        const struct run run = {lists.block,
+                                adding->postings.len + lists.list.len};
+        const uint64_t seen = (lists.block + 1) << SEARCH_BLOCK_BITS;
+
+        count = run.end / SEARCH_POSTING_SIZE;
+        if (SEARCH_TERM_FAMILY(term) == SEARCH_PIECES &&
+            seen < state->last_wording && count > COMMON_MIN &&
+            count > state->wording_count / COMMON_SHARE) {
+            adding->runs.len = 0;
+            return (float)count * (float)state->wording_count / (float)seen;
+        }
+        assay_buffer_add(&adding->postings, lists.list);
+        if (!adding->postings.has_failed) {
+            SYSTEM_ARRAY_ADD(&adding->runs, run);
+        }
     }
-    const float found = (float)adding->list.len / SEARCH_POSTING_SIZE;
-    const float weight =
-        log2_of(((float)index->state.wording_count + 1) / (found + 0.5F));
-    for (size_t block = 0; block < adding->block_count; block++) {
-        for (; at + SEARCH_POSTING_SIZE <= adding->ends[block];
+    return (float)count;
+}
+
+/* Returns the term's weight: the rarer, the more. */
+static float add_term(struct adding *adding, uint64_t term)
+{
+    struct search_ranking *ranking = adding->ranking;
+    const size_t family = SEARCH_TERM_FAMILY(term);
+    const float found = read_term(adding, term);
+    const float weight = log2_of(
+        ((float)ranking->index->state.wording_count + 1) / (found + 0.5F));
+    const struct run *runs = system_array_items(&adding->runs);
+    float best = ranking->best[family];
+
+    for (size_t i = 0, at = 0; i < adding->runs.len / sizeof(*runs); i++) {
+        for (; at + SEARCH_POSTING_SIZE <= runs[i].end;
              at += SEARCH_POSTING_SIZE) {
             const struct search_posting posting =
-                search_posting_read(adding->list.data + at);
+                search_posting_read(adding->postings.data + at);
+            float *score = &ranking->scores[runs[i].block << SEARCH_BLOCK_BITS |
+                                            posting.index][family];
 
-            adding
-                ->scores[block << SEARCH_BLOCK_BITS | posting.index][family] +=
-                weight *
-                adding->gains[family][posting.count - 1][posting.length];
+            *score += weight *
+                      adding->gains[family][posting.count - 1][posting.length];
+            best = *score > best ? *score : best;
         }
+    }
+    ranking->best[family] = best;
+    if (family == SEARCH_PIECES && found > 0) {
+        adding->found_weight += weight;
+        adding->added_weight += adding->runs.len > 0 ? weight : 0;
     }
     return weight;
 }
 
 static void sift_down(struct search_ranking *ranking, size_t at)
 {
-    struct search_ranked *heap = ranking->heap;
+    struct search_ranked *heap = system_array_items(&ranking->heap);
     const struct search_ranked moved = heap[at];
 
     for (size_t child = 2 * at + 1; child < ranking->count;
@@ -111,22 +157,45 @@ static void sift_down(struct search_ranking *ranking, size_t at)
     heap[at] = moved;
 }
 
-static void fill_heap(struct search_ranking *ranking,
-                      const struct adding *adding, size_t count)
+/* Few questions get beyond the best wordings, so the others wait. */
+static void fill_heap(struct search_ranking *ranking)
 {
-    for (size_t i = 0; i < count; i++) {
-        search_ranking_raise(ranking->best, adding->scores[i]);
-    }
-    for (size_t i = 0; i < count; i++) {
-        const float score =
-            search_ranking_sum(adding->scores[i], ranking->best);
+    const float *scales = ranking->scales;
+    const float ceiling = ranking->floor;
+    const float floor = ceiling > FLOOR_MIN ? ceiling / 4 : 0;
+    const size_t count = (size_t)ranking->index->state.last_wording + 1;
 
-        ranking->heap[ranking->count] =
-            (struct search_ranked){score, (uint32_t)i};
-        ranking->count += score > 0;
+    ranking->heap.len = 0;
+    for (size_t i = 0; i < count; i++) {
+        const float score = ranking->scores[i][0] * scales[0] +
+                            ranking->scores[i][1] * scales[1];
+
+        if (score > floor && score <= ceiling) {
+            const struct search_ranked ranked = {score, (uint32_t)i};
+
+            SYSTEM_ARRAY_ADD(&ranking->heap, ranked);
+        }
     }
+    (void)search_sql_ok(&ranking->index->sql, assay_buffer_err(&ranking->heap));
+    ranking->floor = floor;
+    ranking->count = ranking->heap.len / sizeof(struct search_ranked);
     for (size_t i = ranking->count / 2; i > 0; i--) {
         sift_down(ranking, i - 1);
+    }
+}
+
+/* The pieces count for less if only some of them were added. */
+static void set_scales(const struct adding *adding)
+{
+    struct search_ranking *ranking = adding->ranking;
+
+    if (ranking->best[SEARCH_STEMS] > 0) {
+        ranking->scales[SEARCH_STEMS] = 1 / ranking->best[SEARCH_STEMS];
+    }
+    if (ranking->best[SEARCH_PIECES] > 0) {
+        ranking->scales[SEARCH_PIECES] = adding->added_weight /
+                                         adding->found_weight /
+                                         ranking->best[SEARCH_PIECES];
     }
 }
 
@@ -134,40 +203,37 @@ void search_ranking_init(struct search_ranking *ranking,
                          struct search_index *index,
                          const struct search_terms *question)
 {
-    const size_t count = (size_t)index->state.last_wording + 1;
-    struct adding adding = {.block_count = (count >> SEARCH_BLOCK_BITS) + 1};
+    const size_t blocks =
+        (size_t)(index->state.last_wording >> SEARCH_BLOCK_BITS) + 1;
+    struct adding adding = {.ranking = ranking};
 
     *ranking = (struct search_ranking){.index = index, .question = question};
     ranking->weights = calloc(question->count + 1, sizeof(*ranking->weights));
-    ranking->heap = calloc(count, sizeof(*ranking->heap));
-    adding.scores =
-        calloc(adding.block_count << SEARCH_BLOCK_BITS, sizeof(*adding.scores));
-    adding.ends = calloc(adding.block_count, sizeof(*adding.ends));
-    if (ranking->weights == NULL || ranking->heap == NULL ||
-        adding.scores == NULL || adding.ends == NULL) {
+    ranking->scores =
+        calloc(blocks << SEARCH_BLOCK_BITS, sizeof(*ranking->scores));
+    if (ranking->weights == NULL || ranking->scores == NULL) {
         (void)search_sql_ok(&index->sql, ASSAY_E_NOMEM);
-    } else {
-        fill_gains(&adding, &index->state);
-        for (size_t i = 0; i < question->count; i++) {
-            ranking->weights[i] =
-                add_term(&adding, index, question->list[i].hash);
-            if (SEARCH_TERM_FAMILY(question->list[i].hash) == SEARCH_PIECES) {
-                ranking->total += ranking->weights[i];
-            }
-        }
-        (void)search_sql_ok(&index->sql, assay_buffer_err(&adding.list));
-        fill_heap(ranking, &adding, count);
+        return;
     }
-    assay_buffer_clear(&adding.list);
-    ranking->scores = adding.scores;
-    free(adding.ends);
+    fill_gains(&adding, &index->state);
+    for (size_t i = 0; i < question->count; i++) {
+        ranking->weights[i] = add_term(&adding, question->list[i].hash);
+        if (SEARCH_TERM_FAMILY(question->list[i].hash) == SEARCH_PIECES) {
+            ranking->total += ranking->weights[i];
+        }
+    }
+    set_scales(&adding);
+    ranking->floor = SEARCH_FAMILIES + 1;
+    assay_buffer_clear_for(&adding.runs, &adding.postings);
+    (void)search_sql_ok(&index->sql, assay_buffer_err(&adding.postings));
+    assay_buffer_clear(&adding.postings);
 }
 
 void search_ranking_clear(struct search_ranking *ranking)
 {
     free(ranking->weights);
     free(ranking->scores);
-    free(ranking->heap);
+    assay_buffer_clear(&ranking->heap);
     memset(ranking, 0, sizeof(*ranking));
 }
 
@@ -175,9 +241,15 @@ uint64_t search_ranking_next(struct search_ranking *ranking)
 {
     uint64_t claim = 0;
 
-    while (claim == 0 && ranking->count > 0) {
-        claim = search_postings_claim(ranking->index, ranking->heap[0].wording);
-        ranking->heap[0] = ranking->heap[--ranking->count];
+    while (claim == 0 && (ranking->count > 0 || ranking->floor > 0)) {
+        struct search_ranked *heap = system_array_items(&ranking->heap);
+
+        if (ranking->count == 0) {
+            fill_heap(ranking);
+            continue;
+        }
+        claim = search_postings_claim(ranking->index, heap[0].wording);
+        heap[0] = heap[--ranking->count];
         sift_down(ranking, 0);
     }
     return claim;

@@ -21,8 +21,10 @@ struct search_ranking {
     float total;                         /* The weights of its pieces. */
     float (*scores)[SEARCH_FAMILIES];    /* By wording. */
     float best[SEARCH_FAMILIES];
-    struct search_ranked *heap;
+    float scales[SEARCH_FAMILIES]; /* Make one score of them. */
+    struct assay_buffer heap; /* Of search_ranked, with scores above floor. */
     size_t count;
+    float floor;
 };
 
 /* Clear the ranking after a failure, too. */
