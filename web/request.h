@@ -18,6 +18,8 @@ struct web_pairs {
     size_t count;
 };
 
+struct web_visit;
+
 /* Everything is borrowed. */
 struct web_request {
     const char *method;     /* HEAD comes as "GET". */
@@ -27,6 +29,8 @@ struct web_request {
     struct web_pairs headers;
     struct assay_bytes body;
     uint64_t now_s;
+    struct web_visit
+        *visit; /* NULL, or one of today that several requests share. */
 };
 
 /* Who may do what with a response. The server derives headers from it. */

@@ -20,6 +20,10 @@
 struct chain_memory {
     struct store_chain chain; /* First: what is handed out points here. */
     struct system_arena arena;
+    size_t sharer_count;
+    size_t item_count;
+    bool has_witnesses;
+    bool is_plain; /* No list of it is cut, and nothing was checked. */
 };
 
 enum assay_err store_id_list_add(struct store_id_list *list,
@@ -195,6 +199,18 @@ static size_t page_max_of(const struct store_chain_options *options)
     }
     return options->page_max < STORE_CHAIN_ITEMS_MAX ? options->page_max
                                                      : STORE_CHAIN_ITEMS_MAX;
+}
+
+static bool is_plain(const struct store_chain_options *options,
+                     size_t item_count)
+{
+    for (size_t i = 0; i < options->after_count; i++) {
+        if (options->after[i] != 0) {
+            return false;
+        }
+    }
+    return item_count < page_max_of(options) && !options->verify_signatures &&
+           !options->check_captures;
 }
 
 /* Looks up the records behind which lists go on. */
@@ -380,6 +396,9 @@ enum assay_err store_chain_walk(struct store_view *view,
     };
     memory->chain.as_of_s = store_view_as_of(view);
     err = take_all(&walk);
+    memory->item_count = walk.item_count;
+    memory->has_witnesses = options->finds_witnesses;
+    memory->is_plain = is_plain(options, walk.item_count);
     store_chain_places_end(&walk);
     assay_buffer_clear(&walk.voices);
     system_arena_clear(&scratch);
@@ -391,11 +410,23 @@ enum assay_err store_chain_walk(struct store_view *view,
     return err;
 }
 
+bool store_chain_share(struct store_chain *chain,
+                       const struct store_chain_options *options)
+{
+    struct chain_memory *memory = (struct chain_memory *)chain;
+    const bool fits = memory->is_plain &&
+                      is_plain(options, memory->item_count) &&
+                      (memory->has_witnesses || !options->finds_witnesses);
+
+    memory->sharer_count += fits;
+    return fits;
+}
+
 void store_chain_free(struct store_chain *chain)
 {
     struct chain_memory *memory = (struct chain_memory *)chain;
 
-    if (memory != NULL) {
+    if (memory != NULL && memory->sharer_count-- == 0) {
         system_arena_clear(&memory->arena);
         free(memory);
     }

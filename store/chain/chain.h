@@ -252,6 +252,12 @@ enum assay_err store_chain_walk(struct store_view *view,
                                 struct store_chain **chain_out);
 void store_chain_free(struct store_chain *chain);
 
+/* Whether a chain will do for these options, given the same view, teams and
+ * filter. If so, it has one more owner, who frees it too, on the same thread.
+ */
+bool store_chain_share(struct store_chain *chain,
+                       const struct store_chain_options *options);
+
 /* A chain itself for 0, and its joined claims for 1 to joined_count. */
 static inline const struct store_chain *
 store_chain_at(const struct store_chain *chain, size_t index)

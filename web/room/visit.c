@@ -64,6 +64,9 @@ enum assay_err web_visit_begin_on(struct web_visit *visit,
 
 void web_visit_end(struct web_visit *visit)
 {
+    while (visit->chain_count > 0) {
+        store_chain_free(visit->chains[--visit->chain_count]);
+    }
     store_view_end(visit->view);
     store_view_end(visit->today);
     if (visit->choice != NULL) {
@@ -191,6 +194,13 @@ enum assay_err web_visit_chain(struct web_visit *visit,
     struct store_chain *chain = NULL;
     enum assay_err err = ASSAY_E_NOT_FOUND;
 
+    for (size_t i = 0; i < visit->chain_count; i++) {
+        if (assay_id_equal(&visit->chains[i]->item.id, claim) &&
+            store_chain_share(visit->chains[i], options)) {
+            *chain_out = visit->chains[i];
+            return ASSAY_OK;
+        }
+    }
     ours.own_teams = web_visit_teams(visit, &ours.own_team_count);
     ours.ignores_trust = true;
     ours.filter = (struct store_filter){shows, visit->choice};
@@ -202,10 +212,15 @@ enum assay_err web_visit_chain(struct web_visit *visit,
         store_chain_free(chain);
         return web_visit_err(visit);
     }
-    if (err == ASSAY_OK) {
-        *chain_out = chain;
+    if (err != ASSAY_OK) {
+        return err;
     }
-    return err;
+    if (visit->keeps_chains && visit->chain_count < WEB_VISIT_CHAINS_MAX &&
+        store_chain_share(chain, options)) {
+        visit->chains[visit->chain_count++] = chain;
+    }
+    *chain_out = chain;
+    return ASSAY_OK;
 }
 
 bool web_visit_hides(struct web_visit *visit, const struct assay_id *id)

@@ -11,6 +11,9 @@
 #include "room.h"
 #include "store/chain/chain.h"
 
+/* Those of a list's page. */
+#define WEB_VISIT_CHAINS_MAX 256
+
 struct web_choice;
 
 /* For one thread. Must not move between its begin and its end. */
@@ -23,6 +26,10 @@ struct web_visit {
     struct store_view *today; /* With a look at the past: masked like view. */
     struct assay_site site;
     bool has_site; /* It has been looked up. */
+    /* Set it for a visit that makes several answers. */
+    bool keeps_chains;
+    struct store_chain *chains[WEB_VISIT_CHAINS_MAX];
+    size_t chain_count;
 };
 
 ASSAY_MUST_CHECK

@@ -107,6 +107,17 @@ static enum assay_err answer_app(const struct web_request *request,
     return ASSAY_OK;
 }
 
+static enum assay_err answer_with(struct web_visit *visit,
+                                  const struct web_request *request,
+                                  struct web_response *response)
+{
+    const enum assay_err err = web_api_has(request->path)
+                                   ? web_api_answer(visit, request, response)
+                                   : web_pages_answer(visit, request, response);
+
+    return web_visit_err(visit) != ASSAY_OK ? web_visit_err(visit) : err;
+}
+
 static enum assay_err answer_visitor(const struct web_room *room,
                                      const struct web_request *request,
                                      struct web_response *response)
@@ -114,6 +125,9 @@ static enum assay_err answer_visitor(const struct web_room *room,
     struct web_visit visit;
     uint64_t as_of_s = STORE_NOW;
 
+    if (request->visit != NULL && request->visit->room == room) {
+        return answer_with(request->visit, request, response);
+    }
     if (!web_query_time(web_pairs_get(request->query, "as_of"), &as_of_s)) {
         web_problem(response, 400,
                     "as_of must be a time, such as 2025-10-12 or "
@@ -122,16 +136,10 @@ static enum assay_err answer_visitor(const struct web_room *room,
     }
     enum assay_err err = web_visit_begin(&visit, room, as_of_s);
 
-    if (err != ASSAY_OK) {
-        return err;
+    if (err == ASSAY_OK) {
+        err = answer_with(&visit, request, response);
+        web_visit_end(&visit);
     }
-    err = web_api_has(request->path)
-              ? web_api_answer(&visit, request, response)
-              : web_pages_answer(&visit, request, response);
-    if (web_visit_err(&visit) != ASSAY_OK) {
-        err = web_visit_err(&visit);
-    }
-    web_visit_end(&visit);
     return err;
 }
 

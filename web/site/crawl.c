@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "crawl.h"
 
+#include "../html/messages.h"
+#include "../room/visit.h"
 #include "answer.h"
 #include "links.h"
 #include "store/captures/remote.h"
@@ -8,10 +10,14 @@
 #include "store/workers.h"
 #include "system/array.h"
 
+#include <stdio.h>
+
 /* After a write to the ledger, a crawl stops checking. Starting again is
  * costly, so it first checks SLICE_MIN paths and one in SLICE_COUNT of all. */
 #define SLICE_COUNT 128
 #define SLICE_MIN 64
+
+#define GROUP_MAX 64
 
 struct crawl {
     struct web_crawl *job;
@@ -25,9 +31,20 @@ struct crawl {
     enum assay_err err;
 };
 
+/* Paths that read the same records: the translations of a page, and the files
+ * of a claim. One visit answers them in turn, so each has the inputs of those
+ * before it, too. */
+struct group {
+    struct web_path *paths[GROUP_MAX];
+    size_t count;
+    struct web_visit visit;
+    struct store_inputs inputs;
+    struct store_patience patience;
+};
+
 /* What a thread has found out about a path. */
 struct finding {
-    struct store_inputs inputs;
+    struct assay_buffer inputs;
     struct web_links links;
     bool is_file;
     enum assay_err err;
@@ -83,28 +100,40 @@ static bool is_file(const char *path, const struct web_response *response)
            strcmp(strrchr(path, '/'), "/bytes") != 0;
 }
 
-static void answer(const struct crawl *crawl, struct web_path *path,
-                   struct finding *finding)
+static void answer(const struct crawl *crawl, struct group *group,
+                   struct web_path *path, struct finding *finding)
 {
-    const struct web_request request = {
-        .method = "GET", .path = path->text, .now_s = crawl->job->now_s};
-    struct store_patience patience = {.wait_ms = STORE_PATIENCE_ENDLESS};
+    const struct web_request request = {.method = "GET",
+                                        .path = path->text,
+                                        .now_s = crawl->job->now_s,
+                                        .visit = &group->visit};
+    const uint32_t any = STORE_INPUT_ANY;
     struct web_response response = {0};
 
-    (void)store_inputs_into(&finding->inputs);
-    (void)store_patience_use(&patience);
+    (void)store_inputs_into(&group->inputs);
+    (void)store_patience_use(&group->patience);
+    /* Without a visit, the request begins its own, and reports the failure. */
+    if (group->visit.room == NULL &&
+        web_visit_begin(&group->visit, crawl->job->room, STORE_NOW) ==
+            ASSAY_OK) {
+        group->visit.keeps_chains = true;
+    }
     web_answer(crawl->job->room, &request, &response);
     (void)store_patience_use(NULL);
-    response.is_partial |= patience.has_missed;
+    store_inputs_end(&group->inputs);
+    response.is_partial |= group->patience.has_missed;
     /* What is missing may come with a package that the operator installs. */
     if (response.status != 200 || response.is_partial ||
         response.exposure == WEB_PRIVATE) {
-        store_inputs_note(STORE_INPUT_ANY);
+        SYSTEM_ARRAY_ADD(&finding->inputs, any);
+    } else {
+        assay_buffer_add(&finding->inputs,
+                         assay_buffer_bytes(&group->inputs.list));
+        finding->inputs.has_failed |= group->inputs.list.has_failed;
     }
-    store_inputs_end(&finding->inputs);
     finding->is_file = is_file(path->text, &response);
     /* A bucket that is down must not hold up a correction. */
-    if (response.status >= 500 && !patience.has_missed) {
+    if (response.status >= 500 && !group->patience.has_missed) {
         finding->err = ASSAY_E_IO;
     } else if (finding->is_file) {
         finding->err = crawl->job->take(crawl->job->context, path, &response);
@@ -114,13 +143,14 @@ static void answer(const struct crawl *crawl, struct web_path *path,
 }
 
 /* Gives up the lock while the answer is made. */
-static void renew(struct crawl *crawl, struct web_path *path)
+static void renew(struct crawl *crawl, struct group *group,
+                  struct web_path *path)
 {
     struct finding finding = {.links.room = crawl->job->room};
 
     crawl->busy_count++;
     (void)pthread_mutex_unlock(&crawl->lock);
-    answer(crawl, path, &finding);
+    answer(crawl, group, path, &finding);
     (void)pthread_mutex_lock(&crawl->lock);
     crawl->busy_count--;
     fail(crawl, finding.err);
@@ -128,10 +158,10 @@ static void renew(struct crawl *crawl, struct web_path *path)
     path->is_file = finding.is_file;
     path->is_current = finding.err == ASSAY_OK;
     path->is_unchecked = false;
-    if (!web_paths_keep(crawl->paths, &finding.inputs.list, &path->inputs)) {
+    if (!web_paths_keep(crawl->paths, &finding.inputs, &path->inputs)) {
         fail(crawl, ASSAY_E_NOMEM);
     }
-    assay_buffer_clear(&finding.inputs.list);
+    assay_buffer_clear(&finding.inputs);
 }
 
 /* NULL at the end. */
@@ -163,6 +193,68 @@ static bool may_check(struct crawl *crawl)
     return !job->is_cut;
 }
 
+static bool is_due(struct crawl *crawl, const struct web_path *path)
+{
+    return !path->is_current || (path->is_unchecked && may_check(crawl));
+}
+
+static void join(struct crawl *crawl, struct group *group,
+                 struct web_path *path)
+{
+    if (path != NULL && path->is_reached && !path->is_taken &&
+        group->count < GROUP_MAX && is_due(crawl, path)) {
+        path->is_taken = true;
+        group->paths[group->count++] = path;
+    }
+}
+
+static void join_translations(struct crawl *crawl, struct group *group)
+{
+    char text[WEB_PATH_SIZE];
+    struct web_language language;
+
+    for (size_t i = 0;
+         web_languages_at(crawl->job->room->languages, i, &language); i++) {
+        if (snprintf(text, sizeof(text), "/%s%s", language.folder,
+                     group->paths[0]->text + 1) < WEB_PATH_SIZE) {
+            join(crawl, group, web_paths_find(crawl->paths, text));
+        }
+    }
+}
+
+static void join_claims_files(struct crawl *crawl, struct group *group,
+                              const struct web_path *from)
+{
+    const char *claim = strstr(from->text, "/claim1");
+
+    for (size_t i = 0; claim != NULL && i < from->links.count; i++) {
+        struct web_path *path = web_paths_at(crawl->paths, from->links.list[i]);
+        const char *other = strstr(path->text, "/claim1");
+
+        if (other != NULL &&
+            strncmp(other, claim, 1 + strcspn(claim + 1, "/")) == 0) {
+            join(crawl, group, path);
+        }
+    }
+}
+
+static void renew_group(struct crawl *crawl, struct web_path *first)
+{
+    struct group group = {.paths = {first},
+                          .count = 1,
+                          .patience.wait_ms = STORE_PATIENCE_ENDLESS};
+
+    join_translations(crawl, &group);
+    for (size_t i = 0; i < group.count && crawl->err == ASSAY_OK; i++) {
+        renew(crawl, &group, group.paths[i]);
+        reach(crawl, group.paths[i]->links);
+        join_claims_files(crawl, &group, group.paths[i]);
+        (void)pthread_cond_broadcast(&crawl->has_changed);
+    }
+    web_visit_end(&group.visit);
+    assay_buffer_clear(&group.inputs.list);
+}
+
 static void *work(void *context)
 {
     struct crawl *crawl = context;
@@ -170,11 +262,15 @@ static void *work(void *context)
 
     (void)pthread_mutex_lock(&crawl->lock);
     while ((path = take_next(crawl)) != NULL) {
-        if (!path->is_current || (path->is_unchecked && may_check(crawl))) {
-            renew(crawl, path);
-            (void)pthread_cond_broadcast(&crawl->has_changed);
+        if (path->is_taken) {
+            continue;
         }
-        reach(crawl, path->links);
+        path->is_taken = true;
+        if (is_due(crawl, path)) {
+            renew_group(crawl, path);
+        } else {
+            reach(crawl, path->links);
+        }
     }
     (void)pthread_mutex_unlock(&crawl->lock);
     return NULL;
@@ -187,7 +283,7 @@ static void begin(struct crawl *crawl)
     for (size_t i = 0; i < web_paths_count(crawl->paths); i++) {
         struct web_path *path = web_paths_at(crawl->paths, i);
 
-        path->is_reached = path->is_root = false;
+        path->is_reached = path->is_taken = path->is_root = false;
     }
     web_links_add_roots(&links);
     const struct web_numbers roots = number_links(crawl, &links);

@@ -93,6 +93,13 @@ struct web_path *web_paths_append(struct web_paths *paths, const char *text,
     return assay_buffer_err(&paths->list) == ASSAY_OK ? path : NULL;
 }
 
+struct web_path *web_paths_find(const struct web_paths *paths, const char *text)
+{
+    const uint32_t number = *slot_of(paths, text, hash_of(text));
+
+    return number == 0 ? NULL : web_paths_at(paths, number - 1);
+}
+
 struct web_path *web_paths_add(struct web_paths *paths, const char *text)
 {
     if (!make_room(paths)) {

@@ -31,6 +31,7 @@ struct web_path {
     bool is_written;           /* By this run. */
     bool is_root;              /* Needs no link, so none is kept. */
     bool is_reached;           /* By the last crawl. */
+    bool is_taken;             /* By one of its threads. */
 };
 
 struct web_paths {
@@ -47,6 +48,10 @@ void web_paths_init(struct web_paths *paths);
  * letters, digits and "-._/", and no part that is empty or begins with a dot.
  */
 bool web_path_is_plain(const char *path);
+
+/* After the first web_paths_add: finds a path, or gives NULL. */
+struct web_path *web_paths_find(const struct web_paths *paths,
+                                const char *text);
 
 /* Finds a path, or adds it. NULL without memory. */
 struct web_path *web_paths_add(struct web_paths *paths, const char *text);
