@@ -35,17 +35,18 @@ static uint8_t lower(uint8_t byte)
  * over the generator of BIP 173. */
 static uint32_t step(uint32_t remainder, uint8_t value)
 {
-    static const uint32_t generator[VALUE_BITS] = {
-        UINT32_C(0x3b6a57b2), UINT32_C(0x26508e6d), UINT32_C(0x1ea119fa),
-        UINT32_C(0x3d4233dd), UINT32_C(0x2a1462b3)};
-    uint32_t top = remainder >> REMAINDER_LOW_BITS;
+    /* For each five bits that leave: the sum of the generators that they name.
+     */
+    static const uint32_t sums[VALUE_COUNT] = {
+        0x00000000, 0x3b6a57b2, 0x26508e6d, 0x1d3ad9df, 0x1ea119fa, 0x25cb4e48,
+        0x38f19797, 0x039bc025, 0x3d4233dd, 0x0628646f, 0x1b12bdb0, 0x2078ea02,
+        0x23e32a27, 0x18897d95, 0x05b3a44a, 0x3ed9f3f8, 0x2a1462b3, 0x117e3501,
+        0x0c44ecde, 0x372ebb6c, 0x34b57b49, 0x0fdf2cfb, 0x12e5f524, 0x298fa296,
+        0x1756516e, 0x2c3c06dc, 0x3106df03, 0x0a6c88b1, 0x09f74894, 0x329d1f26,
+        0x2fa7c6f9, 0x14cd914b};
 
-    remainder = ((remainder & REMAINDER_LOW_MASK) << VALUE_BITS) ^ value;
-    for (size_t bit = 0; bit < VALUE_BITS; bit++) {
-        /* A branch on these bits would be guessed wrong half of the time. */
-        remainder ^= generator[bit] * (top >> bit & 1);
-    }
-    return remainder;
+    return ((remainder & REMAINDER_LOW_MASK) << VALUE_BITS) ^ value ^
+           sums[remainder >> REMAINDER_LOW_BITS];
 }
 
 /* The remainder of the prefix and the values behind it. */

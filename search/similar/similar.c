@@ -177,13 +177,14 @@ static bool is_sentence(struct assay_bytes text, size_t words_min)
            (count > 3 * SENTENCE_WORDS || (!excludes && text.data[0] != '"'));
 }
 
-/* A claim that the words find, too, keeps its marks. */
+/* A claim that its address and the words find keeps its marks. */
 static void keep_marks(struct search_hits *hits, struct search_hit *by_words)
 {
     for (size_t i = 0; by_words->chain != NULL && i < hits->count; i++) {
         struct search_hit *hit = &hits->list[i];
 
-        if (by_words->closeness == SEARCH_CLOSE &&
+        if (hit->closeness == SEARCH_EXACT &&
+            by_words->closeness == SEARCH_CLOSE &&
             by_words->asked.mark_count > 0 &&
             store_chain_has(hit->chain, &by_words->chain->item.id)) {
             search_hit_clear(hit);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "tidy.h"
 
+#include "../captures/cache.h"
 #include "../captures/incoming.h"
 #include "../contents.h"
 #include "../desk/decisions.h"
@@ -179,6 +180,10 @@ static enum assay_err wipe(struct store_batch *batch)
         return err;
     }
     err = wait_for_readers(batch);
+    if (err == ASSAY_OK) {
+        /* A reader may have drawn an erased claim across a picture. */
+        err = store_cache_drop(batch->view.ledger);
+    }
     if (err == ASSAY_OK) {
         err = store_err_from_mdb(mdb_env_get_fd(batch->view.ledger->env, &fd));
     }

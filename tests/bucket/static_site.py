@@ -126,6 +126,20 @@ def a_takedown_overtakes_a_long_pass(folder, _start):
     check(desk.site("--full").startswith("files: 0 written"), "pages are stale")
 
 
+def a_slow_upload_holds_up_no_erasure(folder, _start):
+    desk = Desk(folder)
+    STORE.hold(lambda request: "/claim/" in request.path and request.method == "PUT")
+    with subprocess.Popen(desk.command(*desk.words()), env=KEYED) as run:
+        try:
+            STORE.wait_for_request(1)
+            done = subprocess.run(desk.command("erase", desk.pier, "--reason", "Asked."),
+                                  capture_output=True, text=True, check=True)
+        finally:
+            STORE.mend()
+    check(run.returncode == 0 and "still on the disk" not in done.stderr, done.stderr)
+
+
 with Store() as STORE:
     nodes.main([the_bucket_has_what_a_folder_has, unfit_places_are_refused,
-                it_follows_through_an_outage, a_takedown_overtakes_a_long_pass])
+                it_follows_through_an_outage, a_takedown_overtakes_a_long_pass,
+                a_slow_upload_holds_up_no_erasure])

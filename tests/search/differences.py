@@ -114,6 +114,11 @@ def a_partial_match_says_that_it_may_not_apply(folder, start):
     node = start(shelf.path, "--http", "127.0.0.1:0")
     hit, = ask(node, q="The new election law is constitutional")["hits"]
     same(hit["differences"], ["word"])
+    text = "The mayor of Dover closed all harbour schools on Monday"
+    shelf.load(claim("all", text),
+               claim("some", "The mayor of Dover closed several harbour schools last week"))
+    shelf.sign("link", shelf.ids["all"], "same-as", shelf.ids["some"])
+    same(shelf.keys(ask(node, q=f"Breaking: {text}, share")["hits"][:1]), "all")
     node.end()
 
 

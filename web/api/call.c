@@ -4,27 +4,8 @@
 #include "../json/record.h"
 #include "../problem.h"
 #include "../query.h"
+#include "formats/text/json_dump.h"
 #include "store/log.h"
-
-/* Somebody will paste an answer into a script element. */
-static int add_escaped(const char *text, size_t len, void *body)
-{
-    const char *end = text + len;
-
-    for (;;) {
-        const char *stop = memchr(text, '<', (size_t)(end - text));
-
-        assay_buffer_add(
-            body,
-            (struct assay_bytes){(const uint8_t *)text,
-                                 (size_t)((stop == NULL ? end : stop) - text)});
-        if (stop == NULL) {
-            return 0;
-        }
-        assay_buffer_add(body, assay_bytes_of("\\u003c"));
-        text = stop + 1;
-    }
-}
 
 void web_call_refuse(struct web_call *call, const char *subject,
                      const char *rule)
@@ -133,14 +114,14 @@ enum assay_err web_call_bytes(struct web_call *call, const char *media_type,
 enum assay_err web_call_json(struct web_call *call, json_t *document,
                              enum assay_err err)
 {
-    if (err == ASSAY_OK &&
-        (call->doc.has_failed ||
-         json_dump_callback(document, add_escaped, &call->response->body,
-                            JSON_COMPACT | JSON_ENSURE_ASCII) != 0)) {
+    if (err == ASSAY_OK && call->doc.has_failed) {
         err = ASSAY_E_NOMEM;
+    }
+    if (err == ASSAY_OK) {
+        fmt_json_dump(document, FMT_JSON_COMPACT, &call->response->body);
     }
     json_decref(document);
     return err == ASSAY_OK
-               ? web_call_bytes(call, "application/json", assay_bytes_of("\n"))
+               ? web_call_bytes(call, "application/json", assay_bytes_of(""))
                : err;
 }

@@ -120,7 +120,7 @@ static enum assay_err answer(struct web_call *call, const struct target *target)
     const char *format = web_pairs_get(call->request->query, "format");
     const uint64_t width = at_most(call, "maxwidth", WIDTH);
     const uint64_t height = at_most(call, "maxheight", HEIGHT);
-    const struct store_chain_options options = {.page_max = 1};
+    const struct store_chain_options options = {0};
     struct store_chain *chain = NULL;
 
     if (store_view_as_of(call->visit->view) != STORE_NOW) {

@@ -79,16 +79,18 @@ static void write_value(struct web_html *html, const struct web_value *value)
 
 static void write_markup(struct web_html *html, struct assay_bytes markup)
 {
-    size_t from = html->out->len;
+    const size_t from = html->out->len;
     assay_buffer_add(html->out, markup);
-    for (size_t i = from; i < html->out->len; i++) {
-        uint8_t *c = &html->out->data[i];
-        if (*c == '<' || *c == '>') {
-            html->is_in_tag = *c == '<';
-        } else if (*c == '\'' && html->is_in_tag) {
-            *c = '"';
+    uint8_t *data = html->out->data;
+    const size_t end = html->out->len;
+    bool is_in_tag = html->is_in_tag;
+    for (size_t i = from; i < end; i++) {
+        is_in_tag = data[i] == '<' || (is_in_tag && data[i] != '>');
+        if (data[i] == '\'' && is_in_tag) {
+            data[i] = '"';
         }
     }
+    html->is_in_tag = is_in_tag;
 }
 
 static void write_named(struct web_html *html, struct assay_bytes name)

@@ -36,10 +36,10 @@ struct web_head {
     const struct assay_id *team;  /* Whose feed to offer; NULL: the room's. */
     const struct assay_id *claim; /* Whose JSON to offer; may be NULL. */
     const struct store_chain
-        *chain;           /* Whose finding a preview shows; or NULL. */
-    const json_t *review; /* A ClaimReview; may be NULL. */
-    bool has_card;        /* The claim can be embedded. */
-    bool is_unlisted;     /* Not for search engines. */
+        *chain;       /* Whose finding a preview shows; or NULL. */
+    json_t *review;   /* A ClaimReview; may be NULL. */
+    bool has_card;    /* The claim can be embedded. */
+    bool is_unlisted; /* Not for search engines. */
 };
 
 /* Takes the language from the path, and sets status 200 and the media type. */

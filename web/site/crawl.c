@@ -17,7 +17,7 @@
 #define SLICE_COUNT 128
 #define SLICE_MIN 64
 
-#define GROUP_MAX 64
+#define GROUP_MAX 32
 
 struct crawl {
     struct web_crawl *job;
@@ -31,23 +31,26 @@ struct crawl {
     enum assay_err err;
 };
 
+/* What a thread has found out about a path. */
+struct finding {
+    struct web_path *path;
+    struct web_response response;
+    struct assay_buffer inputs;
+    struct web_links links;
+    bool is_file;
+    bool is_kept; /* Its file stays as it is. */
+    enum assay_err err;
+};
+
 /* Paths that read the same records: the translations of a page, and the files
  * of a claim. One visit answers them in turn, so each has the inputs of those
  * before it, too. */
 struct group {
-    struct web_path *paths[GROUP_MAX];
+    struct finding findings[GROUP_MAX];
     size_t count;
     struct web_visit visit;
     struct store_inputs inputs;
-    struct store_patience patience;
-};
-
-/* What a thread has found out about a path. */
-struct finding {
-    struct assay_buffer inputs;
-    struct web_links links;
-    bool is_file;
-    enum assay_err err;
+    bool has_missed;
 };
 
 static void fail(struct crawl *crawl, enum assay_err err)
@@ -100,68 +103,101 @@ static bool is_file(const char *path, const struct web_response *response)
            strcmp(strrchr(path, '/'), "/bytes") != 0;
 }
 
-static void answer(const struct crawl *crawl, struct group *group,
-                   struct web_path *path, struct finding *finding)
+/* The address of a recording names its bytes. */
+static bool is_saved_file(const char *path)
+{
+    const char *name = strrchr(path, '/');
+
+    return strncmp(name, "/capture1", strlen("/capture1")) == 0 &&
+           strchr(name, '-') == NULL;
+}
+
+/* Returns whether a saved file could not be fetched. */
+static bool ask(const struct web_crawl *job, struct group *group,
+                struct finding *finding)
 {
     const struct web_request request = {.method = "GET",
-                                        .path = path->text,
-                                        .now_s = crawl->job->now_s,
+                                        .path = finding->path->text,
+                                        .now_s = job->now_s,
                                         .visit = &group->visit};
-    const uint32_t any = STORE_INPUT_ANY;
-    struct web_response response = {0};
+    struct store_patience patience = {.wait_ms = STORE_PATIENCE_ENDLESS};
 
     (void)store_inputs_into(&group->inputs);
-    (void)store_patience_use(&group->patience);
+    (void)store_patience_use(&patience);
     /* Without a visit, the request begins its own, and reports the failure. */
     if (group->visit.room == NULL &&
-        web_visit_begin(&group->visit, crawl->job->room, STORE_NOW) ==
-            ASSAY_OK) {
+        web_visit_begin(&group->visit, job->room, STORE_NOW) == ASSAY_OK) {
         group->visit.keeps_chains = true;
     }
-    web_answer(crawl->job->room, &request, &response);
+    web_answer(job->room, &request, &finding->response);
     (void)store_patience_use(NULL);
     store_inputs_end(&group->inputs);
-    response.is_partial |= group->patience.has_missed;
+    return patience.has_missed;
+}
+
+static void answer(const struct web_crawl *job, struct group *group,
+                   struct finding *finding)
+{
+    const struct web_path *path = finding->path;
+    struct web_response *response = &finding->response;
+    const uint32_t any = STORE_INPUT_ANY;
+    const bool has_missed = ask(job, group, finding);
+
+    group->has_missed |= has_missed;
+    response->is_partial |= group->has_missed;
     /* What is missing may come with a package that the operator installs. */
-    if (response.status != 200 || response.is_partial ||
-        response.exposure == WEB_PRIVATE) {
+    if (response->status != 200 || response->is_partial ||
+        response->exposure == WEB_PRIVATE) {
         SYSTEM_ARRAY_ADD(&finding->inputs, any);
     } else {
         assay_buffer_add(&finding->inputs,
                          assay_buffer_bytes(&group->inputs.list));
         finding->inputs.has_failed |= group->inputs.list.has_failed;
     }
-    finding->is_file = is_file(path->text, &response);
+    finding->is_file = is_file(path->text, response);
+    finding->is_kept =
+        has_missed && path->is_listed && is_saved_file(path->text);
     /* A bucket that is down must not hold up a correction. */
-    if (response.status >= 500 && !group->patience.has_missed) {
+    if (response->status >= 500 && !has_missed) {
         finding->err = ASSAY_E_IO;
     } else if (finding->is_file) {
-        finding->err = crawl->job->take(crawl->job->context, path, &response);
-        web_links_add(&finding->links, path->text, &response);
+        finding->links.room = job->room;
+        web_links_add(&finding->links, path->text, response);
     }
-    web_response_clear(&response);
 }
 
-/* Gives up the lock while the answer is made. */
-static void renew(struct crawl *crawl, struct group *group,
-                  struct web_path *path)
+/* The visit ends first: writing may take long, and an erasure waits for
+ * readers. */
+static void write_group(const struct web_crawl *job, struct group *group)
 {
-    struct finding finding = {.links.room = crawl->job->room};
+    enum assay_err err = ASSAY_OK;
 
-    crawl->busy_count++;
-    (void)pthread_mutex_unlock(&crawl->lock);
-    answer(crawl, group, path, &finding);
-    (void)pthread_mutex_lock(&crawl->lock);
-    crawl->busy_count--;
-    fail(crawl, finding.err);
-    path->links = number_links(crawl, &finding.links);
-    path->is_file = finding.is_file;
-    path->is_current = finding.err == ASSAY_OK;
+    web_visit_end(&group->visit);
+    assay_buffer_clear(&group->inputs.list);
+    for (size_t i = 0; i < group->count; i++) {
+        struct finding *finding = &group->findings[i];
+
+        err = err == ASSAY_OK ? finding->err : err;
+        if (err == ASSAY_OK && finding->is_file) {
+            err = job->take(job->context, finding->path, &finding->response);
+        }
+        finding->err = err;
+        web_response_clear(&finding->response);
+    }
+}
+
+static void note(struct crawl *crawl, struct finding *finding)
+{
+    struct web_path *path = finding->path;
+
+    fail(crawl, finding->err);
+    path->is_file = finding->is_file || finding->is_kept;
+    path->is_current = finding->err == ASSAY_OK;
     path->is_unchecked = false;
-    if (!web_paths_keep(crawl->paths, &finding.inputs, &path->inputs)) {
+    if (!web_paths_keep(crawl->paths, &finding->inputs, &path->inputs)) {
         fail(crawl, ASSAY_E_NOMEM);
     }
-    assay_buffer_clear(&finding.inputs);
+    assay_buffer_clear(&finding->inputs);
 }
 
 /* NULL at the end. */
@@ -204,7 +240,7 @@ static void join(struct crawl *crawl, struct group *group,
     if (path != NULL && path->is_reached && !path->is_taken &&
         group->count < GROUP_MAX && is_due(crawl, path)) {
         path->is_taken = true;
-        group->paths[group->count++] = path;
+        group->findings[group->count++] = (struct finding){.path = path};
     }
 }
 
@@ -216,7 +252,7 @@ static void join_translations(struct crawl *crawl, struct group *group)
     for (size_t i = 0;
          web_languages_at(crawl->job->room->languages, i, &language); i++) {
         if (snprintf(text, sizeof(text), "/%s%s", language.folder,
-                     group->paths[0]->text + 1) < WEB_PATH_SIZE) {
+                     group->findings[0].path->text + 1) < WEB_PATH_SIZE) {
             join(crawl, group, web_paths_find(crawl->paths, text));
         }
     }
@@ -238,21 +274,32 @@ static void join_claims_files(struct crawl *crawl, struct group *group,
     }
 }
 
+/* Gives up the lock while answers are made and written. */
 static void renew_group(struct crawl *crawl, struct web_path *first)
 {
-    struct group group = {.paths = {first},
-                          .count = 1,
-                          .patience.wait_ms = STORE_PATIENCE_ENDLESS};
+    struct group group = {.findings[0].path = first, .count = 1};
 
+    crawl->busy_count++;
     join_translations(crawl, &group);
-    for (size_t i = 0; i < group.count && crawl->err == ASSAY_OK; i++) {
-        renew(crawl, &group, group.paths[i]);
-        reach(crawl, group.paths[i]->links);
-        join_claims_files(crawl, &group, group.paths[i]);
+    for (size_t i = 0; i < group.count; i++) {
+        struct finding *finding = &group.findings[i];
+
+        (void)pthread_mutex_unlock(&crawl->lock);
+        answer(crawl->job, &group, finding);
+        (void)pthread_mutex_lock(&crawl->lock);
+        finding->path->links = number_links(crawl, &finding->links);
+        reach(crawl, finding->path->links);
+        join_claims_files(crawl, &group, finding->path);
         (void)pthread_cond_broadcast(&crawl->has_changed);
     }
-    web_visit_end(&group.visit);
-    assay_buffer_clear(&group.inputs.list);
+    (void)pthread_mutex_unlock(&crawl->lock);
+    write_group(crawl->job, &group);
+    (void)pthread_mutex_lock(&crawl->lock);
+    for (size_t i = 0; i < group.count; i++) {
+        note(crawl, &group.findings[i]);
+    }
+    crawl->busy_count--;
+    (void)pthread_cond_broadcast(&crawl->has_changed);
 }
 
 static void *work(void *context)

@@ -14,14 +14,16 @@
 static void add(struct web_links *links, const char *before,
                 struct assay_bytes part, const char *after)
 {
-    char path[WEB_PATH_SIZE];
-    int len = snprintf(path, sizeof(path), "%s%.*s%s", before, (int)part.len,
-                       (const char *)part.data, after);
+    struct assay_buffer *paths = &links->paths;
+    const size_t from = paths->len;
 
-    if (len < WEB_PATH_SIZE && web_path_is_plain(path)) {
-        assay_buffer_add(
-            &links->paths,
-            (struct assay_bytes){(const uint8_t *)path, (size_t)len + 1});
+    assay_buffer_add(paths, assay_bytes_of(before));
+    assay_buffer_add(paths, part);
+    assay_buffer_add(paths, assay_bytes_of(after));
+    assay_buffer_add_byte(paths, 0);
+    if (paths->has_failed ||
+        !web_path_is_plain((const char *)paths->data + from)) {
+        paths->len = from;
     }
 }
 

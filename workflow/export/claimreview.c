@@ -2,6 +2,7 @@
 #include "claimreview.h"
 
 #include "../stored_check.h"
+#include "formats/text/json_dump.h"
 #include "formats/text/json_writer.h"
 #include "protocol/reading/ascii.h"
 #include "selection.h"
@@ -253,21 +254,6 @@ static enum assay_err finish(struct markup *markup, enum assay_err err,
     return ASSAY_OK;
 }
 
-static int add_escaped(const char *json, size_t len, void *html)
-{
-    char escape[sizeof("\\u0000")];
-
-    for (size_t i = 0; i < len; i++) {
-        if (json[i] == '<' || json[i] == '>' || json[i] == '&') {
-            (void)snprintf(escape, sizeof(escape), "\\u%04x", (uint8_t)json[i]);
-            assay_buffer_add(html, assay_bytes_of(escape));
-        } else {
-            assay_buffer_add_byte(html, (uint8_t)json[i]);
-        }
-    }
-    return 0;
-}
-
 enum assay_err export_claimreview(struct store_view *view,
                                   const struct assay_id *verdict,
                                   const struct export_review_address *address,
@@ -292,16 +278,12 @@ enum assay_err export_claimreview(struct store_view *view,
                   review_out);
 }
 
-void export_claimreview_json(const json_t *markup, struct assay_buffer *text)
+void export_claimreview_json(json_t *markup, struct assay_buffer *text)
 {
-    if (json_dump_callback(markup, add_escaped, text,
-                           JSON_INDENT(2) | JSON_ENSURE_ASCII) != 0) {
-        text->has_failed = true;
-    }
-    assay_buffer_add_byte(text, '\n');
+    fmt_json_dump(markup, FMT_JSON_INDENTED, text);
 }
 
-void export_claimreview_script(const json_t *markup, struct assay_buffer *html)
+void export_claimreview_script(json_t *markup, struct assay_buffer *html)
 {
     assay_buffer_add(html,
                      assay_bytes_of("<script type=\"application/ld+json\">\n"));

@@ -29,8 +29,8 @@ enum assay_err export_claimreview(struct store_view *view,
 
 /* Adds markup as JSON in ASCII, with "<", ">" and "&" escaped so that it can
  * stand in a page; or as a whole script element. */
-void export_claimreview_json(const json_t *markup, struct assay_buffer *text);
-void export_claimreview_script(const json_t *markup, struct assay_buffer *html);
+void export_claimreview_json(json_t *markup, struct assay_buffer *text);
+void export_claimreview_script(json_t *markup, struct assay_buffer *html);
 
 struct export_selection;
 

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * json_dump.h - writes JSON as jansson does with JSON_ENSURE_ASCII, but several
+ * times as fast, and fit for a script element.
+ */
+#ifndef ASSAY_FORMATS_TEXT_JSON_DUMP_H
+#define ASSAY_FORMATS_TEXT_JSON_DUMP_H
+
+#include "protocol/buffer.h"
+
+#include <jansson.h>
+
+enum fmt_json_style {
+    FMT_JSON_COMPACT, /* Escapes <. */
+    FMT_JSON_INDENTED /* By two spaces. Escapes <, > and &. */
+};
+
+/* Adds a value and a line break. A failure shows in the buffer. */
+void fmt_json_dump(json_t *value, enum fmt_json_style style,
+                   struct assay_buffer *out);
+
+#endif
