@@ -56,6 +56,7 @@ struct work {
     uint32_t repeat_count;
     bool is_corrected;
     bool has_sure_verdict;
+    size_t verdict_count;
 };
 
 static bool next_about(struct work *work, const struct assay_id *id,
@@ -117,6 +118,19 @@ static bool has_retraction(struct work *work, const struct store_row *row)
                       &retraction);
 }
 
+static bool stands(struct work *work, const struct store_row *row)
+{
+    struct assay_validity *validity = NULL;
+    struct assay_validity_result result;
+
+    return search_index_found(work->index,
+                              store_view_validity(work->view, &validity)) &&
+           search_index_found(
+               work->index,
+               assay_validity_of(validity, &row->record, &result)) &&
+           result.state == ASSAY_STANDS;
+}
+
 /* Whether a verdict counts for all who count its team and hide nothing. */
 static bool is_sure(struct work *work, const struct store_row *row)
 {
@@ -162,6 +176,7 @@ static void take_verdict(struct work *work, const struct store_row *row)
                                   verdict.headline.len > 0 ? verdict.headline
                                                            : verdict.rationale);
     }
+    work->verdict_count++;
     add_dated(work, row, search_listing_date(row, verdict.published),
               verdict.rating);
     work->is_corrected |=
@@ -328,6 +343,17 @@ static bool is_checked_by_own_team(const struct work *work)
     return work->has_sure_verdict && work->group.claim_count == 1;
 }
 
+static bool is_settled(struct work *work)
+{
+    struct store_row schedule;
+    uint64_t cursor = 0;
+
+    return is_checked_by_own_team(work) && work->verdict_count == 1 &&
+           !work->is_corrected && stands(work, &work->row) &&
+           !next_about(work, &work->row.record.id, ASSAY_KIND_SCHEDULE, &cursor,
+                       &schedule);
+}
+
 static void list_claim(struct work *work)
 {
     const struct assay_claim *claim = &work->claim;
@@ -346,6 +372,9 @@ static void list_claim(struct work *work)
     }
     if (!is_checked_by_own_team(work)) {
         list_at_all_dates(work, SEARCH_FACET_OPEN);
+    }
+    if (!is_settled(work)) {
+        list_at_all_dates(work, SEARCH_FACET_UNSETTLED);
     }
     if (work->is_corrected) {
         list_at_all_dates(work, SEARCH_FACET_CORRECTED);
@@ -377,6 +406,7 @@ static void refresh(struct work *work, struct assay_buffer *again)
     }
     work->dated.len = work->listings.len = work->linked.len = 0;
     work->repeat_count = 0;
+    work->verdict_count = 0;
     work->has_sure_verdict = false;
     work->is_corrected = has_retraction(work, &work->row);
     work->group = (struct group){.claims = {record->id}, .claim_count = 1};

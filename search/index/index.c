@@ -17,6 +17,9 @@
 #define IDLE_MAX 16
 #define ATTEMPTS 4
 
+/* A connection that is used so often is a server's. */
+#define REUSED_FROM 8
+
 /* A server indexes so many records for one answer, if it has no other index. */
 #define IMPROVISED_MAX 2000
 
@@ -320,6 +323,9 @@ enum assay_err search_index_use(struct store_ledger *ledger,
         if (index == NULL) {
             return ASSAY_E_NOMEM;
         }
+        if (index->use_count++ == REUSED_FROM) {
+            search_index_set_cache(index, false);
+        }
         if (index->sql.err == ASSAY_OK) {
             work(index, context);
         }
@@ -343,6 +349,18 @@ enum assay_err search_index_use(struct store_ledger *ledger,
         empty_pool(pool);
     }
     return err;
+}
+
+/* Filling a large cache would slow a single search. */
+void search_index_set_cache(struct search_index *index, bool is_writing)
+{
+    if (is_writing) {
+        search_sql_script(&index->sql, "PRAGMA cache_size = -32768");
+    } else {
+        search_sql_script(&index->sql, index->use_count > REUSED_FROM
+                                           ? "PRAGMA cache_size = -8192"
+                                           : "PRAGMA cache_size = -1024");
+    }
 }
 
 void search_index_load(struct search_index *index)

@@ -47,6 +47,7 @@ struct search_index {
     struct search_index_state state;
     struct search_stemmers stemmers;
     bool is_temporary;
+    uint64_t use_count;
     struct stat file;
 };
 
@@ -67,6 +68,9 @@ ASSAY_MUST_CHECK
 enum assay_err search_index_use(struct store_ledger *ledger,
                                 enum search_fallback fallback,
                                 search_index_work_fn *work, void *context);
+
+/* Sizes the cache for writing, or again for reading. */
+void search_index_set_cache(struct search_index *index, bool is_writing);
 
 /* Reads and writes index->state. */
 void search_index_load(struct search_index *index);

@@ -26,6 +26,8 @@ enum search_facet {
     SEARCH_FACET_BY_SPREAD,  /* The key is its spread. */
     SEARCH_FACET_BY_SPEAKER, /* The key is a hash of its speaker; 0: nobody. */
     SEARCH_FACET_OPEN, /* Unless its team alone has checked it, for sure. */
+    SEARCH_FACET_UNSETTLED, /* Unless one such verdict is all that has happened.
+                             */
     SEARCH_FACET_TEAM,
     SEARCH_FACET_TOPIC,
     SEARCH_FACET_SPEAKER,

@@ -63,7 +63,8 @@ static void note_claims(struct step *step, const struct store_row *row)
     const uint64_t kind = payload->kind;
     const bool is_on_claim =
         kind == ASSAY_KIND_VERDICT || kind == ASSAY_KIND_SOURCE ||
-        kind == ASSAY_KIND_LINK || kind == ASSAY_KIND_ENDORSE;
+        kind == ASSAY_KIND_LINK || kind == ASSAY_KIND_ENDORSE ||
+        kind == ASSAY_KIND_SCHEDULE;
 
     if (kind == ASSAY_KIND_CLAIM) {
         SYSTEM_ARRAY_ADD(&step->claims, row->lsn);
@@ -340,12 +341,11 @@ static bool try_step(struct step *step)
         return false;
     }
     if (has_work(step) && step->index->sql.err == ASSAY_OK) {
-        /* Only writing needs a large cache; filling it would slow a search. */
-        search_sql_script(&step->index->sql, "PRAGMA cache_size = -32768");
+        search_index_set_cache(step->index, true);
         write_step(step);
     }
     search_sql_end(&step->index->sql);
-    search_sql_script(&step->index->sql, "PRAGMA cache_size = -1024");
+    search_index_set_cache(step->index, false);
     return true;
 }
 

@@ -72,6 +72,7 @@ struct search_query {
     uint64_t since_s;
     uint64_t until_s;    /* Not included; 0: no end. */
     bool is_corrected;   /* A verdict (of team) was superseded or retracted. */
+    bool skips_settled;  /* May leave out what is settled: see unsettled.h. */
     bool is_joined_once; /* Of joined claims, only the first that fits. */
     bool with_withdrawn; /* Also retracted, superseded and invalid ones. */
     bool with_pages;     /* Also saved pages. Never for the public. */

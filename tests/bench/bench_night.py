@@ -3,7 +3,7 @@
 while the desks write. Two builds take turns on copies of one ledger.
 
 Sentences are halves of the claims of CheckThat! 2022, task 2A, and readers
-search for its tweets. Needs wrk."""
+search for its tweets. Needs wrk and Node."""
 
 import argparse
 import contextlib
@@ -13,6 +13,7 @@ import http.client
 import json
 import pathlib
 import random
+import re
 import shutil
 import socket
 import statistics
@@ -132,6 +133,17 @@ class Night:
                 yield f"{path} not cached, ms", 1e3 * statistics.median(
                     seconds_of(get, address, f"{path}?{n}") for n in range(9))
 
+    def desk(self):
+        """A screen that the build lacks counts as 0."""
+        team = re.search(r"team1\w+", self.run("--json", "show", self.add_claim()))[0]
+        with self.node() as (address, _):
+            self.run("desk", "--team", team, "--no-browser")
+            done = subprocess.run(
+                ["node", pathlib.Path(__file__).with_name("bench_desk.js"), address,
+                 self.ledger / "keys/d0.key"], check=True, stdout=subprocess.PIPE)
+        for name, figure in json.loads(done.stdout).items():
+            yield f"the desk's {name}, ms", figure
+
     def commands(self):
         yield "list waiting, ms", 1e3 * statistics.median(
             seconds_of(self.run, "--as", "d0", "list", "waiting") for _ in range(3))
@@ -214,7 +226,7 @@ def figures_of(*loads):
 
 
 def main():
-    steps = ["index", "lists", "commands", "site", "room", "archive"]
+    steps = ["index", "lists", "desk", "commands", "site", "room", "archive"]
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("old", type=pathlib.Path, help="the folder of an optimised build")
     parser.add_argument("new", type=pathlib.Path, help="the same")

@@ -128,7 +128,7 @@ def a_takedown_overtakes_a_long_pass(folder, _start):
 
 def a_slow_upload_holds_up_no_erasure(folder, _start):
     desk = Desk(folder)
-    STORE.hold(lambda request: "/claim/" in request.path and request.method == "PUT")
+    STORE.hold(lambda request: "/claim/" in request.path)
     with subprocess.Popen(desk.command(*desk.words()), env=KEYED) as run:
         try:
             STORE.wait_for_request(1)

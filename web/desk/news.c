@@ -3,8 +3,9 @@
 
 #include "entries.h"
 #include "protocol/rules/holding.h"
-#include "store/lists.h"
+#include "search/query/unsettled.h"
 #include "store/refs.h"
+#include "system/array.h"
 
 /* Entries of each of the two groups. */
 #define GROUP_MAX 50
@@ -160,40 +161,31 @@ static void add_theirs(struct news *news, const struct assay_id *id,
     }
 }
 
-/* So that a claim's chain is walked once. */
-static bool is_first_of_others(const struct web_desk_call *call,
-                               const struct assay_id *claim,
-                               const struct store_row *verdict)
+static bool has_verdict_of_others(const struct web_desk_call *call,
+                                  const struct assay_id *claim)
 {
     struct store_row row;
     uint64_t lsn = 0;
+    bool has_one = false;
 
-    if (web_desk_is_ours(call, &verdict->record)) {
-        return false;
+    while (!has_one && store_refs_next(call->view, claim, ASSAY_KIND_VERDICT,
+                                       &lsn, &row) == ASSAY_OK) {
+        has_one = !web_desk_is_ours(call, &row.record);
     }
-    while (store_refs_next(call->view, claim, ASSAY_KIND_VERDICT, &lsn, &row) ==
-           ASSAY_OK) {
-        if (!web_desk_is_ours(call, &row.record)) {
-            return row.lsn == verdict->lsn;
-        }
-    }
-    return false;
+    return has_one;
 }
 
-static enum assay_err look_at(struct news *news, const struct store_row *row)
+static enum assay_err look_at(struct news *news, const struct assay_id *claim)
 {
     struct web_desk_call *call = news->call;
     const struct store_chain_options options = {.page_max = PAGE_MAX,
                                                 .own_teams = call->counted.ids,
                                                 .own_team_count =
                                                     call->counted.count};
-    const struct assay_id *claim =
-        assay_record_about(&row->record, ASSAY_REL_ON);
     struct reading reading = {NULL, NULL, NULL};
     struct store_chain *chain = NULL;
 
-    if (claim == NULL || !is_first_of_others(call, claim, row) ||
-        !may_concern_us(call, claim)) {
+    if (!has_verdict_of_others(call, claim) || !may_concern_us(call, claim)) {
         return ASSAY_OK;
     }
     enum assay_err err =
@@ -231,19 +223,20 @@ static void put_group(struct web_desk_call *call, json_t *list,
 
 enum assay_err web_desk_news(struct web_desk_call *call)
 {
-    const struct store_list_query query = {.list = STORE_LIST_KIND,
-                                           .kind = ASSAY_KIND_VERDICT};
     json_t *list = web_desk_list(call, call->out, "news");
     struct news news = {.call = call};
+    struct assay_buffer claims = {0};
     struct store_row row;
-    uint64_t cursor = 0;
-    enum assay_err err = ASSAY_OK;
+    enum assay_err err = search_unsettled_list(call->view, &claims);
+    const uint64_t *lsns = system_array_items(&claims);
 
-    while (err == ASSAY_OK) {
-        err = store_list_next(call->view, &query, &cursor, &row);
-        err = err == ASSAY_OK ? look_at(&news, &row) : err;
+    for (size_t i = 0; err == ASSAY_OK && i < claims.len / sizeof(*lsns); i++) {
+        err = store_view_by_lsn(call->view, lsns[i], &row);
+        err = assay_allow_not_found(
+            err == ASSAY_OK ? look_at(&news, &row.record.id) : err);
     }
+    assay_buffer_clear(&claims);
     put_group(call, list, &news.contradictions, true);
     put_group(call, list, &news.others, false);
-    return assay_allow_not_found(err);
+    return err;
 }

@@ -232,14 +232,17 @@ enum assay_err web_desk_work(struct web_desk_call *call)
                                        .has_budget = true};
     struct listing listing = {
         .call = call, .state = json_string_value(json_object_get(in, "state"))};
-    struct search_query query = {.team = &call->me.team,
-                                 .topic = fmt_doc_text(in, "topic"),
-                                 .since_s = time_of(in, "since"),
-                                 .until_s = time_of(in, "until"),
-                                 .with_withdrawn = true,
-                                 .sort = SEARCH_SORT_NEWEST,
-                                 .after = fmt_doc_text(in, "after"),
-                                 .limit = PAGE_SIZE};
+    struct search_query query = {
+        .team = &call->me.team,
+        .topic = fmt_doc_text(in, "topic"),
+        .since_s = time_of(in, "since"),
+        .until_s = time_of(in, "until"),
+        .skips_settled = listing.state != NULL &&
+                         strcmp(listing.state, state_names[PUBLISHED]) != 0,
+        .with_withdrawn = true,
+        .sort = SEARCH_SORT_NEWEST,
+        .after = fmt_doc_text(in, "after"),
+        .limit = PAGE_SIZE};
     json_t *list = web_desk_list(call, call->out, "claims");
     char next[SEARCH_CURSOR_SIZE] = "";
     enum assay_err err = read_keys(json_object_get(in, "keys"), &listing);
