@@ -195,6 +195,32 @@ static size_t fold_hyphen(struct fmt_folded *folded, uint32_t last, size_t pos)
     return end;
 }
 
+static bool is_plain(int byte)
+{
+    return (byte >= '0' && byte <= '9') ||
+           ((byte | 0x20) >= 'a' && (byte | 0x20) <= 'z');
+}
+
+/* Folds the English letters and digits from pos on, which need no tables. It
+ * leaves the last one, since an accent or a hyphen may follow. */
+static size_t fold_plain(struct fmt_folded *folded, size_t pos)
+{
+    const struct assay_bytes text = folded->original;
+
+    for (; is_plain(assay_ascii_at(text, pos)) &&
+           is_plain(assay_ascii_at(text, pos + 1));
+         pos++) {
+        const uint32_t origin = (uint32_t)pos;
+
+        assay_buffer_add_byte(&folded->text,
+                              (uint8_t)assay_ascii_lower(text.data[pos]));
+        assay_buffer_add(
+            &folded->origins,
+            (struct assay_bytes){(const uint8_t *)&origin, sizeof(origin)});
+    }
+    return pos;
+}
+
 void fmt_fold(struct fmt_folded *folded, struct assay_bytes original)
 {
     uint32_t last = 0;
@@ -213,6 +239,8 @@ void fmt_fold(struct fmt_folded *folded, struct assay_bytes original)
             if (space > 0 && last != 0 && is_spaced(folded, last, first)) {
                 add(folded, assay_bytes_of(" "), space);
             }
+            begin = fold_plain(folded, begin);
+            first = first < 0x80 ? original.data[begin] : first;
             const size_t folded_len = folded->text.len;
             pos = fmt_letter_end(original, begin);
             add_letter(folded, first, (struct fmt_range){begin, pos});

@@ -48,6 +48,11 @@ struct assay_bytes fmt_chars_trimmed(struct assay_bytes text)
             begin = end == 0 ? start : begin;
             end = pos;
         }
+        /* Most texts end with a plain letter or sign. */
+        if (end > 0 && text.data[text.len - 1] > ' ' &&
+            text.data[text.len - 1] < ASCII_END) {
+            end = pos = text.len;
+        }
     }
     return text.len == 0 ? text
                          : (struct assay_bytes){text.data + begin, end - begin};

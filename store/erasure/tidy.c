@@ -196,6 +196,18 @@ static enum assay_err wipe(struct store_batch *batch)
                            : err;
 }
 
+static void prepare_wipe(struct store_view *view)
+{
+    struct store_erased_counts counts;
+    int fd = -1;
+
+    if (store_erased_counts_get(view, &counts) == ASSAY_OK &&
+        counts.changed != counts.wiped &&
+        mdb_env_get_fd(view->ledger->env, &fd) == 0) {
+        store_wipe_prepare(fd);
+    }
+}
+
 /* The copy is made before the batch, so that writers need not wait for it. */
 static enum assay_err save_and_wipe(struct store_ledger *ledger, uint64_t now_s)
 {
@@ -205,6 +217,7 @@ static enum assay_err save_and_wipe(struct store_ledger *ledger, uint64_t now_s)
     enum assay_err err = store_view_begin(ledger, STORE_NOW, &view);
 
     if (err == ASSAY_OK) {
+        prepare_wipe(view);
         err = update_copy(view, &copy);
     }
     store_view_end(view);

@@ -5,6 +5,7 @@
 #include "system/files.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -12,6 +13,9 @@
 #define HEAD sizeof(struct store_page_head)
 #define NODE sizeof(struct store_page_node)
 #define HEADER_PAGES 2
+
+/* Linux may ignore what is asked for beyond this. */
+#define READ_AHEAD ((off_t)128 << 10)
 
 /* What is known of one page of the file. */
 struct page {
@@ -311,4 +315,15 @@ enum assay_err store_wipe(int fd)
     free(wiping->pages);
     free(wiping);
     return err;
+}
+
+void store_wipe_prepare(int fd)
+{
+    struct stat file = {0};
+
+    (void)fstat(fd, &file);
+    for (off_t at = 0; at < file.st_size; at += READ_AHEAD) {
+        (void)posix_fadvise(fd, at, READ_AHEAD, POSIX_FADV_WILLNEED);
+    }
+    (void)fdatasync(fd);
 }

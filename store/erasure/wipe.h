@@ -18,4 +18,8 @@
 ASSAY_MUST_CHECK
 enum assay_err store_wipe(int fd);
 
+/* Has the system read the file in order, and write what is pending. Otherwise
+ * writers would wait for that during the wipe. */
+void store_wipe_prepare(int fd);
+
 #endif
