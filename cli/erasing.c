@@ -32,7 +32,8 @@ static void tidy(struct cli_context *context, enum store_tidy_mode mode)
     if (err == ASSAY_E_BUSY) {
         cli_note("Erased text is no longer shown or sent, but it is still on "
                  "the disk, because another program is reading the ledger. "
-                 "When that program has ended, run: assay check");
+                 "A running node tries again by itself. Otherwise, when that "
+                 "program has ended, run: assay check");
     } else if (err != ASSAY_OK) {
         cli_note("Erased text may still be on the disk (%s). To try again: "
                  "assay check",

@@ -6,7 +6,6 @@
 #include "overview.h"
 #include "process/clock.h"
 #include "process/files.h"
-#include "store/mirror/start.h"
 #include "store/teams/hosted.h"
 #include "system/files.h"
 #include "system/sandbox.h"
@@ -87,9 +86,9 @@ static void answer(void *context, const struct web_room *room,
             response, 421,
             "This server is a mirror, and can only be read. Its operator "
             "must send such requests to the first node.");
-    } else if (node_peers_is_behind(node->peers) &&
-               store_mirror_role(node->ledger) != STORE_MIRROR) {
-        /* It would show verdicts without their corrections. */
+    } else if (node_peers_is_starting(node->peers)) {
+        /* It would show verdicts without their corrections, or what was taken
+         * down while it was away. */
         web_problem(response, 503, "This mirror is still copying the room.");
     } else {
         *response = (struct web_response){0};

@@ -9,6 +9,7 @@
 #include "web/site/bucket.h"
 #include "web/site/folder.h"
 #include "web/site/update.h"
+#include "workflow/bucket/settings.h"
 
 #include <poll.h>
 #include <stdio.h>
@@ -171,10 +172,32 @@ static enum cli_exit follow(struct site *site, uint64_t commits)
     return CLI_INTERRUPTED;
 }
 
+/* Making it public would publish the files of drafts. */
+static bool is_in_private_bucket(struct store_ledger *ledger,
+                                 const struct bucket_address *address)
+{
+    struct bucket_settings saved;
+
+    if (bucket_settings_load(ledger, &saved) != ASSAY_OK) {
+        return false;
+    }
+    const char *url = saved.address.url;
+    const char *bucket = strchr(strstr(url, "://") + strlen("://"), '/') + 1;
+
+    return strncmp(url, address->url,
+                   (size_t)(bucket - url) + strcspn(bucket, "/") + 1) == 0;
+}
+
 static enum cli_exit write_site(struct site *site, bool follows)
 {
     struct store_ledger *ledger = site->update.room->ledger;
     const uint64_t commits = store_ledger_commits(ledger);
+
+    if (site->is_bucket && is_in_private_bucket(ledger, &site->address)) {
+        cli_report("that bucket has the ledger's saved files, and must stay "
+                   "private. Give the site a bucket of its own.");
+        return CLI_REFUSED;
+    }
     const enum cli_exit code = report(site, write_once(site));
     const bool has_missed = cli_bucket_tell_missed(ledger);
 

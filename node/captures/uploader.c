@@ -52,8 +52,8 @@ static void *work(void *context)
         const bool has_failed = err != ASSAY_OK && err != ASSAY_E_NOT_FOUND &&
                                 err != ASSAY_E_STOPPED;
 
-        if ((has_failed ||
-             bucket_fetcher_take_failure(uploader->ledger, why)) &&
+        if ((bucket_fetcher_take_failure(uploader->ledger, why) ||
+             has_failed) &&
             is_due(&log_ms, MINUTE_MS)) {
             node_log_event(
                 &uploader->log, NODE_LOG_WARN, "bucket-failed", "reason",

@@ -338,6 +338,11 @@ bool node_mirrors_is_behind(struct node_mirrors *mirrors)
     return mirrors->is_mirror && node_clock_ms() >= mirrors->in_step_ms;
 }
 
+bool node_mirrors_is_starting(struct node_mirrors *mirrors)
+{
+    return mirrors->is_mirror && mirrors->in_step_ms == 0;
+}
+
 bool node_mirrors_take_restart(struct node_mirrors *mirrors)
 {
     const bool must_restart = mirrors->must_restart;

@@ -30,6 +30,9 @@ uint64_t node_mirrors_work(struct node_mirrors *mirrors);
 /* Whether this node is a mirror that is not in step. On any thread. */
 bool node_mirrors_is_behind(struct node_mirrors *mirrors);
 
+/* Whether it is one that has not been in step since it started. Likewise. */
+bool node_mirrors_is_starting(struct node_mirrors *mirrors);
+
 /* True once, when the node must open its ledger again. */
 bool node_mirrors_take_restart(struct node_mirrors *mirrors);
 

@@ -8,6 +8,9 @@
 
 #include <stdlib.h>
 
+/* A mirror is of no use until it has its first node again. */
+#define MIRROR_RETRY_MS 3000
+
 /* Refused connections are logged once in this time. */
 #define REFUSED_EVERY_MS 1000
 
@@ -508,7 +511,9 @@ static uint64_t retry(struct node_neighbours *neighbours, struct kept *kept,
     } else if (link == NULL) {
         dial_next(neighbours, kept);
     }
-    kept->retry_ms = now_ms + node_known_rest_ms(kept->away_ms, now_ms);
+    kept->retry_ms = now_ms + (node_config_is_mirror(neighbours->given->config)
+                                   ? MIRROR_RETRY_MS
+                                   : node_known_rest_ms(kept->away_ms, now_ms));
     return kept->retry_ms;
 }
 

@@ -241,6 +241,11 @@ void node_peers_configure(struct node_peers *peers)
     node_neighbours_configure(peers->neighbours);
 }
 
+bool node_peers_is_starting(const struct node_peers *peers)
+{
+    return node_mirrors_is_starting(peers->mirrors);
+}
+
 bool node_peers_is_behind(const struct node_peers *peers)
 {
     return node_mirrors_is_behind(peers->mirrors);

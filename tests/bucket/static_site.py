@@ -81,6 +81,8 @@ def unfit_places_are_refused(folder, _start):
     desk.refuses("has the form", "site", "s3://public", env=KEYED, code=2)
     desk.refuses("AWS_ACCESS_KEY_ID", *desk.words(), code=2,
                  env={**KEYED, "AWS_ACCESS_KEY_ID": ""})
+    desk("files", "move", STORE.url(f"files/{desk.folder.name}"), env=KEYED)
+    desk.refuses("must stay private", "site", STORE.url("files/site"), env=KEYED, code=3)
     STORE.fault = "full"
     desk.refuses("507", *desk.words("/new"), env=KEYED)
 

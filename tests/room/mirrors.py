@@ -187,6 +187,9 @@ def readers_outlast_a_killed_room(folder, start):
         check(health(two) == 503, "it is healthy without the first node")
         until(lambda: healthy_rooms(folder) == set(), "HAProxy notices")
         readers.go_on()
+        back = start(one.ledger, "--config", f"{folder}/mirror.conf")
+        back.ready()
+        check(get(serves(back), paths[1])[0] == 503, "it may lack takedowns, but answers")
     finally:
         try:
             readers.end()

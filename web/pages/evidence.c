@@ -11,6 +11,7 @@
 #include "store/captures/file.h"
 #include "store/fact_check/wordings.h"
 #include "store/inputs.h"
+#include "store/teams/mirrored.h"
 #include "system/program.h"
 #include "verdict_walk.h"
 
@@ -294,6 +295,16 @@ static bool read_moment(const char *rest, uint32_t *moment_s_out)
     return strcmp(rest, canonical) == 0;
 }
 
+/* A load balancer tries another node after a 503, but not after a 404. */
+static enum assay_err may_be_late(const struct web_page *page,
+                                  enum assay_err err)
+{
+    return err == ASSAY_E_NOT_FOUND &&
+                   store_mirrored_role(page->visit->view) != STORE_NO_MIRROR
+               ? ASSAY_E_REMOTE
+               : err;
+}
+
 static enum assay_err send_file(struct web_page *page,
                                 const struct store_chain *whole,
                                 const struct assay_id *capture,
@@ -306,17 +317,17 @@ static enum assay_err send_file(struct web_page *page,
         return read_moment(rest, &moment_s) &&
                        web_shown_find_picture(page->visit, whole, capture,
                                               moment_s, &shown)
-                   ? send_drawn(page, whole, &shown)
+                   ? may_be_late(page, send_drawn(page, whole, &shown))
                    : ASSAY_E_NOT_FOUND;
     }
     if (web_shown_find_player(page->visit, whole, capture, &shown) &&
         strcmp(rest + 1, shown.player->extension) == 0) {
-        return send_recording(page, &shown);
+        return may_be_late(page, send_recording(page, &shown));
     }
     if (web_shown_find_picture(page->visit, whole, capture, 0, &shown) &&
         shown.signed_ending != NULL &&
         strcmp(rest + 1, shown.signed_ending) == 0) {
-        return send_signed_picture(page, &shown);
+        return may_be_late(page, send_signed_picture(page, &shown));
     }
     return ASSAY_E_NOT_FOUND;
 }
