@@ -28,6 +28,7 @@ struct crawl {
     size_t taken_count;
     size_t busy_count;
     size_t checked_count;
+    bool has_new_commits;
     enum assay_err err;
 };
 
@@ -225,7 +226,7 @@ static bool may_check(struct crawl *crawl)
         job->is_cut ||
         (crawl->checked_count++ >
              SLICE_MIN + web_paths_count(crawl->paths) / SLICE_COUNT &&
-         store_ledger_commits(job->room->ledger) != job->commits);
+         crawl->has_new_commits);
     return !job->is_cut;
 }
 
@@ -294,7 +295,12 @@ static void renew_group(struct crawl *crawl, struct web_path *first)
     }
     (void)pthread_mutex_unlock(&crawl->lock);
     write_group(crawl->job, &group);
+    /* Not under our lock: other threads take that while they hold the ledger's.
+     */
+    const uint64_t commits = store_ledger_commits(crawl->job->room->ledger);
+
     (void)pthread_mutex_lock(&crawl->lock);
+    crawl->has_new_commits |= commits != crawl->job->commits;
     for (size_t i = 0; i < group.count; i++) {
         note(crawl, &group.findings[i]);
     }
