@@ -130,15 +130,21 @@ def a_takedown_overtakes_a_long_pass(folder, _start):
 
 def a_slow_upload_holds_up_no_erasure(folder, _start):
     desk = Desk(folder)
+
+    def is_wiped():
+        """Other pages are being made at first, and these do hold it up."""
+        done = subprocess.run(desk.command("check"), capture_output=True, text=True, check=True)
+        return "still on the disk" not in done.stdout + done.stderr
+
     STORE.hold(lambda request: "/claim/" in request.path)
     with subprocess.Popen(desk.command(*desk.words()), env=KEYED) as run:
         try:
             STORE.wait_for_request(1)
-            done = subprocess.run(desk.command("erase", desk.pier, "--reason", "Asked."),
-                                  capture_output=True, text=True, check=True)
+            desk("erase", desk.pier, "--reason", "Asked.")
+            until(is_wiped, "the text leaves the disk")
         finally:
             STORE.mend()
-    check(run.returncode == 0 and "still on the disk" not in done.stderr, done.stderr)
+    check(run.returncode == 0, run.returncode)
 
 
 with Store() as STORE:
