@@ -184,7 +184,8 @@ static void fill_heap(struct search_ranking *ranking)
     }
 }
 
-/* The pieces count for less if only some of them were added. */
+/* The pieces count for less if only some of them were added. The square is from
+ * trials with bench_similar.py --pad. */
 static void set_scales(const struct adding *adding)
 {
     struct search_ranking *ranking = adding->ranking;
@@ -193,9 +194,10 @@ static void set_scales(const struct adding *adding)
         ranking->scales[SEARCH_STEMS] = 1 / ranking->best[SEARCH_STEMS];
     }
     if (ranking->best[SEARCH_PIECES] > 0) {
-        ranking->scales[SEARCH_PIECES] = adding->added_weight /
-                                         adding->found_weight /
-                                         ranking->best[SEARCH_PIECES];
+        const float share = adding->added_weight / adding->found_weight;
+
+        ranking->scales[SEARCH_PIECES] =
+            share * share / ranking->best[SEARCH_PIECES];
     }
 }
 
