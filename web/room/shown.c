@@ -60,7 +60,7 @@ static bool is_checked(const struct store_chain *whole,
     return false;
 }
 
-/* Nobody can tell any more which file an erased capture had. */
+/* An erased capture has lost its hash, so it counts as any file. */
 static bool was_made_in(struct store_view *view, const struct assay_id *claim,
                         const struct assay_capture *file)
 {
