@@ -2,6 +2,7 @@
 """The room sends a video from the disk, in ranges, while it may be shown."""
 
 import http.client
+import os
 import pathlib
 import re
 
@@ -23,6 +24,10 @@ class Room:
         connection = http.client.HTTPConnection(self.node.ready()["http"][0])
         connection.request(method, path or self.path, headers=dict(headers))
         return connection.getresponse()
+
+    def add_player(self, text):
+        return run("--ledger", self.ledger, "claim", "add", "--text", text,
+                   "--capture", self.capture, "--show", "player")
 
 
 def a_download_goes_on_where_it_stopped(folder, start):
@@ -55,21 +60,44 @@ def a_download_goes_on_where_it_stopped(folder, start):
 def a_player_ends_when_its_claim_is_hidden(folder, start):
     room, site = Room(folder, start), pathlib.Path(folder, "site")
     words = "--ledger", room.ledger
-    claims = [run(*words, "claim", "add", "--text", text, "--capture",
-                  room.capture, "--show", "player") for text in ("A.", "B.")]
+    claims = [room.add_player(text) for text in ("A.", "B.")]
     html = room.ask(path=f"/claim/{claims[0]}/").read().decode()
     path = "/" + re.search(r'claim/[^"#]*\.mp4', html)[0]
     answer = room.ask({"Range": "bytes=4-7"}, path=path)
     check(answer.headers["Content-Type"] == "video/mp4", answer.headers)
     run(*words, "site", str(site))
-    first, second = site.rglob("*.mp4")
-    check(first.samefile(second), "the site has two copies")
+    check(len(list(site.rglob("*.mp4"))) == 2, "the site lacks a video")
 
     run(*words, "hide", claims[0])
     check(room.ask({"Range": "bytes=4-7"}, path=path).status == 404, path)
     run(*words, "site", str(site))
     (left,) = site.rglob("*.mp4")
     check(hash_of(left) == hash_of(room.file), "the site's copy differs")
+    room.node.end()
+
+
+def a_site_has_one_copy_of_a_video(folder, start):
+    room = Room(folder, start)
+
+    def write(name, count):
+        site = pathlib.Path(folder, name)
+        run("--ledger", room.ledger, "site", str(site))
+        videos = list(site.rglob("*.mp4"))
+        check(len(videos) == count, videos)
+        check(all(videos[0].samefile(video) for video in videos),
+              f"the site has two copies among {count}")
+        check(hash_of(videos[0]) == hash_of(room.file), "the copy differs")
+        return videos[0]
+
+    for number in range(6):
+        room.add_player(f"Claim {number}.")
+    # The threads of one run meet at the first copy, but not each time.
+    for name in "abc":
+        write(name, 6)
+    room.add_player("A later claim.")
+    os.truncate(write("a", 7), 1000)
+    room.add_player("One after a copy was cut.")
+    write("a", 8)
     room.node.end()
 
 
@@ -87,4 +115,5 @@ def slow_readers_leave_room_for_pages(folder, start):
 
 nodes.main([a_download_goes_on_where_it_stopped,
             a_player_ends_when_its_claim_is_hidden,
+            a_site_has_one_copy_of_a_video,
             slow_readers_leave_room_for_pages])

@@ -244,8 +244,9 @@ enum assay_err web_bucket_open(struct web_bucket *bucket,
                                const struct bucket_address *address,
                                int stop_fd)
 {
-    static const struct web_target_type type = {
-        stamp, is_as_left, read_list, write_list, load, put, remove_object};
+    static const struct web_target_type type = {stamp, is_as_left,   read_list,
+                                                NULL,  write_list,   load,
+                                                put,   remove_object};
     uint8_t hash[ASSAY_HASH_SIZE];
     char text[2 * ASSAY_HASH_SIZE + 1];
 

@@ -104,15 +104,6 @@ static bool is_file(const char *path, const struct web_response *response)
            strcmp(strrchr(path, '/'), "/bytes") != 0;
 }
 
-/* The address of a recording names its bytes. */
-static bool is_saved_file(const char *path)
-{
-    const char *name = strrchr(path, '/');
-
-    return strncmp(name, "/capture1", strlen("/capture1")) == 0 &&
-           strchr(name, '-') == NULL;
-}
-
 /* Returns whether a saved file could not be fetched. */
 static bool ask(const struct web_crawl *job, struct group *group,
                 struct finding *finding)
@@ -157,7 +148,7 @@ static void answer(const struct web_crawl *job, struct group *group,
     }
     finding->is_file = is_file(path->text, response);
     finding->is_kept =
-        has_missed && path->is_listed && is_saved_file(path->text);
+        has_missed && path->is_listed && web_path_is_saved_file(path->text);
     /* A bucket that is down must not hold up a correction. */
     if (response->status >= 500 && !has_missed) {
         finding->err = ASSAY_E_IO;

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "folder.h"
 
-#include "../html/preview.h"
 #include "protocol/buffer.h"
 #include "protocol/reading/ascii.h"
 #include "store/workers.h"
@@ -23,13 +22,6 @@
 
 /* Files that a run looks at to notice that somebody has changed the folder. */
 #define SAMPLE_COUNT 4096
-
-/* A file of this run whose content may come again. */
-struct web_folder_twin {
-    struct web_folder_twin *next;
-    char key[WEB_FILE_SIZE];
-    char name[WEB_FILE_SIZE];
-};
 
 static void name_partial(unsigned number, char name_out[PARTIAL_SIZE])
 {
@@ -286,38 +278,14 @@ static bool has_content(int folder, const char *name,
     return is_same;
 }
 
-/* What is the same for all files with this content; "" if it comes only once.
- */
-static void name_twins(const struct web_path *path,
-                       const struct web_response *content,
-                       char key_out[WEB_FILE_SIZE])
+/* A run that was killed may have left a part of a stream. */
+static const char *whole_twin(int folder, const struct web_twin *twin,
+                              const struct web_response *content)
 {
-    const char *last = strrchr(path->text, '/') + 1;
-    const char *begin = content->file.is_open ? "capture1" : WEB_PREVIEW_NAME;
-
-    key_out[0] = '\0';
-    if (strncmp(last, begin, strlen(begin)) == 0) {
-        (void)snprintf(key_out, WEB_FILE_SIZE, "%s %zu", last,
-                       content->body.len);
-    }
-}
-
-/* With the lock. Adds one without a name if there is none; NULL without memory.
- */
-static struct web_folder_twin *find_twin(struct web_folder *folder,
-                                         const char key[WEB_FILE_SIZE])
-{
-    struct web_folder_twin *twin = folder->twins;
-
-    while (twin != NULL && strcmp(twin->key, key) != 0) {
-        twin = twin->next;
-    }
-    if (twin == NULL && (twin = calloc(1, sizeof(*twin))) != NULL) {
-        memcpy(twin->key, key, strlen(key));
-        twin->next = folder->twins;
-        folder->twins = twin;
-    }
-    return twin;
+    return twin == NULL || (content->file.is_open &&
+                            !has_content(folder, twin->name, content))
+               ? ""
+               : twin->name;
 }
 
 static enum assay_err write_file(struct web_folder *folder,
@@ -325,21 +293,13 @@ static enum assay_err write_file(struct web_folder *folder,
                                  char name[WEB_FILE_SIZE],
                                  const struct web_response *content)
 {
-    struct web_folder_twin *twin = NULL;
-    char twin_name[WEB_FILE_SIZE] = "";
-    char key[WEB_FILE_SIZE];
-
-    name_twins(path, content, key);
-    if (key[0] != '\0') {
-        (void)pthread_mutex_lock(&folder->lock);
-        twin = find_twin(folder, key);
-        (void)snprintf(twin_name, WEB_FILE_SIZE, "%s",
-                       twin != NULL ? twin->name : "");
-        (void)pthread_mutex_unlock(&folder->lock);
-    }
+    struct web_twin *twin =
+        web_twins_take(&folder->twins, path, content->body.len);
+    const char *twin_name = whole_twin(folder->fd, twin, content);
     enum assay_err err = folder->target.is_new
                              ? add(folder->fd, name, content, twin_name)
                              : ASSAY_E_EXISTS;
+
     if (err != ASSAY_E_EXISTS) {
         path->is_written = true;
     } else if (has_content(folder->fd, name, content)) {
@@ -348,13 +308,13 @@ static enum assay_err write_file(struct web_folder *folder,
         path->is_written = true;
         err = replace(folder, name, content, twin_name);
     }
-    /* The last name is taken, since a file can have only so many. */
-    if (err == ASSAY_OK && twin != NULL) {
-        (void)pthread_mutex_lock(&folder->lock);
-        (void)snprintf(twin->name, WEB_FILE_SIZE, "%s", name);
-        (void)pthread_mutex_unlock(&folder->lock);
-    }
+    web_twins_give_back(twin, err == ASSAY_OK ? name : NULL);
     return err;
+}
+
+static void begin(struct web_target *target, const struct web_paths *paths)
+{
+    web_twins_add_listed(&((struct web_folder *)target)->twins, paths);
 }
 
 /* The line break comes first, in case the last line was cut. */
@@ -459,8 +419,8 @@ static enum assay_err read_list(struct web_target *target,
 enum assay_err web_folder_open(struct web_folder *folder, const char *name)
 {
     static const struct web_target_type type = {
-        stamp_list, is_as_left, read_list,  write_list,
-        load_file,  put,        remove_file};
+        stamp_list, is_as_left, read_list, begin,
+        write_list, load_file,  put,       remove_file};
     struct stat info = {0};
     enum assay_err err = make(name);
 
@@ -468,6 +428,7 @@ enum assay_err web_folder_open(struct web_folder *folder, const char *name)
         .target = {.type = &type, .thread_count = store_workers_count(0)},
         .fd = -1,
         .list_fd = -1,
+        .twins.lock = PTHREAD_MUTEX_INITIALIZER,
         .lock = PTHREAD_MUTEX_INITIALIZER};
     if (err != ASSAY_OK) {
         return err;
@@ -495,12 +456,7 @@ enum assay_err web_folder_open(struct web_folder *folder, const char *name)
 
 void web_folder_close(struct web_folder *folder)
 {
-    while (folder->twins != NULL) {
-        struct web_folder_twin *twin = folder->twins;
-
-        folder->twins = twin->next;
-        free(twin);
-    }
+    web_twins_clear(&folder->twins);
     system_files_close(folder->list_fd);
     system_files_close(folder->fd);
 }

@@ -10,18 +10,17 @@
 #define ASSAY_WEB_SITE_FOLDER_H
 
 #include "target.h"
+#include "twins.h"
 
 #include <pthread.h>
-
-struct web_folder_twin;
 
 struct web_folder {
     struct web_target target;
     int fd;
     int list_fd;
-    pthread_mutex_t lock; /* For the two below. */
-    struct web_folder_twin *twins;
-    uint64_t partials; /* A bit for each partial file that is in use. */
+    struct web_twins twins;
+    pthread_mutex_t lock; /* For the partials. */
+    uint64_t partials;    /* A bit for each partial file that is in use. */
 };
 
 /* Makes the folder if it is missing. ASSAY_E_EXISTS if it has files but no

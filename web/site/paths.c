@@ -78,6 +78,14 @@ bool web_path_is_plain(const char *path)
            strstr(path, "/.") == NULL && strstr(path, "//") == NULL;
 }
 
+bool web_path_is_saved_file(const char *path)
+{
+    const char *name = strrchr(path, '/');
+
+    return strncmp(name, "/capture1", strlen("/capture1")) == 0 &&
+           strchr(name, '-') == NULL;
+}
+
 struct web_path *web_paths_append(struct web_paths *paths, const char *text,
                                   uint32_t hash)
 {

@@ -49,6 +49,9 @@ void web_paths_init(struct web_paths *paths);
  */
 bool web_path_is_plain(const char *path);
 
+/* Whether it is the address of a recording, which names its bytes. */
+bool web_path_is_saved_file(const char *path);
+
 /* After the first web_paths_add: finds a path, or gives NULL. */
 struct web_path *web_paths_find(const struct web_paths *paths,
                                 const char *text);

@@ -28,6 +28,8 @@ struct web_target_type {
      * know more than its own list. */
     enum assay_err (*read_list)(struct web_target *target,
                                 struct web_paths *paths, bool is_damaged);
+    /* Before files are put, with those that it has. May be NULL. */
+    void (*begin)(struct web_target *target, const struct web_paths *paths);
     /* After files were removed. */
     enum assay_err (*write_list)(struct web_target *target,
                                  const struct web_paths *paths);

@@ -243,6 +243,9 @@ static enum assay_err write_changes(struct run *run, bool has_notes)
 {
     enum assay_err err = mark_changed(run);
 
+    if (run->target->type->begin != NULL) {
+        run->target->type->begin(run->target, &run->paths);
+    }
     if (run->notes.has_plain_previews) {
         mark_a_preview(run);
     }
