@@ -11,6 +11,7 @@
 #define BYTE_ORDER_MARK 0xfeff
 
 /* The fullwidth forms of "!" to "~". */
+#define BLANK_LEN_MAX 3
 #define FULLWIDTH_FIRST 0xff01
 #define FULLWIDTH_LAST 0xff5e
 
@@ -36,26 +37,29 @@ static uint32_t narrow(uint32_t code_point)
     return uc_is_property_white_space(code_point) ? ' ' : code_point;
 }
 
-struct assay_bytes fmt_chars_trimmed(struct assay_bytes text)
+/* The length of a blank at the end of a text; 0 if there is none. */
+static size_t last_blank_len(struct assay_bytes text)
 {
-    size_t begin = 0;
-    size_t end = 0;
+    for (size_t len = 1; len <= BLANK_LEN_MAX && len <= text.len; len++) {
+        size_t pos = text.len - len;
 
-    for (size_t pos = 0; pos < text.len;) {
-        size_t start = pos;
-
-        if (!is_blank(assay_text_next(text, &pos))) {
-            begin = end == 0 ? start : begin;
-            end = pos;
-        }
-        /* Most texts end with a plain letter or sign. */
-        if (end > 0 && text.data[text.len - 1] > ' ' &&
-            text.data[text.len - 1] < ASCII_END) {
-            end = pos = text.len;
+        if (is_blank(assay_text_next(text, &pos)) && pos == text.len) {
+            return len;
         }
     }
-    return text.len == 0 ? text
-                         : (struct assay_bytes){text.data + begin, end - begin};
+    return 0;
+}
+
+struct assay_bytes fmt_chars_trimmed(struct assay_bytes text)
+{
+    for (size_t len; (len = last_blank_len(text)) > 0;) {
+        text.len -= len;
+    }
+    for (size_t len = 0; text.len > 0 && is_blank(assay_text_next(text, &len));
+         len = 0) {
+        text = (struct assay_bytes){text.data + len, text.len - len};
+    }
+    return text;
 }
 
 void fmt_chars_trim(char *text)

@@ -260,5 +260,5 @@ void import_change_merge(struct import_job *job, struct import_entry *entry)
     if (!entry->is_unrelated) {
         merge_list(job, &check->appearances, &held->appearances);
     }
-    import_identity_keys(job, check, IMPORT_FORM_CURRENT, entry->keys);
+    import_identity_keys(job, check, entry->keys);
 }

@@ -175,8 +175,7 @@ void import_entries_make(struct import_job *job,
         struct import_entry *entry = &job->entries[i];
 
         make_rationale(job, entry);
-        import_identity_keys(job, &entry->check, IMPORT_FORM_CURRENT,
-                             entry->keys);
+        import_identity_keys(job, &entry->check, entry->keys);
     }
 }
 

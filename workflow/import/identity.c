@@ -215,23 +215,29 @@ enum import_likeness import_identity_likeness(struct import_job *job,
                                                      : IMPORT_UNRELATED;
 }
 
-void import_identity_keys(struct import_job *job, const struct fmt_check *check,
-                          enum import_key_form form,
-                          struct assay_id keys_out[IMPORT_KEY_COUNT])
+void import_identity_change_form(struct import_job *job,
+                                 const struct fmt_check *check,
+                                 enum import_key_form form,
+                                 struct assay_id keys[IMPORT_KEY_COUNT])
 {
     struct assay_hasher hasher;
 
-    keys_out[IMPORT_KEY_ADDRESS] =
-        address_key(check->texts[FMT_CHECK_URL], form);
-    keys_out[IMPORT_KEY_WORDING] = text_key(job, check->texts[FMT_CHECK_CLAIM]);
+    keys[IMPORT_KEY_ADDRESS] = address_key(check->texts[FMT_CHECK_URL], form);
     begin(&hasher, "check");
     add_id(&hasher, &job->team);
-    add_id(&hasher, &keys_out[IMPORT_KEY_ADDRESS]);
-    add_id(&hasher, &keys_out[IMPORT_KEY_WORDING]);
+    add_id(&hasher, &keys[IMPORT_KEY_ADDRESS]);
+    add_id(&hasher, &keys[IMPORT_KEY_WORDING]);
     if (check->texts[FMT_CHECK_URL].len == 0) {
         add_text(&hasher, folded(job, check->texts[FMT_CHECK_SPEAKER]));
     }
-    keys_out[IMPORT_KEY_CHECK] = end(&hasher);
+    keys[IMPORT_KEY_CHECK] = end(&hasher);
+}
+
+void import_identity_keys(struct import_job *job, const struct fmt_check *check,
+                          struct assay_id keys_out[IMPORT_KEY_COUNT])
+{
+    keys_out[IMPORT_KEY_WORDING] = text_key(job, check->texts[FMT_CHECK_CLAIM]);
+    import_identity_change_form(job, check, IMPORT_FORM_CURRENT, keys_out);
 }
 
 struct assay_id import_identity_of_claim(const struct fmt_check *check)

@@ -37,8 +37,13 @@ enum import_likeness import_identity_likeness(struct import_job *job,
                                               struct assay_bytes b);
 
 void import_identity_keys(struct import_job *job, const struct fmt_check *check,
-                          enum import_key_form form,
                           struct assay_id keys_out[IMPORT_KEY_COUNT]);
+
+/* Turns the keys of a check into those of another form. */
+void import_identity_change_form(struct import_job *job,
+                                 const struct fmt_check *check,
+                                 enum import_key_form form,
+                                 struct assay_id keys[IMPORT_KEY_COUNT]);
 
 /* The key of all that a claim's record says, to the byte. */
 struct assay_id import_identity_of_claim(const struct fmt_check *check);

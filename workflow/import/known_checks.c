@@ -62,7 +62,7 @@ static void add_held(struct import_job *job, bool is_ours, bool is_reworded)
     if (known == NULL) {
         return;
     }
-    import_identity_keys(job, &held->check, IMPORT_FORM_CURRENT, keys);
+    import_identity_keys(job, &held->check, keys);
     *known = (struct import_known){.lsn = held->row.lsn,
                                    .is_live =
                                        !held->is_withdrawn && !held->has_newer,
@@ -148,8 +148,9 @@ static bool find_mark(struct import_job *job, struct store_view *view,
 {
     struct assay_id keys[IMPORT_KEY_COUNT];
 
+    import_identity_keys(job, check, keys);
     for (unsigned form = 0; form < IMPORT_FORM_COUNT; form++) {
-        import_identity_keys(job, check, form, keys);
+        import_identity_change_form(job, check, form, keys);
         if (has_found(job, store_import_find_mark(view, &keys[IMPORT_KEY_CHECK],
                                                   mark_out))) {
             return true;

@@ -186,6 +186,9 @@ static void a_text_keeps_all_but_its_ends_and_line_ends(void **state)
     gives(FMT_TEXT_LONG, "\ufeff １\u00a0a\r\nb\rc\vd\u3000",
           "１\u00a0a\nb\nc\nd");
     gives(FMT_TEXT_NAME, "അവന്\u200d ", "അവന്\u200d");
+    /* These end in the last byte of a blank. */
+    gives(FMT_TEXT_NAME, "\u00a0\u00e0\u00a0\u2003", "\u00e0");
+    gives(FMT_TEXT_NAME, "\t\u0160\u4e00\r\n", "\u0160\u4e00");
     gives(FMT_TEXT_EXACT, " a\r\nb ", " a\nb ");
 }
 
