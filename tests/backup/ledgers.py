@@ -5,7 +5,6 @@ import pathlib
 import socket
 import subprocess
 import sys
-import time
 import urllib.parse
 import urllib.request
 
@@ -14,12 +13,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).parent.parent / "integration"))
 import nodes  # noqa: E402
 from nodes import check  # noqa: E402
 
-
-def until(condition, what):
-    deadline = time.monotonic() + nodes.PATIENCE_S
-    while not condition():
-        check(time.monotonic() < deadline, f"never: {what}")
-        time.sleep(0.05)
+until = nodes.until
 
 
 def holders(folder, text):

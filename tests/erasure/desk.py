@@ -5,12 +5,12 @@ import pathlib
 import shutil
 import subprocess
 import sys
-import time
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "releases"))
 import versions
 
-new, old, check = versions.new, versions.old, versions.new.check
+new, old = versions.new, versions.old
+check, until = new.check, new.until
 
 # Every text that must go has this word, also at its very end.
 SECRET = "Quillfeather"
@@ -94,10 +94,3 @@ class Desk(Ledger):
     def erase_check(self):
         self("erase", self.claim, "--all", "--reason", "Order 12/34")
         self.expect_clean()
-
-
-def until(condition, what):
-    deadline = time.monotonic() + new.PATIENCE_S
-    while not condition():
-        check(time.monotonic() < deadline, f"never: {what}")
-        time.sleep(0.1)

@@ -6,7 +6,6 @@ import json
 import pathlib
 import socket
 import sys
-import time
 
 SOURCE = pathlib.Path(__file__).resolve().parents[2]
 sys.path.append(str(SOURCE / "tests/integration"))
@@ -20,11 +19,7 @@ def same(found, wanted):
                 f"{found!r:.600}, not {wanted!r:.600}")
 
 
-def until(condition, what):
-    began = time.monotonic()
-    while not condition():
-        nodes.check(time.monotonic() - began < nodes.PATIENCE_S, "never: " + what)
-        time.sleep(0.05)
+until = nodes.until
 
 
 def read_all(connection):

@@ -7,24 +7,15 @@ import os
 import signal
 import socket
 import subprocess
-import time
 
 import web
 from fronts import Front, Proxy
 from nodes import (ASSAY, PATIENCE_S, add_claim, check, claims_of, document,
-                   main, new_ledger, new_team, run, trust)
+                   main, new_ledger, new_team, run, trust, until)
 
 for variable in ("https_proxy", "http_proxy", "no_proxy", "assay_proxy"):
     os.environ.pop(variable, None)
     os.environ.pop(variable.upper(), None)
-
-
-def until(look, what):
-    deadline = time.monotonic() + PATIENCE_S
-    while not (found := look()):
-        check(time.monotonic() < deadline, f"never: {what}")
-        time.sleep(0.05)
-    return found
 
 
 def configure(folder, name, text):

@@ -38,6 +38,15 @@ def check(condition, why):
         fail(why)
 
 
+def until(look, what):
+    """Polls, and returns what was found."""
+    deadline = time.monotonic() + PATIENCE_S
+    while not (found := look()):
+        check(time.monotonic() < deadline, f"never: {what}")
+        time.sleep(0.05)
+    return found
+
+
 def parse_line(line):
     """key=value pairs of a line of a log."""
     pairs = re.findall(r'([a-z0-9_-]+)=("(?:[^"\\]|\\.)*"|\S*)', line)
