@@ -505,9 +505,11 @@ void node_fetch_take(struct node_fetch *fetch, const struct assay_blob *blob)
     const uint64_t need = less(blob->total, fetch->held);
 
     ASSAY_CHECK(blob->offset == fetch->offset);
-    fetch->is_over =
-        blob->total > size_max_of(fetch) || !node_fetch_fits(fetch, need);
-    if (fetch->is_over || !queue_bytes(fetch, blob->bytes)) {
+    /* The peer may lie about the size, so others are still asked. */
+    const bool is_too_large = blob->total > size_max_of(fetch);
+
+    fetch->is_over = !is_too_large && !node_fetch_fits(fetch, need);
+    if (is_too_large || fetch->is_over || !queue_bytes(fetch, blob->bytes)) {
         hooks->cancel(hooks->context, fetch->peer, fetch->sha256);
         hooks->taken(hooks->context, fetch->peer, blob->bytes.len);
         node_fetch_turn_away(fetch);

@@ -14,6 +14,7 @@ import socket
 import sys
 import threading
 import time
+import wave
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import (
     Ed25519PrivateKey,
@@ -23,7 +24,7 @@ import hostile
 from hostile import (Stranger, connect, endpoint_of, forged, found_record,
                      is_cut, neighbour, sign, stranger)
 from nodes import (add_claim, check, claims_of, main, new_ledger, new_team,
-                   parse_line, run)
+                   parse_line, run, until)
 
 # What an attack may cost: what waits to be checked and written (17 MB), early
 # records (16 MB), what one or two peers take, and what an allocator or a
@@ -773,11 +774,24 @@ CAPTURE_SIZE = 20 * 1000 * 1000
 
 
 def lose_capture(folder, ledger):
-    """Captures something, and loses the bytes; returns their hash."""
     path = os.path.join(folder, "page.html")
-    data = os.urandom(CAPTURE_SIZE)
     with open(path, "wb") as file:
-        file.write(data)
+        file.write(os.urandom(CAPTURE_SIZE))
+    return lose(ledger, path)
+
+
+def lose_recording(folder, ledger):
+    path = os.path.join(folder, "call.wav")
+    with wave.open(path, "wb") as sound:
+        sound.setparams((1, 2, 8000, 0, "NONE", ""))
+        sound.writeframes(bytes(16000))
+    return lose(ledger, path)
+
+
+def lose(ledger, path):
+    """Captures a file, and loses the bytes; returns their hash."""
+    with open(path, "rb") as file:
+        data = file.read()
     capture = run("--ledger", ledger, "capture", path)
     run("--ledger", ledger, "claim", "add", "--text", "It says so.",
         "--capture", capture)
@@ -802,6 +816,26 @@ def give_false_bytes(peer, sha256, end):
             at += size
         if at >= end:
             return True
+
+
+def a_small_recording_does_not_grow_large(folder, start):
+    scene = Scene(folder, start, prepare=lose_recording)
+    sha256, liar = scene.prepared, stranger(scene.at)
+    check(give_false_bytes(liar, sha256, BLOB_MAX), "it is put out")
+    liar.send([hostile.PING, 1])
+    liar.wait(hostile.PONG)
+    liar.close()
+    other = stranger(scene.at)
+    wanted = other.wait(hostile.BLOB_WANT)
+    check(wanted[1:3] == [sha256, 0], f"it has kept the liar's bytes: {wanted}")
+    with open(os.path.join(folder, "call.wav"), "rb") as file:
+        data = file.read()
+    other.send([hostile.BLOB, sha256, 0, len(data), data])
+    name = os.path.join(scene.ledger, "captures", sha256.hex()[:2],
+                        sha256.hex()[2:])
+    until(lambda: os.path.exists(name), "the recording is kept")
+    other.close()
+    scene.end()
 
 
 def false_captured_bytes_name_who_sent_them(folder, start):
@@ -1080,6 +1114,7 @@ GROUPS = {
     ],
     "crowds": [
         answers_cut_anywhere,
+        a_small_recording_does_not_grow_large,
         false_captured_bytes_name_who_sent_them,
         who_takes_nothing_costs_little,
         ten_thousand_connections_are_bounded,

@@ -389,9 +389,12 @@ static void what_is_too_long_is_not_fetched(void **state)
     node_captures_configure(fixture->captures, &fixture->config);
     run(fixture, has_asked_once);
     give(fixture, fixture->asked, 1, LEN, LEN + 1);
+    run(fixture, has_asked_twice);
+    assert_int_equal(fixture->asked[1].peer, 2);
+    give(fixture, fixture->asked + 1, 1, LEN, LEN + 1);
     run(fixture, is_idle);
-    assert_int_equal(fixture->cancelled_count, 1);
-    assert_int_equal(fixture->taken_len, LEN);
+    assert_int_equal(fixture->cancelled_count, 2);
+    assert_int_equal(fixture->taken_len, 2 * LEN);
     assert_false(has_value(fixture, 1));
     assert_int_equal(counts_of(fixture).wanted, 0);
 }
