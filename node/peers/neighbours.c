@@ -484,7 +484,8 @@ static void dial_next(struct node_neighbours *neighbours, struct kept *kept)
 {
     struct node_address next;
 
-    if (learnt_address(neighbours, &kept->address.node, ++kept->turn, &next) &&
+    if (kept->is_learnt &&
+        learnt_address(neighbours, &kept->address.node, ++kept->turn, &next) &&
         !node_address_equal(&kept->address, &next)) {
         step_address(neighbours, ASSAY_MEMBERSHIP_REMOVE_STATIC,
                      &kept->address);
@@ -511,9 +512,9 @@ static uint64_t retry(struct node_neighbours *neighbours, struct kept *kept,
     } else if (link == NULL) {
         dial_next(neighbours, kept);
     }
-    kept->retry_ms = now_ms + (node_config_is_mirror(neighbours->given->config)
-                                   ? MIRROR_RETRY_MS
-                                   : node_known_rest_ms(kept->away_ms, now_ms));
+    kept->retry_ms =
+        now_ms + (kept->is_learnt ? node_known_rest_ms(kept->away_ms, now_ms)
+                                  : MIRROR_RETRY_MS);
     return kept->retry_ms;
 }
 
@@ -536,9 +537,12 @@ uint64_t node_neighbours_work(struct node_neighbours *neighbours)
         drop_unknown(neighbours);
     }
     for (size_t i = 0; i < neighbours->kept_count; i++) {
-        if (neighbours->kept[i].is_learnt) {
-            due_ms = earlier(due_ms,
-                             retry(neighbours, &neighbours->kept[i], now_ms));
+        struct kept *kept = &neighbours->kept[i];
+
+        if (kept->is_learnt ||
+            (kept->is_configured &&
+             node_config_is_mirror(neighbours->given->config))) {
+            due_ms = earlier(due_ms, retry(neighbours, kept, now_ms));
         }
     }
     if (now_ms >= assay_membership_deadline_ms(membership)) {

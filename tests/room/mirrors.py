@@ -12,6 +12,7 @@ import signal
 import socket
 import subprocess
 import threading
+import time
 
 from mirrored import Rooms, get, serves
 from public import Check, Room, check, new
@@ -198,5 +199,18 @@ def readers_outlast_a_killed_room(folder, start):
             balancer.wait()
 
 
-new.main([a_mirror_has_only_what_is_public, it_starts_over_when_records_are_gone,
-          readers_outlast_a_killed_room])
+def it_keeps_dialling_its_first_node(folder, start):
+    """With growing pauses, the seventh try would come after the test's patience."""
+    rooms = Rooms(Room(folder), start)
+    mirror, address = rooms.add_mirror(), rooms.first.ready()["listen"][0]
+    rooms.first.end()
+    began = time.monotonic()
+    for _ in range(7):
+        mirror.wait("dial-failed")
+    check(time.monotonic() - began < new.PATIENCE_S, "its pauses grow")
+    rooms.start_first(address)
+    until(lambda: health(mirror) == 200, "it is in step again")
+
+
+new.main([it_keeps_dialling_its_first_node, a_mirror_has_only_what_is_public,
+          it_starts_over_when_records_are_gone, readers_outlast_a_killed_room])
