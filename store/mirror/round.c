@@ -171,7 +171,7 @@ static enum assay_err diverge(struct store_mirror *mirror,
                               enum store_mirror_outcome *outcome_out)
 {
     *outcome_out = STORE_MIRROR_DIVERGED;
-    return store_mirror_set_role(mirror->ledger, STORE_MIRROR_STALE);
+    return store_mirror_mark_stale(mirror->ledger);
 }
 
 /* Rows up to the state's LSN can only have vanished since. */
@@ -189,7 +189,7 @@ static enum assay_err end_round(struct store_mirror *mirror,
     mirror->has_copied = true;
     if (stats.records == mirror->theirs.record_count) {
         *outcome_out = STORE_MIRROR_IN_STEP;
-        return store_mirror_set_role(mirror->ledger, STORE_MIRROR);
+        return ASSAY_OK;
     }
     *outcome_out = STORE_MIRROR_AGAIN;
     return stats.records < mirror->theirs.record_count && mirror->has_new_rows

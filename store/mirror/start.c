@@ -85,7 +85,7 @@ enum assay_err store_mirror_start(struct store_ledger *ledger)
     }
     const enum store_mirror_role role = store_mirrored_role(&batch->view);
 
-    if (role == STORE_MIRROR || role == STORE_MIRROR_NEW) {
+    if (role == STORE_MIRROR) {
         store_batch_abort(batch);
         return ASSAY_OK;
     }
@@ -97,21 +97,17 @@ enum assay_err store_mirror_start(struct store_ledger *ledger)
     }
     return store_batch_end(
         batch, err == ASSAY_OK
-                   ? store_mirrored_set_role(&batch->view, STORE_MIRROR_NEW)
+                   ? store_mirrored_set_role(&batch->view, STORE_MIRROR)
                    : err);
 }
 
-enum assay_err store_mirror_set_role(struct store_ledger *ledger,
-                                     enum store_mirror_role role)
+enum assay_err store_mirror_mark_stale(struct store_ledger *ledger)
 {
     struct store_batch *batch = NULL;
-
-    if (store_mirror_role(ledger) == role) {
-        return ASSAY_OK;
-    }
     const enum assay_err err = store_batch_begin(ledger, 0, &batch);
 
     return store_batch_end(
-        batch,
-        err == ASSAY_OK ? store_mirrored_set_role(&batch->view, role) : err);
+        batch, err == ASSAY_OK
+                   ? store_mirrored_set_role(&batch->view, STORE_MIRROR_STALE)
+                   : err);
 }

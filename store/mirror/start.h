@@ -14,9 +14,8 @@ enum store_mirror_role store_mirror_role(struct store_ledger *ledger);
  * ASSAY_E_EXISTS if the ledger has records but is not a mirror. */
 ASSAY_MUST_CHECK enum assay_err store_mirror_start(struct store_ledger *ledger);
 
-/* Writes only if it has another. The next start empties a stale one. */
+/* The next start empties the ledger. */
 ASSAY_MUST_CHECK
-enum assay_err store_mirror_set_role(struct store_ledger *ledger,
-                                     enum store_mirror_role role);
+enum assay_err store_mirror_mark_stale(struct store_ledger *ledger);
 
 #endif

@@ -18,10 +18,8 @@ enum store_mirror_role store_mirrored_role(struct store_view *view)
                         &value) != ASSAY_OK) {
         return STORE_NO_MIRROR;
     }
-    return value.len == 1 && value.data[0] >= STORE_MIRROR_NEW &&
-                   value.data[0] <= STORE_MIRROR
-               ? (enum store_mirror_role)value.data[0]
-               : STORE_MIRROR_STALE;
+    return value.len == 1 && value.data[0] == STORE_MIRROR ? STORE_MIRROR
+                                                           : STORE_MIRROR_STALE;
 }
 
 enum assay_err store_mirrored_set_role(struct store_view *view,

@@ -10,10 +10,9 @@
 
 /* The numbers are those of docs/engineers/store.md. */
 enum store_mirror_role {
-    STORE_NO_MIRROR,
-    STORE_MIRROR_NEW, /* It has not been in step yet. */
-    STORE_MIRROR,
-    STORE_MIRROR_STALE /* It must start over. */
+    STORE_NO_MIRROR = 0,
+    STORE_MIRROR = 2,
+    STORE_MIRROR_STALE = 3 /* It must start over. */
 };
 
 enum store_mirror_role store_mirrored_role(struct store_view *view);

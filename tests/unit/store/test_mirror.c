@@ -80,7 +80,7 @@ static void go_to(struct fixture *fixture, enum store_mirror_list list)
 static void expect_recovery(struct fixture *fixture)
 {
     assert_int_equal(test_ledger_count(&fixture->copy), 0);
-    assert_int_equal(store_mirror_role(fixture->copy.ledger), STORE_MIRROR_NEW);
+    assert_int_equal(store_mirror_role(fixture->copy.ledger), STORE_MIRROR);
     go_to(fixture, STORE_MIRROR_BODIES);
     assert_int_equal(take(fixture, fixture->piece, ask(fixture)), ASSAY_OK);
     assert_int_equal(fixture->outcome, STORE_MIRROR_IN_STEP);
