@@ -196,16 +196,19 @@ static enum assay_err wipe(struct store_batch *batch)
                            : err;
 }
 
-static void prepare_wipe(struct store_view *view)
+/* The file that is about to be wiped; else -1. */
+static int file_to_wipe(struct store_view *view)
 {
     struct store_erased_counts counts;
+    struct store_meta meta;
     int fd = -1;
 
-    if (store_erased_counts_get(view, &counts) == ASSAY_OK &&
-        counts.changed != counts.wiped &&
-        mdb_env_get_fd(view->ledger->env, &fd) == 0) {
-        store_wipe_prepare(fd);
-    }
+    return store_meta_get(view->ledger, view->txn, &meta) == ASSAY_OK &&
+                   store_erased_counts_get(view, &counts) == ASSAY_OK &&
+                   needs_wipe(&counts, &meta) &&
+                   mdb_env_get_fd(view->ledger->env, &fd) == 0
+               ? fd
+               : -1;
 }
 
 /* The copy is made before the batch, so that writers need not wait for it. */
@@ -215,12 +218,16 @@ static enum assay_err save_and_wipe(struct store_ledger *ledger, uint64_t now_s)
     struct store_batch *batch = NULL;
     struct store_view *view = NULL;
     enum assay_err err = store_view_begin(ledger, STORE_NOW, &view);
+    const int fd = err == ASSAY_OK ? file_to_wipe(view) : -1;
 
     if (err == ASSAY_OK) {
-        prepare_wipe(view);
         err = update_copy(view, &copy);
     }
     store_view_end(view);
+    /* Without a view, which would hold up another program's wipe. */
+    if (fd >= 0) {
+        store_wipe_prepare(fd);
+    }
     if (err == ASSAY_OK) {
         err = store_batch_begin_wiping(ledger, now_s, &batch);
     }
