@@ -373,9 +373,6 @@ static void list_claim(struct work *work)
     if (!is_checked_by_own_team(work)) {
         list_at_all_dates(work, SEARCH_FACET_OPEN);
     }
-    if (!is_settled(work)) {
-        list_at_all_dates(work, SEARCH_FACET_UNSETTLED);
-    }
     if (work->is_corrected) {
         list_at_all_dates(work, SEARCH_FACET_CORRECTED);
     }
@@ -417,6 +414,9 @@ static void refresh(struct work *work, struct assay_buffer *again)
     add_dated(work, &work->row, work->date, 0);
     if (has_text || work->linked.len > 0) {
         list_claim(work);
+    }
+    if (!is_settled(work)) {
+        list_at_all_dates(work, SEARCH_FACET_UNSETTLED);
     }
     if (search_listings_set(work->index, work->row.lsn, &work->listings,
                             work->view->last_lsn)) {

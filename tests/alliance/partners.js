@@ -100,6 +100,17 @@ await check("news has a partner's verdict on a claim that it has joined to ours"
   await until("the news", async () => (await dune.ann.news()).some(({ claim }) => claim.id === ours));
 });
 
+await check("news keeps a contradiction when the claim's words are erased", async () => {
+  const ours = await publish(dune, "The ferry is haunted.");
+  const isNews = async () => (await dune.ann.news()).some(({ claim }) => claim.id === ours);
+  await until("the claim", async () => (await inland.ann.record(ours).catch(() => null))?.body);
+  await judge(inland, ours, "true");
+  await until("the news", isNews);
+  north.ledger.run("erase", ours, "--reason", "Court order");
+  north.ledger.run("search", "sand");
+  assert.ok(await isNews());
+});
+
 await check("a partner gets no draft", async () => {
   const { claim } = await draft(dune.ann, "A secret of the dunes.");
   const after = await publish(dune, "Said afterwards.");
