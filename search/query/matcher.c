@@ -182,6 +182,12 @@ static bool take(const struct best *best, struct search_hit *hit)
         search_fields_of(best->record, &fields);
         take_marks_out(best->record, &fields, &hit->passage);
         search_snippet_make(&best->matcher->pattern, &fields, &hit->snippet);
+        /* The words may be in the address of a link. */
+        if (hit->snippet.mark_count == 0) {
+            search_fields_of(best->record, &fields);
+            search_snippet_make(&best->matcher->pattern, &fields,
+                                &hit->snippet);
+        }
     }
     return true;
 }

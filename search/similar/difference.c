@@ -21,6 +21,10 @@
 
 #define SLIP_LEN_MIN 6
 
+/* Bytes of "un", "anti" or "не", and of the shortest word that they turn. */
+#define PREFIX_LEN_MAX 4
+#define PREFIXED_LEN_MIN 4
+
 /* The words of its own up to which a text is short. */
 #define SHORT_MAX 8
 
@@ -338,6 +342,37 @@ static bool is_nearly_same(const struct sides *sides, bool is_negated)
            (is_one_place || (in_claim <= allowed && in_text <= allowed));
 }
 
+static bool has_prefix_before(const char *longer, const char *word)
+{
+    const size_t len = strlen(word);
+    const size_t all = strlen(longer);
+
+    return len >= PREFIXED_LEN_MIN && all > len &&
+           all - len <= PREFIX_LEN_MAX && strcmp(longer + all - len, word) == 0;
+}
+
+/* Whether the claim has all words of the text, but one only behind a prefix. */
+static bool lacks_only_prefix(const struct sides *sides)
+{
+    const struct search_token *own = NULL;
+    size_t count = 0;
+
+    for (size_t n = 0; n < sides->text.count; n++) {
+        if (sides->text.states[n] == ABSENT &&
+            has_kind(&sides->text.tokens[n], OTHERS)) {
+            own = &sides->text.tokens[n];
+            count++;
+        }
+    }
+    for (size_t i = 0; count == 1 && i < sides->claim.count; i++) {
+        if (sides->claim.states[i] == ABSENT &&
+            has_prefix_before(sides->claim.tokens[i].letters, own->letters)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static size_t count_negations(const struct side *side)
 {
     return count_in(side, SEARCH_DIFFERS_NEGATION, false) +
@@ -352,7 +387,7 @@ static unsigned differences_of(struct sides *sides, struct assay_bytes lang)
 
     if (!is_nearly_same(sides, is_negated)) {
         pair_moved(sides, 0, sides->text.count);
-        return 0;
+        return lacks_only_prefix(sides) ? SEARCH_DIFFERS_WORD : 0;
     }
     found |=
         both_have_own(sides, SEARCH_DIFFERS_NUMBER) ? SEARCH_DIFFERS_NUMBER : 0;

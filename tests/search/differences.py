@@ -112,8 +112,11 @@ def a_partial_match_says_that_it_may_not_apply(folder, start):
     hit, = shelf.finds("jab", "vacines casue autsim", command="similar")
     same((hit["closeness"], hit["is_likely"]), ("close", False))
     node = start(shelf.path, "--http", "127.0.0.1:0")
-    hit, = ask(node, q="The new election law is constitutional")["hits"]
-    same(hit["differences"], ["word"])
+    for words in ("The new election law is constitutional", "law is constitutional",
+                  "election law constitutional", "constitutional election law"):
+        hit, = ask(node, q=words)["hits"]
+        same((words, hit["differences"]), (words, ["word"]))
+    same(ask(node, q="unconstitutional election law")["hits"][0]["differences"], [])
     text = "The mayor of Dover closed all harbour schools on Monday"
     shelf.load(claim("all", text),
                claim("some", "The mayor of Dover closed several harbour schools last week"))
