@@ -97,7 +97,10 @@ def a_site_has_one_copy_of_a_video(folder, start):
     room.add_player("A later claim.")
     os.truncate(write("a", 7), 1000)
     room.add_player("One after a copy was cut.")
-    write("a", 8)
+    with write("a", 8).open("r+b") as file:
+        file.write(b"damage")
+    room.add_player("One after a copy was changed.")
+    write("a", 9)
     room.node.end()
 
 

@@ -258,18 +258,22 @@ static enum assay_err replace(struct web_folder *folder, char *name,
     return err;
 }
 
-/* The address of a stream names a record, which fixes its bytes. */
+/* The address of a stream names a record, which fixes its bytes. But a run may
+ * have been killed, or somebody may have changed the file since. */
+static bool has_stream(int folder, const struct web_path *path, uint64_t size)
+{
+    const char *name = path->text + 1;
+    struct stat info;
+
+    return fstatat(folder, name, &info, AT_SYMLINK_NOFOLLOW) == 0 &&
+           S_ISREG(info.st_mode) && (uint64_t)info.st_size == size &&
+           (path->stamp == 0 || path->stamp == stamp_of(folder, name));
+}
+
 static bool has_content(int folder, const char *name,
                         const struct web_response *content)
 {
     struct assay_buffer held = {0};
-    struct stat info;
-
-    if (content->file.is_open) {
-        return fstatat(folder, name, &info, AT_SYMLINK_NOFOLLOW) == 0 &&
-               S_ISREG(info.st_mode) &&
-               (uint64_t)info.st_size == content->file.size;
-    }
     const bool is_same = load(folder, name, &held) == ASSAY_OK &&
                          assay_bytes_equal(assay_buffer_bytes(&held),
                                            assay_buffer_bytes(&content->body));
@@ -278,14 +282,14 @@ static bool has_content(int folder, const char *name,
     return is_same;
 }
 
-/* A run that was killed may have left a part of a stream. */
-static const char *whole_twin(int folder, const struct web_twin *twin,
-                              const struct web_response *content)
+static const char *name_twin(int folder, const struct web_twin *twin,
+                             const struct web_response *content)
 {
-    return twin == NULL || (content->file.is_open &&
-                            !has_content(folder, twin->name, content))
+    return twin == NULL || twin->file == NULL ||
+                   (content->file.is_open &&
+                    !has_stream(folder, twin->file, content->file.size))
                ? ""
-               : twin->name;
+               : twin->file->text + 1;
 }
 
 static enum assay_err write_file(struct web_folder *folder,
@@ -295,20 +299,23 @@ static enum assay_err write_file(struct web_folder *folder,
 {
     struct web_twin *twin =
         web_twins_take(&folder->twins, path, content->body.len);
-    const char *twin_name = whole_twin(folder->fd, twin, content);
+    const char *twin_name = name_twin(folder->fd, twin, content);
     enum assay_err err = folder->target.is_new
                              ? add(folder->fd, name, content, twin_name)
                              : ASSAY_E_EXISTS;
 
     if (err != ASSAY_E_EXISTS) {
         path->is_written = true;
-    } else if (has_content(folder->fd, name, content)) {
+    } else if (content->file.is_open
+                   ? has_stream(folder->fd, path, content->file.size)
+                   : has_content(folder->fd, name, content)) {
         err = ASSAY_OK;
     } else {
         path->is_written = true;
         err = replace(folder, name, content, twin_name);
     }
-    web_twins_give_back(twin, err == ASSAY_OK ? name : NULL);
+    path->stamp = stamp_of(folder->fd, name);
+    web_twins_give_back(twin, err == ASSAY_OK ? path : NULL);
     return err;
 }
 
@@ -347,11 +354,7 @@ static enum assay_err put(struct web_target *target, struct web_path *path,
         assay_buffer_clear(&line);
         path->is_listed = true;
     }
-    if (err == ASSAY_OK) {
-        err = write_file(folder, path, name, content);
-    }
-    path->stamp = stamp_of(folder->fd, name);
-    return err;
+    return err == ASSAY_OK ? write_file(folder, path, name, content) : err;
 }
 
 /* Removes the folders that become empty, too. */

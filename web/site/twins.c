@@ -55,14 +55,14 @@ struct web_twin *web_twins_take(struct web_twins *twins,
     return twin;
 }
 
-void web_twins_give_back(struct web_twin *twin, const char *name)
+void web_twins_give_back(struct web_twin *twin, const struct web_path *file)
 {
     if (twin == NULL) {
         return;
     }
     /* The last name is taken, since a file can have only so many. */
-    if (name != NULL) {
-        (void)snprintf(twin->name, sizeof(twin->name), "%s", name);
+    if (file != NULL) {
+        twin->file = file;
     }
     (void)pthread_mutex_unlock(&twin->lock);
 }
@@ -74,7 +74,7 @@ void web_twins_add_listed(struct web_twins *twins,
         const struct web_path *path = web_paths_at(paths, i);
 
         if (path->is_listed && web_path_is_saved_file(path->text)) {
-            web_twins_give_back(web_twins_take(twins, path, 0), path->text + 1);
+            web_twins_give_back(web_twins_take(twins, path, 0), path);
         }
     }
 }

@@ -12,7 +12,7 @@
 
 struct web_twin {
     char key[WEB_FILE_SIZE];
-    char name[WEB_FILE_SIZE]; /* "" until there is a file. */
+    const struct web_path *file; /* NULL until there is one. */
     pthread_mutex_t lock;
 };
 
@@ -26,10 +26,10 @@ struct web_twins {
 struct web_twin *web_twins_take(struct web_twins *twins,
                                 const struct web_path *path, size_t size);
 
-/* name is a file that has the content now, or NULL. twin may be NULL. */
-void web_twins_give_back(struct web_twin *twin, const char *name);
+/* file has the content now, or is NULL. twin may be NULL. */
+void web_twins_give_back(struct web_twin *twin, const struct web_path *file);
 
-/* Learns the streams that earlier runs have listed. They may be cut or gone. */
+/* Learns the streams that earlier runs have listed. They may be damaged. */
 void web_twins_add_listed(struct web_twins *twins,
                           const struct web_paths *paths);
 
