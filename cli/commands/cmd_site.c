@@ -178,14 +178,8 @@ static bool is_in_private_bucket(struct store_ledger *ledger,
 {
     struct bucket_settings saved;
 
-    if (bucket_settings_load(ledger, &saved) != ASSAY_OK) {
-        return false;
-    }
-    const char *url = saved.address.url;
-    const char *bucket = strchr(strstr(url, "://") + strlen("://"), '/') + 1;
-
-    return strncmp(url, address->url,
-                   (size_t)(bucket - url) + strcspn(bucket, "/") + 1) == 0;
+    return bucket_settings_load(ledger, &saved) == ASSAY_OK &&
+           bucket_address_shares_bucket(&saved.address, address);
 }
 
 static enum cli_exit write_site(struct site *site, bool follows)

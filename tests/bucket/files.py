@@ -101,6 +101,7 @@ def unfit_buckets_are_refused(folder, _start):
     check(desk.pages() and not (desk.path / "bucket").exists(), "it has moved")
     desk.move()
     Ledger(folder, "other").init().refuses("another ledger", "files", "move", url, env=KEYED)
+    desk.refuses("must stay private", "site", STORE.url("files/site"), code=3, env=KEYED)
     desk.refuses("in another bucket", "files", "move", url + "2", env=KEYED)
     owner = json.loads((desk.path / "bucket/settings").read_text())["owner"]
     STORE.put(f"{desk.prefix}2/assay-ledger", owner.encode())

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #define PLAIN                                                                  \
     "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-._"
@@ -64,4 +65,11 @@ bool bucket_address_take_variables(struct bucket_address *address)
 const char *bucket_address_folder(const struct bucket_address *address)
 {
     return strchr(path_of(address->url), '/') + 1;
+}
+
+bool bucket_address_shares_bucket(const struct bucket_address *a,
+                                  const struct bucket_address *b)
+{
+    return strncasecmp(a->url, b->url,
+                       (size_t)(bucket_address_folder(a) - a->url)) == 0;
 }

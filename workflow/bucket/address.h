@@ -32,4 +32,8 @@ bool bucket_address_take_variables(struct bucket_address *address);
 /* The part of url behind the bucket's name and its slash. */
 const char *bucket_address_folder(const struct bucket_address *address);
 
+/* By their spelling: a store may have several names. */
+bool bucket_address_shares_bucket(const struct bucket_address *a,
+                                  const struct bucket_address *b);
+
 #endif
