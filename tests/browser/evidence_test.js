@@ -275,7 +275,7 @@ await step("600 words with six sources can be read and checked", async () => {
   await ann.fill({
     "talk.who": "Dr. Ida Row, police statistician",
     "talk.date": "2025-05-03",
-    "talk.words": "It fell by four percent.",
+    "talk.words": "It fell by for percent.",
   });
   await ann.press("source.refutes");
   await ann.look("interview");
@@ -287,7 +287,11 @@ await step("600 words with six sources can be read and checked", async () => {
   await ann.sees("error.future");
   await ann.fill({ "talk.date": "2025-05-03" });
   await ann.confirm("edit-source");
-  await page.locator(".sources > li", { hasText: "Ida Roe" }).waitFor();
+  await page.locator(".sources > li", { hasText: "Ida Roe" })
+    .getByText(ann.t("edit-source.open"), { exact: true }).click();
+  await ann.fill({ "talk.words": "It fell by four percent." });
+  await ann.confirm("edit-source");
+  await page.locator(".sources > li", { hasText: /Ida Roe/ }).getByText("by four percent").waitFor();
 
   const box = ann.field("judge.reasons");
   const { height } = await box.boundingBox();

@@ -144,6 +144,19 @@ await check("a published claim and source are edited", async () => {
   assert.ok((await stateOf(cited)).retraction);
 });
 
+await check("an interview is edited, and keeps its file and page", async () => {
+  const claim = await eve.claim({ text: "The ministry wrote back." });
+  const type = "text/plain";
+  const [capture] = await eve.captureFile(new Blob(["Dear Eve, no."], { type }), { type });
+  const interview = { how: "written", who: "Ida Row" };
+  const letter = { ...(await eve.place(capture, { exact: "no" })), ...place, page: 2, interview };
+  const first = await eve.source({ claim, stance: "refutes", place: letter });
+  const said = { stance: "refutes", interview: { ...interview, who: "Ida Roe" }, reason: "A typo." };
+  const [old, next] = [await eve.record(first), await eve.record(await eve.editSource(first, said))];
+  assert.deepEqual([old.body.page, old.body.capture], [2, capture]);
+  assert.deepEqual(next.body, { ...old.body, interview_with: "Ida Roe" });
+});
+
 await check("a verdict has the team's word, and a correction its own", async () => {
   await ann.profile(root, { words: { false: "Lie", mixed: "So-so" } });
   const claim = await eve.claim({ text: "Sharks walk." });

@@ -14,6 +14,7 @@ import * as drafts from "./drafts.js";
 import { need } from "./error.js";
 import { recordOf } from "./evidence.js";
 import { add, mark, waits } from "./holding.js";
+import * as input from "./input.js";
 import { entryOf } from "./member.js";
 import { aimAt, release } from "./publishing.js";
 import { write } from "./turns.js";
@@ -124,13 +125,23 @@ export const reword = (member, claim, said) =>
 
 /**
  * @typedef {{stance: string, note?: Typed, place?: drafts.Place,
- *   showing?: drafts.Details, reason: string}} SourceEdit
+ *   showing?: drafts.Details, interview?: drafts.Details["interview"],
+ *   reason: string}} SourceEdit
  * @type {(old: Json, claim: string, said: SourceEdit) => drafts.Draft}
  */
-function editedSource(old, claim, { stance, note, place, showing }) {
-  if (place) return drafts.source({ claim, stance, note, place });
-  const shown = showing && withShowing(new Map(), showing);
-  return changed(old, { ...drafts.bearing(stance, note), ...shown });
+function editedSource(old, claim, said) {
+  const { stance, note, place, showing, interview } = said;
+  if (place) {
+    const [had] = named(recordOf(old), RELATION.capture);
+    const isSameFile = had && place.capture && input.hex(place.capture) === had;
+    const next = isSameFile ? { ...place, ...showing } : place;
+    return drafts.source({ claim, stance, note, place: next });
+  }
+  return changed(old, {
+    ...drafts.bearing(stance, note),
+    ...(showing && withShowing(new Map(), showing)),
+    ...(interview && { 13: drafts.detailFields({ interview })[13] }),
+  });
 }
 
 /**

@@ -11,7 +11,7 @@ import { problem, t } from "../page/words.js";
 import { showingFields, showingOf } from "../show/showing.js";
 import { isLive } from "./check.js";
 import {
-  interviewFields, interviewPlace, interviewValues,
+  interviewFields, interviewOf, interviewValues, rewordedInterview,
 } from "./interview.js";
 import { placeFinder } from "./new-place.js";
 import { askWithPage } from "./publish.js";
@@ -103,9 +103,10 @@ export const showingEditor = (desk, place) =>
   );
 
 /**
- * The fields that give a source another place, and a function for that place.
+ * The fields of a source's place. If the one named by `key` changes, `find`
+ * gives the new place.
  * @type {(desk: Desk, place: Json) => {values: Json, fields: unknown[],
- *   find: ReturnType<typeof placeFinder>}}
+ *   key: string, find: ReturnType<typeof placeFinder>}}
  */
 function placeEditor(desk, place) {
   if (place.interview) {
@@ -113,11 +114,13 @@ function placeEditor(desk, place) {
     return {
       values,
       fields: interviewFields(values.words !== ""),
-      find: (typed) => interviewPlace(desk, typed, place.capture),
+      key: "words",
+      find: (typed) => rewordedInterview(desk, place, typed),
     };
   }
   return {
     values: { url: place.url ?? place.archived?.url ?? "" },
+    key: "url",
     fields: [
       input("url", "edit-source.url", { type: "url" }),
       checkbox("browser", "source.browser"),
@@ -133,8 +136,7 @@ async function editSource(desk, { record, stance, note, place }) {
   const where = placeEditor(desk, place);
   /** @type {import("../page/form.js").Plan["send"]} */
   async function send(values, progress) {
-    const isMoved = Object.entries(where.values)
-      .some(([name, value]) => values[name] !== value);
+    const isMoved = values[where.key] !== where.values[where.key];
     const moved = isMoved ? await where.find(values, progress) : undefined;
     if (isMoved && !moved) throw problem("unsent");
     const said = {
@@ -142,6 +144,7 @@ async function editSource(desk, { record, stance, note, place }) {
       note: values.note,
       place: moved,
       showing: fields ? details() : undefined,
+      interview: place.interview ? interviewOf(values) : undefined,
       reason: t("edit-source.reason"),
     };
     /** @type {import("./publish.js").Act} */

@@ -33,18 +33,36 @@ export const interviewValues = (place) => ({
   words: place.text_quote ?? place.quote ?? "",
 });
 
+/** @type {(values: Json) => {how: string, who: string, date: string}} */
+export const interviewOf = ({ how, who, date }) =>
+  ({ how, who: cleanName("who", who) ?? "", date });
+
 /**
  * What was said is saved as a file, since every source needs a copy or an
- * address. Without words, the place keeps an earlier capture.
- * @type {(desk: Desk, values: Json, earlier?: string) => Promise<any>}
+ * address.
+ * @type {(desk: Desk, values: Json) => Promise<any>}
  */
-export async function interviewPlace(desk, values, earlier) {
-  const { how, who, date, words } = values;
-  const exact = cleanText("words", words) ?? "";
-  const interview = { how, who: cleanName("who", who) ?? "", date };
+export async function interviewPlace(desk, values) {
+  const exact = cleanText("words", values.words) ?? "";
+  const interview = interviewOf(values);
   const file = new Blob([exact], { type: PLAIN_TEXT });
-  const [capture] = earlier && !exact
-    ? [earlier]
-    : await desk.captureFile(file, { type: PLAIN_TEXT });
+  const [capture] = await desk.captureFile(file, { type: PLAIN_TEXT });
   return { ...(await desk.place(capture, { exact })), interview };
+}
+
+/**
+ * The place of an interview with other words. A file that has only the old
+ * words is replaced; a letter or a recording stays, and is quoted anew.
+ * @type {(desk: Desk, old: Json, values: Json) => Promise<any>}
+ */
+export async function rewordedInterview(desk, old, values) {
+  /** @param {string} text */
+  const letters = (text) => text.replace(/\s/g, "");
+  const before = letters(interviewValues(old).words);
+  const saved = before && old.capture && (await desk.captureText(old.capture));
+  if (!old.capture || (saved && letters(saved.lines.join("")) === before)) {
+    return interviewPlace(desk, values);
+  }
+  const place = await desk.place(old.capture, { exact: values.words });
+  return { ...place, url: old.url, interview: interviewOf(values) };
 }
