@@ -74,8 +74,7 @@ static enum assay_err put_wordings(struct web_desk_call *call,
                    wordings->current.hash);
     fmt_doc_put_id(&call->doc, call->out, "last_published", ASSAY_ID_CLAIM,
                    err == ASSAY_OK ? published.hash : NULL);
-    web_entry_put_hidden(call, call->out,
-                         err == ASSAY_OK ? &published : &wordings->current);
+    web_entry_put_hidden(call, call->out, &wordings->current);
     web_entries_put_rewordings(call, wordings);
     return assay_allow_not_found(err);
 }

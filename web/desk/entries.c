@@ -231,7 +231,15 @@ void web_entry_put_hidden(struct web_desk_call *call, json_t *entry,
                           const struct assay_id *claim)
 {
     struct web_visit visit;
+    struct assay_id published;
+    struct store_row row;
 
+    /* For another desk's claim, the answer would come from its drafts. */
+    if (store_view_by_id(call->view, claim, &row) == ASSAY_OK &&
+        web_desk_is_ours(call, &row.record) &&
+        store_wordings_public(call->view, claim, &published) == ASSAY_OK) {
+        claim = &published;
+    }
     if (web_visit_begin_on(&visit, &call->own.room, call->unmasked) !=
         ASSAY_OK) {
         call->doc.has_failed = true;

@@ -27,7 +27,7 @@ json_t *web_entry_of_chain(struct web_desk_call *call,
 json_t *web_entry_of_claim(struct web_desk_call *call,
                            const struct assay_id *claim);
 
-/* Adds whether a claim is hidden from the room. */
+/* Adds whether a claim's last published wording is hidden from the room. */
 void web_entry_put_hidden(struct web_desk_call *call, json_t *entry,
                           const struct assay_id *claim);
 

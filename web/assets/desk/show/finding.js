@@ -90,6 +90,7 @@ export function checkedRow(claim, ...facts) {
     claim,
     other ? h("span", "finding", t("finding.elsewhere")) : finding(verdicts),
     ...facts,
+    claim.is_hidden && h("mark", "", t("check.hidden")),
     other && t("source.check", { name: other.desk, text: other.desk_word }),
     verdicts.some(({ rests_on }) => rests_on?.is_stale) &&
       h("mark", "", t("check.stale")),
