@@ -191,8 +191,19 @@ struct import_change import_change_of(struct import_job *job,
     return change;
 }
 
+static size_t count_empty_lines(struct assay_bytes text)
+{
+    size_t count = 0;
+
+    for (size_t at = 0; at < text.len; at++) {
+        count += assay_ascii_has(text, at, "\n\n");
+    }
+    return count;
+}
+
 /* A cell has the headline, an empty line and the reasons. Returns the length of
- * the headline if one of the two is as it was; else 0. */
+ * the headline if it is as it was, or the reasons have as many paragraphs as
+ * before; else 0. */
 static size_t headline_len(const struct workflow_reasons *held,
                            struct assay_bytes text)
 {
@@ -203,7 +214,7 @@ static size_t headline_len(const struct workflow_reasons *held,
     return held->headline.len > 0 && rest.len > 0 && len <= ASSAY_TITLE_MAX &&
                    assay_ascii_has(text, len, "\n\n") &&
                    (assay_bytes_equal(first, held->headline) ||
-                    assay_bytes_equal(rest, held->text))
+                    count_empty_lines(rest) == count_empty_lines(held->text))
                ? len
                : 0;
 }
