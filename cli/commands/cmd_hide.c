@@ -2,6 +2,7 @@
 #include "../report.h"
 #include "../write/room_choice.h"
 #include "store/fact_check/wordings.h"
+#include "store/lists.h"
 #include "store/refs.h"
 #include "web/item_id.h"
 #include "web/room/visit.h"
@@ -9,19 +10,44 @@
 /* Bytes of a reason: a paragraph. */
 #define REASON_MAX 1024
 
+/* Whether a claim or a source of another check names a capture. */
+static bool is_used_elsewhere(struct web_visit *visit,
+                              const struct store_chain *chain,
+                              const struct assay_id *capture, uint64_t kind)
+{
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    while (store_refs_next(visit->view, capture, kind, &lsn, &row) ==
+           ASSAY_OK) {
+        const struct assay_id *claim =
+            kind == ASSAY_KIND_CLAIM
+                ? &row.record.id
+                : assay_record_about(&row.record, ASSAY_REL_ON);
+
+        if (claim != NULL && !store_chain_has(chain, claim) &&
+            web_visit_shows(visit, &row)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void warn_of_file(struct web_visit *visit,
                          const struct store_chain *chain,
-                         const struct store_item *capture)
+                         const struct store_place *place)
 {
+    struct store_list_query query = {.list = STORE_LIST_SHA256};
     char text[ASSAY_ID_TEXT_MAX];
     struct store_row row;
     uint64_t lsn = 0;
 
-    while (store_refs_next(visit->view, &capture->id, ASSAY_KIND_CLAIM, &lsn,
-                           &row) == ASSAY_OK) {
-        if (!store_chain_has(chain, &row.record.id) &&
-            web_visit_shows(visit, &row)) {
-            web_item_id(capture, 0, text);
+    memcpy(query.id.hash, place->about.sha256, ASSAY_HASH_SIZE);
+    while (store_list_next(visit->view, &query, &lsn, &row) == ASSAY_OK) {
+        if (is_used_elsewhere(visit, chain, &row.record.id, ASSAY_KIND_CLAIM) ||
+            is_used_elsewhere(visit, chain, &row.record.id,
+                              ASSAY_KIND_SOURCE)) {
+            web_item_id(place->capture, 0, text);
             cli_note("Another check still has this claim's saved file. To hide "
                      "the file in all: assay hide %s",
                      text);
@@ -57,7 +83,7 @@ static void warn_of_others(struct cli_context *context,
         }
         for (size_t i = 0; i < chain->place_count; i++) {
             if (chain->places[i].capture != NULL) {
-                warn_of_file(&visit, chain, chain->places[i].capture);
+                warn_of_file(&visit, chain, &chain->places[i]);
             }
         }
     }

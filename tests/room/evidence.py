@@ -56,6 +56,7 @@ def the_checked_picture_never_goes_out_bare(folder, start):
     html = room.get(f"/claim/{claim}/")[1].decode()
     paths = re.findall(r'<img [^>]*src="[./]*(claim/[^"?]*)', html)
     check(len(paths) == 4, paths)
+    check("“\u2068A.\u2069”" in html, "the band's quote has no direction of its own")
     for path in paths:
         status, body = room.get("/" + path)
         check(status == 200 and body == (room.site / path).read_bytes(), path)
@@ -141,6 +142,18 @@ def a_source_outlasts_a_wording_but_is_never_the_bare_picture(folder, start):
     room.run("erase", meme, "--reason", "Asked.")
     path = f"/claim/{other}/evidence/{twin}-0.jpg"
     check(not loads(other) and room.get(path)[0] == 404, "it goes out bare")
+
+
+def hiding_names_a_file_that_stays_elsewhere(folder, start):
+    room = Room(folder, start)
+    meme, twin = picture(room), picture(room)
+    claim = add_claim(room, "--capture", meme, "--show", "picture")
+    add_source(room, claim, "--capture", twin)
+    check("Another check" not in room.attempt("hide", claim).stderr, "a false alarm")
+    room.run("hide", "--undo", claim)
+    add_source(room, add_claim(room, "--speaker", "Ole"), "--capture", twin)
+    told = room.attempt("hide", claim).stderr
+    check(f"assay hide {meme[:16]}" in told, told)
 
 
 def a_late_source_has_its_picture(folder, start):
@@ -232,10 +245,14 @@ def an_import_keeps_what_a_sheet_lacks(folder, start):
                     encoding="utf-8")
     room.by("cyd", "import", str(file), "--own")
     check(">A collage</h4>" in room.get(f"/claim/{better}/")[1].decode(), "no headline")
+    file.write_text(room.run("export", "--csv").replace("A collage", "A fake")
+                    .replace("old photos", "stills"), encoding="utf-8")
+    room.by("cyd", "import", str(file), "--own")
+    check(">A fake</h4>" in room.get(f"/claim/{better}/")[1].decode(), "it is lost")
 
 
 new.main([an_import_keeps_what_a_sheet_lacks, a_takedown_brings_no_picture_back,
-          a_late_source_has_its_picture,
+          a_late_source_has_its_picture, hiding_names_a_file_that_stays_elsewhere,
           a_source_outlasts_a_wording_but_is_never_the_bare_picture,
           the_checked_picture_never_goes_out_bare,
           only_what_the_author_chose_is_served, a_wrong_option_is_explained,

@@ -32,13 +32,20 @@ struct stamp {
     const char *sign;
 };
 
-/* A picture may state several things, so the stamp quotes the one it is for. */
-static void add_claim(struct assay_buffer *by, const struct store_chain *whole)
+/* The desks, and the claim: a picture may state several things. The isolates
+ * give the quote its own direction. */
+static void write_by(struct web_html *html, const struct store_chain *whole)
 {
-    struct web_html plain = {
-        .out = by, .is_unescaped = true, .is_text_only = true};
+    const struct store_chain_verdict *verdicts[DESKS_MAX];
+    const size_t count = web_verdict_teams(whole, DESKS_MAX, verdicts);
 
-    WEB_HTML(&plain, " · “{}”",
+    for (size_t i = 0; i < count; i++) {
+        WEB_HTML(html, "{} · ", web_text(verdicts[i]->item.team_name));
+    }
+    if (count == 0) {
+        WEB_HTML(html, "{} · ", web_text(whole->item.team_name));
+    }
+    WEB_HTML(html, "“\u2068{}\u2069”",
              web_excerpt(store_wordings_current(whole, whole)->claim.text,
                          QUOTE_LEN_MAX));
 }
@@ -47,8 +54,6 @@ static struct stamp stamp_of(const struct web_page *page,
                              const struct store_chain *whole)
 {
     const struct web_finding finding = web_finding_of(whole);
-    const struct store_chain_verdict *verdicts[DESKS_MAX];
-    const size_t count = web_verdict_teams(whole, DESKS_MAX, verdicts);
     struct stamp stamp = {.sign = web_finding_sign(&finding)};
     struct web_html plain = {.out = &stamp.words,
                              .language = page->html.language,
@@ -56,14 +61,8 @@ static struct stamp stamp_of(const struct web_page *page,
                              .is_text_only = true};
 
     web_finding_words(&plain, &finding);
-    for (size_t i = 0; i < count; i++) {
-        assay_buffer_add(&stamp.by, assay_bytes_of(i > 0 ? " · " : ""));
-        assay_buffer_add(&stamp.by, verdicts[i]->item.team_name);
-    }
-    if (count == 0) {
-        assay_buffer_add(&stamp.by, whole->item.team_name);
-    }
-    add_claim(&stamp.by, whole);
+    plain.out = &stamp.by;
+    write_by(&plain, whole);
     return stamp;
 }
 
@@ -89,8 +88,8 @@ static void write_stamped(struct web_page *page,
     assay_hasher_add(&hasher, assay_bytes_of(stamp.sign));
     assay_hasher_end(&hasher, hash);
     sodium_bin2hex(version, sizeof(version), hash, VERSION_LEN);
-    WEB_HTML(&page->html, "?v={}' data-by='{}", web_string(version),
-             web_text(assay_buffer_bytes(&stamp.by)));
+    WEB_HTML(&page->html, "?v={}' data-by='", web_string(version));
+    write_by(&page->html, whole);
     stamp_clear(&stamp, page->html.out);
 }
 
