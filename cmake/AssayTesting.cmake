@@ -37,6 +37,15 @@ if(NOT ASSAY_PYTHON3)
 endif()
 mark_as_advanced(ASSAY_PYTHON3)
 
+# The leak checkers of GCC 12 and clang 14 guess the size of a loaded library's
+# thread-local data from its address, and crash when the guess is wrong. Without
+# intercept_tls_get_addr they search that data like the loader's other memory.
+string(JOIN ":" ASSAY_ASAN_OPTIONS
+  detect_stack_use_after_return=1
+  strict_string_checks=1
+  handle_sigill=1
+  intercept_tls_get_addr=0)
+
 # No test sees the user's home, ledger or keys.
 function(assay_test_environment name labels timeout)
   set(home "${PROJECT_BINARY_DIR}/test-home/${name}")
@@ -48,7 +57,7 @@ function(assay_test_environment name labels timeout)
     LABELS "${labels}"
     TIMEOUT "${timeout}"
     COST "${timeout}"
-    ENVIRONMENT "HOME=${home};LC_ALL=C.UTF-8;TZ=UTC;ASAN_OPTIONS=detect_stack_use_after_return=1:strict_string_checks=1:handle_sigill=1;UBSAN_OPTIONS=halt_on_error=1:print_stacktrace=1;TSAN_OPTIONS=halt_on_error=1:second_deadlock_stack=1"
+    ENVIRONMENT "HOME=${home};LC_ALL=C.UTF-8;TZ=UTC;ASAN_OPTIONS=${ASSAY_ASAN_OPTIONS};UBSAN_OPTIONS=halt_on_error=1:print_stacktrace=1;TSAN_OPTIONS=halt_on_error=1:second_deadlock_stack=1"
     ENVIRONMENT_MODIFICATION "XDG_DATA_HOME=unset:;XDG_CONFIG_HOME=unset:;ASSAY_LEDGER=unset:;ASSAY_PASSPHRASE_FILE=unset:;EDITOR=unset:;VISUAL=unset:")
 endfunction()
 
