@@ -11,6 +11,7 @@ import csv
 import fcntl
 import http.client
 import json
+import os
 import pathlib
 import random
 import re
@@ -154,12 +155,14 @@ class Night:
         yield "the slowest write meanwhile, s", max(times, default=0)
 
     def site(self):
+        """Neither build waits for the disk to write or delete the other's files."""
         words = "site", self.folder / "site", "--url", URL
+        os.sync()
         yield "a full site, s", seconds_of(self.run, *words)
         yield "its files", sum(file.is_file() for file in words[1].rglob("*"))
         self.add_claim()
+        os.sync()
         yield "site after one claim, s", seconds_of(self.run, *words)
-        shutil.rmtree(words[1])
 
     @contextlib.contextmanager
     def node(self):
@@ -251,6 +254,8 @@ def main():
             for name, figure in before.items():
                 print(f"{name:40} {figure:10.2f} {after[name]:10.2f} "
                       f"{after[name] / figure if figure else 0:8.3f}", flush=True)
+            for night in (old, new):
+                shutil.rmtree(night.folder / "site", ignore_errors=True)
 
 
 main()
