@@ -130,9 +130,8 @@ void fmt_doc_put_number(struct fmt_doc *doc, json_t *object, const char *key,
 
 static void hex_name(const char *key, char out[NAME_MAX_LEN])
 {
-    int len = snprintf(out, NAME_MAX_LEN, "%s_hex", key);
-
-    ASSAY_CHECK(len > 0 && len < NAME_MAX_LEN);
+    ASSAY_CHECK(strlen(key) + sizeof("_hex") <= NAME_MAX_LEN);
+    memcpy(stpcpy(out, key), "_hex", sizeof("_hex"));
 }
 
 static json_t *id_text(enum assay_id_type type, const uint8_t *bytes)
@@ -140,14 +139,15 @@ static json_t *id_text(enum assay_id_type type, const uint8_t *bytes)
     char text[ASSAY_ID_TEXT_MAX];
 
     assay_id_format(type, bytes, text);
-    return json_string(text);
+    return json_string_nocheck(text);
 }
 
 static json_t *hex_of(const uint8_t bytes[ASSAY_ID_SIZE])
 {
     char hex[2 * ASSAY_ID_SIZE + 1];
 
-    return json_string(sodium_bin2hex(hex, sizeof(hex), bytes, ASSAY_ID_SIZE));
+    return json_string_nocheck(
+        sodium_bin2hex(hex, sizeof(hex), bytes, ASSAY_ID_SIZE));
 }
 
 void fmt_doc_put_id(struct fmt_doc *doc, json_t *object, const char *key,

@@ -84,11 +84,11 @@ static void write_markup(struct web_html *html, struct assay_bytes markup)
     uint8_t *data = html->out->data;
     const size_t end = html->out->len;
     bool is_in_tag = html->is_in_tag;
+    /* No branches: the processor would often guess them wrong. */
     for (size_t i = from; i < end; i++) {
-        is_in_tag = data[i] == '<' || (is_in_tag && data[i] != '>');
-        if (data[i] == '\'' && is_in_tag) {
-            data[i] = '"';
-        }
+        const uint8_t byte = data[i];
+        is_in_tag = (byte == '<') | (is_in_tag & (byte != '>'));
+        data[i] = is_in_tag & (byte == '\'') ? '"' : byte;
     }
     html->is_in_tag = is_in_tag;
 }

@@ -141,8 +141,12 @@ static enum assay_err find_changes(struct run *run)
     }
     store_view_end(view);
     store_file_stamps_update(ledger, &run->notes.files, &run->changes);
+    /* From nothing, all files are made: no need to list each claim. */
+    const uint64_t since =
+        last_lsn != 0 ? last_lsn : run->notes.checkpoint.last_lsn;
+
     return err == ASSAY_OK
-               ? search_index_add_changes(ledger, last_lsn, &run->changes)
+               ? search_index_add_changes(ledger, since, &run->changes)
                : err;
 }
 
