@@ -130,8 +130,11 @@ void fmt_doc_put_number(struct fmt_doc *doc, json_t *object, const char *key,
 
 static void hex_name(const char *key, char out[NAME_MAX_LEN])
 {
-    ASSAY_CHECK(strlen(key) + sizeof("_hex") <= NAME_MAX_LEN);
-    memcpy(stpcpy(out, key), "_hex", sizeof("_hex"));
+    const size_t len = strlen(key);
+
+    ASSAY_CHECK(len + sizeof("_hex") <= NAME_MAX_LEN);
+    memcpy(out, key, len + 1);
+    memcpy(out + len, "_hex", sizeof("_hex"));
 }
 
 static json_t *id_text(enum assay_id_type type, const uint8_t *bytes)
