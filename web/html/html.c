@@ -88,7 +88,7 @@ static void write_markup(struct web_html *html, struct assay_bytes markup)
     for (size_t i = from; i < end; i++) {
         const uint8_t byte = data[i];
         is_in_tag = (byte == '<') | (is_in_tag & (byte != '>'));
-        data[i] = is_in_tag & (byte == '\'') ? '"' : byte;
+        data[i] = (is_in_tag & (byte == '\'')) ? '"' : byte;
     }
     html->is_in_tag = is_in_tag;
 }
