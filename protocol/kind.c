@@ -103,6 +103,16 @@ static const struct assay_kind_row rows[] = {
                           .text = "text",
                           .text_rule = "a draft must have a text",
                           .about_one = ON},
+    [ASSAY_KIND_TAKEDOWN] = {.name = "takedown",
+                             .text = "note",
+                             .about_one = ON},
+    [ASSAY_KIND_SEPARATION] = {.name = "separation",
+                               .text = "note",
+                               .about_one = ON},
+    [ASSAY_KIND_MOVE] = {.name = "move",
+                         .text = "note",
+                         .about_one = ON,
+                         .about_any = SUPERSEDES},
 };
 
 struct relation_word {
@@ -121,8 +131,10 @@ static const struct relation_word relation_words[] = {
     {ASSAY_REL_HELD_FOR, "held-for"},
     {ASSAY_REL_RELEASES, "releases"},
     {ASSAY_REL_RELEASED_BY, "released-by"},
+    {ASSAY_REL_SUPERVISED_BY, "supervised-by"},
     {ASSAY_REL_REVIEWS, "reviews"},
     {ASSAY_REL_EDITED_FROM, "edited-from"},
+    {ASSAY_REL_MOVES_TO, "moves-to"},
     {ASSAY_REL_SAME_AS, "same-as"},
     {ASSAY_REL_CONTRADICTS, "contradicts"},
     {ASSAY_REL_PART_OF, "part-of"},
@@ -227,4 +239,9 @@ bool assay_kind_is_authority(uint64_t kind)
 bool assay_kind_is_root(uint64_t kind)
 {
     return kind == ASSAY_KIND_FOUND || kind == ASSAY_KIND_ROTATE;
+}
+
+bool assay_kind_is_decision(uint64_t kind)
+{
+    return kind >= ASSAY_KIND_TAKEDOWN && kind <= ASSAY_KIND_MOVE;
 }

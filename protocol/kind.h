@@ -38,7 +38,11 @@ enum assay_kind {
     ASSAY_KIND_BYLINE = 28,
     ASSAY_KIND_IMPORT = 29,
     ASSAY_KIND_NOTE = 30,
-    ASSAY_KIND_DRAFT = 31
+    ASSAY_KIND_DRAFT = 31,
+    /* A desk's decisions. */
+    ASSAY_KIND_TAKEDOWN = 32,
+    ASSAY_KIND_SEPARATION = 33,
+    ASSAY_KIND_MOVE = 34
 };
 
 /* How a record speaks about another one. */
@@ -53,9 +57,11 @@ enum assay_relation {
     ASSAY_REL_HELD_FOR = 8,     /* The team in whose desk its words wait. */
     ASSAY_REL_RELEASES = 9,     /* A waiting record that it publishes. */
     ASSAY_REL_RELEASED_BY = 10, /* What published a record that it names. */
-    ASSAY_REL_REVIEWS = 12,     /* The verdict that it puts under review. */
-    ASSAY_REL_EDITED_FROM = 13, /* The capture of which it is a copy. */
-    ASSAY_REL_SAME_AS = 16,     /* The kinds of link; 16 to 31 are theirs. */
+    ASSAY_REL_SUPERVISED_BY = 11, /* The team that approves a member's work. */
+    ASSAY_REL_REVIEWS = 12,       /* The verdict that it puts under review. */
+    ASSAY_REL_EDITED_FROM = 13,   /* The record of which it is a copy. */
+    ASSAY_REL_MOVES_TO = 14,      /* The desk record of the new server. */
+    ASSAY_REL_SAME_AS = 16,       /* The kinds of link; 16 to 31 are theirs. */
     ASSAY_REL_CONTRADICTS = 17,
     ASSAY_REL_PART_OF = 18,
     ASSAY_REL_TRANSLATION_OF = 19,
@@ -89,6 +95,9 @@ bool assay_kind_is_authority(uint64_t kind);
 /* Whether a record of this kind is the first of a log of its own: found and
  * rotate. */
 bool assay_kind_is_root(uint64_t kind);
+
+/* Whether the kind is a takedown, a separation or a move. */
+bool assay_kind_is_decision(uint64_t kind);
 
 #ifdef __cplusplus
 }

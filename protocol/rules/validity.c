@@ -136,6 +136,11 @@ bool assay_validity_may_retract(const struct assay_authority *by,
     if (!assay_id_equal(&by->team, &of->team)) {
         return false;
     }
+    /* RECORDS 15.1: "A decision MUST be retracted only by an editor of its
+     * team." */
+    if (assay_kind_is_decision(target->payload.kind)) {
+        return by->role == ASSAY_ROLE_EDITOR;
+    }
     /* RECORDS 9.2: "A retraction MUST count only where it stands and its
      * author is the person who wrote the record that it retracts, or an
      * editor of the same team." */

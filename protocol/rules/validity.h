@@ -121,7 +121,7 @@ enum assay_err assay_validity_root(struct assay_validity *validity,
  * Whether a record that stands, spoken under by, may retract one spoken under
  * of: the same person (the same key, or both roots) of the same team, or an
  * editor or root of that team. Kinds of authority are never retracted, nor
- * are retractions.
+ * are retractions; decisions are only by editors.
  */
 bool assay_validity_may_retract(const struct assay_authority *by,
                                 const struct assay_record *target,

@@ -44,13 +44,13 @@ KINDS = {
     16: "capture", 17: "claim", 18: "source", 19: "verdict",
     20: "endorse", 21: "link", 22: "challenge", 23: "carry", 24: "retract",
     25: "publish", 26: "schedule", 27: "desk", 28: "byline", 29: "import",
-    30: "note", 31: "draft",
+    30: "note", 31: "draft", 32: "takedown", 33: "separation", 34: "move",
 }
 RELATIONS = {
     1: "on", 2: "capture", 3: "cites", 4: "supersedes", 5: "erases",
     6: "rests-on", 7: "belongs-to",
     8: "held-for", 9: "releases", 10: "released-by",
-    12: "reviews", 13: "edited-from",
+    11: "supervised-by", 12: "reviews", 13: "edited-from", 14: "moves-to",
     16: "same-as", 17: "contradicts", 18: "part-of", 19: "translation-of",
     20: "repeats", 21: "replaces", 22: "apart",
 }
@@ -438,7 +438,7 @@ class Author:
     def about(self, kind, captures):
         on = self.bytes(32)
         about = [[2, capture] for capture in captures]
-        if kind in (6, 7, 18, 19, 20, 21, 22, 23, 24, 26, 27, 28, 29, 30, 31):
+        if kind in (6, 7, 18, 19, 20, 21, 22, 23, 24, *range(26, 35)):
             about.append([1, on])
         if kind in (19, 22):
             about += [[3, each] for each in self.ids(5)]

@@ -5,24 +5,42 @@
 
 /* By number. They are signed into records and fixed for ever. */
 static const char *const kinds[] = {
-    [1] = "found",    [2] = "profile",    [3] = "member",   [4] = "revoke",
-    [5] = "rotate",   [6] = "vouch",      [7] = "roster",   [16] = "capture",
-    [17] = "claim",   [18] = "source",    [19] = "verdict", [20] = "endorse",
-    [21] = "link",    [22] = "challenge", [23] = "carry",   [24] = "retract",
-    [25] = "publish", [26] = "schedule",  [27] = "desk",    [28] = "byline",
-    [29] = "import",  [30] = "note",      [31] = "draft",
+    [1] = "found",       [2] = "profile",    [3] = "member",
+    [4] = "revoke",      [5] = "rotate",     [6] = "vouch",
+    [7] = "roster",      [16] = "capture",   [17] = "claim",
+    [18] = "source",     [19] = "verdict",   [20] = "endorse",
+    [21] = "link",       [22] = "challenge", [23] = "carry",
+    [24] = "retract",    [25] = "publish",   [26] = "schedule",
+    [27] = "desk",       [28] = "byline",    [29] = "import",
+    [30] = "note",       [31] = "draft",     [32] = "takedown",
+    [33] = "separation", [34] = "move",
 };
 
 static const struct {
     uint64_t number;
     const char *name;
 } relations[] = {
-    {1, "on"},           {2, "capture"},  {3, "cites"},
-    {4, "supersedes"},   {5, "erases"},   {16, "same-as"},
-    {17, "contradicts"}, {18, "part-of"}, {19, "translation-of"},
-    {20, "repeats"},     {6, "rests-on"}, {7, "belongs-to"},
-    {21, "replaces"},    {22, "apart"},   {12, "reviews"},
-    {8, "held-for"},     {9, "releases"}, {10, "released-by"},
+    {1, "on"},
+    {2, "capture"},
+    {3, "cites"},
+    {4, "supersedes"},
+    {5, "erases"},
+    {16, "same-as"},
+    {17, "contradicts"},
+    {18, "part-of"},
+    {19, "translation-of"},
+    {20, "repeats"},
+    {6, "rests-on"},
+    {7, "belongs-to"},
+    {21, "replaces"},
+    {22, "apart"},
+    {12, "reviews"},
+    {8, "held-for"},
+    {9, "releases"},
+    {10, "released-by"},
+    {11, "supervised-by"},
+    {13, "edited-from"},
+    {14, "moves-to"},
 };
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
@@ -62,7 +80,7 @@ static void every_row_is_whole(void **state)
         assert_int_equal(row->about_one & row->about_any, 0);
         /* Records on who may read what are no part of the evidence. */
         if (!assay_kind_is_authority(kind) &&
-            (kind < ASSAY_KIND_PUBLISH || kind > ASSAY_KIND_DRAFT)) {
+            (kind < ASSAY_KIND_PUBLISH || kind > ASSAY_KIND_MOVE)) {
             assert_int_equal(row->replies_to != 0, is_on);
         }
         assert_true(row->challenge_word == NULL || is_on);
@@ -101,7 +119,7 @@ static void every_relation_has_its_word_and_its_number(void **state)
 /* Old nodes keep what newer ones say, under this word. */
 static void other_numbers_are_called_unknown(void **state)
 {
-    static const uint64_t numbers[] = {0,  14,         15,        32,
+    static const uint64_t numbers[] = {0,  15,         35,        63,
                                        99, 1ULL << 32, UINT64_MAX};
     (void)state;
 

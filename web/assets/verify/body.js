@@ -146,6 +146,9 @@ const FORMS = {
   byline: [oneText("name!"), [on]],
   note: [oneText("text!"), [on]],
   draft: [oneText("text!"), [on]],
+  takedown: [NOTE, [on]],
+  separation: [NOTE, [on]],
+  move: [NOTE, [on], [supersedes]],
 };
 
 /**

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// The numbers of the record format (records.md, 3.3, 4.1, 6 and 12).
+// The numbers of the record format (records.md, 3.3, 4.1, 6, 12 and 15).
 
 export const KIND = {
   found: 1,
@@ -26,6 +26,9 @@ export const KIND = {
   import: 29,
   note: 30,
   draft: 31,
+  takedown: 32,
+  separation: 33,
+  move: 34,
 };
 
 export const RELATION = {
@@ -39,8 +42,10 @@ export const RELATION = {
   heldFor: 8,
   releases: 9,
   releasedBy: 10,
+  supervisedBy: 11,
   reviews: 12,
   editedFrom: 13,
+  movesTo: 14,
   sameAs: 16,
   contradicts: 17,
   partOf: 18,
