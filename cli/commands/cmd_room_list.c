@@ -3,19 +3,20 @@
 #include "../render/json.h"
 #include "../report.h"
 #include "../terminal/lines.h"
+#include "store/public/visibility.h"
 #include "web/json/record.h"
-#include "web/room/choice.h"
 #include "web/room/domain.h"
 
-static json_t *team_of(struct fmt_doc *doc, struct web_choice *choice,
+static json_t *team_of(struct fmt_doc *doc, struct store_visibility *visibility,
                        const struct assay_id *team)
 {
-    struct web_domain domain = web_domain_of(choice->view, team);
-    unsigned shows = web_choice_of_team(choice, team);
+    struct web_domain domain = web_domain_of(visibility->view, team);
+    unsigned shows = store_visibility_of_team(visibility, team);
     json_t *object = fmt_doc_object(doc);
 
     fmt_doc_put_id(doc, object, "id", ASSAY_ID_TEAM, team->hash);
-    fmt_doc_put_text(doc, object, "name", store_team_name(choice->view, team));
+    fmt_doc_put_text(doc, object, "name",
+                     store_team_name(visibility->view, team));
     fmt_doc_put_bool(doc, object, "shows_verdicts",
                      (shows & STORE_SHOWS_VERDICTS) != 0);
     fmt_doc_put_bool(doc, object, "shows_objections",
@@ -27,37 +28,40 @@ static json_t *team_of(struct fmt_doc *doc, struct web_choice *choice,
     return object;
 }
 
-static json_t *teams_of(struct fmt_doc *doc, struct web_choice *choice)
+static json_t *teams_of(struct fmt_doc *doc,
+                        struct store_visibility *visibility)
 {
     struct store_choice entry = {0};
     json_t *list = fmt_doc_list(doc);
     size_t count = 0;
-    const struct assay_id *teams = web_choice_teams(choice, &count);
+    const struct assay_id *teams = store_visibility_teams(visibility, &count);
 
     for (size_t index = 0; index < count; index++) {
-        fmt_doc_add(doc, list, team_of(doc, choice, &teams[index]));
+        fmt_doc_add(doc, list, team_of(doc, visibility, &teams[index]));
     }
-    while (web_choice_is_ok(
-        choice, store_choice_next(choice->view, STORE_CHOICE_TEAM, &entry))) {
-        if ((web_choice_of_team(choice, &entry.id) & STORE_SHOWS_VERDICTS) ==
-            0) {
-            fmt_doc_add(doc, list, team_of(doc, choice, &entry.id));
+    while (store_visibility_is_ok(
+        visibility,
+        store_choice_next(visibility->view, STORE_CHOICE_TEAM, &entry))) {
+        if ((store_visibility_of_team(visibility, &entry.id) &
+             STORE_SHOWS_VERDICTS) == 0) {
+            fmt_doc_add(doc, list, team_of(doc, visibility, &entry.id));
         }
     }
     return list;
 }
 
-static json_t *records_of(struct fmt_doc *doc, struct web_choice *choice,
+static json_t *records_of(struct fmt_doc *doc,
+                          struct store_visibility *visibility,
                           enum store_choice_list which)
 {
     struct store_choice entry = {0};
     json_t *list = fmt_doc_list(doc);
 
-    while (web_choice_is_ok(choice,
-                            store_choice_next(choice->view, which, &entry))) {
+    while (store_visibility_is_ok(
+        visibility, store_choice_next(visibility->view, which, &entry))) {
         json_t *object = fmt_doc_object(doc);
 
-        web_record_put_id(doc, object, "id", choice->view, &entry.id);
+        web_record_put_id(doc, object, "id", visibility->view, &entry.id);
         fmt_doc_put_time(doc, object, "since", entry.since_s);
         fmt_doc_put_text(doc, object, "reason",
                          entry.value.len > 0 ? entry.value : ASSAY_BYTES_NONE);
@@ -137,33 +141,33 @@ static void print_all(const json_t *document)
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    struct web_choice choice = {0};
+    struct store_visibility visibility = {0};
     struct fmt_doc doc = {false};
-    enum cli_exit code = cli_context_view(context, STORE_NOW, &choice.view);
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &visibility.view);
 
     (void)args;
     if (code != CLI_DONE) {
         return code;
     }
-    choice.ledger = context->ledger;
+    visibility.ledger = context->ledger;
     json_t *document = fmt_doc_begin(&doc, "assay-room/1");
-    fmt_doc_put(&doc, document, "teams", teams_of(&doc, &choice));
+    fmt_doc_put(&doc, document, "teams", teams_of(&doc, &visibility));
     fmt_doc_put(&doc, document, "hidden",
-                records_of(&doc, &choice, STORE_CHOICE_HIDDEN));
+                records_of(&doc, &visibility, STORE_CHOICE_HIDDEN));
     fmt_doc_put(&doc, document, "released",
-                records_of(&doc, &choice, STORE_CHOICE_RELEASED));
-    if (choice.err != ASSAY_OK || doc.has_failed) {
-        code =
-            cli_report_err("the reading room",
-                           doc.has_failed ? ASSAY_E_NOMEM : choice.err, NULL);
+                records_of(&doc, &visibility, STORE_CHOICE_RELEASED));
+    if (visibility.err != ASSAY_OK || doc.has_failed) {
+        code = cli_report_err("the reading room",
+                              doc.has_failed ? ASSAY_E_NOMEM : visibility.err,
+                              NULL);
     } else if (context->json) {
         code = cli_doc_print(&doc, json_incref(document));
     } else {
         print_all(document);
     }
     json_decref(document);
-    store_view_end(choice.view);
-    web_choice_clear(&choice);
+    store_view_end(visibility.view);
+    store_visibility_clear(&visibility);
     return code;
 }
 

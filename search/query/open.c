@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "open.h"
 
+#include "store/changes/takedowns.h"
 #include "store/lists.h"
 #include "store/teams/choices.h"
 #include "system/array.h"
@@ -130,6 +131,8 @@ static void add_hidden(struct search_open *open, struct search_open_row end)
 
     (void)search_sql_ok(&filter->index->sql,
                         store_choice_list_hidden(filter->view, &hidden));
+    (void)search_sql_ok(&filter->index->sql,
+                        store_takedowns_list_signed(filter->view, &hidden));
     const struct assay_id *ids = system_array_items(&hidden);
 
     for (size_t i = 0; i < hidden.len / sizeof(*ids) && has_room(open); i++) {

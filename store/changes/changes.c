@@ -155,6 +155,12 @@ static enum assay_err check_log(struct store_view *view,
     return err;
 }
 
+/* A takedown may be on a name, which views remember. */
+static bool changes_all(uint64_t kind)
+{
+    return store_kind_is_about_authors(kind) || kind == ASSAY_KIND_TAKEDOWN;
+}
+
 /* Every draft names its team, and that changes nothing about the team. */
 static enum assay_err touch_named(struct store_view *view,
                                   const struct assay_payload *payload,
@@ -175,8 +181,7 @@ static enum assay_err touch_named(struct store_view *view,
         if (has_effect) {
             err = store_view_by_id(view, &about->id, &named);
             changes->is_all |=
-                err == ASSAY_OK &&
-                store_kind_is_about_authors(named.record.payload.kind);
+                err == ASSAY_OK && changes_all(named.record.payload.kind);
         }
         err = assay_allow_not_found(err);
     }
@@ -193,7 +198,7 @@ static enum assay_err touch_record(struct store_view *view,
     enum assay_err err = store_log_find(view, grant, &log);
 
     /* A key's first record makes its team one of the ledger's own. */
-    changes->is_all |= store_kind_is_about_authors(row->record.payload.kind) ||
+    changes->is_all |= changes_all(row->record.payload.kind) ||
                        row->record.payload.prev_count == 0;
     touch(changes, store_input_of_id(&row->record.id));
     if (err == ASSAY_OK) {

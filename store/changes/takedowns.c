@@ -3,6 +3,7 @@
 
 #include "../erased.h"
 #include "../internal.h"
+#include "../lists.h"
 #include "../local.h"
 #include "../teams/choices.h"
 #include "protocol/key.h"
@@ -22,11 +23,34 @@ static enum assay_err add_erased(struct store_view *view,
     return err == ASSAY_E_NOT_FOUND ? assay_buffer_err(ids) : err;
 }
 
+enum assay_err store_takedowns_list_signed(struct store_view *view,
+                                           struct assay_buffer *ids)
+{
+    const struct store_list_query query = {.list = STORE_LIST_KIND,
+                                           .kind = ASSAY_KIND_TAKEDOWN};
+    struct store_row row;
+    uint64_t lsn = 0;
+    enum assay_err err;
+
+    while ((err = store_list_next(view, &query, &lsn, &row)) == ASSAY_OK) {
+        const struct assay_id *on =
+            assay_record_about(&row.record, ASSAY_REL_ON);
+
+        if (on != NULL) {
+            SYSTEM_ARRAY_ADD(ids, *on);
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? assay_buffer_err(ids) : err;
+}
+
 enum assay_err store_takedowns_list(struct store_view *view,
                                     struct assay_buffer *ids)
 {
-    const enum assay_err err = store_choice_list_ever_hidden(view, ids);
+    enum assay_err err = store_choice_list_ever_hidden(view, ids);
 
+    if (err == ASSAY_OK) {
+        err = store_takedowns_list_signed(view, ids);
+    }
     return err == ASSAY_OK ? add_erased(view, ids) : err;
 }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * takedowns.h - the records that are hidden or erased, or were once. Errors are
- * the view's and ASSAY_E_NOMEM. Not installed.
+ * takedowns.h - the records that are taken down, hidden or erased, or were
+ * once. Errors are the view's and ASSAY_E_NOMEM. Not installed.
  */
 #ifndef ASSAY_STORE_CHANGES_TAKEDOWNS_H
 #define ASSAY_STORE_CHANGES_TAKEDOWNS_H
@@ -15,7 +15,12 @@ ASSAY_MUST_CHECK
 enum assay_err store_takedowns_list(struct store_view *view,
                                     struct assay_buffer *ids);
 
-/* A number that changes with each such decision, also of a desk. */
+/* The same for those that a takedown record names, be it in force or not. */
+ASSAY_MUST_CHECK
+enum assay_err store_takedowns_list_signed(struct store_view *view,
+                                           struct assay_buffer *ids);
+
+/* A number that changes with each unsigned decision, also of a desk. */
 ASSAY_MUST_CHECK
 enum assay_err store_takedowns_version(struct store_view *view,
                                        uint64_t *version_out);

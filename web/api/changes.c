@@ -101,10 +101,10 @@ static void add_takedown(struct web_call *call, struct web_takedowns *takedowns,
 {
     struct store_view *view = takedowns->unhidden.view;
     struct store_row row;
-    const char *word =
-        web_choice_is_ok(&takedowns->unhidden, store_view_by_id(view, id, &row))
-            ? web_takedowns_word(takedowns, &row)
-            : NULL;
+    const char *word = store_visibility_is_ok(&takedowns->unhidden,
+                                              store_view_by_id(view, id, &row))
+                           ? web_takedowns_word(takedowns, &row)
+                           : NULL;
 
     if (word == NULL) {
         return;
@@ -161,7 +161,7 @@ static enum assay_err put_takedowns(struct changes *changes, size_t limit,
     enum assay_err err = ASSAY_OK;
 
     if (place != NULL) {
-        err = store_takedowns_version(call->visit->choice->view, &version);
+        err = store_takedowns_version(call->visit->visibility->view, &version);
         const bool is_old =
             memcmp(place->version, &version, sizeof(version)) != 0;
 

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "proof.h"
 
-#include "choice.h"
 #include "passage.h"
 #include "protocol/proof/proof_form.h"
 #include "protocol/proof/proof_write.h"
 #include "protocol/rules/endorsement.h"
+#include "store/public/visibility.h"
 #include "store/refs.h"
 #include "store/transfer/prove.h"
 
@@ -205,7 +205,8 @@ static bool is_shown(struct making *making, const struct store_row *claim)
 static bool has_fallen(struct making *making, const struct store_row *claim)
 {
     return author_of(making, &claim->record) == NULL &&
-           web_choice_may_have_shown(making->visit->choice, &claim->record);
+           store_visibility_may_have_shown(making->visit->visibility,
+                                           &claim->record);
 }
 
 static bool picks_nothing(void *context, const struct store_row *row)

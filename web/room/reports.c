@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "reports.h"
 
-#include "choice.h"
 #include "store/desk/reports.h"
+#include "store/public/visibility.h"
 #include "system/array.h"
 
 #include <sodium.h>
@@ -48,7 +48,8 @@ bool web_reports_reach(const struct web_visit *visit,
                        const struct assay_id *team)
 {
     return !visit->room->is_static &&
-           (web_choice_of_team(visit->choice, team) & STORE_SHOWS_OURS) != 0;
+           (store_visibility_of_team(visit->visibility, team) &
+            STORE_SHOWS_OURS) != 0;
 }
 
 enum assay_err web_reports_add(const struct web_visit *visit,

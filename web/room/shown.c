@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "shown.h"
 
-#include "choice.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/headers.h"
 #include "store/fact_check/wordings.h"
+#include "store/public/visibility.h"
 #include "store/refs.h"
 
 struct wanted {
@@ -85,35 +85,38 @@ static bool was_made_in(struct store_view *view, const struct assay_id *claim,
 }
 
 /* The same as is_checked, with the wordings that the room doesn't show. */
-static bool was_checked(struct web_choice *choice, const struct assay_id *claim,
+static bool was_checked(struct store_visibility *visibility,
+                        const struct assay_id *claim,
                         const struct assay_capture *file)
 {
     struct store_wordings wordings;
-    bool is_found = !web_choice_is_ok(
-        choice,
-        store_wordings_find(choice->view, claim, STORE_FOR_PUBLIC, &wordings));
+    bool is_found = !store_visibility_is_ok(
+        visibility, store_wordings_find(visibility->view, claim,
+                                        STORE_FOR_PUBLIC, &wordings));
 
     for (size_t i = 0; !is_found && i < wordings.all.count; i++) {
-        is_found = was_made_in(choice->view, &wordings.all.claims[i].id, file);
+        is_found =
+            was_made_in(visibility->view, &wordings.all.claims[i].id, file);
     }
     return is_found;
 }
 
 /* A new wording may have taken the picture out, and taking that wording down
  * must not bring it back. */
-static bool was_reworded(struct web_choice *choice,
+static bool was_reworded(struct store_visibility *visibility,
                          const struct store_item *claim)
 {
     struct store_row row;
     struct store_item link;
     uint64_t lsn = 0;
 
-    while (web_choice_is_ok(choice,
-                            store_refs_next(choice->view, &claim->id,
-                                            ASSAY_KIND_LINK, &lsn, &row))) {
+    while (store_visibility_is_ok(
+        visibility, store_refs_next(visibility->view, &claim->id,
+                                    ASSAY_KIND_LINK, &lsn, &row))) {
         if (assay_record_names(&row.record, ASSAY_REL_REPLACES, &claim->id) &&
-            web_choice_is_ok(
-                choice, store_item_fill(choice->view, &row, false, &link)) &&
+            store_visibility_is_ok(
+                visibility,
+                store_item_fill(visibility->view, &row, false, &link)) &&
             link.validity.state == ASSAY_STANDS && !link.is_waiting &&
             !link.is_retracted &&
             assay_id_equal(&link.validity.authority->team,
@@ -164,7 +167,7 @@ static bool is_current(struct web_visit *visit, const struct store_chain *whole,
     return web_item_speaks(&current->item) &&
            (item != &whole->item || has_place(current, place)) &&
            !(is_checked(whole, &place->about) &&
-             was_reworded(visit->choice, &current->item));
+             was_reworded(visit->visibility, &current->item));
 }
 
 static enum assay_show show_of(struct web_visit *visit,
@@ -203,7 +206,7 @@ bool web_shown_of(struct web_visit *visit, const struct store_chain *whole,
     const bool checked = is_checked(whole, &place->about);
 
     if (!checked &&
-        was_checked(visit->choice, &whole->item.id, &place->about)) {
+        was_checked(visit->visibility, &whole->item.id, &place->about)) {
         return false;
     }
     *shown_out = (struct web_shown){

@@ -3,12 +3,39 @@
 
 #include "protocol/record/envelope.h"
 #include "store/changes/takedowns.h"
+#include "store/public/cover.h"
+#include "store/public/lineage.h"
+#include "store/refs.h"
 #include "system/array.h"
+
+/* Adds the other wordings that a decision about a record covers, or did. */
+static enum assay_err add_wordings(struct web_takedowns *takedowns,
+                                   struct assay_id id)
+{
+    struct store_visibility *visibility = takedowns->visit->visibility;
+    struct store_lineage lineage = {NULL, 0};
+    uint64_t signed_count = 0;
+    enum assay_err err = store_refs_count(
+        visibility->view, &id, ASSAY_KIND_TAKEDOWN, 0, 1, &signed_count);
+
+    if (err == ASSAY_OK) {
+        err = store_lineage_find(visibility->view, &id, STORE_ALL_WORDINGS,
+                                 &lineage);
+    }
+    for (size_t i = 1; i < lineage.count; i++) {
+        if (signed_count > 0 ||
+            store_cover_find_id(visibility, &lineage.entries[i].id, NULL)) {
+            SYSTEM_ARRAY_ADD(&takedowns->ids, lineage.entries[i].id);
+        }
+    }
+    store_lineage_clear(&lineage);
+    return err == ASSAY_OK ? assay_buffer_err(&takedowns->ids) : err;
+}
 
 enum assay_err web_takedowns_begin(struct web_takedowns *takedowns,
                                    struct web_visit *visit)
 {
-    struct store_view *view = visit->choice->view;
+    struct store_view *view = visit->visibility->view;
     struct assay_id desk = {{0}};
 
     *takedowns =
@@ -16,7 +43,7 @@ enum assay_err web_takedowns_begin(struct web_takedowns *takedowns,
                                .unhidden = {.ledger = visit->room->ledger,
                                             .view = view,
                                             .team = visit->room->team,
-                                            .has_hiding = true}};
+                                            .ignores_covers = true}};
     enum assay_err err = store_takedowns_list(view, &takedowns->ids);
 
     while (err == ASSAY_OK &&
@@ -25,29 +52,38 @@ enum assay_err web_takedowns_begin(struct web_takedowns *takedowns,
             err = store_choice_list_heard(view, &desk, &takedowns->ids);
         }
     }
+    err = assay_allow_not_found(err);
+    const size_t count = takedowns->ids.len / ASSAY_ID_SIZE;
+
+    for (size_t i = 0; err == ASSAY_OK && i < count; i++) {
+        const struct assay_id *ids = system_array_items(&takedowns->ids);
+
+        err = add_wordings(takedowns, ids[i]);
+    }
     (void)system_array_unique(&takedowns->ids, ASSAY_ID_SIZE,
                               assay_envelope_compare_ids);
-    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+    return err;
 }
 
 bool web_takedowns_would_show(struct web_takedowns *takedowns,
                               const struct store_row *row)
 {
-    return web_choice_shows(&takedowns->unhidden, &row->record);
+    return store_visibility_shows(&takedowns->unhidden, &row->record);
 }
 
 const char *web_takedowns_word(struct web_takedowns *takedowns,
                                const struct store_row *row)
 {
-    if (!web_choice_may_have_shown(&takedowns->unhidden, &row->record)) {
+    if (!store_visibility_may_have_shown(&takedowns->unhidden, &row->record)) {
         return NULL;
+    }
+    if (store_cover_find(takedowns->visit->visibility, &row->record, NULL)) {
+        return "hidden";
     }
     if (web_visit_shows(takedowns->visit, row)) {
         return row->is_erased ? "erased" : "restored";
     }
-    if (web_takedowns_would_show(takedowns, row) ||
-        web_choice_has(takedowns->visit->choice, STORE_CHOICE_HIDDEN,
-                       &row->record.id)) {
+    if (web_takedowns_would_show(takedowns, row)) {
         return "hidden";
     }
     return row->is_erased ? "erased" : NULL;
@@ -55,7 +91,7 @@ const char *web_takedowns_word(struct web_takedowns *takedowns,
 
 enum assay_err web_takedowns_end(struct web_takedowns *takedowns)
 {
-    web_choice_clear(&takedowns->unhidden);
+    store_visibility_clear(&takedowns->unhidden);
     assay_buffer_clear(&takedowns->ids);
     return takedowns->unhidden.err;
 }

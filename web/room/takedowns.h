@@ -6,14 +6,14 @@
 #ifndef ASSAY_WEB_ROOM_TAKEDOWNS_H
 #define ASSAY_WEB_ROOM_TAKEDOWNS_H
 
-#include "choice.h"
+#include "store/public/visibility.h"
 #include "visit.h"
 
 /* Lives within a visit. */
 struct web_takedowns {
     struct web_visit *visit;
-    struct web_choice unhidden; /* The room as if nothing were hidden. */
-    struct assay_buffer ids;    /* Of the records in question, sorted. */
+    struct store_visibility unhidden; /* The room as if nothing were hidden. */
+    struct assay_buffer ids;          /* Of the records in question, sorted. */
 };
 
 /* End it also after a failure. */

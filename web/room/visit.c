@@ -1,46 +1,45 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "visit.h"
 
-#include "choice.h"
+#include "store/public/cover.h"
 #include "store/teams/counted.h"
-#include "store/teams/hosted.h"
 #include "store/teams/own_teams_cache.h"
 #include "store/teams/profile.h"
 
 #include <stdlib.h>
 
-static bool gives_body(void *choice, const struct store_row *row)
+static bool gives_body(void *visibility, const struct store_row *row)
 {
-    return web_choice_gives_body(choice, &row->record);
+    return store_visibility_gives_body(visibility, &row->record);
 }
 
-static bool shows(void *choice, const struct store_row *row)
+static bool shows(void *visibility, const struct store_row *row)
 {
     return row->record.body.data != NULL ||
-           web_choice_shows(choice, &row->record);
+           store_visibility_shows(visibility, &row->record);
 }
 
 static enum assay_err begin(struct web_visit *visit,
                             const struct web_room *room,
                             struct store_view *lent, uint64_t as_of_s)
 {
-    struct web_choice *choice = calloc(1, sizeof(*choice));
+    struct store_visibility *visibility = calloc(1, sizeof(*visibility));
     enum assay_err err = ASSAY_E_NOMEM;
 
     *visit = (struct web_visit){
-        .room = room, .choice = choice, .is_lent = lent != NULL};
+        .room = room, .visibility = visibility, .is_lent = lent != NULL};
     /* Today's choices and revocations hold for a look at the past, too. */
-    if (choice != NULL) {
-        choice->ledger = room->ledger;
-        choice->team = room->team;
-        choice->view = lent;
-        err = lent != NULL
-                  ? ASSAY_OK
-                  : store_view_begin(room->ledger, STORE_NOW, &choice->view);
+    if (visibility != NULL) {
+        visibility->ledger = room->ledger;
+        visibility->team = room->team;
+        visibility->view = lent;
+        err = lent != NULL ? ASSAY_OK
+                           : store_view_begin(room->ledger, STORE_NOW,
+                                              &visibility->view);
     }
     if (err == ASSAY_OK) {
-        err = store_view_mask(choice->view, as_of_s,
-                              (struct store_filter){gives_body, choice},
+        err = store_view_mask(visibility->view, as_of_s,
+                              (struct store_filter){gives_body, visibility},
                               &visit->view);
     }
     if (err != ASSAY_OK) {
@@ -69,30 +68,30 @@ void web_visit_end(struct web_visit *visit)
     }
     store_view_end(visit->view);
     store_view_end(visit->today);
-    if (visit->choice != NULL) {
-        store_view_end(visit->is_lent ? NULL : visit->choice->view);
-        web_choice_clear(visit->choice);
-        free(visit->choice);
+    if (visit->visibility != NULL) {
+        store_view_end(visit->is_lent ? NULL : visit->visibility->view);
+        store_visibility_clear(visit->visibility);
+        free(visit->visibility);
     }
     *visit = (struct web_visit){0};
 }
 
 enum assay_err web_visit_err(const struct web_visit *visit)
 {
-    return visit->choice->err;
+    return visit->visibility->err;
 }
 
 const struct assay_id *web_visit_teams(const struct web_visit *visit,
                                        size_t *count_out)
 {
-    return web_choice_teams(visit->choice, count_out);
+    return store_visibility_teams(visit->visibility, count_out);
 }
 
 bool web_visit_shows_team(const struct web_visit *visit,
                           const struct assay_id *team)
 {
-    return (web_choice_of_team(visit->choice, team) & STORE_SHOWS_VERDICTS) !=
-           0;
+    return (store_visibility_of_team(visit->visibility, team) &
+            STORE_SHOWS_VERDICTS) != 0;
 }
 
 /* ASSAY_E_EXISTS if several desks are at home. */
@@ -105,7 +104,7 @@ static enum assay_err find_owner(struct web_visit *visit,
         *team_out = *visit->room->team;
         return ASSAY_OK;
     }
-    struct store_view *view = visit->choice->view;
+    struct store_view *view = visit->visibility->view;
     enum assay_err err =
         store_own_teams_cached(visit->room->ledger, view, &own);
 
@@ -128,9 +127,10 @@ const struct assay_site *web_visit_site(struct web_visit *visit)
     enum assay_err err = find_owner(visit, &team);
 
     if (err == ASSAY_OK && store_view_as_of(visit->view) != STORE_NOW) {
-        err = store_view_mask(visit->choice->view, STORE_NOW,
-                              (struct store_filter){gives_body, visit->choice},
-                              &visit->today);
+        err = store_view_mask(
+            visit->visibility->view, STORE_NOW,
+            (struct store_filter){gives_body, visit->visibility},
+            &visit->today);
     }
     if (err == ASSAY_OK && web_visit_shows_team(visit, &team) &&
         store_team_profile(visit->today != NULL ? visit->today : visit->view,
@@ -142,30 +142,17 @@ const struct assay_site *web_visit_site(struct web_visit *visit)
 
 bool web_visit_is_of(struct web_visit *visit, const struct assay_id *team)
 {
-    struct store_view *view = visit->choice->view;
-    struct store_teams own = {NULL, 0};
-    struct store_hosting hosting = {.is_guest = false};
-
-    if (visit->room->team != NULL) {
-        return assay_id_equal(visit->room->team, team);
-    }
-    const bool is_own =
-        store_own_teams_cached(visit->room->ledger, view, &own) == ASSAY_OK &&
-        store_teams_have(&own, team);
-
-    store_teams_clear(&own);
-    return is_own && !(store_hosting_find(view, team, &hosting) == ASSAY_OK &&
-                       hosting.is_guest);
+    return store_visibility_is_room_of(visit->visibility, team);
 }
 
 bool web_visit_shows(struct web_visit *visit, const struct store_row *row)
 {
-    return web_choice_shows(visit->choice, &row->record);
+    return store_visibility_shows(visit->visibility, &row->record);
 }
 
 bool web_visit_upholds(struct web_visit *visit, const struct store_row *row)
 {
-    return web_choice_upholds(visit->choice, &row->record);
+    return store_visibility_upholds(visit->visibility, &row->record);
 }
 
 bool web_item_speaks(const struct store_item *item)
@@ -175,14 +162,15 @@ bool web_item_speaks(const struct store_item *item)
            item->body == STORE_BODY_HELD;
 }
 
-static bool shows_id(struct web_choice *choice, const struct assay_id *id,
-                     enum assay_kind kind)
+static bool shows_id(struct store_visibility *visibility,
+                     const struct assay_id *id, enum assay_kind kind)
 {
     struct store_row row;
 
-    return web_choice_is_ok(choice, store_view_by_id(choice->view, id, &row)) &&
+    return store_visibility_is_ok(
+               visibility, store_view_by_id(visibility->view, id, &row)) &&
            row.record.payload.kind == kind &&
-           web_choice_shows(choice, &row.record);
+           store_visibility_shows(visibility, &row.record);
 }
 
 enum assay_err web_visit_chain(struct web_visit *visit,
@@ -203,8 +191,8 @@ enum assay_err web_visit_chain(struct web_visit *visit,
     }
     ours.own_teams = web_visit_teams(visit, &ours.own_team_count);
     ours.ignores_trust = true;
-    ours.filter = (struct store_filter){shows, visit->choice};
-    if (shows_id(visit->choice, claim, ASSAY_KIND_CLAIM)) {
+    ours.filter = (struct store_filter){shows, visit->visibility};
+    if (shows_id(visit->visibility, claim, ASSAY_KIND_CLAIM)) {
         err = store_chain_walk(visit->view, visit->room->ledger, claim, &ours,
                                &chain);
     }
@@ -225,11 +213,15 @@ enum assay_err web_visit_chain(struct web_visit *visit,
 
 bool web_visit_hides(struct web_visit *visit, const struct assay_id *id)
 {
-    return web_choice_has(visit->choice, STORE_CHOICE_HIDDEN, id);
+    struct store_cover cover;
+
+    return store_cover_find_id(visit->visibility, id, &cover) &&
+           cover.is_hidden;
 }
 
 bool web_visit_releases(struct web_visit *visit, const struct assay_id *capture)
 {
-    return web_choice_has(visit->choice, STORE_CHOICE_RELEASED, capture) &&
-           shows_id(visit->choice, capture, ASSAY_KIND_CAPTURE);
+    return store_visibility_has(visit->visibility, STORE_CHOICE_RELEASED,
+                                capture) &&
+           shows_id(visit->visibility, capture, ASSAY_KIND_CAPTURE);
 }

@@ -14,14 +14,14 @@
 /* Those of a list's page. */
 #define WEB_VISIT_CHAINS_MAX 256
 
-struct web_choice;
+struct store_visibility;
 
 /* For one thread. Must not move between its begin and its end. */
 struct web_visit {
     const struct web_room *room;
     /* Gives a record's body only if the public may read it. */
     struct store_view *view;
-    struct web_choice *choice;
+    struct store_visibility *visibility;
     bool is_lent;             /* The ledger's view is the caller's. */
     struct store_view *today; /* With a look at the past: masked like view. */
     struct assay_site site;
@@ -83,7 +83,7 @@ enum assay_err web_visit_chain(struct web_visit *visit,
 bool web_visit_releases(struct web_visit *visit,
                         const struct assay_id *capture);
 
-/* Whether somebody has hidden this very record. */
+/* Whether an operator's hiding covers a record. */
 bool web_visit_hides(struct web_visit *visit, const struct assay_id *id);
 
 #endif

@@ -1,0 +1,284 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * No list of covered records is kept, since each new wording or remark would
+ * have to join it. The question goes the other way: from a record to what it is
+ * on, and from a claim to its other wordings, looking for a decision at each
+ * step. A ledger without decisions skips the walk. In any other, nearly all
+ * walks find nothing; the visibility remembers these, so the records of one
+ * check share the work.
+ */
+#include "cover.h"
+
+#include "../erased.h"
+#include "../lists.h"
+#include "lineage.h"
+
+struct question {
+    struct store_visibility *visibility;
+    struct assay_id team;  /* Of the record in question. */
+    bool has_met_takedown; /* Also one that spares this team. */
+    struct store_cover cover;
+};
+
+static bool is_ok(struct question *question, enum assay_err err)
+{
+    return store_visibility_is_ok(question->visibility, err);
+}
+
+static bool find_team(struct store_visibility *visibility,
+                      const struct assay_record *record,
+                      struct assay_id *team_out)
+{
+    struct assay_validity *validity = NULL;
+    const struct assay_authority *author =
+        store_visibility_judge(visibility, record, &validity).authority;
+
+    if (author != NULL) {
+        *team_out = author->team;
+    }
+    return author != NULL;
+}
+
+static bool applies(struct question *question, const struct assay_id *taker)
+{
+    return assay_id_equal(taker, &question->team) ||
+           (store_visibility_is_room_of(question->visibility, taker) &&
+            !store_visibility_is_room_of(question->visibility,
+                                         &question->team));
+}
+
+static bool is_older(const struct store_takedown *a,
+                     const struct store_takedown *b)
+{
+    if (a->time_s != b->time_s) {
+        return a->time_s < b->time_s;
+    }
+    return assay_id_compare(&a->id, &b->id) < 0;
+}
+
+static void look_for_takedowns(struct question *question,
+                               const struct assay_id *id)
+{
+    struct store_cover *cover = &question->cover;
+    struct store_takedown takedown = {0};
+
+    while (question->visibility->has_takedowns &&
+           is_ok(question, store_takedown_next(question->visibility->view, id,
+                                               &takedown))) {
+        question->has_met_takedown = true;
+        if (applies(question, &takedown.team) &&
+            (!cover->is_taken_down || is_older(&takedown, &cover->takedown))) {
+            cover->is_taken_down = true;
+            cover->takedown = takedown;
+        }
+    }
+}
+
+static void set_hidden(struct store_cover *cover, const struct assay_id *id,
+                       uint64_t at_s)
+{
+    if (!cover->is_hidden) {
+        cover->is_hidden = true;
+        cover->hidden = *id;
+        cover->hidden_s = at_s;
+    }
+}
+
+static void look_for_hiding(struct question *question,
+                            const struct assay_id *id)
+{
+    if (store_visibility_has(question->visibility, STORE_CHOICE_HIDDEN, id)) {
+        set_hidden(&question->cover, id,
+                   store_visibility_decided_at(question->visibility, id));
+    }
+}
+
+/* An operator's decision passes to the wordings that were published after it.
+ * It ends at a wording about which the operator has decided since. */
+static void inherit(struct question *question,
+                    const struct store_lineage *earlier, size_t index,
+                    uint64_t at_s)
+{
+    const struct store_lineage_entry *entries = earlier->entries;
+    bool passes = at_s <= entries[index].linked_s;
+
+    for (size_t at = index; passes && at != 0;) {
+        at = entries[at].from_index;
+        passes = store_visibility_decided_at(question->visibility,
+                                             &entries[at].id) <= at_s;
+    }
+    if (passes) {
+        set_hidden(&question->cover, &entries[index].id, at_s);
+    }
+}
+
+static void look_at_earlier(struct question *question,
+                            const struct assay_id *claim)
+{
+    struct store_visibility *visibility = question->visibility;
+    struct store_lineage earlier;
+    struct store_erased erased;
+
+    is_ok(question,
+          store_lineage_find(visibility->view, claim, STORE_EARLIER, &earlier));
+    for (size_t i = 1; i < earlier.count && !question->cover.is_hidden; i++) {
+        const struct assay_id *id = &earlier.entries[i].id;
+
+        if (store_visibility_has(visibility, STORE_CHOICE_HIDDEN, id)) {
+            inherit(question, &earlier, i,
+                    store_visibility_decided_at(visibility, id));
+        }
+        if (is_ok(question, store_erased_get(visibility->view, id, &erased)) &&
+            erased.order == STORE_ORDER_ERASE) {
+            inherit(question, &earlier, i, erased.at_s);
+        }
+    }
+    store_lineage_clear(&earlier);
+}
+
+static void look_at_wordings(struct question *question,
+                             const struct assay_id *claim)
+{
+    struct store_lineage all;
+
+    is_ok(question, store_lineage_find(question->visibility->view, claim,
+                                       STORE_ALL_WORDINGS, &all));
+    for (size_t i = 0; i < all.count; i++) {
+        look_for_takedowns(question, &all.entries[i].id);
+    }
+    if (all.count > 1) {
+        look_at_earlier(question, claim);
+    }
+    store_lineage_clear(&all);
+}
+
+static void look_at(struct question *question,
+                    const struct assay_record *record)
+{
+    struct assay_id team;
+
+    look_for_hiding(question, &record->id);
+    if (find_team(question->visibility, record, &team)) {
+        look_for_hiding(question, &team);
+    } else {
+        set_hidden(&question->cover, &record->id, 0);
+    }
+    if (record->payload.kind == ASSAY_KIND_CLAIM) {
+        look_at_wordings(question, &record->id);
+    } else if (store_takedown_fits(record->payload.kind)) {
+        look_for_takedowns(question, &record->id);
+    }
+    for (size_t index = 0; index < record->payload.about_count; index++) {
+        const struct assay_about *about = &record->payload.about[index];
+
+        if (assay_relation_is_link(about->relation)) {
+            look_for_hiding(question, &about->id);
+            look_at_wordings(question, &about->id);
+        }
+    }
+}
+
+static struct assay_id *slot_of(struct store_visibility *visibility,
+                                const struct assay_id *id)
+{
+    return &visibility->uncovered[id->hash[0] % STORE_UNCOVERED_MAX];
+}
+
+/* What is said about a covered record would repeat its words. */
+static void walk(struct question *question, const struct assay_record *record)
+{
+    struct store_row row;
+
+    for (int depth = 0; depth < STORE_REPLY_DEPTH_MAX; depth++) {
+        const struct assay_id *on = assay_record_about(record, ASSAY_REL_ON);
+
+        look_at(question, record);
+        if (on == NULL ||
+            assay_id_equal(on, slot_of(question->visibility, on))) {
+            return;
+        }
+        const struct assay_id subject = *on;
+
+        if (!is_ok(question, store_view_by_id(question->visibility->view,
+                                              &subject, &row))) {
+            look_for_hiding(question, &subject);
+            look_for_takedowns(question, &subject);
+            return;
+        }
+        record = &row.record;
+    }
+    set_hidden(&question->cover, &record->id, 0);
+}
+
+bool store_cover_find(struct store_visibility *visibility,
+                      const struct assay_record *record,
+                      struct store_cover *cover_out)
+{
+    struct question question = {.visibility = visibility};
+    struct assay_id *slot = slot_of(visibility, &record->id);
+
+    if (store_cover_is_possible(visibility) &&
+        !assay_id_equal(slot, &record->id)) {
+        (void)find_team(visibility, record, &question.team);
+        walk(&question, record);
+        if (!question.has_met_takedown && !question.cover.is_hidden) {
+            *slot = record->id;
+        }
+    }
+    if (cover_out != NULL) {
+        *cover_out = question.cover;
+    }
+    return question.cover.is_taken_down || question.cover.is_hidden;
+}
+
+bool store_cover_find_id(struct store_visibility *visibility,
+                         const struct assay_id *id,
+                         struct store_cover *cover_out)
+{
+    struct store_row row;
+
+    if (cover_out != NULL) {
+        *cover_out = (struct store_cover){0};
+    }
+    return store_cover_is_possible(visibility) &&
+           store_visibility_is_ok(
+               visibility, store_view_by_id(visibility->view, id, &row)) &&
+           store_cover_find(visibility, &row.record, cover_out);
+}
+
+bool store_cover_reaches_twin(struct store_visibility *visibility,
+                              const struct assay_record *capture,
+                              const struct assay_id *twin)
+{
+    struct question question = {.visibility = visibility};
+
+    if (store_cover_is_possible(visibility)) {
+        (void)find_team(visibility, capture, &question.team);
+        look_for_hiding(&question, twin);
+        look_for_takedowns(&question, twin);
+    }
+    return question.cover.is_taken_down || question.cover.is_hidden;
+}
+
+bool store_cover_is_possible(struct store_visibility *visibility)
+{
+    static const struct store_list_query takedowns = {
+        .list = STORE_LIST_KIND, .kind = ASSAY_KIND_TAKEDOWN};
+
+    if (!visibility->knows_covers && !visibility->ignores_covers) {
+        struct store_view *view = visibility->view;
+        struct store_erased erased = {0};
+        struct store_row row;
+        uint64_t lsn = 0;
+
+        visibility->knows_covers = true;
+        visibility->has_takedowns = store_visibility_is_ok(
+            visibility, store_list_next(view, &takedowns, &lsn, &row));
+        visibility->may_cover =
+            visibility->has_takedowns ||
+            store_visibility_hides_anything(visibility) ||
+            store_visibility_is_ok(visibility,
+                                   store_erased_next(view, &erased));
+    }
+    return visibility->may_cover;
+}

@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * cover.h - whether a record is taken down or hidden in a room, and by what.
+ * Failures are noted in the visibility. Not installed.
+ */
+#ifndef ASSAY_STORE_PUBLIC_COVER_H
+#define ASSAY_STORE_PUBLIC_COVER_H
+
+#include "takedown.h"
+#include "visibility.h"
+
+/* Both can hold at once; undoing one leaves the other. */
+struct store_cover {
+    bool is_taken_down;
+    struct store_takedown takedown; /* Of several, the oldest. */
+    bool is_hidden;                 /* By an operator, without a signature. */
+    struct assay_id hidden;         /* The record or team that was named. */
+    uint64_t hidden_s;
+};
+
+/* Whether either holds: for the record itself, for what it is on, or through
+ * another wording. It does not ask whether the room would show the record
+ * otherwise. cover_out may be NULL. */
+bool store_cover_find(struct store_visibility *visibility,
+                      const struct assay_record *record,
+                      struct store_cover *cover_out);
+
+/* The same by id; false if the record is not held. */
+bool store_cover_find_id(struct store_visibility *visibility,
+                         const struct assay_id *id,
+                         struct store_cover *cover_out);
+
+/* Whether a capture goes with another one of the same bytes. */
+bool store_cover_reaches_twin(struct store_visibility *visibility,
+                              const struct assay_record *capture,
+                              const struct assay_id *twin);
+
+/* False only if nothing is covered in this room. */
+bool store_cover_is_possible(struct store_visibility *visibility);
+
+#endif

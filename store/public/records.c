@@ -1,0 +1,374 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "visibility.h"
+
+#include "../desk/gate.h"
+#include "../lists.h"
+#include "../refs.h"
+#include "../teams/mirrored.h"
+#include "cover.h"
+#include "protocol/kind_row.h"
+#include "protocol/kinds/capture.h"
+#include "protocol/rules/endorsement.h"
+#include "protocol/rules/names.h"
+#include "protocol/rules/retraction.h"
+
+typedef bool (*test_fn)(struct store_visibility *visibility,
+                        const struct assay_record *record);
+
+struct assay_validity_result
+store_visibility_judge(struct store_visibility *visibility,
+                       const struct assay_record *record,
+                       struct assay_validity **validity_out)
+{
+    struct assay_validity_result result = {.state = ASSAY_AUTHORITY_MISSING};
+
+    if (store_visibility_is_ok(
+            visibility, store_view_validity(visibility->view, validity_out))) {
+        store_visibility_is_ok(
+            visibility, assay_validity_of(*validity_out, record, &result));
+    }
+    return result;
+}
+
+/* A verdict needs its approvals even if its team does not hold drafts back. */
+static bool is_approved(struct store_visibility *visibility,
+                        const struct assay_record *verdict)
+{
+    struct assay_validity *validity = NULL;
+    const struct assay_authority *author =
+        store_visibility_judge(visibility, verdict, &validity).authority;
+    size_t count = 0;
+
+    if (author != NULL && author->signoffs > 0) {
+        store_visibility_is_ok(
+            visibility,
+            assay_endorsement_count(store_view_logs(visibility->view), validity,
+                                    &verdict->id, author, &count));
+    }
+    return author != NULL && count >= author->signoffs;
+}
+
+static bool is_published(struct store_visibility *visibility,
+                         const struct assay_record *record)
+{
+    bool is_out = false;
+
+    store_visibility_is_ok(
+        visibility,
+        store_gate_shows(visibility->view, STORE_ANYBODY, record, &is_out));
+    return is_out;
+}
+
+static bool is_public(struct store_visibility *visibility,
+                      const struct assay_record *record)
+{
+    return is_published(visibility, record) &&
+           !store_cover_find(visibility, record, NULL) &&
+           (record->payload.kind != ASSAY_KIND_VERDICT ||
+            is_approved(visibility, record));
+}
+
+static bool is_objection(const struct assay_record *record)
+{
+    uint64_t kind = record->payload.kind;
+
+    return kind == ASSAY_KIND_CARRY ||
+           (assay_kind_is_known(kind) &&
+            assay_kind_row(kind)->challenge_word != NULL &&
+            assay_record_about(record, ASSAY_REL_REVIEWS) == NULL);
+}
+
+/* Whether the room shows this kind of record of its team. What a stolen key has
+ * signed is not the team's. */
+static bool is_chosen(struct store_visibility *visibility,
+                      const struct assay_record *record)
+{
+    struct assay_validity *validity = NULL;
+    struct assay_validity_result result =
+        store_visibility_judge(visibility, record, &validity);
+    unsigned needed =
+        is_objection(record) ? STORE_SHOWS_OBJECTIONS : STORE_SHOWS_VERDICTS;
+
+    if (assay_kind_is_authority(record->payload.kind)) {
+        needed |= STORE_SHOWS_OBJECTIONS;
+    }
+    return result.state == ASSAY_STANDS &&
+           (store_visibility_of_team(visibility, &result.authority->team) &
+            needed) != 0;
+}
+
+/* Whether a record of that kind names id and passes the test. */
+static bool is_named(struct store_visibility *visibility,
+                     const struct assay_id *id, enum assay_kind kind,
+                     test_fn test)
+{
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    while (store_visibility_is_ok(
+        visibility, store_refs_next(visibility->view, id, kind, &lsn, &row))) {
+        if (test == NULL || test(visibility, &row.record)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_retracted(struct store_visibility *visibility,
+                         const struct assay_record *record)
+{
+    struct assay_validity *validity = NULL;
+    const struct assay_authority *author =
+        store_visibility_judge(visibility, record, &validity).authority;
+    struct assay_record retraction;
+
+    return author == NULL ||
+           store_visibility_is_ok(
+               visibility,
+               assay_retraction_find(store_view_logs(visibility->view),
+                                     validity, record, author, &retraction));
+}
+
+static bool passes_on(struct store_visibility *visibility,
+                      const struct assay_record *carry)
+{
+    return is_chosen(visibility, carry) && is_public(visibility, carry) &&
+           !is_retracted(visibility, carry);
+}
+
+static bool is_wanted(struct store_visibility *visibility,
+                      const struct assay_record *record)
+{
+    return is_chosen(visibility, record) ||
+           is_named(visibility, &record->id, ASSAY_KIND_CARRY, passes_on);
+}
+
+/* Whether a record brings the claims and sources that it names along. */
+static bool brings_along(struct store_visibility *visibility,
+                         const struct assay_record *record)
+{
+    return assay_record_about(record, ASSAY_REL_APART) == NULL &&
+           is_wanted(visibility, record) && is_public(visibility, record);
+}
+
+static bool is_needed(struct store_visibility *visibility,
+                      const struct assay_record *record)
+{
+    const struct assay_id *id = &record->id;
+
+    switch (record->payload.kind) {
+    case ASSAY_KIND_CLAIM:
+        return is_named(visibility, id, ASSAY_KIND_VERDICT, brings_along) ||
+               is_named(visibility, id, ASSAY_KIND_SOURCE, brings_along) ||
+               is_named(visibility, id, ASSAY_KIND_LINK, brings_along);
+    case ASSAY_KIND_SOURCE:
+        return is_named(visibility, id, ASSAY_KIND_VERDICT, brings_along) ||
+               is_named(visibility, id, ASSAY_KIND_CHALLENGE, brings_along);
+    default:
+        return false;
+    }
+}
+
+static bool shows_statement(struct store_visibility *visibility,
+                            const struct assay_record *record)
+{
+    return (is_wanted(visibility, record) || is_needed(visibility, record)) &&
+           is_public(visibility, record);
+}
+
+/* Whether another capture of the same bytes is hidden. */
+static bool has_hidden_twin(struct store_visibility *visibility,
+                            const struct assay_record *capture)
+{
+    struct store_list_query query = {.list = STORE_LIST_SHA256};
+    struct assay_capture body;
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    if (!store_cover_is_possible(visibility) ||
+        !store_visibility_is_ok(
+            visibility,
+            store_view_by_id(visibility->view, &capture->id, &row)) ||
+        row.record.body.data == NULL ||
+        assay_capture_read(row.record.body, &body, NULL) != ASSAY_OK) {
+        return false;
+    }
+    memcpy(query.id.hash, body.sha256, ASSAY_HASH_SIZE);
+    while (store_visibility_is_ok(
+        visibility, store_list_next(visibility->view, &query, &lsn, &row))) {
+        if (store_cover_reaches_twin(visibility, capture, &row.record.id)) {
+            return true;
+        }
+    }
+    return store_visibility_is_ok(
+        visibility, store_mirrored_hides_page(visibility->view, body.sha256));
+}
+
+/* A saved page comes and goes with the claims and sources that use it. */
+static bool shows_page(struct store_visibility *visibility,
+                       const struct assay_record *capture)
+{
+    const struct assay_id *id = &capture->id;
+
+    if (!is_public(visibility, capture) ||
+        has_hidden_twin(visibility, capture)) {
+        return false;
+    }
+    if (is_named(visibility, id, ASSAY_KIND_CLAIM, shows_statement) ||
+        is_named(visibility, id, ASSAY_KIND_SOURCE, shows_statement)) {
+        return true;
+    }
+    return is_wanted(visibility, capture) &&
+           !is_named(visibility, id, ASSAY_KIND_CLAIM, NULL) &&
+           !is_named(visibility, id, ASSAY_KIND_SOURCE, NULL);
+}
+
+/* A page's picture and archive come and go with the page. */
+static bool shows_capture(struct store_visibility *visibility,
+                          const struct assay_record *capture)
+{
+    const struct assay_id *owner =
+        assay_record_about(capture, ASSAY_REL_BELONGS_TO);
+    struct store_row page;
+
+    return shows_page(visibility, capture) &&
+           (owner == NULL || (store_visibility_is_ok(
+                                  visibility, store_view_by_id(visibility->view,
+                                                               owner, &page)) &&
+                              shows_page(visibility, &page.record)));
+}
+
+/* A remark would give away a verdict that lacks approvals, or a page that the
+ * room does not show. */
+static bool is_on_withheld(struct store_visibility *visibility,
+                           const struct assay_record *record)
+{
+    const struct assay_id *on = assay_record_about(record, ASSAY_REL_ON);
+    struct store_row row;
+
+    for (int depth = 0; on != NULL && depth < STORE_REPLY_DEPTH_MAX; depth++) {
+        const struct assay_id subject = *on;
+
+        if (!store_visibility_is_ok(
+                visibility,
+                store_view_by_id(visibility->view, &subject, &row))) {
+            return false;
+        }
+        if (row.record.payload.kind == ASSAY_KIND_VERDICT) {
+            return !is_approved(visibility, &row.record);
+        }
+        if (row.record.payload.kind == ASSAY_KIND_CAPTURE) {
+            return !shows_capture(visibility, &row.record);
+        }
+        on = assay_record_about(&row.record, ASSAY_REL_ON);
+    }
+    return false;
+}
+
+/* Of a member's bylines, only the one in use is public. */
+static bool is_valid_name(struct store_visibility *visibility,
+                          const struct assay_record *record)
+{
+    struct assay_validity *validity = NULL;
+    struct assay_validity_result result =
+        store_visibility_judge(visibility, record, &validity);
+    struct assay_record byline;
+
+    if (result.state != ASSAY_STANDS ||
+        record->payload.kind != ASSAY_KIND_BYLINE) {
+        return result.state == ASSAY_STANDS;
+    }
+    return store_visibility_is_ok(
+               visibility,
+               assay_names_byline(store_view_logs(visibility->view), validity,
+                                  result.authority, &byline)) &&
+           assay_id_equal(&byline.id, &record->id);
+}
+
+static bool shows(struct store_visibility *visibility,
+                  const struct assay_record *record)
+{
+    switch (record->payload.kind) {
+    case ASSAY_KIND_CAPTURE:
+        return shows_capture(visibility, record);
+    case ASSAY_KIND_BYLINE:
+        return shows_statement(visibility, record) &&
+               is_valid_name(visibility, record);
+    case ASSAY_KIND_SOURCE:
+    case ASSAY_KIND_VERDICT:
+        return shows_statement(visibility, record);
+    default:
+        return shows_statement(visibility, record) &&
+               !is_on_withheld(visibility, record);
+    }
+}
+
+/* A desk takes down its own words, not the page of another desk's verdict. */
+static bool is_kept_by_verdict(struct store_visibility *visibility,
+                               const struct assay_record *record)
+{
+    struct store_cover cover;
+    struct store_row verdict;
+    uint64_t lsn = 0;
+
+    if (record->payload.kind != ASSAY_KIND_CLAIM ||
+        !store_cover_find(visibility, record, &cover) || cover.is_hidden ||
+        !is_published(visibility, record)) {
+        return false;
+    }
+    while (store_visibility_is_ok(
+        visibility, store_refs_next(visibility->view, &record->id,
+                                    ASSAY_KIND_VERDICT, &lsn, &verdict))) {
+        if (assay_record_is_on(&verdict.record, &record->id) &&
+            brings_along(visibility, &verdict.record)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool store_visibility_shows(struct store_visibility *visibility,
+                            const struct assay_record *record)
+{
+    return (shows(visibility, record) ||
+            is_kept_by_verdict(visibility, record)) &&
+           visibility->err == ASSAY_OK;
+}
+
+bool store_visibility_may_have_shown(struct store_visibility *visibility,
+                                     const struct assay_record *record)
+{
+    struct assay_validity *validity = NULL;
+    const struct assay_authority *author =
+        store_visibility_judge(visibility, record, &validity).authority;
+
+    return shows(visibility, record) ||
+           (author != NULL && is_public(visibility, record) &&
+            (store_visibility_of_team(visibility, &author->team) != 0 ||
+             is_named(visibility, &record->id, ASSAY_KIND_CARRY, is_chosen)));
+}
+
+bool store_visibility_upholds(struct store_visibility *visibility,
+                              const struct assay_record *record)
+{
+    struct assay_validity *validity = NULL;
+
+    return store_visibility_judge(visibility, record, &validity).state ==
+               ASSAY_STANDS &&
+           !is_retracted(visibility, record);
+}
+
+bool store_visibility_gives_body(struct store_visibility *visibility,
+                                 const struct assay_record *record)
+{
+    switch (record->payload.kind) {
+    case ASSAY_KIND_FOUND:
+    case ASSAY_KIND_PROFILE:
+    case ASSAY_KIND_MEMBER:
+    case ASSAY_KIND_BYLINE:
+        return is_public(visibility, record) &&
+               is_valid_name(visibility, record) && visibility->err == ASSAY_OK;
+    default:
+        return shows(visibility, record) && visibility->err == ASSAY_OK;
+    }
+}

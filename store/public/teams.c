@@ -1,0 +1,223 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "visibility.h"
+
+#include "../teams/counted.h"
+#include "../teams/hosted.h"
+#include "../teams/own_teams_cache.h"
+#include "../teams/trust.h"
+
+#define SHOWS_BOTH (STORE_SHOWS_VERDICTS | STORE_SHOWS_OBJECTIONS)
+
+void store_visibility_clear(struct store_visibility *visibility)
+{
+    store_teams_clear(&visibility->own);
+    store_teams_clear(&visibility->chosen);
+    assay_buffer_clear(&visibility->counted);
+}
+
+bool store_visibility_is_ok(struct store_visibility *visibility,
+                            enum assay_err err)
+{
+    if (visibility->err == ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
+        visibility->err = err;
+    }
+    return err == ASSAY_OK;
+}
+
+static void read_own(struct store_visibility *visibility)
+{
+    if (!visibility->has_own) {
+        visibility->has_own = true;
+        store_visibility_is_ok(visibility,
+                               store_own_teams_cached(visibility->ledger,
+                                                      visibility->view,
+                                                      &visibility->own));
+    }
+}
+
+bool store_visibility_is_room_of(struct store_visibility *visibility,
+                                 const struct assay_id *team)
+{
+    if (visibility->team != NULL) {
+        return assay_id_equal(visibility->team, team);
+    }
+    read_own(visibility);
+    return store_teams_have(&visibility->own, team) &&
+           !store_hosted_is_guest(visibility->view, team);
+}
+
+uint64_t store_visibility_decided_at(struct store_visibility *visibility,
+                                     const struct assay_id *id)
+{
+    struct store_view *view = visibility->view;
+    struct store_decision last = {.sort = STORE_DECISION_HIDDEN, .id = *id};
+    struct assay_id desk = {{0}};
+    uint64_t at_s = 0;
+
+    if (store_visibility_is_ok(
+            visibility, store_choice_last(view, STORE_CHOICE_HIDDEN, &last))) {
+        if (last.is_on) {
+            return last.at_s;
+        }
+        at_s = last.at_s;
+    }
+    while (store_visibility_is_ok(visibility,
+                                  store_heard_next_desk(view, &desk))) {
+        if (store_visibility_is_ok(visibility,
+                                   store_heard_get(view, &desk, &last)) &&
+            last.at_s > at_s &&
+            store_visibility_is_room_of(visibility, &desk)) {
+            at_s = last.at_s;
+        }
+    }
+    return at_s;
+}
+
+/* What another node of a desk hides is hidden in that desk's room alone. */
+static bool desk_hides(struct store_visibility *visibility,
+                       const struct assay_id *id)
+{
+    struct store_view *view = visibility->view;
+    struct assay_id first = {{0}};
+
+    if (visibility->team != NULL) {
+        return store_visibility_is_ok(
+            visibility, store_choice_desk_hides(view, visibility->team, id));
+    }
+    if (!store_visibility_is_ok(visibility,
+                                store_heard_next_desk(view, &first))) {
+        return false;
+    }
+    read_own(visibility);
+    for (size_t index = 0; index < visibility->own.count; index++) {
+        const struct assay_id *desk = &visibility->own.ids[index];
+
+        if (store_visibility_is_ok(visibility,
+                                   store_choice_desk_hides(view, desk, id)) &&
+            !store_hosted_is_guest(view, desk)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool store_visibility_hides_anything(struct store_visibility *visibility)
+{
+    struct store_choice first = {0};
+
+    if (!visibility->has_hiding && !visibility->ignores_covers) {
+        visibility->has_hiding = true;
+        visibility->hides_anything =
+            store_visibility_is_ok(
+                visibility, store_choice_next(visibility->view,
+                                              STORE_CHOICE_HIDDEN, &first)) ||
+            desk_hides(visibility, NULL);
+    }
+    return visibility->hides_anything;
+}
+
+bool store_visibility_has(struct store_visibility *visibility,
+                          enum store_choice_list list,
+                          const struct assay_id *id)
+{
+    struct store_choice entry;
+
+    if (list == STORE_CHOICE_HIDDEN &&
+        !store_visibility_hides_anything(visibility)) {
+        return false;
+    }
+    return store_visibility_is_ok(
+               visibility,
+               store_choice_get(visibility->view, list, id, &entry)) ||
+           (list == STORE_CHOICE_HIDDEN && desk_hides(visibility, id));
+}
+
+static unsigned shows_of(struct store_visibility *visibility,
+                         const struct assay_id *team)
+{
+    unsigned ours =
+        store_teams_have(&visibility->own, team) ? STORE_SHOWS_OURS : 0;
+    struct store_choice entry;
+
+    if (store_visibility_has(visibility, STORE_CHOICE_HIDDEN, team)) {
+        return 0;
+    }
+    if (store_visibility_is_ok(visibility, store_choice_get(visibility->view,
+                                                            STORE_CHOICE_TEAM,
+                                                            team, &entry))) {
+        return entry.value.len == 0 || entry.value.data[0] == 0
+                   ? 0
+                   : entry.value.data[0] | ours;
+    }
+    return store_teams_have(&visibility->chosen, team) ||
+                   store_trust_has(visibility->view, team)
+               ? SHOWS_BOTH | ours
+               : 0;
+}
+
+static void count_team(struct store_visibility *visibility,
+                       const struct assay_id *team)
+{
+    if ((shows_of(visibility, team) & STORE_SHOWS_VERDICTS) != 0) {
+        assay_buffer_add(&visibility->counted,
+                         (struct assay_bytes){team->hash, sizeof(*team)});
+    }
+}
+
+static void read_teams(struct store_visibility *visibility)
+{
+    struct store_view *view = visibility->view;
+    struct store_choice entry = {0};
+    struct assay_id team = {{0}};
+    uint64_t since_s = 0;
+
+    if (visibility->has_teams) {
+        return;
+    }
+    visibility->has_teams = true;
+    read_own(visibility);
+    store_visibility_is_ok(
+        visibility,
+        visibility->team != NULL
+            ? store_counted_by_desk(view, visibility->team, &visibility->chosen)
+            : store_counted_at_home_cached(visibility->ledger, view,
+                                           &visibility->chosen));
+    for (size_t index = 0; index < visibility->chosen.count; index++) {
+        count_team(visibility, &visibility->chosen.ids[index]);
+    }
+    while (store_visibility_is_ok(visibility,
+                                  store_trust_next(view, &team, &since_s))) {
+        if (!store_teams_have(&visibility->chosen, &team)) {
+            count_team(visibility, &team);
+        }
+    }
+    while (store_visibility_is_ok(
+        visibility, store_choice_next(view, STORE_CHOICE_TEAM, &entry))) {
+        if (!store_teams_have(&visibility->chosen, &entry.id) &&
+            !store_trust_has(view, &entry.id)) {
+            count_team(visibility, &entry.id);
+        }
+    }
+    store_visibility_is_ok(visibility, assay_buffer_err(&visibility->counted));
+}
+
+unsigned store_visibility_of_team(struct store_visibility *visibility,
+                                  const struct assay_id *team)
+{
+    read_teams(visibility);
+    if (!assay_id_equal(team, &visibility->last_team)) {
+        visibility->last_team = *team;
+        visibility->last_shows = shows_of(visibility, team);
+    }
+    return visibility->err == ASSAY_OK ? visibility->last_shows : 0;
+}
+
+const struct assay_id *
+store_visibility_teams(struct store_visibility *visibility, size_t *count_out)
+{
+    read_teams(visibility);
+    *count_out = visibility->err == ASSAY_OK
+                     ? visibility->counted.len / sizeof(struct assay_id)
+                     : 0;
+    return (const struct assay_id *)visibility->counted.data;
+}

@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * visibility.h - decides which records a reading room shows.
+ * docs/operators/room.md has the rules. Pages ask through web/room/visit.h. Not
+ * installed.
+ */
+#ifndef ASSAY_STORE_PUBLIC_VISIBILITY_H
+#define ASSAY_STORE_PUBLIC_VISIBILITY_H
+
+#include "../teams/choices.h"
+#include "../teams/follows.h"
+#include "protocol/buffer.h"
+
+/* An answer to an objection to a verdict on a claim is three steps deep. */
+#define STORE_REPLY_DEPTH_MAX 16
+
+/* Enough for the records of one check. */
+#define STORE_UNCOVERED_MAX 64
+
+/* Set ledger, view and team, and leave the rest zero. */
+struct store_visibility {
+    struct store_ledger *ledger;
+    struct store_view *view;     /* With all bodies. */
+    const struct assay_id *team; /* A desk's room; NULL: the ledger's. */
+    bool ignores_covers; /* Set it to ask as if nothing were hidden or down. */
+    enum assay_err err;  /* The first failure. Nothing is shown after it. */
+    bool has_teams;      /* They are read late: a cached answer needs none. */
+    bool has_own;
+    bool has_hiding;
+    bool hides_anything;
+    bool knows_covers; /* These four are cover.c's. */
+    bool may_cover;
+    bool has_takedowns;
+    struct assay_id uncovered[STORE_UNCOVERED_MAX];
+    struct assay_id last_team; /* The last that was asked about, */
+    unsigned last_shows;       /* and the answer. */
+    struct store_teams own;
+    struct store_teams chosen; /* By the room's desks, and these themselves. */
+    struct assay_buffer counted; /* Ids of the teams whose verdicts show. */
+};
+
+void store_visibility_clear(struct store_visibility *visibility);
+
+/* What the room shows of a team, as bits of enum store_shows. */
+unsigned store_visibility_of_team(struct store_visibility *visibility,
+                                  const struct assay_id *team);
+
+/* The teams whose verdicts it shows. */
+const struct assay_id *
+store_visibility_teams(struct store_visibility *visibility, size_t *count_out);
+
+/* Whether this is a team's room, alone or with other desks at home. */
+bool store_visibility_is_room_of(struct store_visibility *visibility,
+                                 const struct assay_id *team);
+
+/* When an operator last hid this very record, or showed it again; else 0. */
+uint64_t store_visibility_decided_at(struct store_visibility *visibility,
+                                     const struct assay_id *id);
+
+/* Whether a list has an entry for the id. */
+bool store_visibility_has(struct store_visibility *visibility,
+                          enum store_choice_list list,
+                          const struct assay_id *id);
+
+/* False only if no record is hidden in this room. */
+bool store_visibility_hides_anything(struct store_visibility *visibility);
+
+/* Notes a failure, and returns whether err is ASSAY_OK. ASSAY_E_NOT_FOUND is
+ * not a failure. */
+bool store_visibility_is_ok(struct store_visibility *visibility,
+                            enum assay_err err);
+
+/* Whether a record stands, and who speaks in it. */
+struct assay_validity_result
+store_visibility_judge(struct store_visibility *visibility,
+                       const struct assay_record *record,
+                       struct assay_validity **validity_out);
+
+/* Whether the room shows a record. A claim that is taken down still stands
+ * there, without its body, while the room shows another desk's verdict on it.
+ */
+bool store_visibility_shows(struct store_visibility *visibility,
+                            const struct assay_record *record);
+
+/* The same, or it is public and may have been shown once: an old byline, or
+ * what a revoked key has signed. */
+bool store_visibility_may_have_shown(struct store_visibility *visibility,
+                                     const struct assay_record *record);
+
+/* Whether pages may read a record's body: that of a shown record, or a name,
+ * which stands beside a stranger's record that was passed on. */
+bool store_visibility_gives_body(struct store_visibility *visibility,
+                                 const struct assay_record *record);
+
+/* Whether a record stands, and was not retracted. */
+bool store_visibility_upholds(struct store_visibility *visibility,
+                              const struct assay_record *record);
+
+#endif
