@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../report.h"
+#include "../write/confirm.h"
 #include "../write/statement.h"
 
 static const struct cli_option options[] = {
     {"note", "TEXT", "a note for readers", false, false},
+    CLI_EFFECT_OPTIONS,
     {NULL, NULL, NULL, false, false}};
 
 static enum cli_exit aim(struct cli_statement *statement)
@@ -62,6 +64,8 @@ const struct cli_command cli_cmd_link = {
     .options = options,
     .details = "RELATION is same-as, contradicts, part-of, translation-of, "
                "repeats, replaces (the first claim is worded better) or apart "
-               "(they are not the same claim).",
+               "(they are not the same claim).\n\nsame-as, replaces and apart "
+               "can change the headline of a published check. If your work "
+               "needs a sign-off, the link waits until an editor publishes it.",
     .example = "assay link claim1qqqqqqqq repeats claim1pppppppp",
     .run = run};

@@ -4,6 +4,7 @@
 #include "../report.h"
 #include "../write/team.h"
 #include "protocol/key.h"
+#include "protocol/rules/holding.h"
 #include "store/log.h"
 #include "store/view_rules.h"
 
@@ -129,6 +130,11 @@ static enum cli_exit run(struct cli_context *context,
         if (!cli_args_has(args, "public-name")) {
             draft.about[draft.about_count++] =
                 (struct assay_about){ASSAY_REL_HELD_FOR, signer.team};
+        }
+        if (!assay_holding_may_release(&(struct assay_authority){
+                .role = grant.role, .signoffs = grant.signoffs})) {
+            draft.about[draft.about_count++] =
+                (struct assay_about){ASSAY_REL_SUPERVISED_BY, signer.team};
         }
         code = cli_team_write_note(context, &signer, &draft,
                                    cli_args_value(args, "name"));

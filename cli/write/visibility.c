@@ -4,6 +4,7 @@
 #include "../report.h"
 #include "../terminal/term.h"
 #include "formats/text/display.h"
+#include "protocol/rules/holding.h"
 #include "store/contents.h"
 #include "store/desk/stage.h"
 #include "system/files.h"
@@ -19,10 +20,13 @@ enum cli_exit cli_visibility_mark(struct cli_context *context,
                                   struct store_draft *draft)
 {
     struct cli_publishing *publishing = &context->publishing;
+    const struct assay_authority by = {.role = signer->role,
+                                       .signoffs = signer->signoffs};
     const struct publish_author author = {
         .team = signer->team,
         .makes_drafts = signer->does_team_hold || publishing->at_s != 0,
-        .may_replace = signer->signoffs > 0 || publishing->is_asked};
+        .may_replace = signer->signoffs > 0 || publishing->is_asked,
+        .needs_editor = !assay_holding_may_release(&by)};
     enum publish_mark mark = PUBLISH_MARK_DRAFT;
     enum assay_err err = publish_mark(view, &author, draft, &mark);
 
@@ -38,6 +42,10 @@ enum cli_exit cli_visibility_mark(struct cli_context *context,
     case PUBLISH_MARK_DRAFT:
         publishing->held_count += draft->kind == ASSAY_KIND_RETRACT ? 0U : 1U;
         return CLI_DONE;
+    case PUBLISH_MARK_NEEDS_EDITOR:
+        cli_report("this would take back what is published, and your work "
+                   "needs a sign-off. Nothing was saved. Ask an editor.");
+        break;
     case PUBLISH_MARK_UNDOES_PUBLISHING:
         cli_report("publishing can't be undone. Withdraw the claim or the "
                    "verdict instead.");

@@ -41,9 +41,12 @@ static bool find_release(struct store_view *view,
                          struct assay_id *publish_out)
 {
     struct assay_validity *validity = NULL;
+    bool needs_release = false;
 
-    return assay_holding_is_marked(record) &&
-           store_view_validity(view, &validity) == ASSAY_OK &&
+    return store_view_validity(view, &validity) == ASSAY_OK &&
+           assay_holding_needs_release(store_view_logs(view), validity, record,
+                                       &needs_release) == ASSAY_OK &&
+           needs_release &&
            assay_holding_release(store_view_logs(view), validity, record,
                                  publish_out) == ASSAY_OK;
 }

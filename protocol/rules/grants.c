@@ -355,6 +355,9 @@ static enum assay_err fill_member(struct assay_grants *grants,
         .has_root_fork = root->authority.has_root_fork,
         .state = judgement.state,
         .cut_by = judgement.cut_by,
+        .is_supervised =
+            grant.role != ASSAY_ROLE_EDITOR && grant.signoffs > 0 &&
+            assay_record_about(record, ASSAY_REL_SUPERVISED_BY) != NULL,
     };
     return ASSAY_OK;
 }

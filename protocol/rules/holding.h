@@ -29,7 +29,14 @@ enum assay_err assay_holding_release(const struct assay_log_view *view,
                                      const struct assay_record *record,
                                      struct assay_id *publish_out);
 
-/* Whether a record is marked and not released. */
+/* Whether a record is marked, or is a supervised member's (section 12.7). */
+ASSAY_MUST_CHECK
+enum assay_err assay_holding_needs_release(const struct assay_log_view *view,
+                                           struct assay_validity *validity,
+                                           const struct assay_record *record,
+                                           bool *needs_out);
+
+/* Whether a record needs a release and has none. */
 ASSAY_MUST_CHECK
 enum assay_err assay_holding_waits(const struct assay_log_view *view,
                                    struct assay_validity *validity,

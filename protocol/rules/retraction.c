@@ -1,7 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "retraction.h"
 
-static enum assay_err judge(struct assay_validity *validity,
+#include "holding.h"
+#include "supervision.h"
+
+static enum assay_err judge(const struct assay_log_view *view,
+                            struct assay_validity *validity,
                             const struct assay_record *retraction,
                             const struct assay_record *record,
                             const struct assay_authority *of, bool *counts_out)
@@ -17,11 +21,34 @@ static enum assay_err judge(struct assay_validity *validity,
      * retract, sign off, supersede) it MUST do whether its body is held,
      * missing, erased or malformed." */
     err = assay_validity_of(validity, retraction, &result);
-    if (err == ASSAY_OK) {
-        *counts_out = result.state == ASSAY_STANDS &&
-                      assay_validity_may_retract(result.authority, record, of);
+    if (err != ASSAY_OK || result.state != ASSAY_STANDS ||
+        !assay_validity_may_retract(result.authority, record, of)) {
+        return err;
     }
-    return err;
+    return assay_retraction_reaches(view, validity, retraction, record,
+                                    counts_out);
+}
+
+/* RECORDS 12.7: "A supervised retraction MUST count only for a record that
+ * waits." */
+enum assay_err assay_retraction_reaches(const struct assay_log_view *view,
+                                        struct assay_validity *validity,
+                                        const struct assay_record *retraction,
+                                        const struct assay_record *record,
+                                        bool *reaches_out)
+{
+    bool is_supervised = false;
+    const enum assay_err err =
+        assay_supervision_covers(view, validity, retraction, &is_supervised);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    if (is_supervised) {
+        return assay_holding_waits(view, validity, record, reaches_out);
+    }
+    *reaches_out = true;
+    return ASSAY_OK;
 }
 
 enum assay_err assay_retraction_find(const struct assay_log_view *view,
@@ -47,7 +74,7 @@ enum assay_err assay_retraction_find(const struct assay_log_view *view,
         if (err == ASSAY_OK &&
             (!is_found || memcmp(retraction.id.hash, retraction_out->id.hash,
                                  ASSAY_ID_SIZE) < 0)) {
-            err = judge(validity, &retraction, record, of, &counts);
+            err = judge(view, validity, &retraction, record, of, &counts);
         }
         if (err == ASSAY_OK && counts) {
             *retraction_out = retraction;

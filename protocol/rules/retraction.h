@@ -23,6 +23,15 @@ enum assay_err assay_retraction_find(const struct assay_log_view *view,
                                      const struct assay_authority *of,
                                      struct assay_record *retraction_out);
 
+/* False if the record is public and the retraction is a supervised member's,
+ * who can only discard drafts. The view's errors; ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err assay_retraction_reaches(const struct assay_log_view *view,
+                                        struct assay_validity *validity,
+                                        const struct assay_record *retraction,
+                                        const struct assay_record *record,
+                                        bool *reaches_out);
+
 #ifdef __cplusplus
 }
 #endif

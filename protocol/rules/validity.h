@@ -52,6 +52,7 @@ struct assay_authority {
     bool has_root_fork; /* The team's chain of roots has a fork. */
     enum assay_validity_state state; /* Of the grant record itself. */
     struct assay_id cut_by; /* What made it fall, where something did. */
+    bool is_supervised; /* All that it says for the team waits as a draft. */
 };
 
 struct assay_validity; /* Opaque: a view and a memory of grants. */

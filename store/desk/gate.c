@@ -17,7 +17,7 @@ enum assay_err store_gate_shows(struct store_view *view,
     bool waits = true;
     enum assay_err err;
 
-    if (audience->is_inside || !assay_holding_is_marked(record)) {
+    if (audience->is_inside) {
         *shows_out = true;
         return ASSAY_OK;
     }

@@ -3,8 +3,10 @@
 
 #include "../internal.h"
 #include "../lists.h"
+#include "../log.h"
 #include "../memo.h"
 #include "../refs.h"
+#include "../view_rules.h"
 #include "protocol/key.h"
 #include "protocol/rules/holding.h"
 #include "system/array.h"
@@ -18,7 +20,7 @@
 struct head {
     uint64_t last_lsn;
     struct assay_id last_id;
-    uint64_t endings; /* Only revocations and rotations undo a release. */
+    uint64_t endings; /* The records that can make a public one wait. */
     uint64_t dropped;
 };
 
@@ -41,7 +43,8 @@ static enum assay_err head_at(struct store_view *view, uint64_t lsn,
     if (err == ASSAY_OK) {
         *head_out = (struct head){lsn, row.record.id,
                                   meta.stats.by_kind[ASSAY_KIND_REVOKE] +
-                                      meta.stats.by_kind[ASSAY_KIND_ROTATE],
+                                      meta.stats.by_kind[ASSAY_KIND_ROTATE] +
+                                      meta.stats.by_kind[ASSAY_KIND_PROFILE],
                                   meta.last_lsn - meta.stats.records};
     }
     return err;
@@ -139,6 +142,31 @@ static enum assay_err take_new(struct listing *listing,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
+/* A supervised member's records wait even if they don't name their team. */
+static enum assay_err take_unmarked(struct listing *listing, uint64_t after_lsn)
+{
+    const struct assay_authority *member = NULL;
+    struct store_row row = {.lsn = after_lsn};
+    struct store_log log;
+    uint64_t cursor = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK && (member == NULL || !member->is_supervised)) {
+        err = store_log_next(listing->view, &cursor, &log);
+        if (err == ASSAY_OK && store_view_authority(listing->view, &log.grant,
+                                                    &member) != ASSAY_OK) {
+            break; /* Reading its records reports a real failure. */
+        }
+    }
+    while (err == ASSAY_OK) {
+        err = store_view_next(listing->view, row.lsn, &row);
+        if (err == ASSAY_OK && !assay_holding_is_marked(&row.record)) {
+            err = take(listing, &row);
+        }
+    }
+    return err;
+}
+
 enum assay_err store_unreleased_list(struct store_view *view,
                                      struct assay_buffer *lsns)
 {
@@ -157,6 +185,9 @@ enum assay_err store_unreleased_list(struct store_view *view,
     while (err == ASSAY_OK &&
            (err = store_list_next(view, &teams, &cursor, &team)) == ASSAY_OK) {
         err = take_new(&listing, &team.record.id, known_lsn);
+    }
+    if (err == ASSAY_E_NOT_FOUND) {
+        err = take_unmarked(&listing, known_lsn);
     }
     (void)system_array_unique(lsns, sizeof(cursor), system_array_compare_u64);
     err = err == ASSAY_E_NOT_FOUND ? assay_buffer_err(lsns) : err;

@@ -7,6 +7,7 @@
 #include "protocol/rules/holding.h"
 #include "protocol/rules/joining.h"
 #include "protocol/rules/names.h"
+#include "protocol/rules/retraction.h"
 
 struct gathering {
     struct store_view *view;
@@ -15,12 +16,48 @@ struct gathering {
     bool follows_apart;
 };
 
+/* RECORDS 12.7: "A proof MUST leave out a record that waits without held-for,
+ * and a supervised retraction that does not count." */
+static enum assay_err would_mislead(struct store_view *view,
+                                    const struct assay_record *record,
+                                    bool *would_out)
+{
+    const struct assay_log_view *logs = store_view_logs(view);
+    struct assay_validity *validity = NULL;
+    struct store_row target;
+    bool reaches = true;
+    enum assay_err err = store_view_validity(view, &validity);
+
+    if (err == ASSAY_OK && !assay_holding_is_marked(record)) {
+        err = assay_holding_waits(logs, validity, record, would_out);
+    }
+    if (err != ASSAY_OK || record->payload.kind != ASSAY_KIND_RETRACT) {
+        return err;
+    }
+    for (size_t i = 0;
+         err == ASSAY_OK && reaches && i < record->payload.about_count; i++) {
+        if (record->payload.about[i].relation == ASSAY_REL_ON &&
+            store_view_by_id(view, &record->payload.about[i].id, &target) ==
+                ASSAY_OK) {
+            err = assay_retraction_reaches(logs, validity, record,
+                                           &target.record, &reaches);
+        }
+    }
+    *would_out |= !reaches;
+    return err;
+}
+
 static enum assay_err add_picked(struct gathering *all,
                                  const struct store_row *row)
 {
-    return store_filter_picks(all->filter, row)
-               ? store_lsn_set_add(all->evidence, row->lsn)
-               : ASSAY_OK;
+    bool misleads = false;
+    const enum assay_err err =
+        would_mislead(all->view, &row->record, &misleads);
+
+    if (err != ASSAY_OK || misleads || !store_filter_picks(all->filter, row)) {
+        return err;
+    }
+    return store_lsn_set_add(all->evidence, row->lsn);
 }
 
 /* Adds the records of one kind that name id. */
@@ -257,10 +294,16 @@ enum assay_err store_evidence_release(struct store_view *view,
     struct assay_validity *validity = NULL;
     struct assay_id publish;
     struct store_row row;
-    enum assay_err err = assay_holding_is_marked(record)
-                             ? store_view_validity(view, &validity)
-                             : ASSAY_E_NOT_FOUND;
+    bool needs_release = false;
+    enum assay_err err = store_view_validity(view, &validity);
 
+    if (err == ASSAY_OK) {
+        err = assay_holding_needs_release(store_view_logs(view), validity,
+                                          record, &needs_release);
+    }
+    if (err == ASSAY_OK && !needs_release) {
+        return ASSAY_OK;
+    }
     if (err == ASSAY_OK) {
         err = assay_holding_release(store_view_logs(view), validity, record,
                                     &publish);

@@ -8,6 +8,7 @@
 #include "erase_aside.h"
 #include "erase_list.h"
 #include "protocol/rules/names.h"
+#include "protocol/rules/retraction.h"
 #include "system/array.h"
 
 static enum assay_err add_request(struct store_batch *batch,
@@ -73,19 +74,17 @@ static enum assay_err add_wanted(struct store_batch *batch,
                            : err;
 }
 
-/* A body that came may be what earlier retractions wait for. They are kept:
- * whether they stand is decided anew each time. */
-enum assay_err store_erase_meet(struct store_batch *batch,
-                                const struct store_row *row)
+/* Adds the requests to erase one record. They are kept: whether they count is
+ * decided anew each time. */
+static enum assay_err meet(struct store_batch *batch, const struct assay_id *id)
 {
     struct wanted wanted = {.by_lsn = 0};
     enum assay_err err = ASSAY_OK;
 
-    memcpy(wanted.key, row->record.id.hash, ASSAY_ID_SIZE);
+    memcpy(wanted.key, id->hash, ASSAY_ID_SIZE);
     while (err == ASSAY_OK) {
         err = next_wanted(batch, &wanted);
-        if (err == ASSAY_OK &&
-            !assay_id_equal(&wanted.target, &row->record.id)) {
+        if (err == ASSAY_OK && !assay_id_equal(&wanted.target, id)) {
             break;
         }
         if (err == ASSAY_OK) {
@@ -93,6 +92,22 @@ enum assay_err store_erase_meet(struct store_batch *batch,
         }
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+/* A body that came may be what earlier retractions wait for. And a publish
+ * record puts its drafts out of a supervised member's reach. */
+enum assay_err store_erase_meet(struct store_batch *batch,
+                                const struct store_row *row)
+{
+    const struct assay_payload *payload = &row->record.payload;
+    enum assay_err err = meet(batch, &row->record.id);
+
+    for (size_t i = 0; err == ASSAY_OK && i < payload->about_count; i++) {
+        if (payload->about[i].relation == ASSAY_REL_RELEASES) {
+            err = meet(batch, &payload->about[i].id);
+        }
+    }
+    return err;
 }
 
 /* Adds all requests: each is decided anew. */
@@ -129,7 +144,10 @@ enum assay_err store_erase_note(struct store_batch *batch,
     uint64_t kind = row->record.payload.kind;
     enum assay_err err = store_erase_list_obey(batch, &row->record.id);
 
-    batch->has_ending |= kind == ASSAY_KIND_REVOKE || kind == ASSAY_KIND_ROTATE;
+    /* A profile can end the supervision of members. */
+    batch->has_ending |= kind == ASSAY_KIND_REVOKE ||
+                         kind == ASSAY_KIND_ROTATE ||
+                         kind == ASSAY_KIND_PROFILE;
     if (err == ASSAY_OK && batch->has_wanted) {
         err = store_erase_meet(batch, row);
     }
@@ -177,7 +195,11 @@ static enum assay_err may_erase(struct store_batch *batch,
                target_result.authority != NULL &&
                assay_may_erase(by_result.authority, &target.record,
                                target_result.authority);
-    return ASSAY_OK;
+    if (!*may_out) {
+        return ASSAY_OK;
+    }
+    return assay_retraction_reaches(store_view_logs(&batch->view), validity,
+                                    &by.record, &target.record, may_out);
 }
 
 static enum assay_err unlist(struct store_batch *batch,

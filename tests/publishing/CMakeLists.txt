@@ -12,3 +12,7 @@ assay_script_test(NAME publishing_kills
   COMMAND "${ASSAY_PYTHON3}" -B kills.py)
 assay_released_test(NAME publishing_network
   COMMAND "${ASSAY_PYTHON3}" -B network.py)
+assay_script_test(NAME publishing_rights
+  COMMAND "${ASSAY_PYTHON3}" -B rights.py)
+assay_released_test(NAME publishing_own_node LABELS slow
+  COMMAND "${ASSAY_PYTHON3}" -B own_node.py)

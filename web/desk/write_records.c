@@ -8,7 +8,9 @@
 #include "store/desk/stage.h"
 #include "store/teams/access_entries.h"
 #include "store/teams/invitation.h"
+#include "store/teams/profile.h"
 #include "store/write/trial.h"
+#include "workflow/publish/reach.h"
 
 /* Records in one call. Other writers wait while their signatures are checked.
  */
@@ -98,23 +100,38 @@ static enum assay_err check_place(struct web_desk_call *call,
     return ASSAY_OK;
 }
 
-/* Where a team keeps no drafts, its sources are public from the start, and
- * their authors can still remove them. */
-static bool takes_down(struct store_view *view,
-                       const struct assay_record *record)
+static enum assay_err check_reach(struct web_desk_call *call,
+                                  const struct assay_authority *by,
+                                  const struct assay_record *record)
 {
-    const struct assay_id *on = assay_record_about(record, ASSAY_REL_ON);
-    struct store_stage stage;
-    struct store_row row;
+    const struct assay_payload *payload = &record->payload;
+    struct publish_new_record new_record = {payload->kind, payload->about,
+                                            payload->about_count, true};
+    enum publish_reach reach = PUBLISH_REACH_NONE;
+    enum assay_err err =
+        store_team_holds(call->view, &by->team, &new_record.does_team_hold);
 
-    if (record->payload.kind != ASSAY_KIND_RETRACT || on == NULL ||
-        store_stage_find(view, on, &row, &stage) != ASSAY_OK || stage.waits) {
-        return false;
+    if (err == ASSAY_OK) {
+        err = publish_reach_of(call->view, &new_record, &reach);
     }
-    const uint64_t kind = row.record.payload.kind;
-    return kind == ASSAY_KIND_CLAIM || kind == ASSAY_KIND_VERDICT ||
-           ((kind == ASSAY_KIND_SOURCE || kind == ASSAY_KIND_CAPTURE) &&
-            assay_holding_is_marked(&row.record));
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    if (reach == PUBLISH_REACH_REMOVES) {
+        return web_desk_refuse(
+            call, WEB_FORBIDDEN,
+            "Only an editor can take down what is published.");
+    }
+    const bool will_wait = assay_holding_is_marked(record) ||
+                           (by->is_supervised && new_record.does_team_hold);
+
+    if (reach == PUBLISH_REACH_ADDS && !will_wait &&
+        !assay_holding_may_release(by)) {
+        return web_desk_refuse(call, WEB_FORBIDDEN,
+                               "This would change what readers see, and your "
+                               "work needs a sign-off. Ask an editor.");
+    }
+    return ASSAY_OK;
 }
 
 static enum assay_err check_author(struct web_desk_call *call,
@@ -130,10 +147,12 @@ static enum assay_err check_author(struct web_desk_call *call,
             call, WEB_FORBIDDEN,
             "The key may not sign this record for your desk.");
     }
-    if (by->role != ASSAY_ROLE_EDITOR && takes_down(call->view, record)) {
-        return web_desk_refuse(
-            call, WEB_FORBIDDEN,
-            "Only an editor can take down what is published.");
+    if (by->role != ASSAY_ROLE_EDITOR) {
+        const enum assay_err err = check_reach(call, by, record);
+
+        if (err != ASSAY_OK) {
+            return err;
+        }
     }
     return kind == ASSAY_KIND_ROTATE ? ASSAY_OK : check_place(call, record);
 }

@@ -226,6 +226,43 @@ static enum assay_err add_around(const struct walk *walk,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
+/* Adds the objections to a check's verdicts and sources, and the answers to all
+ * objections. */
+static enum assay_err add_replies(const struct walk *walk, uint64_t claim_lsn,
+                                  struct store_lsn_set *shown)
+{
+    static const uint64_t answered[] = {ASSAY_KIND_VERDICT, ASSAY_KIND_SOURCE,
+                                        ASSAY_KIND_CHALLENGE};
+    struct store_lsn_set parts = {.count = 0};
+    struct store_row part;
+    struct store_row row;
+    enum assay_err err =
+        store_lsn_set_init(&parts, store_view_last_lsn(walk->view));
+
+    if (err == ASSAY_OK) {
+        err = store_lsn_set_add(&parts, claim_lsn);
+    }
+    for (size_t at = 0; err == ASSAY_OK && at < parts.count; at++) {
+        err = store_view_by_lsn(walk->view, parts.list[at], &part);
+        for (size_t i = 0; i < sizeof(answered) / sizeof(answered[0]); i++) {
+            uint64_t lsn = 0;
+
+            while (err == ASSAY_OK &&
+                   store_refs_next(walk->view, &part.record.id, answered[i],
+                                   &lsn, &row) == ASSAY_OK) {
+                if (assay_record_is_on(&row.record, &part.record.id)) {
+                    err = store_lsn_set_add(&parts, lsn);
+                }
+            }
+        }
+        if (err == ASSAY_OK && at > 0) {
+            err = add_around(walk, &part, shown);
+        }
+    }
+    store_lsn_set_clear(&parts);
+    return err;
+}
+
 /* Counts a record of an import, and notes the sign-offs that it lacks. */
 static enum assay_err weigh(struct store_view *view,
                             const struct store_row *row,
@@ -363,14 +400,17 @@ static int compare_drafts(const void *left, const void *right)
 static void add_draft(struct store_view *view, const struct assay_id *team,
                       const struct store_row *row, struct assay_buffer *drafts)
 {
-    const struct assay_id *held_for =
-        assay_record_about(&row->record, ASSAY_REL_HELD_FOR);
     struct draft draft = {.lsn = row->lsn};
+    struct store_log log;
 
+    if (store_log_find(view, assay_record_log(&row->record), &log) !=
+            ASSAY_OK ||
+        (team != NULL && !assay_id_equal(team, &log.team)) ||
+        store_lsn_of(view, &log.team, &draft.team_lsn) != ASSAY_OK) {
+        return;
+    }
     for (; draft.kind < sizeof(kinds) / sizeof(kinds[0]); draft.kind++) {
-        if (kinds[draft.kind] == row->record.payload.kind && held_for != NULL &&
-            (team == NULL || assay_id_equal(team, held_for)) &&
-            store_lsn_of(view, held_for, &draft.team_lsn) == ASSAY_OK) {
+        if (kinds[draft.kind] == row->record.payload.kind) {
             SYSTEM_ARRAY_ADD(drafts, draft);
         }
     }
@@ -450,6 +490,14 @@ enum assay_err web_waiting_on(struct store_view *view,
             &claim);
         if (err == ASSAY_OK) {
             err = add_around(&walk, &claim, &shown);
+        }
+    }
+    for (size_t i = 0; err == ASSAY_OK && i < wordings->all.count; i++) {
+        uint64_t lsn = 0;
+
+        err = store_lsn_of(view, &wordings->all.claims[i].id, &lsn);
+        if (err == ASSAY_OK) {
+            err = add_replies(&walk, lsn, &shown);
         }
     }
     store_lsn_set_clear(&shown);

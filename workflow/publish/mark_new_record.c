@@ -2,6 +2,7 @@
 #include "mark_new_record.h"
 
 #include "protocol/rules/holding.h"
+#include "reach.h"
 #include "store/desk/stage.h"
 #include "store/fact_check/verdicts.h"
 
@@ -42,9 +43,18 @@ static enum assay_err look_at(struct store_view *view,
 {
     struct store_stage stage = {.waits = false};
     struct store_row row;
+    struct assay_validity *validity = NULL;
+    bool needs_release = false;
     enum assay_err err = store_view_by_id(view, &about->id, &row);
 
-    if (err == ASSAY_OK && assay_holding_is_marked(&row.record) &&
+    if (err == ASSAY_OK) {
+        err = store_view_validity(view, &validity);
+    }
+    if (err == ASSAY_OK) {
+        err = assay_holding_needs_release(store_view_logs(view), validity,
+                                          &row.record, &needs_release);
+    }
+    if (err == ASSAY_OK && needs_release &&
         !assay_kind_is_authority(row.record.payload.kind)) {
         err = store_stage_of(view, &row, &stage);
     }
@@ -69,8 +79,16 @@ enum assay_err publish_mark(struct store_view *view,
 {
     const bool is_of_check = is_part_of_check(record->kind);
     struct named named = {0};
+    enum publish_reach reach = PUBLISH_REACH_NONE;
     enum assay_err err = store_verdicts_name_ancestors(view, record);
 
+    if (err == ASSAY_OK && author->needs_editor) {
+        const struct publish_new_record new_record = {
+            (uint64_t)record->kind, record->about, record->about_count,
+            author->makes_drafts};
+
+        err = publish_reach_of(view, &new_record, &reach);
+    }
     if (err != ASSAY_OK) {
         return err;
     }
@@ -82,7 +100,10 @@ enum assay_err publish_mark(struct store_view *view,
     }
     if (record->kind == ASSAY_KIND_RETRACT && named.has_publish) {
         *mark_out = PUBLISH_MARK_UNDOES_PUBLISHING;
-    } else if (!named.has_draft && !(author->makes_drafts && is_of_check)) {
+    } else if (reach == PUBLISH_REACH_REMOVES) {
+        *mark_out = PUBLISH_MARK_NEEDS_EDITOR;
+    } else if (reach == PUBLISH_REACH_NONE && !named.has_draft &&
+               !(author->makes_drafts && is_of_check)) {
         *mark_out =
             is_of_check ? PUBLISH_MARK_PUBLIC_CHECK : PUBLISH_MARK_PUBLIC;
     } else if (named.replaces_public && !author->may_replace) {

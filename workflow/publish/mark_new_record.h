@@ -13,6 +13,7 @@ struct publish_author {
     bool makes_drafts; /* Of claims, sources, captures and verdicts. */
     bool may_replace;  /* The record needs a sign-off, or is about to be
                           published. */
+    bool needs_editor; /* The author has no right to publish. */
 };
 
 enum publish_mark {
@@ -20,6 +21,7 @@ enum publish_mark {
     PUBLISH_MARK_PUBLIC_CHECK, /* Public, and a part of a check. */
     PUBLISH_MARK_DRAFT,
     /* The record must not be signed: */
+    PUBLISH_MARK_NEEDS_EDITOR,
     PUBLISH_MARK_UNDOES_PUBLISHING,
     PUBLISH_MARK_REPLACES_PUBLIC, /* A draft's envelope alone would do that. */
     PUBLISH_MARK_NAMES_TOO_MANY

@@ -254,3 +254,12 @@ export const heldFor = (draft, team) => ({
   ...draft,
   about: [...draft.about, ...naming(RELATION.heldFor, team)],
 });
+
+/**
+ * Has no effect on a member who may publish (records.md, 12.7).
+ * @type {(grant: Draft, team: string) => Draft}
+ */
+export const supervised = (grant, team) => ({
+  ...grant,
+  about: [...grant.about, ...naming(RELATION.supervisedBy, team)],
+});

@@ -19,6 +19,8 @@ import { write } from "./turns.js";
 
 const PARTS = [KIND.capture, KIND.claim, KIND.source, KIND.verdict];
 const INSIDE = [KIND.member, KIND.note, KIND.draft];
+// A member's own name and node are not the desk's word (records.md, 12.7).
+const PERSONAL = [KIND.member, KIND.byline, KIND.desk, KIND.import];
 
 /** @param {Json} entry */
 export const waits = (entry) =>
@@ -29,6 +31,13 @@ export const waits = (entry) =>
  * @param {Batch} batch
  */
 export const holds = (batch) => batch.holds || batch.member.holds === true;
+
+/** @type {(me: Member["me"], kind: number) => boolean} */
+const needsEditor = ({ role, signoffs }, kind) =>
+  role !== "editor" &&
+  signoffs > 0 &&
+  kind !== KIND.retract &&
+  !PERSONAL.includes(kind);
 
 /**
  * Adds held-for and released-by to a draft. Also gives a way to the entries
@@ -49,6 +58,7 @@ export async function mark(batch, draft, mustWait = false) {
     mustWait ||
     INSIDE.includes(draft.kind) ||
     (PARTS.includes(draft.kind) && holds(batch)) ||
+    (needsEditor(me, draft.kind) && holds(batch)) ||
     entries.some((one, i) => waits(one) && about[i][0] !== RELATION.editedFrom);
   const whole = { ...draft, about };
   return {
@@ -60,14 +70,14 @@ export async function mark(batch, draft, mustWait = false) {
 }
 
 /**
- * Whether withdrawing a record takes down what is published. Where a team keeps
- * no drafts, its sources are public from the start, and still their authors'.
+ * Whether withdrawing a record surely takes down what is published. The node
+ * decides about the rest, which was public from the start.
  * @param {Json} entry
  */
 const isPublished = (entry) =>
   !waits(entry) &&
   (["claim", "verdict"].includes(entry.kind) ||
-    (["source", "capture"].includes(entry.kind) &&
+    (!PERSONAL.includes(entry.kind_number) &&
       named(recordOf(entry), RELATION.heldFor).length > 0));
 
 /** @param {Json} entry */

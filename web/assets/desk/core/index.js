@@ -129,7 +129,10 @@ const managing = (member) => ({
    * @param {Parameters<typeof drafts.member>} said
    */
   admit: async (root, ...said) =>
-    say(await asRoot(member, root), drafts.member(...said)),
+    say(
+      await asRoot(member, root),
+      drafts.supervised(drafts.member(...said), member.me.team),
+    ),
   /** @type {(root: Signer, key: string, how?: Ending) => Promise<string>} */
   revoke: async (root, key, how) =>
     revoke(await asRoot(member, root), key, how),

@@ -6,7 +6,7 @@ import {
 } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
 import { acts, h, prose, said } from "../page/dom.js";
-import { eitherOf, section, t, when } from "../page/words.js";
+import { eitherOf, has, section, t, when } from "../page/words.js";
 import { kindWord } from "../show/effect.js";
 import { authorOf } from "../show/finding.js";
 import { savedButton } from "../show/saved.js";
@@ -104,6 +104,13 @@ function rewording({ chain, wordings }) {
   );
 }
 
+/** @type {(check: Check, entry: Json) => unknown} */
+function linkedClaim({ chain }, { id }) {
+  const it = chain.links.find((/** @type {Json} */ l) => l.record.id === id);
+  const key = `linked.${it?.relation}`;
+  return it && aside(has(key) ? t(key) : it.relation, it.other_text);
+}
+
 /** @type {(session: Session, check: Check, entry: Json) => unknown} */
 function content({ desk }, check, entry) {
   const verdict = check.drafts.find(({ record }) => record.id === entry.id);
@@ -132,6 +139,7 @@ function content({ desk }, check, entry) {
   }
   return [
     h("h3", "", kindWord(entry.kind)),
+    linkedClaim(check, entry),
     shown(check.sources.filter(({ record }) => record.id === entry.id)) ||
       prose(entry.body?.reason ?? entry.body?.note),
   ];

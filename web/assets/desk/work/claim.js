@@ -19,7 +19,7 @@ import { editSourceButton, rewordButton } from "./edit.js";
 import {
   askedSection, onItSection, remarkButton, remarkList, takeDownButton,
 } from "./inside.js";
-import { objectionsTo, replyButton } from "./objections.js";
+import { objectionsTo, orProposal, replyButton } from "./objections.js";
 import { placesSection, removeCopyButton } from "./places.js";
 import { mayWithdraw, removeButton, withdraw } from "./withdraw.js";
 
@@ -98,7 +98,8 @@ function earlierRow(session, check, verdict) {
 
 /** @type {Of} */
 function theirRow(session, check, verdict) {
-  const object = replyButton("object", verdict.record, (id, text) =>
+  const key = orProposal(session, "object");
+  const object = replyButton(key, verdict.record, (id, text) =>
     session.desk.challenge(id, text),
   );
   const tools = !check.isOurs(verdict) && acts(object);

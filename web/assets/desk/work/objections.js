@@ -13,6 +13,13 @@ import { isLive } from "./check.js";
 /** @typedef {import("../session.js").Session} Session */
 
 /**
+ * The key of a message about something that is said in the desk's name.
+ * @type {(session: Session, key: string) => string}
+ */
+export const orProposal = ({ overview }, key) =>
+  overview.me.may_publish || !overview.holds ? key : `${key}-proposal`;
+
+/**
  * A button for a dialog with one public text about a record.
  * @param {string} key
  * @param {Json} record
@@ -34,14 +41,17 @@ export function replyButton(key, record, write) {
  * @param {Json} challenge As in a chain.
  * @param {boolean} isToUs
  */
-export function objectionView({ desk }, challenge, isToUs) {
+export function objectionView(session, challenge, isToUs) {
   const { record, reason, answer } = challenge;
-  const reply = replyButton("reply", record, (id, s) => desk.answer(id, s));
+  const reply = replyButton(orProposal(session, "reply"), record, (id, text) =>
+    session.desk.answer(id, text),
+  );
+  const replied = answer?.state.is_waiting ? "replied.waits" : "replied";
   return aside(
     t("objected", { desk: deskOf(record) }),
     reason,
     answer
-      ? aside(t("replied", { desk: deskOf(answer) }), answer.body?.note)
+      ? aside(t(replied, { desk: deskOf(answer) }), answer.body?.note)
       : isToUs && acts(reply),
   );
 }
@@ -55,6 +65,7 @@ export function objectionsTo(session, record, challenges) {
   const isToUs = record.speaker?.team === session.overview.team.id;
   return challenges
     .filter(isLive)
+    .filter((each) => !each.record.state.is_waiting || record.state.is_waiting)
     .filter((each) => each.record.id !== record.state.review?.by)
     .map((challenge) => objectionView(session, challenge, isToUs));
 }

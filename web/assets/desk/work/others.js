@@ -11,7 +11,7 @@ import {
   claimRow, deskOf, excerpt, finding, publishedOn,
 } from "../show/finding.js";
 import { withoutMarks } from "./markdown.js";
-import { objectionView } from "./objections.js";
+import { objectionView, orProposal } from "./objections.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Session} Session */
@@ -48,11 +48,11 @@ function reportRow({ desk }, { id, claim, text, contact, time }) {
 }
 
 /** @type {Row} */
-function matchRow({ desk }, { ours, theirs }) {
+function matchRow(session, { ours, theirs }) {
   /** @param {string} relation */
   async function decide(relation) {
-    await desk.link(ours.id, relation, theirs.id);
-    announce(t(`match.${relation}.done`));
+    await session.desk.link(ours.id, relation, theirs.id);
+    announce(t(`${orProposal(session, `match.${relation}`)}.done`));
     await refresh();
   }
   const both = [ours, theirs].map((claim) =>

@@ -1,0 +1,157 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "reach.h"
+
+#include "protocol/rules/holding.h"
+#include "protocol/rules/supervision.h"
+#include "store/desk/stage.h"
+#include "store/fact_check/wordings.h"
+#include "store/refs.h"
+
+/* The functions named find_ answer yes with ASSAY_OK, and no with
+ * ASSAY_E_NOT_FOUND. */
+
+static enum assay_err find_published(struct store_view *view,
+                                     const struct store_row *verdict)
+{
+    struct store_approvals approvals;
+    struct store_stage stage;
+    enum assay_err err = store_stage_of(view, verdict, &stage);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    if (stage.waits || stage.author == NULL) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    err = store_stage_approvals(view, &verdict->record.id, stage.author,
+                                &approvals);
+    return err == ASSAY_OK && approvals.lacking > 0 ? ASSAY_E_NOT_FOUND : err;
+}
+
+static enum assay_err find_published_on(struct store_view *view,
+                                        const struct assay_id *claim)
+{
+    struct store_row row;
+    uint64_t cursor = 0;
+    enum assay_err err;
+
+    while ((err = store_refs_next(view, claim, ASSAY_KIND_VERDICT, &cursor,
+                                  &row)) == ASSAY_OK) {
+        err = find_published(view, &row);
+        if (err != ASSAY_E_NOT_FOUND) {
+            break;
+        }
+    }
+    return err;
+}
+
+/* Whether a claim has a published verdict in any of its wordings. */
+static enum assay_err find_checked(struct store_view *view,
+                                   const struct assay_id *claim)
+{
+    struct store_wordings wordings;
+    enum assay_err err =
+        store_wordings_find(view, claim, STORE_FOR_PUBLIC, &wordings);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    err = ASSAY_E_NOT_FOUND;
+    for (size_t i = 0; err == ASSAY_E_NOT_FOUND && i < wordings.all.count;
+         i++) {
+        err = find_published_on(view, &wordings.all.claims[i].id);
+    }
+    return err;
+}
+
+/* Whether a link joins or parts claims of which one has a published verdict. */
+static enum assay_err find_checked_end(struct store_view *view,
+                                       const struct assay_about *about,
+                                       size_t count)
+{
+    enum assay_err err = ASSAY_E_NOT_FOUND;
+    bool changes_findings = false;
+
+    for (size_t i = 0; i < count; i++) {
+        changes_findings |= about[i].relation == ASSAY_REL_SAME_AS ||
+                            about[i].relation == ASSAY_REL_REPLACES ||
+                            about[i].relation == ASSAY_REL_APART;
+    }
+    for (size_t i = 0;
+         changes_findings && err == ASSAY_E_NOT_FOUND && i < count; i++) {
+        if (!assay_holding_is_relation(about[i].relation)) {
+            err = find_checked(view, &about[i].id);
+        }
+    }
+    return err;
+}
+
+/* Whether readers would lose what somebody with the right has published. */
+static enum assay_err find_loss(struct store_view *view,
+                                const struct assay_id *id, bool does_team_hold)
+{
+    struct store_stage stage;
+    struct store_row row;
+    const struct assay_payload *payload = &row.record.payload;
+    const enum assay_err err = store_stage_find(view, id, &row, &stage);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    if (stage.waits || !assay_supervision_covers_kind(payload->kind)) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    if (does_team_hold || assay_holding_is_marked(&row.record)) {
+        return ASSAY_OK;
+    }
+    if (payload->kind == ASSAY_KIND_VERDICT) {
+        return find_published(view, &row);
+    }
+    return payload->kind == ASSAY_KIND_CLAIM
+               ? find_checked(view, id)
+               : find_checked_end(view, payload->about, payload->about_count);
+}
+
+static enum assay_err find_removal(struct store_view *view,
+                                   const struct publish_new_record *retraction)
+{
+    enum assay_err err = ASSAY_E_NOT_FOUND;
+
+    for (size_t i = 0; err == ASSAY_E_NOT_FOUND && i < retraction->about_count;
+         i++) {
+        const struct assay_about *about = &retraction->about[i];
+
+        if (!assay_holding_is_relation(about->relation)) {
+            err = find_loss(view, &about->id, retraction->does_team_hold);
+        }
+    }
+    return err;
+}
+
+static enum assay_err find_addition(struct store_view *view,
+                                    const struct publish_new_record *record)
+{
+    if (!assay_supervision_covers_kind(record->kind)) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    return record->does_team_hold
+               ? ASSAY_OK
+               : find_checked_end(view, record->about, record->about_count);
+}
+
+enum assay_err publish_reach_of(struct store_view *view,
+                                const struct publish_new_record *record,
+                                enum publish_reach *reach_out)
+{
+    enum publish_reach reach = PUBLISH_REACH_REMOVES;
+    enum assay_err err = ASSAY_OK;
+
+    if (record->kind == ASSAY_KIND_RETRACT) {
+        err = find_removal(view, record);
+    } else if (!assay_kind_is_decision(record->kind)) {
+        reach = PUBLISH_REACH_ADDS;
+        err = find_addition(view, record);
+    }
+    *reach_out = err == ASSAY_E_NOT_FOUND ? PUBLISH_REACH_NONE : reach;
+    return assay_allow_not_found(err);
+}
