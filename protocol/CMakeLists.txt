@@ -47,6 +47,7 @@ set(ASSAY_PROTOCOL_HEADERS
   rules/logview.h
   rules/names.h
   rules/profile.h
+  rules/publication.h
   rules/quote.h
   rules/retraction.h
   rules/review.h

@@ -119,6 +119,7 @@ set(ASSAY_EXTRA_TESTS
   session_sync
   sim_flood
   sim_overlay
+  time_histories
   time_opinions
   validity_random
   verify_js_agreement

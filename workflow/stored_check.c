@@ -5,6 +5,7 @@
 #include "protocol/rules/review.h"
 #include "store/desk/gate.h"
 #include "store/desk/stage.h"
+#include "store/fact_check/date.h"
 #include "store/fact_check/verdicts.h"
 #include "store/fact_check/wordings.h"
 #include "store/log.h"
@@ -52,11 +53,6 @@ static bool read_verdict(struct workflow_check *held)
 
     if (assay_verdict_read(held->row.record.body, &verdict, NULL) != ASSAY_OK) {
         return false;
-    }
-    if (verdict.published.data == NULL &&
-        fmt_time_rfc3339(held->row.record.payload.time_s, held->signed_on)) {
-        verdict.published =
-            (struct assay_bytes){(const uint8_t *)held->signed_on, DAY_LEN};
     }
     fmt_check_from_body(&held->check, fmt_verdict_fields, &verdict);
     held->check.is_verdict = true;
@@ -109,6 +105,16 @@ static enum assay_err read_claim(struct store_view *view,
                : err;
 }
 
+static void take_date(struct workflow_check *held)
+{
+    struct assay_bytes *date = &held->check.texts[FMT_CHECK_PUBLISHED];
+
+    if (date->len == 0 &&
+        fmt_time_rfc3339(store_date_of(&held->item).time_s, held->public_on)) {
+        *date = (struct assay_bytes){(const uint8_t *)held->public_on, DAY_LEN};
+    }
+}
+
 /* The newer verdict may be on a better wording of the claim. */
 static enum assay_err weigh_verdict(struct store_view *view,
                                     struct workflow_check *held)
@@ -122,6 +128,7 @@ static enum assay_err weigh_verdict(struct store_view *view,
         store_stage_approvals(view, &held->item.id, author, &approvals);
 
     held->check.texts[FMT_CHECK_DESK] = held->item.team_name;
+    take_date(held);
     held->is_public &= err == ASSAY_OK && approvals.lacking == 0;
     if (err == ASSAY_OK) {
         err = store_verdicts_newer(view, &held->item, &cursor, &row);
@@ -310,8 +317,15 @@ enum assay_err workflow_check_reword(struct store_view *view,
 enum assay_err workflow_check_complete(struct store_view *view,
                                        struct workflow_check *held)
 {
+    const struct assay_bytes rated_text = held->claim.text;
     struct store_wordings wordings;
     enum assay_err err = workflow_check_reword(view, held, &wordings);
+
+    /* A rating goes out only with the text that it was given for. */
+    if (err == ASSAY_OK && !assay_bytes_equal(rated_text, held->claim.text)) {
+        held->claim.text = rated_text;
+        held->check.texts[FMT_CHECK_CLAIM] = rated_text;
+    }
 
     held->sources.len = 0;
     if (err == ASSAY_OK) {

@@ -30,7 +30,7 @@ struct workflow_check {
     enum store_event_kind notice;
     uint64_t notice_s;
     struct assay_bytes notice_text;
-    char signed_on[FMT_TIME_MAX];
+    char public_on[FMT_TIME_MAX];
     struct assay_buffer sources;
 };
 

@@ -30,6 +30,7 @@ struct correction {
     bool is_draft;   /* The old wording. */
     bool has_public; /* A wording that readers have. */
     struct assay_id public_id;
+    struct assay_bytes rated_text; /* None without a verdict. */
     bool strands_verdict; /* A draft verdict stays behind on the old wording. */
     char urls[ASSAY_LIST_MAX][ASSAY_URL_MAX + 1];
     struct assay_buffer old_body; /* The claim borrows from it. */
@@ -108,6 +109,9 @@ static enum cli_exit read_old(const struct cli_statement *statement,
         place->url = fmt_url_without_user(place->url, correction->urls[i]);
     }
     if (code == CLI_DONE && err == ASSAY_OK) {
+        if (old->joint.standing != ASSAY_STANDING_NONE) {
+            correction->rated_text = correction->claim.text;
+        }
         err = read_stage(statement->view, old, correction);
     }
     store_chain_free(old);
@@ -272,6 +276,13 @@ static void tell(const struct correction *correction,
         cli_note("The verdict is on the old wording, which stays in the desk. "
                  "Give it again: assay verdict add %s",
                  id);
+    } else if (correction->rated_text.len > 0 &&
+               !assay_bytes_equal(correction->rated_text,
+                                  correction->claim.text)) {
+        cli_note(
+            "The verdict was given for the old text, so readers see no rating "
+            "beside the new one. Give it again: assay verdict add %s",
+            id);
     }
 }
 

@@ -10,6 +10,7 @@
 #include "formats/text/characters.h"
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/verdict.h"
+#include "store/fact_check/date.h"
 #include "store/lists.h"
 #include "store/view_rules.h"
 
@@ -160,13 +161,19 @@ static enum assay_err matches(struct store_view *view,
                               const struct assay_record *record,
                               bool *matches_out)
 {
-    const uint64_t time_s =
-        filter->since_s == 0 && filter->until_s == UINT64_MAX
-            ? 0
-            : assay_verdict_dated_s(record);
+    struct store_date date = {.time_s = record->payload.time_s};
 
+    if (record->payload.kind == ASSAY_KIND_VERDICT &&
+        (filter->since_s != 0 || filter->until_s != UINT64_MAX)) {
+        const enum assay_err err = store_date_find(view, record, &date);
+
+        if (err != ASSAY_OK) {
+            return err;
+        }
+    }
     *matches_out =
-        time_s >= filter->since_s && time_s < filter->until_s &&
+        date.time_s >= filter->since_s &&
+        (filter->until_s == UINT64_MAX || date.time_s < filter->until_s) &&
         (filter->rating == 0 || has_rating(record, filter->rating)) &&
         (filter->stance == 0 || has_stance(record, filter->stance));
     if (*matches_out) {

@@ -4,6 +4,7 @@
 #include "formats/input/moment.h"
 #include "formats/text/display.h"
 #include "protocol/reading/ascii.h"
+#include "store/fact_check/state.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -248,4 +249,24 @@ const char *cli_change_label(const struct assay_change *change)
     return change->cause == ASSAY_CAUSE_ERROR
                ? "Correction (the team's error): "
                : "Update (new facts): ";
+}
+
+void cli_check_state_words(struct cli_term *term, enum cli_style style,
+                           const struct store_chain *chain)
+{
+    static const char *const reasons[STORE_STATE_NONE + 1] = {
+        [STORE_STATE_WITHDRAWN] = "no verdict counts",
+        [STORE_STATE_REWORDED] = "reworded, and not rated again",
+        [STORE_STATE_RETRACTED] = "the verdict was retracted",
+        [STORE_STATE_TAKEN_DOWN] = "the verdict was taken down",
+        [STORE_STATE_ERASED] = "erased"};
+    const struct assay_joint *joint =
+        chain->is_outdated ? &chain->joint : store_state_joint(chain);
+    const char *reason = reasons[store_state_of(chain, chain)];
+
+    if (joint->standing == ASSAY_STANDING_NONE && reason != NULL) {
+        cli_put(term, style, reason);
+    } else {
+        cli_joint_words(term, style, joint);
+    }
 }

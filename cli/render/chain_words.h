@@ -62,4 +62,8 @@ void cli_review_mark(struct cli_term *term, const struct assay_review *review);
 /* What stands before the text of a correction or an update. */
 const char *cli_change_label(const struct assay_change *change);
 
+/* The joint standing of a check, or why it has none. */
+void cli_check_state_words(struct cli_term *term, enum cli_style style,
+                           const struct store_chain *chain);
+
 #endif

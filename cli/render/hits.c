@@ -3,6 +3,8 @@
 
 #include "chain_words.h"
 #include "search/similar/similar.h"
+#include "store/fact_check/date.h"
+#include "store/fact_check/state.h"
 #include "web/item_id.h"
 
 /* More lines of verdicts would hide the next hit. */
@@ -98,8 +100,8 @@ static void write_head(struct cli_term *term, const struct search_hit *hit)
     char id[ASSAY_ID_TEXT_MAX];
 
     web_item_id(item, 0, id);
-    put_head(term, id, hit->published_s);
-    cli_joint_words(term, CLI_PLAIN, &hit->chain->joint);
+    put_head(term, id, store_date_in_list(hit->chain, hit->published_s));
+    cli_check_state_words(term, CLI_PLAIN, hit->chain);
     if (hit->spread > 1) {
         cli_dot(term);
         cli_putf(term, CLI_PLAIN, "seen %u times", (unsigned)hit->spread);
@@ -179,7 +181,9 @@ static void write_all_findings(struct cli_term *term,
     size_t count = 0;
 
     for (size_t i = 0; i <= chain->joined_count; i++) {
-        write_findings(term, store_chain_at(chain, i), &count);
+        if (store_state_shares_ratings(chain, store_chain_at(chain, i))) {
+            write_findings(term, store_chain_at(chain, i), &count);
+        }
     }
     if (count > FINDINGS_MAX) {
         cli_putf(term, CLI_DIM, "and %zu more", count - FINDINGS_MAX);

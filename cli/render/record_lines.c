@@ -6,6 +6,7 @@
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/verdict.h"
 #include "render_tree.h"
+#include "store/fact_check/date.h"
 #include "web/item_id.h"
 #include "web/json/fields.h"
 
@@ -205,19 +206,19 @@ static void put_team(struct cli_term *term, const struct store_item *item)
     }
 }
 
-/* The day of publication if a verdict has one, else the time of signing. */
+/* A verdict has the date of its check, all else the time of signing. */
 static void put_date(struct cli_term *term, const struct store_item *item)
 {
-    const struct assay_record *record = &item->row->record;
-    struct assay_verdict verdict;
+    const struct assay_payload *payload = &item->row->record.payload;
+    const struct store_date date = store_date_of(item);
 
-    if (item->rating != 0 &&
-        assay_verdict_read(record->body, &verdict, NULL) == ASSAY_OK &&
-        verdict.published.data != NULL) {
+    if (payload->kind != ASSAY_KIND_VERDICT) {
+        cli_put_time(term, CLI_PLAIN, payload->time_s);
+    } else if (date.stated.len > 0) {
         cli_put_glued(term, CLI_PLAIN, "published ");
-        cli_put_text(term, CLI_PLAIN, verdict.published, CLI_LINE);
+        cli_put_text(term, CLI_PLAIN, date.stated, CLI_LINE);
     } else {
-        cli_put_time(term, CLI_PLAIN, record->payload.time_s);
+        cli_put_time(term, CLI_PLAIN, date.time_s);
     }
 }
 

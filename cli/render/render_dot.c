@@ -217,7 +217,8 @@ static void label_state(struct label *label, const struct store_item *item)
         label_words(label, assay_validity_phrase(item->validity.state));
     }
     if (item->is_retracted) {
-        label_words(label, "\u2717 retracted");
+        label_words(label, item->is_blacked_out ? "\u2717 blacked out"
+                                                : "\u2717 retracted");
     }
     if (item->is_log_forked) {
         label_words(label, "! its author's log is forked");

@@ -109,7 +109,8 @@ static void put_retraction(struct cli_term *term, const struct store_item *item,
     if (!item->is_retracted) {
         return;
     }
-    put_marked(term, CLI_BAD, "\u2717 ", "retracted");
+    put_marked(term, CLI_BAD, "\u2717 ",
+               item->is_blacked_out ? "blacked out" : "retracted");
     cli_put(term, CLI_PLAIN, " ");
     cli_put_time(term, CLI_PLAIN, item->retracted_s);
     cli_put(term, CLI_PLAIN, " (");

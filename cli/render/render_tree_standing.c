@@ -26,7 +26,10 @@ static void put_finding(struct cli_tree *tree, const struct store_chain *chain,
     if (chain != tree->chain) {
         cli_put(term, CLI_DIM, ", on ");
         cli_tree_id(tree, &chain->item);
-        cli_put(term, CLI_WARN, chain->item.is_retracted ? " (retracted)" : "");
+        cli_put(term, CLI_WARN,
+                chain->item.is_retracted && !chain->item.is_blacked_out
+                    ? " (retracted)"
+                    : "");
     }
 }
 
@@ -108,7 +111,7 @@ void cli_tree_standing(struct cli_tree *tree, bool is_last)
 
     cli_node_begin(term, is_last);
     cli_put(term, CLI_BOLD, "Overall: ");
-    cli_joint_words(term, CLI_BOLD, &chain->joint);
+    cli_check_state_words(term, CLI_BOLD, chain);
     cli_end(term);
     for (size_t i = 0; i <= chain->joined_count; i++) {
         write_current(tree, store_chain_at(chain, i));

@@ -130,6 +130,13 @@ void cli_tree_verdict(struct cli_tree *tree,
         cli_end(term);
     }
     cli_tree_says(tree, CLI_PLAIN, "Published: ", verdict->verdict.published);
+    if (verdict->verdict.published.len == 0 &&
+        verdict->item.publication.was_public &&
+        !assay_id_equal(&verdict->item.publication.by, &verdict->item.id)) {
+        cli_put(term, CLI_PLAIN, "Published: ");
+        cli_put_time(term, CLI_PLAIN, verdict->item.publication.time_s);
+        cli_end(term);
+    }
     write_basis(tree, &verdict->item);
     write_status(tree, verdict);
     cli_render_state(term, &verdict->item, tree->id_chars);

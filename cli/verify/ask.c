@@ -244,6 +244,34 @@ static void write_omission(const struct assay_omission *omission,
     cli_end(term);
 }
 
+/* One write, such as a black-out, may be many records. */
+static bool is_told_alike(const struct assay_omission *a,
+                          const struct assay_omission *b)
+{
+    return a->sort == b->sort &&
+           a->item.validity.authority == b->item.validity.authority &&
+           a->item.record->payload.time_s == b->item.record->payload.time_s;
+}
+
+static void write_withheld(const struct assay_buffer *withheld,
+                           struct cli_term *term)
+{
+    const struct assay_withheld *all = system_array_items(withheld);
+
+    for (size_t i = 0; i < withheld->len / sizeof(*all); i++) {
+        cli_put(term, CLI_WARN,
+                all[i].item.is_retracted ? "! A retracted verdict by "
+                                         : "! A verdict by ");
+        cli_put_text(term, CLI_WARN, all[i].item.team_name, CLI_LINE);
+        cli_put(term, CLI_WARN, " was taken down. ");
+        cli_put(term, CLI_PLAIN,
+                all[i].is_signed
+                    ? "A desk has signed that."
+                    : "That is only the word of whoever made the file.");
+        cli_end(term);
+    }
+}
+
 enum cli_exit cli_opinion_ask(struct cli_opinion *opinion,
                               const struct assay_proof *first,
                               const struct cli_args *args)
@@ -256,12 +284,15 @@ enum cli_exit cli_opinion_ask(struct cli_opinion *opinion,
         opinion->rooms[i].receipts.ca_file = cli_args_value(args, "ca");
         ask(opinion, &opinion->rooms[i], cli_args_has(args, "allow-private"));
     }
-    const enum assay_err err =
-        opinion->answer_count == 0
-            ? ASSAY_OK
-            : assay_proof_omissions(first, opinion->merged.proof,
-                                    &opinion->omissions);
-
+    if (opinion->answer_count == 0) {
+        return code;
+    }
+    enum assay_err err = assay_proof_omissions(first, opinion->merged.proof,
+                                               &opinion->omissions);
+    if (err == ASSAY_OK) {
+        err = assay_proof_withheld(first, opinion->merged.proof,
+                                   &opinion->withheld);
+    }
     return err == ASSAY_OK ? code : cli_report_err("the proofs", err, NULL);
 }
 
@@ -286,8 +317,11 @@ void cli_opinion_write(const struct cli_opinion *opinion,
     for (size_t i = 0; i < opinion->room_count; i++) {
         write_room(&opinion->rooms[i], receipts, term);
     }
+    write_withheld(&opinion->withheld, term);
     for (size_t i = 0; i < count; i++) {
-        write_omission(&all[i], term);
+        if (i == 0 || !is_told_alike(&all[i - 1], &all[i])) {
+            write_omission(&all[i], term);
+        }
     }
     if (opinion->answer_count == 0) {
         cli_verify_mark(term, CLI_STEP_UNKNOWN);
@@ -335,6 +369,25 @@ static json_t *room_json(const struct cli_room *room,
     return object;
 }
 
+static json_t *withheld_json(const struct assay_buffer *withheld,
+                             struct fmt_doc *doc)
+{
+    const struct assay_withheld *all = system_array_items(withheld);
+    json_t *list = fmt_doc_list(doc);
+
+    for (size_t i = 0; i < withheld->len / sizeof(*all); i++) {
+        json_t *one = fmt_doc_object(doc);
+
+        fmt_doc_put_id(doc, one, "id", ASSAY_ID_VERDICT,
+                       all[i].item.record->id.hash);
+        fmt_doc_put_id(doc, one, "team", ASSAY_ID_TEAM,
+                       all[i].item.validity.authority->team.hash);
+        fmt_doc_put_bool(doc, one, "is_signed", all[i].is_signed);
+        fmt_doc_add(doc, list, one);
+    }
+    return list;
+}
+
 json_t *cli_opinion_json(const struct cli_opinion *opinion,
                          const struct cli_receipts *receipts,
                          struct fmt_doc *doc)
@@ -361,6 +414,8 @@ json_t *cli_opinion_json(const struct cli_opinion *opinion,
     }
     fmt_doc_put(doc, object, "rooms", rooms);
     fmt_doc_put(doc, object, "left_out", left_out);
+    fmt_doc_put(doc, object, "taken_down",
+                withheld_json(&opinion->withheld, doc));
     return object;
 }
 
@@ -372,4 +427,5 @@ void cli_opinion_clear(struct cli_opinion *opinion)
     }
     release(&opinion->merged);
     assay_buffer_clear(&opinion->omissions);
+    assay_buffer_clear(&opinion->withheld);
 }

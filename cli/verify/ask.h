@@ -41,6 +41,7 @@ struct cli_opinion {
     size_t answer_count;
     struct cli_held_proof merged; /* Without an answer, proof is NULL. */
     struct assay_buffer omissions;
+    struct assay_buffer withheld;
 };
 
 /* Asks the rooms of --room, or else those that the proof names. Reports errors.

@@ -11,6 +11,7 @@
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/team.h"
 #include "protocol/rules/histories.h"
+#include "protocol/rules/publication.h"
 #include "verify_proof.h"
 
 /* What is being told. */
@@ -73,7 +74,8 @@ static void write_trouble(struct cli_term *term,
     if (item->validity.state != ASSAY_STANDS) {
         why = assay_validity_phrase(item->validity.state);
     } else if (item->is_retracted) {
-        why = "retracted";
+        why = item->is_blacked_out ? "its desk has blacked out words"
+                                   : "retracted";
     } else if (item->is_malformed) {
         why = "its text breaks a rule of the format";
     } else if (item->record->body.data == NULL) {
@@ -229,6 +231,25 @@ static void write_histories(const struct telling *telling,
     }
 }
 
+/* Unless it is the time of signing, which follows. */
+static void write_date(struct telling *telling,
+                       const struct assay_proof_verdict *verdict)
+{
+    struct assay_publication publication;
+
+    put_says(telling->term, "Published: ", verdict->verdict.published);
+    if (verdict->verdict.published.len == 0 &&
+        assay_publication_find(assay_proof_view(telling->proof),
+                               assay_proof_validity(telling->proof),
+                               verdict->item.record,
+                               &publication) == ASSAY_OK &&
+        !assay_id_equal(&publication.by, &verdict->finding.id)) {
+        cli_put(telling->term, CLI_PLAIN, "Published: ");
+        cli_put_time(telling->term, CLI_PLAIN, publication.time_s);
+        cli_end(telling->term);
+    }
+}
+
 static enum assay_err write_verdict(struct telling *telling,
                                     const struct assay_proof_verdict *verdict,
                                     bool is_last)
@@ -251,7 +272,7 @@ static enum assay_err write_verdict(struct telling *telling,
     put_says(term, "Headline: ", verdict->verdict.headline);
     put_says(term, "Why: ", verdict->verdict.rationale);
     put_says(term, "Review: ", verdict->verdict.review_url);
-    put_says(term, "Published: ", verdict->verdict.published);
+    write_date(telling, verdict);
     write_status(term, verdict);
     write_trouble(term, &verdict->item);
     write_signer(term, &verdict->item);

@@ -156,7 +156,7 @@ static void write_standing(struct cli_term *term,
 {
     cli_put_id(term, CLI_PLAIN, ASSAY_ID_CLAIM, chain->item.id.hash, 0);
     cli_put(term, CLI_PLAIN, ": ");
-    cli_joint_words(term, CLI_BOLD, &chain->joint);
+    cli_check_state_words(term, CLI_BOLD, chain);
     if (chain->joined_count > 0) {
         cli_putf(term, CLI_PLAIN, ", over %zu joined claims",
                  chain->joined_count + 1);

@@ -52,6 +52,9 @@ void node_stamper_prepare(void *state, const struct node_job_shared *shared)
     stamper->signer.key = shared->key;
     stamper->signer.backlog_s = config->receipt_s;
     stamper->signer.stamp = stamp;
+    if (stamper->signer.down.to_s == 0) {
+        store_receipts_note_start(&stamper->signer, node_clock_wall_s());
+    }
     stamper->pause_ms = config->receipt_s * 1000;
     memcpy(stamper->url, config->authority, sizeof(stamper->url));
     memcpy(stamper->ca_file, config->authority_ca, sizeof(stamper->ca_file));

@@ -186,6 +186,16 @@ static void list_peers(struct node_receipts *receipts)
     }
 }
 
+static bool has_peer(const struct node_receipts *receipts)
+{
+    const struct node_link *link = node_links_after(receipts->links, NULL);
+
+    while (link != NULL && !is_source(receipts, link)) {
+        link = node_links_after(receipts->links, link);
+    }
+    return link != NULL;
+}
+
 /* A restored node gets its own receipts back before it signs the next. */
 static void begin_signing(struct node_receipts *receipts, uint64_t now_ms)
 {
@@ -207,6 +217,8 @@ static bool fill_job(struct node_receipts *receipts, uint64_t now_ms)
     job->links.len = 0;
     job->signs = now_ms >= receipts->sign_ms;
     if (job->signs) {
+        store_receipts_note_peers(&job->signer, has_peer(receipts),
+                                  node_clock_wall_s());
         receipts->sign_ms = now_ms + sign_pause_ms(receipts);
     }
     if (now_ms >= receipts->ask_ms) {
@@ -286,6 +298,7 @@ struct node_receipts *node_receipts_new(const struct node_given *given,
         (struct store_receipt_signer){.ledger = given->ledger,
                                       .key = given->key,
                                       .backlog_s = given->config->receipt_s};
+    store_receipts_note_start(&job->signer, node_clock_wall_s());
     job->is_mirror = node_config_is_mirror(given->config);
     if (job->is_mirror) {
         job->first_node = given->config->mirror_of.addresses->node;

@@ -142,6 +142,8 @@ static enum assay_err judge_speaker(const struct assay_proof *proof,
     err = assay_retraction_find(view, proof->validity, item->record, authority,
                                 &retraction);
     item->is_retracted = err == ASSAY_OK;
+    item->is_blacked_out =
+        item->is_retracted && assay_retraction_blacks_out(&retraction);
     return err == ASSAY_E_NOT_FOUND
                ? assay_review_find(view, proof->validity, item->record,
                                    authority, &item->review)

@@ -30,6 +30,7 @@ struct assay_proof_item {
     bool is_malformed;              /* Its body breaks its kind's rules. */
     bool is_retracted;
     struct assay_review review; /* Of a verdict. */
+    bool is_blacked_out; /* Retracted only to remove words from the check. */
 };
 
 struct assay_proof_verdict {

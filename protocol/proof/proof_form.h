@@ -15,6 +15,7 @@
 #define ASSAY_PROOF_RECEIPT "receipt"
 #define ASSAY_PROOF_ROOM "room"
 #define ASSAY_PROOF_UNCOUNTED "uncounted"
+#define ASSAY_PROOF_WITHHELD "withheld"
 #define ASSAY_PROOF_END "end"
 
 /* The longest text that an item begins with; those not known are shorter, too.

@@ -1,119 +1,201 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "second_opinion.h"
 
+#include "../rules/decisions.h"
 #include "../rules/endorsement.h"
 #include "../rules/holding.h"
+#include "../rules/publication.h"
 #include "../rules/retraction.h"
 #include "proof_form.h"
-#include "proof_write.h"
-
-#include <stdlib.h>
 
 struct pair {
     const struct assay_proof *first;
     const struct assay_proof *merged;
+    struct assay_joined claims; /* Whose history the first proof tells. */
 };
 
-static void copy_paths(const struct assay_proof *proof,
-                       struct assay_proof_writer *writer)
+static enum assay_err find_claims(struct pair *pair)
 {
-    struct assay_bytes path;
+    const struct assay_asker asker = {.view = assay_proof_view(pair->first),
+                                      .validity =
+                                          assay_proof_validity(pair->first)};
+
+    return assay_joining_find(&asker, &assay_proof_claim(pair->first)->id,
+                              &pair->claims);
+}
+
+static bool has_claim(const struct pair *pair, const struct assay_id *id)
+{
+    return id != NULL &&
+           assay_joining_index(&pair->claims, id) < pair->claims.count;
+}
+
+/* Whether an item with that word names the id. */
+static bool lists(const struct assay_proof *proof, const char *word,
+                  const struct assay_id *wanted)
+{
+    struct assay_cbor_reader reader;
+    struct assay_bytes value;
 
     for (size_t cursor = 0;
-         assay_proof_next_item(proof, ASSAY_PROOF_PATH, &cursor, &path);) {
-        assay_proof_write_word(&writer->out, ASSAY_PROOF_PATH);
-        assay_cbor_write_raw(&writer->out, path);
-    }
-}
+         assay_proof_next_item(proof, word, &cursor, &value);) {
+        struct assay_id id = {{0}};
 
-/* Another room must not bring in teams of its choice. */
-static bool is_of_known_team(const struct assay_proof *first,
-                             const struct assay_proof *other,
-                             const struct assay_record *record)
-{
-    struct assay_validity_result by;
-
-    return assay_validity_of(assay_proof_validity(other), record, &by) ==
-               ASSAY_OK &&
-           by.authority != NULL &&
-           assay_proof_find(first, &by.authority->team) != NULL;
-}
-
-static void copy_records(const struct assay_proof *first,
-                         const struct assay_proof *other,
-                         struct assay_proof_writer *writer)
-{
-    for (size_t i = 0; i < assay_proof_record_count(first); i++) {
-        const struct assay_record *record = assay_proof_record(first, i);
-        const struct assay_record *twin = assay_proof_find(other, &record->id);
-
-        assay_proof_write_record(
-            writer, record->body.data == NULL && twin != NULL ? twin : record);
-    }
-    for (size_t i = 0; i < assay_proof_record_count(other); i++) {
-        const struct assay_record *record = assay_proof_record(other, i);
-
-        if (assay_proof_find(first, &record->id) == NULL &&
-            is_of_known_team(first, other, record)) {
-            assay_proof_write_record(writer, record);
+        assay_cbor_reader_init(&reader, value);
+        assay_cbor_read_fixed(&reader, id.hash, ASSAY_ID_SIZE);
+        if (assay_id_equal(&id, wanted)) {
+            return true;
         }
     }
+    return false;
 }
 
-enum assay_err assay_proof_merge(const struct assay_proof *first,
-                                 const struct assay_proof *other,
-                                 struct assay_buffer *file)
+/* False unless the proof has the record and its author. id may be NULL. */
+static bool find_item(const struct assay_proof *proof,
+                      const struct assay_id *id,
+                      struct assay_proof_item *item_out)
 {
-    struct assay_proof_writer writer;
-    struct assay_bytes whole;
-    uint8_t *space = malloc(ASSAY_PROOF_MAX);
-
-    if (space == NULL) {
-        return ASSAY_E_NOMEM;
-    }
-    assay_proof_write_begin(&writer, space, ASSAY_PROOF_MAX,
-                            &assay_proof_claim(first)->id);
-    copy_records(first, other, &writer);
-    copy_paths(first, &writer);
-    copy_paths(other, &writer);
-    enum assay_err err = assay_proof_write_end(&writer, &whole);
-
-    if (err == ASSAY_OK) {
-        assay_buffer_add(file, whole);
-        err = assay_buffer_err(file);
-    }
-    free(space);
-    return err;
-}
-
-static bool is_retracted(const struct assay_proof *proof,
-                         const struct assay_id *id)
-{
-    const struct assay_record *record = assay_proof_find(proof, id);
-    struct assay_proof_item item;
+    const struct assay_record *record =
+        id == NULL ? NULL : assay_proof_find(proof, id);
 
     return record != NULL &&
-           assay_proof_judge(proof, record, &item) == ASSAY_OK &&
-           item.is_retracted;
+           assay_proof_judge(proof, record, item_out) == ASSAY_OK &&
+           item_out->validity.authority != NULL;
+}
+
+static bool find_subject(const struct assay_proof *proof,
+                         const struct assay_record *record,
+                         struct assay_proof_item *item_out)
+{
+    return find_item(proof, assay_record_about(record, ASSAY_REL_ON), item_out);
+}
+
+static bool is_same_team(const struct assay_proof_item *a,
+                         const struct assay_proof_item *b)
+{
+    return assay_id_equal(&a->validity.authority->team,
+                          &b->validity.authority->team);
+}
+
+/* Zeros after a failure. */
+static struct assay_publication
+publication_of(const struct assay_proof *proof,
+               const struct assay_record *record)
+{
+    struct assay_publication publication;
+
+    if (assay_publication_find(assay_proof_view(proof),
+                               assay_proof_validity(proof), record,
+                               &publication) != ASSAY_OK) {
+        return (struct assay_publication){.was_public = false};
+    }
+    return publication;
+}
+
+/* Whether it is a verdict that the first room's readers have had, or would
+ * have. */
+static bool is_in_history(const struct pair *pair,
+                          const struct assay_proof_item *item)
+{
+    return item->record->payload.kind == ASSAY_KIND_VERDICT &&
+           has_claim(pair, assay_record_about(item->record, ASSAY_REL_ON)) &&
+           publication_of(pair->merged, item->record).was_public &&
+           assay_proof_counts_team(pair->first,
+                                   &item->validity.authority->team);
 }
 
 static bool retracts(const struct pair *pair, const struct assay_record *record)
 {
-    const struct assay_id *on = assay_record_about(record, ASSAY_REL_ON);
-    const struct assay_record *target =
-        on == NULL ? NULL : assay_proof_find(pair->first, on);
-    struct assay_validity *validity = assay_proof_validity(pair->merged);
-    struct assay_validity_result of;
+    struct assay_proof_item target;
+    struct assay_proof_item shown;
     struct assay_record retraction;
 
-    return target != NULL && target->payload.kind != ASSAY_KIND_DESK &&
-           !is_retracted(pair->first, on) &&
-           assay_validity_of(validity, target, &of) == ASSAY_OK &&
-           of.authority != NULL &&
-           assay_retraction_find(assay_proof_view(pair->merged), validity,
-                                 target, of.authority,
-                                 &retraction) == ASSAY_OK &&
-           assay_id_equal(&retraction.id, &record->id);
+    if (!find_subject(pair->merged, record, &target) ||
+        target.record->payload.kind == ASSAY_KIND_DESK ||
+        assay_retraction_find(assay_proof_view(pair->merged),
+                              assay_proof_validity(pair->merged), target.record,
+                              target.validity.authority,
+                              &retraction) != ASSAY_OK ||
+        !assay_id_equal(&retraction.id, &record->id)) {
+        return false;
+    }
+    if (!find_subject(pair->first, record, &shown)) {
+        return is_in_history(pair, &target);
+    }
+    return !shown.is_retracted ||
+           (shown.is_blacked_out && !target.is_blacked_out);
+}
+
+static bool rewords(const struct pair *pair,
+                    const struct assay_proof_item *link)
+{
+    const struct assay_id *old_id =
+        assay_record_about(link->record, ASSAY_REL_REPLACES);
+    struct assay_proof_item old;
+    struct assay_proof_item better;
+
+    if (!has_claim(pair, old_id) || !find_item(pair->merged, old_id, &old) ||
+        !find_subject(pair->merged, link->record, &better)) {
+        return false;
+    }
+    const struct assay_publication publication =
+        publication_of(pair->merged, better.record);
+    const bool is_told =
+        assay_proof_find(pair->first, &link->record->id) != NULL &&
+        assay_proof_find(pair->first, &better.record->id) != NULL;
+    return !is_told && is_same_team(link, &old) && !link->is_retracted &&
+           publication_of(pair->merged, link->record).was_public &&
+           publication.was_public && !publication.is_copy &&
+           !better.is_retracted &&
+           assay_proof_counts_team(pair->first,
+                                   &link->validity.authority->team);
+}
+
+static bool reviews(const struct pair *pair, const struct assay_record *mark)
+{
+    struct assay_proof_item shown;
+    struct assay_proof_item verdict;
+
+    return find_subject(pair->first, mark, &shown) &&
+           shown.record->body.data != NULL && !shown.review.is_open &&
+           find_subject(pair->merged, mark, &verdict) &&
+           verdict.review.is_open &&
+           assay_id_equal(&verdict.review.mark, &mark->id);
+}
+
+/* Whether the first proof has words that their own team has taken down, without
+ * saying so. */
+static bool takes_down(const struct pair *pair,
+                       const struct assay_proof_item *takedown)
+{
+    const struct assay_authority *by = NULL;
+    struct assay_proof_item shown;
+
+    return assay_proof_find(pair->first, &takedown->record->id) == NULL &&
+           find_subject(pair->first, takedown->record, &shown) &&
+           shown.record->body.data != NULL && is_same_team(takedown, &shown) &&
+           assay_decision_author(assay_proof_view(pair->merged),
+                                 assay_proof_validity(pair->merged),
+                                 takedown->record, &by) == ASSAY_OK;
+}
+
+static bool has_takedown(const struct assay_proof *proof,
+                         const struct assay_id *id)
+{
+    struct assay_decision decision = {.kind = ASSAY_KIND_TAKEDOWN, .on = *id};
+
+    return assay_decision_next(assay_proof_view(proof),
+                               assay_proof_validity(proof),
+                               &decision) == ASSAY_OK;
+}
+
+static bool is_taken_down(const struct pair *pair,
+                          const struct assay_record *verdict)
+{
+    const struct assay_id *claim = assay_record_about(verdict, ASSAY_REL_ON);
+
+    return has_takedown(pair->merged, &verdict->id) ||
+           (claim != NULL && has_takedown(pair->merged, claim));
 }
 
 static bool ends_grant(const struct pair *pair,
@@ -214,15 +296,99 @@ static bool adds_words(const struct pair *pair,
     return record->body.data != NULL && twin != NULL && twin->body.data == NULL;
 }
 
+static bool is_declared(const struct pair *pair,
+                        const struct assay_record *verdict)
+{
+    return lists(pair->first, ASSAY_PROOF_WITHHELD, &verdict->id) ||
+           is_taken_down(pair, verdict);
+}
+
+/* RECORDS 14.5: "A takedown MUST excuse only missing words, never a missing
+ * envelope." */
+static bool is_excused(const struct pair *pair,
+                       const struct assay_record *verdict)
+{
+    struct assay_proof_item shown;
+    bool is_superseded = false;
+
+    if (!find_item(pair->first, &verdict->id, &shown) ||
+        shown.record->body.data != NULL ||
+        !publication_of(pair->first, shown.record).was_public) {
+        return false;
+    }
+    /* The room's own word does not excuse showing an error without its
+     * correction. */
+    return is_taken_down(pair, verdict) ||
+           (is_declared(pair, verdict) && !corrects(pair->first, &shown)) ||
+           (assay_review_is_superseded(assay_proof_view(pair->first),
+                                       assay_proof_validity(pair->first),
+                                       shown.record, shown.validity.authority,
+                                       NULL, &is_superseded) == ASSAY_OK &&
+            is_superseded);
+}
+
+/* Whether the first proof does not show that the claim's own team has published
+ * a verdict. */
+static bool is_buried(const struct pair *pair,
+                      const struct assay_proof_item *verdict)
+{
+    const struct assay_record *shown =
+        assay_proof_find(pair->first, &verdict->record->id);
+    struct assay_proof_item claim;
+
+    return (shown == NULL || !publication_of(pair->first, shown).was_public) &&
+           is_in_history(pair, verdict) &&
+           find_subject(pair->first, verdict->record, &claim) &&
+           is_same_team(verdict, &claim);
+}
+
+static bool lacks_verdict(const struct pair *pair,
+                          const struct assay_proof_item *item)
+{
+    const struct assay_record *verdict = item->record;
+
+    return has_effect(pair->merged, &verdict->id) &&
+           (!has_effect(pair->first, &verdict->id) ||
+            adds_words(pair, verdict)) &&
+           !is_excused(pair, verdict) &&
+           (corrects(pair->first, item) || has_sibling(pair->first, item) ||
+            is_buried(pair, item));
+}
+
+static bool is_erased_by_desk(const struct assay_proof *proof,
+                              const struct assay_proof_item *item)
+{
+    struct assay_record retraction;
+
+    return assay_retraction_find(assay_proof_view(proof),
+                                 assay_proof_validity(proof), item->record,
+                                 item->validity.authority,
+                                 &retraction) == ASSAY_OK &&
+           assay_record_names(&retraction, ASSAY_REL_ERASES, &item->record->id);
+}
+
+static bool is_withheld(const struct pair *pair,
+                        const struct assay_proof_item *item)
+{
+    const struct assay_record *shown =
+        assay_proof_find(pair->first, &item->record->id);
+
+    return shown != NULL && shown->body.data == NULL && !item->is_blacked_out &&
+           is_in_history(pair, item) &&
+           (is_declared(pair, shown) || item->record->body.data != NULL) &&
+           !lacks_verdict(pair, item);
+}
+
 static bool is_left_out(const struct pair *pair,
                         struct assay_omission *omission)
 {
     const struct assay_proof_item *item = &omission->item;
-    const struct assay_id *id = &item->record->id;
 
     switch (item->record->payload.kind) {
     case ASSAY_KIND_RETRACT:
-        omission->sort = ASSAY_OMITS_RETRACTION;
+        omission->sort = assay_retraction_blacks_out(item->record)
+                             ? ASSAY_OMITS_BLACKOUT
+                             : ASSAY_OMITS_RETRACTION;
         return retracts(pair, item->record);
     case ASSAY_KIND_REVOKE:
     case ASSAY_KIND_ROTATE:
@@ -231,11 +397,19 @@ static bool is_left_out(const struct pair *pair,
     case ASSAY_KIND_VERDICT:
         omission->sort = corrects(pair->first, item) ? ASSAY_OMITS_CORRECTION
                                                      : ASSAY_OMITS_VERDICT;
-        return has_effect(pair->merged, id) &&
-               (!has_effect(pair->first, id) ||
-                adds_words(pair, item->record)) &&
-               (omission->sort == ASSAY_OMITS_CORRECTION ||
-                has_sibling(pair->first, item));
+        if (publication_of(pair->merged, item->record).is_copy) {
+            omission->sort = ASSAY_OMITS_BLACKOUT;
+        }
+        return lacks_verdict(pair, item);
+    case ASSAY_KIND_LINK:
+        omission->sort = ASSAY_OMITS_CORRECTION;
+        return rewords(pair, item);
+    case ASSAY_KIND_CHALLENGE:
+        omission->sort = ASSAY_OMITS_REVIEW;
+        return reviews(pair, item->record);
+    case ASSAY_KIND_TAKEDOWN:
+        omission->sort = ASSAY_OMITS_TAKEDOWN;
+        return takes_down(pair, item);
     default:
         return false;
     }
@@ -245,8 +419,8 @@ enum assay_err assay_proof_omissions(const struct assay_proof *first,
                                      const struct assay_proof *merged,
                                      struct assay_buffer *omissions)
 {
-    const struct pair pair = {first, merged};
-    enum assay_err err = ASSAY_OK;
+    struct pair pair = {.first = first, .merged = merged};
+    enum assay_err err = find_claims(&pair);
 
     for (size_t i = 0; err == ASSAY_OK && i < assay_proof_record_count(merged);
          i++) {
@@ -264,23 +438,34 @@ enum assay_err assay_proof_omissions(const struct assay_proof *first,
     return err == ASSAY_OK ? assay_buffer_err(omissions) : err;
 }
 
+enum assay_err assay_proof_withheld(const struct assay_proof *first,
+                                    const struct assay_proof *merged,
+                                    struct assay_buffer *withheld)
+{
+    struct pair pair = {.first = first, .merged = merged};
+    enum assay_err err = find_claims(&pair);
+
+    for (size_t i = 0; err == ASSAY_OK && i < assay_proof_record_count(merged);
+         i++) {
+        struct assay_withheld one = {.is_signed = false};
+
+        err =
+            assay_proof_judge(merged, assay_proof_record(merged, i), &one.item);
+        if (err == ASSAY_OK && is_withheld(&pair, &one.item)) {
+            one.is_signed = is_taken_down(&pair, one.item.record) ||
+                            is_erased_by_desk(merged, &one.item);
+            assay_buffer_add(withheld, (struct assay_bytes){
+                                           (const uint8_t *)&one, sizeof(one)});
+        }
+    }
+    return err == ASSAY_OK ? assay_buffer_err(withheld) : err;
+}
+
 bool assay_proof_counts_team(const struct assay_proof *proof,
                              const struct assay_id *team)
 {
-    struct assay_cbor_reader reader;
-    struct assay_bytes value;
-
-    for (size_t cursor = 0; assay_proof_next_item(proof, ASSAY_PROOF_UNCOUNTED,
-                                                  &cursor, &value);) {
-        struct assay_id id = {{0}};
-
-        assay_cbor_reader_init(&reader, value);
-        assay_cbor_read_fixed(&reader, id.hash, ASSAY_ID_SIZE);
-        if (assay_id_equal(&id, team)) {
-            return false;
-        }
-    }
-    return assay_proof_find(proof, team) != NULL;
+    return assay_proof_find(proof, team) != NULL &&
+           !lists(proof, ASSAY_PROOF_UNCOUNTED, team);
 }
 
 const char *assay_omission_name(enum assay_omission_sort sort)
@@ -288,8 +473,10 @@ const char *assay_omission_name(enum assay_omission_sort sort)
     static const char *const names[] = {[ASSAY_OMITS_RETRACTION] = "retraction",
                                         [ASSAY_OMITS_CORRECTION] = "correction",
                                         [ASSAY_OMITS_VERDICT] = "verdict",
-                                        [ASSAY_OMITS_REVOCATION] =
-                                            "revocation"};
+                                        [ASSAY_OMITS_REVOCATION] = "revocation",
+                                        [ASSAY_OMITS_REVIEW] = "review",
+                                        [ASSAY_OMITS_TAKEDOWN] = "takedown",
+                                        [ASSAY_OMITS_BLACKOUT] = "black-out"};
 
     return names[sort];
 }

@@ -15,14 +15,23 @@
 
 enum assay_omission_sort {
     ASSAY_OMITS_RETRACTION,
-    ASSAY_OMITS_CORRECTION,
+    ASSAY_OMITS_CORRECTION, /* Of a verdict or of the claim. */
     ASSAY_OMITS_VERDICT, /* Another one by a team that the proof has one of. */
-    ASSAY_OMITS_REVOCATION /* Or a rotation. */
+    ASSAY_OMITS_REVOCATION, /* Or a rotation. */
+    ASSAY_OMITS_REVIEW,
+    ASSAY_OMITS_TAKEDOWN,
+    ASSAY_OMITS_BLACKOUT
 };
 
 struct assay_omission {
     enum assay_omission_sort sort;
     struct assay_proof_item item; /* The record that was left out. */
+};
+
+/* A verdict whose words a proof openly lacks. That is no omission. */
+struct assay_withheld {
+    struct assay_proof_item item;
+    bool is_signed; /* By a desk; else it is only the room's word. */
 };
 
 /* Makes the proof that has the records and paths of both, as far as first knows
@@ -39,6 +48,13 @@ ASSAY_MUST_CHECK
 enum assay_err assay_proof_omissions(const struct assay_proof *first,
                                      const struct assay_proof *merged,
                                      struct assay_buffer *omissions);
+
+/* The same with a struct assay_withheld for each verdict that was taken down.
+ */
+ASSAY_MUST_CHECK
+enum assay_err assay_proof_withheld(const struct assay_proof *first,
+                                    const struct assay_proof *merged,
+                                    struct assay_buffer *withheld);
 
 /* Whether the room that made a proof shows in it that it counts a team. */
 bool assay_proof_counts_team(const struct assay_proof *proof,

@@ -47,8 +47,35 @@ static bool has_wrong_clock(const struct assay_testimony *testimony,
            time_s > testimony->received_s + CLOCK_SLACK_S;
 }
 
-/* RECORDS 14.2: "A node that the record's team has ever named MUST NOT count as
- * a witness of the record." */
+/* RECORDS 14.2: "A node that the record's team had named by the time of a
+ * receipt MUST NOT count as a witness of the record." ASSAY_E_NOT_FOUND if the
+ * team had not. */
+static enum assay_err find_own_desk(const struct hearing *hearing,
+                                    const struct assay_id *team,
+                                    struct assay_witness *witness)
+{
+    struct assay_validity_result by;
+    struct assay_record desk;
+    uint64_t cursor = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK) {
+        err = hearing->view->next_naming(hearing->view->context, team,
+                                         ASSAY_KIND_DESK, &cursor, &desk);
+        if (err != ASSAY_OK || desk.payload.time_s > witness->time_s ||
+            !assay_desk_names(&desk, &witness->node)) {
+            continue;
+        }
+        err = assay_validity_of(hearing->validity, &desk, &by);
+        if (err == ASSAY_OK && by.state == ASSAY_STANDS &&
+            assay_id_equal(&by.authority->team, team)) {
+            witness->own_desk = desk.id;
+            break;
+        }
+    }
+    return err;
+}
+
 static enum assay_err find_state(const struct hearing *hearing,
                                  const struct assay_record *record,
                                  struct assay_witness *witness)
@@ -59,9 +86,7 @@ static enum assay_err find_state(const struct hearing *hearing,
     enum assay_err err = assay_validity_of(hearing->validity, record, &author);
 
     if (err == ASSAY_OK && author.authority != NULL) {
-        err = assay_desk_find_naming(hearing->view, hearing->validity,
-                                     &author.authority->team, &witness->node,
-                                     true, &witness->own_desk);
+        err = find_own_desk(hearing, &author.authority->team, witness);
         is_own = err == ASSAY_OK;
         err = assay_allow_not_found(err);
     }

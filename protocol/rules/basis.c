@@ -2,6 +2,7 @@
 #include "basis.h"
 
 #include "../kinds/verdict.h"
+#include "publication.h"
 #include "retraction.h"
 #include "review.h"
 
@@ -62,6 +63,10 @@ static enum assay_err step(struct descent *descent, struct assay_basis *basis)
     const struct assay_id id = *named;
     enum assay_err err =
         descent->view->load(descent->view->context, &id, &descent->verdict);
+    if (err == ASSAY_OK) {
+        err = assay_publication_follow(descent->view, descent->validity,
+                                       &descent->verdict);
+    }
     if (err == ASSAY_OK) {
         err = assay_validity_of(descent->validity, &descent->verdict, &result);
     }

@@ -20,15 +20,14 @@ bool assay_holding_may_release(const struct assay_authority *by)
     return by->role == ASSAY_ROLE_EDITOR || by->signoffs == 0;
 }
 
-enum assay_err assay_holding_release(const struct assay_log_view *view,
-                                     struct assay_validity *validity,
-                                     const struct assay_record *record,
-                                     struct assay_id *publish_out)
+enum assay_err assay_holding_next_release(const struct assay_log_view *view,
+                                          struct assay_validity *validity,
+                                          const struct assay_record *record,
+                                          uint64_t *cursor,
+                                          struct assay_record *publish_out)
 {
     const struct assay_authority *of = NULL;
     struct assay_validity_result by;
-    struct assay_record publish;
-    uint64_t cursor = 0;
     enum assay_err err =
         assay_validity_authority(validity, assay_record_log(record), &of);
 
@@ -37,9 +36,9 @@ enum assay_err assay_holding_release(const struct assay_log_view *view,
     }
     while (err == ASSAY_OK) {
         err = view->next_naming(view->context, &record->id, ASSAY_KIND_PUBLISH,
-                                &cursor, &publish);
+                                cursor, publish_out);
         if (err == ASSAY_OK) {
-            err = assay_validity_of(validity, &publish, &by);
+            err = assay_validity_of(validity, publish_out, &by);
         }
         /* RECORDS 12.1: "A publish record MUST release the records of its own
          * team that it names with releases, if it stands and its author is an
@@ -47,10 +46,25 @@ enum assay_err assay_holding_release(const struct assay_log_view *view,
         if (err == ASSAY_OK && by.state == ASSAY_STANDS &&
             assay_id_equal(&by.authority->team, &of->team) &&
             assay_holding_may_release(by.authority) &&
-            assay_record_names(&publish, ASSAY_REL_RELEASES, &record->id)) {
-            *publish_out = publish.id;
+            assay_record_names(publish_out, ASSAY_REL_RELEASES, &record->id)) {
             break;
         }
+    }
+    return err;
+}
+
+enum assay_err assay_holding_release(const struct assay_log_view *view,
+                                     struct assay_validity *validity,
+                                     const struct assay_record *record,
+                                     struct assay_id *publish_out)
+{
+    struct assay_record publish;
+    uint64_t cursor = 0;
+    const enum assay_err err =
+        assay_holding_next_release(view, validity, record, &cursor, &publish);
+
+    if (err == ASSAY_OK) {
+        *publish_out = publish.id;
     }
     return err;
 }

@@ -22,6 +22,15 @@ bool assay_holding_is_relation(uint64_t relation);
 /* Whether publish records count that are signed under a grant. */
 bool assay_holding_may_release(const struct assay_authority *by);
 
+/* Moves to the next publish record that releases a record. Begin with a cursor
+ * of 0. ASSAY_E_NOT_FOUND at the end, with anything in *publish_out. */
+ASSAY_MUST_CHECK
+enum assay_err assay_holding_next_release(const struct assay_log_view *view,
+                                          struct assay_validity *validity,
+                                          const struct assay_record *record,
+                                          uint64_t *cursor,
+                                          struct assay_record *publish_out);
+
 /* Finds a publish record that releases a record; ASSAY_E_NOT_FOUND. */
 ASSAY_MUST_CHECK
 enum assay_err assay_holding_release(const struct assay_log_view *view,

@@ -31,7 +31,8 @@ static bool has_id(const struct assay_buffer *ids, const struct assay_id *id)
 }
 
 /* Who speaks in a record that stands and is neither retracted nor another
- * desk's draft; else NULL. */
+ * desk's draft; else NULL. A black-out must not cut a check's wordings apart.
+ */
 static enum assay_err find_upholder(const struct assay_asker *asker,
                                     const struct assay_record *record,
                                     const struct assay_authority **by_out)
@@ -50,7 +51,9 @@ static enum assay_err find_upholder(const struct assay_asker *asker,
     }
     err = assay_retraction_find(asker->view, asker->validity, record,
                                 result.authority, &retraction);
-    if (err == ASSAY_E_NOT_FOUND) {
+    if (err == ASSAY_E_NOT_FOUND ||
+        (err == ASSAY_OK && record->payload.kind == ASSAY_KIND_CLAIM &&
+         assay_retraction_blacks_out(&retraction))) {
         *by_out = result.authority;
         return ASSAY_OK;
     }

@@ -51,6 +51,25 @@ enum assay_err assay_retraction_reaches(const struct assay_log_view *view,
     return ASSAY_OK;
 }
 
+/* RECORDS 12.8: "A black-out's retraction MUST yield to any other retraction
+ * that counts." */
+static bool goes_first(const struct assay_record *a,
+                       const struct assay_record *b)
+{
+    if (assay_retraction_blacks_out(a) != assay_retraction_blacks_out(b)) {
+        return assay_retraction_blacks_out(b);
+    }
+    return assay_id_compare(&a->id, &b->id) < 0;
+}
+
+bool assay_retraction_blacks_out(const struct assay_record *retraction)
+{
+    const struct assay_id *on = assay_record_about(retraction, ASSAY_REL_ON);
+
+    return on != NULL && assay_record_names(retraction, ASSAY_REL_ERASES, on) &&
+           assay_record_names(retraction, ASSAY_REL_EDITED_FROM, on);
+}
+
 enum assay_err assay_retraction_find(const struct assay_log_view *view,
                                      struct assay_validity *validity,
                                      const struct assay_record *record,
@@ -72,8 +91,7 @@ enum assay_err assay_retraction_find(const struct assay_log_view *view,
         err = view->next_naming(view->context, &record->id, ASSAY_KIND_RETRACT,
                                 &cursor, &retraction);
         if (err == ASSAY_OK &&
-            (!is_found || memcmp(retraction.id.hash, retraction_out->id.hash,
-                                 ASSAY_ID_SIZE) < 0)) {
+            (!is_found || goes_first(&retraction, retraction_out))) {
             err = judge(view, validity, &retraction, record, of, &counts);
         }
         if (err == ASSAY_OK && counts) {

@@ -11,10 +11,13 @@
 extern "C" {
 #endif
 
+/* Whether a retraction is a black-out's: it only removes words. */
+bool assay_retraction_blacks_out(const struct assay_record *retraction);
+
 /*
  * Finds the retraction with the smallest id that counts for a record spoken
- * under of. ASSAY_E_NOT_FOUND where there is none; other errors are the
- * view's and ASSAY_E_NOMEM.
+ * under of; a black-out's only if no other counts. ASSAY_E_NOT_FOUND where
+ * there is none; other errors are the view's and ASSAY_E_NOMEM.
  */
 ASSAY_MUST_CHECK
 enum assay_err assay_retraction_find(const struct assay_log_view *view,

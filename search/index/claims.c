@@ -55,6 +55,7 @@ struct work {
     struct assay_buffer linked; /* LSNs. */
     uint32_t repeat_count;
     bool is_corrected;
+    bool has_retraction; /* Of the claim or a verdict. */
     bool has_sure_verdict;
     size_t verdict_count;
 };
@@ -89,16 +90,36 @@ static uint32_t team_facet(struct work *work, const struct store_row *row)
         (struct assay_bytes){author->team.hash, ASSAY_ID_SIZE});
 }
 
-/* A claim is as old as its author's first check of it. Otherwise the first page
- * would have to pass all claims of an archive that came in today. */
+static struct store_date date_of(struct work *work, const struct store_row *row)
+{
+    struct store_date date = {.time_s = 0};
+
+    (void)search_sql_ok(&work->index->sql,
+                        store_date_find(work->view, &row->record, &date));
+    return date;
+}
+
 static void add_dated(struct work *work, const struct store_row *row,
                       uint32_t date, enum assay_rating rating)
 {
     const struct dated dated = {row->lsn, date, team_facet(work, row), rating};
 
     SYSTEM_ARRAY_ADD(&work->dated, dated);
-    if (row->log_lsn == work->row.log_lsn && date < work->date) {
-        work->date = date;
+}
+
+/* A claim is as old as the first date that its author's checks state. Otherwise
+ * the first page would have to pass all claims of an archive that came in
+ * today. */
+static void add_check(struct work *work, const struct store_row *row,
+                      enum assay_rating rating)
+{
+    const struct store_date date = date_of(work, row);
+    const uint32_t key = search_listing_date(work->view, row, date);
+
+    add_dated(work, row, key, rating);
+    if (date.stated.len > 0 && row->log_lsn == work->row.log_lsn &&
+        key < work->date) {
+        work->date = key;
     }
 }
 
@@ -177,11 +198,11 @@ static void take_verdict(struct work *work, const struct store_row *row)
                                                            : verdict.rationale);
     }
     work->verdict_count++;
-    add_dated(work, row, search_listing_date(row, verdict.published),
-              verdict.rating);
+    add_check(work, row, verdict.rating);
+    work->has_retraction |= has_retraction(work, row);
     work->is_corrected |=
         assay_record_about(&row->record, ASSAY_REL_SUPERSEDES) != NULL ||
-        has_retraction(work, row);
+        work->has_retraction;
 }
 
 static void read_checks(struct work *work)
@@ -198,8 +219,7 @@ static void read_checks(struct work *work)
         if (row.record.body.data != NULL &&
             assay_source_read(row.record.body, &source, NULL) == ASSAY_OK &&
             source.check.desk.len > 0) {
-            add_dated(work, &row, search_listing_date(&row, source.check.date),
-                      source.check.rating);
+            add_check(work, &row, source.check.rating);
             search_wording_add_review(&work->wording, source.place.url,
                                       source.note);
         }
@@ -389,8 +409,21 @@ static void list_claim(struct work *work)
     list(work, SEARCH_FACET_BY_SPEAKER, speaker_key(work), work->row.lsn);
 }
 
+/* A blacked-out copy has its date from the records on an earlier wording. */
+static void add_later_wordings(const struct work *work,
+                               struct assay_buffer *again)
+{
+    const uint64_t *linked = system_array_items(&work->linked);
+
+    for (size_t i = 0; i < work->linked.len / sizeof(*linked); i++) {
+        if (linked[i] > work->row.lsn) {
+            SYSTEM_ARRAY_ADD(again, linked[i]);
+        }
+    }
+}
+
 /* A claim without its body is still listed by standing, which it passes on to
- * the claims that are joined to it. */
+ * the claims that are joined to it, and among the corrections. */
 static void refresh(struct work *work, struct assay_buffer *again)
 {
     const struct assay_record *record = &work->row.record;
@@ -405,14 +438,16 @@ static void refresh(struct work *work, struct assay_buffer *again)
     work->repeat_count = 0;
     work->verdict_count = 0;
     work->has_sure_verdict = false;
-    work->is_corrected = has_retraction(work, &work->row);
+    work->has_retraction = has_retraction(work, &work->row);
+    work->is_corrected = work->has_retraction;
     work->group = (struct group){.claims = {record->id}, .claim_count = 1};
-    work->date = search_listing_date(&work->row, ASSAY_BYTES_NONE);
+    work->date =
+        search_listing_date(work->view, &work->row, date_of(work, &work->row));
     search_wording_begin(&work->wording, &work->claim);
     read_checks(work);
     read_links(work);
     add_dated(work, &work->row, work->date, 0);
-    if (has_text || work->linked.len > 0) {
+    if (has_text || work->linked.len > 0 || work->is_corrected) {
         list_claim(work);
     }
     if (!is_settled(work)) {
@@ -421,6 +456,8 @@ static void refresh(struct work *work, struct assay_buffer *again)
     if (search_listings_set(work->index, work->row.lsn, &work->listings,
                             store_view_last_lsn(work->view))) {
         assay_buffer_add(again, assay_buffer_bytes(&work->linked));
+    } else if (work->has_retraction) {
+        add_later_wordings(work, again);
     }
     if (!has_text) {
         work->wording.text.len = 0;

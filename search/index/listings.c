@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "listings.h"
 
-#include "protocol/date.h"
 #include "store/inputs.h"
 #include "system/array.h"
 
@@ -85,15 +84,19 @@ uint32_t search_facet_of(enum search_facet facet, struct assay_bytes value)
     return ((uint32_t)hash & INT32_MAX) | UINT32_C(1) << 30;
 }
 
-uint32_t search_listing_date(const struct store_row *row,
-                             struct assay_bytes stated)
+uint32_t search_listing_date(struct store_view *view,
+                             const struct store_row *row,
+                             struct store_date date)
 {
-    uint64_t date_s = stated.len > 0 ? assay_date_seconds(stated)
-                                     : row->record.payload.time_s;
+    uint64_t arrived_s = row->received_s;
+    struct store_row by;
 
-    if (date_s > row->received_s + DAY_S) {
-        date_s = row->received_s;
+    if (date.time_s > arrived_s + DAY_S &&
+        store_view_by_id(view, &date.by, &by) == ASSAY_OK) {
+        arrived_s = by.received_s;
     }
+    const uint64_t date_s =
+        date.time_s > arrived_s + DAY_S ? arrived_s : date.time_s;
     return date_s > UINT32_MAX ? UINT32_MAX : (uint32_t)date_s;
 }
 

@@ -14,6 +14,7 @@
 #define ASSAY_SEARCH_INDEX_LISTINGS_H
 
 #include "index.h"
+#include "store/fact_check/date.h"
 
 /* The number of a list, or what search_facet_of makes one from. Unless noted,
  * the key is a record's date and the tie is its LSN. */
@@ -47,11 +48,11 @@ struct search_listing {
 /* The list for a team's id, a topic, a speaker or a language. */
 uint32_t search_facet_of(enum search_facet facet, struct assay_bytes value);
 
-/* A date as a key: stated if there is one, else the time of signing. A date
- * after the day of arrival counts as the arrival, so that nobody can stay on
- * top. */
-uint32_t search_listing_date(const struct store_row *row,
-                             struct assay_bytes stated);
+/* A record's date as a key. A date after the day on which it became public here
+ * counts as that arrival, so that nobody can stay on top. */
+uint32_t search_listing_date(struct store_view *view,
+                             const struct store_row *row,
+                             struct store_date date);
 
 /* Whether a link says that a claim was made again. */
 bool search_listing_spreads(uint64_t relation);

@@ -2,6 +2,7 @@
 #include "filter.h"
 
 #include "../index/listings.h"
+#include "store/fact_check/history.h"
 #include "store/fact_check/wordings.h"
 #include "store/teams/trust.h"
 #include "system/array.h"
@@ -123,6 +124,17 @@ static bool admits_claim(const struct search_query *query,
             search_words_equal(claim->speaker, query->speaker));
 }
 
+static bool lists_claim(const struct search_filter *filter,
+                        const struct store_chain *chain)
+{
+    const struct store_item *item = &chain->item;
+
+    return search_filter_reads(filter, item) ||
+           (filter->query->with_erased && item->is_retracted &&
+            !item->is_blacked_out && item->publication.was_public &&
+            !chain->is_replaced && !store_wordings_is_dropped_later(chain));
+}
+
 static bool admits_date(const struct search_query *query, uint64_t date_s)
 {
     return date_s >= query->since_s &&
@@ -139,12 +151,14 @@ static bool is_asked_for(const struct search_filter *filter,
 }
 
 static bool was_taken_back(const struct search_filter *filter,
+                           const struct store_chain *whole,
                            const struct store_chain_verdict *verdict)
 {
     return is_asked_for(filter, verdict) && !verdict->item.is_waiting &&
            verdict->item.validity.state == ASSAY_STANDS &&
            (verdict->is_superseded || verdict->item.is_retracted ||
             (verdict->is_current && verdict->part == ASSAY_PART_NONE)) &&
+           !store_history_is_copied(whole, &verdict->item) &&
            shows(filter, verdict->item.row);
 }
 
@@ -154,7 +168,13 @@ static bool is_corrected(const struct search_filter *filter,
                          const struct store_chain *whole)
 {
     const bool has_changed =
-        whole->item.is_retracted || store_wordings_first(whole, whole) != whole;
+        whole->item.is_retracted || store_wordings_have_changed(whole);
+
+    /* A verdict that has lost its sign-off is no longer listed. */
+    if (whole->has_retracted && !whole->is_replaced &&
+        whole->verdict_count == 0) {
+        return search_filter_has_team(filter, &whole->item);
+    }
 
     for (size_t at = 0; !whole->is_replaced && at <= whole->joined_count;
          at++) {
@@ -162,7 +182,7 @@ static bool is_corrected(const struct search_filter *filter,
 
         for (size_t i = 0; i < chain->verdict_count; i++) {
             if (store_wordings_have(whole, chain) &&
-                (was_taken_back(filter, &chain->verdicts[i]) ||
+                (was_taken_back(filter, whole, &chain->verdicts[i]) ||
                  (has_changed && is_asked_for(filter, &chain->verdicts[i])))) {
                 return true;
             }
@@ -171,11 +191,16 @@ static bool is_corrected(const struct search_filter *filter,
     return false;
 }
 
-static void offer(const struct search_filter *filter, struct dating *dating,
-                  const struct store_row *row, struct assay_bytes stated,
-                  enum assay_rating rating)
+static uint32_t key_of(struct store_view *view, const struct store_item *item)
 {
-    const uint32_t date = search_listing_date(row, stated);
+    return search_listing_date(view, item->row, store_date_of(item));
+}
+
+static void offer(const struct search_filter *filter, struct dating *dating,
+                  const struct store_item *item, enum assay_rating rating)
+{
+    const struct store_row *row = item->row;
+    const uint32_t date = key_of(filter->view, item);
 
     if ((filter->query->rating == 0 || filter->query->rating == rating) &&
         search_filter_has_date(filter, date) &&
@@ -197,9 +222,9 @@ static bool offer_verdicts(const struct search_filter *filter,
 
         if ((is_asked_for(filter, verdict) &&
              search_filter_reads_verdict(filter, verdict)) ||
-            (filter->query->is_corrected && was_taken_back(filter, verdict))) {
-            offer(filter, dating, verdict->item.row, verdict->verdict.published,
-                  verdict->verdict.rating);
+            (filter->query->is_corrected &&
+             was_taken_back(filter, chain, verdict))) {
+            offer(filter, dating, &verdict->item, verdict->verdict.rating);
             has_any = true;
         }
     }
@@ -221,24 +246,26 @@ static bool offer_desk_checks(const struct search_filter *filter,
             search_filter_reads(filter, item) &&
             search_filter_has_team(filter, item) &&
             assay_record_is_on(&item->row->record, &chain->item.id)) {
-            offer(filter, dating, item->row, check->date, check->rating);
+            offer(filter, dating, item, check->rating);
             has_any = true;
         }
     }
     return has_any;
 }
 
-/* As in the index, a claim is as old as its author's first verdict on it. */
-static uint32_t own_date(const struct store_chain *chain)
+/* As in the index, a claim is as old as the first date that its author states.
+ */
+static uint32_t own_date(struct store_view *view,
+                         const struct store_chain *chain)
 {
-    uint32_t first = search_listing_date(chain->item.row, ASSAY_BYTES_NONE);
+    uint32_t first = key_of(view, &chain->item);
 
     for (size_t i = 0; i < chain->verdict_count; i++) {
         const struct store_row *row = chain->verdicts[i].item.row;
-        const uint32_t date =
-            search_listing_date(row, chain->verdicts[i].verdict.published);
+        const uint32_t date = key_of(view, &chain->verdicts[i].item);
 
-        if (row->log_lsn == chain->item.row->log_lsn && date < first) {
+        if (chain->verdicts[i].verdict.published.len > 0 &&
+            row->log_lsn == chain->item.row->log_lsn && date < first) {
             first = date;
         }
     }
@@ -254,7 +281,7 @@ static struct dating dating_of(const struct search_filter *filter,
         !offer_desk_checks(filter, chain, &dating) &&
         filter->query->rating == 0 &&
         search_filter_has_team(filter, &chain->item)) {
-        dating.date = own_date(chain);
+        dating.date = own_date(filter->view, chain);
         dating.lsn = search_filter_has_date(filter, dating.date)
                          ? chain->item.row->lsn
                          : 0;
@@ -423,7 +450,8 @@ struct store_chain *search_filter_chain(struct search_filter *filter,
                                         const struct store_row *claim)
 {
     if (claim->record.payload.kind != ASSAY_KIND_CLAIM ||
-        claim->record.body.data == NULL || !shows(filter, claim) ||
+        (claim->record.body.data == NULL && !filter->query->with_erased) ||
+        !shows(filter, claim) ||
         (filter->facet_count > 0 && !has_facets(filter, claim->lsn))) {
         return NULL;
     }
@@ -447,7 +475,7 @@ uint64_t search_filter_pass(const struct search_filter *filter,
     const struct search_query *query = filter->query;
     const struct store_chain *chain = hit->chain;
 
-    if (chain == NULL || !search_filter_reads(filter, &chain->item) ||
+    if (chain == NULL || !lists_claim(filter, chain) ||
         !admits_claim(query, &chain->claim) ||
         (query->standings != 0 &&
          (query->standings & SEARCH_STANDING_BIT(chain->joint.standing)) ==
@@ -485,10 +513,10 @@ enum assay_err search_original_find(struct store_view *view,
 
 bool search_query_admits(const struct search_query *query,
                          const struct assay_claim *claim,
-                         const struct store_row *finding,
-                         struct assay_bytes stated, enum assay_rating rating)
+                         const struct store_item *finding,
+                         enum assay_rating rating)
 {
     return admits_claim(query, claim) &&
            (query->rating == 0 || query->rating == rating) &&
-           admits_date(query, search_listing_date(finding, stated));
+           admits_date(query, store_date_of(finding).time_s);
 }

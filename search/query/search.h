@@ -75,7 +75,8 @@ struct search_query {
     bool skips_settled;  /* May leave out what is settled: see unsettled.h. */
     bool is_joined_once; /* Of joined claims, only the first that fits. */
     bool with_withdrawn; /* Also retracted, superseded and invalid ones. */
-    bool with_pages;     /* Also saved pages. Never for the public. */
+    bool with_erased;  /* Also published claims that were dropped and erased. */
+    bool with_pages;   /* Also saved pages. Never for the public. */
     bool spares_model; /* Similar claims by meaning only for a stored claim. */
     enum search_sort sort;
     struct assay_bytes after; /* next of the page before. */
@@ -196,11 +197,11 @@ enum assay_err search_claims(struct store_view *view,
 void search_hits_free(struct search_hits *hits);
 
 /* Whether one check passes the query's topic, speaker, language, rating and
- * dates. finding is its verdict or source, with the date that this states. */
+ * dates. finding is its verdict or source. */
 bool search_query_admits(const struct search_query *query,
                          const struct assay_claim *claim,
-                         const struct store_row *finding,
-                         struct assay_bytes stated, enum assay_rating rating);
+                         const struct store_item *finding,
+                         enum assay_rating rating);
 
 /* Finds the checked claim that a claim translates in any of its wordings, as a
  * team that counts says. *original_out is NULL before, and stays so without

@@ -17,6 +17,7 @@
 #include "protocol/kinds/team.h"
 #include "protocol/receipts/witness.h"
 #include "protocol/rules/joint.h"
+#include "protocol/rules/publication.h"
 #include "protocol/rules/review.h"
 #include "protocol/rules/sighting.h"
 #include "protocol/rules/standing.h"
@@ -70,6 +71,8 @@ struct store_item {
     const struct assay_witness *witnesses;
     size_t witness_count;
     enum assay_dating dating;
+    struct assay_publication publication; /* Of a claim, source or verdict. */
+    bool is_blacked_out; /* Retracted only to remove words from the check. */
 };
 
 enum store_place_state {
@@ -219,6 +222,15 @@ struct store_chain {
     struct assay_joint alone; /* If it has joined claims: without them. */
     bool is_replaced;         /* By a better wording. */
     struct assay_id replaced_by;
+    bool is_outdated; /* The current wording is public, and has another text. */
+    bool has_outdated;             /* This claim or a joined one is. If so: */
+    struct assay_joint up_to_date; /* The joint standing without those. */
+    /* What became of accepted verdicts that were public, listed or not. */
+    bool has_retracted; /* Or one has lost a sign-off. */
+    bool has_erased;
+    bool has_withheld; /* The filter leaves one out. */
+    bool has_unjoined; /* Without a joint standing: one is on an earlier wording
+                          that is not joined. */
 };
 
 struct store_chain_options {
@@ -268,6 +280,11 @@ store_chain_at(const struct store_chain *chain, size_t index)
 {
     return index == 0 ? chain : &chain->joined[index - 1];
 }
+
+/* The wording that replaces whole or one of its joined claims in the end; that
+ * claim itself if none does. */
+const struct store_chain *store_chain_current(const struct store_chain *whole,
+                                              const struct store_chain *claim);
 
 /* Whether a claim is the chain's own or a joined one. */
 bool store_chain_has(const struct store_chain *whole,

@@ -211,6 +211,29 @@ static enum assay_err see(struct store_chain_walk *walk,
     return err;
 }
 
+/* Notes why readers no longer have a verdict, if they don't. */
+static void note_loss(struct store_chain_walk *walk,
+                      const struct store_item *item,
+                      const struct store_chain_seen *seen)
+{
+    const bool is_retracted =
+        item->is_retracted || seen->signoffs_count < seen->signoffs_needed;
+    const bool is_erased = item->body == STORE_BODY_ERASED;
+
+    if ((seen->is_listed && !is_retracted && !is_erased) ||
+        !item->publication.was_public ||
+        !store_chain_accepts(walk, &item->validity.authority->team)) {
+        return;
+    }
+    if (is_retracted && !item->is_blacked_out) {
+        walk->chain->has_retracted = true;
+    } else if (is_erased || item->is_blacked_out) {
+        walk->chain->has_erased = true;
+    } else {
+        walk->chain->has_withheld = true;
+    }
+}
+
 /* Counts the sign-offs of the finding that was seen last, and counts it. */
 static enum assay_err see_signoffs(struct store_chain_walk *walk,
                                    const struct store_item *item,
@@ -229,6 +252,7 @@ static enum assay_err see_signoffs(struct store_chain_walk *walk,
     }
     finding->is_published = item->validity.authority != NULL && !defers &&
                             seen->signoffs_count >= seen->signoffs_needed;
+    note_loss(walk, item, seen);
     findings->count++;
     return err;
 }

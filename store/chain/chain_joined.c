@@ -191,6 +191,7 @@ enum assay_err store_chain_joined(struct store_chain_walk *walk)
     }
     if (err == ASSAY_OK) {
         drop_signed_checks(walk->chain);
+        err = store_chain_wordings(walk);
     }
     return err;
 }

@@ -181,4 +181,9 @@ enum assay_err store_chain_reply(struct store_chain_walk *walk,
 ASSAY_MUST_CHECK
 enum assay_err store_chain_witnesses(struct store_chain_walk *walk);
 
+/* Once claims are joined: finds the wordings whose text is outdated, and what
+ * the verdicts amount to without them. It changes the walk's voices. */
+ASSAY_MUST_CHECK
+enum assay_err store_chain_wordings(struct store_chain_walk *walk);
+
 #endif

@@ -81,6 +81,7 @@ static enum assay_err fill_retraction(struct store_view *view,
     }
     if (err == ASSAY_OK) {
         item->is_retracted = true;
+        item->is_blacked_out = assay_retraction_blacks_out(&retraction);
         item->retracted_by = retraction.id;
         item->retract_reason = note_of(ASSAY_KIND_RETRACT, retraction.body);
         item->retracted_s = retraction.payload.time_s;
@@ -116,6 +117,12 @@ static enum assay_err fill_verdict(struct store_view *view,
     return err;
 }
 
+static bool is_dated(uint64_t kind)
+{
+    return kind == ASSAY_KIND_CLAIM || kind == ASSAY_KIND_SOURCE ||
+           kind == ASSAY_KIND_VERDICT;
+}
+
 /* Everything but the names and the fork. */
 static enum assay_err fill_state(struct store_view *view,
                                  struct assay_validity *validity,
@@ -148,7 +155,11 @@ static enum assay_err fill_state(struct store_view *view,
     if (err == ASSAY_OK && row->record.payload.kind == ASSAY_KIND_VERDICT) {
         err = fill_verdict(view, validity, item);
     }
-    if (err == ASSAY_OK) {
+    if (err == ASSAY_OK && is_dated(row->record.payload.kind)) {
+        err = assay_publication_find(store_view_logs(view), validity,
+                                     &row->record, &item->publication);
+    }
+    if (err == ASSAY_OK && !item->publication.has_release) {
         err = assay_holding_waits(store_view_logs(view), validity, &row->record,
                                   &item->is_waiting);
     }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "history.h"
 
+#include "date.h"
 #include "wordings.h"
 
 struct noticing {
@@ -14,13 +15,13 @@ static bool is_public(const struct store_chain_verdict *verdict)
            verdict->item.validity.state == ASSAY_STANDS;
 }
 
-static struct store_event signing(enum store_event_kind kind,
-                                  const struct store_item *item)
+static struct store_event publication(enum store_event_kind kind,
+                                      const struct store_item *item)
 {
     return (struct store_event){.kind = kind,
                                 .of = item,
-                                .record = item->id,
-                                .time_s = item->row->record.payload.time_s};
+                                .record = item->publication.by,
+                                .time_s = item->publication.time_s};
 }
 
 static struct store_event retraction(enum store_event_kind kind,
@@ -33,16 +34,23 @@ static struct store_event retraction(enum store_event_kind kind,
                                 .text = item->retract_reason};
 }
 
-/* A replaced draft is no change to readers. */
+static bool has_same_origin(const struct store_item *a,
+                            const struct store_item *b)
+{
+    return assay_id_equal(&a->publication.origin, &b->publication.origin);
+}
+
+/* A replaced draft is no change to readers, nor is the original of a copy. */
 static bool replaces_public(const struct store_chain *whole,
-                            const struct assay_record *verdict)
+                            const struct store_item *verdict)
 {
     for (size_t at = 0; at <= whole->joined_count; at++) {
         const struct store_chain *chain = store_chain_at(whole, at);
 
         for (size_t i = 0; i < chain->verdict_count; i++) {
             if (chain->verdicts[i].is_published &&
-                assay_record_names(verdict, ASSAY_REL_SUPERSEDES,
+                !has_same_origin(verdict, &chain->verdicts[i].item) &&
+                assay_record_names(&verdict->row->record, ASSAY_REL_SUPERSEDES,
                                    &chain->verdicts[i].item.id)) {
                 return true;
             }
@@ -55,12 +63,16 @@ static void visit_wording(const struct store_chain *whole,
                           const struct store_chain *claim, store_event_fn visit,
                           void *context)
 {
-    const bool is_first = store_wordings_first(whole, claim) == claim;
-    struct store_event event = signing(
+    const bool is_first = has_same_origin(
+        &store_wordings_first(whole, claim)->item, &claim->item);
+    struct store_event event = publication(
         is_first ? STORE_EVENT_ENTERED : STORE_EVENT_REWORDED, &claim->item);
 
-    visit(context, &event);
-    if (claim->item.is_retracted && !claim->is_replaced) {
+    if (!claim->item.publication.is_copy) {
+        visit(context, &event);
+    }
+    if (claim->item.is_retracted && !claim->item.is_blacked_out &&
+        !claim->is_replaced) {
         event = retraction(STORE_EVENT_WITHDRAWN, &claim->item);
         visit(context, &event);
     }
@@ -74,7 +86,7 @@ static void visit_verdict(const struct store_chain *whole,
     struct store_event event = store_history_of(whole, verdict);
 
     visit(context, &event);
-    if (item->is_retracted) {
+    if (item->is_retracted && !item->is_blacked_out) {
         event = retraction(STORE_EVENT_RETRACTED, item);
         visit(context, &event);
     }
@@ -89,12 +101,68 @@ static void visit_verdict(const struct store_chain *whole,
     }
 }
 
+static void keep_later(struct store_event *last, struct store_event event,
+                       uint64_t before_s)
+{
+    if (event.time_s < before_s &&
+        (last->of == NULL || event.time_s > last->time_s)) {
+        *last = event;
+    }
+}
+
+/* A copy tells of its black-out, too, since the original may not be listed. */
+static void offer_blackouts(struct store_event *last,
+                            const struct store_item *item, uint64_t before_s)
+{
+    struct store_event event = {.kind = STORE_EVENT_BLACKED_OUT, .of = item};
+
+    if (item->publication.is_copy) {
+        event.record = item->publication.blackout;
+        event.time_s = item->publication.blackout_s;
+        keep_later(last, event, before_s);
+    }
+    if (item->is_blacked_out && item->publication.was_public) {
+        event.record = item->retracted_by;
+        event.time_s = item->retracted_s;
+        keep_later(last, event, before_s);
+    }
+}
+
+/* The retractions of one black-out have one time, and are one event. */
+static struct store_event blackout_before(const struct store_chain *whole,
+                                          uint64_t before_s)
+{
+    struct store_event last = {.kind = STORE_EVENT_NONE};
+
+    for (size_t at = 0; at <= whole->joined_count; at++) {
+        const struct store_chain *chain = store_chain_at(whole, at);
+
+        offer_blackouts(&last, &chain->item, before_s);
+        for (size_t i = 0; i < chain->verdict_count; i++) {
+            offer_blackouts(&last, &chain->verdicts[i].item, before_s);
+        }
+        for (size_t i = 0; i < chain->source_count; i++) {
+            offer_blackouts(&last, &chain->sources[i].item, before_s);
+        }
+    }
+    return last;
+}
+
+/* A black-out must not push a correction out of the notice. */
+static int weight_of(const struct store_event *event)
+{
+    if (event->kind == STORE_EVENT_BLACKED_OUT) {
+        return 0;
+    }
+    return event->kind == STORE_EVENT_REVIEW ? 2 : 1;
+}
+
 /* Within a second, what concerns a later record is later. */
 static bool comes_before(const struct store_event *a,
                          const struct store_event *b)
 {
-    if ((a->kind == STORE_EVENT_REVIEW) != (b->kind == STORE_EVENT_REVIEW)) {
-        return b->kind == STORE_EVENT_REVIEW;
+    if (weight_of(a) != weight_of(b)) {
+        return weight_of(a) < weight_of(b);
     }
     return a->time_s != b->time_s ? a->time_s < b->time_s
                                   : a->of->row->lsn <= b->of->row->lsn;
@@ -116,8 +184,8 @@ static void notice(void *context, const struct store_event *event)
 const char *store_event_name(enum store_event_kind kind)
 {
     static const char *const names[] = {
-        NULL,      "entered", "published", "reworded",  "withdrawn",
-        "changed", "error",   "new-facts", "retracted", "review"};
+        NULL,    "entered",   "published", "reworded", "withdrawn",  "changed",
+        "error", "new-facts", "retracted", "review",   "blacked-out"};
 
     return names[kind];
 }
@@ -129,17 +197,20 @@ struct store_event store_history_of(const struct store_chain *whole,
     const struct assay_change *change = &verdict->verdict.change;
     const bool replaces =
         assay_record_about(record, ASSAY_REL_SUPERSEDES) != NULL;
-    struct store_event event = signing(STORE_EVENT_PUBLISHED, &verdict->item);
+    struct store_event event =
+        publication(STORE_EVENT_PUBLISHED, &verdict->item);
 
     if (replaces && change->cause != ASSAY_CAUSE_NONE) {
         event.kind = change->cause == ASSAY_CAUSE_ERROR ? STORE_EVENT_ERROR
                                                         : STORE_EVENT_NEW_FACTS;
         event.text = change->what;
-    } else if (replaces && replaces_public(whole, record)) {
+    } else if (replaces && replaces_public(whole, &verdict->item)) {
         event.kind = STORE_EVENT_CHANGED;
     } else {
-        event.time_s = assay_verdict_dated_s(record);
-        event.date = verdict->verdict.published;
+        const struct store_date date = store_date_of(&verdict->item);
+
+        event.time_s = date.time_s;
+        event.date = date.stated;
     }
     return event;
 }
@@ -155,10 +226,15 @@ void store_history_each(const struct store_chain *whole, store_event_fn visit,
             visit_wording(whole, chain, visit, context);
         }
         for (size_t i = 0; i < chain->verdict_count; i++) {
-            if (is_public(&chain->verdicts[i])) {
+            if (is_public(&chain->verdicts[i]) &&
+                !store_history_is_copied(whole, &chain->verdicts[i].item)) {
                 visit_verdict(whole, &chain->verdicts[i], visit, context);
             }
         }
+    }
+    for (struct store_event event = store_history_blackout(whole);
+         event.of != NULL; event = blackout_before(whole, event.time_s)) {
+        visit(context, &event);
     }
 }
 
@@ -169,4 +245,29 @@ struct store_event store_history_notice(const struct store_chain *whole,
 
     store_history_each(whole, notice, &noticing);
     return noticing.last;
+}
+
+struct store_event store_history_blackout(const struct store_chain *whole)
+{
+    return blackout_before(whole, UINT64_MAX);
+}
+
+bool store_history_is_copied(const struct store_chain *whole,
+                             const struct store_item *verdict)
+{
+    if (!verdict->is_blacked_out) {
+        return false;
+    }
+    for (size_t at = 0; at <= whole->joined_count; at++) {
+        const struct store_chain *chain = store_chain_at(whole, at);
+
+        for (size_t i = 0; i < chain->verdict_count; i++) {
+            const struct store_item *other = &chain->verdicts[i].item;
+
+            if (!other->is_blacked_out && has_same_origin(other, verdict)) {
+                return true;
+            }
+        }
+    }
+    return verdict->publication.is_copy;
 }

@@ -20,7 +20,9 @@ enum store_event_kind {
     STORE_EVENT_ERROR,
     STORE_EVENT_NEW_FACTS,
     STORE_EVENT_RETRACTED,
-    STORE_EVENT_REVIEW
+    STORE_EVENT_REVIEW,
+    /* Of any part. What the desk found stays as it was. */
+    STORE_EVENT_BLACKED_OUT
 };
 
 /* Borrows from the chain. */
@@ -28,7 +30,7 @@ struct store_event {
     enum store_event_kind kind;
     const struct store_item *of;
     struct assay_id record;  /* That made it happen. */
-    uint64_t time_s;         /* When that was signed, */
+    uint64_t time_s;         /* When readers got that, */
     struct assay_bytes date; /* or the date that a first verdict states. */
     struct assay_bytes text; /* The desk's explanation; may be none. */
 };
@@ -48,8 +50,17 @@ void store_history_each(const struct store_chain *whole, store_event_fn visit,
                         void *context);
 
 /* What readers must know besides the finding: an open review, or else the last
- * change. Only of one team unless team is NULL. Zeros if there is neither. */
+ * change, or else the last black-out. Only of one team unless team is NULL.
+ * Zeros if there is none. */
 struct store_event store_history_notice(const struct store_chain *whole,
                                         const struct assay_id *team);
+
+/* The last black-out; zeros if there was none. */
+struct store_event store_history_blackout(const struct store_chain *whole);
+
+/* Whether a verdict was blacked out, and another version of it stands for it in
+ * the history. */
+bool store_history_is_copied(const struct store_chain *whole,
+                             const struct store_item *verdict);
 
 #endif

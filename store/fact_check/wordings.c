@@ -116,29 +116,28 @@ const struct store_chain *
 store_wordings_current(const struct store_chain *whole,
                        const struct store_chain *claim)
 {
-    const struct store_chain *at = claim;
-
-    for (size_t step = 0; at->is_replaced && step < whole->joined_count;
-         step++) {
-        const struct assay_id *next = &at->replaced_by;
-
-        for (size_t i = 0; i <= whole->joined_count; i++) {
-            if (assay_id_equal(&store_chain_at(whole, i)->item.id, next)) {
-                at = store_chain_at(whole, i);
-            }
-        }
-    }
-    return at->is_replaced ? claim : at;
+    return store_chain_current(whole, claim);
 }
 
-struct store_chain store_wordings_as_current(const struct store_chain *whole)
+bool store_wordings_have_changed(const struct store_chain *whole)
 {
-    const struct store_chain *current = store_wordings_current(whole, whole);
-    struct store_chain shown = *whole;
+    return !assay_id_equal(
+        &store_wordings_first(whole, whole)->item.publication.origin,
+        &store_wordings_current(whole, whole)->item.publication.origin);
+}
 
-    shown.item = current->item;
-    shown.claim = current->claim;
-    return shown;
+bool store_wordings_is_dropped_later(const struct store_chain *whole)
+{
+    for (size_t i = 0; whole->item.is_retracted && i < whole->link_count; i++) {
+        const struct store_chain_link *link = &whole->links[i];
+
+        if (link->relation == ASSAY_REL_REPLACES && link->is_outward &&
+            link->other.is_retracted && !link->other.is_blacked_out &&
+            link->other.publication.was_public) {
+            return true;
+        }
+    }
+    return false;
 }
 
 const struct store_chain *store_wordings_first(const struct store_chain *whole,

@@ -35,9 +35,12 @@ const struct store_chain *
 store_wordings_current(const struct store_chain *whole,
                        const struct store_chain *claim);
 
-/* A copy of whole, with all its verdicts, under the current wording: for a
- * headline. It borrows from whole. */
-struct store_chain store_wordings_as_current(const struct store_chain *whole);
+/* Whether readers had another wording. A black-out is no change. */
+bool store_wordings_have_changed(const struct store_chain *whole);
+
+/* Whether a wording was dropped along with an earlier one, which then stands
+ * for the check in lists. */
+bool store_wordings_is_dropped_later(const struct store_chain *whole);
 
 /* The wording that was published first. Its id names the check for good. */
 const struct store_chain *store_wordings_first(const struct store_chain *whole,

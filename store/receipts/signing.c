@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "signing.h"
 
+#include "../teams/peer_state.h"
 #include "../teams/ties.h"
 #include "protocol/rules/holding.h"
 #include "system/array.h"
@@ -16,6 +17,9 @@
 /* A new partner's older records take time to arrive, however often this node
  * signs. A receipt that calls them new marks them as backdated for good. */
 #define BACKLOG_MIN_S 600
+/* A shorter time without peers makes no record late. Clocks may differ by as
+ * much, too. */
+#define OUTAGE_MIN_S 3600
 
 struct step {
     struct store_receipt_signer *signer;
@@ -162,6 +166,26 @@ static const uint64_t *since_of(const struct step *step,
                : NULL;
 }
 
+/* Whether a record is dated within an outage, and came within a day of its end.
+ */
+static bool was_missed(struct store_outage outage, const struct store_row *row)
+{
+    return outage.from_s != 0 &&
+           row->record.payload.time_s + OUTAGE_MIN_S >= outage.from_s &&
+           !assay_time_is_far_before(outage.to_s, row->received_s);
+}
+
+/* A node with one partner can't tell whether it is cut off, or whether that
+ * partner stays away to backdate its work. */
+static bool was_out_of_step(const struct step *step,
+                            const struct store_row *row)
+{
+    return assay_time_is_far_before(row->record.payload.time_s,
+                                    row->received_s) &&
+           (was_missed(step->signer->down, row) ||
+            (step->teams.count > 1 && was_missed(step->signer->cut_off, row)));
+}
+
 static enum assay_receipt_sort
 sort_of(const struct step *step, const struct store_row *row, uint64_t since_s)
 {
@@ -170,7 +194,8 @@ sort_of(const struct step *step, const struct store_row *row, uint64_t since_s)
     const uint64_t backlog_s =
         given_s > BACKLOG_MIN_S ? given_s : BACKLOG_MIN_S;
 
-    if (since_s == 0 || row->received_s <= since_s + backlog_s) {
+    if (since_s == 0 || row->received_s <= since_s + backlog_s ||
+        was_out_of_step(step, row)) {
         return ASSAY_RECEIPT_BACKLOG;
     }
     return record->payload.kind == ASSAY_KIND_VERDICT &&
@@ -380,6 +405,38 @@ static enum assay_err store_due(struct step *step, uint64_t now_s)
     }
     store_batch_abort(batch);
     return err;
+}
+
+void store_receipts_note_start(struct store_receipt_signer *signer,
+                               uint64_t now_s)
+{
+    struct store_peer_states states;
+
+    signer->down = (struct store_outage){.to_s = now_s};
+    if (store_peer_states_read(signer->ledger, &states) != ASSAY_OK) {
+        return;
+    }
+    for (size_t i = 0; i < states.count; i++) {
+        if (states.list[i].heard_s > signer->down.from_s) {
+            signer->down.from_s = states.list[i].heard_s;
+        }
+    }
+    store_peer_states_clear(&states);
+}
+
+void store_receipts_note_peers(struct store_receipt_signer *signer,
+                               bool has_peer, uint64_t now_s)
+{
+    const uint64_t since_s = signer->alone_since_s;
+
+    if (since_s != 0 && since_s + OUTAGE_MIN_S < now_s) {
+        signer->cut_off = (struct store_outage){since_s, now_s};
+    }
+    if (has_peer) {
+        signer->alone_since_s = 0;
+    } else if (since_s == 0) {
+        signer->alone_since_s = now_s;
+    }
 }
 
 enum assay_err store_receipts_sign(struct store_receipt_signer *signer,

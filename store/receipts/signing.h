@@ -15,6 +15,12 @@ typedef enum assay_err (*store_stamp_fn)(void *context,
                                          struct assay_bytes message,
                                          struct assay_stamp *stamp_out);
 
+/* A time in which a node could not get its partners' records. */
+struct store_outage {
+    uint64_t from_s; /* 0: there was none. */
+    uint64_t to_s;
+};
+
 /* Set the first five, and leave zeros in the others. */
 struct store_receipt_signer {
     struct store_ledger *ledger;
@@ -28,7 +34,19 @@ struct store_receipt_signer {
 
     uint64_t lsn;                   /* Up to which all has its receipt, */
     uint8_t teams[ASSAY_HASH_SIZE]; /* of the teams with this hash. */
+    struct store_outage down;       /* Before the node started. */
+    struct store_outage cut_off;    /* The last long time without any peer. */
+    uint64_t alone_since_s;         /* 0: it has a peer. */
 };
+
+/* Notes that the node has been down since it last heard a peer. Call it before
+ * the node connects. */
+void store_receipts_note_start(struct store_receipt_signer *signer,
+                               uint64_t now_s);
+
+/* Notes whether the node is cut off. Call it before each signing. */
+void store_receipts_note_peers(struct store_receipt_signer *signer,
+                               bool has_peer, uint64_t now_s);
 
 /* Signs and stores some of the receipts that are due; with a stamp, one at
  * most. Call it again while *has_more_out. This thread must have no view open.

@@ -17,6 +17,7 @@
 #include "protocol/rules/alliance.h"
 #include "protocol/rules/path.h"
 #include "protocol/rules/profile.h"
+#include "protocol/rules/publication.h"
 #include "protocol/rules/team_name.h"
 #include "prove_receipts.h"
 #include "system/array.h"
@@ -110,6 +111,66 @@ static enum assay_err add_endings(struct maker *maker,
     return err == ASSAY_E_NOT_FOUND || err == ASSAY_E_AUTH ? ASSAY_OK : err;
 }
 
+static bool is_counted(void *context, const struct assay_id *team)
+{
+    const struct store_prove_options *options =
+        ((const struct maker *)context)->options;
+
+    return system_array_has_id(options->teams, options->team_count, team);
+}
+
+/* Adds the publish record that dates a claim or verdict. */
+static enum assay_err add_date(struct maker *maker,
+                               const struct assay_record *record)
+{
+    struct assay_publication publication;
+    const enum assay_err err = assay_publication_find(
+        store_view_logs(maker->view), maker->validity, record, &publication);
+
+    return err == ASSAY_OK && publication.has_release
+               ? add_id(maker, &publication.release)
+               : err;
+}
+
+/* Adds the records of a kind that counted teams have signed on a record. */
+static enum assay_err add_counted_on(struct maker *maker,
+                                     const struct assay_id *id,
+                                     enum assay_kind kind)
+{
+    struct assay_validity_result by;
+    struct store_row row;
+    uint64_t lsn = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK && (err = store_refs_next(maker->view, id, kind,
+                                                     &lsn, &row)) == ASSAY_OK) {
+        err = assay_validity_of(maker->validity, &row.record, &by);
+        if (err == ASSAY_OK && by.authority != NULL &&
+            is_counted(maker, &by.authority->team)) {
+            err = store_lsn_set_add(&maker->records, lsn);
+        }
+    }
+    return assay_allow_not_found(err);
+}
+
+/* Adds since when readers have had a record, and whether they still may. */
+static enum assay_err add_history(struct maker *maker,
+                                  const struct assay_record *record)
+{
+    const uint64_t kind = record->payload.kind;
+
+    if (kind == ASSAY_KIND_TAKEDOWN) {
+        return add_counted_on(maker, &record->id, ASSAY_KIND_RETRACT);
+    }
+    if (kind != ASSAY_KIND_CLAIM && kind != ASSAY_KIND_VERDICT) {
+        return ASSAY_OK;
+    }
+    const enum assay_err err = add_date(maker, record);
+    return err == ASSAY_OK
+               ? add_counted_on(maker, &record->id, ASSAY_KIND_TAKEDOWN)
+               : err;
+}
+
 /* Adds what decides whether a record stands, and who speaks in it. */
 static enum assay_err add_authority(struct maker *maker, uint64_t lsn)
 {
@@ -145,15 +206,7 @@ static enum assay_err add_authority(struct maker *maker, uint64_t lsn)
     if (err == ASSAY_OK && record->body.data == NULL) {
         err = store_evidence_release(maker->view, record, &maker->records);
     }
-    return err;
-}
-
-static bool is_counted(void *context, const struct assay_id *team)
-{
-    const struct store_prove_options *options =
-        ((const struct maker *)context)->options;
-
-    return system_array_has_id(options->teams, options->team_count, team);
+    return err == ASSAY_OK ? add_history(maker, record) : err;
 }
 
 static enum assay_err add_grant_if_fallen(struct maker *maker,

@@ -136,7 +136,8 @@ await check("a published claim and source are edited", async () => {
   const { waiting } = await ann.chain(second);
   assert.deepEqual(waiting.map((w) => [w.id, w.is_rewording]), [[second, true]]);
   await ann.publish(second);
-  assert.match(await pageOf(second), /<title>False.*Cars fly\./);
+  assert.match(await pageOf(second), /<title>Reworded, not rated again.*Cars fly\./);
+  assert.equal((await ann.chain(second)).check_state, "reworded");
   const said = { stance: "context", note: "Of 2020.", reason: "Edited." };
   await refuses("forbidden", ben.editSource(cited, said));
   const source = await ann.record(await ann.editSource(cited, said));

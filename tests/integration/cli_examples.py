@@ -329,7 +329,7 @@ NOT_SEEN |= {"imported file", "imported speaker", "offered link",
 NOT_SEEN |= {"assay-changes/1", "takedown"}
 # With partners' receipts: tests/time/desks.js.
 NOT_SEEN |= {"witness", "witnessed record", "files of a folder", "second opinion",
-             "asked room", "omission"}
+             "asked room", "omission", "withheld verdict"}
 # With a website: tests/website/visits.py.
 NOT_SEEN |= {"assay-visit/1", "website"}
 # tests/room/owner.py has this one.

@@ -46,8 +46,10 @@ def each_change_is_shown_with_its_day(folder, _):
     old = write_claim(desk, "The mayor says so.")
     verdict = write_verdict(desk, old, "false", "No.", "--published", "2019-01-02")
     check(rows(desk)[0]["assay-notice"] == "", rows(desk))
-    desk.by("ben", "claim", "correct", old, "--text", "A blogger says so.")
+    new = desk.by("ben", "claim", "correct", old, "--text", "A blogger says so.")
     everywhere(desk, old, "Claim corrected")
+    check(review_of(desk, verdict)["claimReviewed"] == "The mayor says so.", "not the rated text")
+    verdict = write_verdict(desk, new, "false", "No.", "--published", "2019-01-02")
     check(review_of(desk, verdict)["claimReviewed"] == "A blogger says so.", "ClaimReview")
 
     desk.by("cyd", "verdict", "review", verdict, "--reason", "New figures.")
@@ -55,7 +57,7 @@ def each_change_is_shown_with_its_day(folder, _):
     check(review_of(desk, verdict)["creativeWorkStatus"] == "Under review", "ClaimReview")
     check(rows(desk)[0]["assay-notice"] == "review", rows(desk))
 
-    second = write_verdict(desk, old, "true", "Yes.", "--correction", "We misread.",
+    second = write_verdict(desk, new, "true", "Yes.", "--correction", "We misread.",
                            "--published", "2019-01-02")
     everywhere(desk, old, "Corrected (our error)")
     check(review_of(desk, second)["correction"]["text"] == "We misread.", "ClaimReview")

@@ -94,8 +94,8 @@ def only_what_the_author_chose_is_served(folder, start):
     check(len(room.json("chain", better)["claim"]["places"]) == 2, "a place is lost")
     check(room.get(files["-2.jpg"])[0] == 200, "the old link has lost its still")
     still = files_of(room, better)["-2.jpg"]
-    for id, has_markup in (claim, False), (better, True):
-        check((b'"ClaimReview"' in room.get(f"/claim/{id}/")[1]) == has_markup, id)
+    old, new = (room.get(f"/claim/{id}/")[1] for id in (claim, better))
+    check(b'"ClaimReview"' in new and old == new, "the old address has another page")
     room.by("cyd", "retract", flood, "--reason", "Not ours.")
     check(room.get(still)[0] == 404, "a withdrawn copy has its still")
 

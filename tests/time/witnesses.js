@@ -209,6 +209,20 @@ await check("a mirror, a static site, a backup and a repair keep the witnesses",
   assert.equal(names(restored.json("chain", made.claim).verdicts[0].witnesses), BOTH);
 });
 
+await check("a witness that was off warns only about the time before", async () => {
+  await inland.node.stop();
+  const honest = publish(harbor.ledger, "The lock is open.");
+  const backdated = publish(harbor.ledger, "The lock will open.", -8 * DAY);
+  await witnessed(harbor, backdated, "Coast sound");
+  clock.advance(2 * DAY);
+  await inland.start();
+  for (const [made, dating] of [[honest, "older"], [backdated, "late"]]) {
+    assert.equal((await witnessed(inland, made, "Inland sound")).dating, dating);
+    const card = await (await fetch(`${inland.url}card/${made.claim}/`)).text();
+    assert.equal(card.includes("No witness had it then"), dating === "late");
+  }
+});
+
 await check("a server that its desk has left is a former one", async () => {
   coast.run("desk", "remove", coast.node.id);
   await witnessed(harbor, before, "Coast former,Inland sound");
@@ -218,16 +232,21 @@ await check("a server that its desk has left is a former one", async () => {
 });
 
 await check("a server that the author names as its own can't vouch, but still warns", async () => {
-  const late = publish(harbor.ledger, "The tower will fall.", -9 * 365 * DAY);
-  await witnessed(inland, late, "Inland sound");
   const node = inland.node.id;
   harbor.run("desk", "add", node);
   harbor.run("desk", "remove", node);
+  const late = publish(harbor.ledger, "The tower will fall.", -9 * 365 * DAY);
   assert.equal((await witnessed(inland, late, "Inland own")).dating, "late");
   const { text, of } = await verified(await proofAt(inland, late.claim));
   assert.deepEqual([names(of(late.verdict).witnesses), of(late.verdict).dating], ["Inland own", "late"]);
   assert.match(text, /has named that server as its own, so it does not count/);
   assert.equal(await checkAt(page, pageOf(late, inland)), "passed");
+});
+
+await check("what a server signed before the author named it still counts", async () => {
+  await witnessed(inland, before, "Inland sound");
+  const { of } = await verified(await proofAt(inland, before.claim));
+  assert.equal(names(of(before.verdict).witnesses), "Inland sound");
 });
 
 await check("a new neighbour does not take over its server's receipts", async () => {

@@ -18,7 +18,8 @@ TYPES = {
     "assay-hits/1/next|takedowns_next": ["string", "null"],
     ".*_next|next|signoffs|size|text_rule|quote_offset": ["integer", "null"],
     "likeness|(.*place|body of source)/page|moment_s": ["integer", "null"],
-    "time|received|at|captured_at|as_of|hit/published": ["string", "integer", "null"],
+    "time|received|at|captured_at|as_of|public_since|hit/published":
+        ["string", "integer", "null"],
     ".*": ["string", "null"],
 }
 NEVER_NULL = "record|state|(evidence|assay-chain/1)/claim|standing|place|other"

@@ -9,6 +9,7 @@
 #include "../room/search.h"
 #include "formats/input/reasons.h"
 #include "formats/text/display.h"
+#include "store/fact_check/date.h"
 #include "store/fact_check/wordings.h"
 #include "store/lists.h"
 
@@ -16,6 +17,8 @@
 
 /* The newest retractions that are looked at, and as many objections. */
 #define CHANGES_MAX 500
+/* From a retraction over a sign-off and its verdict to the claim. */
+#define DEPTH_MAX 3
 
 /* The claim's page has the rest. */
 #define VERDICTS_MAX 8
@@ -110,7 +113,8 @@ static void write_content(struct web_html *xml, const struct store_chain *whole,
     for (size_t i = 0; i <= whole->joined_count; i++) {
         const struct store_chain *chain = store_chain_at(whole, i);
 
-        for (size_t at = 0; at < chain->verdict_count; at++) {
+        for (size_t at = 0; !chain->is_outdated && at < chain->verdict_count;
+             at++) {
             if (web_verdict_counts(&chain->verdicts[at]) &&
                 count++ < VERDICTS_MAX) {
                 write_verdict(xml, &chain->verdicts[at]);
@@ -126,6 +130,7 @@ static void write_entry(struct web_html *xml, struct store_view *view,
     const struct store_chain *chain = entry->chain;
     const struct store_event notice = store_history_notice(chain, NULL);
     const uint64_t last_s = updated_s(view, chain);
+    const uint64_t first_s = store_date_in_list(chain, entry->published_s);
 
     WEB_HTML(xml, "<entry>\n<title>");
     web_finding_news(xml, chain);
@@ -135,8 +140,7 @@ static void write_entry(struct web_html *xml, struct store_view *view,
         "href='{/}claim/{}/'/>\n",
         web_id(ASSAY_ID_CLAIM, &store_wordings_first(chain, chain)->item.id),
         web_id(ASSAY_ID_CLAIM, &store_wordings_current(chain, chain)->item.id));
-    write_time(xml, "published",
-               entry->published_s < last_s ? entry->published_s : last_s);
+    write_time(xml, "published", first_s < last_s ? first_s : last_s);
     write_time(xml, "updated", last_s);
     for (size_t i = 0; i < chain->claim.topics.count; i++) {
         WEB_HTML(xml, "<category term='{}'/>\n",
@@ -187,31 +191,45 @@ static bool was_in_feed(const struct store_chain *chain,
         may_have_lost |= chain->links[i].relation == ASSAY_REL_REPLACES &&
                          !chain->links[i].is_outward;
     }
-    return may_have_lost && chain->item.is_retracted &&
+    return (chain->has_retracted ||
+            (may_have_lost && chain->item.is_retracted)) &&
+           chain->item.validity.authority != NULL &&
            (team == NULL ||
             assay_id_equal(&chain->item.validity.authority->team, team));
 }
 
-/* Adds the check whose claim or verdict a record is on, unless it is there. */
+/* From a record that is on a claim, a verdict or a sign-off. */
+static enum assay_err move_to_claim(struct store_view *view,
+                                    struct store_row *row)
+{
+    for (int depth = 0; depth < DEPTH_MAX; depth++) {
+        const struct assay_id *on =
+            assay_record_about(&row->record, ASSAY_REL_ON);
+
+        if (on == NULL) {
+            break;
+        }
+        const struct assay_id id = *on;
+        const enum assay_err err = store_view_by_id(view, &id, row);
+        const uint64_t kind = row->record.payload.kind;
+        if (err != ASSAY_OK || kind == ASSAY_KIND_CLAIM) {
+            return err;
+        }
+        if (kind != ASSAY_KIND_VERDICT && kind != ASSAY_KIND_ENDORSE) {
+            break;
+        }
+    }
+    return ASSAY_E_NOT_FOUND;
+}
+
+/* Adds the check that a record changes, unless it is there. */
 static enum assay_err add_subject(struct feed *feed, struct store_row *row)
 {
     const struct store_chain_options options = {0};
     struct store_chain *chain = NULL;
-    enum assay_err err =
-        web_visit_shows(feed->visit, row) ? ASSAY_OK : ASSAY_E_NOT_FOUND;
+    const bool is_shown = web_visit_shows(feed->visit, row);
+    enum assay_err err = move_to_claim(feed->visit->view, row);
 
-    for (int depth = 0;
-         err == ASSAY_OK && row->record.payload.kind != ASSAY_KIND_CLAIM;
-         depth++) {
-        const struct assay_id *on =
-            assay_record_about(&row->record, ASSAY_REL_ON);
-        const struct assay_id id = on != NULL ? *on : row->record.id;
-
-        err = depth == 0 || (depth == 1 &&
-                             row->record.payload.kind == ASSAY_KIND_VERDICT)
-                  ? store_view_by_id(feed->visit->view, &id, row)
-                  : ASSAY_E_NOT_FOUND;
-    }
     for (size_t i = 0; err == ASSAY_OK && i < feed->count; i++) {
         err = store_chain_has(feed->entries[i].chain, &row->record.id)
                   ? ASSAY_E_NOT_FOUND
@@ -220,9 +238,14 @@ static enum assay_err add_subject(struct feed *feed, struct store_row *row)
     if (err == ASSAY_OK) {
         err = web_visit_chain(feed->visit, &row->record.id, &options, &chain);
     }
-    if (err == ASSAY_OK && was_in_feed(chain, feed->team)) {
+    if (err == ASSAY_OK && (is_shown || chain->has_retracted) &&
+        was_in_feed(chain, feed->team) &&
+        !store_wordings_is_dropped_later(chain)) {
         feed->entries[feed->count++] =
-            (struct entry){chain, row->record.payload.time_s};
+            (struct entry){chain, store_date_of(chain->verdict_count > 0
+                                                    ? &chain->verdicts[0].item
+                                                    : &chain->item)
+                                      .time_s};
     } else {
         store_chain_free(chain);
     }

@@ -8,6 +8,7 @@
 #include "../html/look.h"
 #include "../problem.h"
 #include "../query.h"
+#include "../room/current_wording.h"
 #include "formats/url/split.h"
 #include "protocol/reading/ascii.h"
 
@@ -133,8 +134,8 @@ static enum assay_err answer(struct web_call *call, const struct target *target)
         web_problem(call->response, 501, "The only format is json.");
         return ASSAY_OK;
     }
-    enum assay_err err =
-        web_visit_chain(call->visit, &target->claim, &options, &chain);
+    enum assay_err err = web_current_wording_chain(call->visit, &target->claim,
+                                                   &options, &chain);
     if (err == ASSAY_OK) {
         err = chain->item.body == STORE_BODY_HELD
                   ? describe(call, target, width, height)

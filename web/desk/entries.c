@@ -5,6 +5,7 @@
 #include "../json/waiting.h"
 #include "../room/visit.h"
 #include "store/chain/answer.h"
+#include "store/fact_check/state.h"
 #include "store/refs.h"
 
 #include <sodium.h>
@@ -271,10 +272,14 @@ json_t *web_entry_of_chain(struct web_desk_call *call,
     fmt_doc_put(&call->doc, entry, "standing",
                 web_standing_json(&call->doc, &chain->standing));
     fmt_doc_put(&call->doc, entry, "elsewhere", elsewhere_of(call, chain));
+    fmt_doc_put_word(&call->doc, entry, "check_state",
+                     store_state_name(store_state_of(chain, chain)));
     web_entry_put_hidden(call, entry, &chain->item.id);
     add_verdicts(call, chain, verdicts);
     for (size_t i = 0; i < chain->joined_count; i++) {
-        add_verdicts(call, &chain->joined[i], verdicts);
+        if (store_state_shares_ratings(chain, &chain->joined[i])) {
+            add_verdicts(call, &chain->joined[i], verdicts);
+        }
     }
     json_t *notes = web_desk_list(call, entry, "notes");
     for (size_t i = chain->joined_count + 1; i-- > 0;) {

@@ -5,7 +5,9 @@
 #include "search/query/search.h"
 #include "store/desk/schedule.h"
 #include "store/desk/stage.h"
+#include "store/fact_check/date.h"
 #include "store/fact_check/history.h"
+#include "store/fact_check/state.h"
 #include "store/refs.h"
 
 /* A call looks at so many checks at a time, until it has this many to list or
@@ -43,7 +45,7 @@ struct listing {
 struct facts {
     const struct listing *listing;
     bool is_in[STATES];
-    bool was_retracted;
+    bool was_public;
     bool has_person;
 };
 
@@ -103,9 +105,10 @@ static void note_verdict(struct facts *facts,
     for (size_t i = 0; i < verdict->endorsements.count; i++) {
         note_item(facts, &verdict->endorsements.list[i].item);
     }
+    facts->was_public |= item->publication.was_public;
     if (verdict->is_published && !item->is_waiting) {
         facts->is_in[PUBLISHED] |= verdict->is_current;
-        facts->was_retracted |= item->is_retracted;
+
     } else if (store_stage_of(call->view, item->row, &stage) == ASSAY_OK &&
                !stage.is_dropped) {
         facts->is_in[WAITING] = true;
@@ -154,7 +157,7 @@ static struct facts facts_of(const struct listing *listing,
             note_wording(&facts, store_chain_at(whole, at));
         }
     }
-    if (whole->item.is_retracted ||
+    if (store_state_of(whole, whole) == STORE_STATE_WITHDRAWN ||
         whole->item.validity.state != ASSAY_STANDS) {
         memset(facts.is_in, 0, sizeof(facts.is_in));
         is_in[WITHDRAWN] = true;
@@ -162,7 +165,7 @@ static struct facts facts_of(const struct listing *listing,
     }
     store_history_each(whole, note_event, &facts);
     is_in[WAITING] = is_in[WAITING] && !is_in[SCHEDULED];
-    is_in[WITHDRAWN] = facts.was_retracted && !is_in[PUBLISHED];
+    is_in[WITHDRAWN] = facts.was_public && !is_in[PUBLISHED];
     is_in[OPEN] = !is_in[WAITING] && !is_in[SCHEDULED] && !is_in[PUBLISHED] &&
                   !is_in[WITHDRAWN];
     return facts;
@@ -201,7 +204,8 @@ static void add_hit(const struct listing *listing, const struct search_hit *hit,
                              assay_bytes_of(state_names[i]));
         }
     }
-    fmt_doc_put_time(&call->doc, entry, "dated", hit->published_s);
+    fmt_doc_put_time(&call->doc, entry, "dated",
+                     store_date_in_list(hit->chain, hit->published_s));
     fmt_doc_add(&call->doc, list, entry);
 }
 
@@ -240,6 +244,7 @@ enum assay_err web_desk_work(struct web_desk_call *call)
         .skips_settled = listing.state != NULL &&
                          strcmp(listing.state, state_names[PUBLISHED]) != 0,
         .with_withdrawn = true,
+        .with_erased = true,
         .sort = SEARCH_SORT_NEWEST,
         .after = fmt_doc_text(in, "after"),
         .limit = PAGE_SIZE};

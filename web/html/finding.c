@@ -8,7 +8,7 @@
 
 const char *web_finding_sign(const struct web_finding *finding)
 {
-    if (finding->is_withdrawn || finding->standing == ASSAY_STANDING_NONE) {
+    if (finding->state != STORE_STATE_RATED) {
         return "open";
     }
     if (finding->standing == ASSAY_STANDING_CONTESTED) {
@@ -25,30 +25,12 @@ const char *web_finding_sign(const struct web_finding *finding)
 static void add_chain(struct web_finding *finding,
                       const struct store_chain *chain)
 {
-    for (size_t i = 0; i < chain->verdict_count; i++) {
+    for (size_t i = 0; !chain->is_outdated && i < chain->verdict_count; i++) {
         const struct store_chain_verdict *verdict = &chain->verdicts[i];
         if (verdict->part == ASSAY_PART_CHECK && finding->word.len == 0) {
             finding->word = verdict->item.word;
         }
-        if (verdict->is_accepted && verdict->item.is_retracted) {
-            finding->has_retraction = true;
-        }
     }
-    for (size_t i = 0; i < chain->source_count; i++) {
-        finding->has_other_check |= chain->sources[i].is_check;
-    }
-}
-
-/* Why there is no verdict, as a variant of the message "finding". */
-static const char *why_none(const struct web_finding *finding)
-{
-    if (finding->has_retraction) {
-        return "retracted";
-    }
-    if (finding->is_erased) {
-        return "erased";
-    }
-    return finding->has_other_check ? "elsewhere" : "none";
 }
 
 static const char *how_contested(const struct web_finding *finding)
@@ -61,18 +43,25 @@ static const char *how_contested(const struct web_finding *finding)
 
 struct web_finding web_finding_of(const struct store_chain *chain)
 {
+    return web_finding_under(chain, chain);
+}
+
+struct web_finding web_finding_under(const struct store_chain *whole,
+                                     const struct store_chain *claim)
+{
+    const struct assay_joint *joint = store_state_joint(whole);
     struct web_finding finding = {
-        .standing = chain->joint.standing,
-        .summary = assay_joint_summary(&chain->joint),
-        .is_withdrawn = chain->item.is_retracted,
-        .is_erased = chain->item.body == STORE_BODY_ERASED,
+        .state = store_state_of(whole, claim),
+        .standing = joint->standing,
+        .summary = assay_joint_summary(joint),
     };
-    for (size_t i = 0; i <= chain->joined_count; i++) {
-        add_chain(&finding, store_chain_at(chain, i));
+
+    for (size_t i = 0; i <= whole->joined_count; i++) {
+        add_chain(&finding, store_chain_at(whole, i));
     }
     for (enum assay_rating r = ASSAY_RATING_TRUE; r <= ASSAY_RATING_COUNT;
          r++) {
-        if (chain->joint.ratings[r] > 0) {
+        if (joint->ratings[r] > 0) {
             finding.rating = finding.rating == 0 ? r : finding.rating;
             finding.last_rating = r;
         }
@@ -83,10 +72,9 @@ struct web_finding web_finding_of(const struct store_chain *chain)
 void web_finding_words(struct web_html *html, const struct web_finding *finding)
 {
     const char *rating = assay_rating_name(finding->rating);
-    if (finding->is_withdrawn) {
-        WEB_HTML(html, "{finding.withdrawn}");
-    } else if (finding->standing == ASSAY_STANDING_NONE) {
-        WEB_HTML(html, "{}", web_word("finding", why_none(finding)));
+    if (finding->state != STORE_STATE_RATED) {
+        WEB_HTML(html, "{}",
+                 web_word("finding", store_state_name(finding->state)));
     } else if (finding->standing == ASSAY_STANDING_CONTESTED) {
         WEB_HTML(html, "{}", web_word("finding", how_contested(finding)));
     } else if (finding->standing == ASSAY_STANDING_SINGLE) {
@@ -108,9 +96,10 @@ void web_finding_words(struct web_html *html, const struct web_finding *finding)
 
 struct web_value web_finding_dispute(const struct store_chain *chain)
 {
-    return web_word("claim", assay_joint_summary(&chain->joint).desk_count > 1
-                                 ? "contested"
-                                 : "unsettled");
+    return web_word("claim",
+                    assay_joint_summary(store_state_joint(chain)).desk_count > 1
+                        ? "contested"
+                        : "unsettled");
 }
 
 void web_finding_badge(struct web_html *html, const struct web_finding *finding)
@@ -125,15 +114,18 @@ void web_finding_badge(struct web_html *html, const struct web_finding *finding)
 void web_rating_badge(struct web_html *html, enum assay_rating rating,
                       struct assay_bytes word)
 {
-    struct web_finding one = {
-        .standing = ASSAY_STANDING_SINGLE, .rating = rating, .word = word};
+    struct web_finding one = {.state = STORE_STATE_RATED,
+                              .standing = ASSAY_STANDING_SINGLE,
+                              .rating = rating,
+                              .word = word};
     web_finding_badge(html, &one);
 }
 
-void web_finding_title(struct web_html *html, const struct store_chain *chain)
+static void write_title(struct web_html *html, const struct store_chain *whole,
+                        const struct store_chain *chain)
 {
     struct web_html bare = *html;
-    struct web_finding finding = web_finding_of(chain);
+    struct web_finding finding = web_finding_under(whole, chain);
     bare.is_text_only = true;
     if (chain->as_of_s != STORE_NOW) {
         WEB_HTML(&bare, "{} ",
@@ -147,12 +139,16 @@ void web_finding_title(struct web_html *html, const struct store_chain *chain)
             : web_word("text.gone", NULL));
 }
 
+void web_finding_title(struct web_html *html, const struct store_chain *chain)
+{
+    write_title(html, chain, chain);
+}
+
 void web_finding_news(struct web_html *html, const struct store_chain *chain)
 {
-    const struct store_chain current = store_wordings_as_current(chain);
     const struct store_event notice = store_history_notice(chain, NULL);
 
-    web_finding_title(html, &current);
+    write_title(html, chain, store_wordings_current(chain, chain));
     if (notice.kind != STORE_EVENT_NONE) {
         WEB_HTML(html, " – ");
         web_event_words(html, &notice);

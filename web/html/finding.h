@@ -8,21 +8,23 @@
 
 #include "html.h"
 #include "store/fact_check/history.h"
+#include "store/fact_check/state.h"
 
 struct web_finding {
+    enum store_state state;
     enum assay_standing standing;
     struct assay_summary summary;
     enum assay_rating rating; /* The first of those given; 0 without any. */
     enum assay_rating last_rating;
     struct assay_bytes word; /* A single desk's own word; may be none. */
-    bool is_withdrawn;       /* The claim itself. */
-    bool is_erased;          /* Likewise. */
-    bool has_retraction;     /* Of a verdict. */
-    bool has_other_check;    /* By a desk that has not signed it. */
 };
 
 /* Over the claim and those joined to it. Borrows from the chain's view. */
 struct web_finding web_finding_of(const struct store_chain *chain);
+
+/* The same under the words of one of those claims. */
+struct web_finding web_finding_under(const struct store_chain *whole,
+                                     const struct store_chain *claim);
 
 /* Writes "3 desks: false", "False", "Desks differ", "Not checked yet". */
 void web_finding_words(struct web_html *html,

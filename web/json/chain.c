@@ -4,6 +4,7 @@
 #include "formats/fields/body_values.h"
 #include "formats/quote/cut.h"
 #include "record.h"
+#include "store/fact_check/state.h"
 
 #define FORMAT "assay-chain/1"
 
@@ -303,6 +304,7 @@ static void put_evidence(struct fmt_doc *doc, json_t *document,
     fmt_doc_put(doc, document, "claim", claim_of(doc, chain));
     fmt_doc_put_id(doc, document, "replaced_by", ASSAY_ID_CLAIM,
                    chain->is_replaced ? chain->replaced_by.hash : NULL);
+    fmt_doc_put_bool(doc, document, "is_outdated", chain->is_outdated);
     fmt_doc_put(doc, document, "standing",
                 web_standing_json(doc, &chain->standing));
     for (size_t i = 0; i < chain->verdict_count; i++) {
@@ -407,6 +409,8 @@ json_t *web_chain_json(struct fmt_doc *doc, const struct store_chain *chain)
                 chain->has_too_many_joined
                     ? json_null()
                     : web_joint_json(doc, &chain->joint));
+    fmt_doc_put_word(doc, document, "check_state",
+                     store_state_name(store_state_of(chain, chain)));
     put_lists(doc, document, chain);
     return document;
 }

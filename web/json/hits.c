@@ -4,6 +4,8 @@
 #include "chain.h"
 #include "record.h"
 #include "search/similar/similar.h"
+#include "store/fact_check/date.h"
+#include "store/fact_check/state.h"
 
 /* Verdicts, and checks by others, of one hit. The chain has all. */
 #define FINDINGS_MAX 20
@@ -117,7 +119,9 @@ static json_t *claim_json(struct fmt_doc *doc, struct store_view *view,
         fmt_doc_add_text(doc, topics, chain->claim.topics.items[i]);
     }
     for (size_t i = 0; i <= chain->joined_count; i++) {
-        add_verdicts(doc, verdicts, view, store_chain_at(chain, i));
+        if (store_state_shares_ratings(chain, store_chain_at(chain, i))) {
+            add_verdicts(doc, verdicts, view, store_chain_at(chain, i));
+        }
         add_checks(doc, checks, store_chain_at(chain, i));
     }
     fmt_doc_put_text(doc, claim, "text", chain->claim.text);
@@ -131,6 +135,8 @@ static json_t *claim_json(struct fmt_doc *doc, struct store_view *view,
                          chain->item.validity.state != ASSAY_STANDS);
     fmt_doc_put(doc, claim, "joint_standing",
                 web_joint_json(doc, &chain->joint));
+    fmt_doc_put_word(doc, claim, "check_state",
+                     store_state_name(store_state_of(chain, chain)));
     fmt_doc_put(doc, claim, "verdicts", verdicts);
     fmt_doc_put(doc, claim, "other_checks", checks);
     return claim;
@@ -143,7 +149,9 @@ static json_t *original_json(struct fmt_doc *doc, struct store_view *view,
     json_t *verdicts = fmt_doc_list(doc);
 
     for (size_t i = 0; i <= chain->joined_count; i++) {
-        add_verdicts(doc, verdicts, view, store_chain_at(chain, i));
+        if (store_state_shares_ratings(chain, store_chain_at(chain, i))) {
+            add_verdicts(doc, verdicts, view, store_chain_at(chain, i));
+        }
     }
     web_record_put_id(doc, original, "id", view, &chain->item.id);
     fmt_doc_put_text(doc, original, "text", chain->claim.text);
@@ -200,7 +208,9 @@ json_t *web_json_hit(struct fmt_doc *doc, struct store_view *view,
     }
     web_record_put_id(doc, object, "id", view,
                       is_claim ? &hit->chain->item.id : &hit->record);
-    fmt_doc_put_time(doc, object, "published", hit->published_s);
+    fmt_doc_put_time(doc, object, "published",
+                     is_claim ? store_date_in_list(hit->chain, hit->published_s)
+                              : hit->published_s);
     fmt_doc_put(doc, object, "claim",
                 is_claim ? claim_json(doc, view, hit) : json_null());
     fmt_doc_put(doc, object, "page",

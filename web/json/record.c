@@ -201,6 +201,11 @@ static json_t *basis_of(struct fmt_doc *doc, const struct store_item *item)
 void web_record_put_verdict(struct fmt_doc *doc, json_t *object,
                             const struct store_item *item)
 {
+    if (item->publication.was_public) {
+        fmt_doc_put_time(doc, object, "public_since", item->publication.time_s);
+    } else {
+        fmt_doc_put_null(doc, object, "public_since");
+    }
     fmt_doc_put_text(doc, object, "word", item->word);
     fmt_doc_put(doc, object, "rests_on", basis_of(doc, item));
 }

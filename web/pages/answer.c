@@ -2,6 +2,7 @@
 #include "answer.h"
 
 #include "../problem.h"
+#include "../room/current_wording.h"
 #include "card.h"
 #include "claim.h"
 #include "evidence.h"
@@ -13,6 +14,7 @@
 #include "saved.h"
 #include "search.h"
 #include "site_files.h"
+#include "taken_down.h"
 #include "team.h"
 
 #include <stdio.h>
@@ -91,8 +93,8 @@ find_chain(struct web_page *page, struct assay_bytes text, uint32_t page_max)
     struct store_chain *chain = NULL;
     struct assay_id id;
     if (web_id_read(text, ASSAY_ID_CLAIM, &id)) {
-        web_page_is_ok(page,
-                       web_visit_chain(page->visit, &id, &options, &chain));
+        web_page_is_ok(page, web_current_wording_chain(page->visit, &id,
+                                                       &options, &chain));
     }
     return chain;
 }
@@ -101,11 +103,13 @@ static bool answer_claim(struct web_page *page, const struct path *path)
 {
     struct store_chain *chain =
         find_chain(page, path->steps[1], web_entries_max(page));
+    struct assay_id id;
     bool is_found = true;
     if (has_step(path, 0, "card")) {
         web_card_page(page, chain);
     } else if (chain == NULL) {
-        is_found = false;
+        is_found = web_id_read(path->steps[1], ASSAY_ID_CLAIM, &id) &&
+                   web_taken_down_page(page, &id);
     } else if (path->count == 3) {
         web_report_page(page, chain);
     } else if (!turns_to_day(page)) {

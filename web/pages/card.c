@@ -4,7 +4,6 @@
 #include "../html/finding.h"
 #include "../html/look.h"
 #include "parts.h"
-#include "store/fact_check/wordings.h"
 #include "verdict_walk.h"
 
 /* With these, a card stays below 10 KB with its style and script. */
@@ -35,6 +34,9 @@ static void write_verdict(struct web_page *page,
     } else {
         WEB_HTML(html, "{}", web_event_day(&event));
     }
+    if (item->dating == ASSAY_DATING_LATE) {
+        WEB_HTML(html, " · <b>{card.late}</b>");
+    }
     WEB_HTML(html, "</small></li>\n");
 }
 
@@ -43,6 +45,7 @@ static void write_change(struct web_html *html, const struct store_event *event)
 {
     if (event->kind == STORE_EVENT_REWORDED ||
         event->kind == STORE_EVENT_WITHDRAWN ||
+        event->kind == STORE_EVENT_BLACKED_OUT ||
         event->kind == STORE_EVENT_RETRACTED) {
         WEB_HTML(html, "<li><small><b>");
         web_event_words(html, event);
@@ -50,16 +53,14 @@ static void write_change(struct web_html *html, const struct store_event *event)
     }
 }
 
-/* An article keeps the address of the wording that it was written about. */
 static void write_check(struct web_page *page, const struct store_chain *chain)
 {
     struct web_html *html = &page->html;
-    const struct store_chain current = store_wordings_as_current(chain);
     const struct store_event last = store_history_notice(chain, NULL);
     struct web_verdict_walk walk = {.whole = chain};
     size_t count = 0;
     WEB_HTML(html, "<h1 dir='auto'>");
-    web_part_headline(page, &current, CLAIM_LEN_MAX);
+    web_part_headline(page, chain, CLAIM_LEN_MAX);
     WEB_HTML(html, "</h1>\n<ul>");
     while (web_verdict_next_current(&walk)) {
         if (count++ < DESKS_MAX) {
@@ -73,7 +74,7 @@ static void write_check(struct web_page *page, const struct store_chain *chain)
     write_change(html, &last);
     WEB_HTML(html,
              "</ul><a href='{~}claim/{}/' target='_blank'>{card.more}</a>",
-             web_item_address(&current.item));
+             web_item_address(&chain->item));
 }
 
 void web_card_page(struct web_page *page, const struct store_chain *chain)

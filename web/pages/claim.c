@@ -40,7 +40,7 @@ static void begin(struct web_page *page, const struct store_chain *chain)
             chain->as_of_s == STORE_NOW && chain->item.body == STORE_BODY_HELD,
         .is_unlisted = chain->as_of_s != STORE_NOW || chain->item.is_retracted,
     };
-    if (chain->joint.standing == ASSAY_STANDING_CONTESTED) {
+    if (store_state_joint(chain)->standing == ASSAY_STANDING_CONTESTED) {
         head.description = web_finding_dispute(chain);
     } else if (web_verdict_next_current(&walk)) {
         fmt_reasons_summary(&walk.verdict->verdict, &summary);
@@ -74,18 +74,20 @@ static void write_rewording(struct web_page *page,
                             const struct store_chain *chain)
 {
     struct web_html *html = &page->html;
-    const struct store_chain *first = store_wordings_first(chain, chain);
+
     if (chain->is_replaced) {
         WEB_HTML(html,
                  "<div class='notice'><b>{claim.replaced}</b> "
                  "<a href='{~}claim/{}/'>{claim.new-wording}</a>",
-                 web_item_address(&store_wordings_current(chain, chain)->item));
-    } else if (first != chain) {
+                 web_id(ASSAY_ID_CLAIM,
+                        chain->has_too_many_joined
+                            ? &chain->replaced_by
+                            : &store_wordings_current(chain, chain)->item.id));
+    } else if (store_wordings_have_changed(chain)) {
         WEB_HTML(html,
                  "<div class='notice'><b>{change.reworded}</b>, {}. "
-                 "<a href='{~}claim/{}/'>{claim.first-wording}</a>",
-                 web_day(chain->item.row->record.payload.time_s),
-                 web_item_address(&first->item));
+                 "<a href='#related'>{claim.first-wording}</a>",
+                 web_day(chain->item.publication.time_s));
     } else {
         return;
     }
@@ -95,6 +97,18 @@ static void write_rewording(struct web_page *page,
         }
     }
     WEB_HTML(html, "</div>\n");
+}
+
+static void write_blackout(struct web_page *page,
+                           const struct store_chain *chain)
+{
+    const struct store_event event = store_history_blackout(chain);
+
+    if (event.kind != STORE_EVENT_NONE) {
+        WEB_HTML(&page->html, "<p class='notice'>{}</p>\n",
+                 WEB_SAY("claim.blacked-out", web_item_desk(page, event.of),
+                         web_event_day(&event)));
+    }
 }
 
 static void write_notices(struct web_page *page,
@@ -110,7 +124,7 @@ static void write_notices(struct web_page *page,
                  "<a href='./'>{claim.today}</a></p>\n",
                  WEB_SAY("claim.as-of", web_string(time)));
     }
-    if (item->is_retracted) {
+    if (item->is_retracted && !item->is_blacked_out) {
         WEB_HTML(html, "<p class='notice'><b>{}</b> {}</p>\n",
                  WEB_SAY("claim.withdrawn", web_item_desk(page, item),
                          web_day(item->retracted_s)),
@@ -120,6 +134,7 @@ static void write_notices(struct web_page *page,
         WEB_HTML(html, "<p class='notice'><b>{claim.invalid}</b></p>\n");
     }
     write_rewording(page, chain);
+    write_blackout(page, chain);
 }
 
 static void write_topics(struct web_page *page,
@@ -183,7 +198,13 @@ static void write_evidence(struct web_page *page,
 {
     struct web_section objections =
         web_section_begin(page, "claim.objections", NULL);
-    web_objections_write(page, chain, &chain->challenges);
+    for (size_t i = 0; i <= chain->joined_count; i++) {
+        const struct store_chain *wording = store_chain_at(chain, i);
+
+        if (store_wordings_have(chain, wording)) {
+            web_objections_write(page, chain, &wording->challenges);
+        }
+    }
     web_section_end(page, &objections);
     web_places_write(page, chain);
     web_sources_write(page, chain);
@@ -218,10 +239,19 @@ static void write_confirmed(struct web_page *page,
 
 void web_claim_page(struct web_page *page, const struct store_chain *chain)
 {
+    const char *asked = page->path;
+    char id[ASSAY_ID_TEXT_MAX];
+    char path[sizeof("claim//") + ASSAY_ID_TEXT_MAX];
+
+    /* At an earlier wording's address, the page still names its own. */
+    assay_id_format(ASSAY_ID_CLAIM, chain->item.id.hash, id);
+    (void)snprintf(path, sizeof(path), "claim/%s/", id);
+    page->path = path;
     web_witnesses_allow_rooms(page);
     begin(page, chain);
     web_claim_write(page, chain);
     web_page_end(page);
+    page->path = asked;
 }
 
 void web_claim_write(struct web_page *page, const struct store_chain *chain)

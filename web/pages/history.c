@@ -4,6 +4,7 @@
 #include "objections.h"
 #include "parts.h"
 #include "store/chain/answer.h"
+#include "store/fact_check/wordings.h"
 #include "verdict_walk.h"
 
 /* The newest events that fit beside a page. */
@@ -29,7 +30,12 @@ struct history {
 
 static bool is_later(const struct event *a, const struct event *b)
 {
-    return a->time_s != b->time_s ? a->time_s > b->time_s : a->lsn > b->lsn;
+    if (a->time_s != b->time_s) {
+        return a->time_s > b->time_s;
+    }
+    /* One publish record releases a claim and its verdict. */
+    return a->lsn != b->lsn ? a->lsn > b->lsn
+                            : a->by->row->lsn > b->by->row->lsn;
 }
 
 static void add(struct history *history, const struct store_row *row,
@@ -125,7 +131,13 @@ void web_history_write(struct web_page *page, const struct store_chain *whole)
     struct history history = {.page = page};
     struct web_verdict_walk walk = {.whole = whole};
     store_history_each(whole, add_event, &history);
-    add_objections(&history, claim, &whole->challenges);
+    for (size_t i = 0; i <= whole->joined_count; i++) {
+        const struct store_chain *wording = store_chain_at(whole, i);
+
+        if (store_wordings_have(whole, wording)) {
+            add_objections(&history, &wording->item, &wording->challenges);
+        }
+    }
     while (web_verdict_next(&walk)) {
         add_objections(&history, &walk.verdict->item,
                        &walk.verdict->challenges);

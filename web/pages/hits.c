@@ -6,6 +6,7 @@
 #include "formats/input/reasons.h"
 #include "parts.h"
 #include "places.h"
+#include "store/fact_check/date.h"
 #include "verdict_walk.h"
 
 #define BRIEF_COUNT 3
@@ -104,7 +105,7 @@ static void write_original(struct web_page *page,
 static void write_teaser(struct web_html *html, const struct store_chain *chain)
 {
     struct web_verdict_walk walk = {.whole = chain};
-    if (chain->joint.standing == ASSAY_STANDING_CONTESTED) {
+    if (store_state_joint(chain)->standing == ASSAY_STANDING_CONTESTED) {
         WEB_HTML(html, "<p>{}</p>", web_finding_dispute(chain));
     } else if (web_verdict_next_current(&walk)) {
         const struct assay_verdict *verdict = &walk.verdict->verdict;
@@ -145,7 +146,8 @@ static void write_facts(struct web_page *page, const struct search_hit *hit)
                  web_string(i + 1 < count ? ", " : " · "));
     }
     write_other_check(html, hit->chain);
-    WEB_HTML(html, "{}", web_day(hit->published_s));
+    WEB_HTML(html, "{}",
+             web_day(store_date_in_list(hit->chain, hit->published_s)));
     if (notice.kind != STORE_EVENT_NONE) {
         WEB_HTML(html, " · <b>");
         web_event_words(html, &notice);

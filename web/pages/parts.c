@@ -76,7 +76,14 @@ bool web_id_read(struct assay_bytes text, enum assay_id_type type,
 void web_part_headline(struct web_page *page, const struct store_chain *chain,
                        size_t len_max)
 {
-    struct web_finding finding = web_finding_of(chain);
+    web_part_joined_headline(page, chain, chain, len_max);
+}
+
+void web_part_joined_headline(struct web_page *page,
+                              const struct store_chain *whole,
+                              const struct store_chain *chain, size_t len_max)
+{
+    struct web_finding finding = web_finding_under(whole, chain);
     const struct assay_claim *claim = &chain->claim;
     web_finding_badge(&page->html, &finding);
     if (claim->text.len == 0) {

@@ -33,6 +33,11 @@ bool web_id_read(struct assay_bytes text, enum assay_id_type type,
 void web_part_headline(struct web_page *page, const struct store_chain *chain,
                        size_t len_max);
 
+/* The same for a claim that is joined to whole. */
+void web_part_joined_headline(struct web_page *page,
+                              const struct store_chain *whole,
+                              const struct store_chain *chain, size_t len_max);
+
 /* A paragraph with a record's text, if there is one. */
 void web_part_prose(struct web_page *page, struct assay_bytes text);
 

@@ -9,22 +9,20 @@
 #define HEADLINES_MAX 20
 
 static void write_headline(struct web_page *page,
+                           const struct store_chain *whole,
                            const struct store_chain *chain)
 {
     WEB_HTML(&page->html, "<li><a href='{~}claim/{}/' dir='auto'>",
              web_item_address(&chain->item));
-    web_part_headline(page, chain, TEXT_LEN_MAX);
+    web_part_joined_headline(page, whole, chain,
+                             chain->is_outdated ? SIZE_MAX : TEXT_LEN_MAX);
     WEB_HTML(&page->html, "</a>");
 }
 
-/* A joined claim has the finding of the whole. */
 static void write_joined(struct web_page *page, const struct store_chain *whole,
                          const struct store_chain *joined)
 {
-    struct store_chain shown = *whole;
-    shown.item = joined->item;
-    shown.claim = joined->claim;
-    write_headline(page, &shown);
+    write_headline(page, whole, joined);
     WEB_HTML(&page->html, "<small>{} · {}</small></li>\n",
              web_word("link.to", joined->is_replaced ? "replaces" : "same-as"),
              web_item_desk(page, &joined->item));
@@ -49,7 +47,7 @@ static void write_link(struct web_page *page,
     if (with_headline &&
         web_page_is_ok(page, web_visit_chain(page->visit, &link->other.id,
                                              &options, &other))) {
-        write_headline(page, other);
+        write_headline(page, other, other);
     } else {
         WEB_HTML(&page->html, "<li><a href='{~}claim/{}/'>{link.to}</a>",
                  web_id(ASSAY_ID_CLAIM, &link->other.id));

@@ -3,6 +3,7 @@
 
 #include "../html/look.h"
 #include "../html/preview.h"
+#include "../room/current_wording.h"
 #include "formats/text/characters.h"
 #include "formats/url/split.h"
 #include "parts.h"
@@ -74,8 +75,8 @@ static bool answer_preview(struct web_page *page, struct assay_bytes path)
         const struct store_chain_options options = {.page_max =
                                                         web_entries_max(page)};
 
-        web_page_is_ok(page,
-                       web_visit_chain(page->visit, &id, &options, &chain));
+        web_page_is_ok(page, web_current_wording_chain(page->visit, &id,
+                                                       &options, &chain));
     }
     const bool is_found = web_preview_is_of(chain);
 

@@ -2,6 +2,8 @@
 #include "verdict_walk.h"
 
 #include "../json/chain.h"
+#include "store/fact_check/date.h"
+#include "store/fact_check/state.h"
 
 bool web_verdict_next(struct web_verdict_walk *walk)
 {
@@ -14,6 +16,7 @@ bool web_verdict_next(struct web_verdict_walk *walk)
         }
         walk->verdict = &walk->chain->verdicts[walk->index++];
         if (walk->verdict->is_published &&
+            !walk->verdict->item.is_blacked_out &&
             walk->verdict->item.validity.state == ASSAY_STANDS) {
             return true;
         }
@@ -24,7 +27,8 @@ bool web_verdict_next(struct web_verdict_walk *walk)
 bool web_verdict_next_current(struct web_verdict_walk *walk)
 {
     while (web_verdict_next(walk)) {
-        if (web_verdict_counts(walk->verdict)) {
+        if (web_verdict_counts(walk->verdict) &&
+            store_state_shares_ratings(walk->whole, walk->chain)) {
             return true;
         }
     }
@@ -54,7 +58,7 @@ size_t web_verdict_teams(const struct store_chain *chain, size_t max,
 
 struct web_value web_verdict_date(const struct store_chain_verdict *verdict)
 {
-    return verdict->verdict.published.len > 0
-               ? web_date(verdict->verdict.published)
-               : web_day(verdict->item.row->record.payload.time_s);
+    const struct store_date date = store_date_of(&verdict->item);
+
+    return date.stated.len > 0 ? web_date(date.stated) : web_day(date.time_s);
 }

@@ -18,7 +18,8 @@ struct web_verdict_walk {
     size_t index;
 };
 
-/* Step to the next verdict, and to the next one that counts today. */
+/* Step to the next verdict, and to the next one that counts today and may stand
+ * beside the claim's words. */
 bool web_verdict_next(struct web_verdict_walk *walk);
 bool web_verdict_next_current(struct web_verdict_walk *walk);
 

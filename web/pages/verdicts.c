@@ -158,6 +158,27 @@ static void write_reasons(struct web_page *page,
     web_citations_write(page, walk->whole, &walk->verdict->item);
 }
 
+/* A desk must not get rid of an objection by blacking out a word. */
+static void write_objections(struct web_page *page,
+                             const struct web_verdict_walk *walk)
+{
+    const struct assay_publication *own = &walk->verdict->item.publication;
+
+    for (size_t at = 0; own->is_copy && at <= walk->whole->joined_count; at++) {
+        const struct store_chain *chain = store_chain_at(walk->whole, at);
+
+        for (size_t i = 0; i < chain->verdict_count; i++) {
+            const struct store_chain_verdict *other = &chain->verdicts[i];
+
+            if (other->item.is_blacked_out &&
+                assay_id_equal(&other->item.publication.origin, &own->origin)) {
+                web_objections_write(page, walk->whole, &other->challenges);
+            }
+        }
+    }
+    web_objections_write(page, walk->whole, &walk->verdict->challenges);
+}
+
 static void write_verdict(struct web_page *page,
                           const struct web_verdict_walk *walk)
 {
@@ -183,12 +204,15 @@ static void write_verdict(struct web_page *page,
     web_witnesses_write(page, &verdict->item);
     web_histories_write(page, verdict);
     write_state(page, verdict);
+    if (walk->chain->is_outdated) {
+        write_notice(page, web_word("verdict.earlier", NULL), ASSAY_BYTES_NONE);
+    }
     if (has_words) {
         write_reasons(page, walk);
     } else {
         WEB_HTML(html, "<p><i>{text.gone}</i></p>");
     }
-    web_objections_write(page, walk->whole, &verdict->challenges);
+    write_objections(page, walk);
     WEB_HTML(html, "</article>\n");
 }
 
@@ -208,8 +232,10 @@ void web_verdicts_write(struct web_page *page, const struct store_chain *whole)
                  WEB_SAY("claim.found", web_count(joint->team_count)));
     }
     WEB_HTML(html, "<div class='verdicts'>");
-    while (web_verdict_next_current(&walk)) {
-        write_verdict(page, &walk);
+    while (web_verdict_next(&walk)) {
+        if (web_verdict_counts(walk.verdict)) {
+            write_verdict(page, &walk);
+        }
     }
     WEB_HTML(html, "</div>\n");
     for (size_t i = 0; i <= whole->joined_count; i++) {

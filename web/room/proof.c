@@ -5,6 +5,7 @@
 #include "protocol/proof/proof_form.h"
 #include "protocol/proof/proof_write.h"
 #include "protocol/rules/endorsement.h"
+#include "protocol/rules/publication.h"
 #include "store/public/visibility.h"
 #include "store/refs.h"
 #include "store/transfer/prove.h"
@@ -100,8 +101,23 @@ static bool takes_back(struct making *making,
     return false;
 }
 
+/* Whether a record is of a counted team, and was public. */
+static bool was_for_readers(struct making *making,
+                            const struct assay_record *record)
+{
+    const struct assay_authority *by = author_of(making, record);
+    struct assay_publication publication;
+
+    return by != NULL && web_visit_shows_team(making->visit, &by->team) &&
+           is_ok(making, assay_publication_find(
+                             store_view_logs(making->visit->view),
+                             making->validity, record, &publication)) &&
+           publication.was_public;
+}
+
 /* A record that the room does not show still comes, as an envelope without
- * words, if it changes how another record counts. */
+ * words, if it changes how another record counts, or is part of the check's
+ * history. */
 static bool belongs(void *context, const struct store_row *row)
 {
     struct making *making = context;
@@ -114,7 +130,8 @@ static bool belongs(void *context, const struct store_row *row)
     case ASSAY_KIND_RETRACT:
         return is_on_own(making, &row->record);
     case ASSAY_KIND_VERDICT:
-        return takes_back(making, &row->record);
+        return was_for_readers(making, &row->record) ||
+               takes_back(making, &row->record);
     default:
         return false;
     }
@@ -176,6 +193,42 @@ static void add_passages(struct making *making,
     }
 }
 
+/* RECORDS 10.5: "[ "withheld", id ]" */
+static void add_if_withheld(struct making *making, const struct store_row *row,
+                            struct assay_cbor_writer *out)
+{
+    if (row->record.body.data == NULL &&
+        (row->is_erased || !web_visit_shows(making->visit, row)) &&
+        was_for_readers(making, &row->record)) {
+        assay_proof_write_word(out, ASSAY_PROOF_WITHHELD);
+        write_hash(out, row->record.id.hash);
+    }
+}
+
+/* A verdict itself, or a claim's links to earlier wordings. */
+static void add_withheld(struct making *making,
+                         const struct assay_record *record,
+                         struct assay_cbor_writer *out)
+{
+    struct store_view *view = making->visit->view;
+    struct store_row row;
+    uint64_t cursor = 0;
+
+    if (record->payload.kind == ASSAY_KIND_VERDICT &&
+        record->body.data == NULL &&
+        is_ok(making, store_view_by_id(view, &record->id, &row))) {
+        add_if_withheld(making, &row, out);
+    }
+    while (record->payload.kind == ASSAY_KIND_CLAIM &&
+           is_ok(making, store_refs_next(view, &record->id, ASSAY_KIND_LINK,
+                                         &cursor, &row))) {
+        if (assay_record_is_on(&row.record, &record->id) &&
+            assay_record_about(&row.record, ASSAY_REL_REPLACES) != NULL) {
+            add_if_withheld(making, &row, out);
+        }
+    }
+}
+
 static void add_items(void *context, const struct assay_record *record,
                       struct assay_cbor_writer *out)
 {
@@ -195,6 +248,7 @@ static void add_items(void *context, const struct assay_record *record,
     if (record->body.data != NULL && !assay_body_is_malformed(record)) {
         add_passages(making, record, out);
     }
+    add_withheld(making, record, out);
 }
 
 static bool is_shown(struct making *making, const struct store_row *claim)

@@ -113,6 +113,9 @@ static void add_companions(struct web_links *links, const char *page)
 
     if (assay_ascii_has(path, 0, "/claim/")) {
         add(links, "/card", id, "");
+        if (links->room->url != NULL) {
+            add(links, "/claim", id, WEB_OEMBED_FILE);
+        }
         add(links, "/api/v1/claims", id, "chain.json");
         add(links, "/api/v1/claims", id, "proof");
     } else if (assay_ascii_has(path, 0, "/team/")) {

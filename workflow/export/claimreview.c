@@ -158,6 +158,9 @@ static void put_notice(struct fmt_doc *doc, json_t *review,
         return;
     }
     fmt_doc_put_time(doc, review, "dateModified", held->notice_s);
+    if (held->notice == STORE_EVENT_BLACKED_OUT) {
+        return;
+    }
     if (held->notice == STORE_EVENT_REVIEW) {
         fmt_doc_put_word(doc, review, "creativeWorkStatus", "Under review");
         return;
@@ -201,7 +204,7 @@ static json_t *element_of(struct markup *markup)
     json_t *reviews = fmt_doc_list(doc);
 
     fmt_doc_put_time(doc, element, "dateCreated",
-                     markup->held.row.record.payload.time_s);
+                     markup->held.item.publication.time_s);
     put_url(markup, element);
     fmt_doc_add(doc, reviews, review_of(markup));
     fmt_doc_put(doc, element, "item", reviews);

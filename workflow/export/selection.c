@@ -88,11 +88,8 @@ bool export_selection_has(const struct export_selection *selection,
         return true;
     }
     const struct assay_buffer *claims = &selection->claims;
-    const struct assay_bytes date = held->check.texts[FMT_CHECK_PUBLISHED];
-    const bool is_stated = date.data != (const uint8_t *)held->signed_on;
 
-    return search_query_admits(&selection->query, &held->claim, &held->row,
-                               is_stated ? date : ASSAY_BYTES_NONE,
+    return search_query_admits(&selection->query, &held->claim, &held->item,
                                held->check.rating) &&
            (!selection->has_searched ||
             (claims->len > 0 && bsearch(held->claim_id.hash, claims->data,

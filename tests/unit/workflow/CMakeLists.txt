@@ -22,6 +22,8 @@ assay_test(NAME workflow_partners SOURCES test_partners.c
   LIBS assay_test_desks)
 assay_test(NAME workflow_publish SOURCES test_publish.c
   LIBS assay_test_desks)
+assay_test(NAME workflow_readers SOURCES test_readers.c
+  LIBS assay_test_desks)
 assay_test(NAME workflow_round_trip SOURCES test_round_trip.c
   LIBS assay_test_desks)
 assay_test(NAME workflow_website SOURCES test_website.c

@@ -89,7 +89,7 @@ static void public_sources_travel_with_stance_and_note(void **state)
                         "https://port.example/1 [supports] Table 2");
 }
 
-static void a_check_has_its_current_wording_and_its_notice(void **state)
+static void a_check_has_its_rated_text_and_its_notice(void **state)
 {
     struct desk *desk = *state;
 
@@ -101,7 +101,7 @@ static void a_check_has_its_current_wording_and_its_notice(void **state)
     desk->now_s += DESK_DAY_S;
     DESK_RUN(desk, "claim", "correct", claim.text, "--text", "Ferries fly.",
              "--note", "Misheard.");
-    assert_string_equal(desk_column(desk, "claim"), "Ferries fly.");
+    assert_string_equal(desk_column(desk, "claim"), "Boats fly.");
     assert_string_equal(desk_column(desk, "assay-notice"), "reworded");
     assert_string_equal(desk_import_file(desk, "a",
                                          desk_export(desk, false, NULL),
@@ -167,7 +167,7 @@ int main(void)
         DESK_TEST(released_columns_keep_their_names_and_places),
         DESK_TEST(drafts_and_withdrawn_checks_stay_inside),
         DESK_TEST(public_sources_travel_with_stance_and_note),
-        DESK_TEST(a_check_has_its_current_wording_and_its_notice),
+        DESK_TEST(a_check_has_its_rated_text_and_its_notice),
         DESK_TEST(a_check_must_pass_every_filter),
         DESK_TEST(a_feed_comes_in_pages_with_the_scale_of_claimreview),
         DESK_TEST(formulas_and_markup_stay_text),

@@ -62,7 +62,8 @@ function* describe({ ok, problems, chain }) {
   const messages = JSON.parse(readFileSync(file, "utf8"));
   if (ok && chain) {
     const claim = chain.records.find(({ id }) => id === chain.claim);
-    const counts = claim?.state === "stands" && !claim.isRetracted;
+    const counts = claim?.state === "stands" &&
+      (!claim.isRetracted || claim.isBlackedOut);
     yield `Claim${counts ? "" : " (withdrawn)"}: ${oneLine(claim?.body?.text)}`;
     yield `Standing: ${chain.joint.standing}`;
     for (const { body, team } of countedVerdicts(chain)) {

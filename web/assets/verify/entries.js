@@ -6,6 +6,7 @@ import { remembered } from "./collections.js";
 import { formatId, idOf } from "./id.js";
 import { KIND, kindName } from "./kinds.js";
 import { memberName, profileOf, wordOf } from "./rules/names.js";
+import { publicTimeOf, wasPublic } from "./rules/publication.js";
 
 /** @import { SignedRecord } from "./record.js" */
 /** @import { Author, Team } from "./rules/authority.js" */
@@ -21,6 +22,7 @@ const judgeVerdict = (rules, verdict) => ({
   signoffs: rules.signoffsOf(verdict),
   signoffsNeeded: rules.authorOf(verdict)?.signoffs ?? 0,
   isPublished: rules.isPublished(verdict),
+  publicSince: wasPublic(rules, verdict) ? publicTimeOf(rules, verdict) : null,
   isSuperseded: rules.isSuperseded(verdict),
   isUnderReview: rules.isUnderReview(verdict),
   isCurrent: rules.isCurrent(verdict),
@@ -51,6 +53,7 @@ export function entriesOf(rules) {
       body: rules.bodyOf(record),
       isMalformed: isMalformed(record),
       isRetracted: rules.isRetracted(record),
+      isBlackedOut: rules.isBlackedOut(record),
       verdict: isVerdict ? judgeVerdict(rules, record) : undefined,
     };
   });

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // What a room's headline says of a claim, before it is put into words.
-import { KIND, RATING_SIDES } from "./kinds.js";
+import { KIND, RATING_SIDES, RELATION } from "./kinds.js";
+import { named } from "./payload.js";
+import { subjectOf } from "./rules/counting.js";
 import { wordOf } from "./rules/names.js";
-import { basisOf } from "./rules/standing.js";
+import { wasPublic } from "./rules/publication.js";
+import { basisOf, tallyOf } from "./rules/standing.js";
 
 /** @import { SignedRecord } from "./record.js" */
 /** @import { Rules } from "./rules/counting.js" */
@@ -55,29 +58,62 @@ export function otherChecks(rules, claims) {
     .filter((source) => !signed.includes(rules.bodyOf(source)?.url));
 }
 
-/** @type {(rules: Rules, claims: SignedRecord[]) => string[]} */
-function reasonsForNone(rules, claims) {
-  const retracted = publishedVerdicts(rules, claims)
-    .filter((each) => rules.isAccepted(each) && rules.isRetracted(each));
-  if (retracted.some((verdict) => mustBeShown(rules, verdict))) {
+/**
+ * Whether an earlier wording that is not joined may have a verdict.
+ * @type {(rules: Rules, claim: SignedRecord) => boolean}
+ */
+const mayBeReworded = (rules, claim) =>
+  [...rules.withheld].some((id) => !rules.proof.records.has(id)) ||
+  rules.repliesTo(claim.id, KIND.link)
+    .some((link) => named(link, RELATION.replaces).length > 0);
+
+/**
+ * Each state of store/fact_check/state.h that fits. A proof does not tell
+ * whether missing words were hidden or erased.
+ * @type {(rules: Rules, joint: Joint) => string[]}
+ */
+function reasonsForNone(rules, { claims, verdicts, outdated }) {
+  if (outdated.has(claims[0].id)) {
+    return ["replaced"];
+  }
+  if (verdicts.length > 0) {
+    return ["reworded"];
+  }
+  const past = claims.flatMap(({ id }) => rules.repliesTo(id, KIND.verdict))
+    .filter((each) => rules.isAccepted(each) && wasPublic(rules, each));
+  if (past.some((each) => !rules.isBlackedOut(each) &&
+    (rules.isRetracted(each) || !rules.isPublished(each)))) {
     return ["retracted"];
   }
-  const reason = otherChecks(rules, claims).length > 0 ? "elsewhere" : "none";
-  const reasons = rules.bodyOf(claims[0]) ? [reason] : [reason, "erased"];
-  return retracted.length > 0 ? [...reasons, "retracted"] : reasons;
+  if (past.some((v) => rules.withheld.has(v.id) || rules.isBlackedOut(v))) {
+    return ["taken-down", "erased"];
+  }
+  return [
+    otherChecks(rules, claims).length > 0 ? "elsewhere" : "none",
+    ...([claims[0], ...past].every(({ body }) => body) ? [] : ["erased"]),
+    ...(mayBeReworded(rules, claims[0]) ? ["reworded"] : []),
+  ];
 }
 
 /**
+ * Only the ratings that were given for today's text stand beside it.
  * @param {Rules} rules
  * @param {Joint} joint
  */
-export const headlineOf = (rules, joint) => ({
-  standing: joint.standing,
-  ratings: joint.ratings,
-  ...summaryOf(joint.voices),
-  isWithdrawn: rules.isRetracted(joint.claims[0]),
-  ownWords: joint.verdicts
-    .filter((verdict) => !basisOf(rules, verdict)?.isRepeat)
-    .flatMap((verdict) => wordOf(rules, verdict) ?? []),
-  reasonsForNone: reasonsForNone(rules, joint.claims),
-});
+export function headlineOf(rules, joint) {
+  const { claims: [claim], outdated } = joint;
+  const isOutdated = outdated.has(claim.id);
+  const fitting = joint.verdicts.filter((verdict) =>
+    !isOutdated && !outdated.has(subjectOf(verdict) ?? ""));
+  const { standing, ratings, voices } = tallyOf(rules, fitting);
+  return {
+    standing,
+    ratings,
+    ...summaryOf(voices),
+    isWithdrawn: !isOutdated && rules.isWithdrawn(claim),
+    ownWords: fitting
+      .filter((verdict) => !basisOf(rules, verdict)?.isRepeat)
+      .flatMap((verdict) => wordOf(rules, verdict) ?? []),
+    reasonsForNone: reasonsForNone(rules, joint),
+  };
+}

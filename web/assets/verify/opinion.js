@@ -4,13 +4,12 @@
 // (records.md, 14.5).
 import { headlineOf } from "./headline.js";
 import { formatId, idOf } from "./id.js";
-import { KIND, RELATION } from "./kinds.js";
-import { named } from "./payload.js";
+import { KIND } from "./kinds.js";
+import { compareHistories } from "./omissions.js";
 import { extrasOf, readProof } from "./proof.js";
 import { checkRecord } from "./record.js";
 import { unlessRefused } from "./refusal.js";
-import { Rules, subjectOf } from "./rules/counting.js";
-import { profileOf } from "./rules/names.js";
+import { Rules } from "./rules/counting.js";
 import { jointOf } from "./rules/standing.js";
 import { datingOf, historiesOf, witnessesOf } from "./rules/witnesses.js";
 
@@ -58,67 +57,6 @@ function merge(first, others) {
   return rules;
 }
 
-/** @type {(rules: Rules, id: string) => boolean} */
-function hasEffect(rules, id) {
-  const verdict = rules.proof.records.get(id);
-  return !!verdict && rules.isUpheld(verdict) && rules.isPublished(verdict) &&
-    (!!verdict.body || named(verdict, RELATION.supersedes).length > 0);
-}
-
-/** @type {(first: Rules, all: Rules, verdict: SignedRecord) =>
- *   string | undefined} */
-function sortOfVerdict(first, all, verdict) {
-  const team = all.authorOf(verdict)?.team.id;
-  /** @param {SignedRecord} [other] */
-  const isOwn = (other) => other?.kind === KIND.verdict && !!other.body &&
-    first.authorOf(other)?.team.id === team;
-  const addsWords = verdict.body && !first.proof.records.get(verdict.id)?.body;
-  if (!hasEffect(all, verdict.id) ||
-    (hasEffect(first, verdict.id) && !addsWords)) {
-    return undefined;
-  }
-  const older = named(verdict, RELATION.supersedes);
-  if (older.some((id) => isOwn(first.proof.records.get(id)))) {
-    return "correction";
-  }
-  const siblings = first.naming(subjectOf(verdict) ?? "", KIND.verdict);
-  return siblings.some(isOwn) ? "verdict" : undefined;
-}
-
-/** @type {(first: Rules, all: Rules, record: SignedRecord) =>
- *   string | undefined} */
-function sortOf(first, all, record) {
-  const { records } = first.proof;
-  if (record.kind === KIND.retract) {
-    const target = records.get(subjectOf(record) ?? "");
-    const twin = all.proof.records.get(target?.id ?? "");
-    const isNew = target && target.kind !== KIND.desk &&
-      !first.isRetracted(target);
-    return isNew && twin && all.retractionOf(twin) === record
-      ? "retraction"
-      : undefined;
-  }
-  if (record.kind === KIND.revoke || record.kind === KIND.rotate) {
-    const grant = all.proof.records.get(record.grant.revoked ?? record.auth);
-    return grant && records.has(grant.id) && !records.has(record.id) &&
-      all.isSameTeam(grant, record) ? "revocation" : undefined;
-  }
-  return record.kind === KIND.verdict
-    ? sortOfVerdict(first, all, record)
-    : undefined;
-}
-
-/** @type {(first: Rules, all: Rules) =>
- *   {what: string, id: string, name?: string}[]} */
-const leftOutOf = (first, all) =>
-  [...all.proof.records.values()].flatMap((record) => {
-    const team = all.stateOf(record) === "stands" && all.authorOf(record)?.team;
-    const what = team && sortOf(first, all, record);
-    return team && what
-      ? { what, id: idOf(record), name: profileOf(all, team).name }
-      : [];
-  });
-
 /**
  * The witnesses that another room doesn't count, and the records that are late
  * only once its witnesses are heard.
@@ -165,7 +103,7 @@ export function secondOpinion(bytes, answers) {
   return {
     /** For each answer, unless it is no valid proof of the claim. */
     answers: others.map((other) => other && hear(first, new Rules(other))),
-    leftOut: leftOutOf(first, all),
+    ...compareHistories(first, all),
     histories: historiesOf(all),
     headline: headlineOf(all, jointOf(all, claim)),
   };

@@ -98,8 +98,9 @@ export class Batch {
   /**
    * Returns the new record's id.
    * @param {Draft} draft
+   * @param {number} [time] A set hour.
    */
-  async sign(draft) {
+  async sign(draft, time = this.time) {
     const last = this.records.at(-1);
     const prev = last ? [last] : [...this.heads];
     const seq = (prev[0]?.seq ?? 0) + 1;
@@ -111,7 +112,7 @@ export class Batch {
       auth: hex(this.member.me.grant),
       seq,
       prev: prev.slice(0, PREV_MAX).map(({ id }) => hex(id)),
-      time: this.time,
+      time,
     });
     this.records.push(record);
     return record.id;

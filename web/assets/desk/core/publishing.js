@@ -80,21 +80,24 @@ export async function release(batch, ids, { id, check, at }) {
   const left = [...new Set(ids)];
   need(me.may_publish, "forbidden", "You can't publish. Ask an editor.");
   need(!Number.isNaN(at), "invalid", "The hour is not a time.");
+  const hour = typeof at === "number" ? Math.ceil(at) : undefined;
+  const isAhead = hour === undefined || hour > now();
+  need(isAhead, "past", "This hour is over. Choose a later one.");
   while (left.length > 0) {
     const part = left.splice(0, RELEASES_MAX);
     const about = drafts.naming(RELATION.releases, part);
-    await batch.sign({ kind: KIND.publish, body: {}, about });
+    // The publish record gives the check its date.
+    await batch.sign({ kind: KIND.publish, body: {}, about }, hour);
   }
-  if (typeof at !== "number") {
+  if (hour === undefined) {
     return outcome(id, true);
   }
-  need(at > now(), "past", "This hour is over. Choose a later one.");
   batch.tried = batch.records.splice(0);
-  batch.aim.at = Math.ceil(at);
+  batch.aim.at = hour;
   const plan = batch.tried.map(({ item }) => item);
   need(plan.length <= PLAN_MAX, "too-long", "The check is too large for this.");
   const draft = drafts.heldFor(drafts.reply(KIND.schedule, check), me.team);
-  const body = { 2: [Math.ceil(at), plan] };
+  const body = { 2: [hour, plan] };
   const schedule = await batch.sign({ ...draft, body });
   return { id, is_published: false, schedule };
 }

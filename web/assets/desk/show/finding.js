@@ -40,6 +40,15 @@ export function finding(verdicts) {
   return badge(range[0], keys.map((key) => t(key)).join(" "));
 }
 
+/**
+ * The finding of a check, or the node's reason why it has none.
+ * @type {(check: Json, verdicts: Json[]) => HTMLElement}
+ */
+export const stateBadge = ({ check_state: state = "rated" }, verdicts) =>
+  state === "rated"
+    ? finding(verdicts)
+    : h("span", "finding", t(`finding.${state}`));
+
 /** @param {string | null | undefined} text */
 export function excerpt(text, max = EXCERPT_MAX) {
   const letters = [...(text ?? t("text.gone"))];
@@ -88,7 +97,7 @@ export function checkedRow(claim, ...facts) {
   const other = verdicts.length === 0 && claim.elsewhere?.body;
   return claimRow(
     claim,
-    other ? h("span", "finding", t("finding.elsewhere")) : finding(verdicts),
+    stateBadge(claim, verdicts),
     ...facts,
     claim.is_hidden && h("mark", "", t("check.hidden")),
     other && t("source.check", { name: other.desk, text: other.desk_word }),
@@ -98,6 +107,6 @@ export function checkedRow(claim, ...facts) {
       .filter((note) => !verdicts.some(({ key }) => key === note.key))
       .map((note) => h("mark", "", onIt(note))),
     ...[...new Set(verdicts.map(deskOf))].map(said),
-    date ? day(date) : when((verdicts[0] ?? claim).time),
+    date ? day(date) : when((verdicts[0] ?? claim).public_since ?? claim.time),
   );
 }

@@ -9,7 +9,7 @@ import { go } from "../page/stage.js";
 import { day, say, t } from "../page/words.js";
 import { notesOf } from "../session.js";
 import {
-  authorOf, claimRow, finding, onIt, publishedOn,
+  authorOf, claimRow, finding, onIt, publishedOn, stateBadge,
 } from "../show/finding.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -56,7 +56,7 @@ function row(team, claim) {
   const authors = new Set((ours.length > 0 ? ours : [claim]).map(authorOf));
   return claimRow(
     claim,
-    (isDone || ours.length > 0) && finding(isDone ? published : ours),
+    isDone ? stateBadge(claim, published) : ours.length > 0 && finding(ours),
     ...claim.states.map((/** @type {string} */ state) =>
       h("b", "", t(`all.state.${state}`))),
     claim.is_hidden && h("mark", "", t("check.hidden")),

@@ -62,6 +62,7 @@ export async function loadCheck({ desk, overview }, wording) {
     wordings: own.map(({ claim }) => claim),
     drafts: ours.filter((v) => waiting.some((w) => w.id === v.record.id)),
     theirs: verdicts.filter((v) => isPublic(v) && !published.includes(v)),
+    outdated: all.filter((e) => e.is_outdated).flatMap((e) => e.verdicts),
     allSources: unique(all.flatMap((evidence) => evidence.sources)),
   };
 }

@@ -8,7 +8,7 @@ import { acts, byline, columns, h, list, said } from "../page/dom.js";
 import { refresh, watch } from "../page/stage.js";
 import { day, has, say, section, t, when } from "../page/words.js";
 import {
-  authorOf, deskOf, excerpt, finding, headline,
+  authorOf, deskOf, excerpt, headline, stateBadge,
 } from "../show/finding.js";
 import { endGuide, guide } from "../show/guide.js";
 import { publicAddress, share } from "../show/share.js";
@@ -44,7 +44,7 @@ function verdictRow(session, check, verdict, ...tools) {
   const approvals = isOurs ? verdict.endorsements : [];
   const facts = [
     said(isOurs ? authorOf(record) : deskOf(record)),
-    published ? day(published) : when(record.time),
+    published ? day(published) : when(verdict.public_since ?? record.time),
     ...approvals
       .filter((approval) => approval.counts)
       .map((each) => t("check.approved", { name: authorOf(each.record) })),
@@ -53,6 +53,7 @@ function verdictRow(session, check, verdict, ...tools) {
     verdict,
     facts,
     retraction && aside(t("finding.withdrawn"), retraction.reason),
+    check.outdated.includes(verdict) && h("p", "notice", t("verdict.earlier")),
     review && aside(t("doubt.mark"), review.reason),
     verdict.rests_on?.is_stale && h("p", "notice", t("check.stale")),
     sourceList(citedBy(check, verdict), (source) =>
@@ -198,11 +199,13 @@ function rail(session, check) {
 function draw(session, check) {
   const { claim } = check.chain;
   const { state } = claim.record;
-  const found = [...check.published, ...check.theirs.filter(counts)];
-  const stage = state.retraction
-    ? "finding.withdrawn"
-    : found.length === 0 && check.waiting.length > 0 && "judge";
-  const mark = stage ? h("span", "finding", t(stage)) : finding(found);
+  const found = [...check.published, ...check.theirs.filter(counts)]
+    .filter((verdict) => !check.outdated.includes(verdict));
+  const isAtWork =
+    !state.retraction && found.length === 0 && check.waiting.length > 0;
+  const mark = isAtWork
+    ? h("span", "finding", t("judge"))
+    : stateBadge(check.chain, found);
   const page = publicAddress(session.overview, "claim", publicId(check));
   const isInside = state.is_waiting && !check.chain.last_published;
   const isHidden = check.chain.is_hidden;

@@ -8,7 +8,7 @@ import { acts, byline, columns, h, list, prose, said } from "../page/dom.js";
 import { announce, refresh, watch } from "../page/stage.js";
 import { say, section, t, when } from "../page/words.js";
 import {
-  claimRow, deskOf, excerpt, finding, publishedOn,
+  claimRow, deskOf, excerpt, finding, publishedOn, stateBadge,
 } from "../show/finding.js";
 import { withoutMarks } from "./markdown.js";
 import { objectionView, orProposal } from "./objections.js";
@@ -56,7 +56,8 @@ function matchRow(session, { ours, theirs }) {
     await refresh();
   }
   const both = [ours, theirs].map((claim) =>
-    h("div", "", claimRow(claim, finding(publishedOn(claim)), deskOf(claim))),
+    h("div", "",
+      claimRow(claim, stateBadge(claim, publishedOn(claim)), deskOf(claim))),
   );
   return [
     h("div", "pair", both),

@@ -13,7 +13,7 @@ import { moveNotice } from "../people/moving.js";
 import { nodeNotice } from "../people/settings.js";
 import { membersOf, notesOf } from "../session.js";
 import {
-  authorOf, checkedRow, claimRow, excerpt, finding, publishedOn,
+  authorOf, checkedRow, claimRow, excerpt, finding, publishedOn, stateBadge,
 } from "../show/finding.js";
 import { guide } from "../show/guide.js";
 import { needsDecision, waitsFor } from "./approve.js";
@@ -48,7 +48,7 @@ const takeDownRows = (team, { claims }) =>
     if (!request) return [];
     const mark = h("mark", "", t("take-down.mark"));
     const facts = [said(request.name ?? t("member")), when(request.time), mark];
-    return [claimRow(claim, finding(publishedOn(claim)), ...facts)];
+    return [claimRow(claim, stateBadge(claim, publishedOn(claim)), ...facts)];
   });
 
 /**

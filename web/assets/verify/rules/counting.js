@@ -15,6 +15,14 @@ import { Authority } from "./authority.js";
 /** @type {(record: SignedRecord) => string | undefined} */
 export const subjectOf = (record) => named(record, RELATION.on)[0];
 
+/**
+ * Whether a retraction is a black-out's: it only removes words (12.8).
+ * @param {SignedRecord} retraction
+ */
+export const blacksOut = (retraction) =>
+  [RELATION.erases, RELATION.editedFrom].every((relation) =>
+    named(retraction, relation).includes(subjectOf(retraction) ?? ""));
+
 /** Answers all questions about the records of one proof. */
 export class Rules extends Authority {
   #naming;
@@ -23,6 +31,7 @@ export class Rules extends Authority {
   constructor(proof) {
     super(proof);
     this.uncounted = new Set(extrasOf(proof, "uncounted").map(asHex));
+    this.withheld = new Set(extrasOf(proof, "withheld").map(asHex));
     this.#naming = indexBy(proof.records.values(), ({ kind, auth, about }) =>
       [...about, ...(kind === KIND.profile ? [{ id: auth }] : [])].map(
         ({ id }) => `${kind} ${id}`,
@@ -60,7 +69,8 @@ export class Rules extends Authority {
   }
 
   /**
-   * Of the retractions that count, the one with the smallest id.
+   * Of the retractions that count, the one with the smallest id. A black-out's
+   * comes last.
    * @type {(record: SignedRecord) => SignedRecord | undefined}
    */
   retractionOf = remembered((record) => {
@@ -68,16 +78,28 @@ export class Rules extends Authority {
     const mayBe = !isAuthorityKind(record.kind) && record.kind !== KIND.retract;
     return (mayBe ? this.repliesTo(record.id, KIND.retract) : [])
       .filter((r) => this.stateOf(r) === "stands" && this.isSameTeam(r, record))
-      .sort(byId)
+      .sort((a, b) => +blacksOut(a) - +blacksOut(b) || byId(a, b))
       .find((retraction) => {
         const by = this.authorOf(retraction);
-        return by?.role === "editor" || by?.person === person;
+        const mayAlone = by?.person === person && record.kind !== KIND.takedown;
+        return by?.role === "editor" || mayAlone;
       });
   });
 
   /** @param {SignedRecord} record */
   isRetracted(record) {
     return this.retractionOf(record) !== undefined;
+  }
+
+  /** @param {SignedRecord} record */
+  isBlackedOut(record) {
+    const retraction = this.retractionOf(record);
+    return !!retraction && blacksOut(retraction);
+  }
+
+  /** @param {SignedRecord} record */
+  isWithdrawn(record) {
+    return this.isRetracted(record) && !this.isBlackedOut(record);
   }
 
   /** @param {SignedRecord} record */
@@ -153,15 +175,24 @@ export class Rules extends Authority {
   }
 
   /** @param {SignedRecord} record */
+  needsRelease(record) {
+    return named(record, RELATION.heldFor).length > 0;
+  }
+
+  /** @param {SignedRecord} record */
   isReleased(record) {
-    if (named(record, RELATION.heldFor).length === 0) {
-      return true;
-    }
+    return !this.needsRelease(record) || this.releasesOf(record).length > 0;
+  }
+
+  /** @param {SignedRecord} record */
+  releasesOf(record) {
     return this.naming(record.id, KIND.publish)
       .filter((p) => named(p, RELATION.releases).includes(record.id))
       .filter((p) => this.stateOf(p) === "stands" && this.isSameTeam(p, record))
-      .map((publish) => this.authorOf(publish))
-      .some((by) => by?.role === "editor" || by?.signoffs === 0);
+      .filter((publish) => {
+        const by = this.authorOf(publish);
+        return by?.role === "editor" || by?.signoffs === 0;
+      });
   }
 
   /** @param {SignedRecord} verdict */

@@ -12,7 +12,9 @@ const { on, sameAs, replaces, apart } = RELATION;
 
 /** @type {(rules: Rules, record: SignedRecord) => boolean} */
 const isInForce = (rules, record) =>
-  rules.isUpheld(record) && !rules.isWaiting(record);
+  rules.stateOf(record) === "stands" && !rules.isWaiting(record) &&
+  (!rules.isRetracted(record) ||
+    (record.kind === KIND.claim && rules.isBlackedOut(record)));
 
 /**
  * The links of a claim that count, each with the claim at its other end.

@@ -4,6 +4,7 @@
 import { KIND, RELATION, SIDES } from "../kinds.js";
 import { named } from "../payload.js";
 import { joinedClaims } from "./joining.js";
+import { isSameButForBlackouts, newestCopyOf } from "./publication.js";
 
 /** @import { SignedRecord } from "../record.js" */
 /** @import { Rules } from "./counting.js" */
@@ -44,10 +45,10 @@ function stepFrom(rules, verdict, rating) {
   if (record?.kind !== KIND.verdict || rules.isSameTeam(record, verdict)) {
     return undefined;
   }
-  const isRepeat = (rules.bodyOf(record)?.rating ?? rating) === rating;
-  const holds =
-    rules.isUpheld(record) && rules.correctionsOf(record).length === 0;
-  return { id, record, isRepeat, holds };
+  const copy = newestCopyOf(rules, record);
+  const isRepeat = (rules.bodyOf(copy)?.rating ?? rating) === rating;
+  const holds = rules.isUpheld(copy) && rules.correctionsOf(copy).length === 0;
+  return { id, record, copy, isRepeat, holds };
 }
 
 /**
@@ -62,10 +63,10 @@ function originOf(rules, verdict) {
     if (!basis?.isRepeat) {
       break;
     }
-    if (!basis.record || !basis.holds) {
+    if (!basis.copy || !basis.holds) {
       return basis.holds ? basis.id : undefined;
     }
-    at = basis.record;
+    at = basis.copy;
   }
   return rules.authorOf(at)?.team.id;
 }
@@ -109,6 +110,39 @@ export const standingOf = (rules, claim) =>
   weigh(currentOn(rules, claim).map((each) => rules.bodyOf(each)?.rating));
 
 /**
+ * Whether the current wording has another text, for all that is known.
+ * @param {Rules} rules
+ * @param {ReturnType<typeof joinedClaims>} joined
+ * @param {SignedRecord} claim
+ */
+function isOutdated(rules, joined, claim) {
+  const current = successorsOf(joined, claim).at(-1) ?? claim;
+  const text = rules.bodyOf(current)?.text;
+  return ![...joined.keys()]
+    .filter((copy) => isSameButForBlackouts(rules, claim, copy))
+    .some((copy) =>
+      copy === current || (!!text && rules.bodyOf(copy)?.text === text));
+}
+
+/**
+ * @param {Rules} rules
+ * @param {SignedRecord[]} verdicts Those that count.
+ */
+export function tallyOf(rules, verdicts) {
+  /** @type {Voice[]} */
+  const voices = verdicts.map((verdict) => ({
+    team: rules.authorOf(verdict)?.team.id,
+    origin: originOf(rules, verdict),
+    rating: rules.bodyOf(verdict)?.rating,
+  }));
+  const checks = new Map(
+    voices.map(({ origin, rating }) => [`${origin} ${rating}`, rating]),
+  );
+  const ratings = [...checks.values()];
+  return { standing: weigh(ratings), ratings, verdicts, voices };
+}
+
+/**
  * The standing over all joined claims, in which an echo is not a second check.
  * @param {Rules} rules
  * @param {SignedRecord} first
@@ -124,16 +158,9 @@ export function jointOf(rules, first) {
       (verdict) => !moved.has(teamOf(verdict)) && originOf(rules, verdict),
     );
   });
-  /** @type {Voice[]} */
-  const voices = verdicts.map((verdict) => ({
-    team: teamOf(verdict)?.id,
-    origin: originOf(rules, verdict),
-    rating: rules.bodyOf(verdict)?.rating,
-  }));
-  const checks = new Map(
-    voices.map(({ origin, rating }) => [`${origin} ${rating}`, rating]),
-  );
-  const ratings = [...checks.values()];
   const claims = [...joined.keys()];
-  return { standing: weigh(ratings), ratings, claims, verdicts, voices };
+  const outdated = new Set(claims
+    .filter((claim) => isOutdated(rules, joined, claim))
+    .map(({ id }) => id));
+  return { ...tallyOf(rules, verdicts), claims, outdated };
 }

@@ -66,7 +66,8 @@ function judge(rules, { desk, node, sort, time, received, stamp }, record) {
     team: team && formatId("team", team.id),
     name: team && profileOf(rules, team).name,
   };
-  if (desksNaming(rules, rules.authorOf(record)?.team, node).length > 0) {
+  const own = desksNaming(rules, rules.authorOf(record)?.team, node);
+  if (own.some((naming) => naming.time <= time)) {
     return { state: "own", ...facts };
   }
   if (!team) {

@@ -52,14 +52,21 @@ function tellRooms(say, rooms, answers, opinion) {
 
 /** @type {(say: Say, opinion: ReturnType<typeof secondOpinion>) =>
  *   Element[]} */
-function tellResult(say, { answers, leftOut, histories, headline }) {
+function tellResult(say, { answers, leftOut, takenDown, histories, headline }) {
   if (!answers.some(Boolean)) {
     return [line(say("opinion.none"), "gap")];
   }
   const word = isolated(findingWords(say, headline)[0]);
-  return leftOut.length === 0 ? [line(say("opinion.same"))] : [
-    ...leftOut.map(({ what, name = say("team.unnamed") }) =>
-      line(say(`opinion.${what}`, { name: isolated(name) }), "failure")),
+  /** @type {(key: string, name?: string) => string} */
+  const about = (key, name = say("team.unnamed")) =>
+    say(key, { name: isolated(name) });
+  const down = takenDown.map(({ isSigned, name }) =>
+    line(about(isSigned ? "opinion.taken-down" : "opinion.withheld", name)));
+  const faults =
+    new Set(leftOut.map(({ what, name }) => about(`opinion.${what}`, name)));
+  return leftOut.length === 0 ? [...down, line(say("opinion.same"))] : [
+    ...down,
+    ...[...faults].map((text) => line(text, "failure")),
     ...(histories.length > 0 ? [line(say("did.histories"), "gap")] : []),
     line(say("opinion.together", { word })),
   ];

@@ -62,13 +62,16 @@ function tellFinding(say, chain) {
       ...(entry.verdict?.isUnderReview ? [say("did.review")] : []),
     ].join(" · ");
   });
-  const verdicts = chain.records.filter(({ verdict }) => verdict);
+  const verdicts = chain.records.filter(({ verdict, isBlackedOut }) =>
+    verdict && verdict.publicSince !== null && !isBlackedOut);
+  const hasBlackout = chain.records.some(({ isBlackedOut }) => isBlackedOut);
   const past = verdicts.filter((v) => v.isRetracted || v.verdict?.isSuperseded);
   const rest = verdicts.filter((verdict) => !past.includes(verdict));
   const outside = rest.filter(({ team }) => team?.isCounted === false);
   return [
     element("b", {}, isolated(findingWords(say, chain.headline)[0])),
     ...counted,
+    ...(hasBlackout ? [say("change.blacked-out")] : []),
     ...ifAny(say, "did.past", past),
     ...ifAny(say, "did.wordless", rest.filter(({ body }) => !body)),
     ...ifAny(say, "did.uncounted", outside),

@@ -5,6 +5,9 @@ import { toUtf8 } from "../../bytes.js";
 import { KIND, RELATION } from "../../kinds.js";
 import { named } from "../../payload.js";
 import { joinedClaims } from "../../rules/joining.js";
+import {
+  isSameButForBlackouts, originalOf, publicTimeOf, wasPublic,
+} from "../../rules/publication.js";
 import { successorsOf } from "../../rules/standing.js";
 import { marked, tidy } from "../shown.js";
 import { objections } from "./objections.js";
@@ -59,13 +62,40 @@ function rewording(page) {
   }
   const first = [...rules.proof.records.values()].find((each) =>
     currentOf(each) === claim && !rules.isWaiting(each));
-  return first
+  const day = page.day(publicTimeOf(rules, claim));
+  return first && !isSameButForBlackouts(rules, first, claim)
     ? [
-      `${say("change.reworded")}, ${page.day(claim.time)}. ` +
-        page.claimLink(first, say("claim.first-wording")),
+      `${say("change.reworded")}, ${day}. ` +
+        link("#related", say("claim.first-wording")),
       ...rewordingNotes(page, false),
     ]
     : [];
+}
+
+/**
+ * The last black-out. A copy's must be told; the room may not show the record
+ * of a later one.
+ * @type {(page: Page) => Item}
+ */
+function blackout(page) {
+  const { rules, say, joint } = page;
+  /** @param {SignedRecord} original */
+  const timeOf = (original) => rules.retractionOf(original)?.time ?? 0;
+  const copied = [...joint.claims, ...joint.verdicts]
+    .flatMap((each) => originalOf(rules, each) ?? []);
+  const since = Math.max(0, ...copied.map(timeOf));
+  const lines = [...rules.proof.records.values()]
+    .flatMap((each) => [
+      originalOf(rules, each) ?? [],
+      rules.isBlackedOut(each) && wasPublic(rules, each) ? each : [],
+    ].flat())
+    .filter((each) => timeOf(each) >= since)
+    .map((each) => say("claim.blacked-out",
+      { name: page.deskName(each), date: page.day(timeOf(each)) }));
+  if (lines.length === 0) {
+    return false;
+  }
+  return copied.length > 0 ? required(lines) : optional(lines);
 }
 
 /** @type {(page: Page) => Item[]} */
@@ -75,12 +105,13 @@ function notices(page) {
   const name = page.deskName(claim);
   return [
     fileNotice(page),
-    retraction && join([
+    retraction && !rules.isBlackedOut(claim) && join([
       say("claim.withdrawn", { name, date: page.day(retraction.time) }),
       signed(rules.bodyOf(retraction)?.reason),
     ]),
     rules.stateOf(claim) !== "stands" && say("claim.invalid"),
     ...rewording(page),
+    blackout(page),
   ];
 }
 

@@ -4,6 +4,9 @@
 import { idOf } from "../../id.js";
 import { KIND, RELATION } from "../../kinds.js";
 import { named } from "../../payload.js";
+import { joinedClaims } from "../../rules/joining.js";
+import { isSameButForBlackouts } from "../../rules/publication.js";
+import { successorsOf } from "../../rules/standing.js";
 import { citations } from "./citations.js";
 import { signed } from "./page.js";
 
@@ -36,9 +39,31 @@ function title(page, objection) {
   return `${words} ${page.deskLink(objection)} ${page.day(objection.time)}`;
 }
 
+/**
+ * A claim in all its wordings, or a verdict with its blacked-out originals.
+ * @type {(page: Page, record: SignedRecord) => SignedRecord[]}
+ */
+function versionsOf({ rules, joint }, record) {
+  if (record.kind === KIND.claim) {
+    const joined = joinedClaims(rules, record);
+    /** @param {SignedRecord} claim */
+    const currentOf = (claim) => successorsOf(joined, claim).at(-1) ?? claim;
+    return joint.claims.filter((each) => currentOf(each) === currentOf(record));
+  }
+  if (named(record, RELATION.editedFrom).length === 0) {
+    return [record];
+  }
+  const originals = joint.claims
+    .flatMap(({ id }) => rules.repliesTo(id, KIND.verdict))
+    .filter((each) => rules.isBlackedOut(each))
+    .filter((each) => isSameButForBlackouts(rules, each, record));
+  return [...originals, record];
+}
+
 /** @type {(page: Page, to: SignedRecord, heading?: string) => Item[]} */
 export function objections(page, to, heading) {
-  const parts = page.rules.repliesTo(to.id, KIND.challenge)
+  const parts = versionsOf(page, to)
+    .flatMap(({ id }) => page.rules.repliesTo(id, KIND.challenge))
     .filter((each) => named(each, RELATION.reviews).length === 0)
     .filter((each) => page.speaks(each))
     .map((each) => ({

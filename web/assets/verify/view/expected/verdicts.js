@@ -8,6 +8,9 @@ import { KIND, RELATION } from "../../kinds.js";
 import { named } from "../../payload.js";
 import { subjectOf } from "../../rules/counting.js";
 import { memberName, wordOf } from "../../rules/names.js";
+import {
+  isSameButForBlackouts, publicTimeOf,
+} from "../../rules/publication.js";
 import { basisOf } from "../../rules/standing.js";
 import { marked } from "../shown.js";
 import { ratingSign } from "../words.js";
@@ -53,7 +56,7 @@ function byline(page, verdict) {
   return join([
     !!word && word !== rating &&
       say("verdict.means", { word: say(`rated.${rating}`) }),
-    published ? page.date(published) : day,
+    published ? page.date(published) : page.day(publicTimeOf(rules, verdict)),
     name
       ? say("verdict.by-name", { name })
       : say(role === "archivist" ? "verdict.by" : `verdict.by.${role}`),
@@ -96,7 +99,7 @@ function change(page, verdict) {
   const { cause, what } = rules.bodyOf(verdict)?.change ?? {};
   const ids = named(verdict, RELATION.supersedes);
   const words = say(`change.${cause ?? "changed"}`);
-  const line = `${words} ${page.day(verdict.time)}`;
+  const line = `${words} ${page.day(publicTimeOf(rules, verdict))}`;
   if (ids.length === 0) {
     return [];
   }
@@ -105,7 +108,7 @@ function change(page, verdict) {
   }
   const older = page.held(ids).filter((each) =>
     each.kind === KIND.verdict && rules.isPublished(each) &&
-    !rules.isWaiting(each) &&
+    !rules.isWaiting(each) && !isSameButForBlackouts(rules, each, verdict) &&
     page.joint.claims.some(({ id }) => id === subjectOf(each)));
   return older.some((each) => mustBeShown(rules, each))
     ? [line]
@@ -167,6 +170,7 @@ function partOf(page, verdict) {
   const word = signed(wordOf(rules, verdict) ?? say(`rating.${rating}`));
   const isOver = rules.isRetracted(verdict) || rules.isSuperseded(verdict);
   const isPast = !page.joint.verdicts.includes(verdict);
+  const isOutdated = page.joint.outdated.has(subjectOf(verdict) ?? "");
   return {
     id: idOf(verdict),
     look: join([isPast && "past", isOver && "struck"]),
@@ -180,6 +184,7 @@ function partOf(page, verdict) {
       witnesses(page, verdict),
       histories(page, verdict),
       ...state(page, verdict),
+      isOutdated && say("verdict.earlier"),
       ...(rating ? contents(page, verdict) : [say("text.gone")]),
       ...objections(page, verdict),
     ],
@@ -215,5 +220,6 @@ export const pastVerdicts = (page) => ({
   heading: page.say("claim.past"),
   parts: publishedVerdicts(page.rules, page.joint.claims)
     .filter((verdict) => !page.joint.verdicts.includes(verdict))
+    .filter((verdict) => !page.rules.isBlackedOut(verdict))
     .map((verdict) => partOf(page, verdict)),
 });

@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * publication.h - when a record became public (docs/engineers/records.md
+ * sections 12.8 and 12.9).
+ *
+ * This is the one rule for the date of a check. It reads envelopes, so erasing
+ * changes no date, and every node and proof gives the same. What was public
+ * once keeps its date, whatever is retracted later. A blacked-out copy takes
+ * the place of its original, and so has that one's date. Errors are the view's
+ * and ASSAY_E_NOMEM.
+ */
+#ifndef ASSAY_PROTOCOL_RULES_PUBLICATION_H
+#define ASSAY_PROTOCOL_RULES_PUBLICATION_H
+
+#include "validity.h"
+
+#ifdef __cplusplus
+extern "C" {
+#endif
+
+/* More black-outs than one check gets. RECORDS 12.8: "64 originals at most" */
+#define ASSAY_ORIGINALS_MAX 64
+
+struct assay_publication {
+    bool was_public; /* If not, the time is that of signing. */
+    uint64_t time_s;
+    struct assay_id by; /* The record that has this time. */
+    bool has_release;
+    struct assay_id release; /* The earliest publish record. */
+    bool is_copy; /* A blacked-out copy of a record that was public. */
+    struct assay_id origin; /* Its first original; else the record itself. */
+    /* Of a copy: the retraction of its own original. */
+    struct assay_id blackout;
+    uint64_t blackout_s;
+};
+
+ASSAY_MUST_CHECK
+enum assay_err
+assay_publication_find(const struct assay_log_view *view,
+                       struct assay_validity *validity,
+                       const struct assay_record *record,
+                       struct assay_publication *publication_out);
+
+/* Replaces a record by its newest blacked-out copy, if it has a public one. */
+ASSAY_MUST_CHECK
+enum assay_err assay_publication_follow(const struct assay_log_view *view,
+                                        struct assay_validity *validity,
+                                        struct assay_record *record);
+
+#ifdef __cplusplus
+}
+#endif
+
+#endif

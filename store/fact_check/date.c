@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "date.h"
+
+#include "protocol/date.h"
+#include "wordings.h"
+
+static struct assay_bytes stated_in(const struct assay_record *record)
+{
+    struct assay_verdict verdict;
+    struct assay_source source;
+
+    if (record->body.data == NULL) {
+        return ASSAY_BYTES_NONE;
+    }
+    if (record->payload.kind == ASSAY_KIND_VERDICT &&
+        assay_verdict_read(record->body, &verdict, NULL) == ASSAY_OK) {
+        return verdict.published;
+    }
+    if (record->payload.kind == ASSAY_KIND_SOURCE &&
+        assay_source_read(record->body, &source, NULL) == ASSAY_OK) {
+        return source.check.date;
+    }
+    return ASSAY_BYTES_NONE;
+}
+
+static struct store_date date_of(const struct assay_record *record,
+                                 const struct assay_publication *publication)
+{
+    const uint64_t kind = record->payload.kind;
+    struct store_date date = {record->payload.time_s, stated_in(record),
+                              record->id};
+
+    if (publication->was_public &&
+        (kind == ASSAY_KIND_CLAIM || kind == ASSAY_KIND_VERDICT)) {
+        date.time_s = publication->time_s;
+        date.by = publication->by;
+    }
+    if (date.stated.len > 0) {
+        date.time_s = assay_date_seconds(date.stated);
+    }
+    return date;
+}
+
+/* 0 if readers have had no verdict on this very wording. */
+static uint64_t newest_on(const struct store_chain *claim)
+{
+    uint64_t newest_s = 0;
+
+    for (size_t i = 0; i < claim->verdict_count; i++) {
+        const struct store_chain_verdict *verdict = &claim->verdicts[i];
+
+        if (verdict->is_accepted && verdict->is_published &&
+            !verdict->is_superseded && !verdict->item.is_blacked_out) {
+            const uint64_t time_s = store_date_of(&verdict->item).time_s;
+
+            newest_s = time_s > newest_s ? time_s : newest_s;
+        }
+    }
+    return newest_s;
+}
+
+struct store_date store_date_of(const struct store_item *item)
+{
+    return date_of(&item->row->record, &item->publication);
+}
+
+enum assay_err store_date_find(struct store_view *view,
+                               const struct assay_record *record,
+                               struct store_date *date_out)
+{
+    struct assay_validity *validity = NULL;
+    struct assay_publication publication;
+    enum assay_err err = store_view_validity(view, &validity);
+
+    if (err == ASSAY_OK) {
+        err = assay_publication_find(store_view_logs(view), validity, record,
+                                     &publication);
+    }
+    if (err == ASSAY_OK) {
+        *date_out = date_of(record, &publication);
+    }
+    return err;
+}
+
+uint64_t store_date_in_list(const struct store_chain *whole, uint64_t listed_s)
+{
+    uint64_t newest_s = 0;
+
+    for (size_t i = 0;
+         whole->standing.current_count == 0 && i <= whole->joined_count; i++) {
+        const struct store_chain *claim = store_chain_at(whole, i);
+        const uint64_t time_s = newest_on(claim);
+
+        if (time_s > newest_s && store_wordings_have(whole, claim)) {
+            newest_s = time_s;
+        }
+    }
+    return newest_s != 0 ? newest_s : listed_s;
+}

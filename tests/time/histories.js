@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Pages and both verifiers agree on a check that was reworded, taken down or
+// blacked out.
+import assert from "node:assert/strict";
+import fs from "node:fs";
+import { join } from "node:path";
+
+import { encode } from "../../web/assets/verify/cbor-write.js";
+import { formatId, idOf } from "../../web/assets/verify/id.js";
+import { secondOpinion } from "../../web/assets/verify/index.js";
+import { KIND, RELATION } from "../../web/assets/verify/kinds.js";
+import { parseRecord } from "../../web/assets/verify/record.js";
+import { launch, newPage, screenshot } from "../browser/harness.js";
+import { checkAt } from "../browser/verify/story.js";
+import { check, scratch, until } from "../driver/index.js";
+import { KEYS, hash, isRecord, map, seal } from "../verify/making.js";
+import { DAY, chainAt, clock, edited, newDesk, proofAt, publish, verified } from "./desks.js";
+
+const harbor = await newDesk("Harbor");
+const inland = await newDesk("Inland");
+inland.run("trust", "add", harbor.team);
+const browser = await launch();
+const page = await newPage(browser);
+const get = async (path) => (await fetch(harbor.url + path)).text();
+
+/** Checks a page in the browser, and returns its text. */
+async function shows(claim, headline) {
+  await until(headline, async () => (await get(`claim/${claim}/`)).includes(`<title>${headline}`));
+  const outcome = await checkAt(page, `${harbor.url}claim/${claim}/`);
+  const text = await page.innerText("main");
+  assert.equal(outcome, "passed", text);
+  return text;
+}
+
+/** What both verifiers say of a proof, once Inland has all of Harbor's records. */
+async function opinionOn(claim, proof) {
+  fs.rmSync(join(scratch, "all.assay"), { force: true });
+  harbor.run("export", "--all", "-o", "all.assay");
+  inland.run("import", "all.assay");
+  const { status, report } = await verified(proof, "--room", inland.url, "--allow-private");
+  const { left_out: leftOut, taken_down: takenDown } = report.second_opinion;
+  const inBrowser = secondOpinion(Uint8Array.from(proof), [await proofAt(inland, claim)]);
+  const words = (all) => all.map((each) =>
+    each.what ?? ((each.is_signed ?? each.isSigned) ? "signed" : "unsigned")).sort();
+  const told = words([...leftOut, ...takenDown]);
+  assert.deepEqual(words([...inBrowser.leftOut, ...inBrowser.takenDown]), told);
+  assert.equal(status, leftOut.length > 0 ? 1 : 0);
+  return [...new Set(told)].join();
+}
+
+const without = (proof, ...ids) => edited(proof, (items) =>
+  items.filter((item) => !isRecord(item) || !ids.includes(idOf(parseRecord(...item)))));
+
+await check("a withheld review or rewording is exposed", async () => {
+  const { claim, verdict } = publish(harbor.ledger, "It cost 50 million.");
+  const proof = await proofAt(harbor, claim);
+  harbor.run("verdict", "review", verdict, "--reason", "New figures.");
+  assert.equal(await opinionOn(claim, proof), "review");
+  harbor.run("challenge", claim, "--reason", "Which bridge?");
+  harbor.run("claim", "correct", claim, "--text", "It cost 5 million.");
+  assert.equal(await opinionOn(claim, proof), "correction,review");
+  assert.match(await shows(claim, "Reworded"), /given for an earlier wording[^]*Which bridge/);
+  await screenshot(page, "time-reworded");
+  assert.equal(await opinionOn(claim, await proofAt(harbor, claim)), "");
+});
+
+await check("a hiding is told, and excuses no missing envelope", async () => {
+  const { claim, verdict } = publish(harbor.ledger, "The pier is sinking.");
+  harbor.run("hide", verdict);
+  await shows(claim, "Verdict taken down");
+  const proof = await proofAt(harbor, claim);
+  assert.equal(await opinionOn(claim, proof), "unsigned");
+  assert.equal(await opinionOn(claim, without(proof, verdict)), "verdict");
+  harbor.run("retract", verdict, "--reason", "We were wrong.");
+  await shows(claim, "Verdict retracted");
+  assert.equal(await opinionOn(claim, proof), "retraction,unsigned");
+  assert.equal(await opinionOn(claim, without(proof, verdict)), "retraction");
+  assert.equal(await opinionOn(claim, await proofAt(harbor, claim)), "unsigned");
+});
+
+// A desk that signs here, so that the test chooses every relation and time.
+const log = [];
+let time = Date.UTC(2024, 0, 5) / 1000;
+function sign(kind, fields, relations = {}, head = {}) {
+  const about = Object.entries(relations)
+    .flatMap(([name, ids]) => [ids].flat().sort(Buffer.compare).map((id) => [RELATION[name], id]))
+    .sort(([a], [b]) => a - b);
+  log.push(seal(KEYS[0], {
+    1: KIND[kind], 2: log[0]?.id ?? Buffer.alloc(32), 3: log.length + 1,
+    4: log.slice(-1).map(({ id }) => id), 5: time, ...head, ...(about.length > 0 && { 8: about }),
+  }, encode(map({ 0: Buffer.alloc(16, log.length), ...fields }))));
+  const file = [["assay-records", 1], log.at(-1).item, ["end", 1]];
+  fs.writeFileSync(join(scratch, "signed.records"), Buffer.concat(file.map(encode)));
+  harbor.run("import", "signed.records");
+  return log.at(-1).id;
+}
+const textOf = (kind, id) => formatId(kind, id.toString("hex"));
+const far = sign("found", { 1: "Far" }, {}, { 7: [hash(KEYS[1].bytes)] });
+for (const desk of [harbor, inland]) desk.run("trust", "add", textOf("team", far));
+const FALSE = { 1: 6, 4: "No." };
+
+await check("a signed takedown is told, and one that is ignored is exposed", async () => {
+  const on = sign("claim", { 1: "Tim broke the gate." });
+  const [claim, verdict] = [textOf("claim", on), sign("verdict", FALSE, { on })];
+  const proof = await proofAt(harbor, claim);
+  sign("takedown", {}, { on: verdict });
+  await shows(claim, "Verdict taken down");
+  assert.equal(await opinionOn(claim, await proofAt(harbor, claim)), "signed");
+  assert.equal(await opinionOn(claim, proof), "takedown");
+  sign("takedown", {}, { on });
+  const answer = await fetch(`${harbor.url}claim/${claim}/`);
+  const text = (await answer.text()).replace(/<[^>]*>/g, "");
+  assert.deepEqual([answer.status, text.includes("Tim")], [404, false]);
+  assert.match(text, /Far took this check down on 5 January 2024/);
+  const draft = sign("claim", { 1: "A draft." }, { heldFor: far });
+  sign("takedown", {}, { on: draft });
+  assert.match(await get(`claim/${textOf("claim", draft)}/`), /Page not found/);
+});
+
+await check("black-outs keep the date, the feed's id and what others said", async () => {
+  let on = sign("claim", { 1: "Tim Lee broke the dam." });
+  let verdict = sign("verdict", FALSE, { on });
+  const [claim, basis] = [textOf("claim", on), textOf("verdict", verdict)];
+  harbor.run("verdict", "add", claim, "--rating", "false", "--rationale", "No.", "--rests-on", basis);
+  harbor.run("challenge", basis, "--reason", "Too short.");
+  const proof = await proofAt(harbor, claim);
+  for (const text of ["Tim █ broke the dam.", "█ █ broke the dam."]) {
+    const originals = [on, verdict];
+    time += DAY;
+    on = sign("claim", { 1: text }, { editedFrom: on });
+    sign("link", {}, { on, replaces: originals[0] });
+    verdict = sign("verdict", FALSE, { on, supersedes: verdict, editedFrom: verdict });
+    await get("feed.atom");
+    for (const id of originals) sign("retract", { 1: "Blacked out." }, { on: id, erases: id, editedFrom: id });
+  }
+  const text = await shows(claim, "False – “█ █");
+  await screenshot(page, "time-blacked-out");
+  assert.match(text, /blacked out words in this check on 7 January[^]*repeated by one desk[^]*5 January 2024 ·[^]*Too short/);
+  assert.doesNotMatch(text, /retracted|withdr[ae]w|corrected|reworded|Changed|Tim /);
+  assert.equal(text.match(/Far blacked out words$/gm).length, 2);
+  const entries = (await get("feed.atom")).split("<entry>").filter((each) => each.includes("the dam"));
+  assert.equal(entries.length, 1);
+  assert.match(entries[0], new RegExp(`Words blacked out[^]*assay:${claim}[^]*<published>2024-01-05`));
+  assert.doesNotMatch(await get("corrections/"), /the dam|not available/);
+  assert.equal(await opinionOn(claim, proof), "black-out");
+  assert.equal(await opinionOn(claim, await proofAt(harbor, claim)), "");
+});
+
+await check("a verdict has the day of its approval, and is retracted without it", async () => {
+  harbor.run("key", "new", "--name", "ben");
+  harbor.run("team", "member", "ben", "--name", "Ben", "--role", "checker", "--signoffs", "1", "--as", "root");
+  const claim = harbor.run("claim", "add", "--text", "The well is dry.", "--as", "ben");
+  const verdict = harbor.run("verdict", "add", claim, "--rating", "true", "--rationale", "Yes.", "--as", "ben");
+  clock.advance(10 * DAY);
+  const signoff = harbor.run("endorse", verdict, "--as", "root");
+  await shows(claim, "True");
+  const [{ record, public_since: since }] = (await chainAt(harbor, claim)).verdicts;
+  assert.ok(Date.parse(since) - Date.parse(record.time) >= 10 * DAY * 1000);
+  harbor.run("retract", signoff, "--reason", "Too early.", "--as", "root");
+  await shows(claim, "Verdict retracted");
+  assert.match(await get("feed.atom"), /Verdict retracted – “The well/);
+});
+
+await browser.close();
+await Promise.all([harbor, inland].map(({ node }) => node.stop()));

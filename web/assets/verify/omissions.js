@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Compares a check's history in one proof with that in all proofs together
+// (records.md, 14.5). As protocol/proof/second_opinion.c.
+import { idOf } from "./id.js";
+import { KIND, RELATION } from "./kinds.js";
+import { named } from "./payload.js";
+import { blacksOut, subjectOf } from "./rules/counting.js";
+import { joinedClaims } from "./rules/joining.js";
+import { profileOf } from "./rules/names.js";
+import { originalOf, wasPublic } from "./rules/publication.js";
+
+/** @import { SignedRecord } from "./record.js" */
+/** @import { Rules } from "./rules/counting.js" */
+
+/**
+ * claims has the ids of those whose history the first proof tells.
+ * @typedef {{first: Rules, all: Rules, claims: Set<string | undefined>}} Pair
+ */
+
+/** @type {(rules: Rules, id?: string) => SignedRecord | undefined} */
+const find = (rules, id = "") => rules.proof.records.get(id);
+
+/** @type {(pair: Pair, record: SignedRecord) => boolean} */
+const isInHistory = ({ all, claims }, record) =>
+  record.kind === KIND.verdict && claims.has(subjectOf(record)) &&
+  wasPublic(all, record) && all.isAccepted(record);
+
+/** @type {(pair: Pair, retraction: SignedRecord) => boolean} */
+function retracts(pair, retraction) {
+  const { first, all } = pair;
+  const target = find(all, subjectOf(retraction));
+  const shown = find(first, subjectOf(retraction));
+  if (!target || target.kind === KIND.desk ||
+    all.retractionOf(target) !== retraction) {
+    return false;
+  }
+  if (!shown) {
+    return isInHistory(pair, target);
+  }
+  return !first.isRetracted(shown) ||
+    (first.isBlackedOut(shown) && !all.isBlackedOut(target));
+}
+
+/** @type {(pair: Pair, ending: SignedRecord) => boolean} */
+function endsGrant({ first, all }, ending) {
+  const grant = find(all, ending.grant.revoked ?? ending.auth);
+  return !!grant && !!find(first, grant.id) && !find(first, ending.id) &&
+    all.isSameTeam(grant, ending);
+}
+
+/** @type {(pair: Pair, link: SignedRecord) => boolean} */
+function rewords({ first, all, claims }, link) {
+  const old = find(all, named(link, RELATION.replaces)[0]);
+  const better = find(all, subjectOf(link));
+  if (!old || !better || !claims.has(old.id)) {
+    return false;
+  }
+  const both = [link, better];
+  return !both.every(({ id }) => find(first, id)) &&
+    both.every((each) => wasPublic(all, each) && !all.isRetracted(each)) &&
+    all.isSameTeam(link, old) && all.isAccepted(link) &&
+    !originalOf(all, better);
+}
+
+/** @type {(pair: Pair, mark: SignedRecord) => boolean} */
+function reviews({ first, all }, mark) {
+  const shown = find(first, subjectOf(mark));
+  return !!shown?.body && shown.kind === KIND.verdict &&
+    !first.isUnderReview(shown) && all.reviewOf(shown) === mark;
+}
+
+/** @type {(rules: Rules, decision: SignedRecord) => boolean} */
+const isInForce = (rules, decision) =>
+  rules.isUpheld(decision) && rules.authorOf(decision)?.role === "editor";
+
+/** @type {(pair: Pair, takedown: SignedRecord) => boolean} */
+function takesDown({ first, all }, takedown) {
+  const shown = find(first, subjectOf(takedown));
+  return !!shown?.body && !find(first, takedown.id) &&
+    all.isSameTeam(takedown, shown) && isInForce(all, takedown);
+}
+
+/** @type {(pair: Pair, verdict: SignedRecord) => boolean} */
+const isTakenDown = ({ first, all }, verdict) =>
+  [verdict.id, subjectOf(verdict) ?? ""]
+    .flatMap((id) => all.repliesTo(id, KIND.takedown))
+    .filter((takedown) => find(first, all.authorOf(takedown)?.team.id))
+    .some((takedown) => isInForce(all, takedown));
+
+/** @type {(pair: Pair, verdict: SignedRecord) => boolean} */
+const isDeclared = (pair, verdict) =>
+  pair.first.withheld.has(verdict.id) || isTakenDown(pair, verdict);
+
+/** @type {(rules: Rules, id: string) => boolean} */
+function hasEffect(rules, id) {
+  const verdict = find(rules, id);
+  return !!verdict && rules.isUpheld(verdict) && rules.isPublished(verdict) &&
+    (!!verdict.body || named(verdict, RELATION.supersedes).length > 0);
+}
+
+/**
+ * A takedown excuses only missing words, never a missing envelope. The room's
+ * own word does not excuse showing an error without its correction.
+ * @type {(pair: Pair, verdict: SignedRecord, corrects: boolean) => boolean}
+ */
+function isExcused(pair, verdict, corrects) {
+  const shown = find(pair.first, verdict.id);
+  return !!shown && !shown.body && wasPublic(pair.first, shown) &&
+    (isTakenDown(pair, verdict) || (isDeclared(pair, verdict) && !corrects) ||
+      pair.first.correctionsOf(shown).length > 0);
+}
+
+/** @type {(pair: Pair, verdict: SignedRecord) => boolean} */
+function isBuried(pair, verdict) {
+  const shown = find(pair.first, verdict.id);
+  const claim = find(pair.all, subjectOf(verdict));
+  return !(shown && wasPublic(pair.first, shown)) &&
+    isInHistory(pair, verdict) &&
+    !!claim && pair.all.isSameTeam(verdict, claim);
+}
+
+/** @type {(pair: Pair, verdict: SignedRecord) => string | false} */
+function sortOfVerdict(pair, verdict) {
+  const { first, all } = pair;
+  const team = all.authorOf(verdict)?.team.id;
+  /** @param {SignedRecord} [other] */
+  const isOwn = (other) => other?.kind === KIND.verdict && !!other.body &&
+    first.authorOf(other)?.team.id === team;
+  const addsWords = verdict.body && !find(first, verdict.id)?.body;
+  const corrects =
+    named(verdict, RELATION.supersedes).some((id) => isOwn(find(first, id)));
+  if (!hasEffect(all, verdict.id) || isExcused(pair, verdict, corrects) ||
+    (hasEffect(first, verdict.id) && !addsWords)) {
+    return false;
+  }
+  const siblings = first.naming(subjectOf(verdict) ?? "", KIND.verdict);
+  if (!corrects && !siblings.some(isOwn) && !isBuried(pair, verdict)) {
+    return false;
+  }
+  if (originalOf(all, verdict)) {
+    return "black-out";
+  }
+  return corrects ? "correction" : "verdict";
+}
+
+/** @type {(pair: Pair, record: SignedRecord) => string | false} */
+function sortOf(pair, record) {
+  switch (record.kind) {
+    case KIND.retract:
+      return retracts(pair, record) &&
+        (blacksOut(record) ? "black-out" : "retraction");
+    case KIND.revoke:
+    case KIND.rotate:
+      return endsGrant(pair, record) && "revocation";
+    case KIND.verdict:
+      return sortOfVerdict(pair, record);
+    case KIND.link:
+      return rewords(pair, record) && "correction";
+    case KIND.challenge:
+      return reviews(pair, record) && "review";
+    case KIND.takedown:
+      return takesDown(pair, record) && "takedown";
+    default:
+      return false;
+  }
+}
+
+/** @type {(pair: Pair, record: SignedRecord) => boolean} */
+function isWithheld(pair, record) {
+  const shown = find(pair.first, record.id);
+  return !!shown && !shown.body && !pair.all.isBlackedOut(record) &&
+    isInHistory(pair, record) && (isDeclared(pair, record) || !!record.body) &&
+    !sortOfVerdict(pair, record);
+}
+
+/** @type {(pair: Pair, verdict: SignedRecord) => boolean} */
+function isSigned(pair, verdict) {
+  const retraction = pair.all.retractionOf(verdict);
+  return isTakenDown(pair, verdict) ||
+    (!!retraction && named(retraction, RELATION.erases).includes(verdict.id));
+}
+
+/**
+ * What the first proof has left out, and the verdicts that were taken down.
+ * @param {Rules} first
+ * @param {Rules} all
+ */
+export function compareHistories(first, all) {
+  const claim = /** @type {SignedRecord} */ (find(first, first.proof.claim));
+  const joined = [...joinedClaims(first, claim).keys()];
+  const pair = { first, all, claims: new Set(joined.map(({ id }) => id)) };
+  const records = [...all.proof.records.values()]
+    .filter((record) => all.stateOf(record) === "stands");
+  /** @param {SignedRecord} record */
+  const describe = (record) => {
+    const team = all.authorOf(record)?.team;
+    return { id: idOf(record), name: team && profileOf(all, team).name };
+  };
+  return {
+    leftOut: records.flatMap((record) => {
+      const what = sortOf(pair, record);
+      return what ? { what, ...describe(record) } : [];
+    }),
+    takenDown: records.filter((record) => isWithheld(pair, record))
+      .map((each) => ({ ...describe(each), isSigned: isSigned(pair, each) })),
+  };
+}

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Blacked-out copies, and when a record became public (records.md, 12.8 and
+// 12.9). As protocol/rules/publication.c.
+import { byId } from "../collections.js";
+import { KIND, RELATION } from "../kinds.js";
+import { named } from "../payload.js";
+
+/** @import { SignedRecord } from "../record.js" */
+/** @import { Rules } from "./counting.js" */
+
+const ORIGINALS_MAX = 64;
+
+/** @type {(a: SignedRecord, b: SignedRecord) => number} */
+const byTime = (a, b) => a.time - b.time;
+
+/**
+ * The time of the last sign-off that was needed, even if it is retracted.
+ * @type {(rules: Rules, record: SignedRecord) => number | undefined}
+ */
+function approvalTime(rules, record) {
+  const author = rules.authorOf(record);
+  if (record.kind !== KIND.verdict || !author?.signoffs) {
+    return record.time;
+  }
+  const people = new Set([author.person]);
+  for (const each of rules.repliesTo(record.id, KIND.endorse).sort(byTime)) {
+    const by = rules.authorOf(each);
+    if (by?.role === "editor" && rules.stateOf(each) === "stands" &&
+      rules.isSameTeam(each, record)) {
+      people.add(by.person);
+    }
+    if (people.size > author.signoffs) {
+      return each.time;
+    }
+  }
+  return undefined;
+}
+
+/** @type {(rules: Rules, record: SignedRecord) => boolean} */
+export const wasPublic = (rules, record) =>
+  rules.stateOf(record) === "stands" && !rules.isWaiting(record) &&
+  approvalTime(rules, record) !== undefined;
+
+/**
+ * The record of which one is a blacked-out copy, if both were public.
+ * @type {(rules: Rules, copy: SignedRecord) => SignedRecord | undefined}
+ */
+export function originalOf(rules, copy) {
+  const [id] = named(copy, RELATION.editedFrom);
+  const original = rules.proof.records.get(id);
+  const retraction = original && rules.retractionOf(original);
+  if (!original || !retraction) {
+    return undefined;
+  }
+  const both = [copy, original];
+  const ratings = both.flatMap((each) => rules.bodyOf(each)?.rating ?? []);
+  const isCopy = original.kind === copy.kind &&
+    rules.isSameTeam(copy, original) &&
+    named(retraction, RELATION.erases).includes(id) &&
+    new Set(ratings).size < 2 &&
+    both.every((each) => wasPublic(rules, each));
+  return isCopy ? original : undefined;
+}
+
+/**
+ * @param {SignedRecord} from
+ * @param {(at: SignedRecord) => SignedRecord | undefined} next
+ */
+function follow(from, next) {
+  let at = from;
+  for (let step = 0; step < ORIGINALS_MAX; step++) {
+    const found = next(at);
+    if (!found) {
+      break;
+    }
+    at = found;
+  }
+  return at;
+}
+
+/** @type {(rules: Rules, record: SignedRecord) => SignedRecord} */
+export const firstOriginalOf = (rules, record) =>
+  follow(record, (at) => originalOf(rules, at));
+
+/** @type {(rules: Rules, verdict: SignedRecord) => SignedRecord} */
+export const newestCopyOf = (rules, verdict) =>
+  follow(verdict, (at) => rules.naming(at.id, KIND.verdict)
+    .filter((copy) => originalOf(rules, copy) === at).sort(byId)[0]);
+
+/** @type {(rules: Rules, a: SignedRecord, b: SignedRecord) => boolean} */
+export const isSameButForBlackouts = (rules, a, b) =>
+  firstOriginalOf(rules, a) === firstOriginalOf(rules, b);
+
+/** @type {(rules: Rules, record: SignedRecord) => boolean} */
+function mayHaveWaited(rules, record) {
+  const author = rules.authorOf(record);
+  const grant = rules.proof.records.get(record.auth);
+  const isSupervised = author?.role !== "editor" && !!author?.signoffs &&
+    !!grant && named(grant, RELATION.supervisedBy).length > 0;
+  return isSupervised || rules.needsRelease(record);
+}
+
+/**
+ * When a record became public; its own time if it never did.
+ * @type {(rules: Rules, record: SignedRecord) => number}
+ */
+export function publicTimeOf(rules, record) {
+  if (!wasPublic(rules, record)) {
+    return record.time;
+  }
+  const first = firstOriginalOf(rules, record);
+  const [release] =
+    mayHaveWaited(rules, first) ? rules.releasesOf(first).sort(byTime) : [];
+  const approved = approvalTime(rules, first) ?? 0;
+  return Math.max(first.time, release?.time ?? 0, approved);
+}

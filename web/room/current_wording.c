@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "current_wording.h"
+
+#include "store/fact_check/wordings.h"
+
+/* Wordings that are too many to be joined cost a chain each. The page at which
+ * this limit is reached shows no rating, and links to the next wording. */
+#define STEPS_MAX 256
+
+/* False if the chain's claim is the current wording. */
+static bool find_next(const struct store_chain *chain,
+                      struct assay_id *next_out)
+{
+    if (!chain->is_replaced || chain->as_of_s != STORE_NOW) {
+        return false;
+    }
+    *next_out = chain->has_too_many_joined
+                    ? chain->replaced_by
+                    : store_wordings_current(chain, chain)->item.id;
+    return !assay_id_equal(next_out, &chain->item.id);
+}
+
+enum assay_err
+web_current_wording_chain(struct web_visit *visit, const struct assay_id *claim,
+                          const struct store_chain_options *options,
+                          struct store_chain **chain_out)
+{
+    struct store_chain *chain = NULL;
+    struct assay_id next;
+    enum assay_err err = web_visit_chain(visit, claim, options, &chain);
+
+    for (size_t step = 0;
+         err == ASSAY_OK && step < STEPS_MAX && find_next(chain, &next);
+         step++) {
+        store_chain_free(chain);
+        err = web_visit_chain(visit, &next, options, &chain);
+    }
+    if (err == ASSAY_OK) {
+        *chain_out = chain;
+    }
+    return err;
+}
