@@ -11,6 +11,7 @@
 #include "formats/text/characters.h"
 #include "hints.h"
 #include "interrupt.h"
+#include "private_details.h"
 #include "report.h"
 #include "store/chain/chain.h"
 #include "store/contents.h"
@@ -182,12 +183,15 @@ enum cli_exit cli_context_effect(struct cli_context *context,
     const struct web_room room = {.ledger = context->ledger};
     const struct web_effect_request request = {
         .room = &room,
+        .lang = effect->lang,
+        .blackout = effect->blackout,
         .subject = effect->has_subject ? &effect->subject : NULL,
         .at_s = context->publishing.at_s};
     struct store_trial trial;
 
     if (!effect->is_wanted) {
-        return CLI_DONE;
+        return cli_context_err(
+            context, cli_private_details_warn(context->ledger, batch));
     }
     enum assay_err err = store_trial_begin(batch, &trial);
     if (err == ASSAY_OK) {

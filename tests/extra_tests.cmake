@@ -43,6 +43,7 @@ set(ASSAY_EXTRA_TESTS
   archives_real
   backup_volumes
   browser_addresses
+  browser_blackout
   browser_desk_edits
   browser_desk_file
   browser_desk_full

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../archives/files.h"
 #include "../archives/import_commands.h"
+#include "../archives/sign_blackout.h"
 #include "../archives/summary.h"
 #include "../capture/visit.h"
 #include "../report.h"
@@ -167,7 +168,9 @@ static enum cli_exit prepare(struct cli_context *context, const json_t *request)
     if (code == CLI_DONE) {
         code = cli_signer_unlock(context, &signer);
     }
-    if (code == CLI_DONE) {
+    if (code == CLI_DONE && is_action(request, "blackout")) {
+        code = cli_blackout_prepare(context, request, &signer);
+    } else if (code == CLI_DONE) {
         code = is_action(request, "plan") || is_action(request, "import")
                    ? prepare_import(context, request, &signer)
                    : prepare_whole(context, request, &signer);

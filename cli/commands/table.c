@@ -56,6 +56,7 @@
     X(endorse, WRITE, true) \
     X(publish, WRITE, true) \
     X(retract, WRITE, true) \
+    X(blackout, WRITE, false) \
     X(import, FILES, true) \
     X(imports_list, FILES, false) \
     X(imports_show, FILES, false) \

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "confirm.h"
 
+#include "../private_details.h"
 #include "../render/effect_text.h"
 #include "../render/json.h"
 #include "../report.h"
@@ -36,6 +37,11 @@ static enum cli_exit show(struct cli_context *context, FILE *out,
 
     if (code == CLI_DONE) {
         cli_effect_text(out, view, context->effect.found, form);
+    }
+    if (context->effect.agreed == NULL) {
+        (void)fflush(out);
+        cli_private_details_tell(
+            json_object_get(context->effect.found, "warnings"));
     }
     store_view_end(view);
     return code;

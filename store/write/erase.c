@@ -167,6 +167,19 @@ static enum assay_err erase_schedule(struct store_batch *batch,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
+/* Its author knew of the erasure, and has left the erased words out. */
+static bool is_written_after(struct store_batch *batch,
+                             const struct store_row *note,
+                             const struct store_erasure *erasure)
+{
+    struct store_row by;
+
+    return erasure->has_by &&
+           store_view_by_id(&batch->view, &erasure->by, &by) == ASSAY_OK &&
+           by.log_lsn == note->log_lsn &&
+           by.record.payload.seq < note->record.payload.seq;
+}
+
 /* Erases the notes or drafts that name a record. A retraction reaches only
  * those of its own team. */
 static enum assay_err erase_naming(struct store_batch *batch,
@@ -192,6 +205,7 @@ static enum assay_err erase_naming(struct store_batch *batch,
         }
         if (err == ASSAY_OK && !note.is_erased &&
             assay_record_is_on(&note.record, id) &&
+            !is_written_after(batch, &note, erasure) &&
             (!erasure->has_by || assay_id_equal(&teams[0], &teams[1]))) {
             err = store_erase_row(batch, &note, erasure);
         }

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 
+import { blackOut, contactsIn } from "../../web/assets/desk/core/blackout.js";
 import { url } from "../../web/assets/desk/core/input.js";
 import { RATINGS, RATING_SIDES } from "../../web/assets/verify/kinds.js";
 
@@ -40,5 +41,15 @@ test("ratings have their order, sides and words", () => {
     for (const name of RATINGS) {
       assert.ok(words[`rating.${name}`] && words[`rated.${name}`], file + name);
     }
+  }
+});
+
+test("private details are found and become bars", () => {
+  const { phones, bars } = load("tests/vectors/private.json");
+  for (const [text, sort] of phones) {
+    assert.equal(contactsIn(text).length > 0, sort === "phone", text);
+  }
+  for (const [words, text, barred] of bars) {
+    assert.equal(blackOut(text, [words]), barred);
   }
 });

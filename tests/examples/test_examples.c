@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+#include "formats/quote/phone.h"
+#include "formats/quote/phrases.h"
 #include "formats/url/clean.h"
 #include "formats/url/compare.h"
 #include "protocol/kinds/verdict.h"
@@ -106,9 +108,57 @@ static void ratings_have_their_numbers_and_sides(void **state)
     json_decref(rows);
 }
 
+static void phone_numbers_are_told_from_other_numbers(void **state)
+{
+    json_t *rows = load("private.json", "phones");
+    (void)state;
+
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        struct fmt_range number = {0, 0};
+
+        if (fmt_phone_next(assay_bytes_of(cell(rows, i, 0)), &number) !=
+            (cell(rows, i, 1) != NULL)) {
+            fail_msg("%s", cell(rows, i, 0));
+        }
+    }
+    json_decref(rows);
+}
+
+static void expect_bars(const char *list)
+{
+    json_t *rows = load("private.json", list);
+
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const struct assay_bytes text = assay_bytes_of(cell(rows, i, 1));
+        struct assay_buffer phrases = {0};
+        struct assay_buffer ranges = {0};
+        struct assay_buffer out = {0};
+
+        assert_true(
+            fmt_phrases_add(&phrases, assay_bytes_of(cell(rows, i, 0))));
+        fmt_phrases_find(&phrases, text, &ranges);
+        fmt_phrases_bar(text, &ranges, NULL, &out);
+        assay_buffer_add_byte(&out, 0);
+        assert_string_equal(out.data, cell(rows, i, 2));
+        assay_buffer_clear(&phrases);
+        assay_buffer_clear(&ranges);
+        assay_buffer_clear(&out);
+    }
+    json_decref(rows);
+}
+
+static void whole_words_become_bars(void **state)
+{
+    (void)state;
+    expect_bars("bars");
+    expect_bars("bars in a whole check");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(phone_numbers_are_told_from_other_numbers),
+        cmocka_unit_test(whole_words_become_bars),
         cmocka_unit_test(addresses_are_cleaned_or_refused_with_a_reason),
         cmocka_unit_test(addresses_are_the_same_page_or_citation),
         cmocka_unit_test(an_address_from_a_web_archive_loses_its_password),

@@ -73,7 +73,7 @@ def furnish(home):
     other = assay("claim add --text Late. --url https://a.example/ --as ben")
     source = assay(f"source add {claim} --stance refutes --url "
                    "https://b.example/ --as ben")
-    verdict = assay(f"verdict add {claim} --rating false --rationale Older. "
+    verdict = assay(f"verdict add {claim} --rating false --rationale 'Ask Ann Lee.' "
                     f"--cite {source} --as ben")
     assay(f"challenge {verdict} --reason No. --cite {source} --as ann")
     record = assay(f"challenge {claim} --reason No. --as ann")
@@ -332,6 +332,8 @@ NOT_SEEN |= {"witness", "witnessed record", "files of a folder", "second opinion
              "asked room", "omission", "withheld verdict"}
 # With a website: tests/website/visits.py.
 NOT_SEEN |= {"assay-visit/1", "website"}
+# tests/publishing/blackout.py has this one.
+NOT_SEEN |= {"warning"}
 # tests/room/owner.py has this one.
 NOT_SEEN |= {"report"}
 # Only a browser writes these: tests/desk/work.js.

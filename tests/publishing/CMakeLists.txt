@@ -16,3 +16,5 @@ assay_script_test(NAME publishing_rights
   COMMAND "${ASSAY_PYTHON3}" -B rights.py)
 assay_released_test(NAME publishing_own_node LABELS slow
   COMMAND "${ASSAY_PYTHON3}" -B own_node.py)
+assay_script_test(NAME publishing_blackout
+  COMMAND "${ASSAY_PYTHON3}" -B blackout.py)

@@ -56,13 +56,22 @@ static enum assay_err refuse_gap(struct web_desk_call *call)
                            "The import was interrupted. Begin again.");
 }
 
-/* The member can prepare only for the grant of the session. */
+/* A member prepares for the session's grant. An editor may do so for the root
+ * key, whose signatures are checked like any other. */
 static FILE *write_request(struct web_desk_call *call)
 {
+    struct assay_validity *validity = NULL;
+    struct assay_id grant = call->me.grant;
+
+    if (call->me.role == ASSAY_ROLE_EDITOR &&
+        json_is_true(json_object_get(call->in, "as_root")) &&
+        (store_view_validity(call->view, &validity) != ASSAY_OK ||
+         assay_validity_root(validity, &call->me.team, &grant) != ASSAY_OK)) {
+        return NULL;
+    }
     FILE *request = tmpfile();
 
-    fmt_doc_put_id(&call->doc, call->in, "grant", ASSAY_ID_RECORD,
-                   call->me.grant.hash);
+    fmt_doc_put_id(&call->doc, call->in, "grant", ASSAY_ID_RECORD, grant.hash);
     if (request != NULL &&
         (call->doc.has_failed || json_dumpf(call->in, request, 0) != 0 ||
          fflush(request) != 0 || lseek(fileno(request), 0, SEEK_SET) != 0)) {

@@ -4,6 +4,7 @@
 #include "comparison.h"
 #include "protocol/hash.h"
 #include "store/desk/gate.h"
+#include "workflow/blackout/warnings.h"
 
 static int add_to_hash(const char *text, size_t len, void *hasher)
 {
@@ -99,6 +100,12 @@ static enum assay_err compare(struct web_comparison *comparison)
         err = web_effect_stays(comparison, &parts);
     }
     if (err == ASSAY_OK) {
+        err = blackout_warnings(
+            comparison->request->room->ledger, comparison->after.view,
+            store_view_last_lsn(comparison->before.view),
+            json_object_get(comparison->effect, "warnings"));
+    }
+    if (err == ASSAY_OK) {
         err = put_digest(comparison, &parts);
     }
     store_parts_clear(&parts);
@@ -118,6 +125,7 @@ static void begin_effect(struct web_comparison *comparison)
     fmt_doc_put(doc, effect, "schedules", fmt_doc_list(doc));
     fmt_doc_put(doc, effect, "records", fmt_doc_list(doc));
     fmt_doc_put(doc, effect, "stays", fmt_doc_list(doc));
+    fmt_doc_put(doc, effect, "warnings", fmt_doc_list(doc));
     fmt_doc_put_number(doc, effect, "report_count", 0);
     fmt_doc_put_bool(doc, effect, "has_more", false);
     comparison->effect = effect;

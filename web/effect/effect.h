@@ -19,6 +19,7 @@ struct web_effect_request {
     /* The record that is published, withdrawn or erased; may be NULL. */
     const struct assay_id *subject;
     uint64_t at_s; /* The hour for which the batch is planned, or 0. */
+    const struct blackout *blackout; /* If the batch is one. */
 };
 
 /* Makes an assay-effect/1 (docs/engineers/json.md), which the caller owns. It

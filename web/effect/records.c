@@ -5,6 +5,8 @@
 #include "comparison.h"
 #include "store/log.h"
 #include "store/view_rules.h"
+#include "system/array.h"
+#include "workflow/blackout/blackout.h"
 
 /* An answer to an objection to a verdict on a claim is three steps deep. */
 #define DEPTH_MAX 4
@@ -172,6 +174,10 @@ static enum assay_err compare_record(struct web_comparison *comparison,
     comparison->has_erased |= strcmp(change, "erased") == 0;
     comparison->has_withdrawn |= strcmp(change, "withdrawn") == 0;
     comparison->has_released |= strcmp(change, "published") == 0;
+    if (comparison->request->blackout != NULL &&
+        blackout_copies(comparison->request->blackout, &before.id)) {
+        change = "blacked-out";
+    }
     list(comparison, "records", change, comparison->before.view, &before);
     return touch(comparison, after.row);
 }
@@ -254,9 +260,45 @@ static enum assay_err count_reports(struct web_comparison *comparison,
     return err;
 }
 
+static enum assay_err list_remainders(struct web_comparison *comparison,
+                                      const struct blackout *blackout)
+{
+    const struct blackout_remainder *all =
+        system_array_items(&blackout->remainders);
+    json_t *reports = fmt_doc_list(&comparison->doc);
+    struct store_item item;
+    struct store_row row;
+    size_t count = 0;
+    enum assay_err err =
+        web_reports_list(blackout->ledger, &blackout->by.team, reports);
+
+    for (size_t i = 0; i < json_array_size(reports); i++) {
+        count += blackout_is_in(
+            blackout, fmt_doc_text(json_array_get(reports, i), "text"));
+    }
+    fmt_doc_put_number(&comparison->doc, comparison->effect, "report_count",
+                       count);
+    json_decref(reports);
+    for (size_t i = 0;
+         err == ASSAY_OK && i < blackout->remainders.len / sizeof(*all); i++) {
+        /* The room's view has no names of a neighbour desk's members. */
+        struct store_view *view = all[i].is_ours ? comparison->after.view
+                                                 : comparison->after.visit.view;
+
+        err = store_item_find(view, &all[i].id, &row, &item);
+        if (err == ASSAY_OK) {
+            list(comparison, "stays", all[i].reason, view, &item);
+        }
+    }
+    return err;
+}
+
 enum assay_err web_effect_stays(struct web_comparison *comparison,
                                 const struct store_parts *parts)
 {
+    if (comparison->request->blackout != NULL) {
+        return list_remainders(comparison, comparison->request->blackout);
+    }
     const bool removes = comparison->has_erased || comparison->has_withdrawn;
     struct store_view *view = comparison->after.view;
     enum assay_err err = list_left(comparison, view, &parts->own,

@@ -3,6 +3,7 @@
 // The desk's client: docs/engineers/desk-api.md describes each function. It
 // uses no DOM.
 import { KIND, RELATION } from "../../verify/kinds.js";
+import { blackingOut } from "./blacking-out.js";
 import * as captures from "./captures.js";
 import { downloadAll, restore } from "./desk-file.js";
 import * as drafts from "./drafts.js";
@@ -208,6 +209,7 @@ export function connect(url, options = {}) {
         ...managing(member),
         ...networking(member),
         ...importing(member),
+        ...blackingOut(member),
         ...trying(member),
         mediaUrl: captures.mediaUrl.bind(null, member, wire.url),
       };

@@ -82,6 +82,8 @@ export async function chain({ call, seen }, id) {
   answer.wordings = own.map(({ claim }) => claim.record.id);
   for (const entry of answer.waiting) {
     expect(answer.wordings.includes(checkEntry(entry).claim?.id));
+    // An answer is read in this list; the chain has only the newest.
+    if (entry.kind === "carry") seen.add(hex(entry.id));
   }
   answer.notes = notesIn(answer.notes);
   shown.forEach((each) => seen.add(each));

@@ -123,6 +123,9 @@ async function signCopy(desk, choices, editor) {
     ? { url: from, title: title || note }
     : { title: [title, from].filter(Boolean).join(" – ") || note };
   if (signed?.of === of) return desk.place(signed.id, quote);
+  if (choices.hidden.length > 0) {
+    await desk.note("blacked-out", id, choices.hidden);
+  }
   const copy = await desk.signCopy(id, file, origin);
   choices.signed = { of, id: copy };
   // The copy of a failed attempt may have what is blacked out now.

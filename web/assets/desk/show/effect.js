@@ -13,9 +13,13 @@ import { savedButton } from "./saved.js";
 
 const NAME_MAX = 90;
 const CHANGES = [
+  "blacked-out",
   "erased", "voided", "withdrawn", "unpublished", "restored", "published",
 ];
-const REASONS = ["left-out", "shared", "other-desk", "draft"];
+const REASONS = [
+  "left-out", "shared", "other-desk", "draft",
+  "unread", "original", "other-check", "address", "final", "missing",
+];
 
 // Notes have JSON for a text, and the others say nothing to a journalist.
 const UNLISTED = ["note", "draft", "publish", "schedule"];
@@ -106,6 +110,10 @@ export function effectView(effect, ...more) {
   return h("div", "effect", groups, nothing, more, moreView(effect));
 }
 
+/** @param {Json} warning */
+const warningView = ({ sort, kind, words }) =>
+  h("p", "notice", t(`effect.warn.${sort}`, { words, thing: kindWord(kind) }));
+
 /** @param {number} size */
 const sizeOf = (size) =>
   Math.ceil(size / 1000).toLocaleString(language, {
@@ -128,6 +136,8 @@ export function publicationView(desk, { effect, page }) {
       savedButton(desk, { capture: entry.id }),
     ]);
   return [
+    effect.warnings.length > 0 &&
+      h("div", "effect", effect.warnings.map(warningView)),
     page ? pageFrame(desk, page) : h("p", "notice", t("publish.no-page")),
     h(
       "div",

@@ -14,6 +14,7 @@ import { endGuide, guide } from "../show/guide.js";
 import { publicAddress, share } from "../show/share.js";
 import { aside, sourceList, verdictView } from "../show/verdict.js";
 import { waitingSection } from "./approve.js";
+import { blackoutButton } from "./blackout.js";
 import { citedBy, isLive, loadCheck } from "./check.js";
 import { editSourceButton, rewordButton } from "./edit.js";
 import {
@@ -190,6 +191,7 @@ function rail(session, check) {
     links(session, check),
     acts(
       rewordButton(session, check),
+      blackoutButton(session, check),
       removeButton(session, "check.drop", (shown ?? check.chain.claim).record),
     ),
   ];

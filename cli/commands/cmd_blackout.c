@@ -1,0 +1,97 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "../archives/sign_blackout.h"
+#include "../erasing.h"
+#include "../report.h"
+#include "../terminal/lines.h"
+#include "../write/confirm.h"
+#include "system/array.h"
+
+static enum cli_exit read_options(struct cli_context *context,
+                                  const struct cli_args *args,
+                                  struct blackout *blackout)
+{
+    struct store_view *view = NULL;
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
+
+    if (code == CLI_DONE) {
+        code = cli_context_record(view, cli_args_positional(args, 0),
+                                  ASSAY_KIND_CLAIM, &blackout->claim);
+    }
+    for (size_t i = 0; code == CLI_DONE && i < cli_args_count(args, "file");
+         i++) {
+        struct assay_id id = {{0}};
+
+        code = cli_context_record(view, cli_args_value_at(args, "file", i),
+                                  ASSAY_KIND_CAPTURE, &id);
+        SYSTEM_ARRAY_ADD(&blackout->files, id);
+    }
+    for (size_t i = 0; code == CLI_DONE && i < cli_args_count(args, "words");
+         i++) {
+        code = cli_blackout_add_words(blackout,
+                                      cli_args_value_at(args, "words", i));
+    }
+    store_view_end(view);
+    return code;
+}
+
+static enum cli_exit run(struct cli_context *context,
+                         const struct cli_args *args)
+{
+    struct cli_signer signer = {.secret = NULL};
+    struct blackout blackout = {.err = ASSAY_OK};
+
+    if (!cli_args_has(args, "words") && !cli_args_has(args, "file")) {
+        cli_report("say what to black out, as in: --words \"Ann Lee\"");
+        return CLI_USAGE;
+    }
+    enum cli_exit code = cli_signer_choose(context, false, &signer);
+
+    if (code == CLI_DONE) {
+        code = read_options(context, args, &blackout);
+    }
+    if (code == CLI_DONE) {
+        code = cli_signer_unlock(context, &signer);
+    }
+    if (code == CLI_DONE) {
+        code = cli_blackout_sign(context, &signer, &blackout);
+    }
+    if (code == CLI_DONE) {
+        cli_print_id(ASSAY_ID_CLAIM, blackout.claim.hash);
+        cli_erasing_warn(context);
+        cli_note("Other ledgers are asked to erase the old texts. Your team's "
+                 "own keep them aside, unseen, for seven days. Assay can't "
+                 "reach your website, backups, or what people have copied. If "
+                 "you serve static files, write them again with assay site.");
+    }
+    blackout_clear(&blackout);
+    cli_signer_clear(&signer);
+    return code;
+}
+
+static const struct cli_option options[] = {
+    {"words", "WORDS", "a name, a number or other words to remove", false,
+     true},
+    {"file", "CAPTURE", "a picture or recording that has them, too", false,
+     true},
+    CLI_EFFECT_OPTIONS,
+    {0}};
+
+const struct cli_command cli_cmd_blackout = {
+    .name = "blackout",
+    .team = CLI_TEAM_HEEDED,
+    .summary = "Remove words from a whole check, and keep its verdict.",
+    .arguments = "CLAIM",
+    .positional_min = 1,
+    .positional_max = 1,
+    .options = options,
+    .details =
+        "The words become a bar in all wordings, quotes, sources, reasons and "
+        "saved pages. Earlier verdicts and pictures that have them are erased. "
+        "Capitals and punctuation don't matter, but only whole words are "
+        "found. The check keeps its rating, its date and its links.\n\nAn "
+        "editor can do this at any time, and other members in their own "
+        "drafts. It can't be undone. The command lists what it can't reach, "
+        "and prints the id of the current wording.",
+    .example = "assay blackout claim1qqqqqqqq --words \"Ann Lee\" --dry-run",
+    .run = run,
+};

@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "private_details.h"
+
+#include "formats/text/json_writer.h"
+#include "protocol/reading/ascii.h"
+#include "report.h"
+#include "workflow/blackout/warnings.h"
+
+void cli_private_details_tell(const json_t *warnings)
+{
+    for (size_t i = 0; i < json_array_size(warnings); i++) {
+        const json_t *warning = json_array_get(warnings, i);
+        const bool is_phone =
+            assay_ascii_is(fmt_doc_text(warning, "sort"), "phone");
+
+        cli_note("Warning: the %s has \"%s\", which %s.",
+                 json_string_value(json_object_get(warning, "kind")),
+                 json_string_value(json_object_get(warning, "words")),
+                 is_phone ? "looks like a phone number"
+                          : "was blacked out elsewhere in this check");
+    }
+    if (json_array_size(warnings) > 0) {
+        cli_note("If that is private: assay blackout CLAIM --words WORDS");
+    }
+}
+
+enum assay_err cli_private_details_warn(struct store_ledger *ledger,
+                                        struct store_batch *batch)
+{
+    struct store_view *before = NULL;
+    enum assay_err err = store_view_begin(ledger, STORE_NOW, &before);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    const uint64_t last_lsn = store_view_last_lsn(before);
+    json_t *warnings = json_array();
+
+    store_view_end(before);
+    err =
+        blackout_warnings(ledger, store_batch_view(batch), last_lsn, warnings);
+    cli_private_details_tell(warnings);
+    json_decref(warnings);
+    return err;
+}

@@ -1,0 +1,192 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Words leave a whole check, and everything else about it stays."""
+
+import re
+
+from driver import check, files_with, found_in, main, new_desk, next_second, same
+from publishing.drafts import (new_reader, ratings_of, staffed_desk, waiting_in,
+                               write_verdict)
+from publishing.rights import needs_editor, published, site_of, title_of
+
+NAME = "--words", "Zora Quill"
+FORMS = {"Zora", "zora", "ZORA", "Quill", "quill"}
+BAR = "█████"
+
+
+def draft_check(desk):
+    """The name is in every part. The source's quote has only half of it."""
+    page = desk.write("post.html", "<title>On Zora Quill</title><p>Pupil ZORA <b>Quill</b> "
+                      "took the bus.<p>They say Zora Quill was at home.")
+    capture = desk.by("ben", "capture", page, "--url", "https://a.example/zora-quill")
+    claim = desk.by("ben", "claim", "add", "--text", "Zora Quill took the bus.",
+                    "--speaker", "Zora Quill's aunt", "--topic", "Zora Quill",
+                    "--capture", capture, "--quote", "Pupil ZORA Quill took the bus.")
+    source = desk.by("ben", "source", "add", claim, "--stance", "refutes", "--capture",
+                     capture, "--quote", "Quill was at home.")
+    desk.by("ben", "source", "add", claim, "--stance", "context", "--url",
+            "https://b.example/", "--note", "Timetable")
+    return claim, write_verdict(desk, claim, "false", "Zora Quill was ill.", "--cite", source)
+
+
+def expect_whole(ledger, claim):
+    site = site_of(ledger)
+    same(found_in(site, FORMS), set())
+    check(re.match(f"False.*{BAR} took the bus", title_of(ledger, claim)), title_of(ledger, claim))
+    page = (site / "claim" / claim / "index.html").read_text("utf-8")
+    for words in f"{BAR} was ill.", f"{BAR} was at home.", f"Pupil {BAR} took":
+        check(words in page, words)
+    same(page.count("Timetable"), 1)
+    same(re.findall("(?i)retracted|withdrawn|reworded", page), [])
+    ledger.run("verify", site / "api/v1/claims" / claim / "proof")
+    ledger.run("check", "--complete")
+
+
+def feed_entries(ledger):
+    feed = (site_of(ledger) / "feed.atom").read_text("utf-8")
+    return re.findall("<(?:id|published)>[^<]*", feed)
+
+
+def a_published_check_keeps_its_verdict_and_address(folder, _):
+    desk = staffed_desk(folder)
+    claim, verdict = draft_check(desk)
+    desk.by("cyd", "endorse", verdict, "--note", "I rang Zora Quill's school.")
+    partner = new_reader(desk, "partner")
+    partner.run("import", desk.export())
+    entries = feed_entries(desk)
+    next_second()
+    needs_editor(desk, "blackout", claim, *NAME)
+    desk.refuses("root key", "blackout", claim, *NAME, by="cyd", code=3)
+    effect = desk.json("blackout", claim, *NAME, "--dry-run", by="harbor")
+    same([effect["stays"], effect["warnings"]], [[], []])
+    same(files_with(desk.path / "captures", BAR), [])
+    current = desk.by("harbor", "blackout", claim, *NAME)
+    partner.run("import", desk.export())
+    for ledger in desk, partner:
+        expect_whole(ledger, claim)
+        expect_whole(ledger, current)
+    same(feed_entries(desk), entries)
+    same(found_in(partner, FORMS), set())
+    same({file.relative_to(desk).parts[0] for file in files_with(desk, "Quill")}, {"aside"})
+    same(waiting_in(desk), {})
+    desk.refuses("no part", "blackout", claim, *NAME, by="harbor", code=1)
+    desk.by("harbor", "blackout", claim, "--words", "aunt")
+    expect_whole(desk, claim)
+    same(feed_entries(desk), entries)
+
+
+def a_draft_stays_a_draft(folder, _):
+    desk = staffed_desk(folder)
+    claim = desk.by("ben", "blackout", draft_check(desk)[0], *NAME)
+    same(found_in(desk.export(), {BAR, "bus", "Timetable"}), set())
+    verdict, = waiting_in(desk)
+    desk.by("cyd", "endorse", verdict)
+    expect_whole(desk, claim)
+
+
+def a_draft_correction_stays_a_draft(folder, _):
+    desk = staffed_desk(folder)
+    claim, verdict = draft_check(desk)
+    desk.by("cyd", "endorse", verdict)
+    write_verdict(desk, claim, "true", "Wombat saw Zora Quill.", "--correction", "We erred.")
+    current = desk.by("harbor", "blackout", claim, *NAME)
+    expect_whole(desk, claim)
+    same(found_in(desk.export(), {"Wombat"}), set())
+    desk.by("cyd", "publish", *waiting_in(desk))
+    same(ratings_of(desk, current), ["true"])
+
+
+def earlier_versions_lose_the_words(folder, _):
+    desk = new_desk(folder)
+    claim = desk.add_claim("Zora Quill took the bus.")
+    desk.add_verdict(claim, "mixed", "Unclear.")
+    desk.add_verdict(claim, "true", "Zora Quill says so.", "--correction", "We asked.")
+    better = desk.run("claim", "correct", claim, "--text", "A pupil took the bus.")
+    desk.add_verdict(better, "false", "It was parked.", "--correction", "We looked.")
+    before = title_of(desk, better)
+    same(desk.run("blackout", claim, *NAME), better)
+    same(found_in(site_of(desk), FORMS | {"Unclear.", "We looked."}), {"Unclear.", "We looked."})
+    same([title_of(desk, claim), title_of(desk, better)], [before, before])
+
+
+def what_is_hidden_stays_hidden(folder, _):
+    desk = new_desk(folder)
+    claim = desk.add_claim("Zora Quill took the bus.")
+    desk.add_verdict(claim, "false", "It was parked.")
+    source = desk.run("source", "add", claim, "--stance", "context", "--url",
+                      "https://b.example/", "--note", "Wombat")
+    desk.run("hide", source)
+    current = desk.run("blackout", claim, *NAME)
+    same(found_in(site_of(desk), {"Wombat", "parked"}), {"parked"})
+    desk.run("hide", current, "--all")
+    current = desk.run("blackout", claim, "--words", "bus")
+    same(found_in(site_of(desk), {"Wombat", "parked"}), set())
+    desk.run("hide", current, "--all", "--undo")
+    same(found_in(site_of(desk), {"Wombat", "parked"}), {"parked"})
+
+
+def it_lists_what_it_cannot_reach(folder, _):
+    desk = new_desk(folder)
+    page = desk.run("capture", desk.write("post.txt", "Zora Quill took the bus. It rains."))
+    scan = desk.run("capture", desk.write("scan.bin", b"\0\1\2"))
+    claim, other = (desk.run("claim", "add", "--text", text, "--capture", page, "--quote", text)
+                    for text in ("Zora Quill took the bus.", "It rains."))
+    desk.run("source", "add", claim, "--stance", "context", "--capture", scan)
+    verdict = desk.add_verdict(claim, "false", "No.", "--review-url",
+                               "https://d.example/zora-quill")
+    slip = desk.run("challenge", claim, "--reason", "A slip.")
+    retraction = desk.run("retract", slip, "--reason", "Zora Quill asked us.")
+    desk.new_team("Hill")
+    theirs = desk.by("hill", "challenge", verdict, "--reason", "Zora Quill did, Numbat.")
+    desk.by("hill", "team", "profile", "--hold", "yes")
+    desk.add_verdict(claim, "true", "Zora Quill did.", by="hill")
+    stays = desk.json("blackout", claim, *NAME, "--dry-run", by="desk")["stays"]
+    same({each["id"]: each["reason"] for each in stays},
+         {page: "other-check", scan: "unread", verdict: "address", retraction: "final",
+          theirs: "other-desk"})
+    desk.refuses("not part", "blackout", other, "--file", scan, by="desk", code=3)
+    desk.by("desk", "blackout", claim, *NAME, "--file", scan)
+    same([desk.state(each)["body"] for each in (page, scan)], ["held", "erased"])
+    same(found_in(site_of(desk) / "claim" / claim, {"Numbat"}), {"Numbat"})
+    desk.by("desk", "blackout", other, *NAME)
+    same(files_with(desk.path / "captures", "Zora"), [])
+
+
+def an_import_does_not_bring_the_words_back(folder, _):
+    for number, row in enumerate(("Zora Quill took the the bus,False,{},It was parked.",
+                                  "A pupil took the the bus,False,{},Zora Quill was ill.")):
+        desk = new_desk(folder, f"desk{number}")
+        sheet = "Claim,Rating,URL,Explanation\n" + row.format("https://d.example/1")
+        desk.run("import", desk.write("sheet.csv", sheet), "--own")
+        desk.run("blackout", *desk.claims(), *NAME)
+        for text in sheet, sheet.replace("the the", "the"), sheet.replace("False", "True"):
+            desk.run("import", desk.write("sheet.csv", text), "--own", code=(0, 5))
+            same(found_in(site_of(desk), FORMS | {BAR}), {BAR})
+
+
+def publishing_warns(folder, _):
+    desk = staffed_desk(folder)
+    claim, _ = published(desk, "Zora Quill took the bus.", "false")
+    desk.by("harbor", "blackout", claim, *NAME)
+    claim = desk.by("harbor", "blackout", claim, "--words", "bus")
+    verdict = write_verdict(desk, claim, "true", "Ring zora quill on 07700 900456.",
+                            "--correction", "We rang.")
+    check("Warning" not in desk.said, desk.said)
+    same(desk.json("endorse", verdict, "--dry-run", by="cyd")["warnings"],
+         [{"sort": "blacked-out", "kind": "verdict", "words": "zora quill"},
+          {"sort": "phone", "kind": "verdict", "words": "07700 900456"}])
+    seen = desk.on_terminal("--as", "cyd", "endorse", verdict, typed=b"n\n", code=1)
+    check(re.search("(?s)phone number.*Go ahead", seen), seen)
+    desk.by("cyd", "challenge", claim, "--reason", "Ring 07700 900456.")
+    check("phone number" in desk.said, desk.said)
+
+
+main([
+    a_published_check_keeps_its_verdict_and_address,
+    a_draft_stays_a_draft,
+    a_draft_correction_stays_a_draft,
+    earlier_versions_lose_the_words,
+    what_is_hidden_stays_hidden,
+    it_lists_what_it_cannot_reach,
+    an_import_does_not_bring_the_words_back,
+    publishing_warns,
+])

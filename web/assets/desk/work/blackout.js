@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Blacking out words in a whole check: the words, then the effect.
+import { checkbox, quietButton, textarea } from "../page/controls.js";
+import { ask } from "../page/dialog.js";
+import { h, said } from "../page/dom.js";
+import { go } from "../page/stage.js";
+import { language, problem, t } from "../page/words.js";
+import { askKeeper } from "../people/root.js";
+import { effectView, staysView } from "../show/effect.js";
+import { excerpt } from "../show/finding.js";
+
+/** @typedef {import("../page/dom.js").Json} Json */
+/** @typedef {import("../session.js").Session} Session */
+/** @typedef {import("../core/blacking-out.js").Blackout} Blackout */
+/** @typedef {import("./check.js").Check} Check */
+
+/**
+ * The check's files that no program reads reliably.
+ * @type {(session: Session, check: Check) => Promise<Json[]>}
+ */
+async function unreadFiles({ desk }, { id }) {
+  const { effect } = await desk.planBlackout({ claim: id, words: [] });
+  return effect.stays.filter((/** @type {Json} */ f) => f.reason === "unread");
+}
+
+/** @param {Json} file */
+function fileField({ id, body }) {
+  const field = checkbox(id, "blackout.file");
+  const name = excerpt(body.title ?? body.url ?? body.media_type);
+  field.append(" ", said(name));
+  return field;
+}
+
+/** @type {(session: Session, what: Blackout, plan: Json) => Promise<void>} */
+async function confirm(session, what, plan) {
+  let { claim } = what;
+  /** @param {import("../people/root.js").Root} [root] */
+  async function send(root) {
+    claim = await session.desk.blackOut(what, plan, root?.signer);
+  }
+  const beyond = h("p", "", t("blackout.beyond"));
+  const view = effectView(plan.effect, staysView(plan.effect), beyond);
+  const why = h("p", "", t("blackout.root"));
+  const isSent = plan.needsRoot
+    ? await askKeeper(session, "blackout.confirm", { send }, view, why)
+    : await ask("blackout.confirm", { send: () => send() }, view);
+  if (isSent && claim !== what.claim) {
+    go(`claim=${claim}`, t("blackout.confirm.done"));
+  }
+}
+
+/** @type {(session: Session, check: Check) => Promise<void>} */
+async function blackOut(session, check) {
+  const files = await unreadFiles(session, check);
+  /** @type {Blackout} */
+  const what = { claim: check.id, words: [], lang: language };
+  /** @type {Json} */
+  let plan = {};
+  /** @param {Json} values */
+  async function send(values) {
+    what.words = String(values.words).split("\n").filter((l) => l.trim());
+    what.files = files.map(({ id }) => id).filter((id) => values[id]);
+    plan = await session.desk.planBlackout(what);
+    if (plan.refusal) throw problem(`blackout.${plan.refusal}`, "words");
+  }
+  const words = textarea("words", "blackout.words", { "data-start": true });
+  if (await ask("blackout", { send }, words, files.map(fileField))) {
+    await confirm(session, what, plan);
+  }
+}
+
+/** @type {(session: Session, check: Check) => unknown} */
+export const blackoutButton = (session, check) =>
+  quietButton("blackout.open", () => blackOut(session, check));

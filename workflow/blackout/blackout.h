@@ -1,0 +1,83 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * blackout.h - removes words from a whole check (docs/engineers/records.md
+ * section 12.8).
+ *
+ * A signed text can't be changed. So each part that has the words is signed
+ * again with bars in their place, and the original is retracted and erased. A
+ * copy has a new id, so the parts that name the original are copied, too. Parts
+ * that no longer count, such as a corrected verdict, are only erased. A copy of
+ * a draft is a draft, and a copy of something hidden is taken down.
+ *
+ * gather.c lists the parts, plan.c decides what becomes of each, and write.c
+ * makes the records with the content of rewrite.c and files.c. The caller
+ * signs.
+ */
+#ifndef ASSAY_WORKFLOW_BLACKOUT_BLACKOUT_H
+#define ASSAY_WORKFLOW_BLACKOUT_BLACKOUT_H
+
+#include "protocol/buffer.h"
+#include "store/write/author.h"
+
+/* A record that has the words, or may have them, and is not changed. */
+struct blackout_remainder {
+    struct assay_id id;
+    const char *reason; /* As in docs/engineers/json.md; static. */
+    bool is_ours;
+};
+
+enum blackout_refusal {
+    BLACKOUT_ALLOWED,
+    BLACKOUT_FINDS_NOTHING,
+    BLACKOUT_FILE_IS_NO_PART,
+    BLACKOUT_NEEDS_EDITOR,
+    /* A published verdict has to be signed again, and this signer's would wait.
+     */
+    BLACKOUT_NEEDS_ROOT
+};
+
+/* Stores a record in the batch. */
+typedef enum assay_err (*blackout_sign_fn)(void *context,
+                                           struct store_draft *record,
+                                           struct assay_id *id_out);
+
+/* Set the first group of members, and leave the rest zero. */
+struct blackout {
+    struct store_ledger *ledger;
+    struct assay_authority by;
+    struct assay_id claim;       /* Any wording; afterwards the current one. */
+    struct assay_buffer phrases; /* Owned; see formats/quote/phrases.h. */
+    struct assay_buffer files;   /* Owned: ids of captures that go unread. */
+    bool keeps_files;            /* The copies of saved files are stored. */
+    blackout_sign_fn sign;
+    void *context;
+
+    enum blackout_refusal refusal;
+    struct assay_buffer remainders;
+    struct blackout_part *parts;
+    size_t part_count;
+    struct assay_buffer texts; /* An array of the buffers that bodies borrow. */
+    enum assay_err err;        /* The first failure. Later steps do nothing. */
+};
+
+/* Sets refusal and remainders. Errors are the view's, and ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err blackout_plan(struct blackout *blackout,
+                             struct store_view *view);
+
+/* Carries out an allowed plan of this batch. Also the errors of signing and of
+ * files, and ASSAY_E_LIMIT if a copy is too large for a record. */
+ASSAY_MUST_CHECK
+enum assay_err blackout_write(struct blackout *blackout,
+                              struct store_batch *batch);
+
+/* Whether a record gets a copy. */
+bool blackout_copies(const struct blackout *blackout,
+                     const struct assay_id *id);
+
+/* Whether a text has the words; also true if memory ran out. */
+bool blackout_is_in(const struct blackout *blackout, struct assay_bytes text);
+
+void blackout_clear(struct blackout *blackout);
+
+#endif

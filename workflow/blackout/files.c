@@ -1,0 +1,218 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Saved files. The copy of a page or PDF is its plain text with bars. Nobody
+ * can tell whether all words in a picture were found, so a picture, like a
+ * video, gives way to a sentence that says so.
+ */
+#include "parts.h"
+
+#include "../capture/pdf_text.h"
+#include "formats/quote/matches.h"
+#include "formats/quote/phrases.h"
+#include "protocol/reading/ascii.h"
+#include "protocol/reading/reading.h"
+#include "search/words/image_words.h"
+#include "store/captures/capture_stage.h"
+#include "store/captures/page.h"
+#include "system/array.h"
+
+#define PLAIN_TEXT "text/plain; charset=utf-8"
+#define NO_FILE "The desk has removed this file when it blacked out words."
+
+/* Bytes around a quote that make it the only one in its text. */
+#define CONTEXT_STEP 32
+#define CONTEXT_MAX 1024
+
+struct file {
+    struct store_page page;
+    struct assay_buffer pdf_text;
+    struct assay_bytes text; /* Empty if there is none to copy. */
+};
+
+static void open_file(struct blackout *blackout,
+                      const struct assay_capture *capture, struct file *file)
+{
+    struct capture_pdf pdf = {.text.len = 0};
+
+    *file = (struct file){.text.len = 0};
+    if (assay_reading_has_text(capture->media_type)) {
+        if (blackout_is_ok(blackout, store_page_open(blackout->ledger, capture,
+                                                     &file->page))) {
+            file->text = file->page.page.text;
+        }
+    } else if (capture_pdf_is(capture->media_type) &&
+               capture_pdf_read(&pdf, blackout->ledger, capture->sha256) ==
+                   NULL) {
+        blackout_is_ok(blackout,
+                       assay_reading_text(assay_bytes_of(PLAIN_TEXT),
+                                          assay_buffer_bytes(&pdf.text),
+                                          &file->pdf_text));
+        file->text = assay_buffer_bytes(&file->pdf_text);
+    }
+    capture_pdf_clear(&pdf);
+}
+
+static void close_file(struct file *file)
+{
+    store_page_close(&file->page);
+    assay_buffer_clear(&file->pdf_text);
+}
+
+static bool picture_has_words(struct blackout *blackout,
+                              const struct assay_capture *capture)
+{
+    struct assay_buffer text = {0};
+    const bool has = assay_ascii_has(capture->media_type, 0, "image/") &&
+                     search_image_text(blackout->ledger, capture->sha256,
+                                       &text) == ASSAY_OK &&
+                     blackout_is_in(blackout, assay_buffer_bytes(&text));
+
+    assay_buffer_clear(&text);
+    return has;
+}
+
+/* Where a place's quote is in the file's text; empty if it is not found. */
+static struct fmt_range locate(struct blackout *blackout,
+                               const struct file *file,
+                               const struct assay_place *place)
+{
+    struct assay_text_span span = {0, 0};
+    struct fmt_folded folded = {.is_hyphenated = true};
+    struct fmt_matches matches = {.count = 0};
+
+    if (file->pdf_text.len == 0) {
+        blackout_is_ok(blackout,
+                       assay_sighting_locate(&file->page.page, place, &span));
+    }
+    if (span.end == 0 && place->exact.len > 0) {
+        fmt_fold(&folded, file->text);
+        blackout_is_ok(blackout, fmt_matches_find(&folded, place, &matches));
+        fmt_folded_clear(&folded);
+    }
+    return matches.count > 0 ? matches.list[0].exact
+                             : (struct fmt_range){span.begin, span.end};
+}
+
+/* The bytes of a file's copy. With a place, also where its quote is in them. */
+static struct assay_bytes copy_of(struct blackout *blackout,
+                                  const struct assay_capture *capture,
+                                  const struct assay_place *place,
+                                  struct fmt_range *quote_out)
+{
+    struct assay_buffer ranges = {0};
+    struct assay_buffer copy = {0};
+    struct file file;
+
+    open_file(blackout, capture, &file);
+    if (file.text.len > 0) {
+        if (place != NULL) {
+            *quote_out = locate(blackout, &file, place);
+        }
+        fmt_phrases_find(&blackout->phrases, file.text, &ranges);
+        fmt_phrases_bar(file.text, &ranges, quote_out, &copy);
+    } else {
+        assay_buffer_add(&copy, assay_bytes_of(NO_FILE));
+    }
+    assay_buffer_clear(&ranges);
+    close_file(&file);
+    return blackout_keep(blackout, &copy);
+}
+
+static struct assay_bytes slice_or_none(struct assay_bytes text, size_t begin,
+                                        size_t end)
+{
+    return begin < end ? assay_ascii_slice(text, begin, end) : ASSAY_BYTES_NONE;
+}
+
+static void set_quote(struct assay_bytes text, struct fmt_range quote,
+                      struct assay_place *place)
+{
+    place->exact = slice_or_none(text, quote.begin, quote.end);
+    for (size_t more = CONTEXT_STEP;
+         more <= CONTEXT_MAX &&
+         assay_quote_find(text, place, false).state == ASSAY_QUOTE_AMBIGUOUS;
+         more *= 2) {
+        const struct fmt_range whole = fmt_range_widen(text, quote, more);
+
+        place->prefix = slice_or_none(text, whole.begin, quote.begin);
+        place->suffix = slice_or_none(text, quote.end, whole.end);
+    }
+    place->text_quote = (struct assay_text_quote){.rule = ASSAY_READING_RULE,
+                                                  .exact = place->exact,
+                                                  .prefix = place->prefix,
+                                                  .suffix = place->suffix};
+    assay_reading_root(text, place->text_quote.root);
+}
+
+static enum assay_err store_file(struct store_ledger *ledger,
+                                 struct assay_bytes bytes)
+{
+    struct store_capture_stage stage = STORE_CAPTURE_STAGE_NONE;
+    struct store_capture_info info;
+    enum assay_err err = store_capture_stage_begin(ledger, &stage);
+
+    if (err == ASSAY_OK) {
+        err = store_capture_stage_add(&stage, bytes);
+    }
+    if (err == ASSAY_OK) {
+        store_capture_stage_finish(&stage, &info);
+        err = store_capture_stage_keep(&stage, &info);
+    }
+    store_capture_stage_drop(&stage);
+    return err;
+}
+
+void blackout_read_file(struct blackout *blackout,
+                        const struct assay_record *capture,
+                        struct blackout_part *part)
+{
+    struct assay_capture body;
+    struct file file;
+
+    if (assay_capture_read(capture->body, &body, NULL) != ASSAY_OK) {
+        return;
+    }
+    open_file(blackout, &body, &file);
+    /* Partners get a page's source, too. */
+    part->file_has_words = blackout_is_in(blackout, file.text) ||
+                           blackout_is_in(blackout, file.page.page.bytes) ||
+                           picture_has_words(blackout, &body);
+    part->is_unread = file.text.len == 0;
+    close_file(&file);
+}
+
+void blackout_file(struct blackout *blackout, struct assay_capture *capture)
+{
+    const struct assay_bytes copy = copy_of(blackout, capture, NULL, NULL);
+
+    capture->media_type = assay_bytes_of(PLAIN_TEXT);
+    capture->size = copy.len;
+    assay_hash(copy, capture->sha256);
+    if (blackout->keeps_files && blackout->err == ASSAY_OK) {
+        blackout_is_ok(blackout, store_file(blackout->ledger, copy));
+    }
+}
+
+void blackout_quote(struct blackout *blackout, struct store_view *view,
+                    struct assay_place *place)
+{
+    struct fmt_range quote = {0, 0};
+    struct assay_capture capture;
+    struct store_row row;
+
+    if (!blackout_is_ok(blackout,
+                        store_view_by_id(view, &place->capture, &row)) ||
+        !blackout_is_ok(blackout,
+                        assay_capture_read(row.record.body, &capture, NULL))) {
+        return;
+    }
+    const struct assay_bytes copy = copy_of(blackout, &capture, place, &quote);
+
+    *place = (struct assay_place){.url = place->url,
+                                  .has_capture = true,
+                                  .page = place->page,
+                                  .interview = place->interview};
+    if (quote.begin < quote.end && blackout->err == ASSAY_OK) {
+        set_quote(copy, quote, place);
+    }
+}

@@ -1,0 +1,151 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "notes.h"
+
+#include "formats/quote/phrases.h"
+#include "formats/text/json_writer.h"
+#include "protocol/reading/ascii.h"
+#include "system/array.h"
+
+#include <sodium.h>
+
+#define PHRASES_TYPE "blacked-out"
+
+static json_t *load(struct assay_bytes note)
+{
+    return json_loadb((const char *)note.data, note.len, 0, NULL);
+}
+
+static bool has_type(const json_t *note, const char *type)
+{
+    return assay_ascii_is(fmt_doc_text(note, "type"), type);
+}
+
+static int add_bytes(const char *text, size_t len, void *out)
+{
+    assay_buffer_add(out, (struct assay_bytes){(const uint8_t *)text, len});
+    return 0;
+}
+
+/* Takes the note. */
+static void dump(const struct fmt_doc *doc, json_t *note,
+                 struct assay_buffer *out)
+{
+    const int failed = json_dump_callback(note, add_bytes, out, JSON_COMPACT);
+
+    out->has_failed |= doc->has_failed || failed != 0;
+    json_decref(note);
+}
+
+static void add_children(struct fmt_doc *doc, json_t *value, json_t *queue)
+{
+    for (void *at = json_object_iter(value); at != NULL;
+         at = json_object_iter_next(value, at)) {
+        fmt_doc_add(doc, queue, json_incref(json_object_iter_value(at)));
+    }
+    for (size_t i = 0; i < json_array_size(value); i++) {
+        fmt_doc_add(doc, queue, json_incref(json_array_get(value, i)));
+    }
+}
+
+bool blackout_kind_is_note(uint64_t kind)
+{
+    return kind == ASSAY_KIND_NOTE || kind == ASSAY_KIND_DRAFT;
+}
+
+bool blackout_note_each(struct assay_bytes note, blackout_text_fn visit,
+                        void *context, struct assay_buffer *out)
+{
+    struct fmt_doc doc = {false};
+    json_t *whole = load(note);
+
+    if (json_object_get(whole, "value") == NULL) {
+        json_decref(whole);
+        return false;
+    }
+    json_t *queue = fmt_doc_list(&doc);
+
+    fmt_doc_add(&doc, queue, json_incref(json_object_get(whole, "value")));
+    for (size_t i = 0; i < json_array_size(queue); i++) {
+        json_t *value = json_array_get(queue, i);
+        struct assay_bytes text = assay_bytes_of(json_string_value(value));
+
+        if (text.len > 0) {
+            visit(context, &text, FMT_TEXT_LONG);
+            doc.has_failed |=
+                json_string_setn(value, (const char *)text.data, text.len) != 0;
+        }
+        add_children(&doc, value, queue);
+    }
+    json_decref(queue);
+    dump(&doc, whole, out);
+    return true;
+}
+
+bool blackout_note_repeat(struct assay_bytes note, struct assay_bytes author,
+                          struct assay_buffer *out)
+{
+    struct fmt_doc doc = {false};
+    struct assay_buffer text = {0};
+    json_t *whole = load(note);
+    json_t *value = json_object_get(whole, "value");
+
+    if (value == NULL || has_type(whole, "on-it")) {
+        json_decref(whole);
+        return false;
+    }
+    if (has_type(whole, "remark") && json_is_object(value) && author.len > 0) {
+        assay_buffer_add(&text, author);
+        assay_buffer_add(&text, assay_bytes_of(": "));
+        assay_buffer_add(&text, fmt_doc_text(value, "text"));
+        fmt_doc_put_text(&doc, value, "text", assay_buffer_bytes(&text));
+        assay_buffer_clear_for(&text, out);
+    }
+    dump(&doc, whole, out);
+    return true;
+}
+
+void blackout_note_write_phrases(const struct assay_buffer *phrases,
+                                 struct assay_buffer *out)
+{
+    const struct fmt_phrase *all = system_array_items(phrases);
+    struct fmt_doc doc = {false};
+    json_t *note = fmt_doc_object(&doc);
+    json_t *list = fmt_doc_list(&doc);
+
+    for (size_t i = 0; i < phrases->len / sizeof(*all); i++) {
+        json_t *entry = fmt_doc_object(&doc);
+
+        fmt_doc_put_number(&doc, entry, "length", all[i].len);
+        fmt_doc_put_hash(&doc, entry, "sha256", all[i].hash);
+        fmt_doc_add(&doc, list, entry);
+    }
+    fmt_doc_put_word(&doc, note, "type", PHRASES_TYPE);
+    fmt_doc_put(&doc, note, "value", list);
+    dump(&doc, note, out);
+}
+
+void blackout_note_read_phrases(struct assay_bytes note,
+                                struct assay_buffer *phrases)
+{
+    json_t *whole = load(note);
+    const json_t *list =
+        has_type(whole, PHRASES_TYPE) ? json_object_get(whole, "value") : NULL;
+
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        const json_t *entry = json_array_get(list, i);
+        const struct assay_bytes hex = fmt_doc_text(entry, "sha256");
+        struct fmt_phrase phrase = {.len = (size_t)json_integer_value(
+                                        json_object_get(entry, "length"))};
+
+        if (json_is_string(entry)) {
+            (void)fmt_phrases_add(phrases,
+                                  assay_bytes_of(json_string_value(entry)));
+        } else if (hex.len == 2 * sizeof(phrase.hash) &&
+                   sodium_hex2bin(phrase.hash, sizeof(phrase.hash),
+                                  (const char *)hex.data, hex.len, NULL, NULL,
+                                  NULL) == 0) {
+            SYSTEM_ARRAY_ADD(phrases, phrase);
+        }
+    }
+    json_decref(whole);
+}

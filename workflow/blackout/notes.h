@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * notes.h - the JSON of colleagues' notes and unfinished verdicts, and the note
+ * by which a desk remembers what it has blacked out. Failures are those of the
+ * buffers.
+ */
+#ifndef ASSAY_WORKFLOW_BLACKOUT_NOTES_H
+#define ASSAY_WORKFLOW_BLACKOUT_NOTES_H
+
+#include "body.h"
+#include "protocol/buffer.h"
+
+bool blackout_kind_is_note(uint64_t kind);
+
+/* Visits each string in a note's value, and adds the note as it is then. False
+ * if it is no JSON object. */
+bool blackout_note_each(struct assay_bytes note, blackout_text_fn visit,
+                        void *context, struct assay_buffer *out);
+
+/* Adds a note as somebody else repeats it: a remark begins with its author's
+ * name. False, and nothing is added, if only its author can say it. */
+bool blackout_note_repeat(struct assay_bytes note, struct assay_bytes author,
+                          struct assay_buffer *out);
+
+void blackout_note_write_phrases(const struct assay_buffer *phrases,
+                                 struct assay_buffer *out);
+
+/* Adds nothing for a note of another type. */
+void blackout_note_read_phrases(struct assay_bytes note,
+                                struct assay_buffer *phrases);
+
+#endif

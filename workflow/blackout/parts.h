@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * parts.h - what the files of this folder share while they black out words.
+ */
+#ifndef ASSAY_WORKFLOW_BLACKOUT_PARTS_H
+#define ASSAY_WORKFLOW_BLACKOUT_PARTS_H
+
+#include "blackout.h"
+#include "body.h"
+
+struct blackout_part {
+    struct assay_id id;
+    uint64_t kind;
+    uint64_t lsn;
+    bool is_ours;
+    bool is_signers;
+    bool is_draft;
+    bool is_live;    /* It counts, or may once it is published. */
+    bool is_covered; /* Hidden or taken down by itself. */
+    bool has_words;
+
+    /* Of a capture: */
+    bool file_has_words;
+    bool is_unread;   /* It has no text that a program reads reliably. */
+    bool is_quoted;   /* By a live part of this desk. */
+    bool is_original; /* Private material, of which only a copy goes out. */
+
+    bool is_copied;
+    bool is_erased;
+    bool has_copy; /* By now. */
+    struct assay_id copy;
+};
+
+/* Notes a failure, and returns whether all went well so far.
+ * ASSAY_E_NOT_FOUND is not noted. */
+bool blackout_is_ok(struct blackout *blackout, enum assay_err err);
+
+/* NULL if id is NULL, or no part. */
+struct blackout_part *blackout_part_of(const struct blackout *blackout,
+                                       const struct assay_id *id);
+
+/* The id of a record's copy if it has one by now; else its own. */
+struct assay_id blackout_new_id(const struct blackout *blackout,
+                                const struct assay_id *id);
+
+/* Takes a buffer, and lends its bytes until the black-out is cleared. */
+struct assay_bytes blackout_keep(struct blackout *blackout,
+                                 struct assay_buffer *text);
+
+/* The text with bars, and with the ids of copies for those of originals. */
+struct assay_bytes blackout_text(struct blackout *blackout,
+                                 struct assay_bytes text);
+
+/* gather.c */
+
+void blackout_gather(struct blackout *blackout, struct store_view *view);
+
+/* rewrite.c */
+
+/* An article's address is never changed, so it is asked for by itself. */
+bool blackout_is_in_record(struct blackout *blackout,
+                           const struct assay_record *record);
+bool blackout_is_in_article_address(struct blackout *blackout,
+                                    const struct assay_record *record);
+
+/* Makes a body that of the record's copy. */
+void blackout_rewrite(struct blackout *blackout, struct store_view *view,
+                      struct blackout_body *body);
+
+/* files.c */
+
+/* Sets file_has_words and is_unread. */
+void blackout_read_file(struct blackout *blackout,
+                        const struct assay_record *capture,
+                        struct blackout_part *part);
+
+/* Makes a capture's body that of the file's copy. */
+void blackout_file(struct blackout *blackout, struct assay_capture *capture);
+
+/* Moves a place's quote into the copy of the file. */
+void blackout_quote(struct blackout *blackout, struct store_view *view,
+                    struct assay_place *place);
+
+#endif

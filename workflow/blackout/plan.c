@@ -1,0 +1,286 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Decides which parts are copied, which are erased, and which remain. */
+#include "parts.h"
+
+#include "notes.h"
+#include "store/chain/chain.h"
+#include "store/refs.h"
+#include "system/array.h"
+
+/* One part, while a pass looks at it. */
+struct step {
+    struct blackout *blackout;
+    struct store_view *view;
+    struct blackout_part *part;
+    const struct assay_record *record;
+};
+
+typedef void (*pass_fn)(const struct step *step);
+
+static void each_part(struct blackout *blackout, struct store_view *view,
+                      pass_fn pass)
+{
+    struct store_row row;
+
+    for (size_t i = 0; i < blackout->part_count; i++) {
+        struct blackout_part *part = &blackout->parts[i];
+
+        if (blackout_is_ok(blackout,
+                           store_view_by_lsn(view, part->lsn, &row)) &&
+            !row.is_erased) {
+            pass(&(struct step){blackout, view, part, &row.record});
+        }
+    }
+}
+
+static void leave(const struct step *step, const char *reason)
+{
+    const struct blackout_remainder remainder = {step->part->id, reason,
+                                                 step->part->is_ours};
+
+    SYSTEM_ARRAY_ADD(&step->blackout->remainders, remainder);
+}
+
+static struct blackout_part *named(const struct step *step,
+                                   enum assay_relation relation)
+{
+    return blackout_part_of(step->blackout,
+                            assay_record_about(step->record, relation));
+}
+
+static void find_words(const struct step *step)
+{
+    const struct assay_buffer *files = &step->blackout->files;
+    struct blackout_part *part = step->part;
+
+    if (step->record->body.data == NULL) {
+        return;
+    }
+    if (part->kind == ASSAY_KIND_CAPTURE) {
+        blackout_read_file(step->blackout, step->record, part);
+        part->file_has_words |= system_array_has_id(
+            system_array_items(files), files->len / ASSAY_ID_SIZE, &part->id);
+    }
+    part->has_words = part->file_has_words ||
+                      blackout_is_in_record(step->blackout, step->record);
+}
+
+/* A quote of a picture or a recording says what is in it. */
+static void spread_to_files(const struct step *step)
+{
+    const struct assay_place *place = NULL;
+    struct blackout_body body;
+
+    if (!step->part->is_ours || !blackout_body_read(step->record, &body)) {
+        return;
+    }
+    for (size_t i = 0; (place = blackout_body_place(&body, i)) != NULL; i++) {
+        struct blackout_part *file =
+            blackout_part_of(step->blackout, &place->capture);
+
+        if (!place->has_capture || file == NULL) {
+            continue;
+        }
+        file->is_quoted |= step->part->is_live;
+        if (blackout_is_in(step->blackout, place->exact) ||
+            blackout_is_in(step->blackout, place->text_quote.exact)) {
+            file->has_words = true;
+            file->file_has_words = true;
+        }
+    }
+}
+
+/* A sign-off can't go without its verdict, nor a picture without its page. */
+static void spread(const struct step *step)
+{
+    const struct blackout_part *part = step->part;
+    struct blackout_part *original = named(step, ASSAY_REL_EDITED_FROM);
+    struct blackout_part *whole =
+        named(step, part->kind == ASSAY_KIND_ENDORSE ? ASSAY_REL_ON
+                                                     : ASSAY_REL_BELONGS_TO);
+
+    if (whole != NULL && whole->is_ours && part->is_ours) {
+        whole->has_words |= part->has_words;
+    }
+    if (original != NULL && part->kind == ASSAY_KIND_CAPTURE && part->is_live) {
+        original->is_original = original->is_draft;
+    }
+    spread_to_files(step);
+}
+
+/* Whether another check of this desk quotes a file. */
+static bool is_used_elsewhere(const struct step *step,
+                              const struct assay_id *id)
+{
+    struct store_item item;
+    struct store_row row;
+
+    for (uint64_t kind = ASSAY_KIND_CLAIM; kind <= ASSAY_KIND_SOURCE; kind++) {
+        uint64_t lsn = 0;
+
+        while (
+            blackout_is_ok(step->blackout,
+                           store_refs_next(step->view, id, kind, &lsn, &row))) {
+            if (blackout_part_of(step->blackout, &row.record.id) == NULL &&
+                !row.is_erased &&
+                blackout_is_ok(step->blackout, store_item_fill(step->view, &row,
+                                                               false, &item)) &&
+                item.validity.state == ASSAY_STANDS && !item.is_retracted &&
+                assay_id_equal(&item.validity.authority->team,
+                               &step->blackout->by.team)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static void decide_file(const struct step *step)
+{
+    struct blackout_part *part = step->part;
+    const struct blackout_part *page = named(step, ASSAY_REL_BELONGS_TO);
+    const struct blackout_part *whole = page != NULL ? page : part;
+
+    if (!whole->has_words) {
+        if (part->is_unread && page == NULL && !part->is_original) {
+            leave(step, "unread");
+        }
+        return;
+    }
+    part->file_has_words |= page != NULL;
+    part->is_copied = part->is_quoted && part->is_live;
+    if (!part->is_ours) {
+        leave(step, "other-desk");
+    } else if (part->is_original && !part->is_quoted) {
+        leave(step, "original");
+    } else if (is_used_elsewhere(step, &whole->id)) {
+        leave(step, "other-check");
+    } else {
+        part->is_erased = true;
+    }
+}
+
+static bool names_copied(const struct step *step)
+{
+    const struct assay_payload *payload = &step->record->payload;
+
+    for (size_t i = 0; i < payload->about_count; i++) {
+        const struct blackout_part *other =
+            blackout_part_of(step->blackout, &payload->about[i].id);
+
+        if (other != NULL && other->is_copied &&
+            payload->about[i].relation != ASSAY_REL_EDITED_FROM) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The ledger erases notes with what they are on, and unfinished verdicts with
+ * any source or verdict. Of the latter, only the newest is ever shown. */
+static void decide_note(const struct step *step)
+{
+    const struct blackout *blackout = step->blackout;
+    const struct blackout_part *on = named(step, ASSAY_REL_ON);
+    struct blackout_part *part = step->part;
+    bool is_lost = part->has_words || (on != NULL && on->is_erased);
+    bool is_wanted =
+        part->is_live && (on == NULL || on->is_copied || !on->is_erased);
+
+    for (size_t i = 0;
+         part->kind == ASSAY_KIND_DRAFT && i < blackout->part_count; i++) {
+        const struct blackout_part *other = &blackout->parts[i];
+
+        is_lost |= other->is_erased;
+        is_wanted &= other->kind != ASSAY_KIND_DRAFT || other->lsn <= part->lsn;
+    }
+    part->is_copied = is_lost && is_wanted;
+    part->is_erased = part->has_words;
+}
+
+static void decide_statement(const struct step *step)
+{
+    struct blackout_part *part = step->part;
+    const bool is_only_its_authors =
+        part->kind == ASSAY_KIND_ENDORSE || part->kind == ASSAY_KIND_SCHEDULE;
+    /* A takedown of its copy would reach the current wording. */
+    const bool is_hidden_wording =
+        part->kind == ASSAY_KIND_CLAIM && part->is_covered;
+    /* It tells when and why the claim was reworded. */
+    const bool is_history =
+        !part->is_draft &&
+        assay_record_about(step->record, ASSAY_REL_REPLACES) != NULL;
+
+    part->is_copied = part->is_live && !is_only_its_authors &&
+                      !is_hidden_wording &&
+                      (part->has_words || names_copied(step));
+    part->is_erased = part->has_words || (part->is_copied && !is_history);
+    if (part->is_live &&
+        blackout_is_in_article_address(step->blackout, step->record)) {
+        leave(step, "address");
+    }
+}
+
+static void decide(const struct step *step)
+{
+    const struct blackout_part *part = step->part;
+
+    if (step->record->body.data == NULL) {
+        leave(step, "missing");
+    } else if (part->kind == ASSAY_KIND_CAPTURE) {
+        decide_file(step);
+    } else if (!part->is_ours || part->kind == ASSAY_KIND_RETRACT ||
+               assay_kind_is_decision(part->kind)) {
+        if (part->has_words) {
+            leave(step, part->is_ours ? "final" : "other-desk");
+        }
+    } else if (blackout_kind_is_note(part->kind)) {
+        decide_note(step);
+    } else {
+        decide_statement(step);
+    }
+}
+
+static enum blackout_refusal refusal_of(const struct blackout *blackout)
+{
+    const struct assay_id *files = system_array_items(&blackout->files);
+    bool changes_any = false;
+    bool needs_editor = false;
+    bool signs_verdict = false;
+
+    for (size_t i = 0; i < blackout->files.len / sizeof(*files); i++) {
+        if (blackout_part_of(blackout, &files[i]) == NULL) {
+            return BLACKOUT_FILE_IS_NO_PART;
+        }
+    }
+    for (size_t i = 0; i < blackout->part_count; i++) {
+        const struct blackout_part *part = &blackout->parts[i];
+
+        changes_any |= part->is_erased || part->is_copied;
+        needs_editor |=
+            part->is_erased && !(part->is_draft && part->is_signers);
+        needs_editor |= part->is_copied && part->is_covered;
+        signs_verdict |= part->is_copied && !part->is_draft &&
+                         part->kind == ASSAY_KIND_VERDICT;
+    }
+    if (needs_editor && blackout->by.role != ASSAY_ROLE_EDITOR) {
+        return BLACKOUT_NEEDS_EDITOR;
+    }
+    if (signs_verdict && blackout->by.signoffs > 0) {
+        return BLACKOUT_NEEDS_ROOT;
+    }
+    return changes_any ? BLACKOUT_ALLOWED : BLACKOUT_FINDS_NOTHING;
+}
+
+enum assay_err blackout_plan(struct blackout *blackout, struct store_view *view)
+{
+    blackout_is_ok(blackout, assay_buffer_err(&blackout->phrases));
+    blackout_is_ok(blackout, assay_buffer_err(&blackout->files));
+    blackout_gather(blackout, view);
+    each_part(blackout, view, find_words);
+    each_part(blackout, view, spread);
+    each_part(blackout, view, decide);
+    blackout_is_ok(blackout, assay_buffer_err(&blackout->remainders));
+    blackout->refusal = refusal_of(blackout);
+    return blackout->err;
+}

@@ -1,0 +1,170 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Finds the words in a record's body, and puts bars in their place. */
+#include "parts.h"
+
+#include "formats/url/split.h"
+#include "notes.h"
+#include "protocol/kinds/plan.h"
+
+/* A part of a bar, percent-encoded, in place of all behind the host. */
+#define BARRED_PATH "/%E2%96%88"
+#define BARRED_SITE "https://blacked-out.invalid"
+
+struct walk {
+    struct blackout *blackout;
+    struct blackout_body *body;
+    bool only_article;
+    bool is_found;
+};
+
+static bool is_in_address(struct blackout *blackout, struct assay_bytes url)
+{
+    struct assay_buffer plain = {0};
+
+    for (size_t pos = 0; pos < url.len;) {
+        assay_buffer_add_byte(&plain, fmt_url_next_byte(url, &pos));
+    }
+    return blackout_is_in(blackout, blackout_keep(blackout, &plain));
+}
+
+/* The article's address stays: readers and imports know the check by it. */
+static bool is_article(const struct walk *walk, enum fmt_option_form form)
+{
+    return form == FMT_TEXT_URL && walk->body->kind == ASSAY_KIND_VERDICT;
+}
+
+static void look(void *context, struct assay_bytes *text,
+                 enum fmt_option_form form)
+{
+    struct walk *walk = context;
+
+    if (is_article(walk, form) == walk->only_article) {
+        walk->is_found |= form == FMT_TEXT_URL
+                              ? is_in_address(walk->blackout, *text)
+                              : blackout_is_in(walk->blackout, *text);
+    }
+}
+
+static struct assay_bytes bar_address(struct blackout *blackout,
+                                      struct assay_bytes text)
+{
+    const struct fmt_url url = fmt_url_split(text);
+    struct assay_buffer out = {0};
+
+    if (is_in_address(blackout, url.host)) {
+        return assay_bytes_of(BARRED_SITE BARRED_PATH);
+    }
+    assay_buffer_add(&out, url.scheme);
+    assay_buffer_add(&out, url.host);
+    assay_buffer_add(&out, assay_bytes_of(BARRED_PATH));
+    return blackout_keep(blackout, &out);
+}
+
+static void bar(void *context, struct assay_bytes *text,
+                enum fmt_option_form form)
+{
+    const struct walk *walk = context;
+
+    if (form != FMT_TEXT_URL) {
+        *text = blackout_text(walk->blackout, *text);
+    } else if (!is_article(walk, form) &&
+               is_in_address(walk->blackout, *text)) {
+        *text = bar_address(walk->blackout, *text);
+    }
+    /* A bar may be longer than its words. */
+    if (form == FMT_TEXT_NAME && text->len > ASSAY_NAME_MAX) {
+        text->len = ASSAY_NAME_MAX;
+        while ((text->data[text->len] & 0xc0) == 0x80) {
+            text->len--;
+        }
+    }
+}
+
+/* Two topics with bars could be the same. */
+static void drop_topics(struct blackout *blackout,
+                        struct assay_text_list *topics)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < topics->count; i++) {
+        if (!blackout_is_in(blackout, topics->items[i])) {
+            topics->items[count++] = topics->items[i];
+        }
+    }
+    topics->count = count;
+}
+
+static void walk_texts(struct walk *walk, blackout_text_fn visit)
+{
+    struct blackout_body *body = walk->body;
+    struct assay_buffer json = {0};
+
+    if (blackout_kind_is_note(body->kind) &&
+        blackout_note_each(body->note.text, visit, walk, &json)) {
+        body->note.text = blackout_keep(walk->blackout, &json);
+    } else {
+        blackout_body_each(body, visit, walk);
+    }
+}
+
+static bool is_in_body(struct blackout *blackout,
+                       const struct assay_record *record, bool only_article)
+{
+    struct blackout_body body;
+    struct walk walk = {blackout, &body, only_article, false};
+
+    if (blackout_body_read(record, &body)) {
+        walk_texts(&walk, look);
+    } else if (!only_article) {
+        walk.is_found = blackout_is_in(blackout, record->body);
+    }
+    return walk.is_found;
+}
+
+bool blackout_is_in_record(struct blackout *blackout,
+                           const struct assay_record *record)
+{
+    struct assay_record planned;
+    struct assay_plan plan;
+
+    if (record->payload.kind != ASSAY_KIND_SCHEDULE ||
+        !assay_plan_read(record, &plan)) {
+        return is_in_body(blackout, record, false);
+    }
+    for (size_t i = 0; i < plan.count; i++) {
+        if (assay_record_parse(plan.items[i].envelope, plan.items[i].body,
+                               &planned, NULL) == ASSAY_OK &&
+            is_in_body(blackout, &planned, false)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool blackout_is_in_article_address(struct blackout *blackout,
+                                    const struct assay_record *record)
+{
+    return is_in_body(blackout, record, true);
+}
+
+void blackout_rewrite(struct blackout *blackout, struct store_view *view,
+                      struct blackout_body *body)
+{
+    struct assay_place *place = NULL;
+
+    if (body->kind == ASSAY_KIND_CLAIM) {
+        drop_topics(blackout, &body->claim.topics);
+    }
+    for (size_t i = 0; (place = blackout_body_place(body, i)) != NULL; i++) {
+        const struct blackout_part *file =
+            blackout_part_of(blackout, &place->capture);
+
+        if (place->has_capture && file != NULL && file->has_copy) {
+            if (file->file_has_words) {
+                blackout_quote(blackout, view, place);
+            }
+            place->capture = file->copy;
+        }
+    }
+    walk_texts(&(struct walk){.blackout = blackout, .body = body}, bar);
+}

@@ -1,0 +1,254 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "warnings.h"
+
+#include "formats/quote/phone.h"
+#include "formats/quote/phrases.h"
+#include "formats/text/json_writer.h"
+#include "notes.h"
+#include "protocol/reading/ascii.h"
+#include "protocol/reading/reading.h"
+#include "store/captures/page.h"
+#include "store/desk/gate.h"
+#include "store/fact_check/wordings.h"
+#include "store/log.h"
+#include "store/refs.h"
+#include "system/array.h"
+
+/* Nobody reads more. */
+#define WARNINGS_MAX 20
+
+/* An answer to an objection to a verdict on a claim is three steps deep. */
+#define DEPTH_MAX 4
+
+/* A warning is advice, so what can't be read is passed over. */
+struct search {
+    struct store_ledger *ledger;
+    struct store_view *view;
+    struct fmt_doc doc;
+    json_t *list;
+    size_t read_count;
+    uint64_t kind; /* Of the record at hand. */
+    struct assay_id team;
+    struct assay_id claim; /* Whose phrases are loaded. */
+    struct assay_buffer phrases;
+};
+
+static void warn(struct search *search, const char *sort,
+                 struct assay_bytes text, struct fmt_range range)
+{
+    json_t *entry = fmt_doc_object(&search->doc);
+    bool is_wanted = json_array_size(search->list) < WARNINGS_MAX;
+
+    fmt_doc_put_word(&search->doc, entry, "sort", sort);
+    fmt_doc_put_word(&search->doc, entry, "kind",
+                     assay_kind_name(search->kind));
+    fmt_doc_put_text(&search->doc, entry, "words",
+                     assay_ascii_slice(text, range.begin, range.end));
+    for (size_t i = 0; i < json_array_size(search->list); i++) {
+        is_wanted &= !json_equal(entry, json_array_get(search->list, i));
+    }
+    if (is_wanted) {
+        fmt_doc_add(&search->doc, search->list, json_incref(entry));
+    }
+    json_decref(entry);
+}
+
+static void read_text(void *context, struct assay_bytes *text,
+                      enum fmt_option_form form)
+{
+    struct search *search = context;
+    struct assay_buffer ranges = {0};
+    struct fmt_range number = {0, 0};
+
+    fmt_phrases_find(&search->phrases, *text, &ranges);
+    const struct fmt_range *all = system_array_items(&ranges);
+
+    for (size_t i = 0; i < ranges.len / sizeof(*all); i++) {
+        warn(search, "blacked-out", *text, all[i]);
+    }
+    assay_buffer_clear_for(&ranges, &search->phrases);
+    while (form != FMT_TEXT_URL &&
+           json_array_size(search->list) < WARNINGS_MAX &&
+           fmt_phone_next(*text, &number)) {
+        warn(search, "phone", *text, number);
+    }
+}
+
+/* A neighbour's notes and originals are not this desk's to search. */
+static bool is_ours(const struct search *search,
+                    const struct assay_record *record)
+{
+    struct store_log log;
+
+    return store_log_find(search->view, assay_record_log(record), &log) ==
+               ASSAY_OK &&
+           assay_id_equal(&log.team, &search->team);
+}
+
+static bool open_page(const struct search *search,
+                      const struct assay_record *record,
+                      struct store_page *page)
+{
+    struct assay_capture capture;
+
+    return record->payload.kind == ASSAY_KIND_CAPTURE &&
+           record->body.data != NULL && is_ours(search, record) &&
+           assay_capture_read(record->body, &capture, NULL) == ASSAY_OK &&
+           assay_reading_has_text(capture.media_type) &&
+           store_page_open(search->ledger, &capture, page) == ASSAY_OK;
+}
+
+static void load_notes(struct search *search, const struct assay_id *on)
+{
+    struct assay_note note;
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    while (on != NULL && store_refs_next(search->view, on, ASSAY_KIND_NOTE,
+                                         &lsn, &row) == ASSAY_OK) {
+        if (row.record.body.data != NULL && is_ours(search, &row.record) &&
+            assay_note_read(ASSAY_KIND_NOTE, row.record.body, &note, NULL) ==
+                ASSAY_OK) {
+            blackout_note_read_phrases(note.text, &search->phrases);
+        }
+    }
+}
+
+/* What was blacked out when a message was taken in is noted on its original. */
+static void load_from_originals(struct search *search,
+                                const struct assay_payload *payload)
+{
+    struct store_row copy;
+
+    for (size_t i = 0; i < payload->about_count; i++) {
+        if (payload->about[i].relation == ASSAY_REL_CAPTURE &&
+            store_view_by_id(search->view, &payload->about[i].id, &copy) ==
+                ASSAY_OK) {
+            load_notes(search,
+                       assay_record_about(&copy.record, ASSAY_REL_EDITED_FROM));
+        }
+    }
+}
+
+static void load_from_wording(struct search *search,
+                              const struct assay_id *claim)
+{
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    load_notes(search, claim);
+    if (store_view_by_id(search->view, claim, &row) == ASSAY_OK) {
+        load_from_originals(search, &row.record.payload);
+    }
+    while (store_refs_next(search->view, claim, ASSAY_KIND_SOURCE, &lsn,
+                           &row) == ASSAY_OK) {
+        load_from_originals(search, &row.record.payload);
+    }
+}
+
+/* Loads the phrases of the check that a record is part of. */
+static void load(struct search *search, struct store_row row)
+{
+    struct store_wordings wordings;
+
+    for (int depth = 0; row.record.payload.kind != ASSAY_KIND_CLAIM; depth++) {
+        const struct assay_id *on =
+            assay_record_about(&row.record, ASSAY_REL_ON);
+
+        if (on == NULL || depth == DEPTH_MAX) {
+            return;
+        }
+        const struct assay_id id = *on;
+
+        if (store_view_by_id(search->view, &id, &row) != ASSAY_OK) {
+            return;
+        }
+    }
+    if (!assay_id_equal(&row.record.id, &search->claim) &&
+        store_wordings_find(search->view, &row.record.id, STORE_FOR_DESK,
+                            &wordings) == ASSAY_OK) {
+        search->claim = row.record.id;
+        search->phrases.len = 0;
+        for (size_t i = 0; i < wordings.all.count; i++) {
+            load_from_wording(search, &wordings.all.claims[i].id);
+        }
+    }
+}
+
+/* Most web pages have a phone number, so only private material is searched for
+ * those. */
+static void read_file(struct search *search, const struct assay_id *id)
+{
+    struct store_page page = {0};
+    struct store_row row;
+
+    if (store_view_by_id(search->view, id, &row) != ASSAY_OK) {
+        return;
+    }
+    const bool is_private =
+        assay_record_about(&row.record, ASSAY_REL_EDITED_FROM) != NULL;
+
+    if ((is_private || search->phrases.len > 0) &&
+        open_page(search, &row.record, &page)) {
+        search->kind = ASSAY_KIND_CAPTURE;
+        read_text(search, &page.page.text,
+                  is_private ? FMT_TEXT_LONG : FMT_TEXT_URL);
+    }
+    store_page_close(&page);
+}
+
+static void read_record(struct search *search, const struct store_row *row)
+{
+    const struct assay_place *place = NULL;
+    struct blackout_body body;
+    bool is_public = false;
+
+    search->read_count++;
+    search->kind = row->record.payload.kind;
+    if (assay_kind_is_authority(search->kind) ||
+        search->kind >= ASSAY_KIND_PUBLISH ||
+        store_gate_shows(search->view, STORE_ANYBODY, &row->record,
+                         &is_public) != ASSAY_OK ||
+        !is_public || !blackout_body_read(&row->record, &body)) {
+        return;
+    }
+    load(search, *row);
+    blackout_body_each(&body, read_text, search);
+    for (size_t i = 0; (place = blackout_body_place(&body, i)) != NULL; i++) {
+        if (place->has_capture) {
+            read_file(search, &place->capture);
+        }
+    }
+}
+
+enum assay_err blackout_warnings(struct store_ledger *ledger,
+                                 struct store_view *view, uint64_t after_lsn,
+                                 json_t *list)
+{
+    struct search search = {.ledger = ledger, .view = view, .list = list};
+    struct store_row row = {.lsn = after_lsn};
+    struct store_row released;
+    struct store_log log;
+    enum assay_err err = ASSAY_OK;
+
+    while (search.read_count < BLACKOUT_WARNED_RECORDS_MAX &&
+           (err = store_view_next(view, row.lsn, &row)) == ASSAY_OK &&
+           (err = store_log_find(view, assay_record_log(&row.record), &log)) ==
+               ASSAY_OK) {
+        search.team = log.team;
+        read_record(&search, &row);
+        for (size_t i = 0; i < row.record.payload.about_count; i++) {
+            const struct assay_about *about = &row.record.payload.about[i];
+
+            if (about->relation == ASSAY_REL_RELEASES &&
+                store_view_by_id(view, &about->id, &released) == ASSAY_OK) {
+                read_record(&search, &released);
+            }
+        }
+    }
+    if (search.doc.has_failed || search.phrases.has_failed) {
+        err = ASSAY_E_NOMEM;
+    }
+    assay_buffer_clear(&search.phrases);
+    return assay_allow_not_found(err);
+}

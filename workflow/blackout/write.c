@@ -1,0 +1,221 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Makes the records of a black-out: copies, then retractions, then notes. */
+#include "parts.h"
+
+#include "notes.h"
+#include "store/chain/chain.h"
+#include "store/fact_check/verdicts.h"
+
+#define REASON "Words were blacked out."
+#define REPLACED "A later verdict has replaced it."
+
+static void add_about(struct blackout *blackout, struct store_draft *record,
+                      uint64_t relation, struct assay_id id)
+{
+    for (size_t i = 0; i < record->about_count; i++) {
+        if (record->about[i].relation == relation &&
+            assay_id_equal(&record->about[i].id, &id)) {
+            return;
+        }
+    }
+    if (record->about_count == ASSAY_LIST_MAX) {
+        blackout_is_ok(blackout, ASSAY_E_LIMIT);
+    } else {
+        record->about[record->about_count++] =
+            (struct assay_about){relation, id};
+    }
+}
+
+static struct assay_id sign(struct blackout *blackout,
+                            struct store_draft *record,
+                            const struct blackout_body *body)
+{
+    uint8_t bytes[ASSAY_RECORD_MAX];
+    struct assay_cbor_writer writer;
+    struct assay_id id = {{0}};
+
+    assay_cbor_writer_init(&writer, bytes, sizeof(bytes));
+    blackout_body_write(body, &writer);
+    if (blackout_is_ok(blackout,
+                       assay_cbor_writer_finish(&writer, &record->body))) {
+        blackout->err = blackout->sign(blackout->context, record, &id);
+    }
+    return id;
+}
+
+static struct store_draft reply(const struct blackout *blackout,
+                                enum assay_kind kind, struct assay_id on,
+                                bool is_draft)
+{
+    return (struct store_draft){
+        .kind = kind,
+        .about = {{ASSAY_REL_ON, on}, {ASSAY_REL_HELD_FOR, blackout->by.team}},
+        .about_count = is_draft ? 2 : 1};
+}
+
+static void sign_text(struct blackout *blackout, struct store_draft *record,
+                      struct assay_bytes text)
+{
+    (void)sign(blackout, record,
+               &(struct blackout_body){.kind = (uint64_t)record->kind,
+                                       .note.text = text});
+}
+
+/* The copy of an edited file keeps the way to the desk's original. */
+static void copy_about(struct blackout *blackout,
+                       const struct blackout_part *part,
+                       const struct assay_record *old, struct store_draft *copy)
+{
+    const struct blackout_part *original = blackout_part_of(
+        blackout, assay_record_about(old, ASSAY_REL_EDITED_FROM));
+    const bool has_original = original != NULL && original->is_original;
+
+    add_about(blackout, copy, ASSAY_REL_EDITED_FROM,
+              has_original ? original->id : part->id);
+    if (part->is_draft) {
+        add_about(blackout, copy, ASSAY_REL_HELD_FOR, blackout->by.team);
+    } else if (part->kind == ASSAY_KIND_VERDICT) {
+        add_about(blackout, copy, ASSAY_REL_SUPERSEDES, part->id);
+    }
+    for (size_t i = 0; i < old->payload.about_count; i++) {
+        const struct assay_about *about = &old->payload.about[i];
+
+        if (about->relation != ASSAY_REL_HELD_FOR &&
+            about->relation != ASSAY_REL_EDITED_FROM &&
+            about->relation != ASSAY_REL_BELONGS_TO) {
+            add_about(blackout, copy, about->relation,
+                      blackout_new_id(blackout, &about->id));
+        }
+    }
+}
+
+/* False if the record gets no copy after all. */
+static bool copy_body(struct blackout *blackout, struct store_view *view,
+                      const struct blackout_part *part,
+                      const struct store_item *old, struct blackout_body *body)
+{
+    struct assay_buffer note = {0};
+
+    if (!blackout_body_read(&old->row->record, body)) {
+        return blackout_is_ok(blackout, ASSAY_E_MALFORMED);
+    }
+    if (part->file_has_words) {
+        blackout_file(blackout, &body->capture);
+    }
+    if (part->kind == ASSAY_KIND_NOTE && !part->is_signers) {
+        if (!blackout_note_repeat(body->note.text, old->member_name, &note)) {
+            return false;
+        }
+        body->note.text = blackout_keep(blackout, &note);
+    }
+    blackout_rewrite(blackout, view, body);
+    return true;
+}
+
+static void copy(struct blackout *blackout, struct store_batch *batch,
+                 struct blackout_part *part)
+{
+    struct store_view *view = store_batch_view(batch);
+    struct store_draft record = {.kind = (enum assay_kind)part->kind};
+    struct blackout_body body;
+    struct store_item item;
+    struct store_row row;
+
+    if (!blackout_is_ok(blackout,
+                        store_item_find(view, &part->id, &row, &item)) ||
+        !copy_body(blackout, view, part, &item, &body)) {
+        return;
+    }
+    copy_about(blackout, part, &row.record, &record);
+    blackout_is_ok(blackout, store_verdicts_name_ancestors(view, &record));
+    part->copy = sign(blackout, &record, &body);
+    part->has_copy = true;
+    if (part->kind == ASSAY_KIND_CLAIM && !part->is_draft) {
+        record = reply(blackout, ASSAY_KIND_LINK, part->copy, false);
+        add_about(blackout, &record, ASSAY_REL_REPLACES, part->id);
+        add_about(blackout, &record, ASSAY_REL_EDITED_FROM, part->id);
+        sign_text(blackout, &record, ASSAY_BYTES_NONE);
+    }
+    if (part->is_covered) {
+        record = reply(blackout, ASSAY_KIND_TAKEDOWN, part->copy, false);
+        sign_text(blackout, &record, ASSAY_BYTES_NONE);
+    }
+}
+
+/* A verdict must not count again because the one that replaced it is erased. */
+static void retract_revived(struct blackout *blackout,
+                            struct store_batch *batch,
+                            const struct blackout_part *verdict)
+{
+    struct store_view *view = store_batch_view(batch);
+    struct store_lsn_set revived = {0};
+    struct store_row row;
+
+    if (blackout_is_ok(blackout, store_lsn_set_init(
+                                     &revived, store_view_last_lsn(view)))) {
+        blackout_is_ok(blackout,
+                       store_verdicts_revived(view, &verdict->id, &revived));
+    }
+    for (size_t i = 0; i < revived.count; i++) {
+        if (blackout_is_ok(blackout,
+                           store_view_by_lsn(store_batch_view(batch),
+                                             revived.list[i], &row))) {
+            struct store_draft record =
+                reply(blackout, ASSAY_KIND_RETRACT, row.record.id, false);
+
+            sign_text(blackout, &record, assay_bytes_of(REPLACED));
+        }
+    }
+    store_lsn_set_clear(&revived);
+}
+
+static void erase(struct blackout *blackout, struct store_batch *batch,
+                  const struct blackout_part *part)
+{
+    struct store_draft record =
+        reply(blackout, ASSAY_KIND_RETRACT, part->id, part->is_draft);
+
+    if (part->kind == ASSAY_KIND_VERDICT && !part->is_copied &&
+        !part->is_draft) {
+        retract_revived(blackout, batch, part);
+    }
+    add_about(blackout, &record, ASSAY_REL_ERASES, part->id);
+    add_about(blackout, &record, ASSAY_REL_EDITED_FROM, part->id);
+    sign_text(blackout, &record, assay_bytes_of(REASON));
+}
+
+static void copy_all(struct blackout *blackout, struct store_batch *batch,
+                     bool are_notes)
+{
+    for (size_t i = 0; i < blackout->part_count; i++) {
+        struct blackout_part *part = &blackout->parts[i];
+
+        if (part->is_copied && blackout_kind_is_note(part->kind) == are_notes) {
+            copy(blackout, batch, part);
+        }
+    }
+}
+
+enum assay_err blackout_write(struct blackout *blackout,
+                              struct store_batch *batch)
+{
+    struct assay_buffer note = {0};
+
+    copy_all(blackout, batch, false);
+    for (size_t i = 0; i < blackout->part_count; i++) {
+        if (blackout->parts[i].is_erased) {
+            erase(blackout, batch, &blackout->parts[i]);
+        }
+    }
+    /* An erasure spares the notes that its author writes after it. */
+    copy_all(blackout, batch, true);
+    blackout->claim = blackout_new_id(blackout, &blackout->claim);
+    if (blackout->phrases.len > 0) {
+        struct store_draft record =
+            reply(blackout, ASSAY_KIND_NOTE, blackout->claim, true);
+
+        blackout_note_write_phrases(&blackout->phrases, &note);
+        sign_text(blackout, &record, blackout_keep(blackout, &note));
+    }
+    return blackout->err;
+}
