@@ -40,11 +40,13 @@ async function confirm(session, what, plan) {
     claim = await session.desk.blackOut(what, plan, root?.signer);
   }
   const beyond = h("p", "", t("blackout.beyond"));
-  const view = effectView(plan.effect, staysView(plan.effect), beyond);
-  const why = h("p", "", t("blackout.root"));
+  const why = plan.needsRoot && h("p", "", t("blackout.root"));
+  const view = effectView(plan.effect, staysView(plan.effect), beyond, why);
+  // The effect is read first, so the focus must not scroll past it.
+  const top = h("div", { tabindex: -1, "data-start": true });
   const isSent = plan.needsRoot
-    ? await askKeeper(session, "blackout.confirm", { send }, view, why)
-    : await ask("blackout.confirm", { send: () => send() }, view);
+    ? await askKeeper(session, "blackout.confirm", { send }, top, view)
+    : await ask("blackout.confirm", { send: () => send() }, top, view);
   if (isSent && claim !== what.claim) {
     go(`claim=${claim}`, t("blackout.confirm.done"));
   }
