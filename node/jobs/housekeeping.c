@@ -7,8 +7,8 @@
 #include "store/lists.h"
 #include "store/write/batch.h"
 
-/* A count looks at every capture. It gets a two-hundredth of one core. Waiting
- * for the disk to take the result is no work, and doesn't add to the pause. */
+/* A count looks at every capture. It gets a two-hundredth of one core. The time
+ * that writing the result takes is not counted. */
 #define COUNT_PAUSE_FACTOR 200
 
 static enum assay_err find_capture(void *view,

@@ -4,6 +4,7 @@
 import email.utils
 import gzip
 import json
+import re
 import signal
 import threading
 import time
@@ -189,7 +190,9 @@ def a_slow_site_ends_with_the_visit(desk):
         return ""
 
     site.routes["/robots.txt"] = outlast_the_visit
-    desk.visit("--seconds=25", code=4, problem="slow")
+    report = desk.visit("--seconds=25", code=4, problem="slow")
+    # Without the option, a request would get 30 seconds.
+    assert int(re.search(r"within (\d+) seconds", str(report))[1]) <= 27, report
 
 
 def damaged_state_is_made_again(desk):
