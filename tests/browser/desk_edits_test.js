@@ -174,10 +174,10 @@ await step("a checker asks, and an editor takes all of it down", async () => {
   await ann.sees("take-down.mark");
   await ann.page.getByText("A child sank the pier.").first().click();
   await ann.press("withdraw.do");
-  await ann.reads(/^False – “A child sank the pier/);
+  await ann.reads(/^Reworded, not rated again – “A child sank the pier/);
   await ann.fill({ "withdraw.reason": "It concerns a child." });
   await ann.confirm("withdraw");
-  await ann.page.locator("h1 .finding", { hasText: /^False$/ }).waitFor();
+  await ann.page.locator("h1 .finding", { hasText: /^Reworded/ }).waitFor();
   await ann.press("withdraw.do");
   await ann.fill({ "withdraw.reason": "It concerns a child." });
   await ann.confirm("withdraw");
@@ -192,6 +192,8 @@ await step("a checker asks, and an editor takes all of it down", async () => {
   await ann.sees("stays.aside");
   assert.doesNotMatch(await publicPage(), /sank|pier|hour of work/);
   assert.ok(!harbor.ledger.hasWords("Ferries leave", "captures"));
+  await ann.open(`all=${encodeURIComponent("state=withdrawn")}`);
+  await ann.page.locator("ul.claims a", { hasText: "not available" }).waitFor();
 });
 
 await browser.close();

@@ -102,10 +102,13 @@ await check("a set hour can be cancelled, and is kept", async () => {
   assert.ok(await waits(late.claim));
   await ann.retract(schedule, "Earlier.");
   // For a client whose clock is behind, the node's present is in the future.
+  const signedAt = now();
+  await until("a later second", () => now() > signedAt);
   const [at, clock] = [now(), Date.now];
   Date.now = () => clock() - 600_000;
   await ann.approve(late.verdict, { at }).finally(() => (Date.now = clock));
   await until("the hour", async () => !(await waits(late.cited)));
+  assert.equal(Date.parse((await ann.record(late.verdict)).public_since), at * 1000);
   const next = await ann.record(await ann.claim({ text: "After noon." }));
   assert.equal(next.state.is_log_forked, false);
 });

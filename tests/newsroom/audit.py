@@ -97,6 +97,8 @@ def check_previews(site):
     for folder in site.glob("claim/*"):
         page = folder / "index.html"
         text = page.read_text(encoding="utf-8") if page.exists() else ""
+        if text and f'data-claim="{folder.name}"' not in text:
+            text = ""  # An old address has the page of the current wording.
         named = re.findall(r'og:image" content="[^"]*/claim/\w+/(.*?)"', text)
         expect(named == [file.name for file in folder.glob("preview-*")],
                "a preview picture is left over or missing", folder, named)
@@ -114,9 +116,10 @@ def check_lists(check, site, exports):
     if check.standing():
         rows = [row for row in csv.reader(io.StringIO(exports["csv"]))
                 if check.standing()[-1].marker in "".join(row)]
-        expect(len(rows) == 1 and current.marker in rows[0][0],
+        rated = check.standing()[-1].wording
+        expect(len(rows) == 1 and rated.marker in rows[0][0],
                "the spreadsheet is outdated", rows)
-        expect(current.marker in exports["feed"], "ClaimReview is outdated")
+        expect(rated.marker in exports["feed"], "ClaimReview is outdated")
     if len(check.verdicts) > 1 or (check.verdicts and first is not current):
         expect(found_in(site / "corrections", {current.marker}),
                "a correction is not listed", current.marker)

@@ -87,7 +87,11 @@ class Check:
                 if isinstance(verdict, Verdict) and not verdict.is_expelled]
 
     def is_headline(self, words):
-        verdicts = self.counting()
+        current = [wording for check in self.joined
+                   for wording in check.public_wordings()[-1:]]
+        verdicts = [each for each in self.counting() if each.wording in current]
+        if self.counting() and not verdicts:
+            return words == "Reworded, not rated again"
         desks = {each.desk for each in verdicts}
         ratings = {each.rating for each in verdicts}
         if not verdicts:

@@ -46,6 +46,8 @@ def check_wording(world, site, check, wording):
     if check.video:
         still = f"evidence/{check.video}-1.jpg"
         files.append((still, still, is_current))
+    if is_current:
+        folder = site / "claim" / check.public_wordings()[-1].id
     for pattern, name, is_there in files:
         served = world.fetch(f"claim/{wording.id}/{name}")
         found = [path.read_bytes() for path in folder.glob(pattern)]

@@ -162,5 +162,27 @@ await check("a verdict has the day of its approval, and is retracted without it"
   assert.match(await get("feed.atom"), /Verdict retracted – “The well/);
 });
 
+await check("the command's black-out of a corrected check passes", async () => {
+  const [ben, root] = ["ben", "root"].map((key) => (...words) => harbor.run(...words, "--as", key));
+  const judge = (claim, ...more) =>
+    root("endorse", ben("verdict", "add", claim, "--rating", "false", "--rationale", "Not Tim.", ...more), "--note", "Tim is 9.");
+  const claim = ben("claim", "add", "--text", "Tim sank the boat.");
+  ben("source", "add", claim, "--stance", "refutes", "--url", "https://a.example/", "--note", "Tim was away.");
+  judge(claim);
+  clock.advance(DAY);
+  judge(ben("claim", "correct", claim, "--text", "Tim sank the ship."), "--correction", "A ship.");
+  const daysIn = (text) => text.match(/(Claim corrected,|Corrected \(our error\)) \d+ \w+/g);
+  const before = daysIn(await shows(claim, "False"));
+  clock.advance(DAY);
+  root("blackout", claim, "--words", "Tim");
+  const text = await shows(claim, "False");
+  await screenshot(page, "time-blacked-out-corrected");
+  assert.deepEqual(daysIn(text), before);
+  assert.doesNotMatch(text, /retracted|withdr[ae]w|Tim /);
+  assert.equal(text.match(/Harbor (blacked out words|corrected the claim|entered the claim here)$/gm).length, 3);
+  assert.ok((await get("feed.atom")).includes(`<id>assay:${claim}<`));
+  assert.equal(await opinionOn(claim, await proofAt(harbor, claim)), "");
+});
+
 await browser.close();
 await Promise.all([harbor, inland].map(({ node }) => node.stop()));

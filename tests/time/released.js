@@ -26,6 +26,19 @@ await check("the released verifiers accept the proof", async () => {
   assert.deepEqual([ok, problems], [true, []]);
 });
 
+await check("they accept the proof of a hidden verdict", async () => {
+  if (process.env.RELEASED_DIR.endsWith("d3d3196")) return;
+  const { verify } = await import(join(process.env.RELEASED_DIR, "source/web/assets/verify/index.js"));
+  harbor.run("team", "profile", "--hold", "yes");
+  const { claim, verdict } = publish(harbor.ledger, "The quay is long.");
+  harbor.run("hide", verdict);
+  const withheld = await proofAt(harbor, claim);
+  assert.ok(itemsOf(withheld).some(([word]) => word === "withheld"));
+  fs.writeFileSync(join(scratch, "new.proof"), withheld);
+  assert.equal(old.json("verify", "new.proof").claims[0].standing.name, "none");
+  assert.deepEqual((await verify(withheld)).problems, []);
+});
+
 await check("a released node gets the records, and nothing else", async () => {
   await harbor.node.stop();
   await harbor.start("allow = open");

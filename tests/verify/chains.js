@@ -38,17 +38,24 @@ class Chain {
 
   about(kind) {
     const judged = this.any(verdict);
+    const target = this.any(verdict, endorse, link, challenge, claim);
     const entries = {
       [member]: { [RELATION.heldFor]: maybe(this.made[0]) },
       [verdict]: {
         [on]: this.any(claim),
         [supersedes]: maybe(judged),
         [restsOn]: maybe(this.any(verdict)),
+        [RELATION.editedFrom]: maybe(judged),
+        [RELATION.heldFor]: maybe(this.made[0], 9),
       },
       [endorse]: { [on]: judged },
       [challenge]: { [on]: judged, [reviews]: maybe(judged, 2) },
-      [retract]: { [on]: this.any(verdict, endorse, link, challenge, claim) },
-      [publish]: { [RELATION.releases]: this.any(link) },
+      [retract]: {
+        [on]: target,
+        [RELATION.erases]: maybe(target, 2),
+        [RELATION.editedFrom]: maybe(target, 2),
+      },
+      [publish]: { [RELATION.releases]: this.any(link, verdict) },
       [link]: {
         [RELATION.heldFor]: maybe(this.made[0]),
         [on]: this.any(claim),

@@ -5,6 +5,7 @@
  */
 #include "protocol/check.h"
 #include "protocol/proof/proof.h"
+#include "protocol/rules/publication.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -41,16 +42,30 @@ static json_t *say_record(const struct assay_proof *proof, size_t index)
                      item.is_malformed, "isRetracted", item.is_retracted);
 }
 
-static json_t *say_verdict(const struct assay_proof_verdict *verdict)
+static json_t *say_date(const struct assay_proof *proof,
+                        const struct assay_record *record)
+{
+    struct assay_publication publication;
+
+    ASSAY_CHECK(assay_publication_find(assay_proof_view(proof),
+                                       assay_proof_validity(proof), record,
+                                       &publication) == ASSAY_OK);
+    return publication.was_public ? json_integer((json_int_t)publication.time_s)
+                                  : json_null();
+}
+
+static json_t *say_verdict(const struct assay_proof *proof,
+                           const struct assay_proof_verdict *verdict)
 {
     const struct assay_finding *finding = &verdict->finding;
 
     return json_pack(
-        "{so so* si sb sb sb sb}", "id", id_of(verdict->item.record), "word",
+        "{so so* si sb sb sb sb so}", "id", id_of(verdict->item.record), "word",
         text_of(verdict->word), "signoffs", (int)verdict->signoff_count,
         "isPublished", finding->is_published, "isSuperseded",
         finding->is_superseded, "isUnderReview", verdict->item.review.is_open,
-        "isCurrent", finding->is_current);
+        "isCurrent", finding->is_current, "publicSince",
+        say_date(proof, verdict->item.record));
 }
 
 static json_t *say_joint(const struct assay_proof *proof)
@@ -79,8 +94,8 @@ static json_t *say(const struct assay_proof *proof)
     ASSAY_CHECK(assay_proof_verdicts(proof, &list, &count, &standing) ==
                 ASSAY_OK);
     for (size_t i = 0; i < count; i++) {
-        ASSAY_CHECK(json_array_append_new(verdicts, say_verdict(&list[i])) ==
-                    0);
+        ASSAY_CHECK(
+            json_array_append_new(verdicts, say_verdict(proof, &list[i])) == 0);
     }
     free(list);
     return json_pack("{so so ss so}", "records", records, "verdicts", verdicts,

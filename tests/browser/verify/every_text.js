@@ -28,8 +28,8 @@ export async function checkEveryText({ browser, page, node, ledger, ids }) {
   ledger.run("site", folder, "--url=https://harbor.example/");
   const site = await serveFolder(folder);
 
-  const served = async (root, language, claim) => ({
-    html: await (await fetch(address(claim, root + language))).text(),
+  const served = async (root, language, claim, at = claim) => ({
+    html: await (await fetch(address(at, root + language))).text(),
     proof: [...Buffer.from(await (
       await fetch(`${root}api/v1/claims/${ids[claim]}/proof`)).arrayBuffer())],
     isFile: false,
@@ -44,7 +44,8 @@ export async function checkEveryText({ browser, page, node, ledger, ids }) {
   const inRoom = ["bridge", "dam", "cheap", "free", "dropped", "reported", "odd"];
   const samples = [
     ...inRoom.map((claim) => [claim, () => served(node.url, "", claim)]),
-    ["a German static site", () => served(site, "de/", "worded")],
+    ["a German static site", () => served(site, "de/", "bridge", "worded")],
+    ["a file of an earlier wording", () => file("worded")],
     ["a German file", () => file("bridge", "--lang=de")],
     ["a file with a room", () => file("dam", "--url=https://harbor.example/")],
   ];
