@@ -30,7 +30,9 @@ enum assay_err assay_endorsement_judge(const struct assay_log_view *view,
     }
     err = assay_retraction_find(view, validity, endorsement, result.authority,
                                 &retraction);
-    signoff_out->is_retracted = err == ASSAY_OK;
+    /* A black-out removes the remark, and leaves the approval. */
+    signoff_out->is_retracted =
+        err == ASSAY_OK && !assay_retraction_blacks_out(&retraction);
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 

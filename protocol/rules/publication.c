@@ -29,8 +29,13 @@ static bool offer(struct earliest *earliest, const struct assay_record *record)
 static void wait_for(struct assay_publication *publication,
                      const struct earliest *step)
 {
+    /* Within a second, the publish record is the last step. */
+    const bool is_later =
+        step->time_s > publication->time_s ||
+        (step->time_s == publication->time_s && !publication->has_release);
+
     publication->was_public = step->is_found;
-    if (step->is_found && step->time_s >= publication->time_s) {
+    if (step->is_found && is_later) {
         publication->time_s = step->time_s;
         publication->by = step->id;
     }

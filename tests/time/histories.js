@@ -178,6 +178,9 @@ await check("the command's black-out of a corrected check passes", async () => {
   const text = await shows(claim, "False");
   await screenshot(page, "time-blacked-out-corrected");
   assert.deepEqual(daysIn(text), before);
+  assert.match(text, /corrected its verdict[^]*corrected the claim[^]*Harbor published[^]*entered the claim/);
+  harbor.run("site", "site");
+  assert.match(fs.readFileSync(join(scratch, `site/claim/${claim}/index.html`), "utf8"), /<title>False.*the ship/);
   assert.doesNotMatch(text, /retracted|withdr[ae]w|Tim /);
   assert.equal(text.match(/Harbor (blacked out words|corrected the claim|entered the claim here)$/gm).length, 3);
   assert.ok((await get("feed.atom")).includes(`<id>assay:${claim}<`));

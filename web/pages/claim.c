@@ -105,7 +105,7 @@ static void write_blackout(struct web_page *page,
     const struct store_event event = store_history_blackout(chain);
 
     if (event.kind != STORE_EVENT_NONE) {
-        WEB_HTML(&page->html, "<p class='notice'>{}</p>\n",
+        WEB_HTML(&page->html, "<div class='notice'>{}</div>\n",
                  WEB_SAY("claim.blacked-out", web_item_desk(page, event.of),
                          web_event_day(&event)));
     }

@@ -60,13 +60,28 @@ static void write_link(struct web_page *page,
     store_chain_free(other);
 }
 
+/* A static site has only the pages that a link leads to. */
+static void write_old_addresses(struct web_page *page,
+                                const struct store_chain *whole)
+{
+    for (size_t i = 0; i < whole->joined_count; i++) {
+        const struct store_item *item = &whole->joined[i].item;
+
+        if (item->is_blacked_out && !item->is_waiting) {
+            WEB_HTML(&page->html, "<a hidden href='{~}claim/{}/'></a>",
+                     web_item_address(item));
+        }
+    }
+}
+
 void web_related_write(struct web_page *page, const struct store_chain *whole)
 {
     struct web_section section =
         web_section_begin(page, "claim.related", "claims minor");
     size_t count = 0;
     for (size_t i = 0; i < whole->joined_count; i++) {
-        if (!whole->joined[i].item.is_waiting) {
+        if (!whole->joined[i].item.is_waiting &&
+            !whole->joined[i].item.is_blacked_out) {
             write_joined(page, whole, &whole->joined[i]);
         }
     }
@@ -79,6 +94,7 @@ void web_related_write(struct web_page *page, const struct store_chain *whole)
         }
     }
     web_section_end(page, &section);
+    write_old_addresses(page, whole);
     if (whole->has_too_many_joined) {
         WEB_HTML(&page->html, "<p class='small'>{claim.too-many}</p>");
     }

@@ -111,7 +111,10 @@ export class Rules extends Authority {
   #editorsReplies(verdict, kind) {
     return this.repliesTo(verdict.id, kind)
       .filter((reply) => this.authorOf(reply)?.role === "editor")
-      .filter((r) => this.isSameTeam(r, verdict) && this.isUpheld(r));
+      .filter((reply) => this.isSameTeam(reply, verdict))
+      .filter((reply) => this.stateOf(reply) === "stands")
+      .filter((reply) => !this.isRetracted(reply) ||
+        (kind === KIND.endorse && this.isBlackedOut(reply)));
   }
 
   /**
