@@ -247,10 +247,10 @@ static enum assay_err move_to_copy(const struct rules *rules,
     bool is_found = false;
     enum assay_err err = ASSAY_OK;
 
-    while (err == ASSAY_OK &&
-           (err = rules->view->next_naming(rules->view->context, &id,
-                                           record->payload.kind, &cursor,
-                                           &other)) == ASSAY_OK) {
+    while (err == ASSAY_OK && (err = rules->view->next_naming(
+                                   rules->view->context, &id,
+                                   (enum assay_kind)record->payload.kind,
+                                   &cursor, &other)) == ASSAY_OK) {
         const struct assay_id *from =
             assay_record_about(&other, ASSAY_REL_EDITED_FROM);
 
