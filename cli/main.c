@@ -25,6 +25,7 @@
 #include "team_option.h"
 #include "values.h"
 #include "write/confirm.h"
+#include "write/covers.h"
 #include "write/input.h"
 #include "write/visibility.h"
 
@@ -132,6 +133,9 @@ static enum cli_exit run_command(struct cli_context *context,
         }
         if (code == CLI_DONE) {
             cli_stale_tell(context);
+        }
+        if (code == CLI_DONE) {
+            cli_cover_tell_unseen(context);
         }
         (void)cli_bucket_tell_missed(context->ledger);
         store_ledger_close(context->ledger);

@@ -78,6 +78,7 @@ set(ASSAY_EXTRA_TESTS
   desk_moving
   desk_own_nodes
   desk_saving
+  desk_takedowns
   desk_work
   environment
   erasure_lasting

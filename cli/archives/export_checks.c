@@ -5,6 +5,7 @@
 #include "../query/search_options.h"
 #include "../report.h"
 #include "files.h"
+#include "store/public/export_view.h"
 #include "workflow/export/claimreview.h"
 #include "workflow/export/sheet.h"
 
@@ -61,6 +62,9 @@ static const char *why_not(struct store_view *view,
     if (held.is_withdrawn) {
         return "or its claim was withdrawn";
     }
+    if (workflow_check_is_current(&held)) {
+        return "is taken down or hidden";
+    }
     return held.is_replaced ? "was replaced by a newer verdict"
                             : "is not published";
 }
@@ -78,8 +82,13 @@ static enum cli_exit write_review(struct output *output)
     if (code != CLI_DONE) {
         return code;
     }
-    enum assay_err err =
-        export_claimreview(output->view, &verdict, &address, &review);
+    struct store_export_view masked;
+    enum assay_err err = store_export_view_begin(&masked, output->view, NULL);
+
+    if (err == ASSAY_OK) {
+        err = export_claimreview(masked.view, &verdict, &address, &review);
+    }
+    err = store_export_view_end(&masked, err);
     if (err == ASSAY_E_NOT_FOUND) {
         cli_report("the verdict %s, so it has no markup. See: assay show %s",
                    why_not(output->view, &verdict), text);
@@ -136,7 +145,14 @@ static enum cli_exit write_feed(struct output *output)
         code = select_checks(output, &team);
     }
     if (code == CLI_DONE) {
-        code = exit_of(export_datafeed(output->view, &team, &page, &feed));
+        struct store_export_view masked;
+        enum assay_err err =
+            store_export_view_begin(&masked, output->view, &team);
+
+        if (err == ASSAY_OK) {
+            err = export_datafeed(masked.view, &team, &page, &feed);
+        }
+        code = exit_of(store_export_view_end(&masked, err));
     }
     if (code == CLI_DONE) {
         count_elements(output, feed);

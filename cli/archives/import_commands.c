@@ -94,7 +94,9 @@ static enum cli_exit check(struct store_view *view,
 static enum cli_exit take_back(struct cli_batch_signer *writer,
                                const struct cli_whole *whole)
 {
-    struct cli_undo undo = {.reason = whole->text, .erases = whole->erases};
+    struct cli_undo undo = {.reason = whole->text,
+                            .erases = whole->erases,
+                            .takes_all = whole->takes_all};
 
     cli_undo_import(writer, &whole->import, &undo);
     const enum cli_exit code = cli_batch_end(writer);
@@ -107,6 +109,11 @@ static enum cli_exit take_back(struct cli_batch_signer *writer,
     if (undo.kept_count > 0) {
         cli_note("Records kept because later checks build on them: %zu.",
                  undo.kept_count);
+    }
+    if (undo.later_count > 0) {
+        cli_note("Later wordings and corrections that stay: %zu. An editor can "
+                 "take them along with --all.",
+                 undo.later_count);
     }
     if (undo.erases) {
         cli_erasing_warn(writer->context);
@@ -177,7 +184,8 @@ enum cli_exit cli_whole_run(struct cli_context *context,
                             cli_import_other_fn other)
 {
     struct cli_whole whole = {.action = action,
-                              .erases = cli_args_has(args, "erase")};
+                              .erases = cli_args_has(args, "erase"),
+                              .takes_all = cli_args_has(args, "all")};
     struct cli_text text = {.option = "note"};
     bool is_import = false;
     enum cli_exit code =

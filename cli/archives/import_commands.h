@@ -20,6 +20,7 @@ struct cli_whole {
     struct assay_id import;
     struct cli_signer signer;
     const char *text; /* The note or the reason; may be NULL. */
+    bool takes_all;
     bool erases;
 };
 

@@ -6,8 +6,10 @@
 #include "store/chain/chain.h"
 #include "store/desk/imports.h"
 #include "store/desk/stage.h"
+#include "store/fact_check/parts.h"
 #include "store/lsn_set.h"
 #include "store/refs.h"
+#include "workflow/import/erasure_marks.h"
 
 /* Valid until the writer signs. */
 struct part {
@@ -143,12 +145,77 @@ static void withdraw(struct cli_batch_signer *writer, struct part *part,
         undo->kept_count++;
         return;
     }
-    cli_batch_note(writer, ASSAY_KIND_RETRACT, &id, undo->reason);
+    writer->code = cli_builder_retraction(&writer->builder, part->view, &id,
+                                          undo->reason, undo->erases);
     if (undo->erases) {
-        (void)cli_batch_about(writer, ASSAY_REL_ERASES, &id);
+        (void)cli_batch_ok(writer, import_marks_leave(writer->batch, &id));
     }
     (void)cli_batch_sign(writer);
     undo->withdrawn_count++;
+}
+
+/* Adds what the team has written on an imported claim since. */
+static void add_later(struct cli_batch_signer *writer, const struct part *claim,
+                      const struct store_lsn_set *imported,
+                      struct store_lsn_set *later)
+{
+    struct store_parts parts = {0};
+
+    (void)cli_batch_ok(writer,
+                       store_parts_gather(claim->view, &claim->row.record.id,
+                                          STORE_PARTS_ALL, &parts));
+    for (size_t i = 0; i < parts.own.count; i++) {
+        const uint64_t lsn = parts.own.list[i];
+
+        if (lsn > claim->row.lsn && !store_lsn_set_has(imported, lsn)) {
+            (void)cli_batch_ok(writer, store_lsn_set_add(later, lsn));
+        }
+    }
+    store_parts_clear(&parts);
+}
+
+/* A sign-off goes along only to lose its remark. */
+static bool goes_along(struct cli_batch_signer *writer, const struct part *part,
+                       const struct cli_undo *undo)
+{
+    const struct assay_record *record = &part->row.record;
+    const struct assay_authority *by = NULL;
+
+    writer->code = cli_builder_signer(part->view, writer->signer, &by);
+    return writer->code == CLI_DONE && part->stage.author != NULL &&
+           assay_validity_may_retract(by, record, part->stage.author) &&
+           (undo->erases || record->payload.kind != ASSAY_KIND_ENDORSE);
+}
+
+/* Finds later wordings, corrections and replies, and withdraws or counts them.
+ */
+static void withdraw_later(struct cli_batch_signer *writer,
+                           const struct store_lsn_set *imported,
+                           struct cli_undo *undo)
+{
+    struct store_lsn_set later = {.count = 0};
+    struct part part;
+
+    (void)cli_batch_ok(writer, store_lsn_set_init(&later, writer->before_lsn));
+    for (size_t i = 0;
+         i < imported->count && read_part(writer, imported->list[i], &part);
+         i++) {
+        if (part.row.record.payload.kind == ASSAY_KIND_CLAIM) {
+            add_later(writer, &part, imported, &later);
+        }
+    }
+    store_lsn_set_sort(&later);
+    for (size_t i = later.count;
+         i > 0 && read_part(writer, later.list[i - 1], &part); i--) {
+        const uint64_t kind = part.row.record.payload.kind;
+
+        if (undo->takes_all && goes_along(writer, &part, undo)) {
+            withdraw(writer, &part, undo);
+        } else if (kind == ASSAY_KIND_CLAIM || kind == ASSAY_KIND_VERDICT) {
+            undo->later_count += !part.row.is_erased;
+        }
+    }
+    store_lsn_set_clear(&later);
 }
 
 void cli_undo_import(struct cli_batch_signer *writer,
@@ -160,6 +227,9 @@ void cli_undo_import(struct cli_batch_signer *writer,
     struct part newer;
 
     list_parts(writer, import, &parts);
+    if (undo->takes_all || undo->erases) {
+        withdraw_later(writer, &parts, undo);
+    }
     cli_batch_note(writer, ASSAY_KIND_RETRACT, import, undo->reason);
     (void)cli_batch_sign(writer);
     cli_progress_begin(&progress);

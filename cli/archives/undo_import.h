@@ -9,6 +9,8 @@
 
 struct cli_undo {
     const char *reason;
+    bool takes_all;     /* Also what was written on its checks since. */
+    size_t later_count; /* Of such wordings and verdicts that stay. */
     bool erases;
     size_t withdrawn_count; /* Out. */
     size_t kept_count;      /* Out: records that later work builds on. */

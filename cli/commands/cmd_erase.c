@@ -4,9 +4,13 @@
 #include "../write/statement.h"
 #include "../write/targets.h"
 
+#include "../write/covers.h"
 #include "protocol/rules/holding.h"
 #include "store/captures/captures.h"
+#include "store/handle.h"
+#include "store/write/erase_aside.h"
 #include "store/write/erase_list.h"
+#include "workflow/import/erasure_marks.h"
 
 #include <stdlib.h>
 
@@ -26,8 +30,11 @@ static bool applies(const void *args, struct store_view *view,
     const bool is_erased =
         item->body == STORE_BODY_ERASED && !item->erasure.has_by;
 
-    (void)view;
-    return is_erased == cli_args_has(args, "undo");
+    if (cli_args_has(args, "undo")) {
+        return is_erased;
+    }
+    return !is_erased ||
+           store_erase_aside_has(store_view_ledger(view), &item->id);
 }
 
 static enum cli_exit find_targets(struct cli_context *context,
@@ -59,6 +66,15 @@ static enum cli_exit find_targets(struct cli_context *context,
     return CLI_NO;
 }
 
+static enum assay_err erase(struct store_batch *batch,
+                            const struct assay_id *id,
+                            struct assay_bytes reason)
+{
+    const enum assay_err err = import_marks_leave(batch, id);
+
+    return err == ASSAY_OK ? store_batch_erase(batch, id, NULL, reason) : err;
+}
+
 static enum cli_exit change(struct cli_context *context,
                             const struct cli_targets *targets, bool is_undo,
                             struct assay_bytes reason)
@@ -71,9 +87,8 @@ static enum cli_exit change(struct cli_context *context,
         return code;
     }
     for (size_t i = 0; i < targets->count && err == ASSAY_OK; i++) {
-        err = is_undo
-                  ? store_erase_list_lift(batch, &targets->ids[i], reason)
-                  : store_batch_erase(batch, &targets->ids[i], NULL, reason);
+        err = is_undo ? store_erase_list_lift(batch, &targets->ids[i], reason)
+                      : erase(batch, &targets->ids[i], reason);
         err = err == ASSAY_E_EXISTS ? ASSAY_OK : err; /* Done meanwhile. */
     }
     return cli_context_batch_end(context, batch, cli_context_err(context, err));
@@ -120,7 +135,8 @@ static void tell_of_nodes(struct cli_context *context,
                         &item.validity.authority->team, &node) == ASSAY_OK) {
         cli_note(
             "If this ledger's node is one of the desk's, the others follow "
-            "when they meet it. For other ledgers, and nodes with 0.1.0, "
+            "when they meet it, and keep the text aside for seven days. For "
+            "other ledgers, and nodes with 0.1.0, "
             "see: assay help erasures export");
     }
     store_view_end(view);
@@ -130,12 +146,15 @@ static void tell(struct cli_context *context, const struct cli_targets *targets,
                  bool is_undo)
 {
     if (is_undo) {
-        cli_note("The text can come back now, from a file or a node that has "
-                 "it, unless a retraction erases it.");
+        cli_note(
+            "The text can come back now, from a file or a node that has "
+            "it, unless a retraction erases it. What was kept aside is back.");
         return;
     }
     tell_of_bytes(context, targets);
-    tell_of_nodes(context, &targets->named);
+    if (!cli_cover_warn_if_local(context, &targets->named)) {
+        tell_of_nodes(context, &targets->named);
+    }
     cli_erasing_warn(context);
 }
 
@@ -153,6 +172,9 @@ static enum cli_exit run(struct cli_context *context,
     if (code == CLI_DONE) {
         code = cli_statement_text(context, args, &reason);
     }
+    if (code == CLI_DONE && !is_undo && !cli_args_has(args, "all")) {
+        code = cli_cover_spare_successors(context, &targets.named);
+    }
     if (code == CLI_DONE) {
         code = change(context, &targets, is_undo, assay_bytes_of(reason.value));
     }
@@ -167,7 +189,7 @@ static enum cli_exit run(struct cli_context *context,
 const struct cli_command cli_cmd_erase = {
     .name = "erase",
     .sub = NULL,
-    .team = CLI_TEAM_NEEDLESS,
+    .team = CLI_TEAM_IGNORED,
     .summary = "Remove a record's text from this ledger.",
     .arguments = "RECORD",
     .positional_min = 1,
@@ -176,9 +198,11 @@ const struct cli_command cli_cmd_erase = {
     .details = "For a court order or a privacy request. The signature stays "
                "and can still be checked, and your reason is kept. The saved "
                "copies of a page are deleted too, unless another capture uses "
-               "them. The text stays away until you use --undo.\n\nIf the "
-               "record's desk has named this node, its other nodes erase the "
-               "text, too. Other ledgers keep it. For your own, see assay "
+               "them. The text stays away until you use --undo. Later wordings "
+               "of a claim are hidden, and imports keep its article out.\n\nIf "
+               "an editor of the record's desk has added this node, the desk's "
+               "other nodes erase the text, too, but keep it aside for seven "
+               "days. Other ledgers keep it. For your own, see assay "
                "erasures; to ask all, use assay retract --erase.",
     .example = "assay erase claim1qqqqqqqq --reason \"Court order 12/34\"",
     .run = run};

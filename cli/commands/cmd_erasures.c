@@ -16,6 +16,8 @@ struct shown {
     struct store_erased entry;
     enum assay_id_type type;
     bool is_held;
+    bool has_sender;
+    struct store_aside_sender sender;
     uint64_t aside_until_s; /* 0: nothing lies aside. */
 };
 
@@ -41,9 +43,17 @@ static void look_up(struct cli_context *context, struct store_view *view,
     shown->type =
         assay_id_type_of_kind(shown->is_held ? row.record.payload.kind : 0);
     shown->aside_until_s = 0;
+    shown->has_sender = false;
     if (shown->is_held &&
         store_erase_aside_has(context->ledger, &shown->entry.id) &&
         store_view_erasure(view, row.lsn, &erasure) == ASSAY_OK) {
+        if (!erasure.has_by &&
+            store_erase_aside_sender(context->ledger, &shown->entry.id,
+                                     &shown->sender) == ASSAY_OK) {
+            erasure.at_s = shown->sender.at_s;
+            shown->has_sender =
+                !assay_key_equal(&shown->sender.node, &(struct assay_key){{0}});
+        }
         shown->aside_until_s = erasure.at_s + STORE_ERASE_ASIDE_S;
     }
 }
@@ -67,6 +77,11 @@ static void write_entry(struct cli_term *term, const struct shown *shown)
     cli_put_id(term, CLI_BOLD, shown->type, entry->id.hash, 0);
     cli_put(term, CLI_PLAIN, shown->is_held ? "" : " (not stored here)");
     put_time(term, labels[entry->order], entry->at_s);
+    if (shown->has_sender) {
+        fmt_id_short(ASSAY_ID_NODE, shown->sender.node.bytes, 0, id);
+        cli_dot(term);
+        cli_putf(term, CLI_PLAIN, "sent by %s", id);
+    }
     if (entry->has_by) {
         fmt_id_short(ASSAY_ID_RECORD, entry->by.hash, 0, id);
         cli_dot(term);
@@ -101,6 +116,8 @@ static json_t *entry_of(struct fmt_doc *doc, const struct shown *shown)
     } else {
         fmt_doc_put_null(doc, object, "aside_until");
     }
+    fmt_doc_put_id(doc, object, "sent_by", ASSAY_ID_NODE,
+                   shown->has_sender ? shown->sender.node.bytes : NULL);
     return object;
 }
 

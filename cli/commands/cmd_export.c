@@ -10,6 +10,7 @@
 #include "../team_option.h"
 #include "../write/visibility.h"
 #include "formats/text/display.h"
+#include "store/public/cover.h"
 #include "store/teams/follows.h"
 #include "store/teams/profile.h"
 #include "store/transfer/transfer.h"
@@ -106,6 +107,24 @@ static enum cli_exit write_file(struct cli_context *context,
     return code;
 }
 
+static enum cli_exit find_shown(struct cli_context *context,
+                                struct store_view *view, const char *text,
+                                struct assay_id *id_out)
+{
+    struct store_visibility room = {
+        .ledger = context->ledger, .view = view, .ignores_hidden_teams = true};
+    enum cli_exit code = cli_visibility_find_public(view, text, id_out);
+
+    if (code == CLI_DONE && store_cover_find_id(&room, id_out, NULL)) {
+        cli_report("%s is taken down or hidden, so no file was written. See: "
+                   "assay room list",
+                   text);
+        code = CLI_REFUSED;
+    }
+    store_visibility_clear(&room);
+    return code;
+}
+
 static enum cli_exit run_records(struct cli_context *context,
                                  const struct cli_args *args)
 {
@@ -137,7 +156,7 @@ static enum cli_exit run_records(struct cli_context *context,
     }
     code = cli_context_view(context, STORE_NOW, &view);
     if (code == CLI_DONE && !is_all) {
-        code = cli_visibility_find_public(view, text, &id);
+        code = find_shown(context, view, text, &id);
     }
     if (code == CLI_DONE) {
         code =

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../report.h"
+#include "../write/covers.h"
 #include "../write/room_choice.h"
 #include "store/fact_check/wordings.h"
 #include "store/lists.h"
+#include "store/public/lineage.h"
 #include "store/refs.h"
 #include "web/item_id.h"
 #include "web/room/visit.h"
@@ -91,6 +93,69 @@ static void warn_of_others(struct cli_context *context,
     web_visit_end(&visit);
 }
 
+/* A later wording is hidden without an entry of its own. */
+static enum cli_exit show_again(struct cli_context *context,
+                                const struct assay_id *id)
+{
+    enum cli_exit code = cli_choose(context, STORE_CHOICE_HIDDEN, id, NULL);
+    const struct store_cover cover = cli_cover_of(context, id);
+    struct store_decision shown = {.id = *id, .at_s = context->now_s};
+    struct store_batch *batch = NULL;
+    struct store_row row;
+
+    if (code != CLI_NO || !cover.is_hidden) {
+        return code;
+    }
+    if (shown.at_s <= cover.hidden_s) {
+        shown.at_s = cover.hidden_s + 1;
+    }
+    code = cli_context_batch(context, &batch);
+    if (code == CLI_DONE) {
+        code = cli_context_err(
+            context, store_view_by_id(store_batch_view(batch), id, &row));
+    }
+    if (code == CLI_DONE && row.record.payload.kind != ASSAY_KIND_CLAIM) {
+        code = CLI_NO;
+    }
+    if (code == CLI_DONE) {
+        code = cli_context_err(
+            context, store_choice_take(batch, STORE_CHOICE_HIDDEN, &shown));
+    }
+    return cli_context_batch_end(context, batch, code);
+}
+
+/* Hiding a claim anew gives the decision a new time. The wordings that it has
+ * covered so far need entries of their own first. */
+static enum cli_exit hide_one(struct cli_context *context,
+                              const struct assay_id *id,
+                              const struct assay_bytes *reason)
+{
+    struct store_lineage later = {NULL, 0};
+    struct store_view *view = NULL;
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
+
+    if (code == CLI_DONE) {
+        code = cli_context_err(
+            context, store_lineage_find(view, id, STORE_LATER, &later));
+    }
+    store_view_end(view);
+    for (size_t i = later.count; code == CLI_DONE && i > 1; i--) {
+        const struct assay_id *wording = &later.entries[i - 1].id;
+        const struct store_cover cover = cli_cover_of(context, wording);
+
+        if (cover.is_hidden && !assay_id_equal(&cover.hidden, wording)) {
+            code = cli_choose(context, STORE_CHOICE_HIDDEN, wording, reason);
+        }
+    }
+    store_lineage_clear(&later);
+    if (code == CLI_DONE) {
+        code = cli_cover_spare_successors(context, id);
+    }
+    return code == CLI_DONE
+               ? cli_choose(context, STORE_CHOICE_HIDDEN, id, reason)
+               : code;
+}
+
 /* reason NULL shows them again. CLI_NO if none was hidden. */
 static enum cli_exit choose_wordings(struct cli_context *context,
                                      const struct assay_id *id,
@@ -107,8 +172,11 @@ static enum cli_exit choose_wordings(struct cli_context *context,
     }
     store_view_end(view);
     for (size_t i = 0; code == CLI_DONE && i < wordings.all.count; i++) {
-        const enum cli_exit one = cli_choose(
-            context, STORE_CHOICE_HIDDEN, &wordings.all.claims[i].id, reason);
+        const struct assay_id *wording = &wordings.all.claims[i].id;
+        const enum cli_exit one =
+            reason == NULL
+                ? show_again(context, wording)
+                : cli_choose(context, STORE_CHOICE_HIDDEN, wording, reason);
 
         result = one == CLI_DONE ? CLI_DONE : result;
         code = one == CLI_NO ? CLI_DONE : one;
@@ -138,9 +206,12 @@ static enum cli_exit run(struct cli_context *context,
     if (!undoes) {
         warn_of_others(context, &id, takes_all);
     }
-    code = takes_all ? choose_wordings(context, &id, undoes ? NULL : &reason)
-                     : cli_choose(context, STORE_CHOICE_HIDDEN, &id,
-                                  undoes ? NULL : &reason);
+    if (takes_all) {
+        code = choose_wordings(context, &id, undoes ? NULL : &reason);
+    } else {
+        code =
+            undoes ? show_again(context, &id) : hide_one(context, &id, &reason);
+    }
     if (code == CLI_NO) {
         cli_report("%s is not hidden. See: assay room list", text);
     } else if (code == CLI_DONE) {
@@ -149,6 +220,11 @@ static enum cli_exit run(struct cli_context *context,
             undoes ? "The record is no longer hidden."
                    : "The record is hidden from readers of this room. Peers "
                      "still get it.");
+        (void)cli_cover_warn_if_local(context, &id);
+    }
+    if (undoes && cli_cover_of(context, &id).is_taken_down) {
+        cli_note("Its desk has taken it down, so readers still don't see it. "
+                 "See: assay help takedown");
     }
     return code;
 }
@@ -168,11 +244,14 @@ const struct cli_command cli_cmd_hide = {
     .positional_min = 1,
     .positional_max = 1,
     .options = options,
-    .details = "The record leaves pages, feeds, search, cards, the API and "
-               "static files, with everything that is said about it. If its "
-               "desk has named this node, the desk's other nodes hide it, too. "
-               "It stays in the ledger, and peers still get it. To delete its "
-               "text, use assay erase.",
+    .details =
+        "The record leaves pages, feeds, search, cards, the API and "
+        "static files, with everything that is said about it. A claim takes "
+        "the wordings along that are published later. If an editor of its desk "
+        "has added this node, the desk's other nodes hide it, too. "
+        "It stays in the ledger, and peers still get it. To delete its "
+        "text, use assay erase. For a signed decision that partners follow, "
+        "use assay takedown.",
     .example = "assay hide claim1qqqqqqqq --reason 'names a minor'",
     .run = run,
 };

@@ -134,6 +134,7 @@ static enum cli_exit prepare_whole(struct cli_context *context,
                                                   : CLI_IMPORT_RETRACT,
         .signer = *signer,
         .text = json_string_value(json_object_get(request, "reason")),
+        .takes_all = json_is_true(json_object_get(request, "all")),
         .erases = json_is_true(json_object_get(request, "erase"))};
 
     if (!fmt_doc_id(request, "import", ASSAY_ID_RECORD, whole.import.hash) ||

@@ -186,19 +186,14 @@ static enum cli_exit aim(struct cli_context *context, const char *text,
 }
 
 static enum cli_exit draft_one(struct withdrawal *withdrawal,
+                               struct store_batch *batch,
                                const struct assay_id *id, const char *reason,
                                bool erases)
 {
-    const struct assay_note note = {.text = assay_bytes_of(reason)};
     struct cli_builder *builder = &withdrawal->builder;
-    enum cli_exit code;
+    const enum cli_exit code = cli_builder_retraction(
+        builder, store_batch_view(batch), id, reason, erases);
 
-    cli_builder_begin(builder, ASSAY_KIND_RETRACT);
-    assay_note_write(&note, builder->salt, &builder->writer);
-    code = cli_builder_about(builder, ASSAY_REL_ON, id);
-    if (code == CLI_DONE && erases) {
-        code = cli_builder_about(builder, ASSAY_REL_ERASES, id);
-    }
     return code == CLI_DONE ? cli_builder_end(builder) : code;
 }
 
@@ -217,9 +212,9 @@ static enum cli_exit write_all(struct cli_context *context,
          code == CLI_DONE && i < targets->count + withdrawal->revived_count;
          i++) {
         code = i < targets->count
-                   ? draft_one(withdrawal, &targets->ids[i], reason,
+                   ? draft_one(withdrawal, batch, &targets->ids[i], reason,
                                withdrawal->erases)
-                   : draft_one(withdrawal,
+                   : draft_one(withdrawal, batch,
                                &withdrawal->revived[i - targets->count],
                                "A later verdict has replaced it.", false);
         if (code == CLI_DONE) {
@@ -315,6 +310,7 @@ const struct cli_command cli_cmd_retract = {
         "sign-offs and answers, and the sources and saved pages that nothing "
         "else uses. The command shows what changes for readers, and what "
         "stays. With the id of an import, the "
-        "command withdraws all its checks.",
+        "command withdraws all its checks; --all then adds their later "
+        "wordings and corrections.",
     .example = "assay retract claim1qqqqqqqq --reason \"Entered twice.\"",
     .run = run};

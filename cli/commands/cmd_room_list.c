@@ -6,6 +6,7 @@
 #include "store/public/visibility.h"
 #include "web/json/record.h"
 #include "web/room/domain.h"
+#include "workflow/takedown_reason.h"
 
 static json_t *team_of(struct fmt_doc *doc, struct store_visibility *visibility,
                        const struct assay_id *team)
@@ -70,6 +71,30 @@ static json_t *records_of(struct fmt_doc *doc,
     return list;
 }
 
+static json_t *takedowns_of(struct fmt_doc *doc,
+                            struct store_visibility *visibility)
+{
+    struct store_view *view = visibility->view;
+    struct store_takedown takedown = {0};
+    json_t *list = fmt_doc_list(doc);
+
+    while (store_visibility_is_ok(visibility,
+                                  store_takedown_next(view, NULL, &takedown))) {
+        json_t *object = fmt_doc_object(doc);
+
+        web_record_put_id(doc, object, "id", view, &takedown.on);
+        fmt_doc_put_time(doc, object, "since", takedown.time_s);
+        fmt_doc_put(doc, object, "reason",
+                    workflow_takedown_reason(view, &takedown));
+        fmt_doc_put_id(doc, object, "by", ASSAY_ID_RECORD, takedown.id.hash);
+        fmt_doc_put_id(doc, object, "team", ASSAY_ID_TEAM, takedown.team.hash);
+        fmt_doc_put_text(doc, object, "team_name",
+                         store_team_name(view, &takedown.team));
+        fmt_doc_add(doc, list, object);
+    }
+    return list;
+}
+
 static void print_team(struct cli_term *term, const json_t *team)
 {
     static const char *const parts[][2] = {
@@ -105,6 +130,15 @@ static void print_record(struct cli_term *term, const json_t *record)
     cli_put_text(term, CLI_PLAIN, fmt_doc_text(record, "reason"), CLI_LINE);
 }
 
+static void print_takedown(struct cli_term *term, const json_t *takedown)
+{
+    cli_put(term, CLI_PLAIN, "by ");
+    cli_put_text(term, CLI_PLAIN, fmt_doc_text(takedown, "team_name"),
+                 CLI_LINE);
+    cli_dot(term);
+    print_record(term, takedown);
+}
+
 static void print_list(struct cli_term *term, const char *heading,
                        const json_t *list,
                        void (*print)(struct cli_term *, const json_t *))
@@ -127,10 +161,14 @@ static void print_list(struct cli_term *term, const char *heading,
 
 static void print_all(const json_t *document)
 {
+    const json_t *takedowns = json_object_get(document, "taken_down");
     struct cli_term term;
 
     cli_term_open(&term, stdout, NULL);
     print_list(&term, "Teams", json_object_get(document, "teams"), print_team);
+    if (json_array_size(takedowns) > 0) {
+        print_list(&term, "Taken down", takedowns, print_takedown);
+    }
     print_list(&term, "Hidden", json_object_get(document, "hidden"),
                print_record);
     print_list(&term, "Released pages", json_object_get(document, "released"),
@@ -156,6 +194,7 @@ static enum cli_exit run(struct cli_context *context,
                 records_of(&doc, &visibility, STORE_CHOICE_HIDDEN));
     fmt_doc_put(&doc, document, "released",
                 records_of(&doc, &visibility, STORE_CHOICE_RELEASED));
+    fmt_doc_put(&doc, document, "taken_down", takedowns_of(&doc, &visibility));
     if (visibility.err != ASSAY_OK || doc.has_failed) {
         code = cli_report_err("the reading room",
                               doc.has_failed ? ASSAY_E_NOMEM : visibility.err,

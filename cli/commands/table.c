@@ -57,6 +57,7 @@
     X(publish, WRITE, true) \
     X(retract, WRITE, true) \
     X(blackout, WRITE, false) \
+    X(takedown, WRITE, false) \
     X(import, FILES, true) \
     X(imports_list, FILES, false) \
     X(imports_show, FILES, false) \

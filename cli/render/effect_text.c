@@ -33,6 +33,12 @@ static const struct group changes[] = {
      "These records would be drafts again:", "These records are drafts again:",
      "Partners keep the text that they have. To publish again, see: assay list "
      "waiting"},
+    {"taken-down",
+     "These records would be taken down, with all that is said about them:",
+     "These records are taken down, with all that is said about them:", NULL},
+    {"shown-again", "These records would no longer be taken down:",
+     "These records are no longer taken down:",
+     "To keep one from readers: assay takedown RECORD"},
     {"restored",
      "These records would be restored:", "These records were restored:", NULL},
     {0}};

@@ -4,8 +4,10 @@
 #include "../report.h"
 #include "protocol/kinds/team.h"
 
+#include "protocol/kinds/erased_article.h"
 #include "protocol/kinds/team.h"
 #include "store/view_rules.h"
+#include "workflow/import/erasure_marks.h"
 
 void cli_builder_begin(struct cli_builder *builder, enum assay_kind kind)
 {
@@ -64,6 +66,25 @@ enum cli_exit cli_builder_link(struct cli_builder *builder,
     assay_note_write(&(struct assay_note){note}, builder->salt,
                      &builder->writer);
     return cli_builder_end(builder);
+}
+
+enum cli_exit cli_builder_retraction(struct cli_builder *builder,
+                                     struct store_view *view,
+                                     const struct assay_id *id,
+                                     const char *reason, bool erases)
+{
+    struct assay_id key;
+    const struct assay_id *article =
+        erases ? import_mark_article(view, id, &key) : NULL;
+
+    cli_builder_begin(builder, ASSAY_KIND_RETRACT);
+    assay_erased_article_write(article, assay_bytes_of(reason), builder->salt,
+                               &builder->writer);
+    const enum cli_exit code = cli_builder_about(builder, ASSAY_REL_ON, id);
+
+    return code == CLI_DONE && erases
+               ? cli_builder_about(builder, ASSAY_REL_ERASES, id)
+               : code;
 }
 
 enum cli_exit cli_builder_view(struct cli_context *context,

@@ -42,6 +42,13 @@ enum cli_exit cli_builder_link(struct cli_builder *builder,
                                const struct assay_id *other,
                                struct assay_bytes note);
 
+/* Begins a retraction and fills it in. One that erases a check names its
+ * article. */
+enum cli_exit cli_builder_retraction(struct cli_builder *builder,
+                                     struct store_view *view,
+                                     const struct assay_id *id,
+                                     const char *reason, bool erases);
+
 /* Opens the ledger for writing and begins a view of all of it. */
 enum cli_exit cli_builder_view(struct cli_context *context,
                                struct store_view **view_out);

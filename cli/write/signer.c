@@ -17,6 +17,7 @@
 #include "store/teams/trust.h"
 #include "store/view_rules.h"
 #include "visibility.h"
+#include "workflow/import/erasure_marks.h"
 
 /* One grant that could sign. */
 struct choice {
@@ -407,7 +408,12 @@ enum cli_exit cli_signer_put(struct cli_context *context,
         return code;
     }
     enum assay_err err =
-        store_author_write(batch, draft, signer->secret->bytes, id_out, &fault);
+        import_marks_leave_for(batch, draft->about, draft->about_count);
+
+    if (err == ASSAY_OK) {
+        err = store_author_write(batch, draft, signer->secret->bytes, id_out,
+                                 &fault);
+    }
     return err == ASSAY_OK
                ? cli_publication_follow(context, batch, signer, id_out)
                : cli_report_err(assay_kind_name((uint64_t)draft->kind), err,

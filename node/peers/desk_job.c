@@ -3,6 +3,7 @@
 
 #include "../process/clock.h"
 #include "protocol/rules/holding.h"
+#include "store/desk/node_rights.h"
 #include "store/teams/hosted.h"
 #include "store/teams/own_teams_cache.h"
 #include "store/teams/trust.h"
@@ -164,6 +165,22 @@ static void note(struct node_desk_job *job, enum assay_err err)
     }
 }
 
+/* A desk that moves here brings all that its old server has decided. A list
+ * that was passed over is fetched again once its node is heeded. */
+static void weigh_node(struct store_view *view, struct node_desk_talk *talk)
+{
+    const bool is_heeded =
+        talk->role == NODE_DESK_SOURCE ||
+        store_node_right_in(view, &talk->team, &talk->node) ==
+            STORE_NODE_DECIDES;
+
+    if (is_heeded && talk->is_unheeded) {
+        memset(talk->merged, 0, sizeof(talk->merged));
+        talk->pull.is_on = false;
+    }
+    talk->is_unheeded = !is_heeded;
+}
+
 static void search(struct node_desk_job *job)
 {
     const uint64_t began_ms = node_clock_ms();
@@ -172,6 +189,9 @@ static void search(struct node_desk_job *job)
     const enum assay_err err = store_view_begin(job->ledger, STORE_NOW, &view);
 
     note(job, err == ASSAY_OK ? seat_all(job, view) : err);
+    for (size_t i = 0; view != NULL && i < job->seat_count; i++) {
+        weigh_node(view, &job->seats[i]->talk);
+    }
     job->commits = view != NULL ? store_view_commits(view) : 0;
     store_view_end(view);
     for (size_t i = 0; i < job->seat_count; i++) {

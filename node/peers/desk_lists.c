@@ -146,6 +146,17 @@ static bool is_operators(struct store_view *view, const struct assay_id *desk,
 
 /* Only a desk at home may undo what the operator has ordered. Of a team that is
  * not at work here, nothing else is taken than hiding and erasing. */
+static bool is_allowed(struct store_view *view,
+                       const struct node_desk_talk *talk,
+                       const struct store_decision *decision)
+{
+    if (talk->is_unheeded && decision->sort != STORE_DECISION_REPORT) {
+        return false;
+    }
+    return is_takedown(decision) ? !is_operators(view, &talk->team, decision)
+                                 : talk->role != NODE_DESK_MIRROR;
+}
+
 static enum assay_err keep_allowed(struct store_view *view,
                                    const struct node_desk_talk *talk,
                                    struct assay_bytes piece,
@@ -158,8 +169,7 @@ static enum assay_err keep_allowed(struct store_view *view,
     assay_cbor_reader_init(&reader, piece);
     while (err == ASSAY_OK && reader.pos < piece.len) {
         store_decision_read(&reader, &decision);
-        if (is_takedown(&decision) ? !is_operators(view, &talk->team, &decision)
-                                   : talk->role != NODE_DESK_MIRROR) {
+        if (is_allowed(view, talk, &decision)) {
             store_decision_add(kept, &decision);
         }
     }
@@ -177,15 +187,16 @@ enum assay_err node_desk_lists_take(struct node_desk_talk *talk,
 
     if (err == ASSAY_OK && is_inventory) {
         err = store_inventory_check_piece(view, piece, &talk->check);
-    } else if (err == ASSAY_OK && (talk->role == NODE_DESK_MIRROR ||
-                                   talk->is_guest || talk->is_closed)) {
+    } else if (err == ASSAY_OK &&
+               (talk->role == NODE_DESK_MIRROR || talk->is_guest ||
+                talk->is_closed || talk->is_unheeded)) {
         err = keep_allowed(view, talk, piece, &kept);
         piece = assay_buffer_bytes(&kept);
     }
     store_view_end(view);
     if (err == ASSAY_OK && !is_inventory) {
-        err = store_decisions_merge(world->ledger, &talk->team, piece,
-                                    world->now_s);
+        err = store_decisions_merge_from(world->ledger, &talk->team,
+                                         &talk->node, piece, world->now_s);
     }
     assay_buffer_clear(&kept);
     return err;

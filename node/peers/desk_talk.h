@@ -28,7 +28,7 @@ struct node_desk_pull {
     uint8_t digest[ASSAY_HASH_SIZE]; /* The other's, at the beginning. */
 };
 
-/* Fill in the first six, and leave zeros in the others. */
+/* Fill in the first seven, and leave zeros in the others. */
 struct node_desk_talk {
     uint32_t link;
     struct assay_key node;
@@ -36,6 +36,7 @@ struct node_desk_talk {
     enum node_desk_role role;
     bool is_guest;
     bool is_closed;
+    bool is_unheeded; /* No editor has added the other node. */
 
     uint64_t told_ms; /* 0: nothing was said yet. */
     bool is_asked;

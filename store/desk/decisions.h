@@ -72,6 +72,14 @@ enum assay_err store_decisions_merge(struct store_ledger *ledger,
                                      const struct assay_id *desk,
                                      struct assay_bytes piece, uint64_t now_s);
 
+/* The same for a piece from another node. What it erases is kept aside. */
+ASSAY_MUST_CHECK
+enum assay_err store_decisions_merge_from(struct store_ledger *ledger,
+                                          const struct assay_id *desk,
+                                          const struct assay_key *sender,
+                                          struct assay_bytes piece,
+                                          uint64_t now_s);
+
 /* Whether merged decisions wait for records that have arrived by now. */
 bool store_decisions_are_due(struct store_view *view);
 

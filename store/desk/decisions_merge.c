@@ -5,6 +5,7 @@
 #include "../internal.h"
 #include "../teams/choices.h"
 #include "../write/batch_end.h"
+#include "../write/erase_aside.h"
 #include "../write/erase_list.h"
 #include "imports.h"
 #include "reports.h"
@@ -24,6 +25,7 @@
 struct merging {
     struct store_batch *batch;
     const struct assay_id *desk;
+    const struct assay_key *sender; /* NULL for a file. */
     uint64_t now_s;
     size_t waiting; /* SIZE_MAX until they are counted. */
     bool has_changed;
@@ -79,6 +81,7 @@ static enum assay_err apply(struct store_batch *batch,
  * whose it is. */
 static enum assay_err carry_out(struct store_batch *batch,
                                 const struct assay_id *desk,
+                                const struct assay_key *sender,
                                 const struct store_decision *decision)
 {
     struct store_view *view = store_batch_view(batch);
@@ -87,6 +90,10 @@ static enum assay_err carry_out(struct store_batch *batch,
     bool is_own = false;
     enum assay_err err = store_decision_find(view, desk, &id, &row, &is_own);
 
+    if (err == ASSAY_OK && is_own && sender != NULL &&
+        decision->sort == STORE_DECISION_ERASED && decision->is_on) {
+        err = store_erase_aside_keep_from(batch, &row, sender);
+    }
     if (err == ASSAY_OK && is_own) {
         err = apply(batch, desk, decision);
     }
@@ -130,7 +137,7 @@ static enum assay_err take_of_record(struct merging *merging,
     merging->has_changed = true;
     err = store_heard_put(view, merging->desk, theirs);
     if (err == ASSAY_OK) {
-        err = carry_out(merging->batch, merging->desk, theirs);
+        err = carry_out(merging->batch, merging->desk, merging->sender, theirs);
     }
     return err == ASSAY_E_NOT_FOUND ? let_wait(merging, theirs) : err;
 }
@@ -185,8 +192,17 @@ enum assay_err store_decisions_merge(struct store_ledger *ledger,
                                      const struct assay_id *desk,
                                      struct assay_bytes piece, uint64_t now_s)
 {
+    return store_decisions_merge_from(ledger, desk, NULL, piece, now_s);
+}
+
+enum assay_err store_decisions_merge_from(struct store_ledger *ledger,
+                                          const struct assay_id *desk,
+                                          const struct assay_key *sender,
+                                          struct assay_bytes piece,
+                                          uint64_t now_s)
+{
     struct merging merging = {
-        .desk = desk, .now_s = now_s, .waiting = SIZE_MAX};
+        .sender = sender, .desk = desk, .now_s = now_s, .waiting = SIZE_MAX};
     struct assay_cbor_reader reader;
     struct store_decision decision;
     enum assay_err err = store_decisions_check(piece);
@@ -236,6 +252,7 @@ bool store_decisions_are_due(struct store_view *view)
 /* ASSAY_E_NOT_FOUND when none is left. */
 static enum assay_err settle_some(struct store_batch *batch)
 {
+    static const struct assay_key unknown_sender;
     struct store_decision decision = {.at_s = 0};
     struct assay_buffer value = {0};
     struct assay_id desk = {{0}};
@@ -250,7 +267,7 @@ static enum assay_err settle_some(struct store_batch *batch)
             err = assay_buffer_err(&value);
         }
         if (err == ASSAY_OK) {
-            err = carry_out(batch, &desk, &decision);
+            err = carry_out(batch, &desk, &unknown_sender, &decision);
         }
     }
     assay_buffer_clear(&value);

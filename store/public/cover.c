@@ -39,6 +39,9 @@ static bool find_team(struct store_visibility *visibility,
     return author != NULL;
 }
 
+/* RECORDS 15.2: "A room MUST NOT give the body of a covered record if the
+ * takedown is of that record's team, or if the room is the taking team's and
+ * not also the record's team's." */
 static bool applies(struct question *question, const struct assay_id *taker)
 {
     return assay_id_equal(taker, &question->team) ||
@@ -157,11 +160,13 @@ static void look_at(struct question *question,
 {
     struct assay_id team;
 
-    look_for_hiding(question, &record->id);
-    if (find_team(question->visibility, record, &team)) {
-        look_for_hiding(question, &team);
-    } else {
+    if (record->payload.kind != ASSAY_KIND_FOUND) {
+        look_for_hiding(question, &record->id);
+    }
+    if (!find_team(question->visibility, record, &team)) {
         set_hidden(&question->cover, &record->id, 0);
+    } else if (!question->visibility->ignores_hidden_teams) {
+        look_for_hiding(question, &team);
     }
     if (record->payload.kind == ASSAY_KIND_CLAIM) {
         look_at_wordings(question, &record->id);

@@ -90,7 +90,8 @@ static uint64_t published_at(struct walk *walk, const struct assay_record *link)
     return link->payload.time_s;
 }
 
-static bool has(const struct store_lineage *lineage, const struct assay_id *id)
+bool store_lineage_has(const struct store_lineage *lineage,
+                       const struct assay_id *id)
 {
     for (size_t i = lineage->count; i > 0; i--) {
         if (assay_id_equal(&lineage->entries[i - 1].id, id)) {
@@ -120,7 +121,8 @@ static void add_neighbours(struct walk *walk, size_t index)
                                        &lsn, &link))) {
         if (assay_joining_relation(&link.record, &ends[0], &ends[1]) ==
                 ASSAY_REL_REPLACES &&
-            leads_on(walk, &link.record, &ends[0]) && !has(lineage, &ends[1]) &&
+            leads_on(walk, &link.record, &ends[0]) &&
+            !store_lineage_has(lineage, &ends[1]) &&
             counts(walk, &link.record, ends) && !are_apart(walk, ends)) {
             const struct store_lineage_entry entry = {
                 ends[1], index, published_at(walk, &link.record)};

@@ -33,6 +33,9 @@ enum assay_err store_lineage_find(struct store_view *view,
                                   enum store_direction direction,
                                   struct store_lineage *lineage_out);
 
+bool store_lineage_has(const struct store_lineage *lineage,
+                       const struct assay_id *id);
+
 void store_lineage_clear(struct store_lineage *lineage);
 
 #endif

@@ -23,8 +23,9 @@ struct store_visibility {
     struct store_view *view;     /* With all bodies. */
     const struct assay_id *team; /* A desk's room; NULL: the ledger's. */
     bool ignores_covers; /* Set it to ask as if nothing were hidden or down. */
-    enum assay_err err;  /* The first failure. Nothing is shown after it. */
-    bool has_teams;      /* They are read late: a cached answer needs none. */
+    bool ignores_hidden_teams; /* Set it if only records are to be covered. */
+    enum assay_err err; /* The first failure. Nothing is shown after it. */
+    bool has_teams;     /* They are read late: a cached answer needs none. */
     bool has_own;
     bool has_hiding;
     bool hides_anything;

@@ -10,6 +10,7 @@
  */
 #include "../internal.h"
 #include "../log.h"
+#include "../public/export_view.h"
 #include "../refs.h"
 #include "evidence.h"
 #include "export_file.h"
@@ -22,7 +23,22 @@ struct selection {
     struct store_lsn_set *wanted; /* What is written. */
 };
 
-/* Adds what published the evidence, and the names that its authors chose. */
+static enum assay_err add_takedowns(struct selection *selection,
+                                    const struct assay_id *id)
+{
+    struct store_takedown takedown = {0};
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = store_takedown_next(selection->view, id, &takedown)) ==
+               ASSAY_OK) {
+        err = store_lsn_set_add(selection->evidence, takedown.lsn);
+    }
+    return assay_allow_not_found(err);
+}
+
+/* Adds what published the evidence or took it down, and the names that its
+ * authors chose. */
 static enum assay_err gather_releases(struct selection *selection)
 {
     struct store_lsn_set *evidence = selection->evidence;
@@ -34,6 +50,9 @@ static enum assay_err gather_releases(struct selection *selection)
         if (err == ASSAY_OK) {
             err =
                 store_evidence_release(selection->view, &row.record, evidence);
+        }
+        if (err == ASSAY_OK) {
+            err = add_takedowns(selection, &row.record.id);
         }
         if (err == ASSAY_OK) {
             err = store_evidence_byline(
@@ -276,6 +295,12 @@ static enum assay_err write_file(struct store_lsn_set *evidence,
     return err == ASSAY_OK ? store_export_finish(export) : err;
 }
 
+/* The pages that only a covered record quotes stay behind with it. */
+static bool is_uncovered(void *room, const struct store_row *row)
+{
+    return !store_cover_find(room, &row->record, NULL);
+}
+
 enum assay_err store_export_record(struct store_view *view,
                                    const struct assay_id *id, int fd,
                                    struct store_ledger *captures_of,
@@ -284,23 +309,28 @@ enum assay_err store_export_record(struct store_view *view,
     struct store_lsn_set evidence = {.count = 0};
     struct store_lsn_set wanted = {.count = 0};
     struct store_export export = {.buffer = NULL};
-    enum assay_err err =
-        store_lsn_set_init(&evidence, store_view_last_lsn(view));
+    struct store_export_view masked;
+    enum assay_err err = store_export_view_begin(&masked, view, NULL);
 
     if (err == ASSAY_OK) {
-        err = store_evidence_gather(view, id, (struct store_filter){0},
-                                    &evidence);
+        err = store_lsn_set_init(&evidence, store_view_last_lsn(view));
+    }
+    if (err == ASSAY_OK) {
+        err = store_evidence_gather(
+            view, id, (struct store_filter){is_uncovered, &masked.room},
+            &evidence);
     }
     if (err == ASSAY_OK) {
         err = store_evidence_complete(view, &evidence, &wanted);
     }
     if (err == ASSAY_OK) {
-        err = store_export_begin(&export, view, fd, captures_of);
+        err = store_export_begin(&export, masked.view, fd, captures_of);
     }
     if (err == ASSAY_OK) {
         err = write_file(&evidence, &wanted, &export);
     }
     store_export_clear(&export);
+    err = store_export_view_end(&masked, err);
     store_lsn_set_clear(&evidence);
     store_lsn_set_clear(&wanted);
     if (err == ASSAY_OK) {

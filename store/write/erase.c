@@ -203,6 +203,9 @@ static enum assay_err erase_naming(struct store_batch *batch,
             err = store_batch_team(batch, assay_record_log(&note.record),
                                    &teams[1]);
         }
+        if (err == ASSAY_OK && !erasure->has_by) {
+            err = store_erase_aside_confirm(batch, &note.record.id);
+        }
         if (err == ASSAY_OK && !note.is_erased &&
             assay_record_is_on(&note.record, id) &&
             !is_written_after(batch, &note, erasure) &&
@@ -211,6 +214,26 @@ static enum assay_err erase_naming(struct store_batch *batch,
         }
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+/* The reason of a takedown is a note on it. */
+static enum assay_err erase_reasons(struct store_batch *batch,
+                                    const struct store_row *row,
+                                    const struct store_erasure *erasure)
+{
+    struct store_row takedown;
+    uint64_t cursor = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK) {
+        err = store_refs_next(&batch->view, &row->record.id,
+                              ASSAY_KIND_TAKEDOWN, &cursor, &takedown);
+        if (err == ASSAY_OK) {
+            err = erase_naming(batch, &takedown.record.id, ASSAY_KIND_NOTE, row,
+                               erasure);
+        }
+    }
+    return assay_allow_not_found(err);
 }
 
 /* Notes may repeat a record's words, and the drafts on a claim have those of
@@ -228,6 +251,9 @@ static enum assay_err erase_notes(struct store_batch *batch,
     erasure.reason = assay_bytes_of("It may have repeated an erased text.");
     enum assay_err err =
         erase_naming(batch, id, ASSAY_KIND_NOTE, row, &erasure);
+    if (err == ASSAY_OK) {
+        err = erase_reasons(batch, row, &erasure);
+    }
     return err == ASSAY_OK ? erase_naming(batch, is_on_claim ? on : id,
                                           ASSAY_KIND_DRAFT, row, &erasure)
                            : err;
@@ -248,12 +274,17 @@ enum assay_err store_batch_erase(struct store_batch *batch,
     if (err == ASSAY_OK) {
         err = store_erase_find_by(batch, &row, &has_eraser, &eraser);
     }
+    if (err == ASSAY_OK && by == NULL) {
+        err = store_erase_aside_confirm(batch, id);
+    }
     if (err != ASSAY_OK) {
         return err;
     }
     /* The ledger's own decision outlasts that of a retraction. */
     if (row.is_erased && (!has_eraser || by != NULL)) {
-        return ASSAY_E_EXISTS;
+        /* Its notes may lie aside, too. */
+        err = by == NULL ? erase_notes(batch, &row, erasure) : ASSAY_OK;
+        return err == ASSAY_OK ? ASSAY_E_EXISTS : err;
     }
     if (by != NULL) {
         erasure.by = *by;

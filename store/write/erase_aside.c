@@ -5,6 +5,7 @@
 #include "../captures/file.h"
 #include "../captures/remote_marks.h"
 #include "../contents.h"
+#include "../erased.h"
 #include "../keys/node_key.h"
 #include "../rows.h"
 #include "batch_internal.h"
@@ -24,6 +25,8 @@
 #define BODY ".body"
 #define PAGE ".page"
 #define HASH ".hash" /* Of a page that stays in the bucket. */
+#define FROM ".from" /* The time of arrival, and the sending node. */
+#define FROM_SIZE (sizeof(uint64_t) + ASSAY_KEY_SIZE)
 #define HEX_LEN ((size_t)2 * ASSAY_ID_SIZE)
 
 /* A file's path in the ledger's folder. */
@@ -180,6 +183,64 @@ static enum assay_err open_file(struct store_ledger *ledger, struct path path,
     return system_files_open(ledger->dir_fd, path.text, fd_out, &status);
 }
 
+enum assay_err store_erase_aside_keep_from(struct store_batch *batch,
+                                           const struct store_row *row,
+                                           const struct assay_key *node)
+{
+    struct store_ledger *ledger = batch->view.ledger;
+    struct store_erased entry;
+    uint8_t from[FROM_SIZE] = {0};
+    enum assay_err err =
+        store_erased_get(&batch->view, &row->record.id, &entry);
+
+    /* A second order doesn't lengthen the time. */
+    if (err != ASSAY_OK || entry.order == STORE_ORDER_ERASE) {
+        return err;
+    }
+    err = store_erase_aside_keep(batch, row);
+    if (err != ASSAY_OK || !store_erase_aside_has(ledger, &entry.id)) {
+        return err;
+    }
+    store_put_u64(from, batch->now_s);
+    memcpy(from + sizeof(uint64_t), node, ASSAY_KEY_SIZE);
+    return write_file(ledger, path_of(&entry.id, FROM),
+                      (struct assay_bytes){from, sizeof(from)}, -1);
+}
+
+enum assay_err store_erase_aside_sender(struct store_ledger *ledger,
+                                        const struct assay_id *id,
+                                        struct store_aside_sender *sender_out)
+{
+    uint8_t from[FROM_SIZE] = {0};
+    size_t len = 0;
+    int fd = -1;
+    enum assay_err err = open_file(ledger, path_of(id, FROM), &fd);
+
+    if (err == ASSAY_OK) {
+        err = system_files_read(fd, from, sizeof(from), &len);
+    }
+    system_files_close(fd);
+    if (err == ASSAY_OK) {
+        sender_out->at_s = store_get_u64(from);
+        memcpy(&sender_out->node, from + sizeof(uint64_t), ASSAY_KEY_SIZE);
+    }
+    return err;
+}
+
+enum assay_err store_erase_aside_confirm(struct store_batch *batch,
+                                         const struct assay_id *id)
+{
+    const struct path path = path_of(id, FROM);
+
+    if (batch->is_trial) {
+        return ASSAY_OK;
+    }
+    if (unlinkat(batch->view.ledger->dir_fd, path.text, 0) != 0) {
+        return errno == ENOENT ? ASSAY_OK : system_files_err(errno);
+    }
+    return store_erased_touch(&batch->view);
+}
+
 /* The file is hashed before it is first read, like any that has changed. */
 static bool link_back(struct store_ledger *ledger, struct path path,
                       const uint8_t sha256[ASSAY_HASH_SIZE])
@@ -304,9 +365,11 @@ enum assay_err store_erase_aside_objects(struct store_ledger *ledger,
     return err == ASSAY_OK ? assay_buffer_err(hashes) : err;
 }
 
-/* A file stays only while a retraction erases its record, and not too long. */
+/* A file stays only while a retraction or another node erases its record, and
+ * not too long. */
 static bool must_go(struct store_view *view, const char *name, uint64_t now_s)
 {
+    struct store_aside_sender sender;
     struct store_erasure erasure;
     struct assay_id id;
     uint64_t lsn = 0;
@@ -321,10 +384,15 @@ static bool must_go(struct store_view *view, const char *name, uint64_t now_s)
     if (err == ASSAY_OK) {
         err = store_view_erasure(view, lsn, &erasure);
     }
+    if (err == ASSAY_OK && !erasure.has_by) {
+        err = store_erase_aside_sender(view->ledger, &id, &sender);
+    }
     if (err != ASSAY_OK) {
         return err == ASSAY_E_NOT_FOUND;
     }
-    return !erasure.has_by || now_s >= erasure.at_s + STORE_ERASE_ASIDE_S;
+    const uint64_t since_s = erasure.has_by ? erasure.at_s : sender.at_s;
+
+    return now_s >= since_s + STORE_ERASE_ASIDE_S;
 }
 
 bool store_erase_aside_is_due(struct store_view *view, uint64_t now_s)

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * erase_aside.h - what a retraction erased, kept for a while in the team's own
- * ledgers, since the retraction may be a thief's. It lies in DIR/aside, which
- * no view, export, backup or peer reads. Not installed.
+ * erase_aside.h - what a retraction or another node erased, kept for a while in
+ * the team's own ledgers, since either may be a thief's. It lies in DIR/aside,
+ * which no view, export, backup or peer reads. Not installed.
  */
 #ifndef ASSAY_STORE_WRITE_ERASE_ASIDE_H
 #define ASSAY_STORE_WRITE_ERASE_ASIDE_H
@@ -18,6 +18,30 @@
 ASSAY_MUST_CHECK
 enum assay_err store_erase_aside_keep(struct store_batch *batch,
                                       const struct store_row *row);
+
+/* Where an operator's erasure came from, and when it came. */
+struct store_aside_sender {
+    uint64_t at_s;
+    struct assay_key node; /* Zeros if it came before its record. */
+};
+
+/* The same for an erasure from another node. */
+ASSAY_MUST_CHECK
+enum assay_err store_erase_aside_keep_from(struct store_batch *batch,
+                                           const struct store_row *row,
+                                           const struct assay_key *node);
+
+/* ASSAY_E_NOT_FOUND unless a record is kept in that way. */
+ASSAY_MUST_CHECK
+enum assay_err store_erase_aside_sender(struct store_ledger *ledger,
+                                        const struct assay_id *id,
+                                        struct store_aside_sender *sender_out);
+
+/* Makes such an erasure this operator's own, so that the next sweep deletes
+ * what was kept. */
+ASSAY_MUST_CHECK
+enum assay_err store_erase_aside_confirm(struct store_batch *batch,
+                                         const struct assay_id *id);
 
 /* Gives a record whose erasure was lifted what was kept of it, if anything. */
 ASSAY_MUST_CHECK

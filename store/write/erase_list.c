@@ -3,6 +3,7 @@
 
 #include "../rows.h"
 #include "batch_internal.h"
+#include "erase_aside.h"
 
 enum assay_err store_erase_list_add(struct store_batch *batch,
                                     const struct store_row *row,
@@ -63,6 +64,27 @@ static bool is_believed(struct store_batch *batch,
            store_lsn_of(&batch->view, &entry->by, &lsn) == ASSAY_E_NOT_FOUND;
 }
 
+/* A retraction may still erase the record. */
+static enum assay_err lift(struct store_batch *batch, const struct assay_id *id,
+                           struct held *held)
+{
+    enum assay_err err = store_erase_lift(batch, &held->row);
+
+    if (err == ASSAY_OK) {
+        err = look_up(batch, id, held);
+    }
+    if (err == ASSAY_OK) {
+        err = store_erase_meet(batch, &held->row);
+    }
+    if (err == ASSAY_OK) {
+        err = look_up(batch, id, held);
+    }
+    if (err == ASSAY_OK && !held->row.is_erased) {
+        err = store_erase_aside_return(batch, id);
+    }
+    return err == ASSAY_OK ? look_up(batch, id, held) : err;
+}
+
 static enum assay_err obey(struct store_batch *batch,
                            const struct store_erased *entry, struct held *held)
 {
@@ -76,13 +98,7 @@ static enum assay_err obey(struct store_batch *batch,
     }
     if (entry->order == STORE_ORDER_LIFT && held->is_ordered &&
         held->erasure.at_s < entry->at_s) {
-        err = store_erase_lift(batch, &held->row);
-        if (err == ASSAY_OK) {
-            err = look_up(batch, &entry->id, held);
-        }
-        if (err == ASSAY_OK) {
-            err = store_erase_meet(batch, &held->row);
-        }
+        err = lift(batch, &entry->id, held);
     }
     if (err != ASSAY_OK || held->row.is_erased || !is_believed(batch, entry)) {
         return err;

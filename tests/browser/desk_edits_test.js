@@ -164,6 +164,22 @@ await step("a verdict on the new wording replaces the old one", async () => {
   }
 });
 
+await step("an editor takes the check down, and shows it again", async () => {
+  await ann.open(`claim=${claim}`);
+  await ann.press("takedown.do");
+  await ann.fill({ "takedown.reason": "Our lawyer is reading it." });
+  await look(ann, "takedown");
+  await ann.confirm("takedown");
+  assert.doesNotMatch(await publicPage(), /sank/);
+  await ben.open(`claim=${claim}`);
+  await ben.reads(/Our lawyer is reading it/);
+  assert.equal(await ben.control("show-again.do").count(), 0);
+  await look(ben, "taken-down");
+  await ann.press("show-again.do");
+  await ann.confirm("show-again");
+  assert.match(await publicPage(), /sank/);
+});
+
 await step("a checker asks, and an editor takes all of it down", async () => {
   await ben.open(`claim=${claim}`);
   assert.equal(await ben.control("withdraw.do").count(), 0);

@@ -325,6 +325,8 @@ NOT_SEEN = {"body of unknown", "fault"}
 # tests/archives/doubts.py and tests/website/signing.py have these.
 NOT_SEEN |= {"imported file", "imported speaker", "offered link",
              "proposed finding", "question"}
+# tests/desk/takedowns.js has these.
+NOT_SEEN |= {"body of takedown", "signed takedown"}
 # Only over HTTP: tests/http/api.py.
 NOT_SEEN |= {"assay-changes/1", "takedown"}
 # With partners' receipts: tests/time/desks.js.

@@ -3,7 +3,6 @@
  * down. */
 #include "../room/takedowns.h"
 #include "routes.h"
-#include "store/changes/takedowns.h"
 #include "system/array.h"
 
 #include <sodium.h>
@@ -161,7 +160,7 @@ static enum assay_err put_takedowns(struct changes *changes, size_t limit,
     enum assay_err err = ASSAY_OK;
 
     if (place != NULL) {
-        err = store_takedowns_version(call->visit->visibility->view, &version);
+        err = web_takedowns_version(call->visit, &version);
         const bool is_old =
             memcmp(place->version, &version, sizeof(version)) != 0;
 

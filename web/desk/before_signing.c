@@ -8,6 +8,7 @@
 #include "store/fact_check/parts.h"
 #include "store/fact_check/verdicts.h"
 #include "store/teams/profile.h"
+#include "workflow/import/erasure_marks.h"
 #include "workflow/publish/publish_draft.h"
 
 /* Records of a log in one answer. */
@@ -75,6 +76,17 @@ static enum assay_err put_rewordings(struct web_desk_call *call,
 }
 
 /* Notes and drafts need no retraction: they are erased with their record. */
+static json_t *part_entry(struct web_desk_call *call, struct store_row *row)
+{
+    json_t *entry = web_entry(call, row);
+    struct assay_id article;
+
+    if (import_mark_article(call->view, &row->record.id, &article) != NULL) {
+        fmt_doc_put_hash(&call->doc, entry, "article", article.hash);
+    }
+    return entry;
+}
+
 static enum assay_err put_parts(struct web_desk_call *call, const char *name,
                                 const struct store_lsn_set *set)
 {
@@ -86,7 +98,7 @@ static enum assay_err put_parts(struct web_desk_call *call, const char *name,
         err = store_view_by_lsn(call->view, set->list[i], &row);
         if (err == ASSAY_OK && row.record.payload.kind != ASSAY_KIND_NOTE &&
             row.record.payload.kind != ASSAY_KIND_DRAFT) {
-            fmt_doc_add(&call->doc, list, web_entry(call, &row));
+            fmt_doc_add(&call->doc, list, part_entry(call, &row));
             err = json_array_size(list) > PARTS_MAX ? ASSAY_E_LIMIT : ASSAY_OK;
         }
     }

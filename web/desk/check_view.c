@@ -76,6 +76,8 @@ static enum assay_err put_wordings(struct web_desk_call *call,
                    err == ASSAY_OK ? published.hash : NULL);
     web_entry_put_hidden(call, call->out, &wordings->current);
     web_entries_put_rewordings(call, wordings);
+    web_entries_put_takedowns(call, err == ASSAY_OK ? &published
+                                                    : &wordings->current);
     return assay_allow_not_found(err);
 }
 

@@ -6,7 +6,10 @@
 #include "../room/visit.h"
 #include "store/chain/answer.h"
 #include "store/fact_check/state.h"
+#include "store/public/cover.h"
+#include "store/public/lineage.h"
 #include "store/refs.h"
+#include "workflow/takedown_reason.h"
 
 #include <sodium.h>
 
@@ -246,9 +249,48 @@ void web_entry_put_hidden(struct web_desk_call *call, json_t *entry,
         call->doc.has_failed = true;
         return;
     }
-    fmt_doc_put_bool(&call->doc, entry, "is_hidden",
-                     web_visit_hides(&visit, claim));
+    struct store_cover cover;
+
+    visit.visibility->ignores_hidden_teams = true;
+    (void)store_cover_find_id(visit.visibility, claim, &cover);
+    fmt_doc_put_bool(&call->doc, entry, "is_hidden", cover.is_hidden);
+    fmt_doc_put_bool(&call->doc, entry, "is_taken_down", cover.is_taken_down);
     web_visit_end(&visit);
+}
+
+static void add_takedown(struct web_desk_call *call,
+                         const struct store_takedown *takedown, json_t *list)
+{
+    json_t *entry = web_entry_of(call, &takedown->id);
+
+    fmt_doc_put(&call->doc, entry, "subject",
+                web_entry_of(call, &takedown->on));
+    fmt_doc_put(&call->doc, entry, "reason",
+                workflow_takedown_reason(call->view, takedown));
+    fmt_doc_add(&call->doc, list, entry);
+}
+
+void web_entries_put_takedowns(struct web_desk_call *call,
+                               const struct assay_id *claim)
+{
+    json_t *list = web_desk_list(call, call->out, "takedowns");
+    struct store_takedown takedown = {0};
+    struct store_lineage lineage;
+    struct store_row row;
+    enum assay_err err =
+        store_lineage_find(call->view, claim, STORE_ALL_WORDINGS, &lineage);
+
+    while (err == ASSAY_OK && (err = store_takedown_next(
+                                   call->view, NULL, &takedown)) == ASSAY_OK) {
+        if (assay_id_equal(&takedown.team, &call->me.team) &&
+            store_view_by_id(call->view, &takedown.on, &row) == ASSAY_OK &&
+            move_to_claim(call->view, &row) &&
+            store_lineage_has(&lineage, &row.record.id)) {
+            add_takedown(call, &takedown, list);
+        }
+    }
+    store_lineage_clear(&lineage);
+    call->doc.has_failed |= err != ASSAY_E_NOT_FOUND;
 }
 
 /* The first check of a desk that is not on Assay. */

@@ -61,4 +61,8 @@ enum assay_err web_entries_put_waiting(struct web_desk_call *call,
  * believe the JSON, and each challenge its answer. */
 void web_entries_finish(struct web_desk_call *call);
 
+/* Puts the desk's takedowns of a published check and of its parts. */
+void web_entries_put_takedowns(struct web_desk_call *call,
+                               const struct assay_id *claim);
+
 #endif

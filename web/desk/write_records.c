@@ -10,6 +10,7 @@
 #include "store/teams/invitation.h"
 #include "store/teams/profile.h"
 #include "store/write/trial.h"
+#include "workflow/import/erasure_marks.h"
 #include "workflow/publish/reach.h"
 
 /* Records in one call. Other writers wait while their signatures are checked.
@@ -163,9 +164,12 @@ static enum assay_err put(struct web_desk_call *call,
     struct assay_grant grant;
     bool has_new_body = false;
     uint64_t lsn = 0;
-    enum assay_err err =
-        store_batch_put(call->batch, record, &lsn, &has_new_body);
+    enum assay_err err = import_marks_leave_for(
+        call->batch, record->payload.about, record->payload.about_count);
 
+    if (err == ASSAY_OK) {
+        err = store_batch_put(call->batch, record, &lsn, &has_new_body);
+    }
     if (err == ASSAY_E_AUTH || err == ASSAY_E_PREV || err == ASSAY_E_SEQ ||
         err == ASSAY_E_FROZEN || err == ASSAY_E_EXISTS) {
         return refuse_record(call, err, NULL);

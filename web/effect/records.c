@@ -4,6 +4,7 @@
 #include "../room/reports.h"
 #include "comparison.h"
 #include "store/log.h"
+#include "store/public/cover.h"
 #include "store/view_rules.h"
 #include "system/array.h"
 #include "workflow/blackout/blackout.h"
@@ -155,6 +156,40 @@ static void list(struct web_comparison *comparison, const char *name,
     }
 }
 
+static bool is_down(struct web_effect_side *side, const struct store_item *item)
+{
+    struct store_cover cover;
+
+    return store_cover_find(side->visit.visibility, &item->row->record,
+                            &cover) &&
+           cover.is_taken_down;
+}
+
+/* The record may be a neighbour's, so it is listed as readers have it. */
+static enum assay_err compare_cover(struct web_comparison *comparison,
+                                    const struct store_item *item)
+{
+    const bool was_down = is_down(&comparison->before, item);
+    struct web_effect_side *open =
+        was_down ? &comparison->after : &comparison->before;
+    struct store_item shown;
+    struct store_row row;
+
+    if (was_down == is_down(&comparison->after, item) || item->is_waiting ||
+        !store_takedown_fits(item->row->record.payload.kind)) {
+        return ASSAY_OK;
+    }
+    const enum assay_err err =
+        item_at(open->visit.view, item->row->lsn, &row, &shown);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    list(comparison, "records", was_down ? "shown-again" : "taken-down",
+         open->visit.view, &shown);
+    return touch(comparison, &row);
+}
+
 static enum assay_err compare_record(struct web_comparison *comparison,
                                      uint64_t lsn)
 {
@@ -167,9 +202,18 @@ static enum assay_err compare_record(struct web_comparison *comparison,
     if (err == ASSAY_OK) {
         err = item_at(comparison->after.view, lsn, &rows[1], &after);
     }
-    const char *change = err == ASSAY_OK ? change_of(&before, &after) : NULL;
+    if (err != ASSAY_OK) {
+        return assay_allow_not_found(err); /* It is new. */
+    }
+    const char *change = change_of(&before, &after);
+
     if (change == NULL) {
-        return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err; /* It is new. */
+        return compare_cover(comparison, &after);
+    }
+    /* To undo a takedown withdraws nothing from readers. */
+    if (rows[0].record.payload.kind == ASSAY_KIND_TAKEDOWN &&
+        strcmp(change, "withdrawn") == 0) {
+        return touch(comparison, after.row);
     }
     comparison->has_erased |= strcmp(change, "erased") == 0;
     comparison->has_withdrawn |= strcmp(change, "withdrawn") == 0;

@@ -95,3 +95,27 @@ enum assay_err web_takedowns_end(struct web_takedowns *takedowns)
     assay_buffer_clear(&takedowns->ids);
     return takedowns->unhidden.err;
 }
+
+enum assay_err web_takedowns_version(struct web_visit *visit,
+                                     uint64_t *version_out)
+{
+    struct store_view *view = visit->visibility->view;
+    struct store_takedown takedown = {0};
+    struct assay_buffer named = {0};
+    enum assay_err err = store_takedowns_version(view, version_out);
+
+    /* One that came and went between two calls is a change, too. */
+    if (err == ASSAY_OK) {
+        err = store_takedowns_list_signed(view, &named);
+        *version_out += named.len;
+    }
+    assay_buffer_clear(&named);
+    while (err == ASSAY_OK &&
+           (err = store_takedown_next(view, NULL, &takedown)) == ASSAY_OK) {
+        uint64_t part = 0;
+
+        memcpy(&part, takedown.id.hash, sizeof(part));
+        *version_out ^= part;
+    }
+    return assay_allow_not_found(err);
+}

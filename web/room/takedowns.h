@@ -34,4 +34,9 @@ const char *web_takedowns_word(struct web_takedowns *takedowns,
 ASSAY_MUST_CHECK
 enum assay_err web_takedowns_end(struct web_takedowns *takedowns);
 
+/* A number that changes whenever a decision is made, is undone or falls. */
+ASSAY_MUST_CHECK
+enum assay_err web_takedowns_version(struct web_visit *visit,
+                                     uint64_t *version_out);
+
 #endif

@@ -211,14 +211,6 @@ enum assay_err web_visit_chain(struct web_visit *visit,
     return ASSAY_OK;
 }
 
-bool web_visit_hides(struct web_visit *visit, const struct assay_id *id)
-{
-    struct store_cover cover;
-
-    return store_cover_find_id(visit->visibility, id, &cover) &&
-           cover.is_hidden;
-}
-
 bool web_visit_releases(struct web_visit *visit, const struct assay_id *capture)
 {
     return store_visibility_has(visit->visibility, STORE_CHOICE_RELEASED,

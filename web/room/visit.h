@@ -83,7 +83,4 @@ enum assay_err web_visit_chain(struct web_visit *visit,
 bool web_visit_releases(struct web_visit *visit,
                         const struct assay_id *capture);
 
-/* Whether an operator's hiding covers a record. */
-bool web_visit_hides(struct web_visit *visit, const struct assay_id *id);
-
 #endif

@@ -3,6 +3,7 @@
 
 #include "formats/tables/csv.h"
 #include "formats/tables/list_cells.h"
+#include "store/public/export_view.h"
 #include "workbook.h"
 
 /* Two columns tell of a review or a change, and an import passes over them.
@@ -102,13 +103,14 @@ enum assay_err export_sheet_add(struct export_sheet *sheet,
                                 const struct export_selection *selection)
 {
     struct workflow_check held = {.is_public = false};
+    struct store_export_view masked;
     uint64_t cursor = 0;
-    enum assay_err err = ASSAY_OK;
+    enum assay_err err = store_export_view_begin(&masked, view, team);
 
     while (err == ASSAY_OK) {
-        err = workflow_check_next(view, team, &cursor, &held);
+        err = workflow_check_next(masked.view, team, &cursor, &held);
         if (err == ASSAY_OK && workflow_check_is_current(&held)) {
-            err = workflow_check_complete(view, &held);
+            err = workflow_check_complete(masked.view, &held);
             if (err == ASSAY_OK && export_selection_has(selection, &held)) {
                 put_row(sheet, &held);
             }
@@ -116,6 +118,7 @@ enum assay_err export_sheet_add(struct export_sheet *sheet,
         }
     }
     workflow_check_clear(&held);
+    err = store_export_view_end(&masked, err);
     return err == ASSAY_E_NOT_FOUND ? assay_buffer_err(&sheet->cell) : err;
 }
 

@@ -22,6 +22,7 @@
 #include "questions.h"
 #include "store/desk/imports.h"
 #include "store/lsn_set.h"
+#include "store/public/visibility.h"
 #include "store/watch.h"
 
 /* What becomes of a row. */
@@ -54,6 +55,7 @@ struct import_known {
     bool is_reworded; /* It is known by the claim's newer wording. */
     bool is_ours;
     bool is_verdict;
+    bool is_covered; /* Taken down or hidden. */
     bool is_matched; /* The file has a row for it. */
 };
 
@@ -95,6 +97,11 @@ struct import_entry {
     bool rewrites; /* It takes something away that readers have. */
 };
 
+enum import_removal {
+    IMPORT_ERASED = 1,
+    IMPORT_COVERED = 2 /* Taken down or hidden. */
+};
+
 /* All that has one key. */
 struct import_slot {
     struct assay_id_entry entry;
@@ -104,6 +111,7 @@ struct import_slot {
     struct assay_id claim;
     size_t use_count;
     bool has_verdict;
+    enum import_removal removal; /* For a key of erasure_marks.h. */
 };
 
 struct import_job {
@@ -123,7 +131,10 @@ struct import_job {
     size_t verdict_count; /* Of new and changed checks. */
     bool corrects_public; /* A published verdict has changed. */
     struct assay_id_entry *slots;
-    struct store_lsn_set undone; /* Records of imports that were taken back. */
+    struct store_lsn_set undone;  /* Records of imports that were taken back. */
+    struct store_visibility room; /* These three are removed_checks.c's. */
+    struct import_covered *covered;
+    bool has_removals;
     struct workflow_check held;
     struct fmt_folded folded;
     const struct store_watch

@@ -3,6 +3,7 @@
 
 #include "formats/url/clean.h"
 #include "identity.h"
+#include "removed_checks.h"
 #include "store/desk/stage.h"
 #include "store/lists.h"
 #include "store/refs.h"
@@ -69,6 +70,9 @@ static void add_held(struct import_job *job, bool is_ours, bool is_reworded)
                                    .is_ours = is_ours,
                                    .is_reworded = is_reworded,
                                    .is_verdict = held->check.is_verdict};
+    if (is_ours) {
+        known->is_covered = import_removed_note(job, known);
+    }
     const bool may_change = is_ours && known->is_live;
     for (size_t i = 0; i < (may_change && !is_reworded ? IMPORT_KEY_COUNT : 1);
          i++) {
@@ -79,7 +83,7 @@ static void add_held(struct import_job *job, bool is_ours, bool is_reworded)
             slot->known = known;
         }
     }
-    if (may_change && held->is_public && !is_reworded) {
+    if (may_change && held->is_public && !known->is_covered && !is_reworded) {
         offer_claim(job);
     }
 }
@@ -116,6 +120,8 @@ static void find_of_team(struct import_job *job, struct store_view *view,
         if (is_ours ? !is_undone : is_signed) {
             add_held(job, is_ours, false);
             add_reworded(job, view, is_ours);
+        } else if (is_ours) {
+            (void)import_removed_note(job, NULL);
         }
     }
 }
@@ -166,6 +172,7 @@ void import_known_find(struct import_job *job, struct store_view *view)
     uint64_t since_s = 0;
 
     find_undone(job, view);
+    import_removed_begin(job, view);
     (void)has_found(job, store_counted_by_desk(view, &job->team, &counted));
     while (has_found(job, store_trust_next(view, &team, &since_s))) {
         if (!store_teams_have(&counted, &team)) {

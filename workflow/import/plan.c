@@ -8,6 +8,7 @@
 #include "identity.h"
 #include "known_checks.h"
 #include "reasons.h"
+#include "removed_checks.h"
 #include "rewrites.h"
 #include "store/teams/profile.h"
 
@@ -209,6 +210,9 @@ static void match_edited(struct import_job *job, struct store_view *view,
     if (known != NULL) {
         known->is_matched = true;
         entry->known = known;
+        if (known->is_covered) {
+            import_removed_keep_out(job, entry);
+        }
     }
 }
 
@@ -225,6 +229,9 @@ static void decide(struct import_job *job, struct store_view *view,
     } else if (entry->status == IMPORT_ROW_STATUS_NEW && earlier != NULL &&
                earlier->is_ours && !job->is_forced) {
         keep_out(entry);
+    }
+    if (import_entry_is_written(entry)) {
+        import_removed_keep_out(job, entry);
     }
     if (import_entry_is_written(entry)) {
         import_entries_check(job, entry);

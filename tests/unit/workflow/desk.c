@@ -4,6 +4,7 @@
 #include "cli/commands/table.h"
 #include "cli/interrupt.h"
 #include "cli/values.h"
+#include "cli/write/confirm.h"
 #include "formats/tables/csv.h"
 #include "protocol/reading/ascii.h"
 #include "workflow/export/sheet.h"
@@ -53,6 +54,16 @@ static const struct cli_command *find_command(const char *const *words)
 
 /* Swaps the streams and not the descriptors, so that sanitizers still report.
  */
+static enum cli_exit run(struct cli_context *context,
+                         const struct cli_command *command,
+                         const struct cli_args *args)
+{
+    if (cli_args_has(args, "dry-run")) {
+        return cli_confirm_run(context, command, args);
+    }
+    return command->run(context, args);
+}
+
 static enum cli_exit run_quietly(struct desk *desk,
                                  const struct cli_command *command,
                                  const struct cli_args *args)
@@ -66,7 +77,7 @@ static enum cli_exit run_quietly(struct desk *desk,
     free(desk->messages);
     stdout = open_memstream(&desk->out, &out_len);
     stderr = open_memstream(&desk->messages, &messages_len);
-    const enum cli_exit code = command->run(desk_context(desk), args);
+    const enum cli_exit code = run(desk_context(desk), command, args);
     (void)fclose(stdout);
     (void)fclose(stderr);
     stdout = real_out;

@@ -150,7 +150,7 @@ export const importing = (member) => ({
   /**
    * @param {string} id
    * @param {string} reason
-   * @param {Watch & {erase?: boolean}} how
+   * @param {Watch & {erase?: boolean, all?: boolean}} how
    */
   retractImport: async (id, reason, how = {}) =>
     actOnWhole(
@@ -160,6 +160,7 @@ export const importing = (member) => ({
         import: id,
         reason: input.required("reason", input.text("reason", reason)),
         erase: how.erase,
+        all: how.all,
       },
       ["retract", "source"],
       how,

@@ -18,6 +18,7 @@ import { networking } from "./network.js";
 import { approve, judge, publish } from "./publishing.js";
 import { place } from "./quotes.js";
 import { keyOf } from "./seal.js";
+import { showAgain, takeDown } from "./takedowns.js";
 import { asRoot, found, revoke } from "./team.js";
 import { acceptLoss } from "./turns.js";
 import * as views from "./views.js";
@@ -91,6 +92,8 @@ function writing(member) {
     reword: reword.bind(null, member),
     editSource: editSource.bind(null, member),
     withdraw: withdraw.bind(null, member),
+    takeDown: takeDown.bind(null, member),
+    showAgain: showAgain.bind(null, member),
     /**
      * @param {string} id
      * @param {string} reason
@@ -155,9 +158,11 @@ const managing = (member) => ({
 function acting(member) {
   const { verdict, approve, publish, reword, editSource, withdraw, retract } =
     writing(member);
+  const { takeDown, showAgain } = writing(member);
   const { revoke } = managing(member);
   return {
     verdict, approve, publish, reword, editSource, withdraw, retract, revoke,
+    takeDown, showAgain,
   };
 }
 

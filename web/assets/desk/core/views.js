@@ -85,6 +85,11 @@ export async function chain({ call, seen }, id) {
     // An answer is read in this list; the chain has only the newest.
     if (entry.kind === "carry") seen.add(hex(entry.id));
   }
+  answer.takedowns ??= []; // An older node has none.
+  for (const { kind, about, subject } of answer.takedowns.map(checkEntry)) {
+    expect(kind === "takedown");
+    expect(hex(about[0].id) === hex(checkEntry(subject).id));
+  }
   answer.notes = notesIn(answer.notes);
   shown.forEach((each) => seen.add(each));
   for (const link of answer.rewordings) seen.add(hex(link.id));

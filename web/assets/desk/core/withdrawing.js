@@ -12,10 +12,12 @@ import { hex } from "./input.js";
 import { readGrant } from "./member.js";
 import { write } from "./turns.js";
 
+/** @import { Draft } from "./drafts.js" */
 /** @import { Json } from "./evidence.js" */
 /** @import { Member } from "./member.js" */
 
 const REPLACED = "A later verdict has replaced it.";
+const ARTICLE_HASH_SIZE = 12;
 
 /** @type {(member: Member, entries: Json[]) => Promise<void>} */
 async function checkOurs({ call, me }, entries) {
@@ -32,6 +34,17 @@ async function checkOurs({ call, me }, entries) {
  * @type {(entry: Json, erase: boolean) => boolean}
  */
 const isDue = ({ state }, erase) => !(erase ? state.erasure : state.retraction);
+
+/**
+ * With the hash of its article, an erased check stays out of later imports.
+ * @type {(id: string, reason: string, parts: Json[]) => Draft}
+ */
+function erasure(id, reason, parts) {
+  const draft = retraction(id, reason, true);
+  const article = parts.find((part) => part.id === id)?.article;
+  const hash = article && fromHex(article).slice(0, ARTICLE_HASH_SIZE);
+  return { ...draft, body: { ...draft.body, 2: hash } };
+}
 
 /**
  * Gives the id of the first retraction.
@@ -59,7 +72,7 @@ export const withdraw = (member, id, reason, options = {}) =>
     const going = parts.filter(({ kind }) => erase || kind !== "endorse");
     const drafts = [
       ...[...due([first, ...going], erase), ...along].map((part) =>
-        retraction(part, reason, erase),
+        erase ? erasure(part, reason, records) : retraction(part, reason),
       ),
       ...due(all ? [] : revived, false).map((old) => retraction(old, REPLACED)),
     ];

@@ -127,7 +127,7 @@ function decisions({ desk, overview: { me } }, entry) {
       "imported.retract",
       entry,
       ({ reason, erase }, it) =>
-        desk.retractImport(id, reason, { ...it, erase }),
+        desk.retractImport(id, reason, { ...it, erase, all: erase }),
       textarea("reason", "withdraw.reason", { ...REQUIRED, rows: 2 }),
       checkbox("erase", "imported.erase"),
     );

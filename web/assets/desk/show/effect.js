@@ -15,6 +15,7 @@ const NAME_MAX = 90;
 const CHANGES = [
   "blacked-out",
   "erased", "voided", "withdrawn", "unpublished", "restored", "published",
+  "taken-down", "shown-again",
 ];
 const REASONS = [
   "left-out", "shared", "other-desk", "draft",

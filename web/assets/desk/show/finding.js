@@ -99,6 +99,7 @@ export function checkedRow(claim, ...facts) {
     claim,
     stateBadge(claim, verdicts),
     ...facts,
+    claim.is_taken_down && h("mark", "", t("takedown.mark")),
     claim.is_hidden && h("mark", "", t("check.hidden")),
     other && t("source.check", { name: other.desk, text: other.desk_word }),
     verdicts.some(({ rests_on }) => rests_on?.is_stale) &&

@@ -59,6 +59,7 @@ function row(team, claim) {
     isDone ? stateBadge(claim, published) : ours.length > 0 && finding(ours),
     ...claim.states.map((/** @type {string} */ state) =>
       h("b", "", t(`all.state.${state}`))),
+    claim.is_taken_down && h("mark", "", t("takedown.mark")),
     claim.is_hidden && h("mark", "", t("check.hidden")),
     ...(isDone ? [] : notesOf(claim, "on-it").map(onIt)),
     ...[...authors, ...(claim.body?.topics ?? [])].map(said),

@@ -18,10 +18,11 @@ import { blackoutButton } from "./blackout.js";
 import { citedBy, isLive, loadCheck } from "./check.js";
 import { editSourceButton, rewordButton } from "./edit.js";
 import {
-  askedSection, onItSection, remarkButton, remarkList, takeDownButton,
+  askedSection, onItSection, remarkButton, remarkList, requestButton,
 } from "./inside.js";
 import { objectionsTo, orProposal, replyButton } from "./objections.js";
 import { placesSection, removeCopyButton } from "./places.js";
+import { takedownButton, takedownSection } from "./takedown.js";
 import { mayWithdraw, removeButton, withdraw } from "./withdraw.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -80,12 +81,13 @@ function ourRow(session, check, verdict) {
   const { record } = verdict;
   const id = publicId(check);
   const tools = acts(
-    button("share", () => share(session, id, verdict), primary("u")),
+    !check.chain.is_taken_down &&
+      button("share", () => share(session, id, verdict), primary("u")),
     check.drafts.length === 0 &&
       link("check.correct", `#judge=${check.id}`, hotkey("e")),
     doubtButton(session, record),
     removeButton(session, "withdraw.do", record) ||
-      takeDownButton(session.desk, check, verdict),
+      requestButton(session.desk, check, verdict),
   );
   return verdictRow(session, check, verdict, tools);
 }
@@ -132,6 +134,7 @@ function verdicts(session, check) {
     !waiting.some(({ schedule }) => schedule);
   const begin = acts(link("check.judge", `#judge=${id}`, primary("e")));
   return [
+    takedownSection(session, check),
     waitingSection(session, check),
     isOpen && section("check.ours", say("check.none"), begin),
     section("check.published", rows(published, ourRow)),
@@ -192,6 +195,7 @@ function rail(session, check) {
     acts(
       rewordButton(session, check),
       blackoutButton(session, check),
+      takedownButton(session, check),
       removeButton(session, "check.drop", (shown ?? check.chain.claim).record),
     ),
   ];
@@ -210,14 +214,15 @@ function draw(session, check) {
     : stateBadge(check.chain, found);
   const page = publicAddress(session.overview, "claim", publicId(check));
   const isInside = state.is_waiting && !check.chain.last_published;
-  const isHidden = check.chain.is_hidden;
+  const { is_hidden: isHidden, is_taken_down: isDown } = check.chain;
   const facts = byline(
     claim.speaker && t("check.speaker", { name: claim.speaker }),
     claim.said && day(claim.said),
     ...(claim.topics ?? []).map(said),
     isInside && t("check.inside"),
     isHidden && h("mark", "", t("check.hidden")),
-    !isInside && !isHidden && link("check.page", page),
+    isDown && h("mark", "", t("takedown.mark")),
+    !isInside && !isHidden && !isDown && link("check.page", page),
   );
   const { key } = session.overview.me;
   if (check.published.some(({ record }) => record.key === key)) endGuide();

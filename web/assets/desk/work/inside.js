@@ -55,7 +55,7 @@ export function remarkButton(desk, { id, drafts }) {
 }
 
 /** @type {(desk: Desk, check: Check, verdict: Json) => HTMLElement} */
-export function takeDownButton(desk, { id }, { record }) {
+export function requestButton(desk, { id }, { record }) {
   const plan = {
     keep: `${id}/take-down`,
     /** @param {Json} values */
@@ -82,7 +82,7 @@ export function takeDownRequest({ grants }, claim) {
   const last = notesOf(claim, "remark")
     .filter((note) => isOpen(note) || isByEditor(note))
     .at(-1);
-  return last && isOpen(last) ? last : undefined;
+  return last && isOpen(last) && !claim.is_taken_down ? last : undefined;
 }
 
 /** @param {Check} check */

@@ -1,0 +1,128 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "covers.h"
+
+#include "../report.h"
+#include "store/desk/node_rights.h"
+#include "store/keys/node_key.h"
+#include "store/log.h"
+#include "store/public/lineage.h"
+
+/* How far the clock of an honest signer may be ahead. */
+#define AHEAD_MAX_S 300
+
+static bool find_log(struct store_view *view, const struct assay_id *id,
+                     struct store_log *log_out)
+{
+    struct store_row row;
+
+    return store_view_by_id(view, id, &row) == ASSAY_OK &&
+           store_log_find(view, assay_record_log(&row.record), log_out) ==
+               ASSAY_OK;
+}
+
+struct store_cover cli_cover_of(const struct cli_context *context,
+                                const struct assay_id *id)
+{
+    struct store_log log;
+    struct store_visibility room = {.ledger = context->ledger,
+                                    .team = &log.team,
+                                    .ignores_hidden_teams = true};
+    struct store_cover cover = {0};
+
+    if (store_view_begin(room.ledger, STORE_NOW, &room.view) == ASSAY_OK &&
+        find_log(room.view, id, &log)) {
+        (void)store_cover_find_id(&room, id, &cover);
+    }
+    store_view_end(room.view);
+    store_visibility_clear(&room);
+    return cover;
+}
+
+static bool is_covered(const struct cli_context *context,
+                       const struct assay_id *id)
+{
+    const struct store_cover cover = cli_cover_of(context, id);
+
+    return cover.is_taken_down || cover.is_hidden;
+}
+
+/* Whether the ledger's newest record is covered, or publishes one that is. */
+static bool is_newest_covered(const struct cli_context *context)
+{
+    struct store_view *view = NULL;
+    struct store_row row;
+    const bool is_found =
+        context->ledger != NULL &&
+        store_view_begin(context->ledger, STORE_NOW, &view) == ASSAY_OK &&
+        store_view_by_lsn(view, store_view_last_lsn(view), &row) == ASSAY_OK;
+
+    store_view_end(view);
+    for (size_t i = 0; is_found && i < row.record.payload.about_count; i++) {
+        const struct assay_about *about = &row.record.payload.about[i];
+
+        if (about->relation == ASSAY_REL_RELEASES &&
+            is_covered(context, &about->id)) {
+            return true;
+        }
+    }
+    return is_found && is_covered(context, &row.record.id);
+}
+
+void cli_cover_tell_unseen(struct cli_context *context)
+{
+    struct cli_publishing *publishing = &context->publishing;
+
+    if (publishing->at_s == 0 &&
+        (publishing->released_count > 0 || publishing->has_public) &&
+        is_newest_covered(context)) {
+        cli_note("Published, but readers won't see it: the check is taken down "
+                 "or hidden. Peers get it. See: assay room list");
+        *publishing = (struct cli_publishing){0};
+    }
+}
+
+enum cli_exit cli_cover_spare_successors(struct cli_context *context,
+                                         const struct assay_id *id)
+{
+    const uint64_t until_s = context->now_s + AHEAD_MAX_S;
+    struct store_lineage later = {NULL, 0};
+    struct store_view *view = NULL;
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
+
+    if (code == CLI_DONE) {
+        code = cli_context_err(
+            context, store_lineage_find(view, id, STORE_LATER, &later));
+    }
+    for (size_t i = 1; i < later.count; i++) {
+        const uint64_t linked_s = later.entries[i].linked_s;
+
+        if (linked_s >= context->now_s && linked_s < until_s) {
+            context->now_s = linked_s + 1;
+        }
+    }
+    store_lineage_clear(&later);
+    store_view_end(view);
+    return code;
+}
+
+bool cli_cover_warn_if_local(const struct cli_context *context,
+                             const struct assay_id *id)
+{
+    struct store_view *view = NULL;
+    struct store_key_info node;
+    struct store_log log;
+    const bool is_local =
+        store_node_key_find(context->ledger, &node) == ASSAY_OK &&
+        store_view_begin(context->ledger, STORE_NOW, &view) == ASSAY_OK &&
+        find_log(view, id, &log) &&
+        store_node_right_in(view, &log.team, &node.key) == STORE_NODE_FOLLOWS;
+
+    store_view_end(view);
+    if (is_local) {
+        cli_note(
+            "This stays in this ledger: the desk's other nodes follow only a "
+            "node that an editor has added. Ask an editor to do it for the "
+            "whole desk.");
+    }
+    return is_local;
+}

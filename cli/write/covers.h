@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * covers.h - what commands need to know about takedowns, and about the reach of
+ * an operator's hiding and erasing. The ledger is open, and has no view.
+ */
+#ifndef ASSAY_CLI_WRITE_COVERS_H
+#define ASSAY_CLI_WRITE_COVERS_H
+
+#include "../context.h"
+#include "store/public/cover.h"
+
+/* What keeps a record out of the room of its own team; zeros after a failure.
+ */
+struct store_cover cli_cover_of(const struct cli_context *context,
+                                const struct assay_id *id);
+
+/* If the command has published onto a covered check, says so in place of the
+ * usual note. */
+void cli_cover_tell_unseen(struct cli_context *context);
+
+/* An operator's decision covers the wordings published from its time on. This
+ * moves the command's clock past those that have just replaced a claim. */
+enum cli_exit cli_cover_spare_successors(struct cli_context *context,
+                                         const struct assay_id *id);
+
+/* Warns if this is a node of the record's desk that the others don't follow,
+ * and returns whether it is. */
+bool cli_cover_warn_if_local(const struct cli_context *context,
+                             const struct assay_id *id);
+
+#endif

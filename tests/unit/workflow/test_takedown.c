@@ -1,0 +1,423 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What a takedown, a hiding and an erasure cover: in rooms, imports and
+ * exports. */
+#include "desk.h"
+
+#include "cli/erasing.h"
+#include "store/desk/decision.h"
+#include "store/public/cover.h"
+#include "store/write/erase_aside.h"
+
+#define HEADER "Claim,Rating,URL,Explanation\n"
+#define ARTICLE "https://harbor.example/1"
+#define WORDS "Pupil Zora Quill stole the the school bus"
+#define MENDED "Pupil Zora Quill stole the school bus"
+#define ROW(claim, url) HEADER claim ",False," url ",It was parked.\n"
+#define OWN "own = yes\n"
+
+struct check {
+    struct desk_id claim;
+    struct desk_id verdict;
+};
+
+static struct desk_id judge(struct desk *desk, struct desk_id claim)
+{
+    DESK_RUN(desk, "verdict", "add", claim.text, "--rating", "false",
+             "--rationale", "It was parked.", "--review-url", ARTICLE);
+    return desk_newest(desk, ASSAY_KIND_VERDICT);
+}
+
+static struct check write_check(struct desk *desk)
+{
+    const struct desk_id claim =
+        DESK_RUN(desk, "claim", "add", "--text", WORDS);
+
+    return (struct check){claim, judge(desk, claim)};
+}
+
+static struct desk_id reword(struct desk *desk, struct desk_id old)
+{
+    const struct desk_id claim =
+        DESK_RUN(desk, "claim", "add", "--text", "A bus was stolen.");
+
+    DESK_RUN(desk, "link", claim.text, "replaces", old.text);
+    return claim;
+}
+
+static bool is_readable(struct desk *desk, struct desk_id record)
+{
+    struct store_visibility room = {.ledger = desk->ledger,
+                                    .view = desk_view(desk),
+                                    .team = &desk->team.id};
+    struct store_row row;
+
+    assert_int_equal(store_view_by_id(room.view, &record.id, &row), ASSAY_OK);
+    const bool gives_body = store_visibility_gives_body(&room, &row.record);
+
+    assert_int_equal(room.err, ASSAY_OK);
+    store_visibility_clear(&room);
+    return gives_body && row.record.body.data != NULL;
+}
+
+static void send_all(struct desk *from, struct desk *to)
+{
+    const char *path = desk_file(from, "all.assay", "");
+
+    assert_int_equal(remove(path), 0);
+    DESK_RUN(from, "export", "--all", "-o", path);
+    (void)DESK_TRY(to, "trust", "add", from->team.text);
+    DESK_RUN(to, "import", path);
+}
+
+static struct desk_id admit(struct desk *desk, const char *role)
+{
+    const struct desk_id key =
+        DESK_RUN(desk, "key", "new", "--name", role, "--no-passphrase");
+
+    DESK_RUN(desk, "team", "member", key.text, "--name", role, "--role", role);
+    return key;
+}
+
+static void a_takedown_covers_all_wordings_until_it_is_undone(void **state)
+{
+    struct desk *desk = *state;
+    const struct check check = write_check(desk);
+    struct desk_id last = reword(desk, check.claim);
+
+    DESK_RUN(desk, "takedown", last.text, "--dry-run");
+    ASSERT_CONTAINS(desk->out, "would be taken down");
+    assert_true(is_readable(desk, check.verdict));
+    DESK_RUN(desk, "takedown", last.text);
+    DESK_RUN(desk, "takedown", check.claim.text);
+    for (int i = 0; i < 66; i++) {
+        last = reword(desk, last);
+    }
+    assert_false(is_readable(desk, check.verdict));
+    assert_false(is_readable(desk, last));
+    DESK_RUN(desk, "takedown", last.text, "--undo");
+    assert_true(is_readable(desk, check.verdict));
+    assert_true(is_readable(desk, last));
+    assert_int_equal(DESK_TRY(desk, "takedown", last.text, "--undo"), CLI_NO);
+}
+
+static void only_an_editors_apart_frees_a_wording(void **state)
+{
+    struct desk *desk = *state;
+    const struct check check = write_check(desk);
+    const struct desk_id later = reword(desk, check.claim);
+    const struct desk_id link = desk_newest(desk, ASSAY_KIND_LINK);
+
+    admit(desk, "checker");
+    DESK_RUN(desk, "takedown", check.claim.text);
+    DESK_RUN(desk, "retract", link.text, "--reason", "Wrong.", "--erase");
+    desk->as = "checker";
+    DESK_RUN(desk, "link", later.text, "apart", check.claim.text);
+    assert_int_equal(DESK_TRY(desk, "takedown", later.text), CLI_REFUSED);
+    assert_int_equal(DESK_TRY(desk, "takedown", later.text, "--undo"),
+                     CLI_REFUSED);
+    assert_false(is_readable(desk, later));
+    desk->as = "root";
+    DESK_RUN(desk, "link", later.text, "apart", check.claim.text);
+    assert_true(is_readable(desk, later));
+    assert_false(is_readable(desk, check.claim));
+}
+
+static void a_takedown_falls_with_its_key(void **state)
+{
+    struct desk *desk = *state;
+    const struct check check = write_check(desk);
+    const struct desk_id key = admit(desk, "editor");
+
+    desk->as = "editor";
+    const struct desk_id good =
+        DESK_RUN(desk, "claim", "add", "--text", "Good.");
+
+    DESK_RUN(desk, "takedown", check.claim.text);
+    desk->as = "root";
+    DESK_RUN(desk, "team", "revoke", key.text, "--last", good.text,
+             "--dry-run");
+    ASSERT_CONTAINS(desk->out, "would no longer be taken down");
+    assert_false(is_readable(desk, check.verdict));
+    DESK_RUN(desk, "team", "revoke", key.text, "--last", good.text);
+    assert_true(is_readable(desk, check.verdict));
+}
+
+static void a_partner_drops_our_records_and_keeps_its_own(void **state)
+{
+    struct desk *desk = *state;
+    struct desk *hill = desk_other(desk);
+    const struct check check = write_check(desk);
+
+    send_all(desk, hill);
+    const struct desk_id theirs = judge(hill, check.claim);
+
+    send_all(hill, desk);
+    assert_true(is_readable(desk, theirs));
+    DESK_RUN(desk, "takedown", check.claim.text, "--reason", "A \"minor\".");
+    DESK_RUN(desk, "room", "list");
+    ASSERT_CONTAINS(desk->out, "\"minor\"");
+    send_all(desk, hill);
+    assert_false(is_readable(desk, theirs));
+    assert_true(is_readable(hill, theirs));
+    assert_false(is_readable(hill, check.claim));
+    assert_false(is_readable(hill, check.verdict));
+    DESK_RUN(hill, "room", "list");
+    ASSERT_CONTAINS(hill->out, "by Harbor");
+    assert_null(strstr(hill->out, "minor"));
+    DESK_RUN(desk, "erase", check.claim.text, "--reason", "Order.");
+    assert_null(desk_body(desk, desk_newest(desk, ASSAY_KIND_NOTE)).data);
+}
+
+static void another_desk_neither_takes_ours_down_nor_widens_it(void **state)
+{
+    struct desk *desk = *state;
+    struct desk *hill = desk_other(desk);
+    const struct check down = write_check(desk);
+    const struct check up = write_check(desk);
+
+    DESK_RUN(desk, "takedown", down.claim.text);
+    send_all(desk, hill);
+    DESK_RUN(hill, "takedown", up.claim.text);
+    (void)DESK_TRY(hill, "link", up.claim.text, "replaces", down.claim.text);
+    send_all(hill, desk);
+    assert_true(is_readable(desk, up.verdict));
+    assert_false(is_readable(hill, up.verdict));
+}
+
+static void hiding_and_taking_down_are_undone_separately(void **state)
+{
+    struct desk *desk = *state;
+    const struct check check = write_check(desk);
+
+    DESK_RUN(desk, "takedown", check.claim.text);
+    DESK_RUN(desk, "hide", check.claim.text);
+    DESK_RUN(desk, "hide", check.claim.text, "--undo");
+    assert_false(is_readable(desk, check.claim));
+    DESK_RUN(desk, "hide", check.claim.text);
+    DESK_RUN(desk, "takedown", check.claim.text, "--undo");
+    assert_false(is_readable(desk, check.claim));
+}
+
+static void an_operator_covers_later_wordings_only(void **state)
+{
+    static const char *const commands[] = {"hide", "erase"};
+    struct desk *desk = *state;
+
+    for (size_t i = 0; i < 2; i++) {
+        const struct desk_id first = write_check(desk).claim;
+        const struct desk_id second = reword(desk, first);
+
+        DESK_RUN(desk, commands[i], first.text, "--reason", "Old.");
+        assert_true(is_readable(desk, second));
+        desk->now_s += 10;
+        DESK_RUN(desk, commands[i], second.text, "--reason", "Current.");
+        const struct desk_id last = reword(desk, reword(desk, second));
+
+        assert_false(is_readable(desk, last));
+        DESK_RUN(desk, "hide", last.text, "--undo");
+        assert_true(is_readable(desk, last));
+    }
+}
+
+static void hiding_again_frees_nothing(void **state)
+{
+    struct desk *desk = *state;
+    const struct desk_id first = write_check(desk).claim;
+
+    DESK_RUN(desk, "hide", first.text);
+    const struct desk_id second = reword(desk, first);
+
+    desk->now_s += 10;
+    DESK_RUN(desk, "hide", first.text, "--reason", "Another reason.");
+    assert_false(is_readable(desk, second));
+}
+
+static void a_covered_check_is_in_no_import_or_export(void **state)
+{
+    static const char *const commands[] = {"hide", "takedown"};
+    struct desk *desk = *state;
+    const struct check check = write_check(desk);
+
+    for (size_t i = 0; i < 2; i++) {
+        DESK_RUN(desk, commands[i], check.claim.text);
+        desk->is_forced = i == 1;
+        assert_string_equal(desk_import(desk, ROW(MENDED, ARTICLE), OWN),
+                            "kept-out");
+        assert_string_equal(
+            desk_import(desk, ROW("Z. Q. is a thief", ARTICLE "/?utm_source=x"),
+                        OWN),
+            "kept-out");
+        assert_string_equal(
+            desk_import(desk, ROW(WORDS, ARTICLE "-moved"), OWN), "kept-out");
+        assert_string_equal(desk_column(desk, "claim"), "");
+        DESK_RUN(desk, "export", "--feed", desk->team.text);
+        assert_null(strstr(desk->out, "Zora"));
+        assert_int_equal(
+            DESK_TRY(desk, "export", "--claimreview", check.verdict.text),
+            CLI_REFUSED);
+        assert_int_equal(DESK_TRY(desk, "export", check.claim.text, "-o",
+                                  desk_file(desk, "one.assay", "")),
+                         CLI_REFUSED);
+        DESK_RUN(desk, commands[i], check.claim.text, "--undo");
+    }
+    DESK_RUN(desk, "hide", desk->team.text);
+    assert_string_equal(desk_column(desk, "claim"), WORDS);
+}
+
+static void the_file_of_another_check_lacks_covered_words(void **state)
+{
+    struct desk *desk = *state;
+    struct desk *hill = desk_other(desk);
+    const struct check down = write_check(desk);
+    const struct check up = write_check(desk);
+    const char *path = desk_file(desk, "one.assay", "");
+
+    assert_int_equal(remove(path), 0);
+    DESK_RUN(desk, "takedown", down.claim.text);
+    DESK_RUN(desk, "export", up.claim.text, "-o", path);
+    DESK_RUN(hill, "import", path);
+    assert_null(desk_body(hill, down.claim).data);
+    assert_non_null(desk_body(hill, up.claim).data);
+}
+
+static void a_mended_row_without_an_address_stays_out(void **state)
+{
+    struct desk *desk = *state;
+
+    assert_string_equal(desk_import(desk, ROW(WORDS, ""), OWN), "new");
+    DESK_RUN(desk, "takedown", desk_newest(desk, ASSAY_KIND_CLAIM).text);
+    assert_string_equal(desk_import(desk, ROW(MENDED, ""), OWN), "kept-out");
+    assert_string_equal(desk_import(desk, ROW("The pier sinks", ""), OWN),
+                        "new");
+}
+
+static void an_old_export_brings_nothing_erased_back(void **state)
+{
+    struct desk *desk = *state;
+    const struct check check = write_check(desk);
+    const struct desk_id source =
+        DESK_RUN(desk, "source", "add", check.claim.text, "--url",
+                 "https://school.example/zora", "--stance", "refutes");
+    const struct assay_bytes old = desk_export(desk, false, NULL);
+
+    DESK_RUN(desk, "erase", source.text, "--reason", "Order.");
+    assert_string_equal(desk_import_file(desk, "old.csv", old, OWN), "here");
+    DESK_RUN(desk, "erase", check.claim.text, "--all", "--reason", "Order.");
+    assert_string_equal(desk_import_file(desk, "old.csv", old, OWN),
+                        "kept-out");
+    assert_string_equal(desk_import(desk, ROW(MENDED, ARTICLE), OWN),
+                        "kept-out");
+    desk->is_forced = true;
+    assert_string_equal(desk_import(desk, ROW(MENDED, ARTICLE), OWN), "new");
+}
+
+static void a_retraction_keeps_its_article_out_of_other_ledgers(void **state)
+{
+    struct desk *desk = *state;
+    struct desk *laptop = desk_other(desk);
+    const struct check check = write_check(desk);
+    const struct desk_id key =
+        DESK_RUN(laptop, "key", "new", "--name", "ben", "--no-passphrase");
+
+    DESK_RUN(desk, "team", "member", key.text, "--name", "Ben", "--role",
+             "editor");
+    DESK_RUN(desk, "retract", check.claim.text, "--erase", "--all", "--reason",
+             "Private.");
+    send_all(desk, laptop);
+    laptop->as = "ben";
+    laptop->team = desk->team;
+    assert_string_equal(desk_import(laptop, ROW(MENDED, ARTICLE), OWN),
+                        "kept-out");
+}
+
+static void erasing_an_import_takes_its_corrections_along(void **state)
+{
+    struct desk *desk = *state;
+
+    assert_string_equal(desk_import(desk, ROW(WORDS, ARTICLE), OWN), "new");
+    const struct desk_id import = desk_newest(desk, ASSAY_KIND_IMPORT);
+    const struct desk_id later =
+        reword(desk, desk_newest(desk, ASSAY_KIND_CLAIM));
+    const struct desk_id verdict = judge(desk, later);
+
+    DESK_RUN(desk, "retract", import.text, "--erase", "--reason", "Private.");
+    ASSERT_CONTAINS(desk->messages, "corrections that stay: 2");
+    DESK_RUN(desk, "retract", import.text, "--erase", "--all", "--reason",
+             "Private.");
+    assert_null(desk_body(desk, later).data);
+    assert_null(desk_body(desk, verdict).data);
+}
+
+static void hear_erasure(struct desk *desk, struct desk_id record)
+{
+    const struct assay_key node = {{7}};
+    const struct store_decision erasure = {.sort = STORE_DECISION_ERASED,
+                                           .id = record.id,
+                                           .at_s = 1,
+                                           .is_on = true};
+    struct assay_buffer piece = {0};
+
+    (void)desk_context(desk);
+    store_decision_add(&piece, &erasure);
+    assert_int_equal(
+        store_decisions_merge_from(desk->ledger, &desk->team.id, &node,
+                                   assay_buffer_bytes(&piece), desk->now_s),
+        ASSAY_OK);
+    assay_buffer_clear(&piece);
+    assert_null(desk_body(desk, record).data);
+}
+
+static void another_nodes_erasure_lies_aside_from_its_arrival(void **state)
+{
+    struct desk *desk = *state;
+    const struct check check = write_check(desk);
+    const uint64_t until_s = desk->now_s + STORE_ERASE_ASIDE_S;
+
+    hear_erasure(desk, check.claim);
+    assert_false(store_erase_aside_is_due(desk_view(desk), until_s - 1));
+    assert_true(store_erase_aside_is_due(desk_view(desk), until_s));
+    DESK_RUN(desk, "erasures", "list");
+    ASSERT_CONTAINS(desk->out, "node1");
+    DESK_RUN(desk, "erase", check.claim.text, "--undo", "--reason", "A thief.");
+    assert_true(is_readable(desk, check.claim));
+}
+
+static void the_operator_ends_the_time_aside(void **state)
+{
+    struct desk *desk = *state;
+    const struct check check = write_check(desk);
+    struct store_aside_sender sender;
+
+    hear_erasure(desk, check.claim);
+    DESK_RUN(desk, "erase", check.claim.text, "--reason", "Yes.", "--dry-run");
+    assert_int_equal(
+        store_erase_aside_sender(desk->ledger, &check.claim.id, &sender),
+        ASSAY_OK);
+    DESK_RUN(desk, "erase", check.claim.text, "--reason", "Yes.");
+    cli_erasing_finish(desk_context(desk));
+    assert_false(store_erase_aside_has(desk->ledger, &check.claim.id));
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        DESK_TEST(a_takedown_covers_all_wordings_until_it_is_undone),
+        DESK_TEST(only_an_editors_apart_frees_a_wording),
+        DESK_TEST(a_takedown_falls_with_its_key),
+        DESK_TEST(a_partner_drops_our_records_and_keeps_its_own),
+        DESK_TEST(another_desk_neither_takes_ours_down_nor_widens_it),
+        DESK_TEST(hiding_and_taking_down_are_undone_separately),
+        DESK_TEST(an_operator_covers_later_wordings_only),
+        DESK_TEST(hiding_again_frees_nothing),
+        DESK_TEST(a_covered_check_is_in_no_import_or_export),
+        DESK_TEST(the_file_of_another_check_lacks_covered_words),
+        DESK_TEST(a_mended_row_without_an_address_stays_out),
+        DESK_TEST(an_old_export_brings_nothing_erased_back),
+        DESK_TEST(a_retraction_keeps_its_article_out_of_other_ledgers),
+        DESK_TEST(erasing_an_import_takes_its_corrections_along),
+        DESK_TEST(another_nodes_erasure_lies_aside_from_its_arrival),
+        DESK_TEST(the_operator_ends_the_time_aside),
+    };
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

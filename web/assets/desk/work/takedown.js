@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// An editor takes a check down or shows it again; all members see why.
+import { FIRST, button, quietButton, textarea } from "../page/controls.js";
+import { ask } from "../page/dialog.js";
+import { acts, byline, h, list, said } from "../page/dom.js";
+import { language, section, t, when } from "../page/words.js";
+import { effectView, recordLine } from "../show/effect.js";
+import { authorOf } from "../show/finding.js";
+
+/** @typedef {import("../page/dom.js").Json} Json */
+/** @typedef {import("../session.js").Desk} Desk */
+/** @typedef {import("../session.js").Session} Session */
+/** @typedef {import("./check.js").Check} Check */
+
+/**
+ * A colleague's change meanwhile is no reason to leave the check up, so the
+ * write is not held to the effect that was shown.
+ * @type {(desk: Desk, id: string) => Promise<unknown>}
+ */
+async function takeDown(desk, id) {
+  const trial = await desk.effect((d) => d.takeDown(id), { lang: language });
+  /** @param {Json} values */
+  const send = ({ reason }) => desk.takeDown(id, reason);
+  return ask(
+    "takedown",
+    { send, keep: `${id}/takedown` },
+    textarea("reason", "takedown.reason", { ...FIRST, rows: 2 }),
+    effectView(trial.effect),
+  );
+}
+
+/** @type {(desk: Desk, id: string) => Promise<unknown>} */
+async function showAgain(desk, id) {
+  const trial = await desk.effect((d) => d.showAgain(id), { lang: language });
+  const send = () => desk.agreeing(trial).showAgain(id);
+  return ask("show-again", { send }, effectView(trial.effect));
+}
+
+/** @type {(session: Session, check: Check) => unknown} */
+export function takedownButton({ desk, overview }, { id, chain, published }) {
+  /** @type {Json[]} */
+  const takedowns = chain.takedowns;
+  return (
+    overview.me.role === "editor" &&
+    (chain.last_published || published.length > 0) &&
+    !takedowns.some(({ subject }) => subject.kind === "claim") &&
+    quietButton("takedown.do", () => takeDown(desk, id))
+  );
+}
+
+/** @type {(session: Session, check: Check) => unknown} */
+export function takedownSection({ desk, overview }, { chain }) {
+  /** @param {Json} takedown */
+  function row(takedown) {
+    const { subject, reason, time } = takedown;
+    const isWhole = subject.kind === "claim";
+    return [
+      h("p", "notice", isWhole ? t("takedown.whole") : recordLine(subject)),
+      reason && h("p", "", said(reason)),
+      byline(said(authorOf(takedown)), when(time)),
+      overview.me.role === "editor" &&
+        acts(button("show-again.do", () => showAgain(desk, subject.id))),
+    ];
+  }
+  return section("takedown.mark", list("rows", chain.takedowns.map(row)));
+}

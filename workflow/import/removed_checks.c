@@ -1,0 +1,206 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "removed_checks.h"
+
+#include "erasure_marks.h"
+#include "identity.h"
+#include "protocol/kinds/erased_article.h"
+#include "store/handle.h"
+#include "store/lists.h"
+#include "store/public/cover.h"
+
+/* Bytes by which mending a word or two changes a claim. */
+#define MENDED_MAX 16
+
+/* A covered check without an address, which only its words can identify. */
+struct import_covered {
+    struct import_covered *next;
+    const struct import_known *known;
+    struct assay_bytes claim;
+    enum assay_rating rating;
+};
+
+static bool has_found(struct import_job *job, enum assay_err err)
+{
+    fmt_table_fail(&job->table, assay_allow_not_found(err));
+    return err == ASSAY_OK;
+}
+
+static void note_key(struct import_job *job, const struct assay_id *key,
+                     enum import_removal removal)
+{
+    struct import_slot *slot = import_job_slot(job, key);
+
+    if (slot != NULL) {
+        slot->removal = removal;
+    }
+    job->has_removals = true;
+}
+
+/* Whether a retraction is the team's, and has done what it asks for. */
+static bool has_erased(struct import_job *job, struct store_row *retraction)
+{
+    const struct assay_id *id =
+        assay_record_about(&retraction->record, ASSAY_REL_ERASES);
+    struct store_item item;
+    struct store_row row;
+
+    return id != NULL &&
+           has_found(job, store_view_by_id(job->room.view, id, &row)) &&
+           row.is_erased &&
+           has_found(job, store_item_fill(job->room.view, retraction, false,
+                                          &item)) &&
+           item.validity.state == ASSAY_STANDS &&
+           assay_id_equal(&item.validity.authority->team, &job->team);
+}
+
+void import_removed_begin(struct import_job *job, struct store_view *view)
+{
+    const struct store_list_query query = {.list = STORE_LIST_KIND,
+                                           .kind = ASSAY_KIND_RETRACT};
+    struct store_stats stats;
+    struct assay_id article;
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    job->room = (struct store_visibility){.ledger = store_view_ledger(view),
+                                          .view = view,
+                                          .team = &job->team,
+                                          .ignores_hidden_teams = true};
+    job->covered = NULL;
+    job->has_removals =
+        has_found(job, store_view_stats(view, &stats)) && stats.erased > 0;
+    while (job->has_removals &&
+           has_found(job, store_list_next(view, &query, &lsn, &row))) {
+        if (assay_erased_article_read(&row.record, &article) &&
+            has_erased(job, &row)) {
+            note_key(job, &article, IMPORT_ERASED);
+        }
+    }
+}
+
+static void note_held(struct import_job *job, enum import_mark sort)
+{
+    struct assay_id key;
+
+    if (has_found(job,
+                  import_mark_key(sort, &job->team, &job->held.check, &key))) {
+        note_key(job, &key, IMPORT_COVERED);
+    }
+}
+
+static void note_words(struct import_job *job, const struct import_known *known)
+{
+    const struct fmt_check *check = &job->held.check;
+    struct import_covered *covered =
+        fmt_table_alloc(&job->table, 1, sizeof(*covered));
+
+    if (covered != NULL) {
+        *covered = (struct import_covered){
+            job->covered, known, check->texts[FMT_CHECK_CLAIM], check->rating};
+        job->covered = covered;
+    }
+}
+
+bool import_removed_note(struct import_job *job,
+                         const struct import_known *known)
+{
+    const struct workflow_check *held = &job->held;
+    const bool covers_claim =
+        store_cover_find_id(&job->room, &held->claim_id, NULL);
+    const bool is_covered =
+        covers_claim || store_cover_find(&job->room, &held->row.record, NULL);
+
+    fmt_table_fail(&job->table, job->room.err);
+    if (!is_covered) {
+        return false;
+    }
+    note_held(job, covers_claim ? IMPORT_MARK_WORDING : IMPORT_MARK_VERSION);
+    /* If only an earlier version is covered, the article is still public. */
+    if (held->has_newer) {
+        return true;
+    }
+    if (held->check.texts[FMT_CHECK_URL].len > 0) {
+        note_held(job, IMPORT_MARK_ARTICLE);
+    } else if (known != NULL) {
+        note_words(job, known);
+    }
+    return true;
+}
+
+static bool is_mended_version(struct import_job *job,
+                              const struct fmt_check *check)
+{
+    const struct assay_bytes claim = check->texts[FMT_CHECK_CLAIM];
+
+    for (const struct import_covered *covered = job->covered; covered != NULL;
+         covered = covered->next) {
+        if (!covered->known->is_matched && covered->rating == check->rating &&
+            claim.len <= covered->claim.len + MENDED_MAX &&
+            covered->claim.len <= claim.len + MENDED_MAX &&
+            import_identity_likeness(job, claim, covered->claim) >=
+                IMPORT_CLOSE) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static unsigned removal_by(struct import_job *job,
+                           const struct fmt_check *check, enum import_mark sort)
+{
+    struct assay_id key;
+
+    if (!has_found(job, import_mark_key(sort, &job->team, check, &key))) {
+        return 0;
+    }
+    const struct import_slot *slot =
+        (struct import_slot *)assay_id_table_find(job->slots, &key);
+
+    if (slot != NULL) {
+        return slot->removal;
+    }
+    return has_found(job, import_mark_find(job->room.view, &key))
+               ? IMPORT_ERASED
+               : 0;
+}
+
+static unsigned removals_of(struct import_job *job,
+                            const struct import_entry *entry)
+{
+    const struct fmt_check *check = &entry->check;
+    const bool has_address = check->texts[FMT_CHECK_URL].len > 0;
+    unsigned removals = 0;
+
+    if (entry->known != NULL && entry->known->is_covered) {
+        return IMPORT_COVERED;
+    }
+    if (entry->known == NULL && !has_address && is_mended_version(job, check)) {
+        return IMPORT_COVERED;
+    }
+    if (entry->known != NULL || !has_address) {
+        removals = removal_by(job, check, IMPORT_MARK_VERSION);
+    }
+    /* An article may have other checks, whose findings can still change. */
+    if (!entry->keeps_claim) {
+        removals |= removal_by(job, check, IMPORT_MARK_ARTICLE);
+        removals |= removal_by(job, check, IMPORT_MARK_WORDING);
+    }
+    return removals;
+}
+
+void import_removed_keep_out(struct import_job *job, struct import_entry *entry)
+{
+    const unsigned removals = job->has_removals ? removals_of(job, entry) : 0;
+
+    if ((removals & IMPORT_COVERED) != 0) {
+        entry->status = IMPORT_ROW_STATUS_KEPT_OUT;
+        entry->remark =
+            "A check with this address or claim is taken down or hidden "
+            "here. To import the row, show that check again first.";
+    } else if (removals != 0 && !job->is_forced) {
+        entry->status = IMPORT_ROW_STATUS_KEPT_OUT;
+        entry->remark =
+            "A check with this address or claim was erased here, so the "
+            "row stays out. To import it anyway, add --force.";
+    }
+}
