@@ -8,6 +8,7 @@
 #include "formats/quote/phrases.h"
 #include "store/transfer/unsigned_write.h"
 #include "system/array.h"
+#include "workflow/import/erasure_marks.h"
 
 static const struct {
     const char *name;
@@ -34,7 +35,12 @@ static enum assay_err sign(void *context, struct store_draft *record,
                            struct assay_id *id_out)
 {
     const struct cli_batch_signer *writer = context;
+    const enum assay_err err = import_marks_leave_for(
+        writer->batch, record->about, record->about_count);
 
+    if (err != ASSAY_OK) {
+        return err;
+    }
     record->grant_id = writer->signer->grant;
     record->time_s = writer->context->now_s;
     return store_author_write(writer->batch, record,

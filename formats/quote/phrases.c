@@ -166,6 +166,18 @@ void fmt_phrases_find(const struct assay_buffer *phrases,
     clear_for(&spelling, ranges);
 }
 
+bool fmt_phrases_are_in(const struct assay_buffer *phrases,
+                        struct assay_bytes text)
+{
+    struct assay_buffer ranges = {0};
+
+    fmt_phrases_find(phrases, text, &ranges);
+    const bool are_in = ranges.len > 0 || ranges.has_failed;
+
+    assay_buffer_clear(&ranges);
+    return are_in;
+}
+
 void fmt_phrases_bar(struct assay_bytes text, const struct assay_buffer *ranges,
                      struct fmt_range *part, struct assay_buffer *out)
 {

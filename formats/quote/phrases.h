@@ -33,6 +33,10 @@ bool fmt_phrases_add(struct assay_buffer *phrases, struct assay_bytes words);
 void fmt_phrases_find(const struct assay_buffer *phrases,
                       struct assay_bytes text, struct assay_buffer *ranges);
 
+/* Whether it has any; also true if memory ran out. */
+bool fmt_phrases_are_in(const struct assay_buffer *phrases,
+                        struct assay_bytes text);
+
 /* Adds the text with a bar for each range. Unless NULL, a part of the text is
  * moved to where it is in the result; a bar that it cuts becomes part of it. */
 void fmt_phrases_bar(struct assay_bytes text, const struct assay_buffer *ranges,

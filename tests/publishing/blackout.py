@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Words leave a whole check, and everything else about it stays."""
 
+import itertools
 import re
 
 from driver import check, files_with, found_in, main, new_desk, next_second, same
@@ -152,10 +153,11 @@ def it_lists_what_it_cannot_reach(folder, _):
 
 
 def an_import_does_not_bring_the_words_back(folder, _):
-    for number, row in enumerate(("Zora Quill took the the bus,False,{},It was parked.",
-                                  "A pupil took the the bus,False,{},Zora Quill was ill.")):
+    rows = ("Zora Quill took the the bus,False,{},It was parked.",
+            "A pupil took the the bus,False,{},Zora Quill was ill.")
+    for number, (row, url) in enumerate(itertools.product(rows, ("https://d.example/1", ""))):
         desk = new_desk(folder, f"desk{number}")
-        sheet = "Claim,Rating,URL,Explanation\n" + row.format("https://d.example/1")
+        sheet = "Claim,Rating,URL,Explanation\n" + row.format(url)
         desk.run("import", desk.write("sheet.csv", sheet), "--own")
         desk.run("blackout", *desk.claims(), *NAME)
         for text in sheet, sheet.replace("the the", "the"), sheet.replace("False", "True"):

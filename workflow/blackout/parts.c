@@ -78,13 +78,7 @@ bool blackout_copies(const struct blackout *blackout, const struct assay_id *id)
 
 bool blackout_is_in(const struct blackout *blackout, struct assay_bytes text)
 {
-    struct assay_buffer ranges = {0};
-
-    fmt_phrases_find(&blackout->phrases, text, &ranges);
-    const bool is_in = ranges.len > 0 || ranges.has_failed;
-
-    assay_buffer_clear(&ranges);
-    return is_in;
+    return fmt_phrases_are_in(&blackout->phrases, text);
 }
 
 struct assay_bytes blackout_text(struct blackout *blackout,

@@ -221,6 +221,17 @@ static void read_record(struct search *search, const struct store_row *row)
     }
 }
 
+void blackout_phrases_of(struct store_view *view, const struct assay_id *team,
+                         const struct store_row *row,
+                         struct assay_buffer *phrases)
+{
+    struct search search = {.view = view, .team = *team};
+
+    load(&search, *row);
+    assay_buffer_add(phrases, assay_buffer_bytes(&search.phrases));
+    assay_buffer_clear_for(&search.phrases, phrases);
+}
+
 enum assay_err blackout_warnings(struct store_ledger *ledger,
                                  struct store_view *view, uint64_t after_lsn,
                                  json_t *list)

@@ -15,6 +15,12 @@
  * was public before. */
 #define BLACKOUT_WARNED_RECORDS_MAX 2000
 
+/* Adds what a team has blacked out in the check of a record to an array of
+ * phrases (formats/quote/phrases.h). */
+void blackout_phrases_of(struct store_view *view, const struct assay_id *team,
+                         const struct store_row *row,
+                         struct assay_buffer *phrases);
+
 /* Adds the warnings of docs/engineers/json.md for the records after an LSN, and
  * for those that these release. The view's errors; ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK

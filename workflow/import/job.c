@@ -33,6 +33,7 @@ void import_job_reset(struct import_job *job)
         (void)assay_id_table_pop(&job->slots);
     }
     store_lsn_set_clear(&job->undone);
+    assay_buffer_clear(&job->blacked_out);
     store_visibility_clear(&job->room);
     memset(job->counts, 0, sizeof(job->counts));
     memset(job->questions, 0, sizeof(job->questions));

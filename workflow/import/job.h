@@ -55,8 +55,8 @@ struct import_known {
     bool is_reworded; /* It is known by the claim's newer wording. */
     bool is_ours;
     bool is_verdict;
-    bool is_covered; /* Taken down or hidden. */
-    bool is_matched; /* The file has a row for it. */
+    unsigned removal; /* Of enum import_removal; 0 for none. */
+    bool is_matched;  /* The file has a row for it. */
 };
 
 /* What a check says before a row changes it. */
@@ -99,7 +99,8 @@ struct import_entry {
 
 enum import_removal {
     IMPORT_ERASED = 1,
-    IMPORT_COVERED = 2 /* Taken down or hidden. */
+    IMPORT_COVERED = 2, /* Taken down or hidden. */
+    IMPORT_BLACKED_OUT = 4
 };
 
 /* All that has one key. */
@@ -111,7 +112,7 @@ struct import_slot {
     struct assay_id claim;
     size_t use_count;
     bool has_verdict;
-    enum import_removal removal; /* For a key of erasure_marks.h. */
+    unsigned removals; /* For a key of erasure_marks.h. */
 };
 
 struct import_job {
@@ -132,8 +133,9 @@ struct import_job {
     bool corrects_public; /* A published verdict has changed. */
     struct assay_id_entry *slots;
     struct store_lsn_set undone;  /* Records of imports that were taken back. */
-    struct store_visibility room; /* These three are removed_checks.c's. */
+    struct store_visibility room; /* These four are removed_checks.c's. */
     struct import_covered *covered;
+    struct assay_buffer blacked_out; /* In checks without an address. */
     bool has_removals;
     struct workflow_check held;
     struct fmt_folded folded;

@@ -71,7 +71,7 @@ static void add_held(struct import_job *job, bool is_ours, bool is_reworded)
                                    .is_reworded = is_reworded,
                                    .is_verdict = held->check.is_verdict};
     if (is_ours) {
-        known->is_covered = import_removed_note(job, known);
+        known->removal = import_removed_note(job, known);
     }
     const bool may_change = is_ours && known->is_live;
     for (size_t i = 0; i < (may_change && !is_reworded ? IMPORT_KEY_COUNT : 1);
@@ -83,7 +83,8 @@ static void add_held(struct import_job *job, bool is_ours, bool is_reworded)
             slot->known = known;
         }
     }
-    if (may_change && held->is_public && !known->is_covered && !is_reworded) {
+    if (may_change && held->is_public && known->removal != IMPORT_COVERED &&
+        !is_reworded) {
         offer_claim(job);
     }
 }

@@ -210,7 +210,7 @@ static void match_edited(struct import_job *job, struct store_view *view,
     if (known != NULL) {
         known->is_matched = true;
         entry->known = known;
-        if (known->is_covered) {
+        if (known->removal == IMPORT_COVERED) {
             import_removed_keep_out(job, entry);
         }
     }

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "removed_checks.h"
 
+#include "../blackout/warnings.h"
 #include "erasure_marks.h"
+#include "formats/quote/phrases.h"
 #include "identity.h"
 #include "protocol/kinds/erased_article.h"
 #include "store/handle.h"
@@ -26,12 +28,12 @@ static bool has_found(struct import_job *job, enum assay_err err)
 }
 
 static void note_key(struct import_job *job, const struct assay_id *key,
-                     enum import_removal removal)
+                     unsigned removal)
 {
     struct import_slot *slot = import_job_slot(job, key);
 
     if (slot != NULL) {
-        slot->removal = removal;
+        slot->removals |= removal;
     }
     job->has_removals = true;
 }
@@ -78,13 +80,14 @@ void import_removed_begin(struct import_job *job, struct store_view *view)
     }
 }
 
-static void note_held(struct import_job *job, enum import_mark sort)
+static void note_held(struct import_job *job, enum import_mark sort,
+                      unsigned removal)
 {
     struct assay_id key;
 
     if (has_found(job,
                   import_mark_key(sort, &job->team, &job->held.check, &key))) {
-        note_key(job, &key, IMPORT_COVERED);
+        note_key(job, &key, removal);
     }
 }
 
@@ -101,8 +104,8 @@ static void note_words(struct import_job *job, const struct import_known *known)
     }
 }
 
-bool import_removed_note(struct import_job *job,
-                         const struct import_known *known)
+unsigned import_removed_note(struct import_job *job,
+                             const struct import_known *known)
 {
     const struct workflow_check *held = &job->held;
     const bool covers_claim =
@@ -111,24 +114,38 @@ bool import_removed_note(struct import_job *job,
         covers_claim || store_cover_find(&job->room, &held->row.record, NULL);
 
     fmt_table_fail(&job->table, job->room.err);
-    if (!is_covered) {
-        return false;
-    }
-    note_held(job, covers_claim ? IMPORT_MARK_WORDING : IMPORT_MARK_VERSION);
-    /* If only an earlier version is covered, the article is still public. */
-    if (held->has_newer) {
-        return true;
+    unsigned removal = 0;
+
+    if (is_covered) {
+        removal = IMPORT_COVERED;
+        note_held(job, covers_claim ? IMPORT_MARK_WORDING : IMPORT_MARK_VERSION,
+                  removal);
+        /* If only an earlier version is covered, the article is still public.
+         */
+        if (held->has_newer) {
+            return removal;
+        }
+    } else if (assay_record_about(&held->row.record, ASSAY_REL_EDITED_FROM) !=
+               NULL) {
+        removal = IMPORT_BLACKED_OUT;
+        job->has_removals = true;
+    } else {
+        return 0;
     }
     if (held->check.texts[FMT_CHECK_URL].len > 0) {
-        note_held(job, IMPORT_MARK_ARTICLE);
+        note_held(job, IMPORT_MARK_ARTICLE, removal);
     } else if (known != NULL) {
         note_words(job, known);
+        blackout_phrases_of(job->room.view, &job->team, &held->row,
+                            &job->blacked_out);
+        fmt_table_fail(&job->table, assay_buffer_err(&job->blacked_out));
     }
-    return true;
+    return removal;
 }
 
-static bool is_mended_version(struct import_job *job,
-                              const struct fmt_check *check)
+/* The removal of the check whose mended version this may be. */
+static unsigned removal_by_likeness(struct import_job *job,
+                                    const struct fmt_check *check)
 {
     const struct assay_bytes claim = check->texts[FMT_CHECK_CLAIM];
 
@@ -139,10 +156,22 @@ static bool is_mended_version(struct import_job *job,
             covered->claim.len <= claim.len + MENDED_MAX &&
             import_identity_likeness(job, claim, covered->claim) >=
                 IMPORT_CLOSE) {
-            return true;
+            return covered->known->removal;
         }
     }
-    return false;
+    return 0;
+}
+
+static bool has_blacked_out_words(const struct import_job *job,
+                                  const struct fmt_check *check)
+{
+    bool has = false;
+
+    for (size_t i = 0;
+         !has && i < sizeof(check->texts) / sizeof(check->texts[0]); i++) {
+        has = fmt_phrases_are_in(&job->blacked_out, check->texts[i]);
+    }
+    return has;
 }
 
 static unsigned removal_by(struct import_job *job,
@@ -157,7 +186,7 @@ static unsigned removal_by(struct import_job *job,
         (struct import_slot *)assay_id_table_find(job->slots, &key);
 
     if (slot != NULL) {
-        return slot->removal;
+        return slot->removals;
     }
     return has_found(job, import_mark_find(job->room.view, &key))
                ? IMPORT_ERASED
@@ -171,14 +200,18 @@ static unsigned removals_of(struct import_job *job,
     const bool has_address = check->texts[FMT_CHECK_URL].len > 0;
     unsigned removals = 0;
 
-    if (entry->known != NULL && entry->known->is_covered) {
-        return IMPORT_COVERED;
+    if (entry->known != NULL) {
+        removals = entry->known->removal;
+    } else if (!has_address) {
+        removals = removal_by_likeness(job, check);
     }
-    if (entry->known == NULL && !has_address && is_mended_version(job, check)) {
-        return IMPORT_COVERED;
+    removals |=
+        removal_by(job, check, IMPORT_MARK_ARTICLE) & IMPORT_BLACKED_OUT;
+    if (has_blacked_out_words(job, check)) {
+        removals |= IMPORT_BLACKED_OUT;
     }
     if (entry->known != NULL || !has_address) {
-        removals = removal_by(job, check, IMPORT_MARK_VERSION);
+        removals |= removal_by(job, check, IMPORT_MARK_VERSION);
     }
     /* An article may have other checks, whose findings can still change. */
     if (!entry->keeps_claim) {
@@ -197,6 +230,10 @@ void import_removed_keep_out(struct import_job *job, struct import_entry *entry)
         entry->remark =
             "A check with this address or claim is taken down or hidden "
             "here. To import the row, show that check again first.";
+    } else if ((removals & IMPORT_BLACKED_OUT) != 0 && !job->is_forced) {
+        entry->status = IMPORT_ROW_STATUS_KEPT_OUT;
+        entry->remark = "This row may bring back words that were blacked out. "
+                        "To import it anyway, add --force.";
     } else if (removals != 0 && !job->is_forced) {
         entry->status = IMPORT_ROW_STATUS_KEPT_OUT;
         entry->remark =
