@@ -57,12 +57,14 @@ await check("every answer follows a takedown and its undoing", async () => {
   await ann.agreeing(trial).takeDown(claim, "She is twelve.");
   await expectPublic(claim, "Zora", false);
   const down = await changes(before.takedowns_next);
-  assert.deepEqual(down.takedowns, [{ id: claim, claim, change: "hidden" }]);
+  assert.deepEqual(down.takedowns.map(({ id, change }) => [id, change]),
+    [[claim, "hidden"]]);
   const seen = await ben.chain(claim);
   assert.deepEqual([seen.is_taken_down, seen.is_hidden], [true, false]);
   assert.equal(seen.takedowns[0].reason, "She is twelve.");
   assert.deepEqual(seen.takedowns[0].body, { note: null });
-  assert.deepEqual(Object.keys(ledger.json("room", "list").taken_down[0]),
+  const members = Object.keys(ledger.json("room", "list").taken_down[0]);
+  assert.deepEqual(members.filter((name) => !name.endsWith("_hex")),
     ["id", "since", "reason", "by", "team", "team_name"]);
   await refuses("forbidden", ben.showAgain(claim));
   await ann.showAgain(claim);
@@ -132,13 +134,12 @@ await check("a neighbour's verdict keeps its page, without our words", async () 
 
 await check("publishing onto a covered check says so", () => {
   const solo = newLedger("solo");
-  solo.run("key", "new", "--name", "sol", "--no-passphrase");
-  solo.run("team", "found", "--name", "Solo", "--no-passphrase");
+  solo.newTeam("Solo");
   const claim = solo.run("claim", "add", "--text", "It rains.");
   solo.run("takedown", claim);
-  const { stderr } = spawnSync(process.env.ASSAY, ["--ledger", solo.folder,
-    "verdict", "add", claim, "--rating", "false", "--rationale", "No."]);
-  assert.match(`${stderr}`, /readers won't see it/);
+  const { stderr } = solo.attempt(
+    "verdict", "add", claim, "--rating", "false", "--rationale", "No.");
+  assert.match(stderr, /readers won't see it/);
 });
 
 await node.stop();

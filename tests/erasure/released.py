@@ -29,4 +29,23 @@ def its_erasures_last(folder, _):
     desk.run("check")
 
 
-main([its_erasures_last])
+def it_passes_on_takedowns_and_articles(folder, _):
+    desk = Ledger(folder, "desk")
+    desk.run("init")
+    desk.run("key", "new", "--name", "ann", "--no-passphrase")
+    desk.run("team", "found", "--name", "Harbor", "--no-passphrase")
+    claim = desk.run("claim", "add", "--text", "It rains.").strip()
+    verdict = desk.run("verdict", "add", claim, "--rating", "false", "--rationale",
+                       "No.", "--review-url", "https://harbor.example/1").strip()
+    desk.run("takedown", claim, "--reason", "A minor.")
+    retraction = desk.run("retract", verdict, "--erase", "--reason", "Private").strip()
+    old, new = Ledger(folder, "old", programs=RELEASED), Ledger(folder, "new")
+    for step, (giver, taker) in enumerate([(desk, old), (old, new)]):
+        giver.run("export", "--all", "-o", f"{folder}/{step}.assay")
+        taker.run("init")
+        taker.run("import", f"{folder}/{step}.assay")
+    check("Private" in old.run("show", retraction), "it can't read the retraction")
+    check(claim in new.run("room", "list"), "the takedown was lost on the way")
+
+
+main([its_erasures_last, it_passes_on_takedowns_and_articles])

@@ -142,6 +142,35 @@ static void a_takedown_falls_with_its_key(void **state)
     assert_true(is_readable(desk, check.verdict));
 }
 
+static void a_check_stays_down_until_the_last_good_arrives(void **state)
+{
+    struct desk *desk = *state;
+    struct desk *hill = desk_other(desk);
+    const struct check down = write_check(desk);
+    const struct check up = write_check(desk);
+    const struct desk_id key = admit(desk, "editor");
+    const char *path = desk_file(desk, "root.assay", "");
+    struct store_row row;
+
+    desk->as = "editor";
+    DESK_RUN(desk, "takedown", down.claim.text);
+    send_all(desk, hill);
+    const struct desk_id good =
+        DESK_RUN(desk, "claim", "add", "--text", "Good.");
+
+    desk->as = "root";
+    const struct desk_id end =
+        DESK_RUN(desk, "team", "revoke", key.text, "--last", good.text);
+
+    assert_int_equal(remove(path), 0);
+    DESK_RUN(desk, "export", up.claim.text, "-o", path);
+    DESK_RUN(hill, "import", path);
+    assert_non_null(desk_body(hill, end).data);
+    assert_int_equal(store_view_by_id(desk_view(hill), &good.id, &row),
+                     ASSAY_E_NOT_FOUND);
+    assert_false(is_readable(hill, down.verdict));
+}
+
 static void a_partner_drops_our_records_and_keeps_its_own(void **state)
 {
     struct desk *desk = *state;
@@ -404,6 +433,7 @@ int main(void)
         DESK_TEST(a_takedown_covers_all_wordings_until_it_is_undone),
         DESK_TEST(only_an_editors_apart_frees_a_wording),
         DESK_TEST(a_takedown_falls_with_its_key),
+        DESK_TEST(a_check_stays_down_until_the_last_good_arrives),
         DESK_TEST(a_partner_drops_our_records_and_keeps_its_own),
         DESK_TEST(another_desk_neither_takes_ours_down_nor_widens_it),
         DESK_TEST(hiding_and_taking_down_are_undone_separately),

@@ -87,7 +87,8 @@ function ourRow(session, check, verdict) {
       link("check.correct", `#judge=${check.id}`, hotkey("e")),
     doubtButton(session, record),
     removeButton(session, "withdraw.do", record) ||
-      requestButton(session.desk, check, verdict),
+      (!check.chain.is_taken_down &&
+        requestButton(session.desk, check, verdict)),
   );
   return verdictRow(session, check, verdict, tools);
 }
