@@ -79,6 +79,10 @@ static void answer(void *context, const struct web_room *room,
     response->exposure = WEB_PRIVATE;
     if (strcmp(overview.page.path, "operator/") == 0) {
         answer_operator(&overview, request, response);
+    } else if (!node_peers_await_catch_up(node->peers)) {
+        web_problem(response, 503,
+                    "This server was restored from a backup, and is catching "
+                    "up. Try again in a minute.");
     } else if (strcmp(request->path, "/health") == 0) {
         answer_health(node, response);
     } else if (node->room.is_mirror && is_for_first_node(request)) {

@@ -1,11 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * contents.h - the one list of all that a ledger's folder holds: files, and
- * tags of the table local. Backup, restore and check follow it. Whatever keeps
- * new state adds a line here and one in docs/engineers/store.md. Not installed.
+ * the sorts of entries in the table local. Every way of copying a ledger
+ * follows it. Whatever keeps new state adds a line here, a row in contents.c
+ * and one in docs/engineers/store.md. Not installed.
  */
 #ifndef ASSAY_STORE_CONTENTS_H
 #define ASSAY_STORE_CONTENTS_H
+
+#include "protocol/bytes.h"
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -17,10 +20,6 @@ enum store_fate {
     STORE_RUNNING, /* It belongs to a running process. */
     STORE_DOOMED   /* It may have erased text, and is never copied. */
 };
-
-/* Whose it is. What is a desk's goes along when that desk is downloaded or
- * moves (desk/decisions.h, transfer/desk_file.h). */
-enum store_owner { STORE_OF_LEDGER, STORE_OF_DESK };
 
 #define STORE_PATH_DB "db"
 #define STORE_PATH_DATA STORE_PATH_DB "/data.mdb"
@@ -57,80 +56,125 @@ enum store_owner { STORE_OF_LEDGER, STORE_OF_DESK };
 /* A path stands for all that is below it. One that ends in "-" stands for all
  * names that begin so. The first line that fits counts. */
 #define STORE_PATH_MAP(X)                                                      \
-    X(STORE_PATH_DATA, STORE_KEPT, STORE_OF_DESK)                              \
-    X(STORE_PATH_DATA_LOCK, STORE_RUNNING, STORE_OF_LEDGER)                    \
-    X(STORE_PATH_DAMAGED, STORE_DOOMED, STORE_OF_LEDGER)                       \
-    X(STORE_PATH_CAPTURES, STORE_KEPT, STORE_OF_DESK)                          \
-    X(STORE_PATH_BUCKET_SETTINGS, STORE_KEPT, STORE_OF_LEDGER)                 \
-    X(STORE_PATH_BUCKET_IN_USE, STORE_RUNNING, STORE_OF_LEDGER)                \
-    X(STORE_PATH_BUCKET_STORED, STORE_REMADE, STORE_OF_LEDGER)                 \
-    X(STORE_PATH_BUCKET_DOOMED, STORE_REMADE, STORE_OF_LEDGER)                 \
-    X(STORE_PATH_BUCKET_CACHE, STORE_REMADE, STORE_OF_LEDGER)                  \
-    X(STORE_PATH_BUCKET, STORE_REMADE, STORE_OF_LEDGER)                        \
-    X(STORE_PATH_REPORTS, STORE_KEPT, STORE_OF_DESK)                           \
-    X(STORE_PATH_ERASURES, STORE_KEPT, STORE_OF_LEDGER)                        \
-    X(STORE_PATH_KEYS, STORE_KEPT, STORE_OF_LEDGER)                            \
-    X(STORE_PATH_NODE_KEY, STORE_KEPT, STORE_OF_LEDGER)                        \
-    X(STORE_PATH_SETTINGS, STORE_KEPT, STORE_OF_LEDGER)                        \
-    X(STORE_PATH_LANGUAGES, STORE_KEPT, STORE_OF_LEDGER)                       \
-    X(STORE_PATH_TOLD_PUBLIC, STORE_KEPT, STORE_OF_LEDGER)                     \
-    X(STORE_PATH_TOLD_STALE, STORE_KEPT, STORE_OF_LEDGER)                      \
-    X(STORE_PATH_CACHE, STORE_REMADE, STORE_OF_LEDGER)                         \
-    X(STORE_PATH_SEARCH, STORE_REMADE, STORE_OF_LEDGER)                        \
-    X(STORE_PATH_MODEL, STORE_REMADE, STORE_OF_LEDGER)                         \
-    X(STORE_PATH_WEBSITES, STORE_REMADE, STORE_OF_LEDGER)                      \
-    X(STORE_PATH_INCOMING, STORE_REMADE, STORE_OF_LEDGER)                      \
-    X(STORE_PATH_ASIDE, STORE_DOOMED, STORE_OF_LEDGER)                         \
-    X(STORE_PATH_REPAIRING, STORE_RUNNING, STORE_OF_LEDGER)                    \
-    X(STORE_PATH_UPLOADS, STORE_RUNNING, STORE_OF_LEDGER)                      \
-    X(STORE_PATH_PEER_STATES, STORE_REMADE, STORE_OF_LEDGER)                   \
-    X(STORE_PATH_MISSING, STORE_RUNNING, STORE_OF_LEDGER)                      \
-    X(STORE_PATH_CONTROL, STORE_RUNNING, STORE_OF_LEDGER)                      \
-    X(STORE_PATH_NODE_LOCK, STORE_RUNNING, STORE_OF_LEDGER)
+    X(STORE_PATH_DATA, STORE_KEPT)                                             \
+    X(STORE_PATH_DATA_LOCK, STORE_RUNNING)                                     \
+    X(STORE_PATH_DAMAGED, STORE_DOOMED)                                        \
+    X(STORE_PATH_CAPTURES, STORE_KEPT)                                         \
+    X(STORE_PATH_BUCKET_SETTINGS, STORE_KEPT)                                  \
+    X(STORE_PATH_BUCKET_IN_USE, STORE_RUNNING)                                 \
+    X(STORE_PATH_BUCKET_STORED, STORE_REMADE)                                  \
+    X(STORE_PATH_BUCKET_DOOMED, STORE_REMADE)                                  \
+    X(STORE_PATH_BUCKET_CACHE, STORE_REMADE)                                   \
+    X(STORE_PATH_BUCKET, STORE_REMADE)                                         \
+    X(STORE_PATH_REPORTS, STORE_KEPT)                                          \
+    X(STORE_PATH_ERASURES, STORE_KEPT)                                         \
+    X(STORE_PATH_KEYS, STORE_KEPT)                                             \
+    X(STORE_PATH_NODE_KEY, STORE_KEPT)                                         \
+    X(STORE_PATH_SETTINGS, STORE_KEPT)                                         \
+    X(STORE_PATH_LANGUAGES, STORE_KEPT)                                        \
+    X(STORE_PATH_TOLD_PUBLIC, STORE_KEPT)                                      \
+    X(STORE_PATH_TOLD_STALE, STORE_KEPT)                                       \
+    X(STORE_PATH_CACHE, STORE_REMADE)                                          \
+    X(STORE_PATH_SEARCH, STORE_REMADE)                                         \
+    X(STORE_PATH_MODEL, STORE_REMADE)                                          \
+    X(STORE_PATH_WEBSITES, STORE_REMADE)                                       \
+    X(STORE_PATH_INCOMING, STORE_REMADE)                                       \
+    X(STORE_PATH_ASIDE, STORE_DOOMED)                                          \
+    X(STORE_PATH_REPAIRING, STORE_RUNNING)                                     \
+    X(STORE_PATH_UPLOADS, STORE_RUNNING)                                       \
+    X(STORE_PATH_PEER_STATES, STORE_REMADE)                                    \
+    X(STORE_PATH_MISSING, STORE_RUNNING)                                       \
+    X(STORE_PATH_CONTROL, STORE_RUNNING)                                       \
+    X(STORE_PATH_NODE_LOCK, STORE_RUNNING)
 
-/* Name and number; docs/engineers/store.md has the keys and values. */
-#define STORE_LOCAL_MAP(X)                                                     \
-    X(STORE_LOCAL_TRUST, 1, STORE_KEPT, STORE_OF_LEDGER)                       \
-    X(STORE_LOCAL_ERASURE, 2, STORE_KEPT, STORE_OF_LEDGER)                     \
-    X(STORE_LOCAL_WANTED, 3, STORE_REMADE, STORE_OF_LEDGER)                    \
-    X(STORE_LOCAL_DROP, 4, STORE_KEPT, STORE_OF_LEDGER)                        \
-    X(STORE_LOCAL_LOST, 9, STORE_KEPT, STORE_OF_LEDGER)                        \
-    X(STORE_LOCAL_ERASED, 10, STORE_KEPT, STORE_OF_DESK)                       \
-    X(STORE_LOCAL_WIPED, 11, STORE_KEPT, STORE_OF_LEDGER)                      \
-    X(STORE_LOCAL_HIDDEN, 12, STORE_KEPT, STORE_OF_DESK)                       \
-    X(STORE_LOCAL_SHOWN, 13, STORE_KEPT, STORE_OF_LEDGER)                      \
-    X(STORE_LOCAL_RELEASED, 14, STORE_KEPT, STORE_OF_DESK)                     \
-    X(STORE_LOCAL_DOMAIN, 15, STORE_KEPT, STORE_OF_LEDGER)                     \
-    X(STORE_LOCAL_IMPORTED, 16, STORE_KEPT, STORE_OF_DESK)                     \
-    X(STORE_LOCAL_ACCESS, 18, STORE_KEPT, STORE_OF_LEDGER)                     \
-    X(STORE_LOCAL_PARTNERS, 19, STORE_KEPT, STORE_OF_DESK)                     \
-    X(STORE_LOCAL_UNDONE, 20, STORE_KEPT, STORE_OF_DESK)                       \
-    X(STORE_LOCAL_HEARD, 21, STORE_KEPT, STORE_OF_DESK)                        \
-    X(STORE_LOCAL_MOVE, 22, STORE_KEPT, STORE_OF_LEDGER)                       \
-    X(STORE_LOCAL_MIRROR, 23, STORE_KEPT, STORE_OF_LEDGER)                     \
-    X(STORE_LOCAL_SERIES, 24, STORE_KEPT, STORE_OF_LEDGER)                     \
-    X(STORE_LOCAL_WITNESSED, 25, STORE_KEPT, STORE_OF_LEDGER)                  \
-    X(STORE_LOCAL_RECEIPTS, 26, STORE_KEPT, STORE_OF_LEDGER)
-
+/* docs/engineers/store.md has the keys and values. */
 enum store_local_tag {
-#define STORE_LOCAL_ENUM(name, number, fate, owner) name = (number),
-    STORE_LOCAL_MAP(STORE_LOCAL_ENUM)
-#undef STORE_LOCAL_ENUM
+    STORE_LOCAL_TRUST = 1,
+    STORE_LOCAL_ERASURE = 2,
+    STORE_LOCAL_WANTED = 3,
+    STORE_LOCAL_DROP = 4,
+    STORE_LOCAL_LOST = 9,
+    STORE_LOCAL_ERASED = 10,
+    STORE_LOCAL_WIPED = 11,
+    STORE_LOCAL_HIDDEN = 12,
+    STORE_LOCAL_SHOWN = 13,
+    STORE_LOCAL_RELEASED = 14,
+    STORE_LOCAL_DOMAIN = 15,
+    STORE_LOCAL_IMPORTED = 16,
+    STORE_LOCAL_ACCESS = 18,
+    STORE_LOCAL_PARTNERS = 19,
+    STORE_LOCAL_UNDONE = 20,
+    STORE_LOCAL_HEARD = 21,
+    STORE_LOCAL_MOVE = 22,
+    STORE_LOCAL_MIRROR = 23,
+    STORE_LOCAL_SERIES = 24,
+    STORE_LOCAL_WITNESSED = 25,
+    STORE_LOCAL_RECEIPTS = 26,
+    STORE_LOCAL_RESTORED = 27
+};
+
+/* The ways in which entries of the table local are copied. A backup has the
+ * whole table, and a file of records has none of it. */
+enum store_carrier {
+    STORE_BY_REPAIR = 1 << 0,
+    STORE_BY_ERASURES_FOLDER = 1 << 1,
+    STORE_BY_ERASURES_EXPORT = 1 << 2,
+    /* To a desk's other nodes, into its file, and in a move. */
+    STORE_BY_DESK = 1 << 3,
+    /* The whole ledger's; a desk takes its share into its file and in a move.
+     */
+    STORE_BY_LEAVING_DESK = 1 << 4,
+    STORE_BY_MIRROR = 1 << 5,
+    /* From a mirror back to a restored node. */
+    STORE_BY_RECOVERY = 1 << 6,
+    /* Into kept pages and static sites, which a change makes out of date. */
+    STORE_BY_PAGES = 1 << 7
+};
+
+/* In place of a key's length. */
+#define STORE_ANY_LEN SIZE_MAX
+
+/* One sort of entries. Keys are without their tag. */
+struct store_sort {
+    const char *name;
+    enum store_local_tag tag;
+    unsigned carriers;
+    size_t key_len;
+    size_t value_min;
+    size_t value_max; /* 0: any. */
+    size_t part_at;
+    uint8_t part;       /* Unless it is 0, the key has this byte at part_at. */
+    bool has_counter;   /* Its changes are counted in tag 11 or 21. */
+    unsigned decisions; /* A bit for each sort of decision that it becomes. */
 };
 
 struct store_content {
-    const char *path; /* NULL for a tag. */
+    const char *path;
     enum store_fate fate;
-    enum store_owner owner;
 };
 
 /* The index-th path of the list; NULL behind the last. */
 const struct store_content *store_contents_at(size_t index);
 
-/* The line that covers a path in the ledger's folder, or a tag; NULL if there
- * is none. */
+/* The line that covers a path in the ledger's folder; NULL if there is none. */
 const struct store_content *store_contents_of_path(const char *path);
-const struct store_content *store_contents_of_tag(unsigned tag);
+
+/* The index-th sort, in the order of their tags; NULL behind the last. */
+const struct store_sort *store_contents_sort_at(size_t index);
+
+/* The first sort of a tag, and the sort of a key; NULL if there is none. */
+const struct store_sort *store_contents_of_tag(unsigned tag);
+const struct store_sort *store_contents_of_key(unsigned tag,
+                                               struct assay_bytes key);
+
+/* Whether a carrier takes the entry with this key. */
+bool store_contents_carries(enum store_carrier carrier, unsigned tag,
+                            struct assay_bytes key);
+
+/* Moves to the next tag of which a carrier takes anything; begin with 0. False
+ * at the end. */
+bool store_contents_next_tag(enum store_carrier carrier,
+                             enum store_local_tag *tag);
 
 /* Whether a ledger may have this path: it is on the list, leads to something on
  * it, or is being written (system/files.h). */

@@ -70,7 +70,8 @@ uint32_t store_input_of_key(uint64_t space, struct assay_bytes key)
 bool store_kind_is_about_authors(uint64_t kind)
 {
     return assay_kind_is_authority(kind) || kind == ASSAY_KIND_DESK ||
-           kind == ASSAY_KIND_BYLINE;
+           kind == ASSAY_KIND_BYLINE || kind == ASSAY_KIND_SEPARATION ||
+           kind == ASSAY_KIND_MOVE;
 }
 
 int store_inputs_compare(const void *left, const void *right)

@@ -40,6 +40,7 @@ set(ASSAY_EXTRA_TESTS
   alliance_hosting
   alliance_links
   alliance_partners
+  alliance_restores
   archives_real
   backup_volumes
   browser_addresses
@@ -108,6 +109,7 @@ set(ASSAY_EXTRA_TESTS
   reading_quotes
   reconcile_cost
   reconcile_random
+  release_older_mirror_9f9045c
   release_stored_48cc4dc
   release_stored_d3d3196
   repair

@@ -2,6 +2,7 @@
 /* assay alliance: heeding a list of desks that one of them signs. */
 #include "../partners/entries.h"
 #include "../partners/link.h"
+#include "../partners/separation.h"
 #include "../report.h"
 #include "../team_option.h"
 #include "../write/confirm.h"
@@ -118,35 +119,59 @@ static enum cli_exit run_join(struct cli_context *context,
     return cli_link_end(&link, code);
 }
 
-/* A desk's own entry, even an ended one, overrules that of the whole ledger. */
-static enum cli_exit leave(struct cli_context *context,
-                           struct store_batch *batch, const char *text,
-                           const struct assay_id *desk)
+static enum cli_exit find_joined(struct cli_context *context, const char *text,
+                                 struct store_partner *entry)
 {
-    struct store_view *view = store_batch_view(batch);
-    struct store_partner entry = {.desk = *desk, .sort = STORE_ALLIANCE};
-    enum cli_exit code = cli_entries_find(context, view, text, &entry);
+    const struct assay_id desk = entry->desk;
+    struct store_view *view = NULL;
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
 
-    if (code == CLI_NO && context->team_option != NULL) {
-        entry.desk = *STORE_EVERY_DESK;
-        code = cli_entries_find(context, view, text, &entry);
+    if (code == CLI_DONE) {
+        code = cli_entries_find(context, view, text, entry);
     }
-    entry.desk = *desk;
-    entry.is_ended = true;
-    return code == CLI_DONE
-               ? cli_context_err(context, store_partner_put(batch, &entry))
-               : code;
+    if (code == CLI_NO && context->team_option != NULL) {
+        entry->desk = *STORE_EVERY_DESK;
+        code = cli_entries_find(context, view, text, entry);
+    }
+    store_view_end(view);
+    *entry = (struct store_partner){
+        .desk = desk, .sort = STORE_ALLIANCE, .team = entry->team};
+    return code;
 }
 
-static enum cli_exit leave_all(struct cli_context *context,
-                               struct store_batch *batch, const char *text,
+/* A desk's own entry, even an ended one, overrules that of the whole ledger. */
+static enum cli_exit leave(struct cli_context *context, const char *text,
+                           const struct assay_id *desk)
+{
+    struct store_partner entry = {.desk = *desk, .sort = STORE_ALLIANCE};
+    struct store_batch *batch = NULL;
+    enum cli_exit code = find_joined(context, text, &entry);
+
+    if (code != CLI_DONE) {
+        return code;
+    }
+    code = assay_id_equal(desk, STORE_EVERY_DESK)
+               ? CLI_NO
+               : cli_separation_sign(context, &entry);
+    if (code != CLI_NO) {
+        return code;
+    }
+    entry.is_ended = true;
+    code = cli_context_batch(context, &batch);
+    if (code == CLI_DONE) {
+        code = cli_context_err(context, store_partner_put(batch, &entry));
+    }
+    return cli_context_batch_end(context, batch, code);
+}
+
+static enum cli_exit leave_all(struct cli_context *context, const char *text,
                                const struct assay_buffer *desks)
 {
     const struct assay_id *ids = system_array_items(desks);
     enum cli_exit result = CLI_NO;
 
     for (size_t i = 0; i < desks->len / sizeof(*ids); i++) {
-        const enum cli_exit code = leave(context, batch, text, &ids[i]);
+        const enum cli_exit code = leave(context, text, &ids[i]);
 
         if (code != CLI_DONE && code != CLI_NO) {
             return code;
@@ -165,17 +190,12 @@ static enum cli_exit run_leave(struct cli_context *context,
                                const struct cli_args *args)
 {
     struct assay_buffer desks = {0};
-    struct store_batch *batch = NULL;
     enum cli_exit code = find_desks(context, &desks);
 
     if (code == CLI_DONE) {
-        code = cli_context_batch(context, &batch);
-    }
-    if (code == CLI_DONE) {
-        code = leave_all(context, batch, cli_args_positional(args, 0), &desks);
+        code = leave_all(context, cli_args_positional(args, 0), &desks);
     }
     assay_buffer_clear(&desks);
-    code = cli_context_batch_end(context, batch, code);
     if (code == CLI_DONE) {
         cli_note("Its members no longer count here. They count you until the "
                  "keeper takes you off the list.");
@@ -215,7 +235,8 @@ const struct cli_command cli_cmd_alliance_leave = {
     .options = no_options,
     .details =
         "All desks of this ledger leave, or that of --team. The members' "
-        "records stay.",
+        "records stay. A desk whose editor has a key here signs that it "
+        "leaves: that is public, and outlasts a restore.",
     .example = "assay alliance leave \"Coast Alliance\"",
     .run = run_leave,
 };

@@ -12,6 +12,7 @@
 #include "../report.h"
 #include "../terminal/lines.h"
 #include "../terminal/progress.h"
+#include "store/captures/upload.h"
 #include "store/check/check.h"
 #include "store/check/unlisted.h"
 #include "store/desk/files.h"
@@ -67,12 +68,24 @@ static void say_unlisted(void *context, const char *name)
     }
 }
 
-/* Neither is damage that a repair could mend. */
-static enum assay_err look_at_folder(struct store_ledger *ledger,
-                                     struct told *told)
+static void say_unsigned(void *context, const char *name)
 {
-    const enum assay_err err = store_unlisted_find(ledger, say_unlisted, told);
+    (void)context;
+    cli_note("No record names this saved file, so no backup has it. Delete it "
+             "unless somebody will still sign it: %s",
+             name);
+}
 
+/* None of this is damage that a repair could mend. */
+static enum assay_err look_at_folder(struct store_ledger *ledger,
+                                     uint64_t now_s, struct told *told)
+{
+    enum assay_err err = store_unlisted_find(ledger, say_unlisted, told);
+
+    if (err == ASSAY_OK) {
+        err = store_unlisted_find_unsigned(ledger, now_s - STORE_UPLOAD_KEPT_S,
+                                           say_unsigned, NULL);
+    }
     return err == ASSAY_OK ? store_files_count_missing(ledger, &told->missing)
                            : err;
 }
@@ -251,8 +264,9 @@ static enum cli_exit check(struct cli_context *context,
     if (err != ASSAY_OK) {
         return cli_context_err(context, err);
     }
-    err =
-        report.problems == 0 ? look_at_folder(context->ledger, told) : ASSAY_OK;
+    err = report.problems == 0
+              ? look_at_folder(context->ledger, context->now_s, told)
+              : ASSAY_OK;
     if (err != ASSAY_OK) {
         cli_note("Missing pages could not be counted: %s.",
                  assay_err_phrase(err));

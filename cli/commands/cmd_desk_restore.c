@@ -9,6 +9,7 @@
 #include "../context.h"
 #include "../interrupt.h"
 #include "../report.h"
+#include "../restored.h"
 #include "../terminal/lines.h"
 #include "store/desk/files.h"
 #include "store/teams/invitation.h"
@@ -93,6 +94,7 @@ static enum cli_exit take(struct cli_context *context, const char *path,
     cli_note(
         "The desk is restored, and this ledger hosts it. A keeper gets back in "
         "with the recovery file, under \"I lost my laptop\" in the desk app.");
+    cli_restored_tell_hours(context);
     if (missing > 0) {
         cli_note("Saved pages of the desk that were not in the file: %" PRIu64
                  ".",

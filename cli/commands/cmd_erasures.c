@@ -183,11 +183,9 @@ static enum cli_exit run_export(struct cli_context *context,
     enum cli_exit code = read_own(context, &view, &list);
 
     if (code == CLI_DONE) {
-        code = cli_context_err(context, store_erasures_add_marks(&list, view));
-    }
-    if (code == CLI_DONE) {
-        code =
-            cli_context_err(context, store_erasures_add_choices(&list, view));
+        code = cli_context_err(
+            context,
+            store_erasures_add_notes(&list, view, STORE_BY_ERASURES_EXPORT));
     }
     store_view_end(view);
     if (code == CLI_DONE) {

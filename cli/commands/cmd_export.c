@@ -7,6 +7,7 @@
 #include "../output_file.h"
 #include "../query/search_options.h"
 #include "../report.h"
+#include "../restored.h"
 #include "../team_option.h"
 #include "../write/visibility.h"
 #include "formats/text/display.h"
@@ -235,8 +236,8 @@ static bool goes_with(const struct format *format, const char *name)
            (format->has_filters && is_filter(name));
 }
 
-static enum cli_exit run(struct cli_context *context,
-                         const struct cli_args *args)
+static enum cli_exit run_export(struct cli_context *context,
+                                const struct cli_args *args)
 {
     const struct format *format = formats;
 
@@ -266,6 +267,15 @@ static enum cli_exit run(struct cli_context *context,
     }
     return (format->name != NULL ? cli_export_checks : run_records)(context,
                                                                     args);
+}
+
+static enum cli_exit run(struct cli_context *context,
+                         const struct cli_args *args)
+{
+    const enum cli_exit code = run_export(context, args);
+
+    cli_restored_warn(context);
+    return code;
 }
 
 const struct cli_command cli_cmd_export = {

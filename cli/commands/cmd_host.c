@@ -9,6 +9,7 @@
 #include "store/chain/chain.h"
 #include "store/desk/move.h"
 #include "store/teams/invitation.h"
+#include "store/teams/moves.h"
 #include "web/room/desk_room.h"
 
 static const char *const states[] = {[STORE_HOSTING_OPEN] = "open",
@@ -152,6 +153,10 @@ static enum cli_exit set_state(struct cli_context *context,
                                const struct store_hosting *before,
                                struct store_hosting hosting)
 {
+    if (before != NULL && before->state == STORE_HOSTING_MOVED &&
+        !store_moves_lead_on(store_batch_view(batch), before)) {
+        before = NULL; /* The desk has disowned that move. */
+    }
     if (before != NULL && before->state > STORE_HOSTING_CLOSED) {
         cli_report("this desk %s. To bring it here: assay host adopt LINK",
                    before->state == STORE_HOSTING_MOVED ? "has moved away"

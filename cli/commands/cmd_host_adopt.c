@@ -104,12 +104,13 @@ static enum cli_exit find_self(struct adoption *adoption)
 }
 
 static enum cli_exit host(const struct adoption *adoption,
-                          const struct cli_link *link)
+                          const struct cli_link *link,
+                          const struct assay_key *source)
 {
     const struct partners_contact *contact = &link->link.contact;
     const struct store_hosting hosting = {.team = adoption->team,
                                           .state = STORE_HOSTING_ARRIVING,
-                                          .node = contact->proved.node,
+                                          .node = *source,
                                           .address =
                                               assay_bytes_of(contact->address)};
     struct cli_context *context = adoption->context;
@@ -142,7 +143,7 @@ static enum cli_exit ask(const struct adoption *adoption, struct cli_link *link,
                              : CLI_DONE;
 
     if (code == CLI_DONE) {
-        code = host(adoption, link);
+        code = host(adoption, link, &link->link.contact.proved.node);
     }
     if (code == CLI_DONE) {
         code = cli_link_send(
@@ -160,6 +161,21 @@ static enum cli_exit ask(const struct adoption *adoption, struct cli_link *link,
     return code;
 }
 
+/* The contact proves that the desk has named this node, so nobody has to
+ * confirm again. */
+static enum cli_exit take_again(const struct adoption *adoption,
+                                const struct cli_link *link)
+{
+    cli_note(
+        "The desk has moved here before, but this ledger lacks it. The old "
+        "server has all from before the move, and what was published since.");
+    const enum cli_exit code =
+        cli_confirm_asks(link->args) ? cli_confirm_ask() : CLI_DONE;
+
+    return code == CLI_DONE ? host(adoption, link, &link->link.former_node)
+                            : code;
+}
+
 static enum cli_exit begin(const struct adoption *adoption,
                            struct cli_link *link)
 {
@@ -173,6 +189,9 @@ static enum cli_exit begin(const struct adoption *adoption,
         (standing.is_arriving && standing.counts.records > 0 &&
          assay_key_equal(source, &standing.source))) {
         return code;
+    }
+    if (is_here && link->link.has_former_node) {
+        return take_again(adoption, link);
     }
     if (is_here || (standing.is_hosted && !standing.is_arriving)) {
         cli_report("this desk works on this server already. See: assay host "
@@ -278,7 +297,7 @@ static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
     struct adoption adoption = {.context = context};
-    struct cli_link link = {.context = NULL};
+    struct cli_link link = {.link.heir = &adoption.node};
     enum cli_exit code = find_self(&adoption);
 
     if (code == CLI_DONE) {
@@ -312,7 +331,8 @@ const struct cli_command cli_cmd_host_adopt = {
                "its records, drafts, files and decisions while it keeps "
                "working, and switch when nothing is missing. Old links lead "
                "here.\n\nThe command waits for the end. You can interrupt it, "
-               "and run it again.",
+               "and run it again. If this server was restored from a backup "
+               "older than the move, give the old link once more.",
     .example = "assay host adopt https://inland.example/",
     .run = run,
 };

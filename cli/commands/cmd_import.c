@@ -13,6 +13,7 @@
 #include "../archives/import_checks.h"
 #include "../interrupt.h"
 #include "../report.h"
+#include "../restored.h"
 #include "protocol/kinds/ratings.h"
 #include "store/contents.h"
 #include "store/transfer/desk_file.h"
@@ -257,8 +258,8 @@ static enum cli_exit import_by_content(struct cli_context *context,
     return code == CLI_DONE ? import(context, job) : code;
 }
 
-static enum cli_exit run(struct cli_context *context,
-                         const struct cli_args *args)
+static enum cli_exit run_import(struct cli_context *context,
+                                const struct cli_args *args)
 {
     struct job job = {.path = cli_args_positional(args, 0),
                       .fd = STDIN_FILENO,
@@ -283,6 +284,15 @@ static enum cli_exit run(struct cli_context *context,
     if (job.fd != STDIN_FILENO) {
         (void)close(job.fd);
     }
+    return code;
+}
+
+static enum cli_exit run(struct cli_context *context,
+                         const struct cli_args *args)
+{
+    const enum cli_exit code = run_import(context, args);
+
+    cli_restored_warn(context);
     return code;
 }
 

@@ -2,6 +2,7 @@
 /* assay partner: the desks whose verdicts one desk counts, by their links. */
 #include "../partners/entries.h"
 #include "../partners/link.h"
+#include "../partners/separation.h"
 #include "../report.h"
 #include "../team_option.h"
 #include "../write/confirm.h"
@@ -111,35 +112,31 @@ static enum cli_exit run_add(struct cli_context *context,
     return cli_link_end(&link, code);
 }
 
-static enum cli_exit accept_request(struct cli_context *context,
-                                    struct store_batch *batch, const char *text,
-                                    struct store_partner entry)
+static enum cli_exit find_request(struct cli_context *context,
+                                  struct store_view *view, const char *text,
+                                  struct store_partner *entry)
 {
-    entry.sort = STORE_ASKS_PARTNER;
-    const enum cli_exit code =
-        cli_entries_find(context, store_batch_view(batch), text, &entry);
+    entry->sort = STORE_ASKS_PARTNER;
+    const enum cli_exit code = cli_entries_find(context, view, text, entry);
 
     if (code == CLI_NO) {
         cli_report("there is no request from \"%s\". Requests expire after %d "
                    "days. See: assay partner list",
                    text, STORE_REQUEST_DAYS);
     }
-    return code == CLI_DONE
-               ? report_limit(context, partners_request_accept(
-                                           batch, context->now_s, entry))
-               : code;
+    return code;
 }
 
-static enum cli_exit end_entry(struct cli_context *context,
-                               struct store_batch *batch, const char *text,
-                               struct store_partner entry)
+static enum cli_exit find_partner_or_request(struct cli_context *context,
+                                             struct store_view *view,
+                                             const char *text,
+                                             struct store_partner *entry)
 {
-    struct store_view *view = store_batch_view(batch);
-    struct store_partner request = entry;
+    struct store_partner request = *entry;
 
-    entry.sort = STORE_PARTNER;
+    entry->sort = STORE_PARTNER;
     request.sort = STORE_ASKS_PARTNER;
-    enum cli_exit code = cli_entries_find(context, view, text, &entry);
+    enum cli_exit code = cli_entries_find(context, view, text, entry);
     const enum cli_exit asked =
         code == CLI_DONE || code == CLI_NO
             ? cli_entries_find(context, view, text, &request)
@@ -153,57 +150,96 @@ static enum cli_exit end_entry(struct cli_context *context,
     }
     if (code == CLI_NO) {
         code = asked;
-        entry = request;
+        *entry = request;
     }
     if (code == CLI_NO) {
         cli_report("\"%s\" is not a partner and has not asked to be. See: "
                    "assay partner list",
                    text);
     }
-    return code == CLI_DONE
-               ? cli_context_err(context, store_partner_end(batch, &entry))
-               : code;
+    return code;
 }
 
-typedef enum cli_exit (*change_fn)(struct cli_context *context,
-                                   struct store_batch *batch, const char *text,
-                                   struct store_partner entry);
+typedef enum cli_exit (*find_fn)(struct cli_context *context,
+                                 struct store_view *view, const char *text,
+                                 struct store_partner *entry);
 
-static enum cli_exit change(struct cli_context *context,
-                            const struct cli_args *args, change_fn how,
-                            const char *done)
+/* Fills in the desk, the sort and the team. */
+static enum cli_exit find_entry(struct cli_context *context,
+                                const struct cli_args *args, find_fn find,
+                                struct store_partner *entry)
 {
-    struct store_partner entry = {.time_s = 0};
-    struct store_batch *batch = NULL;
-    enum cli_exit code = find_desk(context, &entry.desk);
+    struct store_view *view = NULL;
+    enum cli_exit code = find_desk(context, &entry->desk);
 
     if (code == CLI_DONE) {
-        code = cli_context_batch(context, &batch);
+        code = cli_context_view(context, STORE_NOW, &view);
     }
     if (code == CLI_DONE) {
-        code = how(context, batch, cli_args_positional(args, 0), entry);
+        code = find(context, view, cli_args_positional(args, 0), entry);
     }
-    code = cli_context_batch_end(context, batch, code);
-    if (code == CLI_DONE) {
-        cli_note("%s", done);
-    }
+    store_view_end(view);
     return code;
 }
 
 static enum cli_exit run_accept(struct cli_context *context,
                                 const struct cli_args *args)
 {
-    return change(context, args, accept_request,
-                  "You are partners. The nodes connect by themselves.");
+    struct store_partner entry = {.time_s = 0};
+    struct store_batch *batch = NULL;
+    enum cli_exit code = find_entry(context, args, find_request, &entry);
+
+    if (code == CLI_DONE) {
+        entry.sort = STORE_PARTNER;
+        code = cli_separation_retract(context, &entry, true);
+    }
+    if (code == CLI_DONE) {
+        code = cli_context_batch(context, &batch);
+    }
+    if (code == CLI_DONE) {
+        code = report_limit(
+            context, partners_request_accept(batch, context->now_s, entry));
+    }
+    code = cli_context_batch_end(context, batch, code);
+    if (code == CLI_DONE) {
+        cli_note("You are partners. The nodes connect by themselves.");
+    }
+    return code;
+}
+
+static enum cli_exit end_entry(struct cli_context *context,
+                               const struct store_partner *entry)
+{
+    struct store_batch *batch = NULL;
+    enum cli_exit code = entry->sort == STORE_PARTNER
+                             ? cli_separation_sign(context, entry)
+                             : CLI_NO;
+
+    if (code != CLI_NO) {
+        return code;
+    }
+    code = cli_context_batch(context, &batch);
+    if (code == CLI_DONE) {
+        code = cli_context_err(context, store_partner_end(batch, entry));
+    }
+    return cli_context_batch_end(context, batch, code);
 }
 
 static enum cli_exit run_remove(struct cli_context *context,
                                 const struct cli_args *args)
 {
-    return change(
-        context, args, end_entry,
-        "The desk is not your partner. Its verdicts still count if it "
-        "is in your alliance, or trusted here.");
+    struct store_partner entry = {.time_s = 0};
+    enum cli_exit code =
+        find_entry(context, args, find_partner_or_request, &entry);
+
+    if (code == CLI_DONE) {
+        code = end_entry(context, &entry);
+    }
+    if (code == CLI_DONE) {
+        cli_note("The desk is not your partner. Its verdicts still count if it "
+                 "is in your alliance, or trusted here.");
+    }
+    return code;
 }
 
 static const struct cli_option no_options[] = {{0}};
@@ -271,7 +307,9 @@ const struct cli_command cli_cmd_partner_remove = {
     .positional_min = 1,
     .positional_max = 1,
     .options = no_options,
-    .details = "The desk's records stay in this ledger. To delete them: assay "
+    .details = "If an editor's key is here, the end is signed: it is public "
+               "then, and outlasts a restore. The desk's records stay in this "
+               "ledger. To delete them: assay "
                "trust remove NAME --drop",
     .example = "assay partner remove \"Inland Desk\"",
     .run = run_remove,

@@ -12,6 +12,7 @@
 #include "../erasing.h"
 #include "../interrupt.h"
 #include "../report.h"
+#include "../restored.h"
 #include "../service_user.h"
 #include "store/contents.h"
 #include "store/transfer/desk_file.h"
@@ -19,24 +20,47 @@
 #include "store/transfer/whole.h"
 #include "store/where.h"
 
+/* Whether the ledger's folder has lists of erasures, and they are whole. */
+static enum assay_err check_lists(const char *folder, char path[PATH_MAX])
+{
+    struct store_erasures kept = {NULL, 0, 0};
+
+    (void)snprintf(path, PATH_MAX, "%s/" STORE_PATH_ERASURES, folder);
+    const enum assay_err err = store_erasures_of_path(&kept, AT_FDCWD, path);
+
+    store_erasures_clear(&kept);
+    return err;
+}
+
+static void tell_what_is_next(struct cli_context *context, const char *folder)
+{
+    char path[PATH_MAX];
+
+    if (assay_allow_not_found(check_lists(folder, path)) != ASSAY_OK) {
+        cli_report("a list of erasures in %s is damaged. Its readable part was "
+                   "applied, but other erased texts may be back. Erase them "
+                   "again, or apply a whole list, before you start the node.",
+                   path);
+    }
+    cli_note("At its start, the node catches up with its peers and mirrors "
+             "before it serves. To see whom it could not ask: assay status");
+    if (cli_context_open(context, STORE_READ) == CLI_DONE) {
+        cli_restored_tell_hours(context);
+    }
+}
+
 /* Says where the erasures came from, if no list was given. */
 static void tell_of_erasures(const char *folder)
 {
-    struct store_erasures kept = {NULL, 0, 0};
     char path[PATH_MAX];
+    const enum assay_err err = check_lists(folder, path);
 
-    (void)snprintf(path, sizeof(path), "%s/" STORE_PATH_ERASURES, folder);
-    enum assay_err err = store_erasures_of_path(&kept, AT_FDCWD, path);
-    store_erasures_clear(&kept);
     if (err == ASSAY_OK) {
         cli_note("The list of erasures in %s was applied. What was hidden "
                  "after the backup is shown. If you have a newer "
                  "list or backup: assay --ledger %s erasures import FILE",
                  path, folder);
         return;
-    }
-    if (err != ASSAY_E_NOT_FOUND) {
-        cli_note("A list of erasures in %s is damaged.", path);
     }
     cli_note("No newer list of erasures was given, so any text erased after "
              "this backup is back, and what was hidden after it is shown. "
@@ -91,6 +115,7 @@ static enum cli_exit restore_records(struct cli_context *context,
             tell_of_erasures(folder);
         }
         cli_erasing_enforce(context);
+        tell_what_is_next(context, folder);
     }
     free(folder);
     return code;
@@ -204,6 +229,7 @@ static enum cli_exit restore_all(struct cli_context *context,
         if (report.has_bucket) {
             cli_bucket_recover(context);
         }
+        tell_what_is_next(context, folder);
     } else {
         code = report_failure(&restore, report.path, err, &fault);
     }
@@ -281,12 +307,15 @@ const struct cli_command cli_cmd_restore = {
     .positional_min = 1,
     .positional_max = 1,
     .options = options,
-    .details = "PATH is a folder from assay backup --all, or a file from assay "
-               "backup. Every file of a folder is checked first. After a "
-               "failure there is no ledger, and you can try again.\n\nA backup "
-               "still has the texts that were erased or hidden after it was "
-               "made. They are erased and hidden again if you give --erasures. "
-               "A restore into the old ledger's folder erases them, too.",
+    .details =
+        "PATH is a folder from assay backup --all, or a file from assay "
+        "backup. Every file of a folder is checked first. After a "
+        "failure there is no ledger, and you can try again.\n\nA backup "
+        "still has the texts that were erased or hidden after it was "
+        "made. They are erased and hidden again if you give --erasures. "
+        "A restore into the old ledger's folder erases them, too.\n\nThe node "
+        "then catches up with its peers and mirrors before it serves. Set "
+        "hours from the backup wait for an editor.",
     .example = "assay --ledger new restore ledger.mdb",
     .run = run,
 };

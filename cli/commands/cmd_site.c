@@ -3,6 +3,7 @@
 #include "../context.h"
 #include "../interrupt.h"
 #include "../report.h"
+#include "../restored.h"
 #include "../static_room.h"
 #include "web/html/messages.h"
 #include "web/html/preview.h"
@@ -58,6 +59,12 @@ static enum cli_exit report_failure(const struct site *site, enum assay_err err)
                    "command again.",
                    name);
         return CLI_INTERRUPTED;
+    }
+    if (err == ASSAY_E_FULL) {
+        cli_report("the disk is full, so %s is not complete. Make room, and "
+                   "run the command again.",
+                   name);
+        return CLI_ENVIRONMENT;
     }
     if (err == ASSAY_E_REMOTE) {
         cli_report("%s is not up to date: %s.", name, site->why);
@@ -236,6 +243,7 @@ static enum cli_exit write_room(struct site *site, struct cli_context *context,
     enum cli_exit code = cli_static_room_open(&room, context, args);
 
     if (code == CLI_DONE) {
+        cli_restored_warn(context);
         choose_languages(room.languages, args);
         room.room.previews = web_previews_new();
         site->update =

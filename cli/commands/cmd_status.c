@@ -10,6 +10,8 @@
 #include "../terminal/lines.h"
 #include "formats/text/display.h"
 #include "store/desk/files.h"
+#include "store/teams/restored.h"
+#include "system/array.h"
 
 static struct store_files_missing
 missing_of(const struct assay_control_status *status)
@@ -19,6 +21,82 @@ missing_of(const struct assay_control_status *status)
     (void)snprintf(dir, sizeof(dir), "%.*s", (int)status->ledger.len,
                    (const char *)status->ledger.data);
     return store_files_noted_missing(dir);
+}
+
+/* What the node's ledger has noted since a restore. */
+struct catching_up {
+    bool is_behind;
+    struct assay_buffer not_asked; /* Of struct store_restored_node. */
+};
+
+/* Zeros for a caller who may use the socket, but not read the ledger. */
+static struct catching_up
+catching_up_of(const struct assay_control_status *status)
+{
+    struct catching_up found = {.is_behind = false};
+    struct store_restored_node node = {.asking = STORE_NOT_TRIED};
+    struct store_ledger *ledger = NULL;
+    struct store_view *view = NULL;
+    char dir[PATH_MAX];
+
+    (void)snprintf(dir, sizeof(dir), "%.*s", (int)status->ledger.len,
+                   (const char *)status->ledger.data);
+    if (store_ledger_open(dir, STORE_READ, &ledger, NULL) == ASSAY_OK &&
+        store_view_begin(ledger, STORE_NOW, &view) == ASSAY_OK) {
+        found.is_behind = store_restored_state(view) == STORE_BEHIND;
+        while (store_restored_next(view, &node) == ASSAY_OK) {
+            if (store_restored_reason(node.asking) != NULL) {
+                SYSTEM_ARRAY_ADD(&found.not_asked, node);
+            }
+        }
+    }
+    store_view_end(view);
+    store_ledger_close(ledger);
+    return found;
+}
+
+static void put_catching_up(struct fmt_doc *doc, json_t *document,
+                            const struct assay_control_status *status)
+{
+    struct catching_up found = catching_up_of(status);
+    const struct store_restored_node *nodes =
+        system_array_items(&found.not_asked);
+    json_t *list = fmt_doc_list(doc);
+
+    for (size_t i = 0; i < found.not_asked.len / sizeof(*nodes); i++) {
+        json_t *node = fmt_doc_object(doc);
+
+        fmt_doc_put_id(doc, node, "node", ASSAY_ID_NODE, nodes[i].key.bytes);
+        fmt_doc_put_word(doc, node, "reason",
+                         store_restored_reason(nodes[i].asking));
+        fmt_doc_add(doc, list, node);
+    }
+    fmt_doc_put_bool(doc, document, "is_catching_up", found.is_behind);
+    fmt_doc_put(doc, document, "not_asked", list);
+    assay_buffer_clear(&found.not_asked);
+}
+
+static void print_catching_up(const struct assay_control_status *status)
+{
+    struct catching_up found = catching_up_of(status);
+    const struct store_restored_node *nodes =
+        system_array_items(&found.not_asked);
+    char id[ASSAY_ID_TEXT_MAX];
+
+    if (found.is_behind) {
+        (void)printf("  The node is catching up after a restore, and serves "
+                     "nothing yet.\n  To end that: assay resume\n");
+    }
+    if (found.not_asked.len > 0) {
+        (void)printf(
+            "  Since its restore, the node has learnt nothing from:\n");
+    }
+    for (size_t i = 0; i < found.not_asked.len / sizeof(*nodes); i++) {
+        fmt_id_short(ASSAY_ID_NODE, nodes[i].key.bytes, 0, id);
+        (void)printf("    %s: %s\n", id,
+                     store_restored_reason(nodes[i].asking));
+    }
+    assay_buffer_clear(&found.not_asked);
 }
 
 static enum cli_exit print_json(const struct assay_control_status *status)
@@ -51,6 +129,7 @@ static enum cli_exit print_json(const struct assay_control_status *status)
         fmt_doc_add_text(&doc, listen, status->listen[i]);
     }
     fmt_doc_put(&doc, document, "listen", listen);
+    put_catching_up(&doc, document, status);
     return cli_doc_print(&doc, document);
 }
 
@@ -95,6 +174,7 @@ static void print_plain(const struct assay_control_status *status)
     print_number("waiting for older records", status->waiting);
     print_number("own saved pages missing", missing.own);
     print_number("other saved pages missing", missing.others);
+    print_catching_up(status);
     if (status->is_blocked) {
         (void)printf("  The node cannot write to the ledger. To see why, read "
                      "its log.\n");

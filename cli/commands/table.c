@@ -110,6 +110,7 @@
     X(files_status, UPKEEP, false) \
     X(backup, UPKEEP, false) \
     X(restore, UPKEEP, false) \
+    X(resume, UPKEEP, false) \
     X(check, UPKEEP, false) \
     X(erase, UPKEEP, false) \
     X(erasures_list, UPKEEP, false) \

@@ -6,6 +6,7 @@
 #include "../terminal/term.h"
 #include "formats/text/display.h"
 #include "own_node.h"
+#include "separation.h"
 #include "site.h"
 #include "store/teams/choices.h"
 #include "store/teams/known_nodes.h"
@@ -192,8 +193,18 @@ enum cli_exit cli_link_ask(struct cli_link *link, const struct assay_id *desk,
                            enum store_partner_sort sort)
 {
     json_t *contact = NULL;
-    const enum cli_exit code =
-        cli_own_node_contact(link->context, desk, &contact);
+    const struct store_partner tie = {
+        .desk = *desk,
+        .sort = sort == STORE_ASKS_MEMBER ? STORE_ALLIANCE : STORE_PARTNER,
+        .team = link->link.contact.proved.team};
+    /* The node runs the command with --once, for a member with another key. */
+    enum cli_exit code = cli_separation_retract(
+        link->context, &tie, !cli_args_has(link->args, "once"));
+
+    if (code != CLI_DONE) {
+        return code;
+    }
+    code = cli_own_node_contact(link->context, desk, &contact);
 
     if (code != CLI_DONE) {
         link->problem = code == CLI_REFUSED ? "own-node" : NULL;

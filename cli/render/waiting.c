@@ -17,6 +17,12 @@ static void put_schedule(struct cli_term *term,
     if (schedule->state == STORE_SCHEDULE_SET) {
         cli_putf(term, CLI_PLAIN, "waits for its hour, %s, and a running node",
                  when);
+    } else if (schedule->is_restored) {
+        cli_putf(term, CLI_WARN,
+                 "won't go out at %s: the hour is from a backup, and may have "
+                 "been cancelled since. To confirm it, an editor cancels it "
+                 "and sets it anew",
+                 when);
     } else {
         cli_putf(term, CLI_WARN,
                  "won't go out at %s: a part was withdrawn or replaced, or its "

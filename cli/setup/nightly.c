@@ -314,8 +314,11 @@ static enum cli_exit put_back(const char *assay, const char *copy,
             "the ledger can't be restored");
     }
     if (code == CLI_DONE) {
-        cli_note("The ledger was restored. Hide and erase again what was "
-                 "hidden or erased after this backup.");
+        cli_note("The ledger was restored. The node asks its peers and mirrors "
+                 "what was taken back since; assay status lists those that it "
+                 "could not ask. Hide and erase again what only the old server "
+                 "knew. Set hours wait until an editor sets them anew. See: "
+                 "assay list waiting");
     }
     return code;
 }

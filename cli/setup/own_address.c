@@ -14,6 +14,9 @@
 #define ISSUING_S 90
 #define STARTING_S 10
 
+/* A restored node answers with 503 for a quarter of an hour at most. */
+#define CATCHING_UP_S 960
+
 /* EXIT CODES in curl(1). */
 enum {
     NO_SUCH_NAME = 6,
@@ -110,10 +113,26 @@ static void explain(const struct probe *probe, bool has_caddy)
     }
 }
 
+/* The web server may have reasons of its own for that status. */
+static bool is_catching_up(const struct probe *probe)
+{
+    struct probe node = {.is_here = false};
+    static const char health[] = "http://" CLI_SITE_BEHIND "/health";
+    const bool is_behind =
+        has_status(probe, "503") &&
+        cli_machine_try(CLI_WORDS(CURL(&node, health), "--max-time", "10"),
+                        &node.result) &&
+        has_status(&node, "503");
+
+    system_output_clear(&node.result);
+    return is_behind;
+}
+
 static bool passes_soon(struct probe *probe, bool has_caddy)
 {
     const bool is_issued = has_caddy && !cli_machine_has(CLI_SITE_PEM);
     const time_t end_s = time(NULL) + (is_issued ? ISSUING_S : STARTING_S);
+    bool has_told = false;
 
     if (is_issued) {
         cli_note("Waiting up to %d seconds for a certificate.", ISSUING_S);
@@ -121,8 +140,14 @@ static bool passes_soon(struct probe *probe, bool has_caddy)
     while (!passes(probe)) {
         const int code = probe->result.exit_code;
 
-        if (time(NULL) >= end_s || (code != TIMEOUT && !has_caddy) ||
-            code == BAD_CERTIFICATE) {
+        if (time(NULL) < end_s + CATCHING_UP_S && is_catching_up(probe)) {
+            if (!has_told) {
+                cli_note("Waiting for the node to catch up. To end that: assay "
+                         "resume");
+            }
+            has_told = true;
+        } else if (time(NULL) >= end_s || (code != TIMEOUT && !has_caddy) ||
+                   code == BAD_CERTIFICATE) {
             return false;
         }
         (void)sleep(1);

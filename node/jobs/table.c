@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "table.h"
 
+#include "former_hosts.h"
 #include "housekeeping.h"
 #include "indexing.h"
 #include "stamper.h"
@@ -43,6 +44,15 @@ const struct node_job node_jobs[] = {
      .is_enabled = has_authority,
      .prepare = node_stamper_prepare,
      .run = node_stamper_run},
+
+    {.name = "former-hosts",
+     .interval_ms = 1000,
+     .thread = NODE_JOB_OWN_THREAD,
+     .start = NODE_JOB_AFTER_INTERVAL,
+     .state_size = sizeof(struct node_former_hosts),
+     .is_enabled = is_server_but_no_mirror,
+     .prepare = node_former_hosts_prepare,
+     .run = node_former_hosts_run},
 
     {.name = "websites",
      .interval_ms = 1000,

@@ -5,6 +5,7 @@
 #include "protocol/rules/holding.h"
 #include "store/desk/node_rights.h"
 #include "store/teams/hosted.h"
+#include "store/teams/moves.h"
 #include "store/teams/own_teams_cache.h"
 #include "store/teams/trust.h"
 #include "system/array.h"
@@ -123,7 +124,7 @@ static enum assay_err seat_heirs(struct node_desk_job *job,
     enum assay_err err;
 
     while ((err = store_hosting_next(view, &desk)) == ASSAY_OK) {
-        if (desk.state == STORE_HOSTING_MOVED) {
+        if (store_moves_lead_on(view, &desk)) {
             seat_node(job, &desk.node, &desk, NODE_DESK_HEIR);
         }
     }

@@ -59,10 +59,7 @@ static enum assay_err list(struct store_view *view,
     if (want->list == ASSAY_DESK_TRUSTED && want->place.len == 0) {
         return store_move_list_alliances(view, &talk->team, piece);
     }
-    /* Whom a host trusts was not a guest's choice. */
-    return want->list == ASSAY_DESK_TRUSTED && talk->is_guest
-               ? ASSAY_E_NOT_FOUND
-               : list_decisions(view, want, place, piece);
+    return list_decisions(view, want, place, piece);
 }
 
 static bool is_takedown(const struct store_decision *decision)
@@ -101,8 +98,8 @@ enum assay_err node_desk_lists_answer(const struct node_desk_talk *talk,
     struct place place = {{{0}}, {0}};
 
     if (want->list > ASSAY_DESK_INVENTORY ||
-        (want->list != ASSAY_DESK_DECISIONS &&
-         talk->role != NODE_DESK_TARGET)) {
+        (want->list != ASSAY_DESK_DECISIONS && talk->role != NODE_DESK_TARGET &&
+         talk->role != NODE_DESK_HEIR)) {
         return ASSAY_OK;
     }
     if (want->place.len == sizeof(place)) {

@@ -9,6 +9,9 @@
 /* The digest is said again, in case it was dropped. */
 #define REPEAT_MS 60000
 
+/* A node that says nothing for so long takes no part in the desk. */
+#define SILENCE_MS 3000
+
 /* After a failure, such as a full disk. */
 #define REST_MS 5000
 
@@ -54,13 +57,20 @@ static void want(struct node_desk_talk *talk,
     world->send(world->context, talk->link, &message);
 }
 
+/* A restored node may lack what it had when the desk was handed over. It makes
+ * sure, unless the source is too old to help. */
+static bool may_open(const struct node_desk_talk *talk)
+{
+    return talk->is_released && (talk->is_complete || !talk->may_ask_again);
+}
+
 static void begin_pull(struct node_desk_talk *talk,
                        const struct node_desk_world *world,
                        enum assay_desk_list list)
 {
     talk->pull.is_on = true;
     talk->pull.list = list;
-    talk->is_final_pull = talk->is_released;
+    talk->is_final_pull = may_open(talk);
     memcpy(talk->pull.digest, talk->theirs, ASSAY_HASH_SIZE);
     want(talk, world, ASSAY_BYTES_NONE);
 }
@@ -104,6 +114,7 @@ static enum assay_err end_pass(struct node_desk_talk *talk,
     progress.is_complete =
         counts->records_lacking + counts->files_lacking == 0 &&
         (counts->others_lacking == 0 || stalled_ms >= OTHERS_MS);
+    talk->is_complete = progress.is_complete;
     assay_hasher_end(&talk->check.hasher, progress.inventory);
     memcpy(progress.decisions, talk->merged, ASSAY_HASH_SIZE);
     assay_cbor_writer_init(&writer, space, sizeof(space));
@@ -115,7 +126,7 @@ static enum assay_err end_pass(struct node_desk_talk *talk,
 static void go_on_arriving(struct node_desk_talk *talk,
                            const struct node_desk_world *world)
 {
-    if (talk->is_released) {
+    if (may_open(talk)) {
         /* A reader's report is no part of a batch, and may have come late. */
         begin_pull(talk, world, ASSAY_DESK_DECISIONS);
     } else if (!talk->has_trusted) {
@@ -221,6 +232,7 @@ enum assay_err node_desk_talk_hear(struct node_desk_talk *talk,
                    : ASSAY_OK;
     case ASSAY_DESK_MOVED:
         talk->is_released = talk->role == NODE_DESK_SOURCE;
+        talk->may_ask_again = message->data.len > 0;
         return ASSAY_OK;
     default:
         return ASSAY_OK;
@@ -238,7 +250,8 @@ static void tell(struct node_desk_talk *talk,
     say(talk, world, talk->told_ms == 0 ? ASSAY_DESK_ASK : ASSAY_DESK_STATE,
         (struct assay_bytes){world->digest, ASSAY_HASH_SIZE});
     if (talk->role == NODE_DESK_HEIR) {
-        say(talk, world, ASSAY_DESK_MOVED, ASSAY_BYTES_NONE);
+        say(talk, world, ASSAY_DESK_MOVED,
+            (struct assay_bytes){(const uint8_t[]){1}, 1});
     }
     memcpy(talk->told, world->digest, ASSAY_HASH_SIZE);
     talk->told_ms = world->now_ms;
@@ -264,4 +277,15 @@ void node_desk_talk_work(struct node_desk_talk *talk,
     } else if (talk->role == NODE_DESK_SOURCE) {
         go_on_arriving(talk, world);
     }
+}
+
+bool node_desk_talk_awaits(const struct node_desk_talk *talk, uint64_t now_ms)
+{
+    if (talk->role == NODE_DESK_HEIR) {
+        return false;
+    }
+    if (!talk->has_theirs) {
+        return now_ms < talk->told_ms + SILENCE_MS;
+    }
+    return !is_same(talk->theirs, talk->merged);
 }

@@ -49,7 +49,9 @@ struct node_desk_talk {
 
     bool has_trusted;
     bool is_released;   /* The source has handed the desk over. */
-    bool is_final_pull; /* The pull began after that. */
+    bool may_ask_again; /* It still gives all lists. */
+    bool is_complete;   /* By the last check of its inventory. */
+    bool is_final_pull; /* The desk opens after this pull. */
     uint64_t pass_ms;   /* When the inventory may be checked next. */
     uint64_t pass_began_ms;
     uint64_t progress_ms; /* When the counts last changed. */
@@ -79,5 +81,8 @@ enum assay_err node_desk_talk_hear(struct node_desk_talk *talk,
 /* Says what is due. */
 void node_desk_talk_work(struct node_desk_talk *talk,
                          const struct node_desk_world *world);
+
+/* Whether the other node's decisions are still to come. */
+bool node_desk_talk_awaits(const struct node_desk_talk *talk, uint64_t now_ms);
 
 #endif

@@ -30,6 +30,7 @@ struct node_desks {
     bool has_new_peers;
     bool is_meeting; /* The job has new peers. */
     bool has_talks;
+    bool awaits_decisions;
     uint64_t commits; /* As the last search saw them. */
     uint64_t look_ms;
     uint64_t turn_ms;
@@ -48,6 +49,11 @@ static void mark_talking(struct node_desks *desks)
     struct node_link *link = NULL;
 
     desks->has_talks = job->seat_count > 0;
+    desks->awaits_decisions = false;
+    for (size_t i = 0; i < job->seat_count; i++) {
+        desks->awaits_decisions |=
+            node_desk_talk_awaits(&job->seats[i]->talk, node_clock_ms());
+    }
     while ((link = node_links_after(desks->links, link)) != NULL) {
         link->shares_desk = false;
         for (size_t i = 0; i < job->seat_count; i++) {
@@ -192,6 +198,12 @@ bool node_desks_are_idle(const struct node_desks *desks)
     return desks->pump.outbox.first == NULL &&
            node_clock_ms() >= desks->busy_ms && !desks->has_new_peers &&
            !desks->is_meeting && !(desks->given->is_alone && is_searching);
+}
+
+bool node_desks_have_merged(const struct node_desks *desks)
+{
+    return !desks->has_new_peers && !desks->is_meeting &&
+           !desks->awaits_decisions;
 }
 
 enum assay_err node_desks_new(const struct node_given *given,

@@ -34,6 +34,9 @@ uint64_t node_desks_work(struct node_desks *desks);
 /* Whether all seems to be said, so that a sync may end. */
 bool node_desks_are_idle(const struct node_desks *desks);
 
+/* Whether the decisions of the desks' connected nodes are here. */
+bool node_desks_have_merged(const struct node_desks *desks);
+
 /* Begins nothing more. Free it when it has stopped. */
 void node_desks_stop(struct node_desks *desks);
 bool node_desks_have_stopped(const struct node_desks *desks);

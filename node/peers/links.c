@@ -43,6 +43,7 @@ struct node_links {
     uint8_t nonce[ASSAY_HELLO_NONCE_SIZE];
     struct assay_follows follows;
     bool is_paused;
+    uint64_t withheld_lsn;
 
     struct own_link *first;
     uint32_t last_number;
@@ -124,6 +125,26 @@ static void charge(void *context, uint64_t spent_us)
 
 /* --- The hooks of peers */
 
+/* NOLINTBEGIN(readability-non-const-parameter): the type is the session's. */
+static enum assay_err delay_file(void *context,
+                                 const uint8_t sha256[ASSAY_HASH_SIZE],
+                                 uint64_t *size_out)
+{
+    (void)context;
+    (void)sha256;
+    (void)size_out;
+    return ASSAY_E_BUSY;
+}
+/* NOLINTEND(readability-non-const-parameter) */
+
+static void offer_files(struct own_link *link)
+{
+    link->blobs = store_blob_view_shown(&link->shown.pages);
+    if (node_links_are_withholding(link->links)) {
+        link->blobs.size = delay_file;
+    }
+}
+
 static const struct assay_sync_view *view_begin(void *context)
 {
     const struct own_link *link = context;
@@ -133,6 +154,7 @@ static const struct assay_sync_view *view_begin(void *context)
         return NULL;
     }
     store_sync_view_for(links->view, &link->shown.pages.audience);
+    store_sync_view_withhold(links->view, links->withheld_lsn);
     return store_sync_view_of(links->view);
 }
 
@@ -219,7 +241,7 @@ static struct own_link *add_link(struct node_links *links,
     link->shown.number = links->last_number;
     link->shown.purpose = purpose;
     link->shown.pages.ledger = links->given->ledger;
-    link->blobs = store_blob_view_shown(&link->shown.pages);
+    offer_files(link);
     link->next = links->first;
     links->first = link;
     return link;
@@ -548,6 +570,20 @@ void node_links_pause(struct node_links *links, bool is_paused)
          was_paused && !is_paused && link != NULL; link = link->next) {
         make_due(link);
     }
+}
+
+void node_links_withhold(struct node_links *links, uint64_t last_lsn)
+{
+    links->withheld_lsn = last_lsn;
+    for (struct own_link *link = links->first; link != NULL;
+         link = link->next) {
+        offer_files(link);
+    }
+}
+
+bool node_links_are_withholding(const struct node_links *links)
+{
+    return links->withheld_lsn != 0;
 }
 
 void node_links_follow(struct node_links *links,

@@ -138,6 +138,10 @@ void node_links_accept(struct node_links *links, struct node_wire *wire);
 /* While paused, no records are read. */
 void node_links_pause(struct node_links *links, bool is_paused);
 
+/* Peers get no saved files, and no bodies up to that LSN; 0 ends this. */
+void node_links_withhold(struct node_links *links, uint64_t last_lsn);
+bool node_links_are_withholding(const struct node_links *links);
+
 /* Tells all peers which teams are followed from now on. The list is borrowed
  * until the next call. */
 void node_links_follow(struct node_links *links,

@@ -56,24 +56,24 @@ struct node_mirrors {
 
 /* --- On the pool */
 
-static void answer(struct job *job, uint32_t link,
-                   struct assay_desk_message message)
+enum assay_err node_mirrors_answer(struct store_ledger *ledger,
+                                   struct node_letters *replies, uint32_t link,
+                                   struct assay_desk_message message)
 {
     uint8_t space[ASSAY_DESK_DATA_MAX];
     struct assay_cbor_writer piece;
 
     assay_cbor_writer_init(&piece, space, sizeof(space));
-    const enum assay_err err = store_mirror_answer(
-        job->mirror.ledger, message.list, message.data, &piece);
+    const enum assay_err err =
+        store_mirror_answer(ledger, message.list, message.data, &piece);
 
     if (err == ASSAY_OK) {
         message.step = ASSAY_DESK_PIECE;
         message.place = ASSAY_BYTES_NONE;
         message.data = (struct assay_bytes){space, piece.len};
-        node_letters_write(&job->pump->replies, link, &message);
-    } else if (err != ASSAY_E_NOT_FOUND) {
-        job->err = err;
+        node_letters_write(replies, link, &message);
     }
+    return assay_allow_not_found(err);
 }
 
 static void ask(struct job *job)
@@ -99,7 +99,10 @@ static void on_message(void *context, uint32_t link,
     struct job *job = context;
 
     if (message->step == ASSAY_DESK_WANT) {
-        answer(job, link, *message);
+        const enum assay_err err = node_mirrors_answer(
+            job->mirror.ledger, &job->pump->replies, link, *message);
+
+        job->err = err != ASSAY_OK ? err : job->err;
     } else {
         job->err = store_mirror_take(&job->mirror, message->data,
                                      node_clock_wall_s(), &job->outcome);

@@ -20,6 +20,13 @@ struct node_mirrors *node_mirrors_new(const struct node_given *given,
 /* Accepts NULL. */
 void node_mirrors_free(struct node_mirrors *mirrors);
 
+/* On the pool: answers a want, unless its list is unknown. The errors of
+ * store/mirror/source.h. */
+ASSAY_MUST_CHECK
+enum assay_err node_mirrors_answer(struct store_ledger *ledger,
+                                   struct node_letters *replies, uint32_t link,
+                                   struct assay_desk_message message);
+
 /* False if it is a message about a desk, or malformed. */
 bool node_mirrors_take(struct node_mirrors *mirrors,
                        const struct node_link *link, struct assay_bytes bytes);

@@ -448,6 +448,27 @@ node_neighbours_listed_at(const struct node_neighbours *neighbours,
     return NULL;
 }
 
+const struct assay_key *
+node_neighbours_named_at(const struct node_neighbours *neighbours, size_t index)
+{
+    const struct node_config *config = neighbours->given->config;
+    const struct store_known_nodes *known = &neighbours->known.nodes;
+
+    if (index < neighbours->kept_count) {
+        return &neighbours->kept[index].address.node;
+    }
+    index -= neighbours->kept_count;
+    if (index < known->count) {
+        return &known->list[index].key;
+    }
+    index -= known->count;
+    if (index < config->mirrors.count) {
+        return &config->mirrors.keys[index];
+    }
+    index -= config->mirrors.count;
+    return index < config->allow.count ? &config->allow.keys[index] : NULL;
+}
+
 /* --- The nodes that the ledger's desks work with */
 
 /* Disconnects from the nodes that are no longer listed. */

@@ -85,6 +85,12 @@ const struct node_address *
 node_neighbours_listed_at(const struct node_neighbours *neighbours,
                           size_t index);
 
+/* All nodes that the operator or the ledger names, some more than once; NULL
+ * behind the last. */
+const struct assay_key *
+node_neighbours_named_at(const struct node_neighbours *neighbours,
+                         size_t index);
+
 void node_neighbours_count(const struct node_neighbours *neighbours,
                            struct node_neighbours_counts *counts_out);
 

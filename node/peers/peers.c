@@ -48,12 +48,13 @@ static void on_changed(const struct node_peers *peers, struct node_link *link,
 }
 
 /* A link's session has said something. */
-static void on_said(const struct node_peers *peers, struct node_link *link,
+static void on_said(struct node_peers *peers, struct node_link *link,
                     const struct assay_session_event *said)
 {
     if (said->type == ASSAY_SESSION_PASS &&
         said->message_type == ASSAY_MSG_DESK) {
         if (!node_receipts_take(peers->receipts, link, said->message) &&
+            !node_recovery_take(peers->recovery, link, said->message) &&
             !node_mirrors_take(peers->mirrors, link, said->message)) {
             node_desks_message(peers->desks, link, said->message);
         }
@@ -67,6 +68,7 @@ static void on_said(const struct node_peers *peers, struct node_link *link,
     node_records_said(peers->records, link, said);
     if (said->type == ASSAY_SESSION_SYNCED) {
         node_states_note(peers->states, link, link->state);
+        node_catch_up_synced(&peers->catch_up, link);
         node_waits_synced(peers->waits, link,
                           said->is_equal ? NULL : "the records still differ");
     } else if (said->type == ASSAY_SESSION_BLOB) {
@@ -117,7 +119,13 @@ static void work(struct node_peers *peers)
     const uint64_t desks_ms = node_desks_work(peers->desks);
     const bool is_idle = node_captures_are_idle(peers->captures) &&
                          node_desks_are_idle(peers->desks);
+    /* Without its links, a node that stops would seem to have caught up. */
+    const uint64_t catch_up_ms =
+        peers->is_stopping ? UINT64_MAX : node_catch_up_work(&peers->catch_up);
+    const uint64_t recovery_ms = node_recovery_work(peers->recovery);
     const uint64_t others_ms[] = {desks_ms,
+                                  catch_up_ms,
+                                  recovery_ms,
                                   node_mirrors_work(peers->mirrors),
                                   node_receipts_work(peers->receipts),
                                   node_neighbours_work(peers->neighbours),
@@ -165,6 +173,7 @@ static void before_sleep(uv_prepare_t *prepare)
         node_records_have_stopped(peers->records) &&
         node_desks_have_stopped(peers->desks) &&
         node_mirrors_have_stopped(peers->mirrors) &&
+        node_recovery_has_stopped(peers->recovery) &&
         node_receipts_have_stopped(peers->receipts) &&
         node_captures_have_stopped(peers->captures)) {
         void (*done)(void *context) = peers->done;
@@ -175,6 +184,20 @@ static void before_sleep(uv_prepare_t *prepare)
 }
 
 /* --- Its life */
+
+static enum assay_err open_catch_up(struct node_peers *peers)
+{
+    struct node_catch_up *catch_up = &peers->catch_up;
+
+    catch_up->given = &peers->with.given;
+    catch_up->links = peers->links;
+    catch_up->neighbours = peers->neighbours;
+    catch_up->desks = peers->desks;
+    peers->recovery =
+        node_recovery_new(catch_up, peers->mirrors, peers->captures);
+    return peers->recovery == NULL ? ASSAY_E_NOMEM
+                                   : node_catch_up_begin(catch_up);
+}
 
 static enum assay_err open_all(struct node_peers *peers)
 {
@@ -224,6 +247,9 @@ enum assay_err node_peers_new(const struct node_peers_config *config,
     peers->before_sleep.data = peers;
     peers->timer.data = peers;
     err = open_all(peers);
+    if (err == ASSAY_OK) {
+        err = open_catch_up(peers);
+    }
     if (err != ASSAY_OK) {
         node_peers_free(peers);
         return err;
@@ -249,6 +275,11 @@ bool node_peers_is_starting(const struct node_peers *peers)
 bool node_peers_is_behind(const struct node_peers *peers)
 {
     return node_mirrors_is_behind(peers->mirrors);
+}
+
+bool node_peers_await_catch_up(const struct node_peers *peers)
+{
+    return node_catch_up_await(&peers->catch_up);
 }
 
 void node_peers_accept(struct node_peers *peers, uv_stream_t *server)
@@ -336,6 +367,7 @@ void node_peers_stop(struct node_peers *peers, void (*done)(void *context))
     node_links_stop(peers->links);
     node_desks_stop(peers->desks);
     node_mirrors_stop(peers->mirrors);
+    node_recovery_stop(peers->recovery);
     node_receipts_stop(peers->receipts);
     node_captures_stop(peers->captures);
     node_records_stop(peers->records);
@@ -355,6 +387,7 @@ static void on_closed(uv_handle_t *handle)
 void node_peers_free(struct node_peers *peers)
 {
     if (peers != NULL) {
+        node_recovery_free(peers->recovery);
         node_desks_free(peers->desks);
         node_mirrors_free(peers->mirrors);
         node_receipts_free(peers->receipts);

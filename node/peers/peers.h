@@ -47,6 +47,9 @@ bool node_peers_is_behind(const struct node_peers *peers);
 /* Whether it is one that has not been in step since it started. Likewise. */
 bool node_peers_is_starting(const struct node_peers *peers);
 
+/* As node_catch_up_await. */
+bool node_peers_await_catch_up(const struct node_peers *peers);
+
 /* Takes a connection that waits at a server, or refuses it. */
 void node_peers_accept(struct node_peers *peers, uv_stream_t *server);
 

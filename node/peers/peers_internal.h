@@ -13,6 +13,7 @@
 #include "peers.h"
 #include "receipts.h"
 #include "records.h"
+#include "recovery.h"
 #include "states.h"
 
 struct node_peers {
@@ -30,6 +31,8 @@ struct node_peers {
     struct node_desks *desks;
     struct node_mirrors *mirrors;
     struct node_receipts *receipts;
+    struct node_catch_up catch_up;
+    struct node_recovery *recovery;
     bool is_stopping;
     void (*done)(void *context);
     char text[NODE_PLACE_TEXT_MAX]; /* Both are lent by node_peers_at. */

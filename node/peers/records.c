@@ -183,7 +183,8 @@ static bool changes_teams(const struct assay_record *record)
     const uint64_t kind = record->payload.kind;
 
     return record->payload.seq == 1 || assay_kind_is_authority(kind) ||
-           kind == ASSAY_KIND_DESK || kind == ASSAY_KIND_RETRACT;
+           kind == ASSAY_KIND_DESK || kind == ASSAY_KIND_RETRACT ||
+           kind == ASSAY_KIND_SEPARATION;
 }
 
 /* Tells neighbours of a record that came by a comparison or on request. */

@@ -163,7 +163,9 @@ uint64_t node_publishing_work(struct node_publishing *publishing)
 {
     uint64_t now_s = node_clock_wall_s();
 
-    if (publishing->due_s <= now_s) {
+    /* While the node catches up, a cancellation may be on its way. */
+    if (publishing->due_s <= now_s &&
+        !node_links_are_withholding(publishing->links)) {
         publishing->due_s = keep_all(publishing->given, now_s);
     }
     return publishing->due_s == UINT64_MAX

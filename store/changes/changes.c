@@ -23,23 +23,11 @@ static void touch(struct store_changes *changes, uint32_t input)
     SYSTEM_ARRAY_ADD(&changes->inputs, input);
 }
 
-/* The long lists have counters, or show on no page. */
-static bool is_hashed(enum store_local_tag tag)
-{
-    return tag != STORE_LOCAL_ERASURE && tag != STORE_LOCAL_ERASED &&
-           tag != STORE_LOCAL_WIPED && tag != STORE_LOCAL_WANTED &&
-           tag != STORE_LOCAL_DROP && tag != STORE_LOCAL_IMPORTED &&
-           tag != STORE_LOCAL_SERIES && tag != STORE_LOCAL_WITNESSED &&
-           tag != STORE_LOCAL_RECEIPTS;
-}
-
 static enum assay_err hash_choices(struct store_view *view,
                                    const struct store_meta *meta,
                                    uint8_t hash_out[ASSAY_HASH_SIZE])
 {
-#define TAG(name, number, fate, owner) name,
-    static const enum store_local_tag tags[] = {STORE_LOCAL_MAP(TAG)};
-#undef TAG
+    enum store_local_tag tag = 0;
     struct store_erased_counts counts = {0, 0};
     struct assay_hasher hasher;
     struct store_log log;
@@ -58,11 +46,8 @@ static enum assay_err hash_choices(struct store_view *view,
     }
     assay_hasher_end(&hasher, hash_out);
     err = assay_allow_not_found(err);
-    for (size_t i = 0; err == ASSAY_OK && i < sizeof(tags) / sizeof(*tags);
-         i++) {
-        if (is_hashed(tags[i])) {
-            err = store_local_hash(view, tags[i], hash_out);
-        }
+    while (err == ASSAY_OK && store_contents_next_tag(STORE_BY_PAGES, &tag)) {
+        err = store_local_hash(view, tag, hash_out);
     }
     return err;
 }

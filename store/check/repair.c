@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "../desk/imports.h"
 #include "../desk/move.h"
 #include "../entry.h"
 #include "../erased.h"
@@ -25,6 +24,8 @@
 
 #define BATCH_RECORDS 8000
 #define PROGRESS_EVERY 1000
+
+#define SEE_LISTS "See: assay trust list, assay room list, assay partner list"
 
 struct repairing {
     struct store_checking checking;
@@ -85,55 +86,31 @@ static enum assay_err commit(struct repairing *repair)
     return store_batch_commit(batch);
 }
 
-static bool is_note(enum store_local_tag tag, struct assay_bytes key,
-                    struct assay_bytes value)
+/* Some values can be tested further than by their length. */
+static bool is_readable(const struct store_sort *sort, struct assay_bytes key,
+                        struct assay_bytes value)
 {
-    const size_t time_len = 8;
     struct store_lost_log lost;
     struct store_erased entry;
 
-    switch (tag) {
-    case STORE_LOCAL_TRUST:
-        return key.len == ASSAY_ID_SIZE && value.len == time_len;
-    case STORE_LOCAL_ERASURE:
-        return key.len == time_len && value.len > time_len + ASSAY_ID_SIZE;
+    switch ((int)sort->tag) {
     case STORE_LOCAL_LOST:
         return store_lost_read(key, value, &lost);
-    case STORE_LOCAL_DROP:
-        return key.len == ASSAY_HASH_SIZE;
     case STORE_LOCAL_ERASED:
         return store_erased_parse(value, &entry) == ASSAY_OK &&
                assay_bytes_equal(
                    key, (struct assay_bytes){entry.id.hash, ASSAY_ID_SIZE});
-    case STORE_LOCAL_HIDDEN:
-    case STORE_LOCAL_SHOWN:
-    case STORE_LOCAL_RELEASED:
-    case STORE_LOCAL_DOMAIN:
-        return key.len == ASSAY_ID_SIZE && value.len >= time_len;
-    case STORE_LOCAL_ACCESS:
-        return key.len == 1 + ASSAY_ID_SIZE &&
-               value.len >= time_len + ASSAY_ID_SIZE;
     case STORE_LOCAL_PARTNERS:
         return store_partner_read(key, value, &(struct store_partner){0});
-    case STORE_LOCAL_IMPORTED:
-        return key.len == STORE_MARK_KEY_SIZE &&
-               value.len == sizeof(struct store_mark_value);
-    case STORE_LOCAL_UNDONE:
-    case STORE_LOCAL_HEARD:
-        return value.len >= time_len;
     case STORE_LOCAL_MOVE:
-        return key.len == ASSAY_ID_SIZE && store_move_is_entry(value);
-    case STORE_LOCAL_MIRROR:
-        return key.len == 1 ? value.len == 1 : key.len == 1 + ASSAY_ID_SIZE;
+        return store_move_is_entry(value);
     case STORE_LOCAL_SERIES:
     case STORE_LOCAL_WITNESSED:
     case STORE_LOCAL_RECEIPTS:
-        return store_receipts_is_entry(tag, key, value);
-    case STORE_LOCAL_WIPED:
-        return key.len == 0;
-    case STORE_LOCAL_WANTED:
+        return store_receipts_is_entry(sort->tag, key, value);
     default:
-        return false;
+        return value.len >= sort->value_min &&
+               (sort->value_max == 0 || value.len <= sort->value_max);
     }
 }
 
@@ -148,15 +125,20 @@ static enum assay_err copy_note(void *context,
     enum store_local_tag tag;
     enum assay_err err;
 
-    if (key.len < 1 || key.data[0] == STORE_LOCAL_WANTED) {
-        return ASSAY_OK; /* The records say what is wanted. */
+    if (key.len < 1) {
+        return ASSAY_OK;
     }
     tag = (enum store_local_tag)key.data[0];
     key = (struct assay_bytes){key.data + 1, key.len - 1};
-    if (!is_note(tag, key, entry->value)) {
+    const struct store_sort *sort = store_contents_of_key(tag, key);
+
+    if (sort != NULL && (sort->carriers & STORE_BY_REPAIR) == 0) {
+        return ASSAY_OK;
+    }
+    if (sort == NULL || !is_readable(sort, key, entry->value)) {
         store_check_say(&repair->checking, 0,
-                        "a note on a trusted team or an erased text cannot be "
-                        "read");
+                        "a note on what is trusted, hidden, erased or hosted "
+                        "cannot be read. " SEE_LISTS);
         return ASSAY_OK;
     }
     if ((tag == STORE_LOCAL_DROP || tag == STORE_LOCAL_ERASED) !=
@@ -185,8 +167,9 @@ static enum assay_err copy_notes(struct repairing *repair)
     }
     if (!repair->takes_late_notes) {
         store_check_say(&repair->checking, 0,
-                        "the list of trusted teams and erased texts may not be "
-                        "complete. See: assay trust list");
+                        "the lists of trusted teams, partners, hosted desks, "
+                        "and hidden and erased texts may not be complete, so "
+                        "readers may see what was hidden last. " SEE_LISTS);
     }
     return store_reader_table(repair->reader, STORE_READER_BEFORE, name,
                               &visitor, &is_whole);

@@ -1,10 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "unlisted.h"
 
+#include "../captures/capture_stage.h"
+#include "../captures/file.h"
 #include "../internal.h"
+#include "../lists.h"
 #include "../local.h"
+#include "../teams/lost.h"
 #include "system/files.h"
 #include "system/listing.h"
+#include "system/tree.h"
 
 #include <limits.h>
 #include <stdio.h>
@@ -56,6 +61,26 @@ static enum assay_err find_tags(const struct finding *finding)
     return err;
 }
 
+struct unsigned_search {
+    struct finding finding;
+    struct store_view *view;
+    uint64_t before_s;
+};
+
+static enum assay_err tell_if_unsigned(void *context,
+                                       const struct system_tree_entry *entry)
+{
+    const struct unsigned_search *search = context;
+    uint8_t hash[ASSAY_HASH_SIZE];
+
+    if (store_capture_hash_of(entry->path, hash) &&
+        (uint64_t)entry->status.st_mtime < search->before_s &&
+        store_unlisted_is_unsigned(search->view, hash)) {
+        search->finding.tell(search->finding.context, entry->path);
+    }
+    return ASSAY_OK;
+}
+
 enum assay_err store_unlisted_find(struct store_ledger *ledger,
                                    void (*tell)(void *context,
                                                 const char *name),
@@ -68,4 +93,34 @@ enum assay_err store_unlisted_find(struct store_ledger *ledger,
         err = find_files(&finding, STORE_PATH_DB "/");
     }
     return err == ASSAY_OK ? find_tags(&finding) : err;
+}
+
+/* After a repair, the capture may be among the records that are still lost. */
+bool store_unlisted_is_unsigned(struct store_view *view,
+                                const uint8_t sha256[ASSAY_HASH_SIZE])
+{
+    struct store_list_query query = {.list = STORE_LIST_SHA256};
+    struct store_lost_log lost = {.record_count = 0};
+    struct store_row row;
+    uint64_t cursor = 0;
+
+    memcpy(query.id.hash, sha256, ASSAY_HASH_SIZE);
+    return store_list_next(view, &query, &cursor, &row) == ASSAY_E_NOT_FOUND &&
+           store_lost_next(view, &lost) == ASSAY_E_NOT_FOUND;
+}
+
+enum assay_err
+store_unlisted_find_unsigned(struct store_ledger *ledger, uint64_t before_s,
+                             void (*tell)(void *context, const char *name),
+                             void *context)
+{
+    struct unsigned_search search = {{ledger, tell, context}, NULL, before_s};
+    enum assay_err err = store_view_begin(ledger, STORE_NOW, &search.view);
+
+    if (err == ASSAY_OK) {
+        err = system_tree_walk(ledger->dir_fd, STORE_PATH_CAPTURES,
+                               tell_if_unsigned, &search);
+    }
+    store_view_end(search.view);
+    return err;
 }

@@ -7,6 +7,7 @@
 #define ASSAY_STORE_CHECK_UNLISTED_H
 
 #include "../ledger.h"
+#include "../view.h"
 
 /* Calls tell with each such path in the folder, and with "tag N of the table
  * local". The errors of views and files. */
@@ -15,5 +16,16 @@ enum assay_err store_unlisted_find(struct store_ledger *ledger,
                                    void (*tell)(void *context,
                                                 const char *name),
                                    void *context);
+
+/* Whether it is sure that no capture names a saved file. */
+bool store_unlisted_is_unsigned(struct store_view *view,
+                                const uint8_t sha256[ASSAY_HASH_SIZE]);
+
+/* Tells the path of each such file that was last changed before a time. */
+ASSAY_MUST_CHECK
+enum assay_err
+store_unlisted_find_unsigned(struct store_ledger *ledger, uint64_t before_s,
+                             void (*tell)(void *context, const char *name),
+                             void *context);
 
 #endif

@@ -13,6 +13,7 @@
 #define ASSAY_STORE_DESK_DECISIONS_H
 
 #include "../teams/heard.h"
+#include "../write/batch.h"
 #include "protocol/buffer.h"
 
 /* A piece fits into a message between nodes, and has room for any decision. */
@@ -33,8 +34,9 @@ enum assay_err store_decisions_list(struct store_view *view,
                                     struct store_decisions_cursor *cursor,
                                     struct assay_buffer *piece);
 
-/* The same with the ledger's trusted teams as the desk's partners, for a desk
- * at home that leaves this ledger. They are no part of the digest. */
+/* The same for what a desk takes along when it leaves this ledger: the omitted
+ * teams, and for a desk at home the trusted ones as its partners. They are no
+ * part of the digest. */
 ASSAY_MUST_CHECK
 enum assay_err store_decisions_list_trusted(
     struct store_view *view, const struct assay_id *desk,
@@ -88,5 +90,9 @@ bool store_decisions_are_due(struct store_view *view);
 ASSAY_MUST_CHECK
 enum assay_err store_decisions_settle(struct store_ledger *ledger,
                                       uint64_t now_s);
+
+/* The same for some thousand, in the batch that has brought their records. */
+ASSAY_MUST_CHECK
+enum assay_err store_decisions_settle_in(struct store_batch *batch);
 
 #endif

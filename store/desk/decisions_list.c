@@ -6,8 +6,11 @@
 #include "../internal.h"
 #include "../local.h"
 #include "../teams/choices.h"
+#include "../teams/hosted.h"
+#include "../teams/omitted.h"
 #include "../teams/trust.h"
 #include "imports.h"
+#include "protocol/check.h"
 #include "protocol/hash.h"
 #include "reports.h"
 #include "system/array.h"
@@ -26,46 +29,34 @@ struct listing {
     struct assay_buffer *piece;
 };
 
-/* The keys of one tag, which begin with prefix unless that is 0. */
-struct source {
-    enum store_decision_sort sort;
-    enum store_local_tag tag;
-    uint8_t prefix;
-    size_t id_len;
-};
-
-/* Where this ledger's own decisions of each sort may be. */
-static const struct source sources[] = {
-    {STORE_DECISION_HIDDEN, STORE_LOCAL_HIDDEN, 0, ASSAY_ID_SIZE},
-    {STORE_DECISION_HIDDEN, STORE_LOCAL_UNDONE, STORE_CHOICE_HIDDEN,
-     ASSAY_ID_SIZE},
-    {STORE_DECISION_HIDDEN, STORE_LOCAL_ERASED, 0, ASSAY_ID_SIZE},
-    {STORE_DECISION_RELEASED, STORE_LOCAL_RELEASED, 0, ASSAY_ID_SIZE},
-    {STORE_DECISION_RELEASED, STORE_LOCAL_UNDONE, STORE_CHOICE_RELEASED,
-     ASSAY_ID_SIZE},
-    {STORE_DECISION_ERASED, STORE_LOCAL_ERASED, 0, ASSAY_ID_SIZE},
-    {STORE_DECISION_MARK, STORE_LOCAL_IMPORTED, 0, STORE_MARK_KEY_SIZE}};
-
-static enum assay_err next_of(struct store_view *view,
-                              const struct source *source, struct assay_id *id)
+static bool becomes(const struct store_sort *sort, unsigned decision)
 {
-    const size_t at = source->prefix == 0 ? 0 : 1;
-    uint8_t from[1 + ASSAY_ID_SIZE + 1] = {source->prefix};
+    return (sort->carriers & STORE_BY_DESK) != 0 &&
+           (sort->decisions >> decision & 1U) != 0;
+}
+
+/* For a sort whose keys are an id, perhaps after a part. */
+static enum assay_err next_of(struct store_view *view,
+                              const struct store_sort *sort,
+                              struct assay_id *id)
+{
+    const size_t at = sort->part == 0 ? 0 : 1;
+    uint8_t from[1 + ASSAY_ID_SIZE + 1] = {sort->part};
     struct assay_bytes key;
     struct assay_bytes value;
 
-    memcpy(from + at, id->hash, source->id_len);
+    memcpy(from + at, id->hash, sort->key_len - at);
     const enum assay_err err = store_local_next(
-        view, source->tag, (struct assay_bytes){from, at + source->id_len + 1},
-        &key, &value);
+        view, sort->tag, (struct assay_bytes){from, sort->key_len + 1}, &key,
+        &value);
+
     if (err != ASSAY_OK) {
         return err;
     }
-    if (key.len != at + source->id_len ||
-        memcmp(key.data, from, key.len) <= 0) {
+    if (key.len != sort->key_len || memcmp(key.data, from, key.len) <= 0) {
         return ASSAY_E_CORRUPT;
     }
-    memcpy(id->hash, key.data + at, source->id_len);
+    memcpy(id->hash, key.data + at, key.len - at);
     return memcmp(key.data, from, at) == 0 ? ASSAY_OK : ASSAY_E_NOT_FOUND;
 }
 
@@ -73,26 +64,30 @@ static enum assay_err next_of(struct store_view *view,
 static enum assay_err next_id(const struct listing *listing,
                               struct store_decision *decision)
 {
-    const struct assay_id after = decision->id;
-    enum assay_err result =
-        store_heard_next(listing->view, listing->desk, decision);
+    const struct store_decision after = *decision;
+    const struct store_sort *sort = NULL;
+    bool is_found = false;
 
-    for (size_t i = 0; i < sizeof(sources) / sizeof(sources[0]) &&
-                       (result == ASSAY_OK || result == ASSAY_E_NOT_FOUND);
-         i++) {
-        struct assay_id id = after;
-        const enum assay_err err =
-            sources[i].sort == decision->sort
-                ? next_of(listing->view, &sources[i], &id)
-                : ASSAY_E_NOT_FOUND;
-
-        if (err == ASSAY_OK && (result != ASSAY_OK ||
-                                memcmp(&id, &decision->id, sizeof(id)) < 0)) {
-            decision->id = id;
+    for (size_t i = 0; (sort = store_contents_sort_at(i)) != NULL; i++) {
+        if (!becomes(sort, after.sort)) {
+            continue;
         }
-        result = err == ASSAY_E_NOT_FOUND ? result : err;
+        struct store_decision next = after;
+        const enum assay_err err =
+            sort->tag == STORE_LOCAL_HEARD
+                ? store_heard_next(listing->view, listing->desk, &next)
+                : next_of(listing->view, sort, &next.id);
+
+        if (assay_allow_not_found(err) != ASSAY_OK) {
+            return err;
+        }
+        if (err == ASSAY_OK && (!is_found || memcmp(&next.id, &decision->id,
+                                                    sizeof(next.id)) < 0)) {
+            decision->id = next.id;
+            is_found = true;
+        }
     }
-    return result;
+    return is_found ? ASSAY_OK : ASSAY_E_NOT_FOUND;
 }
 
 /* ASSAY_E_LIMIT if the piece is full. */
@@ -234,18 +229,21 @@ enum assay_err store_decisions_list(struct store_view *view,
     return ASSAY_OK;
 }
 
-enum assay_err store_decisions_list_trusted(
-    struct store_view *view, const struct assay_id *desk,
-    struct store_decisions_cursor *cursor, struct assay_buffer *piece)
+/* Whom a host trusts was not a guest's choice. */
+static enum assay_err add_trusted(const struct listing *listing)
 {
-    const struct listing listing = {view, desk, cursor, piece};
+    struct store_view *view = listing->view;
+    const struct assay_id *desk = listing->desk;
     struct assay_buffer memory = {0};
-    struct assay_id team = cursor->after;
+    struct assay_id team = listing->cursor->after;
     uint64_t since_s = 0;
-    enum assay_err err;
+    enum assay_err err = ASSAY_OK;
 
-    piece->len = 0;
-    while ((err = store_trust_next(view, &team, &since_s)) == ASSAY_OK) {
+    if (store_hosted_is_guest(view, desk)) {
+        return ASSAY_OK;
+    }
+    while (err == ASSAY_OK &&
+           (err = store_trust_next(view, &team, &since_s)) == ASSAY_OK) {
         struct store_partner partner = {
             .desk = *desk, .sort = STORE_PARTNER, .team = team};
         const bool is_known =
@@ -256,18 +254,77 @@ enum assay_err store_decisions_list_trusted(
         }
         partner.time_s = is_known ? partner.time_s + 1 : since_s;
         partner.is_ended = false;
-
         const struct store_decision decision =
             store_decision_of_partner(&partner, &memory);
-        err = add(&listing, &decision);
-        if (err != ASSAY_OK) {
-            break;
-        }
+
+        err = add(listing, &decision);
     }
-    assay_buffer_clear_for(&memory, piece);
-    cursor->is_done = err == ASSAY_E_NOT_FOUND;
-    return cursor->is_done || err == ASSAY_E_LIMIT ? assay_buffer_err(piece)
-                                                   : err;
+    assay_buffer_clear_for(&memory, listing->piece);
+    return err == ASSAY_E_NOT_FOUND ? assay_buffer_err(listing->piece) : err;
+}
+
+/* A hiding of the whole team, or a later limit, is in the desk's own list and
+ * stays. Omitting a guest is its host's decision. */
+static enum assay_err add_limit(const struct listing *listing,
+                                const struct store_choice *choice)
+{
+    const uint8_t value[STORE_LIMIT_SIZE] = {0,
+                                             store_omitted_of_choice(choice)};
+    struct store_decision known = {.sort = STORE_DECISION_HIDDEN,
+                                   .id = choice->id};
+    struct store_decision limit = known;
+    const enum assay_err err = assay_allow_not_found(
+        store_decision_get(listing->view, listing->desk, &known));
+    const bool stays = known.is_on && (!store_decision_is_limit(&known) ||
+                                       known.at_s >= choice->since_s);
+    const bool is_hosts = assay_id_equal(&choice->id, listing->desk) &&
+                          store_hosted_is_guest(listing->view, listing->desk);
+
+    limit.at_s =
+        known.at_s < choice->since_s ? choice->since_s : known.at_s + 1;
+    limit.is_on = value[1] != STORE_LIMIT_NONE;
+    limit.value = (struct assay_bytes){value, sizeof(value)};
+    if (err != ASSAY_OK || stays || is_hosts || !(limit.is_on || known.is_on)) {
+        return err;
+    }
+    return add(listing, &limit);
+}
+
+static enum assay_err add_omitted(const struct listing *listing)
+{
+    struct store_choice choice = {.id = listing->cursor->after};
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = store_choice_next(listing->view, STORE_CHOICE_TEAM,
+                                    &choice)) == ASSAY_OK) {
+        err = add_limit(listing, &choice);
+    }
+    return assay_allow_not_found(err);
+}
+
+/* The cursor's sort is the last tag that is done. */
+enum assay_err store_decisions_list_trusted(
+    struct store_view *view, const struct assay_id *desk,
+    struct store_decisions_cursor *cursor, struct assay_buffer *piece)
+{
+    const struct listing listing = {view, desk, cursor, piece};
+    enum store_local_tag tag = (enum store_local_tag)cursor->sort;
+
+    piece->len = 0;
+    while (store_contents_next_tag(STORE_BY_LEAVING_DESK, &tag)) {
+        ASSAY_CHECK(tag == STORE_LOCAL_TRUST || tag == STORE_LOCAL_SHOWN);
+        const enum assay_err err = tag == STORE_LOCAL_TRUST
+                                       ? add_trusted(&listing)
+                                       : add_omitted(&listing);
+
+        if (err != ASSAY_OK) {
+            return err == ASSAY_E_LIMIT ? ASSAY_OK : err;
+        }
+        *cursor = (struct store_decisions_cursor){.sort = (uint8_t)tag};
+    }
+    cursor->is_done = true;
+    return ASSAY_OK;
 }
 
 static void stamp_partners(struct store_view *view, const struct assay_id *desk,

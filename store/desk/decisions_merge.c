@@ -294,3 +294,8 @@ enum assay_err store_decisions_settle(struct store_ledger *ledger,
     }
     return err;
 }
+
+enum assay_err store_decisions_settle_in(struct store_batch *batch)
+{
+    return assay_allow_not_found(settle_some(batch));
+}

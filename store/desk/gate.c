@@ -3,6 +3,7 @@
 
 #include "../lists.h"
 #include "protocol/rules/holding.h"
+#include "schedule.h"
 
 /* RECORDS 12.1: "The body of a record that waits MUST NOT leave the desk of its
  * team." */
@@ -32,7 +33,7 @@ enum assay_err store_gate_shows(struct store_view *view,
     if (err != ASSAY_OK && err != ASSAY_E_AUTH) {
         return err;
     }
-    if (author != NULL) {
+    if (author != NULL && !store_schedule_is_restored(view, record)) {
         return assay_desk_has_node(logs, validity, &author->team,
                                    &audience->node, shows_out);
     }

@@ -10,6 +10,7 @@
 #include "gate.h"
 #include "protocol/cbor.h"
 #include "protocol/kinds/capture.h"
+#include "schedule.h"
 
 enum { IS_OWN = 1, HAS_BODY = 2 };
 
@@ -60,7 +61,8 @@ static enum assay_err add_item(const struct listing *listing,
     if (err != ASSAY_OK || !shows) {
         return err;
     }
-    const bool has_body = record->body.data != NULL;
+    const bool has_body = record->body.data != NULL &&
+                          !store_schedule_is_restored(listing->view, record);
     const bool has_file =
         has_body && record->payload.kind == ASSAY_KIND_CAPTURE &&
         assay_capture_read(record->body, &capture, NULL) == ASSAY_OK &&

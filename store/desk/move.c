@@ -3,6 +3,9 @@
 
 #include "../local.h"
 #include "../teams/hosted.h"
+#include "../teams/known_nodes.h"
+#include "../teams/moves.h"
+#include "../teams/restored.h"
 #include "../teams/ties.h"
 #include "../write/batch_end.h"
 #include "decision.h"
@@ -256,6 +259,11 @@ static enum assay_err store_plan(struct store_batch *batch,
                   ? store_batch_put(batch, &record, &lsn, &has_new_body)
                   : ASSAY_E_CORRUPT;
         err = err == ASSAY_E_EXISTS ? ASSAY_OK : err;
+        if (err == ASSAY_OK && record.payload.kind == ASSAY_KIND_MOVE &&
+            store_restored_state(store_batch_view(batch)) !=
+                STORE_NEVER_RESTORED) {
+            err = store_restored_suspend(batch, &record.id); /* It is done. */
+        }
     }
     return err == ASSAY_E_AUTH || err == ASSAY_E_PREV || err == ASSAY_E_SEQ ||
                    err == ASSAY_E_FROZEN
@@ -360,4 +368,57 @@ enum assay_err store_move_arrive(struct store_ledger *ledger,
         err = store_move_remove(batch, team);
     }
     return store_batch_end(batch, err);
+}
+
+/* Moves to the next desk that works here, though its records say that it has
+ * left. */
+static enum assay_err next_departed(struct store_view *view,
+                                    const struct assay_key *own,
+                                    struct store_hosting *hosting,
+                                    struct store_signed_move *move_out)
+{
+    enum assay_err err;
+
+    while ((err = store_hosting_next(view, hosting)) == ASSAY_OK) {
+        if (hosting->state <= STORE_HOSTING_CLOSED &&
+            store_moves_current(view, &hosting->team, move_out) == ASSAY_OK &&
+            !assay_key_equal(&move_out->node, own) &&
+            !store_restored_suspends(view, &move_out->id) &&
+            store_known_nodes_was_removed(view, &hosting->team, own)) {
+            break;
+        }
+    }
+    return err;
+}
+
+bool store_move_is_missed(struct store_view *view, const struct assay_key *own)
+{
+    struct store_hosting hosting = {.is_guest = false};
+    struct store_signed_move move;
+
+    return next_departed(view, own, &hosting, &move) == ASSAY_OK;
+}
+
+enum assay_err store_move_follow(struct store_batch *batch,
+                                 const struct assay_key *own,
+                                 struct assay_id *team_out)
+{
+    struct store_hosting hosting = {.is_guest = false};
+    struct store_signed_move found;
+    enum assay_err err =
+        next_departed(store_batch_view(batch), own, &hosting, &found);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    const struct store_move move = {
+        .team = hosting.team, .node = found.node, .address = found.address};
+
+    *team_out = move.team;
+    /* A desk at home has a room in the guests' folder, too. */
+    err = mark_moved(batch, &move, true);
+    if (err == ASSAY_OK) {
+        err = store_restored_suspend(batch, &found.id);
+    }
+    return err == ASSAY_OK ? store_move_remove(batch, &move.team) : err;
 }

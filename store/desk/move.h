@@ -15,7 +15,7 @@
 #include "inventory.h"
 #include "protocol/cbor.h"
 
-/* The retractions of a few desk records. */
+/* A move record, and the retractions of a few desk records. */
 #define STORE_MOVE_PLAN_MAX 8192
 
 /* What the new node has found. */
@@ -71,6 +71,16 @@ ASSAY_MUST_CHECK
 enum assay_err store_move_list_alliances(struct store_view *view,
                                          const struct assay_id *desk,
                                          struct assay_buffer *piece);
+
+/* For a restored ledger: whether a desk still works here although a signed move
+ * has taken it from the node own. */
+bool store_move_is_missed(struct store_view *view, const struct assay_key *own);
+
+/* Marks one such desk as moved. ASSAY_E_NOT_FOUND. */
+ASSAY_MUST_CHECK
+enum assay_err store_move_follow(struct store_batch *batch,
+                                 const struct assay_key *own,
+                                 struct assay_id *team_out);
 
 /* For the following, this thread must have no view open. */
 

@@ -3,6 +3,7 @@
 
 #include "../lists.h"
 #include "../refs.h"
+#include "../teams/restored.h"
 #include "../write/batch.h"
 #include "../write/batch_end.h"
 #include "protocol/kinds/plan.h"
@@ -93,8 +94,7 @@ enum assay_err store_schedule_of(struct store_view *view,
                                  const struct store_row *row,
                                  struct store_schedule *schedule_out)
 {
-    struct store_schedule schedule = {row->record.id, STORE_SCHEDULE_OVER, 0,
-                                      row->lsn};
+    struct store_schedule schedule = {.id = row->record.id, .lsn = row->lsn};
     struct store_stage stage = {.is_dropped = true};
     struct assay_plan plan = {.count = 0};
     enum assay_err err = ASSAY_OK;
@@ -105,10 +105,30 @@ enum assay_err store_schedule_of(struct store_view *view,
     if (err == ASSAY_OK && !stage.is_dropped) {
         err = judge_plan(view, &plan, &schedule);
     }
+    if (schedule.state == STORE_SCHEDULE_SET &&
+        store_restored_suspends(view, &schedule.id)) {
+        schedule.state = STORE_SCHEDULE_STOPPED;
+        schedule.is_restored = true;
+    }
     if (err == ASSAY_OK) {
         *schedule_out = schedule;
     }
     return err;
+}
+
+bool store_schedule_is_restored(struct store_view *view,
+                                const struct assay_record *record)
+{
+    struct store_schedule schedule;
+    struct store_row row;
+
+    if (record->payload.kind != ASSAY_KIND_SCHEDULE ||
+        !store_restored_suspends(view, &record->id)) {
+        return false;
+    }
+    return store_view_by_id(view, &record->id, &row) != ASSAY_OK ||
+           store_schedule_of(view, &row, &schedule) != ASSAY_OK ||
+           schedule.is_restored;
 }
 
 enum assay_err store_schedule_find(struct store_view *view,

@@ -19,6 +19,9 @@ struct store_schedule {
     enum store_schedule_state state;
     uint64_t at_s;
     uint64_t lsn;
+    /* It is stopped since it came from a backup or a desk's file: it may have
+     * been cancelled after that copy was made. */
+    bool is_restored;
 };
 
 /* The state of a schedule record. The view's errors; ASSAY_E_NOMEM. */
@@ -26,6 +29,11 @@ ASSAY_MUST_CHECK
 enum assay_err store_schedule_of(struct store_view *view,
                                  const struct store_row *row,
                                  struct store_schedule *schedule_out);
+
+/* Whether a record is such a schedule from a copy. Its plan goes to no other
+ * node, which would carry it out. */
+bool store_schedule_is_restored(struct store_view *view,
+                                const struct assay_record *record);
 
 /* Finds a schedule on a record that is not over and is by the team of member;
  * ASSAY_E_NOT_FOUND. */

@@ -51,8 +51,9 @@ enum assay_err store_erasures_of_backup(struct store_erasures *list, int folder,
 
 /* Adds those of a list's file, of a backup, or of a folder of lists.
  * ASSAY_E_CORRUPT where one is damaged or something else; the other lists of a
- * folder are added all the same. ASSAY_E_NOT_FOUND also for a folder without
- * lists. ASSAY_E_VERSION, ASSAY_E_LIMIT and the codes of files. */
+ * folder, and the readable erasures of that one, are added all the same.
+ * ASSAY_E_NOT_FOUND also for a folder without lists. ASSAY_E_VERSION,
+ * ASSAY_E_LIMIT and the codes of files. */
 ASSAY_MUST_CHECK
 enum assay_err store_erasures_of_path(struct store_erasures *list, int folder,
                                       const char *name);

@@ -56,6 +56,24 @@ static enum assay_err read_head(int fd, uint8_t hash_out[ASSAY_HASH_SIZE])
                                                         : ASSAY_E_CORRUPT;
 }
 
+/* What a damaged list still says about erasing is kept; its undoings and notes
+ * are not. ASSAY_E_CORRUPT unless that fails. */
+static enum assay_err salvage(struct store_erasures *list,
+                              const struct store_erasures *from)
+{
+    struct store_erased entry;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t at = 0;
+         err == ASSAY_OK && store_erasures_next(from, &at, &entry);) {
+        if (entry.order == STORE_ORDER_ERASE ||
+            (entry.order == STORE_ORDER_NONE && entry.has_by)) {
+            err = store_erasures_add(list, &entry);
+        }
+    }
+    return err == ASSAY_OK ? ASSAY_E_CORRUPT : err;
+}
+
 static enum assay_err add_entries(struct store_erasures *list,
                                   const struct store_erasures *from,
                                   const uint8_t expected[ASSAY_HASH_SIZE])
@@ -66,7 +84,7 @@ static enum assay_err add_entries(struct store_erasures *list,
 
     assay_hash(bytes_of(from), hash);
     if (memcmp(hash, expected, sizeof(hash)) != 0) {
-        return ASSAY_E_CORRUPT;
+        return salvage(list, from);
     }
     for (size_t at = 0; at < from->len && err == ASSAY_OK;) {
         err = store_erasures_next(from, &at, &entry)

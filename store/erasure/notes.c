@@ -5,6 +5,7 @@
 #include "../internal.h"
 #include "../local.h"
 #include "../teams/choices.h"
+#include "../teams/omitted.h"
 #include "protocol/buffer.h"
 
 #define TIME_SIZE 8
@@ -51,21 +52,23 @@ enum assay_err store_erasures_add_local(struct store_erasures *list,
 {
     struct store_mark_value mark;
 
-    if (key.len == 1 + STORE_MARK_KEY_SIZE &&
-        key.data[0] == STORE_LOCAL_IMPORTED && value.len == sizeof(mark)) {
+    if (key.len == 0 || value.len < TIME_SIZE ||
+        !store_contents_carries(
+            STORE_BY_ERASURES_EXPORT, key.data[0],
+            (struct assay_bytes){key.data + 1, key.len - 1})) {
+        return ASSAY_OK;
+    }
+    if (key.data[0] == STORE_LOCAL_IMPORTED) {
+        if (value.len != sizeof(mark)) {
+            return ASSAY_OK;
+        }
         memcpy(&mark, value.data, sizeof(mark));
         return add_mark(list, key, &mark);
     }
-    if (value.len < TIME_SIZE) {
-        return ASSAY_OK;
-    }
-    if (key.len == 1 + ASSAY_ID_SIZE && key.data[0] == STORE_LOCAL_HIDDEN) {
-        return add_choice(list, STORE_CHOICE_HIDDEN, key.data + 1, value);
-    }
-    return key.len == 2 + ASSAY_ID_SIZE && key.data[0] == STORE_LOCAL_UNDONE &&
-                   key.data[1] == STORE_CHOICE_RELEASED
-               ? add_choice(list, STORE_CHOICE_RELEASED, key.data + 2, value)
-               : ASSAY_OK;
+    /* The key of a choice ends with its list and its id. */
+    const uint8_t *id = key.data + key.len - ASSAY_ID_SIZE;
+
+    return add_choice(list, (enum store_choice_list)id[-1], id, value);
 }
 
 static bool is_erased(struct store_view *view, struct assay_bytes mark)
@@ -111,18 +114,19 @@ static enum assay_err add_tag(struct store_erasures *list,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
-enum assay_err store_erasures_add_marks(struct store_erasures *list,
-                                        struct store_view *view)
+enum assay_err store_erasures_add_notes(struct store_erasures *list,
+                                        struct store_view *view,
+                                        enum store_carrier carrier)
 {
-    return add_tag(list, view, STORE_LOCAL_IMPORTED);
-}
+    enum store_local_tag tag = 0;
+    enum assay_err err = ASSAY_OK;
 
-enum assay_err store_erasures_add_choices(struct store_erasures *list,
-                                          struct store_view *view)
-{
-    const enum assay_err err = add_tag(list, view, STORE_LOCAL_HIDDEN);
-
-    return err == ASSAY_OK ? add_tag(list, view, STORE_LOCAL_UNDONE) : err;
+    while (err == ASSAY_OK && store_contents_next_tag(carrier, &tag)) {
+        if (tag != STORE_LOCAL_ERASED) { /* These are the list itself. */
+            err = add_tag(list, view, tag);
+        }
+    }
+    return err;
 }
 
 enum assay_err store_erasures_take_note(struct store_batch *batch,
@@ -139,6 +143,11 @@ enum assay_err store_erasures_take_note(struct store_batch *batch,
         memcpy(mark.origin, reason.data + 1 + STORE_MARK_KEY_SIZE,
                sizeof(mark.origin));
         return store_import_take_mark(batch, &key, &mark);
+    }
+    if (tag == STORE_CHOICE_TEAM && reason.len == 2) {
+        return store_omitted_take(
+            batch,
+            &(struct store_choice){note->id, note->at_s, {reason.data + 1, 1}});
     }
     if (tag == STORE_CHOICE_HIDDEN || tag == STORE_CHOICE_RELEASED) {
         const struct store_decision decision = {

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * notes.h - what a list of erasures carries besides: the import marks of erased
- * checks, what is hidden, and what is no longer released. A note is an entry
- * that orders nothing, so older programs pass over it. Not installed.
+ * checks, what is hidden or omitted, and what is no longer released. A note is
+ * an entry that orders nothing, so older programs pass over it. Not installed.
  */
 #ifndef ASSAY_STORE_ERASURE_NOTES_H
 #define ASSAY_STORE_ERASURE_NOTES_H
@@ -22,13 +22,11 @@ enum assay_err store_erasures_add_local(struct store_erasures *list,
                                         struct assay_bytes key,
                                         struct assay_bytes value);
 
-/* Add a ledger's marks, and its choices. */
+/* Adds the notes that the folder of erasures, or an exported list, carries. */
 ASSAY_MUST_CHECK
-enum assay_err store_erasures_add_marks(struct store_erasures *list,
-                                        struct store_view *view);
-ASSAY_MUST_CHECK
-enum assay_err store_erasures_add_choices(struct store_erasures *list,
-                                          struct store_view *view);
+enum assay_err store_erasures_add_notes(struct store_erasures *list,
+                                        struct store_view *view,
+                                        enum store_carrier carrier);
 
 /* Follows a note, unless this ledger has decided otherwise since. */
 ASSAY_MUST_CHECK

@@ -131,7 +131,9 @@ static enum assay_err update_copy(struct store_view *view, struct copy *copy)
     copy->changed = counts.changed;
     store_erasures_clear(&copy->list);
     err = store_erasures_of_view(&copy->list, view);
-    return err == ASSAY_OK ? store_erasures_add_marks(&copy->list, view) : err;
+    return err == ASSAY_OK ? store_erasures_add_notes(&copy->list, view,
+                                                      STORE_BY_ERASURES_FOLDER)
+                           : err;
 }
 
 /* LMDB tells of readers only in lines of text. That of an active reader ends

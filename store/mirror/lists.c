@@ -1,64 +1,19 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "lists.h"
 
-#include "../teams/access_entries.h"
-#include "../teams/heard.h"
-#include "../teams/mirrored.h"
-#include "../teams/partners.h"
-
-/* Of an entry whose key is too short, 0. */
-static unsigned byte_at(const struct store_mirror_entry *entry, size_t at)
+/* The erasures are a list of their own. */
+static bool has_tag(enum store_mirror_list list, enum store_local_tag tag)
 {
-    return at < entry->key_len ? entry->key[at] : 0;
-}
-
-/* Codes, invitations, requests and reports stay behind. */
-static bool is_choice(const struct store_mirror_entry *entry)
-{
-    const unsigned first = byte_at(entry, 0);
-
-    switch ((int)entry->tag) {
-    case STORE_LOCAL_TRUST:
-    case STORE_LOCAL_HIDDEN:
-    case STORE_LOCAL_SHOWN:
-    case STORE_LOCAL_RELEASED:
-    case STORE_LOCAL_DOMAIN:
-    case STORE_LOCAL_UNDONE:
-        return true;
-    case STORE_LOCAL_ACCESS:
-        return first == STORE_ACCESS_HOSTED ||
-               first == STORE_ACCESS_CONFIGURED ||
-               first == STORE_ACCESS_ADDRESS;
-    case STORE_LOCAL_PARTNERS:
-        return byte_at(entry, ASSAY_ID_SIZE) == STORE_PARTNER ||
-               byte_at(entry, ASSAY_ID_SIZE) == STORE_ALLIANCE;
-    case STORE_LOCAL_HEARD:
-        return first == 0 || (first == 1 && byte_at(entry, 1 + ASSAY_ID_SIZE) ==
-                                                STORE_DECISION_HIDDEN);
-    case STORE_LOCAL_MIRROR:
-        return store_mirrored_is_page_key(
-            (struct assay_bytes){entry->key, entry->key_len});
-    default:
-        return false;
-    }
+    return (list == STORE_MIRROR_ERASURES) == (tag == STORE_LOCAL_ERASED);
 }
 
 static bool is_in(const struct store_mirror_entry *entry,
                   enum store_mirror_list list)
 {
-    return list == STORE_MIRROR_ERASURES ? entry->tag == STORE_LOCAL_ERASED
-                                         : is_choice(entry);
-}
-
-/* Long tags that a list lacks are not walked. */
-static bool has_tag(enum store_mirror_list list, enum store_local_tag tag)
-{
-    const struct store_mirror_entry sample = {.tag = tag};
-
-    return is_in(&sample, list) ||
-           (list == STORE_MIRROR_CHOICES &&
-            (tag == STORE_LOCAL_ACCESS || tag == STORE_LOCAL_PARTNERS ||
-             tag == STORE_LOCAL_MIRROR));
+    return has_tag(list, entry->tag) &&
+           store_contents_carries(
+               STORE_BY_MIRROR, entry->tag,
+               (struct assay_bytes){entry->key, entry->key_len});
 }
 
 static enum assay_err step(struct store_view *view,
@@ -87,18 +42,19 @@ enum assay_err store_mirror_entry_next(struct store_view *view,
                                        enum store_mirror_list list,
                                        struct store_mirror_entry *entry)
 {
-    while (entry->tag <= STORE_LOCAL_MIRROR) {
+    for (;;) {
         const enum assay_err err =
             has_tag(list, entry->tag) ? step(view, entry) : ASSAY_E_NOT_FOUND;
 
         if (err == ASSAY_E_NOT_FOUND) {
-            entry->tag++;
+            if (!store_contents_next_tag(STORE_BY_MIRROR, &entry->tag)) {
+                return err;
+            }
             entry->key_len = 0;
         } else if (err != ASSAY_OK || is_in(entry, list)) {
             return err;
         }
     }
-    return ASSAY_E_NOT_FOUND;
 }
 
 void store_mirror_entry_write_place(struct assay_cbor_writer *writer,

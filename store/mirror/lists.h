@@ -11,6 +11,10 @@
 
 #define STORE_MIRROR_TEAMS_MAX 1024
 
+/* It ends the wants of a mirror that heeds signed decisions, and gives back
+ * what it has (recovery.h). */
+#define STORE_MIRROR_VERSION 2
+
 /* In the order of a round. */
 enum store_mirror_list {
     STORE_MIRROR_STATE = 16,

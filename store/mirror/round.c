@@ -39,6 +39,7 @@ static enum assay_err want_state(struct store_mirror *mirror,
     assay_cbor_write_uint(want, row.received_s);
     assay_cbor_write_bytes(
         want, (struct assay_bytes){row.record.id.hash, ASSAY_ID_SIZE});
+    assay_cbor_write_uint(want, STORE_MIRROR_VERSION);
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err; /* Then it won't fit. */
 }
 
@@ -80,8 +81,9 @@ enum assay_err store_mirror_want(struct store_mirror *mirror,
     } else if (mirror->list == STORE_MIRROR_ROWS) {
         assay_cbor_write_uint(want, mirror->after_lsn);
         assay_cbor_write_uint(want, mirror->theirs.last_lsn);
-    } else if (mirror->place.key_len > 0) {
+    } else {
         store_mirror_entry_write_place(want, &mirror->place);
+        assay_cbor_write_uint(want, STORE_MIRROR_VERSION);
     }
     store_view_end(view);
     return err;
@@ -213,7 +215,7 @@ static enum assay_err end_list(struct store_mirror *mirror,
     do {
         mirror->list++;
     } while (mirror->list < STORE_MIRROR_END && !is_due(mirror));
-    mirror->place.key_len = 0;
+    mirror->place = (struct store_mirror_entry){.key_len = 0};
     mirror->after_lsn = mirror->list == STORE_MIRROR_ROWS ? mirror->own_lsn : 0;
     return mirror->list == STORE_MIRROR_END ? end_round(mirror, outcome_out)
                                             : ASSAY_OK;

@@ -7,6 +7,8 @@
 #include "../teams/mirrored.h"
 #include "../teams/own_teams_cache.h"
 #include "../write/batch_internal.h"
+#include "derived.h"
+#include "protocol/key.h"
 
 /* The numbers and heads of one item. */
 #define HEADS_SIZE 32
@@ -21,18 +23,36 @@ static bool has_room(const struct assay_cbor_writer *piece, size_t len)
 static enum assay_err hash_choices(struct store_view *view, uint64_t erasures,
                                    uint8_t hash_out[ASSAY_HASH_SIZE])
 {
-    static const enum store_local_tag tags[] = {
-        STORE_LOCAL_TRUST, STORE_LOCAL_SHOWN, STORE_LOCAL_DOMAIN,
-        STORE_LOCAL_ACCESS, STORE_LOCAL_PARTNERS};
+    enum store_local_tag tag = 0;
     enum assay_err err = ASSAY_OK;
 
     memset(hash_out, 0, ASSAY_HASH_SIZE);
     store_put_u64(hash_out, store_heard_changes(view));
     store_put_u64(hash_out + sizeof(uint64_t), erasures);
-    for (size_t i = 0; err == ASSAY_OK && i < sizeof(tags) / sizeof(*tags);
-         i++) {
-        err = store_local_hash(view, tags[i], hash_out);
+    while (err == ASSAY_OK && store_contents_next_tag(STORE_BY_MIRROR, &tag)) {
+        if (!store_contents_of_tag(tag)->has_counter) {
+            err = store_local_hash(view, tag, hash_out);
+        }
     }
+    return err;
+}
+
+/* After the want's other items. */
+static bool is_old(struct assay_cbor_reader *want)
+{
+    return assay_cbor_peek(want) == ASSAY_CBOR_NOTHING;
+}
+
+static enum assay_err hash_derived(struct store_view *view,
+                                   uint8_t hash[ASSAY_HASH_SIZE])
+{
+    struct assay_buffer derived = {0};
+    enum assay_err err = store_mirror_derive(view, &derived);
+
+    assay_buffer_add(&derived, (struct assay_bytes){hash, ASSAY_HASH_SIZE});
+    assay_hash(assay_buffer_bytes(&derived), hash);
+    err = err == ASSAY_OK ? assay_buffer_err(&derived) : err;
+    assay_buffer_clear(&derived);
     return err;
 }
 
@@ -68,6 +88,9 @@ static enum assay_err write_state(struct store_view *view,
     err = err == ASSAY_OK ? find_anchor(view, want, &fits) : err;
     err = err == ASSAY_OK ? store_erased_counts_get(view, &erased) : err;
     err = err == ASSAY_OK ? hash_choices(view, erased.changed, choices) : err;
+    if (err == ASSAY_OK && is_old(want)) {
+        err = hash_derived(view, choices);
+    }
     err = err == ASSAY_OK ? store_own_teams_cached(view->ledger, view, &own)
                           : err;
     if (err == ASSAY_OK) {
@@ -112,23 +135,38 @@ static enum assay_err write_hidden_page(struct store_view *view,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
+static enum assay_err next_entry(struct store_view *view,
+                                 enum store_mirror_list list,
+                                 const struct assay_buffer *derived,
+                                 struct store_mirror_entry *entry)
+{
+    return derived->len > 0 ? store_mirror_derived_next(view, derived, entry)
+                            : store_mirror_entry_next(view, list, entry);
+}
+
 static enum assay_err write_entries(struct store_view *view,
                                     enum store_mirror_list list,
                                     struct assay_cbor_reader *want,
                                     struct assay_cbor_writer *piece)
 {
     struct store_mirror_entry entry = {.key_len = 0};
-    enum assay_err err;
+    struct assay_buffer derived = {0};
+    enum assay_err err = ASSAY_OK;
 
     if (want->input.len > 0) {
         store_mirror_entry_read_place(want, &entry);
     }
-    while ((err = store_mirror_entry_next(view, list, &entry)) == ASSAY_OK &&
+    if (list == STORE_MIRROR_CHOICES && is_old(want)) {
+        err = store_mirror_derive(view, &derived);
+    }
+    while (err == ASSAY_OK &&
+           (err = next_entry(view, list, &derived, &entry)) == ASSAY_OK &&
            has_room(piece, 2 * STORE_KEY_MAX + entry.value.len) &&
            (err = write_hidden_page(view, &entry, piece)) == ASSAY_OK) {
         store_mirror_entry_write_place(piece, &entry);
         assay_cbor_write_bytes(piece, entry.value);
     }
+    assay_buffer_clear(&derived);
     /* An empty piece would end the list. */
     return err == ASSAY_OK && piece->len == 0 ? ASSAY_E_LIMIT : err;
 }
@@ -213,4 +251,15 @@ enum assay_err store_mirror_answer(struct store_ledger *ledger, uint64_t list,
         return err;
     }
     return piece->has_overflowed ? ASSAY_E_LIMIT : reader.err;
+}
+
+bool store_mirror_is_old(struct assay_bytes want)
+{
+    struct assay_cbor_reader reader;
+
+    assay_cbor_reader_init(&reader, want);
+    (void)assay_cbor_read_uint(&reader);
+    (void)assay_cbor_read_uint(&reader);
+    (void)assay_cbor_read_bytes(&reader, ASSAY_ID_SIZE);
+    return is_old(&reader);
 }

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "../ended_logs.h"
+#include "../inputs.h"
 #include "../internal.h"
 #include "standing_log.h"
 
@@ -22,6 +23,7 @@ struct store_sync_view {
     struct store_view *view;
     struct assay_sync_view face;
     struct store_audience audience;
+    uint64_t withheld_lsn;
     struct known known[KNOWN_MAX]; /* By the number modulo KNOWN_MAX. */
 };
 
@@ -166,6 +168,10 @@ static enum assay_err show_row(struct store_sync_view *sync,
     if (err != ASSAY_OK) {
         return err;
     }
+    if (row->lsn <= sync->withheld_lsn &&
+        !store_kind_is_about_authors(row->record.payload.kind)) {
+        row->record.body = ASSAY_BYTES_NONE;
+    }
     *item_out = (struct assay_sync_item){
         .lsn = row->lsn,
         .id = row->record.id,
@@ -272,6 +278,11 @@ void store_sync_view_for(struct store_sync_view *view,
                          const struct store_audience *audience)
 {
     view->audience = *audience;
+}
+
+void store_sync_view_withhold(struct store_sync_view *view, uint64_t last_lsn)
+{
+    view->withheld_lsn = last_lsn;
 }
 
 const struct assay_sync_view *

@@ -32,6 +32,10 @@ enum assay_err store_sync_view_begin(struct store_ledger *ledger,
 void store_sync_view_for(struct store_sync_view *view,
                          const struct store_audience *audience);
 
+/* Leaves out the bodies up to an LSN, except those that say who belongs to a
+ * team. For a ledger that may not know yet what was erased. */
+void store_sync_view_withhold(struct store_sync_view *view, uint64_t last_lsn);
+
 /* What the machines of protocol/ are given; lives until the view ends. Its
  * errors are ASSAY_E_CORRUPT, ASSAY_E_IO and ASSAY_E_NOMEM. */
 const struct assay_sync_view *

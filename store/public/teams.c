@@ -3,6 +3,7 @@
 
 #include "../teams/counted.h"
 #include "../teams/hosted.h"
+#include "../teams/omitted.h"
 #include "../teams/own_teams_cache.h"
 #include "../teams/trust.h"
 
@@ -132,8 +133,8 @@ bool store_visibility_has(struct store_visibility *visibility,
            (list == STORE_CHOICE_HIDDEN && desk_hides(visibility, id));
 }
 
-static unsigned shows_of(struct store_visibility *visibility,
-                         const struct assay_id *team)
+static unsigned chosen_here(struct store_visibility *visibility,
+                            const struct assay_id *team)
 {
     unsigned ours =
         store_teams_have(&visibility->own, team) ? STORE_SHOWS_OURS : 0;
@@ -153,6 +154,25 @@ static unsigned shows_of(struct store_visibility *visibility,
                    store_trust_has(visibility->view, team)
                ? SHOWS_BOTH | ours
                : 0;
+}
+
+/* The room's desks may have brought limits from another ledger. */
+static unsigned shows_of(struct store_visibility *visibility,
+                         const struct assay_id *team)
+{
+    unsigned shows = chosen_here(visibility, team);
+    struct assay_id desk = {{0}};
+
+    while (shows != 0 &&
+           store_visibility_is_ok(
+               visibility, store_heard_next_desk(visibility->view, &desk))) {
+        if (store_visibility_is_room_of(visibility, &desk)) {
+            store_visibility_is_ok(
+                visibility,
+                store_omitted_apply(visibility->view, &desk, team, &shows));
+        }
+    }
+    return shows;
 }
 
 static void count_team(struct store_visibility *visibility,

@@ -4,6 +4,7 @@
 #include "../erased.h"
 #include "../local.h"
 #include "../write/batch_internal.h"
+#include "omitted.h"
 #include "protocol/buffer.h"
 #include "system/array.h"
 
@@ -36,7 +37,7 @@ static enum assay_err read_choice(struct assay_bytes key,
 
 static bool travels(enum store_choice_list list)
 {
-    return list == STORE_CHOICE_HIDDEN || list == STORE_CHOICE_RELEASED;
+    return (store_contents_of_tag(list)->carriers & STORE_BY_DESK) != 0;
 }
 
 static struct assay_bytes undone_key(enum store_choice_list list,
@@ -87,8 +88,9 @@ static uint64_t next_time(struct store_batch *batch,
 {
     const bool hides = list == STORE_CHOICE_HIDDEN;
     struct store_view *view = &batch->view;
-    struct store_decision known = {.sort = hides ? STORE_DECISION_HIDDEN
-                                                 : STORE_DECISION_RELEASED,
+    struct store_decision known = {.sort = list == STORE_CHOICE_RELEASED
+                                               ? STORE_DECISION_RELEASED
+                                               : STORE_DECISION_HIDDEN,
                                    .id = *id};
     struct store_erased erased;
     struct assay_id desk = {{0}};
@@ -121,8 +123,9 @@ enum assay_err store_choice_put(struct store_batch *batch,
     bool is_chosen = false;
     const struct store_decision decision = {
         .id = *id,
-        .at_s = travels(list) ? next_time(batch, list, id, &is_chosen)
-                              : batch->now_s,
+        .at_s = list == STORE_CHOICE_DOMAIN
+                    ? batch->now_s
+                    : next_time(batch, list, id, &is_chosen),
         .is_on = true,
         .value = value};
 
@@ -233,6 +236,9 @@ enum assay_err store_choice_desk_hides(struct store_view *view,
     }
     heard.id = *id;
     err = store_heard_get(view, desk, &heard);
+    if (err == ASSAY_OK && store_decision_is_limit(&heard)) {
+        return ASSAY_E_NOT_FOUND;
+    }
     if (err == ASSAY_OK && heard.is_on) {
         err = undone_at(view, STORE_CHOICE_HIDDEN, id, &undone_s);
         err = err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;

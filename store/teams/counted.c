@@ -41,11 +41,24 @@ static enum assay_err narrow(struct store_view *view,
     return err;
 }
 
+/* Its records may be here before what it has hidden or taken down. */
+static bool is_arriving(struct store_view *view, const struct assay_id *desk)
+{
+    struct store_hosting hosting;
+
+    return store_hosting_find(view, desk, &hosting) == ASSAY_OK &&
+           hosting.state == STORE_HOSTING_ARRIVING;
+}
+
 enum assay_err store_counted_by_desk(struct store_view *view,
                                      const struct assay_id *desk,
                                      struct store_teams *teams_out)
 {
     struct store_team_list list = {.ids = NULL};
+
+    if (is_arriving(view, desk)) {
+        return store_team_list_finish(&list, ASSAY_OK, teams_out);
+    }
     enum assay_err err = store_team_list_add(&list, desk);
 
     if (err == ASSAY_OK) {
@@ -63,7 +76,8 @@ enum assay_err store_counted_at_home(struct store_view *view,
     enum assay_err err = ASSAY_OK;
 
     for (size_t i = 0; err == ASSAY_OK && i < own->count; i++) {
-        if (store_hosted_is_guest(view, &own->ids[i])) {
+        if (store_hosted_is_guest(view, &own->ids[i]) ||
+            is_arriving(view, &own->ids[i])) {
             continue;
         }
         err = store_team_list_add(&list, &own->ids[i]);

@@ -63,6 +63,19 @@ static enum assay_err step(struct store_view *view, struct key *key,
     return ASSAY_OK;
 }
 
+static bool read_value(struct assay_bytes value,
+                       struct store_decision *decision)
+{
+    if (value.len < HEAD_SIZE) {
+        return false;
+    }
+    decision->at_s = store_get_u64(value.data);
+    decision->is_on = value.data[TIME_SIZE] != 0;
+    decision->value =
+        (struct assay_bytes){value.data + HEAD_SIZE, value.len - HEAD_SIZE};
+    return true;
+}
+
 bool store_decision_is_later(const struct store_decision *a,
                              const struct store_decision *b)
 {
@@ -88,14 +101,10 @@ enum assay_err store_heard_get(struct store_view *view,
     enum assay_err err =
         store_local_get(view, STORE_LOCAL_HEARD, bytes_of(&key), &value);
 
-    if (err != ASSAY_OK || value.len < HEAD_SIZE) {
-        return err != ASSAY_OK ? err : ASSAY_E_CORRUPT;
+    if (err != ASSAY_OK) {
+        return err;
     }
-    decision->at_s = store_get_u64(value.data);
-    decision->is_on = value.data[TIME_SIZE] != 0;
-    decision->value =
-        (struct assay_bytes){value.data + HEAD_SIZE, value.len - HEAD_SIZE};
-    return ASSAY_OK;
+    return read_value(value, decision) ? ASSAY_OK : ASSAY_E_CORRUPT;
 }
 
 enum assay_err store_heard_next(struct store_view *view,
@@ -216,4 +225,17 @@ enum assay_err store_heard_touch(struct store_view *view)
     return store_local_put(view, STORE_LOCAL_HEARD,
                            (struct assay_bytes){changes_key, 1},
                            (struct assay_bytes){value, sizeof(value)});
+}
+
+bool store_heard_read(struct assay_bytes key, struct assay_bytes value,
+                      struct assay_id *desk_out,
+                      struct store_decision *decision_out)
+{
+    if (key.len != KEY_SIZE || key.data[0] != PART_DECISIONS) {
+        return false;
+    }
+    memcpy(desk_out->hash, key.data + 1, ASSAY_ID_SIZE);
+    decision_out->sort = (enum store_decision_sort)key.data[SORT_AT];
+    memcpy(decision_out->id.hash, key.data + ID_AT, ASSAY_ID_SIZE);
+    return read_value(value, decision_out);
 }

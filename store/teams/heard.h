@@ -78,4 +78,10 @@ enum assay_err store_heard_forget(struct store_view *view,
 uint64_t store_heard_changes(struct store_view *view);
 ASSAY_MUST_CHECK enum assay_err store_heard_touch(struct store_view *view);
 
+/* Reads an entry of the table local, without its tag; the decision borrows from
+ * value. False if it is no decision. */
+bool store_heard_read(struct assay_bytes key, struct assay_bytes value,
+                      struct assay_id *desk_out,
+                      struct store_decision *decision_out);
+
 #endif

@@ -5,6 +5,7 @@
 #include "access_entries.h"
 #include "hosted.h"
 #include "protocol/rules/holding.h"
+#include "restored.h"
 #include "system/array.h"
 
 struct search {
@@ -73,10 +74,9 @@ static enum assay_err add_desk_nodes(const struct search *search,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
-/* Whether the team's records show that a node was part of its desk, and is no
- * longer. */
-static bool is_removed(struct store_view *view, const struct assay_id *team,
-                       const struct assay_key *key)
+bool store_known_nodes_was_removed(struct store_view *view,
+                                   const struct assay_id *team,
+                                   const struct assay_key *key)
 {
     const struct assay_log_view *logs = store_view_logs(view);
     struct assay_validity *validity = NULL;
@@ -98,7 +98,7 @@ static enum assay_err add_tie(void *context, const struct store_tie *tie)
     enum assay_err err = ASSAY_OK;
 
     if (!assay_key_equal(&tie->node, &(struct assay_key){{0}}) &&
-        !is_removed(search->view, &tie->team, &tie->node)) {
+        !store_known_nodes_was_removed(search->view, &tie->team, &tie->node)) {
         err = add(search->nodes, &tie->node, tie->address, allows_private);
     }
     return err == ASSAY_OK
@@ -134,6 +134,21 @@ static enum assay_err add_moves(const struct search *search)
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
+/* Until their records are here, and name them. */
+static enum assay_err add_introduced(const struct search *search)
+{
+    struct store_restored_node node = {.asking = STORE_NOT_TRIED};
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = store_restored_next(search->view, &node)) == ASSAY_OK) {
+        if (node.asking == STORE_INTRODUCED) {
+            err = add(search->nodes, &node.key, ASSAY_BYTES_NONE, false);
+        }
+    }
+    return assay_allow_not_found(err);
+}
+
 enum assay_err store_known_nodes_add(struct store_view *view,
                                      const struct store_tie *tie,
                                      struct store_known_nodes *nodes)
@@ -152,6 +167,9 @@ enum assay_err store_known_nodes_find(struct store_ledger *ledger,
 
     if (err == ASSAY_OK) {
         err = add_moves(&search);
+    }
+    if (err == ASSAY_OK) {
+        err = add_introduced(&search);
     }
     for (size_t i = 0; err == ASSAY_OK && i < own.count; i++) {
         err = add_own(&search, &own.ids[i]);
@@ -183,7 +201,8 @@ enum assay_err store_known_nodes_digest(struct store_view *view,
                                         uint8_t digest_out[ASSAY_HASH_SIZE])
 {
     static const enum store_local_tag tags[] = {
-        STORE_LOCAL_TRUST, STORE_LOCAL_ACCESS, STORE_LOCAL_PARTNERS};
+        STORE_LOCAL_TRUST, STORE_LOCAL_ACCESS, STORE_LOCAL_PARTNERS,
+        STORE_LOCAL_RESTORED};
     enum assay_err err = ASSAY_OK;
 
     memset(digest_out, 0, ASSAY_HASH_SIZE);

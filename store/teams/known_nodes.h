@@ -26,6 +26,12 @@ struct store_known_nodes {
     size_t count;
 };
 
+/* Whether the team's records show that a node was part of its desk, and is no
+ * longer. */
+bool store_known_nodes_was_removed(struct store_view *view,
+                                   const struct assay_id *team,
+                                   const struct assay_key *key);
+
 /* Adds the nodes of a tie's team: its desk nodes, and the one from the link or
  * the roster until the team's records are here and say better. */
 ASSAY_MUST_CHECK

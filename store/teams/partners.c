@@ -3,6 +3,7 @@
 
 #include "../local.h"
 #include "../write/batch_internal.h"
+#include "separations.h"
 
 /* The key is the desk, the sort and the team. */
 #define TEAM_AT (ASSAY_ID_SIZE + 1)
@@ -22,11 +23,14 @@ static bool is_request(const struct store_partner *partner)
     return partner->sort >= STORE_ASKS_PARTNER;
 }
 
-static bool is_in_force(const struct store_partner *partner, uint64_t now_s)
+/* RECORDS 15.3: "While a separation is in force, its team MUST NOT count
+ * anybody through the tie that it ends." */
+static bool is_in_force(struct store_view *view,
+                        const struct store_partner *partner, uint64_t now_s)
 {
     return is_request(partner)
                ? now_s <= partner->time_s + STORE_REQUEST_DAYS * DAY_S
-               : !partner->is_ended;
+               : !partner->is_ended && !store_separation_ends(view, partner);
 }
 
 static struct assay_bytes key_of(const struct store_partner *partner,
@@ -130,7 +134,7 @@ static enum assay_err make_room(struct store_batch *batch,
     while (err == ASSAY_OK && count < max) {
         err = store_partner_next_any(&batch->view, &other);
         if (err == ASSAY_OK && is_request(&other) &&
-            !is_in_force(&other, batch->now_s)) {
+            !is_in_force(&batch->view, &other, batch->now_s)) {
             err = delete_entry(batch, &other);
         } else if (err == ASSAY_OK) {
             count += !assay_id_equal(&other.team, &partner->team);
@@ -198,10 +202,15 @@ enum assay_err store_partner_end(struct store_batch *batch,
                                  const struct store_partner *partner)
 {
     struct store_partner old = *partner;
-    enum assay_err err = store_partner_find(&batch->view, batch->now_s, &old);
+    const enum assay_err err =
+        is_request(&old) ? store_partner_find(&batch->view, batch->now_s, &old)
+                         : store_partner_find_any(&batch->view, &old);
 
     if (err != ASSAY_OK) {
         return err;
+    }
+    if (old.is_ended) {
+        return ASSAY_E_NOT_FOUND;
     }
     old.is_ended = true;
     return is_request(&old) ? delete_entry(batch, &old)
@@ -214,7 +223,7 @@ enum assay_err store_partner_find(struct store_view *view, uint64_t now_s,
     struct store_partner found = *partner;
     enum assay_err err = store_partner_find_any(view, &found);
 
-    if (err == ASSAY_OK && !is_in_force(&found, now_s)) {
+    if (err == ASSAY_OK && !is_in_force(view, &found, now_s)) {
         return ASSAY_E_NOT_FOUND;
     }
     *partner = found;
@@ -228,7 +237,7 @@ enum assay_err store_partner_next(struct store_view *view, uint64_t now_s,
 
     do {
         err = store_partner_next_any(view, partner);
-    } while (err == ASSAY_OK && !is_in_force(partner, now_s));
+    } while (err == ASSAY_OK && !is_in_force(view, partner, now_s));
     return err;
 }
 

@@ -2,7 +2,8 @@
 /*
  * partners.h - whom each desk of this ledger works with, and who has asked it.
  * Entries are not records. One that was ended stays with its time, so that the
- * later of two entries can win. Errors are the view's. Not installed.
+ * later of two entries can win. One that a signed separation ends stays as it
+ * is, but is not in force. Errors are the view's. Not installed.
  */
 #ifndef ASSAY_STORE_TEAMS_PARTNERS_H
 #define ASSAY_STORE_TEAMS_PARTNERS_H
@@ -55,7 +56,7 @@ enum assay_err store_partner_merge(struct store_batch *batch,
                                    const struct store_partner *partner);
 
 /* Ends the entry with this desk, sort and team; a request is deleted.
- * ASSAY_E_NOT_FOUND unless it is in force. */
+ * ASSAY_E_NOT_FOUND if it has ended in this way already, or has expired. */
 ASSAY_MUST_CHECK
 enum assay_err store_partner_end(struct store_batch *batch,
                                  const struct store_partner *partner);

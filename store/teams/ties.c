@@ -2,6 +2,7 @@
 #include "ties.h"
 
 #include "partners.h"
+#include "separations.h"
 
 struct walk {
     struct store_view *view;
@@ -74,7 +75,8 @@ static bool is_overruled(const struct walk *walk,
 
     own.desk = *walk->desk;
     return !assay_id_equal(&entry->desk, walk->desk) &&
-           store_partner_find_any(walk->view, &own) == ASSAY_OK;
+           (store_partner_find_any(walk->view, &own) == ASSAY_OK ||
+            store_separation_ends(walk->view, &own));
 }
 
 static enum assay_err visit_entries(const struct walk *walk,

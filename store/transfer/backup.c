@@ -13,7 +13,10 @@
 #include "../erasure/wipe.h"
 #include "../internal.h"
 #include "../new_database.h"
+#include "../teams/mirrored.h"
+#include "../teams/restored.h"
 #include "../workers.h"
+#include "../write/batch_end.h"
 #include "protocol/check.h"
 #include "restore.h"
 #include "system/aside.h"
@@ -190,6 +193,19 @@ static enum assay_err copy_back(const char *path, const char *dir,
     return err;
 }
 
+/* A mirror is behind at each start anyway. */
+static enum assay_err mark_behind(struct store_ledger *ledger)
+{
+    struct store_batch *batch = NULL;
+    enum assay_err err = store_batch_begin(ledger, 0, &batch);
+
+    if (err == ASSAY_OK &&
+        store_mirrored_role(store_batch_view(batch)) == STORE_NO_MIRROR) {
+        err = store_restored_mark(batch);
+    }
+    return store_batch_end(batch, err);
+}
+
 /* Erasures keep their own times, so the batches need no clock. */
 static enum assay_err obey_lists(const struct store_new_database *database,
                                  const struct store_erasures *given)
@@ -207,6 +223,9 @@ static enum assay_err obey_lists(const struct store_new_database *database,
     }
     if (err == ASSAY_OK) {
         err = store_tidy_take(ledger, &kept, 0);
+    }
+    if (err == ASSAY_OK) {
+        err = mark_behind(ledger);
     }
     store_ledger_close(ledger);
     store_erasures_clear(&kept);

@@ -7,7 +7,6 @@
 #include "../desk/decisions.h"
 #include "../desk/files.h"
 #include "../desk/move.h"
-#include "../teams/hosted.h"
 #include "../write/batch_internal.h"
 #include "desk_items.h"
 #include "desk_records.h"
@@ -222,7 +221,7 @@ enum assay_err store_desk_file_begin(struct store_view *view,
     if (err == ASSAY_OK) {
         err = write_alliances(&writing);
     }
-    if (err == ASSAY_OK && !store_hosted_is_guest(view, desk)) {
+    if (err == ASSAY_OK) {
         err = write_decisions(&writing, true);
     }
     if (err == ASSAY_OK) {

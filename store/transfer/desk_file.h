@@ -73,6 +73,7 @@ struct store_desk_restore {
     struct assay_id desk;
     enum store_desk_restore_phase phase;
     uint64_t offset; /* Checking and taking each go through the file once. */
+    uint64_t decisions_offset; /* Of the first piece; 0 without one. */
     struct assay_hasher hasher;
     bool has_root;
     struct assay_key root;

@@ -5,6 +5,7 @@
 #include "../captures/capture_stage.h"
 #include "../desk/decisions.h"
 #include "../lists.h"
+#include "../teams/restored.h"
 #include "../write/batch_end.h"
 #include "desk_items.h"
 #include "protocol/rules/holding.h"
@@ -169,6 +170,10 @@ static enum assay_err check_item(struct store_desk_restore *restore,
         assay_hasher_add(&restore->hasher, item->bytes);
     }
     if (item->type == STORE_DESK_DECISIONS) {
+        if (restore->decisions_offset == 0) {
+            restore->decisions_offset =
+                restore->offset - item->bytes.len - item->head_len;
+        }
         return store_decisions_check(item->bytes) == ASSAY_OK ? ASSAY_OK
                                                               : ASSAY_E_CORRUPT;
     }
@@ -182,7 +187,13 @@ static enum assay_err end_batch(struct taking *taking, enum assay_err err)
     struct store_batch *batch = taking->batch;
 
     taking->batch = NULL;
-    return batch == NULL ? err : store_batch_end(batch, err);
+    if (batch == NULL) {
+        return err;
+    }
+    if (err == ASSAY_OK) {
+        err = store_decisions_settle_in(batch);
+    }
+    return store_batch_end(batch, err);
 }
 
 static enum assay_err take_record(struct taking *taking,
@@ -209,7 +220,17 @@ static enum assay_err take_record(struct taking *taking,
         taking->restore->refused++;
         return ASSAY_OK;
     }
-    return err == ASSAY_E_EXISTS ? ASSAY_OK : err;
+    if (err != ASSAY_OK && err != ASSAY_E_EXISTS) {
+        return err;
+    }
+    /* An hour that this ledger had set already stays set. */
+    const bool is_new = err == ASSAY_OK || has_new_body;
+
+    if (record.payload.kind == ASSAY_KIND_MOVE ||
+        (record.payload.kind == ASSAY_KIND_SCHEDULE && is_new)) {
+        return store_restored_suspend(taking->batch, &record.id);
+    }
+    return ASSAY_OK;
 }
 
 /* ASSAY_E_NOT_FOUND unless a capture names the bytes. */
@@ -273,6 +294,24 @@ static enum assay_err take_item(struct taking *taking, struct item *item)
                ? take_page(taking, item)
                : store_decisions_merge(taking->ledger, &taking->restore->desk,
                                        item->bytes, taking->now_s);
+}
+
+/* The decisions follow the records in the file, but are merged before them, so
+ * that a restore that breaks off shows nothing hidden. If too many would wait
+ * for their records, the rest are merged in their place. */
+static enum assay_err take_decisions_first(struct taking *taking,
+                                           struct item *item)
+{
+    struct store_desk_restore ahead = *taking->restore;
+    enum assay_err err = ASSAY_OK;
+
+    ahead.offset = ahead.decisions_offset;
+    while (err == ASSAY_OK && ahead.offset != 0 &&
+           (err = read_item(&ahead, item)) == ASSAY_OK &&
+           item->type == STORE_DESK_DECISIONS) {
+        err = take_item(taking, item);
+    }
+    return err == ASSAY_E_LIMIT ? ASSAY_OK : err;
 }
 
 enum assay_err store_desk_file_head(struct assay_bytes first,
@@ -349,6 +388,7 @@ enum assay_err store_desk_restore_step(struct store_desk_restore *restore,
 
     if (restore->phase == STORE_DESK_CHECKED) {
         restore->phase = STORE_DESK_TAKING;
+        err = take_decisions_first(&taking, &item);
     }
     while (err == ASSAY_OK && work < STEP_WORK &&
            (restore->phase == STORE_DESK_CHECKING ||

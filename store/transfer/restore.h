@@ -18,7 +18,8 @@ enum assay_err store_restore_erased(const char *path, const char *dir,
 
 struct store_new_database;
 
-/* The end of that: the copy obeys the lists, and is put in place. */
+/* The end of that: the copy obeys the lists, is marked as behind, and is put in
+ * place. */
 ASSAY_MUST_CHECK
 enum assay_err store_restore_finish(struct store_new_database *database,
                                     const struct store_erasures *erasures);

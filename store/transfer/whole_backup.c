@@ -5,6 +5,7 @@
 
 #include "../captures/capture_stage.h"
 #include "../check/check.h"
+#include "../check/unlisted.h"
 #include "../lists.h"
 #include "../local.h"
 #include "../write/batch_internal.h"
@@ -341,7 +342,8 @@ static enum assay_err note_file(void *context,
 }
 
 /* A page that the ledger has lost stays in the backup while a record names it.
- * One that was erased goes, even if its file could not be deleted yet. */
+ * One that was erased goes, even if its file could not be deleted yet. An
+ * upload that nobody has signed stays out, since nobody could erase it. */
 static enum assay_err find_pages(struct backing *backing)
 {
     const struct store_list_query captures = {.list = STORE_LIST_KIND,
@@ -362,7 +364,8 @@ static enum assay_err find_pages(struct backing *backing)
         const struct assay_bytes key = {backing->pages.data + at, sizeof(hash)};
         struct assay_bytes unused;
 
-        if (store_local_get(view, STORE_LOCAL_DROP, key, &unused) != ASSAY_OK) {
+        if (store_local_get(view, STORE_LOCAL_DROP, key, &unused) != ASSAY_OK &&
+            !store_unlisted_is_unsigned(view, key.data)) {
             memmove(backing->pages.data + len, key.data, key.len);
             len += key.len;
         }

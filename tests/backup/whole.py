@@ -24,7 +24,7 @@ def the_list_is_documented_and_used(_folder, _start):
         check(f"X({name}," in header or name == "STORE_PATH_DB", name)
         check(re.search(rf"^\|.*`(db/|bucket/)?{re.escape(text)}", page, re.M), text)
     tags = page[page.index("| tag of local"):]
-    for tag in re.findall(r"X\(STORE_LOCAL_\w+, (\d+),", header):
+    for tag in re.findall(r"STORE_LOCAL_\w+ = (\d+)", header):
         check(f"\n| {tag} |" in tags, f"tag {tag} is not in store.md")
     spelled = re.compile(r'(dir_fd|store_ledger_dir\([\w>-]+\)),\s+"\w')
     for folder in "store", "search", "workflow", "web", "node", "cli":

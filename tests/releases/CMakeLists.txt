@@ -51,3 +51,5 @@ foreach(name bucket imports mirrors)
   assay_released_test(NAME release_upgraded_${name} TIMEOUT 600
     COMMAND "${ASSAY_PYTHON3}" upgraded_${name}.py)
 endforeach()
+assay_released_test(NAME release_older_mirror LABELS slow TIMEOUT 600
+  COMMAND sh ../browser/run.sh older_mirror.js)

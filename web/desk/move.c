@@ -6,7 +6,9 @@
 #include "protocol/kinds/roster.h"
 #include "protocol/rules/holding.h"
 #include "store/desk/move.h"
+#include "store/refs.h"
 #include "store/teams/hosted.h"
+#include "store/teams/moves.h"
 #include "store/teams/partners.h"
 
 /* Anybody can ask. */
@@ -49,23 +51,33 @@ static enum assay_err find_address(struct web_desk_call *call,
     return assay_allow_not_found(err);
 }
 
-/* A plan has nothing but the member's retractions of the desk's servers. */
-static bool may_plan(struct web_desk_call *call,
+/* A plan has nothing but the member's move to that node, and retractions of the
+ * desk's servers. */
+static bool may_plan(struct web_desk_call *call, const struct assay_key *node,
                      const struct assay_record *record)
 {
     const struct assay_id *on = assay_record_about(record, ASSAY_REL_ON);
+    struct store_signed_move move;
     struct store_row row;
 
-    return record->payload.kind == ASSAY_KIND_RETRACT && on != NULL &&
-           assay_key_equal(&record->key, &call->me.key) &&
-           web_desk_is_ours(call, record) &&
-           assay_body_check(record, NULL) == ASSAY_OK &&
+    if (on == NULL || !assay_key_equal(&record->key, &call->me.key) ||
+        !web_desk_is_ours(call, record) ||
+        assay_body_check(record, NULL) != ASSAY_OK) {
+        return false;
+    }
+    if (record->payload.kind == ASSAY_KIND_MOVE) {
+        return store_moves_read(call->view, &call->me.team, record, &move) ==
+                   ASSAY_OK &&
+               assay_key_equal(&move.node, node);
+    }
+    return record->payload.kind == ASSAY_KIND_RETRACT &&
            store_view_by_id(call->view, on, &row) == ASSAY_OK &&
            row.record.payload.kind == ASSAY_KIND_DESK &&
            web_desk_is_ours(call, &row.record);
 }
 
 static enum assay_err read_plan(struct web_desk_call *call,
+                                const struct assay_key *node,
                                 struct assay_cbor_writer *plan)
 {
     const json_t *records = json_object_get(call->in, "records");
@@ -82,7 +94,7 @@ static enum assay_err read_plan(struct web_desk_call *call,
 
         if (body.len == 0 ||
             assay_record_open(envelope, body, &record, NULL) != ASSAY_OK ||
-            !may_plan(call, &record)) {
+            !may_plan(call, node, &record)) {
             return ASSAY_E_MALFORMED;
         }
         assay_cbor_write_bytes(plan, envelope);
@@ -113,7 +125,7 @@ enum assay_err web_desk_move(struct web_desk_call *call)
         err = web_desk_id(json_object_get(call->in, "node"), move.node.bytes);
     }
     if (err == ASSAY_OK) {
-        err = read_plan(call, &plan);
+        err = read_plan(call, &move.node, &plan);
     }
     if (err == ASSAY_OK) {
         err = find_address(call, &move);
@@ -170,6 +182,25 @@ static enum assay_err put_requests(struct web_desk_call *call)
     return assay_allow_not_found(err);
 }
 
+/* The next move supersedes these. */
+static void put_earlier_moves(struct web_desk_call *call)
+{
+    json_t *list = web_desk_list(call, call->out, "earlier_moves");
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    while (store_refs_next(call->view, &call->me.team, ASSAY_KIND_MOVE, &lsn,
+                           &row) == ASSAY_OK) {
+        if (store_moves_is_latest(call->view, &call->me.team, &row.record)) {
+            json_t *move = fmt_doc_object(&call->doc);
+
+            fmt_doc_put_id(&call->doc, move, "id", ASSAY_ID_RECORD,
+                           row.record.id.hash);
+            fmt_doc_add(&call->doc, list, move);
+        }
+    }
+}
+
 enum assay_err web_move_put(struct web_desk_call *call)
 {
     struct fmt_doc *doc = &call->doc;
@@ -177,6 +208,7 @@ enum assay_err web_move_put(struct web_desk_call *call)
     const enum assay_err err =
         store_move_find(call->view, &call->me.team, &move);
 
+    put_earlier_moves(call);
     fmt_doc_put_null(doc, call->out, "move");
     if (err == ASSAY_OK && move.address.len > 0) {
         json_t *server = server_of(call, move.node.bytes, move.address);
@@ -199,7 +231,7 @@ enum assay_err web_move_put_gone(struct web_desk_call *call)
     enum assay_err err;
 
     while ((err = store_hosting_next(call->view, &hosting)) == ASSAY_OK) {
-        if (hosting.state == STORE_HOSTING_MOVED) {
+        if (store_moves_lead_on(call->view, &hosting)) {
             json_t *team =
                 web_team_brief(&call->doc, call->view, &hosting.team, "other");
 
@@ -225,6 +257,12 @@ enum assay_err web_move_check(struct web_desk_call *call,
     }
     if (hosting.state != STORE_HOSTING_MOVED) {
         return ASSAY_OK;
+    }
+    if (!store_moves_lead_on(call->view, &hosting)) {
+        return web_desk_refuse(
+            call, WEB_FORBIDDEN,
+            "Your desk's move no longer counts. The operator can open the desk "
+            "here again with: assay host open TEAM");
     }
     web_desk_put_problem(call, WEB_MOVED,
                          "Your desk has moved to another server. Go on there.");

@@ -4,6 +4,7 @@
 #include "../json/network.h"
 #include "entries.h"
 #include "run_assay.h"
+#include "store/teams/separations.h"
 #include "store/teams/ties.h"
 #include "workflow/partners/request.h"
 
@@ -24,6 +25,21 @@ static bool is_for(const struct web_desk_call *call, const char *word)
                              assay_bytes_of(word));
 }
 
+static enum assay_err put_separations(struct web_desk_call *call)
+{
+    json_t *list = web_desk_list(call, call->out, "separations");
+    struct store_separation separation = {.lsn = 0};
+    enum assay_err err;
+
+    while ((err = store_separation_next(call->view, NULL, &separation)) ==
+           ASSAY_OK) {
+        if (assay_id_equal(&separation.ends.desk, &call->me.team)) {
+            fmt_doc_add(&call->doc, list, web_entry_of(call, &separation.id));
+        }
+    }
+    return assay_allow_not_found(err);
+}
+
 enum assay_err web_desk_network(struct web_desk_call *call)
 {
     const struct web_network_question question = {
@@ -35,7 +51,10 @@ enum assay_err web_desk_network(struct web_desk_call *call)
                         ASSAY_OK
                     ? web_entry_of(call, &alliance.record.id)
                     : json_null());
-    return web_network_put(&call->doc, call->out, &question);
+    const enum assay_err err = put_separations(call);
+
+    return err == ASSAY_OK ? web_network_put(&call->doc, call->out, &question)
+                           : err;
 }
 
 /* words has room for three more before its NULL. */
@@ -96,8 +115,14 @@ static enum assay_err read_entry(struct web_desk_call *call,
 
 enum assay_err web_desk_accept(struct web_desk_call *call)
 {
-    struct store_partner request = {.sort = STORE_ASKS_PARTNER};
+    struct store_partner request = {.sort = STORE_PARTNER};
     enum assay_err err = read_entry(call, &request);
+
+    if (err == ASSAY_OK && store_separation_ends(call->view, &request)) {
+        return web_desk_refuse(call, WEB_STALE,
+                               "An editor has ended this partnership. Retract "
+                               "that separation first.");
+    }
 
     return err == ASSAY_OK ? partners_request_accept(
                                  call->batch, call->request->now_s, request)

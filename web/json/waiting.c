@@ -518,6 +518,8 @@ void web_waiting_put(struct fmt_doc *doc, json_t *record,
         fmt_doc_add_text(doc, editors, entry->editors[i]);
     }
     fmt_doc_put(doc, record, "editors", editors);
+    fmt_doc_put_bool(doc, record, "is_restored",
+                     is_scheduled && entry->schedule.is_restored);
     fmt_doc_put_id(doc, record, "schedule", ASSAY_ID_RECORD,
                    is_scheduled ? entry->schedule.id.hash : NULL);
     if (is_scheduled) {

@@ -7,6 +7,7 @@
 #include "../query.h"
 #include "../room/visit.h"
 #include "store/teams/counted.h"
+#include "store/teams/known_nodes.h"
 #include "workflow/partners/request.h"
 
 #include <stdlib.h>
@@ -179,4 +180,40 @@ enum assay_err web_contacts_answer(const struct web_room *room,
     return is_contact(path_of(room, request), &id)
                ? answer_contact(room, id, response)
                : take_request(room, request, response);
+}
+
+bool web_contacts_is_for_heir(const struct web_request *request,
+                              struct store_view *view,
+                              const struct store_hosting *moved)
+{
+    const char *heir = web_pairs_get(request->query, "heir");
+    char node[ASSAY_ID_TEXT_MAX];
+
+    assay_id_format(ASSAY_ID_NODE, moved->node.bytes, node);
+    return heir != NULL && strcmp(heir, node) == 0 &&
+           strcmp(strrchr(request->path, '/') + 1, PARTNERS_CONTACT_PATH) ==
+               0 &&
+           !store_known_nodes_was_removed(view, &moved->team, &moved->node);
+}
+
+enum assay_err web_contacts_answer_heir(const struct web_room *room,
+                                        struct store_view *view,
+                                        const struct store_hosting *moved,
+                                        struct web_response *response)
+{
+    struct fmt_doc doc = {false};
+    json_t *document = NULL;
+    const enum assay_err err = partners_contact_write(
+        view, &moved->team, &moved->node, assay_bytes_of(room->url), &document);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    fmt_doc_put_id(&doc, document, "former_node", ASSAY_ID_NODE,
+                   web_desk_node(room->desk)->bytes);
+    if (doc.has_failed) {
+        json_decref(document);
+        return ASSAY_E_NOMEM;
+    }
+    return put_json(response, document);
 }

@@ -8,6 +8,7 @@
 
 #include "../request.h"
 #include "../room/room.h"
+#include "store/teams/hosted.h"
 
 bool web_contacts_have(const struct web_room *room,
                        const struct web_request *request);
@@ -17,5 +18,18 @@ ASSAY_MUST_CHECK
 enum assay_err web_contacts_answer(const struct web_room *room,
                                    const struct web_request *request,
                                    struct web_response *response);
+
+/* Whether the server to which a desk has moved asks for its contact. It may
+ * have lost the desk in a restore, so a redirect would lead nowhere. */
+bool web_contacts_is_for_heir(const struct web_request *request,
+                              struct store_view *view,
+                              const struct store_hosting *moved);
+
+/* Answers with the desk's contact at that server, and says who has a copy. */
+ASSAY_MUST_CHECK
+enum assay_err web_contacts_answer_heir(const struct web_room *room,
+                                        struct store_view *view,
+                                        const struct store_hosting *moved,
+                                        struct web_response *response);
 
 #endif

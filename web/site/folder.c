@@ -8,6 +8,7 @@
 #include "system/listing.h"
 #include "system/lock.h"
 #include "system/user.h"
+#include "unlisted.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -289,6 +290,15 @@ static const char *name_twin(int folder, const struct web_twin *twin,
                : twin->file->text + 1;
 }
 
+static bool discard(int folder, const char *name)
+{
+    system_user_begin_writing(folder);
+    const bool is_gone = unlinkat(folder, name, 0) == 0;
+
+    system_user_end_writing();
+    return is_gone;
+}
+
 static enum assay_err write_file(struct web_folder *folder,
                                  struct web_path *path,
                                  char name[WEB_FILE_SIZE],
@@ -310,6 +320,10 @@ static enum assay_err write_file(struct web_folder *folder,
     } else {
         path->is_written = true;
         err = replace(folder, name, content, twin_name);
+        /* The old file may have erased words, and its space may be enough. */
+        if (err == ASSAY_E_FULL && discard(folder->fd, name)) {
+            err = replace(folder, name, content, twin_name);
+        }
     }
     path->stamp = stamp_of(folder->fd, name);
     web_twins_give_back(twin, err == ASSAY_OK ? path : NULL);
@@ -349,7 +363,7 @@ static enum assay_err put(struct web_target *target, struct web_path *path,
                 system_files_write(folder->list_fd, assay_buffer_bytes(&line));
         }
         assay_buffer_clear(&line);
-        path->is_listed = true;
+        path->is_listed = err == ASSAY_OK;
     }
     return err == ASSAY_OK ? write_file(folder, path, name, content) : err;
 }
@@ -413,7 +427,15 @@ static enum assay_err read_list(struct web_target *target,
         }
     }
     assay_buffer_clear(&list);
-    return err == ASSAY_OK && is_damaged ? write_list(target, paths) : err;
+    if (err == ASSAY_OK && !target->is_new) {
+        err = web_unlisted_find(((struct web_folder *)target)->fd, paths,
+                                &is_damaged);
+    }
+    if (err == ASSAY_OK && is_damaged) {
+        err = write_list(target, paths);
+    }
+    /* A full disk must not keep pages from being deleted. */
+    return err == ASSAY_E_FULL ? ASSAY_OK : err;
 }
 
 enum assay_err web_folder_open(struct web_folder *folder, const char *name)

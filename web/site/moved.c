@@ -4,10 +4,12 @@
 #include "../html/layout.h"
 #include "../problem.h"
 #include "../query.h"
+#include "contacts.h"
 #include "formats/url/split.h"
 #include "store/log.h"
 #include "store/refs.h"
 #include "store/teams/hosted.h"
+#include "store/teams/moves.h"
 #include "store/teams/own_teams_cache.h"
 #include "workflow/partners/request.h"
 
@@ -216,7 +218,12 @@ enum assay_err web_moved_answer(const struct web_room *room,
     if (err == ASSAY_OK) {
         err = find(room->ledger, view, &path, &hosting);
     }
-    if (err == ASSAY_OK && strcmp(request->method, "GET") == 0) {
+    if (err == ASSAY_OK && !store_moves_lead_on(view, &hosting)) {
+        err = ASSAY_E_NOT_FOUND;
+    }
+    if (err == ASSAY_OK && web_contacts_is_for_heir(request, view, &hosting)) {
+        err = web_contacts_answer_heir(room, view, &hosting, response);
+    } else if (err == ASSAY_OK && strcmp(request->method, "GET") == 0) {
         err = redirect(hosting.address, path, request, response);
     } else if (err == ASSAY_OK) {
         refuse(hosting.address, response);

@@ -16,6 +16,7 @@
 
 #include <pthread.h>
 #include <sodium.h>
+#include <stdatomic.h>
 
 /* With more new records, little is spared. */
 #define RECORDS_MAX 200000
@@ -34,6 +35,7 @@ struct run {
     bool owes_pass; /* Anything may have changed during the pass over all. */
     pthread_mutex_t lock; /* For the watch and made_count. */
     uint64_t made_count;
+    atomic_bool is_disk_full;
 };
 
 static void add_text(struct assay_buffer *all, const char *text)
@@ -190,6 +192,17 @@ static enum assay_err mark_changed(struct run *run)
     return assay_buffer_err(changed);
 }
 
+/* On a full disk the run goes on, so that all that must go is deleted. It fails
+ * at its end. */
+static enum assay_err defer_full(struct run *run, enum assay_err err)
+{
+    if (err != ASSAY_E_FULL || run->target->is_new) {
+        return err;
+    }
+    run->is_disk_full = true;
+    return ASSAY_OK;
+}
+
 static enum assay_err put(void *context, struct web_path *path,
                           const struct web_response *content)
 {
@@ -200,14 +213,18 @@ static enum assay_err put(void *context, struct web_path *path,
         store_watch_tell(run->update->watch, run->made_count++, 0);
 
     (void)pthread_mutex_unlock(&run->lock);
-    return err == ASSAY_OK ? web_target_put(run->target, path, content) : err;
+    return err == ASSAY_OK
+               ? defer_full(run, web_target_put(run->target, path, content))
+               : err;
 }
 
 static enum assay_err write_marked(struct run *run)
 {
     const enum assay_err err = web_crawl_run(&run->crawl, &run->paths);
 
-    return err == ASSAY_OK ? web_target_prune(run->target, &run->paths) : err;
+    return err == ASSAY_OK
+               ? defer_full(run, web_target_prune(run->target, &run->paths))
+               : err;
 }
 
 /* Makes sure that a run tries to draw. */
@@ -334,6 +351,9 @@ enum assay_err web_update_run(struct web_update *update)
     }
     if (err == ASSAY_OK) {
         err = write_changes(&run, run.notes.list_stamp != 0);
+        if (err == ASSAY_OK && run.is_disk_full) {
+            err = ASSAY_E_FULL;
+        }
         if (err == ASSAY_E_REMOTE) {
             keep_unfinished(&run);
         }

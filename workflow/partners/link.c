@@ -256,7 +256,8 @@ static enum partners_reason fetch_contact(struct partners_link *link,
                                           const struct target *target,
                                           json_t **document_out)
 {
-    char path[ASSAY_ID_TEXT_MAX + sizeof("team//" PARTNERS_CONTACT_PATH)] =
+    char path[2 * (size_t)ASSAY_ID_TEXT_MAX +
+              sizeof("team//" PARTNERS_CONTACT_PATH "?heir=")] =
         PARTNERS_CONTACT_PATH;
     char id[ASSAY_ID_TEXT_MAX];
     struct answer answer = {0, NULL};
@@ -265,6 +266,12 @@ static enum partners_reason fetch_contact(struct partners_link *link,
         assay_id_format(ASSAY_ID_TEAM, target->team.hash, id);
         (void)snprintf(path, sizeof(path), "team/%s/" PARTNERS_CONTACT_PATH,
                        id);
+    }
+    if (link->heir != NULL) {
+        const size_t len = strlen(path);
+
+        assay_id_format(ASSAY_ID_NODE, link->heir->bytes, id);
+        (void)snprintf(path + len, sizeof(path) - len, "?heir=%s", id);
     }
     const enum partners_reason reason = fetch(link, path, &answer);
 
@@ -317,6 +324,8 @@ enum partners_reason partners_link_follow(struct partners_link *link,
     }
     if (reason == PARTNERS_OK) {
         reason = take_contact(link, &target, document);
+        link->has_former_node = fmt_doc_id(
+            document, "former_node", ASSAY_ID_NODE, link->former_node.bytes);
     }
     json_decref(document);
     return reason;

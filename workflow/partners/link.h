@@ -34,6 +34,11 @@ struct partners_link {
     struct partners_contact contact;
     char room[ASSAY_URL_MAX + 1]; /* Where the contact came from. */
     bool is_local;
+    /* Set it to this node to adopt a desk. A server that has handed the desk to
+     * this node then gives its own key and address. */
+    const struct assay_key *heir;
+    bool has_former_node;
+    struct assay_key former_node;
 };
 
 /* Fetches and checks the contact behind a link, as somebody has typed it. */

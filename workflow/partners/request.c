@@ -2,10 +2,14 @@
 #include "request.h"
 
 #include "protocol/rules/holding.h"
+#include "store/teams/hosted.h"
+#include "store/teams/known_nodes.h"
+#include "store/teams/restored.h"
 #include "store/teams/ties.h"
 #include "store/write/batch_end.h"
 
 #define FORMAT "assay-request/1"
+#define FOR_SERVER "server"
 
 static const char *const words[] = {[STORE_ASKS_PARTNER] = "partner",
                                     [STORE_ASKS_MEMBER] = "member",
@@ -28,12 +32,12 @@ bool partners_request_sort(struct assay_bytes word,
     return false;
 }
 
-static json_t *begin(struct fmt_doc *doc, enum store_partner_sort sort,
+static json_t *begin(struct fmt_doc *doc, const char *purpose,
                      const struct assay_id *to)
 {
     json_t *request = fmt_doc_begin(doc, FORMAT);
 
-    fmt_doc_put_word(doc, request, "for", words[sort]);
+    fmt_doc_put_word(doc, request, "for", purpose);
     fmt_doc_put_id(doc, request, "to", ASSAY_ID_TEAM, to->hash);
     return request;
 }
@@ -51,7 +55,7 @@ json_t *partners_request_new(enum store_partner_sort sort,
                              const struct assay_id *to, json_t *contact)
 {
     struct fmt_doc doc = {false};
-    json_t *request = begin(&doc, sort, to);
+    json_t *request = begin(&doc, words[sort], to);
 
     fmt_doc_put(&doc, request, "contact", contact);
     return end(&doc, request);
@@ -62,10 +66,20 @@ json_t *partners_request_new_move(const struct assay_id *to,
                                   struct assay_bytes address)
 {
     struct fmt_doc doc = {false};
-    json_t *request = begin(&doc, STORE_ASKS_MOVE, to);
+    json_t *request = begin(&doc, words[STORE_ASKS_MOVE], to);
 
     fmt_doc_put_id(&doc, request, "node", ASSAY_ID_NODE, node->bytes);
     fmt_doc_put_text(&doc, request, "address", address);
+    return end(&doc, request);
+}
+
+json_t *partners_request_new_server(const struct assay_id *desk,
+                                    json_t *contact)
+{
+    struct fmt_doc doc = {false};
+    json_t *request = begin(&doc, FOR_SERVER, desk);
+
+    fmt_doc_put(&doc, request, "contact", contact);
     return end(&doc, request);
 }
 
@@ -194,6 +208,57 @@ static enum assay_err keep(struct store_ledger *ledger,
     return err == ASSAY_E_LIMIT ? ASSAY_E_BUSY : err;
 }
 
+/* The desk record in the contact would let the node connect, if the backup had
+ * it. The node gets no more than any peer until the records are here. */
+static bool is_missed_server(struct store_view *view,
+                             const struct partners_contact *contact)
+{
+    const struct assay_contact *proved = &contact->proved;
+
+    return store_restored_state(view) != STORE_NEVER_RESTORED &&
+           store_restored_asking(view, &proved->node) == STORE_NOT_TRIED &&
+           proved->address.len > 0 && store_hosted_has(view, &proved->team) &&
+           !partners_contact_is_revoked(view, contact) &&
+           !store_known_nodes_was_removed(view, &proved->team, &proved->node);
+}
+
+static enum assay_err introduce(struct store_batch *batch,
+                                const struct assay_key *key)
+{
+    struct store_restored_node node = {.asking = STORE_NOT_TRIED};
+    size_t count = 0;
+
+    while (store_restored_next(store_batch_view(batch), &node) == ASSAY_OK) {
+        count += node.asking == STORE_INTRODUCED;
+    }
+    node = (struct store_restored_node){*key, STORE_INTRODUCED};
+    return count < STORE_REQUESTS_MAX ? store_restored_note(batch, &node)
+                                      : ASSAY_E_BUSY;
+}
+
+static enum assay_err take_server(struct store_ledger *ledger,
+                                  const json_t *request, uint64_t now_s,
+                                  bool *is_granted_out)
+{
+    struct partners_contact contact = {.proof = NULL};
+    struct store_batch *batch = NULL;
+    enum assay_err err =
+        partners_contact_read(json_object_get(request, "contact"), &contact);
+
+    if (err == ASSAY_OK) {
+        err = store_batch_begin(ledger, now_s, &batch);
+    }
+    *is_granted_out =
+        err == ASSAY_OK && is_missed_server(store_batch_view(batch), &contact);
+    if (*is_granted_out) {
+        err = store_batch_end(batch, introduce(batch, &contact.proved.node));
+    } else {
+        store_batch_abort(batch);
+    }
+    partners_contact_clear(&contact);
+    return err;
+}
+
 enum assay_err partners_request_take(struct store_ledger *ledger,
                                      const json_t *request, uint64_t now_s,
                                      bool *is_granted_out)
@@ -201,6 +266,11 @@ enum assay_err partners_request_take(struct store_ledger *ledger,
     struct partners_contact contact = {.proof = NULL};
     struct store_partner entry = {.time_s = 0};
     struct store_batch *batch = NULL;
+
+    if (assay_bytes_equal(fmt_doc_text(request, "for"),
+                          assay_bytes_of(FOR_SERVER))) {
+        return take_server(ledger, request, now_s, is_granted_out);
+    }
     enum assay_err err = read_request(request, &contact, &entry);
 
     if (err == ASSAY_OK) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Moving the desk to another server (protocol.md, 7.2).
+import { KIND, RELATION } from "../../verify/kinds.js";
 import * as drafts from "./drafts.js";
 import { need } from "./error.js";
 import { add, say } from "./holding.js";
@@ -16,16 +17,24 @@ import { overview } from "./views.js";
 const naming = (nodes, node) => nodes.filter(({ body }) => body.node === node);
 
 /**
- * Adds the new server, and signs the removal of this one. This server keeps the
- * removal until the new one lacks nothing.
+ * Adds the new server, and signs the move and the removal of this one. This
+ * server keeps both until the new one lacks nothing.
  * @type {(member: Member, to: Server, reason: string) => Promise<void>}
  */
 export async function moveTo(member, { node, address }, reason) {
   const { call, me } = member;
   need(me.role === "editor", "forbidden", "Only an editor can move the desk.");
   const here = await overview(member);
-  await say(member, drafts.node(me.team, node, address));
+  const server = await say(member, drafts.node(me.team, node, address));
   const plan = new Batch(member, await endOf(call, me));
+  /** @type {Json[]} */
+  const earlier = here.earlier_moves ?? [];
+  await plan.sign(
+    drafts.reply(KIND.move, me.team, undefined, [
+      ...drafts.naming(RELATION.movesTo, server),
+      ...earlier.flatMap(({ id }) => drafts.naming(RELATION.supersedes, id)),
+    ]),
+  );
   for (const { id } of naming(here.nodes, here.node)) {
     await add(plan, drafts.retraction(id, reason));
   }

@@ -7,7 +7,7 @@ import { decode } from "../../verify/cbor.js";
 import { formatId } from "../../verify/id.js";
 import { KIND, RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
-import { naming } from "./drafts.js";
+import { naming, reply, retraction } from "./drafts.js";
 import { DeskError, expect, need } from "./error.js";
 import { checkEntry, provenRecordOf } from "./evidence.js";
 import * as input from "./input.js";
@@ -142,6 +142,57 @@ const keeping = (member) => ({
         signRoster(member, root, "end", ({ name }) => ({ name, members: [] })),
 });
 
+/** @typedef {"partner" | "alliance"} Tie */
+
+/** @param {Member} member */
+const needEditor = ({ me }) =>
+    need(me.role === "editor", "forbidden", "Only an editor can choose partners.");
+
+/**
+ * Signs the end of a tie, if the desk has it (records.md, 15.3).
+ * @type {(member: Member, tie: Tie, id: string) => Promise<object>}
+ */
+async function separate(member, tie, id) {
+    needEditor(member);
+    /** @type {{partners: Json[], alliances: Json[]}} */
+    const { partners, alliances } = await member.call("network");
+    const joined = alliances.filter(({ is_own }) => !is_own);
+    const teams = tie === "partner" ? partners : joined.map((it) => it.keeper);
+    if (!teams.some((team) => hex(team.id) === hex(id))) {
+        return member.call("part", { for: tie, id });
+    }
+    const more = tie === "alliance" ? naming(RELATION.belongsTo, id) : [];
+    const draft = reply(KIND.separation, id, undefined, more);
+    await write(member, draft, (batch) => batch.sign(draft));
+    return {};
+}
+
+/**
+ * Retracts the separations that end a tie. The tie is first ended without a
+ * signature, so that it counts again only if the next step succeeds.
+ * @type {(member: Member, tie: Tie, id: string) => Promise<void>}
+ */
+async function reconcile(member, tie, id) {
+    const { separations = [] } = await member.call("network");
+    for (const entry of separations) {
+        const record = provenRecordOf(entry);
+        expect(record.kind === KIND.separation);
+        const leaves = named(record, RELATION.belongsTo).includes(hex(id));
+        const isMeant = named(record, RELATION.on)[0] === hex(id);
+        if (isMeant && leaves === (tie === "alliance")) {
+            await member.call("part", { for: tie, id });
+            const draft = retraction(entry.id, "Working together again.");
+            await write(member, draft, (batch) => batch.sign(draft));
+        }
+    }
+}
+
+/** @type {(member: Member, tie: Tie, url: string, id: string) => Promise<Json>} */
+async function ask(member, tie, url, id) {
+    await reconcile(member, tie, id);
+    return follow(member, "ask", { for: tie, url, id });
+}
+
 /** @param {Member} member */
 export const networking = (member) => ({
     ...keeping(member),
@@ -161,12 +212,14 @@ export const networking = (member) => ({
     /** @param {string} url */
     followLink: (url) => follow(member, "link", { url }),
     /** @type {(url: string, id: string) => Promise<Json>} */
-    askPartner: (url, id) => follow(member, "ask", { for: "partner", url, id }),
+    askPartner: (url, id) => ask(member, "partner", url, id),
     /** @type {(url: string, id: string) => Promise<Json>} */
-    joinAlliance: (url, id) =>
-        follow(member, "ask", { for: "alliance", url, id }),
+    joinAlliance: (url, id) => ask(member, "alliance", url, id),
     /** @param {string} id */
-    acceptPartner: (id) => member.call("accept", { id }),
+    async acceptPartner(id) {
+        await reconcile(member, "partner", id);
+        return member.call("accept", { id });
+    },
     /** @param {{for: string, id: string}} request */
     declineDesk: (request) =>
         member.call("part", {
@@ -175,7 +228,7 @@ export const networking = (member) => ({
             is_request: true,
         }),
     /** @param {string} id */
-    endPartner: (id) => member.call("part", { for: "partner", id }),
+    endPartner: (id) => separate(member, "partner", id),
     /** @param {string} id Of its keeper. */
-    leaveAlliance: (id) => member.call("part", { for: "alliance", id }),
+    leaveAlliance: (id) => separate(member, "alliance", id),
 });

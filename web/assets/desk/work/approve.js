@@ -31,6 +31,9 @@ const editorsOf = ({ editors }) =>
 /** @param {Json} entry Of the waiting ones. */
 export function waitsFor(entry) {
   if (entry.is_stranded) return t("waits.stranded");
+  if (entry.is_restored) {
+    return t("waits.restored", { time: when(entry.publish_at) });
+  }
   const names = eitherOf(editorsOf(entry));
   const isStuck = entry.waits_for === "signoff" && !names;
   return t(isStuck ? "waits.nobody" : `waits.${entry.waits_for}`, {

@@ -73,7 +73,9 @@ function work({ me, team, ...overview }) {
   const isMine = (entry) =>
     entry.hasRemark || entry.is_stranded
       ? entry.key === me.key
-      : entry.may_approve || (entry.waits_for === "publish" && me.may_publish);
+      : entry.may_approve ||
+        ((entry.waits_for === "publish" || entry.is_restored) &&
+          me.may_publish);
   /** @param {Json} claim */
   const isDone = (claim) =>
     publishedOn(claim).some(({ speaker }) => speaker.team === team.id);

@@ -1,0 +1,64 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "restored.h"
+
+#include "formats/text/display.h"
+#include "report.h"
+#include "store/desk/schedule.h"
+#include "store/lists.h"
+#include "store/teams/restored.h"
+
+#include <stdio.h>
+
+/* NULL if the ledger can't be read, which the command itself reports. */
+static struct store_view *view_of(const struct cli_context *context)
+{
+    struct store_view *view = NULL;
+
+    if (context->ledger == NULL ||
+        store_view_begin(context->ledger, STORE_NOW, &view) != ASSAY_OK) {
+        return NULL;
+    }
+    return view;
+}
+
+void cli_restored_warn(const struct cli_context *context)
+{
+    struct store_view *view = view_of(context);
+
+    if (view != NULL && store_restored_state(view) == STORE_BEHIND) {
+        cli_note("This ledger is from a backup, and may still have what was "
+                 "taken back since. Its node catches up when it runs. If "
+                 "nothing is missing: assay resume");
+    }
+    store_view_end(view);
+}
+
+void cli_restored_tell_hours(const struct cli_context *context)
+{
+    const struct store_list_query query = {.list = STORE_LIST_KIND,
+                                           .kind = ASSAY_KIND_SCHEDULE};
+    struct store_view *view = view_of(context);
+    struct store_schedule schedule;
+    struct store_row row;
+    char when[FMT_TIME_MAX];
+    char id[ASSAY_ID_TEXT_MAX];
+    uint64_t lsn = 0;
+    size_t count = 0;
+
+    while (view != NULL &&
+           store_list_next(view, &query, &lsn, &row) == ASSAY_OK) {
+        if (store_schedule_of(view, &row, &schedule) != ASSAY_OK ||
+            !schedule.is_restored) {
+            continue;
+        }
+        if (count++ == 0) {
+            cli_note("These set hours may have been cancelled since, so "
+                     "nothing goes out at them. To confirm one, an editor "
+                     "cancels it and sets it anew. See: assay list waiting");
+        }
+        fmt_time_words(schedule.at_s, when);
+        fmt_id_short(ASSAY_ID_RECORD, schedule.id.hash, 0, id);
+        (void)fprintf(stderr, "  %s  %s\n", id, when);
+    }
+    store_view_end(view);
+}

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * restored.h - what commands say about a ledger or a desk that came from a
+ * copy.
+ */
+#ifndef ASSAY_CLI_RESTORED_H
+#define ASSAY_CLI_RESTORED_H
+
+#include "context.h"
+
+/* Warns if the open ledger has not caught up since its restore. */
+void cli_restored_warn(const struct cli_context *context);
+
+/* Names the set hours of the open ledger that wait for an editor. */
+void cli_restored_tell_hours(const struct cli_context *context);
+
+#endif

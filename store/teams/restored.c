@@ -1,0 +1,156 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "restored.h"
+
+#include "../lists.h"
+#include "../local.h"
+
+#include <string.h>
+
+enum part { PART_STATE, PART_NODE, PART_SUSPENDED };
+
+#define KEY_SIZE (1 + ASSAY_ID_SIZE)
+
+static const uint8_t no_name[ASSAY_ID_SIZE];
+
+static struct assay_bytes key_of(enum part part, const uint8_t *name,
+                                 uint8_t out[KEY_SIZE])
+{
+    out[0] = (uint8_t)part;
+    memcpy(out + 1, name, ASSAY_ID_SIZE);
+    return (struct assay_bytes){out, KEY_SIZE};
+}
+
+/* 0 if there is no entry. */
+static uint8_t get(struct store_view *view, enum part part, const uint8_t *name)
+{
+    uint8_t key[KEY_SIZE];
+    struct assay_bytes value;
+    const enum assay_err err = store_local_get(view, STORE_LOCAL_RESTORED,
+                                               key_of(part, name, key), &value);
+
+    return err == ASSAY_OK && value.len == 1 ? value.data[0] : 0;
+}
+
+static enum assay_err put(struct store_batch *batch, enum part part,
+                          const uint8_t *name, uint8_t value)
+{
+    uint8_t key[KEY_SIZE];
+
+    return store_local_put(store_batch_view(batch), STORE_LOCAL_RESTORED,
+                           key_of(part, name, key),
+                           (struct assay_bytes){&value, 1});
+}
+
+static enum assay_err forget_nodes(struct store_view *view)
+{
+    struct store_restored_node node = {.asking = STORE_NOT_TRIED};
+    uint8_t key[KEY_SIZE];
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = store_restored_next(view, &node)) == ASSAY_OK) {
+        err = store_local_del(view, STORE_LOCAL_RESTORED,
+                              key_of(PART_NODE, node.key.bytes, key));
+    }
+    return assay_allow_not_found(err);
+}
+
+static enum assay_err suspend_all(struct store_batch *batch,
+                                  enum assay_kind kind)
+{
+    const struct store_list_query query = {.list = STORE_LIST_KIND,
+                                           .kind = kind};
+    struct store_row row;
+    uint64_t lsn = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = store_list_next(store_batch_view(batch), &query, &lsn,
+                                  &row)) == ASSAY_OK) {
+        err = store_restored_suspend(batch, &row.record.id);
+    }
+    return assay_allow_not_found(err);
+}
+
+enum assay_err store_restored_mark(struct store_batch *batch)
+{
+    enum assay_err err = forget_nodes(store_batch_view(batch));
+
+    if (err == ASSAY_OK) {
+        err = suspend_all(batch, ASSAY_KIND_SCHEDULE);
+    }
+    if (err == ASSAY_OK) {
+        err = suspend_all(batch, ASSAY_KIND_MOVE);
+    }
+    return err == ASSAY_OK ? put(batch, PART_STATE, no_name, STORE_BEHIND)
+                           : err;
+}
+
+enum assay_err store_restored_resume(struct store_batch *batch)
+{
+    return put(batch, PART_STATE, no_name, STORE_RESUMED);
+}
+
+enum store_restored_state store_restored_state(struct store_view *view)
+{
+    return (enum store_restored_state)get(view, PART_STATE, no_name);
+}
+
+enum store_asking store_restored_asking(struct store_view *view,
+                                        const struct assay_key *node)
+{
+    return (enum store_asking)get(view, PART_NODE, node->bytes);
+}
+
+enum assay_err store_restored_note(struct store_batch *batch,
+                                   const struct store_restored_node *node)
+{
+    return put(batch, PART_NODE, node->key.bytes, (uint8_t)node->asking);
+}
+
+enum assay_err store_restored_next(struct store_view *view,
+                                   struct store_restored_node *node)
+{
+    /* With a zero byte at the end: the least key behind a node's. */
+    uint8_t from[KEY_SIZE + 1] = {0};
+    struct assay_bytes key;
+    struct assay_bytes value;
+
+    (void)key_of(PART_NODE, node->key.bytes, from);
+    const enum assay_err err = store_local_next(
+        view, STORE_LOCAL_RESTORED, (struct assay_bytes){from, sizeof(from)},
+        &key, &value);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    if (key.len != KEY_SIZE || value.len != 1 ||
+        memcmp(key.data, from, KEY_SIZE) <= 0) {
+        return ASSAY_E_CORRUPT;
+    }
+    if (key.data[0] != PART_NODE) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    memcpy(node->key.bytes, key.data + 1, ASSAY_KEY_SIZE);
+    node->asking = (enum store_asking)value.data[0];
+    return ASSAY_OK;
+}
+
+const char *store_restored_reason(enum store_asking asking)
+{
+    if (asking == STORE_MIRROR_TOO_OLD) {
+        return "this mirror is too old to give anything back";
+    }
+    return asking == STORE_NOT_REACHED ? "it has not answered" : NULL;
+}
+
+enum assay_err store_restored_suspend(struct store_batch *batch,
+                                      const struct assay_id *id)
+{
+    return put(batch, PART_SUSPENDED, id->hash, 1);
+}
+
+bool store_restored_suspends(struct store_view *view, const struct assay_id *id)
+{
+    return get(view, PART_SUSPENDED, id->hash) != 0;
+}

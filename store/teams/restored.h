@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * restored.h - what a ledger notes because it was made from a backup: that it
+ * is behind, which nodes it has asked since, and which records it must not act
+ * on by itself. node/peers/catch_up.h does the catching up. Errors are those of
+ * views and batches. Not installed.
+ */
+#ifndef ASSAY_STORE_TEAMS_RESTORED_H
+#define ASSAY_STORE_TEAMS_RESTORED_H
+
+#include "../write/batch.h"
+
+/* The numbers of both are in docs/engineers/store.md. */
+enum store_restored_state { STORE_NEVER_RESTORED, STORE_BEHIND, STORE_RESUMED };
+
+enum store_asking {
+    STORE_NOT_TRIED,
+    STORE_ASKED,
+    STORE_NOT_REACHED,
+    STORE_MIRROR_TOO_OLD,
+    STORE_INTRODUCED /* It may connect, since a desk has named it. */
+};
+
+struct store_restored_node {
+    struct assay_key key;
+    enum store_asking asking;
+};
+
+/* Marks a new copy as behind, suspends its schedules and moves, and forgets
+ * whom the original has asked. */
+ASSAY_MUST_CHECK enum assay_err store_restored_mark(struct store_batch *batch);
+ASSAY_MUST_CHECK enum assay_err
+store_restored_resume(struct store_batch *batch);
+enum store_restored_state store_restored_state(struct store_view *view);
+
+enum store_asking store_restored_asking(struct store_view *view,
+                                        const struct assay_key *node);
+ASSAY_MUST_CHECK
+enum assay_err store_restored_note(struct store_batch *batch,
+                                   const struct store_restored_node *node);
+
+/* Moves to the next node; begin with zeros. ASSAY_E_NOT_FOUND. */
+ASSAY_MUST_CHECK
+enum assay_err store_restored_next(struct store_view *view,
+                                   struct store_restored_node *node);
+
+/* Why nothing was learnt from a node; NULL if that is not so. */
+const char *store_restored_reason(enum store_asking asking);
+
+/* A suspended schedule is not carried out, and a suspended move not followed.
+ */
+ASSAY_MUST_CHECK
+enum assay_err store_restored_suspend(struct store_batch *batch,
+                                      const struct assay_id *id);
+bool store_restored_suspends(struct store_view *view,
+                             const struct assay_id *id);
+
+#endif

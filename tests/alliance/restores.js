@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// A restored server learns what was taken back after its backup.
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { rmSync } from "node:fs";
+
+import { draft, hire, logIn, refuses } from "../desk/support.js";
+import { check, expectDocumented, newLedger, startNode, until } from "../driver/index.js";
+import { counted, counts, newDesk, newServer, publish } from "./servers.js";
+
+const backUp = ({ ledger }) => ledger.run("backup", "--all", `${ledger.folder}.backup`);
+
+async function restore(server, config) {
+  await server.node.kill();
+  rmSync(server.ledger.folder, { recursive: true });
+  server.ledger.run("restore", `${server.ledger.folder}.backup`);
+  await server.start(config);
+}
+
+/** The first answer that is not "try again". */
+const pageOf = (url, claim) =>
+  until("the room", async () => {
+    const answer = await fetch(`${url}claim/${claim}/`, { redirect: "manual" });
+    const text = await answer.text();
+    return answer.status !== 503 && { status: answer.status, text };
+  });
+
+const answers = (url, claim, status) =>
+  until(`status ${status}`, async () => (await pageOf(url, claim)).status === status);
+
+const hasResumed = ({ ledger }) => until("the end of the wait", () => !ledger.json("status").is_catching_up);
+const hasAskedAll = ({ ledger }) => until("all are asked", () => ledger.json("status").not_asked.length === 0);
+
+function expectShown({ ledger }, id) {
+  expectDocumented(ledger.run("show", id, "--json"));
+}
+
+async function ally(one, other) {
+  await one.ann.askPartner(other.link, other.team);
+  await other.ann.acceptPartner(one.team);
+}
+
+const north = await newServer("north");
+const south = await newServer("south");
+const harbor = await newDesk(north, "Harbor");
+const inland = await newDesk(south, "Inland");
+const dune = await newDesk(south, "Dune");
+const pier = await publish(harbor, "The pier is sinking.");
+
+await check("a separation comes back from a partner, and an editor can undo it", async () => {
+  await ally(harbor, inland);
+  await ally(harbor, dune);
+  await counts(harbor, "Dune,Harbor,Inland");
+  backUp(north);
+  await harbor.ann.endPartner(dune.team);
+  await answers(inland.link, await publish(harbor, "The tide is late."), 200);
+  await restore(north);
+  await hasResumed(north);
+  await hasAskedAll(north);
+  assert.equal(await counted(harbor), "Harbor,Inland");
+
+  harbor.ann = await logIn(north.node, harbor.ann);
+  expectShown(north, (await harbor.ann.network()).separations[0].id);
+  const again = north.ledger.attempt("partner", "add", dune.link, "--allow-private");
+  assert.match(again.stderr, /an editor has signed/);
+  await harbor.ann.askPartner(dune.link, dune.team);
+  await counts(harbor, "Dune,Harbor,Inland");
+});
+
+await check("a separation falls with its key", async () => {
+  const thief = await hire({ ...harbor, node: north.node }, "Eve", "editor", 0);
+  await thief.endPartner(dune.team);
+  await counts(harbor, "Harbor,Inland");
+  await harbor.ann.revoke(harbor.root, thief.key, { last: { [thief.grant]: null } });
+  await counts(harbor, "Dune,Harbor,Inland");
+});
+
+await check("nothing is served before a peer was waited for, and that one is listed", async () => {
+  await south.node.stop();
+  await restore(north);
+  assert.equal((await pageOf(north.url, pier)).status, 200);
+  const status = north.ledger.run("status", "--json");
+  expectDocumented(status);
+  assert.deepEqual(JSON.parse(status).not_asked.map(({ node }) => node), [south.node.id]);
+  assert.match(north.ledger.run("status"), /has not answered/);
+  await south.start();
+  await hasAskedAll(north);
+});
+
+await check("a mirror gives back checks, files, hidings and erasures", async () => {
+  const first = await newServer("first");
+  const { ledger } = first;
+  const config = `[network]\nmirror-of = ${first.node.id}@${first.url}`;
+  const mirror = await startNode(newLedger("mirror"), { config });
+  const mirrors = `[network]\nmirrors = ${mirror.id}`;
+  await first.node.stop();
+  await first.start(mirrors);
+  const coast = await newDesk(first, "Coast");
+  const hidden = await publish(coast, "The keeper sleeps.");
+  const erased = await publish(coast, "The lodger steals.");
+  backUp(first);
+  ledger.run("hide", hidden);
+  ledger.run("erase", erased, "--all", "--reason", "An order.");
+  const [page] = await coast.ann.captureFile(new Blob(["It is new. Share it!"], { type: "text/plain" }));
+  const places = [await coast.ann.place(page, { exact: "It is new." })];
+  const newer = await coast.ann.claim({ text: "It is new.", places });
+  await coast.ann.verdict({ claim: newer, rating: "false", rationale: "No.", publish: true });
+  await until("the file", async () => (await pageOf(mirror.url, newer)).text.includes("Share it!"));
+
+  await restore(first, mirrors);
+  await hasResumed(first);
+  await hasAskedAll(first);
+  assert.doesNotMatch((await pageOf(first.url, hidden)).text, /keeper sleeps/);
+  assert.doesNotMatch((await pageOf(first.url, erased)).text, /lodger/);
+  assert.match((await pageOf(first.url, newer)).text, /Share it!/);
+  coast.ann = await logIn(first.node, coast.ann);
+  await answers(mirror.url, await publish(coast, "It goes on."), 200);
+});
+
+await check("either server of a move can be restored", async () => {
+  const old = await newServer("old");
+  const next = await newServer("next");
+  const hill = await newDesk(old, "Hill");
+  const mover = await hire(hill, "Max", "editor", 0);
+  const claim = await publish(hill, "The hill is flat.");
+  await draft(hill.ann, "A secret draft.");
+  const adopt = () => once(next.ledger.spawn("host", "adopt", hill.link, "--allow-private"), "exit");
+  [old, next].forEach(backUp);
+  const adopting = adopt();
+  await mover.moveTo(await until("a request", async () => (await mover.overview()).move_requests[0]), "Moved.");
+  assert.deepEqual(await adopting, [0, null]);
+
+  await restore(next);
+  assert.deepEqual(await adopt(), [0, null]);
+  assert.ok(next.ledger.hasWords("A secret draft."));
+  const ann = await logIn(next.node, hill.ann);
+  expectShown(next, (await ann.overview()).earlier_moves[0].id);
+
+  await restore(old);
+  await answers(old.url, claim, 301);
+  assert.match(await (await fetch(`${old.url}claim/${claim}/`)).text(), /hill is flat/);
+  await refuses("moved", logIn(old.node, hill.ann));
+
+  await ann.revoke(hill.root, mover.key, { last: { [mover.grant]: null } });
+  await answers(old.url, claim, 404);
+  old.ledger.run("host", "open", hill.team);
+  await answers(old.url, claim, 200);
+});
+
+process.exit();

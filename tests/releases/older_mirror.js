@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// A released mirror follows signed decisions, and a released program reads what
+// a desk's file says about omitted teams.
+import assert from "node:assert/strict";
+import { rmSync } from "node:fs";
+import { join } from "node:path";
+
+import { newDesk, newServer, publish } from "../alliance/servers.js";
+import { Ledger, check, newLedger, startNode, until } from "../driver/index.js";
+
+const released = (name) => join(process.env.RELEASED_DIR, name);
+
+const first = await newServer("first");
+const { ledger } = first;
+const mirror = await startNode(newLedger("mirror", { program: released("assay") }), {
+  program: released("assayd"),
+  config: `[network]\nmirror-of = ${first.node.id}@${first.url}`,
+});
+const config = `[network]\nmirrors = ${mirror.id}`;
+await first.node.stop();
+await first.start(config);
+
+const team = ledger.newTeam("Harbor");
+const dune = await newDesk(first, "Dune");
+const sand = await publish(dune, "The sand is sold.");
+const run = (...words) => ledger.run("--team", team, ...words);
+run("partner", "add", dune.link, "--allow-private");
+
+const shows = (claim, words, isShown, room = "") =>
+  until(`${words}: ${isShown}`, async () => {
+    const answer = await fetch(`${mirror.url}${room}claim/${claim}/`);
+    return (await answer.text()).includes(words) === isShown && answer.status !== 503;
+  });
+
+await check("a takedown covers all wordings, until it is undone", async () => {
+  const claim = run("claim", "add", "--text", "The lodger steals.");
+  const [later] = run("claim", "correct", claim, "--text", "The lodger stole.", "--note", "A slip.").split("\n");
+  await shows(later, "lodger", true);
+  run("takedown", claim, "--reason", "An order.");
+  await shows(later, "lodger", false);
+  await shows(claim, "lodger", false);
+  run("takedown", claim, "--undo");
+  await shows(later, "lodger", true);
+});
+
+await check("a takedown of a neighbour's claim leaves the neighbour's room alone", async () => {
+  await shows(sand, "sand is sold", true);
+  run("takedown", sand, "--reason", "An order.");
+  await shows(sand, "sand is sold", false);
+  await shows(sand, "sand is sold", true, `desks/${dune.team}/`);
+  run("takedown", sand, "--undo");
+  await shows(sand, "sand is sold", true);
+});
+
+await check("an omitted team stays out of a released program's room", async () => {
+  ledger.run("room", "omit", dune.team);
+  run("desk", "backup", "harbor.desk");
+  const older = new Ledger("older", { program: released("assay") });
+  older.run("desk", "restore", "harbor.desk");
+  const node = await startNode(older, { program: released("assayd") });
+  const teams = await (await fetch(`${node.url}api/v1/teams.json`)).text();
+  assert.match(teams, /Harbor/);
+  assert.doesNotMatch(teams, /Dune/);
+});
+
+await check("a separation ends the partnership", async () => {
+  const hill = await newDesk(first, "Hill");
+  const claim = await publish(hill, "The hill is flat.");
+  run("partner", "add", hill.link, "--allow-private");
+  await shows(claim, "hill is flat", true);
+  run("partner", "remove", "Hill");
+  await shows(claim, "hill is flat", false);
+});
+
+await check("a restored node says that the mirror gave nothing back, and serves it", async () => {
+  ledger.run("backup", "--all", "kept");
+  await first.node.kill();
+  rmSync(ledger.folder, { recursive: true });
+  ledger.run("restore", "kept");
+  await first.start(config);
+  await until("the note", () => ledger.run("status").includes("too old"));
+  await shows(run("claim", "add", "--text", "It goes on."), "It goes on", true);
+});
+
+process.exit();
