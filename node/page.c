@@ -76,6 +76,17 @@ static const struct {
      "What a mirror asks for can't be read from the ledger."},
     {"mirror-starts-over", "The first node no longer has records that this "
                            "mirror has, so it copies everything anew."},
+    {"mirror-not-recovered", "What a mirror gives back after a restore can't "
+                             "be read or stored. It is asked again."},
+    {"restore-catching-up, restore-resumed",
+     "The ledger was restored, so the node asks the others first; it now "
+     "serves."},
+    {"restore-asked, restore-not-asked",
+     "The restored node has learnt what another node knows, or could not."},
+    {"desk-has-moved",
+     "The restored node has learnt that a desk has moved away."},
+    {"former-host-told", "The server from which a desk came was restored, and "
+                         "lets this node connect again."},
     {"erasure-unfinished", "Erased text is no longer sent, but is still on the "
                            "disk. The node tries again."},
     {"visit-failed", "A desk's website could not be visited, because the "

@@ -48,6 +48,17 @@ static json_t *teams_of(struct fmt_doc *doc,
             fmt_doc_add(doc, list, team_of(doc, visibility, &entry.id));
         }
     }
+    /* A desk may have brought the choice from another ledger. */
+    for (size_t index = 0; index < visibility->chosen.count; index++) {
+        const struct assay_id *team = &visibility->chosen.ids[index];
+
+        if ((store_visibility_of_team(visibility, team) &
+             STORE_SHOWS_VERDICTS) == 0 &&
+            !store_visibility_has(visibility, STORE_CHOICE_TEAM, team) &&
+            !store_visibility_has(visibility, STORE_CHOICE_HIDDEN, team)) {
+            fmt_doc_add(doc, list, team_of(doc, visibility, team));
+        }
+    }
     return list;
 }
 

@@ -59,7 +59,8 @@ static enum assay_err take_heard(struct store_view *view,
     struct store_decision theirs;
     struct assay_id desk;
 
-    if (!store_heard_read(key_of(entry), entry->value, &desk, &theirs)) {
+    if (!store_heard_read(key_of(entry), entry->value, &desk, &theirs) ||
+        theirs.value.len > ASSAY_TEXT_MAX) {
         return ASSAY_E_MALFORMED;
     }
     struct store_decision ours = {.sort = theirs.sort, .id = theirs.id};
@@ -82,6 +83,9 @@ static enum assay_err take_choice(struct store_batch *batch,
     struct store_erased note;
     size_t at = 0;
 
+    if (entry->value.len > sizeof(note.at_s) + ASSAY_TEXT_MAX) {
+        return ASSAY_E_MALFORMED;
+    }
     memcpy(key + 1, entry->key, entry->key_len);
     enum assay_err err = store_erasures_add_local(
         &notes, (struct assay_bytes){key, 1 + entry->key_len}, entry->value);
@@ -99,8 +103,7 @@ static enum assay_err take_entry(struct store_recovery *recovery,
 {
     struct store_mirror_entry *entry = &recovery->place;
 
-    if (!store_mirror_entry_read(reader, recovery->list, entry) ||
-        entry->value.len > STORE_ERASED_MAX) {
+    if (!store_mirror_entry_read(reader, recovery->list, entry)) {
         return ASSAY_E_MALFORMED;
     }
     if (!store_contents_carries(STORE_BY_RECOVERY, entry->tag, key_of(entry)) ||

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "restored.h"
 
-#include "../lists.h"
+#include "../index.h"
 #include "../local.h"
 
 #include <string.h>
@@ -55,19 +55,23 @@ static enum assay_err forget_nodes(struct store_view *view)
     return assay_allow_not_found(err);
 }
 
+/* A damaged record must not keep a backup from being restored and repaired. */
 static enum assay_err suspend_all(struct store_batch *batch,
                                   enum assay_kind kind)
 {
-    const struct store_list_query query = {.list = STORE_LIST_KIND,
-                                           .kind = kind};
+    struct store_view *view = store_batch_view(batch);
+    struct store_entry entry;
     struct store_row row;
-    uint64_t lsn = 0;
     enum assay_err err = ASSAY_OK;
 
+    store_entry_of_kind(kind, 0, &entry);
     while (err == ASSAY_OK &&
-           (err = store_list_next(store_batch_view(batch), &query, &lsn,
-                                  &row)) == ASSAY_OK) {
-        err = store_restored_suspend(batch, &row.record.id);
+           (err = store_index_seek(view, &entry)) == ASSAY_OK) {
+        if (store_view_by_lsn(view, store_entry_lsn(&entry), &row) ==
+            ASSAY_OK) {
+            err = store_restored_suspend(batch, &row.record.id);
+        }
+        store_entry_step(&entry);
     }
     return assay_allow_not_found(err);
 }

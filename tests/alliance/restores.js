@@ -88,6 +88,30 @@ await check("nothing is served before a peer was waited for, and that one is lis
   await hasAskedAll(north);
 });
 
+await check("a peer gets no words that another peer knows to be erased", async () => {
+  const source = await newServer("source");
+  const team = source.ledger.newTeam("Source");
+  const erased = source.ledger.run("claim", "add", "--text", "The pupil stole.");
+  source.ledger.run("claim", "add", "--text", "The bus is late.");
+  backUp(source);
+  const [knowing, fresh] = ["knowing", "fresh"].map((name) => newLedger(name));
+  [knowing, fresh].forEach((ledger) => ledger.run("trust", "add", team));
+  source.ledger.run("retract", erased, "--erase", "--reason", "An order.");
+  source.ledger.run("export", "--all", "-o", "source.assay");
+  knowing.run("import", "source.assay");
+  const open = { args: ["--allow", "open"] };
+  const [slow, quick] = [await startNode(knowing, open), await startNode(fresh, open)];
+
+  process.kill(slow.pid, "SIGSTOP");
+  await restore(source, `[network]\npeers = ${slow.peer}\n ${quick.peer}`);
+  await until("the envelopes", () => fresh.json("stats").records === source.ledger.json("stats").records);
+  const hasLeaked = fresh.hasWords("The pupil stole.");
+  // On a very slow machine, the node has given up on the stopped peer by now.
+  assert.ok(!hasLeaked || source.ledger.json("status").not_asked.length > 0);
+  process.kill(slow.pid, "SIGCONT");
+  await until("the other words", () => fresh.hasWords("The bus is late."));
+});
+
 await check("a mirror gives back checks, files, hidings and erasures", async () => {
   const first = await newServer("first");
   const { ledger } = first;
@@ -125,16 +149,22 @@ await check("either server of a move can be restored", async () => {
   const mover = await hire(hill, "Max", "editor", 0);
   const claim = await publish(hill, "The hill is flat.");
   await draft(hill.ann, "A secret draft.");
+  const omitted = await newDesk(old, "Omitted");
+  await ally(hill, omitted);
+  old.ledger.run("room", "omit", omitted.team);
   const adopt = () => once(next.ledger.spawn("host", "adopt", hill.link, "--allow-private"), "exit");
   [old, next].forEach(backUp);
   const adopting = adopt();
   await mover.moveTo(await until("a request", async () => (await mover.overview()).move_requests[0]), "Moved.");
   assert.deepEqual(await adopting, [0, null]);
+  assert.equal(await counted({ link: next.url }), "Hill");
 
   await restore(next);
   assert.deepEqual(await adopt(), [0, null]);
   assert.ok(next.ledger.hasWords("A secret draft."));
   const ann = await logIn(next.node, hill.ann);
+  assert.equal((await ann.network()).partners[0].name, "Omitted");
+  assert.equal(await counted({ link: next.url }), "Hill");
   expectShown(next, (await ann.overview()).earlier_moves[0].id);
 
   await restore(old);

@@ -421,6 +421,8 @@ static void no_copy_shows_more(void **state)
     use(desk, "moved");
     DESK_RUN(desk, "desk", "restore", file(desk, "desk"));
     expect_less(desk, "moved", CASE_COUNT);
+    DESK_RUN(desk, "room", "list");
+    ASSERT_CONTAINS(desk->out, "limited");
     DESK_RUN(desk, "room", "show", cases[LIMITED].subject.text);
     assert_true(counts(desk, cases[LIMITED].subject));
 }

@@ -146,7 +146,7 @@ const keeping = (member) => ({
 
 /** @param {Member} member */
 const needEditor = ({ me }) =>
-    need(me.role === "editor", "forbidden", "Only an editor can choose partners.");
+    need(me.role === "editor", "forbidden", "Only an editor chooses partners.");
 
 /**
  * Signs the end of a tie, if the desk has it (records.md, 15.3).
@@ -187,7 +187,9 @@ async function reconcile(member, tie, id) {
     }
 }
 
-/** @type {(member: Member, tie: Tie, url: string, id: string) => Promise<Json>} */
+/**
+ * @type {(member: Member, tie: Tie, url: string, id: string) => Promise<Json>}
+ */
 async function ask(member, tie, url, id) {
     await reconcile(member, tie, id);
     return follow(member, "ask", { for: tie, url, id });
