@@ -58,14 +58,17 @@ class Night:
     def __init__(self, options, build, folder):
         self.options, self.build, self.folder = options, build, folder
         self.ledger = folder / "ledger"
+        self.cpu_s = 0  # Of the last command.
         self.chance = random.Random(1)
         self.claims = [text.split() for text in texts_in(options.claims)]
         folder.mkdir(parents=True, exist_ok=True)
 
     def run(self, *words):
+        before = sum(os.times()[2:4])
         done = subprocess.run(
             [self.build / "cli/assay", "--ledger", self.ledger, *words], check=False,
             stdin=subprocess.DEVNULL, capture_output=True, text=True)
+        self.cpu_s = sum(os.times()[2:4]) - before
         # A search may find nothing, and an import may leave out twins.
         if done.returncode not in (0, 1, 5):
             raise SystemExit(f"{words}: {done.stderr}")
@@ -173,7 +176,8 @@ class Night:
         config.write_text(f"[http]\nlisten = {address}\nrequests-per-second = 1000000\n")
         with subprocess.Popen(
                 [self.build / "node/assayd", "--config", config, "--ledger", self.ledger,
-                 "--listen", "127.0.0.1:0"], stderr=subprocess.DEVNULL) as node:
+                 "--listen", "127.0.0.1:0", "--allow", "open", "--ready-file",
+                 self.folder / "ready"], stderr=subprocess.DEVNULL) as node:
             try:
                 time.sleep(3)
                 yield address, node.pid
@@ -209,9 +213,40 @@ class Night:
             status = pathlib.Path(f"/proc/{pid}/status").read_text()
             yield "the node's own memory, MB", int(status.split("RssAnon:")[1].split()[0]) / 1e3
 
+    def pages(self):
+        """Each is asked for once, in a room that hides a check."""
+        listed = json.loads(self.run("--json", "list", "claims", "--limit", "10001"))
+        hidden, *claims = (each["id"] for each in listed["records"])
+        self.run("hide", hidden)
+        with self.node() as (address, pid):
+            before = cpu_seconds(pid)
+            for claim in claims:
+                get(address, f"/claim/{claim}/")
+            yield "a new page, ms of CPU", 1e3 * (cpu_seconds(pid) - before) / len(claims)
+
+    def sync(self):
+        empty = Night(self.options, self.build, self.folder / "empty")
+        empty.run("init")
+        for team in json.loads(self.run("--json", "team", "list"))["teams"]:
+            empty.run("trust", "add", team["id"])
+        with self.node() as (_, pid):
+            ready = dict(re.findall(r"(\w+)[ =:]+(.*)", (self.folder / "ready").read_text()))
+            before = cpu_seconds(pid)
+            yield "sync into an empty ledger, s", seconds_of(
+                empty.run, "sync", f"{ready['node']}@{ready['listen']}")
+            yield "that sync at both ends, s of CPU", empty.cpu_s + cpu_seconds(pid) - before
+        yield "its records", json.loads(empty.run("--json", "stats"))["records"]
+        shutil.rmtree(empty.folder)
+
     def archive(self):
         yield "import one more archive, s", self.import_archive(
             f"more{time.time():.0f}", self.options.checks // DESKS)
+        yield "that import, s of CPU", self.cpu_s
+
+
+def cpu_seconds(pid):
+    fields = pathlib.Path(f"/proc/{pid}/stat").read_text().rsplit(")")[-1].split()
+    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
 
 def get(address, path):
@@ -229,7 +264,7 @@ def figures_of(*loads):
 
 
 def main():
-    steps = ["index", "lists", "desk", "commands", "site", "room", "archive"]
+    steps = ["index", "lists", "desk", "commands", "site", "room", "pages", "sync", "archive"]
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("old", type=pathlib.Path, help="the folder of an optimised build")
     parser.add_argument("new", type=pathlib.Path, help="the same")
