@@ -17,6 +17,7 @@ import tempfile
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 SETTINGS = (".clang-tidy", "tests/.clang-tidy")
+VERSION = "version 14.0.6"  # With which the commit has passed.
 
 
 def unique_commands(build: pathlib.Path) -> dict[str, str]:
@@ -71,7 +72,7 @@ def main() -> int:
     build, jobs = pathlib.Path(sys.argv[1]), int(sys.argv[2])
     with tempfile.TemporaryDirectory(dir=build) as folder:
         passed = pathlib.Path(folder).resolve()
-        if len(sys.argv) > 3:
+        if len(sys.argv) > 3 and VERSION in subprocess.getoutput("clang-tidy --version"):
             unpack(sys.argv[3], passed)
         with concurrent.futures.ThreadPoolExecutor(jobs) as pool:
             results = list(pool.map(lambda item: check(build, *item, passed),

@@ -16,6 +16,11 @@ struct group {
 };
 
 static const struct group changes[] = {
+    {"words-return", "Warning: this would undo a black-out of these records:",
+     "Warning: this has undone a black-out of these records:",
+     "Their words return within seven days of the black-out; later, their text "
+     "is lost. If the black-out was right, keep it among the good records, or "
+     "repeat it: assay blackout"},
     {"published",
      "Readers and partners would get these records, for good:", NULL, NULL},
     {"withdrawn", "These records would be withdrawn:",
@@ -72,6 +77,9 @@ static const struct group reasons[] = {
      "The words stay in the address of the article:",
      "Move the article, correct the verdict with its new address, and black "
      "out the words again."},
+    {"cites", "These verdicts of other checks would lose a source:",
+     "These verdicts of other checks have lost a source:",
+     "Update each, and cite the copy of that source."},
     {"final",
      "The words would stay in these reasons, which can't be withdrawn:",
      "The words stay in these reasons, which can't be withdrawn:",

@@ -43,6 +43,9 @@ enum cli_exit cli_visibility_mark(struct cli_context *context,
         publishing->held_count += draft->kind == ASSAY_KIND_RETRACT ? 0U : 1U;
         return CLI_DONE;
     case PUBLISH_MARK_NEEDS_EDITOR:
+        if (context->unsigned_fd != 0) {
+            return CLI_DONE; /* The node refuses it, with a code for the app. */
+        }
         cli_report("this would take back what is published, and your work "
                    "needs a sign-off. Nothing was saved. Ask an editor.");
         break;

@@ -54,7 +54,8 @@ static enum assay_err is_used(const struct gathering *gathering,
             !store_lsn_set_has(&gathering->parts->own, namers.lsn) &&
             (assay_record_names(record, ASSAY_REL_CITES, id) ||
              assay_record_names(record, ASSAY_REL_CAPTURE, id) ||
-             assay_record_names(record, ASSAY_REL_EDITED_FROM, id))) {
+             (record->payload.kind == ASSAY_KIND_CAPTURE &&
+              assay_record_names(record, ASSAY_REL_EDITED_FROM, id)))) {
             err = store_item_fill(gathering->view, &namers.row, false, &item);
             *is_out = err == ASSAY_OK && !item.is_retracted &&
                       item.validity.state == ASSAY_STANDS;

@@ -9,9 +9,11 @@
  */
 #include "cover.h"
 
+#include "../desk/gate.h"
 #include "../erased.h"
 #include "../lists.h"
 #include "lineage.h"
+#include "protocol/rules/publication.h"
 
 struct question {
     struct store_visibility *visibility;
@@ -155,6 +157,71 @@ static void look_at_wordings(struct question *question,
     store_lineage_clear(&all);
 }
 
+static bool is_private_file(struct question *question,
+                            const struct assay_record *record)
+{
+    bool is_public = false;
+
+    return record->payload.kind == ASSAY_KIND_CAPTURE &&
+           is_ok(question,
+                 store_gate_shows(question->visibility->view, STORE_ANYBODY,
+                                  record, &is_public)) &&
+           !is_public;
+}
+
+/* Finds the record of which this one is a copy, unless that is the private
+ * original of a file. */
+static bool find_original(struct question *question,
+                          const struct assay_record *copy,
+                          struct store_row *original_out)
+{
+    const struct assay_id *id = assay_record_about(copy, ASSAY_REL_EDITED_FROM);
+    struct assay_id teams[2];
+
+    return id != NULL &&
+           is_ok(question, store_view_by_id(question->visibility->view, id,
+                                            original_out)) &&
+           original_out->record.payload.kind == copy->payload.kind &&
+           !is_private_file(question, &original_out->record) &&
+           find_team(question->visibility, copy, &teams[0]) &&
+           find_team(question->visibility, &original_out->record, &teams[1]) &&
+           assay_id_equal(&teams[0], &teams[1]);
+}
+
+/* A black-out must not bring back what was hidden, erased or taken down, nor
+ * make a stolen key's words the desk's. A claim's wordings have their own rule.
+ */
+static void look_at_originals(struct question *question,
+                              const struct assay_record *record)
+{
+    struct store_visibility *visibility = question->visibility;
+    struct assay_validity *validity = NULL;
+    struct store_erased erased;
+    struct store_row rows[2];
+
+    for (size_t step = 0; step < ASSAY_ORIGINALS_MAX &&
+                          find_original(question, record, &rows[step % 2]);
+         step++) {
+        const uint64_t copied_s = record->payload.time_s;
+
+        record = &rows[step % 2].record;
+        if (store_visibility_judge(visibility, record, &validity).state !=
+            ASSAY_STANDS) {
+            set_hidden(&question->cover, &record->id, copied_s);
+        }
+        if (record->payload.kind == ASSAY_KIND_CLAIM) {
+            continue;
+        }
+        look_for_hiding(question, &record->id);
+        look_for_takedowns(question, &record->id);
+        if (is_ok(question,
+                  store_erased_get(visibility->view, &record->id, &erased)) &&
+            erased.order == STORE_ORDER_ERASE && erased.at_s < copied_s) {
+            set_hidden(&question->cover, &record->id, erased.at_s);
+        }
+    }
+}
+
 static void look_at(struct question *question,
                     const struct assay_record *record)
 {
@@ -173,6 +240,7 @@ static void look_at(struct question *question,
     } else if (store_takedown_fits(record->payload.kind)) {
         look_for_takedowns(question, &record->id);
     }
+    look_at_originals(question, record);
     for (size_t index = 0; index < record->payload.about_count; index++) {
         const struct assay_about *about = &record->payload.about[index];
 

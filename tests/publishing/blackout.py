@@ -23,7 +23,7 @@ def draft_check(desk):
                     "--speaker", "Zora Quill's aunt", "--topic", "Zora Quill",
                     "--capture", capture, "--quote", "Pupil ZORA Quill took the bus.")
     source = desk.by("ben", "source", "add", claim, "--stance", "refutes", "--capture",
-                     capture, "--quote", "Quill was at home.")
+                     capture, "--quote", "Quill was at home.", "--note", "Alibi")
     desk.by("ben", "source", "add", claim, "--stance", "context", "--url",
             "https://b.example/", "--note", "Timetable")
     return claim, write_verdict(desk, claim, "false", "Zora Quill was ill.", "--cite", source)
@@ -73,6 +73,8 @@ def a_published_check_keeps_its_verdict_and_address(folder, _):
     desk.by("harbor", "blackout", claim, "--words", "aunt")
     expect_whole(desk, claim)
     same(feed_entries(desk), entries)
+    desk.by("cyd", "retract", current, "--all", "--erase", "--reason", "An order.")
+    same(found_in(desk.export(), {BAR, "Timetable"}), set())
 
 
 def a_draft_stays_a_draft(folder, _):
@@ -114,7 +116,7 @@ def what_is_hidden_stays_hidden(folder, _):
     claim = desk.add_claim("Zora Quill took the bus.")
     desk.add_verdict(claim, "false", "It was parked.")
     source = desk.run("source", "add", claim, "--stance", "context", "--url",
-                      "https://b.example/", "--note", "Wombat")
+                      "https://b.example/", "--note", "Wombat saw Zora Quill.")
     desk.run("hide", source)
     current = desk.run("blackout", claim, *NAME)
     same(found_in(site_of(desk), {"Wombat", "parked"}), {"parked"})
@@ -123,6 +125,54 @@ def what_is_hidden_stays_hidden(folder, _):
     same(found_in(site_of(desk), {"Wombat", "parked"}), set())
     desk.run("hide", current, "--all", "--undo")
     same(found_in(site_of(desk), {"Wombat", "parked"}), {"parked"})
+
+
+def a_partners_choices_hold_for_the_copies(folder, _):
+    desk = staffed_desk(folder)
+    claim, verdict = draft_check(desk)
+    desk.by("cyd", "endorse", verdict)
+    source, = desk.json("chain", claim)["verdicts"][0]["cites"]
+    partner = new_reader(desk, "partner")
+    partner.run("import", desk.export())
+    partner.run("hide", verdict)
+    partner.run("erase", source, "--reason", "An order.")
+    next_second()
+    desk.by("harbor", "blackout", claim, *NAME)
+    partner.run("import", desk.export())
+    same(found_in(site_of(partner), {"was ill", "Alibi"}), set())
+    partner.run("hide", verdict, "--undo")
+    same(found_in(site_of(partner), {"was ill", "Alibi"}), {"was ill"})
+
+
+def revocations_reach_through_a_blackout(folder, _):
+    desk = staffed_desk(folder, options=())
+    claim = desk.add_claim("Zora Quill took the bus.", by="harbor")
+    desk.add_verdict(claim, "true", "Wombat", by="ben")
+    desk.by("cyd", "blackout", claim, *NAME)
+    said = desk.by("harbor", "team", "revoke", "cyd", "--nothing-good", "--dry-run")
+    check("would undo a black-out" in said, said)
+    desk.by("harbor", "team", "revoke", "ben", "--nothing-good")
+    same(found_in(site_of(desk), {"Wombat", "took the bus"}), {"took the bus"})
+
+
+def a_draft_wording_stays_with_its_check(folder, _):
+    desk = staffed_desk(folder)
+    claim, _ = published(desk, "A pupil took the bus.", "false")
+    desk.by("ben", "claim", "correct", claim, "--text", "Zora Quill took the tram.")
+    desk.by("cyd", "publish", desk.by("ben", "blackout", claim, *NAME))
+    check(f"{BAR} took the tram" in title_of(desk, claim), title_of(desk, claim))
+
+
+def another_check_keeps_its_source_or_is_named(folder, _):
+    desk = new_desk(folder)
+    claim, other = desk.add_claim("Zora Quill took the bus."), desk.add_claim("It rains.")
+    source = desk.run("source", "add", claim, "--stance", "context", "--url",
+                      "https://b.example/", "--note", "Wombat")
+    citing = desk.add_verdict(other, "true", "So.", "--cite", source)
+    desk.run("blackout", claim, *NAME)
+    same(found_in(site_of(desk) / "claim" / other, {"Wombat", "blacked out"}), {"Wombat"})
+    stays = desk.json("blackout", claim, "--words", "Wombat", "--dry-run")["stays"]
+    same([(each["id"], each["reason"]) for each in stays], [(citing, "cites")])
 
 
 def it_lists_what_it_cannot_reach(folder, _):
@@ -188,6 +238,10 @@ main([
     a_draft_correction_stays_a_draft,
     earlier_versions_lose_the_words,
     what_is_hidden_stays_hidden,
+    a_partners_choices_hold_for_the_copies,
+    revocations_reach_through_a_blackout,
+    a_draft_wording_stays_with_its_check,
+    another_check_keeps_its_source_or_is_named,
     it_lists_what_it_cannot_reach,
     an_import_does_not_bring_the_words_back,
     publishing_warns,

@@ -42,6 +42,10 @@ static const char *change_of(const struct store_item *before,
     if (before->is_waiting != after->is_waiting) {
         return after->is_waiting ? "unpublished" : "published";
     }
+    if (before->is_blacked_out && !after->is_blacked_out &&
+        !after->row->is_erased) {
+        return "words-return";
+    }
     const bool is_back = stands(before) != stands(after) ||
                          before->is_retracted != after->is_retracted ||
                          before->row->is_erased != after->row->is_erased;

@@ -7,7 +7,7 @@
  * again with bars in their place, and the original is retracted and erased. A
  * copy has a new id, so the parts that name the original are copied, too. Parts
  * that no longer count, such as a corrected verdict, are only erased. A copy of
- * a draft is a draft, and a copy of something hidden is taken down.
+ * a draft is a draft, and rooms hide a copy with its original.
  *
  * gather.c lists the parts, plan.c decides what becomes of each, and write.c
  * makes the records with the content of rewrite.c and files.c. The caller
@@ -19,7 +19,8 @@
 #include "protocol/buffer.h"
 #include "store/write/author.h"
 
-/* A record that has the words, or may have them, and is not changed. */
+/* A record that has the words, may have them, or loses a source, and is not
+ * changed. */
 struct blackout_remainder {
     struct assay_id id;
     const char *reason; /* As in docs/engineers/json.md; static. */

@@ -4,6 +4,7 @@
 
 #include "notes.h"
 #include "store/chain/chain.h"
+#include "store/desk/stage.h"
 #include "store/refs.h"
 #include "system/array.h"
 
@@ -168,8 +169,13 @@ static bool names_copied(const struct step *step)
         const struct blackout_part *other =
             blackout_part_of(step->blackout, &payload->about[i].id);
 
-        if (other != NULL && other->is_copied &&
-            payload->about[i].relation != ASSAY_REL_EDITED_FROM) {
+        if (other == NULL || !other->is_copied ||
+            payload->about[i].relation == ASSAY_REL_EDITED_FROM) {
+            continue;
+        }
+        /* Readers find a source on any published wording. */
+        if (payload->kind != ASSAY_KIND_SOURCE ||
+            other->kind != ASSAY_KIND_CLAIM || other->is_draft) {
             return true;
         }
     }
@@ -198,12 +204,35 @@ static void decide_note(const struct step *step)
     part->is_erased = part->has_words;
 }
 
+/* Lists the desk's verdicts on other claims that cite a source. */
+static void list_citing(const struct step *step)
+{
+    struct blackout *blackout = step->blackout;
+    struct store_stage stage;
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    while (blackout_is_ok(blackout,
+                          store_refs_next(step->view, &step->part->id,
+                                          ASSAY_KIND_VERDICT, &lsn, &row))) {
+        const struct blackout_remainder citing = {row.record.id, "cites", true};
+
+        if (blackout_part_of(blackout, &citing.id) == NULL &&
+            blackout_is_ok(blackout,
+                           store_stage_of(step->view, &row, &stage)) &&
+            !stage.is_dropped &&
+            assay_id_equal(&stage.author->team, &blackout->by.team)) {
+            SYSTEM_ARRAY_ADD(&blackout->remainders, citing);
+        }
+    }
+}
+
 static void decide_statement(const struct step *step)
 {
     struct blackout_part *part = step->part;
     const bool is_only_its_authors =
         part->kind == ASSAY_KIND_ENDORSE || part->kind == ASSAY_KIND_SCHEDULE;
-    /* A takedown of its copy would reach the current wording. */
+    /* Hiding passes to later wordings, and would do so through its copy. */
     const bool is_hidden_wording =
         part->kind == ASSAY_KIND_CLAIM && part->is_covered;
     /* It tells when and why the claim was reworded. */
@@ -215,6 +244,9 @@ static void decide_statement(const struct step *step)
                       !is_hidden_wording &&
                       (part->has_words || names_copied(step));
     part->is_erased = part->has_words || (part->is_copied && !is_history);
+    if (part->is_erased && part->kind == ASSAY_KIND_SOURCE) {
+        list_citing(step);
+    }
     if (part->is_live &&
         blackout_is_in_article_address(step->blackout, step->record)) {
         leave(step, "address");
@@ -259,7 +291,6 @@ static enum blackout_refusal refusal_of(const struct blackout *blackout)
         changes_any |= part->is_erased || part->is_copied;
         needs_editor |=
             part->is_erased && !(part->is_draft && part->is_signers);
-        needs_editor |= part->is_copied && part->is_covered;
         signs_verdict |= part->is_copied && !part->is_draft &&
                          part->kind == ASSAY_KIND_VERDICT;
     }

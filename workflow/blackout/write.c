@@ -61,14 +61,16 @@ static void sign_text(struct blackout *blackout, struct store_draft *record,
                                        .note.text = text});
 }
 
-/* The copy of an edited file keeps the way to the desk's original. */
+/* The copy of an edited file keeps the way to the desk's original, unless it
+ * has to stay hidden with the file that it replaces. */
 static void copy_about(struct blackout *blackout,
                        const struct blackout_part *part,
                        const struct assay_record *old, struct store_draft *copy)
 {
     const struct blackout_part *original = blackout_part_of(
         blackout, assay_record_about(old, ASSAY_REL_EDITED_FROM));
-    const bool has_original = original != NULL && original->is_original;
+    const bool has_original =
+        original != NULL && original->is_original && !part->is_covered;
 
     add_about(blackout, copy, ASSAY_REL_EDITED_FROM,
               has_original ? original->id : part->id);
@@ -134,10 +136,6 @@ static void copy(struct blackout *blackout, struct store_batch *batch,
         record = reply(blackout, ASSAY_KIND_LINK, part->copy, false);
         add_about(blackout, &record, ASSAY_REL_REPLACES, part->id);
         add_about(blackout, &record, ASSAY_REL_EDITED_FROM, part->id);
-        sign_text(blackout, &record, ASSAY_BYTES_NONE);
-    }
-    if (part->is_covered) {
-        record = reply(blackout, ASSAY_KIND_TAKEDOWN, part->copy, false);
         sign_text(blackout, &record, ASSAY_BYTES_NONE);
     }
 }

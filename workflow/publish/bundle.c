@@ -39,6 +39,7 @@ static bool leads_outside(struct store_view *view,
         const struct assay_id *id = &link->about[i].id;
 
         if (!assay_id_equal(id, claim) &&
+            link->about[i].relation != ASSAY_REL_EDITED_FROM &&
             (store_stage_find(view, id, &row, &stage) != ASSAY_OK ||
              stage.waits)) {
             return false;

@@ -45,10 +45,7 @@ const guard = ({ records, has_more }) => (kind, record) => {
     has_more || records.some((/** @type {Json} */ it) => hex(it.id) === id);
   if (kind === "retract") return named(record, RELATION.on).every(wasShown);
   if (INSIDE.includes(kind)) return named(record, RELATION.heldFor).length > 0;
-  return (
-    kind === "takedown" ||
-    (COPIED.includes(kind) && named(record, RELATION.editedFrom).length > 0)
-  );
+  return COPIED.includes(kind) && named(record, RELATION.editedFrom).length > 0;
 };
 
 /** @param {Member} member */

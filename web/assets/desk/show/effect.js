@@ -13,13 +13,13 @@ import { savedButton } from "./saved.js";
 
 const NAME_MAX = 90;
 const CHANGES = [
-  "blacked-out",
+  "words-return", "blacked-out",
   "erased", "voided", "withdrawn", "unpublished", "restored", "published",
   "taken-down", "shown-again",
 ];
 const REASONS = [
   "left-out", "shared", "other-desk", "draft",
-  "unread", "original", "other-check", "address", "final", "missing",
+  "unread", "original", "other-check", "address", "cites", "final", "missing",
 ];
 
 // Notes have JSON for a text, and the others say nothing to a journalist.
