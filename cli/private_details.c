@@ -6,21 +6,28 @@
 #include "report.h"
 #include "workflow/blackout/warnings.h"
 
+static const char *explanation_of(struct assay_bytes sort)
+{
+    if (assay_ascii_is(sort, "phone")) {
+        return "looks like a phone number. If it is private, see: assay help "
+               "blackout";
+    }
+    if (assay_ascii_is(sort, "taken-down")) {
+        return "is the article of a check that is taken down. See: assay room "
+               "list";
+    }
+    return "was blacked out elsewhere in this check. See: assay help blackout";
+}
+
 void cli_private_details_tell(const json_t *warnings)
 {
     for (size_t i = 0; i < json_array_size(warnings); i++) {
         const json_t *warning = json_array_get(warnings, i);
-        const bool is_phone =
-            assay_ascii_is(fmt_doc_text(warning, "sort"), "phone");
 
-        cli_note("Warning: the %s has \"%s\", which %s.",
+        cli_note("Warning: the %s has \"%s\", which %s",
                  json_string_value(json_object_get(warning, "kind")),
                  json_string_value(json_object_get(warning, "words")),
-                 is_phone ? "looks like a phone number"
-                          : "was blacked out elsewhere in this check");
-    }
-    if (json_array_size(warnings) > 0) {
-        cli_note("If that is private: assay blackout CLAIM --words WORDS");
+                 explanation_of(fmt_doc_text(warning, "sort")));
     }
 }
 

@@ -100,7 +100,8 @@ struct import_entry {
 enum import_removal {
     IMPORT_ERASED = 1,
     IMPORT_COVERED = 2, /* Taken down or hidden. */
-    IMPORT_BLACKED_OUT = 4
+    IMPORT_BLACKED_OUT = 4,
+    IMPORT_ALIKE = 8 /* The row only resembles such a check. */
 };
 
 /* All that has one key. */
@@ -135,7 +136,7 @@ struct import_job {
     struct store_lsn_set undone;  /* Records of imports that were taken back. */
     struct store_visibility room; /* These four are removed_checks.c's. */
     struct import_covered *covered;
-    struct assay_buffer blacked_out; /* In checks without an address. */
+    struct assay_buffer blacked_out; /* The phrases of all such checks. */
     bool has_removals;
     struct workflow_check held;
     struct fmt_folded folded;

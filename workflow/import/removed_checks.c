@@ -13,12 +13,14 @@
 /* Bytes by which mending a word or two changes a claim. */
 #define MENDED_MAX 16
 
-/* A covered check without an address, which only its words can identify. */
+/* The words of a removed check, which know a row with another address or none.
+ */
 struct import_covered {
     struct import_covered *next;
     const struct import_known *known;
     struct assay_bytes claim;
     enum assay_rating rating;
+    bool has_address;
 };
 
 static bool has_found(struct import_job *job, enum assay_err err)
@@ -36,6 +38,17 @@ static void note_key(struct import_job *job, const struct assay_id *key,
         slot->removals |= removal;
     }
     job->has_removals = true;
+}
+
+/* Erasing a check does not lift its takedown. */
+static unsigned removal_of_erased(struct import_job *job,
+                                  const struct assay_id *id)
+{
+    struct store_cover cover;
+
+    (void)store_cover_find_id(&job->room, id, &cover);
+    fmt_table_fail(&job->table, job->room.err);
+    return cover.is_taken_down ? IMPORT_COVERED : IMPORT_ERASED;
 }
 
 /* Whether a retraction is the team's, and has done what it asks for. */
@@ -75,7 +88,10 @@ void import_removed_begin(struct import_job *job, struct store_view *view)
            has_found(job, store_list_next(view, &query, &lsn, &row))) {
         if (assay_erased_article_read(&row.record, &article) &&
             has_erased(job, &row)) {
-            note_key(job, &article, IMPORT_ERASED);
+            note_key(
+                job, &article,
+                removal_of_erased(
+                    job, assay_record_about(&row.record, ASSAY_REL_ERASES)));
         }
     }
 }
@@ -99,7 +115,8 @@ static void note_words(struct import_job *job, const struct import_known *known)
 
     if (covered != NULL) {
         *covered = (struct import_covered){
-            job->covered, known, check->texts[FMT_CHECK_CLAIM], check->rating};
+            job->covered, known, check->texts[FMT_CHECK_CLAIM], check->rating,
+            check->texts[FMT_CHECK_URL].len > 0};
         job->covered = covered;
     }
 }
@@ -132,34 +149,14 @@ unsigned import_removed_note(struct import_job *job,
     } else {
         return 0;
     }
-    if (held->check.texts[FMT_CHECK_URL].len > 0) {
-        note_held(job, IMPORT_MARK_ARTICLE, removal);
-    } else if (known != NULL) {
+    note_held(job, IMPORT_MARK_ARTICLE, removal);
+    if (known != NULL) {
         note_words(job, known);
         blackout_phrases_of(job->room.view, &job->team, &held->row,
                             &job->blacked_out);
         fmt_table_fail(&job->table, assay_buffer_err(&job->blacked_out));
     }
     return removal;
-}
-
-/* The removal of the check whose mended version this may be. */
-static unsigned removal_by_likeness(struct import_job *job,
-                                    const struct fmt_check *check)
-{
-    const struct assay_bytes claim = check->texts[FMT_CHECK_CLAIM];
-
-    for (const struct import_covered *covered = job->covered; covered != NULL;
-         covered = covered->next) {
-        if (!covered->known->is_matched && covered->rating == check->rating &&
-            claim.len <= covered->claim.len + MENDED_MAX &&
-            covered->claim.len <= claim.len + MENDED_MAX &&
-            import_identity_likeness(job, claim, covered->claim) >=
-                IMPORT_CLOSE) {
-            return covered->known->removal;
-        }
-    }
-    return 0;
 }
 
 static bool has_blacked_out_words(const struct import_job *job,
@@ -172,6 +169,33 @@ static bool has_blacked_out_words(const struct import_job *job,
         has = fmt_phrases_are_in(&job->blacked_out, check->texts[i]);
     }
     return has;
+}
+
+/* What follows for a new row from its likeness to one removed check. Bars make
+ * a claim less alike, but then the row has the words. */
+static unsigned removal_like(struct import_job *job,
+                             const struct fmt_check *check,
+                             const struct import_covered *covered)
+{
+    const struct assay_bytes claim = check->texts[FMT_CHECK_CLAIM];
+    const unsigned removal = covered->known->removal;
+    const bool has_no_address =
+        !covered->has_address && check->texts[FMT_CHECK_URL].len == 0;
+
+    if (removal == IMPORT_BLACKED_OUT &&
+        (has_no_address || import_identity_likeness(
+                               job, claim, covered->claim) >= IMPORT_RELATED) &&
+        has_blacked_out_words(job, check)) {
+        return removal;
+    }
+    if (covered->known->is_matched ||
+        claim.len > covered->claim.len + MENDED_MAX ||
+        covered->claim.len > claim.len + MENDED_MAX ||
+        import_identity_likeness(job, claim, covered->claim) < IMPORT_CLOSE) {
+        return 0;
+    }
+    return has_no_address && covered->rating == check->rating ? removal
+                                                              : IMPORT_ALIKE;
 }
 
 static unsigned removal_by(struct import_job *job,
@@ -188,9 +212,13 @@ static unsigned removal_by(struct import_job *job,
     if (slot != NULL) {
         return slot->removals;
     }
-    return has_found(job, import_mark_find(job->room.view, &key))
-               ? IMPORT_ERASED
-               : 0;
+    struct store_mark_value mark;
+
+    if (!has_found(job, import_mark_find(job->room.view, &key)) ||
+        !has_found(job, store_import_find_mark(job->room.view, &key, &mark))) {
+        return 0;
+    }
+    return removal_of_erased(job, &mark.record);
 }
 
 static unsigned removals_of(struct import_job *job,
@@ -202,12 +230,15 @@ static unsigned removals_of(struct import_job *job,
 
     if (entry->known != NULL) {
         removals = entry->known->removal;
-    } else if (!has_address) {
-        removals = removal_by_likeness(job, check);
+    }
+    for (const struct import_covered *covered = job->covered;
+         entry->known == NULL && covered != NULL; covered = covered->next) {
+        removals |= removal_like(job, check, covered);
     }
     removals |=
         removal_by(job, check, IMPORT_MARK_ARTICLE) & IMPORT_BLACKED_OUT;
-    if (has_blacked_out_words(job, check)) {
+    if (entry->known != NULL && !has_address &&
+        has_blacked_out_words(job, check)) {
         removals |= IMPORT_BLACKED_OUT;
     }
     if (entry->known != NULL || !has_address) {
@@ -234,6 +265,11 @@ void import_removed_keep_out(struct import_job *job, struct import_entry *entry)
         entry->status = IMPORT_ROW_STATUS_KEPT_OUT;
         entry->remark = "This row may bring back words that were blacked out. "
                         "To import it anyway, add --force.";
+    } else if (removals == IMPORT_ALIKE && !job->is_forced) {
+        entry->status = IMPORT_ROW_STATUS_KEPT_OUT;
+        entry->remark =
+            "This claim is much like one that is taken down, hidden or blacked "
+            "out here. If it is another check, add --force.";
     } else if (removals != 0 && !job->is_forced) {
         entry->status = IMPORT_ROW_STATUS_KEPT_OUT;
         entry->remark =

@@ -377,6 +377,48 @@ static void erasing_an_import_takes_its_corrections_along(void **state)
     assert_null(desk_body(desk, verdict).data);
 }
 
+static void a_takedown_holds_if_words_and_address_change(void **state)
+{
+    static const char *const rows[] = {
+        ROW(MENDED, ""), ROW(MENDED, ARTICLE "#top"),
+        ROW(MENDED, ARTICLE "-new"), HEADER MENDED ",True,,It was taken.\n"};
+    struct desk *desk = *state;
+    const struct check check = write_check(desk);
+
+    DESK_RUN(desk, "takedown", check.claim.text);
+    for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
+        assert_string_equal(desk_import(desk, rows[i], OWN), "kept-out");
+    }
+    DESK_RUN(desk, "erase", check.claim.text, "--all", "--reason", "An order.");
+    desk->is_forced = true;
+    assert_string_equal(desk_import(desk, ROW(WORDS, ARTICLE), OWN),
+                        "kept-out");
+}
+
+static void a_blackout_holds_if_words_and_address_change(void **state)
+{
+    struct desk *desk = *state;
+
+    DESK_RUN(desk, "blackout", write_check(desk).claim.text, "--words",
+             "Zora Quill");
+    assert_string_equal(desk_import(desk, ROW(MENDED, ""), OWN), "kept-out");
+    assert_string_equal(desk_import(desk, ROW(MENDED, ARTICLE "-new"), OWN),
+                        "kept-out");
+    assert_string_equal(
+        desk_import(desk, ROW("Mayor Zora Quill has raised taxes", ARTICLE "2"),
+                    OWN),
+        "new");
+}
+
+static void writing_the_article_anew_gives_a_warning(void **state)
+{
+    struct desk *desk = *state;
+
+    DESK_RUN(desk, "takedown", write_check(desk).claim.text);
+    (void)write_check(desk);
+    ASSERT_CONTAINS(desk->messages, "the article of a check");
+}
+
 static void hear_erasure(struct desk *desk, struct desk_id record)
 {
     const struct assay_key node = {{7}};
@@ -430,6 +472,9 @@ static void the_operator_ends_the_time_aside(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        DESK_TEST(a_takedown_holds_if_words_and_address_change),
+        DESK_TEST(a_blackout_holds_if_words_and_address_change),
+        DESK_TEST(writing_the_article_anew_gives_a_warning),
         DESK_TEST(a_takedown_covers_all_wordings_until_it_is_undone),
         DESK_TEST(only_an_editors_apart_frees_a_wording),
         DESK_TEST(a_takedown_falls_with_its_key),
