@@ -67,7 +67,8 @@ class Night:
         before = sum(os.times()[2:4])
         done = subprocess.run(
             [self.build / "cli/assay", "--ledger", self.ledger, *words], check=False,
-            stdin=subprocess.DEVNULL, capture_output=True, text=True)
+            stdin=subprocess.DEVNULL, capture_output=True, text=True,
+            env={**os.environ, "PATH": f"{self.build}/node:{os.environ['PATH']}"})
         self.cpu_s = sum(os.times()[2:4]) - before
         # A search may find nothing, and an import may leave out twins.
         if done.returncode not in (0, 1, 5):
