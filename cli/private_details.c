@@ -6,28 +6,42 @@
 #include "report.h"
 #include "workflow/blackout/warnings.h"
 
-static const char *explanation_of(struct assay_bytes sort)
+static void tell(const json_t *warning)
 {
+    const struct assay_bytes sort = fmt_doc_text(warning, "sort");
+    const char *kind = json_string_value(json_object_get(warning, "kind"));
+    const char *words = json_string_value(json_object_get(warning, "words"));
+
     if (assay_ascii_is(sort, "phone")) {
-        return "looks like a phone number. If it is private, see: assay help "
-               "blackout";
+        cli_note("Warning: the %s has \"%s\", which looks like a phone number. "
+                 "If it is private, see: assay help blackout",
+                 kind, words);
+    } else if (assay_ascii_is(sort, "taken-down")) {
+        cli_note("Warning: %s is the article of a check that is taken down. "
+                 "See: assay room list",
+                 words);
+    } else if (assay_ascii_is(sort, "alike")) {
+        cli_note("Warning: a %s keeps something like \"%s\", with other "
+                 "accents or inside a longer word. Black out that form, too.",
+                 kind, words);
+    } else if (assay_ascii_is(sort, "not-found")) {
+        cli_note("Warning: \"%s\" is nowhere in this check. Is it spelt right?",
+                 words);
+    } else if (assay_ascii_is(sort, "new-author")) {
+        cli_note(
+            "Warning: a colleague's draft verdict becomes yours. It then needs "
+            "as many sign-offs as your own work, which may be none.");
+    } else {
+        cli_note("Warning: the %s has \"%s\", which was blacked out elsewhere "
+                 "in this check. See: assay help blackout",
+                 kind, words);
     }
-    if (assay_ascii_is(sort, "taken-down")) {
-        return "is the article of a check that is taken down. See: assay room "
-               "list";
-    }
-    return "was blacked out elsewhere in this check. See: assay help blackout";
 }
 
 void cli_private_details_tell(const json_t *warnings)
 {
     for (size_t i = 0; i < json_array_size(warnings); i++) {
-        const json_t *warning = json_array_get(warnings, i);
-
-        cli_note("Warning: the %s has \"%s\", which %s",
-                 json_string_value(json_object_get(warning, "kind")),
-                 json_string_value(json_object_get(warning, "words")),
-                 explanation_of(fmt_doc_text(warning, "sort")));
+        tell(json_array_get(warnings, i));
     }
 }
 

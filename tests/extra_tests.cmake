@@ -104,6 +104,7 @@ set(ASSAY_EXTRA_TESTS
   node_sync
   proof_size
   prove
+  publishing_blackout
   publishing_parts
   reading_js
   reading_quotes

@@ -125,13 +125,12 @@ static enum cli_exit print_answer(const struct cli_context *context,
 enum cli_exit cli_blackout_add_words(struct blackout *blackout,
                                      const char *words)
 {
-    if (blackout->phrases.len / sizeof(struct fmt_phrase) ==
-        CLI_BLACKOUT_PHRASES_MAX) {
+    if (blackout->words_count == CLI_BLACKOUT_PHRASES_MAX) {
         cli_report("black out at most %d names or numbers at once.",
                    CLI_BLACKOUT_PHRASES_MAX);
         return CLI_USAGE;
     }
-    if (!fmt_phrases_add(&blackout->phrases, assay_bytes_of(words))) {
+    if (!blackout_add_words(blackout, assay_bytes_of(words))) {
         cli_report(
             "the words must have a letter or a digit, and at most %d bytes.",
             FMT_PHRASE_MAX);

@@ -58,10 +58,11 @@ static enum cli_exit run(struct cli_context *context,
     if (code == CLI_DONE) {
         cli_print_id(ASSAY_ID_CLAIM, blackout.claim.hash);
         cli_erasing_warn(context);
-        cli_note("Other ledgers are asked to erase the old texts. Your team's "
-                 "own keep them aside, unseen, for seven days. Assay can't "
-                 "reach your website, backups, or what people have copied. If "
-                 "you serve static files, write them again with assay site.");
+        cli_note("Ledgers that still sync with yours erase the old texts. Your "
+                 "team's own keep them aside, unseen, for seven days.");
+        cli_note(
+            "Assay can't reach former partners, backups, or copies outside "
+            "Assay. If you serve static files, run assay site again.");
     }
     blackout_clear(&blackout);
     cli_signer_clear(&signer);

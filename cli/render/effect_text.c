@@ -57,7 +57,8 @@ static const struct group reasons[] = {
      "To remove one anyway, run the command with its id."},
     {"other-desk", "These would stay, because they are another desk's:",
      "These stay, because they are another desk's:",
-     "Ask that desk, or take one off your own pages: assay hide RECORD"},
+     "Ask that desk, or take one off your own pages with assay takedown or "
+     "with: assay hide RECORD"},
     {"draft", "These drafts would stay in the desk:",
      "These drafts stay in the desk:", NULL},
     {"unread",

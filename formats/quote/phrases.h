@@ -37,6 +37,10 @@ void fmt_phrases_find(const struct assay_buffer *phrases,
 bool fmt_phrases_are_in(const struct assay_buffer *phrases,
                         struct assay_bytes text);
 
+/* Whether a text has the words with other accents, or inside a longer word or
+ * number. */
+bool fmt_phrases_has_alike(struct assay_bytes text, struct assay_bytes words);
+
 /* Adds the text with a bar for each range. Unless NULL, a part of the text is
  * moved to where it is in the result; a bar that it cuts becomes part of it. */
 void fmt_phrases_bar(struct assay_bytes text, const struct assay_buffer *ranges,

@@ -215,6 +215,28 @@ def an_import_does_not_bring_the_words_back(folder, _):
             same(found_in(site_of(desk), FORMS | {BAR}), {BAR})
 
 
+def it_warns_of_what_may_not_be_meant(folder, _):
+    desk = staffed_desk(folder)
+    claim = desk.add_claim("Zora Quill took the bus.", by="ben")
+    verdict = write_verdict(desk, claim, "false", "See #FindZoraQuill.")
+    desk.by("cyd", "endorse", verdict, "--at", "2099-01-01")
+    needs_editor(desk, "blackout", claim, *NAME)
+    effect = desk.json("blackout", claim, *NAME, "--words", "Tpyo", "--dry-run", by="cyd")
+    same([(each["sort"], each["words"]) for each in effect["warnings"]],
+         [("alike", "Zora Quill"), ("not-found", "Tpyo"), ("new-author", None)])
+    same([each["goes_out"] for each in effect["schedules"]], [False])
+    desk.by("cyd", "blackout", claim, *NAME)
+    same([each["waits_for"] for each in waiting_in(desk).values()], ["signoff"])
+
+
+def a_number_beside_a_quote_gives_a_warning(folder, _):
+    desk = new_desk(folder)
+    text = f"It rains. Ring 07700 900456. {'Other news. ' * 99}Imprint: 020 7946 0000"
+    page = desk.run("capture", desk.write("post.txt", text))
+    desk.run("claim", "add", "--text", "Rain.", "--capture", page, "--quote", "It rains.")
+    check("900456" in desk.said and "7946" not in desk.said, desk.said)
+
+
 def publishing_warns(folder, _):
     desk = staffed_desk(folder)
     claim, _ = published(desk, "Zora Quill took the bus.", "false")
@@ -244,5 +266,7 @@ main([
     another_check_keeps_its_source_or_is_named,
     it_lists_what_it_cannot_reach,
     an_import_does_not_bring_the_words_back,
+    it_warns_of_what_may_not_be_meant,
+    a_number_beside_a_quote_gives_a_warning,
     publishing_warns,
 ])

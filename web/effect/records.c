@@ -327,6 +327,10 @@ static enum assay_err list_remainders(struct web_comparison *comparison,
     fmt_doc_put_number(&comparison->doc, comparison->effect, "report_count",
                        count);
     json_decref(reports);
+    if (err == ASSAY_OK) {
+        err = blackout_doubts(blackout,
+                              json_object_get(comparison->effect, "warnings"));
+    }
     for (size_t i = 0;
          err == ASSAY_OK && i < blackout->remainders.len / sizeof(*all); i++) {
         /* The room's view has no names of a neighbour desk's members. */

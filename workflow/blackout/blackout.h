@@ -19,6 +19,8 @@
 #include "protocol/buffer.h"
 #include "store/write/author.h"
 
+#include <jansson.h>
+
 /* A record that has the words, may have them, or loses a source, and is not
  * changed. */
 struct blackout_remainder {
@@ -46,20 +48,25 @@ typedef enum assay_err (*blackout_sign_fn)(void *context,
 struct blackout {
     struct store_ledger *ledger;
     struct assay_authority by;
-    struct assay_id claim;       /* Any wording; afterwards the current one. */
-    struct assay_buffer phrases; /* Owned; see formats/quote/phrases.h. */
-    struct assay_buffer files;   /* Owned: ids of captures that go unread. */
-    bool keeps_files;            /* The copies of saved files are stored. */
+    struct assay_id claim;     /* Any wording; afterwards the current one. */
+    struct assay_buffer files; /* Owned: ids of captures that go unread. */
+    bool keeps_files;          /* The copies of saved files are stored. */
     blackout_sign_fn sign;
     void *context;
 
     enum blackout_refusal refusal;
     struct assay_buffer remainders;
+    struct assay_buffer phrases; /* See formats/quote/phrases.h. */
+    struct blackout_words *words;
+    size_t words_count;
     struct blackout_part *parts;
     size_t part_count;
     struct assay_buffer texts; /* An array of the buffers that bodies borrow. */
     enum assay_err err;        /* The first failure. Later steps do nothing. */
 };
+
+/* Borrows the words. False if they are no phrase. */
+bool blackout_add_words(struct blackout *blackout, struct assay_bytes typed);
 
 /* Sets refusal and remainders. Errors are the view's, and ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
@@ -71,6 +78,10 @@ enum assay_err blackout_plan(struct blackout *blackout,
 ASSAY_MUST_CHECK
 enum assay_err blackout_write(struct blackout *blackout,
                               struct store_batch *batch);
+
+/* Adds the warnings of docs/engineers/json.md about a plan. ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err blackout_doubts(const struct blackout *blackout, json_t *list);
 
 /* Whether a record gets a copy. */
 bool blackout_copies(const struct blackout *blackout,

@@ -65,7 +65,8 @@ static bool picture_has_words(struct blackout *blackout,
     const bool has = assay_ascii_has(capture->media_type, 0, "image/") &&
                      search_image_text(blackout->ledger, capture->sha256,
                                        &text) == ASSAY_OK &&
-                     blackout_is_in(blackout, assay_buffer_bytes(&text));
+                     blackout_search(blackout, ASSAY_KIND_CAPTURE,
+                                     assay_buffer_bytes(&text));
 
     assay_buffer_clear(&text);
     return has;
@@ -174,9 +175,10 @@ void blackout_read_file(struct blackout *blackout,
     }
     open_file(blackout, &body, &file);
     /* Partners get a page's source, too. */
-    part->file_has_words = blackout_is_in(blackout, file.text) ||
-                           blackout_is_in(blackout, file.page.page.bytes) ||
-                           picture_has_words(blackout, &body);
+    part->file_has_words =
+        blackout_search(blackout, ASSAY_KIND_CAPTURE, file.text) ||
+        blackout_search(blackout, 0, file.page.page.bytes) ||
+        picture_has_words(blackout, &body);
     part->is_unread = file.text.len == 0;
     close_file(&file);
 }

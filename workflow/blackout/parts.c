@@ -109,5 +109,6 @@ void blackout_clear(struct blackout *blackout)
     assay_buffer_clear(&blackout->phrases);
     assay_buffer_clear(&blackout->files);
     assay_buffer_clear(&blackout->remainders);
+    free(blackout->words);
     free(blackout->parts);
 }

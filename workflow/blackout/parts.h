@@ -8,6 +8,12 @@
 #include "blackout.h"
 #include "body.h"
 
+struct blackout_words {
+    struct assay_bytes typed;
+    bool is_found;
+    uint64_t alike_kind; /* Of a record in which another form stays; or 0. */
+};
+
 struct blackout_part {
     struct assay_id id;
     uint64_t kind;
@@ -50,6 +56,13 @@ struct assay_bytes blackout_keep(struct blackout *blackout,
 /* The text with bars, and with the ids of copies for those of originals. */
 struct assay_bytes blackout_text(struct blackout *blackout,
                                  struct assay_bytes text);
+
+/* doubts.c */
+
+/* As blackout_is_in, and notes which words were found. With the kind 0, other
+ * forms are not noted. */
+bool blackout_search(struct blackout *blackout, uint64_t kind,
+                     struct assay_bytes text);
 
 /* gather.c */
 

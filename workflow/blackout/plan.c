@@ -4,6 +4,7 @@
 
 #include "notes.h"
 #include "store/chain/chain.h"
+#include "store/desk/schedule.h"
 #include "store/desk/stage.h"
 #include "store/refs.h"
 #include "system/array.h"
@@ -230,8 +231,6 @@ static void list_citing(const struct step *step)
 static void decide_statement(const struct step *step)
 {
     struct blackout_part *part = step->part;
-    const bool is_only_its_authors =
-        part->kind == ASSAY_KIND_ENDORSE || part->kind == ASSAY_KIND_SCHEDULE;
     /* Hiding passes to later wordings, and would do so through its copy. */
     const bool is_hidden_wording =
         part->kind == ASSAY_KIND_CLAIM && part->is_covered;
@@ -240,7 +239,7 @@ static void decide_statement(const struct step *step)
         !part->is_draft &&
         assay_record_about(step->record, ASSAY_REL_REPLACES) != NULL;
 
-    part->is_copied = part->is_live && !is_only_its_authors &&
+    part->is_copied = part->is_live && part->kind != ASSAY_KIND_ENDORSE &&
                       !is_hidden_wording &&
                       (part->has_words || names_copied(step));
     part->is_erased = part->has_words || (part->is_copied && !is_history);
@@ -251,6 +250,22 @@ static void decide_statement(const struct step *step)
         blackout_is_in_article_address(step->blackout, step->record)) {
         leave(step, "address");
     }
+}
+
+/* A set hour can't go on without its claim, so it is cancelled. */
+static void decide_schedule(const struct step *step)
+{
+    struct store_schedule schedule = {.state = STORE_SCHEDULE_OVER};
+    struct store_row row;
+
+    if (blackout_is_ok(step->blackout,
+                       store_view_by_lsn(step->view, step->part->lsn, &row))) {
+        blackout_is_ok(step->blackout,
+                       store_schedule_of(step->view, &row, &schedule));
+    }
+    step->part->is_erased =
+        step->part->has_words ||
+        (schedule.state != STORE_SCHEDULE_OVER && names_copied(step));
 }
 
 static void decide(const struct step *step)
@@ -266,6 +281,8 @@ static void decide(const struct step *step)
         if (part->has_words) {
             leave(step, part->is_ours ? "final" : "other-desk");
         }
+    } else if (part->kind == ASSAY_KIND_SCHEDULE) {
+        decide_schedule(step);
     } else if (blackout_kind_is_note(part->kind)) {
         decide_note(step);
     } else {

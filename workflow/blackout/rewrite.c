@@ -24,7 +24,7 @@ static bool is_in_address(struct blackout *blackout, struct assay_bytes url)
     for (size_t pos = 0; pos < url.len;) {
         assay_buffer_add_byte(&plain, fmt_url_next_byte(url, &pos));
     }
-    return blackout_is_in(blackout, blackout_keep(blackout, &plain));
+    return blackout_search(blackout, 0, blackout_keep(blackout, &plain));
 }
 
 /* The article's address stays: readers and imports know the check by it. */
@@ -39,9 +39,10 @@ static void look(void *context, struct assay_bytes *text,
     struct walk *walk = context;
 
     if (is_article(walk, form) == walk->only_article) {
-        walk->is_found |= form == FMT_TEXT_URL
-                              ? is_in_address(walk->blackout, *text)
-                              : blackout_is_in(walk->blackout, *text);
+        walk->is_found |=
+            form == FMT_TEXT_URL
+                ? is_in_address(walk->blackout, *text)
+                : blackout_search(walk->blackout, walk->body->kind, *text);
     }
 }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "warnings.h"
 
+#include "formats/quote/matches.h"
 #include "formats/quote/phone.h"
 #include "formats/quote/phrases.h"
 #include "formats/text/json_writer.h"
@@ -19,6 +20,9 @@
 
 /* Nobody reads more. */
 #define WARNINGS_MAX 20
+
+/* Readers get about so many bytes on each side of a quote. */
+#define AROUND_QUOTE 600
 
 /* An answer to an objection to a verdict on a claim is three steps deep. */
 #define DEPTH_MAX 4
@@ -58,24 +62,35 @@ static void warn(struct search *search, const char *sort,
     json_decref(entry);
 }
 
-static void read_text(void *context, struct assay_bytes *text,
-                      enum fmt_option_form form)
+static void find_phrases(struct search *search, struct assay_bytes text)
 {
-    struct search *search = context;
     struct assay_buffer ranges = {0};
-    struct fmt_range number = {0, 0};
 
-    fmt_phrases_find(&search->phrases, *text, &ranges);
+    fmt_phrases_find(&search->phrases, text, &ranges);
     const struct fmt_range *all = system_array_items(&ranges);
 
     for (size_t i = 0; i < ranges.len / sizeof(*all); i++) {
-        warn(search, "blacked-out", *text, all[i]);
+        warn(search, "blacked-out", text, all[i]);
     }
     assay_buffer_clear_for(&ranges, &search->phrases);
-    while (form != FMT_TEXT_URL &&
-           json_array_size(search->list) < WARNINGS_MAX &&
-           fmt_phone_next(*text, &number)) {
-        warn(search, "phone", *text, number);
+}
+
+static void find_numbers(struct search *search, struct assay_bytes text)
+{
+    struct fmt_range number = {0, 0};
+
+    while (json_array_size(search->list) < WARNINGS_MAX &&
+           fmt_phone_next(text, &number)) {
+        warn(search, "phone", text, number);
+    }
+}
+
+static void read_text(void *search, struct assay_bytes *text,
+                      enum fmt_option_form form)
+{
+    find_phrases(search, *text);
+    if (form != FMT_TEXT_URL) {
+        find_numbers(search, *text);
     }
 }
 
@@ -180,24 +195,39 @@ static void load(struct search *search, struct store_row row)
     }
 }
 
-/* Most web pages have a phone number, so only private material is searched for
- * those. */
-static void read_file(struct search *search, const struct assay_id *id)
+/* Most web pages have a phone number somewhere. So unless the file is private
+ * material, only the passage that readers get is searched for those. */
+static void read_file(struct search *search, const struct assay_place *place)
 {
+    struct assay_text_span quote = {0, 0};
     struct store_page page = {0};
     struct store_row row;
 
-    if (store_view_by_id(search->view, id, &row) != ASSAY_OK) {
+    if (store_view_by_id(search->view, &place->capture, &row) != ASSAY_OK) {
         return;
     }
     const bool is_private =
         assay_record_about(&row.record, ASSAY_REL_EDITED_FROM) != NULL;
+    const bool is_quoted = place->exact.len + place->text_quote.exact.len > 0;
 
-    if ((is_private || search->phrases.len > 0) &&
-        open_page(search, &row.record, &page)) {
-        search->kind = ASSAY_KIND_CAPTURE;
-        read_text(search, &page.page.text,
-                  is_private ? FMT_TEXT_LONG : FMT_TEXT_URL);
+    if (!(is_private || is_quoted || search->phrases.len > 0) ||
+        !open_page(search, &row.record, &page)) {
+        return;
+    }
+    struct assay_bytes text = page.page.text;
+
+    search->kind = ASSAY_KIND_CAPTURE;
+    find_phrases(search, text);
+    if (is_private) {
+        find_numbers(search, text);
+    } else if (is_quoted &&
+               assay_sighting_locate(&page.page, place, &quote) == ASSAY_OK &&
+               quote.end > 0) {
+        const struct fmt_range passage = fmt_range_widen(
+            text, (struct fmt_range){quote.begin, quote.end}, AROUND_QUOTE);
+
+        find_numbers(search,
+                     assay_ascii_slice(text, passage.begin, passage.end));
     }
     store_page_close(&page);
 }
@@ -269,7 +299,7 @@ static void read_record(struct search *search, const struct store_row *row)
     blackout_body_each(&body, read_text, search);
     for (size_t i = 0; (place = blackout_body_place(&body, i)) != NULL; i++) {
         if (place->has_capture) {
-            read_file(search, &place->capture);
+            read_file(search, place);
         }
     }
 }

@@ -26,7 +26,8 @@ static void keep_out(struct import_entry *entry)
 {
     set_status(entry, IMPORT_ROW_STATUS_KEPT_OUT,
                "The check was withdrawn, erased or corrected here, so this "
-               "version stays out. To import it anyway, add --force.");
+               "version stays out. To import it anyway, with any words that "
+               "were blacked out, add --force.");
 }
 
 static bool is_earlier_version(struct import_job *job, struct store_view *view,

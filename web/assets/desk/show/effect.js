@@ -112,7 +112,7 @@ export function effectView(effect, ...more) {
 }
 
 /** @param {Json} warning */
-const warningView = ({ sort, kind, words }) =>
+export const warningView = ({ sort, kind, words }) =>
   h("p", "notice", t(`effect.warn.${sort}`, { words, thing: kindWord(kind) }));
 
 /** @param {number} size */

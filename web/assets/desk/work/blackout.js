@@ -7,7 +7,7 @@ import { h, said } from "../page/dom.js";
 import { go } from "../page/stage.js";
 import { language, problem, t } from "../page/words.js";
 import { askKeeper } from "../people/root.js";
-import { effectView, staysView } from "../show/effect.js";
+import { effectView, staysView, warningView } from "../show/effect.js";
 import { excerpt } from "../show/finding.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -43,7 +43,8 @@ async function confirm(session, what, plan) {
   const why = plan.needsRoot && h("p", "", t("blackout.root"));
   const view = effectView(plan.effect, staysView(plan.effect), beyond, why);
   // The effect is read first, so the focus must not scroll past it.
-  const top = h("div", { tabindex: -1, "data-start": true });
+  const start = { class: "effect", tabindex: -1, "data-start": true };
+  const top = h("div", start, plan.effect.warnings.map(warningView));
   const isSent = plan.needsRoot
     ? await askKeeper(session, "blackout.confirm", { send }, top, view)
     : await ask("blackout.confirm", { send: () => send() }, top, view);
