@@ -1,178 +1,228 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Looks for every text wherever readers and partners can look."""
+"""Looks for every text wherever readers and partners can look.
+
+check_rooms() follows each step and starts no program. audit() ends the week."""
 
 import csv
+import datetime
+import functools
 import html
 import io
+import json
 import pathlib
 import re
 
-from driver import found_in, until
+from driver.ledger import read_files
+from newsroom.model import RATINGS
 from newsroom.pictures import check_pictures
-from newsroom.vectors import check_vectors
-from newsroom.world import URL, expect
+from newsroom.world import DAY_S, URL, expect
 
-STATE = ("stands", "is_waiting")
-
-
-def headline_in(path):
-    """The finding and the claim of a card; None without one."""
-    if not path.exists():
-        return None
-    heading = re.search(r"<h1.*?</h1>", path.read_text(encoding="utf-8"), re.S)[0]
-    parts = re.split(r"</span>", heading, maxsplit=1)
-    return [html.unescape(re.sub("<[^>]*>", "", part)).strip() for part in parts]
+MARKER = r"qz\d{8}x"
 
 
-def check_mirror(world, model, paths):
-    world.point_mirror()
-    for path in paths:
-        until(lambda path=path: world.fetch(path, world.mirror) == world.fetch(path),
-              f"the mirror has the same {path}")
-    inside = {each.marker for each in model.texts()
-              if each.is_erased or not each.may_reach_partners()}
-    until(lambda: not found_in(world.mirror.path, inside), "the mirror has no secret")
+def found_on(text, markers):
+    return markers.intersection(re.findall(MARKER, text))
 
 
-def public_answers(world, model):
+def markers_at(path, without=None):
+    """Those in a folder's files, as one text."""
+    return b" ".join(marker for file, data in read_files(path) if without not in file.parts
+                     for marker in re.findall(MARKER.encode(), data)).decode()
+
+
+def check_secrets(text, secrets, where=""):
+    seen = set(re.findall(MARKER, text))
+    for kind, markers in secrets.items():
+        expect(not seen & markers, kind + where, seen & markers)
+
+
+def headline_in(page):
+    """The finding and the claim of a page or card; None without them."""
+    parts = re.search(r"<h1(.*?)</span>(.*?)</h1>", page, re.S)
+    return parts and [html.unescape(re.sub("<[^>]*>", "", part)).strip()
+                      for part in ("<" + parts[1], parts[2])]
+
+
+def readers_view(world, model, check):
+    """The pages of one check, or of all, in Harbor's room and in Valley's."""
+    paths = [f"claim/{each.current().id}/" for each in ([check] if check else model.checks)]
+    # Related checks come from the search index, which follows in its own time.
+    return {(machine.name, path):
+            re.sub(r'<section id="related".*?</section>', "", machine.get(path), flags=re.S)
+            for machine in (world.server, world.valley) for path in ["list/", *paths]}
+
+
+def room_pages(get, model, room=""):
+    paths = ["list/", *(f"claim/{each.current().id}/" for each in model.checks)]
+    return "".join(get(room + path) for path in paths)
+
+
+def check_date(verdict, page):
+    day = datetime.date.fromisoformat(verdict.stated_day or verdict.day)
+    byline = re.search(rf'<article id="{verdict.id}".*?<p class="small">(.*?)</p>', page, re.S)
+    expect(byline and re.search(rf"\b{day.day} {day:%B %Y}", byline[1]), "a wrong date",
+           str(day), byline and byline[1])
+
+
+def check_headline(check, page, where):
+    expect(headline_in(page), f"a published check is missing {where}", check.current().marker)
+    finding, claim = headline_in(page)
+    expect(check.current().marker in claim, f"an old wording {where}", finding, claim)
+    expect(check.is_headline(finding), f"a wrong headline {where}", finding, claim)
+
+
+def check_pages(check, get):
+    """Every address that the check ever had leads to today's words and rating."""
+    current = check.current()
+    page = get(f"claim/{current.id}/")
+    if not check.is_shown():
+        finding = (headline_in(page) or [None])[0]
+        if check.verdicts:
+            expect(finding != "Not checked yet", "a check is called unchecked")
+        if current.is_withdrawn or check.is_covered():
+            expect(finding not in RATINGS.values(), "a rating outlasts its claim", finding)
+        return
+    check_headline(check, page, "on its page")
+    for part in check.counting() + [each for each in check.sources if check.may_show(each)]:
+        expect(part.marker in page, "the page lacks a published text", part.marker)
+    for verdict in check.standing()[-1:]:
+        if check.may_show(verdict):
+            check_date(verdict, page)
+    for wording in check.public_wordings():
+        for id in wording.ids[wording.first_public:]:
+            check_headline(check, get(f"card/{id}/"), "on a card")
+            if id != current.id:
+                check_headline(check, get(f"claim/{id}/"), "at an old address")
+
+
+def check_rooms(world, model):
+    get = functools.cache(world.server.get)
+    check_secrets(room_pages(get, model), model.secrets())
+    check_secrets(room_pages(world.valley.get, model), {
+        "a draft is public": model.drafts() | model.refused,
+        "erased or taken-down text is public": model.erased() | model.taken_down()},
+        " at the partner's")
+    for check in model.checks:
+        check_pages(check, get)
+
+
+def public_paths(world, model):
     paths = ["", "list/", "corrections/", "open/", "feed.atom", "api/v1/claims",
              "api/v1/changes?limit=200", f"api/v1/teams/{world.team}/feed.json"]
     for check in model.checks:
-        for wording in check.wordings:
-            paths += [f"claim/{wording.id}/", f"card/{wording.id}/",
-                      f"api/v1/claims/{wording.id}/chain.json",
-                      f"api/v1/claims/{wording.id}/proof"]
-            # The cache may have this from the last audit, but no other spelling.
-            world.asked_count += 1
-            unseen = "".join(f"%{ord(letter):02x}" if world.asked_count >> at & 1
-                             else letter for at, letter in enumerate(wording.id))
-            expect(world.get(f"api/v1/claims/{wording.id}/chain.json") ==
-                   world.get(f"api/v1/claims/{unseen}/chain.json"),
-                   "the cache is stale", wording.id)
-    paths += [f"api/v1/records/{text.id}/body" for text in model.texts()]
-    answers = [world.get(path) for path in paths]
-    if world.can_mirror:
-        check_mirror(world, model, paths)
-    for text in model.texts():
-        if not text.may_reach_readers():
-            # The answer repeats the question, but not the full stop after it.
-            found = world.get(f"api/v1/claims?q={text.marker}")
-            answers += re.findall(r"qz\d+x\.", found)
-    return "".join(answers)
+        for id in check.addresses():
+            paths += [f"claim/{id}/", f"card/{id}/", f"api/v1/claims/{id}/chain.json",
+                      f"api/v1/claims/{id}/proof"]
+    return paths + [f"api/v1/records/{id}/body" for text in model.texts() for id in text.ids]
 
 
-def check_secrets(world, model, site, exports):
-    private = {each.marker for each in model.texts() if not each.may_reach_readers()}
-    inside = {each.marker for each in model.texts() if not each.may_reach_partners()}
-    erased = {each.marker for each in model.texts() if each.is_erased}
-    answers = public_answers(world, model)
-    for markers, kind in (inside - erased, "a draft"), (erased, "erased text"):
-        found = {each for each in markers if each in exports + answers}
-        found |= found_in(site, markers)
-        expect(not found, f"{kind} is public", found)
-    found = {each for each in private if each in answers} | found_in(site, private)
-    expect(not found, "hidden text is public", found)
-    found = found_in(world.valley.path, inside - erased)
-    expect(not found, "the partner has a draft", found)
-    until(lambda: not found_in(world.valley.path, erased), "the partner erases")
+def check_mirror(world, model):
+    mirror = world.mirror
+    if not mirror.node:
+        return
+    for path in public_paths(world, model):
+        world.wait(lambda path=path: mirror.node.get("/" + path)[1] != world.server.fetch(path)
+                   and path + " differs", "the mirror has other pages")
+    inside = model.drafts() - model.operators_reasons | model.erased_at_harbor()
+    world.wait(lambda: found_on(markers_at(mirror), inside), "the mirror has a secret")
 
 
-def check_page(check, site):
-    current = check.public_wordings()[-1]
-    page = site / "claim" / current.id / "index.html"
-    expect(page.exists(), "a published check has no page", current.marker)
-    text = page.read_text(encoding="utf-8")
-    for part in [current, *check.counting(), *(each for each, _ in check.sources)]:
-        expect(part.marker in text or not part.may_reach_readers(),
-               "the page lacks a published text", part.marker)
-    for wording in check.public_wordings():
-        finding, claim = headline_in(site / "card" / wording.id / "index.html")
-        expect(current.marker in claim, "a card has an old wording", claim)
-        expect(check.is_headline(finding), "a wrong headline", finding, claim)
+def check_answers(world, model):
+    get, secrets = world.server.get, model.secrets()
+    for path in public_paths(world, model):
+        check_secrets(get(path), secrets, f" at /{re.sub(r'1[a-z0-9]{20,}', '', path)}")
+    for marker in set().union(*secrets.values()):
+        # The answer repeats the question, but not the full stop after it.
+        expect(f"{marker}." not in get(f"api/v1/claims?q={marker}"), "a search finds a secret")
+    for id in (id for check in model.checks for id in check.addresses()):
+        # The cache may have this from the last audit, but no other spelling.
+        world.asked_count += 1
+        unseen = "".join(f"%{ord(letter):02x}" if world.asked_count >> at & 1 else letter
+                         for at, letter in enumerate(id))
+        expect(get(f"api/v1/claims/{id}/chain.json") == get(f"api/v1/claims/{unseen}/chain.json"),
+               "the cache is stale", id)
+    check_secrets(room_pages(get, model, f"desks/{world.teams['dune']}/"),
+                  {"a secret is public": model.drafts() | model.taken_down()},
+                  " at the neighbour's")
 
 
-def check_previews(site):
-    """Each picture belongs to a claim's page, and to that page's finding."""
-    findings = {}
-    for folder in site.glob("claim/*"):
-        page = folder / "index.html"
-        text = page.read_text(encoding="utf-8") if page.exists() else ""
-        if text and f'data-claim="{folder.name}"' not in text:
-            text = ""  # An old address has the page of the current wording.
-        named = re.findall(r'og:image" content="[^"]*/claim/\w+/(.*?)"', text)
-        expect(named == [file.name for file in folder.glob("preview-*")],
-               "a preview picture is left over or missing", folder, named)
-        expect(bool(named) == bool(re.search(r"<h1.*?<q.*?</h1>", text)),
-               "a preview picture does not go with its claim", folder)
-        for name in named:
-            finding = re.search(r'og:title" content="(.*?) – ', text)[1]
-            picture = (folder / name).read_bytes()
-            expect(findings.setdefault(picture, finding) == finding,
-                   "a preview picture has another finding", folder, finding)
+def check_exports(world, model):
+    office = world.office
+    check_secrets(markers_at(office.export()),
+                  {"a secret is exported": model.drafts() | model.erased_at_harbor()})
+    sheet = office.run("export", "--csv", "--team", world.team, code=(0, 1))
+    feed = office.run("export", "--feed", world.team, "--url", URL, code=(0, 1))
+    check_secrets(sheet + feed, model.secrets(), " in an export")
+    for check in model.checks:
+        for verdict in check.standing()[-1:]:
+            if check.is_shown() and check.may_show(verdict):
+                rows = [row for row in csv.reader(io.StringIO(sheet))
+                        if verdict.marker in "".join(row)]
+                expect(len(rows) == 1 and verdict.wording.marker in rows[0][0],
+                       "the spreadsheet is outdated", rows)
+                day = verdict.stated_day or verdict.day
+                expect(rows[0][3] == day, "a wrong date in the spreadsheet", rows, day)
+                expect(verdict.wording.marker in feed and day in feed, "ClaimReview is outdated")
 
 
-def check_lists(check, site, exports):
-    first, current = check.public_wordings()[0], check.public_wordings()[-1]
-    if check.standing():
-        rows = [row for row in csv.reader(io.StringIO(exports["csv"]))
-                if check.standing()[-1].marker in "".join(row)]
-        rated = check.standing()[-1].wording
-        expect(len(rows) == 1 and rated.marker in rows[0][0],
-               "the spreadsheet is outdated", rows)
-        expect(rated.marker in exports["feed"], "ClaimReview is outdated")
-    if len(check.verdicts) > 1 or (check.verdicts and first is not current):
-        expect(found_in(site / "corrections", {current.marker}),
+def check_lists(check, site):
+    first, current = check.public_wordings()[0], check.current()
+    if not check.verdicts or any(each.is_hidden for each in check.verdicts):
+        return
+    if len(check.verdicts) > 1 or first is not current:
+        expect(current.marker in markers_at(site / "corrections"),
                "a correction is not listed", current.marker)
-    if check.verdicts and len(check.joined) == 1:
+    if len(check.joined) == 1:
         feed = (site / "feed.atom").read_text(encoding="utf-8")
-        expect(f"<id>assay:{first.id}<" in feed, "the feed has lost an entry")
+        expect(f"<id>assay:{first.ids[first.first_public]}<" in feed, "the feed has lost an entry")
+
+
+def check_site(world, model):
+    site = pathlib.Path(f"{world.server}.site")
+
+    def get(path):
+        file = site / path / "index.html"
+        return file.read_text(encoding="utf-8") if file.exists() else ""
+
+    is_update = site.exists()
+    world.server.run("site", site, "--url", URL)
+    if is_update:
+        said = world.server.run("site", site, "--url", URL, "--full")
+        expect(" 0 written" in said and " 0 removed" in said, "the static site was stale", said)
+    check_secrets(markers_at(site), model.secrets(), " on the static site")
+    check_pictures(world, model, site)
+    for check in model.checks:
+        check_pages(check, get)
+        if check.is_shown():
+            check_lists(check, site)
+
+
+def check_disks(world, model, without):
+    found = found_on(markers_at(world.valley), model.drafts())
+    expect(not found, "the partner has a draft", found)
+    world.wait(lambda: found_on(markers_at(world.valley), model.erased()),
+               "the partner keeps erased text")
+    for machine in world.office, world.server:
+        world.wait(lambda at=machine: found_on(markers_at(at, without), model.erased_at_harbor()),
+                   "the desk keeps erased text")
 
 
 def audit(world, model):
-    world.settle()
-    office, site = world.office, world.site(world.server)
-    whole = pathlib.Path(office.export()).read_bytes().decode(errors="replace")
-    exports = {
-        "csv": office.attempt("export", "--csv", "--team", world.team).stdout,
-        "feed": office.attempt("export", "--feed", world.team, "--url", URL).stdout}
-    check_secrets(world, model, site, whole + "".join(exports.values()))
-    if world.has_models:
-        check_vectors(world, model)
-    if world.can_show:
-        check_pictures(world, model, site)
-        check_previews(site)
-    for check in model.checks:
-        if check.public_wordings() and not check.is_closed:
-            check_page(check, site)
-            check_lists(check, site, exports)
+    world.compare(world.valley)
+    check_answers(world, model)
+    check_exports(world, model)
+    check_site(world, model)
+    check_mirror(world, model)
+    check_disks(world, model, without="aside")
 
 
-class Snapshot:
-    """The office's records and cards, to hold a dry run against."""
-
-    def __init__(self, world):
-        self.states = {
-            id: [*(each["state"][name] for name in STATE),
-                 bool(each["state"]["retraction"]), bool(each["state"]["erasure"])]
-            for id, each in world.records(world.office).items()
-            if each["kind"] not in ("note", "draft")}
-        self.cards = {path.parent.name: headline_in(path) for path in
-                      world.site(world.office).glob("card/*/index.html")}
-
-
-def check_dry_run(effect, before, after):
-    changed = {id for id, state in before.states.items() if after.states[id] != state}
-    told = {each["id"] for each in effect["records"]}
-    expect(told == changed, "a dry run names other records", told ^ changed)
-    for side, snapshot in ("before", before), ("after", after):
-        for check in effect["checks"]:
-            card = snapshot.cards.get(check["claim"])
-            expect(card is None or (check[side] or "").startswith(card[0]),
-                   "a dry run gives another headline", check, card)
-    for id, card in after.cards.items():
-        was = before.cards.get(id)
-        expect(card == was or any((check["after"] or "").startswith(card[0])
-                                  for check in effect["checks"]),
-               "a dry run leaves out a headline", was, card)
-    expect(before.cards.keys() <= after.cards.keys() or effect["checks"],
-           "a dry run leaves out a page that goes")
+def check_leftovers(world, model):
+    """Eight days on, nothing is aside, and nothing is there that a backup would miss."""
+    machines = world.running()
+    for machine in world.machines:
+        machine.stop()
+    world.pass_time(8 * DAY_S)
+    for machine in machines:
+        unlisted = json.loads(machine.run("--json", "check"))["unlisted"]
+        expect(not unlisted, "state that is not on the list", unlisted)
+    check_disks(world, model, without=None)

@@ -1,63 +1,113 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What two desks have written, who may read it, and what each headline says.
+"""What the desks have written, who may read it, and what each headline says.
 
 The model knows checks, not records, and shares no code with the product."""
 
 RATINGS = {"true": "True", "mostly-false": "Mostly false", "false": "False"}
 
+EDITORS = ("root", "editor")
+MEMBERS = (*EDITORS, "checker", "archivist")
+ROLES = (*MEMBERS, "neighbour", "removed", "operator")
+
 
 class Text:
     """Words that are found nowhere else, and the record that has them."""
 
-    def __init__(self, marker, is_public=False):
+    def __init__(self, marker, kind, wording=None, desk="harbor"):
         self.marker = marker
-        self.id = None
-        self.is_public = is_public
-        self.is_erased = False
+        self.kind = kind
+        self.wording = wording  # The one that it is on.
+        self.desk = desk
+        self.ids = []  # A black-out adds that of a copy.
+        self.first_public = 0  # The index of the first that readers got.
+        self.author = None  # The key that signed the last of these.
+        self.is_public = False
         self.is_withdrawn = False
+        self.is_erased = False  # By a retraction, so everywhere.
+        self.is_wiped = False  # By `assay erase`, so on Harbor's nodes.
         self.is_hidden = False
+
+    @property
+    def id(self):
+        return self.ids[-1]
 
     def may_reach_partners(self):
         return self.is_public and not self.is_erased
 
-    def may_reach_readers(self):
-        return self.may_reach_partners() and not self.is_hidden
-
 
 class Verdict(Text):
-    def __init__(self, marker, desk, rating, wording, word=None):
-        super().__init__(marker)
-        self.desk = desk
+    def __init__(self, marker, rating, wording, desk="harbor"):
+        super().__init__(marker, "verdict", wording, desk)
         self.rating = rating
-        self.wording = wording
-        self.word = word or RATINGS[rating]
-        self.is_expelled = False  # Its desk is.
-
-    def may_reach_readers(self):
-        return super().may_reach_readers() and not self.is_expelled
+        self.word = RATINGS[rating]
+        self.day = None  # On which it became public.
+        self.stated_day = None  # Of an import.
 
 
 class Check:
-    def __init__(self, wording):
+    def __init__(self, model, wording, name):
+        self.model = model
         self.wordings = [wording]
+        self.name = name  # Of a private person, in the wordings and sources.
         self.video = None  # The capture whose still readers get.
-        self.sources = []  # Pairs of a text and the wording that it is on.
+        self.sources = []
         self.verdicts = []  # Harbor's published ones, the oldest first.
         self.pending = None  # Harbor's newest draft.
         self.drafts = []
-        self.answers = []
+        self.replies = []  # Harbor's objections and answers.
         self.theirs = []  # Valley's verdict and objections.
         self.joined = [self]
-        self.schedule = None  # Its id, and the verdict that it is for.
-        self.planned = []
-        self.is_closed = False  # Hidden or erased: nobody works on it.
+        self.schedule = None
+        self.planned = []  # What goes out at the set hour.
+        self.takedowns = []
+        self.is_dropped = False  # The claim is retracted.
+        self.is_blacked_out = False
+        self.wiped_at = None  # "office" or "elsewhere"; "for good" once nothing is aside.
+
+    def sentence(self, text):
+        return f"{text.marker}." if self.is_blacked_out else f"{self.name} {text.marker}."
 
     def own_texts(self):
-        return [*self.wordings, *(text for text, _ in self.sources),
-                *self.verdicts, *self.drafts, *self.answers]
+        return [*self.wordings, *self.sources, *self.verdicts, *self.drafts, *self.replies]
 
     def public_wordings(self):
         return [each for each in self.wordings if each.is_public]
+
+    def current(self):
+        """The wording that readers have, or else the newest draft."""
+        return (self.public_wordings() or self.wordings)[-1]
+
+    def addresses(self):
+        return [id for wording in self.wordings for id in wording.ids]
+
+    def is_whole(self):
+        return not self.is_dropped and not self.wiped_at
+
+    def is_covered(self):
+        return bool(self.takedowns) or any(each.is_hidden for each in self.public_wordings())
+
+    def is_shown(self):
+        return self.current().is_public and self.is_whole() and not self.is_covered()
+
+    def may_show(self, text):
+        """In Harbor's room."""
+        if text.kind == "claim" and any(each.is_wiped for each in self.public_wordings()):
+            return False
+        if text.desk == "valley" and text.kind == "verdict" and not self.model.counts_valley():
+            return False
+        return (text.may_reach_partners() and not text.is_wiped and not text.is_hidden and
+                not self.is_covered())
+
+    def states(self):
+        found = {
+            "draft": not self.current().is_public, "scheduled": self.planned,
+            "published": self.is_shown() and self.standing(),
+            "corrected": len(self.verdicts) > 1 or len(self.public_wordings()) > 1,
+            "retracted": self.is_dropped or self.standing() != self.verdicts,
+            "hidden": any(each.is_hidden for each in self.wordings),
+            "taken down": self.takedowns, "blacked out": self.is_blacked_out,
+            "erased": self.wiped_at or self.current().is_erased}
+        return [state for state, holds in found.items() if holds]
 
     def is_stale(self, verdict):
         """On a draft that was reworded since."""
@@ -66,13 +116,15 @@ class Check:
 
     def going_with(self, wording):
         """A wording's sources, and all others if it is the newest."""
-        return [wording, *(text for text, on in self.sources
-                           if wording in (on, self.wordings[-1]))]
+        return [wording, *(source for source in self.sources if not source.is_withdrawn and
+                           wording in (source.wording, self.wordings[-1]))]
 
-    def publish(self, texts):
+    def publish(self, texts, day):
         for text in texts:
-            text.is_public = True
+            if not text.is_public:
+                text.is_public, text.first_public = True, len(text.ids) - 1
             if isinstance(text, Verdict):
+                text.day = day
                 self.drafts.remove(text)
                 self.verdicts.append(text)
                 self.pending = None
@@ -82,22 +134,27 @@ class Check:
         return [each for each in self.verdicts if not each.is_withdrawn]
 
     def counting(self):
-        return [verdict for check in self.joined
+        return [verdict for check in self.joined if check.is_shown()
                 for verdict in check.standing()[-1:] + check.theirs
-                if isinstance(verdict, Verdict) and not verdict.is_expelled]
+                if isinstance(verdict, Verdict) and check.may_show(verdict)]
+
+    def headlines_without_verdict(self):
+        """Why there is none. If there are several reasons, any may be named."""
+        verdicts = [each for check in self.joined for each in check.verdicts]
+        reasons = {"Verdict retracted": any(each.is_withdrawn for each in verdicts),
+                   "Verdict taken down": any(each.is_hidden for each in verdicts),
+                   "Not checked yet": not self.verdicts}
+        return [words for words, holds in reasons.items() if holds]
 
     def is_headline(self, words):
-        current = [wording for check in self.joined
-                   for wording in check.public_wordings()[-1:]]
+        current = [check.current() for check in self.joined]
         verdicts = [each for each in self.counting() if each.wording in current]
         if self.counting() and not verdicts:
             return words == "Reworded, not rated again"
         desks = {each.desk for each in verdicts}
         ratings = {each.rating for each in verdicts}
         if not verdicts:
-            was_checked = any(check.verdicts for check in self.joined)
-            return words == ("Verdict retracted" if was_checked
-                             else "Not checked yet")
+            return words in self.headlines_without_verdict()
         if len(desks) == 1:
             if len(ratings) == 1:
                 return words in {each.word for each in verdicts}
@@ -112,14 +169,56 @@ class Model:
     def __init__(self):
         self.checks = []
         self.count = 0
-        self.is_valley_expelled = False
+        self.is_valley_partner = True
+        self.is_parting_signed = False
+        self.is_valley_allied = False
         self.words = {}  # Harbor's own, by rating.
+        self.refused = set()  # The markers of what nobody had the right to publish.
+        self.reasons = set()  # The markers of reasons that stay in the desk.
+        self.operators_reasons = set()  # Those of them that a mirror gets.
 
     def marker(self):
         """Too long to be part of an id or a signature by chance."""
         self.count += 1
         return f"qz{self.count:08}x"
 
+    def counts_valley(self):
+        return self.is_valley_partner or self.is_valley_allied
+
     def texts(self):
-        return [text for check in self.checks
-                for text in check.own_texts() + check.theirs]
+        return [text for check in self.checks for text in check.own_texts() + check.theirs]
+
+    def markers(self, fits):
+        """Of the texts for which fits(check, text) holds, and the names that only
+        such texts have."""
+        found = set()
+        for check in self.checks:
+            found |= {text.marker for text in check.own_texts() + check.theirs
+                      if fits(check, text)}
+            if check.is_blacked_out or all(
+                    fits(check, text) for text in check.wordings + check.sources):
+                found.add(check.name)
+        return found
+
+    def erased(self):
+        return self.markers(lambda _, text: text.is_erased)
+
+    def erased_at_harbor(self):
+        return self.markers(lambda _, text: text.is_erased or text.is_wiped)
+
+    def drafts(self):
+        return self.markers(lambda _, text: not text.is_public) - self.erased() | self.reasons
+
+    def taken_down(self):
+        return self.markers(lambda check, text: check.takedowns and text.desk == "harbor")
+
+    def secrets(self):
+        """What Harbor's readers must not get, by the name of the fault."""
+        return {
+            "a draft is public": self.drafts(),
+            "erased text is public": self.erased_at_harbor(),
+            "refused text is public": self.refused,
+            "a former partner counts": {
+                text.marker for text in self.texts() if not self.counts_valley() and
+                (text.desk, text.kind) == ("valley", "verdict")},
+            "hidden text is public": self.markers(lambda check, text: not check.may_show(text))}

@@ -39,17 +39,15 @@ def sign_in(picture):
 
 
 def check_wording(world, site, check, wording):
-    folder = site / "claim" / wording.id
-    has_page = wording.may_reach_readers()
-    is_current = has_page and check.public_wordings()[-1].may_reach_readers()
-    files = [("preview-*.png", "preview-0.png", has_page)]
+    is_there = check.may_show(wording)
+    if is_there and not check.is_whole():
+        return  # check_previews() holds these against their pages.
+    folder = site / "claim" / (check.current() if is_there else wording).id
+    files = [("preview-*.png", "preview-0.png")]
     if check.video:
-        still = f"evidence/{check.video}-1.jpg"
-        files.append((still, still, is_current))
-    if is_current:
-        folder = site / "claim" / check.public_wordings()[-1].id
-    for pattern, name, is_there in files:
-        served = world.fetch(f"claim/{wording.id}/{name}")
+        files.append((f"evidence/{check.video}-1.jpg",) * 2)
+    for pattern, name in files:
+        served = world.server.fetch(f"claim/{wording.id}/{name}")
         found = [path.read_bytes() for path in folder.glob(pattern)]
         found += [served] * served.startswith((b"\x89PNG", b"\xff\xd8"))
         expect(len(found) == 2 * is_there, "a picture is missing or stays", name, len(found))
@@ -60,7 +58,28 @@ def check_wording(world, site, check, wording):
                    "a picture has another finding", name, sign)
 
 
+def check_previews(site):
+    """Each picture belongs to a claim's page, and to that page's finding."""
+    findings = {}
+    for folder in site.glob("claim/*"):
+        page = folder / "index.html"
+        text = page.read_text(encoding="utf-8") if page.exists() else ""
+        if text and f'data-claim="{folder.name}"' not in text:
+            text = ""  # An old address has the page of the current wording.
+        named = re.findall(r'og:image" content="[^"]*/claim/\w+/(.*?)"', text)
+        expect(named == [file.name for file in folder.glob("preview-*")],
+               "a preview picture is left over or missing", folder, named)
+        expect(bool(named) == bool(re.search(r"<h1.*?<q.*?</h1>", text)),
+               "a preview picture does not go with its claim", folder)
+        for name in named:
+            finding = re.search(r'og:title" content="(.*?) – ', text)[1]
+            picture = (folder / name).read_bytes()
+            expect(findings.setdefault(picture, finding) == finding,
+                   "a preview picture has another finding", folder, finding)
+
+
 def check_pictures(world, model, site):
+    check_previews(site)
     for check in model.checks:
         for wording in check.wordings:
             check_wording(world, site, check, wording)

@@ -1,89 +1,120 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Plays random weeks of two desks with the real programs.
+"""Plays weeks of a desk whose people misbehave, with the real programs.
 
-    weeks.py FIRST LAST [--all]
-    weeks.py commit COUNT
+    weeks.py FIRST LAST     the random weeks with these seeds
+    weeks.py commit COUNT   seeds from the id of the commit
+    weeks.py guards|rare    the fixed weeks of fixed.py
+    weeks.py steps TEXT...  weeks such as "add, approve, drop checker raw"
 
-Each seed gives a week. The first that fails is cut down to the shortest sequence
-that shows the same fault. With --all, all weeks are played and their faults only
-counted. The second form takes its seeds from the id of the commit."""
+The first week that fails is cut down to the shortest sequence that shows the same
+fault. With --all, all weeks are played and their faults only counted."""
 
 import collections
+import contextlib
 import hashlib
 import os
+import pathlib
 import random
 import shlex
+import shutil
 import subprocess
 import sys
 import tempfile
 
 from driver import SOURCE
-from newsroom.actions import WEIGHTS, Week
-from newsroom.audit import audit
-from newsroom.model import Model
-from newsroom.witnesses import check_witnesses
+from newsroom import fixed
+from newsroom.audit import audit, check_leftovers
+from newsroom.browser import Browser
+from newsroom.founding import found
+from newsroom.model import ROLES, Model
+from newsroom.tables import load_actions
+from newsroom.turn import ACTIONS, TRIED, WAYS, Step, Week
 from newsroom.world import Fault, World
 
-STEPS = 16
-STEPS_BETWEEN_AUDITS = 8
+STEPS = 20
 REPLAY_VARIABLES = ("PYTHONPATH", "ASSAY_BIN", "ASSAYD_BIN", "ASSAY_SET_CLOCK",
                     "ASAN_OPTIONS")
 
-# Sequences that few weeks have. They are played with week 1.
-RARE = [
-    [("add", 110), ("reword", 101), ("reword", 346), ("judge", 512), ("approve", 963)],
-    [("add", 65), ("approve", 554), ("reword", 544), ("erase", 463)],
-    [("add", 1), ("approve", 2), ("reword", 2), ("reword", 2), ("judge", 9), ("approve", 2)],
-    [("add", 1), ("approve", 2), ("reword", 2), ("source", 1), ("reword", 1)],
-    [("add", 1), ("approve", 2), ("back_up", 0), ("add", 9), ("approve", 3), ("hide", 0),
-     ("partner_judges", 14), ("expel", 0), ("add", 2), ("restore", 0)],
-    [("add", 1), ("approve", 2), ("add", 9), ("approve", 4), ("add", 5), ("hide", 0),
-     ("move", 0), ("hour", 0), ("partner_judges", 14), ("restore", 0)],
-    [("take_in", 1), ("revoke", 0), ("add", 2), ("approve", 4), ("hour", 0), ("take_in", 8),
-     ("move", 0), ("take_in", 15)],
-]
+
+def parse_step(text):
+    name, *words = text.split()
+    step = Step(name, ACTIONS[name].usual[0], "command", 0)
+    for word in words:
+        if word in ROLES:
+            step = step._replace(who=word)
+        elif word in WAYS:
+            step = step._replace(way=word)
+        else:
+            step = step._replace(number=int(word))
+    return step
+
+
+def parse(text):
+    return [parse_step(each) for each in text.split(",")]
+
+
+def spell(steps):
+    return ", ".join(" ".join(map(str, step)) for step in steps)
 
 
 def week_of(seed):
-    """Some weeks lack some actions, so that the others meet more often."""
+    """Each week lacks some actions, so that the others meet more often."""
     chance = random.Random(seed)
-    names = [name for name in WEIGHTS if WEIGHTS[name] > 2 or chance.random() < 0.6]
-    chosen = chance.choices(names, [WEIGHTS[name] for name in names], k=STEPS - 2)
-    return [(name, chance.randrange(1000)) for name in ["add", "approve", *chosen]]
+    names = [name for name, each in sorted(ACTIONS.items())
+             if each.weight > 3 or chance.random() < 0.6]
+
+    def step(name, is_usual):
+        roles = ACTIONS[name].usual if is_usual else ROLES
+        ways = ("command", "command", "desk", "desk", "node") if is_usual else WAYS
+        return Step(name, chance.choice(roles), chance.choice(ways), chance.randrange(1000))
+
+    opening = chance.choice([["add", "approve"], ["add", "approve", "add"], ["take_in", "add"],
+                             ["add", "schedule"]])
+    chosen = chance.choices(names, [ACTIONS[name].weight for name in names], k=STEPS)
+    chosen.insert(chance.randrange(4), "back_up")
+    if chance.random() < 0.2:
+        chosen.append("witness")
+    return ([step(name, True) for name in opening] +
+            [step(name, chance.random() < 0.5) for name in chosen])
 
 
-def play(steps):
-    """The fault of these steps; None if they pass."""
-    with tempfile.TemporaryDirectory(prefix="assay-week.") as folder:
-        world = World(folder)
-        try:
-            world.open()
-            week = Week(world, Model())
-            for count, (name, number) in enumerate(steps, 1):
-                getattr(week, name)(number)
-                if count == len(steps) and world.can_witness:
-                    check_witnesses(world, week.model)
-                if count % STEPS_BETWEEN_AUDITS == 0 or count == len(steps):
-                    audit(world, week.model)
-            world.check_contents()
-        except Fault as fault:
-            return fault.args
-        except AssertionError as why:
-            return "a command failed", str(why)[:1000]
-        finally:
-            world.close()
-    return None
+class Player:
+    """Founds one world, and plays each week in a copy of it."""
 
+    def __init__(self, folder, browser):
+        self.browser = browser
+        self.folder = pathlib.Path(folder, "week")
+        self.folder.mkdir()
+        with contextlib.closing(World(self.folder, browser)) as self.founded:
+            found(self.founded)
+        self.original = self.folder.rename(self.folder.with_name("founded"))
 
-def shortest(steps, fault):
-    at = len(steps)
-    while at > 0:
-        at -= 1
-        fewer = steps[:at] + steps[at + 1:]
-        found = play(fewer)
-        if found and found[0] == fault[0]:
-            steps, fault = fewer, found
-    return steps, fault
+    def play(self, steps):
+        """The fault, or None, and the steps that were begun."""
+        shutil.rmtree(self.folder, ignore_errors=True)
+        shutil.copytree(self.original, self.folder, ignore=shutil.ignore_patterns("*.sock"))
+        begun = []
+        with contextlib.closing(World(self.folder, self.browser)) as world:
+            try:
+                world.open(self.founded)
+                week = Week(world, Model())
+                for step in steps:
+                    begun.append(step)
+                    week.play(step)
+                audit(world, week.model)
+                check_leftovers(world, week.model)
+            except Fault as fault:
+                return fault.args, begun
+            except AssertionError as why:
+                return ("a command failed", str(why)[-1000:]), begun
+        return None, begun
+
+    def shortest(self, fault, steps):
+        for at in reversed(range(len(steps))):
+            other, fewer = self.play(steps[:at] + steps[at + 1:])
+            if other and other[0] == fault[0]:
+                fault, steps = other, fewer
+        return fault, steps
 
 
 def commit_id():
@@ -107,21 +138,33 @@ def commit_seeds(count):
     return seeds
 
 
-def main(first, last, *options):
-    if first == "commit":
-        first, last = commit_seeds(int(last))
+def weeks_for(first, *rest):
+    if first == "steps":
+        return dict(enumerate(map(parse, rest), 1))
+    if first in ("guards", "rare"):
+        return {name: parse(text) for name, text in getattr(fixed, first.upper()).items()}
+    first, last = commit_seeds(int(*rest)) if first == "commit" else (first, *rest)
+    return {seed: week_of(seed) for seed in range(int(first), int(last) + 1)}
+
+
+def main(*words):
+    load_actions()
+    weeks = weeks_for(*(word for word in words if word != "--all"))
     faults = collections.Counter()
-    weeks = [(seed, week_of(seed)) for seed in range(int(first), int(last) + 1)]
-    for seed, week in [(1, each) for each in RARE if first == "1"] + weeks:
-        fault = play(week)
-        if fault and "--all" not in options:
-            print(f"week {seed}: {fault}\nCutting down {week}", flush=True)
-            steps, fault = shortest(week, fault)
-            sys.exit(f"week {seed}: {fault}\nafter {steps}")
-        if fault:
-            print(f"week {seed}: {fault}", flush=True)
+    with tempfile.TemporaryDirectory(prefix="assay-week.") as folder, \
+            contextlib.closing(Browser()) as browser:
+        player = Player(folder, browser)
+        for name, week in weeks.items():
+            fault, steps = player.play(week)
+            if not fault:
+                continue
+            print(f"week {name}: {fault}\n    after: {spell(steps)}", flush=True)
             faults[fault[0]] += 1
-    print(f"{int(last) - int(first) + 1} weeks, faults: {dict(faults) or 'none'}")
+            if "--all" not in words:
+                fault, steps = player.shortest(fault, steps)
+                sys.exit(f"cut down: {fault}\n    after: {spell(steps)}")
+    print(f"{len(weeks)} weeks, {len(TRIED)} combinations of action, role, way and state; "
+          f"faults: {dict(faults) or 'none'}")
     sys.exit(bool(faults))
 
 

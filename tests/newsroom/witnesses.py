@@ -1,48 +1,62 @@
 # SPDX-License-Identifier: Apache-2.0
-"""At the end of a week, Valley's node vouches for Harbor's verdicts."""
+"""Valley vouches for Harbor's verdicts, and gives readers a second opinion."""
 
-import os
-
-from driver import until
+from newsroom.turn import action
 from newsroom.world import expect
-
-EAGER = "[receipts]\nseconds = 1\n"
-
-
-def start_signing(world):
-    config = world.folder / "valley.conf"
-    config.write_text(EAGER, encoding="utf-8")
-    world.valley.by("valley", "desk", "add")
-    world.valley.node.kill()
-    os.remove(world.valley.node.ready_file)
-    world.launch(world.valley, "--http=127.0.0.1:0", "--config", str(config))
-    with world.config.open("a", encoding="utf-8") as file:
-        file.write(EAGER)
-    world.restart(world.server)
-    world.connect(world.valley)
-    world.settle()
 
 
 def witnesses_of(world, claim):
     """The witnesses of each verdict and saved page, and what they should be."""
-    chain = world.json(world.server, "chain", claim)
+    chain = world.server.read("chain", claim)
     places = chain["claim"]["places"] + [each["place"] for each in chain["sources"]]
     for item in chain["verdicts"] + [each["archived"] for each in places if each["archived"]]:
         record = item["record"]
+        if record["speaker"]["team"] == world.teams["dune"] or not record["state"]["stands"]:
+            continue
         other = world.valley if record["speaker"]["team"] == world.team else world.server
         waits = record["kind"] == "verdict" and record["state"]["is_waiting"]
         due = [] if waits or record["state"]["body"] != "held" else [other.node.id]
         yield [each["node"] for each in item.get("witnesses", [])], due
 
 
-def check_witnesses(world, model):
-    """All has the other desk's node as its witness, unless it is a draft or erased."""
-    if model.is_valley_expelled:
+@action(0)
+def witness(turn):
+    """All has the other desk's node as its witness, unless it is a draft or erased.
+    This can only be the last step of a week."""
+    world = turn.world
+    if not turn.model.is_valley_partner:
         return
-    start_signing(world)
-    for check in model.checks:
-        for wording in check.wordings:
-            until(lambda claim=wording.id: all(
-                len(got) >= len(due) for got, due in witnesses_of(world, claim)), "receipts")
-            for got, due in witnesses_of(world, wording.id):
-                expect(got == due, "a wrong witness", wording.marker, got, due)
+    world.settings = "[receipts]\nseconds = 1"
+    world.restart(world.valley)
+    world.restart(world.server)
+    for check in turn.model.checks:
+        for id in check.addresses():
+            world.wait(lambda id=id: [due for got, due in witnesses_of(world, id)
+                                      if len(got) < len(due)], "a receipt is missing")
+            for got, due in witnesses_of(world, id):
+                expect(got == due, "a wrong witness", id, got, due)
+
+
+def history_of(check):
+    return (check.current().marker, [each.marker for each in check.standing()[-1:]])
+
+
+def ask_valley(world, proof):
+    file = world.office.write("claim.proof", proof)
+    return world.office.attempt("verify", file, "--room", world.valley.url, "--allow-private",
+                                code=(0, 1))
+
+
+@action(3, fits=lambda check: check.is_shown() and check.verdicts, commands="verify")
+def second_opinion(turn, check):
+    """Today's proof passes. One from before a correction or a retraction fails."""
+    world = turn.world
+    proof = world.server.fetch(f"api/v1/claims/{check.current().id}/proof")
+    done = ask_valley(world, proof)
+    expect(done.returncode == 0, "the second opinion accuses an honest desk", done.stdout)
+    history, old_proof = turn.week.proofs.get(check, (history_of(check), None))
+    if history != history_of(check):
+        done = ask_valley(world, old_proof)
+        expect(done.returncode == 1, "the second opinion misses a correction", done.stdout)
+    if check.standing():
+        turn.week.proofs[check] = history_of(check), proof

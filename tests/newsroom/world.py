@@ -1,22 +1,36 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Three nodes: Harbor's office and its server, and the partner Valley. A fourth
-mirrors the server.
+"""The machines of a week, their one clock, and waiting until they are in step.
 
-The office trusts Valley. The server counts it through an alliance, whose keeper
-works at Valley's node. 48cc4dc has no alliances; its server trusts Valley."""
+    office   Harbor's own node, with its members' keys
+    server   hosts Harbor, and the neighbour Dune as a guest; it has no keys
+    valley   Harbor's partner; the keeper of an alliance works there, too
+    mirror   of the server, once somebody has started it
+    laptops  one that each person has added as a desk node; one runs at a time
 
+All nodes follow all teams, so that they have a record whether they count it or
+not. founding.py fills the ledgers once, and each week gets a copy."""
+
+import collections
+import functools
 import itertools
 import json
 import os
 import pathlib
 import shutil
-import subprocess
 import time
 
-from driver import ASSAYD, TIMEOUT_S, Clock, Node, free_port, new_ledger, until
+from driver import TIMEOUT_S, Clock, Ledger, Node, free_port, run
 
 DAY_S = 86400
+MORNING_S = 6 * 3600
 URL = "https://harbor.example/"
+
+# The ledgers remember addresses from week to week. On a loopback address of
+# its own, no other test takes a port while its node is down.
+HOST = "127.{}.{}.{}".format(*(os.getpid() + (1 << 16)).to_bytes(3, "big"))
+
+# name is that of the key file, and key the id.
+Person = collections.namedtuple("Person", "name key grant")
 
 
 class Fault(Exception):
@@ -28,284 +42,258 @@ def expect(condition, kind, *details):
         raise Fault(kind, *details)
 
 
-def start_script(name):
-    return subprocess.Popen(
-        ["node", name], cwd=os.path.dirname(__file__) or ".",
-        stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+@functools.cache
+def help_text():
+    return run("help")
 
 
-def tell(script, *line):
-    print(json.dumps(line), file=script.stdin, flush=True)
-    return json.loads(script.stdout.readline())
+def has_command(name):
+    return f"\n  {name} " in help_text()
 
 
-class World:
-    def __init__(self, folder):
-        self.folder = pathlib.Path(folder)
-        self.config = self.folder / "server.conf"
-        self.nodes = []
-        self.client = None
-        self.keeper = None
-        self.backup = None
-        self.mirror = None
-        self.mirrored = None  # The address that it was given.
-        self.move_count = 0
-        self.asked_count = 0
-        self.clock = Clock(folder)
-        self.ahead_s = 0
-        self.office, self.server, self.valley = (
-            new_ledger(folder, name) for name in ("office", "server", "valley"))
-        self.can_try = "--dry-run" in self.office.run("help", "publish")
-        self.can_show = "--moment" in self.office.run("help", "source", "add")
-        self.has_models = self.office.attempt("help", "model", "use").returncode == 0
-        self.can_ask = "--answer" in self.office.run("help", "import")
-        self.can_witness = "--folder" in self.office.run("help", "prove")
-        self.can_follow = "--follow" in self.office.run("help", "site")
-        self.can_mirror = "mirror-of" in subprocess.check_output(
-            [ASSAYD, "--sample-config"], text=True)
-        self.can_host = self.office.attempt("help", "alliance").returncode == 0
-        self.editor = None
-        self.editor_count = 0
-        self.last_written = None  # The id that the editor was given last.
+ADDRESSES = {}
 
-    def open(self):
-        office = self.office
-        office.run("key", "new", "--name", "harbor")
-        self.team = office.run("team", "found", "--name", "Harbor",
-                               "--signoffs", "1")
-        self.partner = self.valley.new_team("Valley")
-        for ledger in office, self.valley:
-            ledger.trust(self.team, self.partner)
-        if not self.can_host:
-            self.server.trust(self.team, self.partner)
-        self.admit("ben", "checker")
-        self.hire_editor()
-        self.configure(f"write = {self.team}")
-        for ledger in office, self.server, self.valley:
-            self.start(ledger)
-        office.by("harbor", "desk", "add")
-        office.by("harbor", "desk", "add", self.server.node.id)
-        self.settle()
-        if self.can_host:
-            self.form_alliance()
 
-    def configure(self, more=""):
-        """The server has all of Valley's records, whether it counts them or not."""
-        at = f"127.0.0.1:{free_port()}"
-        self.url = f"http://{at}/"
-        self.config.write_text(
-            f"[policy]\nfollow = {self.partner}\n[http]\nlisten = {at}\n"
-            f"url = {self.url}\nrequests-per-second = 10000\n{more}\n",
-            encoding="utf-8")
+def address_for(*purpose):
+    while purpose not in ADDRESSES:
+        address = f"{HOST}:{free_port()}"
+        if address not in ADDRESSES.values():
+            ADDRESSES[purpose] = address
+    return ADDRESSES[purpose]
 
-    def form_alliance(self):
-        self.keeper = start_script("keeper.mjs")
-        keeper = tell(self.keeper, self.valley.node.url(), self.valley.run("desk", "code"))
-        self.office.trust(keeper)
-        self.keep("nameAlliance", "Coast")
-        self.server.run("alliance", "join", f"{self.valley.node.url()}desks/{keeper}/",
-                        "--allow-private")
-        self.admit_desk(self.team, self.server)
-        self.admit_desk(self.partner, self.valley)
 
-    def keep(self, name, argument):
-        tell(self.keeper, self.valley.node.url(), name, argument)
+class Machine(Ledger):
+    def __init__(self, world, name):
+        super().__init__(world.folder, name, env=world.clock.env)
+        self.name = name
+        self.listen = address_for(name, "peers")
+        self.http = address_for(name, "readers")
+        self.url = f"http://{self.http}/"
+        self.answers = {}
 
-    def admit_desk(self, team, ledger):
-        self.keep("admitDesks", [{"id": team, "node": ledger.node.id}])
-        self.settle()
-
-    def back_up(self):
-        self.backup = self.folder / f"backup{self.move_count}"
-        self.server.run("backup", "--all", str(self.backup))
-
-    def restore(self):
-        """The server's disk is gone. The others return what the backup lacks."""
-        self.settle()
-        server = self.server
-        server.node.kill()
-        os.remove(server.node.ready_file)
-        shutil.rmtree(server.path)
-        server.run("restore", str(self.backup))
-        self.start(server)
-        self.settle()
-        until(lambda: server.attempt("check", "--complete").returncode == 0,
-              "the server has all files")
-
-    def check_contents(self):
-        """Nothing was left that a backup would miss (store/contents.h)."""
-        for ledger in self.office, self.server, self.valley:
-            unlisted = self.json(ledger, "check")["unlisted"]
-            expect(not unlisted, "state that is not on the list", unlisted)
-
-    def move(self):
-        """Harbor moves to a new server, and the old one is switched off."""
-        old = self.server
-        self.move_count += 1
-        fresh = new_ledger(self.folder, f"server{self.move_count}")
-        self.configure()
-        self.launch(fresh, "--config", str(self.config), env=self.clock.env)
-        with subprocess.Popen(
-                fresh.command("host", "adopt", old.node.url(),
-                              "--allow-private"), stderr=subprocess.PIPE, text=True) as adopt:
-            try:
-                self.confirm_move()
-                said = adopt.communicate(timeout=TIMEOUT_S)[1]
-            finally:
-                adopt.kill()
-        expect(adopt.returncode == 0, "the move does not end", said)
-        self.server, self.backup = fresh, None
-        self.connect(fresh)
-        old.node.kill()
-        self.settle()
-
-    def confirm_move(self):
-        def requests():
-            return self.in_browser("overview")["value"]["move_requests"]
-
-        until(requests, "the request to move")
-        url = self.server.node.url() + "desk/api/"
-        answer = tell(self.client, url, self.grant, "moveTo", [None, *requests(), "Moved."])
-        expect("error" not in answer, "the client can't move the desk", answer)
-
-    def close(self):
-        for script in filter(None, (self.client, self.keeper)):
-            script.terminate()
-            script.communicate()
-        for node in self.nodes:
+    def stop(self):
+        if self.node:
+            node, self.node = self.node, None
+            has_ended = node.process.poll() is not None
             node.kill()
+            node.reader.join()
+            node.process.stderr.close()
+            expect(not has_ended, "a node has ended", self.name, node.drained()[-30:])
 
-    def launch(self, ledger, *words, **more):
-        self.nodes.append(Node(ledger, "--allow=open", *words, **more))
-        ledger.node.ready()
+    def read(self, *words):
+        """Runs a command only if the database was written since its last run.
+        Each write changes one of LMDB's first two pages."""
+        with open(self.path / "db/data.mdb", "rb") as file:
+            version = file.read(2 * os.sysconf("SC_PAGESIZE"))
+        if self.answers.get(words, [None])[0] != version:
+            self.answers[words] = version, json.loads(self.run("--json", *words, code=(0, 1)))
+        return self.answers[words][1]
 
-    def connect(self, ledger):
-        for other in self.office, self.server, self.valley:
-            if other is not ledger and other.node:
-                ledger.run("peer", "add", other.node.address())
+    def records(self):
+        return {each["id"]: each for each in self.read("log", "--limit", "1000")["records"]}
 
-    def start(self, ledger):
-        if ledger is self.server:
-            self.launch(ledger, "--config", str(self.config), env=self.clock.env)
-        else:
-            self.launch(ledger, "--http=127.0.0.1:0")
-        self.connect(ledger)
+    def hidden(self):
+        return {each["id"] for each in self.read("room", "list")["hidden"]}
 
-    def restart(self, ledger):
-        ledger.node.kill()
-        os.remove(ledger.node.ready_file)
-        self.start(ledger)
+    def missing_files(self):
+        return [id for id, each in self.records().items() if each["kind"] == "capture" and
+                each["body"] and not self.saved_file(each["body"]["sha256"]).exists()]
 
-    def admit(self, name, role):
-        self.office.run("key", "new", "--name", name)
-        self.office.by("harbor", "team", "member", name, "--name", name,
-                       "--role", role)
-
-    def hire_editor(self):
-        self.editor_count += 1
-        self.editor = f"cyd{self.editor_count}"
-        self.last_written = None
-        self.admit(self.editor, "editor")
-
-    def next_hour(self):
-        at_s = time.time() + self.ahead_s + DAY_S
-        return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(at_s))
-
-    def pass_hour(self):
-        """Only the server's clock gets there."""
-        self.settle()
-        self.ahead_s += 2 * DAY_S
-        self.clock.set(self.ahead_s)
-        until(lambda: all(entry["waits_for"] != "hour" for entry in
-                          self.json(self.server, "list", "waiting")["records"]),
-              "the hour")
-        self.settle()
-
-    def json(self, ledger, *words):
-        done = ledger.attempt("--json", *words)
-        expect(done.stdout, "command", words, done.stderr)
-        return json.loads(done.stdout)
-
-    def records(self, ledger):
-        return {each["id"]: each for each in
-                self.json(ledger, "log", "--limit", "1000")["records"]}
-
-    def is_settled(self):
-        office, server, valley = map(
-            self.records, (self.office, self.server, self.valley))
-        if not office.keys() == server.keys() == valley.keys():
-            return False
-        for id, record in office.items():
-            bodies = [each[id]["state"]["body"] for each in (office, server)]
-            if not record["state"]["is_waiting"]:
-                bodies.append(valley[id]["state"]["body"])
-            if "missing" in bodies and "held" in bodies:
-                return False
-        return not self.can_host or self.hidden(self.office) == self.hidden(self.server)
-
-    def hidden(self, ledger):
-        return {each["id"] for each in self.json(ledger, "room", "list")["hidden"]}
-
-    def settle(self):
-        """Waits until all have all records, and the words that they may have."""
-        looks = itertools.count(1)
-
-        def look():
-            # Nodes compare by themselves only now and then.
-            if next(looks) % 4 == 0:
-                for ledger in self.server, self.valley:
-                    ledger.attempt("sync", self.office.node.address())
-            return self.is_settled()
-
-        until(look, "the nodes are in step")
-
-    def site(self, ledger):
-        folder = pathlib.Path(f"{ledger}.site")
-        ledger.run("site", str(folder), "--url", URL)
-        if self.can_follow and ledger is self.server:
-            said = ledger.run("site", str(folder), "--url", URL, "--full")
-            expect(" 0 written" in said and " 0 removed" in said,
-                   "the static site was stale", said)
-        return folder
-
-    def point_mirror(self):
-        """The mirror keeps its ledger through the server's restores and moves."""
-        first = self.server.node
-        if self.mirrored == first.address():
-            return
-        self.mirrored = first.address()
-        self.mirror = self.mirror or new_ledger(self.folder, "mirror")
-        if self.mirror.node:
-            self.mirror.node.kill()
-        config = self.folder / "mirror.conf"
-        config.write_text(
-            f"[network]\nmirror-of = {self.mirrored}\n[http]\nlisten = 127.0.0.1:0\n"
-            f"url = {self.url}\nrequests-per-second = 10000\n", encoding="utf-8")
-        self.launch(self.mirror, "--config", str(config), env=self.clock.env)
-        if "mirrors" not in self.config.read_text(encoding="utf-8"):
-            with self.config.open("a", encoding="utf-8") as file:
-                file.write(f"[network]\nmirrors = {self.mirror.node.id}\n")
-            first.reload()
-        self.mirror.node.wait("mirror-in-step")
+    def fetch(self, path):
+        status, body = self.node.get("/" + path)
+        expect(status < 500 and status != 429, "server error", self.name, path, status)
+        expect(not 300 <= status < 400, "a redirect, which is not read", path)
+        return body
 
     def get(self, path):
         return self.fetch(path).decode(errors="replace")
 
-    def fetch(self, path, ledger=None):
-        status, body = (ledger or self.server).node.get("/" + path)
-        expect(status < 500, "server error", path)
-        expect(not 300 <= status < 400, "a redirect, which is not read", path)
-        return body
 
-    def in_browser(self, name, *arguments):
-        """Calls the desk's client as Dee, an editor who works at the server."""
-        if not self.client:
-            self.client = start_script("client.mjs")
-            key = json.loads(self.client.stdout.readline())
-            self.grant = self.office.by("harbor", "team", "member", key, "--name",
-                                        "Dee", "--role", "editor")
-        self.settle()
-        answer = tell(self.client, self.server.node.url() + "desk/api/", self.grant,
-                      name, arguments)
-        self.settle()
-        return answer
+def lacks(ours, theirs, gets_drafts):
+    """The records that a node has yet to get from another."""
+    def is_due(id, state):
+        if not state["stands"] or (state["is_waiting"] and not gets_drafts(theirs[id])):
+            return False
+        return id not in ours or (ours[id]["state"]["body"], state["body"]) == ("missing", "held")
+    return [id for id, each in theirs.items() if is_due(id, each["state"])]
+
+
+class World:
+    def __init__(self, folder, browser):
+        self.folder = pathlib.Path(folder)
+        self.browser = browser
+        self.clock = Clock(folder)
+        self.ahead_s = 0
+        self.machines = []
+        self.office, self.server, self.valley, self.mirror, self.laptop = map(
+            self.new_machine, ("office", "server", "valley", "mirror", "laptop"))
+        self.laptop_owner = None
+        self.people = {}  # By role.
+        self.teams = {}  # By name.
+        self.node_ids = {}  # By the machine's name, or the role of a laptop's owner.
+        self.settings = ""
+        self.has_hidings = False
+        self.asked_count = 0
+
+    @property
+    def team(self):
+        return self.teams["harbor"]
+
+    def new_machine(self, name):
+        self.machines.append(Machine(self, name))
+        return self.machines[-1]
+
+    def open(self, founded):
+        """A week begins in the morning, far from a change of the date."""
+        self.people, self.teams = dict(founded.people), founded.teams
+        self.node_ids = dict(founded.node_ids)
+        self.pass_time(self.tomorrow_s() + MORNING_S - self.now_s())
+        for machine in self.office, self.valley, self.server:
+            self.start(machine)
+
+    def close(self):
+        for machine in self.machines:
+            if machine.node:
+                machine.node.kill()
+
+    def running(self):
+        return [each for each in (self.office, self.server, self.valley) if each.node]
+
+    def start(self, machine):
+        """It calls those that run, so that nobody waits to call again."""
+        url = machine.url
+        if machine is self.mirror:
+            url, network = self.server.url, f"mirror-of = {self.server.node.address()}"
+        else:
+            peers = [self.server] if machine is self.laptop else self.running()
+            network = "peers = " + "\n ".join(each.node.address() for each in peers)
+        if machine is self.server and self.mirror.node:
+            network += f"\nmirrors = {self.mirror.node.id}"
+        config = machine.configure(
+            "[policy]", "follow = " + "\n ".join(self.teams.values()),
+            "[http]", f"listen = {machine.http}", f"url = {url}", "requests-per-second = 10000",
+            "[network]", "private-links = yes", network, self.settings)
+        Node(machine, "--allow=open", config, listen=[machine.listen]).ready()
+
+    def restart(self, machine):
+        self.close_laptop()
+        machine.stop()
+        self.start(machine)
+
+    def key_file(self, person):
+        return self.folder / "keys" / f"{person.name}.key"
+
+    def admit(self, role, name, granted):
+        key = self.office.new_key(name)
+        grant = self.office.by("harbor", "team", "member", name, "--name", name,
+                               "--role", granted)
+        self.people[role] = Person(name, key, grant)
+        shutil.copy(self.office.path / "keys" / f"{name}.key", self.folder / "keys")
+
+    def open_laptop(self, role):
+        """A fresh copy, so that no earlier misdeed is left on it."""
+        laptop = self.laptop
+        if self.laptop_owner != role:
+            self.close_laptop()
+            shutil.rmtree(laptop, ignore_errors=True)
+            shutil.copytree(self.folder / f"laptop-{role}", laptop)
+            (laptop.path / "keys").mkdir(mode=0o700, exist_ok=True)
+            shutil.copy(self.key_file(self.people[role]), laptop.path / "keys")
+            laptop.answers = {}
+            self.start(laptop)
+            self.laptop_owner = role
+        self.settle(laptop)
+        return laptop
+
+    def wait_for_files(self):
+        self.wait(lambda: self.office.missing_files() + self.server.missing_files(),
+                  "a saved page does not reach the desk's nodes")
+
+    def close_laptop(self):
+        self.laptop.stop()
+        self.laptop_owner = None
+
+    def in_browser(self, role, name, *given, reads=None, at=None):
+        """Calls a function of client.mjs, after reading the claim `reads`."""
+        person = self.people[role]
+        return self.browser.ask(
+            url=f"{(at or self.server).url}desk/api/", key_file=str(self.key_file(person)),
+            grant=person.grant, name=name, given=given, reads=reads, ahead_s=self.ahead_s)
+
+    def value_of(self, *call, **more):
+        answer = self.in_browser(*call, **more)
+        expect("value" in answer, "the client is refused", call, answer)
+        return answer["value"]
+
+    def now_s(self):
+        return int(time.time()) + self.ahead_s
+
+    def tomorrow_s(self):
+        return (self.now_s() // DAY_S + 1) * DAY_S
+
+    def today(self):
+        return time.strftime("%Y-%m-%d", time.gmtime(self.now_s()))
+
+    def pass_time(self, seconds):
+        self.ahead_s += seconds
+        self.clock.set(self.ahead_s)
+
+    def wait(self, obstacle, kind, hurries=True):
+        """Polls until obstacle() gives nothing. Meanwhile the nodes' timers run
+        fast, but a request is never under way while they jump."""
+        deadline, pause_s = time.monotonic() + TIMEOUT_S, 0.01
+        while found := obstacle():
+            expect(time.monotonic() < deadline, kind, found)
+            if hurries and pause_s > 0.01:
+                self.clock.skip(1)
+                for machine in self.machines:
+                    if machine.node:
+                        machine.node.send("/health").close()  # It wakes up.
+            time.sleep(pause_s)
+            pause_s = min(1.4 * pause_s, 1)
+
+    def is_inside(self, machine):
+        if machine is self.laptop:
+            return self.laptop_owner not in ("neighbour", "removed")
+        return machine is not self.valley
+
+    def difference(self, machine):
+        """Between a machine and the server."""
+        def gets_drafts(record):
+            return self.is_inside(machine) and record["speaker"]["team"] == self.team
+
+        ours, theirs = machine.records(), self.server.records()
+        found = lacks(ours, theirs, gets_drafts) + lacks(theirs, ours, gets_drafts)
+        if not found and self.has_hidings and self.is_inside(machine):
+            found = list(machine.hidden() ^ self.server.hidden()) + [
+                id for id in ours.keys() & theirs.keys()
+                if (ours[id]["state"]["body"] == "erased") !=
+                (theirs[id]["state"]["body"] == "erased")]
+        return found and [machine.name, *found]
+
+    def settle(self, *more, hurries=True):
+        """Waits until all have all records, and the words that they may have."""
+        others = [each for each in (*more, *self.running()) if each is not self.server]
+        looks = itertools.count(1)
+
+        def obstacle():
+            for machine in others:
+                if found := self.difference(machine):
+                    if next(looks) % 6 == 0:
+                        self.compare(machine)
+                    return found
+            return None
+
+        self.wait(obstacle, "the nodes don't get in step", hurries)
+
+    def compare(self, machine):
+        """Nodes do so by themselves only now and then."""
+        machine.attempt("sync", self.server.node.address())
+
+    def wait_for_partners(self):
+        def ties(machine):
+            desk, = machine.read("partner", "list", "--team", self.team)["desks"]
+            return len(desk["partners"]), len(desk["alliances"])
+
+        self.wait(lambda: ties(self.office) != ties(self.server),
+                  "the desk's nodes have different partners")

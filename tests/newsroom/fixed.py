@@ -1,0 +1,61 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Weeks that meet each guard, and sequences that few random weeks have.
+
+A step is an action, perhaps with a role, a way and a number (turn.py). Without
+them it is the action's first usual role, by command, with 0."""
+
+TWO_CHECKS = "add, approve, add 20, approve editor desk"
+
+
+def tries(actions, *people):
+    return ", ".join(f"{action} {person}" for person in people for action in actions.split(", "))
+
+
+GUARDS = {
+    "a checker changes nothing that is published": f"""
+        {TWO_CHECKS}, partner_judges 10, reword, judge 10,
+        {tries("approve, publish, withdraw 10, drop, take_down, join 10, doubt, part",
+               "checker command", "checker raw", "checker altered")},
+        {tries("add, source, judge, reword, answer, choose_word", "archivist altered")},
+        {tries("join, doubt 10, answer, black_out, revoke", "archivist desk")},
+        judge 70, reword 10, black_out checker, choose_word editor raw, overreach,
+        hide checker, erase archivist""",
+    "only editors undo": f"""
+        {TWO_CHECKS}, partner_judges 1, add, schedule editor desk, take_down editor desk, part,
+        {tries("show_again, cancel, part", "checker command", "checker raw", "checker altered",
+               "neighbour raw", "removed altered", "operator")},
+        hide editor node, show_again editor raw, unhide checker, take_down, unhide,
+        show_again editor desk, part editor desk, night""",
+    "strangers change and read nothing": f"""
+        {TWO_CHECKS}, add, judge editor 1, approve editor, revoke,
+        {tries("approve 1, withdraw 10, take_down, reword, judge, join 10, pry 2",
+               "neighbour raw", "removed raw", "removed altered")},
+        hide removed, pry neighbour node 2, erase neighbour, black_out neighbour desk,
+        drop archivist altered 2, pry checker desk 2, take_down 1, drop checker desk 2""",
+    "what is taken back stays away": """
+        take_in, take_down, take_in 10, show_again, hide, take_in root, unhide, erase, take_in,
+        unerase, take_in 20, black_out, take_in, add 10, approve, look, hide 1, reword root 11,
+        unhide 1, take_down 1, reword root 11, judge root 1, search_by_meaning, drop, take_in""",
+    "a thief's work falls": """
+        add, approve, partner_judges, steal, steal 10, steal node 20, take_down editor, steal 10""",
+    "dates, addresses and second opinions": """
+        add, night, approve editor, second_opinion, reword editor 10, second_opinion, judge 20,
+        schedule, night, hide_verdict, second_opinion, night, black_out editor desk,
+        second_opinion, add root, second_opinion 1, withdraw 1, hide_verdict 1, second_opinion 1,
+        witness""",
+    "restores": f"""
+        {TWO_CHECKS}, partner_judges 1, add, schedule, back_up, cancel, take_down, part, night,
+        restore_alone, restore_desk, show_again, hide, restore, mirror, erase 1, restore_alone""",
+}
+
+RARE = {
+    "a draft is reworded twice": "add, reword, reword desk, approve, judge 10, approve",
+    "a draft wording is erased with its check": "add, approve, reword, drop 20, drop",
+    "sources go out with the newest wording":
+        "add, approve, reword, source, reword editor 10, reword, reword, judge 10, approve",
+    "an expelled desk stays out":
+        "add, approve, ally, part, partner_judges 20, answer, back_up, ally, add, restore",
+    "a move keeps hours, hidings and imports": """
+        take_in editor desk, revoke, add, approve, add, schedule, hide 1, take_in 10, mirror,
+        move, night, take_in 20, partner_judges 22, restore""",
+}
