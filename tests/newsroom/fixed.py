@@ -53,6 +53,8 @@ RARE = {
     "a draft wording is erased with its check": "add, approve, reword, drop 20, drop",
     "sources go out with the newest wording":
         "add, approve, reword, source, reword editor 10, reword, reword, judge 10, approve",
+    "a correction by hand does not free a row":
+        "take_in, reword root 10, judge root 10, take_down, take_in, show_again, hide, take_in",
     "an expelled desk stays out":
         "add, approve, ally, part, partner_judges 20, answer, back_up, ally, add, restore",
     "a move keeps hours, hidings and imports": """

@@ -9,6 +9,7 @@
 #include "store/handle.h"
 #include "store/lists.h"
 #include "store/public/cover.h"
+#include "store/public/lineage.h"
 
 /* Bytes by which mending a word or two changes a claim. */
 #define MENDED_MAX 16
@@ -121,6 +122,22 @@ static void note_words(struct import_job *job, const struct import_known *known)
     }
 }
 
+/* Then every version's address counts: a correction need not repeat it. */
+static bool covers_later_wordings(struct import_job *job)
+{
+    struct store_lineage later;
+    bool covers =
+        has_found(job, store_lineage_find(job->room.view, &job->held.claim_id,
+                                          STORE_LATER, &later));
+
+    for (size_t i = 1; covers && i < later.count; i++) {
+        covers = store_cover_find_id(&job->room, &later.entries[i].id, NULL);
+    }
+    store_lineage_clear(&later);
+    fmt_table_fail(&job->table, job->room.err);
+    return covers;
+}
+
 unsigned import_removed_note(struct import_job *job,
                              const struct import_known *known)
 {
@@ -139,7 +156,7 @@ unsigned import_removed_note(struct import_job *job,
                   removal);
         /* If only an earlier version is covered, the article is still public.
          */
-        if (held->has_newer) {
+        if (held->has_newer && !(covers_claim && covers_later_wordings(job))) {
             return removal;
         }
     } else if (assay_record_about(&held->row.record, ASSAY_REL_EDITED_FROM) !=
