@@ -3,8 +3,10 @@
 
 #include "formats/text/display.h"
 #include "report.h"
+#include "store/desk/move.h"
 #include "store/desk/schedule.h"
 #include "store/lists.h"
+#include "store/teams/hosted.h"
 #include "store/teams/restored.h"
 
 #include <stdio.h>
@@ -59,6 +61,26 @@ void cli_restored_tell_hours(const struct cli_context *context)
         fmt_time_words(schedule.at_s, when);
         fmt_id_short(ASSAY_ID_RECORD, schedule.id.hash, 0, id);
         (void)fprintf(stderr, "  %s  %s\n", id, when);
+    }
+    store_view_end(view);
+}
+
+void cli_restored_tell_moves(const struct cli_context *context)
+{
+    struct store_view *view = view_of(context);
+    struct assay_id team = {{0}};
+    struct store_move move;
+    char id[ASSAY_ID_TEXT_MAX];
+
+    while (view != NULL && store_hosted_next(view, &team) == ASSAY_OK) {
+        if (store_move_find(view, &team, &move) == ASSAY_OK &&
+            move.is_restored) {
+            fmt_id_short(ASSAY_ID_TEAM, team.hash, 0, id);
+            cli_note(
+                "The move of %s may have been stopped since, so it is on hold. "
+                "An editor stops it in the desk app, and can then begin again.",
+                id);
+        }
     }
     store_view_end(view);
 }

@@ -14,4 +14,7 @@ void cli_restored_warn(const struct cli_context *context);
 /* Names the set hours of the open ledger that wait for an editor. */
 void cli_restored_tell_hours(const struct cli_context *context);
 
+/* Names the desks whose move waits for an editor. */
+void cli_restored_tell_moves(const struct cli_context *context);
+
 #endif

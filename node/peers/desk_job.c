@@ -104,6 +104,9 @@ static enum assay_err seat_team(struct node_desk_job *job,
     }
     while (err == ASSAY_OK && is_named &&
            (err = assay_desk_next(logs, validity, team, &node)) == ASSAY_OK) {
+        if (store_move_is_suspended(view, team, &node.key)) {
+            continue;
+        }
         if (desk.state != STORE_HOSTING_ARRIVING ||
             !assay_key_equal(&desk.node, &node.key)) {
             seat_node(job, &node.key, &desk,

@@ -2,6 +2,7 @@
 #include "gate.h"
 
 #include "../lists.h"
+#include "move.h"
 #include "protocol/rules/holding.h"
 #include "schedule.h"
 
@@ -33,7 +34,8 @@ enum assay_err store_gate_shows(struct store_view *view,
     if (err != ASSAY_OK && err != ASSAY_E_AUTH) {
         return err;
     }
-    if (author != NULL && !store_schedule_is_restored(view, record)) {
+    if (author != NULL && !store_schedule_is_restored(view, record) &&
+        !store_move_is_suspended(view, &author->team, &audience->node)) {
         return assay_desk_has_node(logs, validity, &author->team,
                                    &audience->node, shows_out);
     }

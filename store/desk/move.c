@@ -96,7 +96,11 @@ static bool read_entry(struct assay_bytes value, struct store_move *move)
     assay_cbor_read_fixed(&reader, move->node.bytes, ASSAY_KEY_SIZE);
     move->address = assay_cbor_read_bytes(&reader, ASSAY_ADDRESS_MAX);
     move->plan = assay_cbor_read_bytes(&reader, STORE_MOVE_PLAN_MAX);
-    return finish(&reader, count, COUNT_FIELDS + 3);
+    if (count <= COUNT_FIELDS + 3) {
+        return finish(&reader, count, COUNT_FIELDS + 3);
+    }
+    move->is_restored = assay_cbor_read_bool(&reader);
+    return finish(&reader, count, COUNT_FIELDS + 4);
 }
 
 static struct assay_bytes key_of(const struct assay_id *team)
@@ -133,11 +137,12 @@ enum assay_err store_move_put(struct store_batch *batch,
         return ASSAY_E_LIMIT;
     }
     assay_cbor_writer_init(&writer, space, sizeof(space));
-    assay_cbor_write_array(&writer, COUNT_FIELDS + 3);
+    assay_cbor_write_array(&writer, COUNT_FIELDS + 4);
     write_counts(&writer, &move->counts);
     write_hash(&writer, move->node.bytes);
     assay_cbor_write_bytes(&writer, move->address);
     assay_cbor_write_bytes(&writer, move->plan);
+    assay_cbor_write_bool(&writer, move->is_restored);
     return store_local_put(store_batch_view(batch), STORE_LOCAL_MOVE,
                            key_of(&move->team),
                            (struct assay_bytes){space, writer.len});
@@ -150,6 +155,34 @@ enum assay_err store_move_remove(struct store_batch *batch,
                                                STORE_LOCAL_MOVE, key_of(team));
 
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+/* A damaged entry must not keep a backup from being restored and repaired. */
+enum assay_err store_move_suspend_all(struct store_batch *batch)
+{
+    struct store_view *view = store_batch_view(batch);
+    struct store_hosting hosting = {.is_guest = false};
+    struct store_move move;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK && store_hosting_next(view, &hosting) == ASSAY_OK) {
+        if (store_move_find(view, &hosting.team, &move) == ASSAY_OK &&
+            move.address.len > 0) {
+            move.is_restored = true;
+            err = store_move_put(batch, &move);
+        }
+    }
+    return err;
+}
+
+bool store_move_is_suspended(struct store_view *view,
+                             const struct assay_id *team,
+                             const struct assay_key *node)
+{
+    struct store_move move;
+
+    return store_move_find(view, team, &move) == ASSAY_OK && move.is_restored &&
+           assay_key_equal(&move.node, node);
 }
 
 bool store_move_is_entry(struct assay_bytes value)
@@ -306,8 +339,8 @@ static enum assay_err find_wish(struct store_view *view,
         err = assay_desk_has_node(store_view_logs(view), validity, team, node,
                                   &is_named);
     }
-    return err == ASSAY_OK &&
-                   (!is_named || !assay_key_equal(&move_out->node, node))
+    return err == ASSAY_OK && (!is_named || move_out->is_restored ||
+                               !assay_key_equal(&move_out->node, node))
                ? ASSAY_E_NOT_FOUND
                : err;
 }

@@ -39,6 +39,7 @@ struct store_move {
      * bodies, each as a byte string of CBOR. They are stored with the move's
      * last step. */
     struct assay_bytes plan;
+    bool is_restored; /* From a backup, so it may have been stopped since. */
 };
 
 void store_move_progress_write(struct assay_cbor_writer *writer,
@@ -61,6 +62,16 @@ enum assay_err store_move_put(struct store_batch *batch,
 ASSAY_MUST_CHECK
 enum assay_err store_move_remove(struct store_batch *batch,
                                  const struct assay_id *team);
+
+/* Marks the confirmed moves of a new copy as restored. */
+ASSAY_MUST_CHECK enum assay_err
+store_move_suspend_all(struct store_batch *batch);
+
+/* Whether a restored move leads to this node, which then gets nothing that is
+ * only for the desk. */
+bool store_move_is_suspended(struct store_view *view,
+                             const struct assay_id *team,
+                             const struct assay_key *node);
 
 /* Whether the value of an entry in the table local has the right form. */
 bool store_move_is_entry(struct assay_bytes value);

@@ -9,6 +9,7 @@
 
 #include "../check/check.h"
 #include "../contents.h"
+#include "../desk/move.h"
 #include "../erasure/tidy.h"
 #include "../erasure/wipe.h"
 #include "../internal.h"
@@ -202,6 +203,9 @@ static enum assay_err mark_behind(struct store_ledger *ledger)
     if (err == ASSAY_OK &&
         store_mirrored_role(store_batch_view(batch)) == STORE_NO_MIRROR) {
         err = store_restored_mark(batch);
+    }
+    if (err == ASSAY_OK) {
+        err = store_move_suspend_all(batch);
     }
     return store_batch_end(batch, err);
 }

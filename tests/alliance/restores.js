@@ -178,4 +178,33 @@ await check("either server of a move can be restored", async () => {
   await answers(old.url, claim, 200);
 });
 
+const adoptAt = (server, link) => server.ledger.spawn("host", "adopt", link, "--allow-private");
+const requestTo = (editor) => until("a request", async () => (await editor.overview()).move_requests[0]);
+
+await check("a move from a backup waits for an editor", async () => {
+  const [from, to] = [await newServer("from"), await newServer("to")];
+  const vale = await newDesk(from, "Vale");
+  const adopting = adoptAt(to, vale.link);
+  const request = await requestTo(vale.ann);
+  adopting.kill();
+  await to.node.stop();
+  await vale.ann.moveTo(request, "Moved.");
+  await draft(vale.ann, "A secret draft.");
+  backUp(from);
+  await restore(from);
+  await to.start();
+  await hasResumed(from);
+  vale.ann = await logIn(from.node, vale.ann);
+  await publish(vale, "The vale is dry.");
+  await until("the public words", () => to.ledger.hasWords("The vale is dry."));
+  assert.ok(!to.ledger.hasWords("A secret draft."));
+  assert.ok((await vale.ann.overview()).move.is_restored);
+
+  await vale.ann.stopMove(request, "Stopped.");
+  const again = once(adoptAt(to, vale.link), "exit");
+  await vale.ann.moveTo(await requestTo(vale.ann), "Moved.");
+  assert.deepEqual(await again, [0, null]);
+  assert.ok(to.ledger.hasWords("A secret draft."));
+});
+
 process.exit();

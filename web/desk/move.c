@@ -219,6 +219,7 @@ enum assay_err web_move_put(struct web_desk_call *call)
         fmt_doc_put_number(doc, server, "files", move.counts.files);
         fmt_doc_put_number(doc, server, "files_lacking",
                            move.counts.files_lacking);
+        fmt_doc_put_bool(doc, server, "is_restored", move.is_restored);
         fmt_doc_put(doc, call->out, "move", server);
     }
     return assay_allow_not_found(err) == ASSAY_OK ? put_requests(call) : err;

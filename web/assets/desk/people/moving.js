@@ -58,7 +58,10 @@ function underWay({ desk, overview }, move) {
 /** @param {Session} session */
 export function moveSection(session) {
   const { move, move_requests: requests = [], me } = session.overview;
-  if (move) return section("move", underWay(session, move));
+  if (move) {
+    const warning = move.is_restored && say("move.restored");
+    return section("move", warning, underWay(session, move));
+  }
   const isAsked = requests.length > 0 && me.role === "editor";
   /** @param {Json} server */
   const row = (server) => request(session, server);
