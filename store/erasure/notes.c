@@ -71,7 +71,7 @@ enum assay_err store_erasures_add_local(struct store_erasures *list,
     return add_choice(list, (enum store_choice_list)id[-1], id, value);
 }
 
-static bool is_erased(struct store_view *view, struct assay_bytes mark)
+bool store_erasures_has_mark(struct store_view *view, struct assay_bytes mark)
 {
     struct store_erased entry;
     struct assay_id id;
@@ -103,7 +103,8 @@ static enum assay_err add_tag(struct store_erasures *list,
         memcpy(whole + 1, key.data, key.len);
         whole[1 + key.len] = 0;
         from.len = key.len + 1;
-        if (tag != STORE_LOCAL_IMPORTED || is_erased(view, value)) {
+        if (tag != STORE_LOCAL_IMPORTED ||
+            store_erasures_has_mark(view, value)) {
             err = store_erasures_add_local(
                 list, (struct assay_bytes){whole, 1 + key.len}, value);
         }

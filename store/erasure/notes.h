@@ -33,4 +33,7 @@ ASSAY_MUST_CHECK
 enum assay_err store_erasures_take_note(struct store_batch *batch,
                                         const struct store_erased *note);
 
+/* Whether the value of an import mark names an erased record. */
+bool store_erasures_has_mark(struct store_view *view, struct assay_bytes mark);
+
 #endif

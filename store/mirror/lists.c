@@ -1,10 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "lists.h"
 
-/* The erasures are a list of their own. */
+/* The erasures are a list of their own, with the import marks. */
 static bool has_tag(enum store_mirror_list list, enum store_local_tag tag)
 {
-    return (list == STORE_MIRROR_ERASURES) == (tag == STORE_LOCAL_ERASED);
+    return (list == STORE_MIRROR_ERASURES) ==
+           (tag == STORE_LOCAL_ERASED || tag == STORE_LOCAL_IMPORTED);
+}
+
+/* A mirror keeps import marks only to give them back. */
+static enum store_carrier carrier_of(enum store_mirror_list list)
+{
+    return list == STORE_MIRROR_ERASURES ? STORE_BY_RECOVERY : STORE_BY_MIRROR;
 }
 
 static bool is_in(const struct store_mirror_entry *entry,
@@ -12,7 +19,7 @@ static bool is_in(const struct store_mirror_entry *entry,
 {
     return has_tag(list, entry->tag) &&
            store_contents_carries(
-               STORE_BY_MIRROR, entry->tag,
+               carrier_of(list), entry->tag,
                (struct assay_bytes){entry->key, entry->key_len});
 }
 
@@ -47,7 +54,7 @@ enum assay_err store_mirror_entry_next(struct store_view *view,
             has_tag(list, entry->tag) ? step(view, entry) : ASSAY_E_NOT_FOUND;
 
         if (err == ASSAY_E_NOT_FOUND) {
-            if (!store_contents_next_tag(STORE_BY_MIRROR, &entry->tag)) {
+            if (!store_contents_next_tag(carrier_of(list), &entry->tag)) {
                 return err;
             }
             entry->key_len = 0;

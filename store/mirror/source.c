@@ -3,6 +3,7 @@
 
 #include "../desk/gate.h"
 #include "../erased.h"
+#include "../erasure/notes.h"
 #include "../teams/heard.h"
 #include "../teams/mirrored.h"
 #include "../teams/own_teams_cache.h"
@@ -135,13 +136,28 @@ static enum assay_err write_hidden_page(struct store_view *view,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
+/* Import marks end their list. An old mirror would refuse them. */
 static enum assay_err next_entry(struct store_view *view,
                                  enum store_mirror_list list,
                                  const struct assay_buffer *derived,
+                                 bool is_for_old,
                                  struct store_mirror_entry *entry)
 {
-    return derived->len > 0 ? store_mirror_derived_next(view, derived, entry)
-                            : store_mirror_entry_next(view, list, entry);
+    enum assay_err err;
+
+    if (derived->len > 0) {
+        return store_mirror_derived_next(view, derived, entry);
+    }
+    while ((err = store_mirror_entry_next(view, list, entry)) == ASSAY_OK &&
+           entry->tag == STORE_LOCAL_IMPORTED) {
+        if (is_for_old) {
+            return ASSAY_E_NOT_FOUND;
+        }
+        if (store_erasures_has_mark(view, entry->value)) {
+            break;
+        }
+    }
+    return err;
 }
 
 static enum assay_err write_entries(struct store_view *view,
@@ -160,7 +176,8 @@ static enum assay_err write_entries(struct store_view *view,
         err = store_mirror_derive(view, &derived);
     }
     while (err == ASSAY_OK &&
-           (err = next_entry(view, list, &derived, &entry)) == ASSAY_OK &&
+           (err = next_entry(view, list, &derived, is_old(want), &entry)) ==
+               ASSAY_OK &&
            has_room(piece, 2 * STORE_KEY_MAX + entry.value.len) &&
            (err = write_hidden_page(view, &entry, piece)) == ASSAY_OK) {
         store_mirror_entry_write_place(piece, &entry);

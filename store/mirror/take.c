@@ -57,6 +57,11 @@ enum assay_err store_mirror_take_erasures(struct store_ledger *ledger,
     assay_cbor_reader_init(&reader, entries);
     while (err == ASSAY_OK &&
            store_mirror_entry_read(&reader, STORE_MIRROR_ERASURES, &entry)) {
+        if (entry.tag == STORE_LOCAL_IMPORTED) {
+            err = store_local_put(&batch->view, entry.tag, key_of(&entry),
+                                  entry.value);
+            continue;
+        }
         err = store_erased_parse(entry.value, &erased);
         err = err == ASSAY_OK ? store_erase_list_take(batch, &erased) : err;
     }

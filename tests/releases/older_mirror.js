@@ -53,6 +53,15 @@ await check("a takedown of a neighbour's claim leaves the neighbour's room alone
   await shows(sand, "sand is sold", true);
 });
 
+await check("the marks of an erased check don't stop the mirror", async () => {
+  const claim = run("claim", "add", "--text", "The pupil stole.");
+  run("verdict", "add", claim, "--rating", "false", "--rationale", "No.", "--review-url", "https://harbor.example/1");
+  await shows(claim, "pupil", true);
+  ledger.run("erase", claim, "--all", "--reason", "An order.");
+  await shows(run("claim", "add", "--text", "The bus is late."), "bus is late", true);
+  await shows(claim, "pupil", false);
+});
+
 await check("an omitted team stays out of a released program's room", async () => {
   ledger.run("room", "omit", dune.team);
   run("desk", "backup", "harbor.desk");

@@ -546,6 +546,26 @@ static void an_unsigned_file_is_named_and_not_backed_up(void **state)
     assert_int_not_equal(access(file(desk, "backup/captures"), F_OK), 0);
 }
 
+static void a_mirror_keeps_an_erased_check_out_of_imports(void **state)
+{
+    struct desk *desk = *state;
+
+    DESK_RUN(desk, "backup", "--all", file(desk, "backup"));
+    go_on_in(desk, "ledger");
+    DESK_RUN(desk, "import",
+             desk_file(desk, "sheet.csv",
+                       "Claim,Rating,URL,Explanation\n"
+                       "Zora stole,False,https://h.example/1,No.\n"),
+             "--own");
+    DESK_RUN(desk, "erase", desk_newest(desk, ASSAY_KIND_CLAIM).text, "--all",
+             "--reason", "Order.");
+    copy_to_mirror(desk);
+    restore_as(desk, "restored", "backup");
+    recover_from_mirror(desk);
+    DESK_RUN(desk, "import", file(desk, "sheet.csv"), "--own");
+    assert_false(reads(desk, desk_newest(desk, ASSAY_KIND_CLAIM)));
+}
+
 /* --- Separations */
 
 static void leaving_an_alliance_keeps_its_keeper_as_partner(void **state)
@@ -598,6 +618,7 @@ int main(void)
         DESK_TEST(a_restored_ledger_warns_until_it_resumes),
         DESK_TEST(a_cut_list_is_named_and_its_rest_obeyed),
         DESK_TEST(an_unsigned_file_is_named_and_not_backed_up),
+        DESK_TEST(a_mirror_keeps_an_erased_check_out_of_imports),
         DESK_TEST(leaving_an_alliance_keeps_its_keeper_as_partner),
         DESK_TEST(only_an_editor_takes_a_separation_back),
     };
