@@ -5,6 +5,7 @@
 #include "report.h"
 #include "store/desk/move.h"
 #include "store/desk/schedule.h"
+#include "store/erasure/notes.h"
 #include "store/lists.h"
 #include "store/teams/hosted.h"
 #include "store/teams/restored.h"
@@ -81,6 +82,38 @@ void cli_restored_tell_moves(const struct cli_context *context)
                 "An editor stops it in the desk app, and can then begin again.",
                 id);
         }
+    }
+    store_view_end(view);
+}
+
+void cli_restored_tell_takedowns(const struct cli_context *context,
+                                 const struct store_erasures *list)
+{
+    struct store_view *view = view_of(context);
+    struct store_erased note;
+    struct store_row row;
+    struct assay_id on;
+    char id[ASSAY_ID_TEXT_MAX];
+    size_t count = 0;
+
+    for (size_t at = 0;
+         view != NULL && store_erasures_next(list, &at, &note);) {
+        if (!store_erasures_read_takedown(&note, &on) ||
+            store_view_by_id(view, &note.id, &row) == ASSAY_OK ||
+            store_view_by_id(view, &on, &row) != ASSAY_OK) {
+            continue;
+        }
+        if (count++ == 0) {
+            cli_note(
+                "This ledger lacks the takedowns of these records, so readers "
+                "see them unless a peer or mirror gives those back. For each "
+                "that should still be down: assay hide RECORD --all");
+        }
+        assay_id_format(row.record.payload.kind == ASSAY_KIND_CLAIM
+                            ? ASSAY_ID_CLAIM
+                            : ASSAY_ID_RECORD,
+                        on.hash, id);
+        (void)fprintf(stderr, "  %s\n", id);
     }
     store_view_end(view);
 }

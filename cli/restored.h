@@ -7,6 +7,7 @@
 #define ASSAY_CLI_RESTORED_H
 
 #include "context.h"
+#include "store/erasure/list.h"
 
 /* Warns if the open ledger has not caught up since its restore. */
 void cli_restored_warn(const struct cli_context *context);
@@ -16,5 +17,9 @@ void cli_restored_tell_hours(const struct cli_context *context);
 
 /* Names the desks whose move waits for an editor. */
 void cli_restored_tell_moves(const struct cli_context *context);
+
+/* Names the records whose takedown a list notes, and the open ledger lacks. */
+void cli_restored_tell_takedowns(const struct cli_context *context,
+                                 const struct store_erasures *list);
 
 #endif

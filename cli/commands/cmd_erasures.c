@@ -4,6 +4,7 @@
 #include "../output_file.h"
 #include "../render/json.h"
 #include "../report.h"
+#include "../restored.h"
 #include "../terminal/term.h"
 #include "formats/text/display.h"
 #include "store/erasure/notes.h"
@@ -218,6 +219,7 @@ static enum cli_exit take(struct cli_context *context,
     cli_note("Erased texts in this ledger: %" PRIu64 " before, %" PRIu64
              " now. See: assay erasures list",
              before.erased, after.erased);
+    cli_restored_tell_takedowns(context, list);
     cli_erasing_warn(context);
     return CLI_DONE;
 }

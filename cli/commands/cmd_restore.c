@@ -283,6 +283,9 @@ static enum cli_exit run(struct cli_context *context,
         code =
             (is_all ? restore_all : restore_records)(context, args, &erasures);
     }
+    if (code == CLI_DONE) {
+        cli_restored_tell_takedowns(context, &erasures);
+    }
     store_erasures_clear(&erasures);
     return code;
 }

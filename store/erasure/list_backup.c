@@ -54,6 +54,23 @@ static bool marks_gap(struct reading *reading, struct assay_bytes mark)
                    compare_ids) != NULL;
 }
 
+/* Whether it is in force can't be told without the ledger's indexes. */
+static enum assay_err note_takedown(struct store_erasures *list,
+                                    struct assay_bytes envelope)
+{
+    struct assay_record record;
+
+    if (assay_record_parse(envelope, ASSAY_BYTES_NONE, &record, NULL) !=
+            ASSAY_OK ||
+        record.payload.kind != ASSAY_KIND_TAKEDOWN) {
+        return ASSAY_OK;
+    }
+    const struct assay_id *on = assay_record_about(&record, ASSAY_REL_ON);
+
+    return on == NULL ? ASSAY_OK
+                      : store_erasures_add_takedown(list, &record.id, on);
+}
+
 static enum assay_err visit_row(void *context,
                                 const struct store_reader_entry *entry)
 {
@@ -62,6 +79,9 @@ static enum assay_err visit_row(void *context,
     struct gap gap;
     enum assay_err err = store_row_read(entry->value, &row);
 
+    if (err == ASSAY_OK) {
+        err = note_takedown(reading->list, row.envelope);
+    }
     if (err != ASSAY_OK || (row.flags & STORE_ROW_ERASED) == 0) {
         return err;
     }

@@ -4,6 +4,7 @@
 #include "../desk/imports.h"
 #include "../internal.h"
 #include "../local.h"
+#include "../public/takedown.h"
 #include "../teams/choices.h"
 #include "../teams/omitted.h"
 #include "protocol/buffer.h"
@@ -12,6 +13,9 @@
 
 /* A note's reason begins with a tag of the table local. */
 #define MARK_SIZE (1 + STORE_MARK_KEY_SIZE + STORE_MARK_ORIGIN_SIZE)
+
+/* In place of a tag. */
+#define TAKEDOWN_NOTE 255
 
 static enum assay_err add_mark(struct store_erasures *list,
                                struct assay_bytes key,
@@ -115,6 +119,43 @@ static enum assay_err add_tag(struct store_erasures *list,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
+enum assay_err store_erasures_add_takedown(struct store_erasures *list,
+                                           const struct assay_id *takedown,
+                                           const struct assay_id *on)
+{
+    uint8_t reason[1 + ASSAY_ID_SIZE] = {TAKEDOWN_NOTE};
+    const struct store_erased note = {.id = *takedown,
+                                      .reason = {reason, sizeof(reason)}};
+
+    memcpy(reason + 1, on->hash, ASSAY_ID_SIZE);
+    return store_erasures_add(list, &note);
+}
+
+bool store_erasures_read_takedown(const struct store_erased *note,
+                                  struct assay_id *on_out)
+{
+    if (!store_erasures_is_note(note) ||
+        note->reason.len != 1 + ASSAY_ID_SIZE ||
+        note->reason.data[0] != TAKEDOWN_NOTE) {
+        return false;
+    }
+    memcpy(on_out->hash, note->reason.data + 1, ASSAY_ID_SIZE);
+    return true;
+}
+
+static enum assay_err add_takedowns(struct store_erasures *list,
+                                    struct store_view *view)
+{
+    struct store_takedown takedown = {.lsn = 0};
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = store_takedown_next(view, NULL, &takedown)) == ASSAY_OK) {
+        err = store_erasures_add_takedown(list, &takedown.id, &takedown.on);
+    }
+    return assay_allow_not_found(err);
+}
+
 enum assay_err store_erasures_add_notes(struct store_erasures *list,
                                         struct store_view *view,
                                         enum store_carrier carrier)
@@ -126,6 +167,9 @@ enum assay_err store_erasures_add_notes(struct store_erasures *list,
         if (tag != STORE_LOCAL_ERASED) { /* These are the list itself. */
             err = add_tag(list, view, tag);
         }
+    }
+    if (err == ASSAY_OK && carrier == STORE_BY_ERASURES_EXPORT) {
+        err = add_takedowns(list, view);
     }
     return err;
 }

@@ -566,6 +566,29 @@ static void a_mirror_keeps_an_erased_check_out_of_imports(void **state)
     assert_false(reads(desk, desk_newest(desk, ASSAY_KIND_CLAIM)));
 }
 
+static void missing_takedowns_are_named(void **state)
+{
+    struct desk *desk = *state;
+    const struct desk_id claim = add_claim(desk);
+
+    DESK_RUN(desk, "backup", "--all", file(desk, "before"));
+    go_on_in(desk, "ledger");
+    DESK_RUN(desk, "takedown", claim.text);
+    DESK_RUN(desk, "erasures", "export", file(desk, "list"));
+    DESK_RUN(desk, "erasures", "import", file(desk, "list"));
+    assert_null(strstr(desk->messages, claim.text));
+    DESK_RUN(desk, "backup", "--all", file(desk, "after"));
+    use(desk, "restored");
+    DESK_RUN(desk, "restore", file(desk, "before"), "--erasures",
+             file(desk, "after"));
+    ASSERT_CONTAINS(desk->messages, claim.text);
+    go_on_in(desk, "restored");
+    DESK_RUN(desk, "erasures", "import", file(desk, "list"));
+    ASSERT_CONTAINS(desk->messages, claim.text);
+    DESK_RUN(desk, "hide", claim.text, "--all");
+    assert_false(reads(desk, claim));
+}
+
 /* --- Separations */
 
 static void leaving_an_alliance_keeps_its_keeper_as_partner(void **state)
@@ -619,6 +642,7 @@ int main(void)
         DESK_TEST(a_cut_list_is_named_and_its_rest_obeyed),
         DESK_TEST(an_unsigned_file_is_named_and_not_backed_up),
         DESK_TEST(a_mirror_keeps_an_erased_check_out_of_imports),
+        DESK_TEST(missing_takedowns_are_named),
         DESK_TEST(leaving_an_alliance_keeps_its_keeper_as_partner),
         DESK_TEST(only_an_editor_takes_a_separation_back),
     };
