@@ -4,6 +4,7 @@
 #include "../local.h"
 #include "access_entries.h"
 #include "hosted.h"
+#include "moves.h"
 #include "protocol/rules/holding.h"
 #include "restored.h"
 #include "system/array.h"
@@ -113,6 +114,26 @@ static enum assay_err add_own(const struct search *search,
     return add_desk_nodes(search, team, true, is_private(search->view, team));
 }
 
+/* Those that were restored, and have agreed to hear where the desk is. */
+static enum assay_err add_earlier_hosts(const struct search *search,
+                                        const struct assay_id *team)
+{
+    struct store_signed_move server;
+    uint64_t lsn = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = store_moves_next_left(search->view, team, &lsn, &server)) ==
+               ASSAY_OK) {
+        if (store_restored_asking(search->view, &server.node) ==
+            STORE_INTRODUCED) {
+            err = add(search->nodes, &server.node, server.address,
+                      is_private(search->view, team));
+        }
+    }
+    return assay_allow_not_found(err);
+}
+
 /* The two nodes of a move stay in touch after it, for the peers that know only
  * the old one. The new one dials. */
 static enum assay_err add_moves(const struct search *search)
@@ -126,6 +147,9 @@ static enum assay_err add_moves(const struct search *search)
                       hosting.state == STORE_HOSTING_MOVED ? ASSAY_BYTES_NONE
                                                            : hosting.address,
                       is_private(search->view, &hosting.team));
+        }
+        if (err == ASSAY_OK && hosting.address.len > 0) {
+            err = add_earlier_hosts(search, &hosting.team);
         }
         if (err != ASSAY_OK) {
             return err;

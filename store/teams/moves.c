@@ -10,6 +10,9 @@
 
 #include <string.h>
 
+/* A move and its removals are signed within this time. */
+#define PLAN_S 10
+
 static bool is_of(struct store_view *view, const struct assay_id *team,
                   const struct assay_record *record)
 {
@@ -117,6 +120,58 @@ enum assay_err store_moves_current(struct store_view *view,
         return err;
     }
     return store_moves_read(view, team, &best.record, move_out);
+}
+
+/* The old server's removal follows the move in its editor's log. A server that
+ * was removed for another reason must stay out. */
+static bool was_left(struct store_view *view, const struct assay_id *team,
+                     const struct assay_id *desk)
+{
+    struct store_row removal;
+    struct store_row before;
+    uint64_t lsn = 0;
+
+    while (store_refs_next(view, desk, ASSAY_KIND_RETRACT, &lsn, &removal) ==
+           ASSAY_OK) {
+        before = removal;
+        while (before.record.payload.kind == ASSAY_KIND_RETRACT &&
+               before.record.payload.prev_count == 1) {
+            const struct assay_id previous = before.record.payload.prev[0];
+
+            if (store_view_by_id(view, &previous, &before) != ASSAY_OK) {
+                return false;
+            }
+        }
+        if (before.record.payload.kind == ASSAY_KIND_MOVE &&
+            removal.record.payload.time_s <=
+                before.record.payload.time_s + PLAN_S &&
+            is_in_force(view, team, &before.record)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+enum assay_err store_moves_next_left(struct store_view *view,
+                                     const struct assay_id *team, uint64_t *lsn,
+                                     struct store_signed_move *server_out)
+{
+    struct store_row desk;
+    enum assay_err err;
+
+    while ((err = store_refs_next(view, team, ASSAY_KIND_DESK, lsn, &desk)) ==
+           ASSAY_OK) {
+        server_out->id = desk.record.id;
+        server_out->address = assay_desk_address(&desk.record);
+        if (server_out->address.len > 0 &&
+            assay_address_is_right(server_out->address) &&
+            is_of(view, team, &desk.record) &&
+            assay_desk_node_of(&desk.record, &server_out->node) &&
+            was_left(view, team, &desk.record.id)) {
+            break;
+        }
+    }
+    return err;
 }
 
 bool store_moves_lead_on(struct store_view *view,

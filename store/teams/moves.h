@@ -34,6 +34,13 @@ enum assay_err store_moves_current(struct store_view *view,
                                    const struct assay_id *team,
                                    struct store_signed_move *move_out);
 
+/* Moves to the next server that the team has left by a signed move; the id is
+ * that of its desk record. Begin with *lsn at 0. ASSAY_E_NOT_FOUND. */
+ASSAY_MUST_CHECK
+enum assay_err store_moves_next_left(struct store_view *view,
+                                     const struct assay_id *team, uint64_t *lsn,
+                                     struct store_signed_move *server_out);
+
 /* Whether a desk has moved away, and readers and members may be sent after it.
  * They may not if the move was signed and is no longer in force. */
 bool store_moves_lead_on(struct store_view *view,

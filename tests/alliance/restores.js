@@ -207,4 +207,23 @@ await check("a move from a backup waits for an editor", async () => {
   assert.ok(to.ledger.hasWords("A secret draft."));
 });
 
+await check("the first of three hosts hears where the desk is", async () => {
+  const [first, second, third] = [await newServer("one"), await newServer("two"), await newServer("three")];
+  const moor = await newDesk(first, "Moor");
+  const claim = await publish(moor, "The moor is wet.");
+  backUp(first);
+  for (const server of [second, third]) {
+    const adopting = once(adoptAt(server, moor.link), "exit");
+    await moor.ann.moveTo(await requestTo(moor.ann), "Moved.");
+    assert.deepEqual(await adopting, [0, null]);
+    moor.ann = await logIn(server.node, moor.ann);
+    moor.link = server.url;
+  }
+  await third.node.stop();
+  await restore(first);
+  await hasResumed(first);
+  await third.start();
+  await answers(first.url, claim, 301);
+});
+
 process.exit();

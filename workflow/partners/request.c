@@ -216,7 +216,7 @@ static bool is_missed_server(struct store_view *view,
     const struct assay_contact *proved = &contact->proved;
 
     return store_restored_state(view) != STORE_NEVER_RESTORED &&
-           store_restored_asking(view, &proved->node) == STORE_NOT_TRIED &&
+           store_restored_asking(view, &proved->node) != STORE_ASKED &&
            proved->address.len > 0 && store_hosted_has(view, &proved->team) &&
            !partners_contact_is_revoked(view, contact) &&
            !store_known_nodes_was_removed(view, &proved->team, &proved->node);
