@@ -26,6 +26,7 @@ missing_of(const struct assay_control_status *status)
 /* What the node's ledger has noted since a restore. */
 struct catching_up {
     bool is_behind;
+    bool has_asked_nobody;
     struct assay_buffer not_asked; /* Of struct store_restored_node. */
 };
 
@@ -44,7 +45,9 @@ catching_up_of(const struct assay_control_status *status)
     if (store_ledger_open(dir, STORE_READ, &ledger, NULL) == ASSAY_OK &&
         store_view_begin(ledger, STORE_NOW, &view) == ASSAY_OK) {
         found.is_behind = store_restored_state(view) == STORE_BEHIND;
+        found.has_asked_nobody = store_restored_state(view) == STORE_RESUMED;
         while (store_restored_next(view, &node) == ASSAY_OK) {
+            found.has_asked_nobody &= node.asking != STORE_ASKED;
             if (store_restored_reason(node.asking) != NULL) {
                 SYSTEM_ARRAY_ADD(&found.not_asked, node);
             }
@@ -86,6 +89,10 @@ static void print_catching_up(const struct assay_control_status *status)
     if (found.is_behind) {
         (void)printf("  The node is catching up after a restore, and serves "
                      "nothing yet.\n  To end that: assay resume\n");
+    }
+    if (found.has_asked_nobody) {
+        (void)printf("  Nobody was asked after the restore, so what was taken "
+                     "back since the\n  backup may be public again.\n");
     }
     if (found.not_asked.len > 0) {
         (void)printf(

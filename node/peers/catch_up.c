@@ -21,6 +21,10 @@
 /* Requests are held for so long after the start, and refused later. */
 #define HOLD_MS 8000
 
+/* Anybody can call, so only the first refused callers are noted. */
+#define REFUSALS_MAX 32
+#define REFUSALS_MS 86400000
+
 /* After a write has failed. */
 #define RETRY_MS 5000
 
@@ -209,6 +213,7 @@ enum assay_err node_catch_up_begin(struct node_catch_up *catch_up)
     catch_up->is_behind = state == STORE_BEHIND;
     catch_up->began_ms = catch_up->progress_ms = node_clock_ms();
     if (catch_up->is_behind) {
+        catch_up->refusals_left = REFUSALS_MAX;
         node_links_withhold(catch_up->links, store_view_last_lsn(view));
         node_log_event(given->log, NODE_LOG_INFO, "restore-catching-up", NULL,
                        NULL);
@@ -245,6 +250,20 @@ bool node_catch_up_note(struct node_catch_up *catch_up,
     }
     log_node(catch_up, node);
     return true;
+}
+
+void node_catch_up_unopened(struct node_catch_up *catch_up,
+                            const struct node_link *link)
+{
+    if (catch_up->refusals_left == 0 ||
+        node_clock_ms() > catch_up->began_ms + REFUSALS_MS ||
+        link->purpose != NODE_FROM_OUTSIDE || link->is_listed ||
+        node_catch_up_asking(catch_up, link->node) != STORE_NOT_TRIED) {
+        return;
+    }
+    catch_up->refusals_left--;
+    (void)node_catch_up_note(catch_up, &(struct store_restored_node){
+                                           *link->node, STORE_CALLER_REFUSED});
 }
 
 void node_catch_up_synced(struct node_catch_up *catch_up,

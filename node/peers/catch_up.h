@@ -37,6 +37,7 @@ struct node_catch_up {
     uint64_t due_ms;
     uint64_t commits;
     uint64_t last_lsn;
+    size_t refusals_left; /* To be noted. */
 };
 
 /* The errors of a view. */
@@ -49,6 +50,10 @@ enum store_asking node_catch_up_asking(const struct node_catch_up *catch_up,
                                        const struct assay_key *node);
 bool node_catch_up_note(struct node_catch_up *catch_up,
                         const struct store_restored_node *node);
+
+/* A link has ended before it was open. */
+void node_catch_up_unopened(struct node_catch_up *catch_up,
+                            const struct node_link *link);
 
 /* A comparison with a peer has ended. */
 void node_catch_up_synced(struct node_catch_up *catch_up,

@@ -10,7 +10,7 @@
 /* --- Events */
 
 /* A link has another state than before. */
-static void on_changed(const struct node_peers *peers, struct node_link *link,
+static void on_changed(struct node_peers *peers, struct node_link *link,
                        enum node_link_state before)
 {
     node_states_note(peers->states, link, before);
@@ -42,6 +42,9 @@ static void on_changed(const struct node_peers *peers, struct node_link *link,
         node_neighbours_over(peers->neighbours, link, before);
         if (link->node != NULL) {
             node_waits_over(peers->waits, link, before);
+        }
+        if (link->node != NULL && before == NODE_LINK_GREETING) {
+            node_catch_up_unopened(&peers->catch_up, link);
         }
         break;
     }

@@ -142,6 +142,9 @@ enum assay_err store_restored_next(struct store_view *view,
 
 const char *store_restored_reason(enum store_asking asking)
 {
+    if (asking == STORE_CALLER_REFUSED) {
+        return "it was refused, but may be a newer partner";
+    }
     if (asking == STORE_MIRROR_TOO_OLD) {
         return "this mirror is too old to give anything back";
     }

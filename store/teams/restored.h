@@ -18,7 +18,8 @@ enum store_asking {
     STORE_ASKED,
     STORE_NOT_REACHED,
     STORE_MIRROR_TOO_OLD,
-    STORE_INTRODUCED /* It may connect, since a desk has named it. */
+    STORE_INTRODUCED, /* It may connect, since a desk has named it. */
+    STORE_CALLER_REFUSED
 };
 
 struct store_restored_node {

@@ -226,4 +226,17 @@ await check("the first of three hosts hears where the desk is", async () => {
   await answers(first.url, claim, 301);
 });
 
+await check("a partner that the backup doesn't know is listed", async () => {
+  const late = await newServer("late");
+  const cape = await newDesk(late, "Cape");
+  const claim = await publish(cape, "The cape is gone.");
+  backUp(late);
+  await ally(inland, cape);
+  await answers(inland.link, claim, 200);
+  await restore(late);
+  await hasResumed(late);
+  await until("the caller", () => late.ledger.json("status").not_asked[0]?.node === south.node.id);
+  assert.match(late.ledger.run("status"), /Nobody was asked.*newer partner/s);
+});
+
 process.exit();
