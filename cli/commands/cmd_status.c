@@ -10,7 +10,10 @@
 #include "../terminal/lines.h"
 #include "formats/text/display.h"
 #include "store/desk/files.h"
+#include "store/lists.h"
+#include "store/teams/hosted.h"
 #include "store/teams/restored.h"
+#include "store/teams/trust.h"
 #include "system/array.h"
 
 static struct store_files_missing
@@ -27,8 +30,53 @@ missing_of(const struct assay_control_status *status)
 struct catching_up {
     bool is_behind;
     bool has_asked_nobody;
-    struct assay_buffer not_asked; /* Of struct store_restored_node. */
+    struct assay_buffer not_asked;   /* Of struct store_restored_node. */
+    struct assay_buffer differences; /* From a mirror, as lines of text. */
 };
+
+static void add_difference(struct assay_buffer *lines,
+                           const struct assay_id *team, const char *words)
+{
+    char id[ASSAY_ID_TEXT_MAX];
+    char line[ASSAY_ID_TEXT_MAX + 80];
+
+    fmt_id_short(ASSAY_ID_TEAM, team->hash, 0, id);
+    (void)snprintf(line, sizeof(line), "    %s: %s\n", id, words);
+    assay_buffer_add(lines, assay_bytes_of(line));
+}
+
+static void find_differences(struct store_view *view,
+                             struct assay_buffer *lines)
+{
+    const struct store_list_query teams = {.list = STORE_LIST_KIND,
+                                           .kind = ASSAY_KIND_FOUND};
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    while (store_list_next(view, &teams, &lsn, &row) == ASSAY_OK) {
+        const struct assay_id *team = &row.record.id;
+        const unsigned bits = store_restored_team(view, team);
+        const bool hosts = store_hosted_has(view, team);
+        const bool trusts = store_trust_has(view, team);
+
+        if ((bits & STORE_HOSTING_ENDED) != 0) {
+            add_difference(lines, team,
+                           hosts ? "not hosted there, but hosted here"
+                                 : "not hosted there, and no longer here");
+        } else if ((bits & STORE_HOSTING_MISSED) != 0 && !hosts) {
+            add_difference(lines, team,
+                           "hosted only there; see assay host open");
+        }
+        if ((bits & STORE_TRUST_ENDED) != 0) {
+            add_difference(lines, team,
+                           trusts ? "not trusted there, but trusted here"
+                                  : "not trusted there, and no longer here");
+        } else if ((bits & STORE_TRUST_MISSED) != 0 && !trusts) {
+            add_difference(lines, team,
+                           "trusted only there; see assay trust add");
+        }
+    }
+}
 
 /* Zeros for a caller who may use the socket, but not read the ledger. */
 static struct catching_up
@@ -45,6 +93,7 @@ catching_up_of(const struct assay_control_status *status)
     if (store_ledger_open(dir, STORE_READ, &ledger, NULL) == ASSAY_OK &&
         store_view_begin(ledger, STORE_NOW, &view) == ASSAY_OK) {
         found.is_behind = store_restored_state(view) == STORE_BEHIND;
+        find_differences(view, &found.differences);
         found.has_asked_nobody = store_restored_state(view) == STORE_RESUMED;
         while (store_restored_next(view, &node) == ASSAY_OK) {
             found.has_asked_nobody &= node.asking != STORE_ASKED;
@@ -77,6 +126,7 @@ static void put_catching_up(struct fmt_doc *doc, json_t *document,
     fmt_doc_put_bool(doc, document, "is_catching_up", found.is_behind);
     fmt_doc_put(doc, document, "not_asked", list);
     assay_buffer_clear(&found.not_asked);
+    assay_buffer_clear(&found.differences);
 }
 
 static void print_catching_up(const struct assay_control_status *status)
@@ -94,6 +144,11 @@ static void print_catching_up(const struct assay_control_status *status)
         (void)printf("  Nobody was asked after the restore, so what was taken "
                      "back since the\n  backup may be public again.\n");
     }
+    if (found.differences.len > 0) {
+        (void)printf(
+            "  At the restore, a mirror differed from the backup:\n%.*s",
+            (int)found.differences.len, (const char *)found.differences.data);
+    }
     if (found.not_asked.len > 0) {
         (void)printf(
             "  Since its restore, the node has learnt nothing from:\n");
@@ -104,6 +159,7 @@ static void print_catching_up(const struct assay_control_status *status)
                      store_restored_reason(nodes[i].asking));
     }
     assay_buffer_clear(&found.not_asked);
+    assay_buffer_clear(&found.differences);
 }
 
 static enum cli_exit print_json(const struct assay_control_status *status)

@@ -2,8 +2,12 @@
 #include "recovery.h"
 
 #include "../erasure/notes.h"
+#include "../teams/access_entries.h"
 #include "../teams/heard.h"
+#include "../teams/hosted.h"
 #include "../teams/partners.h"
+#include "../teams/restored.h"
+#include "../teams/trust.h"
 #include "../write/batch_end.h"
 #include "../write/batch_internal.h"
 #include "../write/erase_aside.h"
@@ -97,6 +101,52 @@ static enum assay_err take_choice(struct store_batch *batch,
     return err;
 }
 
+/* The entry's key ends with the team. */
+static enum assay_err note_team(struct store_batch *batch,
+                                const struct store_mirror_entry *entry,
+                                unsigned bit)
+{
+    struct assay_id team;
+
+    memcpy(team.hash, entry->key + entry->key_len - ASSAY_ID_SIZE,
+           ASSAY_ID_SIZE);
+    return store_restored_note_team(
+        batch, &team, store_restored_team(&batch->view, &team) | bit);
+}
+
+/* Only for a team whose records the mirror has, so a new mirror ends nothing.
+ * Nor does a late one, since the operator may have chosen anew. The desk's
+ * partners are kept, so that opening it undoes this. */
+static enum assay_err compare_team(struct store_batch *batch,
+                                   const struct assay_id *team)
+{
+    struct store_view *view = &batch->view;
+    struct store_access hosting = {.sort = STORE_ACCESS_HOSTED, .name = *team};
+    const bool hosts = store_access_find(view, 0, &hosting) == ASSAY_OK;
+    const bool trusts = store_trust_has(view, team);
+    const bool may_end = store_restored_state(view) == STORE_BEHIND;
+    const unsigned seen = store_restored_team(view, team);
+    unsigned found =
+        seen & ~(unsigned)(STORE_MIRROR_HOSTS | STORE_MIRROR_TRUSTS);
+    enum assay_err err = ASSAY_OK;
+
+    if ((seen & STORE_MIRROR_HOSTS) != 0) {
+        found |= hosts ? 0 : STORE_HOSTING_MISSED;
+    } else if (hosts && store_hosted_has(view, team)) {
+        found |= STORE_HOSTING_ENDED;
+        err = may_end ? store_access_remove(batch, &hosting) : ASSAY_OK;
+    }
+    if ((seen & STORE_MIRROR_TRUSTS) != 0) {
+        found |= trusts ? 0 : STORE_TRUST_MISSED;
+    } else if (trusts && err == ASSAY_OK) {
+        found |= STORE_TRUST_ENDED;
+        err = may_end ? store_trust_remove(batch, team) : ASSAY_OK;
+    }
+    return err == ASSAY_OK && found != seen
+               ? store_restored_note_team(batch, team, found)
+               : err;
+}
+
 static enum assay_err take_entry(struct store_recovery *recovery,
                                  struct store_batch *batch,
                                  struct assay_cbor_reader *reader)
@@ -105,6 +155,13 @@ static enum assay_err take_entry(struct store_recovery *recovery,
 
     if (!store_mirror_entry_read(reader, recovery->list, entry)) {
         return ASSAY_E_MALFORMED;
+    }
+    if (entry->tag == STORE_LOCAL_TRUST) {
+        return note_team(batch, entry, STORE_MIRROR_TRUSTS);
+    }
+    if (entry->tag == STORE_LOCAL_ACCESS &&
+        entry->key[0] == STORE_ACCESS_HOSTED) {
+        return note_team(batch, entry, STORE_MIRROR_HOSTS);
     }
     if (!store_contents_carries(STORE_BY_RECOVERY, entry->tag, key_of(entry)) ||
         store_mirror_is_derived(entry)) {
@@ -151,8 +208,17 @@ static enum assay_err take_row(struct store_recovery *recovery,
     }
     recovery->after_lsn = their_lsn;
     body = body.len > 0 ? body : ASSAY_BYTES_NONE;
-    if (assay_record_parse(envelope, body, &record, NULL) != ASSAY_OK ||
-        !is_new(&batch->view, &record) ||
+    if (assay_record_parse(envelope, body, &record, NULL) != ASSAY_OK) {
+        return ASSAY_OK;
+    }
+    if (record.payload.kind == ASSAY_KIND_FOUND) {
+        const enum assay_err err = compare_team(batch, &record.id);
+
+        if (err != ASSAY_OK) {
+            return err;
+        }
+    }
+    if (!is_new(&batch->view, &record) ||
         assay_record_check(&record) != ASSAY_OK) {
         return ASSAY_OK;
     }

@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-enum part { PART_STATE, PART_NODE, PART_SUSPENDED };
+enum part { PART_STATE, PART_NODE, PART_SUSPENDED, PART_TEAM };
 
 #define KEY_SIZE (1 + ASSAY_ID_SIZE)
 
@@ -160,4 +160,17 @@ enum assay_err store_restored_suspend(struct store_batch *batch,
 bool store_restored_suspends(struct store_view *view, const struct assay_id *id)
 {
     return get(view, PART_SUSPENDED, id->hash) != 0;
+}
+
+unsigned store_restored_team(struct store_view *view,
+                             const struct assay_id *team)
+{
+    return get(view, PART_TEAM, team->hash);
+}
+
+enum assay_err store_restored_note_team(struct store_batch *batch,
+                                        const struct assay_id *team,
+                                        unsigned bits)
+{
+    return put(batch, PART_TEAM, team->hash, (uint8_t)bits);
 }

@@ -56,4 +56,21 @@ enum assay_err store_restored_suspend(struct store_batch *batch,
 bool store_restored_suspends(struct store_view *view,
                              const struct assay_id *id);
 
+/* What a mirror knew of a team, as bits. */
+enum {
+    STORE_MIRROR_HOSTS = 1, /* These two last until the team is compared. */
+    STORE_MIRROR_TRUSTS = 2,
+    STORE_HOSTING_ENDED = 4,
+    STORE_TRUST_ENDED = 8,
+    STORE_HOSTING_MISSED = 16,
+    STORE_TRUST_MISSED = 32
+};
+
+unsigned store_restored_team(struct store_view *view,
+                             const struct assay_id *team);
+ASSAY_MUST_CHECK
+enum assay_err store_restored_note_team(struct store_batch *batch,
+                                        const struct assay_id *team,
+                                        unsigned bits);
+
 #endif

@@ -123,7 +123,14 @@ await check("a mirror gives back checks, files, hidings and erasures", async () 
   const coast = await newDesk(first, "Coast");
   const hidden = await publish(coast, "The keeper sleeps.");
   const erased = await publish(coast, "The lodger steals.");
+  const gone = await newDesk(first, "Gone");
+  const removed = await publish(gone, "The desk is gone.");
+  ledger.run("trust", "add", gone.team);
   backUp(first);
+  ledger.run("trust", "remove", gone.team);
+  ledger.run("host", "close", gone.team);
+  ledger.run("host", "remove", gone.team);
+  await newDesk(first, "Young");
   ledger.run("hide", hidden);
   ledger.run("erase", erased, "--all", "--reason", "An order.");
   const [page] = await coast.ann.captureFile(new Blob(["It is new. Share it!"], { type: "text/plain" }));
@@ -138,6 +145,10 @@ await check("a mirror gives back checks, files, hidings and erasures", async () 
   assert.doesNotMatch((await pageOf(first.url, hidden)).text, /keeper sleeps/);
   assert.doesNotMatch((await pageOf(first.url, erased)).text, /lodger/);
   assert.match((await pageOf(first.url, newer)).text, /Share it!/);
+  assert.equal((await pageOf(gone.link, removed)).status, 404);
+  const status = ledger.run("status");
+  assert.match(status, /not hosted there, and no longer.*not trusted there, and no longer/s);
+  assert.match(status, /hosted only there/);
   coast.ann = await logIn(first.node, coast.ann);
   await answers(mirror.url, await publish(coast, "It goes on."), 200);
 });
