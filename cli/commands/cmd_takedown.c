@@ -144,7 +144,9 @@ static enum cli_exit take_down(struct request *request,
         code = write_takedown(request, assay_bytes_of(reason.value));
     }
     if (code == CLI_DONE) {
-        cli_note("Other ledgers keep the text; to remove it, see: assay help "
+        cli_note("Former partners and nodes of version 0.2.0 may go on showing "
+                 "it; ask them to hide it. Other ledgers keep the text; to "
+                 "remove it, see: assay help "
                  "retract. If you serve static files, write them again with "
                  "assay site.");
     }
@@ -244,7 +246,8 @@ const struct cli_command cli_cmd_takedown = {
         "them. Imports then keep the check's article out. With another record, "
         "it covers that record and the replies to it.\n\nYour desk's records "
         "leave every reading room that receives the takedown; another desk's "
-        "leave only yours. Anybody can see that there is a takedown, but the "
+        "leave only yours. It is not sent to former partners. Anybody can see "
+        "that there is a takedown, but the "
         "reason stays in your desk. Ledgers keep the text. To remove it, use "
         "assay retract --erase.",
     .example = "assay takedown claim1qqqqqqqq --reason \"It names a minor.\"",

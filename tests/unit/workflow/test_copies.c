@@ -574,6 +574,7 @@ static void missing_takedowns_are_named(void **state)
     DESK_RUN(desk, "backup", "--all", file(desk, "before"));
     go_on_in(desk, "ledger");
     DESK_RUN(desk, "takedown", claim.text);
+    ASSERT_CONTAINS(desk->messages, "Former partners");
     DESK_RUN(desk, "erasures", "export", file(desk, "list"));
     DESK_RUN(desk, "erasures", "import", file(desk, "list"));
     assert_null(strstr(desk->messages, claim.text));
