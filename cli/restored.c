@@ -2,15 +2,21 @@
 #include "restored.h"
 
 #include "formats/text/display.h"
+#include "interrupt.h"
 #include "report.h"
 #include "store/desk/move.h"
 #include "store/desk/schedule.h"
 #include "store/erasure/notes.h"
 #include "store/lists.h"
 #include "store/teams/hosted.h"
+#include "store/teams/peer_state.h"
 #include "store/teams/restored.h"
 
 #include <stdio.h>
+#include <unistd.h>
+
+/* A little longer than a node waits for its peers. */
+#define WAIT_MAX_S 960
 
 /* NULL if the ledger can't be read, which the command itself reports. */
 static struct store_view *view_of(const struct cli_context *context)
@@ -22,6 +28,33 @@ static struct store_view *view_of(const struct cli_context *context)
         return NULL;
     }
     return view;
+}
+
+static bool is_catching_up(struct store_ledger *ledger)
+{
+    struct store_peer_states states = {.is_running = false};
+    const bool is_so = store_restored_is_behind(ledger) &&
+                       store_peer_states_read(ledger, &states) == ASSAY_OK &&
+                       states.is_running;
+
+    store_peer_states_clear(&states);
+    return is_so;
+}
+
+void cli_restored_wait(const struct cli_context *context)
+{
+    if (context->ledger == NULL) {
+        return;
+    }
+    for (int waited_s = 0; waited_s < WAIT_MAX_S && !cli_interrupt_has_come() &&
+                           is_catching_up(context->ledger);
+         waited_s++) {
+        if (waited_s == 0) {
+            cli_note("Waiting for the node to catch up after its restore. To "
+                     "end that: assay resume");
+        }
+        (void)sleep(1);
+    }
 }
 
 void cli_restored_warn(const struct cli_context *context)

@@ -9,6 +9,9 @@
 #include "context.h"
 #include "store/erasure/list.h"
 
+/* Waits while the open ledger's node runs and catches up. */
+void cli_restored_wait(const struct cli_context *context);
+
 /* Warns if the open ledger has not caught up since its restore. */
 void cli_restored_warn(const struct cli_context *context);
 

@@ -3,6 +3,7 @@
 
 #include "../capture/visit.h"
 #include "../report.h"
+#include "../restored.h"
 #include "../write/confirm.h"
 #include "checked_before.h"
 #include "formats/url/split.h"
@@ -298,6 +299,7 @@ enum cli_exit cli_import_checks(struct cli_context *context,
         code = begin(&import, args, fd);
     }
     if (code == CLI_DONE) {
+        cli_restored_wait(context);
         code = is_dry ? rehearse(&import) : perform(&import, args);
     }
     if (code == CLI_DONE && !is_dry) {

@@ -243,6 +243,7 @@ static enum cli_exit write_room(struct site *site, struct cli_context *context,
     enum cli_exit code = cli_static_room_open(&room, context, args);
 
     if (code == CLI_DONE) {
+        cli_restored_wait(context);
         cli_restored_warn(context);
         choose_languages(room.languages, args);
         room.room.previews = web_previews_new();

@@ -2,11 +2,15 @@
 #include "visits.h"
 
 #include "../process/clock.h"
+#include "store/teams/restored.h"
 
 void node_visits_run(struct node_job_run *run)
 {
     struct web_rounds *rounds = run->state;
 
+    if (store_restored_is_behind(run->ledger)) {
+        return;
+    }
     rounds->ledger = run->ledger;
     web_rounds_step(rounds, node_clock_wall_s());
     if (rounds->has_failed) {

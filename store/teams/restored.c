@@ -100,6 +100,17 @@ enum store_restored_state store_restored_state(struct store_view *view)
     return (enum store_restored_state)get(view, PART_STATE, no_name);
 }
 
+bool store_restored_is_behind(struct store_ledger *ledger)
+{
+    struct store_view *view = NULL;
+    const bool is_behind =
+        store_view_begin(ledger, STORE_NOW, &view) == ASSAY_OK &&
+        store_restored_state(view) == STORE_BEHIND;
+
+    store_view_end(view);
+    return is_behind;
+}
+
 enum store_asking store_restored_asking(struct store_view *view,
                                         const struct assay_key *node)
 {

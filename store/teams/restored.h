@@ -35,6 +35,9 @@ ASSAY_MUST_CHECK enum assay_err
 store_restored_resume(struct store_batch *batch);
 enum store_restored_state store_restored_state(struct store_view *view);
 
+/* This thread must have no view open. */
+bool store_restored_is_behind(struct store_ledger *ledger);
+
 enum store_asking store_restored_asking(struct store_view *view,
                                         const struct assay_key *node);
 ASSAY_MUST_CHECK

@@ -79,6 +79,8 @@ await check("a separation falls with its key", async () => {
 await check("nothing is served before a peer was waited for, and that one is listed", async () => {
   await south.node.stop();
   await restore(north);
+  north.ledger.run("site", "north.site");
+  assert.ok(!north.ledger.json("status").is_catching_up);
   assert.equal((await pageOf(north.url, pier)).status, 200);
   const status = north.ledger.run("status", "--json");
   expectDocumented(status);
