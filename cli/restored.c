@@ -140,7 +140,8 @@ void cli_restored_tell_takedowns(const struct cli_context *context,
             cli_note(
                 "This ledger lacks the takedowns of these records, so readers "
                 "see them unless a peer or mirror gives those back. For each "
-                "that should still be down: assay hide RECORD --all");
+                "that should still be down: assay hide RECORD (with --all for "
+                "a claim)");
         }
         assay_id_format(row.record.payload.kind == ASSAY_KIND_CLAIM
                             ? ASSAY_ID_CLAIM
