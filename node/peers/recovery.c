@@ -152,7 +152,7 @@ static bool is_settled(const struct node_recovery *recovery,
     const enum store_asking asking =
         node_catch_up_asking(recovery->catch_up, link->node);
 
-    return asking == STORE_ASKED || asking == STORE_MIRROR_GIVEN_UP;
+    return asking == STORE_ASKED || asking == STORE_MIRROR_TOO_OLD;
 }
 
 /* Returns whether the want is still held. */
@@ -173,10 +173,7 @@ static bool tend(struct node_recovery *recovery, const struct held_want *want)
         return false;
     }
     if (want->is_old) {
-        if (node_catch_up_asking(recovery->catch_up, link->node) !=
-            STORE_MIRROR_TOO_OLD) {
-            note(recovery, link->node, STORE_MIRROR_TOO_OLD);
-        }
+        note(recovery, link->node, STORE_MIRROR_TOO_OLD);
     } else if (recovery->link == 0) {
         recovery->link = want->link;
         recovery->job =

@@ -157,9 +157,6 @@ const char *store_restored_reason(enum store_asking asking)
         return "it was refused, but may be a newer partner";
     }
     if (asking == STORE_MIRROR_TOO_OLD) {
-        return "mirror too old; upgrade it, or see assay help resume";
-    }
-    if (asking == STORE_MIRROR_GIVEN_UP) {
         return "this mirror is too old to give anything back";
     }
     return asking == STORE_NOT_REACHED ? "it has not answered" : NULL;

@@ -19,8 +19,7 @@ enum store_asking {
     STORE_NOT_REACHED,
     STORE_MIRROR_TOO_OLD,
     STORE_INTRODUCED, /* It may connect, since a desk has named it. */
-    STORE_CALLER_REFUSED,
-    STORE_MIRROR_GIVEN_UP /* Too old, and may copy the restored ledger. */
+    STORE_CALLER_REFUSED
 };
 
 struct store_restored_node {
