@@ -119,6 +119,22 @@ void cli_restored_tell_moves(const struct cli_context *context)
     store_view_end(view);
 }
 
+/* Whether the list knows of a retraction that this ledger lacks. */
+static bool lacks_retraction(struct store_view *view,
+                             const struct store_erasures *list)
+{
+    struct store_erased entry;
+    struct store_row row;
+
+    for (size_t at = 0; store_erasures_next(list, &at, &entry);) {
+        if (entry.has_by &&
+            store_view_by_id(view, &entry.by, &row) == ASSAY_E_NOT_FOUND) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void cli_restored_tell_takedowns(const struct cli_context *context,
                                  const struct store_erasures *list)
 {
@@ -148,6 +164,12 @@ void cli_restored_tell_takedowns(const struct cli_context *context,
                             : ASSAY_ID_RECORD,
                         on.hash, id);
         (void)fprintf(stderr, "  %s\n", id);
+    }
+    if (count > 0 || (view != NULL && lacks_retraction(view, list))) {
+        cli_note(
+            "A list has no records, so it brings no takedown, and no copy of "
+            "what was blacked out. If you have the newer ledger, run assay "
+            "export --all --captures there, and import that file here.");
     }
     store_view_end(view);
 }

@@ -236,8 +236,13 @@ static enum cli_exit run_remove(struct cli_context *context,
         code = end_entry(context, &entry);
     }
     if (code == CLI_DONE) {
-        cli_note("The desk is not your partner. Its verdicts still count if it "
-                 "is in your alliance, or trusted here.");
+        cli_note(
+            "%s Its verdicts still count if it is in your alliance, or trusted "
+            "here.",
+            entry.sort == STORE_PARTNER
+                ? "The partnership has ended. That desk keeps your published "
+                  "checks, and may not hear of what you take back later."
+                : "The desk's request is declined.");
     }
     return code;
 }

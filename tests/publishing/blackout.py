@@ -4,7 +4,7 @@
 import itertools
 import re
 
-from driver import check, files_with, found_in, main, new_desk, next_second, same
+from driver import Ledger, check, files_with, found_in, main, new_desk, next_second, same
 from publishing.drafts import (new_reader, ratings_of, staffed_desk, waiting_in,
                                write_verdict)
 from publishing.rights import needs_editor, published, site_of, title_of
@@ -237,6 +237,20 @@ def a_number_beside_a_quote_gives_a_warning(folder, _):
     check("900456" in desk.said and "7946" not in desk.said, desk.said)
 
 
+def an_older_backup_is_told_how_to_get_the_copies(folder, _):
+    desk = new_desk(folder)
+    claim = desk.add_claim("Zora Quill took the bus.")
+    desk.add_verdict(claim, "false", "It was parked.")
+    desk.run("backup", "--all", desk.folder / "backup")
+    desk.run("blackout", claim, *NAME)
+    restored = Ledger(folder, "restored")
+    restored.run("restore", desk.folder / "backup", "--erasures", desk)
+    check("export --all --captures" in restored.said, restored.said)
+    same(found_in(site_of(restored), FORMS), set())
+    restored.run("import", desk.export())
+    same(title_of(restored, claim), title_of(desk, claim))
+
+
 def publishing_warns(folder, _):
     desk = staffed_desk(folder)
     claim, _ = published(desk, "Zora Quill took the bus.", "false")
@@ -268,5 +282,6 @@ main([
     an_import_does_not_bring_the_words_back,
     it_warns_of_what_may_not_be_meant,
     a_number_beside_a_quote_gives_a_warning,
+    an_older_backup_is_told_how_to_get_the_copies,
     publishing_warns,
 ])
