@@ -8,6 +8,7 @@
 #include "../render/render_dot.h"
 #include "../render/render_tree.h"
 #include "../report.h"
+#include "../write/covers.h"
 #include "../write/input.h"
 #include "formats/text/display.h"
 #include "store/chain/chain.h"
@@ -122,6 +123,19 @@ static void write_original(struct store_view *view,
     store_chain_free(original);
 }
 
+static void tell_takedowns(const struct cli_context *context,
+                           struct store_view *view,
+                           const struct store_chain *chain)
+{
+    if (cli_cover_is_taken_down(context, view, NULL, &chain->item.id)) {
+        cli_cover_tell_takedown(context, view, &chain->item.id);
+        return;
+    }
+    for (size_t i = 0; i < chain->verdict_count; i++) {
+        cli_cover_tell_takedown(context, view, &chain->verdicts[i].item.id);
+    }
+}
+
 static enum cli_exit walk(struct cli_context *context,
                           const struct cli_args *args,
                           const struct assay_id *claim, struct store_view *view,
@@ -147,6 +161,7 @@ static enum cli_exit walk(struct cli_context *context,
     if (err == ASSAY_OK && code == CLI_DONE && !context->json &&
         !cli_args_has(args, "dot")) {
         write_original(view, chain, *options);
+        tell_takedowns(context, view, chain);
     }
     store_chain_free(chain);
     free(own);

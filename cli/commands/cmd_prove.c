@@ -4,6 +4,7 @@
 #include "../report.h"
 #include "../static_room.h"
 #include "../verify/folder.h"
+#include "../write/covers.h"
 #include "../write/visibility.h"
 #include "formats/text/display.h"
 #include "store/transfer/prove.h"
@@ -80,7 +81,8 @@ static enum cli_exit write_page(struct cli_context *context,
     enum assay_err err =
         web_file_make(&site.room, claim, &language, context->now_s, &page);
     if (err == ASSAY_E_NOT_FOUND) {
-        cli_report("your reading room does not show %s: the claim is hidden, "
+        cli_report("your reading room does not show %s: the claim is taken "
+                   "down or hidden, "
                    "its key was revoked, or its team is not shown. See: assay "
                    "room list",
                    text);
@@ -146,6 +148,13 @@ static enum cli_exit run(struct cli_context *context,
     }
     if (code == CLI_DONE) {
         code = cli_visibility_find_public(view, text, &id);
+    }
+    if (code == CLI_DONE && !is_html &&
+        cli_cover_is_taken_down(context, view, NULL, &id)) {
+        cli_report(
+            "%s is taken down, so no file was written. See: assay room list",
+            text);
+        code = CLI_REFUSED;
     }
     if (code == CLI_DONE) {
         enum assay_err err =

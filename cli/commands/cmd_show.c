@@ -4,6 +4,7 @@
 #include "../render/json.h"
 #include "../render/record_text.h"
 #include "../report.h"
+#include "../write/covers.h"
 #include "web/json/record.h"
 
 #include <stdio.h>
@@ -86,7 +87,13 @@ static enum cli_exit find_and_show(const struct cli_context *context,
     struct store_row row;
     enum cli_exit code = cli_context_row(view, text, 0, &row);
 
-    return code == CLI_DONE ? show(context, args, view, &row) : code;
+    if (code == CLI_DONE) {
+        code = show(context, args, view, &row);
+    }
+    if (code == CLI_DONE) {
+        cli_cover_tell_takedown(context, view, &row.record.id);
+    }
+    return code;
 }
 
 static enum cli_exit run(struct cli_context *context,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../report.h"
 #include "../terminal/lines.h"
+#include "../write/covers.h"
 #include "../write/retractions.h"
 #include "../write/statement.h"
 #include "../write/team.h"
@@ -41,6 +42,12 @@ static enum cli_exit aim_down(struct request *request, struct store_view *view)
                    "assay retract %s",
                    request->text, request->text);
         return CLI_REFUSED;
+    }
+    if (err == ASSAY_OK &&
+        cli_cover_is_taken_down(request->context, view, &request->signer.team,
+                                &request->id)) {
+        cli_note("It was taken down already, so another takedown changes "
+                 "nothing for your readers. See: assay room list");
     }
     return cli_context_err(request->context, err);
 }

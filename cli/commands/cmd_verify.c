@@ -2,6 +2,7 @@
 #include "../report.h"
 #include "../verify/verify.h"
 #include "../verify/verify_proof.h"
+#include "../write/covers.h"
 
 #include <strings.h>
 #include <sys/stat.h>
@@ -48,6 +49,7 @@ static enum cli_exit verify_here(struct cli_context *context, const char *text)
         code = cli_context_record(view, text, 0, &id);
         if (code == CLI_DONE) {
             code = cli_verify_record(view, &id, context->json);
+            cli_cover_tell_takedown(context, view, &id);
         }
     }
     store_view_end(view);

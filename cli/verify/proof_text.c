@@ -10,6 +10,7 @@
 #include "protocol/kinds/claim.h"
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/team.h"
+#include "protocol/rules/decisions.h"
 #include "protocol/rules/histories.h"
 #include "protocol/rules/publication.h"
 #include "verify_proof.h"
@@ -85,6 +86,23 @@ static void write_trouble(struct cli_term *term,
         cli_put(term, CLI_BAD, "\u2717 ");
         cli_putf(term, CLI_PLAIN, "does not count: %s", why);
         cli_end(term);
+    }
+}
+
+static void write_takedown(const struct telling *telling,
+                           const struct assay_id *id)
+{
+    struct assay_decision takedown = {.kind = ASSAY_KIND_TAKEDOWN, .on = *id};
+    struct assay_proof_item item;
+
+    if (assay_decision_next(telling->view, assay_proof_validity(telling->proof),
+                            &takedown) == ASSAY_OK &&
+        assay_proof_judge(telling->proof, &takedown.record, &item) ==
+            ASSAY_OK) {
+        cli_put(telling->term, CLI_WARN, "! ");
+        cli_put(telling->term, CLI_PLAIN, "taken down by ");
+        put_team(telling->term, CLI_PLAIN, &item);
+        cli_end(telling->term);
     }
 }
 
@@ -274,6 +292,7 @@ static enum assay_err write_verdict(struct telling *telling,
     put_says(term, "Review: ", verdict->verdict.review_url);
     write_date(telling, verdict);
     write_status(term, verdict);
+    write_takedown(telling, &verdict->finding.id);
     write_trouble(term, &verdict->item);
     write_signer(term, &verdict->item);
     write_histories(telling, verdict);
@@ -384,6 +403,7 @@ static enum assay_err write_claim(struct telling *telling,
     if (err == ASSAY_OK) {
         write_trouble(term, &item);
         write_signer(term, &item);
+        write_takedown(telling, &joined->id);
     }
     if (joined->is_replaced) {
         cli_put(term, CLI_WARN, "! ");

@@ -2,6 +2,7 @@
 #include "covers.h"
 
 #include "../report.h"
+#include "formats/text/display.h"
 #include "store/desk/node_rights.h"
 #include "store/keys/node_key.h"
 #include "store/log.h"
@@ -36,6 +37,38 @@ struct store_cover cli_cover_of(const struct cli_context *context,
     store_view_end(room.view);
     store_visibility_clear(&room);
     return cover;
+}
+
+bool cli_cover_is_taken_down(const struct cli_context *context,
+                             struct store_view *view,
+                             const struct assay_id *team,
+                             const struct assay_id *id)
+{
+    struct store_visibility room = {.ledger = context->ledger,
+                                    .view = view,
+                                    .team = team,
+                                    .ignores_hidden_teams = true};
+    struct store_cover cover = {0};
+
+    (void)store_cover_find_id(&room, id, &cover);
+    store_visibility_clear(&room);
+    return cover.is_taken_down;
+}
+
+void cli_cover_tell_takedown(const struct cli_context *context,
+                             struct store_view *view, const struct assay_id *id)
+{
+    struct store_row row;
+    char text[ASSAY_ID_TEXT_MAX];
+
+    if (!context->json && cli_cover_is_taken_down(context, view, NULL, id) &&
+        store_view_by_id(view, id, &row) == ASSAY_OK) {
+        fmt_id_short(assay_id_type_of_kind(row.record.payload.kind), id->hash,
+                     0, text);
+        cli_note(
+            "%s is taken down, so readers don't see it. See: assay room list",
+            text);
+    }
 }
 
 static bool is_covered(const struct cli_context *context,

@@ -14,6 +14,18 @@
 struct store_cover cli_cover_of(const struct cli_context *context,
                                 const struct assay_id *id);
 
+/* Whether a takedown keeps a record out of the room of a team, or with NULL out
+ * of the ledger's. This and the next work in the caller's view. */
+bool cli_cover_is_taken_down(const struct cli_context *context,
+                             struct store_view *view,
+                             const struct assay_id *team,
+                             const struct assay_id *id);
+
+/* Says so below a command's output, if a record is taken down. */
+void cli_cover_tell_takedown(const struct cli_context *context,
+                             struct store_view *view,
+                             const struct assay_id *id);
+
 /* If the command has published onto a covered check, says so in place of the
  * usual note. */
 void cli_cover_tell_unseen(struct cli_context *context);

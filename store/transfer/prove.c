@@ -132,7 +132,19 @@ static enum assay_err add_date(struct maker *maker,
                : err;
 }
 
-/* Adds the records of a kind that counted teams have signed on a record. */
+static bool is_signed_by(struct maker *maker, const struct assay_id *id,
+                         const struct assay_id *team)
+{
+    struct assay_validity_result by;
+    struct store_row row;
+
+    return store_view_by_id(maker->view, id, &row) == ASSAY_OK &&
+           assay_validity_of(maker->validity, &row.record, &by) == ASSAY_OK &&
+           by.authority != NULL && assay_id_equal(&by.authority->team, team);
+}
+
+/* Adds the records of a kind that a record's own team or counted teams have
+ * signed on it. */
 static enum assay_err add_counted_on(struct maker *maker,
                                      const struct assay_id *id,
                                      enum assay_kind kind)
@@ -146,7 +158,8 @@ static enum assay_err add_counted_on(struct maker *maker,
                                                      &lsn, &row)) == ASSAY_OK) {
         err = assay_validity_of(maker->validity, &row.record, &by);
         if (err == ASSAY_OK && by.authority != NULL &&
-            is_counted(maker, &by.authority->team)) {
+            (is_counted(maker, &by.authority->team) ||
+             is_signed_by(maker, id, &by.authority->team))) {
             err = store_lsn_set_add(&maker->records, lsn);
         }
     }
