@@ -273,15 +273,17 @@ static void tell(const struct correction *correction,
             "Readers never saw the old wording, so the note was left out.");
     }
     if (correction->strands_verdict) {
-        cli_note("The verdict is on the old wording, which stays in the desk. "
-                 "Give it again: assay verdict add %s",
-                 id);
+        cli_note(
+            "The verdict is on the old wording, which stays in the desk. "
+            "To sign the same verdict for the new one: assay verdict add %s",
+            id);
     } else if (correction->rated_text.len > 0 &&
                !assay_bytes_equal(correction->rated_text,
                                   correction->claim.text)) {
         cli_note(
             "The verdict was given for the old text, so readers see no rating "
-            "beside the new one. Give it again: assay verdict add %s",
+            "beside the new one. To sign the same verdict for it: assay "
+            "verdict add %s",
             id);
     }
 }
@@ -330,13 +332,15 @@ const struct cli_command cli_cmd_claim_correct = {
     .positional_min = 1,
     .positional_max = 1,
     .options = options,
-    .details = "Adds a claim that takes the old one's place, and prints its "
-               "id. Both stay visible, and the verdicts on either count for "
-               "both. A draft's old words are never published. If the meaning "
-               "changes, add a separate claim "
-               "instead.\n\nWhat you leave out stays as it was. A new place "
-               "replaces all old places, unless you say --add-place. --topic "
-               "replaces all old topics.",
+    .details =
+        "Adds a claim that takes the old one's place, and prints its "
+        "id. Both stay visible, and a rating stands only beside the "
+        "text that it was given for. After a new --text, sign the same "
+        "verdict again with: assay verdict add NEW. A draft's old words "
+        "are never published. If the meaning changes, add a separate claim "
+        "instead.\n\nWhat you leave out stays as it was. A new place "
+        "replaces all old places, unless you say --add-place. --topic "
+        "replaces all old topics.",
     .example = "assay claim correct claim1qqqqqqqq --speaker \"B. Person\" "
                "--note \"We named the wrong speaker.\"",
     .run = run};

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../report.h"
+#include "../write/same_verdict.h"
 #include "../write/sign_publication.h"
 #include "../write/statement.h"
 
@@ -18,15 +19,21 @@
 
 struct said {
     struct assay_verdict verdict;
+    struct assay_id claim;
     size_t replaced_count; /* Earlier verdicts that the signer did not name, */
     struct assay_id replaced; /* and the first of them. */
+    /* Of those, the ones that no other has replaced, and one of them. */
+    size_t latest_count;
+    struct assay_id latest;
+    bool
+        needs_rating; /* One is on this very wording, or that is not current. */
     /* A correction keeps the word of its verdict, if the rating stays. */
     enum assay_rating kept_rating;
     char kept_word[ASSAY_NAME_MAX + 1];
 };
 
 static const struct cli_option options[] = {
-    {"rating", "RATING", "the rating, such as misleading (see above)", true,
+    {"rating", "RATING", "the rating, such as misleading (see above)", false,
      false},
     {"rationale", "TEXT",
      "the reasons (- reads standard input; without it, an editor opens)", false,
@@ -206,6 +213,12 @@ static enum cli_exit take_earlier(struct cli_statement *statement,
         if (said->replaced_count++ == 0) {
             said->replaced = item->id;
         }
+        if (!earlier->is_current || earlier->part != ASSAY_PART_NONE) {
+            said->latest = item->id;
+            said->latest_count++;
+            said->needs_rating |= assay_record_names(
+                &item->row->record, ASSAY_REL_ON, &said->claim);
+        }
         return cli_builder_about(&statement->builder, ASSAY_REL_SUPERSEDES,
                                  &item->id);
     }
@@ -236,6 +249,9 @@ static enum cli_exit take_all_earlier(struct cli_statement *statement,
         return cli_report_err("reading the claim's verdicts", err, NULL);
     }
     if (first->is_replaced) {
+        struct said *said = statement->said;
+
+        said->needs_rating = true;
         fmt_id_short(ASSAY_ID_CLAIM,
                      store_wordings_current(first, first)->item.id.hash, 0,
                      text);
@@ -339,16 +355,15 @@ static enum cli_exit aim(struct cli_statement *statement)
 {
     struct said *said = statement->said;
     struct assay_verdict *verdict = &said->verdict;
-    struct assay_id claim;
     enum cli_exit exit_code =
         read_about(statement->view, statement->args, &statement->signer.team,
-                   &statement->builder, &claim);
+                   &statement->builder, &said->claim);
 
     if (exit_code == CLI_DONE && cli_args_has(statement->args, "rests-on")) {
         exit_code = read_basis(statement);
     }
     if (exit_code == CLI_DONE && !cli_args_has(statement->args, "beside")) {
-        exit_code = take_all_earlier(statement, &claim);
+        exit_code = take_all_earlier(statement, &said->claim);
     }
     if (exit_code == CLI_DONE) {
         exit_code = read_change(statement->args, said);
@@ -374,6 +389,56 @@ static void write_body(struct cli_statement *statement, const char *text)
                         &statement->builder.writer);
 }
 
+static enum cli_exit ask_for_rating(void)
+{
+    cli_report("--rating RATING is required. See: assay help verdict add");
+    return CLI_USAGE;
+}
+
+/* The same verdict takes no option that would make it another. */
+static enum cli_exit check_same_options(const struct cli_args *args)
+{
+    for (const struct cli_option *at = options; at->name != NULL; at++) {
+        if (at->value != NULL && strcmp(at->name, "at") != 0 &&
+            cli_args_has(args, at->name)) {
+            return ask_for_rating();
+        }
+    }
+    return cli_args_has(args, "beside") || cli_args_has(args, "markdown")
+               ? ask_for_rating()
+               : CLI_DONE;
+}
+
+static enum cli_exit aim_same(struct cli_statement *statement)
+{
+    struct said *said = statement->said;
+    enum cli_exit code =
+        read_about(statement->view, statement->args, &statement->signer.team,
+                   &statement->builder, &said->claim);
+
+    if (code == CLI_DONE) {
+        code = take_all_earlier(statement, &said->claim);
+    }
+    if (code != CLI_DONE) {
+        return code;
+    }
+    if (said->latest_count == 0 || said->needs_rating) {
+        return ask_for_rating();
+    }
+    if (said->latest_count > 1) {
+        cli_report("your team has several verdicts or drafts on earlier "
+                   "wordings. Write the one that holds, with --rating.");
+        return CLI_USAGE;
+    }
+    return cli_same_verdict_copy(statement, &said->latest);
+}
+
+static enum cli_exit save_same(struct cli_statement *statement)
+{
+    return cli_signer_write(statement->context, &statement->signer,
+                            &statement->builder.store, NULL);
+}
+
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
@@ -384,19 +449,25 @@ static enum cli_exit run(struct cli_context *context,
                 "sources.",
         .aim = aim,
         .write = write_body};
+    static const struct cli_statement_form same_form = {
+        .kind = ASSAY_KIND_VERDICT, .aim = aim_same, .save = save_same};
+    const bool is_same = !cli_args_has(args, "rating");
     struct cli_publishing *publishing = &context->publishing;
     struct said said = {0};
     char text[ASSAY_ID_TEXT_MAX];
 
     publishing->is_asked = cli_args_has(args, "publish");
     enum cli_exit exit_code = cli_publication_options(context, args);
-    if (exit_code == CLI_DONE) {
+    if (exit_code == CLI_DONE && is_same) {
+        exit_code = check_same_options(args);
+    } else if (exit_code == CLI_DONE) {
         exit_code = read_options(
             args, publishing->at_s != 0 ? publishing->at_s : context->now_s,
             &said.verdict);
     }
     if (exit_code == CLI_DONE) {
-        exit_code = cli_statement_make(context, args, &form, &said);
+        exit_code = cli_statement_make(context, args,
+                                       is_same ? &same_form : &form, &said);
     }
     if (exit_code == CLI_DONE && said.replaced_count > 0) {
         fmt_id_short(ASSAY_ID_VERDICT, said.replaced.hash, 0, text);
@@ -418,7 +489,10 @@ const struct cli_command cli_cmd_verdict_add = {
     .details = "Ratings: " ASSAY_RATING_NAMES ".\n\nA new verdict replaces "
                "your team's earlier verdicts and drafts on the claim, unless "
                "you add --beside. Say what changed with --correction or "
-               "--update.\n\nIf you rely on another team's check, name it with "
+               "--update.\n\nAfter assay claim correct, leave out --rating and "
+               "the reasons to sign the same verdict for the new wording, with "
+               "its sources, address and date. Otherwise --rating is "
+               "required.\n\nIf you rely on another team's check, name it with "
                "--rests-on. The two then count as one check, and you are told "
                "if that team changes its verdict.",
     .example = "assay verdict add claim1qqqqqqqq --rating misleading "

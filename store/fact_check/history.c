@@ -41,17 +41,63 @@ static bool has_same_origin(const struct store_item *a,
 }
 
 /* A replaced draft is no change to readers, nor is the original of a copy. */
+static bool follows(const struct store_item *verdict,
+                    const struct store_chain_verdict *older)
+{
+    return older->is_published && !has_same_origin(verdict, &older->item) &&
+           assay_record_names(&verdict->row->record, ASSAY_REL_SUPERSEDES,
+                              &older->item.id);
+}
+
+/* Unless ancestor is NULL, only through a version that has replaced that. */
 static bool replaces_public(const struct store_chain *whole,
-                            const struct store_item *verdict)
+                            const struct store_item *verdict,
+                            const struct assay_id *ancestor)
 {
     for (size_t at = 0; at <= whole->joined_count; at++) {
         const struct store_chain *chain = store_chain_at(whole, at);
 
         for (size_t i = 0; i < chain->verdict_count; i++) {
-            if (chain->verdicts[i].is_published &&
-                !has_same_origin(verdict, &chain->verdicts[i].item) &&
-                assay_record_names(&verdict->row->record, ASSAY_REL_SUPERSEDES,
-                                   &chain->verdicts[i].item.id)) {
+            const struct store_chain_verdict *older = &chain->verdicts[i];
+
+            if (follows(verdict, older) &&
+                (ancestor == NULL ||
+                 assay_record_names(&older->item.row->record,
+                                    ASSAY_REL_SUPERSEDES, ancestor))) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static bool says_same(const struct assay_verdict *a,
+                      const struct assay_verdict *b)
+{
+    return a->rating != 0 && a->rating == b->rating &&
+           assay_bytes_equal(a->label, b->label) &&
+           assay_bytes_equal(a->headline, b->headline) &&
+           assay_bytes_equal(a->rationale, b->rationale);
+}
+
+/* The same verdict, signed again for another wording, is no change. */
+static bool changes_finding(const struct store_chain *whole,
+                            const struct store_chain_verdict *verdict)
+{
+    const struct store_item *item = &verdict->item;
+
+    for (size_t at = 0; at <= whole->joined_count; at++) {
+        const struct store_chain *chain = store_chain_at(whole, at);
+        const bool is_same_wording = assay_record_names(
+            &item->row->record, ASSAY_REL_ON, &chain->item.id);
+
+        for (size_t i = 0; i < chain->verdict_count; i++) {
+            const struct store_chain_verdict *older = &chain->verdicts[i];
+
+            if (follows(item, older) &&
+                (is_same_wording ||
+                 !says_same(&verdict->verdict, &older->verdict)) &&
+                !replaces_public(whole, item, &older->item.id)) {
                 return true;
             }
         }
@@ -85,6 +131,11 @@ static void visit_verdict(const struct store_chain *whole,
     const struct store_item *item = &verdict->item;
     struct store_event event = store_history_of(whole, verdict);
 
+    /* The date that it keeps is the earlier verdict's event. */
+    if (event.kind == STORE_EVENT_PUBLISHED &&
+        replaces_public(whole, item, NULL)) {
+        event = publication(STORE_EVENT_PUBLISHED, item);
+    }
     visit(context, &event);
     if (item->is_retracted && !item->is_blacked_out) {
         event = retraction(STORE_EVENT_RETRACTED, item);
@@ -204,7 +255,7 @@ struct store_event store_history_of(const struct store_chain *whole,
         event.kind = change->cause == ASSAY_CAUSE_ERROR ? STORE_EVENT_ERROR
                                                         : STORE_EVENT_NEW_FACTS;
         event.text = change->what;
-    } else if (replaces && replaces_public(whole, &verdict->item)) {
+    } else if (replaces && changes_finding(whole, verdict)) {
         event.kind = STORE_EVENT_CHANGED;
     } else {
         const struct store_date date = store_date_of(&verdict->item);

@@ -247,11 +247,11 @@ bool import_known_is_erased(struct import_job *job, struct store_view *view,
            !has_found(job, workflow_check_read(view, &job->held));
 }
 
-enum import_source_state
-import_known_source(struct import_job *job, struct store_view *view,
-                    const struct assay_id *claim,
-                    const struct fmt_check_source *given,
-                    struct assay_id *id_out)
+static enum import_source_state source_on(struct import_job *job,
+                                          struct store_view *view,
+                                          const struct assay_id *claim,
+                                          const struct fmt_check_source *given,
+                                          struct assay_id *id_out)
 {
     enum import_source_state state = IMPORT_SOURCE_NEW;
     struct store_mark_value mark;
@@ -281,6 +281,29 @@ import_known_source(struct import_job *job, struct store_view *view,
             *id_out = row.record.id;
             state = state_of(job, view, &row, false);
         }
+    }
+    return state;
+}
+
+enum import_source_state
+import_known_source(struct import_job *job, struct store_view *view,
+                    const struct assay_id *claim,
+                    const struct fmt_check_source *given,
+                    struct assay_id *id_out)
+{
+    enum import_source_state state = source_on(job, view, claim, given, id_out);
+    struct store_wordings wordings;
+
+    /* A correction by hand leaves the sources on the earlier wording. */
+    if (state != IMPORT_SOURCE_NEW ||
+        !assay_id_equal(claim, &job->held.claim_id) ||
+        !has_found(job, store_wordings_find(view, claim, STORE_FOR_PUBLIC,
+                                            &wordings))) {
+        return state;
+    }
+    for (size_t i = 1; state == IMPORT_SOURCE_NEW && i < wordings.all.count;
+         i++) {
+        state = source_on(job, view, &wordings.all.claims[i].id, given, id_out);
     }
     return state;
 }

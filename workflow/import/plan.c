@@ -63,6 +63,25 @@ static const char *what_force_adds(const struct import_change *change)
     return NULL;
 }
 
+/* Whether the row has the corrected text, and the verdict only the old one. */
+static bool rates_new_text(const struct import_job *job,
+                           struct store_view *view,
+                           const struct import_entry *entry)
+{
+    const struct workflow_check *held = &job->held;
+    const struct assay_id *on =
+        assay_record_about(&held->row.record, ASSAY_REL_ON);
+    struct assay_claim rated;
+    struct store_row row;
+
+    return held->check.is_verdict && entry->check.is_verdict &&
+           assay_bytes_equal(entry->check.texts[FMT_CHECK_CLAIM],
+                             held->claim.text) &&
+           store_view_by_id(view, on, &row) == ASSAY_OK &&
+           assay_claim_read(row.record.body, &rated, NULL) == ASSAY_OK &&
+           !assay_bytes_equal(rated.text, held->claim.text);
+}
+
 /* Decides on a row that is a check of our team. */
 static void compare(struct import_job *job, struct store_view *view,
                     struct import_entry *entry,
@@ -76,8 +95,10 @@ static void compare(struct import_job *job, struct store_view *view,
     const struct import_change change =
         import_change_of(job, view, entry, is_strict);
     const bool is_stale = import_reasons_have_stale_headline(job, entry);
+    const bool is_unrated =
+        known->is_reworded && rates_new_text(job, view, entry);
 
-    if (!change.of_claim && !change.of_finding) {
+    if (!change.of_claim && !change.of_finding && !is_unrated) {
         set_status(entry, IMPORT_ROW_STATUS_HERE, what_force_adds(&change));
     } else if (known->is_verdict && !entry->check.is_verdict) {
         set_status(entry, IMPORT_ROW_STATUS_KEPT_OUT,

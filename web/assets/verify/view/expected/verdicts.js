@@ -93,6 +93,22 @@ function state(page, verdict) {
   return [!rules.isAccepted(verdict) && say("verdict.outside")];
 }
 
+/**
+ * The same verdict, signed again for another wording, is no change.
+ * @type {(page: Page, verdict: SignedRecord, older: SignedRecord[]) => boolean}
+ */
+function changesFinding({ rules }, verdict, older) {
+  /** @param {SignedRecord} record */
+  function findingOf(record) {
+    const { rating, label, headline, rationale } = rules.bodyOf(record) ?? {};
+    return JSON.stringify([rating, label, headline, rationale]);
+  }
+  const ancestors = older.flatMap((each) => named(each, RELATION.supersedes));
+  return older.filter(({ id }) => !ancestors.includes(id)).some((each) =>
+    subjectOf(each) === subjectOf(verdict) ||
+    findingOf(each) !== findingOf(verdict));
+}
+
 /** @type {Lines} */
 function change(page, verdict) {
   const { rules, say } = page;
@@ -110,7 +126,8 @@ function change(page, verdict) {
     each.kind === KIND.verdict && rules.isPublished(each) &&
     !rules.isWaiting(each) && !isSameButForBlackouts(rules, each, verdict) &&
     page.joint.claims.some(({ id }) => id === subjectOf(each)));
-  return older.some((each) => mustBeShown(rules, each))
+  const shown = older.filter((each) => mustBeShown(rules, each));
+  return changesFinding(page, verdict, shown)
     ? [line]
     : [older.length > 0 && optional(line)];
 }
