@@ -212,5 +212,31 @@ await step("a checker asks, and an editor takes all of it down", async () => {
   await ann.page.locator("ul.claims a", { hasText: "not available" }).waitFor();
 });
 
+await step("a verdict is kept for a mended text, with its address", async () => {
+  await takeIn(ben, "The fery is free.");
+  claim = await startCheck(ben);
+  await rate(ben, "false");
+  await ben.press("judge.more");
+  await ben.fill({ "judge.reasons": FIRST, "judge.url": `${site}ferry` });
+  await ben.press("judge.send");
+  await ben.sees("check.waiting");
+  await approve(ann, claim);
+  const [{ public_since: since }] = current(harbor, claim);
+  await ann.press("reword");
+  await ann.fill({ "quote.claim": "The ferry is free.", "reword.note": "A slip." });
+  await ann.confirm("reword");
+  await ann.press("publish.open");
+  await ann.confirm("publish");
+  await ben.open("today");
+  await ben.open(`claim=${claim}`);
+  await ben.press("check.same");
+  await ben.sees("check.waiting");
+  await approve(ann, claim);
+  const [kept] = harbor.ledger.json("chain", claim).joined[0].verdicts;
+  assert.deepEqual([kept.review_url, kept.published], [`${site}ferry`, since.slice(0, 10)]);
+  assert.match(await publicPage(), /<title>False – “The ferry/);
+  assert.doesNotMatch(await publicPage(), /changed its verdict/);
+});
+
 await browser.close();
 await harbor.node.stop();

@@ -4,8 +4,9 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 
+import { formatId } from "../../web/assets/verify/id.js";
 import { check, newLedger, startNode, until } from "../driver/index.js";
-import { foundAt, hire, newDesk, refuses } from "./support.js";
+import { foundAt, hire, logIn, newDesk, newKey, refuses } from "./support.js";
 
 const main = await newDesk("Dune Desk", { signoffs: 0 });
 const { ledger, node, team, root, ann } = main;
@@ -59,6 +60,9 @@ await check("every answer follows a takedown and its undoing", async () => {
   const down = await changes(before.takedowns_next);
   assert.deepEqual(down.takedowns.map(({ id, change }) => [id, change]),
     [[claim, "hidden"]]);
+  await published("The quay is new.");
+  const { claims } = await ben.work({ state: "taken-down" });
+  assert.deepEqual(claims.map(({ id }) => id), [claim]);
   const seen = await ben.chain(claim);
   assert.deepEqual([seen.is_taken_down, seen.is_hidden], [true, false]);
   assert.equal(seen.takedowns[0].reason, "She is twelve.");
@@ -140,6 +144,21 @@ await check("publishing onto a covered check says so", () => {
   const { stderr } = solo.attempt(
     "verdict", "add", claim, "--rating", "false", "--rationale", "No.");
   assert.match(stderr, /readers won't see it/);
+});
+
+await check("the app has a reason that was given at the command line", async () => {
+  const office = newLedger("office");
+  office.newTeam("Office");
+  const signer = newKey();
+  const key = formatId("key", Buffer.from(signer.publicKey).toString("hex"));
+  const grant = office.run("team", "member", key, "--name", "Eve", "--role", "editor");
+  const claim = office.run("claim", "add", "--text", "It snows.");
+  office.run("takedown", claim, "--reason", "An order.");
+  const its = await startNode(office);
+  office.run("desk", "add");
+  const eve = await logIn(its, { signer, grant });
+  assert.equal((await eve.chain(claim)).takedowns[0].reason, "An order.");
+  await its.stop();
 });
 
 await node.stop();

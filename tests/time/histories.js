@@ -27,8 +27,13 @@ const get = async (path) => (await fetch(harbor.url + path)).text();
 /** Checks a page in the browser, and returns its text. */
 async function shows(claim, headline) {
   await until(headline, async () => (await get(`claim/${claim}/`)).includes(`<title>${headline}`));
-  const outcome = await checkAt(page, `${harbor.url}claim/${claim}/`);
-  const text = await page.innerText("main");
+  let outcome, text;
+  // A receipt may be signed between the page and its proof.
+  for (let tries = 0; tries < 3; tries++) {
+    outcome = await checkAt(page, `${harbor.url}claim/${claim}/`);
+    text = await page.innerText("main");
+    if (!text.includes("Reload the page")) break;
+  }
   assert.equal(outcome, "passed", text);
   return text;
 }
@@ -178,13 +183,33 @@ await check("the command's black-out of a corrected check passes", async () => {
   const text = await shows(claim, "False");
   await screenshot(page, "time-blacked-out-corrected");
   assert.deepEqual(daysIn(text), before);
-  assert.match(text, /corrected its verdict[^]*corrected the claim[^]*Harbor published[^]*entered the claim/);
+  assert.match(text, /corrected its verdict[^]*corrected the claim[^]*Harbor entered a verdict[^]*entered the claim/);
   harbor.run("site", "site");
   assert.match(fs.readFileSync(join(scratch, `site/claim/${claim}/index.html`), "utf8"), /<title>False.*the ship/);
   assert.doesNotMatch(text, /retracted|withdr[ae]w|Tim /);
   assert.equal(text.match(/Harbor (blacked out words|corrected the claim|entered the claim here)$/gm).length, 3);
   assert.ok((await get("feed.atom")).includes(`<id>assay:${claim}<`));
   assert.equal(await opinionOn(claim, await proofAt(harbor, claim)), "");
+});
+
+await check("the same verdict for a mended text needs its sign-off, and is no change", async () => {
+  const [ben, root] = ["ben", "root"].map((key) => (...words) => harbor.run(...words, "--as", key));
+  const claim = root("claim", "add", "--text", "The fery is free.");
+  root("verdict", "add", claim, "--rating", "false", "--rationale", "No.", "--publish");
+  const again = ben("verdict", "add", root("claim", "correct", claim, "--text", "The ferry is free.", "--publish"));
+  await shows(claim, "Reworded");
+  root("endorse", again);
+  assert.doesNotMatch(await shows(claim, "False"), /Changed|changed its/);
+});
+
+await check("the page of a claim that we rated tells of its desk's takedown", async () => {
+  const on = sign("claim", { 1: "Tim broke the mast." });
+  const claim = textOf("claim", on);
+  harbor.run("verdict", "add", claim, "--rating", "false", "--rationale", "No.", "--publish", "--as", "root");
+  sign("takedown", {}, { on });
+  assert.match(await shows(claim, "False"), /Far took this check down on/);
+  harbor.run("trust", "remove", textOf("team", far));
+  assert.match(await shows(claim, "False"), /took this check down on/);
 });
 
 await browser.close();

@@ -180,12 +180,31 @@ static bool is_current_wording(struct web_desk_call *call,
            assay_id_equal(&wordings.current, claim);
 }
 
+/* A check is taken down besides its states, and may be a settled one. */
+static bool wants_taken_down(const struct listing *listing)
+{
+    return listing->state != NULL && strcmp(listing->state, "taken-down") == 0;
+}
+
+static bool is_taken_down(struct web_desk_call *call,
+                          const struct assay_id *claim)
+{
+    json_t *marks = fmt_doc_object(&call->doc);
+
+    web_entry_put_hidden(call, marks, claim);
+    const bool is_down = json_is_true(json_object_get(marks, "is_taken_down"));
+    json_decref(marks);
+    return is_down;
+}
+
 static void add_hit(const struct listing *listing, const struct search_hit *hit,
                     json_t *list)
 {
     struct web_desk_call *call = listing->call;
     const struct facts facts = facts_of(listing, hit->chain);
-    bool has_state = listing->state == NULL;
+    bool has_state =
+        listing->state == NULL || (wants_taken_down(listing) &&
+                                   is_taken_down(call, &hit->chain->item.id));
 
     for (size_t i = 0; i < STATES && !has_state; i++) {
         has_state =
@@ -241,7 +260,7 @@ enum assay_err web_desk_work(struct web_desk_call *call)
         .topic = fmt_doc_text(in, "topic"),
         .since_s = time_of(in, "since"),
         .until_s = time_of(in, "until"),
-        .skips_settled = listing.state != NULL &&
+        .skips_settled = listing.state != NULL && !wants_taken_down(&listing) &&
                          strcmp(listing.state, state_names[PUBLISHED]) != 0,
         .with_withdrawn = true,
         .with_erased = true,

@@ -13,6 +13,7 @@
 #include "review.h"
 #include "sources.h"
 #include "store/fact_check/wordings.h"
+#include "taken_down.h"
 #include "tools.h"
 #include "verdict_walk.h"
 #include "verdicts.h"
@@ -135,6 +136,7 @@ static void write_notices(struct web_page *page,
     }
     write_rewording(page, chain);
     write_blackout(page, chain);
+    web_taken_down_notice(page, &item->row->record);
 }
 
 static void write_topics(struct web_page *page,

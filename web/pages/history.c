@@ -54,6 +54,16 @@ static void add(struct history *history, const struct store_row *row,
     history->total++;
 }
 
+/* The date that a verdict may have stated has gone with its text. */
+static const char *variant_of(const struct store_event *event)
+{
+    if (event->kind == STORE_EVENT_PUBLISHED &&
+        event->of->body != STORE_BODY_HELD) {
+        return "undated";
+    }
+    return store_event_name(event->kind);
+}
+
 static void add_event(void *context, const struct store_event *event)
 {
     struct history *history = context;
@@ -62,7 +72,7 @@ static void add_event(void *context, const struct store_event *event)
     if (web_page_is_ok(
             page, store_view_by_id(page->visit->view, &event->record, &row))) {
         add(history, &row,
-            (struct event){.kind = store_event_name(event->kind),
+            (struct event){.kind = variant_of(event),
                            .by = event->of,
                            .rating = event->of->rating,
                            .date = event->date,

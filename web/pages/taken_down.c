@@ -47,3 +47,23 @@ bool web_taken_down_page(struct web_page *page, const struct assay_id *claim)
     web_page_end(page);
     return true;
 }
+
+void web_taken_down_notice(struct web_page *page,
+                           const struct assay_record *claim)
+{
+    struct store_cover cover;
+
+    if (claim->body.data != NULL ||
+        !store_cover_find(page->visit->visibility, claim, &cover) ||
+        !cover.is_taken_down) {
+        return;
+    }
+    const struct assay_bytes desk =
+        store_team_name(page->visit->view, &cover.takedown.team);
+    /* The page's proof may lack the takedown of another wording. */
+    WEB_HTML(&page->html, "<div class='notice'>{}</div>\n",
+             assay_id_equal(&cover.takedown.on, &claim->id)
+                 ? WEB_SAY("down.text", web_desk_name(page, desk),
+                           web_day(cover.takedown.time_s))
+                 : web_word("down.title", NULL));
+}

@@ -11,4 +11,8 @@
  * status 404. False unless the room would show the claim but for a takedown. */
 bool web_taken_down_page(struct web_page *page, const struct assay_id *claim);
 
+/* The notice on a page that stays, because another desk has rated the claim. */
+void web_taken_down_notice(struct web_page *page,
+                           const struct assay_record *claim);
+
 #endif

@@ -155,6 +155,130 @@ static void a_dropped_check_is_listed_once(void **state)
     assert_null(strstr(answer, better.text));
 }
 
+static void commands_tell_of_a_takedown(void **state)
+{
+    static const char *const commands[] = {"chain", "show", "verify"};
+    struct desk *desk = *state;
+    const struct desk_id claim = add_claim(desk);
+    const struct desk_id verdict = rate(desk, claim, "false");
+    char path[2 * TEST_PATH_MAX];
+
+    (void)snprintf(path, sizeof(path), "%s/proof", desk->folder);
+    DESK_RUN(desk, "takedown", verdict.text);
+    DESK_RUN(desk, "prove", claim.text, "-o", path);
+    DESK_RUN(desk, "verify", path);
+    ASSERT_CONTAINS(desk->out, "taken down by");
+    assert_int_equal(remove(path), 0);
+    DESK_RUN(desk, "takedown", claim.text);
+    assert_null(strstr(desk->messages, "already"));
+    DESK_RUN(desk, "takedown", claim.text);
+    ASSERT_CONTAINS(desk->messages, "taken down already");
+    for (size_t i = 0; i < sizeof(commands) / sizeof(commands[0]); i++) {
+        DESK_RUN(desk, commands[i], claim.text);
+        ASSERT_CONTAINS(desk->messages, "is taken down");
+    }
+    assert_int_equal(DESK_TRY(desk, "prove", claim.text, "-o", path),
+                     CLI_REFUSED);
+    assert_int_equal(
+        DESK_TRY(desk, "prove", claim.text, "--folder", "-o", path),
+        CLI_REFUSED);
+    ASSERT_CONTAINS(desk->messages, "taken down");
+    DESK_RUN(desk, "takedown", claim.text, "--undo");
+    DESK_RUN(desk, "prove", claim.text, "-o", path);
+}
+
+static const char *import_ferry(struct desk *desk, const char *text)
+{
+    char table[256];
+
+    (void)snprintf(table, sizeof(table),
+                   "claim,rating,rationale,published,url,sources\n"
+                   "%s,False,It "
+                   "costs.,2020-03-05,https://harbor.example/ferry,https://"
+                   "a.example/fares\n",
+                   text);
+    return desk_import(desk, table, "");
+}
+
+static void expect_same_verdict(struct desk *desk, const char *text)
+{
+    assert_string_equal(desk_column(desk, "claim"), text);
+    assert_string_equal(desk_column(desk, "published"), "2020-03-05");
+    assert_string_equal(desk_column(desk, "url"),
+                        "https://harbor.example/ferry");
+    ASSERT_CONTAINS(page(desk, "claim", desk_newest(desk, ASSAY_KIND_CLAIM)),
+                    "<title>False");
+    assert_null(strstr(answer, "changed its verdict"));
+    assert_null(strstr(answer, ">Changed<"));
+    DESK_RUN(desk, "show", desk_newest(desk, ASSAY_KIND_VERDICT).text);
+    ASSERT_CONTAINS(desk->out, "source1");
+    assert_string_equal(import_ferry(desk, text), "here");
+}
+
+static void a_typing_error_does_not_change_the_verdict(void **state)
+{
+    struct desk *desk = *state;
+
+    assert_string_equal(import_ferry(desk, "The fery is fre"), "new");
+    assert_string_equal(import_ferry(desk, "The fery is free"), "changed");
+    expect_same_verdict(desk, "The fery is free");
+    struct desk_id claim =
+        reword(desk, desk_newest(desk, ASSAY_KIND_CLAIM), "The ferry is free");
+    assert_int_equal(
+        DESK_TRY(desk, "verdict", "add", claim.text, "--rationale", "New."),
+        CLI_USAGE);
+    DESK_RUN(desk, "verdict", "add", claim.text);
+    expect_same_verdict(desk, "The ferry is free");
+    assert_int_equal(DESK_TRY(desk, "verdict", "add", claim.text), CLI_USAGE);
+    claim = reword(desk, claim, "Our ferry is free");
+    assert_string_equal(import_ferry(desk, "The ferry is free"), "here");
+    assert_string_equal(import_ferry(desk, "Our ferry is free"), "changed");
+    expect_same_verdict(desk, "Our ferry is free");
+    rate(desk, reword(desk, claim, "A ferry is free"), "false");
+    ASSERT_CONTAINS(page(desk, "claim", claim), "changed its verdict");
+}
+
+static void the_same_verdict_keeps_its_day(void **state)
+{
+    struct desk *desk = *state;
+    const struct desk_id old = add_claim(desk);
+    const struct desk_id verdict = rate(desk, old, "false");
+
+    desk->now_s += DESK_DAY_S;
+    const struct desk_id claim = reword(desk, old, "It cost 50 millions.");
+    DESK_RUN(desk, "takedown", verdict.text);
+    assert_int_equal(DESK_TRY(desk, "verdict", "add", claim.text), CLI_REFUSED);
+    DESK_RUN(desk, "takedown", verdict.text, "--undo");
+    DESK_RUN(desk, "verdict", "add", claim.text);
+    assert_string_equal(desk_column(desk, "published"), "2025-06-15");
+}
+
+static void a_draft_verdict_follows_its_claim(void **state)
+{
+    struct desk *desk = *state;
+
+    DESK_RUN(desk, "team", "profile", "--hold", "yes");
+    const struct desk_id old = add_claim(desk);
+    rate(desk, old, "false");
+    const struct desk_id claim = reword(desk, old, "It cost 5 million.");
+    DESK_RUN(desk, "verdict", "add", claim.text, "--publish");
+    ASSERT_CONTAINS(page(desk, "claim", claim), "<title>False");
+    assert_null(strstr(answer, "50 million"));
+}
+
+static void an_erased_verdict_has_no_day_of_publication(void **state)
+{
+    struct desk *desk = *state;
+    const struct desk_id claim = add_claim(desk);
+
+    DESK_RUN(desk, "verdict", "add", claim.text, "--rating", "true",
+             "--rationale", "Tim counted.", "--published", "2025-03-02");
+    rate(desk, claim, "false");
+    DESK_RUN(desk, "blackout", claim.text, "--words", "Tim");
+    ASSERT_CONTAINS(page(desk, "claim", claim), "original date are no longer");
+    assert_null(strstr(answer, " published: "));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -163,6 +287,11 @@ int main(void)
         DESK_TEST(an_address_leads_over_more_wordings_than_are_joined),
         DESK_TEST(what_was_taken_back_is_not_unchecked),
         DESK_TEST(a_dropped_check_is_listed_once),
+        DESK_TEST(commands_tell_of_a_takedown),
+        DESK_TEST(a_typing_error_does_not_change_the_verdict),
+        DESK_TEST(the_same_verdict_keeps_its_day),
+        DESK_TEST(a_draft_verdict_follows_its_claim),
+        DESK_TEST(an_erased_verdict_has_no_day_of_publication),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

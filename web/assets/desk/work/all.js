@@ -14,8 +14,10 @@ import {
 
 /** @typedef {import("../page/dom.js").Json} Json */
 
-const STATES =
-  ["open", "waiting", "scheduled", "published", "corrected", "withdrawn"];
+const STATES = [
+  "open", "waiting", "scheduled", "published", "corrected", "withdrawn",
+  "taken-down",
+];
 const DAY_S = 86400;
 
 /** @param {Json} values */

@@ -22,6 +22,7 @@ import {
 } from "./inside.js";
 import { objectionsTo, orProposal, replyButton } from "./objections.js";
 import { placesSection, removeCopyButton } from "./places.js";
+import { sameVerdictButton } from "./same-verdict.js";
 import { takedownButton, takedownSection } from "./takedown.js";
 import { mayWithdraw, removeButton, withdraw } from "./withdraw.js";
 
@@ -85,6 +86,7 @@ function ourRow(session, check, verdict) {
       button("share", () => share(session, id, verdict), primary("u")),
     check.drafts.length === 0 &&
       link("check.correct", `#judge=${check.id}`, hotkey("e")),
+    sameVerdictButton(session, check, verdict),
     doubtButton(session, record),
     removeButton(session, "withdraw.do", record) ||
       (!check.chain.is_taken_down &&

@@ -98,6 +98,20 @@ function blackout(page) {
   return copied.length > 0 ? required(lines) : optional(lines);
 }
 
+/**
+ * Why the claim's words are missing. Only a signed takedown may name a desk.
+ * @type {(page: Page) => Item}
+ */
+function takedown(page) {
+  const { rules, say, claim } = page;
+  const lines = rules.repliesTo(claim.id, KIND.takedown)
+    .filter((each) => rules.authorOf(each)?.role === "editor")
+    .filter((each) => !rules.isRetracted(each))
+    .map((each) => say("down.text",
+      { name: page.deskName(each), date: page.day(each.time) }));
+  return !claim.body && optional([...lines, say("down.title")]);
+}
+
 /** @type {(page: Page) => Item[]} */
 function notices(page) {
   const { rules, say, claim } = page;
@@ -112,6 +126,7 @@ function notices(page) {
     rules.stateOf(claim) !== "stands" && say("claim.invalid"),
     ...rewording(page),
     blackout(page),
+    takedown(page),
   ];
 }
 

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Signs a published verdict again, for the claim's corrected text.
+import { button } from "../page/controls.js";
+import { refresh } from "../page/stage.js";
+import { citedBy } from "./check.js";
+import { askToPublish } from "./publish.js";
+
+/** @typedef {import("../core/drafts.js").Verdict} Verdict */
+/** @typedef {import("../page/dom.js").Json} Json */
+/** @typedef {import("../session.js").Session} Session */
+/** @typedef {import("./check.js").Check} Check */
+
+/** @type {(check: Check, old: Json) => Verdict} */
+const copyOf = (check, old) => ({
+  claim: check.id,
+  rating: old.rating,
+  label: old.label,
+  headline: old.headline,
+  rationale: old.rationale,
+  format: old.rationale_format,
+  lang: old.lang,
+  url: old.review_url,
+  published: old.published ?? old.public_since?.slice(0, "YYYY-MM-DD".length),
+  cites: citedBy(check, old).map(({ record }) => record.id),
+  restsOn: old.rests_on?.id,
+  supersedes: [old.record.id],
+});
+
+/** @type {(session: Session, check: Check, old: Json) => unknown} */
+export function sameVerdictButton({ desk, overview }, check, old) {
+  async function sign() {
+    const verdict = copyOf(check, old);
+    if (overview.me.signoffs > 0) return desk.verdict(verdict).then(refresh);
+    return askToPublish(desk, (acts, at) =>
+      acts.verdict({ ...verdict, at, publish: !at }));
+  }
+  return (
+    check.outdated.includes(old) &&
+    check.drafts.length + check.chain.takedowns.length === 0 &&
+    button("check.same", sign)
+  );
+}
