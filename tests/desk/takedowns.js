@@ -148,17 +148,20 @@ await check("publishing onto a covered check says so", () => {
 
 await check("the app has a reason that was given at the command line", async () => {
   const office = newLedger("office");
-  office.newTeam("Office");
+  const id = office.newTeam("Office");
   const signer = newKey();
   const key = formatId("key", Buffer.from(signer.publicKey).toString("hex"));
   const grant = office.run("team", "member", key, "--name", "Eve", "--role", "editor");
   const claim = office.run("claim", "add", "--text", "It snows.");
   office.run("takedown", claim, "--reason", "An order.");
   const its = await startNode(office);
-  office.run("desk", "add");
-  const eve = await logIn(its, { signer, grant });
-  assert.equal((await eve.chain(claim)).takedowns[0].reason, "An order.");
-  await its.stop();
+  try {
+    office.run("desk", "open", "--no-browser", "--team", id);
+    const eve = await logIn(its, { signer, grant });
+    assert.equal((await eve.chain(claim)).takedowns[0].reason, "An order.");
+  } finally {
+    await its.stop();
+  }
 });
 
 await node.stop();
