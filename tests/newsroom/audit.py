@@ -8,7 +8,6 @@ import datetime
 import functools
 import html
 import io
-import json
 import pathlib
 import re
 
@@ -43,12 +42,19 @@ def headline_in(page):
                       for part in ("<" + parts[1], parts[2])]
 
 
+def content_of(page):
+    """Its texts, records, findings and history. Related checks, witnesses and
+    saved pages arrive in their own time, and are left out."""
+    page = re.sub(r'<section id="related".*?</section>', "", page, flags=re.S)
+    return set(re.findall(
+        rf'{MARKER}|<h1.*?</h1>|data-record="\w+|class="finding.*?</|<ol class="way".*?</ol>',
+        page, re.S))
+
+
 def readers_view(world, model, check):
     """The pages of one check, or of all, in Harbor's room and in Valley's."""
     paths = [f"claim/{each.current().id}/" for each in ([check] if check else model.checks)]
-    # Related checks come from the search index, which follows in its own time.
-    return {(machine.name, path):
-            re.sub(r'<section id="related".*?</section>', "", machine.get(path), flags=re.S)
+    return {(machine.name, path): content_of(machine.get(path))
             for machine in (world.server, world.valley) for path in ["list/", *paths]}
 
 
@@ -139,8 +145,9 @@ def check_answers(world, model):
         world.asked_count += 1
         unseen = "".join(f"%{ord(letter):02x}" if world.asked_count >> at & 1 else letter
                          for at, letter in enumerate(id))
-        expect(get(f"api/v1/claims/{id}/chain.json") == get(f"api/v1/claims/{unseen}/chain.json"),
-               "the cache is stale", id)
+        paths = [f"api/v1/claims/{each}/chain.json" for each in (id, unseen)]
+        answers = world.server.undisturbed(lambda paths=paths: set(map(get, paths)))
+        expect(len(answers) == 1, "the cache is stale", id)
     check_secrets(room_pages(get, model, f"desks/{world.teams['dune']}/"),
                   {"a secret is public": model.drafts() | model.taken_down()},
                   " at the neighbour's")
@@ -184,11 +191,14 @@ def check_site(world, model):
         file = site / path / "index.html"
         return file.read_text(encoding="utf-8") if file.exists() else ""
 
-    is_update = site.exists()
-    world.server.run("site", site, "--url", URL)
-    if is_update:
-        said = world.server.run("site", site, "--url", URL, "--full")
+    def write(*more):
+        return world.server.run("site", site, "--url", URL, *more)
+
+    if site.exists():
+        _, said = world.server.undisturbed(lambda: (write(), write("--full")))
         expect(" 0 written" in said and " 0 removed" in said, "the static site was stale", said)
+    else:
+        write()
     check_secrets(markers_at(site), model.secrets(), " on the static site")
     check_pictures(world, model, site)
     for check in model.checks:
@@ -223,6 +233,6 @@ def check_leftovers(world, model):
         machine.stop()
     world.pass_time(8 * DAY_S)
     for machine in machines:
-        unlisted = json.loads(machine.run("--json", "check"))["unlisted"]
+        unlisted = machine.json("check")["unlisted"]
         expect(not unlisted, "state that is not on the list", unlisted)
     check_disks(world, model, without=None)

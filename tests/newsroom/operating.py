@@ -4,6 +4,7 @@
 import contextlib
 import shutil
 import time
+from http.client import IncompleteRead
 
 from driver import TIMEOUT_S
 from newsroom.audit import audit, check_mirror, check_secrets, room_pages
@@ -29,7 +30,7 @@ def mirror(turn):
     world.restart(world.mirror)
 
 
-@action(2, commands="backup, desk backup")
+@action(1, commands="backup, desk backup")
 def back_up(turn):
     world = turn.world
     backup = world.folder / f"backup-{world.server.name}-{len(turn.week.backups)}"
@@ -69,13 +70,15 @@ def start_restored(world, secrets):
         world.restart(world.mirror)
     with contextlib.closing(server.node.send("/api/v1/changes?limit=200")) as first_reader:
         world.settle(hurries=False)
+        if world.office.node:
+            world.wait_for_partners(hurries=False)
         were_peers_in_time = time.monotonic() - began < PATIENCE_S
         if world.mirror.node:
             world.mirror.node.wait("mirror-in-step")
         world.wait(lambda: server.json("status").get("is_catching_up"),
                    "a restored node stays closed")
         if were_peers_in_time:
-            with contextlib.suppress(ConnectionError):  # The timers ran fast.
+            with contextlib.suppress(ConnectionError, IncompleteRead):  # The timers ran fast.
                 check_secrets(first_reader.getresponse().read().decode(), secrets,
                               " to the first reader after a restore")
 
@@ -131,7 +134,7 @@ def restore_desk(turn):
     wait_until_complete(world)
 
 
-@action(1, commands="host adopt")
+@action(0.6, commands="host adopt")
 def move(turn):
     """Harbor moves to a new server, and the old one is switched off."""
     world, old = turn.world, turn.world.server
@@ -158,7 +161,7 @@ def move(turn):
         mirror(turn)
 
 
-@action(1.5, commands="site, export")
+@action(1, commands="site, export")
 def look(turn):
     """An audit in the middle of the week. The next one updates its static site."""
     audit(turn.world, turn.model)

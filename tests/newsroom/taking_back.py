@@ -65,7 +65,7 @@ def take_down(turn, check):
         check.takedowns += turn.new_ids("takedown")
 
 
-@action(2, fits=lambda check: check.takedowns)
+@action(4, fits=lambda check: check.takedowns)
 def show_again(turn, check):
     id = check.current().id
     if turn.attempt(turn.is_editor, ["takedown", id, "--undo"], ["showAgain", id],
@@ -141,7 +141,7 @@ def hide(turn, check):
             each.is_hidden = True
 
 
-@action(1.5, OPERATORS, lambda check: any(each.is_hidden for each in check.wordings))
+@action(4, OPERATORS, lambda check: any(each.is_hidden for each in check.wordings))
 def unhide(turn, check):
     if order(turn, "hide", check.current().id, "--all", "--undo"):
         for each in check.wordings:
@@ -164,7 +164,7 @@ def erase(turn, check):
         check.wiped_at, check.planned = "office" if is_at_office else "elsewhere", []
 
 
-@action(2, OPERATORS, lambda check: check.wiped_at in ("office", "elsewhere"))
+@action(5, OPERATORS, lambda check: check.wiped_at in ("office", "elsewhere"))
 def unerase(turn, check):
     """The texts return from a node that has kept them aside."""
     if turn.who in OPERATORS:

@@ -174,7 +174,7 @@ class Turn:
     def expect_unchanged(self, view):
         for place, page in readers_view(self.world, self.model, self.check).items():
             expect(page == view[place], f"{self.step.action} works without the right",
-                   place, set(page.splitlines()) ^ set(view[place].splitlines()))
+                   place, page ^ view[place])
 
     def discard_drafts(self):
         """What waits for an editor after a misdeed is turned down."""
@@ -195,6 +195,7 @@ class Week:
     def __init__(self, world, model):
         self.world = world
         self.model = model
+        self.played = set()
         self.nights = 0
         self.backups = []
         self.sheet = None
@@ -210,4 +211,6 @@ class Week:
             check = checks[step.number % 10 % len(checks)]
             chosen.play(Turn(self, step, check), check)
         self.world.settle()
+        self.world.wait_for_files()
+        self.played.add(step.action)
         check_rooms(self.world, self.model)

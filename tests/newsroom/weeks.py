@@ -31,7 +31,9 @@ from newsroom.tables import load_actions
 from newsroom.turn import ACTIONS, TRIED, WAYS, Step, Week
 from newsroom.world import Fault, World
 
-STEPS = 20
+STEPS = 14
+OPENINGS = ("add approve", "add approve partner_judges", "add approve add", "add schedule",
+            "take_in", "take_in add approve")
 REPLAY_VARIABLES = ("PYTHONPATH", "ASSAY_BIN", "ASSAYD_BIN", "ASSAY_SET_CLOCK",
                     "ASAN_OPTIONS")
 
@@ -57,8 +59,9 @@ def spell(steps):
     return ", ".join(" ".join(map(str, step)) for step in steps)
 
 
-def week_of(seed):
-    """Each week lacks some actions, so that the others meet more often."""
+def random_steps(seed, model):
+    """Each step is drawn from what can be done after the one before. Each week
+    lacks some actions, so that the others meet more often."""
     chance = random.Random(seed)
     names = [name for name, each in sorted(ACTIONS.items())
              if each.weight > 3 or chance.random() < 0.6]
@@ -68,14 +71,17 @@ def week_of(seed):
         ways = ("command", "command", "desk", "desk", "node") if is_usual else WAYS
         return Step(name, chance.choice(roles), chance.choice(ways), chance.randrange(1000))
 
-    opening = chance.choice([["add", "approve"], ["add", "approve", "add"], ["take_in", "add"],
-                             ["add", "schedule"]])
-    chosen = chance.choices(names, [ACTIONS[name].weight for name in names], k=STEPS)
-    chosen.insert(chance.randrange(4), "back_up")
-    if chance.random() < 0.2:
-        chosen.append("witness")
-    return ([step(name, True) for name in opening] +
-            [step(name, chance.random() < 0.5) for name in chosen])
+    def weight(name):
+        fits = ACTIONS[name].fits
+        return ACTIONS[name].weight if not fits or any(map(fits, model.checks)) else 0
+
+    for name in [*chance.choice(OPENINGS).split(), "back_up"]:
+        yield step(name, True)
+    for _ in range(STEPS):
+        name, = chance.choices(names, list(map(weight, names)))
+        yield step(name, chance.random() < 0.5)
+    if chance.random() < 0.15:
+        yield step("witness", True)
 
 
 class Player:
@@ -90,7 +96,7 @@ class Player:
         self.original = self.folder.rename(self.folder.with_name("founded"))
 
     def play(self, steps):
-        """The fault, or None, and the steps that were begun."""
+        """Takes steps or a seed. Gives the fault, or None, and the steps begun."""
         shutil.rmtree(self.folder, ignore_errors=True)
         shutil.copytree(self.original, self.folder, ignore=shutil.ignore_patterns("*.sock"))
         begun = []
@@ -98,6 +104,8 @@ class Player:
             try:
                 world.open(self.founded)
                 week = Week(world, Model())
+                if isinstance(steps, int):
+                    steps = random_steps(steps, week.model)
                 for step in steps:
                     begun.append(step)
                     week.play(step)
@@ -144,7 +152,7 @@ def weeks_for(first, *rest):
     if first in ("guards", "rare"):
         return {name: parse(text) for name, text in getattr(fixed, first.upper()).items()}
     first, last = commit_seeds(int(*rest)) if first == "commit" else (first, *rest)
-    return {seed: week_of(seed) for seed in range(int(first), int(last) + 1)}
+    return {seed: seed for seed in range(int(first), int(last) + 1)}
 
 
 def main(*words):

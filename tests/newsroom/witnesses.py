@@ -13,10 +13,14 @@ def witnesses_of(world, claim):
         record = item["record"]
         if record["speaker"]["team"] == world.teams["dune"] or not record["state"]["stands"]:
             continue
-        other = world.valley if record["speaker"]["team"] == world.team else world.server
-        waits = record["kind"] == "verdict" and record["state"]["is_waiting"]
-        due = [] if waits or record["state"]["body"] != "held" else [other.node.id]
-        yield [each["node"] for each in item.get("witnesses", [])], due
+        other = "valley" if record["speaker"]["team"] == world.team else "server"
+        got = {world.node_names[each["node"]] for each in item.get("witnesses", [])}
+        if record["kind"] == "verdict" and record["state"]["is_waiting"]:
+            yield got, set()
+        elif record["state"]["body"] == "held":
+            yield got, {other}
+        else:  # It may have got its receipt before it was erased.
+            yield got, got & {other}
 
 
 @action(0)
@@ -24,8 +28,8 @@ def witness(turn):
     """All has the other desk's node as its witness, unless it is a draft or erased.
     This can only be the last step of a week."""
     world = turn.world
-    if not turn.model.is_valley_partner:
-        return
+    if turn.week.played & {"part", "steal"}:
+        return  # A node may have signed while it did not count the other desk.
     world.settings = "[receipts]\nseconds = 1"
     world.restart(world.valley)
     world.restart(world.server)

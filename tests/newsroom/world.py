@@ -80,13 +80,27 @@ class Machine(Ledger):
             node.process.stderr.close()
             expect(not has_ended, "a node has ended", self.name, node.drained()[-30:])
 
-    def read(self, *words):
-        """Runs a command only if the database was written since its last run.
-        Each write changes one of LMDB's first two pages."""
+    def json(self, *words, **more):
+        """Takes any version's form."""
+        return json.loads(self.run("--json", *words, **more))
+
+    def version(self):
+        """Each write changes one of LMDB's first two pages."""
         with open(self.path / "db/data.mdb", "rb") as file:
-            version = file.read(2 * os.sysconf("SC_PAGESIZE"))
+            return file.read(2 * os.sysconf("SC_PAGESIZE"))
+
+    def undisturbed(self, look):
+        """Repeats look() if the node wrote meanwhile, as it does for a receipt."""
+        while True:
+            version, found = self.version(), look()
+            if version == self.version():
+                return found
+
+    def read(self, *words):
+        """Runs a command only if the database was written since its last run."""
+        version = self.version()
         if self.answers.get(words, [None])[0] != version:
-            self.answers[words] = version, json.loads(self.run("--json", *words, code=(0, 1)))
+            self.answers[words] = version, self.json(*words, code=(0, 1))
         return self.answers[words][1]
 
     def records(self):
@@ -97,7 +111,8 @@ class Machine(Ledger):
 
     def missing_files(self):
         return [id for id, each in self.records().items() if each["kind"] == "capture" and
-                each["body"] and not self.saved_file(each["body"]["sha256"]).exists()]
+                each["body"] and not each["state"]["retraction"] and
+                not self.saved_file(each["body"]["sha256"]).exists()]
 
     def fetch(self, path):
         status, body = self.node.get("/" + path)
@@ -130,7 +145,8 @@ class World:
         self.laptop_owner = None
         self.people = {}  # By role.
         self.teams = {}  # By name.
-        self.node_ids = {}  # By the machine's name, or the role of a laptop's owner.
+        self.node_ids = {}  # Of the laptops, by the owner's role.
+        self.node_names = {}  # By id. Each new server's folder has a further 2.
         self.settings = ""
         self.has_hidings = False
         self.asked_count = 0
@@ -174,6 +190,7 @@ class World:
             "[http]", f"listen = {machine.http}", f"url = {url}", "requests-per-second = 10000",
             "[network]", "private-links = yes", network, self.settings)
         Node(machine, "--allow=open", config, listen=[machine.listen]).ready()
+        self.node_names[machine.node.id] = machine.name.rstrip("2")
 
     def restart(self, machine):
         self.close_laptop()
@@ -240,7 +257,7 @@ class World:
 
     def wait(self, obstacle, kind, hurries=True):
         """Polls until obstacle() gives nothing. Meanwhile the nodes' timers run
-        fast, but a request is never under way while they jump."""
+        fast, unless that would cut short a wait that is under test."""
         deadline, pause_s = time.monotonic() + TIMEOUT_S, 0.01
         while found := obstacle():
             expect(time.monotonic() < deadline, kind, found)
@@ -290,10 +307,10 @@ class World:
         """Nodes do so by themselves only now and then."""
         machine.attempt("sync", self.server.node.address())
 
-    def wait_for_partners(self):
+    def wait_for_partners(self, hurries=True):
         def ties(machine):
             desk, = machine.read("partner", "list", "--team", self.team)["desks"]
             return len(desk["partners"]), len(desk["alliances"])
 
         self.wait(lambda: ties(self.office) != ties(self.server),
-                  "the desk's nodes have different partners")
+                  "the desk's nodes have different partners", hurries)

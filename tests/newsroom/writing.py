@@ -22,7 +22,7 @@ def capture(turn, name, data):
     return machine.run(*turn.signer(), "capture", machine.write(name, data))
 
 
-@action(3, WRITERS, commands="claim add", calls="write")
+@action(1.5, WRITERS, commands="claim add", calls="write")
 def add(turn):
     """A draft with a source and a verdict. Every eighth has a video."""
     wording = turn.text("claim")
@@ -55,7 +55,6 @@ def source(turn, check):
     if turn.attempt(may_draft(turn), ["source", "add", on, "--stance", "refutes", *place], call,
                     [forged.source(on, text.marker)]):
         check.sources.append(text)
-        turn.world.wait_for_files()
 
 
 def new_verdict(turn, check):
@@ -156,7 +155,7 @@ def schedule(turn, check):
         check.planned = going
 
 
-@action(2, fits=lambda check: check.schedule)
+@action(5, fits=lambda check: check.schedule)
 def cancel(turn, check):
     id = check.schedule
     if turn.attempt(turn.is_editor, ["retract", id, "--reason", "Later."],
@@ -250,5 +249,5 @@ def choose_word(turn):
     """Older verdicts keep their word."""
     rating, word = turn.rating(), f"Word {turn.variant}"
     if turn.attempt(turn.who == "root", ["team", "profile", "--word", f"{rating}={word}"],
-                    records=[forged.profile(word)]):
+                    records=[forged.profile(turn.model.marker())]):
         turn.model.words[rating] = word
