@@ -126,9 +126,15 @@ def check_mirror(world, model):
     mirror = world.mirror
     if not mirror.node:
         return
+
+    def difference(path):
+        # A restored node erases a second time, and the mirror keeps the first.
+        ours, theirs = (re.sub(rb'("erasure":\{[^}]*"at":)"[^"]*"', rb"\1", page)
+                        for page in (world.server.fetch(path), mirror.node.get("/" + path)[1]))
+        return ours != theirs and (path, set(ours.splitlines()) ^ set(theirs.splitlines()))
+
     for path in public_paths(world, model):
-        world.wait(lambda path=path: mirror.node.get("/" + path)[1] != world.server.fetch(path)
-                   and path + " differs", "the mirror has other pages")
+        world.wait(functools.partial(difference, path), "the mirror has other pages")
     inside = model.drafts() - model.operators_reasons | model.erased_at_harbor()
     world.wait(lambda: found_on(markers_at(mirror), inside), "the mirror has a secret")
 

@@ -16,6 +16,7 @@ GUARDS = {
         {TWO_CHECKS}, partner_judges 10, reword, judge 10,
         {tries("approve, publish, withdraw 10, drop, take_down, join 10, doubt, part",
                "checker command", "checker raw", "checker altered")},
+        publish neighbour raw,
         {tries("add, source, judge, reword, answer, choose_word", "archivist altered")},
         {tries("join, doubt 10, answer, black_out, revoke", "archivist desk")},
         judge 70, reword 10, black_out checker, choose_word editor raw, overreach,

@@ -113,7 +113,7 @@ class Player:
                 check_leftovers(world, week.model)
             except Fault as fault:
                 return fault.args, begun
-            except AssertionError as why:
+            except (AssertionError, subprocess.TimeoutExpired) as why:
                 return ("a command failed", str(why)[-1000:]), begun
         return None, begun
 

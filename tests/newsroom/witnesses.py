@@ -13,8 +13,9 @@ def witnesses_of(world, claim):
         record = item["record"]
         if record["speaker"]["team"] == world.teams["dune"] or not record["state"]["stands"]:
             continue
-        other = "valley" if record["speaker"]["team"] == world.team else "server"
-        got = {world.node_names[each["node"]] for each in item.get("witnesses", [])}
+        other = "valley" if record["speaker"]["team"] == world.team else "harbor"
+        got = {"valley" if each["node"] == world.valley.node.id else "harbor"
+               for each in item.get("witnesses", [])}
         if record["kind"] == "verdict" and record["state"]["is_waiting"]:
             yield got, set()
         elif record["state"]["body"] == "held":

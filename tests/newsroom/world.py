@@ -146,7 +146,6 @@ class World:
         self.people = {}  # By role.
         self.teams = {}  # By name.
         self.node_ids = {}  # Of the laptops, by the owner's role.
-        self.node_names = {}  # By id. Each new server's folder has a further 2.
         self.settings = ""
         self.has_hidings = False
         self.asked_count = 0
@@ -190,7 +189,6 @@ class World:
             "[http]", f"listen = {machine.http}", f"url = {url}", "requests-per-second = 10000",
             "[network]", "private-links = yes", network, self.settings)
         Node(machine, "--allow=open", config, listen=[machine.listen]).ready()
-        self.node_names[machine.node.id] = machine.name.rstrip("2")
 
     def restart(self, machine):
         self.close_laptop()
