@@ -3,6 +3,7 @@
 In about, None stands for the first record of the same write."""
 
 ON, SUPERSEDES, ERASES, RELEASES, REVIEWS, SAME_AS, REPLACES = 1, 4, 5, 9, 12, 16, 21
+DECISIONS = 32, 33
 
 
 def claim(text):

@@ -120,7 +120,11 @@ class Turn:
         what = {"records": records,
                 **forged.log_of(machine.records(), world.people[self.who].grant)}
         if self.way == "raw":
-            return self.call_desk("post", what)
+            refusal = self.call_desk("post", what)
+            # Readers would ignore it, but its author is to be told.
+            if self.is_member and not self.is_editor and records[0][0] in forged.DECISIONS:
+                expect(refusal, "the desk takes a decision from one who is no editor")
+            return refusal
         file = str(world.folder / "forged.assay")
         world.value_of(self.who, "save", what, file)
         done = machine.attempt("import", file, code=(0, 1, 3))
