@@ -56,6 +56,8 @@ RARE = {
         "add, approve, reword, source, reword editor 10, reword, reword, judge 10, approve",
     "a correction by hand does not free a row":
         "take_in, reword root 10, judge root 10, take_down, take_in, show_again, hide, take_in",
+    "a partner's verdict outlasts a joined claim":
+        "add, approve, take_in, join, partner_judges, drop 20",
     "an expelled desk stays out":
         "add, approve, ally, part, partner_judges 20, answer, back_up, ally, add, restore",
     "a move keeps hours, hidings and imports": """

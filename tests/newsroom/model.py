@@ -56,7 +56,7 @@ class Check:
         self.drafts = []
         self.replies = []  # Harbor's objections and answers.
         self.theirs = []  # Valley's verdict and objections.
-        self.joined = [self]
+        self.joined = [self]  # Of a pair, the link is on the second.
         self.schedule = None
         self.planned = []  # What goes out at the set hour.
         self.takedowns = []
@@ -134,7 +134,8 @@ class Check:
         return [each for each in self.verdicts if not each.is_withdrawn]
 
     def counting(self):
-        return [verdict for check in self.joined if check.is_shown()
+        """A retracted or erased claim stays joined (records.md, 9.6)."""
+        return [verdict for check in self.joined
                 for verdict in check.standing()[-1:] + check.theirs
                 if isinstance(verdict, Verdict) and check.may_show(verdict)]
 

@@ -52,6 +52,9 @@ def drop(turn, check):
                 text.is_withdrawn = True
                 text.is_erased |= erases
         check.is_dropped = True
+        if check is check.joined[-1]:  # Its link goes with it.
+            for each in check.joined:
+                each.joined = [each]
 
 
 @action(2, fits=lambda _: has_command("takedown"), commands="takedown")
@@ -90,6 +93,8 @@ def black_out(turn, check):
                     ["blackOut", {"claim": id, "words": [check.name]}, root],
                     is_sure=turn.is_editor or all(map(turn.has_written, check.drafts))):
         check.is_blacked_out, check.planned = True, []
+        if check.schedule and world.office.records()[check.schedule]["state"]["retraction"]:
+            check.schedule = None
         turn.identify(check.own_texts())
         if check.is_covered():  # The copies are taken down.
             check.takedowns += [each["id"] for each in turn.new_records
