@@ -90,12 +90,23 @@ void cli_erasing_enforce(struct cli_context *context)
 /* The database also knows what is hidden, but may be why there is a restore. */
 static enum assay_err read_ledger(int folder, struct store_erasures *list)
 {
-    const bool has_database =
-        store_erasures_of_backup(list, folder, STORE_PATH_DATA) == ASSAY_OK;
+    const enum assay_err database =
+        store_erasures_of_backup(list, folder, STORE_PATH_DATA);
     const enum assay_err err =
         store_erasures_of_path(list, folder, STORE_PATH_ERASURES);
 
-    return err == ASSAY_E_NOT_FOUND && has_database ? ASSAY_OK : err;
+    if (database == ASSAY_OK) {
+        return assay_allow_not_found(err);
+    }
+    if (database == ASSAY_E_FULL) {
+        return database;
+    }
+    if (err == ASSAY_OK) {
+        cli_note(
+            "That folder's database can't be read, so what was hidden or taken "
+            "down there may be shown. Its list of erasures is used.");
+    }
+    return err;
 }
 
 static enum assay_err read_any(const char *path, struct store_erasures *list)
@@ -127,6 +138,11 @@ enum cli_exit cli_erasing_read(const char *path, struct store_erasures *list)
         cli_report("%s is damaged, or is neither a backup nor a list of "
                    "erasures. Nothing was changed.",
                    path);
+    } else if (err == ASSAY_E_FULL) {
+        cli_report(
+            "there is no room for a temporary copy of the database of %s. "
+            "Nothing was changed. Set TMPDIR to a folder on a larger disk.",
+            path);
     } else if (err == ASSAY_E_UNSAFE) {
         cli_report(
             "%s is a link, a pipe or a device. Give the file's own path.",

@@ -6,7 +6,7 @@
 #include "report.h"
 #include "store/desk/move.h"
 #include "store/desk/schedule.h"
-#include "store/erasure/notes.h"
+#include "store/erasure/takedown_notes.h"
 #include "store/lists.h"
 #include "store/teams/hosted.h"
 #include "store/teams/peer_state.h"
@@ -30,15 +30,33 @@ static struct store_view *view_of(const struct cli_context *context)
     return view;
 }
 
-static bool is_catching_up(struct store_ledger *ledger)
+static bool has_running_node(struct store_ledger *ledger)
 {
     struct store_peer_states states = {.is_running = false};
-    const bool is_so = store_restored_is_behind(ledger) &&
-                       store_peer_states_read(ledger, &states) == ASSAY_OK &&
-                       states.is_running;
+    const bool is_running =
+        store_peer_states_read(ledger, &states) == ASSAY_OK &&
+        states.is_running;
 
     store_peer_states_clear(&states);
-    return is_so;
+    return is_running;
+}
+
+static bool is_catching_up(struct store_ledger *ledger)
+{
+    return store_restored_is_behind(ledger) && has_running_node(ledger);
+}
+
+enum cli_exit cli_restored_mark_if_new(struct cli_context *context)
+{
+    const bool is_running = has_running_node(context->ledger);
+    struct store_batch *batch = NULL;
+    enum cli_exit code = cli_context_batch(context, &batch);
+
+    if (code == CLI_DONE && !is_running &&
+        store_view_last_lsn(store_batch_view(batch)) == 0) {
+        code = cli_context_err(context, store_restored_mark(batch));
+    }
+    return cli_context_batch_end(context, batch, code);
 }
 
 void cli_restored_wait(const struct cli_context *context)
@@ -141,33 +159,28 @@ void cli_restored_tell_takedowns(const struct cli_context *context,
     struct store_view *view = view_of(context);
     struct store_erased note;
     struct store_row row;
-    struct assay_id on;
+    struct store_stand_in stand_in;
     char id[ASSAY_ID_TEXT_MAX];
     size_t count = 0;
 
     for (size_t at = 0;
          view != NULL && store_erasures_next(list, &at, &note);) {
-        if (!store_erasures_read_takedown(&note, &on) ||
-            store_view_by_id(view, &note.id, &row) == ASSAY_OK ||
-            store_view_by_id(view, &on, &row) != ASSAY_OK) {
+        if (!store_takedown_notes_read(view, &note, &stand_in) ||
+            store_view_by_id(view, &stand_in.record, &row) != ASSAY_OK) {
             continue;
         }
         if (count++ == 0) {
-            cli_note(
-                "This ledger lacks the takedowns of these records, so readers "
-                "see them unless a peer or mirror gives those back. For each "
-                "that should still be down: assay hide RECORD (with --all for "
-                "a claim)");
+            cli_note("This ledger lacks the takedowns of these records, so the "
+                     "list hides them instead. If an editor shows one again, "
+                     "also run: assay hide RECORD --undo --all");
         }
-        assay_id_format(row.record.payload.kind == ASSAY_KIND_CLAIM
-                            ? ASSAY_ID_CLAIM
-                            : ASSAY_ID_RECORD,
-                        on.hash, id);
+        assay_id_format(assay_id_type_of_kind(row.record.payload.kind),
+                        stand_in.record.hash, id);
         (void)fprintf(stderr, "  %s\n", id);
     }
-    if (count > 0 || (view != NULL && lacks_retraction(view, list))) {
+    if (view != NULL && lacks_retraction(view, list)) {
         cli_note(
-            "A list has no records, so it brings no takedown, and no copy of "
+            "A list has no records, so it brings no copy of "
             "what was blacked out. If you have the newer ledger, run assay "
             "export --all --captures there, and import that file here.");
     }

@@ -25,4 +25,8 @@ void cli_restored_tell_moves(const struct cli_context *context);
 void cli_restored_tell_takedowns(const struct cli_context *context,
                                  const struct store_erasures *list);
 
+/* Before a desk's file is taken in: marks the open ledger as behind if it is
+ * new. One that serves other desks is not held up. */
+enum cli_exit cli_restored_mark_if_new(struct cli_context *context);
+
 #endif

@@ -81,6 +81,9 @@ static enum cli_exit take(struct cli_context *context, const char *path,
     enum cli_exit code = cli_context_open_or_make(context);
 
     if (code == CLI_DONE) {
+        code = cli_restored_mark_if_new(context);
+    }
+    if (code == CLI_DONE) {
         code = report_failure(
             path, go_on_until(context, restore, STORE_DESK_RESTORED));
     }
@@ -94,6 +97,8 @@ static enum cli_exit take(struct cli_context *context, const char *path,
     cli_note(
         "The desk is restored, and this ledger hosts it. A keeper gets back in "
         "with the recovery file, under \"I lost my laptop\" in the desk app.");
+    cli_note("What the desk took back after the file was made is missing until "
+             "a peer sends it.");
     cli_restored_tell_hours(context);
     if (missing > 0) {
         cli_note("Saved pages of the desk that were not in the file: %" PRIu64

@@ -7,6 +7,7 @@
 #include "../write/batch_internal.h"
 #include "notes.h"
 #include "system/array.h"
+#include "takedown_notes.h"
 
 #include <stdlib.h>
 
@@ -21,6 +22,7 @@ struct reading {
     struct gap *gaps;
     size_t count;
     bool is_by_id; /* Their order; at first it is that of their LSNs. */
+    bool has_takedowns;
 };
 
 static int compare_gaps(const void *a, const void *b)
@@ -54,21 +56,13 @@ static bool marks_gap(struct reading *reading, struct assay_bytes mark)
                    compare_ids) != NULL;
 }
 
-/* Whether it is in force can't be told without the ledger's indexes. */
-static enum assay_err note_takedown(struct store_erasures *list,
-                                    struct assay_bytes envelope)
+static bool is_takedown(struct assay_bytes envelope)
 {
     struct assay_record record;
 
-    if (assay_record_parse(envelope, ASSAY_BYTES_NONE, &record, NULL) !=
-            ASSAY_OK ||
-        record.payload.kind != ASSAY_KIND_TAKEDOWN) {
-        return ASSAY_OK;
-    }
-    const struct assay_id *on = assay_record_about(&record, ASSAY_REL_ON);
-
-    return on == NULL ? ASSAY_OK
-                      : store_erasures_add_takedown(list, &record.id, on);
+    return assay_record_parse(envelope, ASSAY_BYTES_NONE, &record, NULL) ==
+               ASSAY_OK &&
+           record.payload.kind == ASSAY_KIND_TAKEDOWN;
 }
 
 static enum assay_err visit_row(void *context,
@@ -79,8 +73,8 @@ static enum assay_err visit_row(void *context,
     struct gap gap;
     enum assay_err err = store_row_read(entry->value, &row);
 
-    if (err == ASSAY_OK) {
-        err = note_takedown(reading->list, row.envelope);
+    if (err == ASSAY_OK && !reading->has_takedowns) {
+        reading->has_takedowns = is_takedown(row.envelope);
     }
     if (err != ASSAY_OK || (row.flags & STORE_ROW_ERASED) == 0) {
         return err;
@@ -161,5 +155,8 @@ enum assay_err store_erasures_of_backup(struct store_erasures *list, int folder,
     }
     store_reader_close(reader);
     free(reading.gaps);
+    if (err == ASSAY_OK && reading.has_takedowns) {
+        err = store_takedown_notes_add_backup(list, folder, name);
+    }
     return err;
 }

@@ -4,18 +4,15 @@
 #include "../desk/imports.h"
 #include "../internal.h"
 #include "../local.h"
-#include "../public/takedown.h"
 #include "../teams/choices.h"
 #include "../teams/omitted.h"
 #include "protocol/buffer.h"
+#include "takedown_notes.h"
 
 #define TIME_SIZE 8
 
 /* A note's reason begins with a tag of the table local. */
 #define MARK_SIZE (1 + STORE_MARK_KEY_SIZE + STORE_MARK_ORIGIN_SIZE)
-
-/* In place of a tag. */
-#define TAKEDOWN_NOTE 255
 
 static enum assay_err add_mark(struct store_erasures *list,
                                struct assay_bytes key,
@@ -119,43 +116,6 @@ static enum assay_err add_tag(struct store_erasures *list,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
-enum assay_err store_erasures_add_takedown(struct store_erasures *list,
-                                           const struct assay_id *takedown,
-                                           const struct assay_id *on)
-{
-    uint8_t reason[1 + ASSAY_ID_SIZE] = {TAKEDOWN_NOTE};
-    const struct store_erased note = {.id = *takedown,
-                                      .reason = {reason, sizeof(reason)}};
-
-    memcpy(reason + 1, on->hash, ASSAY_ID_SIZE);
-    return store_erasures_add(list, &note);
-}
-
-bool store_erasures_read_takedown(const struct store_erased *note,
-                                  struct assay_id *on_out)
-{
-    if (!store_erasures_is_note(note) ||
-        note->reason.len != 1 + ASSAY_ID_SIZE ||
-        note->reason.data[0] != TAKEDOWN_NOTE) {
-        return false;
-    }
-    memcpy(on_out->hash, note->reason.data + 1, ASSAY_ID_SIZE);
-    return true;
-}
-
-static enum assay_err add_takedowns(struct store_erasures *list,
-                                    struct store_view *view)
-{
-    struct store_takedown takedown = {.lsn = 0};
-    enum assay_err err = ASSAY_OK;
-
-    while (err == ASSAY_OK &&
-           (err = store_takedown_next(view, NULL, &takedown)) == ASSAY_OK) {
-        err = store_erasures_add_takedown(list, &takedown.id, &takedown.on);
-    }
-    return assay_allow_not_found(err);
-}
-
 enum assay_err store_erasures_add_notes(struct store_erasures *list,
                                         struct store_view *view,
                                         enum store_carrier carrier)
@@ -169,7 +129,7 @@ enum assay_err store_erasures_add_notes(struct store_erasures *list,
         }
     }
     if (err == ASSAY_OK && carrier == STORE_BY_ERASURES_EXPORT) {
-        err = add_takedowns(list, view);
+        err = store_takedown_notes_add(list, view);
     }
     return err;
 }
@@ -179,7 +139,11 @@ enum assay_err store_erasures_take_note(struct store_batch *batch,
 {
     const struct assay_bytes reason = note->reason;
     const uint8_t tag = reason.len > 0 ? reason.data[0] : 0;
+    struct store_stand_in stand_in;
 
+    if (store_takedown_notes_read(store_batch_view(batch), note, &stand_in)) {
+        return store_takedown_notes_take(batch, &stand_in);
+    }
     if (tag == STORE_LOCAL_IMPORTED && reason.len == MARK_SIZE) {
         struct store_mark_value mark = {.record = note->id};
         struct assay_id key = {{0}};

@@ -36,13 +36,4 @@ enum assay_err store_erasures_take_note(struct store_batch *batch,
 /* Whether the value of an import mark names an erased record. */
 bool store_erasures_has_mark(struct store_view *view, struct assay_bytes mark);
 
-/* A list can't carry a signed takedown, only a note that there was one. The
- * note's id is the takedown's. */
-ASSAY_MUST_CHECK
-enum assay_err store_erasures_add_takedown(struct store_erasures *list,
-                                           const struct assay_id *takedown,
-                                           const struct assay_id *on);
-bool store_erasures_read_takedown(const struct store_erased *note,
-                                  struct assay_id *on_out);
-
 #endif

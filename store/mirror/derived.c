@@ -1,10 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "derived.h"
 
-#include "../log.h"
-#include "../public/lineage.h"
-#include "../public/takedown.h"
-#include "../refs.h"
+#include "../public/stand_ins.h"
 #include "../teams/heard.h"
 #include "../teams/separations.h"
 #include "system/array.h"
@@ -37,77 +34,34 @@ static void add_to_key(struct derived *entry, const struct assay_id *id)
     entry->key_len += ASSAY_ID_SIZE;
 }
 
-/* In every room, if the record is the team's. */
-static bool hide_own(struct store_view *view, const struct assay_id *team,
-                     const struct assay_record *record,
-                     struct assay_buffer *out)
+static void add_hiding(const struct store_stand_in *stand_in,
+                       struct assay_buffer *out)
 {
     struct derived entry = {.tag = STORE_LOCAL_HIDDEN, .value_len = TIME_SIZE};
-    struct store_log log;
 
-    if (store_log_find(view, assay_record_log(record), &log) != ASSAY_OK ||
-        !assay_id_equal(&log.team, team)) {
-        return false;
+    if (stand_in->is_foreign) {
+        entry = (struct derived){.tag = STORE_LOCAL_HEARD,
+                                 .key = {1},
+                                 .key_len = 1,
+                                 .value_len = TIME_SIZE + 1};
+        add_to_key(&entry, &stand_in->takedown.team);
+        entry.key[entry.key_len++] = STORE_DECISION_HIDDEN;
     }
-    add_to_key(&entry, &record->id);
+    add_to_key(&entry, &stand_in->record);
     SYSTEM_ARRAY_ADD(out, entry);
-    return true;
 }
 
-/* Another team's record leaves the taking team's room, and what that team has
- * said about it leaves all rooms. */
-static enum assay_err hide_foreign(struct store_view *view,
-                                   const struct assay_id *team,
-                                   const struct assay_record *record,
-                                   struct assay_buffer *out)
+static enum assay_err add_takedowns(struct store_view *view,
+                                    struct assay_buffer *out)
 {
-    static const enum assay_kind kinds[] = {
-        ASSAY_KIND_SOURCE,    ASSAY_KIND_VERDICT, ASSAY_KIND_LINK,
-        ASSAY_KIND_CHALLENGE, ASSAY_KIND_ENDORSE, ASSAY_KIND_CARRY};
-    struct derived entry = {.tag = STORE_LOCAL_HEARD,
-                            .key = {1},
-                            .key_len = 1,
-                            .value_len = TIME_SIZE + 1};
-    struct store_row row;
-    enum assay_err err = ASSAY_OK;
+    struct assay_buffer found = {0};
+    const enum assay_err err = store_stand_ins_list(view, &found);
+    const struct store_stand_in *all = system_array_items(&found);
 
-    add_to_key(&entry, team);
-    entry.key[entry.key_len++] = STORE_DECISION_HIDDEN;
-    add_to_key(&entry, &record->id);
-    SYSTEM_ARRAY_ADD(out, entry);
-    for (size_t i = 0; err == ASSAY_OK && i < sizeof(kinds) / sizeof(*kinds);
-         i++) {
-        uint64_t lsn = 0;
-
-        while ((err = store_refs_next(view, &record->id, kinds[i], &lsn,
-                                      &row)) == ASSAY_OK) {
-            if (assay_record_is_on(&row.record, &record->id)) {
-                (void)hide_own(view, team, &row.record, out);
-            }
-        }
-        err = assay_allow_not_found(err);
+    for (size_t i = 0; i < found.len / sizeof(*all); i++) {
+        add_hiding(&all[i], out);
     }
-    return err;
-}
-
-static enum assay_err add_takedown(struct store_view *view,
-                                   const struct store_takedown *takedown,
-                                   struct assay_buffer *out)
-{
-    struct store_lineage lineage = {NULL, 0};
-    struct store_row row;
-    enum assay_err err =
-        store_lineage_find(view, &takedown->on, STORE_ALL_WORDINGS, &lineage);
-
-    for (size_t i = 0; err == ASSAY_OK && i < lineage.count; i++) {
-        err = store_view_by_id(view, &lineage.entries[i].id, &row);
-        if (err == ASSAY_OK && store_takedown_fits(row.record.payload.kind) &&
-            !hide_own(view, &takedown->team, &row.record, out)) {
-            err = hide_foreign(view, &takedown->team, &row.record, out);
-        }
-        err = assay_allow_not_found(err);
-    }
-    store_lineage_clear(&lineage);
+    assay_buffer_clear(&found);
     return err;
 }
 
@@ -161,15 +115,13 @@ static const struct derived *first_after(const struct assay_buffer *derived,
 enum assay_err store_mirror_derive(struct store_view *view,
                                    struct assay_buffer *derived)
 {
-    struct store_takedown takedown = {.lsn = 0};
     enum assay_err err = add_separations(view, derived);
 
-    while (err == ASSAY_OK &&
-           (err = store_takedown_next(view, NULL, &takedown)) == ASSAY_OK) {
-        err = add_takedown(view, &takedown, derived);
+    if (err == ASSAY_OK) {
+        err = add_takedowns(view, derived);
     }
     (void)system_array_unique(derived, sizeof(struct derived), compare);
-    return err == ASSAY_E_NOT_FOUND ? assay_buffer_err(derived) : err;
+    return err == ASSAY_OK ? assay_buffer_err(derived) : err;
 }
 
 enum assay_err store_mirror_derived_next(struct store_view *view,

@@ -13,6 +13,7 @@
 #include "store/mirror/start.h"
 #include "store/public/visibility.h"
 #include "store/teams/hosted.h"
+#include "store/teams/restored.h"
 #include "store/write/batch_end.h"
 
 #include <stdio.h>
@@ -510,6 +511,20 @@ static void a_restored_ledger_warns_until_it_resumes(void **state)
     assert_null(strstr(desk->messages, "resume"));
 }
 
+static void a_ledger_made_from_a_desks_file_is_behind(void **state)
+{
+    struct desk *desk = *state;
+
+    DESK_RUN(desk, "desk", "backup", file(desk, "desk"));
+    DESK_RUN(desk, "desk", "restore", file(desk, "desk"));
+    assert_int_equal(store_restored_state(desk_view(desk)),
+                     STORE_NEVER_RESTORED);
+    use(desk, "new");
+    DESK_RUN(desk, "desk", "restore", file(desk, "desk"));
+    go_on_in(desk, "new");
+    assert_int_equal(store_restored_state(desk_view(desk)), STORE_BEHIND);
+}
+
 static void a_cut_list_is_named_and_its_rest_obeyed(void **state)
 {
     struct desk *desk = *state;
@@ -566,28 +581,42 @@ static void a_mirror_keeps_an_erased_check_out_of_imports(void **state)
     assert_false(reads(desk, desk_newest(desk, ASSAY_KIND_CLAIM)));
 }
 
-static void missing_takedowns_are_named(void **state)
+static void a_newer_list_keeps_checks_down(void **state)
 {
+    static const char *const newer[] = {"list", "after", "after.mdb", "ledger"};
+    static const char *const copies[] = {"one", "two", "three", "four"};
     struct desk *desk = *state;
     const struct desk_id claim = add_claim(desk);
+    const struct desk_id shown = add_claim(desk);
 
     DESK_RUN(desk, "backup", "--all", file(desk, "before"));
     go_on_in(desk, "ledger");
-    DESK_RUN(desk, "takedown", claim.text);
+    const struct desk_id mended =
+        DESK_RUN(desk, "claim", "correct", claim.text, "--text", "Mended.");
+
+    DESK_RUN(desk, "takedown", mended.text);
     ASSERT_CONTAINS(desk->messages, "Former partners");
+    DESK_RUN(desk, "takedown", shown.text);
+    DESK_RUN(desk, "takedown", shown.text, "--undo");
     DESK_RUN(desk, "erasures", "export", file(desk, "list"));
     DESK_RUN(desk, "erasures", "import", file(desk, "list"));
     assert_null(strstr(desk->messages, claim.text));
+    DESK_RUN(desk, "backup", file(desk, "after.mdb"));
     DESK_RUN(desk, "backup", "--all", file(desk, "after"));
-    use(desk, "restored");
-    DESK_RUN(desk, "restore", file(desk, "before"), "--erasures",
-             file(desk, "after"));
-    ASSERT_CONTAINS(desk->messages, claim.text);
-    go_on_in(desk, "restored");
-    DESK_RUN(desk, "erasures", "import", file(desk, "list"));
-    ASSERT_CONTAINS(desk->messages, claim.text);
-    DESK_RUN(desk, "hide", claim.text, "--all");
-    assert_false(reads(desk, claim));
+    for (size_t i = 0; i < sizeof(newer) / sizeof(*newer); i++) {
+        use(desk, copies[i]);
+        DESK_RUN(desk, "restore", file(desk, "before"), "--erasures",
+                 file(desk, newer[i]));
+        ASSERT_CONTAINS(desk->messages, claim.text);
+        go_on_in(desk, copies[i]);
+        assert_false(reads(desk, claim));
+        assert_true(reads(desk, shown));
+    }
+    DESK_RUN(desk, "hide", claim.text, "--undo", "--all");
+    assert_true(reads(desk, claim));
+    go_on_in(desk, "ledger");
+    DESK_RUN(desk, "takedown", claim.text, "--undo");
+    assert_true(reads(desk, mended));
 }
 
 /* --- Separations */
@@ -640,10 +669,11 @@ int main(void)
         DESK_TEST(an_arriving_desk_is_not_shown),
         DESK_TEST(an_hour_from_a_copy_waits_for_an_editor),
         DESK_TEST(a_restored_ledger_warns_until_it_resumes),
+        DESK_TEST(a_ledger_made_from_a_desks_file_is_behind),
         DESK_TEST(a_cut_list_is_named_and_its_rest_obeyed),
         DESK_TEST(an_unsigned_file_is_named_and_not_backed_up),
         DESK_TEST(a_mirror_keeps_an_erased_check_out_of_imports),
-        DESK_TEST(missing_takedowns_are_named),
+        DESK_TEST(a_newer_list_keeps_checks_down),
         DESK_TEST(leaving_an_alliance_keeps_its_keeper_as_partner),
         DESK_TEST(only_an_editor_takes_a_separation_back),
     };
