@@ -22,6 +22,7 @@
 #include "store/where.h"
 #include "web/effect/effect.h"
 #include "workflow/bucket/fetcher.h"
+#include "workflow/publish/articles.h"
 
 /* How many of several that could be meant are listed. */
 #define CANDIDATES_MAX 10
@@ -176,7 +177,7 @@ enum cli_exit cli_context_batch(const struct cli_context *context,
     return cli_context_err(context, err);
 }
 
-enum cli_exit cli_context_effect(struct cli_context *context,
+static enum cli_exit find_effect(struct cli_context *context,
                                  struct store_batch *batch)
 {
     struct cli_effect *effect = &context->effect;
@@ -188,12 +189,8 @@ enum cli_exit cli_context_effect(struct cli_context *context,
         .subject = effect->has_subject ? &effect->subject : NULL,
         .at_s = context->publishing.at_s};
     struct store_trial trial;
-
-    if (!effect->is_wanted) {
-        return cli_context_err(
-            context, cli_private_details_warn(context->ledger, batch));
-    }
     enum assay_err err = store_trial_begin(batch, &trial);
+
     if (err == ASSAY_OK) {
         err = web_effect_of(&trial, &request, &effect->found);
     }
@@ -207,6 +204,34 @@ enum cli_exit cli_context_effect(struct cli_context *context,
         return CLI_REFUSED;
     }
     return effect->is_dry_run ? CLI_TRIED : CLI_DONE;
+}
+
+enum cli_exit cli_context_effect(struct cli_context *context,
+                                 struct store_batch *batch)
+{
+    struct store_view *view = store_batch_view(batch);
+    struct store_view *before = NULL;
+    enum assay_err err = store_view_begin(context->ledger, STORE_NOW, &before);
+
+    if (err != ASSAY_OK) {
+        return cli_context_err(context, err);
+    }
+    const uint64_t after_lsn = store_view_last_lsn(before);
+
+    store_view_end(before);
+    err = publish_articles_guard(view, after_lsn);
+    if (err == ASSAY_E_AUTH) {
+        cli_report("nothing was saved. " PUBLISH_ARTICLE_REFUSAL);
+        return CLI_REFUSED;
+    }
+    if (err != ASSAY_OK) {
+        return cli_context_err(context, err);
+    }
+    if (context->effect.is_wanted) {
+        return find_effect(context, batch);
+    }
+    return cli_context_err(
+        context, cli_private_details_warn(context->ledger, view, after_lsn));
 }
 
 enum cli_exit cli_context_batch_end(struct cli_context *context,

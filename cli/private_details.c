@@ -46,20 +46,13 @@ void cli_private_details_tell(const json_t *warnings)
 }
 
 enum assay_err cli_private_details_warn(struct store_ledger *ledger,
-                                        struct store_batch *batch)
+                                        struct store_view *view,
+                                        uint64_t after_lsn)
 {
-    struct store_view *before = NULL;
-    enum assay_err err = store_view_begin(ledger, STORE_NOW, &before);
-
-    if (err != ASSAY_OK) {
-        return err;
-    }
-    const uint64_t last_lsn = store_view_last_lsn(before);
     json_t *warnings = json_array();
+    const enum assay_err err =
+        blackout_warnings(ledger, view, after_lsn, warnings);
 
-    store_view_end(before);
-    err =
-        blackout_warnings(ledger, store_batch_view(batch), last_lsn, warnings);
     cli_private_details_tell(warnings);
     json_decref(warnings);
     return err;

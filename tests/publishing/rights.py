@@ -96,6 +96,27 @@ def published_work_is_not_its_authors_to_take_back(folder, _):
         needs_editor(desk, "retract", record, "--erase", "--reason", "No.")
 
 
+def only_an_editor_publishes_an_article_that_is_down(folder, _):
+    desk = staffed_desk(folder, ("--signoffs", "0"))
+    article = "--review-url", "https://harbor.example/pier"
+    down, sibling, again = (write_claim(desk, f"Pier {n} sinks.") for n in range(3))
+    for claim in down, sibling:
+        write_verdict(desk, claim, "false", "It stands.", *article)
+    desk.by("cyd", "takedown", down)
+    needs_editor(desk, "verdict", "add", again, "--rating", "false", "--rationale",
+                 "It stands.", *article)
+    desk.load(by="ben", code=3, claims=[{
+        "text": "Again.", "places": [{"url": "https://b.example/"}],
+        "verdicts": [{"rating": "true", "rationale": "So.", "review_url": article[1]}]}])
+    write_verdict(desk, sibling, "true", "It sank.", "--correction", "We erred.", *article)
+    desk.by("harbor", "team", "profile", "--hold", "yes")
+    draft = write_verdict(desk, again, "false", "It stands.", *article)
+    needs_editor(desk, "publish", draft)
+    needs_editor(desk, "publish", draft, "--at", "2100-01-01T00:00:00Z")
+    desk.by("cyd", "publish", draft)
+    check("the article of a check" in desk.said, desk.said)
+
+
 def a_name_is_the_members_own(folder, _):
     desk = staffed_desk(folder)
     published(desk, "The pier sinks.", "false")
@@ -112,5 +133,6 @@ if __name__ == "__main__":
         what_was_public_stays_so_when_the_team_keeps_drafts_again,
         objections_and_answers_wait,
         published_work_is_not_its_authors_to_take_back,
+        only_an_editor_publishes_an_article_that_is_down,
         a_name_is_the_members_own,
     ])

@@ -11,6 +11,7 @@
 #include "store/teams/profile.h"
 #include "store/write/trial.h"
 #include "workflow/import/erasure_marks.h"
+#include "workflow/publish/articles.h"
 #include "workflow/publish/reach.h"
 
 /* Records in one call. Other writers wait while their signatures are checked.
@@ -257,9 +258,13 @@ enum assay_err web_desk_check_outcome(struct web_desk_call *call,
 {
     struct store_row row = {.lsn = after_lsn};
     const struct assay_payload *payload = &row.record.payload;
-    enum assay_err err;
+    enum assay_err err = publish_articles_guard(call->view, after_lsn);
 
-    while ((err = store_view_next(call->view, row.lsn, &row)) == ASSAY_OK) {
+    if (err == ASSAY_E_AUTH) {
+        return web_desk_refuse(call, WEB_FORBIDDEN, PUBLISH_ARTICLE_REFUSAL);
+    }
+    while (err == ASSAY_OK &&
+           (err = store_view_next(call->view, row.lsn, &row)) == ASSAY_OK) {
         for (size_t i = 0; i < payload->about_count; i++) {
             if (is_overtaken(call, payload->kind, &payload->about[i])) {
                 return web_desk_refuse(

@@ -5,7 +5,6 @@
 #include "formats/quote/phone.h"
 #include "formats/quote/phrases.h"
 #include "formats/text/json_writer.h"
-#include "formats/url/compare.h"
 #include "notes.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/reading.h"
@@ -13,10 +12,9 @@
 #include "store/desk/gate.h"
 #include "store/fact_check/wordings.h"
 #include "store/log.h"
-#include "store/public/lineage.h"
-#include "store/public/takedown.h"
 #include "store/refs.h"
 #include "system/array.h"
+#include "workflow/publish/articles.h"
 
 /* Nobody reads more. */
 #define WARNINGS_MAX 20
@@ -38,8 +36,7 @@ struct search {
     struct assay_id team;
     struct assay_id claim; /* Whose phrases are loaded. */
     struct assay_buffer phrases;
-    bool has_articles;
-    struct assay_buffer articles; /* The keys of those that are taken down. */
+    struct publish_articles articles;
 };
 
 static void warn(struct search *search, const char *sort,
@@ -232,51 +229,6 @@ static void read_file(struct search *search, const struct assay_place *place)
     store_page_close(&page);
 }
 
-static void add_articles_on(struct search *search, const struct assay_id *claim)
-{
-    struct blackout_body body;
-    struct store_row row;
-    uint64_t lsn = 0;
-
-    while (store_refs_next(search->view, claim, ASSAY_KIND_VERDICT, &lsn,
-                           &row) == ASSAY_OK) {
-        if (assay_record_is_on(&row.record, claim) &&
-            is_ours(search, &row.record) &&
-            blackout_body_read(&row.record, &body) &&
-            body.verdict.review_url.len > 0) {
-            const struct assay_id key =
-                fmt_url_key(body.verdict.review_url, FMT_URL_CITATION);
-
-            SYSTEM_ARRAY_ADD(&search->articles, key);
-        }
-    }
-}
-
-static void read_article(struct search *search, struct assay_bytes url)
-{
-    const struct assay_id key = fmt_url_key(url, FMT_URL_CITATION);
-    struct store_takedown takedown = {0};
-
-    while (!search->has_articles &&
-           store_takedown_next(search->view, NULL, &takedown) == ASSAY_OK) {
-        struct store_lineage wordings = {NULL, 0};
-
-        if (assay_id_equal(&takedown.team, &search->team) &&
-            store_lineage_find(search->view, &takedown.on, STORE_ALL_WORDINGS,
-                               &wordings) == ASSAY_OK) {
-            for (size_t i = 0; i < wordings.count; i++) {
-                add_articles_on(search, &wordings.entries[i].id);
-            }
-        }
-        store_lineage_clear(&wordings);
-    }
-    search->has_articles = true;
-    if (system_array_has_id(system_array_items(&search->articles),
-                            search->articles.len / sizeof(key), &key)) {
-        warn(search, "taken-down", url, (struct fmt_range){0, url.len});
-    }
-}
-
 static void read_record(struct search *search, const struct store_row *row)
 {
     const struct assay_place *place = NULL;
@@ -292,8 +244,10 @@ static void read_record(struct search *search, const struct store_row *row)
         !is_public || !blackout_body_read(&row->record, &body)) {
         return;
     }
-    if (body.kind == ASSAY_KIND_VERDICT && body.verdict.review_url.len > 0) {
-        read_article(search, body.verdict.review_url);
+    if (publish_articles_find(&search->articles, &search->team, &row->record) ==
+        ASSAY_OK) {
+        warn(search, "taken-down", body.verdict.review_url,
+             (struct fmt_range){0, body.verdict.review_url.len});
     }
     load(search, *row);
     blackout_body_each(&body, read_text, search);
@@ -319,7 +273,8 @@ enum assay_err blackout_warnings(struct store_ledger *ledger,
                                  struct store_view *view, uint64_t after_lsn,
                                  json_t *list)
 {
-    struct search search = {.ledger = ledger, .view = view, .list = list};
+    struct search search = {
+        .ledger = ledger, .view = view, .list = list, .articles.view = view};
     struct store_row row = {.lsn = after_lsn};
     struct store_row released;
     struct store_log log;
@@ -340,7 +295,7 @@ enum assay_err blackout_warnings(struct store_ledger *ledger,
             }
         }
     }
-    assay_buffer_clear_for(&search.articles, &search.phrases);
+    assay_buffer_clear_for(&search.articles.keys, &search.phrases);
     if (search.doc.has_failed || search.phrases.has_failed) {
         err = ASSAY_E_NOMEM;
     }
