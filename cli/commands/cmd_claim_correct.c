@@ -4,8 +4,10 @@
 #include "../write/place_details.h"
 #include "../write/sign_publication.h"
 #include "formats/url/clean.h"
+#include "protocol/rules/holding.h"
 #include "store/fact_check/wordings.h"
 #include "web/item_id.h"
+#include "workflow/publish/reach.h"
 
 static const struct cli_option options[] = {
     {"text", "TEXT", "the better wording (- reads standard input)", false,
@@ -184,6 +186,26 @@ static bool says_same(struct assay_bytes a, struct assay_bytes b)
     return a.len == b.len && memcmp(a.data + at, b.data + at, a.len - at) == 0;
 }
 
+/* If the link has to wait for an editor, the new wording waits with it. Alone,
+ * it would be public as a claim of its own, even of a check that is down. */
+static enum cli_exit wait_with_link(struct cli_statement *statement,
+                                    const struct assay_id *public_id)
+{
+    struct cli_signer *signer = &statement->signer;
+    const struct assay_authority by = {.role = signer->role,
+                                       .signoffs = signer->signoffs};
+    const struct assay_about replaces = {ASSAY_REL_REPLACES, *public_id};
+    const struct publish_new_record link = {ASSAY_KIND_LINK, &replaces, 1,
+                                            signer->does_team_hold};
+    enum publish_reach reach = PUBLISH_REACH_NONE;
+    const enum assay_err err = publish_reach_of(statement->view, &link, &reach);
+
+    if (reach != PUBLISH_REACH_NONE && !assay_holding_may_release(&by)) {
+        signer->does_team_hold = true;
+    }
+    return cli_context_err(statement->context, err);
+}
+
 static enum cli_exit aim(struct cli_statement *statement)
 {
     struct correction *correction = statement->said;
@@ -194,6 +216,9 @@ static enum cli_exit aim(struct cli_statement *statement)
 
     if (code == CLI_DONE) {
         code = read_old(statement, correction);
+    }
+    if (code == CLI_DONE && correction->has_public) {
+        code = wait_with_link(statement, &correction->public_id);
     }
     if (code == CLI_DONE) {
         code = read_fields(statement->args, correction);

@@ -68,6 +68,27 @@ def a_link_between_checks_waits_where_nothing_else_does(folder, _):
         needs_editor(desk, "retract", record, "--reason", "No.")
 
 
+def evidence_and_wording_are_guarded_where_nothing_waits(folder, _):
+    desk = staffed_desk(folder)
+    desk.by("harbor", "team", "profile", "--hold", "no")
+    claim = write_claim(desk, "The pier sinks.")
+    page = desk.by("ben", "capture", desk.write("page.txt", "It stands."))
+    cited, spare = (desk.by("ben", "source", "add", claim, "--stance", stance, "--capture",
+                            page) for stance in ("refutes", "context"))
+    desk.by("cyd", "endorse", write_verdict(desk, claim, "false", "No.", "--cite", cited))
+    for record in cited, page:
+        needs_editor(desk, "retract", record, "--erase", "--reason", "No.")
+    desk.by("ben", "retract", spare, "--reason", "Not needed.")
+    desk.by("ben", "link", write_claim(desk, "The quay sinks."), "apart", claim)
+    check("Not published" in desk.said, desk.said)
+    desk.by("cyd", "takedown", claim)
+    mended = desk.by("ben", "claim", "correct", claim, "--text", "Wombat Pier sinks.")
+    same(found_in(site_of(desk), {"Wombat"}), set())
+    desk.by("cyd", "takedown", claim, "--undo")
+    desk.by("cyd", "publish", mended)
+    check("Wombat" in title_of(desk, claim), title_of(desk, claim))
+
+
 def what_was_public_stays_so_when_the_team_keeps_drafts_again(folder, _):
     desk = staffed_desk(folder)
     desk.by("harbor", "team", "profile", "--hold", "no")
@@ -130,6 +151,7 @@ if __name__ == "__main__":
     main([
         a_link_waits_for_an_editor,
         a_link_between_checks_waits_where_nothing_else_does,
+        evidence_and_wording_are_guarded_where_nothing_waits,
         what_was_public_stays_so_when_the_team_keeps_drafts_again,
         objections_and_answers_wait,
         published_work_is_not_its_authors_to_take_back,

@@ -86,6 +86,58 @@ static enum assay_err find_checked_end(struct store_view *view,
     return err;
 }
 
+/* Whether a published verdict is on a claim, or cites a source. */
+static enum assay_err find_relied_on(struct store_view *view,
+                                     const struct assay_record *record)
+{
+    return record->payload.kind == ASSAY_KIND_CLAIM
+               ? find_checked(view, &record->id)
+               : find_published_on(view, &record->id);
+}
+
+/* Whether such a claim or source quotes a saved file. */
+static enum assay_err find_quoted(struct store_view *view,
+                                  const struct assay_id *capture,
+                                  enum assay_kind kind)
+{
+    struct store_row row;
+    uint64_t cursor = 0;
+    enum assay_err err;
+
+    while ((err = store_refs_next(view, capture, kind, &cursor, &row)) ==
+           ASSAY_OK) {
+        err = find_relied_on(view, &row.record);
+        if (err != ASSAY_E_NOT_FOUND) {
+            break;
+        }
+    }
+    return err;
+}
+
+/* Whether a record is part of a published finding. */
+static enum assay_err find_in_finding(struct store_view *view,
+                                      const struct store_row *row)
+{
+    const struct assay_record *record = &row->record;
+    enum assay_err err;
+
+    switch (record->payload.kind) {
+    case ASSAY_KIND_VERDICT:
+        return find_published(view, row);
+    case ASSAY_KIND_CLAIM:
+    case ASSAY_KIND_SOURCE:
+        return find_relied_on(view, record);
+    case ASSAY_KIND_CAPTURE:
+        err = find_quoted(view, &record->id, ASSAY_KIND_CLAIM);
+        return err == ASSAY_E_NOT_FOUND
+                   ? find_quoted(view, &record->id, ASSAY_KIND_SOURCE)
+                   : err;
+    default:
+        return find_checked_end(view, record->payload.about,
+                                record->payload.about_count);
+    }
+}
+
 /* Whether readers would lose what somebody with the right has published. */
 static enum assay_err find_loss(struct store_view *view,
                                 const struct assay_id *id, bool does_team_hold)
@@ -104,12 +156,7 @@ static enum assay_err find_loss(struct store_view *view,
     if (does_team_hold || assay_holding_is_marked(&row.record)) {
         return ASSAY_OK;
     }
-    if (payload->kind == ASSAY_KIND_VERDICT) {
-        return find_published(view, &row);
-    }
-    return payload->kind == ASSAY_KIND_CLAIM
-               ? find_checked(view, id)
-               : find_checked_end(view, payload->about, payload->about_count);
+    return find_in_finding(view, &row);
 }
 
 static enum assay_err find_removal(struct store_view *view,
