@@ -78,12 +78,35 @@ static void take_claim(struct store_view *view, struct workflow_check *held)
     }
 }
 
+/* A verdict on a blacked-out wording holds for its copy. */
+static enum assay_err find_wording(struct store_view *view,
+                                   const struct assay_id *id,
+                                   struct store_row *row_out,
+                                   struct store_stage *stage_out)
+{
+    struct assay_validity *validity = NULL;
+    enum assay_err err = store_stage_find(view, id, row_out, stage_out);
+
+    if (err != ASSAY_OK || row_out->record.body.data != NULL) {
+        return err;
+    }
+    struct assay_record copy = row_out->record;
+
+    err = store_view_validity(view, &validity);
+    if (err == ASSAY_OK) {
+        err = assay_publication_follow(store_view_logs(view), validity, &copy);
+    }
+    return err == ASSAY_OK
+               ? store_stage_find(view, &copy.id, row_out, stage_out)
+               : err;
+}
+
 static enum assay_err read_claim(struct store_view *view,
                                  struct workflow_check *held)
 {
     struct store_stage stage;
     struct store_row row;
-    enum assay_err err = store_stage_find(view, &held->claim_id, &row, &stage);
+    enum assay_err err = find_wording(view, &held->claim_id, &row, &stage);
 
     if (err != ASSAY_OK) {
         return err;

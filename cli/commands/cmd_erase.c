@@ -182,6 +182,9 @@ static enum cli_exit run(struct cli_context *context,
     if (code == CLI_DONE) {
         tell(context, &targets, is_undo);
     }
+    if ((code == CLI_DONE || code == CLI_NO) && !is_undo) {
+        cli_cover_tell_copy(context, &targets.named);
+    }
     free(targets.ids);
     return code;
 }

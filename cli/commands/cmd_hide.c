@@ -77,8 +77,8 @@ static void warn_of_others(struct cli_context *context,
             web_item_id(&joined->item, 0, other);
             if (!joined->item.is_waiting &&
                 !(takes_all && store_wordings_have(chain, joined))) {
-                cli_note("Another version of this claim stays visible, without "
-                         "this one's verdicts and sources. To hide it, "
+                cli_note("Another version of this claim stays visible, with "
+                         "its own verdicts and sources. To hide it, "
                          "too: assay hide %s",
                          other);
             }

@@ -2,6 +2,7 @@
 #include "../archives/import_commands.h"
 #include "../erasing.h"
 #include "../report.h"
+#include "../write/covers.h"
 #include "../write/statement.h"
 #include "../write/targets.h"
 #include "protocol/kind_row.h"
@@ -182,6 +183,9 @@ static enum cli_exit aim(struct cli_context *context, const char *text,
         code = add_revived(context, view, withdrawal);
     }
     store_view_end(view);
+    if (code == CLI_NO) {
+        cli_cover_tell_copy(context, &targets->named);
+    }
     return code;
 }
 

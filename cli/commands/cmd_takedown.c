@@ -38,8 +38,9 @@ static enum cli_exit aim_down(struct request *request, struct store_view *view)
         err = store_wordings_public(view, &item.id, &request->id);
     }
     if (err == ASSAY_E_NOT_FOUND) {
-        cli_report("%s is a draft, so readers don't see it. To discard it: "
-                   "assay retract %s",
+        cli_report("%s is a draft, so nothing was taken down. If an hour is "
+                   "set for it, it will still go out then. To discard it and "
+                   "its hour: assay retract %s --all",
                    request->text, request->text);
         return CLI_REFUSED;
     }

@@ -3,10 +3,12 @@
 
 #include "../report.h"
 #include "formats/text/display.h"
+#include "protocol/rules/publication.h"
 #include "store/desk/node_rights.h"
 #include "store/keys/node_key.h"
 #include "store/log.h"
 #include "store/public/lineage.h"
+#include "store/refs.h"
 
 /* How far the clock of an honest signer may be ahead. */
 #define AHEAD_MAX_S 300
@@ -39,10 +41,10 @@ struct store_cover cli_cover_of(const struct cli_context *context,
     return cover;
 }
 
-bool cli_cover_is_taken_down(const struct cli_context *context,
-                             struct store_view *view,
-                             const struct assay_id *team,
-                             const struct assay_id *id)
+static struct store_cover cover_in(const struct cli_context *context,
+                                   struct store_view *view,
+                                   const struct assay_id *team,
+                                   const struct assay_id *id)
 {
     struct store_visibility room = {.ledger = context->ledger,
                                     .view = view,
@@ -52,7 +54,32 @@ bool cli_cover_is_taken_down(const struct cli_context *context,
 
     (void)store_cover_find_id(&room, id, &cover);
     store_visibility_clear(&room);
-    return cover.is_taken_down;
+    return cover;
+}
+
+bool cli_cover_is_taken_down(const struct cli_context *context,
+                             struct store_view *view,
+                             const struct assay_id *team,
+                             const struct assay_id *id)
+{
+    return cover_in(context, view, team, id).is_taken_down;
+}
+
+static bool has_stale_verdict(const struct cli_context *context,
+                              struct store_view *view,
+                              const struct assay_id *claim)
+{
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    while (store_refs_next(view, claim, ASSAY_KIND_VERDICT, &lsn, &row) ==
+           ASSAY_OK) {
+        if (assay_record_about(&row.record, ASSAY_REL_EDITED_FROM) != NULL &&
+            cover_in(context, view, NULL, &row.record.id).is_stale_copy) {
+            return true;
+        }
+    }
+    return false;
 }
 
 void cli_cover_tell_takedown(const struct cli_context *context,
@@ -61,13 +88,52 @@ void cli_cover_tell_takedown(const struct cli_context *context,
     struct store_row row;
     char text[ASSAY_ID_TEXT_MAX];
 
-    if (!context->json && cli_cover_is_taken_down(context, view, NULL, id) &&
-        store_view_by_id(view, id, &row) == ASSAY_OK) {
-        fmt_id_short(assay_id_type_of_kind(row.record.payload.kind), id->hash,
-                     0, text);
+    if (context->json || store_view_by_id(view, id, &row) != ASSAY_OK) {
+        return;
+    }
+    const struct store_cover cover = cover_in(context, view, NULL, id);
+
+    fmt_id_short(assay_id_type_of_kind(row.record.payload.kind), id->hash, 0,
+                 text);
+    if (cover.is_taken_down) {
         cli_note(
             "%s is taken down, so readers don't see it. See: assay room list",
             text);
+    } else if (cover.is_stale_copy) {
+        cli_note("Readers don't see %s: it comes from a black-out, and another "
+                 "node changed the original meanwhile. If that was a second "
+                 "black-out, black out the words of both again.",
+                 text);
+    } else if (has_stale_verdict(context, view, id)) {
+        cli_note(
+            "Readers don't see a blacked-out verdict on %s, because another "
+            "node retracted, corrected or blacked out its original meanwhile.",
+            text);
+    }
+}
+
+void cli_cover_tell_copy(const struct cli_context *context,
+                         const struct assay_id *id)
+{
+    struct assay_validity *validity = NULL;
+    struct store_view *view = NULL;
+    struct store_row row;
+    char text[ASSAY_ID_TEXT_MAX];
+    const bool has_copy =
+        store_view_begin(context->ledger, STORE_NOW, &view) == ASSAY_OK &&
+        store_view_by_id(view, id, &row) == ASSAY_OK &&
+        store_view_validity(view, &validity) == ASSAY_OK &&
+        assay_publication_follow(store_view_logs(view), validity,
+                                 &row.record) == ASSAY_OK &&
+        !assay_id_equal(&row.record.id, id) && row.record.body.data != NULL;
+
+    store_view_end(view);
+    if (has_copy) {
+        fmt_id_short(assay_id_type_of_kind(row.record.payload.kind),
+                     row.record.id.hash, 0, text);
+        cli_note("A black-out has replaced that record with a copy, which "
+                 "stays. If you meant the copy, name %s.",
+                 text);
     }
 }
 

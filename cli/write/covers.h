@@ -40,4 +40,8 @@ enum cli_exit cli_cover_spare_successors(struct cli_context *context,
 bool cli_cover_warn_if_local(const struct cli_context *context,
                              const struct assay_id *id);
 
+/* Names the blacked-out copy of a record, if it has one. */
+void cli_cover_tell_copy(const struct cli_context *context,
+                         const struct assay_id *id);
+
 #endif

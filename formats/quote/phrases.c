@@ -3,6 +3,7 @@
 
 #include "protocol/key.h"
 #include "protocol/reading/ascii.h"
+#include "protocol/reading/references.h"
 #include "protocol/rules/quote.h"
 #include "protocol/text.h"
 #include "system/array.h"
@@ -61,7 +62,7 @@ static struct fmt_range next_word(struct assay_bytes text, size_t pos)
     return word;
 }
 
-static void spell(struct assay_bytes original, struct spelling *out)
+static void spell_plain(struct assay_bytes original, struct spelling *out)
 {
     struct fmt_folded folded = {.is_hyphenated = false};
 
@@ -88,6 +89,49 @@ static void spell(struct assay_bytes original, struct spelling *out)
     }
     out->text.has_failed |= folded.text.has_failed;
     fmt_folded_clear(&folded);
+}
+
+/* origins gets a uint32_t for each byte of out, and one for its end. */
+static void decode_references(struct assay_bytes text, struct assay_buffer *out,
+                              struct assay_buffer *origins)
+{
+    size_t noted = 0;
+    uint32_t pos = 0;
+
+    while (pos < text.len) {
+        const uint32_t origin = pos;
+
+        if (text.data[pos] == '&') {
+            pos = (uint32_t)assay_reference_read(text, pos, true, out);
+        } else {
+            assay_buffer_add_byte(out, text.data[pos++]);
+        }
+        for (; noted < out->len; noted++) {
+            SYSTEM_ARRAY_ADD(origins, origin);
+        }
+    }
+    SYSTEM_ARRAY_ADD(origins, pos);
+}
+
+/* Markdown and HTML may have "Jos&eacute;&nbsp;Lee". */
+static void spell(struct assay_bytes text, struct spelling *out)
+{
+    struct assay_buffer decoded = {0};
+    struct assay_buffer origins = {0};
+
+    decode_references(text, &decoded, &origins);
+    if (!decoded.has_failed && !origins.has_failed) {
+        spell_plain(assay_buffer_bytes(&decoded), out);
+    }
+    const uint32_t *origin_of = system_array_items(&origins);
+    struct word *words = system_array_items(&out->words);
+
+    for (size_t i = 0; i < out->words.len / sizeof(*words); i++) {
+        words[i].origin = (struct fmt_range){origin_of[words[i].origin.begin],
+                                             origin_of[words[i].origin.end]};
+    }
+    assay_buffer_clear_for(&decoded, &out->text);
+    assay_buffer_clear_for(&origins, &out->text);
 }
 
 static void clear_for(struct spelling *spelling, struct assay_buffer *result)

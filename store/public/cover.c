@@ -14,6 +14,7 @@
 #include "../lists.h"
 #include "lineage.h"
 #include "protocol/rules/publication.h"
+#include "stale_copy.h"
 
 struct question {
     struct store_visibility *visibility;
@@ -198,6 +199,7 @@ static void look_at_originals(struct question *question,
     struct assay_validity *validity = NULL;
     struct store_erased erased;
     struct store_row rows[2];
+    const struct assay_id *copy = &record->id;
 
     for (size_t step = 0; step < ASSAY_ORIGINALS_MAX &&
                           find_original(question, record, &rows[step % 2]);
@@ -208,6 +210,10 @@ static void look_at_originals(struct question *question,
         if (store_visibility_judge(visibility, record, &validity).state !=
             ASSAY_STANDS) {
             set_hidden(&question->cover, &record->id, copied_s);
+        }
+        if (store_copy_is_stale(visibility, copy, record)) {
+            set_hidden(&question->cover, &record->id, copied_s);
+            question->cover.is_stale_copy = true;
         }
         if (record->payload.kind == ASSAY_KIND_CLAIM) {
             continue;

@@ -3,6 +3,7 @@
 
 import itertools
 import re
+import shutil
 
 from driver import Ledger, check, files_with, found_in, main, new_desk, next_second, same
 from publishing.drafts import (new_reader, ratings_of, staffed_desk, waiting_in,
@@ -251,6 +252,63 @@ def an_older_backup_is_told_how_to_get_the_copies(folder, _):
     same(title_of(restored, claim), title_of(desk, claim))
 
 
+def beside_a_laptop(folder, act):
+    """An editor acts on a node that hasn't got the black-out. Then the two meet."""
+    desk = staffed_desk(folder, ("--signoffs", "0"))
+    claim = desk.add_claim("Zora Quill took the bus.", by="harbor")
+    verdict = desk.add_verdict(claim, "false", "It was parked.", by="harbor")
+    laptop = Ledger(folder, "laptop")
+    shutil.copytree(desk.path, laptop.path)
+    laptop.by("cyd", *act(claim, verdict))
+    copy = desk.by("harbor", "blackout", claim, *NAME)
+    check(title_of(desk, claim).startswith("False"), "the site has the copy")
+    desk.run("import", laptop.export())
+    same(found_in(site_of(desk), FORMS), set())
+    return desk, copy
+
+
+def an_unsynced_retraction_holds(folder, _):
+    desk, claim = beside_a_laptop(folder, lambda _, verdict: (
+        "retract", verdict, "--reason", "Wrong."))
+    check("retracted" in title_of(desk, claim), title_of(desk, claim))
+
+
+def an_unsynced_correction_holds(folder, _):
+    desk, claim = beside_a_laptop(folder, lambda claim, _: (
+        "verdict", "add", claim, "--rating", "true", "--rationale", "It ran.",
+        "--correction", "We erred."))
+    check(title_of(desk, claim).startswith("True"), title_of(desk, claim))
+    same(re.findall("(?i),(true|false),", desk.run("export", "--csv").lower())[:1], ["true"])
+
+
+def the_same_blackout_on_two_nodes_keeps_the_check(folder, _):
+    desk, claim = beside_a_laptop(folder, lambda claim, _: ("blackout", claim, *NAME))
+    check(title_of(desk, claim).startswith("False"), title_of(desk, claim))
+
+
+def two_blackouts_do_not_undo_each_other(folder, _):
+    other = "--words", "took the bus"
+    desk, claim = beside_a_laptop(folder, lambda claim, _: ("blackout", claim, *other))
+    same(found_in(site_of(desk), {other[1]}), set())
+    desk.run("show", claim)
+    check("black out the words of both" in " ".join(desk.said.split()), desk.said)
+    claim = desk.by("harbor", "blackout", claim, *NAME, *other)
+    check(re.match(f"False.*{BAR} {BAR}", title_of(desk, claim)), title_of(desk, claim))
+
+
+def references_linked_claims_and_old_ids(folder, _):
+    desk = new_desk(folder)
+    claim = desk.add_claim("A pupil took the bus.")
+    verdict = desk.add_verdict(claim, "false", "Tom &amp; Z&#111;ra&nbsp;Quill were ill.")
+    twin = desk.add_claim("Zora Quill nahm den Bus.")
+    desk.run("link", twin, "translation-of", claim)
+    stays = desk.json("blackout", claim, *NAME, "--dry-run")["stays"]
+    same([(each["id"], each["reason"]) for each in stays], [(twin, "other-check")])
+    desk.run("blackout", claim, *NAME)
+    check(f"Tom &amp; {BAR} were ill." in desk.run("export", "--csv"), "the name is there")
+    desk.refuses("If you meant the copy", "retract", verdict, "--reason", "No.", code=1)
+
+
 def publishing_warns(folder, _):
     desk = staffed_desk(folder)
     claim, _ = published(desk, "Zora Quill took the bus.", "false")
@@ -283,5 +341,10 @@ main([
     it_warns_of_what_may_not_be_meant,
     a_number_beside_a_quote_gives_a_warning,
     an_older_backup_is_told_how_to_get_the_copies,
+    an_unsynced_retraction_holds,
+    an_unsynced_correction_holds,
+    the_same_blackout_on_two_nodes_keeps_the_check,
+    two_blackouts_do_not_undo_each_other,
+    references_linked_claims_and_old_ids,
     publishing_warns,
 ])

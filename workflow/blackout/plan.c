@@ -252,6 +252,37 @@ static void decide_statement(const struct step *step)
     }
 }
 
+/* A linked claim is a check of its own, but often has the same words. */
+static void list_linked(const struct step *step)
+{
+    const struct assay_payload *link = &step->record->payload;
+    struct blackout *blackout = step->blackout;
+    struct store_stage stage;
+    struct store_row row;
+
+    for (size_t i = 0; link->kind == ASSAY_KIND_LINK && i < link->about_count;
+         i++) {
+        const struct assay_id *end = &link->about[i].id;
+
+        if (blackout_part_of(blackout, end) != NULL ||
+            !blackout_is_ok(blackout,
+                            store_stage_find(step->view, end, &row, &stage)) ||
+            row.record.payload.kind != ASSAY_KIND_CLAIM ||
+            stage.author == NULL) {
+            continue;
+        }
+        const bool is_ours =
+            assay_id_equal(&stage.author->team, &blackout->by.team);
+        const struct blackout_remainder claim = {
+            *end, is_ours ? "other-check" : "other-desk", is_ours};
+
+        if ((is_ours || !stage.waits) &&
+            blackout_is_in_record(blackout, &row.record)) {
+            SYSTEM_ARRAY_ADD(&blackout->remainders, claim);
+        }
+    }
+}
+
 /* A set hour can't go on without its claim, so it is cancelled. */
 static void decide_schedule(const struct step *step)
 {
@@ -328,6 +359,7 @@ enum assay_err blackout_plan(struct blackout *blackout, struct store_view *view)
     each_part(blackout, view, find_words);
     each_part(blackout, view, spread);
     each_part(blackout, view, decide);
+    each_part(blackout, view, list_linked);
     blackout_is_ok(blackout, assay_buffer_err(&blackout->remainders));
     blackout->refusal = refusal_of(blackout);
     return blackout->err;
