@@ -180,6 +180,19 @@ static bool is_written_after(struct store_batch *batch,
            by.record.payload.seq < note->record.payload.seq;
 }
 
+/* A note returns with its record if the retraction falls. */
+static enum assay_err erase_note(struct store_batch *batch,
+                                 const struct store_row *note,
+                                 const struct store_erasure *erasure)
+{
+    enum assay_err err = ASSAY_OK;
+
+    if (erasure->has_by && note->record.payload.kind == ASSAY_KIND_NOTE) {
+        err = store_erase_aside_keep(batch, note);
+    }
+    return err == ASSAY_OK ? store_erase_row(batch, note, erasure) : err;
+}
+
 /* Erases the notes or drafts that name a record. A retraction reaches only
  * those of its own team. */
 static enum assay_err erase_naming(struct store_batch *batch,
@@ -210,7 +223,7 @@ static enum assay_err erase_naming(struct store_batch *batch,
             assay_record_is_on(&note.record, id) &&
             !is_written_after(batch, &note, erasure) &&
             (!erasure->has_by || assay_id_equal(&teams[0], &teams[1]))) {
-            err = store_erase_row(batch, &note, erasure);
+            err = erase_note(batch, &note, erasure);
         }
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;

@@ -3,6 +3,7 @@
  * ends, and anew whenever that may have changed. */
 
 #include "../local.h"
+#include "../refs.h"
 #include "../rows.h"
 #include "batch_internal.h"
 #include "erase_aside.h"
@@ -249,6 +250,50 @@ static enum assay_err unfollow(struct store_batch *batch,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
+static enum assay_err unfollow_notes(struct store_batch *batch,
+                                     const struct assay_id *on,
+                                     const struct assay_id *by)
+{
+    struct store_row note;
+    uint64_t cursor = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = store_refs_next(&batch->view, on, ASSAY_KIND_NOTE, &cursor,
+                                  &note)) == ASSAY_OK) {
+        const struct store_erase_request request = {.target = note.record.id,
+                                                    .by = *by};
+
+        err = unfollow(batch, &request);
+    }
+    return assay_allow_not_found(err);
+}
+
+/* The notes on a record, and the reasons of its takedowns, went with it. */
+static enum assay_err
+unfollow_with_notes(struct store_batch *batch,
+                    const struct store_erase_request *request)
+{
+    struct store_row row;
+    uint64_t cursor = 0;
+    enum assay_err err = unfollow(batch, request);
+
+    if (err == ASSAY_OK) {
+        err = store_view_by_id(&batch->view, &request->target, &row);
+    }
+    if (err != ASSAY_OK || row.is_erased) {
+        return assay_allow_not_found(err);
+    }
+    err = unfollow_notes(batch, &request->target, &request->by);
+    while (err == ASSAY_OK &&
+           (err = store_refs_next(&batch->view, &request->target,
+                                  ASSAY_KIND_TAKEDOWN, &cursor, &row)) ==
+               ASSAY_OK) {
+        err = unfollow_notes(batch, &row.record.id, &request->by);
+    }
+    return assay_allow_not_found(err);
+}
+
 static enum assay_err decide(struct store_batch *batch,
                              const struct store_erase_request *request)
 {
@@ -256,7 +301,7 @@ static enum assay_err decide(struct store_batch *batch,
     enum assay_err err = may_erase(batch, request, &may);
 
     if (err != ASSAY_OK || !may) {
-        return err == ASSAY_OK ? unfollow(batch, request) : err;
+        return err == ASSAY_OK ? unfollow_with_notes(batch, request) : err;
     }
     /* RECORDS 5.4: "A body MUST be dropped while a retraction that counts
      * (section 9.2) asks to erase it, whether the body or the retraction comes
