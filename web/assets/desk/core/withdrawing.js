@@ -30,10 +30,12 @@ async function checkOurs({ call, me }, entries) {
 }
 
 /**
- * A second retraction says something only if it asks for the erasure.
+ * A second retraction says something only if it asks for the erasure. What the
+ * operator has erased is still at the partners'.
  * @type {(entry: Json, erase: boolean) => boolean}
  */
-const isDue = ({ state }, erase) => !(erase ? state.erasure : state.retraction);
+const isDue = ({ state }, erase) =>
+  !(erase ? state.erasure?.by : state.retraction);
 
 /**
  * With the hash of its article, an erased check stays out of later imports.
