@@ -58,6 +58,10 @@ RARE = {
         "take_in, reword root 10, judge root 10, take_down, take_in, show_again, hide, take_in",
     "a partner's verdict outlasts a joined claim":
         "add, approve, take_in, join, partner_judges, drop 20",
+    "a reason outlasts a thief, and partners erase what the operator has":
+        "add, approve, take_down, steal, show_again, hide editor node, erase, judge, drop desk",
+    "a hidden correction is exposed":
+        "take_in, judge root 10, hide_verdict 10, second_opinion",
     "an expelled desk stays out":
         "add, approve, ally, part, partner_judges 20, answer, back_up, ally, add, restore",
     "a move keeps hours, hidings and imports": """

@@ -133,10 +133,16 @@ class Check:
         """Harbor's verdicts that are not withdrawn; the last one counts."""
         return [each for each in self.verdicts if not each.is_withdrawn]
 
+    def last_readable(self):
+        """A verdict supersedes only on its own wording (records.md, 9.4). If it is
+        hidden, that of an earlier wording still counts there."""
+        last_on = {each.wording: each for each in self.standing()}
+        return [each for each in last_on.values() if self.may_show(each)][-1:]
+
     def counting(self):
         """A retracted or erased claim stays joined (records.md, 9.6)."""
         return [verdict for check in self.joined
-                for verdict in check.standing()[-1:] + check.theirs
+                for verdict in check.last_readable() + check.theirs
                 if isinstance(verdict, Verdict) and check.may_show(verdict)]
 
     def headlines_without_verdict(self):

@@ -54,6 +54,8 @@ def lose_server(turn):
     if not turn.week.backups:
         back_up(turn)
     check_mirror(world, turn.model)
+    world.restored_hours = {id for id, each in world.server.records().items()
+                            if each["kind"] == "schedule"}
     world.close_laptop()
     world.server.stop()
     shutil.rmtree(world.server)

@@ -46,6 +46,12 @@ def history_of(check):
     return (check.current().marker, [each.marker for each in check.standing()[-1:]])
 
 
+def hides_correction(check):
+    """Whether the room hides the newest verdict, and shows one that it corrects."""
+    shown = [check.may_show(each) for each in check.standing()]
+    return any(shown) and check.standing()[-1].is_hidden
+
+
 def ask_valley(world, proof):
     file = world.office.write("claim.proof", proof)
     return world.office.attempt("verify", file, "--room", world.valley.url, "--allow-private",
@@ -58,6 +64,9 @@ def second_opinion(turn, check):
     world = turn.world
     proof = world.server.fetch(f"api/v1/claims/{check.current().id}/proof")
     done = ask_valley(world, proof)
+    if any(map(hides_correction, check.joined)):
+        expect(done.returncode == 1, "the second opinion misses a hidden correction", done.stdout)
+        return
     expect(done.returncode == 0, "the second opinion accuses an honest desk", done.stdout)
     history, old_proof = turn.week.proofs.get(check, (history_of(check), None))
     if history != history_of(check):

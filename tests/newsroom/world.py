@@ -148,6 +148,7 @@ class World:
         self.node_ids = {}  # Of the laptops, by the owner's role.
         self.settings = ""
         self.has_hidings = False
+        self.restored_hours = set()  # A restored server passes these on to nobody.
         self.asked_count = 0
 
     @property
@@ -275,6 +276,8 @@ class World:
     def difference(self, machine):
         """Between a machine and the server."""
         def gets_drafts(record):
+            if machine is self.laptop and record["id"] in self.restored_hours:
+                return False
             return self.is_inside(machine) and record["speaker"]["team"] == self.team
 
         ours, theirs = machine.records(), self.server.records()
