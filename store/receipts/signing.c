@@ -175,6 +175,17 @@ static bool was_missed(struct store_outage outage, const struct store_row *row)
            !assay_time_is_far_before(outage.to_s, row->received_s);
 }
 
+static bool was_missed_in_any(const struct store_outages *outages,
+                              const struct store_row *row)
+{
+    for (size_t i = 0; i < STORE_OUTAGES_MAX; i++) {
+        if (was_missed(outages->list[i], row)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A node with one partner can't tell whether it is cut off, or whether that
  * partner stays away to backdate its work. */
 static bool was_out_of_step(const struct step *step,
@@ -183,7 +194,9 @@ static bool was_out_of_step(const struct step *step,
     return assay_time_is_far_before(row->record.payload.time_s,
                                     row->received_s) &&
            (was_missed(step->signer->down, row) ||
-            (step->teams.count > 1 && was_missed(step->signer->cut_off, row)));
+            was_missed_in_any(&step->signer->stopped, row) ||
+            (step->teams.count > 1 &&
+             was_missed_in_any(&step->signer->cut_off, row)));
 }
 
 static enum assay_receipt_sort
@@ -407,11 +420,22 @@ static enum assay_err store_due(struct step *step, uint64_t now_s)
     return err;
 }
 
+static bool is_long(struct store_outage outage)
+{
+    return outage.from_s != 0 && outage.from_s + OUTAGE_MIN_S < outage.to_s;
+}
+
 void store_receipts_note_start(struct store_receipt_signer *signer,
                                uint64_t now_s)
 {
     struct store_peer_states states;
 
+    if (signer->stamp == NULL) {
+        store_outages_load(signer->ledger, "stopped", &signer->stopped);
+        store_outages_load(signer->ledger, "cut-off", &signer->cut_off);
+    } else {
+        store_outages_load(signer->ledger, "stopped-stamps", &signer->stopped);
+    }
     signer->down = (struct store_outage){.to_s = now_s};
     if (store_peer_states_read(signer->ledger, &states) != ASSAY_OK) {
         return;
@@ -422,19 +446,22 @@ void store_receipts_note_start(struct store_receipt_signer *signer,
         }
     }
     store_peer_states_clear(&states);
+    if (is_long(signer->down)) {
+        store_outages_add(signer->ledger, &signer->stopped, signer->down);
+    }
 }
 
 void store_receipts_note_peers(struct store_receipt_signer *signer,
                                bool has_peer, uint64_t now_s)
 {
-    const uint64_t since_s = signer->alone_since_s;
+    const struct store_outage alone = {signer->alone_since_s, now_s};
 
-    if (since_s != 0 && since_s + OUTAGE_MIN_S < now_s) {
-        signer->cut_off = (struct store_outage){since_s, now_s};
+    if (is_long(alone)) {
+        store_outages_add(signer->ledger, &signer->cut_off, alone);
     }
     if (has_peer) {
         signer->alone_since_s = 0;
-    } else if (since_s == 0) {
+    } else if (alone.from_s == 0) {
         signer->alone_since_s = now_s;
     }
 }

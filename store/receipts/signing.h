@@ -7,6 +7,7 @@
 #define ASSAY_STORE_RECEIPTS_SIGNING_H
 
 #include "../keys/node_key.h"
+#include "outages.h"
 #include "receipts.h"
 
 /* Gets a stamp for a receipt's message. The bytes stay valid until the next
@@ -14,12 +15,6 @@
 typedef enum assay_err (*store_stamp_fn)(void *context,
                                          struct assay_bytes message,
                                          struct assay_stamp *stamp_out);
-
-/* A time in which a node could not get its partners' records. */
-struct store_outage {
-    uint64_t from_s; /* 0: there was none. */
-    uint64_t to_s;
-};
 
 /* Set the first five, and leave zeros in the others. */
 struct store_receipt_signer {
@@ -35,7 +30,8 @@ struct store_receipt_signer {
     uint64_t lsn;                   /* Up to which all has its receipt, */
     uint8_t teams[ASSAY_HASH_SIZE]; /* of the teams with this hash. */
     struct store_outage down;       /* Before the node started. */
-    struct store_outage cut_off;    /* The last long time without any peer. */
+    struct store_outages stopped;   /* The long ones, also of earlier starts. */
+    struct store_outages cut_off;   /* Long times without any peer. */
     uint64_t alone_since_s;         /* 0: it has a peer. */
 };
 
@@ -44,7 +40,8 @@ struct store_receipt_signer {
 void store_receipts_note_start(struct store_receipt_signer *signer,
                                uint64_t now_s);
 
-/* Notes whether the node is cut off. Call it before each signing. */
+/* Notes whether the node is cut off. Call it before each signing without a
+ * stamp. */
 void store_receipts_note_peers(struct store_receipt_signer *signer,
                                bool has_peer, uint64_t now_s);
 

@@ -223,6 +223,15 @@ await check("a witness that was off warns only about the time before", async () 
   }
 });
 
+await check("it remembers its outage after another restart", async () => {
+  await inland.node.stop();
+  await inland.start();
+  const during = publish(harbor.ledger, "The lock is shut.", -1.5 * DAY);
+  const earlier = publish(harbor.ledger, "The lock will shut.", -8 * DAY);
+  assert.equal((await witnessed(inland, during, "Inland sound")).dating, "older");
+  assert.equal((await witnessed(inland, earlier, "Inland sound")).dating, "late");
+});
+
 await check("a server that its desk has left is a former one", async () => {
   coast.run("desk", "remove", coast.node.id);
   await witnessed(harbor, before, "Coast former,Inland sound");
