@@ -336,6 +336,9 @@ static void begin(struct crawl *crawl)
         web_paths_at(crawl->paths, roots.list[i])->is_root = true;
     }
     reach(crawl, roots);
+    /* These come and go, so they are no roots: links to them must be noted. */
+    fail(crawl, web_links_add_taken_down(&links));
+    reach(crawl, number_links(crawl, &links));
 }
 
 enum assay_err web_crawl_run(struct web_crawl *job, struct web_paths *paths)

@@ -4,8 +4,11 @@
 #include "../assets.h"
 #include "../html/messages.h"
 #include "../pages/site_files.h"
+#include "../room/visit.h"
 #include "paths.h"
 #include "protocol/reading/ascii.h"
+#include "store/public/cover.h"
+#include "store/public/lineage.h"
 
 #include <stdio.h>
 
@@ -144,6 +147,47 @@ void web_links_add_roots(struct web_links *links)
     add(links, "/", assay_bytes_of(""), WEB_SITEMAP_FILE);
     /* A desk links its corrections from its own site, however few they are. */
     add(links, "/corrections/", assay_bytes_of(""), "");
+}
+
+static enum assay_err add_kept_wordings(struct web_links *links,
+                                        struct store_visibility *room,
+                                        const struct assay_id *id)
+{
+    struct store_lineage wordings = {NULL, 0};
+    const enum assay_err err =
+        store_lineage_find(room->view, id, STORE_ALL_WORDINGS, &wordings);
+
+    for (size_t i = 0; err == ASSAY_OK && i < wordings.count; i++) {
+        char text[ASSAY_ID_TEXT_MAX];
+        struct store_row row;
+
+        if (store_visibility_is_ok(
+                room,
+                store_view_by_id(room->view, &wordings.entries[i].id, &row)) &&
+            row.record.payload.kind == ASSAY_KIND_CLAIM &&
+            store_cover_find(room, &row.record, NULL) &&
+            store_visibility_shows(room, &row.record)) {
+            assay_id_format(ASSAY_ID_CLAIM, row.record.id.hash, text);
+            add(links, "/claim/", assay_bytes_of(text), "/");
+        }
+    }
+    store_lineage_clear(&wordings);
+    return err == ASSAY_OK ? room->err : assay_allow_not_found(err);
+}
+
+enum assay_err web_links_add_taken_down(struct web_links *links)
+{
+    struct store_takedown takedown = {0};
+    struct web_visit visit = {0};
+    enum assay_err err = web_visit_begin(&visit, links->room, STORE_NOW);
+
+    while (err == ASSAY_OK &&
+           (err = store_takedown_next(visit.visibility->view, NULL,
+                                      &takedown)) == ASSAY_OK) {
+        err = add_kept_wordings(links, visit.visibility, &takedown.on);
+    }
+    web_visit_end(&visit);
+    return assay_allow_not_found(err);
 }
 
 void web_links_add(struct web_links *links, const char *path,
