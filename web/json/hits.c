@@ -134,7 +134,9 @@ static json_t *claim_json(struct fmt_doc *doc, struct store_view *view,
                      chain->item.is_retracted ||
                          chain->item.validity.state != ASSAY_STANDS);
     fmt_doc_put(doc, claim, "joint_standing",
-                web_joint_json(doc, &chain->joint));
+                web_joint_json(doc, chain->is_outdated
+                                        ? &chain->joint
+                                        : store_state_joint(chain)));
     fmt_doc_put_word(doc, claim, "check_state",
                      store_state_name(store_state_of(chain, chain)));
     fmt_doc_put(doc, claim, "verdicts", verdicts);
