@@ -238,6 +238,18 @@ static unsigned removal_by(struct import_job *job,
     return removal_of_erased(job, &mark.record);
 }
 
+/* Whether the row's address is that of a removed check with a fragment added.
+ * It may be another check of a round-up, so a person has to decide. */
+static bool is_in_removed_article(struct import_job *job,
+                                  const struct fmt_check *check)
+{
+    struct assay_bytes rest = check->texts[FMT_CHECK_URL];
+    struct fmt_check page = {0};
+
+    page.texts[FMT_CHECK_URL] = fmt_url_cut(&rest, "#");
+    return rest.len > 0 && removal_by(job, &page, IMPORT_MARK_ARTICLE) != 0;
+}
+
 static unsigned removals_of(struct import_job *job,
                             const struct import_entry *entry)
 {
@@ -266,6 +278,9 @@ static unsigned removals_of(struct import_job *job,
         removals |= removal_by(job, check, IMPORT_MARK_ARTICLE);
         removals |= removal_by(job, check, IMPORT_MARK_WORDING);
     }
+    if (entry->known == NULL && is_in_removed_article(job, check)) {
+        removals |= IMPORT_ALIKE;
+    }
     return removals;
 }
 
@@ -284,9 +299,9 @@ void import_removed_keep_out(struct import_job *job, struct import_entry *entry)
                         "To import it anyway, add --force.";
     } else if (removals == IMPORT_ALIKE && !job->is_forced) {
         entry->status = IMPORT_ROW_STATUS_KEPT_OUT;
-        entry->remark =
-            "This claim is much like one that is taken down, hidden or blacked "
-            "out here. If it is another check, add --force.";
+        entry->remark = "This claim or address is much like one that is taken "
+                        "down, hidden, erased or blacked out here. If it is "
+                        "another check, add --force.";
     } else if (removals != 0 && !job->is_forced) {
         entry->status = IMPORT_ROW_STATUS_KEPT_OUT;
         entry->remark =
