@@ -113,6 +113,33 @@ await step("only the editor blacks out what is published", async () => {
   assert.match(page, /Dogs howl/);
 });
 
+await step("removing a copy's text leads on to its quote", async () => {
+  await takeIn(ben, "The well is bad, and Timmy Roe is ill.\nPass it on.");
+  await ben.page.locator(".saved-page").getByText("The well").first()
+    .click({ position: { x: 30, y: 10 } });
+  await ben.fill({ "quote.claim": "The well is bad." });
+  await startCheck(ben);
+  await ben.sees("blackout.open");
+  await ben.press("saved.remove", "withdraw.erase");
+  await ben.sees("saved.quote.next");
+  await ben.press("discard.do");
+  await ben.sees("saved.quote.left");
+  await screenshot(ben.page, "blackout-quote");
+  await ben.fill({ "blackout.words": "Timmy Roe" });
+  await ben.press("blackout.do");
+  claim = await agree(ben);
+  await ben.open(`judge=${claim}`);
+  await rate(ben, "false");
+  await ben.fill({ "judge.reasons": "The water was tested." });
+  await ben.press("judge.send");
+  await ben.sees("check.waiting");
+  await ann.open(`claim=${claim}`);
+  await ann.press("approve.last");
+  await ann.confirm("publish");
+  assert.match(await publicPage(), /is ill/);
+  assert.doesNotMatch(await publicPage(), /Timmy/);
+});
+
 await step("a picture with the words is erased", async () => {
   const picture = await browser.newPage({ viewport: { width: 800, height: 300 } });
   await picture.setContent(

@@ -90,7 +90,11 @@ await step("the next download of the sheet needs no answers", async () => {
 await step("she takes that import back", async () => {
   await ann.press("imported.retract.do");
   await ann.fill({ "withdraw.reason": "A slip." });
+  await ann.press("imported.erase");
+  const sent = ann.page.waitForRequest((it) => it.postData()?.includes('"action":"retract"'));
   await ann.confirm("imported.retract");
+  const { erase, all } = (await sent).postDataJSON();
+  assert.deepEqual([erase, all], [true, false]);
   await ann.sees("imported.taken-back");
   assert.match(exported(), /The pier was sold,False/);
 });

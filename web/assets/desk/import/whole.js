@@ -126,10 +126,11 @@ function decisions({ desk, overview: { me } }, entry) {
     confirm(
       "imported.retract",
       entry,
-      ({ reason, erase }, it) =>
-        desk.retractImport(id, reason, { ...it, erase, all: erase }),
+      ({ reason, erase, all }, it) =>
+        desk.retractImport(id, reason, { ...it, erase, all }),
       textarea("reason", "withdraw.reason", { ...REQUIRED, rows: 2 }),
       checkbox("erase", "imported.erase"),
+      checkbox("all", "imported.all"),
     );
   const mayRetract =
     me.role === "editor" || (entry.key === me.key && entry.waits_for);

@@ -53,8 +53,8 @@ async function confirm(session, what, plan) {
   }
 }
 
-/** @type {(session: Session, check: Check) => Promise<void>} */
-async function blackOut(session, check) {
+/** @type {(session: Session, check: Check, why?: unknown) => Promise<void>} */
+export async function blackOut(session, check, why) {
   const files = await unreadFiles(session, check);
   /** @type {Blackout} */
   const what = { claim: check.id, words: [], lang: language };
@@ -68,7 +68,7 @@ async function blackOut(session, check) {
     if (plan.refusal) throw problem(`blackout.${plan.refusal}`, "words");
   }
   const words = textarea("words", "blackout.words", { "data-start": true });
-  if (await ask("blackout", { send }, words, files.map(fileField))) {
+  if (await ask("blackout", { send }, why, words, files.map(fileField))) {
     await confirm(session, what, plan);
   }
 }

@@ -147,15 +147,15 @@ function verdicts(session, check) {
 }
 
 /** @type {(session: Session, check: Check) => unknown} */
-function material(session, { sources }) {
+function material(session, check) {
   /** @param {Json} source */
   const tools = (source) =>
     acts(
       editSourceButton(session, source),
       removeButton(session, "source.remove", source.record),
-      removeCopyButton(session, source.place),
+      removeCopyButton(session, check, source.place),
     );
-  const rows = sourceList(sources, tools);
+  const rows = sourceList(check.sources, tools);
   return rows && folded("check.sources", rows);
 }
 

@@ -12,6 +12,7 @@ import { go, watch } from "../page/stage.js";
 import { language, problem, section, t } from "../page/words.js";
 import { badge, deskOf, headline, ownWord } from "../show/finding.js";
 import { guide } from "../show/guide.js";
+import { blackoutButton } from "./blackout.js";
 import { loadCheck } from "./check.js";
 import { Draft, baseOf } from "./draft.js";
 import { rewordButton } from "./edit.js";
@@ -182,7 +183,7 @@ export async function judgeScreen(session, id) {
     guide("judge"),
     live.part((check) => [
       headline(title, h("span", "finding", title), check.chain.claim),
-      acts(rewordButton(session, check)),
+      acts(rewordButton(session, check), blackoutButton(session, check)),
     ]),
     columns(
       [

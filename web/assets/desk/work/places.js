@@ -3,10 +3,11 @@
 // Where a claim was made. Changing that gives the claim a new wording.
 import { FIRST, folded, input, link, quietButton } from "../page/controls.js";
 import { acts, h } from "../page/dom.js";
-import { section } from "../page/words.js";
+import { section, t } from "../page/words.js";
 import { savedButton } from "../show/saved.js";
 import { PICTURE, isRecording } from "../show/showing.js";
 import { placeLink, placeQuote } from "../show/verdict.js";
+import { blackOut } from "./blackout.js";
 import { askToReword, mayReword, showingEditor } from "./edit.js";
 import { placeFields, placeFinder } from "./new-place.js";
 import { removeButton } from "./withdraw.js";
@@ -57,10 +58,20 @@ function removePlace(desk, check, index) {
   return askToReword(desk, check, plan, name);
 }
 
-/** @type {(session: Session, place: Json) => unknown} */
-export const removeCopyButton = (session, { archived }) =>
-  archived?.record.state &&
-  removeButton(session, "saved.remove", archived.record);
+/**
+ * A quote is part of its claim or source, so only a black-out reaches it.
+ * @type {(session: Session, check: Check, place: Json) => unknown}
+ */
+export function removeCopyButton(session, check, place) {
+  const record = place.archived?.record;
+  /** @param {string} key */
+  const quote = (key) => [h("p", "notice", t(key)), placeQuote(place)];
+  const sequel = (place.text_quote ?? place.quote) && {
+    notice: quote("saved.quote.next"),
+    run: () => blackOut(session, check, quote("saved.quote.left")),
+  };
+  return record?.state && removeButton(session, "saved.remove", record, sequel);
+}
 
 /** @type {(session: Session, check: Check, index: number) => unknown} */
 function placeView(session, check, index) {
@@ -80,7 +91,7 @@ function placeView(session, check, index) {
         placesOf(check).length > 1 &&
           quietButton("place.remove", () => removePlace(desk, check, index)),
       ],
-      removeCopyButton(session, place),
+      removeCopyButton(session, check, place),
     ),
   ];
 }

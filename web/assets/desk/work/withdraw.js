@@ -14,6 +14,10 @@ import { effectView, recordLine, staysView } from "../show/effect.js";
 /** @typedef {import("../session.js").Desk} Desk */
 /** @typedef {import("../session.js").Session} Session */
 /** @typedef {{along?: string[]}} Wording The links of a draft wording. */
+/**
+ * @typedef {{notice: unknown, run: () => Promise<void>}} Sequel
+ *   A step that follows an erasure, for words that stand in other records, too.
+ */
 
 /** @type {(session: Session, record: Json) => boolean} */
 export const mayWithdraw = ({ overview }, record) =>
@@ -42,8 +46,11 @@ function leftBy({ kind, state }, effect, { along }) {
   return [...records, aside].filter(Boolean);
 }
 
-/** @type {(desk: Desk, record: Json, wording?: Wording) => Promise<void>} */
-export async function withdraw(desk, { id }, wording = {}) {
+/**
+ * @type {(desk: Desk, record: Json, wording?: Wording, sequel?: Sequel) =>
+ *   Promise<void>}
+ */
+export async function withdraw(desk, { id }, wording = {}, sequel) {
   const record = await desk.record(id);
   const { kind, state } = record;
   const ways = waysFor(record, wording);
@@ -75,6 +82,7 @@ export async function withdraw(desk, { id }, wording = {}) {
       h(
         "div",
         index === 0 ? "unless-erased" : "if-erased",
+        ways[index] && sequel?.notice,
         effectView(effect, leftBy(record, effect, wording)),
       ),
     ),
@@ -83,17 +91,20 @@ export async function withdraw(desk, { id }, wording = {}) {
   const left = leftBy(record, trials[chosen].effect, wording);
   if (left.length > 0) report(h("p", "", t("stays")), left);
   else announce(t("stays.none"));
+  if (ways[chosen] && sequel) await sequel.run();
 }
 
 /**
  * The button KEY that withdraws a record, or one that erases it afterwards.
- * @type {(session: Session, key: string, record: Json) => unknown}
+ * @type {(session: Session, key: string, record: Json, sequel?: Sequel) =>
+ *   unknown}
  */
-export function removeButton({ desk, overview }, key, record) {
+export function removeButton({ desk, overview }, key, record, sequel) {
   const { retraction, body } = record.state;
   return (
     body === "held" &&
     mayRetract(overview.me, record) &&
-    quietButton(retraction ? "erase.do" : key, () => withdraw(desk, record))
+    quietButton(retraction ? "erase.do" : key, () =>
+      withdraw(desk, record, {}, sequel))
   );
 }
