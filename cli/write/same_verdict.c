@@ -5,7 +5,7 @@
 #include "formats/text/display.h"
 #include "store/desk/stage.h"
 #include "store/fact_check/date.h"
-#include "store/public/cover.h"
+#include "workflow/same_verdict.h"
 
 #define DAY_S 86400
 
@@ -58,32 +58,28 @@ static void write_body(struct cli_statement *statement,
                         &statement->builder.writer);
 }
 
-static bool is_covered(const struct cli_statement *statement,
-                       const struct assay_record *verdict)
-{
-    struct store_visibility room = {.ledger = statement->context->ledger,
-                                    .view = statement->view,
-                                    .team = &statement->signer.team,
-                                    .ignores_hidden_teams = true};
-    const bool is_found = store_cover_find(&room, verdict, NULL);
-
-    store_visibility_clear(&room);
-    return is_found;
-}
-
 enum cli_exit cli_same_verdict_copy(struct cli_statement *statement,
                                     const struct assay_id *earlier)
 {
     struct assay_verdict verdict;
     struct store_item item;
     struct store_row row;
-    const enum assay_err err =
-        store_item_find(statement->view, earlier, &row, &item);
+    enum workflow_same_verdict answer = WORKFLOW_SAME_REMOVED;
+    enum assay_err err = store_item_find(statement->view, earlier, &row, &item);
 
+    if (err == ASSAY_OK) {
+        err = workflow_same_verdict_check(
+            statement->view, &statement->signer.team, earlier, &answer);
+    }
     if (err != ASSAY_OK) {
         return cli_report_err("reading the earlier verdict", err, NULL);
     }
-    if (item.body != STORE_BODY_HELD || is_covered(statement, &row.record) ||
+    if (answer == WORKFLOW_SAME_UNDER_REVIEW) {
+        cli_report("the earlier verdict is under review. End that with assay "
+                   "verdict review --end, or write a new one with --rating.");
+        return CLI_REFUSED;
+    }
+    if (answer == WORKFLOW_SAME_REMOVED ||
         assay_verdict_read(row.record.body, &verdict, NULL) != ASSAY_OK) {
         cli_report("the earlier verdict is erased, hidden or taken down. Write "
                    "a new one with --rating.");

@@ -90,6 +90,25 @@ await check("every answer follows the fall of a takedown", async () => {
   assert.equal(back.takedowns[0].change, "restored");
 });
 
+await check("a verdict that is hidden, under review or erased can't be kept", async () => {
+  const { claim, verdict } = await published("The fery is free.");
+  const mended = await ann.reword(claim, { text: "The ferry is free.", note: "A slip." });
+  const keepable = async () => (await ann.chain(mended)).keepable.map(({ id }) => id);
+  await ann.chain(mended);
+  await ann.publish(mended);
+  const [hit] = ledger.json("search", "ferry").hits;
+  assert.deepEqual([hit.claim.check_state, hit.claim.joint_standing.ratings], ["reworded", {}]);
+  const mark = await ann.review(verdict, "A reader doubts it.");
+  assert.deepEqual(await keepable(), []);
+  await ann.withdraw(mark, "It stands.");
+  ledger.run("hide", verdict);
+  assert.deepEqual(await keepable(), []);
+  ledger.run("hide", verdict, "--undo");
+  assert.deepEqual(await keepable(), [verdict]);
+  ledger.run("erase", verdict, "--reason", "An order.");
+  assert.deepEqual(await keepable(), []);
+});
+
 await check("an erasing retraction names the article", async () => {
   const url = "https://dune.example/pier";
   const { verdict } = await published("The pier sinks.", { url });
@@ -134,6 +153,30 @@ await check("a neighbour's verdict keeps its page, without our words", async () 
   assert.doesNotMatch(page, /Quill/);
   assert.ok(!(await text(`${room}api/v1/claims?q=Quill`)).includes(claim));
   assert.doesNotMatch(JSON.stringify(await hill.ann.chain(claim)), /is nine/);
+});
+
+await check("a partner's static site keeps its verdict, too", () => {
+  const [ours, theirs] = ["ours", "theirs"].map((name) => newLedger(name));
+  const folder = `${theirs.folder}-site`;
+  theirs.newTeam("Theirs");
+  theirs.run("trust", "add", ours.newTeam("Ours"));
+  const claim = ours.run("claim", "add", "--text", "Quill took the tram.");
+  const has = (word) => spawnSync("grep", ["-rqa", word, folder]).status === 0;
+  const write = () => theirs.run("site", folder, "--url", "https://theirs.example/");
+  function send(name) {
+    ours.run("export", "--all", "-o", `${ours.folder}.${name}`);
+    theirs.run("import", `${ours.folder}.${name}`);
+  }
+  send("claim");
+  const verdict = theirs.run("verdict", "add", claim, "--rating", "true", "--rationale", "Wombat.");
+  write();
+  ours.run("takedown", claim);
+  send("takedown");
+  write();
+  assert.deepEqual([has("Wombat"), has("Quill")], [true, false]);
+  theirs.run("hide", verdict);
+  write();
+  assert.ok(!has("Wombat"));
 });
 
 await check("publishing onto a covered check says so", () => {

@@ -6,6 +6,7 @@
 #include "protocol/kinds/ratings.h"
 #include "store/teams/profile.h"
 #include "workflow/export/claimreview.h"
+#include "workflow/same_verdict.h"
 
 /* A member has to see all sources before they are published. */
 #define PAGE_MAX 1000
@@ -35,6 +36,48 @@ static void put_notes(struct web_desk_call *call,
         }
         add_notes(call, &chain->item.id, notes);
     }
+}
+
+static enum assay_err add_keepable(struct web_desk_call *call,
+                                   const struct store_chain_verdict *verdict,
+                                   json_t *list)
+{
+    const struct store_item *item = &verdict->item;
+    enum workflow_same_verdict answer = WORKFLOW_SAME_REMOVED;
+    enum assay_err err = ASSAY_OK;
+
+    if (verdict->is_current && verdict->part != ASSAY_PART_NONE &&
+        web_desk_is_ours(call, &item->row->record)) {
+        err = workflow_same_verdict_check(call->unmasked, &call->me.team,
+                                          &item->id, &answer);
+    }
+    if (answer == WORKFLOW_SAME_ALLOWED) {
+        json_t *entry = fmt_doc_object(&call->doc);
+
+        fmt_doc_put_id(&call->doc, entry, "id", ASSAY_ID_VERDICT,
+                       item->id.hash);
+        fmt_doc_add(&call->doc, list, entry);
+    }
+    return err;
+}
+
+static enum assay_err put_keepable(struct web_desk_call *call,
+                                   const struct store_chain *whole)
+{
+    json_t *list = web_desk_list(call, call->out, "keepable");
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t at = 0; at <= whole->joined_count; at++) {
+        const struct store_chain *chain = store_chain_at(whole, at);
+
+        if (!chain->is_outdated) {
+            continue;
+        }
+        for (size_t i = 0; err == ASSAY_OK && i < chain->verdict_count; i++) {
+            err = add_keepable(call, &chain->verdicts[i], list);
+        }
+    }
+    return err;
 }
 
 /* A new verdict is signed with the team's word for its rating. */
@@ -113,8 +156,11 @@ enum assay_err web_desk_chain(struct web_desk_call *call)
     json_decref(call->out);
     call->out = web_chain_json(&call->doc, chain);
     put_notes(call, chain, &wordings);
+    err = put_keepable(call, chain);
     store_chain_free(chain);
-    err = put_wordings(call, &wordings);
+    if (err == ASSAY_OK) {
+        err = put_wordings(call, &wordings);
+    }
     if (err == ASSAY_OK) {
         err = put_words(call);
     }

@@ -469,6 +469,41 @@ static void the_operator_ends_the_time_aside(void **state)
     assert_false(store_erase_aside_has(desk->ledger, &check.claim.id));
 }
 
+static void an_added_fragment_needs_force(void **state)
+{
+    struct desk *desk = *state;
+    const char *row = ROW("Zora took bus 3", ARTICLE "#a");
+    const struct check check = write_check(desk);
+
+    desk_import(desk, ROW("The pier sinks", ARTICLE "#pier"), OWN);
+    DESK_RUN(desk, "takedown", check.claim.text);
+    assert_string_equal(desk_import(desk, row, OWN), "kept-out");
+    assert_string_equal(desk_import(desk,
+                                    HEADER "The pier sinks,True," ARTICLE
+                                           "#pier,It does.\n",
+                                    OWN),
+                        "changed");
+    DESK_RUN(desk, "takedown", check.claim.text, "--undo");
+    DESK_RUN(desk, "erase", check.claim.text, "--reason", "An order.");
+    assert_string_equal(desk_import(desk, row, OWN), "kept-out");
+    desk->is_forced = true;
+    assert_string_equal(desk_import(desk, row, OWN), "new");
+}
+
+static void a_verdict_under_review_is_not_signed_again(void **state)
+{
+    struct desk *desk = *state;
+    const struct check check = write_check(desk);
+    const struct desk_id later = reword(desk, check.claim);
+    const struct desk_id mark = DESK_RUN(
+        desk, "verdict", "review", check.verdict.text, "--reason", "Doubts.");
+
+    assert_int_equal(DESK_TRY(desk, "verdict", "add", later.text), CLI_REFUSED);
+    ASSERT_CONTAINS(desk->messages, "under review");
+    DESK_RUN(desk, "retract", mark.text, "--reason", "It stands.");
+    DESK_RUN(desk, "verdict", "add", later.text);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -483,6 +518,8 @@ int main(void)
         DESK_TEST(another_desk_neither_takes_ours_down_nor_widens_it),
         DESK_TEST(hiding_and_taking_down_are_undone_separately),
         DESK_TEST(an_operator_covers_later_wordings_only),
+        DESK_TEST(an_added_fragment_needs_force),
+        DESK_TEST(a_verdict_under_review_is_not_signed_again),
         DESK_TEST(hiding_again_frees_nothing),
         DESK_TEST(a_covered_check_is_in_no_import_or_export),
         DESK_TEST(the_file_of_another_check_lacks_covered_words),

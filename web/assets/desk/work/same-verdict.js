@@ -3,6 +3,7 @@
 // Signs a published verdict again, for the claim's corrected text.
 import { button } from "../page/controls.js";
 import { refresh } from "../page/stage.js";
+import { problem } from "../page/words.js";
 import { citedBy } from "./check.js";
 import { askToPublish } from "./publish.js";
 
@@ -27,17 +28,22 @@ const copyOf = (check, old) => ({
   supersedes: [old.record.id],
 });
 
+/** @type {(chain: Json, old: Json) => boolean} */
+const mayKeep = ({ keepable = [] }, { record }) =>
+  keepable.some((/** @type {Json} */ { id }) => id === record.id);
+
 /** @type {(session: Session, check: Check, old: Json) => unknown} */
 export function sameVerdictButton({ desk, overview }, check, old) {
   async function sign() {
+    if (!mayKeep(await desk.chain(check.id), old)) throw problem("not-kept");
     const verdict = copyOf(check, old);
     if (overview.me.signoffs > 0) return desk.verdict(verdict).then(refresh);
     return askToPublish(desk, (acts, at) =>
       acts.verdict({ ...verdict, at, publish: !at }));
   }
   return (
-    check.outdated.includes(old) &&
-    check.drafts.length + check.chain.takedowns.length === 0 &&
+    mayKeep(check.chain, old) &&
+    check.drafts.length === 0 &&
     button("check.same", sign)
   );
 }

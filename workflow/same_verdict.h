@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * same_verdict.h - whether a team may sign a copy of its verdict for a claim's
+ * corrected text.
+ */
+#ifndef ASSAY_WORKFLOW_SAME_VERDICT_H
+#define ASSAY_WORKFLOW_SAME_VERDICT_H
+
+#include "store/view.h"
+
+enum workflow_same_verdict {
+    WORKFLOW_SAME_ALLOWED,
+    WORKFLOW_SAME_REMOVED,     /* A copy would bring its words back. */
+    WORKFLOW_SAME_UNDER_REVIEW /* A copy would end the review. */
+};
+
+/* Errors are the view's and ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err workflow_same_verdict_check(
+    struct store_view *view, const struct assay_id *team,
+    const struct assay_id *verdict, enum workflow_same_verdict *answer_out);
+
+#endif
