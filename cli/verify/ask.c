@@ -139,14 +139,37 @@ static bool merge(struct cli_opinion *opinion, const struct assay_proof *answer)
     return true;
 }
 
+/* Another desk's verdict keeps the page of a claim that was taken down, and
+ * that page's proof may lack the takedown of another wording. */
+static void ask_for_takedown(struct cli_opinion *opinion,
+                             const struct cli_room *room, bool allows_private)
+{
+    struct cli_room again = {.state = CLI_ROOM_NO_CLAIM};
+
+    memcpy(again.url, room->url, sizeof(again.url));
+    fetch(&again, &assay_proof_claim(opinion->first)->id, "takedown",
+          allows_private);
+    if (again.state == CLI_ROOM_ANSWERED) {
+        (void)merge(opinion, again.answer.proof);
+    }
+    release(&again.answer);
+}
+
 static void ask(struct cli_opinion *opinion, struct cli_room *room,
                 bool allows_private)
 {
     const struct assay_id *claim = &assay_proof_claim(opinion->first)->id;
 
     fetch(room, claim, "proof", allows_private);
+    if (room->state == CLI_ROOM_ANSWERED &&
+        assay_proof_claim(room->answer.proof)->body.data == NULL) {
+        ask_for_takedown(opinion, room, allows_private);
+    }
     if (room->state == CLI_ROOM_NO_CLAIM) {
         fetch(room, claim, "revocation", allows_private);
+    }
+    if (room->state == CLI_ROOM_NO_CLAIM) {
+        fetch(room, claim, "takedown", allows_private);
     }
     room->receipts.proof = room->answer.proof;
     if (room->state == CLI_ROOM_ANSWERED &&
@@ -235,8 +258,12 @@ static void write_omission(const struct assay_omission *omission,
     const struct assay_proof_item *item = &omission->item;
 
     cli_verify_mark(term, CLI_STEP_BAD);
-    cli_putf(term, CLI_BAD, "The file lacks a %s by ",
-             assay_omission_name(omission->sort));
+    if (omission->sort == ASSAY_OMITS_TAKEDOWN) {
+        cli_put(term, CLI_BAD, "The file does not heed a takedown by ");
+    } else {
+        cli_putf(term, CLI_BAD, "The file lacks a %s by ",
+                 assay_omission_name(omission->sort));
+    }
     cli_put_text(term, CLI_BAD, item->team_name, CLI_LINE);
     cli_put(term, CLI_PLAIN, ", dated ");
     cli_put_time(term, CLI_PLAIN, item->record->payload.time_s);
@@ -266,7 +293,7 @@ static void write_withheld(const struct assay_buffer *withheld,
         cli_put(term, CLI_WARN, " was taken down. ");
         cli_put(term, CLI_PLAIN,
                 all[i].is_signed
-                    ? "A desk has signed that."
+                    ? "That desk has signed the takedown."
                     : "That is only the word of whoever made the file.");
         cli_end(term);
     }

@@ -10,6 +10,7 @@
 #include "protocol/kinds/claim.h"
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/team.h"
+#include "protocol/proof/wordings.h"
 #include "protocol/rules/decisions.h"
 #include "protocol/rules/histories.h"
 #include "protocol/rules/publication.h"
@@ -414,6 +415,31 @@ static enum assay_err write_claim(struct telling *telling,
     return err;
 }
 
+/* A rating of an earlier text is no finding about today's. */
+static enum assay_err write_finding(const struct telling *telling)
+{
+    struct cli_term *term = telling->term;
+    struct assay_joint joint = telling->joint;
+
+    if (!assay_wordings_is_outdated(telling->proof, &telling->joined, 0)) {
+        const enum assay_err err = assay_proof_joint_up_to_date(
+            telling->proof, &telling->joined, &joint);
+
+        if (err != ASSAY_OK) {
+            return err;
+        }
+    }
+    cli_gap_line(term);
+    cli_put(term, CLI_BOLD, "What desks found: ");
+    if (joint.check_count == 0 && telling->joint.check_count > 0) {
+        cli_put(term, CLI_PLAIN, "reworded, and not rated again");
+    } else {
+        cli_joint_words(term, CLI_PLAIN, &joint);
+    }
+    cli_end(term);
+    return ASSAY_OK;
+}
+
 static enum assay_err write_evidence(struct telling *telling, size_t index)
 {
     struct cli_term *term = telling->term;
@@ -425,12 +451,11 @@ static enum assay_err write_evidence(struct telling *telling, size_t index)
         return err;
     }
     if (index == 0) {
-        cli_gap_line(term);
-        cli_put(term, CLI_BOLD, "What desks found: ");
-        cli_joint_words(term, CLI_PLAIN, &telling->joint);
-        cli_end(term);
+        err = write_finding(telling);
     }
-    err = write_verdicts(telling, true);
+    if (err == ASSAY_OK) {
+        err = write_verdicts(telling, true);
+    }
     if (err == ASSAY_OK && other_count > 0) {
         cli_gap_line(term);
         cli_put(term, CLI_BOLD, "Verdicts that do not count now");

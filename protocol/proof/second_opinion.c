@@ -7,6 +7,7 @@
 #include "../rules/publication.h"
 #include "../rules/retraction.h"
 #include "proof_form.h"
+#include "wordings.h"
 
 struct pair {
     const struct assay_proof *first;
@@ -126,6 +127,44 @@ static bool retracts(const struct pair *pair, const struct assay_record *record)
            (shown.is_blacked_out && !target.is_blacked_out);
 }
 
+static bool has_takedown(const struct assay_proof *proof,
+                         const struct assay_id *id,
+                         const struct assay_authority *of)
+{
+    struct assay_decision decision = {.kind = ASSAY_KIND_TAKEDOWN, .on = *id};
+
+    while (assay_decision_next(assay_proof_view(proof),
+                               assay_proof_validity(proof),
+                               &decision) == ASSAY_OK) {
+        if (assay_id_equal(&decision.by->team, &of->team)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether a record's own team has taken it down, or the claim that it is on.
+ * Another team's takedown is worth no more than the room's word. */
+static bool is_taken_down(const struct pair *pair,
+                          const struct assay_record *record)
+{
+    struct assay_wordings wordings;
+    struct assay_proof_item item;
+
+    if (!find_item(pair->merged, &record->id, &item)) {
+        return false;
+    }
+    assay_wordings_find(pair->merged, assay_record_about(record, ASSAY_REL_ON),
+                        &wordings);
+    for (size_t i = 0; i < wordings.count; i++) {
+        if (has_takedown(pair->merged, &wordings.ids[i],
+                         item.validity.authority)) {
+            return true;
+        }
+    }
+    return has_takedown(pair->merged, &record->id, item.validity.authority);
+}
+
 static bool rewords(const struct pair *pair,
                     const struct assay_proof_item *link)
 {
@@ -134,7 +173,8 @@ static bool rewords(const struct pair *pair,
     struct assay_proof_item old;
     struct assay_proof_item better;
 
-    if (!has_claim(pair, old_id) || !find_item(pair->merged, old_id, &old) ||
+    if (!has_claim(pair, old_id) || !find_item(pair->first, old_id, &old) ||
+        old.record->body.data == NULL ||
         !find_subject(pair->merged, link->record, &better)) {
         return false;
     }
@@ -146,7 +186,7 @@ static bool rewords(const struct pair *pair,
     return !is_told && is_same_team(link, &old) && !link->is_retracted &&
            publication_of(pair->merged, link->record).was_public &&
            publication.was_public && !publication.is_copy &&
-           !better.is_retracted &&
+           !better.is_retracted && !is_taken_down(pair, link->record) &&
            assay_proof_counts_team(pair->first,
                                    &link->validity.authority->team);
 }
@@ -163,39 +203,45 @@ static bool reviews(const struct pair *pair, const struct assay_record *mark)
            assay_id_equal(&verdict.review.mark, &mark->id);
 }
 
-/* Whether the first proof has words that their own team has taken down, without
- * saying so. */
+static bool is_covered(const struct assay_wordings *wordings,
+                       const struct assay_record *record)
+{
+    const uint64_t kind = record->payload.kind;
+
+    if (assay_wordings_have(wordings, &record->id)) {
+        return !assay_kind_is_authority(kind);
+    }
+    return (kind == ASSAY_KIND_VERDICT || kind == ASSAY_KIND_SOURCE) &&
+           assay_wordings_have(wordings,
+                               assay_record_about(record, ASSAY_REL_ON));
+}
+
+/* Whether the first proof has words that their own team has taken down. */
 static bool takes_down(const struct pair *pair,
                        const struct assay_proof_item *takedown)
 {
     const struct assay_authority *by = NULL;
+    struct assay_wordings wordings;
     struct assay_proof_item shown;
 
-    return assay_proof_find(pair->first, &takedown->record->id) == NULL &&
-           find_subject(pair->first, takedown->record, &shown) &&
-           shown.record->body.data != NULL && is_same_team(takedown, &shown) &&
-           assay_decision_author(assay_proof_view(pair->merged),
-                                 assay_proof_validity(pair->merged),
-                                 takedown->record, &by) == ASSAY_OK;
-}
+    if (assay_decision_author(assay_proof_view(pair->merged),
+                              assay_proof_validity(pair->merged),
+                              takedown->record, &by) != ASSAY_OK) {
+        return false;
+    }
+    assay_wordings_find(pair->merged,
+                        assay_record_about(takedown->record, ASSAY_REL_ON),
+                        &wordings);
+    for (size_t i = 0; i < assay_proof_record_count(pair->first); i++) {
+        const struct assay_record *record = assay_proof_record(pair->first, i);
 
-static bool has_takedown(const struct assay_proof *proof,
-                         const struct assay_id *id)
-{
-    struct assay_decision decision = {.kind = ASSAY_KIND_TAKEDOWN, .on = *id};
-
-    return assay_decision_next(assay_proof_view(proof),
-                               assay_proof_validity(proof),
-                               &decision) == ASSAY_OK;
-}
-
-static bool is_taken_down(const struct pair *pair,
-                          const struct assay_record *verdict)
-{
-    const struct assay_id *claim = assay_record_about(verdict, ASSAY_REL_ON);
-
-    return has_takedown(pair->merged, &verdict->id) ||
-           (claim != NULL && has_takedown(pair->merged, claim));
+        if (record->body.data != NULL && is_covered(&wordings, record) &&
+            find_item(pair->merged, &record->id, &shown) &&
+            is_same_team(takedown, &shown)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 static bool ends_grant(const struct pair *pair,

@@ -31,7 +31,7 @@ struct assay_omission {
 /* A verdict whose words a proof openly lacks. That is no omission. */
 struct assay_withheld {
     struct assay_proof_item item;
-    bool is_signed; /* By a desk; else it is only the room's word. */
+    bool is_signed; /* By its own desk; else it is only the room's word. */
 };
 
 /* Makes the proof that has the records and paths of both, as far as first knows

@@ -8,6 +8,7 @@
 
 #include "../desk/gate.h"
 #include "../internal.h"
+#include "../public/lineage.h"
 #include "../refs.h"
 #include "../teams/rooms.h"
 #include "evidence.h"
@@ -15,6 +16,8 @@
 #include "protocol/proof/proof_form.h"
 #include "protocol/proof/proof_write.h"
 #include "protocol/rules/alliance.h"
+#include "protocol/rules/decisions.h"
+#include "protocol/rules/joining.h"
 #include "protocol/rules/path.h"
 #include "protocol/rules/profile.h"
 #include "protocol/rules/publication.h"
@@ -307,6 +310,89 @@ static enum assay_err add_contact(struct maker *maker,
         err = add_id(maker, &alliance.record.id);
     }
     return err == ASSAY_OK ? add_id(maker, desk) : err;
+}
+
+/* ASSAY_E_NOT_FOUND unless a claim's own team has a takedown in force on it. */
+static enum assay_err find_own_takedown(struct maker *maker,
+                                        const struct assay_id *claim)
+{
+    struct assay_decision takedown = {.kind = ASSAY_KIND_TAKEDOWN,
+                                      .on = *claim};
+    enum assay_err err;
+
+    do {
+        err = assay_decision_next(store_view_logs(maker->view), maker->validity,
+                                  &takedown);
+    } while (err == ASSAY_OK &&
+             !is_signed_by(maker, claim, &takedown.by->team));
+    return err;
+}
+
+static bool is_rewording(struct maker *maker, const struct assay_record *link,
+                         const struct assay_id ends[2])
+{
+    struct assay_publication publication;
+    struct assay_validity_result by;
+    struct assay_id other;
+
+    return assay_joining_relation(link, &ends[0], &other) ==
+               ASSAY_REL_REPLACES &&
+           assay_id_equal(&other, &ends[1]) &&
+           assay_validity_of(maker->validity, link, &by) == ASSAY_OK &&
+           by.state == ASSAY_STANDS &&
+           is_signed_by(maker, &other, &by.authority->team) &&
+           assay_publication_find(store_view_logs(maker->view), maker->validity,
+                                  link, &publication) == ASSAY_OK &&
+           publication.was_public;
+}
+
+/* Adds a wording, and those between it and the first, with their links. */
+static enum assay_err add_wordings(struct maker *maker,
+                                   const struct store_lineage_entry *entries,
+                                   size_t index)
+{
+    enum assay_err err = add_id(maker, &entries[index].id);
+
+    for (size_t at = index; err == ASSAY_OK && at != 0;
+         at = entries[at].from_index) {
+        const struct assay_id ends[2] = {entries[at].id,
+                                         entries[entries[at].from_index].id};
+        struct store_row link;
+        uint64_t lsn = 0;
+
+        do {
+            err = store_refs_next(maker->view, &ends[0], ASSAY_KIND_LINK, &lsn,
+                                  &link);
+        } while (err == ASSAY_OK && !is_rewording(maker, &link.record, ends));
+        if (err == ASSAY_OK) {
+            err = store_lsn_set_add(&maker->records, lsn);
+        }
+        if (err == ASSAY_OK) {
+            err = add_id(maker, &ends[1]);
+        }
+    }
+    return err;
+}
+
+/* Adds the nearest wording that was taken down, which brings its takedown. */
+static enum assay_err add_taken_down(struct maker *maker,
+                                     const struct assay_id *claim)
+{
+    struct store_lineage all;
+    enum assay_err err =
+        store_lineage_find(maker->view, claim, STORE_ALL_WORDINGS, &all);
+
+    if (err == ASSAY_OK) {
+        err = ASSAY_E_NOT_FOUND;
+    }
+    for (size_t i = 0; err == ASSAY_E_NOT_FOUND && i < all.count; i++) {
+        err = find_own_takedown(maker, &all.entries[i].id);
+        if (err == ASSAY_OK) {
+            err = add_wordings(maker, all.entries, i);
+        }
+    }
+    store_lineage_clear(&all);
+    return err;
 }
 
 static enum assay_err gather(struct maker *maker,
@@ -644,6 +730,17 @@ enum assay_err store_prove_contact(struct store_view *view,
         .add_subject = add_contact, .options = &options, .view = view};
 
     return prove(maker, desk, proof_out);
+}
+
+enum assay_err store_prove_takedown(struct store_view *view,
+                                    const struct assay_id *claim,
+                                    struct store_proof *proof_out)
+{
+    const struct store_prove_options options = {0};
+    const struct maker maker = {
+        .add_subject = add_taken_down, .options = &options, .view = view};
+
+    return prove(maker, claim, proof_out);
 }
 
 void store_proof_clear(struct store_proof *proof)

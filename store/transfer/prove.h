@@ -52,6 +52,13 @@ enum assay_err store_prove_contact(struct store_view *view,
                                    const struct assay_id *desk,
                                    struct store_proof *proof_out);
 
+/* Proves only that a claim's own team has taken it down; ASSAY_E_NOT_FOUND if
+ * it has not. It has the bodies that the view gives, so pass a room's. */
+ASSAY_MUST_CHECK
+enum assay_err store_prove_takedown(struct store_view *view,
+                                    const struct assay_id *claim,
+                                    struct store_proof *proof_out);
+
 /* Accepts a zeroed proof. */
 void store_proof_clear(struct store_proof *proof);
 

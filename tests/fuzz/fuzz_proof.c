@@ -66,8 +66,14 @@ static void merge_with_itself(const struct assay_proof *proof)
     ASSAY_CHECK(assay_proof_merge(proof, proof, &file) == ASSAY_OK);
     ASSAY_CHECK(assay_proof_open(assay_buffer_bytes(&file), &merged, NULL) ==
                 ASSAY_OK);
-    ASSAY_CHECK(assay_proof_omissions(proof, merged, &omissions) == ASSAY_OK &&
-                omissions.len == 0);
+    ASSAY_CHECK(assay_proof_omissions(proof, merged, &omissions) == ASSAY_OK);
+    const struct assay_omission *all = (const void *)omissions.data;
+
+    /* A proof can contradict itself only by not heeding its own takedown. */
+    for (size_t i = 0; i < omissions.len / sizeof(*all); i++) {
+        ASSAY_CHECK(all[i].sort == ASSAY_OMITS_TAKEDOWN);
+    }
+    assay_buffer_clear(&omissions);
     assay_proof_free(merged);
     assay_buffer_clear(&file);
 }

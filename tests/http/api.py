@@ -68,6 +68,10 @@ def a_team_has_the_history_of_its_keys(api, team):
     api.get(f"claims/{claim}/revocation", 404)
     run("team", "revoke", "ben", "--nothing-good", "--as=harbor")
     same(b"Forged" in api.get(f"claims/{claim}/revocation"), False)
+    claim = run("claim", "add", "--text", "Private words.", "--as=harbor")
+    api.get(f"claims/{claim}/takedown", 404)
+    run("takedown", claim, "--as=harbor")
+    same(b"Private" in api.get(f"claims/{claim}/takedown"), False)
     run("team", "rotate", "--no-passphrase", "--as=harbor")
     same(team in [one["id"] for one in api.get("teams.json")["teams"]], True)
     grants = api.get(f"teams/{team}/team.json")["grants"]

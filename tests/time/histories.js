@@ -3,19 +3,22 @@
 // Pages and both verifiers agree on a check that was reworded, taken down or
 // blacked out.
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import fs from "node:fs";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 
 import { encode } from "../../web/assets/verify/cbor-write.js";
 import { formatId, idOf } from "../../web/assets/verify/id.js";
 import { secondOpinion } from "../../web/assets/verify/index.js";
 import { KIND, RELATION } from "../../web/assets/verify/kinds.js";
 import { parseRecord } from "../../web/assets/verify/record.js";
+import { ask } from "../../web/assets/verify/view/opinion.js";
 import { launch, newPage, screenshot } from "../browser/harness.js";
 import { checkAt } from "../browser/verify/story.js";
 import { check, scratch, until } from "../driver/index.js";
 import { KEYS, hash, isRecord, map, seal } from "../verify/making.js";
-import { DAY, chainAt, clock, edited, newDesk, proofAt, publish, verified } from "./desks.js";
+import { DAY, chainAt, clock, edited, itemsOf, newDesk, proofAt, publish, verified } from "./desks.js";
 
 const harbor = await newDesk("Harbor");
 const inland = await newDesk("Inland");
@@ -38,14 +41,21 @@ async function shows(claim, headline) {
   return text;
 }
 
-/** What both verifiers say of a proof, once Inland has all of Harbor's records. */
-async function opinionOn(claim, proof) {
+const takedownAt = ({ url }, claim) => fetch(`${url}api/v1/claims/${claim}/takedown`);
+
+function sync() {
   fs.rmSync(join(scratch, "all.assay"), { force: true });
   harbor.run("export", "--all", "-o", "all.assay");
   inland.run("import", "all.assay");
-  const { status, report } = await verified(proof, "--room", inland.url, "--allow-private");
+}
+
+/** What both verifiers say of a proof, once Inland has all of Harbor's records. */
+async function opinionOn(claim, proof, asked = inland) {
+  sync();
+  const { status, report } = await verified(proof, "--room", asked.url, "--allow-private");
   const { left_out: leftOut, taken_down: takenDown } = report.second_opinion;
-  const inBrowser = secondOpinion(Uint8Array.from(proof), [await proofAt(inland, claim)]);
+  const { answer, takedown } = await ask(asked.url, claim);
+  const inBrowser = secondOpinion(Uint8Array.from(proof), [answer, takedown].filter(Boolean));
   const words = (all) => all.map((each) =>
     each.what ?? ((each.is_signed ?? each.isSigned) ? "signed" : "unsigned")).sort();
   const told = words([...leftOut, ...takenDown]);
@@ -82,6 +92,81 @@ await check("a hiding is told, and excuses no missing envelope", async () => {
   assert.equal(await opinionOn(claim, proof), "retraction,unsigned");
   assert.equal(await opinionOn(claim, without(proof, verdict)), "retraction");
   assert.equal(await opinionOn(claim, await proofAt(harbor, claim)), "unsigned");
+});
+
+await check("a takedown beside the words that it covers is exposed", async () => {
+  const { claim, verdict } = publish(harbor.ledger, "The crane fell.");
+  const isVerdict = (item) => isRecord(item) && idOf(parseRecord(...item)) === verdict;
+  const whole = itemsOf(await proofAt(harbor, claim)).find(isVerdict);
+  harbor.run("takedown", verdict);
+  const proof = edited(await proofAt(harbor, claim), (items) =>
+    items.map((item) => (isVerdict(item) ? whole : item)));
+  assert.equal(await opinionOn(claim, proof), "takedown");
+});
+
+await check("a room may hide a review's words, but not that a shown claim was corrected", async () => {
+  const { claim, verdict } = publish(harbor.ledger, "The toll is 50.");
+  const review = harbor.run("verdict", "review", verdict, "--reason", "Timothy says so.");
+  sync();
+  harbor.run("hide", review);
+  assert.match(await shows(claim, "False"), /review/i);
+  const proof = await proofAt(harbor, claim);
+  assert.ok(!Buffer.from(proof).includes("Timothy"));
+  assert.equal(await opinionOn(claim, proof), "");
+  const better = harbor.run("claim", "correct", claim, "--text", "The toll is 5.");
+  sync();
+  harbor.run("hide", (await chainAt(harbor, better)).links[0].record.id);
+  assert.doesNotMatch(await shows(claim, "False – “The toll is 50"), /corrected|reworded/i);
+  assert.equal(await opinionOn(claim, await proofAt(harbor, claim)), "correction");
+  assert.equal(await opinionOn(better, await proofAt(harbor, better)), "");
+});
+
+await check("neither command gives a new text the old rating", async () => {
+  const script = fileURLToPath(new URL("../../web/assets/verify/cli.js", import.meta.url));
+  const { claim } = publish(harbor.ledger, "The fare is 50.");
+  const better = harbor.run("claim", "correct", claim, "--text", "The fare is 5.");
+  const told = async () => (await verified(await proofAt(harbor, better))).text +
+    execFileSync(process.execPath, [script, join(scratch, "some.proof")]);
+  assert.match(await told(), /found: reworded, and not rated again[^]*not rated again\)\n {2}for an earlier wording, false/);
+  harbor.run("verdict", "add", better, "--publish");
+  assert.match(await told(), /found: one team has checked[^]*Standing: single\n {2}false/);
+});
+
+await check("only a verdict's own desk can excuse hiding a correction", async () => {
+  const { claim, verdict } = publish(harbor.ledger, "The lock is shut.");
+  const correction = harbor.run("verdict", "add", claim, "--rating", "true", "--rationale", "Yes.",
+    "--correction", "We erred.", "--publish");
+  const ofInland = async () => opinionOn(claim, await proofAt(inland, claim), harbor);
+  sync();
+  inland.run("takedown", correction);
+  assert.equal(await ofInland(), "correction");
+  inland.run("takedown", verdict);
+  assert.equal(await ofInland(), "unsigned");
+  inland.run("takedown", claim);
+  assert.equal((await takedownAt(inland, claim)).status, 404);
+});
+
+await check("the takedown of a whole check is proved without its words", async () => {
+  const { claim } = publish(harbor.ledger, "Timothy cut the rope.");
+  const proof = await proofAt(harbor, claim);
+  const better = harbor.run("claim", "correct", claim, "--text", "Timothy cut a rope.", "--note", "Timothy.");
+  const newer = await proofAt(harbor, better);
+  sync();
+  harbor.run("takedown", better, "--reason", "Timothy is 9.");
+  assert.equal(await opinionOn(claim, proof), "takedown");
+  assert.equal(await opinionOn(better, newer), "takedown");
+  for (const desk of [harbor, inland]) {
+    const answer = await takedownAt(desk, claim);
+    assert.ok(answer.ok);
+    assert.doesNotMatch(await answer.text(), /Timothy|forum|A post/);
+  }
+  harbor.run("takedown", better, "--undo");
+  assert.equal(await opinionOn(better, newer), "");
+  assert.equal((await takedownAt(inland, claim)).status, 404);
+  inland.run("verdict", "add", claim, "--rating", "true", "--rationale", "Yes.", "--publish");
+  harbor.run("takedown", better);
+  assert.equal(await opinionOn(claim, proof), "takedown");
+  assert.equal(await opinionOn(claim, await proofAt(inland, claim), harbor), "signed");
 });
 
 // A desk that signs here, so that the test chooses every relation and time.
@@ -121,6 +206,7 @@ await check("a signed takedown is told, and one that is ignored is exposed", asy
   const draft = sign("claim", { 1: "A draft." }, { heldFor: far });
   sign("takedown", {}, { on: draft });
   assert.match(await get(`claim/${textOf("claim", draft)}/`), /Page not found/);
+  assert.equal((await takedownAt(harbor, textOf("claim", draft))).status, 404);
 });
 
 await check("black-outs keep the date, the feed's id and what others said", async () => {

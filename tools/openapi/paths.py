@@ -86,6 +86,8 @@ OPERATIONS = [
      "id as_of", ["application/cbor-seq"]),
     ("claims/{id}/revocation", "getRevocation",
      "The proof that a claim's key was revoked", "id", ["application/cbor-seq"]),
+    ("claims/{id}/takedown", "getTakedownProof",
+     "The proof that a claim was taken down", "id", ["application/cbor-seq"]),
     ("verdicts/{id}/claimreview.json", "getClaimReview",
      "A current verdict as ClaimReview", "id", REVIEW),
     ("teams.json", "listTeams", "The teams whose verdicts the room shows",

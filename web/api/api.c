@@ -27,6 +27,7 @@ static const struct route routes[] = {
     {V1 "claims/{}/chain.json", ASSAY_ID_CLAIM, web_api_chain},
     {V1 "claims/{}/proof", ASSAY_ID_CLAIM, web_api_proof},
     {V1 "claims/{}/revocation", ASSAY_ID_CLAIM, web_api_revocation},
+    {V1 "claims/{}/takedown", ASSAY_ID_CLAIM, web_api_takedown_proof},
     {V1 "verdicts/{}/claimreview.json", ASSAY_ID_VERDICT, web_api_review},
     {V1 "teams.json", ASSAY_ID_RECORD, web_api_teams},
     {V1 "teams/{}/team.json", ASSAY_ID_TEAM, web_api_team},

@@ -9,6 +9,7 @@
 #include "store/public/visibility.h"
 #include "store/refs.h"
 #include "store/transfer/prove.h"
+#include "takedowns.h"
 
 /* Bytes of saved pages that one proof may have to read, 256 MiB. Later quotes
  * come without a passage. */
@@ -129,6 +130,10 @@ static bool belongs(void *context, const struct store_row *row)
     case ASSAY_KIND_ENDORSE:
     case ASSAY_KIND_RETRACT:
         return is_on_own(making, &row->record);
+    case ASSAY_KIND_CHALLENGE:
+        return assay_record_about(&row->record, ASSAY_REL_REVIEWS) != NULL &&
+               is_on_own(making, &row->record) &&
+               was_for_readers(making, &row->record);
     case ASSAY_KIND_VERDICT:
         return was_for_readers(making, &row->record) ||
                takes_back(making, &row->record);
@@ -321,4 +326,26 @@ enum assay_err web_proof_make_revocation(struct web_visit *visit,
 
     return make(&(struct making){.visit = visit}, claim, has_fallen, &options,
                 out);
+}
+
+enum assay_err web_proof_make_takedown(struct web_visit *visit,
+                                       const struct assay_id *claim,
+                                       struct assay_buffer *out)
+{
+    struct store_takedown takedown;
+    struct store_proof proof = {0};
+    enum assay_err err = web_takedowns_find(visit, claim, &takedown);
+
+    if (err == ASSAY_OK) {
+        err = store_prove_takedown(visit->view, claim, &proof);
+    }
+    if (web_visit_err(visit) != ASSAY_OK) {
+        err = web_visit_err(visit);
+    }
+    if (err == ASSAY_OK) {
+        assay_buffer_add(out, (struct assay_bytes){proof.bytes, proof.len});
+        err = assay_buffer_err(out);
+    }
+    store_proof_clear(&proof);
+    return err;
 }

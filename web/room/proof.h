@@ -25,4 +25,11 @@ enum assay_err web_proof_make_revocation(struct web_visit *visit,
                                          const struct assay_id *claim,
                                          struct assay_buffer *out);
 
+/* The same for a claim that its own team has taken down: envelopes, and no
+ * words of the check. */
+ASSAY_MUST_CHECK
+enum assay_err web_proof_make_takedown(struct web_visit *visit,
+                                       const struct assay_id *claim,
+                                       struct assay_buffer *out);
+
 #endif

@@ -96,6 +96,33 @@ enum assay_err web_takedowns_end(struct web_takedowns *takedowns)
     return takedowns->unhidden.err;
 }
 
+enum assay_err web_takedowns_find(struct web_visit *visit,
+                                  const struct assay_id *claim,
+                                  struct store_takedown *takedown_out)
+{
+    struct store_visibility *room = visit->visibility;
+    struct store_visibility uncovered = {.ledger = room->ledger,
+                                         .view = room->view,
+                                         .team = room->team,
+                                         .ignores_covers = true};
+    struct store_cover cover;
+    struct store_row row;
+    enum assay_err err = store_view_by_id(room->view, claim, &row);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    if (row.record.payload.kind == ASSAY_KIND_CLAIM &&
+        store_cover_find(room, &row.record, &cover) && cover.is_taken_down &&
+        store_visibility_shows(&uncovered, &row.record)) {
+        *takedown_out = cover.takedown;
+    } else {
+        err = uncovered.err == ASSAY_OK ? ASSAY_E_NOT_FOUND : uncovered.err;
+    }
+    store_visibility_clear(&uncovered);
+    return err;
+}
+
 enum assay_err web_takedowns_version(struct web_visit *visit,
                                      uint64_t *version_out)
 {

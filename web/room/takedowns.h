@@ -6,6 +6,7 @@
 #ifndef ASSAY_WEB_ROOM_TAKEDOWNS_H
 #define ASSAY_WEB_ROOM_TAKEDOWNS_H
 
+#include "store/public/takedown.h"
 #include "store/public/visibility.h"
 #include "visit.h"
 
@@ -33,6 +34,13 @@ const char *web_takedowns_word(struct web_takedowns *takedowns,
 /* Returns the first failure since the beginning. */
 ASSAY_MUST_CHECK
 enum assay_err web_takedowns_end(struct web_takedowns *takedowns);
+
+/* Finds the takedown without which the room would show a claim.
+ * ASSAY_E_NOT_FOUND for any other id, such as a draft's. */
+ASSAY_MUST_CHECK
+enum assay_err web_takedowns_find(struct web_visit *visit,
+                                  const struct assay_id *claim,
+                                  struct store_takedown *takedown_out);
 
 /* A number that changes whenever a decision is made, is undone or falls. */
 ASSAY_MUST_CHECK

@@ -56,6 +56,29 @@ function* describeWitnesses({ witnessed, histories }) {
   yield* histories.map((id) => `Two histories: ${id}`);
 }
 
+/**
+ * A rating of an earlier text is no finding about today's.
+ * @param {import("./index.js").Chain} chain
+ */
+function* describeFinding(chain) {
+  const { standing, outdatedVerdicts, reasonsForNone } = chain.headline;
+  const isReplaced = reasonsForNone.includes("replaced");
+  if (isReplaced) {
+    yield "Its desk has reworded this claim since.";
+    yield `Standing: ${chain.joint.standing}`;
+  } else if (standing === "none" && outdatedVerdicts.length > 0) {
+    yield "Standing: none (reworded, not rated again)";
+  } else {
+    yield `Standing: ${standing}`;
+  }
+  for (const { id, body, team } of countedVerdicts(chain)) {
+    const current = isReplaced ? "for the new wording, " : "";
+    const scope =
+      outdatedVerdicts.includes(id) ? "for an earlier wording, " : current;
+    yield `  ${scope}${body?.rating}: ${oneLine(team?.name)}\n    ${team?.id}`;
+  }
+}
+
 /** @param {import("./index.js").Report} report */
 function* describe({ ok, problems, chain }) {
   const file = new URL("cli.json", import.meta.url);
@@ -65,10 +88,7 @@ function* describe({ ok, problems, chain }) {
     const counts = claim?.state === "stands" &&
       (!claim.isRetracted || claim.isBlackedOut);
     yield `Claim${counts ? "" : " (withdrawn)"}: ${oneLine(claim?.body?.text)}`;
-    yield `Standing: ${chain.joint.standing}`;
-    for (const { body, team } of countedVerdicts(chain)) {
-      yield `  ${body?.rating}: ${oneLine(team?.name)}\n    ${team?.id}`;
-    }
+    yield* describeFinding(chain);
     yield* describeWitnesses(chain);
     yield `All ${chain.records.length} signatures are valid.`;
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // What a room's headline says of a claim, before it is put into words.
+import { idOf } from "./id.js";
 import { KIND, RATING_SIDES, RELATION } from "./kinds.js";
 import { named } from "./payload.js";
 import { subjectOf } from "./rules/counting.js";
@@ -114,6 +115,8 @@ export function headlineOf(rules, joint) {
     ownWords: fitting
       .filter((verdict) => !basisOf(rules, verdict)?.isRepeat)
       .flatMap((verdict) => wordOf(rules, verdict) ?? []),
+    outdatedVerdicts: joint.verdicts
+      .filter((verdict) => outdated.has(subjectOf(verdict) ?? "")).map(idOf),
     reasonsForNone: reasonsForNone(rules, joint),
   };
 }

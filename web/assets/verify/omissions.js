@@ -3,12 +3,13 @@
 // Compares a check's history in one proof with that in all proofs together
 // (records.md, 14.5). As protocol/proof/second_opinion.c.
 import { idOf } from "./id.js";
-import { KIND, RELATION } from "./kinds.js";
+import { KIND, RELATION, isAuthorityKind } from "./kinds.js";
 import { named } from "./payload.js";
 import { blacksOut, subjectOf } from "./rules/counting.js";
 import { joinedClaims } from "./rules/joining.js";
 import { profileOf } from "./rules/names.js";
 import { originalOf, wasPublic } from "./rules/publication.js";
+import { isInForce, isTakenDown, wordingsOf } from "./rules/takedowns.js";
 
 /** @import { SignedRecord } from "./record.js" */
 /** @import { Rules } from "./rules/counting.js" */
@@ -51,16 +52,16 @@ function endsGrant({ first, all }, ending) {
 
 /** @type {(pair: Pair, link: SignedRecord) => boolean} */
 function rewords({ first, all, claims }, link) {
-  const old = find(all, named(link, RELATION.replaces)[0]);
+  const old = find(first, named(link, RELATION.replaces)[0]);
   const better = find(all, subjectOf(link));
-  if (!old || !better || !claims.has(old.id)) {
+  if (!old?.body || !better || !claims.has(old.id)) {
     return false;
   }
   const both = [link, better];
   return !both.every(({ id }) => find(first, id)) &&
     both.every((each) => wasPublic(all, each) && !all.isRetracted(each)) &&
     all.isSameTeam(link, old) && all.isAccepted(link) &&
-    !originalOf(all, better);
+    !originalOf(all, better) && !isTakenDown(all, link);
 }
 
 /** @type {(pair: Pair, mark: SignedRecord) => boolean} */
@@ -70,27 +71,26 @@ function reviews({ first, all }, mark) {
     !first.isUnderReview(shown) && all.reviewOf(shown) === mark;
 }
 
-/** @type {(rules: Rules, decision: SignedRecord) => boolean} */
-const isInForce = (rules, decision) =>
-  rules.isUpheld(decision) && rules.authorOf(decision)?.role === "editor";
+/** @type {(wordings: Set<string>, record: SignedRecord) => boolean} */
+function isCovered(wordings, record) {
+  if (wordings.has(record.id)) {
+    return !isAuthorityKind(record.kind);
+  }
+  return (record.kind === KIND.verdict || record.kind === KIND.source) &&
+    wordings.has(subjectOf(record) ?? "");
+}
 
 /** @type {(pair: Pair, takedown: SignedRecord) => boolean} */
 function takesDown({ first, all }, takedown) {
-  const shown = find(first, subjectOf(takedown));
-  return !!shown?.body && !find(first, takedown.id) &&
-    all.isSameTeam(takedown, shown) && isInForce(all, takedown);
+  const wordings = wordingsOf(all, subjectOf(takedown));
+  return isInForce(all, takedown) && [...first.proof.records.values()]
+    .filter((shown) => shown.body && isCovered(wordings, shown))
+    .some((shown) => all.isSameTeam(takedown, shown));
 }
 
 /** @type {(pair: Pair, verdict: SignedRecord) => boolean} */
-const isTakenDown = ({ first, all }, verdict) =>
-  [verdict.id, subjectOf(verdict) ?? ""]
-    .flatMap((id) => all.repliesTo(id, KIND.takedown))
-    .filter((takedown) => find(first, all.authorOf(takedown)?.team.id))
-    .some((takedown) => isInForce(all, takedown));
-
-/** @type {(pair: Pair, verdict: SignedRecord) => boolean} */
 const isDeclared = (pair, verdict) =>
-  pair.first.withheld.has(verdict.id) || isTakenDown(pair, verdict);
+  pair.first.withheld.has(verdict.id) || isTakenDown(pair.all, verdict);
 
 /** @type {(rules: Rules, id: string) => boolean} */
 function hasEffect(rules, id) {
@@ -107,7 +107,8 @@ function hasEffect(rules, id) {
 function isExcused(pair, verdict, corrects) {
   const shown = find(pair.first, verdict.id);
   return !!shown && !shown.body && wasPublic(pair.first, shown) &&
-    (isTakenDown(pair, verdict) || (isDeclared(pair, verdict) && !corrects) ||
+    (isTakenDown(pair.all, verdict) ||
+      (isDeclared(pair, verdict) && !corrects) ||
       pair.first.correctionsOf(shown).length > 0);
 }
 
@@ -177,7 +178,7 @@ function isWithheld(pair, record) {
 /** @type {(pair: Pair, verdict: SignedRecord) => boolean} */
 function isSigned(pair, verdict) {
   const retraction = pair.all.retractionOf(verdict);
-  return isTakenDown(pair, verdict) ||
+  return isTakenDown(pair.all, verdict) ||
     (!!retraction && named(retraction, RELATION.erases).includes(verdict.id));
 }
 

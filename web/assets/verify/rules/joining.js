@@ -17,17 +17,16 @@ const isInForce = (rules, record) =>
     (record.kind === KIND.claim && rules.isBlackedOut(record)));
 
 /**
- * The links of a claim that count, each with the claim at its other end.
+ * The well-formed links of a claim, each with the claim at its other end.
  * @param {Rules} rules
  * @param {string} claim
  * @param {(number | bigint)[]} relations
  */
-function linksOf(rules, claim, relations) {
+export function edgesOf(rules, claim, relations) {
   return rules.naming(claim, KIND.link).flatMap((link) => {
     const from = named(link, on);
     const to = link.about.filter(({ relation }) => isLink(relation));
-    const counts = rules.isAccepted(link) && isInForce(rules, link);
-    if (from.length !== 1 || to.length !== 1 || !counts) {
+    if (from.length !== 1 || to.length !== 1) {
       return [];
     }
     const ends = [from[0], to[0].id].filter((id) => id !== claim);
@@ -36,6 +35,13 @@ function linksOf(rules, claim, relations) {
     return isWanted && other?.kind === KIND.claim ? [{ link, other }] : [];
   });
 }
+
+/**
+ * Those of them that count.
+ * @type {typeof edgesOf}
+ */
+const linksOf = (rules, claim, relations) => edgesOf(rules, claim, relations)
+  .filter(({ link }) => rules.isAccepted(link) && isInForce(rules, link));
 
 /**
  * The joined claims, the given one first, each with the claim that replaces it.

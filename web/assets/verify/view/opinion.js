@@ -2,7 +2,8 @@
 //
 // The button that asks other rooms for a second opinion, and their answer.
 import { roomsOf, secondOpinion } from "../opinion.js";
-import { PROOF_MAX } from "../proof.js";
+import { PROOF_MAX, readProof } from "../proof.js";
+import { unlessRefused } from "../refusal.js";
 import { download } from "./download.js";
 import { element, findingWords, isolated } from "./words.js";
 
@@ -16,15 +17,32 @@ const hostOf = (room) => room.split("/")[2];
 /** @type {(text: string, look?: string) => Element} */
 const line = (text, look = "") => element("p", { class: look }, text);
 
-/** @type {(root: string, claim: string) => Promise<Uint8Array | string>} */
-async function ask(root, claim) {
+/** @param {Uint8Array} proof */
+const lacksClaimText = (proof) => unlessRefused(() => {
+  const { claim, records } = readProof(proof);
+  return !records.get(claim)?.body;
+});
+
+/**
+ * Another desk's verdict keeps the page of a claim that was taken down, and
+ * that page's proof may lack the takedown of another wording.
+ * @type {(root: string, claim: string) =>
+ *   Promise<{answer: Uint8Array | string, takedown?: Uint8Array}>}
+ */
+export async function ask(root, claim) {
   /** @param {string} what */
   const get = (what) =>
     download(`${root}api/v1/claims/${claim}/${what}`, PROOF_MAX, PATIENCE_MS);
   try {
-    return await get("proof") ?? await get("revocation") ?? "no-claim";
+    const proof = await get("proof");
+    if (proof && lacksClaimText(proof)) {
+      const takedown = await get("takedown").catch(() => undefined);
+      return { answer: proof, takedown };
+    }
+    const answer = proof ?? await get("revocation") ?? await get("takedown");
+    return { answer: answer ?? "no-claim" };
   } catch {
-    return "unreachable";
+    return { answer: "unreachable" };
   }
 }
 
@@ -92,9 +110,12 @@ export function offerOpinion(say, proof, claim, alarm) {
   button.onclick = async () => {
     told.replaceChildren(
       element("progress", { "aria-label": say("result.busy") }));
-    const answers = await Promise.all(rooms.map((room) => ask(room, claim)));
-    const opinion = secondOpinion(proof, answers.map((answer) =>
-      (typeof answer === "string" ? new Uint8Array() : answer)));
+    const asked = await Promise.all(rooms.map((room) => ask(room, claim)));
+    const answers = asked.map(({ answer }) => answer);
+    const files = answers.map((answer) =>
+      (typeof answer === "string" ? new Uint8Array() : answer));
+    const takedowns = asked.flatMap(({ takedown }) => takedown ?? []);
+    const opinion = secondOpinion(proof, [...files, ...takedowns]);
     told.replaceChildren(
       ...tellRooms(say, rooms, answers, opinion), ...tellResult(say, opinion));
     if (opinion.leftOut.length > 0) {

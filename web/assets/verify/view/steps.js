@@ -56,10 +56,12 @@ function tellQuotes(say, { quotes, captures }) {
 function tellFinding(say, chain) {
   const counted = countedVerdicts(chain).map((entry) => {
     const count = entry.verdict?.signoffs ?? 0;
+    const isOutdated = chain.headline.outdatedVerdicts.includes(entry.id);
     return [
       `${deskOf(say, entry)}: ${isolated(ratingWord(say, entry))}`,
       ...(count > 0 ? [say("did.approved", { count })] : []),
       ...(entry.verdict?.isUnderReview ? [say("did.review")] : []),
+      ...(isOutdated ? [say("verdict.earlier")] : []),
     ].join(" · ");
   });
   const verdicts = chain.records.filter(({ verdict, isBlackedOut }) =>
