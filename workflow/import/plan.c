@@ -97,9 +97,14 @@ static void compare(struct import_job *job, struct store_view *view,
     const bool is_stale = import_reasons_have_stale_headline(job, entry);
     const bool is_unrated =
         known->is_reworded && rates_new_text(job, view, entry);
+    const bool is_same = !change.of_claim && !change.of_finding;
 
-    if (!change.of_claim && !change.of_finding && !is_unrated) {
+    if (is_same && !is_unrated) {
         set_status(entry, IMPORT_ROW_STATUS_HERE, what_force_adds(&change));
+    } else if (is_same && job->held.item.review.is_open) {
+        set_status(entry, IMPORT_ROW_STATUS_KEPT_OUT,
+                   "The verdict is under review. To keep it for the new text, "
+                   "end the review first.");
     } else if (known->is_verdict && !entry->check.is_verdict) {
         set_status(entry, IMPORT_ROW_STATUS_KEPT_OUT,
                    "The check differs from your desk's verdict here. To change "

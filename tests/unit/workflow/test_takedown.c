@@ -500,6 +500,8 @@ static void a_verdict_under_review_is_not_signed_again(void **state)
 
     assert_int_equal(DESK_TRY(desk, "verdict", "add", later.text), CLI_REFUSED);
     ASSERT_CONTAINS(desk->messages, "under review");
+    assert_string_equal(
+        desk_import(desk, ROW("A bus was stolen.", ARTICLE), OWN), "kept-out");
     DESK_RUN(desk, "retract", mark.text, "--reason", "It stands.");
     DESK_RUN(desk, "verdict", "add", later.text);
 }
