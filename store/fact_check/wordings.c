@@ -140,6 +140,15 @@ bool store_wordings_is_dropped_later(const struct store_chain *whole)
     return false;
 }
 
+/* After a move or a restore, records have arrived in another order. */
+static bool is_older(const struct store_row *a, const struct store_row *b)
+{
+    if (a->record.payload.time_s != b->record.payload.time_s) {
+        return a->record.payload.time_s < b->record.payload.time_s;
+    }
+    return a->lsn < b->lsn;
+}
+
 const struct store_chain *store_wordings_first(const struct store_chain *whole,
                                                const struct store_chain *claim)
 {
@@ -151,7 +160,7 @@ const struct store_chain *store_wordings_first(const struct store_chain *whole,
 
         if (other->is_replaced && !other->item.is_waiting &&
             store_wordings_current(whole, other) == current &&
-            (first == current || other->item.row->lsn < first->item.row->lsn)) {
+            (first == current || is_older(other->item.row, first->item.row))) {
             first = other;
         }
     }

@@ -62,6 +62,7 @@ RARE = {
         "add, approve, take_down, steal, show_again, hide editor node, erase, judge, drop desk",
     "a hidden correction is exposed":
         "take_in, judge root 10, hide_verdict 10, second_opinion",
+    "a feed keeps its ids in a move": "take_in editor, take_in root, take_in checker, move",
     "an expelled desk stays out":
         "add, approve, ally, part, partner_judges 20, answer, back_up, ally, add, restore",
     "a move keeps hours, hidings and imports": """

@@ -85,9 +85,11 @@ class Machine(Ledger):
         return json.loads(self.run("--json", *words, **more))
 
     def version(self):
-        """Each write changes one of LMDB's first two pages."""
-        with open(self.path / "db/data.mdb", "rb") as file:
-            return file.read(2 * os.sysconf("SC_PAGESIZE"))
+        """Each write changes one of LMDB's first two pages. Readers get it a
+        moment later, when its number is in the head of the lock file."""
+        with (open(self.path / "db/data.mdb", "rb") as data,
+              open(self.path / "db/lock.mdb", "rb") as lock):
+            return data.read(2 * os.sysconf("SC_PAGESIZE")) + lock.read(16)
 
     def undisturbed(self, look):
         """Repeats look() if the node wrote meanwhile, as it does for a receipt."""
@@ -122,6 +124,10 @@ class Machine(Ledger):
 
     def get(self, path):
         return self.fetch(path).decode(errors="replace")
+
+
+def is_erased(record):
+    return record["state"]["body"] == "erased"
 
 
 def lacks(ours, theirs, gets_drafts):
@@ -280,13 +286,16 @@ class World:
                 return False
             return self.is_inside(machine) and record["speaker"]["team"] == self.team
 
+        def is_late_note(record):
+            """A new node also erases the notes that were written after an erasure."""
+            return machine is self.laptop and record["kind"] == "note" and is_erased(record)
+
         ours, theirs = machine.records(), self.server.records()
         found = lacks(ours, theirs, gets_drafts) + lacks(theirs, ours, gets_drafts)
         if not found and self.has_hidings and self.is_inside(machine):
             found = list(machine.hidden() ^ self.server.hidden()) + [
                 id for id in ours.keys() & theirs.keys()
-                if (ours[id]["state"]["body"] == "erased") !=
-                (theirs[id]["state"]["body"] == "erased")]
+                if is_erased(ours[id]) != is_erased(theirs[id]) and not is_late_note(ours[id])]
         return found and [machine.name, *found]
 
     def settle(self, *more, hurries=True):

@@ -115,8 +115,11 @@ def reword(turn, check):
 
 @action(1, fits=lambda check: check.current() is not check.wordings[-1], commands="publish")
 def publish(turn, check):
-    """A new wording that has waited."""
+    """A new wording that has waited. One with a verdict goes out when that is approved."""
     wording = check.wordings[-1]
+    if check.pending and check.pending.wording is wording:
+        approve(turn, check)
+        return
     if turn.is_editor:
         clear_hour(turn, check)
     if turn.attempt(turn.is_editor, ["publish", wording.id], ["publish", wording.id],
