@@ -309,6 +309,14 @@ def references_linked_claims_and_old_ids(folder, _):
     desk.refuses("If you meant the copy", "retract", verdict, "--reason", "No.", code=1)
 
 
+def the_source_of_a_page_is_searched(folder, _):
+    desk = new_desk(folder)
+    page = desk.run("capture", desk.write("post.html", "<p>A bus.<!-- Zora Quill -->"))
+    claim = desk.run("claim", "add", "--text", "Zora Quill took it.", "--capture", page)
+    desk.run("blackout", claim, *NAME)
+    same(desk.state(page)["body"], "erased")
+
+
 def publishing_warns(folder, _):
     desk = staffed_desk(folder)
     claim, _ = published(desk, "Zora Quill took the bus.", "false")
@@ -346,5 +354,6 @@ main([
     the_same_blackout_on_two_nodes_keeps_the_check,
     two_blackouts_do_not_undo_each_other,
     references_linked_claims_and_old_ids,
+    the_source_of_a_page_is_searched,
     publishing_warns,
 ])

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A checker signs with a released program, which lets anybody publish."""
 
-from driver import RELEASED, TODAY, check, found_in, main, new_ledger, same
+from driver import RELEASED, TODAY, Clock, Ledger, check, found_in, main, new_ledger, same
 from publishing.drafts import (new_reader, ratings_of, staffed_desk, waiting_in,
                                write_claim, write_verdict)
 from publishing.rights import needs_editor, published, site_of, title_of
@@ -72,7 +72,24 @@ def what_was_published_before_the_upgrade_stays(folder, _):
     same(title_of(desk, pier), before)
 
 
+def a_date_before_the_grant_frees_nothing(folder, _):
+    clock = Clock(folder)
+    clock.set(-86400)
+    desk = Ledger(folder, env=clock.env).init()
+    desk.new_team("Harbor", "--signoffs", "1")
+    desk.run("team", "profile", "--hold", "no")
+    verdict = desk.add_verdict(desk.add_claim("The pier sinks."), "false", "It stands.")
+    clock.set(86400)
+    desk.run("team", "profile", "--hold", "yes")
+    desk.add_member("ben", "checker", by="harbor")
+    laptop = laptop_of(desk)
+    laptop.run("challenge", verdict, "--reason", "Wombat")
+    desk.run("import", laptop.export())
+    same(found_in(site_of(desk), {"Wombat", "It stands."}), {"It stands."})
+
+
 main([
+    a_date_before_the_grant_frees_nothing,
     every_ledger_takes_the_records_for_drafts,
     a_publication_wins_over_a_discard_in_either_order,
     what_was_published_before_the_upgrade_stays,

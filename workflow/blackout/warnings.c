@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "warnings.h"
 
+#include "../publish/articles.h"
 #include "formats/quote/matches.h"
 #include "formats/quote/phone.h"
 #include "formats/quote/phrases.h"
@@ -14,7 +15,6 @@
 #include "store/log.h"
 #include "store/refs.h"
 #include "system/array.h"
-#include "workflow/publish/articles.h"
 
 /* Nobody reads more. */
 #define WARNINGS_MAX 20

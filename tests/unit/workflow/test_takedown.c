@@ -5,6 +5,7 @@
 
 #include "cli/erasing.h"
 #include "store/desk/decision.h"
+#include "store/desk/node_rights.h"
 #include "store/public/cover.h"
 #include "store/write/erase_aside.h"
 
@@ -88,6 +89,8 @@ static void a_takedown_covers_all_wordings_until_it_is_undone(void **state)
     ASSERT_CONTAINS(desk->out, "would be taken down");
     assert_true(is_readable(desk, check.verdict));
     DESK_RUN(desk, "takedown", last.text);
+    assert_false(is_readable(desk, check.claim));
+    assert_false(is_readable(desk, check.verdict));
     DESK_RUN(desk, "takedown", check.claim.text);
     for (int i = 0; i < 66; i++) {
         last = reword(desk, last);
@@ -419,7 +422,8 @@ static void writing_the_article_anew_gives_a_warning(void **state)
     ASSERT_CONTAINS(desk->messages, "the article of a check");
 }
 
-static void hear_erasure(struct desk *desk, struct desk_id record)
+static void send_erasure(struct desk *desk, struct desk_id team,
+                         struct desk_id record)
 {
     const struct assay_key node = {{7}};
     const struct store_decision erasure = {.sort = STORE_DECISION_ERASED,
@@ -430,11 +434,55 @@ static void hear_erasure(struct desk *desk, struct desk_id record)
 
     (void)desk_context(desk);
     store_decision_add(&piece, &erasure);
-    assert_int_equal(
-        store_decisions_merge_from(desk->ledger, &desk->team.id, &node,
-                                   assay_buffer_bytes(&piece), desk->now_s),
-        ASSAY_OK);
+    assert_int_equal(store_decisions_merge_from(desk->ledger, &team.id, &node,
+                                                assay_buffer_bytes(&piece),
+                                                desk->now_s),
+                     ASSAY_OK);
     assay_buffer_clear(&piece);
+}
+
+static void only_a_node_that_an_editor_added_decides(void **state)
+{
+    static const char *const roles[] = {"checker", "archivist", "editor"};
+    struct desk *desk = *state;
+    char text[ASSAY_ID_TEXT_MAX];
+
+    for (size_t i = 0; i < sizeof(roles) / sizeof(*roles); i++) {
+        const struct desk_id key = admit(desk, roles[i]);
+        const bool is_editor = strcmp(roles[i], "editor") == 0;
+        struct assay_key node;
+
+        memcpy(node.bytes, key.id.hash, sizeof(node.bytes));
+        assay_id_format(ASSAY_ID_NODE, node.bytes, text);
+        desk->as = roles[i];
+        DESK_RUN(desk, "desk", "add", text);
+        desk->as = "root";
+        assert_int_equal(
+            store_node_right_in(desk_view(desk), &desk->team.id, &node),
+            is_editor ? STORE_NODE_DECIDES : STORE_NODE_FOLLOWS);
+    }
+}
+
+static void an_erasure_that_comes_before_its_record_lies_aside(void **state)
+{
+    struct desk *desk = *state;
+    struct desk *host = desk_other(desk);
+    const struct desk_id key = DESK_RUN(host, "key", "new", "--name", "ann", "--no-passphrase");
+
+    DESK_RUN(desk, "team", "member", key.text, "--name", "Ann", "--role", "checker");
+    send_all(desk, host);
+    const struct check check = write_check(desk);
+
+    send_erasure(host, desk->team, check.claim);
+    send_all(desk, host);
+    cli_erasing_finish(desk_context(host));
+    assert_null(desk_body(host, check.claim).data);
+    assert_true(store_erase_aside_has(host->ledger, &check.claim.id));
+}
+
+static void hear_erasure(struct desk *desk, struct desk_id record)
+{
+    send_erasure(desk, desk->team, record);
     assert_null(desk_body(desk, record).data);
 }
 
@@ -530,6 +578,8 @@ int main(void)
         DESK_TEST(a_retraction_keeps_its_article_out_of_other_ledgers),
         DESK_TEST(erasing_an_import_takes_its_corrections_along),
         DESK_TEST(another_nodes_erasure_lies_aside_from_its_arrival),
+        DESK_TEST(only_a_node_that_an_editor_added_decides),
+        DESK_TEST(an_erasure_that_comes_before_its_record_lies_aside),
         DESK_TEST(the_operator_ends_the_time_aside),
     };
 
