@@ -2,8 +2,9 @@
 # What the store uses is built into the store's library, so that programs which
 # use the store have nothing more to link.
 add_library(assay_files OBJECT
-  arena.c array.c aside.c files.c listing.c lock.c tree.c user.c)
-set_source_files_properties(user.c PROPERTIES COMPILE_DEFINITIONS _GNU_SOURCE)
+  arena.c array.c aside.c files.c listing.c lock.c temporary.c tree.c user.c)
+set_source_files_properties(temporary.c user.c
+  PROPERTIES COMPILE_DEFINITIONS _GNU_SOURCE)
 target_link_libraries(assay_files PRIVATE assay_options assay_protocol)
 if(NOT ASSAY_PROGRAMS)
   return()
@@ -11,6 +12,6 @@ endif()
 
 add_library(assay_system STATIC
   http.c http_transfer.c libcurl.c library.c process.c program.c proxy.c
-  sandbox.c temporary.c)
+  sandbox.c)
 target_compile_definitions(assay_system PRIVATE _GNU_SOURCE)
 target_link_libraries(assay_system PRIVATE assay_options PUBLIC assay_store)

@@ -467,10 +467,14 @@ static void an_erasure_that_comes_before_its_record_lies_aside(void **state)
 {
     struct desk *desk = *state;
     struct desk *host = desk_other(desk);
-    const struct desk_id key = DESK_RUN(host, "key", "new", "--name", "ann", "--no-passphrase");
+    const struct desk_id key =
+        DESK_RUN(host, "key", "new", "--name", "ann", "--no-passphrase");
 
-    DESK_RUN(desk, "team", "member", key.text, "--name", "Ann", "--role", "checker");
+    DESK_RUN(desk, "team", "member", key.text, "--name", "Ann", "--role",
+             "checker");
     send_all(desk, host);
+    host->as = "ann";
+    DESK_RUN(host, "desk", "add");
     const struct check check = write_check(desk);
 
     send_erasure(host, desk->team, check.claim);
