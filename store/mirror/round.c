@@ -24,6 +24,8 @@ void store_mirror_forget(struct store_mirror *mirror)
 
 /* --- Wants */
 
+/* Two servers can have got their last row at once, as at the end of a move. So
+ * a mirror that has rows first asks about its oldest. */
 static enum assay_err want_state(struct store_mirror *mirror,
                                  struct store_view *view,
                                  struct assay_cbor_writer *want)
@@ -31,11 +33,17 @@ static enum assay_err want_state(struct store_mirror *mirror,
     struct store_row row = {.lsn = 0};
 
     mirror->own_lsn = store_view_last_lsn(view);
-    const enum assay_err err =
-        mirror->own_lsn == 0 ? ASSAY_OK
-                             : store_view_by_lsn(view, mirror->own_lsn, &row);
+    mirror->has_same_origin |= mirror->own_lsn == 0;
+    uint64_t lsn = mirror->own_lsn;
+    enum assay_err err = ASSAY_OK;
 
-    assay_cbor_write_uint(want, mirror->own_lsn);
+    if (!mirror->has_same_origin) {
+        err = store_view_next(view, 0, &row);
+        lsn = row.lsn;
+    } else if (lsn != 0) {
+        err = store_view_by_lsn(view, lsn, &row);
+    }
+    assay_cbor_write_uint(want, lsn);
     assay_cbor_write_uint(want, row.received_s);
     assay_cbor_write_bytes(
         want, (struct assay_bytes){row.record.id.hash, ASSAY_ID_SIZE});
@@ -240,6 +248,11 @@ enum assay_err store_mirror_take(struct store_mirror *mirror,
     }
     if (err != ASSAY_OK) {
         return err;
+    }
+    if (fits && mirror->list == STORE_MIRROR_STATE &&
+        !mirror->has_same_origin) {
+        mirror->has_same_origin = true;
+        return ASSAY_OK;
     }
     return fits ? end_list(mirror, outcome_out) : diverge(mirror, outcome_out);
 }

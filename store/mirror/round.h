@@ -34,6 +34,7 @@ struct store_mirror {
 
     struct store_mirror_state theirs;
     struct store_mirror_state copied; /* By the last round. */
+    bool has_same_origin; /* Its oldest row is the first node's, too. */
     bool has_copied;
     bool has_new_rows;
     uint64_t own_lsn;   /* When the round began. */

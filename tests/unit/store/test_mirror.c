@@ -127,9 +127,32 @@ static void an_entry_that_is_no_choice_is_refused(void **state)
     expect_recovery(fixture);
 }
 
+static void another_ledger_with_the_same_last_row_is_noticed(void **state)
+{
+    struct fixture *fixture = *state;
+
+    expect_recovery(fixture);
+    test_ledger_remove(&fixture->first);
+    test_ledger_make(&fixture->first);
+    for (size_t i = 0; i < 2; i++) {
+        struct store_batch *batch =
+            test_ledger_begin(&fixture->first, TEST_NOW_S - 1 + i);
+
+        assert_int_equal(test_ledger_put_item(batch, fixture->history, i),
+                         ASSAY_OK);
+        test_ledger_commit(batch);
+    }
+    go_to(fixture, STORE_MIRROR_STATE);
+    assert_int_equal(take(fixture, fixture->piece, ask(fixture)), ASSAY_OK);
+    assert_int_equal(fixture->outcome, STORE_MIRROR_DIVERGED);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(
+            another_ledger_with_the_same_last_row_is_noticed, set_up,
+            tear_down),
         cmocka_unit_test_setup_teardown(a_cut_state_is_refused, set_up,
                                         tear_down),
         cmocka_unit_test_setup_teardown(a_forged_or_cut_row_is_refused, set_up,
