@@ -25,7 +25,6 @@ static bool is_ok(const struct comparison *comparison, enum assay_err err)
     return store_visibility_is_ok(comparison->visibility, err);
 }
 
-/* A still or a cropped picture also has an original. */
 static bool was_blacked_out(const struct comparison *comparison)
 {
     struct store_row row;
@@ -68,6 +67,19 @@ static bool is_rival(const struct comparison *comparison,
            !has_same_bars(copy->body, other->body);
 }
 
+static bool is_withdrawn(const struct comparison *comparison,
+                         const struct assay_record *record,
+                         const struct assay_authority *by)
+{
+    struct assay_record retraction;
+
+    return is_ok(comparison,
+                 assay_retraction_find(
+                     store_view_logs(comparison->visibility->view),
+                     comparison->validity, record, by, &retraction)) &&
+           !assay_retraction_blacks_out(&retraction);
+}
+
 static bool is_published_by_team(struct comparison *comparison,
                                  const struct assay_record *record)
 {
@@ -81,7 +93,7 @@ static bool is_published_by_team(struct comparison *comparison,
            is_ok(comparison, assay_publication_find(
                                  store_view_logs(comparison->visibility->view),
                                  comparison->validity, record, &publication)) &&
-           publication.was_public;
+           publication.was_public && !is_withdrawn(comparison, record, by);
 }
 
 static bool has_rival(struct comparison *comparison)
@@ -110,6 +122,10 @@ bool store_copy_is_stale(struct store_visibility *visibility,
         .visibility = visibility, .copy = &row.record, .original = original};
     struct assay_record retraction;
 
+    /* Each check that quotes a file has its own copy of it. */
+    if (original->payload.kind == ASSAY_KIND_CAPTURE) {
+        return false;
+    }
     if (!is_ok(&comparison, store_view_by_id(visibility->view, copy, &row)) ||
         row.record.body.data == NULL) {
         return false;

@@ -281,6 +281,16 @@ def an_unsynced_correction_holds(folder, _):
     same(re.findall("(?i),(true|false),", desk.run("export", "--csv").lower())[:1], ["true"])
 
 
+def a_withdrawn_correction_takes_no_copy_away(folder, _):
+    desk = new_desk(folder)
+    claim = desk.add_claim("Zora Quill took the bus.")
+    desk.add_verdict(claim, "false", "It was parked.")
+    slip = desk.add_verdict(claim, "true", "It ran.", "--correction", "We erred.")
+    desk.run("retract", slip, "--reason", "A slip.")
+    desk.run("blackout", claim, *NAME)
+    check(title_of(desk, claim).startswith("False"), title_of(desk, claim))
+
+
 def the_same_blackout_on_two_nodes_keeps_the_check(folder, _):
     desk, claim = beside_a_laptop(folder, lambda claim, _: ("blackout", claim, *NAME))
     check(title_of(desk, claim).startswith("False"), title_of(desk, claim))
@@ -351,6 +361,7 @@ main([
     an_older_backup_is_told_how_to_get_the_copies,
     an_unsynced_retraction_holds,
     an_unsynced_correction_holds,
+    a_withdrawn_correction_takes_no_copy_away,
     the_same_blackout_on_two_nodes_keeps_the_check,
     two_blackouts_do_not_undo_each_other,
     references_linked_claims_and_old_ids,
