@@ -140,8 +140,8 @@ enum cli_exit cli_erasing_read(const char *path, struct store_erasures *list)
                    path);
     } else if (err == ASSAY_E_FULL) {
         cli_report(
-            "there is no room for a temporary copy of the database of %s. "
-            "Nothing was changed. Set TMPDIR to a folder on a larger disk.",
+            "a temporary copy of the database of %s can't be made. Nothing was "
+            "changed. Set TMPDIR to a folder with room for it.",
             path);
     } else if (err == ASSAY_E_UNSAFE) {
         cli_report(

@@ -165,8 +165,7 @@ void cli_restored_tell_takedowns(const struct cli_context *context,
 
     for (size_t at = 0;
          view != NULL && store_erasures_next(list, &at, &note);) {
-        if (!store_takedown_notes_read(view, &note, &stand_in) ||
-            store_view_by_id(view, &stand_in.record, &row) != ASSAY_OK) {
+        if (!store_takedown_notes_read(view, &note, &stand_in)) {
             continue;
         }
         if (count++ == 0) {
@@ -174,8 +173,12 @@ void cli_restored_tell_takedowns(const struct cli_context *context,
                      "list hides them instead. If an editor shows one again, "
                      "also run: assay hide RECORD --undo --all");
         }
-        assay_id_format(assay_id_type_of_kind(row.record.payload.kind),
-                        stand_in.record.hash, id);
+        const bool is_held =
+            store_view_by_id(view, &stand_in.record, &row) == ASSAY_OK;
+
+        assay_id_format(
+            assay_id_type_of_kind(is_held ? row.record.payload.kind : 0),
+            stand_in.record.hash, id);
         (void)fprintf(stderr, "  %s\n", id);
     }
     if (view != NULL && lacks_retraction(view, list)) {

@@ -68,7 +68,7 @@ static void print_plain(const char *dir, const struct store_stats *stats)
         }
     }
     if (stats->by_kind[0] > 0) {
-        (void)printf("    %-22s %12" PRIu64 "\n", "of unknown kinds",
+        (void)printf("    %-22s %12" PRIu64 "\n", "of other kinds",
                      stats->by_kind[0]);
     }
     (void)printf("  %-24s %12" PRIu64 "\n", "teams", stats->teams);

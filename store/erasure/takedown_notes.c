@@ -98,8 +98,9 @@ enum assay_err store_takedown_notes_add_backup(struct store_erasures *list,
     int from = -1;
     enum assay_err err = system_files_open(folder, name, &from, &status);
 
-    if (err == ASSAY_OK) {
-        err = system_temporary_folder("takedowns", &dir);
+    if (err == ASSAY_OK &&
+        system_temporary_folder("takedowns", &dir) != ASSAY_OK) {
+        err = ASSAY_E_FULL;
     }
     if (err == ASSAY_OK) {
         err = add_copy(list, from, dir);

@@ -16,7 +16,8 @@ enum assay_err store_takedown_notes_add(struct store_erasures *list,
                                         struct store_view *view);
 
 /* The same for a database file. Only a ledger can tell which takedowns are in
- * force, so a temporary copy of the file is opened as one. */
+ * force, so a temporary copy of the file is opened as one. ASSAY_E_FULL if
+ * there is no place for it. */
 ASSAY_MUST_CHECK
 enum assay_err store_takedown_notes_add_backup(struct store_erasures *list,
                                                int folder, const char *name);

@@ -252,6 +252,19 @@ def an_older_backup_is_told_how_to_get_the_copies(folder, _):
     same(title_of(restored, claim), title_of(desk, claim))
 
 
+def a_restore_names_all_takedowns_or_stops(folder, _):
+    desk = new_desk(folder)
+    desk.run("backup", "--all", desk.folder / "backup")
+    claim = desk.add_claim("Zora Quill took the bus.")
+    desk.run("takedown", claim)
+    words = "restore", desk.folder / "backup", "--erasures", desk
+    Ledger(folder, "restored", env={"TMPDIR": f"{folder}/missing"}).refuses(
+        "TMPDIR", *words, code=4)
+    restored = Ledger(folder, "restored")
+    restored.run(*words)
+    check(claim.removeprefix("claim")[:20] in restored.said, restored.said)
+
+
 def beside_a_laptop(folder, act):
     """An editor acts on a node that hasn't got the black-out. Then the two meet."""
     desk = staffed_desk(folder, ("--signoffs", "0"))
@@ -311,7 +324,8 @@ def references_linked_claims_and_old_ids(folder, _):
     claim = desk.add_claim("A pupil took the bus.")
     verdict = desk.add_verdict(claim, "false", "Tom &amp; Z&#111;ra&nbsp;Quill were ill.")
     twin = desk.add_claim("Zora Quill nahm den Bus.")
-    desk.run("link", twin, "translation-of", claim)
+    for relation in "translation-of", "same-as":
+        desk.run("link", twin, relation, claim)
     stays = desk.json("blackout", claim, *NAME, "--dry-run")["stays"]
     same([(each["id"], each["reason"]) for each in stays], [(twin, "other-check")])
     desk.run("blackout", claim, *NAME)
@@ -359,6 +373,7 @@ main([
     it_warns_of_what_may_not_be_meant,
     a_number_beside_a_quote_gives_a_warning,
     an_older_backup_is_told_how_to_get_the_copies,
+    a_restore_names_all_takedowns_or_stops,
     an_unsynced_retraction_holds,
     an_unsynced_correction_holds,
     a_withdrawn_correction_takes_no_copy_away,

@@ -125,7 +125,7 @@ def only_an_editor_publishes_an_article_that_is_down(folder, _):
         write_verdict(desk, claim, "false", "It stands.", *article)
     desk.by("cyd", "takedown", down)
     needs_editor(desk, "verdict", "add", again, "--rating", "false", "--rationale",
-                 "It stands.", *article)
+                 "It stands.", article[0], f"{article[1]}#top")
     desk.load(by="ben", code=3, claims=[{
         "text": "Again.", "places": [{"url": "https://b.example/"}],
         "verdicts": [{"rating": "true", "rationale": "So.", "review_url": article[1]}]}])

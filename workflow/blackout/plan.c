@@ -252,6 +252,20 @@ static void decide_statement(const struct step *step)
     }
 }
 
+static bool is_listed(const struct blackout *blackout,
+                      const struct assay_id *id)
+{
+    const struct blackout_remainder *all =
+        system_array_items(&blackout->remainders);
+
+    for (size_t i = 0; i < blackout->remainders.len / sizeof(*all); i++) {
+        if (assay_id_equal(&all[i].id, id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A linked claim is a check of its own, but often has the same words. */
 static void list_linked(const struct step *step)
 {
@@ -265,6 +279,7 @@ static void list_linked(const struct step *step)
         const struct assay_id *end = &link->about[i].id;
 
         if (blackout_part_of(blackout, end) != NULL ||
+            is_listed(blackout, end) ||
             !blackout_is_ok(blackout,
                             store_stage_find(step->view, end, &row, &stage)) ||
             row.record.payload.kind != ASSAY_KIND_CLAIM ||

@@ -2,6 +2,7 @@
 #include "articles.h"
 
 #include "formats/url/compare.h"
+#include "formats/url/split.h"
 #include "protocol/kinds/verdict.h"
 #include "protocol/rules/holding.h"
 #include "store/desk/stage.h"
@@ -11,6 +12,7 @@
 #include "store/refs.h"
 #include "system/array.h"
 
+/* Of the whole page, whatever part of it the address points to. */
 static bool read_key(const struct assay_record *record,
                      struct assay_id *key_out)
 {
@@ -22,7 +24,8 @@ static bool read_key(const struct assay_record *record,
         verdict.review_url.len == 0) {
         return false;
     }
-    *key_out = fmt_url_key(verdict.review_url, FMT_URL_CITATION);
+    *key_out =
+        fmt_url_key(fmt_url_cut(&verdict.review_url, "#"), FMT_URL_CITATION);
     return true;
 }
 
