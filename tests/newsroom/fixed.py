@@ -63,6 +63,8 @@ RARE = {
     "a hidden correction is exposed":
         "take_in, judge root 10, hide_verdict 10, second_opinion",
     "a feed keeps its ids in a move": "take_in editor, take_in root, take_in checker, move",
+    "a replaced verdict lends no date":
+        "take_in 10, reword, judge root, judge root desk 10",
     "an expelled desk stays out":
         "add, approve, ally, part, partner_judges 20, answer, back_up, ally, add, restore",
     "a move keeps hours, hidings and imports": """

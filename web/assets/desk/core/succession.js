@@ -36,7 +36,13 @@ export function succeeding(member, chain, said) {
   if (!said.supersedes) {
     earlier.forEach(({ record }) => checkSeen(member, recordOf(record)));
   }
-  const same = earlier.find(({ rating }) => rating === said.rating);
+  // A verdict that is replaced on a later wording stays current on its own.
+  const replaced = earlier
+    .filter((verdict) => verdict.is_current)
+    .flatMap(({ record }) => named(recordOf(record), RELATION.supersedes));
+  const same = earlier
+    .filter(({ record }) => !replaced.includes(recordOf(record).id))
+    .find(({ rating }) => rating === said.rating);
   const old = (same && bodyOf(recordOf(same.record))) ?? {};
   return {
     ...said,
