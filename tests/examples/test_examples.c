@@ -139,7 +139,7 @@ static void expect_bars(const char *list)
         fmt_phrases_find(&phrases, text, &ranges);
         fmt_phrases_bar(text, &ranges, NULL, &out);
         assay_buffer_add_byte(&out, 0);
-        assert_string_equal(out.data, cell(rows, i, 2));
+        assert_string_equal((const char *)out.data, cell(rows, i, 2));
         assay_buffer_clear(&phrases);
         assay_buffer_clear(&ranges);
         assay_buffer_clear(&out);
