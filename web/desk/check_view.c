@@ -164,6 +164,9 @@ enum assay_err web_desk_chain(struct web_desk_call *call)
     if (err == ASSAY_OK) {
         err = put_words(call);
     }
+    if (err == ASSAY_OK) {
+        err = web_entries_put_reports(call, &wordings);
+    }
     /* The client of 0.1.0 refuses what waits on another wording. */
     if (!json_is_true(json_object_get(call->in, "all_wordings"))) {
         wordings.all.count = 1;

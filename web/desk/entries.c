@@ -3,7 +3,8 @@
 
 #include "../json/chain.h"
 #include "../json/waiting.h"
-#include "../room/visit.h"
+#include "../room/reports.h"
+#include "notes.h"
 #include "store/chain/answer.h"
 #include "store/fact_check/state.h"
 #include "store/public/cover.h"
@@ -21,6 +22,9 @@
 
 /* Waiting checks in one list; later ones show when these are done. */
 #define WAITING_MAX 500
+
+/* The same for readers' reports. */
+#define REPORTS_MAX 50
 
 struct waiting_list {
     struct web_desk_call *call;
@@ -136,6 +140,7 @@ static void add_waiting(void *context, const struct web_waiting *waiting)
     const struct waiting_list *to = context;
     struct web_desk_call *call = to->call;
     struct store_row claim = *waiting->item.row;
+    struct store_row remark;
 
     if (json_array_size(to->list) == WAITING_MAX) {
         return;
@@ -157,6 +162,10 @@ static void add_waiting(void *context, const struct web_waiting *waiting)
                          !assay_validity_same_person(
                              &call->me, waiting->item.validity.authority) &&
                          !store_approvals_have(&waiting->approvals, &call->me));
+    fmt_doc_put(&call->doc, entry, "sent_back",
+                web_note_find_sent_back(call->view, waiting->item.row, &remark)
+                    ? whole(call, &remark)
+                    : json_null());
     fmt_doc_add(&call->doc, to->list, entry);
 }
 
@@ -451,6 +460,31 @@ enum assay_err web_entries_put_waiting(struct web_desk_call *call,
                ? web_waiting_each(call->view, &call->me.team, unit, add_waiting,
                                   &to)
                : web_waiting_on(call->view, wordings, add_waiting, &to);
+}
+
+enum assay_err web_entries_put_reports(struct web_desk_call *call,
+                                       const struct store_wordings *wordings)
+{
+    json_t *list = web_desk_list(call, call->out, "reports");
+    json_t *all = fmt_doc_list(&call->doc);
+    const enum assay_err err =
+        web_reports_list(call->desk->ledger, &call->me.team, all);
+
+    for (size_t i = 0;
+         i < json_array_size(all) && json_array_size(list) < REPORTS_MAX; i++) {
+        json_t *report = json_array_get(all, i);
+        struct assay_id claim = {{0}};
+
+        (void)fmt_doc_id(report, "claim", ASSAY_ID_CLAIM, claim.hash);
+        if (wordings == NULL ||
+            assay_joining_index(&wordings->all, &claim) < wordings->all.count) {
+            fmt_doc_put(&call->doc, report, "claim",
+                        web_entry_of(call, &claim));
+            fmt_doc_add(&call->doc, list, json_incref(report));
+        }
+    }
+    json_decref(all);
+    return err;
 }
 
 void web_entries_finish(struct web_desk_call *call)

@@ -57,6 +57,10 @@ void web_entries_put_rewordings(struct web_desk_call *call,
 enum assay_err web_entries_put_waiting(struct web_desk_call *call,
                                        const struct store_wordings *wordings);
 
+/* The same for readers' open reports. */
+enum assay_err web_entries_put_reports(struct web_desk_call *call,
+                                       const struct store_wordings *wordings);
+
 /* Gives each record in out its signed bytes, so that the browser need not
  * believe the JSON, and each challenge its answer. */
 void web_entries_finish(struct web_desk_call *call);

@@ -2,12 +2,10 @@
 #include "follow.h"
 
 #include "formats/url/clean.h"
-#include "protocol/kinds/team.h"
+#include "notes.h"
 #include "protocol/text.h"
 #include "run_assay.h"
-#include "store/chain/chain.h"
 #include "store/refs.h"
-#include "store/view_rules.h"
 
 /* The exit codes up to this one come with a report. */
 #define EXIT_MAX 4
@@ -25,41 +23,18 @@ static bool read_url(const json_t *object, char url_out[ASSAY_URL_MAX + 1])
     return true;
 }
 
-static bool read_note(const struct store_row *row, struct web_follow *follow)
+static bool read_note(struct store_view *view, struct store_row *row,
+                      struct web_follow *follow)
 {
-    struct assay_note note;
-
-    if (row->record.body.data == NULL ||
-        assay_note_read(ASSAY_KIND_NOTE, row->record.body, &note, NULL) !=
-            ASSAY_OK) {
-        return false;
-    }
-    json_t *json =
-        json_loadb((const char *)note.text.data, note.text.len, 0, NULL);
-    const json_t *value = json_object_get(json, "value");
-    const bool is_follow = assay_bytes_equal(fmt_doc_text(json, "type"),
-                                             assay_bytes_of("follow")) &&
+    json_t *value = web_note_value(view, &follow->team, "follow", row);
+    const bool is_follow = assay_record_is_on(&row->record, &follow->team) &&
                            read_url(value, follow->url);
 
     follow->lsn = row->lsn;
     follow->received_s = row->received_s;
     follow->takes_archive = json_is_true(json_object_get(value, "archive"));
-    json_decref(json);
+    json_decref(value);
     return is_follow;
-}
-
-static bool is_live(struct store_view *view, struct store_row *row,
-                    const struct assay_id *team)
-{
-    const struct assay_authority *authority = NULL;
-    struct store_item item;
-
-    return assay_record_is_on(&row->record, team) &&
-           store_view_authority(view, &row->record.payload.auth, &authority) ==
-               ASSAY_OK &&
-           authority != NULL && assay_id_equal(&authority->team, team) &&
-           store_item_fill(view, row, false, &item) == ASSAY_OK &&
-           item.validity.state == ASSAY_STANDS && !item.is_retracted;
 }
 
 size_t web_follows_find(struct store_view *view, const struct assay_id *team,
@@ -74,7 +49,7 @@ size_t web_follows_find(struct store_view *view, const struct assay_id *team,
            ASSAY_OK) {
         size_t same = 0;
 
-        if (!read_note(&row, &follow) || !is_live(view, &row, team)) {
+        if (!read_note(view, &row, &follow)) {
             continue;
         }
         while (same < count && strcmp(follows_out[same].url, follow.url) != 0) {

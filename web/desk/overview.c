@@ -212,24 +212,7 @@ static enum assay_err put_team(struct web_desk_call *call)
 
 static enum assay_err put_reports(struct web_desk_call *call)
 {
-    json_t *list = web_desk_list(call, call->out, "reports");
-    struct assay_id claim;
-    enum assay_err err =
-        web_reports_list(call->desk->ledger, &call->me.team, list);
-
-    while (json_array_size(list) > LIST_MAX) {
-        (void)json_array_remove(list, json_array_size(list) - 1);
-    }
-    for (size_t i = 0; i < json_array_size(list); i++) {
-        json_t *report = json_array_get(list, i);
-
-        if (web_desk_id(json_object_get(report, "claim"), claim.hash) ==
-            ASSAY_OK) {
-            fmt_doc_put(&call->doc, report, "claim",
-                        web_entry_of(call, &claim));
-        }
-    }
-    return err;
+    return web_entries_put_reports(call, NULL);
 }
 
 static enum assay_err put_desk_requests(struct web_desk_call *call)

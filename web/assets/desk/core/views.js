@@ -35,6 +35,12 @@ const notesIn = (entries) =>
     })
     .filter(({ type, value }) => type && !((value?.until ?? NaN) < now()));
 
+/** @param {Json} entry Of what waits. An older node has no `sent_back`. */
+function openSentBack(entry) {
+  const [note] = notesIn(entry.sent_back ? [entry.sent_back] : []);
+  entry.sent_back = note ?? null;
+}
+
 /** @type {(entry: Json) => Json} */
 const claimIn = (entry) => ({
   ...checkEntry(entry),
@@ -55,6 +61,7 @@ export async function overview(member, { wholeImports } = {}) {
   expect(all.team.id === me.team);
   [...nodes, ...waiting, ...objections].forEach(checkEntry);
   waiting.forEach(({ wording }) => wording && checkEntry(wording));
+  waiting.forEach(openSentBack);
   reports.forEach(({ claim }) => claim && checkEntry(claim));
   member.holds = all.holds !== false;
   return {
@@ -87,6 +94,9 @@ export async function chain({ call, seen }, id) {
     // An answer is read in this list; the chain has only the newest.
     if (entry.kind === "carry") seen.add(hex(entry.id));
   }
+  answer.waiting.forEach(openSentBack);
+  answer.reports ??= []; // An older node has none.
+  for (const { claim } of answer.reports) if (claim) checkEntry(claim);
   answer.takedowns ??= []; // An older node has none.
   for (const { kind, about, subject } of answer.takedowns.map(checkEntry)) {
     expect(kind === "takedown");

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * notes.h - what the node reads in the desk app's notes. The text of such a
+ * note is JSON with a "type" and a "value".
+ */
+#ifndef ASSAY_WEB_DESK_NOTES_H
+#define ASSAY_WEB_DESK_NOTES_H
+
+#include "formats/text/json_writer.h"
+#include "store/fact_check/wordings.h"
+
+/* The value of a note of this type that the team has signed and not withdrawn.
+ * The caller frees it. NULL for any other record. */
+json_t *web_note_value(struct store_view *view, const struct assay_id *team,
+                       const char *type, struct store_row *row);
+
+/* Who signed a record; NULL if that is not known. Lent by the view. */
+const struct assay_authority *web_note_author(struct store_view *view,
+                                              const struct store_row *row);
+
+/* Finds the remark that has sent a verdict back: the newest that names the
+ * verdict, unless the verdict's author wrote it. */
+bool web_note_find_sent_back(struct store_view *view,
+                             const struct store_row *verdict,
+                             struct store_row *remark_out);
+
+#endif
