@@ -174,8 +174,10 @@ static void log_language(void *context, const char *path, const char *reason)
     node_log_end(&line);
 }
 
-static void limit_media(const struct node *node)
+static void configure_desk(const struct node *node)
 {
+    web_desk_offer_mail(node->room.web.desk,
+                        node->config.mail.server[0] != '\0');
     web_desk_limit_media(
         node->room.web.desk, node_config_media_max(&node->config),
         node->config.captures_quota, node_config_team_quota(&node->config));
@@ -226,7 +228,7 @@ static enum assay_err start(struct node *node, struct node_sockets *kept,
                            &room->web.desk);
     }
     if (err == ASSAY_OK) {
-        limit_media(node);
+        configure_desk(node);
         room->loop_calls = node_loop_calls_new(&node->loop);
         err = room->loop_calls == NULL
                   ? ASSAY_E_NOMEM
@@ -320,7 +322,7 @@ void node_room_configure(struct node *node)
     struct node_sockets kept = {.count = 0};
     struct web_languages *languages = NULL;
 
-    limit_media(node);
+    configure_desk(node);
     if (node->room.server == NULL) {
         return;
     }

@@ -12,6 +12,6 @@ endif()
 
 add_library(assay_system STATIC
   http.c http_transfer.c libcurl.c library.c process.c program.c proxy.c
-  sandbox.c)
+  sandbox.c smtp.c)
 target_compile_definitions(assay_system PRIVATE _GNU_SOURCE)
 target_link_libraries(assay_system PRIVATE assay_options PUBLIC assay_store)

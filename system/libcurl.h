@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * libcurl.h - the functions of libcurl, loaded on demand. Only for http.c and
- * http_transfer.c; all others use http.h.
+ * libcurl.h - the functions of libcurl, loaded on demand. Only for http.c,
+ * http_transfer.c and smtp.c; all others use http.h.
  */
 #ifndef ASSAY_SYSTEM_LIBCURL_H
 #define ASSAY_SYSTEM_LIBCURL_H

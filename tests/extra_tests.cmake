@@ -81,6 +81,7 @@ set(ASSAY_EXTRA_TESTS
   desk_guards
   desk_hostile
   desk_moving
+  desk_notices
   desk_own_nodes
   desk_saving
   desk_takedowns

@@ -26,7 +26,7 @@ test="binutils chromium chromium-headless-shell chromium-sandbox
     fonts-noto-core iproute2 libcmocka-dev libheif-examples libnss3-tools
     ffmpeg netbase openssl poppler-utils python3 python3-cbor2 python3-cryptography
     python3-feedparser python3-jsonschema python3-openpyxl python3-pil
-    python3-zstandard
+    python3-aiosmtpd python3-zstandard
     util-linux"
 extra="clang clang-tidy debootstrap dpkg-dev file firefox-esr g++ python3-googleapi
     git graphviz haproxy make mariadb-server-core php-cli php-mysql php-xml systemd

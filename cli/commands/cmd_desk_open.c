@@ -165,8 +165,9 @@ static enum cli_exit serve(struct opening *opening,
         cli_room_node_stop(&node);
         return code;
     }
-    if (node.child == 0 && settings->options != NULL) {
-        cli_note("A node runs already, so --listen is not used.");
+    for (const char *const *option = settings->options;
+         node.child == 0 && option != NULL && *option != NULL; option += 2) {
+        cli_note("A node runs already, so %s is not used.", *option);
     }
     (void)snprintf(page, sizeof(page), "desk/%s%s",
                    opening->code[0] == '\0' ? "" : "#token=", opening->code);
@@ -177,12 +178,21 @@ static enum cli_exit serve(struct opening *opening,
 static enum cli_exit run_open(struct cli_context *context,
                               const struct cli_args *args)
 {
-    const char *const listen[] = {"--listen", cli_args_value(args, "listen"),
-                                  NULL};
+    const char *more[5] = {NULL};
+    size_t count = 0;
+
+    if (cli_args_has(args, "listen")) {
+        more[count++] = "--listen";
+        more[count++] = cli_args_value(args, "listen");
+    }
+    if (cli_args_has(args, "config")) {
+        more[count++] = "--config";
+        more[count++] = cli_args_value(args, "config");
+    }
     const struct cli_room_settings settings = {
         .port =
             cli_args_has(args, "port") ? cli_args_value(args, "port") : PORT,
-        .options = listen[1] != NULL ? listen : NULL};
+        .options = count > 0 ? more : NULL};
     struct opening opening = {.context = context, .args = args};
     uint64_t port = 0;
 
@@ -203,6 +213,8 @@ static const struct cli_option options[] = {
     {"forget-peers", NULL, "forget the remembered nodes", false, false},
     {"listen", "HOST:PORT",
      "accept connections from other nodes at this address", false, false},
+    {"config", "FILE",
+     "settings for the node, such as [mail]; see assayd.conf(5)", false, false},
     {"port", "N", "the port of the page (default: " PORT ")", false, false},
     {"no-browser", NULL, "only print the address", false, false},
     CLI_CLIENT_OPTION,

@@ -17,6 +17,7 @@
 #include "store/teams/hosted.h"
 #include "store/teams/trust.h"
 #include "store/write/batch_end.h"
+#include "workflow/notices/channels.h"
 
 /* A team that is not held yet can be trusted by its whole id. */
 static enum cli_exit find_team(struct cli_context *context, const char *text,
@@ -237,10 +238,15 @@ static enum cli_exit run_remove(struct cli_context *context,
     if (code == CLI_DONE) {
         code = drop_all(context, &team, text);
     }
-    return code == CLI_DONE && cli_args_has(args, "drafts")
-               ? cli_context_err(context,
-                                 store_reports_drop(context->ledger, &team))
-               : code;
+    if (code != CLI_DONE || !cli_args_has(args, "drafts")) {
+        return code;
+    }
+    enum assay_err err = store_reports_drop(context->ledger, &team);
+
+    if (err == ASSAY_OK) {
+        err = notice_channels_drop(context->ledger, &team);
+    }
+    return cli_context_err(context, err);
 }
 
 static void print_team(struct store_view *view, const struct assay_id *team)

@@ -70,6 +70,13 @@ struct node_config_http {
     uint64_t request_s;
 };
 
+struct node_config_mail {
+    char server[NODE_TEXT_MAX];
+    char from[NODE_TEXT_MAX];
+    char user[NODE_TEXT_MAX];
+    char password_file[NODE_PATH_MAX];
+};
+
 struct node_config {
     char ledger[NODE_PATH_MAX];         /* Empty: as assay(1) finds it. */
     char control[NODE_SOCKET_PATH_MAX]; /* Empty: in the ledger's folder. */
@@ -110,6 +117,7 @@ struct node_config {
 
     struct node_list metrics;
     struct node_config_http http;
+    struct node_config_mail mail;
 };
 
 enum node_config_kind {
@@ -119,6 +127,8 @@ enum node_config_kind {
     NODE_CONFIG_URL,     /* Of a folder: it gets a final slash. */
     NODE_CONFIG_SERVICE, /* A URL as it is given. */
     NODE_CONFIG_PROXY,
+    NODE_CONFIG_MAIL_SERVER,
+    NODE_CONFIG_MAIL_ADDRESS,
     NODE_CONFIG_HOSTS,    /* A list of host names. */
     NODE_CONFIG_NETWORKS, /* A list of IP addresses and ranges. */
     NODE_CONFIG_LISTEN,   /* A list of endpoints, port 0 allowed. */

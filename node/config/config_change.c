@@ -18,6 +18,8 @@ static size_t text_size(const struct node_config_key *key)
     case NODE_CONFIG_URL:
     case NODE_CONFIG_SERVICE:
     case NODE_CONFIG_PROXY:
+    case NODE_CONFIG_MAIL_SERVER:
+    case NODE_CONFIG_MAIL_ADDRESS:
         return NODE_TEXT_MAX;
     default:
         return 0;

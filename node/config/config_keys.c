@@ -57,8 +57,9 @@ static const struct node_config_key keys[] = {
      "which a firewall in front of the port above doesn't cover.",
      true, AT(is_open_at_room), 0, 0, yes_words},
     {"network", "private-links", NODE_CONFIG_WORD, "no | yes", "no",
-     "Whether partners and allies may have addresses on this machine or in a "
-     "private network. With yes, any editor can make the node call those.",
+     "Whether partners, allies and webhooks may have addresses on this machine "
+     "or in a private network. With yes, any editor can make the node call "
+     "those.",
      false, AT(allows_private), 0, 0, yes_words},
     {"network", "active-view", NODE_CONFIG_NUMBER, "N", "8",
      "The most neighbours to have besides the peers above (1 to 48). The node "
@@ -140,6 +141,21 @@ static const struct node_config_key keys[] = {
      "The certificates, in PEM, that the authority's must lead to. Default: "
      "the system's.",
      false, AT(authority_ca), 0, 0, NULL},
+
+    {"mail", "server", NODE_CONFIG_MAIL_SERVER, "URL", "",
+     "The mail server for notices to the desks' members: smtp://HOST:587 with "
+     "STARTTLS, or smtps://HOST:465. Only smtp:// on the loopback goes without "
+     "TLS. If empty, no mail is sent.",
+     true, AT(mail.server), 0, 0, NULL},
+    {"mail", "from", NODE_CONFIG_MAIL_ADDRESS, "ADDRESS", "",
+     "The sender's address. No mail is sent without it.",
+     true, AT(mail.from), 0, 0, NULL},
+    {"mail", "user", NODE_CONFIG_TEXT, "NAME", "",
+     "The name to log in with. If empty, the node doesn't log in.",
+     true, AT(mail.user), 0, 0, NULL},
+    {"mail", "password-file", NODE_CONFIG_PATH, "FILE", "",
+     "A file whose first line is that user's password.",
+     true, AT(mail.password_file), 0, 0, NULL},
 
     {"metrics", "listen", NODE_CONFIG_LISTEN, "HOST:PORT...", "",
      "The address where Prometheus can fetch /metrics over HTTP. It is not "

@@ -9,6 +9,7 @@
 #include "protocol/text.h"
 #include "system/array.h"
 #include "system/proxy.h"
+#include "system/smtp.h"
 
 #include <inttypes.h>
 
@@ -153,6 +154,17 @@ static enum assay_err set_text(const struct node_config_key *key,
     (void)snprintf(field, NODE_TEXT_MAX, "%.*s%s", (int)text.len,
                    text.len == 0 ? "" : (const char *)text.data,
                    is_url && text.data[text.len - 1] != '/' ? "/" : "");
+    if (key->kind == NODE_CONFIG_MAIL_SERVER && text.len > 0 &&
+        !system_smtp_is_server(field)) {
+        return refuse(
+            fault_out, assay_bytes_of("server"),
+            "must have the form smtp://HOST:PORT or smtps://HOST:PORT");
+    }
+    if (key->kind == NODE_CONFIG_MAIL_ADDRESS && text.len > 0 &&
+        !system_smtp_is_address(field)) {
+        return refuse(fault_out, text,
+                      "must be a mail address such as desk@example.org");
+    }
     return ASSAY_OK;
 }
 
@@ -332,6 +344,8 @@ enum assay_err node_config_set(struct node_config *config,
     case NODE_CONFIG_TEXT:
     case NODE_CONFIG_URL:
     case NODE_CONFIG_SERVICE:
+    case NODE_CONFIG_MAIL_SERVER:
+    case NODE_CONFIG_MAIL_ADDRESS:
     case NODE_CONFIG_PROXY:
         return set_text(key, text, NODE_CONFIG_FIELD(config, key, char),
                         fault_out);

@@ -4,6 +4,7 @@
 #include "former_hosts.h"
 #include "housekeeping.h"
 #include "indexing.h"
+#include "notices.h"
 #include "stamper.h"
 #include "tidy.h"
 #include "uploader.h"
@@ -62,6 +63,18 @@ const struct node_job node_jobs[] = {
      .is_enabled = is_server_but_no_mirror,
      .run = node_visits_run,
      .finish = node_visits_finish},
+
+    /* The factor keeps the inboxes from slowing down an import or a sync. */
+    {.name = "notices",
+     .interval_ms = 500,
+     .pause_factor = 20,
+     .thread = NODE_JOB_POOL,
+     .start = NODE_JOB_AFTER_INTERVAL,
+     .state_size = sizeof(struct node_notices),
+     .is_enabled = is_server_but_no_mirror,
+     .prepare = node_notices_prepare,
+     .run = node_notices_run,
+     .finish = node_notices_finish},
 
     /* The first run is over before peers can ask for erased files. Writers wait
      * during a wipe, and any followed team can erase: hence the factor. */

@@ -187,7 +187,7 @@ await step("a checker asks, and an editor takes all of it down", async () => {
   await ben.fill({ "take-down.field": "The parents have called." });
   await ben.confirm("take-down");
   await ann.open("today");
-  await ann.sees("take-down.mark");
+  await ann.sees("inbox.take-down");
   await ann.page.getByText("A child sank the pier.").first().click();
   await ann.press("withdraw.do");
   await ann.reads(/^Verdict retracted – “A child sank the pier/);

@@ -67,7 +67,7 @@ await step("one asks, and sees that the other has not accepted", async () => {
 
 await step("the other accepts", async () => {
   await ann.open("today");
-  await ann.press("today.desk-requests.one", "partner.accept.do");
+  await ann.press("inbox.partner", "partner.accept.do");
   await ann.sees("desk.no-site");
   await ann.confirm("partner.accept");
   await ida.sees("state.connected");
@@ -94,7 +94,7 @@ await step("an alliance is started, joined, and its requests are admitted at onc
   await look(ann, "keeper");
 });
 
-await step("a contradiction stands first under With others", async () => {
+await step("a contradiction is in the inbox, and stays under Partners", async () => {
   const claim = await publish(cliff, "The pier is sinking.");
   await counts(harbor, `${cliff.name},Harbor Desk,Inland Desk`);
   await ann.open(`judge=${claim}`);
@@ -103,7 +103,11 @@ await step("a contradiction stands first under With others", async () => {
   await ann.page.keyboard.press("Control+Enter");
   await ann.confirm("publish");
   await judge(cliff, claim, "mostly-false");
-  await ann.open("others");
+  await ann.open("today");
+  await ann.sees("inbox.contradiction");
+  await ann.press("inbox.done");
+  await ann.control("inbox.done").waitFor({ state: "detached" });
+  await ann.open("partners");
   await ann.sees("others.contradicts");
   await look(ann, "news");
 });

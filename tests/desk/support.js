@@ -96,3 +96,11 @@ export async function servePage(html) {
   site.url = `${url}page`;
   return site;
 }
+
+/** Reports a mistake in a published check, as a reader. */
+export async function report(room, claim, text) {
+  const url = `${room}claim/${claim}/report/`;
+  const [, team] = (await (await fetch(url)).text()).match(/value="(team1\w+)"/) ?? [];
+  const body = new URLSearchParams({ text, ...(team && { team }) });
+  assert.ok((await fetch(url, { method: "POST", body })).ok);
+}

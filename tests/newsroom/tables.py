@@ -46,6 +46,8 @@ CALLS_WITHOUT_MODEL = {
     "It moves or draws a recording; in the model, those come by command.":
         "draw, media, media-begin, media-end, media-part, media-ticket, media-type",
     "Readers never see reports.": "close-report",
+    "It tells members of their work, and changes no check.":
+        "inbox, notices, notices-confirm, notices-set, notices-test",
 }
 
 

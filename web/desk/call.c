@@ -43,6 +43,7 @@ static const struct {
     [WEB_MISLABELLED] = {422, "mislabelled"},
     [WEB_CUT_MEDIA] = {422, "cut-media"},
     [WEB_DAMAGED_MEDIA] = {422, "damaged-media"},
+    [WEB_TOO_MANY_TESTS] = {429, "too-many-tests"},
     [WEB_FAILED] = {500, "failed"},
 };
 

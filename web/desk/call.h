@@ -29,6 +29,8 @@ struct web_desk {
     atomic_uint_fast64_t media_max; /* For uploads above ASSAY_CAPTURE_MAX. */
     atomic_uint_fast64_t media_quota;
     atomic_uint_fast64_t team_quota;
+    atomic_bool has_mail;
+    struct web_inbox_cache *inboxes;
     struct web_callers callers;
     struct web_transfers transfers;
 };
@@ -68,6 +70,7 @@ enum web_refusal {
     WEB_MISLABELLED,
     WEB_CUT_MEDIA,
     WEB_DAMAGED_MEDIA,
+    WEB_TOO_MANY_TESTS,
     WEB_FAILED
 };
 

@@ -8,12 +8,15 @@
 #include "entries.h"
 #include "follow.h"
 #include "imports.h"
+#include "inbox_cache.h"
+#include "inbox_call.h"
 #include "invitations.h"
 #include "media.h"
 #include "media_upload.h"
 #include "move.h"
 #include "network.h"
 #include "news.h"
+#include "notice_calls.h"
 #include "overview.h"
 #include "pictures.h"
 #include "prepared.h"
@@ -64,6 +67,7 @@ static const struct route {
     {"grants", web_desk_grants, OPEN},
     {"hello", web_desk_hello, OPEN},
     {"imports", web_desk_imports, 0},
+    {"inbox", web_desk_inbox, 0},
     {"invitation", web_desk_invitation, OPEN},
     {"invite", web_desk_invite, WRITES},
     {"join", web_desk_join, OPEN | WRITES},
@@ -84,6 +88,10 @@ static const struct route {
     {"network", web_desk_network, 0},
     {"news", web_desk_news, 0},
     {"notes", web_desk_notes, 0},
+    {"notices", web_desk_notices, 0},
+    {"notices-confirm", web_desk_notices_confirm, CHANGES},
+    {"notices-set", web_desk_notices_set, CHANGES},
+    {"notices-test", web_desk_notices_test, CHANGES},
     {"overview", web_desk_overview, 0},
     {"part", web_desk_part, WRITES},
     {"parts", web_desk_parts, 0},
@@ -261,8 +269,10 @@ enum assay_err web_desk_new(struct store_ledger *ledger,
 {
     struct web_desk *desk = calloc(1, sizeof(*desk));
     uint8_t *secret = sodium_malloc(crypto_auth_KEYBYTES);
+    struct web_inbox_cache *inboxes = web_inbox_cache_new();
 
-    if (desk == NULL || secret == NULL) {
+    if (desk == NULL || secret == NULL || inboxes == NULL) {
+        web_inbox_cache_free(inboxes);
         sodium_free(secret);
         free(desk);
         return ASSAY_E_NOMEM;
@@ -271,6 +281,7 @@ enum assay_err web_desk_new(struct store_ledger *ledger,
     desk->ledger = ledger;
     desk->node = *node;
     desk->secret = secret;
+    desk->inboxes = inboxes;
     web_callers_init(&desk->callers);
     web_transfers_init(&desk->transfers);
     *desk_out = desk;
@@ -287,6 +298,13 @@ void web_desk_limit_media(struct web_desk *desk, uint64_t size_max,
     }
 }
 
+void web_desk_offer_mail(struct web_desk *desk, bool has_mail)
+{
+    if (desk != NULL) {
+        desk->has_mail = has_mail;
+    }
+}
+
 void web_desk_stop(struct web_desk *desk)
 {
     if (desk != NULL) {
@@ -299,6 +317,7 @@ void web_desk_free(struct web_desk *desk)
     if (desk != NULL) {
         web_callers_clear(&desk->callers);
         web_transfers_clear(&desk->transfers);
+        web_inbox_cache_free(desk->inboxes);
         sodium_free(desk->secret);
         free(desk);
     }

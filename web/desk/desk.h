@@ -27,6 +27,9 @@ enum assay_err web_desk_new(struct store_ledger *ledger,
 void web_desk_limit_media(struct web_desk *desk, uint64_t size_max,
                           uint64_t quota, uint64_t team_quota);
 
+/* Likewise, whether the node has a mail server for notices. */
+void web_desk_offer_mail(struct web_desk *desk, bool has_mail);
+
 /* Ends the fetches that are running, so that their threads return. Both accept
  * NULL. */
 void web_desk_stop(struct web_desk *desk);

@@ -108,31 +108,20 @@ static void add_all_on(struct web_desk_call *call, const struct assay_id *on,
 /* Says how an entry stands to the wordings of its claim. Returns whether it is
  * a verdict that can't go out, because its draft claim was reworded. */
 static bool put_wording(struct web_desk_call *call, json_t *entry,
-                        const struct store_row *row, struct store_row *claim)
+                        const struct store_row *row)
 {
-    const uint64_t kind = row->record.payload.kind;
-    struct store_wordings wordings;
-    struct store_stage stage;
-    struct assay_id published;
+    struct web_wording wording;
 
-    if (claim == NULL ||
-        web_entries_wordings(call, &claim->record.id, &wordings) != ASSAY_OK) {
+    if (!web_entry_find_wording(call, row, &wording)) {
         return false;
     }
-    const bool is_stranded =
-        kind == ASSAY_KIND_VERDICT &&
-        store_stage_of(call->view, claim, &stage) == ASSAY_OK &&
-        stage.is_replaced;
-    if (!assay_id_equal(&wordings.current, &claim->record.id)) {
+    if (wording.is_earlier) {
         fmt_doc_put(&call->doc, entry, "wording",
-                    web_entry_of(call, &wordings.current));
+                    web_entry_of(call, &wording.current));
     }
-    fmt_doc_put_bool(&call->doc, entry, "is_stranded", is_stranded);
-    fmt_doc_put_bool(&call->doc, entry, "is_rewording",
-                     kind == ASSAY_KIND_CLAIM && wordings.all.count > 1 &&
-                         store_wordings_public(call->view, &claim->record.id,
-                                               &published) == ASSAY_OK);
-    return is_stranded;
+    fmt_doc_put_bool(&call->doc, entry, "is_stranded", wording.is_stranded);
+    fmt_doc_put_bool(&call->doc, entry, "is_rewording", wording.is_rewording);
+    return wording.is_stranded;
 }
 
 static void add_waiting(void *context, const struct web_waiting *waiting)
@@ -153,8 +142,7 @@ static void add_waiting(void *context, const struct web_waiting *waiting)
         return;
     }
     json_t *entry = web_entry(call, waiting->item.row);
-    const bool is_stranded =
-        put_wording(call, entry, waiting->item.row, has_claim ? &claim : NULL);
+    const bool is_stranded = put_wording(call, entry, waiting->item.row);
     web_waiting_put(&call->doc, entry, waiting);
     fmt_doc_put_bool(&call->doc, entry, "may_approve",
                      waiting->approvals.lacking > 0 && !is_stranded &&
@@ -417,6 +405,34 @@ enum assay_err web_entries_wordings(struct web_desk_call *call,
                                          : STORE_FOR_PUBLIC,
                                      wordings_out)
                : err;
+}
+
+bool web_entry_find_wording(struct web_desk_call *call,
+                            const struct store_row *row,
+                            struct web_wording *wording_out)
+{
+    const uint64_t kind = row->record.payload.kind;
+    struct store_row claim = *row;
+    struct store_wordings wordings;
+    struct store_stage stage;
+    struct assay_id published;
+
+    if (!move_to_claim(call->view, &claim) ||
+        web_entries_wordings(call, &claim.record.id, &wordings) != ASSAY_OK) {
+        return false;
+    }
+    wording_out->current = wordings.current;
+    wording_out->is_earlier =
+        !assay_id_equal(&wordings.current, &claim.record.id);
+    wording_out->is_stranded =
+        kind == ASSAY_KIND_VERDICT &&
+        store_stage_of(call->view, &claim, &stage) == ASSAY_OK &&
+        stage.is_replaced;
+    wording_out->is_rewording =
+        kind == ASSAY_KIND_CLAIM && wordings.all.count > 1 &&
+        store_wordings_public(call->view, &claim.record.id, &published) ==
+            ASSAY_OK;
+    return true;
 }
 
 void web_entries_put_rewordings(struct web_desk_call *call,

@@ -49,6 +49,19 @@ enum assay_err web_entries_wordings(struct web_desk_call *call,
                                     const struct assay_id *claim,
                                     struct store_wordings *wordings_out);
 
+/* How a record stands to the wordings of its claim. */
+struct web_wording {
+    struct assay_id current;
+    bool is_earlier;   /* The record is on another wording. */
+    bool is_stranded;  /* A verdict whose draft claim was reworded. */
+    bool is_rewording; /* A new wording of a published claim. */
+};
+
+/* False if the record bears on no claim. */
+bool web_entry_find_wording(struct web_desk_call *call,
+                            const struct store_row *row,
+                            struct web_wording *wording_out);
+
 /* Puts the links by which the wordings replace each other. */
 void web_entries_put_rewordings(struct web_desk_call *call,
                                 const struct store_wordings *wordings);

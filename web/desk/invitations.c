@@ -132,9 +132,9 @@ static bool has_asked(struct web_desk_call *call, struct store_access access)
     return is_open;
 }
 
-enum assay_err web_invitations_put_requests(struct web_desk_call *call)
+enum assay_err web_invitations_list_requests(struct web_desk_call *call,
+                                             json_t *list)
 {
-    json_t *list = web_desk_list(call, call->out, "requests");
     struct store_access access = {.sort = STORE_ACCESS_REQUEST};
     enum assay_err err;
 

@@ -8,8 +8,9 @@
 
 #include "call.h"
 
-/* Puts the open requests to the member's team. */
-enum assay_err web_invitations_put_requests(struct web_desk_call *call);
+/* Adds to a list the open requests to the member's team. */
+enum assay_err web_invitations_list_requests(struct web_desk_call *call,
+                                             json_t *list);
 
 /* Removes a key's request to the member's team, if there is one. */
 enum assay_err web_invitations_close(struct web_desk_call *call,

@@ -13,29 +13,29 @@
 /* Verdicts on one claim. */
 #define PAGE_MAX 4096
 
-struct item {
-    uint64_t arrived_lsn; /* Of the verdict, or of what published it. */
-    uint64_t arrived_s;
-    struct assay_id verdict;
-    struct assay_id claim; /* The desk's. */
-    bool has_own;
-    struct assay_id own; /* The desk's verdict. */
-};
-
 /* The latest arrivals, the latest first. */
 struct group {
-    struct item items[GROUP_MAX + 1];
+    struct web_news items[GROUP_MAX + 1];
     size_t count;
 };
 
 struct news {
     struct web_desk_call *call;
+    web_news_fn visit;
+    void *context;
+    enum assay_err err;
+};
+
+struct groups {
     struct group contradictions;
     struct group others;
 };
 
-static void add_item(struct group *group, const struct item *item)
+static enum assay_err add_item(void *context, const struct web_news *item)
 {
+    struct groups *groups = context;
+    struct group *group =
+        item->contradicts ? &groups->contradictions : &groups->others;
     size_t at = group->count;
 
     for (; at > 0 && group->items[at - 1].arrived_lsn < item->arrived_lsn;
@@ -44,10 +44,11 @@ static void add_item(struct group *group, const struct item *item)
     }
     group->items[at] = *item;
     group->count += group->count < GROUP_MAX;
+    return ASSAY_OK;
 }
 
 static void find_arrival(struct store_view *view, const struct store_row *row,
-                         struct item *item)
+                         struct web_news *item)
 {
     struct assay_validity *validity = NULL;
     struct assay_id publish;
@@ -128,19 +129,19 @@ static void add_reading(struct news *news, const struct store_row *row,
                         const struct reading *reading)
 {
     const struct store_chain_verdict *ours = reading->ours;
-    struct item item = {.verdict = row->record.id,
-                        .claim = reading->claim->item.id,
-                        .has_own = ours != NULL};
+    struct web_news item = {.verdict = row->record.id,
+                            .claim = reading->claim->item.id,
+                            .has_own = ours != NULL};
 
     if (ours != NULL) {
         item.own = ours->item.id;
+        item.contradicts =
+            differ(ours->item.rating, reading->theirs->item.rating);
     }
     find_arrival(news->call->view, row, &item);
-    add_item(ours != NULL &&
-                     differ(ours->item.rating, reading->theirs->item.rating)
-                 ? &news->contradictions
-                 : &news->others,
-             &item);
+    if (news->err == ASSAY_OK) {
+        news->err = news->visit(news->context, &item);
+    }
 }
 
 /* Adds other teams' verdicts on one claim of a chain. */
@@ -202,12 +203,12 @@ static enum assay_err look_at(struct news *news, const struct assay_id *claim)
 }
 
 static void put_group(struct web_desk_call *call, json_t *list,
-                      const struct group *group, bool contradicts)
+                      const struct group *group)
 {
     struct fmt_doc *doc = &call->doc;
 
     for (size_t i = 0; i < group->count; i++) {
-        const struct item *item = &group->items[i];
+        const struct web_news *item = &group->items[i];
         json_t *object = fmt_doc_object(doc);
 
         fmt_doc_put(doc, object, "claim", web_entry_of(call, &item->claim));
@@ -215,16 +216,16 @@ static void put_group(struct web_desk_call *call, json_t *list,
         fmt_doc_put(doc, object, "ours",
                     item->has_own ? web_entry_of(call, &item->own)
                                   : json_null());
-        fmt_doc_put_bool(doc, object, "contradicts", contradicts);
+        fmt_doc_put_bool(doc, object, "contradicts", item->contradicts);
         fmt_doc_put_time(doc, object, "arrived", item->arrived_s);
         fmt_doc_add(doc, list, object);
     }
 }
 
-enum assay_err web_desk_news(struct web_desk_call *call)
+enum assay_err web_news_each(struct web_desk_call *call, web_news_fn visit,
+                             void *context)
 {
-    json_t *list = web_desk_list(call, call->out, "news");
-    struct news news = {.call = call};
+    struct news news = {call, visit, context, ASSAY_OK};
     struct assay_buffer claims = {0};
     struct store_row row;
     enum assay_err err = search_unsettled_list(call->view, &claims);
@@ -236,7 +237,16 @@ enum assay_err web_desk_news(struct web_desk_call *call)
             err == ASSAY_OK ? look_at(&news, &row.record.id) : err);
     }
     assay_buffer_clear(&claims);
-    put_group(call, list, &news.contradictions, true);
-    put_group(call, list, &news.others, false);
+    return err == ASSAY_OK ? news.err : err;
+}
+
+enum assay_err web_desk_news(struct web_desk_call *call)
+{
+    json_t *list = web_desk_list(call, call->out, "news");
+    struct groups groups = {.others.count = 0};
+    const enum assay_err err = web_news_each(call, add_item, &groups);
+
+    put_group(call, list, &groups.contradictions);
+    put_group(call, list, &groups.others);
     return err;
 }

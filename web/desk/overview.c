@@ -137,25 +137,43 @@ static bool awaits_answer(struct web_desk_call *call,
                ASSAY_E_NOT_FOUND;
 }
 
-static enum assay_err put_objections(struct web_desk_call *call)
+enum assay_err web_objections_next(struct web_desk_call *call,
+                                   struct web_objections *search,
+                                   struct store_row *row_out)
 {
     const struct store_list_query query = {.list = STORE_LIST_KIND,
                                            .kind = ASSAY_KIND_CHALLENGE,
                                            .newest_first = true};
-    json_t *list = web_desk_list(call, call->out, "objections");
-    struct store_row row;
-    uint64_t cursor = 0;
-    enum assay_err err = ASSAY_OK;
 
-    for (size_t i = 0; err == ASSAY_OK && i < CHALLENGES_MAX &&
-                       json_array_size(list) < LIST_MAX;
-         i++) {
-        err = store_list_next(call->view, &query, &cursor, &row);
-        if (err == ASSAY_OK && awaits_answer(call, &row)) {
-            fmt_doc_add(&call->doc, list, web_entry(call, &row));
+    while (search->read_count++ < CHALLENGES_MAX) {
+        const enum assay_err err =
+            store_list_next(call->view, &query, &search->cursor, row_out);
+
+        if (err != ASSAY_OK || awaits_answer(call, row_out)) {
+            return err;
         }
     }
+    return ASSAY_E_NOT_FOUND;
+}
+
+static enum assay_err put_objections(struct web_desk_call *call)
+{
+    json_t *list = web_desk_list(call, call->out, "objections");
+    struct web_objections search = {0};
+    struct store_row row;
+    enum assay_err err = ASSAY_OK;
+
+    while (json_array_size(list) < LIST_MAX &&
+           (err = web_objections_next(call, &search, &row)) == ASSAY_OK) {
+        fmt_doc_add(&call->doc, list, web_entry(call, &row));
+    }
     return assay_allow_not_found(err);
+}
+
+static enum assay_err put_requests(struct web_desk_call *call)
+{
+    return web_invitations_list_requests(
+        call, web_desk_list(call, call->out, "requests"));
 }
 
 static enum assay_err put_nodes(struct web_desk_call *call)
@@ -239,14 +257,9 @@ static enum assay_err put_desk_requests(struct web_desk_call *call)
 
 enum assay_err web_desk_overview(struct web_desk_call *call)
 {
-    static const web_desk_fn parts[] = {put_team,
-                                        put_nodes,
-                                        put_claims,
-                                        put_objections,
-                                        put_reports,
-                                        put_desk_requests,
-                                        web_invitations_put_requests,
-                                        web_move_put};
+    static const web_desk_fn parts[] = {
+        put_team,    put_nodes,         put_claims,   put_objections,
+        put_reports, put_desk_requests, put_requests, web_move_put};
     enum assay_err err = web_entries_put_waiting(call, NULL);
 
     for (size_t i = 0; err == ASSAY_OK && i < sizeof(parts) / sizeof(parts[0]);

@@ -277,11 +277,7 @@ enum assay_err website_status(struct website *site,
                       sizeof(status.sentence));
     count(site, &status);
     if (status.is_file) {
-        const uint64_t print = website_fact(site, WEBSITE_FACT_FILE_PRINT);
-
-        status.pending_count =
-            print != 0 &&
-            print != website_fact(site, WEBSITE_FACT_FILE_SETTLED);
+        status.pending_count = website_pending_version(site) != 0;
     }
     status.has_many_changed =
         status.changed_count > 0 &&
@@ -299,6 +295,21 @@ enum assay_err website_status(struct website *site,
         *status_out = status;
     }
     return site->sql.err;
+}
+
+uint64_t website_pending_version(struct website *site)
+{
+    if (website_fact(site, WEBSITE_FACT_FORM) == WEBSITE_IS_FILE) {
+        const uint64_t print = website_fact(site, WEBSITE_FACT_FILE_PRINT);
+
+        return print != website_fact(site, WEBSITE_FACT_FILE_SETTLED) ? print
+                                                                      : 0;
+    }
+    return search_sql_value(search_sql_begin(
+        &site->sql,
+        "SELECT max(seq) FROM sqlite_sequence"
+        " WHERE name = 'pages' AND EXISTS (SELECT 1 FROM pages)",
+        NULL, 0));
 }
 
 const char *website_problem_word(enum website_problem problem)

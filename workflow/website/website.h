@@ -148,6 +148,9 @@ ASSAY_MUST_CHECK
 enum assay_err website_status(struct website *site,
                               struct website_status *status_out);
 
+/* 0 if nothing is pending; else a number that changes when more becomes so. */
+uint64_t website_pending_version(struct website *site);
+
 /* "unreachable"; NULL for WEBSITE_FINE. */
 const char *website_problem_word(enum website_problem problem);
 

@@ -146,13 +146,13 @@ export async function correcting({ inland, ann, ben, ida, claim }) {
     await ida.press("object.open");
     await ida.fill({ "object.field": "You missed the morning express." });
     await ida.confirm("object");
-    await ann.press("today", "today.objections.one");
+    await ann.press("today");
     await ann.reads("You missed the morning express.");
-    await ann.look("others");
+    await ann.look("objection");
     await ann.press("reply.open");
     await ann.fill({ "reply.field": "You are right. We will correct it." });
     await ann.confirm("reply");
-    await ann.sees("others.objections.none");
+    await ann.control("reply.open").waitFor({ state: "detached" });
     await ida.reads("You are right. We will correct it.");
   });
 
@@ -173,7 +173,7 @@ export async function correcting({ inland, ann, ben, ida, claim }) {
     await ben.confirm("remark");
     await ben.look("approve");
     await ann.open("today");
-    await ann.sees("today.remark");
+    await ann.sees("inbox.sent-back");
     await ann.open(`judge=${claim}`);
     await ann.reads(REMARK);
     await ann.fill({ "source.url": `${site}express` });

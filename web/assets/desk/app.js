@@ -11,7 +11,7 @@ import { acts, byId, h } from "./page/dom.js";
 import { drawFrame } from "./page/frame.js";
 import { dropExpired } from "./page/local.js";
 import { onKey } from "./page/shortcuts.js";
-import { refresh, show, showTrouble } from "./page/stage.js";
+import { refresh, show, showCount, showTrouble } from "./page/stage.js";
 import { explain, language, t } from "./page/words.js";
 import { partnersScreen } from "./partners/partners.js";
 import { peopleScreen } from "./people/people.js";
@@ -22,7 +22,6 @@ import { startScreen } from "./start/welcome.js";
 import { allScreen } from "./work/all.js";
 import { claimScreen } from "./work/claim.js";
 import { judgeScreen } from "./work/judge.js";
-import { othersScreen } from "./work/others.js";
 import { quoteScreen } from "./work/quote.js";
 import { todayScreen } from "./work/today.js";
 
@@ -44,7 +43,6 @@ const SCREENS = {
   import: importScreen,
   website: websiteScreen,
   imported: importedScreen,
-  others: othersScreen,
   partners: partnersScreen,
   people: peopleScreen,
   settings: settingsScreen,
@@ -55,6 +53,7 @@ let session;
 let turn = 0;
 let isStranded = false;
 let seen = { version: -1, time: 0 };
+let counted = { time: 0, isRunning: false };
 
 /** Moves the secret of a link out of the address bar. */
 function readRoute() {
@@ -90,6 +89,16 @@ async function prepare({ name, id }) {
   return { name, opened, screen: await SCREENS[name](opened, id) };
 }
 
+/** Nothing waits for the count, and a failure leaves the old one. */
+async function recount() {
+  if (counted.isRunning) return;
+  counted = { time: Date.now(), isRunning: true };
+  const inbox = await session?.desk.inbox({ countOnly: true }).catch(() => {});
+  counted.isRunning = false;
+  if (!session) showCount(0);
+  else if (inbox) showCount(inbox.count);
+}
+
 async function route() {
   const mine = ++turn;
   try {
@@ -100,6 +109,7 @@ async function route() {
     drawFrame(name, session?.overview);
     showTrouble(null);
     show(screen);
+    recount();
   } catch (/** @type {any} */ error) {
     if (mine !== turn || (isStranded && error.code === "offline")) return;
     isStranded = error.code === "offline";
@@ -122,7 +132,10 @@ async function catchUp() {
   // What arrives behind a dialog must not count as seen, and be approved.
   if (document.querySelector("dialog")) return;
   const time = Date.now();
-  if (version !== seen.version || time > seen.time + FULL_POLL_MS) {
+  const isPending = document.querySelector(".live .pending") !== null;
+  const isOld = isPending || time > seen.time + FULL_POLL_MS;
+  if (version !== seen.version || isOld) {
+    recount();
     if (await refresh()) seen = { version, time };
   }
 }
@@ -130,6 +143,7 @@ async function catchUp() {
 async function poll() {
   try {
     if (!document.hidden) await catchUp();
+    if (Date.now() > counted.time + FULL_POLL_MS) recount();
   } catch (/** @type {any} */ error) {
     seen.version = -1;
     if (["revoked", "moved"].includes(error.code)) await route();

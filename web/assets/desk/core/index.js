@@ -11,6 +11,7 @@ import { editSource, reword, split } from "./editing.js";
 import { need } from "./error.js";
 import { say } from "./holding.js";
 import { importing } from "./importing.js";
+import { inboxCalls } from "./inbox.js";
 import { answerTo, askToJoin, grantsOf } from "./joining.js";
 import { entryOf, readGrant } from "./member.js";
 import { moveTo, stopMove } from "./moving.js";
@@ -218,6 +219,7 @@ export function connect(url, options = {}) {
         ...managing(member),
         ...networking(member),
         ...importing(member),
+        ...inboxCalls(member),
         ...blackingOut(member),
         ...trying(member),
         mediaUrl: captures.mediaUrl.bind(null, member, wire.url),

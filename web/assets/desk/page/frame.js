@@ -10,8 +10,7 @@ import { LANGUAGES, language, t } from "./words.js";
 /** @typedef {import("./dom.js").Json} Json */
 
 const TABS = {
-  today: "t", all: "l", import: "i", others: "o", partners: "n", people: "m",
-  settings: ",",
+  today: "t", all: "l", import: "i", partners: "n", people: "m", settings: ",",
 };
 
 /** @param {[string, string]} entry */
@@ -26,13 +25,15 @@ function languageButton([lang, name]) {
 
 /** @type {(route: string, overview: Json) => HTMLElement} */
 function tabs(route, overview) {
-  const links = Object.entries(TABS).map(([name, key]) =>
+  const [today, ...links] = Object.entries(TABS).map(([name, key]) =>
     link(name, `#${name}`, {
       ...hotkey(key),
       "aria-current": name === route && "page",
     }),
   );
-  return h("nav", "", links, h("small", "", said(overview.me.name)));
+  const count = h("a", { id: "count", href: "#today", hidden: true });
+  const name = h("small", "", said(overview.me.name));
+  return h("nav", "", h("span", "", today, count), links, name);
 }
 
 /** @type {(route: string, overview?: Json) => void} */

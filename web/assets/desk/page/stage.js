@@ -2,11 +2,16 @@
 //
 // Shows one screen at a time, and keeps its parts up to date.
 import { byId, fill, h } from "./dom.js";
-import { explain } from "./words.js";
+import { explain, t } from "./words.js";
 
 /** @type {WeakMap<Element, () => Promise<void>>} */
 const reloads = new WeakMap();
 let nextNews = "";
+let title = document.title;
+let waitingCount = 0;
+
+// How long a screen waits for a slow part before it is shown without it.
+const SLOW_MS = 1500;
 
 /** The earlier steps of the screen with this address. */
 let steps = { hash: "", screens: /** @type {Node[][]} */ ([]) };
@@ -41,6 +46,17 @@ export function focusStart(within, preventScroll = true) {
   }
 }
 
+/** @param {number} count Of the inbox, for the menu and the tab's title. */
+export function showCount(count) {
+  waitingCount = count;
+  document.title = count > 0 ? `(${count}) ${title}` : title;
+  const badge = document.getElementById("count");
+  if (!badge) return;
+  badge.hidden = count === 0;
+  badge.textContent = String(count);
+  badge.setAttribute("aria-label", `${t("today.mine")}: ${count}`);
+}
+
 /** @param {unknown[]} screen Has one h1. */
 function draw(screen) {
   const main = byId("main");
@@ -51,7 +67,8 @@ function draw(screen) {
   nextNews = "";
   // Browsers upload their history, so a title never has a draft's words.
   const heading = main.querySelector("h1");
-  document.title = `${heading?.dataset.title ?? heading?.textContent} · Assay`;
+  title = `${heading?.dataset.title ?? heading?.textContent} · Assay`;
+  showCount(waitingCount);
   scrollTo(0, 0);
   focusStart(main);
 }
@@ -136,6 +153,22 @@ export async function watch(load) {
     }
   }
   return live;
+}
+
+/**
+ * A part of a screen. If it is slow, a box that gets the part later.
+ * @param {Promise<HTMLElement>} part
+ * @returns {Promise<HTMLElement>}
+ */
+export async function whenReady(part) {
+  const timeout = new Promise((resolve) => setTimeout(resolve, SLOW_MS));
+  if (await Promise.race([part, timeout])) return part;
+  const box = h("div", "live");
+  part.then(
+    (ready) => fill(box, ready),
+    (error) => fill(box, h("p", "notice", explain(error))),
+  );
+  return box;
 }
 
 /** Brings all parts on the screen up to date. Gives whether that worked. */

@@ -5,8 +5,9 @@ import { button, copyBox, quietButton } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
 import { acts, columns, h, list } from "../page/dom.js";
 import { reachOf } from "../page/place.js";
-import { refresh, watch } from "../page/stage.js";
+import { refresh, watch, whenReady } from "../page/stage.js";
 import { say, section, t, when } from "../page/words.js";
+import { othersSections } from "../work/others.js";
 import { node } from "../session.js";
 import { ownRoom } from "../show/share.js";
 import { admitDesks, allianceSection, nameAlliance } from "./alliance.js";
@@ -102,6 +103,7 @@ export async function partnersScreen(session) {
             [
                 isEditor ? linkForm(session) : say("partners.editors"),
                 live.part((network) => draw(session, network)),
+                await whenReady(othersSections(session)),
             ],
             [
                 await ownLink(session),

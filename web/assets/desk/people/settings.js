@@ -17,6 +17,7 @@ import { downloadSection } from "./download.js";
 import { deletionNotice } from "./key-risks.js";
 import { keyCard } from "./keyforms.js";
 import { moveSection } from "./moving.js";
+import { noticesSection } from "./notices.js";
 import { askKeeper, exportRoot } from "./root.js";
 import { siteSection } from "./site.js";
 
@@ -169,6 +170,7 @@ export async function settingsScreen(session) {
     columns(
       [
         live.part((overview) => deskSettings({ desk, overview })),
+        await noticesSection(session),
         downloadSection(session),
         operator,
       ],

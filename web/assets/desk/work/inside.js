@@ -65,26 +65,6 @@ export function requestButton(desk, { id }, { record }) {
   return quietButton("take-down", () => ask("take-down", plan, field()));
 }
 
-/**
- * The remark that asks to take down a published verdict, until an editor has
- * done so or has answered with a remark.
- * @type {(team: Json, claim: Json) => Json | undefined}
- */
-export function takeDownRequest({ grants }, claim) {
-  /** @param {Json} note */
-  const isByEditor = ({ key }) =>
-    grants.some(
-      (/** @type {Json} */ one) => one.key === key && one.role === "editor",
-    );
-  /** @param {Json} note */
-  const isOpen = ({ value }) =>
-    claim.verdicts.some((/** @type {Json} */ v) => v.id === value.take_down);
-  const last = notesOf(claim, "remark")
-    .filter((note) => isOpen(note) || isByEditor(note))
-    .at(-1);
-  return last && isOpen(last) && !claim.is_taken_down ? last : undefined;
-}
-
 /** @param {Check} check */
 export const remarkList = ({ chain }) =>
   list(

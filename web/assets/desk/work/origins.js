@@ -6,10 +6,9 @@ import { named } from "../../verify/payload.js";
 import { recordOf } from "../core/evidence.js";
 import { choice, quietButton, textarea } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
-import { byline, h, list, said } from "../page/dom.js";
+import { byline, list, said } from "../page/dom.js";
 import { announce, refresh } from "../page/stage.js";
 import { section, t } from "../page/words.js";
-import { claimRow, finding } from "../show/finding.js";
 import { originLink, titleOf } from "../show/verdict.js";
 import { isLive } from "./check.js";
 import { askToPublish } from "./publish.js";
@@ -91,20 +90,3 @@ export function originsSection({ chain, reached }) {
 /** @param {Json} verdict */
 export const staleWords = ({ stale_source: doubt }) =>
   t(doubt ? `stale.${doubt.cause}` : "check.stale");
-
-/**
- * A first search reads the whole ledger, so the screen doesn't wait for it.
- * @param {Session} session
- */
-export function staleSection({ desk }) {
-  const box = h("div", "");
-  /** @param {Json[]} verdicts */
-  function show(verdicts) {
-    const rows = verdicts.filter(({ claim }) => claim).map((verdict) =>
-      claimRow(verdict.claim, finding([verdict]), staleWords(verdict)));
-    if (rows.length === 0) return;
-    box.append(h("div", "", section("today.stale", list("claims", rows))));
-  }
-  desk.stale().then(show, () => box.append(t("today.stale.failed")));
-  return box;
-}

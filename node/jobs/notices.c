@@ -1,0 +1,212 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "notices.h"
+
+#include "../process/clock.h"
+#include "store/teams/hosted.h"
+#include "store/teams/restored.h"
+#include "system/array.h"
+
+#include <sodium.h>
+
+/* How often the inboxes are searched for new items. */
+#define LOOK_S 10
+
+static bool goes_on(void *context, uint64_t done, uint64_t total)
+{
+    const struct node_sender *sender = context;
+
+    (void)done;
+    (void)total;
+    return !sender->is_stopping;
+}
+
+static void *send_notice(void *context)
+{
+    struct node_sender *sender = context;
+    const struct node_config_mail *mail = &sender->settings.mail;
+    const struct notice_mail_server server = {mail->server, mail->from,
+                                              mail->user, mail->password_file};
+    const struct store_watch watch = {sender, goes_on, -1};
+    const struct web_notice *notice = &sender->notice;
+
+    if (notice_channel_is_webhook(&notice->channel)) {
+        sender->result = notice_send_webhook(notice->channel.address,
+                                             sender->settings.allows_private,
+                                             &notice->text, &watch);
+    } else {
+        sender->result = notice_send_mail(&server, notice->channel.address,
+                                          &notice->text, &watch);
+    }
+    sender->has_ended = true;
+    return NULL;
+}
+
+static void log_failure(const struct node_job_run *run,
+                        const struct assay_id *team, bool is_webhook,
+                        const char *reason)
+{
+    struct node_log_line line;
+    char id[ASSAY_ID_TEXT_MAX];
+
+    assay_id_format(ASSAY_ID_TEAM, team->hash, id);
+    node_log_begin(&line, &run->log, NODE_LOG_WARN, "notice-failed");
+    node_log_text(&line, "team", id);
+    node_log_text(&line, "channel", is_webhook ? "webhook" : "mail");
+    node_log_text(&line, "reason", reason);
+    node_log_end(&line);
+}
+
+/* Saves the result of a sender that has ended or was told to. */
+static void collect(const struct node_job_run *run, struct node_sender *sender)
+{
+    struct web_notice *notice = &sender->notice;
+
+    if (!sender->is_busy || !(sender->has_ended || sender->is_stopping)) {
+        return;
+    }
+    (void)pthread_join(sender->thread, NULL);
+    const char *reason = notice_failure_name(sender->result.failure);
+
+    if (reason == NULL || !sender->is_stopping) {
+        const enum assay_err err = web_notice_end(
+            run->ledger, notice, sender->result, node_clock_wall_s());
+
+        reason = err != ASSAY_OK ? assay_err_phrase(err) : reason;
+        if (reason != NULL) {
+            log_failure(run, &notice->team,
+                        notice_channel_is_webhook(&notice->channel), reason);
+        }
+    }
+    web_notice_clear(notice);
+    sender->is_busy = false;
+}
+
+static void collect_all(const struct node_job_run *run)
+{
+    struct node_notices *notices = run->state;
+
+    for (size_t i = 0; i < NODE_SENDERS_MAX; i++) {
+        collect(run, &notices->mails[i]);
+        collect(run, &notices->webhooks[i]);
+    }
+}
+
+/* NULL if none is free, or if one works for this team. */
+static struct node_sender *find_free(struct node_sender *senders,
+                                     const struct assay_id *team)
+{
+    struct node_sender *found = NULL;
+
+    for (size_t i = 0; i < NODE_SENDERS_MAX; i++) {
+        if (!senders[i].is_busy) {
+            found = &senders[i];
+        } else if (assay_id_equal(&senders[i].notice.team, team)) {
+            return NULL;
+        }
+    }
+    return found;
+}
+
+static void start_next(const struct node_job_run *run,
+                       const struct web_notice_query *query)
+{
+    struct node_notices *notices = run->state;
+    struct node_sender *sender = find_free(
+        query->is_webhook ? notices->webhooks : notices->mails, &query->team);
+
+    if (sender == NULL) {
+        return;
+    }
+    const enum assay_err err =
+        web_notice_next(notices->desk, query, &sender->notice);
+
+    if (err == ASSAY_OK) {
+        sender->settings = notices->settings;
+        sender->has_ended = false;
+        sender->is_stopping = false;
+        sender->is_busy =
+            pthread_create(&sender->thread, NULL, send_notice, sender) == 0;
+    } else if (err != ASSAY_E_NOT_FOUND && query->looks_for_news) {
+        log_failure(run, &query->team, query->is_webhook,
+                    assay_err_phrase(err));
+    }
+    if (!sender->is_busy) {
+        web_notice_clear(&sender->notice);
+    }
+}
+
+/* Adds their ids. A restored ledger has none until it has caught up. */
+static void list_open_desks(struct store_ledger *ledger,
+                            struct assay_buffer *teams)
+{
+    struct store_view *view = NULL;
+    struct store_hosting hosting;
+    struct assay_id team = {{0}};
+
+    if (store_restored_is_behind(ledger) ||
+        store_view_begin(ledger, STORE_NOW, &view) != ASSAY_OK) {
+        return;
+    }
+    while (store_hosted_next(view, &team) == ASSAY_OK) {
+        if (store_hosting_find(view, &team, &hosting) == ASSAY_OK &&
+            hosting.state == STORE_HOSTING_OPEN) {
+            SYSTEM_ARRAY_ADD(teams, team);
+        }
+    }
+    store_view_end(view);
+}
+
+void node_notices_prepare(void *state, const struct node_job_shared *shared)
+{
+    struct node_notices *notices = state;
+
+    notices->settings.mail = shared->config->mail;
+    notices->settings.allows_private = shared->config->allows_private != 0;
+}
+
+void node_notices_run(struct node_job_run *run)
+{
+    static const struct assay_key no_node = {{0}};
+    struct node_notices *notices = run->state;
+    struct web_notice_query query = {.now_s = node_clock_wall_s()};
+    struct assay_buffer desks = {0};
+
+    collect_all(run);
+    list_open_desks(run->ledger, &desks);
+    const struct assay_id *teams = system_array_items(&desks);
+    size_t count = desks.len / sizeof(*teams);
+
+    if (count > 0 && notices->desk == NULL &&
+        web_desk_new(run->ledger, &no_node, &notices->desk) != ASSAY_OK) {
+        count = 0;
+    }
+    if (query.now_s < notices->looked_s ||
+        query.now_s >= notices->looked_s + LOOK_S) {
+        query.looks_for_news = true;
+        notices->looked_s = query.now_s;
+    }
+    /* No desk is always the last to get a sender. */
+    const size_t first = randombytes_uniform((uint32_t)count);
+
+    for (size_t i = 0; i < count; i++) {
+        query.team = teams[(first + i) % count];
+        query.is_webhook = false;
+        start_next(run, &query);
+        query.is_webhook = true;
+        start_next(run, &query);
+    }
+    assay_buffer_clear(&desks);
+}
+
+void node_notices_finish(struct node_job_run *run)
+{
+    struct node_notices *notices = run->state;
+
+    for (size_t i = 0; i < NODE_SENDERS_MAX; i++) {
+        notices->mails[i].is_stopping = true;
+        notices->webhooks[i].is_stopping = true;
+    }
+    collect_all(run);
+    web_desk_free(notices->desk);
+    notices->desk = NULL;
+}

@@ -1,0 +1,57 @@
+# SPDX-License-Identifier: Apache-2.0
+"""mail_server.py FOLDER: mail servers on the loopback, for notices.js.
+
+Prints their ports, and then each message, as lines of JSON. FOLDER has cert.pem and key.pem.
+While it has a file named "refuse", every recipient is refused.
+"""
+import asyncio
+import email
+import email.policy
+import json
+import logging
+import pathlib
+import ssl
+import sys
+
+from aiosmtpd.smtp import SMTP, AuthResult
+
+FOLDER = pathlib.Path(sys.argv[1])
+
+
+class Handler:
+    async def handle_RCPT(self, server, session, envelope, address, options):
+        if (FOLDER / "refuse").exists():
+            return "450 Not now"
+        envelope.rcpt_tos.append(address)
+        return "250 OK"
+
+    async def handle_DATA(self, server, session, envelope):
+        message = email.message_from_bytes(envelope.content, policy=email.policy.strict)
+        print(json.dumps({"to": ",".join(envelope.rcpt_tos), "subject": message["Subject"],
+                          "text": message.get_content()}), flush=True)
+        return "250 OK"
+
+
+def log_in(server, session, envelope, mechanism, data):
+    return AuthResult(success=(data.login, data.password) == (b"desk", b"sesame"), handled=False)
+
+
+async def listen(tls=None, **options):
+    server = await asyncio.get_running_loop().create_server(
+        lambda: SMTP(Handler(), hostname="localhost", **options), "127.0.0.1", 0, ssl=tls)
+    return server.sockets[0].getsockname()[1]
+
+
+async def main():
+    logging.disable()
+    tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    tls.load_cert_chain(FOLDER / "cert.pem", FOLDER / "key.pem")
+    print(json.dumps({
+        "plain": await listen(),
+        "tls": await listen(tls),
+        "starttls": await listen(tls_context=tls, authenticator=log_in, auth_required=True),
+    }), flush=True)
+    await asyncio.Event().wait()
+
+
+asyncio.run(main())

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// What waits for a member, and where notices of it go.
+import { note } from "./drafts.js";
+import { checkEntry } from "./evidence.js";
+import { say } from "./holding.js";
+
+/** @import { Json } from "./evidence.js" */
+/** @typedef {"mail" | "webhook"} Channel */
+
+/** @param {import("./member.js").Member} member */
+export const inboxCalls = (member) => ({
+  /** @returns {Promise<{count: number, items: Json[]}>} */
+  async inbox({ countOnly = false } = {}) {
+    const inbox = await member.call("inbox", { count_only: countOnly });
+    for (const { claim, subject } of inbox.items) {
+      [claim, subject].filter(Boolean).forEach(checkEntry);
+    }
+    return inbox;
+  },
+  /** @param {Json} item */
+  markDone: async ({ done_on: on, key }) =>
+    say(member, note("done", on, { key })),
+  notices: () => member.call("notices"),
+  /**
+   * @param {Channel} channel
+   * @param {string} address
+   * @param {{lang?: string, appUrl?: string}} options
+   */
+  setNotices: (channel, address, { lang, appUrl } = {}) =>
+    member.call("notices-set", { channel, address, lang, app_url: appUrl }),
+  /** @param {Channel} channel */
+  testNotices: (channel) => member.call("notices-test", { channel }),
+  /** @param {string} code */
+  confirmMail: (code) =>
+    member.call("notices-confirm", { channel: "mail", code }),
+});

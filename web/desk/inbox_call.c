@@ -1,0 +1,81 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "inbox_call.h"
+
+#include "../room/reports.h"
+#include "entries.h"
+#include "inbox.h"
+
+#include <sodium.h>
+#include <stdlib.h>
+
+/* Items of one kind in an answer. */
+#define LISTED_MAX 50
+
+static json_t *find_report(const json_t *reports, const char *id)
+{
+    for (size_t i = 0; i < json_array_size(reports); i++) {
+        json_t *report = json_array_get(reports, i);
+
+        if (assay_bytes_equal(fmt_doc_text(report, "id"), assay_bytes_of(id))) {
+            return json_incref(report);
+        }
+    }
+    return json_null();
+}
+
+static json_t *json_of(struct web_desk_call *call,
+                       const struct web_inbox_item *item, const json_t *reports)
+{
+    const struct assay_id *done_on = web_inbox_done_on(item);
+    const bool has_member =
+        (item->kind == WEB_INBOX_JOIN || item->kind == WEB_INBOX_UNDELIVERED) &&
+        sodium_is_zero(item->subject.hash, ASSAY_ID_SIZE) == 0;
+    struct fmt_doc *doc = &call->doc;
+    json_t *object = fmt_doc_object(doc);
+    char route[WEB_INBOX_ROUTE_SIZE];
+
+    web_inbox_route(item, route);
+    fmt_doc_put_word(doc, object, "kind", web_inbox_kind_name(item->kind));
+    fmt_doc_put_word(doc, object, "key", item->key);
+    fmt_doc_put_word(doc, object, "route", route);
+    fmt_doc_put_word(doc, object, "cause", item->cause);
+    fmt_doc_put(doc, object, "claim", web_entry_of(call, &item->claim));
+    fmt_doc_put(doc, object, "subject", web_entry_of(call, &item->subject));
+    fmt_doc_put(doc, object, "report", find_report(reports, item->report));
+    fmt_doc_put_id(doc, object, "member", ASSAY_ID_KEY,
+                   has_member ? item->subject.hash : NULL);
+    fmt_doc_put_id(doc, object, "done_on", ASSAY_ID_RECORD,
+                   done_on != NULL ? done_on->hash : NULL);
+    return object;
+}
+
+enum assay_err web_desk_inbox(struct web_desk_call *call)
+{
+    const bool is_listed =
+        !json_is_true(json_object_get(call->in, "count_only"));
+    json_t *list = web_desk_list(call, call->out, "items");
+    json_t *reports = fmt_doc_list(&call->doc);
+    size_t counts[WEB_INBOX_KIND_COUNT] = {0};
+    size_t total = 0;
+    struct web_inbox inbox = {0};
+    enum assay_err err = web_inbox_read(call, &inbox);
+
+    if (err == ASSAY_OK && is_listed) {
+        err = web_reports_list(call->desk->ledger, &call->me.team, reports);
+    }
+    for (size_t i = 0; err == ASSAY_OK && i < inbox.count; i++) {
+        const struct web_inbox_item *item = &inbox.items[i];
+
+        if (!web_inbox_is_for(call->view, item, &call->me)) {
+            continue;
+        }
+        total++;
+        if (is_listed && counts[item->kind]++ < LISTED_MAX) {
+            fmt_doc_add(&call->doc, list, json_of(call, item, reports));
+        }
+    }
+    fmt_doc_put_number(&call->doc, call->out, "count", total);
+    json_decref(reports);
+    free(inbox.items);
+    return err;
+}

@@ -1,0 +1,222 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The items that come from readers, other desks, newcomers and servers. */
+#include "inbox_sources.h"
+
+#include "../room/reports.h"
+#include "entries.h"
+#include "follow.h"
+#include "invitations.h"
+#include "news.h"
+#include "overview.h"
+#include "store/desk/stale.h"
+#include "store/teams/partners.h"
+#include "workflow/notices/channels.h"
+#include "workflow/website/website.h"
+
+#include <inttypes.h>
+
+static struct web_inbox_item item_of(struct web_desk_call *call,
+                                     enum web_inbox_kind kind,
+                                     const struct store_row *row)
+{
+    struct web_inbox_item item = {
+        .kind = kind, .order = row->lsn, .subject = row->record.id};
+    struct web_wording wording;
+
+    if (web_entry_find_wording(call, row, &wording)) {
+        item.claim = wording.current;
+    }
+    return item;
+}
+
+static enum assay_err add_contradiction(void *inbox,
+                                        const struct web_news *news)
+{
+    const struct web_inbox_item item = {.kind = WEB_INBOX_CONTRADICTION,
+                                        .order = news->arrived_lsn,
+                                        .subject = news->verdict,
+                                        .claim = news->claim};
+
+    return news->contradicts ? web_inbox_add(inbox, &item, ASSAY_BYTES_NONE)
+                             : ASSAY_OK;
+}
+
+static enum assay_err add_asking_desks(struct web_desk_call *call,
+                                       enum store_partner_sort sort,
+                                       struct web_inbox *inbox)
+{
+    struct store_partner request = {.desk = call->me.team, .sort = sort};
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = store_partner_next(call->view, call->request->now_s,
+                                     &request)) == ASSAY_OK) {
+        const struct web_inbox_item item = {
+            .kind = WEB_INBOX_PARTNER,
+            .order = request.time_s,
+            .subject = request.team,
+            .cause = sort == STORE_ASKS_PARTNER ? "partner" : "alliance"};
+
+        err = web_inbox_add(inbox, &item, assay_bytes_of(item.cause));
+    }
+    return assay_allow_not_found(err);
+}
+
+/* A website whose state can't be read says so on its own screen. */
+static enum assay_err add_website(struct web_desk_call *call,
+                                  const struct web_follow *follow,
+                                  struct web_inbox *inbox)
+{
+    struct website *site = NULL;
+    struct store_row note;
+    uint64_t version = 0;
+    char text[24];
+
+    if (website_open(call->desk->ledger, &follow->team, follow->url, &site) ==
+        ASSAY_OK) {
+        version = website_pending_version(site);
+    }
+    website_close(site);
+    if (version == 0 ||
+        store_view_by_lsn(call->view, follow->lsn, &note) != ASSAY_OK) {
+        return ASSAY_OK;
+    }
+    const struct web_inbox_item item = item_of(call, WEB_INBOX_WEBSITE, &note);
+
+    (void)snprintf(text, sizeof(text), "%" PRIu64, version);
+    return web_inbox_add(inbox, &item, assay_bytes_of(text));
+}
+
+enum assay_err web_inbox_add_objections(struct web_desk_call *call,
+                                        struct web_inbox *inbox)
+{
+    struct web_objections search = {0};
+    struct store_row row;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = web_objections_next(call, &search, &row)) == ASSAY_OK) {
+        const struct web_inbox_item item =
+            item_of(call, WEB_INBOX_OBJECTION, &row);
+
+        err = web_inbox_add(inbox, &item, ASSAY_BYTES_NONE);
+    }
+    return assay_allow_not_found(err);
+}
+
+enum assay_err web_inbox_add_contradictions(struct web_desk_call *call,
+                                            struct web_inbox *inbox)
+{
+    return web_news_each(call, add_contradiction, inbox);
+}
+
+enum assay_err web_inbox_add_stale(struct web_desk_call *call,
+                                   struct web_inbox *inbox)
+{
+    struct store_stale_search search = {.view = call->view,
+                                        .ledger = call->desk->ledger,
+                                        .teams = &call->me.team,
+                                        .team_count = 1};
+    struct store_row row;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = store_stale_next(&search, &row)) == ASSAY_OK) {
+        struct web_inbox_item item = item_of(call, WEB_INBOX_STALE, &row);
+        struct assay_bytes source = ASSAY_BYTES_NONE;
+
+        if (search.source != NULL) {
+            item.cause = store_doubt_name(search.source->doubt);
+            source = (struct assay_bytes){search.source->item.id.hash,
+                                          ASSAY_ID_SIZE};
+        }
+        err = web_inbox_add(inbox, &item, source);
+    }
+    store_stale_clear(&search);
+    return assay_allow_not_found(err);
+}
+
+enum assay_err web_inbox_add_joins(struct web_desk_call *call,
+                                   struct web_inbox *inbox)
+{
+    json_t *requests = fmt_doc_list(&call->doc);
+    enum assay_err err = web_invitations_list_requests(call, requests);
+
+    for (size_t i = 0; err == ASSAY_OK && i < json_array_size(requests); i++) {
+        struct web_inbox_item item = {.kind = WEB_INBOX_JOIN};
+
+        err = web_desk_id(json_object_get(json_array_get(requests, i), "key"),
+                          item.subject.hash);
+        if (err == ASSAY_OK) {
+            err = web_inbox_add(inbox, &item, ASSAY_BYTES_NONE);
+        }
+    }
+    json_decref(requests);
+    return err;
+}
+
+enum assay_err web_inbox_add_partners(struct web_desk_call *call,
+                                      struct web_inbox *inbox)
+{
+    const enum assay_err err =
+        add_asking_desks(call, STORE_ASKS_PARTNER, inbox);
+
+    return err == ASSAY_OK ? add_asking_desks(call, STORE_ASKS_MEMBER, inbox)
+                           : err;
+}
+
+enum assay_err web_inbox_add_reports(struct web_desk_call *call,
+                                     struct web_inbox *inbox)
+{
+    json_t *reports = fmt_doc_list(&call->doc);
+    enum assay_err err =
+        web_reports_list(call->desk->ledger, &call->me.team, reports);
+
+    for (size_t i = 0; err == ASSAY_OK && i < json_array_size(reports); i++) {
+        const json_t *report = json_array_get(reports, i);
+        const char *id = json_string_value(json_object_get(report, "id"));
+        struct web_inbox_item item = {.kind = WEB_INBOX_REPORT, .order = i};
+
+        (void)snprintf(item.report, sizeof(item.report), "%s", id);
+        (void)fmt_doc_id(report, "claim", ASSAY_ID_CLAIM, item.claim.hash);
+        err = web_inbox_add(inbox, &item, assay_bytes_of(id));
+    }
+    json_decref(reports);
+    return err;
+}
+
+enum assay_err web_inbox_add_websites(struct web_desk_call *call,
+                                      struct web_inbox *inbox)
+{
+    struct web_follow follows[WEB_FOLLOWS_MAX];
+    const size_t count = web_follows_find(call->view, &call->me.team, follows);
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < count; i++) {
+        err = add_website(call, &follows[i], inbox);
+    }
+    return err;
+}
+
+enum assay_err web_inbox_add_undelivered(struct web_desk_call *call,
+                                         struct web_inbox *inbox)
+{
+    struct notice_channels channels;
+    enum assay_err err =
+        notice_channels_read(call->desk->ledger, &call->me.team, &channels);
+
+    for (size_t i = 0; err == ASSAY_OK && i < channels.count; i++) {
+        const struct notice_channel *channel = &channels.list[i];
+        struct web_inbox_item item = {
+            .kind = WEB_INBOX_UNDELIVERED,
+            .is_quiet = true,
+            .cause = notice_failure_name(channel->result.failure)};
+
+        memcpy(item.subject.hash, channel->member.bytes, ASSAY_ID_SIZE);
+        if (item.cause != NULL && channel->attempt_count > 0) {
+            err = web_inbox_add(inbox, &item, ASSAY_BYTES_NONE);
+        }
+    }
+    notice_channels_close(&channels);
+    return err;
+}

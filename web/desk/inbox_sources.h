@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * inbox_sources.h - where the inbox's items come from. Each function adds those
+ * of the call's team, whoever the member is.
+ */
+#ifndef ASSAY_WEB_DESK_INBOX_SOURCES_H
+#define ASSAY_WEB_DESK_INBOX_SOURCES_H
+
+#include "inbox.h"
+
+/* From colleagues: inbox_inside.c. */
+enum assay_err web_inbox_add_drafts(struct web_desk_call *call,
+                                    struct web_inbox *inbox);
+enum assay_err web_inbox_add_take_downs(struct web_desk_call *call,
+                                        struct web_inbox *inbox);
+
+/* From outside the desk: inbox_outside.c. */
+enum assay_err web_inbox_add_objections(struct web_desk_call *call,
+                                        struct web_inbox *inbox);
+enum assay_err web_inbox_add_contradictions(struct web_desk_call *call,
+                                            struct web_inbox *inbox);
+enum assay_err web_inbox_add_stale(struct web_desk_call *call,
+                                   struct web_inbox *inbox);
+enum assay_err web_inbox_add_joins(struct web_desk_call *call,
+                                   struct web_inbox *inbox);
+enum assay_err web_inbox_add_partners(struct web_desk_call *call,
+                                      struct web_inbox *inbox);
+enum assay_err web_inbox_add_reports(struct web_desk_call *call,
+                                     struct web_inbox *inbox);
+enum assay_err web_inbox_add_websites(struct web_desk_call *call,
+                                      struct web_inbox *inbox);
+enum assay_err web_inbox_add_undelivered(struct web_desk_call *call,
+                                         struct web_inbox *inbox);
+
+#endif
