@@ -53,6 +53,7 @@ set(ASSAY_EXTRA_TESTS
   browser_evidence
   browser_guide
   browser_import
+  browser_inbox
   browser_origins
   browser_pages
   browser_partners

@@ -91,7 +91,10 @@ async function prepare({ name, id }) {
 
 /** Nothing waits for the count, and a failure leaves the old one. */
 async function recount() {
-  if (counted.isRunning) return;
+  if (counted.isRunning) {
+    counted.time = 0; // That count may be too old, so the next poll asks again.
+    return;
+  }
   counted = { time: Date.now(), isRunning: true };
   const inbox = await session?.desk.inbox({ countOnly: true }).catch(() => {});
   counted.isRunning = false;

@@ -68,7 +68,7 @@ export async function noticesSection({ desk, overview }) {
   const live = await watch(desk.notices);
   return live.part(({ has_mail: hasMail, mail, webhook }) => {
     const rows = [
-      hasMail || mail ? channelRow(desk, "mail", mail) : t("notices.no-mail"),
+      hasMail || mail ? channelRow(desk, "mail", mail) : say("notices.no-mail"),
     ];
     if (overview.me.role === "editor") {
       rows.push(channelRow(desk, "webhook", webhook));

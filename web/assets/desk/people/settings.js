@@ -169,8 +169,8 @@ export async function settingsScreen(session) {
     h("h1", "", t("settings")),
     columns(
       [
-        live.part((overview) => deskSettings({ desk, overview })),
         await noticesSection(session),
+        live.part((overview) => deskSettings({ desk, overview })),
         downloadSection(session),
         operator,
       ],
