@@ -4,6 +4,124 @@
 #include "protocol/check.h"
 
 #include <pthread.h>
+#include <stdlib.h>
+
+/* A macro, since the type of the value depends on the option. */
+#define SET(transfer, option, value)                                           \
+    ((transfer)->has_failed |=                                                 \
+     (transfer)->lib->curl_easy_setopt((transfer)->curl, option, value) !=     \
+     CURLE_OK)
+
+/* One mail on its way. */
+struct transfer {
+    const struct system_curl *lib;
+    CURL *curl;
+    const struct system_smtp_request *request;
+    size_t sent_len;
+    bool needs_tls;
+    bool has_failed;
+};
+
+static size_t on_read(char *out, size_t size, size_t count, void *context)
+{
+    struct transfer *transfer = context;
+    const struct assay_bytes message = transfer->request->message;
+    const size_t left = message.len - transfer->sent_len;
+    const size_t len = left < size * count ? left : size * count;
+
+    memcpy(out, message.data + transfer->sent_len, len);
+    transfer->sent_len += len;
+    return len;
+}
+
+static int on_progress(void *context, curl_off_t total, curl_off_t done,
+                       curl_off_t upload_total, curl_off_t upload_done)
+{
+    const struct system_smtp_request *request = context;
+
+    (void)total;
+    (void)done;
+    return !request->goes_on(request->context, (uint64_t)upload_done,
+                             (uint64_t)upload_total);
+}
+
+/* Child processes must not inherit the connection. */
+static curl_socket_t on_socket(void *context, curlsocktype purpose,
+                               struct curl_sockaddr *address)
+{
+    (void)context;
+    (void)purpose;
+    return socket(address->family, address->socktype | SOCK_CLOEXEC,
+                  address->protocol);
+}
+
+static void set_options(struct transfer *transfer, struct curl_slist *to)
+{
+    const struct system_smtp_request *request = transfer->request;
+    const char *authorities = getenv("SSL_CERT_FILE");
+
+    SET(transfer, CURLOPT_URL, request->server);
+    SET(transfer, CURLOPT_PROTOCOLS_STR, "smtp,smtps");
+    SET(transfer, CURLOPT_PROXY, "");
+    if (transfer->needs_tls) {
+        SET(transfer, CURLOPT_USE_SSL, (long)CURLUSESSL_ALL);
+    }
+    if (authorities != NULL && authorities[0] != '\0') {
+        SET(transfer, CURLOPT_CAINFO, authorities);
+    }
+    if (request->user != NULL) {
+        SET(transfer, CURLOPT_USERNAME, request->user);
+        SET(transfer, CURLOPT_PASSWORD, request->password);
+    }
+    SET(transfer, CURLOPT_MAIL_FROM, request->from);
+    SET(transfer, CURLOPT_MAIL_RCPT, to);
+    SET(transfer, CURLOPT_UPLOAD, 1L);
+    SET(transfer, CURLOPT_READFUNCTION, on_read);
+    SET(transfer, CURLOPT_READDATA, transfer);
+    SET(transfer, CURLOPT_OPENSOCKETFUNCTION, on_socket);
+    SET(transfer, CURLOPT_XFERINFOFUNCTION, on_progress);
+    SET(transfer, CURLOPT_XFERINFODATA, request);
+    SET(transfer, CURLOPT_NOPROGRESS, 0L);
+    SET(transfer, CURLOPT_NOSIGNAL, 1L);
+    SET(transfer, CURLOPT_QUICK_EXIT, 1L);
+    SET(transfer, CURLOPT_TIMEOUT_MS, request->timeout_ms);
+    /* With these two, the wait for the answer to QUIT has a limit, too. */
+    SET(transfer, CURLOPT_FORBID_REUSE, 1L);
+    SET(transfer, CURLOPT_SERVER_RESPONSE_TIMEOUT, request->timeout_ms / 1000);
+}
+
+static enum system_smtp_result result_of(CURLcode code, long refusal)
+{
+    switch ((int)code) {
+    case CURLE_OK:
+        return SYSTEM_SMTP_OK;
+    case CURLE_OPERATION_TIMEDOUT:
+        return SYSTEM_SMTP_TIMED_OUT;
+    case CURLE_USE_SSL_FAILED:
+    case CURLE_SSL_CONNECT_ERROR:
+    case CURLE_SSL_CACERT_BADFILE:
+    case CURLE_PEER_FAILED_VERIFICATION:
+        return SYSTEM_SMTP_NO_TLS;
+    case CURLE_LOGIN_DENIED:
+        return SYSTEM_SMTP_BAD_LOGIN;
+    default:
+        return refusal != 0 ? SYSTEM_SMTP_REFUSED : SYSTEM_SMTP_UNREACHABLE;
+    }
+}
+
+/* Notes the first refusal. libcurl keeps only the answer to QUIT. */
+static size_t on_reply(char *line, size_t size, size_t count, void *context)
+{
+    long *refusal = context;
+    char code[4] = "";
+
+    if (*refusal == 0 && size * count >= 3 &&
+        (line[0] == '4' || line[0] == '5')) {
+        memcpy(code, line, 3);
+        *refusal = strtol(code, NULL, 10);
+    }
+    return size * count;
+}
 
 const struct system_curl *system_curl_load(void)
 {
@@ -22,4 +140,33 @@ const struct system_curl *system_curl_load(void)
 
     ASSAY_CHECK(pthread_mutex_unlock(&lock) == 0);
     return loaded;
+}
+
+enum system_smtp_result
+system_libcurl_send_mail(const struct system_smtp_request *request,
+                         bool needs_tls, long *status_out)
+{
+    const struct system_curl *lib = system_curl_load();
+    CURLcode code = CURLE_FAILED_INIT;
+
+    *status_out = 0;
+    if (lib == NULL) {
+        return SYSTEM_SMTP_UNREACHABLE;
+    }
+    struct transfer transfer = {.lib = lib,
+                                .curl = lib->curl_easy_init(),
+                                .request = request,
+                                .needs_tls = needs_tls};
+    struct curl_slist *to = lib->curl_slist_append(NULL, request->to);
+
+    if (transfer.curl != NULL && to != NULL) {
+        set_options(&transfer, to);
+        SET(&transfer, CURLOPT_HEADERFUNCTION, on_reply);
+        SET(&transfer, CURLOPT_HEADERDATA, status_out);
+        code =
+            transfer.has_failed ? code : lib->curl_easy_perform(transfer.curl);
+    }
+    lib->curl_easy_cleanup(transfer.curl);
+    lib->curl_slist_free_all(to);
+    return result_of(code, *status_out);
 }

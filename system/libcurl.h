@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * libcurl.h - the functions of libcurl, loaded on demand. Only for http.c,
- * http_transfer.c and smtp.c; all others use http.h.
+ * http_transfer.c and smtp.c; all others use http.h or smtp.h.
  */
 #ifndef ASSAY_SYSTEM_LIBCURL_H
 #define ASSAY_SYSTEM_LIBCURL_H
 
 #include "library.h"
+#include "smtp.h"
 
 #include <curl/curl.h>
 
@@ -37,5 +38,10 @@ struct system_curl {
 
 /* Loads and starts libcurl, once. NULL stands for ASSAY_E_LIBRARY. */
 const struct system_curl *system_curl_load(void);
+
+/* system_smtp_send in libcurl's terms. */
+enum system_smtp_result
+system_libcurl_send_mail(const struct system_smtp_request *request,
+                         bool needs_tls, long *status_out);
 
 #endif

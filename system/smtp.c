@@ -5,27 +5,12 @@
 
 #include <arpa/inet.h>
 #include <stdio.h>
-#include <stdlib.h>
 
 #define HOST_LETTERS                                                           \
     "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-"
 
 /* RFC 5321, section 4.5.3.1.3, without the brackets. */
 #define ADDRESS_MAX 254
-
-/* A macro, since the type of the value depends on the option. */
-#define SET(transfer, option, value)                                           \
-    ((transfer)->has_failed |=                                                 \
-     (transfer)->lib->curl_easy_setopt((transfer)->curl, option, value) !=     \
-     CURLE_OK)
-
-struct transfer {
-    const struct system_curl *lib;
-    CURL *curl;
-    const struct system_smtp_request *request;
-    size_t sent_len;
-    bool has_failed;
-};
 
 /* The host with its port; empty if the scheme is wrong. */
 static const char *host_of(const char *server)
@@ -44,107 +29,6 @@ static bool is_loopback(const char *host)
     (void)snprintf(name, sizeof(name), "%.*s", (int)strcspn(host, ":"), host);
     return strcmp(name, "localhost") == 0 || strncmp(host, "[::1]", 5) == 0 ||
            (inet_pton(AF_INET, name, address) == 1 && address[0] == 127);
-}
-
-static size_t on_read(char *out, size_t size, size_t count, void *context)
-{
-    struct transfer *transfer = context;
-    const struct assay_bytes message = transfer->request->message;
-    const size_t left = message.len - transfer->sent_len;
-    const size_t len = left < size * count ? left : size * count;
-
-    memcpy(out, message.data + transfer->sent_len, len);
-    transfer->sent_len += len;
-    return len;
-}
-
-static int on_progress(void *context, curl_off_t total, curl_off_t done,
-                       curl_off_t upload_total, curl_off_t upload_done)
-{
-    const struct system_smtp_request *request = context;
-
-    (void)total;
-    (void)done;
-    return !request->goes_on(request->context, (uint64_t)upload_done,
-                             (uint64_t)upload_total);
-}
-
-/* Child processes must not inherit the connection. */
-static curl_socket_t on_socket(void *context, curlsocktype purpose,
-                               struct curl_sockaddr *address)
-{
-    (void)context;
-    (void)purpose;
-    return socket(address->family, address->socktype | SOCK_CLOEXEC,
-                  address->protocol);
-}
-
-static void set_options(struct transfer *transfer, struct curl_slist *to)
-{
-    const struct system_smtp_request *request = transfer->request;
-    const char *authorities = getenv("SSL_CERT_FILE");
-
-    SET(transfer, CURLOPT_URL, request->server);
-    SET(transfer, CURLOPT_PROTOCOLS_STR, "smtp,smtps");
-    SET(transfer, CURLOPT_PROXY, "");
-    if (!is_loopback(host_of(request->server))) {
-        SET(transfer, CURLOPT_USE_SSL, (long)CURLUSESSL_ALL);
-    }
-    if (authorities != NULL && authorities[0] != '\0') {
-        SET(transfer, CURLOPT_CAINFO, authorities);
-    }
-    if (request->user != NULL) {
-        SET(transfer, CURLOPT_USERNAME, request->user);
-        SET(transfer, CURLOPT_PASSWORD, request->password);
-    }
-    SET(transfer, CURLOPT_MAIL_FROM, request->from);
-    SET(transfer, CURLOPT_MAIL_RCPT, to);
-    SET(transfer, CURLOPT_UPLOAD, 1L);
-    SET(transfer, CURLOPT_READFUNCTION, on_read);
-    SET(transfer, CURLOPT_READDATA, transfer);
-    SET(transfer, CURLOPT_OPENSOCKETFUNCTION, on_socket);
-    SET(transfer, CURLOPT_XFERINFOFUNCTION, on_progress);
-    SET(transfer, CURLOPT_XFERINFODATA, request);
-    SET(transfer, CURLOPT_NOPROGRESS, 0L);
-    SET(transfer, CURLOPT_NOSIGNAL, 1L);
-    SET(transfer, CURLOPT_QUICK_EXIT, 1L);
-    SET(transfer, CURLOPT_TIMEOUT_MS, request->timeout_ms);
-    /* With these two, the wait for the answer to QUIT has a limit, too. */
-    SET(transfer, CURLOPT_FORBID_REUSE, 1L);
-    SET(transfer, CURLOPT_SERVER_RESPONSE_TIMEOUT, request->timeout_ms / 1000);
-}
-
-static enum system_smtp_result result_of(CURLcode code, long refusal)
-{
-    switch ((int)code) {
-    case CURLE_OK:
-        return SYSTEM_SMTP_OK;
-    case CURLE_OPERATION_TIMEDOUT:
-        return SYSTEM_SMTP_TIMED_OUT;
-    case CURLE_USE_SSL_FAILED:
-    case CURLE_SSL_CONNECT_ERROR:
-    case CURLE_SSL_CACERT_BADFILE:
-    case CURLE_PEER_FAILED_VERIFICATION:
-        return SYSTEM_SMTP_NO_TLS;
-    case CURLE_LOGIN_DENIED:
-        return SYSTEM_SMTP_BAD_LOGIN;
-    default:
-        return refusal != 0 ? SYSTEM_SMTP_REFUSED : SYSTEM_SMTP_UNREACHABLE;
-    }
-}
-
-/* Notes the first refusal. libcurl keeps only the answer to QUIT. */
-static size_t on_reply(char *line, size_t size, size_t count, void *context)
-{
-    long *refusal = context;
-    char code[4] = "";
-
-    if (*refusal == 0 && size * count >= 3 &&
-        (line[0] == '4' || line[0] == '5')) {
-        memcpy(code, line, 3);
-        *refusal = strtol(code, NULL, 10);
-    }
-    return size * count;
 }
 
 bool system_smtp_is_server(const char *text)
@@ -166,25 +50,6 @@ bool system_smtp_is_address(const char *text)
 enum system_smtp_result
 system_smtp_send(const struct system_smtp_request *request, long *status_out)
 {
-    const struct system_curl *lib = system_curl_load();
-    CURLcode code = CURLE_FAILED_INIT;
-
-    *status_out = 0;
-    if (lib == NULL) {
-        return SYSTEM_SMTP_UNREACHABLE;
-    }
-    struct transfer transfer = {
-        .lib = lib, .curl = lib->curl_easy_init(), .request = request};
-    struct curl_slist *to = lib->curl_slist_append(NULL, request->to);
-
-    if (transfer.curl != NULL && to != NULL) {
-        set_options(&transfer, to);
-        SET(&transfer, CURLOPT_HEADERFUNCTION, on_reply);
-        SET(&transfer, CURLOPT_HEADERDATA, status_out);
-        code =
-            transfer.has_failed ? code : lib->curl_easy_perform(transfer.curl);
-    }
-    lib->curl_easy_cleanup(transfer.curl);
-    lib->curl_slist_free_all(to);
-    return result_of(code, *status_out);
+    return system_libcurl_send_mail(
+        request, !is_loopback(host_of(request->server)), status_out);
 }

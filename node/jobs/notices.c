@@ -6,8 +6,6 @@
 #include "store/teams/restored.h"
 #include "system/array.h"
 
-#include <sodium.h>
-
 /* How often the inboxes are searched for new items. */
 #define LOOK_S 10
 
@@ -186,7 +184,7 @@ void node_notices_run(struct node_job_run *run)
         notices->looked_s = query.now_s;
     }
     /* No desk is always the last to get a sender. */
-    const size_t first = randombytes_uniform((uint32_t)count);
+    const size_t first = notices->run_count++;
 
     for (size_t i = 0; i < count; i++) {
         query.team = teams[(first + i) % count];

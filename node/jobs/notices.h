@@ -38,6 +38,7 @@ struct node_notices {
     struct node_notice_settings settings;
     struct web_desk *desk;
     uint64_t looked_s;
+    size_t run_count;
     struct node_sender mails[NODE_SENDERS_MAX];
     struct node_sender webhooks[NODE_SENDERS_MAX];
 };
