@@ -42,7 +42,7 @@ string(APPEND CPACK_DEBIAN_PROGRAMS_PACKAGE_DEPENDS
 string(APPEND CPACK_DEBIAN_PROGRAMS_PACKAGE_DEPENDS
   ", libheif1, libpangocairo-1.0-0")
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_RECOMMENDS
-  "ffmpeg, fonts-noto-core, tesseract-ocr")
+  "ffmpeg, fonts-noto-core, libheif-plugin-libde265, tesseract-ocr")
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SUGGESTS
   "chromium, openssh-client, xdg-utils")
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_CONTROL_EXTRA

@@ -65,14 +65,15 @@ static enum cli_exit report(const char *what, enum assay_err err)
     }
     if (err == ASSAY_E_LIBRARY && fmt_picture_missing()[0] != '\0') {
         cli_report("reading this picture needs the package %s. Install it and "
-                   "try again.",
+                   "try again, or save the picture as a JPEG.",
                    fmt_picture_missing());
         return CLI_ENVIRONMENT;
     }
     if (err == ASSAY_E_MALFORMED || err == ASSAY_E_LIMIT) {
         cli_report(
             "the picture is damaged, too large, or an animated WebP. "
-            "Save it again as a JPEG of up to 64 MiB and 120 megapixels.");
+            "Save it again as a JPEG of up to 64 MiB and 120 megapixels.%s",
+            fmt_picture_reason());
         return CLI_REFUSED;
     }
     if (err == ASSAY_E_UNSAFE) {

@@ -2,6 +2,11 @@
 #include "container.h"
 
 #define TAG_ORIENTATION 0x0112
+#define TAG_GPS 0x8825
+#define TAG_LATITUDE 2
+
+/* Far more than a camera writes into one EXIF directory. */
+#define ENTRIES_MAX 256
 
 enum byte_order { BIG, LITTLE };
 
@@ -25,23 +30,37 @@ static bool has(struct assay_bytes file, uint64_t pos, const char *word)
            memcmp(file.data + pos, word, strlen(word)) == 0;
 }
 
+static enum byte_order order_at(struct assay_bytes file, uint64_t tiff)
+{
+    return has(file, tiff, "II") ? LITTLE : BIG;
+}
+
+/* Where a tag's value is, in the directory whose offset is at link; or 0. */
+static uint64_t find_tag(struct assay_bytes file, uint64_t tiff, uint64_t link,
+                         unsigned tag)
+{
+    const enum byte_order order = order_at(file, tiff);
+    const uint64_t directory = tiff + number(file, link, 4, order);
+    const uint64_t count = number(file, directory, 2, order);
+
+    for (uint64_t i = 0; i < count && i < ENTRIES_MAX; i++) {
+        const uint64_t entry = directory + 2 + 12 * i;
+
+        if (number(file, entry, 2, order) == tag) {
+            return entry + 8;
+        }
+    }
+    return 0;
+}
+
 /* The orientation in the first directory of the EXIF data at pos. */
 static int orientation_at(struct assay_bytes file, uint64_t pos)
 {
     const uint64_t tiff = has(file, pos, "Exif") ? pos + 6 : pos;
-    const enum byte_order order = has(file, tiff, "II") ? LITTLE : BIG;
-    const uint64_t directory = tiff + number(file, tiff + 4, 4, order);
-    const uint64_t count = number(file, directory, 2, order);
+    const uint64_t at = find_tag(file, tiff, tiff + 4, TAG_ORIENTATION);
+    const uint64_t value = number(file, at, 2, order_at(file, tiff));
 
-    for (uint64_t i = 0; i < count; i++) {
-        const uint64_t entry = directory + 2 + 12 * i;
-        const uint64_t value = number(file, entry + 8, 2, order);
-
-        if (number(file, entry, 2, order) == TAG_ORIENTATION) {
-            return value >= 1 && value <= 8 ? (int)value : 1;
-        }
-    }
-    return 1;
+    return at != 0 && value >= 1 && value <= 8 ? (int)value : 1;
 }
 
 /* libjpeg takes a cut file for whole, and draws the rest in grey. */
@@ -138,6 +157,25 @@ static void read_boxes(struct assay_bytes file, struct fmt_container *found)
     }
 }
 
+/* The first box of a type among those from pos on; else the file's length. */
+static uint64_t find_box(struct assay_bytes file, uint64_t pos,
+                         const char *type)
+{
+    while (pos < file.len && !has(file, pos + 4, type)) {
+        const uint64_t len = number(file, pos, 4, BIG);
+
+        pos = len < 8 ? file.len : pos + len;
+    }
+    return pos < file.len ? pos : file.len;
+}
+
+static bool has_latitude(struct assay_bytes file, uint64_t tiff)
+{
+    const uint64_t gps = find_tag(file, tiff, tiff + 4, TAG_GPS);
+
+    return gps != 0 && find_tag(file, tiff, gps, TAG_LATITUDE) != 0;
+}
+
 struct fmt_container fmt_container_read(struct assay_bytes file,
                                         const char *type)
 {
@@ -156,4 +194,54 @@ struct fmt_container fmt_container_read(struct assay_bytes file,
     }
     found.orientation += found.orientation == 0;
     return found;
+}
+
+/* Each format keeps EXIF data elsewhere, but they always begin alike. */
+bool fmt_container_has_position(struct assay_bytes file)
+{
+    for (size_t pos = 0; pos + 4 <= file.len; pos++) {
+        const uint8_t *at = file.data + pos;
+        const bool is_tiff = (*at == 'I' && memcmp(at, "II*\0", 4) == 0) ||
+                             (*at == 'M' && memcmp(at, "MM\0*", 4) == 0);
+
+        if ((is_tiff && has_latitude(file, pos)) ||
+            (*at == ':' && has(file, pos, ":GPSLatitude"))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool fmt_container_has_gain_map(struct assay_bytes file)
+{
+    const uint64_t brands_end = number(file, 0, 4, BIG);
+
+    for (uint64_t pos = 8; pos < brands_end && pos < file.len; pos += 4) {
+        if (has(file, pos, "tmap")) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Metadata (cdsc) and auxiliary pictures (auxl) refer to both versions of the
+ * photo. Such a reference gets an unknown type, so that no offset changes. */
+void fmt_container_drop_gain_map(struct assay_bytes file,
+                                 struct assay_buffer *copy_out)
+{
+    const uint64_t list =
+        find_box(file, find_box(file, 0, "meta") + 12, "iref");
+    const uint64_t end = list + number(file, list, 4, BIG);
+    const unsigned id_len = number(file, list + 8, 1, BIG) == 0 ? 2 : 4;
+    uint64_t len = 8;
+
+    assay_buffer_add(copy_out, file);
+    for (uint64_t pos = list + 12;
+         pos < end && len >= 8 && !copy_out->has_failed; pos += len) {
+        len = number(file, pos, 4, BIG);
+        if ((has(file, pos + 4, "cdsc") || has(file, pos + 4, "auxl")) &&
+            number(file, pos + 8 + id_len, 2, BIG) > 1) {
+            copy_out->data[pos + 4] = '_';
+        }
+    }
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* How a finding looks: as a band across a picture, and on a card. */
+/* How a finding looks: as a band at a picture's foot, and on a card. */
 #include "painter.h"
 
 /* From web/assets/room.css. */
@@ -138,26 +138,28 @@ static void draw_finding(const struct fmt_painter *painter,
     draw_text(painter, words, text, colours.front);
 }
 
-/* Repeats the words faintly above and below the band, so that a piece that is
- * cut out beside the band still has them. */
-static void draw_echoes(const struct fmt_painter *painter, double size,
-                        double band_height)
+/* Repeats the words faintly over the picture, so that it still has them when
+ * the band is cut off. */
+static void draw_echoes(const struct fmt_painter *painter, double size)
 {
     const struct fmt_lettering words =
         fmt_lettering_set(painter, FMT_ORDER_WORDS,
                           (struct fmt_style){FMT_FACE_SANS_BOLD, size, size / 2,
                                              20 * size, 1, false});
     const double step_x = words.box.width + 4 * size;
-    const double step_y = 4.4 * size;
+    const double step_y = 6 * size;
     const int columns = (int)(painter->width / step_x / 2) + 2;
     const int rows =
         (int)((painter->height + painter->width / 6.0) / step_y / 2);
 
+    painter->lib.cairo_save(painter->canvas);
+    painter->lib.cairo_translate(painter->canvas, painter->width / 2.0,
+                                 painter->height / 2.0);
+    painter->lib.cairo_rotate(painter->canvas, TILT);
     painter->lib.cairo_set_line_join(painter->canvas, CAIRO_LINE_JOIN_ROUND);
     painter->lib.cairo_set_line_width(painter->canvas, size / 8);
     for (int row = -rows - 1; row <= rows; row++) {
-        const double y =
-            (row + 0.5) * step_y + (row < 0 ? -band_height : band_height) / 2;
+        const double y = (row + 0.5) * step_y;
 
         for (int column = -columns; column <= columns; column++) {
             fmt_lettering_trace(painter, &words,
@@ -170,16 +172,17 @@ static void draw_echoes(const struct fmt_painter *painter, double size,
             painter->lib.cairo_fill(painter->canvas);
         }
     }
+    painter->lib.cairo_restore(painter->canvas);
 }
 
 void fmt_finding_draw_band(const struct fmt_painter *painter)
 {
     const double width = painter->width;
-    const double size = MIN(width / 10, painter->height / 7.5);
-    const double by_size = MAX(size * 0.36, MIN(size / 2, 15));
+    const double size = MIN(width / 16, painter->height / 13.0);
+    const double by_size = MAX(size * 0.48, MIN(size * 0.65, 15));
     const struct fmt_lettering words = fmt_lettering_set(
         painter, FMT_ORDER_WORDS,
-        (struct fmt_style){FMT_FACE_SANS_BOLD, size, size * 0.36,
+        (struct fmt_style){FMT_FACE_SANS_BOLD, size, size * 0.55,
                            0.9 * width - size * 1.2, 2, false});
     const struct fmt_lettering by = fmt_lettering_set(
         painter, FMT_ORDER_BY,
@@ -191,11 +194,9 @@ void fmt_finding_draw_band(const struct fmt_painter *painter)
                           (by.box.height > 0 ? by.box.height + size * 0.18 : 0);
     cairo_t *canvas = painter->canvas;
 
-    painter->lib.cairo_translate(canvas, width / 2, painter->height / 2.0);
-    /* In a wide picture, the band still runs from one side to the other. */
-    painter->lib.cairo_rotate(canvas,
-                              TILT * MIN(1, 2 * painter->height / width));
-    draw_echoes(painter, MAX(size * 0.4, by_size), height);
+    draw_echoes(painter, MAX(size * 0.6, by_size));
+    painter->lib.cairo_translate(canvas, width / 2,
+                                 painter->height - height / 2);
     painter->lib.cairo_rectangle(canvas, -width, -height / 2, 2 * width,
                                  height);
     fmt_painter_colour(painter, painter->order.colour, BAND_OPACITY);

@@ -41,15 +41,21 @@ enum fmt_package {
     FMT_PACKAGE_SECCOMP,
     FMT_PACKAGE_GD,
     FMT_PACKAGE_HEIF,
+    FMT_PACKAGE_NEWER_HEIF,
+    FMT_PACKAGE_HEVC,
+    FMT_PACKAGE_AV1,
     FMT_PACKAGE_PANGO,
     FMT_PACKAGE_FONTS,
     FMT_PACKAGES
 };
 
+#define FMT_ORDER_REASON_SIZE 160
+
 /* The child's output is this struct, and then the picture. */
 struct fmt_order_answer {
     enum assay_err err;
     enum fmt_package missing;
+    char reason[FMT_ORDER_REASON_SIZE]; /* The decoder's own words. */
 };
 
 /* The child's life: reads an order, confines itself, draws, and answers.

@@ -180,8 +180,10 @@ int fmt_order_serve(void)
     if (err == ASSAY_OK) {
         err = encode(&painter, &file);
     }
-    const struct fmt_order_answer answer = {err, painter.missing};
+    struct fmt_order_answer answer = {.err = err, .missing = painter.missing};
     const struct assay_bytes head = {(const uint8_t *)&answer, sizeof(answer)};
+
+    memcpy(answer.reason, painter.reason, sizeof(answer.reason));
     return system_files_write(STDOUT_FILENO, head) == ASSAY_OK &&
                    system_files_write(STDOUT_FILENO, file) == ASSAY_OK
                ? EXIT_SUCCESS

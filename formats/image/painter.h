@@ -59,6 +59,7 @@ struct fmt_painter {
     } lib;
     struct fmt_order order;
     enum fmt_package missing;
+    char reason[FMT_ORDER_REASON_SIZE];
     PangoContext *fonts;
     cairo_t *canvas;
     int width; /* Of the canvas. */

@@ -38,6 +38,9 @@ static const char *const packages[FMT_PACKAGES] = {
     [FMT_PACKAGE_SECCOMP] = "libseccomp2",
     [FMT_PACKAGE_GD] = "libgd3",
     [FMT_PACKAGE_HEIF] = "libheif1",
+    [FMT_PACKAGE_NEWER_HEIF] = "libheif1 (1.18 or later)",
+    [FMT_PACKAGE_HEVC] = "libheif-plugin-libde265",
+    [FMT_PACKAGE_AV1] = "libheif-plugin-dav1d",
     [FMT_PACKAGE_PANGO] = "libpangocairo-1.0-0",
     [FMT_PACKAGE_FONTS] = "fonts-noto-core"};
 
@@ -47,7 +50,7 @@ static struct {
     int count;
 } children = {PTHREAD_MUTEX_INITIALIZER, PTHREAD_COND_INITIALIZER, 0};
 
-static _Thread_local enum fmt_package last_missing;
+static _Thread_local struct fmt_order_answer last_failure;
 
 /* The child is this program, started anew. A mere copy of the process would
  * hold keys and drafts, which a decoder's bug could put into a public picture.
@@ -92,6 +95,18 @@ static struct fmt_order order_of(const struct fmt_picture_finding *finding)
     return order;
 }
 
+static void keep_reason(const char reason[FMT_ORDER_REASON_SIZE])
+{
+    size_t len = 0;
+
+    while (len < FMT_ORDER_REASON_SIZE - 1 && reason[len] >= ' ' &&
+           reason[len] <= '~') {
+        len++;
+    }
+    memcpy(last_failure.reason, reason, len);
+    last_failure.reason[len] = '\0';
+}
+
 /* The child has read a stranger's file, so its answer is a stranger's too. */
 static enum assay_err take_answer(struct assay_bytes output, const char *type,
                                   struct assay_buffer *picture_out)
@@ -102,9 +117,10 @@ static enum assay_err take_answer(struct assay_bytes output, const char *type,
         return ASSAY_E_MALFORMED;
     }
     memcpy(&answer, output.data, sizeof(answer));
+    keep_reason(answer.reason);
     if (answer.err == ASSAY_E_LIBRARY &&
         (unsigned)answer.missing < FMT_PACKAGES) {
-        last_missing = answer.missing;
+        last_failure.missing = answer.missing;
         return ASSAY_E_LIBRARY;
     }
     if (answer.err == ASSAY_E_TRUNCATED || answer.err == ASSAY_E_LIMIT ||
@@ -155,6 +171,7 @@ enum assay_err fmt_picture_redraw(struct assay_bytes file,
     const unsigned side =
         options->side_max == 0 ? FMT_PICTURE_SIDE_DEFAULT : options->side_max;
 
+    last_failure.reason[0] = '\0';
     if (fmt_picture_type(file) == NULL) {
         return ASSAY_E_MALFORMED;
     }
@@ -182,7 +199,12 @@ enum assay_err fmt_picture_card(const struct fmt_picture_card *card,
 
 const char *fmt_picture_missing(void)
 {
-    return packages[last_missing];
+    return packages[last_failure.missing];
+}
+
+const char *fmt_picture_reason(void)
+{
+    return last_failure.reason;
 }
 
 const char *fmt_picture_type(struct assay_bytes file)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * picture.h - draws the pictures that readers see: a stranger's picture anew,
- * perhaps with a finding across it, and the card of a link preview.
+ * perhaps with a finding on it, and the card of a link preview.
  *
  * Decoding and drawing happen in a confined child. Any thread may call; a call
  * waits while two others are drawing. Texts are UTF-8, and never markup. A text
@@ -63,6 +63,10 @@ fmt_picture_card(const struct fmt_picture_card *card,
 
 /* After ASSAY_E_LIBRARY: the Debian package that this thread lacked; static. */
 const char *fmt_picture_missing(void);
+
+/* After fmt_picture_redraw has failed on this thread: a space and a sentence
+ * with the decoder's reason, in printable ASCII; or "". */
+const char *fmt_picture_reason(void);
 
 /* The media type of a file that fmt_picture_redraw reads; else NULL. Static. */
 const char *fmt_picture_type(struct assay_bytes file);

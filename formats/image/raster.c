@@ -6,6 +6,7 @@
 #include "picture.h"
 
 #include <libheif/heif.h>
+#include <stdio.h>
 
 /* libgd reads these formats too, but doesn't turn the picture upright. */
 /* clang-format off */
@@ -15,8 +16,14 @@
     X(heif_image_get_height) X(heif_image_get_plane_readonly)                  \
     X(heif_image_get_width) X(heif_image_handle_get_height)                    \
     X(heif_image_handle_get_width) X(heif_image_handle_has_alpha_channel)      \
-    X(heif_init)
+    X(heif_get_version_number) X(heif_init)
 /* clang-format on */
+
+/* The first version that knows the HDR photos of iOS 18. */
+#define HEIF_WITH_TMAP 0x01120000
+
+/* heif_error_Plugin_loading_error, which older headers lack. */
+#define HEIF_NO_PLUGIN 11
 
 /* What a decoder gave: an image of libgd, or else rows of RGB or RGBA. */
 struct source {
@@ -26,6 +33,7 @@ struct source {
     int pixel_len;
     int width;
     int height;
+    struct assay_buffer simplified; /* Lives as long as the child. */
 };
 
 /* For each EXIF orientation: from the stored picture to the upright one, with
@@ -57,12 +65,33 @@ static enum assay_err decode_gd(const struct fmt_painter *painter,
     return ASSAY_OK;
 }
 
+/* Tells what this machine lacks from what is wrong with the file. */
+static enum assay_err explain_heif(struct fmt_painter *painter,
+                                   struct heif_error error, bool is_too_new)
+{
+    const char *type = fmt_picture_type(painter->order.parts[FMT_ORDER_FILE]);
+
+    (void)snprintf(painter->reason, sizeof(painter->reason),
+                   " libheif says: %s.", error.message);
+    if (error.code == heif_error_Memory_allocation_error) {
+        return ASSAY_E_LIMIT;
+    }
+    if ((int)error.code == HEIF_NO_PLUGIN ||
+        error.subcode == heif_suberror_Unsupported_codec) {
+        painter->missing = strcmp(type, "image/avif") == 0 ? FMT_PACKAGE_AV1
+                                                           : FMT_PACKAGE_HEVC;
+        return ASSAY_E_LIBRARY;
+    }
+    painter->missing = FMT_PACKAGE_NEWER_HEIF;
+    return is_too_new ? ASSAY_E_LIBRARY : ASSAY_E_MALFORMED;
+}
+
 static enum assay_err decode_heif(struct fmt_painter *painter,
                                   struct source *source)
 {
     static const char *const names[] = {HEIF_MAP(SYSTEM_LIBRARY_NAME) NULL};
     const enum heif_channel channel = heif_channel_interleaved;
-    const struct assay_bytes file = painter->order.parts[FMT_ORDER_FILE];
+    struct assay_bytes file = painter->order.parts[FMT_ORDER_FILE];
     struct {
         HEIF_MAP(SYSTEM_LIBRARY_MEMBER)
     } lib;
@@ -73,6 +102,13 @@ static enum assay_err decode_heif(struct fmt_painter *painter,
     if (!system_library_load("libheif.so.1", names, &lib)) {
         return ASSAY_E_LIBRARY;
     }
+    const bool is_too_new = lib.heif_get_version_number() < HEIF_WITH_TMAP &&
+                            fmt_container_has_gain_map(file);
+
+    if (is_too_new) {
+        fmt_container_drop_gain_map(file, &source->simplified);
+        file = assay_buffer_bytes(&source->simplified);
+    }
     (void)lib.heif_init(NULL);
     struct heif_context *context = lib.heif_context_alloc();
     struct heif_error error = lib.heif_context_read_from_memory_without_copy(
@@ -81,7 +117,7 @@ static enum assay_err decode_heif(struct fmt_painter *painter,
         error = lib.heif_context_get_primary_image_handle(context, &handle);
     }
     if (error.code != heif_error_Ok) {
-        return ASSAY_E_MALFORMED;
+        return explain_heif(painter, error, is_too_new);
     }
     if ((int64_t)lib.heif_image_handle_get_width(handle) *
             lib.heif_image_handle_get_height(handle) >
@@ -95,9 +131,7 @@ static enum assay_err decode_heif(struct fmt_painter *painter,
                                       : heif_chroma_interleaved_RGB,
                                   NULL);
     if (error.code != heif_error_Ok) {
-        return error.code == heif_error_Memory_allocation_error
-                   ? ASSAY_E_LIMIT
-                   : ASSAY_E_MALFORMED;
+        return explain_heif(painter, error, is_too_new);
     }
     source->width = lib.heif_image_get_width(image, channel);
     source->height = lib.heif_image_get_height(image, channel);

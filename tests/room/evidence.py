@@ -63,7 +63,7 @@ def the_checked_picture_never_goes_out_bare(folder, start):
         status, body = room.get("/" + path)
         check(status == 200 and body == (room.site / path).read_bytes(), path)
         image = Image.open(io.BytesIO(body))
-        red, green, _ = image.getpixel((4, image.height // 2))
+        red, green, _ = image.getpixel((4, image.height - 8))
         check(image.size == (600, 900) and (red > green + 50) == (chart not in path), path)
     room.shows([], but_not=[AUTHOR])
     for name in f"{meme}.jpeg", f"{meme}-1.jpg", f"{meme}-00.jpg", f"{meme}.", meme:

@@ -10,21 +10,23 @@
 #define DRAWING_COST 20
 
 static enum assay_err refuse(struct web_desk_call *call, enum assay_err err,
-                             const char *missing)
+                             const char *missing, const char *reason)
 {
-    char words[128];
+    char words[320];
 
     if (err == ASSAY_E_LIBRARY) {
         (void)snprintf(words, sizeof(words),
                        "The server lacks the package %s, which draws this "
-                       "picture.",
-                       missing);
+                       "picture.%s",
+                       missing, reason);
         return web_desk_refuse(call, WEB_NO_PACKAGE, words);
     }
     if (err == ASSAY_E_MALFORMED || err == ASSAY_E_TRUNCATED ||
         err == ASSAY_E_LIMIT) {
-        return web_desk_refuse(call, WEB_BAD_PICTURE,
-                               "The picture is cut off, damaged or too large.");
+        (void)snprintf(words, sizeof(words),
+                       "The picture is cut off, damaged or too large.%s",
+                       reason);
+        return web_desk_refuse(call, WEB_BAD_PICTURE, words);
     }
     return err;
 }
@@ -66,5 +68,7 @@ enum assay_err web_desk_draw(struct web_desk_call *call)
     if (err == ASSAY_OK) {
         call->response->media_type = "application/octet-stream";
     }
-    return refuse(call, err, missing);
+    return refuse(
+        call, err, missing,
+        assay_capture_is_media(capture.media_type) ? "" : fmt_picture_reason());
 }

@@ -58,7 +58,7 @@ static enum assay_err take_still(struct store_ledger *ledger,
                                  struct assay_buffer *still_out)
 {
     const struct assay_bytes question[] = {
-        assay_bytes_of("still/1"),
+        assay_bytes_of("still/2"),
         {(const uint8_t *)&drawing->moment_s, sizeof(drawing->moment_s)},
     };
     const struct store_cache_slot slot =
@@ -113,7 +113,7 @@ enum assay_err web_drawing_get(const struct web_room *room,
                                const char **missing_out)
 {
     const struct assay_bytes question[] = {
-        assay_bytes_of("drawing/1"),
+        assay_bytes_of("drawing/2"),
         drawing->file->media_type,
         {(const uint8_t *)&drawing->moment_s, sizeof(drawing->moment_s)},
         drawing->finding.words,

@@ -46,8 +46,8 @@ int main(int argc, char **argv)
     if (err == ASSAY_OK) {
         err = system_files_write(1, assay_buffer_bytes(&drawn));
     }
-    (void)fprintf(stderr, "%s %s\n", assay_err_name(err),
-                  fmt_picture_missing());
+    (void)fprintf(stderr, "%s %s%s\n", assay_err_name(err),
+                  fmt_picture_missing(), fmt_picture_reason());
     assay_buffer_clear(&file);
     assay_buffer_clear(&drawn);
     return err == ASSAY_OK ? EXIT_SUCCESS : EXIT_FAILURE;

@@ -37,6 +37,31 @@ def heif(data, ending, *options):
         return target.read_bytes()
 
 
+def box(name, *parts):
+    return struct.pack(">I4s", 8 + sum(map(len, parts)), name) + b"".join(parts)
+
+
+def with_gain_map(data):
+    """Rebuilds a HEIC file so that EXIF data (item 3) describe both the photo
+    and its HDR version (item 2), as since iOS 18."""
+    def whole(name):
+        at = data.index(name) - 4
+        return data[at:at + int.from_bytes(data[at:at + 4], "big")]
+
+    items = {b"hvc1": whole(b"mdat")[8:], b"tmap": bytes(8), b"Exif": bytes(8)}
+    infos, extents, offset = b"", b"", 0
+    for number, (kind, content) in enumerate(items.items(), 1):
+        infos += box(b"infe", struct.pack(">B3xH2x4sx", 2, number, kind))
+        extents += struct.pack(">4H2I", number, 1, 0, 1, offset, len(content))
+        offset += len(content)
+    return box(b"ftyp", b"heic\0\0\0\0mif1heictmap") + box(
+        b"meta", bytes(4), whole(b"hdlr"), whole(b"pitm"), whole(b"iprp"),
+        box(b"iinf", struct.pack(">IH", 0, 3), infos),
+        box(b"iloc", struct.pack(">B3xBxH", 1, 0x44, 3), extents),
+        box(b"iref", bytes(4), box(b"cdsc", struct.pack(">4H", 3, 2, 1, 2))),
+        box(b"idat", *items.values()))
+
+
 def run(data, *words):
     return subprocess.run([PROGRAM, "/dev/stdin", *words], input=data, check=False,
                           capture_output=True)
@@ -82,6 +107,13 @@ class Redrawing(unittest.TestCase):
             turned = data.replace(b"pixi\0", b"irot\1")
             self.assertLess(distance(draw(turned), quarters().rotate(90, expand=True)), 16)
 
+    def test_an_iphones_hdr_photo_is_read(self):
+        photo = quarters((128, 128))
+        data = with_gain_map(heif(encode(photo, "PNG"), ".png"))
+        self.assertLess(distance(draw(data), photo), 16)
+        damaged = data.replace(b"pitm", b"none")
+        self.assertRegex(run(damaged, "0", "", "", "").stderr, b"libheif says: .*pitm")
+
     def test_what_is_transparent_lies_on_white(self):
         clear = Image.new("RGBA", (64, 64), (0, 0, 0, 0))
         for data in (encode(clear, "PNG"), encode(clear, "GIF"),
@@ -114,7 +146,8 @@ class Findings(unittest.TestCase):
             self.assertTrue(width >= 400 and height >= 300, size)
             for left in (0, width - 20):
                 self.assertGreater(share(drawn.crop((left, 0, left + 20, height)), FALSE), .02)
-            self.assertLess(share(drawn, FALSE), .3, size)
+            self.assertLess(share(drawn, FALSE), .2, size)
+            self.assertLess(share(drawn.crop((0, 0, width, height * 4 // 5)), FALSE), .01, size)
 
     def test_no_corner_is_bare(self):
         grey = Image.new("RGB", (900, 900), (128, 128, 128))
