@@ -96,6 +96,10 @@ static void write_capture(struct cli_tree *tree,
         cli_dot(term);
         cli_putf(term, CLI_PLAIN, "%s bytes", number);
     }
+    if (place->about.derived != ASSAY_DERIVED_NONE) {
+        cli_dot(term);
+        cli_put(term, CLI_PLAIN, assay_derived_name(place->about.derived));
+    }
     if (place->about.author.data != NULL) {
         cli_dot(term);
         cli_put(term, CLI_PLAIN, "by ");

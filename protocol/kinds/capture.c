@@ -13,7 +13,8 @@ enum {
     CAPTURE_TITLE = 7,
     CAPTURE_AUTHOR = 8,
     CAPTURE_PUBLISHED = 9,
-    CAPTURE_WHOLE_TITLE = 10
+    CAPTURE_WHOLE_TITLE = 10,
+    CAPTURE_DERIVED = 11
 };
 
 /* A restricted-name (RFC 6838 section 4.2) is this long at most. */
@@ -205,6 +206,18 @@ static void read_added_title(struct assay_cbor_reader *reader,
     }
 }
 
+static void read_derived(struct assay_cbor_reader *reader,
+                         struct assay_capture *capture)
+{
+    struct assay_cbor_reader value = assay_field_added(reader);
+    const uint64_t derived =
+        assay_field_number(&value, ASSAY_DERIVED_STILL, "derived is 1 or 2");
+
+    if (assay_field_is_right(&value)) {
+        capture->derived = (enum assay_derived)derived;
+    }
+}
+
 static void read_field(struct assay_cbor_reader *reader, uint64_t key,
                        struct assay_capture *capture, struct capture_seen *seen)
 {
@@ -244,10 +257,20 @@ static void read_field(struct assay_cbor_reader *reader, uint64_t key,
     case CAPTURE_WHOLE_TITLE:
         read_added_title(reader, capture);
         break;
+    case CAPTURE_DERIVED:
+        read_derived(reader, capture);
+        break;
     default:
         (void)assay_cbor_skip(reader);
         break;
     }
+}
+
+const char *assay_derived_name(enum assay_derived derived)
+{
+    static const char *const names[] = {NULL, "converted", "still"};
+
+    return (unsigned)derived <= ASSAY_DERIVED_STILL ? names[derived] : NULL;
 }
 
 enum assay_err assay_capture_read(struct assay_bytes body,
@@ -296,6 +319,8 @@ void assay_capture_write(const struct assay_capture *capture,
                          const uint8_t salt[ASSAY_SALT_SIZE],
                          struct assay_cbor_writer *writer)
 {
+    const bool is_derived = assay_derived_name(capture->derived) != NULL;
+
     assay_field_write_begin(writer,
                             2 + assay_field_given(capture->url) +
                                 assay_field_given(capture->media_type) +
@@ -304,6 +329,7 @@ void assay_capture_write(const struct assay_capture *capture,
                                 assay_field_given(capture->title) +
                                 assay_field_given(capture->author) +
                                 assay_field_given(capture->published) +
+                                (is_derived ? 1U : 0U) +
                                 (capture->title.len > ASSAY_NAME_MAX ? 1U : 0U),
                             salt);
     assay_field_write_text(writer, CAPTURE_URL, capture->url);
@@ -323,6 +349,10 @@ void assay_capture_write(const struct assay_capture *capture,
     assay_field_write_text(writer, CAPTURE_AUTHOR, capture->author);
     assay_field_write_text(writer, CAPTURE_PUBLISHED, capture->published);
     write_whole_title(writer, capture->title);
+    if (is_derived) {
+        assay_cbor_write_uint(writer, CAPTURE_DERIVED);
+        assay_cbor_write_uint(writer, capture->derived);
+    }
 }
 
 static uint8_t to_lower(uint8_t byte)

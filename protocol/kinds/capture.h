@@ -3,7 +3,8 @@
  * capture.h - bytes as they were at a time.
  *
  *   { 0: salt, ? 1: url, 2: media-type, 3: size, 4: sha256, ? 5: captured-at,
- *     ? 6: tool, ? 7: title, ? 8: author, ? 9: published, + 10: whole-title }
+ *     ? 6: tool, ? 7: title, ? 8: author, ? 9: published, + 10: whole-title,
+ *     + 11: derived }
  *
  * The bytes travel apart; sha256sum on the file says what key 4 says.
  */
@@ -16,6 +17,13 @@
 extern "C" {
 #endif
 
+/* How a copy was made from its original, if not by editing (RECORDS 12.6). */
+enum assay_derived {
+    ASSAY_DERIVED_NONE = 0,
+    ASSAY_DERIVED_CONVERTED = 1,
+    ASSAY_DERIVED_STILL = 2
+};
+
 struct assay_capture {
     struct assay_bytes url;
     struct assay_bytes media_type; /* RFC 6838, parameters allowed. */
@@ -27,7 +35,11 @@ struct assay_capture {
     struct assay_bytes title; /* Whole, whatever key it is under. */
     struct assay_bytes author;
     struct assay_bytes published; /* A date as text.h has it. */
+    enum assay_derived derived;
 };
+
+/* "converted" or "still"; NULL for any other value. */
+const char *assay_derived_name(enum assay_derived derived);
 
 /* A title of more than ASSAY_NAME_MAX bytes (and ASSAY_TITLE_MAX at most) is
  * written under key 10, and its beginning under key 7. */

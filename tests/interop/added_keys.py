@@ -148,7 +148,8 @@ def added_to_body(kind, body):
             title is not None and is_text(whole, TITLE_MAX)
             and whole.startswith(title) and whole != title
         )
-        return {"title": whole} if is_whole else {}
+        derived = {"derived": body[11]} if is_number(body.get(11), 1, 2) else {}
+        return derived | ({"title": whole} if is_whole else {})
     if kind == 18:
         check = desk_check(body.get(9))
         return added_to_place(body) | ({"check": check} if check else {})
@@ -241,6 +242,8 @@ def bodies():
     for what, title, whole in TITLES:
         short = {} if title is None else {7: title}
         yield f"whole-title: {what}", 16, capture | short | {10: whole}, True
+    for derived in 0, 1, 2, 3, "still":
+        yield f"derived: {derived}", 16, capture | {11: derived}, True
     for what, quote in QUOTES:
         yield f"text-quote of a source: {what}", 18, source | {8: quote}, True
         claim = {1: "It is so.", 6: [place, place | {8: quote}]}

@@ -168,6 +168,9 @@ static void set_capture(json_t *object, struct assay_bytes body)
     set_text(object, "title", capture.title);
     set_text(object, "author", capture.author);
     set_text(object, "published", capture.published);
+    if (capture.derived != ASSAY_DERIVED_NONE) {
+        set_number(object, "derived", capture.derived);
+    }
 }
 
 static void set_claim(json_t *object, struct assay_bytes body)

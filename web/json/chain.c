@@ -47,6 +47,8 @@ static json_t *archived_of(struct fmt_doc *doc, const struct store_place *place)
         fmt_doc_put_null(doc, object, "captured_at");
     }
     fmt_doc_put_text(doc, object, "tool", about->tool);
+    fmt_doc_put_word(doc, object, "derived",
+                     assay_derived_name(about->derived));
     put_witnesses(doc, object, place->capture);
     return object;
 }

@@ -215,6 +215,8 @@ static enum assay_err read_capture(const struct assay_record *record,
     add(&in, "captured_at", WEB_FIELD_TIME)->number = capture.captured_at_s;
     last_added(&in)->is_absent = !capture.has_captured_at;
     add_text(&in, "tool", capture.tool);
+    add_word(&in, "derived", assay_derived_name(capture.derived));
+    last_added(&in)->is_absent = capture.derived == ASSAY_DERIVED_NONE;
     return ASSAY_OK;
 }
 

@@ -2,7 +2,6 @@
 #include "parts.h"
 
 #include "../html/finding.h"
-#include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 #include "store/teams/profile.h"
 
@@ -103,11 +102,16 @@ void web_part_prose(struct web_page *page, struct assay_bytes text)
 }
 
 void web_part_edited(struct web_page *page, const struct assay_record *capture,
-                     struct assay_bytes media_type)
+                     const struct assay_capture *about)
 {
-    if (assay_record_about(capture, ASSAY_REL_EDITED_FROM) != NULL &&
-        !assay_ascii_has(media_type, 0, "video/") &&
-        !assay_ascii_has(media_type, 0, "audio/")) {
+    if (assay_record_about(capture, ASSAY_REL_EDITED_FROM) == NULL) {
+        return;
+    }
+    if (about->derived == ASSAY_DERIVED_STILL) {
+        WEB_HTML(&page->html, " {saved.still}");
+    } else if (about->derived == ASSAY_DERIVED_CONVERTED) {
+        WEB_HTML(&page->html, " {saved.converted}");
+    } else if (!assay_capture_is_media(about->media_type)) {
         WEB_HTML(&page->html, " <b>{saved.edited}</b>");
     }
 }

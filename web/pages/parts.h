@@ -41,10 +41,10 @@ void web_part_joined_headline(struct web_page *page,
 /* A paragraph with a record's text, if there is one. */
 void web_part_prose(struct web_page *page, struct assay_bytes text);
 
-/* A space and a sentence, if a capture is an edited copy. The desk app copies
- * recordings whole, and the sentence would make them look doctored. */
+/* A space and a sentence on how a copy was made, if the capture is one. Assay
+ * can't edit a recording, so none is called edited. */
 void web_part_edited(struct web_page *page, const struct assay_record *capture,
-                     struct assay_bytes media_type);
+                     const struct assay_capture *about);
 
 /* A link to the rest of a list of the chain, if the list was cut. */
 void web_part_more(struct web_page *page, const struct store_chain *chain,

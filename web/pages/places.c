@@ -82,7 +82,7 @@ static void write_saved(struct web_page *page, const struct store_place *place)
         WEB_HTML(&page->html, "{interview.own}");
     } else {
         WEB_HTML(&page->html, "{}", WEB_SAY("saved.on", web_day(saved_s)));
-        web_part_edited(page, &capture->row->record, place->about.media_type);
+        web_part_edited(page, &capture->row->record, &place->about);
     }
     if (!web_item_speaks(capture)) {
         WEB_HTML(&page->html, " <b>{saved.withdrawn}</b>");

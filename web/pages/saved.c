@@ -100,7 +100,7 @@ static void write_page(struct web_page *page, const struct assay_record *record,
                                       .is_unlisted = true});
     WEB_HTML(html, "<h1>{saved.title}</h1><p class='said'>{}",
              WEB_SAY("saved.on", web_day(saved_s)));
-    web_part_edited(page, record, capture->media_type);
+    web_part_edited(page, record, capture);
     WEB_HTML(html, "</p>\n<div class='columns'><div>"
                    "<p class='notice pinned'><b>{saved.warning}</b></p>");
     if (capture->title.len > 0) {

@@ -170,6 +170,7 @@ void blackout_file(struct blackout *blackout, struct assay_capture *capture)
     const struct assay_bytes copy = copy_of(blackout, capture, NULL, NULL);
 
     capture->media_type = assay_bytes_of(PLAIN_TEXT);
+    capture->derived = ASSAY_DERIVED_NONE;
     capture->size = copy.len;
     assay_hash(copy, capture->sha256);
     if (blackout->keeps_files && blackout->err == ASSAY_OK) {

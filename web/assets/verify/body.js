@@ -6,7 +6,8 @@ import {
   added, date, language, listOf, longText, mapOf, mediaType, name, title, url,
 } from "./fields.js";
 import {
-  FORMATS, INTERVIEWS, RATINGS, RELATION, SHOWS, STANCES, isLink, kindName,
+  DERIVED, FORMATS, INTERVIEWS, RATINGS, RELATION, SHOWS, STANCES, isLink,
+  kindName,
 } from "./kinds.js";
 import { named } from "./payload.js";
 import { insist, unlessRefused } from "./refusal.js";
@@ -47,6 +48,7 @@ const CAPTURE = {
   8: ["author", name],
   9: ["published", date],
   10: ["wholeTitle", added(title)],
+  11: ["derived", added((value) => asWord(value, DERIVED))],
 };
 
 /** @type {Table} */

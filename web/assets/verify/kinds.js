@@ -60,6 +60,7 @@ export const RELATION = {
 export const ROLES = ["checker", "editor", "archivist"];
 export const STANCES = ["supports", "refutes", "context"];
 export const SHOWS = ["picture", "player"];
+export const DERIVED = ["converted", "still"];
 export const INTERVIEWS = ["in-person", "phone", "written"];
 export const FORMATS = ["commonmark"];
 /**

@@ -125,6 +125,19 @@ static struct assay_bytes title_under_key_7(const struct assay_capture *in)
     return assay_cbor_read_text(&reader, ASSAY_NAME_MAX);
 }
 
+static void a_copy_says_how_it_was_derived(void **state)
+{
+    struct assay_capture in = minimal();
+    struct assay_capture out;
+    (void)state;
+
+    for (int how = ASSAY_DERIVED_NONE; how <= ASSAY_DERIVED_STILL; how++) {
+        in.derived = (enum assay_derived)how;
+        assert_int_equal(write_and_read(&in, &out), ASSAY_OK);
+        assert_int_equal(out.derived, how);
+    }
+}
+
 static void a_long_title_is_read_whole(void **state)
 {
     static const size_t lens[] = {1, 255, 256, 257, 1000, 2048};
@@ -327,6 +340,7 @@ int main(void)
         cmocka_unit_test(all_fields_are_read_as_written),
         cmocka_unit_test(the_required_fields_are_enough),
         cmocka_unit_test(each_text_has_its_limit),
+        cmocka_unit_test(a_copy_says_how_it_was_derived),
         cmocka_unit_test(a_long_title_is_read_whole),
         cmocka_unit_test(a_title_is_cut_between_characters),
         cmocka_unit_test(bodies_out_of_form_are_refused),

@@ -64,6 +64,13 @@ export function placeLink(page, place) {
   ], " · ");
 }
 
+/** @type {(page: Page, about: Body) => string} */
+function howCopied({ say }, { derived, mediaType }) {
+  if (derived === "still") return say("saved.still");
+  if (derived === "converted") return say("saved.converted");
+  return /^(video|audio)\//i.test(mediaType) ? "" : say("saved.edited");
+}
+
 /**
  * The line under a quote. Whether a room offers its copy is the room's choice.
  * @type {(page: Page, place: Body, states: string[]) => string[]}
@@ -74,8 +81,7 @@ function footLines(page, place, states) {
   const saved = record && join([
     place.interview ? say("interview.own") : join([
       say("saved.on", { date: page.day(about.capturedAt ?? record.time) }),
-      named(record, RELATION.editedFrom).length > 0 &&
-        !/^(video|audio)\//i.test(about.mediaType) && say("saved.edited"),
+      named(record, RELATION.editedFrom).length > 0 && howCopied(page, about),
     ]),
     !page.speaks(record) && say("saved.withdrawn"),
   ]);
