@@ -34,12 +34,20 @@
 #define OWN_PID 0x7ffffffdU
 #define FILTER_MAX 256
 
+#define JOB_OUTPUT_FD 3
+#define JOB_STEP_MS 100
+#define JOB_NICENESS 10
+
+/* Of addresses: 4K video needs half, since each thread reserves 72 MiB. */
+#define JOB_MEMORY_MAX (3 * (rlim_t)SYSTEM_SANDBOX_MEMORY_MAX)
+
 /* A program, or else a function. */
 struct task {
     char program[PATH_MAX];
     const char *file; /* That the program may read, too; or NULL. */
     bool (*work)(void *context);
     void *context;
+    const struct system_sandbox_job *job; /* Or NULL. */
     bool has_threads;
     bool is_server;
     struct {
@@ -243,8 +251,9 @@ static void allow_reading(long rules, const char *path)
                   &rule, 0);
 }
 
-/* A socket may be made in socket_folder, unless that is -1. */
-static bool hide_files(const char *const *also, int socket_folder)
+/* The paths in also stay readable. The exception is optional. */
+static bool hide_files(const char *const *also,
+                       const struct landlock_path_beneath_attr *exception)
 {
     /* Every right that Landlock has had from the start, in Linux 5.13. */
     const struct landlock_ruleset_attr all = {
@@ -258,12 +267,9 @@ static bool hide_files(const char *const *also, int socket_folder)
     for (const char *const *path = readable; *path != NULL; path++) {
         allow_reading(rules, *path);
     }
-    if (socket_folder >= 0) {
-        const struct landlock_path_beneath_attr rule = {
-            LANDLOCK_ACCESS_FS_MAKE_SOCK, socket_folder};
-
+    if (exception != NULL) {
         (void)syscall(SYS_landlock_add_rule, rules, LANDLOCK_RULE_PATH_BENEATH,
-                      &rule, 0);
+                      exception, 0);
     }
     return rules >= 0 && syscall(SYS_landlock_restrict_self, rules, 0) == 0;
 }
@@ -286,11 +292,16 @@ static rlim_t mapped_size(void)
 }
 
 /* These calls fail only where the limit is lower already. */
-static void set_limits(rlim_t mapped)
+static void set_limits(const struct task *task, rlim_t mapped)
 {
-    const rlim_t memory = mapped + SYSTEM_SANDBOX_MEMORY_MAX;
-    const rlim_t output = SYSTEM_SANDBOX_OUTPUT_MAX;
+    rlim_t memory = mapped + SYSTEM_SANDBOX_MEMORY_MAX;
+    rlim_t output = SYSTEM_SANDBOX_OUTPUT_MAX;
 
+    if (task->job != NULL) {
+        memory = JOB_MEMORY_MAX;
+        output = task->job->output_max;
+        (void)setpriority(PRIO_PROCESS, 0, JOB_NICENESS);
+    }
     (void)signal(SIGXFSZ, SIG_DFL);
     (void)setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
     (void)setrlimit(RLIMIT_FSIZE, &(struct rlimit){output, output});
@@ -308,13 +319,19 @@ static bool reopen_input(const char *path)
 static int confine_program(void *context)
 {
     struct task *task = context;
+    const struct landlock_path_beneath_attr output = {
+        LANDLOCK_ACCESS_FS_READ_FILE | LANDLOCK_ACCESS_FS_WRITE_FILE,
+        JOB_OUTPUT_FD};
+    const struct landlock_path_beneath_attr *exception =
+        task->job != NULL ? &output : NULL;
 
     if ((task->file != NULL && !reopen_input(task->file)) || clearenv() != 0 ||
         !filter_calls(task) ||
-        !hide_files((const char *[]){task->program, task->file, NULL}, -1)) {
+        !hide_files((const char *[]){task->program, task->file, NULL},
+                    exception)) {
         return SYSTEM_EXIT_CANNOT_RUN;
     }
-    set_limits(0);
+    set_limits(task, 0);
     return 0;
 }
 
@@ -323,7 +340,7 @@ static int confine_function(void *context)
     struct task *task = context;
     const rlim_t mapped = mapped_size();
 
-    set_limits(mapped);
+    set_limits(task, mapped);
     if (mapped == 0 || !filter_calls(task)) {
         return SYSTEM_EXIT_CANNOT_RUN;
     }
@@ -390,6 +407,31 @@ static enum assay_err run(struct task *task, const char *const *argv, int input,
     return err == ASSAY_OK ? err_of(result->exit_code) : err;
 }
 
+static enum assay_err watch_job(pid_t pid, const struct system_sandbox_job *job,
+                                int printed_fd)
+{
+    enum assay_err err = ASSAY_E_LIMIT;
+
+    for (uint64_t ms = 0; ms / 1000 < job->time_max_s; ms += JOB_STEP_MS) {
+        char printed[PIPE_BUF + 1];
+        const int code = system_process_poll(pid, JOB_STEP_MS);
+        const ssize_t len = read(printed_fd, printed, PIPE_BUF);
+
+        printed[len > 0 ? len : 0] = '\0';
+        const bool goes_on = job->goes_on(job->context, printed);
+
+        if (code >= 0) {
+            return goes_on ? err_of(code) : ASSAY_E_STOPPED;
+        }
+        if (!goes_on || is_cancelled) {
+            err = ASSAY_E_STOPPED;
+            break;
+        }
+    }
+    (void)system_process_stop(pid, SIGKILL);
+    return err;
+}
+
 enum assay_err system_sandbox_run(const char *const *argv,
                                   struct assay_bytes input, unsigned time_max_s,
                                   struct system_output *result)
@@ -418,6 +460,38 @@ enum assay_err system_sandbox_run_file(const char *const *argv, int fd,
     return system_program_find(argv[0], task.program)
                ? run(&task, argv, fd, time_max_s, result)
                : ASSAY_E_NOT_FOUND;
+}
+
+enum assay_err system_sandbox_run_job(const struct system_sandbox_job *job)
+{
+    struct task task = {.file = "/dev/stdin", .job = job, .has_threads = true};
+    int ends[2];
+
+    if (!system_program_find(job->argv[0], task.program)) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    enum assay_err err = make_filter(&task, denied_to_programs, false);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    if (pipe2(ends, O_CLOEXEC | O_NONBLOCK) != 0) {
+        return ASSAY_E_NOMEM;
+    }
+    const struct system_process process = {
+        .argv = job->argv,
+        .path = task.program,
+        .fds = {job->input, ends[1], -1, job->output},
+        .fd_count = JOB_OUTPUT_FD + 1,
+        .orphan_signal = SIGKILL,
+        .in_child = confine_program,
+        .context = &task};
+    const pid_t pid = system_process_start(&process);
+
+    err = pid > 0 ? watch_job(pid, job, ends[0]) : ASSAY_E_NOMEM;
+    system_files_close(ends[0]);
+    system_files_close(ends[1]);
+    return err;
 }
 
 enum assay_err system_sandbox_call(bool (*work)(void *context), void *context,
@@ -472,8 +546,8 @@ enum assay_err system_sandbox_enter(void)
     const rlim_t mapped = mapped_size();
     /* Else each thread reserves 64 MiB of the limit. */
     (void)mallopt(M_ARENA_MAX, 1);
-    set_limits(mapped);
-    return mapped > 0 && filter_calls(&task) && hide_files(font_lists, -1)
+    set_limits(&task, mapped);
+    return mapped > 0 && filter_calls(&task) && hide_files(font_lists, NULL)
                ? ASSAY_OK
                : ASSAY_E_UNSAFE;
 }
@@ -490,8 +564,10 @@ enum assay_err system_sandbox_enter_server(const char *const *paths,
     (void)setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
     (void)setrlimit(RLIMIT_FSIZE, &(struct rlimit){log_max, log_max});
     (void)signal(SIGXFSZ, SIG_IGN);
-    return clearenv() == 0 && filter_calls(&task) &&
-                   hide_files(paths, open(".", O_PATH | O_CLOEXEC))
+    const struct landlock_path_beneath_attr sockets = {
+        LANDLOCK_ACCESS_FS_MAKE_SOCK, open(".", O_PATH | O_CLOEXEC)};
+
+    return clearenv() == 0 && filter_calls(&task) && hide_files(paths, &sockets)
                ? ASSAY_OK
                : ASSAY_E_UNSAFE;
 }

@@ -30,6 +30,26 @@ ASSAY_MUST_CHECK enum assay_err
 system_sandbox_run_file(const char *const *argv, int fd, unsigned time_max_s,
                         struct system_output *result);
 
+/* The path under which a long job's program opens its output. */
+#define SYSTEM_SANDBOX_OUTPUT "/proc/self/fd/3"
+
+struct system_sandbox_job {
+    const char *const *argv;
+    int input;
+    int output; /* An empty regular file, which the program can't truncate. */
+    uint64_t output_max;
+    unsigned time_max_s;
+    /* Called ten times a second with what the program has printed since. False
+     * ends the job with ASSAY_E_STOPPED. */
+    bool (*goes_on)(void *context, const char *printed);
+    void *context;
+};
+
+/* The same for a long job that writes one file. It has a low priority, and
+ * three times the memory. */
+ASSAY_MUST_CHECK enum assay_err
+system_sandbox_run_job(const struct system_sandbox_job *job);
+
 /* The same for a function, in a copy of this process that can only compute,
  * allocate memory and write its output. False from work is an error. */
 ASSAY_MUST_CHECK enum assay_err

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "ffmpeg.h"
 
+#include "arguments.h"
 #include "cut.h"
 #include "kinds.h"
 #include "protocol/reading/ascii.h"
@@ -22,12 +23,10 @@
 /* Longer than any recording. */
 #define DURATION_MAX_S 100000000
 
-#define INPUT                                                                  \
-    "-protocol_whitelist", "file", "-format_whitelist", demuxers, "-threads",  \
-        "1", "-i", "/dev/stdin"
-
-static const char demuxers[] = "mov,matroska,ogg,wav,avi,mp3,aac,flac,aiff,amr,"
-                               "flv,mpeg,mpegvideo,mpegts,asf";
+/* Tags that tell nothing of who recorded, where or when. */
+static const char technical_tags[] =
+    " major_brand minor_version compatible_brands encoder language "
+    "handler_name vendor_id duration ";
 
 /* Not HEVC: whether that plays depends on the reader's hardware. */
 static const char played_codecs[] =
@@ -93,12 +92,77 @@ static const json_t *first_track(const json_t *said, const char *type)
     return NULL;
 }
 
+/* The list is in lower case, with spaces around each word. */
+static bool is_listed(const char *word, const char *list)
+{
+    char spaced[32];
+
+    (void)snprintf(spaced, sizeof(spaced), " %.29s ", word);
+    for (char *at = spaced; *at != '\0'; at++) {
+        *at = (char)assay_ascii_lower(*at);
+    }
+    return strstr(list, spaced) != NULL;
+}
+
 static bool is_played(const json_t *track)
 {
-    char word[32];
+    return track == NULL ||
+           is_listed(text_of(track, "codec_name"), played_codecs);
+}
 
-    (void)snprintf(word, sizeof(word), " %s ", text_of(track, "codec_name"));
-    return track == NULL || strstr(played_codecs, word) != NULL;
+static enum fmt_media_colours colours_of(const json_t *video)
+{
+    const char *transfer = text_of(video, "color_transfer");
+    const bool is_hd =
+        json_integer_value(json_object_get(video, "height")) >= 720;
+
+    if (strcmp(transfer, "arib-std-b67") == 0) {
+        return FMT_COLOURS_HLG;
+    }
+    if (strcmp(transfer, "smpte2084") == 0) {
+        return FMT_COLOURS_PQ;
+    }
+    if (json_object_get(video, "color_space") == NULL) {
+        return is_hd ? FMT_COLOURS_UNTAGGED_HD : FMT_COLOURS_ORDINARY;
+    }
+    return is_listed(text_of(video, "color_primaries"), " bt2020 smpte432 ")
+               ? FMT_COLOURS_WIDE
+               : FMT_COLOURS_ORDINARY;
+}
+
+static void read_tags(const json_t *owner, struct fmt_media_facts *facts)
+{
+    json_t *tags = json_object_get(owner, "tags");
+
+    for (void *at = json_object_iter(tags); at != NULL;
+         at = json_object_iter_next(tags, at)) {
+        const char *key = json_object_iter_key(at);
+        const struct assay_bytes name = assay_bytes_of(key);
+
+        facts->is_plain &= is_listed(key, technical_tags);
+        facts->has_position |=
+            assay_ascii_find(name, 0, "location") < name.len ||
+            assay_ascii_find(name, 0, "gps") < name.len;
+    }
+}
+
+static void read_metadata(const json_t *said, struct fmt_media_facts *facts)
+{
+    const json_t *tracks = json_object_get(said, "streams");
+    const json_t *format = json_object_get(said, "format");
+    const json_t *video = first_track(said, "video");
+    const json_t *sound = first_track(said, "audio");
+
+    facts->is_plain = facts->plays && facts->colours < FMT_COLOURS_WIDE &&
+                      strcmp(text_of(format, "format_name"), "ogg") != 0 &&
+                      json_array_size(json_object_get(said, "chapters")) == 0;
+    read_tags(format, facts);
+    for (size_t i = 0; i < json_array_size(tracks); i++) {
+        const json_t *track = json_array_get(tracks, i);
+
+        facts->is_plain &= track == video || track == sound;
+        read_tags(track, facts);
+    }
 }
 
 static uint64_t duration_of(const json_t *said)
@@ -131,27 +195,26 @@ static enum assay_err read_facts(int fd, const struct system_output *result,
             .is_cut = fmt_media_is_cut(fd) ||
                       assay_ascii_find(errors, 0, "growing file") < errors.len,
             .plays = kind != NULL && kind->is_playable && is_played(video) &&
-                     is_played(sound)};
+                     is_played(sound),
+            .colours = colours_of(video)};
+        read_metadata(said, facts_out);
     }
     json_decref(said);
     return has_track ? ASSAY_OK : ASSAY_E_MALFORMED;
 }
 
 /* It decodes from lead_s seconds before the moment. */
-static enum assay_err take_frame(int fd, uint64_t moment_s, uint64_t lead_s,
-                                 struct assay_buffer *jpeg_out)
+static enum assay_err take_frame(int fd, const char *filters, uint64_t moment_s,
+                                 uint64_t lead_s, struct assay_buffer *jpeg_out)
 {
-    /* Pixels become square first. */
-    static const char filters[] =
-        "scale='max(1,iw*sar*min(1,1920/max(iw*sar,ih)))':"
-        "'max(1,ih*min(1,1920/max(iw*sar,ih)))',setsar=1,format=yuvj420p";
     const uint64_t from_s = moment_s > lead_s ? moment_s - lead_s : 0;
     char from[24];
     char lead[24];
     /* clang-format off */
     const char *const argv[] = {
         "ffmpeg", "-nostdin", "-v", "error", "-filter_threads", "1",
-        from_s > 0 ? "-ss" : "-itsoffset", from, INPUT, "-ss", lead,
+        from_s > 0 ? "-ss" : "-itsoffset", from,
+        "-threads", "1", FMT_MEDIA_INPUT, "-ss", lead,
         "-map", "0:V:0", "-frames:v", "1", "-vf", filters, "-threads", "1",
         "-c:v", "mjpeg", "-q:v", "3", "-bitexact", "-f", "image2pipe", "pipe:1",
         NULL};
@@ -174,11 +237,15 @@ static enum assay_err take_frame(int fd, uint64_t moment_s, uint64_t lead_s,
 
 enum assay_err fmt_media_probe(int fd, struct fmt_media_facts *facts_out)
 {
-    static const char entries[] = "format=duration:stream=codec_type,codec_name"
-                                  ":stream_disposition=attached_pic";
-    static const char *const argv[] = {"ffprobe", "-v",   "warning",
-                                       "-of",     "json", "-show_entries",
-                                       entries,   INPUT,  NULL};
+    static const char entries[] =
+        "format=duration,format_name:format_tags:chapter=id:stream_tags"
+        ":stream=codec_type,codec_name,height,color_space,color_transfer,"
+        "color_primaries:stream_disposition=attached_pic";
+    static const char *const argv[] = {
+        "ffprobe",       "-v",       "warning",
+        "-of",           "json",     "-show_entries",
+        entries,         "-threads", "1",
+        FMT_MEDIA_INPUT, NULL};
     struct system_output result = {0};
     enum assay_err err = run(argv, fd, PROBE_MAX_S, &result);
 
@@ -207,14 +274,23 @@ enum fmt_media_state fmt_media_examine(int fd)
 enum assay_err fmt_media_still(int fd, uint64_t moment_s,
                                struct assay_buffer *jpeg_out)
 {
-    enum assay_err err = take_frame(fd, moment_s, 0, jpeg_out);
+    struct fmt_media_facts facts = {.colours = FMT_COLOURS_ORDINARY};
+    char filters[FMT_MEDIA_FILTERS_SIZE];
+    enum assay_err err = fmt_media_probe(fd, &facts);
 
+    /* ffmpeg may find a frame without the help of ffprobe. */
+    if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND &&
+        err != ASSAY_E_MALFORMED) {
+        return err;
+    }
+    fmt_media_filters(facts.colours, true, filters);
+    err = take_frame(fd, filters, moment_s, 0, jpeg_out);
     /* Without an index, ffmpeg may seek past the key frame. And a player that
      * has reached the end stands behind the last frame. */
     for (uint64_t back_s = 0;
          err == ASSAY_E_MALFORMED && back_s <= 2 && back_s <= moment_s;
          back_s++) {
-        err = take_frame(fd, moment_s - back_s, LEAD_S, jpeg_out);
+        err = take_frame(fd, filters, moment_s - back_s, LEAD_S, jpeg_out);
     }
     return err;
 }

@@ -15,11 +15,25 @@
 /* Debian's package with both programs. */
 #define FMT_MEDIA_PACKAGE "ffmpeg"
 
+enum fmt_media_colours {
+    FMT_COLOURS_ORDINARY,
+    FMT_COLOURS_UNTAGGED_HD, /* Players assume BT.709, but ffmpeg BT.601. */
+    FMT_COLOURS_WIDE,
+    FMT_COLOURS_HLG, /* The two kinds of HDR. */
+    FMT_COLOURS_PQ
+};
+
 struct fmt_media_facts {
     uint64_t duration_s; /* Rounded up. 0: the file does not say. */
     bool has_video;      /* A cover picture is none. */
     bool is_cut;
-    bool plays; /* Current browsers know the container and its codecs. */
+    bool plays;        /* Current browsers know the container and its codecs. */
+    bool has_position; /* A tag says where it was made. */
+    /* A copy would gain nothing: older iPhones play it too, in the right
+     * colours, and it has no further tracks or chapters, and only technical
+     * tags. */
+    bool is_plain;
+    enum fmt_media_colours colours;
 };
 
 ASSAY_MUST_CHECK
@@ -36,9 +50,9 @@ enum fmt_media_state {
  * ffprobe. */
 enum fmt_media_state fmt_media_examine(int fd);
 
-/* The upright frame at a moment, at most 1,920 pixels on a side and without
- * metadata. The caller clears it. ASSAY_E_MALFORMED also if there is none: in
- * sound, or behind the end. */
+/* The upright frame at a moment, at most 1,920 pixels on a side, in ordinary
+ * colours and without metadata. The caller clears it. ASSAY_E_MALFORMED also if
+ * there is none: in sound, or behind the end. */
 ASSAY_MUST_CHECK
 enum assay_err fmt_media_still(int fd, uint64_t moment_s,
                                struct assay_buffer *jpeg_out);

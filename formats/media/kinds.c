@@ -250,6 +250,19 @@ const struct fmt_media_kind *fmt_media_sniff_file(int fd)
                : NULL;
 }
 
+const struct fmt_media_kind *fmt_media_sniff_named(struct assay_bytes head,
+                                                   const char *name)
+{
+    const struct fmt_media_kind *kind = fmt_media_sniff(head);
+    const struct fmt_media_kind *sound = by_type(assay_bytes_of("audio/mp4"));
+
+    if (kind != NULL && kind->container == FMT_CONTAINER_MP4 &&
+        fmt_media_named(name) == sound) {
+        return sound;
+    }
+    return kind;
+}
+
 bool fmt_media_is_mislabelled(struct assay_bytes head,
                               struct assay_bytes media_type, const char *name)
 {

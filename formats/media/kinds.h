@@ -42,6 +42,11 @@ const struct fmt_media_kind *fmt_media_named(const char *name);
 const struct fmt_media_kind *fmt_media_sniff(struct assay_bytes head);
 const struct fmt_media_kind *fmt_media_sniff_file(int fd);
 
+/* The same with the help of its name. Android gives sound the first bytes of a
+ * video, and lists the tracks only at the end. */
+const struct fmt_media_kind *fmt_media_sniff_named(struct assay_bytes head,
+                                                   const char *name);
+
 /* Whether a file that begins with head lacks what its media type says, or else
  * its name. Either may be empty. A name may promise another kind. */
 bool fmt_media_is_mislabelled(struct assay_bytes head,

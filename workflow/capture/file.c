@@ -54,7 +54,7 @@ static enum assay_err stage_file(struct storing *storing, int fd,
     struct assay_bytes head = {room, 0};
     enum assay_err err = read_head(storing->job, fd, room, &head.len);
 
-    storing->kind = fmt_media_sniff(head);
+    storing->kind = fmt_media_sniff_named(head, storing->name);
     storing->is_mislabelled =
         fmt_media_is_mislabelled(head, said_type, storing->name);
     storing->size_max =

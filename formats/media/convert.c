@@ -1,0 +1,118 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "convert.h"
+
+#include "arguments.h"
+#include "protocol/hash.h"
+#include "system/files.h"
+#include "system/sandbox.h"
+
+#include <inttypes.h>
+
+/* Enough for 2 GiB of video on one slow core. */
+#define TIME_MAX_S (6 * 3600)
+
+#define CHUNK_SIZE ((size_t)64 << 10)
+
+struct progress {
+    const struct fmt_conversion *conversion;
+    uint64_t done_s;
+    uint64_t total_s;
+};
+
+static bool read_progress(void *context, const char *printed)
+{
+    static const char key[] = "out_time_us=";
+    struct progress *progress = context;
+    const char *line = strstr(printed, key);
+
+    if (line != NULL) {
+        const uint64_t at_s = strtoumax(line + strlen(key), NULL, 10) / 1000000;
+
+        if (at_s > progress->done_s && at_s <= progress->total_s) {
+            progress->done_s = at_s;
+        }
+    }
+    return progress->conversion->goes_on(progress->conversion->context,
+                                         progress->done_s, progress->total_s);
+}
+
+static enum assay_err encode(const struct fmt_conversion *conversion,
+                             const struct fmt_media_facts *facts)
+{
+    char filters[FMT_MEDIA_FILTERS_SIZE];
+    /* clang-format off */
+    const char *const argv[] = {
+        "ffmpeg", "-nostdin", "-v", "quiet", "-progress", "pipe:1",
+        "-filter_threads", "2", "-threads", "2", FMT_MEDIA_INPUT,
+        "-map", "0:V:0?", "-map", "0:a:0?",
+        "-map_metadata", "-1", "-map_chapters", "-1",
+        "-vf", filters, "-vsync", "vfr", "-enc_time_base:v", "1:90000",
+        "-c:v", "libx264", "-preset", "veryfast", "-crf", "23", "-a53cc", "0",
+        "-color_primaries", "bt709", "-color_trc", "bt709",
+        "-colorspace", "bt709",
+        "-af", "aformat=sample_rates=44100|48000:channel_layouts=mono|stereo",
+        "-c:a", "aac", "-threads", "2", "-bitexact", "-movflags", "+faststart",
+        "-f", facts->has_video ? "mp4" : "ipod",
+        "-truncate", "0", "-y", SYSTEM_SANDBOX_OUTPUT, NULL};
+    /* clang-format on */
+    struct progress progress = {conversion, 0, facts->duration_s};
+    const struct system_sandbox_job job = {.argv = argv,
+                                           .input = conversion->input,
+                                           .output = conversion->output,
+                                           .output_max = conversion->size_max,
+                                           .time_max_s = TIME_MAX_S,
+                                           .goes_on = read_progress,
+                                           .context = &progress};
+
+    fmt_media_filters(facts->colours, false, filters);
+    return system_sandbox_run_job(&job);
+}
+
+static enum assay_err hash_file(int fd, struct assay_capture *copy)
+{
+    uint8_t room[CHUNK_SIZE];
+    struct assay_bytes chunk = {room, 0};
+    struct assay_hasher hasher;
+
+    assay_hasher_init(&hasher);
+    copy->size = 0;
+    do {
+        const enum assay_err err = system_files_read_at(
+            fd, copy->size, room, sizeof(room), &chunk.len);
+
+        if (err != ASSAY_OK) {
+            return err;
+        }
+        assay_hasher_add(&hasher, chunk);
+        copy->size += chunk.len;
+    } while (chunk.len > 0);
+    assay_hasher_end(&hasher, copy->sha256);
+    return ASSAY_OK;
+}
+
+enum assay_err fmt_media_convert(const struct fmt_conversion *conversion,
+                                 struct assay_capture *copy)
+{
+    struct fmt_media_facts original;
+    struct fmt_media_facts made;
+    enum assay_err err = fmt_media_probe(conversion->input, &original);
+
+    if (err == ASSAY_OK) {
+        err = encode(conversion, &original);
+    }
+    if (err == ASSAY_OK) {
+        err = fmt_media_probe(conversion->output, &made);
+    }
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    /* ffmpeg reports success even if it could decode no frame. */
+    if (made.is_cut || made.has_position ||
+        made.has_video != original.has_video) {
+        return ASSAY_E_MALFORMED;
+    }
+    copy->media_type =
+        assay_bytes_of(made.has_video ? "video/mp4" : "audio/mp4");
+    copy->derived = ASSAY_DERIVED_CONVERTED;
+    return hash_file(conversion->output, copy);
+}
