@@ -27,7 +27,7 @@ struct cli_load_capture {
     uint64_t size;
     uint64_t captured_at_s;
     const char *media_type;
-    bool is_chat;
+    bool stays_in_desk; /* A chat, or a file of which only copies are named. */
 };
 
 struct cli_load {
@@ -66,5 +66,9 @@ enum cli_exit cli_load_files(struct cli_load *load);
 
 /* Writes every record in one batch and makes it durable, or none. */
 enum cli_exit cli_load_records(struct cli_load *load);
+
+/* What the record of a capture says. It borrows from the load. */
+struct assay_capture cli_load_capture_body(const struct cli_load *load,
+                                           size_t index);
 
 #endif

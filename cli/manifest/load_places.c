@@ -16,6 +16,8 @@ struct checking {
     struct assay_capture capture;
     struct cli_quotable page; /* Opened for the first quote. */
     struct cli_posts posts;
+    size_t place_count;
+    size_t copy_count;
     enum cli_exit exit_code;
 };
 
@@ -71,10 +73,12 @@ static void check_place(struct checking *checking,
         .is_own =
             assay_id_equal(&cli_load_signer(load, NULL, NULL)->team,
                            &cli_load_signer(load, owner->team, NULL)->team),
+        .is_dry_run = load->context->effect.is_dry_run,
         .prefix = prefix};
 
     place->body.has_capture = true;
-    if (checking->posts.thread.service != NULL) {
+    if (checking->posts.thread.service != NULL ||
+        place->body.show != ASSAY_SHOW_NOTHING) {
         place->post = calloc(1, sizeof(*place->post));
         if (place->post == NULL) {
             checking->exit_code = cli_report_err(where, ASSAY_E_NOMEM, NULL);
@@ -88,27 +92,26 @@ static void check_place(struct checking *checking,
             cli_post_of_chat(&checking->posts.thread, place->post);
     }
     if (checking->exit_code == CLI_DONE) {
-        checking->exit_code = cli_place_check(&file, &place->body);
+        checking->exit_code = cli_place_check(&file, &place->body, place->post);
+    }
+    checking->place_count++;
+    if (place->post != NULL &&
+        place->post->capture.derived != ASSAY_DERIVED_NONE) {
+        checking->copy_count++;
     }
 }
 
 enum cli_exit cli_load_places(struct cli_load *load, size_t index)
 {
     const struct cli_manifest *manifest = load->manifest;
-    const struct cli_load_capture *found = &load->captures[index];
-    struct checking checking = {
-        .load = load,
-        .index = index,
-        .capture = {.media_type = assay_bytes_of(found->media_type),
-                    .url = assay_bytes_of(manifest->captures[index].url),
-                    .size = found->size}};
+    struct checking checking = {.load = load,
+                                .index = index,
+                                .capture = cli_load_capture_body(load, index)};
 
-    memcpy(checking.capture.sha256, found->sha256, sizeof(found->sha256));
     checking.exit_code = cli_context_err(
         load->context,
         capture_posts_read(load->context->ledger, &checking.capture, NULL,
                            &checking.posts.thread));
-    load->captures[index].is_chat = checking.posts.thread.is_chat;
     cli_thread_tell(&checking.posts.thread);
     for (size_t i = 0; i < manifest->claim_count; i++) {
         const struct cli_manifest_claim *claim = &manifest->claims[i];
@@ -125,6 +128,10 @@ enum cli_exit cli_load_places(struct cli_load *load, size_t index)
                     &(struct owner){source->team, source->claim, "sources",
                                     source->position});
     }
+    load->captures[index].stays_in_desk =
+        checking.posts.thread.is_chat ||
+        (checking.copy_count > 0 &&
+         checking.copy_count == checking.place_count);
     cli_quotable_close(&checking.page);
     cli_posts_clear(&checking.posts);
     return checking.exit_code;

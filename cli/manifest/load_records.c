@@ -43,13 +43,12 @@ static enum cli_exit put(const struct cli_load *load, struct store_batch *batch,
                           id_out);
 }
 
-static enum cli_exit put_capture(struct cli_load *load,
-                                 struct store_batch *batch, size_t index)
+struct assay_capture cli_load_capture_body(const struct cli_load *load,
+                                           size_t index)
 {
     const struct cli_manifest_capture *from = &load->manifest->captures[index];
     const struct cli_load_capture *found = &load->captures[index];
     struct assay_capture capture;
-    struct cli_builder builder;
 
     memset(&capture, 0, sizeof(capture));
     capture.url = assay_bytes_of(from->url);
@@ -61,9 +60,19 @@ static enum cli_exit put_capture(struct cli_load *load,
     capture.title = assay_bytes_of(from->title);
     capture.author = assay_bytes_of(from->author);
     capture.published = assay_bytes_of(from->published);
+    return capture;
+}
+
+static enum cli_exit put_capture(struct cli_load *load,
+                                 struct store_batch *batch, size_t index)
+{
+    const struct cli_load_capture *found = &load->captures[index];
+    const struct assay_capture capture = cli_load_capture_body(load, index);
+    struct cli_builder builder;
+
     cli_builder_begin(&builder, ASSAY_KIND_CAPTURE);
     assay_capture_write(&capture, builder.salt, &builder.writer);
-    if (found->is_chat && cli_builder_end(&builder) == CLI_DONE) {
+    if (found->stays_in_desk && cli_builder_end(&builder) == CLI_DONE) {
         return cli_chat_put(load->context, batch,
                             cli_load_signer(load, NULL, NULL), &builder.store,
                             &load->capture_ids[index]);

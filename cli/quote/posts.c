@@ -429,6 +429,10 @@ void cli_post_attribute(const struct cli_post *post, struct assay_claim *claim)
 {
     const struct assay_bytes author = post->capture.author;
 
+    /* Who made a recording need not be who speaks in it. */
+    if (post->capture.derived != ASSAY_DERIVED_NONE) {
+        return;
+    }
     if (claim->said.data == NULL) {
         claim->said = post->said;
     }
@@ -444,6 +448,9 @@ void cli_post_attribute(const struct cli_post *post, struct assay_claim *claim)
 
 void cli_post_clear(struct cli_post *post)
 {
+    if (post->file != NULL) {
+        (void)fclose(post->file);
+    }
     system_arena_clear(&post->arena);
     *post = (struct cli_post){0};
 }

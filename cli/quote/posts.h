@@ -9,6 +9,8 @@
 #include "formats/threads/thread.h"
 #include "quote.h"
 
+#include <stdio.h>
+
 /* Begin with zeros and the thread. */
 struct cli_posts {
     struct fmt_thread thread;
@@ -16,12 +18,14 @@ struct cli_posts {
     struct assay_buffer folded; /* Each post's text, and a zero. */
 };
 
-/* What a place names in place of its thread. Zeros: nothing. */
+/* What a place names in place of its thread, or of a picture or recording
+ * (write/media_copy.h). Zeros: nothing. */
 struct cli_post {
     bool is_found;
-    bool is_private; /* Then it is an edited copy with only the quoted words. */
+    bool is_private; /* Then it is a copy: of a post, the quoted words. */
     struct assay_capture capture;
     struct assay_bytes text;
+    FILE *file;              /* Has the bytes in place of text; or NULL. */
     struct assay_bytes said; /* A record's date; or none. */
     struct system_arena arena;
 };

@@ -4,6 +4,7 @@
 #include "../report.h"
 #include "formats/input/moment.h"
 #include "formats/media/ffmpeg.h"
+#include "media_copy.h"
 #include "store/captures/file.h"
 #include "web/room/drawing.h"
 #include "web/room/shown.h"
@@ -21,9 +22,9 @@ static enum cli_exit try_drawing(const struct cli_place_file *file,
 
     assay_buffer_clear(&jpeg);
     if (err == ASSAY_E_LIBRARY) {
-        cli_report(
-            "Your room can show this picture once the package %s is installed.",
-            missing);
+        cli_report("Your room can show this picture once the package %s is "
+                   "installed. Or capture it as a JPEG.%s",
+                   missing, fmt_picture_reason());
     }
     if (err != ASSAY_E_MALFORMED && err != ASSAY_E_TRUNCATED &&
         err != ASSAY_E_LIMIT) {
@@ -31,8 +32,9 @@ static enum cli_exit try_drawing(const struct cli_place_file *file,
     }
     cli_report("%sshow: no picture can be made of that file. It may be cut "
                "short, damaged or above %d megapixels. Capture a whole or "
-               "smaller copy, or leave out %sshow.",
-               file->prefix, FMT_PICTURE_PIXELS_MAX / 1000000, file->prefix);
+               "smaller copy, or leave out %sshow.%s",
+               file->prefix, FMT_PICTURE_PIXELS_MAX / 1000000, file->prefix,
+               fmt_picture_reason());
     return CLI_REFUSED;
 }
 
@@ -48,6 +50,9 @@ static enum cli_exit check_show(const struct cli_place_file *file,
                    file->prefix, file->prefix);
         return CLI_REFUSED;
     }
+    if (is_player && type.data != NULL && fmt_media_kind(type) != NULL) {
+        return CLI_DONE;
+    }
     if (type.data == NULL || !web_shown_suits(place->show, type)) {
         cli_report("%sshow %s needs a capture of %s.", file->prefix,
                    assay_show_name(place->show),
@@ -55,7 +60,7 @@ static enum cli_exit check_show(const struct cli_place_file *file,
                              : "a picture or a video");
         return CLI_REFUSED;
     }
-    return is_player ? CLI_DONE : try_drawing(file, place->moment_s);
+    return try_drawing(file, place->moment_s);
 }
 
 /* Without the file or ffprobe, the moment is taken as given. */
@@ -87,7 +92,8 @@ static enum cli_exit check_moment(const struct cli_place_file *file,
 }
 
 enum cli_exit cli_place_check(const struct cli_place_file *file,
-                              const struct assay_place *place)
+                              const struct assay_place *place,
+                              struct cli_post *copy)
 {
     const bool has_quote =
         place->exact.data != NULL || place->text_quote.exact.data != NULL;
@@ -100,6 +106,19 @@ enum cli_exit cli_place_check(const struct cli_place_file *file,
                    "the words, use %squote.",
                    file->prefix);
     }
-    return place->show != ASSAY_SHOW_NOTHING ? check_show(file, place)
-                                             : CLI_DONE;
+    if (place->show != ASSAY_SHOW_NOTHING &&
+        check_show(file, place) != CLI_DONE) {
+        return CLI_REFUSED;
+    }
+    const enum cli_exit code = cli_media_copy(file, place, copy);
+
+    if (code == CLI_DONE && place->show == ASSAY_SHOW_PLAYER &&
+        !copy->is_found &&
+        !web_shown_suits(place->show, file->capture.media_type)) {
+        cli_report("%sshow player: browsers don't play that format, and it "
+                   "could not be converted here. Capture it as MP4.",
+                   file->prefix);
+        return CLI_REFUSED;
+    }
+    return code;
 }

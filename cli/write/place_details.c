@@ -4,6 +4,7 @@
 #include "../report.h"
 #include "formats/fields/body_values.h"
 #include "place_checks.h"
+#include "store/desk/stage.h"
 
 /* Leaves the number as it is if the option is not given. */
 static bool read_number(const struct cli_args *args, const char *name,
@@ -55,13 +56,16 @@ static enum cli_exit read_details(const struct cli_args *args,
     return read_interview(args, &place->interview);
 }
 
-static enum cli_exit check_file(const struct cli_statement *statement,
+static enum cli_exit check_file(struct cli_statement *statement,
                                 const struct assay_place *place)
 {
     struct cli_place_file file = {.ledger = statement->context->ledger,
+                                  .is_dry_run =
+                                      statement->context->effect.is_dry_run,
                                   .prefix = "--"};
     const struct assay_authority *by = NULL;
     struct assay_capture capture;
+    struct store_stage stage;
     struct store_row row;
 
     /* Only for showing a file does its author have to be known. */
@@ -72,14 +76,23 @@ static enum cli_exit check_file(const struct cli_statement *statement,
         if (code != CLI_DONE) {
             return code;
         }
-        file.is_own = assay_id_equal(&by->team, &statement->signer.team);
     }
-    if (store_view_by_id(statement->view, &place->capture, &row) == ASSAY_OK &&
-        row.record.body.data != NULL &&
+    const enum assay_err err =
+        store_stage_find(statement->view, &place->capture, &row, &stage);
+
+    if (err != ASSAY_OK) {
+        return cli_report_err("reading the capture", err, NULL);
+    }
+    by = by != NULL ? by : stage.author;
+    file.is_own =
+        by != NULL && assay_id_equal(&by->team, &statement->signer.team);
+    file.is_public = !stage.waits;
+    file.is_withdrawn = stage.is_dropped;
+    if (row.record.body.data != NULL &&
         assay_capture_read(row.record.body, &capture, NULL) == ASSAY_OK) {
         file.capture = capture;
     }
-    return cli_place_check(&file, place);
+    return cli_place_check(&file, place, &statement->post);
 }
 
 static enum cli_exit check_needs(const struct cli_args *args)

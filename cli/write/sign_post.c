@@ -77,6 +77,18 @@ static enum cli_exit put_unpublished(struct cli_context *context,
     return code;
 }
 
+static enum assay_err put_bytes(struct store_ledger *ledger,
+                                const struct cli_post *post)
+{
+    struct store_capture_info info;
+
+    if (post->file == NULL) {
+        return store_captures_put_bytes(ledger, post->text);
+    }
+    return store_captures_put(ledger, fileno(post->file), post->capture.size,
+                              &info);
+}
+
 enum cli_exit cli_post_put(struct cli_context *context,
                            struct store_batch *batch,
                            const struct cli_signer *signer,
@@ -89,13 +101,12 @@ enum cli_exit cli_post_put(struct cli_context *context,
     if (cli_post_find(view, &signer->team, post, id)) {
         return CLI_DONE;
     }
-    const enum assay_err err =
-        context->effect.is_dry_run
-            ? ASSAY_OK
-            : store_captures_put_bytes(context->ledger, post->text);
+    const enum assay_err err = context->effect.is_dry_run
+                                   ? ASSAY_OK
+                                   : put_bytes(context->ledger, post);
 
     if (err != ASSAY_OK) {
-        return cli_report_err("saving the post", err, NULL);
+        return cli_report_err("saving the copy", err, NULL);
     }
     if (!post->is_private) {
         take_time(view, id, &capture);

@@ -151,7 +151,7 @@ await step("a meme from a phone carries its finding, and the corrected one", asy
   assert.deepEqual(await reader.locator("figcaption :is(bdi, a)").allInnerTexts(),
     [SCRIPT, "Another post"]);
   const stamped = async () =>
-    (await inspect(await attribute(".shown", "src"), [0.02, 0.02], [0.02, 0.5]))
+    (await inspect(await attribute(".shown", "src"), [0.02, 0.02], [0.02, 0.97]))
       .colours.map(strongest).join("");
   assert.equal(await stamped(), "br");
 
@@ -166,18 +166,24 @@ await step("readers get a video's still and its player, at the moment", async ()
   await drop(makeVideo());
   await ann.field("quote.claim").waitFor({ timeout: 600_000 }); // With --large.
   await ann.fill({ "quote.claim": "The river turned blue." });
-  await ann.press("edited.share.file", "showing.recording.player");
+  await ann.press("edited.share.recording");
   await ann.fill({ "showing.moment": "0:59", "edited.title": "The river" });
   await ann.press("quote.do");
   await ann.sees("error.moment-late");
   await ann.fill({ "showing.moment": "0:06" });
+  await page.route("**/media-convert", (route) => route.fulfill({ json: { state: "running", percent: 40 } }));
+  await ann.press("quote.do");
+  await page.locator("progress[value='40']").waitFor();
   await ann.look("video");
+  await ann.press("dialog.cancel");
+  await ann.sees("error.cancelled");
+  await page.unroute("**/media-convert");
   await startCheck(ann);
   const claim = await publish("It was dye.");
   const { problems } = await read(claim, "dye", "video");
   assert.deepEqual(problems, [ann.t("problem.recording")]);
   assert.match(await reader.innerText("figcaption"), /The river · at 0:06/);
-  const { colours } = await inspect(await attribute("video", "poster"), [0.02, 0.02], [0.02, 0.5]);
+  const { colours } = await inspect(await attribute("video", "poster"), [0.02, 0.02], [0.02, 0.97]);
   assert.deepEqual(colours.map(strongest), ["b", "r"]);
   const start = await reader.$eval("video", (video) => new Promise((done, fail) => {
     video.onloadeddata = () => done(video.currentTime);
@@ -253,12 +259,14 @@ await step("600 words with six sources can be read and checked", async () => {
   });
   const sound = ffmpeg("sine=d=5", "radio.mp3");
   await addSource({ file: sound, "source.position": "0:02" }, "supports", async () => {
-    await ann.press("edited.share.file");
+    await ann.press("edited.share.recording");
     await ann.confirm("edited.source");
   });
   await addSource({ file: ffmpeg("testsrc=s=320x240:d=3", "camera.webm"), "source.position": "2" }, "context", async () => {
-    await ann.press("edited.share.file");
+    await ann.press("edited.share.still");
     assert.match(await ann.field("showing.moment").inputValue(), /^(0:0)?2$/);
+    await page.getByAltText(ann.t("saved.still")).waitFor();
+    await ann.look("source-still");
     await ann.confirm("edited.source");
   });
   await page.locator(".sources > li", { hasText: "Recording" })
@@ -310,8 +318,8 @@ await step("600 words with six sources can be read and checked", async () => {
   await ann.look("published");
 
   const { problems } = await read(claims[0], "not by half", "article");
-  assert.deepEqual(problems.sort(), [ann.t("problem.recording"), ann.t("problem.drawn")]);
-  assert.ok((await reader.innerText("[data-step=quotes]")).includes(ann.t("did.matches.one")));
+  assert.deepEqual(problems.sort(), [ann.t("problem.recording")]);
+  assert.ok((await reader.innerText("[data-step=quotes]")).includes(ann.t("did.matches", { count: 2 })));
   assert.equal(await attribute(".reasons a", "href"), "https://port.example/log_%282025%29");
   const texts = (selector) => reader.locator(selector).allInnerTexts();
   assert.deepEqual(await texts(".reasons ol li, .reasons strong"), [", all of it", "First", "Second"]);
@@ -320,7 +328,7 @@ await step("600 words with six sources can be read and checked", async () => {
   assert.equal(await reader.locator(".reasons img").count(), 1);
   const sources = (await texts(".all > li")).join("\n");
   assert.equal(await reader.locator(".all > li").count(), 6);
-  for (const words of ["· page 3", "The express", "Recording · at 0:03", "Video · at 0:02",
+  for (const words of ["· page 3", "The express", "Recording · at 0:03", "Picture · at 0:02", ann.t("saved.still"),
     "Phone call with Dr. Ida Roe, police statistician · 3 May 2025"]) {
     assert.ok(sources.includes(words), `${words} is not in ${sources}`);
   }

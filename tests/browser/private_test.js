@@ -249,7 +249,9 @@ await step("a picture goes out upright, blacked out and bare", async () => {
   const original = await photo();
   await drop("pia.jpg", original);
   await dragMouse(await pointAt(0.3, 0.3), await pointAt(0.1, 0.1));
-  await dragFinger(await pointAt(0.1, 0.7), await pointAt(0.3, 0.9));
+  await dragFinger(await pointAt(0.1, 0.75), await pointAt(0.4, 0.85));
+  // A swipe scrolls, and leaves the middle as it is.
+  await dragFinger(await pointAt(0.48, 0.7), await pointAt(0.42, 0.3));
   await ann.control("edited.area.add").press("Enter");
   await page.keyboard.press("Delete");
   await ann.control("edited.area.add").press("Enter");
@@ -265,7 +267,7 @@ await step("a picture goes out upright, blacked out and bare", async () => {
     height: 2449,
     colours: ["black", "black", "black", "other", "red"],
   });
-  assert.deepEqual([body.media_type, body.title], ["image/jpeg", null]);
+  assert.deepEqual([body.media_type, body.title, body.derived], ["image/jpeg", null, null]);
   assert.ok(!bytes.includes("Exif"));
   assert.ok(!fs.existsSync(bytesPath(inland, hashOf(original))));
   await staysInside(claim, PHOTOGRAPHER);
@@ -292,10 +294,12 @@ await step("a video goes out only if its author says so", async () => {
   await staysInside(claim, "Filmed by Kept");
 
   await drop("b.mp4", film("Filmed by Shared"));
-  await ann.press("edited.share.file");
+  await ann.press("edited.share.recording");
   await ann.fill({ "quote.claim": "The dam held." });
-  const [{ bytes }] = await publish(await startCheck(ann));
-  assert.deepEqual(bytes, film("Filmed by Shared"));
+  const held = await startCheck(ann);
+  const [{ body }] = await publish(held);
+  assert.deepEqual([body.media_type, body.derived], ["video/mp4", "converted"]);
+  await staysInside(held, "Filmed by Shared");
 });
 
 await step("a second attempt erases the copy of the first", async () => {

@@ -10,6 +10,8 @@ import subprocess
 import sys
 import tempfile
 
+from PIL import Image
+
 MIB = 1 << 20
 LARGE = 65 * MIB
 
@@ -48,6 +50,14 @@ def film(folder, name, size, box=b"free"):
     path = write(folder, name, data + padding)
     os.truncate(path, size)
     return path
+
+
+def photo_with_position(folder):
+    exif = Image.Exif()
+    exif[0x8825] = {1: "N", 2: (12.0, 34.0, 56.0)}
+    path = pathlib.Path(folder, "photo.jpg")
+    Image.new("RGB", (64, 48), "blue").save(path, exif=exif.tobytes())
+    return str(path)
 
 
 def hash_of(path):

@@ -174,8 +174,29 @@ await check("a ticket gives one file to one member", async () => {
   assert.equal(asSession.status, 403);
   const neighbour = await foundAt(desk, "Valley");
   await refuses("not-found", neighbour.ann.mediaUrl(id));
+  await refuses("not-found", neighbour.ann.signConverted(id));
   await ann.revoke(root, ben.key);
   assert.equal((await fetch(url)).status, 403);
+});
+
+await check("a conversion takes turns, is cancelled, and is signed", async () => {
+  const id = await ann.keepOriginal(new Blob([film("Filmed at home")]));
+  const other = await ann.keepOriginal(new Blob([film("Filmed at work")]));
+  const stop = new AbortController();
+  const watch = { signal: stop.signal, onProgress: () => stop.abort() };
+  await refuses("cancelled", ann.signConverted(id, watch));
+  const seen = [];
+  const onProgress = (percent) => seen.push(percent);
+  const [copy] = await Promise.all([
+    ann.signConverted(id, { title: "Flood", onProgress }),
+    ann.signConverted(other),
+  ]);
+  assert.deepEqual([seen[0], seen.at(-1)], [0, 100]);
+  const { original, derived, title } = await ann.captureText(copy);
+  assert.deepEqual([original, derived, title], [id, "converted", "Flood"]);
+  assert.ok(!Buffer.from(await ann.captureBytes(copy)).includes("Filmed"));
+  const text = await ann.keepOriginal(new Blob(["Words."]));
+  await refuses("invalid", ann.signConverted(text));
 });
 
 await check("the operator's limits hold; ffmpeg may be missing", async () => {
@@ -190,6 +211,7 @@ await check("the operator's limits hold; ffmpeg may be missing", async () => {
   assert.deepEqual(halves(), resumable);
   const id = await ann.keepOriginal(new Blob([film("unchecked")]));
   assert.equal((await ann.mediaFacts(id)).missing, "ffmpeg");
+  await assert.rejects(ann.signConverted(id), { code: "no-package", message: /ffmpeg/ });
 });
 
 await desk.node.stop();

@@ -44,7 +44,8 @@ CALLS_WITHOUT_MODEL = {
     "It only goes on with a download, which has a model.": "download-part, download-end",
     "It asks a web site.": "fetch, visit",
     "It moves or draws a recording; in the model, those come by command.":
-        "draw, media, media-begin, media-end, media-part, media-ticket, media-type",
+        "draw, media, media-begin, media-convert, media-end, "
+        "media-part, media-ticket, media-type",
     "Readers never see reports.": "close-report",
     "It tells members of their work, and changes no check.":
         "inbox, notices, notices-confirm, notices-set, notices-test",

@@ -33,6 +33,7 @@ struct web_desk {
     struct web_inbox_cache *inboxes;
     struct web_callers callers;
     struct web_transfers transfers;
+    struct web_conversions *conversions;
 };
 
 /* docs/engineers/desk-api.md has their codes. */

@@ -12,6 +12,7 @@
 #include "inbox_call.h"
 #include "invitations.h"
 #include "media.h"
+#include "media_convert.h"
 #include "media_upload.h"
 #include "move.h"
 #include "network.h"
@@ -79,6 +80,7 @@ static const struct route {
     {"matches", web_desk_matches, 0},
     {"media", web_desk_media, RAW | TICKET},
     {"media-begin", web_desk_media_begin, CHANGES},
+    {"media-convert", web_desk_media_convert, CHANGES},
     {"media-end", web_desk_media_end, CHANGES},
     {"media-facts", web_desk_media_facts, 0},
     {"media-part", web_desk_media_part, RAW | CHANGES | PART},
@@ -270,8 +272,11 @@ enum assay_err web_desk_new(struct store_ledger *ledger,
     struct web_desk *desk = calloc(1, sizeof(*desk));
     uint8_t *secret = sodium_malloc(crypto_auth_KEYBYTES);
     struct web_inbox_cache *inboxes = web_inbox_cache_new();
+    struct web_conversions *conversions = web_conversions_new();
 
-    if (desk == NULL || secret == NULL || inboxes == NULL) {
+    if (desk == NULL || secret == NULL || inboxes == NULL ||
+        conversions == NULL) {
+        web_conversions_free(conversions);
         web_inbox_cache_free(inboxes);
         sodium_free(secret);
         free(desk);
@@ -281,6 +286,7 @@ enum assay_err web_desk_new(struct store_ledger *ledger,
     desk->ledger = ledger;
     desk->node = *node;
     desk->secret = secret;
+    desk->conversions = conversions;
     desk->inboxes = inboxes;
     web_callers_init(&desk->callers);
     web_transfers_init(&desk->transfers);
@@ -315,6 +321,7 @@ void web_desk_stop(struct web_desk *desk)
 void web_desk_free(struct web_desk *desk)
 {
     if (desk != NULL) {
+        web_conversions_free(desk->conversions);
         web_callers_clear(&desk->callers);
         web_transfers_clear(&desk->transfers);
         web_inbox_cache_free(desk->inboxes);

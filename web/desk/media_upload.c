@@ -95,25 +95,6 @@ static uint64_t team_quota_left(const struct web_desk *desk,
     return left;
 }
 
-/* The quota has never kept a desk from saving a file of the usual size. */
-static uint64_t quota_left(const struct web_desk_call *call,
-                           const struct store_upload *upload)
-{
-    const uint64_t quota = call->desk->media_quota;
-    uint64_t used = 0;
-
-    if (upload->size <= ASSAY_CAPTURE_MAX) {
-        return UINT64_MAX;
-    }
-    if (store_captures_usage(call->desk->ledger, &used) != ASSAY_OK ||
-        used >= quota) {
-        return 0;
-    }
-    return upload->size > team_quota_left(call->desk, &upload->team)
-               ? 0
-               : quota - used;
-}
-
 /* A key has one upload whose hash is being checked. */
 static enum assay_err take_check(struct web_desk_call *call,
                                  const struct store_upload *upload,
@@ -201,18 +182,37 @@ static enum assay_err finish(struct web_desk_call *call,
     return store_upload_keep(upload, check->fd);
 }
 
+/* The quota has never kept a desk from saving a file of the usual size. */
+uint64_t web_desk_quota_left(const struct web_desk *desk,
+                             const struct store_upload *upload)
+{
+    const uint64_t quota = desk->media_quota;
+    uint64_t used = 0;
+
+    if (upload->size <= ASSAY_CAPTURE_MAX) {
+        return UINT64_MAX;
+    }
+    if (store_captures_usage(desk->ledger, &used) != ASSAY_OK ||
+        used >= quota) {
+        return 0;
+    }
+    return upload->size > team_quota_left(desk, &upload->team) ? 0
+                                                               : quota - used;
+}
+
 enum assay_err web_desk_media_type(struct web_desk_call *call)
 {
     uint8_t room[FMT_MEDIA_HEAD_SIZE];
     const struct assay_bytes head =
         web_desk_base64(json_object_get(call->in, "head"), room, sizeof(room));
-    const struct fmt_media_kind *kind = fmt_media_sniff(head);
     const struct assay_bytes said = fmt_doc_text(call->in, "type");
     const char *ending = json_string_value(json_object_get(call->in, "ending"));
+    const char *name = ending == NULL ? "" : ending;
+    const struct fmt_media_kind *kind = fmt_media_sniff_named(head, name);
     const bool is_media =
         kind != NULL && (said.len == 0 || assay_capture_is_media(said));
 
-    if (fmt_media_is_mislabelled(head, said, ending == NULL ? "" : ending)) {
+    if (fmt_media_is_mislabelled(head, said, name)) {
         return refuse_mislabelled(call);
     }
     fmt_doc_put_text(&call->doc, call->out, "type",
@@ -231,7 +231,8 @@ enum assay_err web_desk_media_begin(struct web_desk_call *call)
     if (err != ASSAY_OK) {
         return err;
     }
-    err = store_upload_begin(&upload, quota_left(call, &upload), &held);
+    err = store_upload_begin(&upload, web_desk_quota_left(call->desk, &upload),
+                             &held);
     fmt_doc_put_number(&call->doc, call->out, "held", held);
     return explain(call, err == ASSAY_E_LIMIT ? ASSAY_E_FULL : err);
 }

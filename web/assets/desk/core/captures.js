@@ -6,7 +6,7 @@ import { fieldsOf } from "../../verify/body.js";
 import { fromHex, toBinary, toHex } from "../../verify/bytes.js";
 import { decode } from "../../verify/cbor.js";
 import { formatId } from "../../verify/id.js";
-import { KIND, RELATION } from "../../verify/kinds.js";
+import { DERIVED, KIND, RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
 import { asMap } from "../../verify/shapes.js";
 import { heldFor, naming } from "./drafts.js";
@@ -16,7 +16,7 @@ import { holds } from "./holding.js";
 import * as input from "./input.js";
 import { entryOf } from "./member.js";
 import { write } from "./turns.js";
-import { inUploadTurn, send, sendMedia } from "./upload.js";
+import { convertMedia, inUploadTurn, send, sendMedia } from "./upload.js";
 
 /** @import { Fields } from "./drafts.js" */
 /** @import { Member } from "./member.js" */
@@ -207,20 +207,50 @@ async function bytesFieldsOf({ call }, id) {
 }
 
 /**
+ * @typedef {object} Origin What a copy says about itself.
+ * @property {string} [url]
+ * @property {string} [title]
+ * @property {string} [derived] "converted" or "still", if nothing was edited.
+ */
+
+/** @type {(origin: Origin) => Fields} */
+function originFields({ url, title, derived }) {
+  const number = derived ? DERIVED.indexOf(derived) + 1 : undefined;
+  need(number !== 0, "invalid", "derived is \"converted\" or \"still\".");
+  return {
+    1: input.url("from", url),
+    7: input.name("from", title),
+    11: number,
+  };
+}
+
+/**
  * Saves what goes out in place of an original (records.md, 12.6).
  * @param {Member} member
  * @param {string} original
  * @param {Blob} [file] Without one, the original's bytes go out as they are.
- * @param {{url?: string, title?: string}} origin
+ * @param {Origin} origin
  */
 export async function signCopy(member, original, file, origin = {}) {
-  const url = input.url("from", origin.url);
-  const title = input.name("from", origin.title);
+  const said = originFields(origin);
   const whole = await bytesFieldsOf(member, original);
   const bytes = file
     ? await storeFile(member, file, { type: file.type || undefined })
     : whole;
-  const body = { 1: url, ...bytes, 7: title };
+  const body = { ...said, ...bytes };
+  return signPage(member, body, [body], { copyOf: original });
+}
+
+/**
+ * Saves a copy of a recording that browsers play, without its metadata.
+ * @param {Member} member
+ * @param {string} original
+ * @param {Origin & import("./upload.js").Watch} options
+ */
+export async function signConverted(member, original, options = {}) {
+  const said = originFields({ ...options, derived: "converted" });
+  const { type, size, hash } = await convertMedia(member, original, options);
+  const body = { ...said, 2: type, 3: size, 4: hash };
   return signPage(member, body, [body], { copyOf: original });
 }
 
@@ -326,6 +356,7 @@ export async function captureText({ call }, id) {
     media_type: body.media_type,
     picture: /^image\/(png|jpeg|gif|webp)/.test(body.media_type) ? id : picture,
     original: original ? formatId("capture", original) : null,
+    ...(body.derived ? { derived: String(body.derived) } : {}),
     ...(thread && { postOf: formatId("capture", thread) }),
   };
 }

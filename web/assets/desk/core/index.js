@@ -83,6 +83,7 @@ function writing(member) {
     captureUrl: captures.captureUrl.bind(null, member),
     captureFile: captures.captureFile.bind(null, member),
     keepOriginal: captures.keepOriginal.bind(null, member),
+    signConverted: captures.signConverted.bind(null, member),
     signCopy: captures.signCopy.bind(null, member),
     place: place.bind(null, member),
     claim: saying(drafts.claim),

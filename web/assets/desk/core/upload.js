@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Sends a file to the node in parts. A key has one upload at a time.
-import { toHex } from "../../verify/bytes.js";
+import { fromHex, toHex } from "../../verify/bytes.js";
 import { sha256 } from "../../verify/vendor/noble-hashes/sha2.js";
 import { expect, hasCode, need } from "./error.js";
 import { inTurn } from "./turns.js";
@@ -27,6 +27,9 @@ const PAUSES_MS = [250, 1000, 2000, 4000, 8000, 16_000, 32_000];
 
 // How often an upload goes on after the node has lost its place.
 const RESTARTS_MAX = 3;
+
+// Between two questions about a conversion.
+const POLL_MS = 500;
 
 /** @param {number} ms */
 const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
@@ -129,5 +132,31 @@ export async function sendMedia(member, file, watch) {
     } catch (error) {
       if (!hasCode(error, "interrupted") || count === RESTARTS_MAX) throw error;
     }
+  }
+}
+
+/**
+ * Has the node convert a recording, and gives the copy's type, size and hash.
+ * The progress is in percent.
+ * @type {(member: Member, id: string, watch: Watch) =>
+ *   Promise<{type: string, size: number, hash: Uint8Array}>}
+ */
+export async function convertMedia({ call }, id, { onProgress, signal }) {
+  try {
+    for (;;) {
+      const { state, percent, type, size, sha256: hex } =
+        await patiently(() => call("media-convert", { id }), signal);
+      onProgress?.(percent, 100);
+      goOn(signal);
+      if (state === "done") {
+        expect(/^(video|audio)\/mp4$/.test(type) && /^[0-9a-f]{64}$/.test(hex));
+        return { type, size, hash: fromHex(hex) };
+      }
+      await pause(POLL_MS);
+    }
+  } catch (error) {
+    // If this fails too, the node stops by itself.
+    await call("media-convert", { id, cancel: true }).catch(() => {});
+    throw error;
   }
 }

@@ -8,6 +8,7 @@ import { choice, labelled, worded } from "../page/controls.js";
 import { fill, h, isAddress } from "../page/dom.js";
 import { explain, say, t } from "../page/words.js";
 import { PictureCopy } from "./picture-copy.js";
+import { RecordingCopy } from "./recording-copy.js";
 import { isRecording, showingFields } from "./showing.js";
 import { PLAIN_TEXT, TextCopy } from "./text-copy.js";
 import { readSaved, threadNotes } from "./thread.js";
@@ -44,8 +45,16 @@ import { readSaved, threadNotes } from "./thread.js";
  * @property {(words: Word[]) => unknown} [offer] Shows a picture's text.
  * @property {() => string} suggestion Words for the claim.
  * @property {() => import("../core/captures.js").Post | undefined} [post]
- * @property {() => Promise<{file?: Blob, quote?: Partial<Quote>}>} make Without
- *   a file, the copy has the bytes of the original.
+ * @property {() => Json} [details] Of the place, if the share decides them.
+ * @property {() => Promise<Made>} make
+ */
+/**
+ * Without a file or sign, the copy has the bytes of the original.
+ * @typedef {object} Made
+ * @property {Blob} [file]
+ * @property {Partial<Quote>} [quote]
+ * @property {string} [derived]
+ * @property {(origin: Json) => Promise<string>} [sign] Makes the copy itself.
  */
 
 /** @type {(id: string, from?: string) => Choices} */
@@ -59,7 +68,7 @@ const opaque = (type) => type === "application/pdf" ? "pdf" : "opaque";
 const fileCopy = (choices, type) => ({
   kind: "file",
   shares: ["nothing", "file"],
-  original: say(`edited.${isRecording(type) ? "recording" : opaque(type)}`),
+  original: say(`edited.${opaque(type)}`),
   draw: () => choices.share === "file",
   suggestion: () => "",
   make: async () => ({}),
@@ -91,12 +100,24 @@ async function editorFor(desk, saved, choices, changed) {
   if (lines.some(Boolean)) {
     return new TextCopy(lines, choices, changed, saved.pages, saved.thread);
   }
+  const facts = isRecording(type) && (await desk.mediaFacts(saved.id));
+  if (facts && !facts.missing) {
+    return new RecordingCopy(desk, { ...saved, ...facts }, choices, changed);
+  }
+  if (facts) {
+    const notice = t("edited.no-converter", { name: facts.missing });
+    return { ...fileCopy(choices, type), original: h("p", "notice", notice) };
+  }
   try {
     const picture = await pictureOf(desk, saved);
     if (picture) return new PictureCopy(picture, choices, changed);
   } catch (error) {
     if (!hasCode(error, "bad-picture", "no-package")) throw error;
-    const original = [h("p", "notice", explain(error)), say("edited.opaque")];
+    const original = [
+      h("p", "notice", explain(error)),
+      hasCode(error, "no-package") && say("edited.screenshot"),
+      say("edited.opaque"),
+    ];
     return { ...fileCopy(choices, type), original };
   }
   const editor = fileCopy(choices, type);
@@ -115,13 +136,15 @@ const erase = (desk, id) =>
 async function signCopy(desk, choices, editor) {
   editor.checkDone?.();
   const note = editor.draw() ? undefined : t(`edited.note.${editor.kind}`);
-  const { file, quote } = note
-    ? { file: new Blob([note], { type: PLAIN_TEXT }), quote: undefined }
+  /** @type {Made} */
+  const { file, quote, derived, sign } = note
+    ? { file: new Blob([note], { type: PLAIN_TEXT }) }
     : await editor.make();
   const { id, signed } = choices;
   const [from, title] = [choices.from, choices.title ?? ""]
     .map((typed) => blackOut(typed, choices.hidden));
-  const of = JSON.stringify({ ...choices, signed: null, showing: null });
+  const showing = derived === "still" ? choices.showing : null;
+  const of = JSON.stringify({ ...choices, signed: null, showing });
   const origin = from === choices.from && isAddress(from)
     ? { url: from, title: title || note }
     : { title: [title, from].filter(Boolean).join(" – ") || note };
@@ -129,7 +152,9 @@ async function signCopy(desk, choices, editor) {
   if (choices.hidden.length > 0) {
     await desk.note("blacked-out", id, choices.hidden);
   }
-  const copy = await desk.signCopy(id, file, origin);
+  const copy = sign
+    ? await sign(origin)
+    : await desk.signCopy(id, file, { ...origin, derived });
   choices.signed = { of, id: copy };
   // The copy of a failed attempt may have what is blacked out now.
   if (signed) await erase(desk, signed.id);
@@ -150,9 +175,10 @@ function textField(choices, name, changed) {
  * Readers can see a picture that was drawn anew, and a whole recording.
  * @type {(saved: Json, editor: Editor) => Json}
  */
-function copyOf(saved, { kind }) {
+function copyOf(saved, { kind, details }) {
   if (kind === "picture") return { ...saved, media_type: "image/png" };
-  return isRecording(saved.media_type) ? saved : { ...saved, media_type: "" };
+  const isWhole = isRecording(saved.media_type) && !details;
+  return isWhole ? saved : { ...saved, media_type: "" };
 }
 
 /**
@@ -190,7 +216,9 @@ export async function copyMaker(desk, choices, onChange) {
     onChange();
   }
 
-  choices.share ??= editor.shares[0];
+  if (!editor.shares.includes(choices.share ?? "")) {
+    choices.share = editor.shares[0];
+  }
   for (const radio of shares.querySelectorAll("input")) {
     radio.checked = radio.value === choices.share;
     radio.onchange = () => {
@@ -210,7 +238,7 @@ export async function copyMaker(desk, choices, onChange) {
     suggestion: () => editor.suggestion(),
     post: () => editor.post?.(),
     async place() {
-      const shown = showing.hidden ? {} : details();
+      const shown = showing.hidden ? {} : editor.details?.() ?? details();
       return { ...(await signCopy(desk, choices, editor)), ...shown };
     },
   };

@@ -188,6 +188,7 @@ export class PictureCopy {
     const file = await new Promise((resolve) =>
       this.canvas.toBlob(resolve, this.type, JPEG_QUALITY));
     if (!file) throw problem("no-picture");
-    return { file };
+    const isEdited = this.choices.areas.length > 0;
+    return { file, derived: isEdited ? undefined : "converted" };
   }
 }

@@ -99,7 +99,8 @@ async function openSaved(desk, id, title = "saved.copy") {
     button("saved.fetch", fetchFile),
   );
   const view = savedView(desk, saved, () => {});
-  tell(title, {}, original && say("saved.edited"), view, tools);
+  const how = text.derived ?? (!isRecording(type) && "edited");
+  tell(title, {}, original && how && say(`saved.${how}`), view, tools);
 }
 
 /** @type {(desk: Desk, place: Json) => unknown} */

@@ -10,8 +10,9 @@ import { problem, t } from "../page/words.js";
 /** @import { Json } from "../page/dom.js" */
 /** @import { Desk } from "../session.js" */
 /**
- * What the author has chosen so far; plain JSON. The moment is as typed.
- * @typedef {{show?: string, moment?: string}} Showing
+ * What the author has chosen so far; plain JSON. The moment is as typed. A
+ * still that is a picture of its own keeps the moment that it was signed with.
+ * @typedef {{show?: string, moment?: string, signedMoment?: number}} Showing
  */
 
 export const PICTURE = /^image\/(png|jpe?g|webp|gif|hei[cf]|avif) *(;|$)/i;
@@ -36,6 +37,7 @@ export function secondsOf(typed, duration) {
 export const showingOf = ({ show, moment_s: moment }) => ({
   show: show ?? "none",
   moment: typeof moment === "number" ? momentWords(moment) : "",
+  signedMoment: moment ?? undefined,
 });
 
 /** @type {(desk: Desk, saved: Json) => HTMLMediaElement} */
@@ -58,7 +60,7 @@ export function player(desk, { id, media_type: type }) {
  * @type {(media: HTMLMediaElement, showing: Showing, changed: () => void) =>
  *   HTMLElement}
  */
-function momentField(media, showing, changed) {
+export function momentField(media, showing, changed) {
   const field = h("input", { name: "moment", value: showing.moment });
   function seek() {
     showing.moment = field.value.trim();
@@ -121,7 +123,9 @@ export async function showingFields(desk, saved, showing, changed = () => {}) {
   );
   const details = () => ({
     show: showing.show === "none" ? undefined : showing.show,
-    moment_s: facts && secondsOf(showing.moment, facts.duration_s),
+    moment_s: facts
+      ? secondsOf(showing.moment, facts.duration_s)
+      : showing.signedMoment,
   });
   return { media, fields, details };
 }

@@ -231,7 +231,9 @@ async function takeAgain(desk, id) {
   const values = { speaker, said, topics: topics?.join(", "), lang };
   const absent = ignoring("not-found");
   const saved = capture && (await desk.captureText(capture).catch(absent));
-  const original = saved?.original && saved.media_type.startsWith("text/") &&
+  const isStill = saved?.derived === "still";
+  const original = saved?.original &&
+    (isStill || saved.media_type.startsWith("text/")) &&
     (await desk.record(saved.original).catch(absent));
   if (!original?.body?.sha256) {
     const showing = { show: show ?? "none" };
@@ -244,6 +246,7 @@ async function takeAgain(desk, id) {
     ...firstChoices(original.id, url ?? ""),
     hidden: unsent(`hidden/${original.id}`) ?? [],
     ...(quote ? { title: saved.title } : { share: "nothing" }),
+    ...(isStill && { title: saved.title, share: "still" }),
   };
   const originals = [{ ...choices, isInUse: true }];
   const hadBars = choices.hidden.length === 0 &&

@@ -1,0 +1,202 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "media_copy.h"
+
+#include "../interrupt.h"
+#include "../report.h"
+#include "formats/image/container.h"
+#include "formats/media/convert.h"
+#include "formats/media/ffmpeg.h"
+#include "protocol/reading/ascii.h"
+#include "store/captures/file.h"
+#include "web/desk/transfers.h"
+#include "web/room/drawing.h"
+
+/* A file that can't be examined is left as it is. */
+static struct fmt_media_facts examine(const struct cli_place_file *file)
+{
+    const struct assay_capture *capture = &file->capture;
+    struct fmt_media_facts facts = {.is_plain = true};
+    struct assay_bytes picture = ASSAY_BYTES_NONE;
+    uint64_t size = 0;
+    int fd = -1;
+
+    if (assay_ascii_has(capture->media_type, 0, "image/") &&
+        store_captures_read(file->ledger, capture->sha256, &picture) ==
+            ASSAY_OK) {
+        facts.has_position = fmt_container_has_position(picture);
+        facts.is_plain = !facts.has_position;
+        store_captures_release(picture);
+    }
+    if (assay_capture_is_media(capture->media_type) &&
+        (store_captures_open(file->ledger, capture->sha256, &fd, &size) !=
+             ASSAY_OK ||
+         fmt_media_probe(fd, &facts) != ASSAY_OK)) {
+        cli_note(
+            "Warning: the recording can't be read here, so it goes out "
+            "unchanged, perhaps with the position where it was made. A copy "
+            "without metadata needs the file and the package " FMT_MEDIA_PACKAGE
+            ".");
+    }
+    system_files_close(fd);
+    return facts;
+}
+
+static bool show_progress(void *context, uint64_t done_s, uint64_t total_s)
+{
+    cli_progress_show(context, done_s, total_s, "seconds converted");
+    return !cli_interrupt_has_come();
+}
+
+static enum assay_err convert(const struct cli_place_file *file,
+                              struct cli_post *copy)
+{
+    struct cli_progress progress;
+    struct fmt_conversion conversion = {.input = -1,
+                                        .output = -1,
+                                        .size_max = ASSAY_MEDIA_MAX,
+                                        .goes_on = show_progress,
+                                        .context = &progress};
+    uint64_t size = 0;
+    enum assay_err err = web_transfer_file(file->ledger, &conversion.output);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    copy->file = fdopen(conversion.output, "r");
+    if (copy->file == NULL) {
+        system_files_close(conversion.output);
+        return ASSAY_E_NOMEM;
+    }
+    err = store_captures_open(file->ledger, file->capture.sha256,
+                              &conversion.input, &size);
+    if (err == ASSAY_OK) {
+        cli_progress_begin(&progress);
+        err = fmt_media_convert(&conversion, &copy->capture);
+        cli_progress_end(&progress);
+    }
+    system_files_close(conversion.input);
+    return err;
+}
+
+/* False without memory. */
+static bool keep_bytes(struct cli_post *copy, struct assay_bytes *bytes)
+{
+    if (bytes->data == NULL) {
+        return true;
+    }
+    bytes->data = system_arena_copy(&copy->arena, bytes->data, bytes->len);
+    return bytes->data != NULL;
+}
+
+static enum assay_err draw(const struct cli_place_file *file, uint32_t moment_s,
+                           struct cli_post *copy)
+{
+    const struct web_drawing drawing = {.file = &file->capture,
+                                        .moment_s = moment_s};
+    struct assay_buffer jpeg = {.len = 0};
+    const char *missing = NULL;
+    enum assay_err err =
+        web_drawing_make(file->ledger, &drawing, &jpeg, &missing);
+
+    if (err == ASSAY_OK) {
+        copy->text = assay_buffer_bytes(&jpeg);
+        copy->capture.media_type = assay_bytes_of("image/jpeg");
+        copy->capture.size = jpeg.len;
+        assay_hash(copy->text, copy->capture.sha256);
+        err = keep_bytes(copy, &copy->text) ? ASSAY_OK : ASSAY_E_NOMEM;
+    }
+    if (assay_capture_is_media(file->capture.media_type)) {
+        copy->capture.derived = ASSAY_DERIVED_STILL;
+    }
+    assay_buffer_clear(&jpeg);
+    return err;
+}
+
+/* The copy has the title and origin that the original was saved with. */
+static enum assay_err make_copy(const struct cli_place_file *file,
+                                const struct assay_place *place,
+                                struct cli_post *copy)
+{
+    struct assay_capture *about = &copy->capture;
+
+    system_arena_init(&copy->arena, 512);
+    copy->is_found = true;
+    copy->is_private = true;
+    *about = file->capture;
+    about->tool = ASSAY_BYTES_NONE;
+    about->derived = ASSAY_DERIVED_CONVERTED;
+    if (!keep_bytes(copy, &about->url) || !keep_bytes(copy, &about->title) ||
+        !keep_bytes(copy, &about->author) ||
+        !keep_bytes(copy, &about->published) ||
+        !keep_bytes(copy, &about->media_type)) {
+        return ASSAY_E_NOMEM;
+    }
+    if (place->show == ASSAY_SHOW_PICTURE) {
+        return draw(file, place->moment_s, copy);
+    }
+    return file->is_dry_run ? ASSAY_OK : convert(file, copy);
+}
+
+static void warn_of_position(const struct cli_place_file *file)
+{
+    if (file->is_public) {
+        cli_note("Warning: the captured file has the GPS position where it was "
+                 "made, and partners can already get it. A copy made by %sshow "
+                 "has no position, and stays if you erase the original: assay "
+                 "retract CAPTURE --erase",
+                 file->prefix);
+    } else {
+        cli_note("Warning: the captured file has the GPS position where it was "
+                 "made, and partners get it with the check. With %sshow, they "
+                 "get a copy without it.",
+                 file->prefix);
+    }
+}
+
+static enum cli_exit report_failure(const struct cli_place_file *file,
+                                    bool has_position)
+{
+    if (has_position) {
+        cli_report("%sshow: the file has the GPS position where it was made, "
+                   "and no copy without it could be made. Check the disk's "
+                   "free space, or capture the file without its metadata.",
+                   file->prefix);
+        return CLI_REFUSED;
+    }
+    cli_note("Warning: no copy could be made, so the file goes out with its "
+             "metadata, and may not play in every browser.");
+    return CLI_DONE;
+}
+
+enum cli_exit cli_media_copy(const struct cli_place_file *file,
+                             const struct assay_place *place,
+                             struct cli_post *copy)
+{
+    /* A new copy would conceal that its original was withdrawn. */
+    if (!file->is_own || file->is_withdrawn ||
+        (copy != NULL && copy->is_found)) {
+        return CLI_DONE;
+    }
+    const struct fmt_media_facts facts = examine(file);
+    const bool is_shown = place->show != ASSAY_SHOW_NOTHING;
+
+    if (facts.has_position && (file->is_public || !is_shown)) {
+        warn_of_position(file);
+    }
+    if (facts.is_plain || !is_shown) {
+        return CLI_DONE;
+    }
+    const enum assay_err err = make_copy(file, place, copy);
+
+    if (err != ASSAY_OK) {
+        cli_post_clear(copy);
+        return err == ASSAY_E_STOPPED
+                   ? CLI_INTERRUPTED
+                   : report_failure(file, facts.has_position);
+    }
+    cli_note("Readers get %s without metadata, as a capture of its own.%s",
+             copy->capture.derived == ASSAY_DERIVED_STILL ? "a still"
+                                                          : "a converted copy",
+             file->is_public ? "" : " It does not publish the original.");
+    return CLI_DONE;
+}
