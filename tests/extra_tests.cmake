@@ -54,6 +54,7 @@ set(ASSAY_EXTRA_TESTS
   browser_guide
   browser_import
   browser_inbox
+  browser_keys
   browser_origins
   browser_pages
   browser_partners

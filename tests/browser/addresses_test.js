@@ -7,7 +7,7 @@ import { request } from "node:http";
 import { client, founding, refuses } from "../desk/support.js";
 import { serve, startNode } from "../driver/index.js";
 import { Person } from "./desk/person.js";
-import { create, startDesk, step } from "./desk/world.js";
+import { found, saveRecovery, startDesk, step } from "./desk/world.js";
 import { launch } from "./harness.js";
 
 const harbor = await startDesk("Harbor Desk");
@@ -38,15 +38,17 @@ await step("a desk is created where navigator.storage is missing", async () => {
     Object.defineProperty(navigator, "storage", { value });
   });
   await ann.page.goto(`${site}desk/#token=${harbor.ledger.run("desk", "code")}`);
-  await create(ann, harbor, "Ben", 1);
-  await ann.sees("risk.deletion");
+  await found(ann, harbor);
+  await ann.sees("risk.unsaved");
   await ann.look("deletion");
 });
 
 await step("the reminder ends, and the settings keep it", async () => {
-  await ann.press("risk.deletion.have");
+  await ann.press("risk.unsaved.do");
+  await saveRecovery(ann, harbor);
+  await ann.confirm("recovery");
   await ann.open("today");
-  assert.equal(await notice("risk.deletion").count(), 0);
+  assert.equal(await notice("risk.unsaved").count(), 0);
   await ann.open("settings");
   await ann.sees("risk.deletion");
 });

@@ -44,7 +44,7 @@ async function agree(who) {
 await step("a checker blacks out a draft, and keeps unfinished text", async () => {
   await ann.page.goto(`${harbor.url}#token=${harbor.ledger.run("desk", "code")}`);
   await create(ann, harbor, "Cyd Okafor", 1);
-  await ann.press("today.alone", "invite");
+  await ann.press("invite");
   await acceptInvitation(ben, ann);
   await compareCodes(ben, ann);
   await ann.fill({ "root.code": harbor.codes[0] });

@@ -45,7 +45,7 @@ async function takeVersion(who, text) {
 await step("a desk has an editor and a checker", async () => {
   await ann.page.goto(`${harbor.url}#token=${harbor.ledger.run("desk", "code")}`);
   await create(ann, harbor, ben.name, 1);
-  await ann.press("today.alone", "invite");
+  await ann.press("invite");
   await acceptInvitation(ben, ann);
   await compareCodes(ben, ann);
   await ann.press("admit.role.checker");

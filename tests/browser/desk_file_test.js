@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { newLedger, scratch, startHost } from "../driver/index.js";
 import { Person } from "./desk/person.js";
 import {
-  choosePassphrase, create, site, startCheck, startDesk, step, takeIn,
+  create, saveKeyFile, site, startCheck, startDesk, step, takeIn,
 } from "./desk/world.js";
 import { launch, screenshot } from "./harness.js";
 
@@ -46,6 +46,7 @@ await step("an editor downloads everything", async () => {
   await takeIn(ann, CLAIM);
   await startCheck(ann);
   await ann.open("settings");
+  await saveKeyFile(ann);
   file = await ann.save("download.do");
   assert.match(file, /solo-desk-[\d-]{10}\.desk$/);
   await ann.sees("download.done", { name: file.split("/").pop() });
@@ -83,9 +84,6 @@ await step("a new laptop restores it, and the keeper gets in", async () => {
   await again.press("form.next");
   await again.page.getByLabel(NAME).check();
   await again.press("form.next");
-  await choosePassphrase(again);
-  await again.press("form.next");
-  await again.save("file.key.do");
   await again.sees("recover.keep.text");
   await again.press("recover.do");
   await again.reads(CLAIM);

@@ -12,7 +12,7 @@ import { join } from "node:path";
 import { adopt } from "../desk/servers.js";
 import { newHost, scratch, serve } from "../driver/index.js";
 import { Person } from "./desk/person.js";
-import { create, step } from "./desk/world.js";
+import { create, saveKeyFile, step } from "./desk/world.js";
 import { launch } from "./harness.js";
 
 const browser = await launch();
@@ -48,7 +48,7 @@ await step("the old address leads a member to the new one", async () => {
   await old.start("");
   await ann.sees("gone");
   await ann.look("gone");
-  const keyFile = await ann.save("file.key.do");
+  const keyFile = await saveKeyFile(ann);
   await ann.press("gone.do");
   await ann.sees("moved.text");
   assert.ok(page.url().startsWith(`${fresh.node.url}desk/#moved=`));

@@ -37,12 +37,12 @@ const harbor = await startDesk("Harbor Desk");
 const ann = await Person.arrive(browser, "Ann Lee", { viewport });
 const ben = await Person.arrive(browser, "Ben Ito", { viewport });
 ann.look = ben.look = (name) =>
-  name === "files" && picture(ann, "keys", "create.files.list");
+  name === "files" && picture(ann, "keys", "recovery");
 
 await ann.page.goto(harbor.url);
 await ann.fill({ "create.code": harbor.ledger.run("desk", "code") });
 await create(ann, harbor, ben.name, 1);
-await ann.press("guide.hide", "today.alone", "invite");
+await ann.press("guide.hide", "invite");
 await acceptInvitation(ben, ann);
 await compareCodes(ben, ann);
 await ann.press("admit.role.editor");

@@ -181,7 +181,7 @@ export async function besideOthers({ harbor, inland, ann, ida, claim }) {
     await ida.look("own-words");
     await ida.confirm("own-words");
     await ida.press("profile");
-    await ida.fill({ "profile.contact": "Box 7", "root.code": inland.codes[1] });
+    await ida.fill({ "profile.contact": "Box 7", "root.code": inland.codes[0] });
     await ida.look("profile");
     await ida.confirm("profile");
     await ida.reads("Box 7");

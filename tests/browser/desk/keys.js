@@ -8,7 +8,8 @@ import { join } from "node:path";
 import { scratch } from "../../driver/index.js";
 import { Person } from "./person.js";
 import {
-  choosePassphrase, compareCodes, startCheck, startDesk, step, takeIn,
+  choosePassphrase, compareCodes, saveKeyFile, saveRecovery, startCheck,
+  startDesk, step, takeIn,
 } from "./world.js";
 
 function withPassphrase(passphrase, run) {
@@ -24,6 +25,15 @@ function withPassphrase(passphrase, run) {
   }
 }
 
+/** On a browser that belongs to no member. */
+async function saveSpare(who, desk) {
+  await who.open("recover");
+  await who.press("file.spare");
+  await who.field("root.file").setInputFiles(desk.recovery);
+  desk.spare = await who.save("file.spare.do");
+  await who.open("today");
+}
+
 const grantsOf = ({ ledger, team }, name) =>
   ledger.json("team", "show", team).grants.filter((one) => one.name === name);
 
@@ -37,7 +47,14 @@ export async function keeping({ harbor, ben }) {
     assert.equal(await attempt, "InvalidAccessError");
   });
 
-  await step("the command line opens the browser's key file", () => {
+  await step("the command line opens the browser's key file", async () => {
+    await ben.open("settings");
+    await saveKeyFile(ben);
+    const isWrapped = await ben.page.evaluate(async () => {
+      const { kept } = await import("/assets/desk/keys/store.js");
+      return "wrapped" in (await kept("identity"));
+    });
+    assert.ok(!isWrapped);
     const { run, json } = harbor.ledger;
     run("key", "import", ben.keyFile, "--name", "ben");
     assert.equal(json("key", "show", "ben").key, grantsOf(harbor, ben.name)[0].key);
@@ -54,13 +71,13 @@ export async function moving({ browser, harbor, inland, ann, ben, ida }) {
     await phone.page.goto(harbor.usedLink);
     await phone.sees("error.bad-invitation");
     await phone.look("failed");
-    await phone.open("today");
+    await saveSpare(phone, harbor);
     await phone.look("welcome");
     await phone.press("welcome.device");
     for (const [file, passphrase, answer] of [
       [harbor.recovery, "any", "error.not-a-key"],
       [harbor.spare, "wrong", "error.passphrase"],
-      [harbor.spare, harbor.codes[2], "error.no-member"],
+      [harbor.spare, harbor.codes[1], "error.no-member"],
       [ben.keyFile, ben.passphrase, "waiting"],
     ]) {
       await phone.field("file.key").setInputFiles(file);
@@ -86,13 +103,11 @@ export async function moving({ browser, harbor, inland, ann, ben, ida }) {
     await phone.page.goto(laptop.url);
     await phone.press("welcome.join");
     await phone.fill({ "key.name": "Cyd Okafor" });
-    await choosePassphrase(phone);
     await phone.press("join.do");
     const request = await phone.field("waiting.request").inputValue();
     await ann.press("request");
     await ann.fill({ "request.field": request });
     await ann.confirm("request");
-    await ann.press("admit.compared");
     await ann.fill({ "root.code": harbor.codes[0] });
     await ann.confirm("admit");
     await phone.press("nodes.add-this");
@@ -105,6 +120,7 @@ export async function moving({ browser, harbor, inland, ann, ben, ida }) {
 
   await step("a lone keeper replaces her own lost key", async () => {
     const before = inland.ledger.json("verify", "--all").by_validity;
+    await saveSpare(phone, inland);
     await phone.press("welcome.recover");
     await phone.field("root.file").setInputFiles(inland.recovery);
     await phone.fill({ "root.code": inland.codes[0] });
@@ -113,10 +129,7 @@ export async function moving({ browser, harbor, inland, ann, ben, ida }) {
     await phone.page.getByLabel(ida.name).check();
     await phone.look("recover-who");
     await phone.press("form.next");
-    await choosePassphrase(phone);
     await phone.look("recover-key");
-    await phone.press("form.next");
-    await phone.save("file.key.do");
     await phone.press("recover.do");
     await phone.sees("recover.done");
     await phone.reads("The zoo has 12 otters.");
@@ -130,27 +143,23 @@ export async function moving({ browser, harbor, inland, ann, ben, ida }) {
     const { run, json } = inland.ledger;
     const root = join(scratch, "root.key");
     run("key", "import", inland.spare);
-    withPassphrase(inland.codes[2], () => run("team", "rotate"));
+    withPassphrase(inland.codes[1], () => run("team", "rotate"));
     run("key", "export", json("team", "show", inland.team).root_key, "-o", root);
-    await phone.press("people", "keepers.change");
-    await phone.fill({
-      "keepers.first": ida.name,
-      "keepers.second": "Kim Roy",
-      "root.code": inland.codes[0],
-    });
-    await phone.press("keepers.change.do");
+    await phone.press("people", "deputy");
+    await phone.fill({ "deputy.name": "Kim Roy", "root.code": inland.codes[0] });
+    await phone.press("deputy.do");
     await phone.sees("error.other-desk");
     await phone.look("keepers");
     await phone.field("root.file").setInputFiles(root);
-    await phone.fill({ "root.code": inland.codes[2] });
-    await phone.confirm("keepers.change");
-    await phone.save("file.recovery.do");
-    const code = await phone.page.locator(".codes code").last().textContent();
-    await phone.confirm("keepers.save");
+    await phone.fill({ "root.code": inland.codes[1] });
+    await phone.confirm("deputy");
+    await saveRecovery(phone, inland);
+    await phone.confirm("deputy.save");
     await phone.reads("Kim Roy");
     await phone.press("settings", "settings.operator", "root.export");
     await choosePassphrase(phone);
-    await phone.fill({ "root.code": code });
+    await phone.field("root.file").setInputFiles(inland.recovery);
+    await phone.fill({ "root.code": inland.codes[0] });
     const file = await phone.save("root.export.do");
     harbor.ledger.run("key", "import", file, "--name", "inland");
     assert.equal(

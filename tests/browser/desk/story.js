@@ -5,8 +5,8 @@ import assert from "node:assert/strict";
 
 import { until } from "../../driver/index.js";
 import {
-  SENTENCE, acceptInvitation, approve, compareCodes, create, current, rate, site,
-  startCheck, step, takeIn,
+  SENTENCE, acceptInvitation, addDeputy, approve, compareCodes, create, current,
+  found, rate, site, startCheck, step, takeIn,
 } from "./world.js";
 
 const REASONS = "The timetable gives 35 minutes for every crossing.";
@@ -29,13 +29,13 @@ export async function founding({ harbor, inland, ann, ben, ida }) {
     await ann.look("first-day");
   });
 
-  await step("a mistyped setup code costs no second set of files", async () => {
+  await step("a mistyped setup code can be corrected", async () => {
     await ida.page.goto(inland.url);
     await ida.fill({ "create.code": "mistyped" });
-    await create(ida, inland, "Jo Park", 0);
+    await found(ida, inland);
     await ida.sees("error.bad-code");
     await ida.fill({ "create.code": inland.ledger.run("desk", "code") });
-    await ida.press("create.do");
+    await create(ida, inland, "Jo Park", 0);
     await ida.sees("today.title");
     await inStep(harbor, inland);
     for (const [one, other] of [[harbor, inland], [inland, harbor]]) {
@@ -45,10 +45,10 @@ export async function founding({ harbor, inland, ann, ben, ida }) {
   });
 
   await step("a colleague is invited and admitted", async () => {
-    await ann.press("today.alone", "invite");
+    await ann.press("invite");
     harbor.usedLink = await acceptInvitation(ben, ann);
     await compareCodes(ben, ann);
-    await ann.fill({ "root.code": harbor.codes[2] });
+    await ann.fill({ "root.code": harbor.codes[1] });
     await ann.press("admit.role.editor", "admit.do");
     await ann.sees("error.recovery-code");
     await ann.look("admit");
@@ -196,7 +196,8 @@ export async function correcting({ inland, ann, ben, ida, claim }) {
 
 export async function losing({ harbor, inland, ann, ben, claim }) {
   let forged;
-  await step("the second keeper ends the founder's lost key", async () => {
+  await step("a deputy ends the founder's lost key", async () => {
+    const deputy = await addDeputy(ann, ben.name, harbor.codes[0]);
     await takeIn(ann, "Words of whoever found the laptop.");
     forged = await startCheck(ann);
     await inStep(harbor, inland);
@@ -205,8 +206,8 @@ export async function losing({ harbor, inland, ann, ben, claim }) {
     await ben.control("people.revoke", row).click();
     await ben.press("revoke.why.lost");
     await ben.field("revoke.last").selectOption({ index: 2 });
-    await ben.field("root.file").setInputFiles(harbor.recovery);
-    const code = harbor.codes[1].toLowerCase().replaceAll("-", " ");
+    await ben.field("root.file").setInputFiles(deputy.recovery);
+    const code = deputy.codes[0].toLowerCase().replaceAll("-", " ");
     await ben.fill({ "root.code": code });
     await ben.look("revoke");
     await ben.confirm("revoke");
@@ -234,7 +235,7 @@ export async function losing({ harbor, inland, ann, ben, claim }) {
       const { grants } = json("team", "show", harbor.team);
       assert.deepEqual(
         grants.map(({ state, is_log_forked }) => is_log_forked || state),
-        ["in-force", "ended", "in-force", "in-force"],
+        ["in-force", "ended", "ended", "in-force", "in-force"],
       );
       run("prove", claim, "-o", `${folder}.proof`);
       assert.ok(json("verify", `${folder}.proof`).is_good);

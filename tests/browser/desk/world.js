@@ -57,50 +57,91 @@ export async function step(name, body) {
 export const choosePassphrase = (who) =>
   who.fill({ "key.passphrase": who.passphrase, "key.again": who.passphrase });
 
-/** Goes through the form that is open, and notes the files and codes. */
-export async function create(who, desk, keeper, signoffs) {
-  await who.fill({
-    "create.desk": desk.name,
-    "key.name": who.name,
-    "create.keeper": keeper,
-  });
-  await choosePassphrase(who);
+/** Fills in and sends the founding form. The recovery file is not saved yet. */
+export async function found(who, desk) {
+  await who.fill({ "create.desk": desk.name, "key.name": who.name });
   await who.look("create");
-  await who.press(`signoffs.${signoffs}`, "form.next");
-  await who.press("create.written", "create.do");
-  await who.sees("error.unsaved");
-  who.keyFile = await who.save("file.key.do");
-  desk.recovery = await who.save("file.recovery.do");
-  desk.spare = await who.save("file.spare.do");
-  desk.codes = await who.page.locator(".codes code").allTextContents();
-  await who.look("files");
   await who.press("create.do");
 }
 
-/** Follows the link in the keeper's open dialog. */
-export async function acceptInvitation(who, keeper) {
-  const link = await keeper.field("invite.link").inputValue();
-  await keeper.look("invite");
-  await keeper.press("dialog.close");
+/**
+ * Saves the recovery file that is on the screen, but doesn't send its form.
+ * Notes the file, and in `codes` the recovery code and the emergency code.
+ */
+export async function saveRecovery(who, desk) {
+  desk.recovery = await who.save("file.recovery.do");
+  desk.codes = await who.page.locator(".codes code").allTextContents();
+  const fields = ["recovery.code.end", "recovery.emergency.end"];
+  for (const [index, code] of desk.codes.entries()) {
+    await who.fill({ [fields[index]]: code.slice(-4) });
+  }
+}
+
+/** From Settings. The rule is 0, "editor", 1 or 2. */
+export async function setRule(who, rule, code) {
+  await who.press("profile");
+  await who.field("signoffs").selectOption(String(rule));
+  if (code) await who.fill({ "root.code": code });
+  await who.confirm("profile");
+  await who.sees("profile.saved");
+}
+
+/** Founds a desk with an approval rule, and saves its recovery file. */
+export async function create(who, desk, _deputy, rule = "editor") {
+  await found(who, desk);
+  await who.sees("create.done", { desk: desk.name });
+  await who.open("settings");
+  if (rule !== "editor") await setRule(who, rule);
+  await who.press("file.recovery.do");
+  await who.sees("recovery.text");
+  await saveRecovery(who, desk);
+  await who.look("files");
+  await who.confirm("recovery");
+  await who.open("today");
+}
+
+/** For the first time, from a screen that offers the key file. */
+export async function saveKeyFile(who) {
+  await who.press("file.key.do");
+  await choosePassphrase(who);
+  who.keyFile = await who.save("key.save.do");
+  await who.page.locator("dialog").waitFor({ state: "detached" });
+  return who.keyFile;
+}
+
+/** Gives the deputy's `recovery` file and `codes`. */
+export async function addDeputy(who, name, code) {
+  const deputy = {};
+  await who.open("people");
+  await who.press("deputy");
+  await who.fill({ "deputy.name": name, "root.code": code });
+  await who.confirm("deputy");
+  await saveRecovery(who, deputy);
+  await who.confirm("deputy.save");
+  return deputy;
+}
+
+/** Follows the link on the host's screen. */
+export async function acceptInvitation(who, host) {
+  const link = await host.field("invite.link").inputValue();
+  await host.look("invite");
   await who.page.goto(link);
   await who.fill({ "key.name": who.name });
   assert.equal(new URL(who.page.url()).hash, "#join");
-  await choosePassphrase(who);
   await who.look("join");
   await who.press("join.do");
-  who.keyFile = await who.save("file.key.do");
+  await who.sees("waiting.text");
   await who.look("waiting");
   return link;
 }
 
-/** Leaves the keeper in the dialog, with the two codes compared. */
-export async function compareCodes(who, keeper) {
+/** Leaves the host in the dialog, with the two screens compared. */
+export async function compareCodes(who, host) {
   const code = await who.page.locator(".fingerprint").textContent();
-  await keeper.open("people");
-  await keeper.look("people");
-  await keeper.press("people.admit");
-  await keeper.reads(code);
-  await keeper.press("admit.compared");
+  await host.open("people");
+  await host.look("people");
+  await host.press("people.admit");
+  await host.reads(code);
 }
 
 export const rate = (who, rating) =>

@@ -16,7 +16,7 @@ import { explain, language, t } from "./page/words.js";
 import { partnersScreen } from "./partners/partners.js";
 import { peopleScreen } from "./people/people.js";
 import { settingsScreen } from "./people/settings.js";
-import { openDesk } from "./session.js";
+import { openSession } from "./session.js";
 import { goneScreen } from "./start/moved.js";
 import { startScreen } from "./start/welcome.js";
 import { allScreen } from "./work/all.js";
@@ -75,13 +75,12 @@ async function prepare({ name, id }) {
   await checkSupport();
   let opened;
   try {
-    const desk = await openDesk();
-    opened = desk && { desk, overview: await desk.overview() };
+    opened = await openSession();
   } catch (/** @type {any} */ error) {
     if (error.code === "moved") {
       return { name, screen: await goneScreen(error.room) };
     }
-    if (error.code !== "revoked") throw error;
+    throw error;
   }
   if (!opened) return { name, screen: await startScreen(name) };
   if (!Object.hasOwn(SCREENS, name)) name = "today";

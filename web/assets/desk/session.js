@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The node behind this page, and the member who works here.
-import { connect } from "./core/index.js";
+import { ignoring } from "./core/error.js";
+import { connect, latestGrant } from "./core/index.js";
 import { signerOf } from "./keys/key.js";
 import { keep, kept } from "./keys/store.js";
 
@@ -18,8 +19,34 @@ export const node = connect(new URL("api/", location.href));
 /** @type {{grant: string, desk: Desk} | undefined} */
 let current;
 
-/** Logs in with this browser's key. Gives nothing if it is no member's yet. */
-export async function openDesk() {
+/**
+ * Gives nothing if the grant has ended.
+ * @type {(key: import("./keys/key.js").Key, grant: string) =>
+ *   Promise<Session | undefined>}
+ */
+async function logIn(key, grant) {
+  try {
+    if (current?.grant !== grant) {
+      current = { grant, desk: await node.login(signerOf(key), grant) };
+    }
+    const { desk } = current;
+    return { desk, overview: await desk.overview() };
+  } catch (error) {
+    return ignoring("revoked")(error);
+  }
+}
+
+/** @param {import("./keys/key.js").Key} key */
+async function logInWithNewest(key) {
+  const newest = (await node.grantsOf(key.publicKey)).at(-1);
+  return newest && logIn(key, newest.grant);
+}
+
+/**
+ * Logs in with this browser's key, and takes up the successor of its grant if
+ * the role or the approval rule has changed. Gives nothing for a non-member.
+ */
+export async function openSession() {
   const identity = await kept("identity");
   if (identity && !identity.grant && !identity.ticket) {
     // The node may have stored the grant, though its answer was lost.
@@ -28,10 +55,12 @@ export async function openDesk() {
   }
   if (!identity?.grant) return undefined;
   const { key, grant } = identity;
-  if (current?.grant !== grant) {
-    current = { grant, desk: await node.login(signerOf(key), grant) };
-  }
-  return current.desk;
+  const session = (await logIn(key, grant)) ?? (await logInWithNewest(key));
+  const latest = session && latestGrant(session.overview, grant);
+  if (!latest) return undefined;
+  if (latest === grant) return session;
+  await keep("identity", { ...identity, grant: latest });
+  return logIn(key, latest);
 }
 
 /** @type {(holder: Json, type: string) => Json[]} */
@@ -39,7 +68,7 @@ export const notesOf = (holder, type) =>
   (holder.notes ?? []).filter((/** @type {Json} */ n) => n.type === type);
 
 /**
- * One grant for each key: one in force, if the key has any.
+ * One grant for each key: the newest in force, if the key has any.
  * @param {Json} team
  * @returns {Json[]}
  */

@@ -18,9 +18,10 @@ import { moveTo, stopMove } from "./moving.js";
 import { networking } from "./network.js";
 import { approve, judge, publish } from "./publishing.js";
 import { place } from "./quotes.js";
+import { regrant } from "./regrant.js";
 import { keyOf } from "./seal.js";
 import { showAgain, takeDown } from "./takedowns.js";
-import { asRoot, found, revoke } from "./team.js";
+import { asRoot, found, isSpare, revoke, rotate } from "./team.js";
 import { acceptLoss } from "./turns.js";
 import * as views from "./views.js";
 import { Wire } from "./wire.js";
@@ -29,6 +30,7 @@ import { withdraw } from "./withdrawing.js";
 export { DeskError } from "./error.js";
 export { mayRetract } from "./holding.js";
 export { withoutOptions } from "./error.js";
+export { devicesOf, latestGrant } from "./regrant.js";
 export { blankSigner } from "./rehearsal.js";
 
 /** @import { Member, Memory } from "./member.js" */
@@ -146,6 +148,15 @@ const managing = (member) => ({
   /** @type {(root: Signer, key: string, how?: Ending) => Promise<string>} */
   revoke: async (root, key, how) =>
     revoke(await asRoot(member, root), key, how),
+  /**
+   * @param {Signer} root
+   * @param {string} key
+   * @param {import("./regrant.js").Terms} terms
+   */
+  regrant: async (root, key, terms) =>
+    regrant(await asRoot(member, root), key, terms),
+  isSpare: isSpare.bind(null, member),
+  rotate: rotate.bind(null, member),
   /** @type {(root: Signer, said: drafts.Profile) => Promise<string>} */
   profile: async (root, said) =>
     say(await asRoot(member, root), drafts.profile(said)),

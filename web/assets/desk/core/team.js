@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// What the root key signs: founding a team, and ending memberships.
-import { fromHex } from "../../verify/bytes.js";
+// What the root key signs: founding a team, ending memberships, and rotating.
+import { fromHex, toHex } from "../../verify/bytes.js";
 import { sha256 } from "../../verify/hash.js";
-import { KIND } from "../../verify/kinds.js";
+import { KIND, isRootKind } from "../../verify/kinds.js";
 import * as drafts from "./drafts.js";
 import { expect, ignoring, need } from "./error.js";
 import { provenRecordOf } from "./evidence.js";
@@ -13,14 +13,18 @@ import { endOf } from "./log.js";
 import { entryOf, readGrant } from "./member.js";
 import { keyOf, posted, seal } from "./seal.js";
 import { write } from "./turns.js";
+import { overview } from "./views.js";
 
+/** @import { Json } from "./evidence.js" */
+/** @import { Batch, Owner } from "./log.js" */
 /** @import { Grant, Member } from "./member.js" */
 /** @import { Sealed, Signer } from "./seal.js" */
 /** @import { Call, Wire } from "./wire.js" */
 /**
  * @typedef {drafts.Profile & {code: string, signoffs: number, root: Signer,
  *   nextRootKey: Uint8Array, founder: Pick<Signer, "publicKey">,
- *   founderName: string, keepers?: unknown}} Founding
+ *   founderName: string, founderSignoffs?: number, keepers?: unknown}}
+ *   Founding
  * @typedef {string | string[] | null} Last
  * @typedef {{last?: Record<string, Last>, note?: string}} Ending
  */
@@ -50,7 +54,7 @@ async function signFounding(said, { node, address }) {
   const team = first.id;
   const founder = drafts.member(
     { key: keyOf(said.founder.publicKey), name: said.founderName },
-    { role: "editor", signoffs: said.signoffs },
+    { role: "editor", signoffs: said.founderSignoffs ?? said.signoffs },
   );
   const keepers = drafts.note("keepers", team, said.keepers);
   const records = [first];
@@ -98,6 +102,12 @@ export async function asRoot(member, root) {
   return { ...member, signer: root, me };
 }
 
+/** @type {(entry: Json, owner: Owner) => boolean} */
+function isInLog(entry, { grant }) {
+  const { kind, id, auth } = provenRecordOf(entry);
+  return (isRootKind(kind) ? id : auth) === hex(grant);
+}
+
 /**
  * @type {(call: Call, owner: Grant, last: Last | undefined) =>
  *   Promise<string[]>}
@@ -108,8 +118,8 @@ async function lastGood(call, owner, last) {
   }
   const ids = [last ?? []].flat();
   for (const id of ids) {
-    const { auth } = provenRecordOf(await entryOf(call, id));
-    need(auth === hex(owner.grant), "invalid", "This member didn't sign that.");
+    const entry = await entryOf(call, id);
+    need(isInLog(entry, owner), "invalid", "This member didn't sign that.");
   }
   return ids;
 }
@@ -125,9 +135,26 @@ async function completed(call, owner, chosen) {
   for (const id of last) {
     // The records of a set hour are not stored before it.
     const entry = await entryOf(call, id).catch(ignoring("not-found"));
-    expect(!entry || provenRecordOf(entry).auth === hex(owner.grant));
+    expect(!entry || isInLog(entry, owner));
   }
   return [...new Set(last)];
+}
+
+/**
+ * Signs the revocation of one grant. Without `last`, all its work stays.
+ * @type {(batch: Batch, of: Owner, last?: Last, note?: string) =>
+ *   Promise<string>}
+ */
+export async function signEnd(batch, { key, grant }, last, note) {
+  const { call } = batch.member;
+  const owner = await readGrant(call, grant, fromHex(hex(key)));
+  const good = await completed(call, owner, await lastGood(call, owner, last));
+  return batch.sign({
+    kind: KIND.revoke,
+    body: { 1: input.text("note", note) },
+    about: [],
+    grant: [fromHex(hex(grant)), good.map(hex).sort().map(fromHex)],
+  });
 }
 
 /**
@@ -143,16 +170,55 @@ export const revoke = (root, key, { last = {}, note } = {}) =>
     );
     need(grants.length > 0, "already", "This key is not a member.");
     for (const { grant } of grants) {
-      const owner = await readGrant(root.call, grant, fromHex(hex(key)));
       const chosen = Object.keys(last).find((id) => hex(id) === hex(grant));
-      const ends = await lastGood(root.call, owner, chosen && last[chosen]);
-      const good = await completed(root.call, owner, ends);
-      await batch.sign({
-        kind: KIND.revoke,
-        body: { 1: input.text("note", note) },
-        about: [],
-        grant: [fromHex(hex(grant)), good.map(hex).sort().map(fromHex)],
-      });
+      await signEnd(batch, { key, grant }, chosen && last[chosen], note);
     }
     return batch.records[0].id;
   });
+
+/**
+ * Whether a key is the one that can replace the team's root key.
+ * @type {(member: Member, publicKey: Uint8Array) => Promise<boolean>}
+ */
+export async function isSpare(member, publicKey) {
+  const { grant } = await entryOf(member.call, (await rootOf(member)).grant);
+  return grant.next_key_hash === toHex(sha256(publicKey));
+}
+
+/** @type {(member: Member) => Promise<Grant>} */
+async function rootOf(member) {
+  const key = (await overview(member)).team.root_key;
+  const found = (await grantsOf(member, key)).find(
+    (one) => one.is_root && one.team === member.me.team,
+  );
+  expect(found);
+  return readGrant(member.call, found.grant, fromHex(hex(key)));
+}
+
+/**
+ * Makes the spare key the root key, and gives its grant.
+ * @param {Member} member
+ * @param {Signer} spare
+ * @param {{nextRootKey: Uint8Array, last?: Last}} how
+ */
+export async function rotate(member, spare, { nextRootKey, last }) {
+  const { call } = member;
+  const old = await rootOf(member);
+  const next = sha256(nextRootKey);
+  // After a lost answer, the rotation is there already.
+  if (old.key === keyOf(spare.publicKey)) {
+    need(await isSpare(member, nextRootKey), "already", "It is the root key.");
+    return old.grant;
+  }
+  const isRight = await isSpare(member, spare.publicKey);
+  need(isRight, "forbidden", "This is not the spare key of your desk.");
+  const good = await completed(call, old, await lastGood(call, old, last));
+  const grant = [next, good.map(hex).sort().map(fromHex)];
+  const record = await seal(
+    spare,
+    { kind: KIND.rotate, body: {}, about: [], grant },
+    { auth: hex(old.grant), seq: 1, prev: [] },
+  );
+  await call("write", { records: posted([record]) });
+  return record.id;
+}

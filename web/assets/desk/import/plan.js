@@ -6,6 +6,7 @@ import { button, checkbox, folded, primary } from "../page/controls.js";
 import { acts, fill, h, list, said } from "../page/dom.js";
 import { go } from "../page/stage.js";
 import { explain, say, section, t } from "../page/words.js";
+import { ensureRecovery } from "../people/recovery.js";
 import { membersOf } from "../session.js";
 import * as fields from "./fields.js";
 import { ImportMap } from "./map.js";
@@ -249,7 +250,7 @@ export class Planner {
   /** @param {boolean} [publish] */
   async sign(publish) {
     const { desk } = this.session;
-    if (this.isBusy) return;
+    if (!(await ensureRecovery(this.session)) || this.isBusy) return;
     this.isBusy = true;
     this.element
       .querySelectorAll("input, select, textarea, button")

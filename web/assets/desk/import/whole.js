@@ -13,6 +13,7 @@ import { ask } from "../page/dialog.js";
 import { acts, byline, fill, h, list, prose, said } from "../page/dom.js";
 import { go, watch } from "../page/stage.js";
 import { day, problem, section, t, when } from "../page/words.js";
+import { ensureRecovery } from "../people/recovery.js";
 import { authorOf, badge, claimRow, excerpt } from "../show/finding.js";
 import { waitsFor } from "../work/approve.js";
 import { withProgress } from "./progress.js";
@@ -116,11 +117,14 @@ async function confirm(key, entry, work, ...fields) {
 }
 
 /** @type {(session: Session, entry: Json) => unknown} */
-function decisions({ desk, overview: { me } }, entry) {
+function decisions(session, entry) {
+  const { desk, overview: { me } } = session;
   const { id } = entry;
-  const approve = () =>
+  const approve = async () =>
+    (await ensureRecovery(session)) &&
     confirm("imported.approve", entry, (_, it) => desk.approveImport(id, it));
-  const publish = () =>
+  const publish = async () =>
+    (await ensureRecovery(session)) &&
     confirm("imported.publish", entry, (_, it) => desk.publishImport(id, it));
   const retract = () =>
     confirm(

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// Ed25519 keys of WebCrypto. A seed exists only while its file is written or
-// read; the key that stays in the browser can't be extracted.
+// Ed25519 keys of WebCrypto. The key that signs can't be extracted; its seed is
+// kept only in a sealed file, or as wrapped.js says.
 import { concat, fromBase64, fromHex } from "../../verify/bytes.js";
 
 /** @typedef {{publicKey: Uint8Array, privateKey: CryptoKey}} Key */

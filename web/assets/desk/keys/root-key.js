@@ -1,10 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// The root key and the spare key. The recovery file has the root key once for
-// each keeper, under that keeper's code (docs/engineers/architecture.md).
+// The root key and the spare key. The recovery file has the root key under the
+// recovery code, and the spare key under the emergency code. A thief of the
+// file and the daily code therefore can't replace the root key.
+// docs/engineers/architecture.md has the format.
 import { fromBase64, toBase64, toUtf8 } from "../../verify/bytes.js";
-import { keyName, makeKey, openKey, sealSeed } from "./file.js";
+import { keyName, makeKey, openKey, sealSeed, withSeed } from "./file.js";
 import { KeyError, keyOf, makeSeed } from "./key.js";
+
+/**
+ * @typedef {object} Recovery
+ * @property {Uint8Array} file
+ * @property {string} code
+ * @property {Uint8Array} publicKey The root key's.
+ * @property {string} [emergencyCode] If the file has the spare key.
+ */
 
 const FORMAT = "assay-recovery/1";
 const KEEPER_COUNT = 2;
@@ -17,7 +27,7 @@ const CODE_LENGTH = 24;
 const CODE_COST = [1, 2 ** 20];
 
 /** @param {string} typed A code, however it was copied from paper. */
-const tidyCode = (typed) =>
+export const tidyCode = (typed) =>
   typed
     .toUpperCase()
     .replace(/[^0-9A-Z]/g, "")
@@ -31,38 +41,87 @@ function makeCode() {
 }
 
 /**
- * Gives a recovery file and its keepers' new codes.
+ * Gives a recovery file and its new recovery code.
  * @param {Uint8Array} seed
  * @param {string} desk
- * @param {string[]} names
+ * @param {string} name Of the person who gets the code.
+ * @param {Uint8Array} [spareFile]
+ * @returns {Promise<Recovery>}
  */
-export async function sealRootKey(seed, desk, names) {
-  const codes = names.map((name) => ({ name, code: makeCode() }));
-  const keepers = [];
-  for (const { name, code } of codes) {
-    const file = await sealSeed(seed, keyName(desk), code, CODE_COST);
-    keepers.push({ name, key_file: toBase64(file) });
-  }
-  const text = JSON.stringify({ format: FORMAT, desk, keepers }, null, 2);
-  return { file: toUtf8(`${text}\n`), codes };
+export async function sealRootKey(seed, desk, name, spareFile) {
+  const code = makeCode();
+  const sealed = await sealSeed(seed, keyName(desk), code, CODE_COST);
+  const content = {
+    format: FORMAT,
+    desk,
+    // Released apps open only files with two entries.
+    keepers: Array(KEEPER_COUNT).fill({ name, key_file: toBase64(sealed) }),
+    spare_key_file: spareFile && toBase64(spareFile),
+  };
+  const file = toUtf8(`${JSON.stringify(content, null, 2)}\n`);
+  return { file, code, publicKey: (await keyOf(seed)).publicKey };
 }
 
 /**
- * Makes the root key of a new desk, and the spare key that can replace it. The
- * spare has its own file and code, or a thief of the one would have both.
+ * @param {Uint8Array} seed Of the root key.
  * @param {string} desk
- * @param {string[]} names
+ * @param {string} name
  */
-export async function makeRoot(desk, names) {
+async function withNewSpare(seed, desk, name) {
   const code = makeCode();
   const spare = await makeKey(`${keyName(desk)}.spare`, code, CODE_COST);
+  const recovery = await sealRootKey(seed, desk, name, spare.file);
+  return {
+    key: await keyOf(seed),
+    nextKey: spare.key.publicKey,
+    recovery: { ...recovery, emergencyCode: code },
+  };
+}
+
+/**
+ * Makes the root key of a new desk, and the spare key that can replace it.
+ * @param {string} desk
+ * @param {string} name
+ */
+export async function makeRoot(desk, name) {
   const seed = await makeSeed();
+  return withNewSpare(seed, desk, name).finally(() => seed.fill(0));
+}
+
+/**
+ * The spare key's own file, whose passphrase is the emergency code.
+ * @param {Uint8Array} file A recovery file.
+ */
+export function spareFileIn(file) {
+  if (!keyFilesIn(file)) throw new KeyError("not-recovery");
   try {
-    const recovery = await sealRootKey(seed, desk, names);
-    return { key: await keyOf(seed), recovery, spare: { ...spare, code } };
-  } finally {
-    seed.fill(0);
+    const content = JSON.parse(new TextDecoder().decode(file));
+    return fromBase64(content.spare_key_file.trim());
+  } catch {
+    throw new KeyError("no-spare");
   }
+}
+
+/**
+ * Like makeRoot(), but the present spare key becomes the root key.
+ * @param {Uint8Array} file A recovery file, or the spare key's own file.
+ * @param {string} typed Its emergency code or passphrase.
+ * @param {string} desk
+ * @param {string} name
+ */
+export async function makeNextRoot(file, typed, desk, name) {
+  const spareFile = keyFilesIn(file) ? spareFileIn(file) : file;
+  /** @param {Uint8Array} seed */
+  const promote = (seed) => withNewSpare(seed, desk, name);
+  for (const passphrase of new Set([tidyCode(typed), typed])) {
+    try {
+      return await withSeed(spareFile, passphrase, promote);
+    } catch (/** @type {any} */ error) {
+      if (error.code === "not-a-key") throw new KeyError("not-recovery");
+      if (error.code !== "passphrase") throw error;
+    }
+  }
+  throw new KeyError("emergency-code");
 }
 
 /**
@@ -82,7 +141,7 @@ function keyFilesIn(file) {
 }
 
 /**
- * Opens a recovery file with either keeper's code. A root key's file from the
+ * Opens a recovery file with any of its codes. A root key's file from the
  * command line works too, with its passphrase.
  * @param {Uint8Array} file
  * @param {string} typed

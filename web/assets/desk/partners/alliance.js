@@ -6,6 +6,7 @@ import { ask } from "../page/dialog.js";
 import { acts, h, list, said } from "../page/dom.js";
 import { announce, refresh } from "../page/stage.js";
 import { say, t } from "../page/words.js";
+import { ensureRecovery } from "../people/recovery.js";
 import { askKeeper } from "../people/root.js";
 import { checkName, connectedHead, deskHead, linkOf, nameOf } from "./desks.js";
 
@@ -14,8 +15,9 @@ import { checkName, connectedHead, deskHead, linkOf, nameOf } from "./desks.js";
 /** @typedef {import("../people/root.js").Root} Root */
 /** @typedef {(root: Root, values: Json) => unknown} Send */
 
-/** @type {(session: Session, key: string, name?: string) => unknown} */
-export function nameAlliance(session, key, name) {
+/** @type {(session: Session, key: string, name?: string) => Promise<boolean>} */
+export async function nameAlliance(session, key, name) {
+    if (!(await ensureRecovery(session))) return false;
     /** @type {Send} */
     const send = (root, values) =>
         session.desk.nameAlliance(root.signer, values.name);

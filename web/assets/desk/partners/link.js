@@ -7,6 +7,7 @@ import { acts } from "../page/dom.js";
 import { form } from "../page/form.js";
 import { announce, showTrouble } from "../page/stage.js";
 import { problem, t } from "../page/words.js";
+import { requireRecovery } from "../people/recovery.js";
 import { admitDesks } from "./alliance.js";
 import { deskHead, nameOf, proofOfName } from "./desks.js";
 
@@ -62,6 +63,7 @@ export function linkForm(session) {
         if (other.id === session.overview.team.id) {
             throw problem("link-own-desk", "url");
         }
+        await requireRecovery(session);
         element.reset();
         choose(session, url.trim(), other).catch(showTrouble);
     }

@@ -7,6 +7,7 @@ import { acts, columns, h, list } from "../page/dom.js";
 import { reachOf } from "../page/place.js";
 import { refresh, watch, whenReady } from "../page/stage.js";
 import { say, section, t, when } from "../page/words.js";
+import { ensureRecovery } from "../people/recovery.js";
 import { othersSections } from "../work/others.js";
 import { node } from "../session.js";
 import { ownRoom } from "../show/share.js";
@@ -19,6 +20,7 @@ import { linkForm } from "./link.js";
 
 /** @type {(session: Session, request: Json) => Promise<unknown>} */
 const accept = async (session, request) =>
+    (await ensureRecovery(session)) &&
     ask(
         "partner.accept",
         {

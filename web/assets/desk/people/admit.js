@@ -2,58 +2,74 @@
 //
 // Inviting and admitting colleagues, and their further devices.
 import {
-  FIRST, REQUIRED, checkbox, choice, copyBox, textarea, worded,
+  FIRST, button, choice, copyBox, textarea, worded,
 } from "../page/controls.js";
-import { ask, tell } from "../page/dialog.js";
-import { h } from "../page/dom.js";
+import { ask } from "../page/dialog.js";
+import { fill, h } from "../page/dom.js";
 import { reachOf } from "../page/place.js";
+import { whisper } from "../page/stage.js";
 import { t, when } from "../page/words.js";
 import { membersOf } from "../session.js";
-import { askKeeper, whoAdmits } from "./root.js";
+import { mayPublish, signoffsFor } from "./approval-rule.js";
+import { requireRecovery } from "./recovery.js";
+import { askKeeper } from "./root.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Session} Session */
 
-/** @param {Json} team A desk first needs editors who approve each other. */
-function nextRole(team) {
-  const all = membersOf(team).filter((m) => m.isActive && m.role === "editor");
-  return all.length > team.signoffs ? "checker" : "editor";
+/**
+ * Makes a link, copies it if the browser allows that, and gives its view.
+ * @type {(session: Session, role?: string) => Promise<unknown[]>}
+ */
+export async function invitation({ desk }, role = "checker") {
+  const { secret, until } = await desk.invite({ role });
+  const { href } = new URL(`#join=${secret}`, location.href);
+  const copied = await navigator.clipboard.writeText(href).then(
+    () => t("invite.copied"),
+    () => "",
+  );
+  const text = `${copied} ${t("invite.text", { until: when(until) })}`;
+  const reach = reachOf(location.href);
+  whisper(text);
+  return [
+    copyBox("invite.link", href),
+    h("p", "small", text),
+    reach !== "anywhere" && h("p", "notice", t(`invite.only.${reach}`)),
+  ];
 }
 
-/** @type {(session: Session, role?: string) => Promise<void>} */
-export async function invite({ desk, overview }, role) {
-  role ??= nextRole(overview.team);
-  const { secret, until } = await desk.invite({ role });
-  const reach = reachOf(location.href);
-  tell(
-    "invite",
-    { until: when(until), keepers: whoAdmits(overview) },
-    reach !== "anywhere" && h("p", "notice", t(`invite.only.${reach}`)),
-    copyBox("invite.link", new URL(`#join=${secret}`, location.href).href),
-  );
+// The link stays when its part of the screen is drawn again.
+const shownLink = h("div");
+addEventListener("screenleave", () => fill(shownLink));
+
+/** @type {(session: Session, more?: Json) => HTMLElement} */
+export function inviteButton(session, more) {
+  const show = async () => fill(shownLink, await invitation(session));
+  return h("div", "invite", button("invite", show, more), shownLink);
 }
 
 /** @type {(session: Session, request: Json) => Promise<boolean>} */
 export function admit(session, request) {
   const { team } = session.overview;
-  const member = membersOf(team).find(
-    ({ key, isActive }) => isActive && key === request.key,
-  );
+  const members = membersOf(team).filter(({ isActive }) => isActive);
+  const member = members.find(({ key }) => key === request.key);
   const name = member?.name ?? request.name;
-  /** @type {(root: import("./root.js").Root, values: Json) => unknown} */
-  const send = (root, { role }) =>
-    session.desk.admit(
-      root.signer,
-      { key: request.key, name },
-      { role: member?.role ?? role, signoffs: (member ?? team).signoffs ?? 0 },
-    );
+  /** @type {(root: import("./root.js").Root, values: Json) => Promise<void>} */
+  async function send(root, values) {
+    const role = member?.role ?? values.role;
+    const signoffs = member?.signoffs ?? signoffsFor(team, role);
+    const terms = { role, signoffs };
+    if (mayPublish(terms)) await requireRecovery(session);
+    await session.desk.admit(root.signer, { key: request.key, name }, terms);
+  }
   const roles = worded("admit.role", ["checker", "editor"]);
+  const isNamesake = !member && members.some((one) => one.name === name);
   return askKeeper(
     session,
     member ? "admit.device" : "admit",
     { send, words: { name }, values: { role: request.role ?? "checker" } },
     h("p", "fingerprint", request.check),
-    checkbox("compared", "admit.compared", REQUIRED),
+    isNamesake && h("p", "notice", t("admit.namesake", { name })),
     !member && choice("role", "admit.role", roles),
   );
 }

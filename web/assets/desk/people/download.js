@@ -7,14 +7,17 @@ import { download, submit } from "../page/controls.js";
 import { acts, fill, h } from "../page/dom.js";
 import { form } from "../page/form.js";
 import { say, section, t } from "../page/words.js";
+import { requireRecovery } from "./recovery.js";
 
 /** @param {import("../session.js").Session} session */
-export function downloadSection({ desk, overview }) {
+export function downloadSection(session) {
+  const { desk, overview } = session;
   const outcome = h("div", { role: "status" });
 
   /** @type {import("../page/form.js").Plan["send"]} */
   async function send(_, progress) {
     fill(outcome);
+    await requireRecovery(session);
     const { file, missing } = await desk.downloadAll((share) =>
       progress(t("download.progress", { percent: Math.floor(100 * share) })),
     );

@@ -2,13 +2,11 @@
 //
 // Warnings that this browser's key can be misused or lost.
 import { isKeptForGood } from "../keys/store.js";
-import { button, link } from "../page/controls.js";
-import { acts, h } from "../page/dom.js";
-import { prefer, preferred } from "../page/local.js";
+import { quietButton } from "../page/controls.js";
+import { h } from "../page/dom.js";
 import { isInSubfolder } from "../page/place.js";
 import { t } from "../page/words.js";
-
-const HAS_KEY_FILE = "has-key-file";
+import { ensureRecovery, unsavedRecovery } from "./recovery.js";
 
 export const subfolderNotice = () =>
   isInSubfolder(location.href) &&
@@ -18,19 +16,15 @@ export const subfolderNotice = () =>
 export const deletionNotice = async () =>
   !(await isKeptForGood()) && h("p", "notice", t("risk.deletion"));
 
-/** The same on the first screen, until the member has read it. */
-export async function deletionReminder() {
-  const notice = !preferred(HAS_KEY_FILE) && (await deletionNotice());
-  if (!notice) return false;
-  const dismiss = () => {
-    prefer(HAS_KEY_FILE, true);
-    notice.remove();
-  };
-  notice.append(
-    acts(
-      button("risk.deletion.have", dismiss),
-      link("risk.deletion.save", "#settings"),
-    ),
-  );
-  return h("div", "", notice);
+/**
+ * For the first screen, while nothing but this browser can open the desk.
+ * @param {import("../session.js").Session} session
+ */
+export async function deletionReminder(session) {
+  const isUnsaved = await unsavedRecovery(session);
+  if (!isUnsaved || (await isKeptForGood())) return false;
+  const save = async () => (await ensureRecovery(session)) && line.remove();
+  const button = quietButton("risk.unsaved.do", save);
+  const line = h("p", "small", t("risk.unsaved"), " ", button);
+  return line;
 }

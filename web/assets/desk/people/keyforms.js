@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The fields and file lists with which people handle keys.
-import { keyName, makeKey } from "../keys/file.js";
+import { keyName } from "../keys/file.js";
 import { signerOf } from "../keys/key.js";
 import { openRootKey } from "../keys/root-key.js";
 import { keep, kept } from "../keys/store.js";
+import { makeWrappedKey, sealWrapped } from "../keys/wrapped.js";
 import { button, download, folded, input, password } from "../page/controls.js";
-import { h, list, said } from "../page/dom.js";
+import { ask } from "../page/dialog.js";
+import { h } from "../page/dom.js";
 import { problem, t } from "../page/words.js";
 import { node } from "../session.js";
 
@@ -36,63 +38,66 @@ export function passphraseFields() {
   ];
 }
 
-/** @param {Json} values A name, and those of passphraseFields(). */
+/** @param {Json} values Those of passphraseFields(). */
 export function checkPassphrase({ passphrase, again }) {
   if (passphrase.length < PASSPHRASE_MIN) throw problem("short", "passphrase");
   if (passphrase !== again) throw problem("unequal", "again");
 }
 
-/** @param {Json} values A name, and those of passphraseFields(). */
+/** @param {Json} values Has a name. */
 export async function makeIdentity(values) {
-  const { name, passphrase } = values;
   checkNames(values, "name");
-  checkPassphrase(values);
-  return { name, ...(await makeKey(keyName(name), passphrase)) };
+  return { name: String(values.name), ...(await makeWrappedKey()) };
 }
 
 /**
- * A file to save, with what it is for. Has the class "saved" afterwards.
- * @param {string} key
- * @param {string} name
- * @param {Uint8Array} bytes
- * @param {{name: string, code: string}[]} codes
+ * A file to save, with what it is for.
+ * @type {(key: string, save: () => unknown) => HTMLElement}
  */
-export function fileCard(key, name, bytes, codes = []) {
-  const rows = codes.map((each) => [said(each.name), h("code", "", each.code)]);
-  const card = h(
+export const fileCard = (key, save) =>
+  h(
     "div",
     "file-card",
     h("h3", "", t(key)),
     h("p", "", t(`${key}.text`)),
-    list("rows codes", rows),
-    button(`${key}.do`, () => {
-      download(name, bytes);
-      card.classList.add("saved");
-      card.closest("form")?.querySelector(".error")?.remove();
-    }),
+    button(`${key}.do`, save),
   );
-  return card;
+
+/** The first time, the sealed file takes the place of the wrapped seed. */
+async function saveKeyFile() {
+  const identity = await kept("identity");
+  if (!identity) return;
+  const { wrapped, ...rest } = identity;
+  const name = keyName(identity.name);
+  if (identity.file) return download(`${name}.key`, identity.file);
+  if (!wrapped) return;
+  /** @param {Json} values */
+  const send = async (values) => {
+    checkPassphrase(values);
+    const file = await sealWrapped(wrapped, name, values.passphrase);
+    await keep("identity", { ...rest, file });
+    download(`${name}.key`, file);
+  };
+  await ask("key.save", { send }, passphraseFields());
 }
 
-/** @param {HTMLElement[]} cards */
-export function checkSaved(...cards) {
-  if (!cards.every((card) => card.matches(".saved"))) throw problem("unsaved");
-}
+/** @param {import("../keys/store.js").Identity} [identity] */
+export const keyCard = (identity) =>
+  (identity?.file || identity?.wrapped) && fileCard("file.key", saveKeyFile);
 
-/** @type {(name: string, file: Uint8Array) => HTMLElement} */
-export const keyCard = (name, file) =>
-  fileCard("file.key", `${keyName(name)}.key`, file);
-
-/** @type {(desk: string, recovery: Json) => HTMLElement} */
-export const rootKeyCard = (desk, { file, codes }) =>
-  fileCard("file.recovery", `${keyName(desk)}.recovery`, file, codes);
-
-/** Asks for a keeper's code, and for the file unless the browser has it. */
-export async function rootFields() {
+/** Asks for a code, and for the recovery file unless the browser has it. */
+export async function rootFields(label = "root.code") {
   const required = !(await kept("recovery"));
   const file = input("recovery", "root.file", { type: "file", required });
-  const code = password("code", "root.code");
+  const code = password("code", label);
   return required ? [file, code] : [code, folded("root.other", file)];
+}
+
+/** @param {Json} values Those of rootFields(). */
+export async function chosenFile({ recovery }) {
+  const file = recovery ? await readSmall(recovery) : await kept("recovery");
+  if (!file) throw problem("empty", "recovery");
+  return file;
 }
 
 /**
@@ -101,10 +106,9 @@ export async function rootFields() {
  * @param {Json} values Those of rootFields().
  * @param {string} [team] Whose root key it must be.
  */
-export async function openRoot({ recovery, code }, team) {
-  const file = recovery ? await readSmall(recovery) : await kept("recovery");
-  if (!file) throw problem("empty", "recovery");
-  const root = await openRootKey(file, code);
+export async function openRoot(values, team) {
+  const file = await chosenFile(values);
+  const root = await openRootKey(file, values.code);
   /** @type {Json[]} */
   const grants = await node.grantsOf(root.key.publicKey);
   const found = grants.find((g) => g.is_root && (!team || g.team === team));

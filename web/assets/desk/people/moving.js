@@ -6,6 +6,7 @@ import { ask } from "../page/dialog.js";
 import { acts, h, list, said } from "../page/dom.js";
 import { refresh } from "../page/stage.js";
 import { say, section, t, when } from "../page/words.js";
+import { ensureRecovery } from "./recovery.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Session} Session */
@@ -17,8 +18,10 @@ import { say, section, t, when } from "../page/words.js";
 const codeOf = (node) => node.slice(5, 21).replace(/.{4}\B/g, "$& ");
 
 /** @type {(session: Session, server: Json) => unknown} */
-function request({ desk }, server) {
-  const confirm = () =>
+function request(session, server) {
+  const { desk } = session;
+  const confirm = async () =>
+    (await ensureRecovery(session)) &&
     ask(
       "move.confirm",
       {

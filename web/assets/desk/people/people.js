@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The screen of the desk's members, and of those who ask to join.
+import { devicesOf } from "../core/index.js";
 import { button, hotkey, primary, quietButton } from "../page/controls.js";
 import { acts, byline, columns, h, list, said } from "../page/dom.js";
 import { refresh, watch } from "../page/stage.js";
 import { say, section, t, when } from "../page/words.js";
 import { membersOf } from "../session.js";
-import { admit, admitByText, invite } from "./admit.js";
+import { admit, admitByText, inviteButton } from "./admit.js";
+import { changeRole, otherRole } from "./approval-rule.js";
 import { revoke } from "./revoke.js";
-import { changeKeepers, whoAdmits } from "./root.js";
+import { addDeputy, whoAdmits } from "./root.js";
+import { replaceCodes } from "./rotate.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Session} Session */
@@ -33,16 +36,24 @@ const requestRow = (session, request) => [
 ];
 
 /** @type {(session: Session, member: Json) => unknown} */
-const memberRow = (session, member) => [
-  person(
-    member.name,
-    t(`member.${member.role}`),
-    member.isActive && t("people.devices", { count: member.grants.length }),
-    member.key === session.overview.me.key && t("people.you"),
-  ),
-  member.isActive &&
-    quietButton("people.revoke", () => revoke(session, member)),
-];
+function memberRow(session, member) {
+  const { overview } = session;
+  const count = devicesOf(overview, member.key).length;
+  const role = otherRole(overview.team, member);
+  return [
+    person(
+      member.name,
+      t(`member.${member.role}`),
+      member.isActive && t("people.devices", { count }),
+      member.key === overview.me.key && t("people.you"),
+    ),
+    member.isActive && acts(
+      role &&
+        quietButton(`make.${role}.do`, () => changeRole(session, member, role)),
+      quietButton("people.revoke", () => revoke(session, member)),
+    ),
+  ];
+}
 
 /** @param {Session} session */
 function draw(session) {
@@ -57,17 +68,18 @@ function draw(session) {
     [
       section("people.requests", rows(overview.requests, requestRow)),
       section("people.members", rows(active, memberRow)),
-      acts(
-        button("invite", () => invite(session), primary("i")),
-        quietButton("request", () => admitByText(session)),
-      ),
+      inviteButton(session, primary("i")),
+      acts(quietButton("request", () => admitByText(session))),
       section("people.ended", rows(ended, memberRow)),
     ],
     [
       section(
         "keepers",
         h("p", "", whoAdmits(overview)),
-        acts(button("keepers.change", () => changeKeepers(session))),
+        acts(
+          button("deputy", () => addDeputy(session)),
+          quietButton("rotate", () => replaceCodes(session)),
+        ),
       ),
       section("people.lost", say("people.lost.text")),
     ],

@@ -2,9 +2,10 @@
 //
 // The screen of the desk's profile, its servers, and this browser's key.
 import { RATINGS } from "../../verify/kinds.js";
+import { keyName } from "../keys/file.js";
 import { forgetKeys, kept } from "../keys/store.js";
 import {
-  FIRST, button, copyBox, folded, input, quietButton, select, worded,
+  FIRST, button, copyBox, download, folded, input, quietButton,
 } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
 import { acts, byline, columns, h, list, said } from "../page/dom.js";
@@ -13,12 +14,15 @@ import { go, refresh, watch } from "../page/stage.js";
 import { say, section, t } from "../page/words.js";
 import { badge, ownWord } from "../show/finding.js";
 import { roomAddress } from "../show/share.js";
+import { applyRule, reopen, ruleField, ruleOf } from "./approval-rule.js";
 import { downloadSection } from "./download.js";
 import { deletionNotice } from "./key-risks.js";
-import { keyCard } from "./keyforms.js";
+import { chosenFile, fileCard, keyCard } from "./keyforms.js";
 import { moveSection } from "./moving.js";
 import { noticesSection } from "./notices.js";
+import { ensureRecovery, unsavedRecovery } from "./recovery.js";
 import { askKeeper, exportRoot } from "./root.js";
+import { exportSpare } from "./rotate.js";
 import { siteSection } from "./site.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -26,24 +30,23 @@ import { siteSection } from "./site.js";
 /** @typedef {(root: import("./root.js").Root, values: Json) => unknown} Send */
 
 /** @param {Session} session */
-function editProfile(session) {
+async function editProfile(session) {
+  const { team } = session.overview;
   /** @type {Send} */
-  const send = (root, { name, url, contact, signoffs }) =>
-    session.desk.profile(root.signer, {
-      name,
-      url,
-      contact,
-      signoffs: signoffs ? Number(signoffs) : undefined,
-    });
-  return askKeeper(
+  const send = async (root, { name, url, contact, rule }) => {
+    await session.desk.profile(root.signer, { name, url, contact });
+    await applyRule(session, root, rule);
+  };
+  const isSent = await askKeeper(
     session,
     "profile",
-    { send, values: session.overview.team },
+    { send, values: { ...team, rule: ruleOf(team) } },
     input("name", "create.desk", FIRST),
     input("url", "profile.url", { type: "url" }),
     input("contact", "profile.contact"),
-    select("signoffs", "profile.signoffs", worded("signoffs", [..."012"])),
+    ruleField(team),
   );
+  if (isSent) reopen(t("profile.saved"));
 }
 
 /** @param {Session} session */
@@ -120,6 +123,7 @@ function deskSettings(session) {
       "settings.desk",
       h("h3", "", said(team.name)),
       byline(team.url, team.contact && said(team.contact)),
+      h("p", "said", t("signoffs"), " ", t(`signoffs.${ruleOf(team)}`)),
       acts(
         button("profile", () => editProfile(session)),
         button("room-address", () => editRoom(session)),
@@ -146,7 +150,21 @@ function afterRestore(session) {
   return acts(button("restored", mine), quietButton("restored.root", roots));
 }
 
-async function leave() {
+/** @param {Session} session */
+async function recoveryFileCard(session) {
+  const isUnsaved = await unsavedRecovery(session);
+  async function save() {
+    if (await unsavedRecovery(session)) return ensureRecovery(session);
+    const name = `${keyName(session.overview.team.name ?? "")}.recovery`;
+    return download(name, await chosenFile({}));
+  }
+  const isHere = isUnsaved || (await kept("recovery"));
+  return isHere && fileCard("file.recovery", save);
+}
+
+/** @param {Session} session */
+async function leave(session) {
+  if (!(await ensureRecovery(session))) return;
   async function send() {
     await forgetKeys();
     dropUnsent("");
@@ -162,7 +180,10 @@ export async function settingsScreen(session) {
   const operator = folded(
     "settings.operator",
     copyBox("settings.id", session.overview.team.id),
-    acts(button("root.export", () => exportRoot(session))),
+    acts(
+      button("root.export", () => exportRoot(session)),
+      button("file.spare", exportSpare),
+    ),
     afterRestore(session),
   );
   return [
@@ -177,8 +198,9 @@ export async function settingsScreen(session) {
       section(
         "settings.browser",
         await deletionNotice(),
-        identity?.file && keyCard(identity.name, identity.file),
-        acts(quietButton("leave", leave)),
+        await recoveryFileCard(session),
+        keyCard(identity),
+        acts(quietButton("leave", () => leave(session))),
       ),
     ),
   ];

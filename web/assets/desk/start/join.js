@@ -12,9 +12,9 @@ import { acts, h } from "../page/dom.js";
 import { form } from "../page/form.js";
 import { sheet } from "../page/frame.js";
 import { go, watch } from "../page/stage.js";
-import { problem, section, t } from "../page/words.js";
+import { problem, t } from "../page/words.js";
 import {
-  keyCard, makeIdentity, openRoot, passphraseFields, readSmall, rootFields,
+  makeIdentity, openRoot, readSmall, rootFields,
 } from "../people/keyforms.js";
 import { membersOf, node } from "../session.js";
 
@@ -62,7 +62,6 @@ export async function joinScreen() {
     teams.length > 1 &&
       select("team", "join.team", teams.map(({ id, name }) => [id, name])),
     input("name", "key.name", { ...FIRST, autocomplete: "name" }),
-    passphraseFields(),
     acts(submit("join.do")),
   );
   const desk = (teams.length === 1 && teams[0].name) || t("join.some");
@@ -93,7 +92,7 @@ export function deviceScreen() {
 }
 
 /**
- * A keeper admits their own device, since nobody else may be able to.
+ * A root key holder admits their own device, since nobody else may be able to.
  * @param {Json} ticket
  */
 async function selfAdmission({ team, key }) {
@@ -128,14 +127,12 @@ export async function waitingScreen({ ticket, ...identity }) {
     if (await ask("waiting.cancel", { send: forgetKeys })) go("today");
   }
   const text = copyBox("waiting.request", ticket.text, 4);
-  const { name, file } = identity;
   return sheet(
     "waiting",
     {},
     h("p", "fingerprint", ticket.check),
     h("div", { role: "status" }, live.part((key) => h("p", "said", t(key)))),
     !ticket.is_delivered && text,
-    section("waiting.meanwhile", file && keyCard(name, file)),
     ticket.is_delivered && folded("waiting.elsewhere", text),
     ticket.known.length > 0 && (await selfAdmission(ticket)),
     acts(quietButton("waiting.cancel", startOver)),

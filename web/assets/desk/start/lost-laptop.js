@@ -5,17 +5,19 @@
 import { toHex } from "../../verify/bytes.js";
 import { formatId } from "../../verify/id.js";
 import { keep } from "../keys/store.js";
-import { FIRST, choice, input, link, submit } from "../page/controls.js";
+import {
+  FIRST, choice, input, link, quietButton, submit,
+} from "../page/controls.js";
 import { acts, h, list, said } from "../page/dom.js";
 import { form } from "../page/form.js";
 import { sheet } from "../page/frame.js";
 import { prefer, preferred } from "../page/local.js";
 import { go, showStep } from "../page/stage.js";
 import { section, t } from "../page/words.js";
-import {
-  checkSaved, keyCard, makeIdentity, openRoot, passphraseFields, rootFields,
-} from "../people/keyforms.js";
-import { endingFields, lastGood } from "../people/revoke.js";
+import { signoffsFor } from "../people/approval-rule.js";
+import { makeIdentity, openRoot, rootFields } from "../people/keyforms.js";
+import { endingFields, lastGood } from "../people/last-good.js";
+import { exportSpare } from "../people/rotate.js";
 import { membersOf, node } from "../session.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -31,24 +33,21 @@ import { membersOf, node } from "../session.js";
  */
 export const IS_RESTORED = "is-restored";
 
-/**
- * @param {Keeper} keeper
- * @param {Json} member
- * @param {Json} values
- */
-async function saveScreen({ root, desk }, member, values) {
-  const identity = await makeIdentity(values);
-  const { name } = identity;
-  const key = formatId("key", toHex(identity.key.publicKey));
-  const card = keyCard(name, identity.file);
+/** @type {(keeper: Keeper, member: Json) => Promise<HTMLElement>} */
+async function keyScreen({ root, desk }, member) {
   const keepsOld = member.isActive && preferred(IS_RESTORED);
-  let isActive = member.isActive && !keepsOld;
-  async function send() {
-    checkSaved(card);
+  let endsOld = member.isActive && !keepsOld;
+  /** @type {import("../keys/store.js").Identity | undefined} */
+  let identity;
+  /** @param {Json} values */
+  async function send(values) {
+    identity ??= await makeIdentity(values);
+    const { name } = identity;
+    const key = formatId("key", toHex(identity.key.publicKey));
     await keep("identity", identity);
-    if (isActive) {
+    if (endsOld) {
       await desk.revoke(root, member.key, { last: lastGood(member, values) });
-      isActive = false;
+      endsOld = false;
     }
     const { role, signoffs } = member;
     const grant = await desk.admit(root, { key, name }, { role, signoffs });
@@ -56,32 +55,20 @@ async function saveScreen({ root, desk }, member, values) {
     prefer(IS_RESTORED, false);
     go("today", t(keepsOld ? "recover.keep.text" : "recover.done"));
   }
-  const files = section("create.files.list", card);
-  const body = form({ send }, files, acts(submit("recover.do")));
-  return sheet(keepsOld ? "recover.keep" : "recover.save", {}, body);
-}
-
-/** @type {(keeper: Keeper, member: Json) => Promise<HTMLElement>} */
-async function keyScreen(keeper, member) {
   const body = form(
-    {
-      values: { name: member.name },
-      send: async (values) =>
-        showStep(await saveScreen(keeper, member, values)),
-    },
+    { send, values: { name: member.name } },
     input("name", "key.name", FIRST),
-    !preferred(IS_RESTORED) && (await endingFields(keeper.desk, member)).box,
-    passphraseFields(),
-    acts(submit("form.next")),
+    endsOld && (await endingFields(desk, member)).box,
+    acts(submit("recover.do")),
   );
-  return sheet("recover.key", {}, body);
+  return sheet(keepsOld ? "recover.keep" : "recover.key", {}, body);
 }
 
 /** @param {Keeper} keeper */
 async function whoScreen(keeper) {
   const { team } = await keeper.desk.overview();
   const members = membersOf(team).filter(({ isActive }) => isActive);
-  const newcomer = { role: "editor", signoffs: team.signoffs ?? 0, grants: [] };
+  const newcomer = { role: "editor", signoffs: signoffsFor(team, "editor") };
   /** @param {Json} values */
   const send = async ({ who }) =>
     showStep(await keyScreen(keeper, members[who] ?? newcomer));
@@ -95,9 +82,10 @@ async function whoScreen(keeper) {
 
 export async function lostLaptopScreen() {
   const { teams } = await node.hello();
+  const spare = quietButton("file.spare", exportSpare);
   if (teams.length === 0) {
     const restore = link("welcome.restore", "#restore");
-    return sheet("recover.empty", {}, acts(restore));
+    return sheet("recover.empty", {}, acts(restore, spare));
   }
 
   /** @param {Json} values */
@@ -113,5 +101,6 @@ export async function lostLaptopScreen() {
     {},
     section("recover.ask", list("way", steps)),
     section("recover.self", body),
+    acts(spare),
   );
 }

@@ -5,7 +5,9 @@
 import { isSealed, openKey } from "../keys/file.js";
 import { signerOf } from "../keys/key.js";
 import { keep, kept } from "../keys/store.js";
-import { FIRST, input, link, password, submit } from "../page/controls.js";
+import {
+  FIRST, download, input, link, password, submit,
+} from "../page/controls.js";
 import { acts, h, isAddress, list, said } from "../page/dom.js";
 import { form } from "../page/form.js";
 import { sheet } from "../page/frame.js";
@@ -30,8 +32,9 @@ export async function goneScreen(room) {
   const recovery = await kept("recovery");
   const href = isAddress(room) ? deskAt(room, identity?.grant) : "";
   const files = [
-    identity?.file && keyCard(identity.name, identity.file),
-    recovery && fileCard("gone.recovery", "desk.recovery", recovery),
+    keyCard(identity),
+    recovery &&
+      fileCard("gone.recovery", () => download("desk.recovery", recovery)),
   ];
   return sheet(
     "gone",
@@ -69,7 +72,8 @@ export function movedScreen() {
     const grants = await node.grantsOf(key.publicKey);
     const own = grants.filter((grant) => !grant.is_root);
     const before = location.hash.split("=")[1];
-    const grant = (own.find((one) => one.grant === before) ?? own[0])?.grant;
+    const grant =
+      (own.find((one) => one.grant === before) ?? own.at(-1))?.grant;
     if (!grant) throw problem(grants[0] ? "root-key" : "no-member", "file");
     const desk = await node.login(signerOf(key), grant);
     const name = (await desk.overview()).me.name ?? t("member");

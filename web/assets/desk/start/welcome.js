@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The screens of a browser that has no member's key.
-import { kept } from "../keys/store.js";
+import { checkStorage, kept } from "../keys/store.js";
 import { link } from "../page/controls.js";
 import { h, list } from "../page/dom.js";
 import { sheet } from "../page/frame.js";
@@ -32,6 +32,7 @@ const way = (name) => [
 
 /** @param {string} route */
 export async function startScreen(route) {
+  await checkStorage();
   const identity = await kept("identity");
   if (identity?.ticket) return waitingScreen(identity);
   if (Object.hasOwn(SCREENS, route)) return SCREENS[route]();

@@ -8,6 +8,7 @@ import { acts, columns, h, list, said } from "../page/dom.js";
 import { unsent, unsentNames } from "../page/local.js";
 import { showCount, watch, whenReady } from "../page/stage.js";
 import { say, section, t, when } from "../page/words.js";
+import { inviteButton } from "../people/admit.js";
 import { deletionReminder, subfolderNotice } from "../people/key-risks.js";
 import { moveNotice } from "../people/moving.js";
 import { nodeNotice } from "../people/settings.js";
@@ -88,13 +89,14 @@ function takenRow(name) {
   return h("a", { href }, said(excerpt(words)));
 }
 
-/** @param {Json} overview */
-function rail(overview) {
+/** @param {import("../session.js").Session} session */
+function rail(session) {
+  const { overview } = session;
   const isAlone = membersOf(overview.team).length === 1;
   const taken = unsentNames()
     .filter((name) => /^taken\/(?!claim1)[^/]+$/.test(name));
   return [
-    section("today.desk", isAlone && acts(link("today.alone", "#people"))),
+    section("today.desk", isAlone && inviteButton(session)),
     section("today.taken", list("rows", taken.map(takenRow))),
   ];
 }
@@ -129,15 +131,15 @@ export async function todayScreen(session) {
       !overview.holds && h("p", "notice", t("today.public")),
     ]),
     part(work),
-    part(rail),
+    part((overview) => rail({ desk, overview })),
   ]);
+  const reminder = await deletionReminder(session);
   return [
     h("div", "today-top", top),
     subfolderNotice(),
-    await deletionReminder(),
     guide("take-in"),
     h("h1", { "data-title": t("today") }, t("today.title")),
     intake(desk),
-    columns([proposals(session), main], side),
+    columns([proposals(session), main], [side, reminder]),
   ];
 }

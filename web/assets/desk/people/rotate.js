@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// What the emergency code is for: it opens the spare key, which then replaces
+// the root key. The new file is saved before anything is signed.
+import { signerOf } from "../keys/key.js";
+import { makeNextRoot, spareFileIn } from "../keys/root-key.js";
+import { keep } from "../keys/store.js";
+import {
+  FIRST, download, folded, input, select,
+} from "../page/controls.js";
+import { ask } from "../page/dialog.js";
+import { problem, t } from "../page/words.js";
+import { node } from "../session.js";
+import { chosenFile, rootFields } from "./keyforms.js";
+import { lastGoodOptions } from "./last-good.js";
+import { ensureRecovery, recoveryCard } from "./recovery.js";
+
+/** @typedef {import("../page/dom.js").Json} Json */
+/** @typedef {import("../session.js").Session} Session */
+/** @typedef {Awaited<ReturnType<typeof makeNextRoot>>} NextRoot */
+
+/** @type {(session: Session, next: NextRoot, last: string[]) => unknown} */
+function saveAndRotate({ desk, overview: { team, me } }, next, last) {
+  const today = new Date().toISOString().slice(0, "YYYY-MM-DD".length);
+  const card = recoveryCard(`${team.name} ${today}`, next.recovery);
+  const spare = signerOf(next.key);
+  /** @param {Json} values */
+  async function send(values) {
+    card.check(values);
+    const grant = await desk.rotate(spare, { nextRootKey: next.nextKey, last });
+    await keep("recovery", next.recovery.file);
+    // The member's own grant may have fallen with what a thief signed.
+    const root = await node.login(spare, grant);
+    await root.note("keepers", team.id, { names: [me.name ?? t("member")] });
+  }
+  return ask("rotate.save", { send }, card.view);
+}
+
+/** @param {Session} session */
+export async function replaceCodes(session) {
+  if (!(await ensureRecovery(session))) return;
+  const { desk } = session;
+  const { team, me } = await desk.overview();
+  const { grant } = team.grants.find(
+    (/** @type {Json} */ one) => one.is_root && one.key === team.root_key,
+  );
+  /** @type {NextRoot | undefined} */
+  let next;
+  let last = "";
+  /** @param {Json} values */
+  async function send(values) {
+    const file = await chosenFile(values);
+    next = await makeNextRoot(file, values.code, team.name, me.name);
+    last = values.last;
+    if (!(await desk.isSpare(next.key.publicKey))) {
+      throw problem("other-desk", "recovery");
+    }
+  }
+  const options = await lastGoodOptions(desk, grant);
+  const isOpen = await ask(
+    "rotate",
+    { send },
+    await rootFields("recovery.emergency"),
+    folded("rotate.misused", select("last", "rotate.last", options)),
+  );
+  if (isOpen && next) await saveAndRotate(session, next, last.split(" "));
+}
+
+/** Needs no member, since a thief of the root key may have removed them all. */
+export function exportSpare() {
+  /** @param {Json} values */
+  const send = async (values) =>
+    download("desk.spare.key", spareFileIn(await chosenFile(values)));
+  const file = input("recovery", "root.file", { type: "file", ...FIRST });
+  return ask("file.spare", { send }, file);
+}
