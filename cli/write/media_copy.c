@@ -6,6 +6,7 @@
 #include "formats/image/container.h"
 #include "formats/media/convert.h"
 #include "formats/media/ffmpeg.h"
+#include "protocol/check.h"
 #include "protocol/reading/ascii.h"
 #include "store/captures/file.h"
 #include "web/desk/transfers.h"
@@ -186,6 +187,7 @@ enum cli_exit cli_media_copy(const struct cli_place_file *file,
     if (facts.is_plain || !is_shown) {
         return CLI_DONE;
     }
+    ASSAY_CHECK(copy != NULL);
     const enum assay_err err = make_copy(file, place, copy);
 
     if (err != ASSAY_OK) {

@@ -2,6 +2,7 @@
 """What readers and partners get of a phone's files, at the command line."""
 
 import json
+import shutil
 import subprocess
 
 from driver import check, main, new_desk, new_ledger, same
@@ -88,6 +89,13 @@ def a_public_voice_note_is_converted_with_a_warning(folder, _):
     _, whole, _, said = show(desk, original, "--show", "player", env={"PATH": str(folder)})
     same((whole["media_type"], whole["sha256"]), ("audio/mp4", hash_of(path)))
     check("the package ffmpeg" in said, said)
+    # A converter that fails has written nothing but its own output.
+    (desk.folder / "ffprobe").symlink_to(shutil.which("ffprobe"))
+    desk.write("ffmpeg", f"#!/bin/sh\necho >>/dev/stdin\necho >>{path}\nexit 1\n", 0o755)
+    done = desk.attempt("claim", "add", "--text", "It hums.", "--capture", original,
+                        "--show", "player", env={"PATH": str(folder)})
+    check(done.returncode != 0 and "no copy without it" in done.stderr, done.stderr)
+    same({hash_of(path), hash_of(desk.saved_file(whole["sha256"]))}, {whole["sha256"]})
 
 
 def only_a_plain_file_is_named_itself(folder, _):
