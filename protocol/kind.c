@@ -113,6 +113,10 @@ static const struct assay_kind_row rows[] = {
                          .text = "note",
                          .about_one = ON,
                          .about_any = SUPERSEDES},
+    [ASSAY_KIND_SITE] = {.name = "site",
+                         .text = "note",
+                         .about_one = ON,
+                         .about_any = SUPERSEDES},
 };
 
 struct relation_word {
@@ -244,5 +248,5 @@ bool assay_kind_is_root(uint64_t kind)
 
 bool assay_kind_is_decision(uint64_t kind)
 {
-    return kind >= ASSAY_KIND_TAKEDOWN && kind <= ASSAY_KIND_MOVE;
+    return kind >= ASSAY_KIND_TAKEDOWN && kind <= ASSAY_KIND_SITE;
 }

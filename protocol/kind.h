@@ -42,7 +42,8 @@ enum assay_kind {
     /* A desk's decisions. */
     ASSAY_KIND_TAKEDOWN = 32,
     ASSAY_KIND_SEPARATION = 33,
-    ASSAY_KIND_MOVE = 34
+    ASSAY_KIND_MOVE = 34,
+    ASSAY_KIND_SITE = 35
 };
 
 /* How a record speaks about another one. */
@@ -97,7 +98,7 @@ bool assay_kind_is_authority(uint64_t kind);
  * rotate. */
 bool assay_kind_is_root(uint64_t kind);
 
-/* Whether the kind is a takedown, a separation or a move. */
+/* Whether the kind is a takedown, a separation, a move or a site. */
 bool assay_kind_is_decision(uint64_t kind);
 
 #ifdef __cplusplus

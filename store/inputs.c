@@ -71,7 +71,7 @@ bool store_kind_is_about_authors(uint64_t kind)
 {
     return assay_kind_is_authority(kind) || kind == ASSAY_KIND_DESK ||
            kind == ASSAY_KIND_BYLINE || kind == ASSAY_KIND_SEPARATION ||
-           kind == ASSAY_KIND_MOVE;
+           kind == ASSAY_KIND_MOVE || kind == ASSAY_KIND_SITE;
 }
 
 int store_inputs_compare(const void *left, const void *right)

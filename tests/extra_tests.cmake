@@ -85,6 +85,7 @@ set(ASSAY_EXTRA_TESTS
   desk_moving
   desk_notices
   desk_own_nodes
+  desk_people
   desk_saving
   desk_takedowns
   desk_work

@@ -7,6 +7,7 @@
 #include "../terminal/term.h"
 #include "../write/team.h"
 #include "store/teams/grants.h"
+#include "store/teams/site.h"
 #include "store/view_rules.h"
 #include "system/array.h"
 #include "web/json/team.h"
@@ -15,6 +16,7 @@
 struct portrait {
     struct assay_id team;
     struct assay_profile profile;
+    struct store_site site;
     const struct assay_authority *root; /* The one in force. */
     size_t rotation_count;
     const char *counts_as; /* "own", "trusted" or "other". */
@@ -106,7 +108,7 @@ static void put_portrait(struct cli_term *term, const struct portrait *portrait)
     put_field(term, "page", profile->url);
     put_field(term, "contact", profile->contact);
     put_lists(term, profile);
-    put_site(term, &profile->site);
+    put_site(term, &portrait->site.look);
     if (profile->has_hold) {
         cli_put(term, CLI_PLAIN,
                 profile->holds
@@ -216,6 +218,9 @@ static enum cli_exit paint(struct cli_context *context, struct store_view *view,
         return code;
     }
     err = store_team_profile(view, &portrait->team, &portrait->profile);
+    if (err == ASSAY_OK) {
+        err = store_team_site(view, &portrait->team, &portrait->site);
+    }
     if (err == ASSAY_OK) {
         err = store_team_grants_root(view, &portrait->team, &portrait->root,
                                      &portrait->rotation_count);

@@ -2,6 +2,7 @@
 #include "site.h"
 
 #include "../report.h"
+#include "store/teams/site.h"
 #include "system/files.h"
 #include "team.h"
 
@@ -100,21 +101,21 @@ enum cli_exit cli_site_draft(struct cli_context *context,
                              const struct assay_id *team,
                              struct cli_builder *draft_out)
 {
-    struct assay_profile now = {0};
+    struct store_site now = {0};
     struct assay_buffer logo = {0};
     struct store_view *view = NULL;
     enum cli_exit code = cli_builder_view(context, &view);
 
     if (code == CLI_DONE) {
-        const enum assay_err err = store_team_profile(view, team, &now);
+        const enum assay_err err = store_team_site(view, team, &now);
 
         code = err == ASSAY_OK
-                   ? take_options(args, &logo, &now.site)
+                   ? take_options(args, &logo, &now.look)
                    : cli_report_err("the team's profile", err, NULL);
     }
     if (code == CLI_DONE) {
         const struct assay_profile profile = {.has_site = true,
-                                              .site = now.site};
+                                              .site = now.look};
 
         code = cli_team_draft(&profile, ASSAY_KIND_PROFILE, draft_out);
     }

@@ -168,6 +168,7 @@ enum assay_err assay_profile_find_at(const struct assay_log_view *view,
     }
     then_out->profile = search.profile;
     then_out->url_from = search.origins.url.id;
+    then_out->site_from = search.origins.site.id;
     for (size_t i = 0; i <= ASSAY_RATING_COUNT; i++) {
         then_out->word_from[i] = search.origins.words[i].id;
     }

@@ -49,7 +49,6 @@ await step("a keeper sets the name, colour and logo", async () => {
   await ann.fill({
     "site.name": "Harbor Facts",
     "site.colour": "#ffd400",
-    "root.code": harbor.codes[0],
   });
   await chooseLogo(LOGO.slice(0, 90));
   await ann.press("site.do");
@@ -69,7 +68,6 @@ await step("a keeper sets the name, colour and logo", async () => {
 
 await step("a keeper removes the logo and keeps the rest", async () => {
   await ann.press("site", "site.logo.remove");
-  await ann.fill({ "root.code": harbor.codes[0] });
   await ann.confirm("site");
   await page.reload();
   assert.equal(await page.innerText(".room strong"), "Harbor Facts");

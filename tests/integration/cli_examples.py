@@ -350,7 +350,7 @@ NOT_SEEN |= {"body of note", "body of draft"}
 # Only after the import of an archive: tests/search/finding.py.
 NOT_SEEN |= {"found check"}
 # After a restore or a move: tests/alliance/restores.js.
-NOT_SEEN |= {"body of separation", "body of move", "node not asked"}
+NOT_SEEN |= {"body of separation", "body of move", "body of site", "node not asked"}
 # With an alliance, which only a browser keeps: tests/alliance/roster.js.
 NOT_SEEN |= {"body of roster", "assay-link/1", "linked desk", "assay-partners/1",
              "desk with partners", "partner", "alliance", "request of a desk",

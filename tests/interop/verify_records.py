@@ -45,6 +45,7 @@ KINDS = {
     20: "endorse", 21: "link", 22: "challenge", 23: "carry", 24: "retract",
     25: "publish", 26: "schedule", 27: "desk", 28: "byline", 29: "import",
     30: "note", 31: "draft", 32: "takedown", 33: "separation", 34: "move",
+    35: "site",
 }
 RELATIONS = {
     1: "on", 2: "capture", 3: "cites", 4: "supersedes", 5: "erases",
@@ -439,7 +440,7 @@ class Author:
     def about(self, kind, captures):
         on = self.bytes(32)
         about = [[2, capture] for capture in captures]
-        if kind in (6, 7, 18, 19, 20, 21, 22, 23, 24, *range(26, 35)):
+        if kind in (6, 7, 18, 19, 20, 21, 22, 23, 24, *range(26, 36)):
             about.append([1, on])
         if kind in (19, 22):
             about += [[3, each] for each in self.ids(5)]

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "site.h"
 
-#include "store/teams/profile.h"
+#include "store/teams/site.h"
 
 #include <sodium.h>
 #include <stdio.h>
@@ -12,10 +12,10 @@ enum assay_err web_desk_site(struct web_desk_call *call)
 {
     char logo[sodium_base64_ENCODED_LEN(ASSAY_LOGO_MAX, BASE64)];
     char colour[sizeof("#ffffffff")];
-    struct assay_profile profile;
-    const struct assay_site *site = &profile.site;
+    struct store_site now;
+    const struct assay_site *site = &now.look;
     const enum assay_err err =
-        store_team_profile(call->view, &call->me.team, &profile);
+        store_team_site(call->view, &call->me.team, &now);
 
     if (err != ASSAY_OK) {
         return err;
@@ -31,5 +31,14 @@ enum assay_err web_desk_site(struct web_desk_call *call)
                            : sodium_bin2base64(logo, sizeof(logo),
                                                site->logo.data, site->logo.len,
                                                BASE64)));
+    json_t *from = web_desk_list(call, call->out, "from");
+
+    for (size_t i = 0; i < now.from_count; i++) {
+        json_t *entry = fmt_doc_object(&call->doc);
+
+        fmt_doc_put_id(&call->doc, entry, "id", ASSAY_ID_RECORD,
+                       now.from[i].hash);
+        fmt_doc_add(&call->doc, from, entry);
+    }
     return ASSAY_OK;
 }

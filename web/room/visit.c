@@ -5,7 +5,7 @@
 #include "store/refs.h"
 #include "store/teams/counted.h"
 #include "store/teams/own_teams_cache.h"
-#include "store/teams/profile.h"
+#include "store/teams/site.h"
 
 #include <stdlib.h>
 
@@ -118,7 +118,7 @@ static enum assay_err find_owner(struct web_visit *visit,
 
 const struct assay_site *web_visit_site(struct web_visit *visit)
 {
-    struct assay_profile profile;
+    struct store_site site;
     struct assay_id team;
 
     if (visit->has_site) {
@@ -134,9 +134,9 @@ const struct assay_site *web_visit_site(struct web_visit *visit)
             &visit->today);
     }
     if (err == ASSAY_OK && web_visit_shows_team(visit, &team) &&
-        store_team_profile(visit->today != NULL ? visit->today : visit->view,
-                           &team, &profile) == ASSAY_OK) {
-        visit->site = profile.site;
+        store_team_site(visit->today != NULL ? visit->today : visit->view,
+                        &team, &site) == ASSAY_OK) {
+        visit->site = site.look;
     }
     return &visit->site;
 }

@@ -13,7 +13,7 @@ static const char *const kinds[] = {
     [24] = "retract",    [25] = "publish",   [26] = "schedule",
     [27] = "desk",       [28] = "byline",    [29] = "import",
     [30] = "note",       [31] = "draft",     [32] = "takedown",
-    [33] = "separation", [34] = "move",
+    [33] = "separation", [34] = "move",      [35] = "site",
 };
 
 static const struct {
@@ -81,7 +81,7 @@ static void every_row_is_whole(void **state)
         assert_int_equal(row->about_one & row->about_any, 0);
         /* Records on who may read what are no part of the evidence. */
         if (!assay_kind_is_authority(kind) &&
-            (kind < ASSAY_KIND_PUBLISH || kind > ASSAY_KIND_MOVE)) {
+            (kind < ASSAY_KIND_PUBLISH || kind > ASSAY_KIND_SITE)) {
             assert_int_equal(row->replies_to != 0, is_on);
         }
         assert_true(row->challenge_word == NULL || is_on);
@@ -120,7 +120,7 @@ static void every_relation_has_its_word_and_its_number(void **state)
 /* Old nodes keep what newer ones say, under this word. */
 static void other_numbers_are_called_unknown(void **state)
 {
-    static const uint64_t numbers[] = {0, 35, 63, 99, 1ULL << 32, UINT64_MAX};
+    static const uint64_t numbers[] = {0, 36, 63, 99, 1ULL << 32, UINT64_MAX};
     (void)state;
 
     assert_string_equal(assay_kind_name(15), "unknown");

@@ -151,6 +151,7 @@ const FORMS = {
   takedown: [NOTE, [on]],
   separation: [NOTE, [on]],
   move: [NOTE, [on], [supersedes]],
+  site: [NOTE, [on], [supersedes]],
 };
 
 /**

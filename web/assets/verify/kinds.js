@@ -29,6 +29,7 @@ export const KIND = {
   takedown: 32,
   separation: 33,
   move: 34,
+  site: 35,
 };
 
 export const RELATION = {

@@ -20,6 +20,7 @@ import { approve, judge, publish } from "./publishing.js";
 import { place } from "./quotes.js";
 import { regrant } from "./regrant.js";
 import { keyOf } from "./seal.js";
+import { changeSite, siteOf } from "./site.js";
 import { showAgain, takeDown } from "./takedowns.js";
 import { asRoot, found, isSpare, revoke, rotate } from "./team.js";
 import { acceptLoss } from "./turns.js";
@@ -65,8 +66,7 @@ const reading = (member) => ({
   captureBytes: captures.captureBytes.bind(null, member),
   drawnPicture: captures.drawnPicture.bind(null, member),
   mediaFacts: captures.mediaFacts.bind(null, member),
-  /** @type {() => Promise<drafts.Site>} */
-  site: () => member.call("site"),
+  site: siteOf.bind(null, member),
   /** @param {string} id */
   claimReview: async (id) => (await member.call("markup", { id })).markup,
 });
@@ -155,6 +155,7 @@ const managing = (member) => ({
    */
   regrant: async (root, key, terms) =>
     regrant(await asRoot(member, root), key, terms),
+  changeSite: changeSite.bind(null, member),
   isSpare: isSpare.bind(null, member),
   rotate: rotate.bind(null, member),
   /** @type {(root: Signer, said: drafts.Profile) => Promise<string>} */

@@ -14,7 +14,7 @@ import { chain } from "./views.js";
 /** @import { Member } from "./member.js" */
 
 const SHOWN_AGAIN = "Shown again.";
-const DECISIONS = ["takedown", "separation", "move"];
+const DECISIONS = ["takedown", "separation", "move", "site"];
 
 /** @param {Member} member */
 const checkEditor = ({ me }) =>

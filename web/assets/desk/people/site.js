@@ -3,13 +3,12 @@
 // The name, colour and logo of the desk's reading room.
 import { toBase64 } from "../../verify/bytes.js";
 import { button, checkbox, input, link } from "../page/controls.js";
+import { ask } from "../page/dialog.js";
 import { acts, h } from "../page/dom.js";
 import { problem, say, section, t } from "../page/words.js";
 import { roomAddress } from "../show/share.js";
-import { askKeeper } from "./root.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
-/** @typedef {import("./root.js").Root} Root */
 /** @typedef {import("../session.js").Session} Session */
 
 // records.md, 6.1.
@@ -99,10 +98,10 @@ function colourFields() {
 /** @param {Session} session */
 async function editSite(session) {
   const now = await session.desk.site();
-  /** @type {(root: Root, values: Json) => Promise<void>} */
-  const send = async (root, { name, colour, hasColour, logo, dropsLogo }) => {
+  /** @type {(values: Json) => Promise<void>} */
+  const send = async ({ name, colour, hasColour, logo, dropsLogo }) => {
     const kept = dropsLogo ? null : now.logo;
-    await session.desk.setSite(root.signer, {
+    await session.desk.changeSite({
       name,
       colour: hasColour ? colour : null,
       logo: logo ? await drawLogo(logo) : kept,
@@ -113,8 +112,7 @@ async function editSite(session) {
     colour: now.colour ?? USUAL_COLOUR,
     hasColour: !!now.colour,
   };
-  return askKeeper(
-    session,
+  return ask(
     "site",
     { send, values },
     input("name", "site.name", { "data-start": true }),
@@ -129,7 +127,8 @@ export const siteSection = (session) =>
     "settings.site",
     say("settings.site.text"),
     acts(
-      button("site", () => editSite(session)),
+      session.overview.me.role === "editor" &&
+        button("site", () => editSite(session)),
       link("site.see", roomAddress(session.overview).href, {
         target: "_blank",
       }),
