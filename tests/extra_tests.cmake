@@ -64,6 +64,7 @@ set(ASSAY_EXTRA_TESTS
   browser_thread_pages
   browser_verify
   browser_verify_texts
+  browser_webkit
   building
   chain_pages
   check

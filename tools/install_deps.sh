@@ -30,7 +30,8 @@ test="binutils chromium chromium-headless-shell chromium-sandbox
     util-linux"
 extra="clang clang-tidy debootstrap dpkg-dev file firefox-esr g++ python3-googleapi
     git graphviz haproxy make mariadb-server-core php-cli php-mysql php-xml systemd
-    systemd-container tesseract-ocr tesseract-ocr-ara tesseract-ocr-deu wget zsh"
+    systemd-container tesseract-ocr tesseract-ocr-ara tesseract-ocr-deu
+    webkit2gtk-driver wget xvfb zsh"
 lint="git clang clang-format clang-tidy libclang-rt-dev llvm python3
     python3-pyflakes shellcheck wrk"
 packaging="binutils ccache debootstrap dpkg-dev file git iproute2 lintian openssl

@@ -19,5 +19,7 @@ assay_script_test(NAME browser_desk_full LABELS slow TIMEOUT 1500
   COMMAND sh run.sh desk_test.js --full)
 assay_script_test(NAME browser_desk_firefox LABELS slow TIMEOUT 900
   COMMAND sh in_firefox.sh desk_test.js)
+assay_script_test(NAME browser_webkit LABELS slow
+  COMMAND python3 -B ../integration/island.py node webkit.js)
 set_tests_properties(browser_desk_full browser_desk_firefox
   PROPERTIES PROCESSORS 2)

@@ -63,7 +63,7 @@ await check("wider terms end no grant, and each device has its successor", async
   assert.deepEqual(devicesOf(overview, ben.key).map((it) => it.grant), latest);
   const promoted = await logIn(node, { signer: ben.signer, grant: latest[0] });
   await promoted.chain(claim);
-  await refuses("own-verdict", promoted.approve(verdict));
+  await refuses("forbidden", promoted.approve(verdict));
 });
 
 await check("narrower terms end the grant, but keep drafts, schedules and nodes", async () => {

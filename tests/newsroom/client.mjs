@@ -55,6 +55,10 @@ async function forge({ signer, grant }, { log, heads, records }) {
   for (const [kind, body, names] of records) {
     const about = names.flatMap(([relation, id]) =>
       drafts.naming(relation, id ?? batch.records[0].id));
+    for (const [key, value] of Object.entries(body)) {
+      if (value.constructor !== Object) continue;
+      body[key] = new Map(Object.entries(value).map(([at, it]) => [Number(at), it]));
+    }
     await batch.sign({ kind, body, about });
   }
   return batch.records;

@@ -23,10 +23,10 @@ GUARDS = {
         hide checker, erase archivist""",
     "only editors undo": f"""
         {TWO_CHECKS}, partner_judges 1, add, schedule editor desk, take_down editor desk, part,
-        {tries("show_again, cancel, part", "checker command", "checker raw", "checker altered",
+        {tries("show_again, cancel, part, name_site", "checker command", "checker raw", "checker altered",
                "neighbour raw", "removed altered", "operator")},
         hide editor node, show_again editor raw, unhide checker, take_down, unhide,
-        show_again editor desk, part editor desk, night""",
+        show_again editor desk, part editor desk, name_site editor raw, night""",
     "strangers change and read nothing": f"""
         {TWO_CHECKS}, add, judge editor 1, approve editor, revoke,
         {tries("approve 1, withdraw 10, take_down, reword, judge, join 10, pry 2",

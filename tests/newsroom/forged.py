@@ -3,7 +3,7 @@
 In about, None stands for the first record of the same write."""
 
 ON, SUPERSEDES, ERASES, RELEASES, REVIEWS, SAME_AS, REPLACES = 1, 4, 5, 9, 12, 16, 21
-DECISIONS = 32, 33
+DECISIONS = 32, 33, 35
 
 
 def claim(text):
@@ -53,6 +53,10 @@ def takedown(on):
 
 def separation(team):
     return 33, {}, [(ON, team)]
+
+
+def site(team, name, earlier):
+    return 35, {8: {1: name}}, [(ON, team), *((SUPERSEDES, id) for id in earlier)]
 
 
 def profile(name):

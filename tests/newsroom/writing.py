@@ -9,7 +9,7 @@ from newsroom import forged
 from newsroom.model import MEMBERS, RATINGS, Check, Verdict
 from newsroom.pictures import make_video
 from newsroom.turn import action, any_check
-from newsroom.world import DAY_S
+from newsroom.world import DAY_S, expect, has_command
 
 WRITERS = ("checker", "checker", *MEMBERS)
 NIGHTS_MAX = 6  # Erased text is kept aside for seven days.
@@ -297,3 +297,18 @@ def choose_word(turn):
     if turn.attempt(turn.who == "root", ["team", "profile", "--word", f"{rating}={word}"],
                     records=[forged.profile(turn.model.marker())]):
         turn.model.words[rating] = word
+
+
+@action(0.5)
+def name_site(turn):
+    """Only an editor's site record names the site. No command signs one."""
+    world = turn.world
+    if turn.who == "operator" or not has_command("takedown"):
+        return
+    records = world.office.records()
+    name = f"Site number {len(records)} of {turn.who}"
+    earlier = [id for id, each in records.items() if each["kind"] == "site"]
+    turn.way = "altered" if turn.way in ("node", "altered") else "raw"
+    is_done = turn.attempt(turn.is_editor, None, is_same=True,
+                           records=[forged.site(world.team, name, earlier)])
+    expect((name in world.server.get("list/")) == is_done, "the site has a wrong name", name)

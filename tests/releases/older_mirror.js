@@ -33,6 +33,16 @@ const shows = (claim, words, isShown, room = "") =>
     return (await answer.text()).includes(words) === isShown && answer.status !== 503;
   });
 
+await check("an editor's site record is kept, and changes nothing there", async () => {
+  const room = `desks/${dune.team}/`;
+  await dune.ann.setSite(dune.root, { name: "By the root" });
+  await dune.ann.changeSite({ name: "By an editor" });
+  const claim = await publish(dune, "The dune has moved.");
+  await shows(claim, "dune has moved", true, room);
+  await shows(claim, "By the root", true, room);
+  assert.match(await (await fetch(dune.link)).text(), /By an editor/);
+});
+
 await check("a takedown covers all wordings, until it is undone", async () => {
   const claim = run("claim", "add", "--text", "The lodger steals.");
   const [later] = run("claim", "correct", claim, "--text", "The lodger stole.", "--note", "A slip.").split("\n");
