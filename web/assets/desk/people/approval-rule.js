@@ -102,8 +102,27 @@ export async function applyRule(session, root, rule) {
   if (signoffs !== team.signoffs) await desk.profile(root.signer, { signoffs });
 }
 
-/** @param {string} news Shown when the screen has this browser's new grant. */
-export const reopen = (news) => go(location.hash.slice(1), news);
+/**
+ * Like askKeeper(), but then opens the screen anew, with this browser's new
+ * grant and the plan's news. The end of the old grant can close the dialog
+ * before the work is done.
+ * @param {Session} session
+ * @param {string} key
+ * @param {{send: (root: Root, values: Json) => unknown} & Json} plan
+ * @param {unknown[]} fields
+ */
+export async function askAndReopen(session, key, plan, ...fields) {
+  let outcome = Promise.resolve(false);
+  /** @type {typeof plan.send} */
+  function send(root, values) {
+    const work = Promise.resolve(plan.send(root, values));
+    outcome = work.then(() => true, () => false);
+    return work;
+  }
+  await askKeeper(session, key, { ...plan, send }, fields);
+  if (await outcome) go(location.hash.slice(1), plan.news);
+  return outcome;
+}
 
 /**
  * Gives whether the dialog was sent. The screen is then opened anew.
@@ -113,10 +132,8 @@ export async function changeApprovalRule(session) {
   const { team } = session.overview;
   /** @type {(root: Root, values: Json) => Promise<void>} */
   const send = (root, { rule }) => applyRule(session, root, rule);
-  const plan = { send, values: { rule: ruleOf(team) } };
-  const isSent = await askKeeper(session, "rule", plan, ruleField(team));
-  if (isSent) reopen(t("rule.saved"));
-  return isSent;
+  const plan = { send, values: { rule: ruleOf(team) }, news: t("rule.saved") };
+  return askAndReopen(session, "rule", plan, ruleField(team));
 }
 
 /**
@@ -134,7 +151,6 @@ export async function changeRole(session, { key, name }, role) {
   /** @param {Root} root */
   const send = (root) => regrantAll(session, root, [{ key, role, signoffs }]);
   const words = { name: name ?? t("member") };
-  if (await askKeeper(session, `make.${role}`, { send, words })) {
-    reopen(t("make.saved", words));
-  }
+  const news = t("make.saved", words);
+  await askAndReopen(session, `make.${role}`, { send, words, news });
 }

@@ -14,7 +14,7 @@ import { go, refresh, watch } from "../page/stage.js";
 import { say, section, t } from "../page/words.js";
 import { badge, ownWord } from "../show/finding.js";
 import { roomAddress } from "../show/share.js";
-import { applyRule, reopen, ruleField, ruleOf } from "./approval-rule.js";
+import { applyRule, askAndReopen, ruleField, ruleOf } from "./approval-rule.js";
 import { downloadSection } from "./download.js";
 import { deletionNotice } from "./key-risks.js";
 import { chosenFile, fileCard, keyCard } from "./keyforms.js";
@@ -30,23 +30,22 @@ import { siteSection } from "./site.js";
 /** @typedef {(root: import("./root.js").Root, values: Json) => unknown} Send */
 
 /** @param {Session} session */
-async function editProfile(session) {
+function editProfile(session) {
   const { team } = session.overview;
   /** @type {Send} */
   const send = async (root, { name, url, contact, rule }) => {
     await session.desk.profile(root.signer, { name, url, contact });
     await applyRule(session, root, rule);
   };
-  const isSent = await askKeeper(
+  return askAndReopen(
     session,
     "profile",
-    { send, values: { ...team, rule: ruleOf(team) } },
+    { send, values: { ...team, rule: ruleOf(team) }, news: t("profile.saved") },
     input("name", "create.desk", FIRST),
     input("url", "profile.url", { type: "url" }),
     input("contact", "profile.contact"),
     ruleField(team),
   );
-  if (isSent) reopen(t("profile.saved"));
 }
 
 /** @param {Session} session */
