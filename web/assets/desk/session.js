@@ -80,7 +80,7 @@ export function membersOf(team) {
     if (grant.state === "in-force") {
       const grants = [...(before?.grants ?? []), grant.grant];
       byKey.set(grant.key, { ...grant, grants, isActive: true });
-    } else if (!before) {
+    } else if (!before?.isActive) {
       byKey.set(grant.key, { ...grant, grants: [], isActive: false });
     }
   }

@@ -15,7 +15,9 @@ import { checkName, connectedHead, deskHead, linkOf, nameOf } from "./desks.js";
 /** @typedef {import("../people/root.js").Root} Root */
 /** @typedef {(root: Root, values: Json) => unknown} Send */
 
-/** @type {(session: Session, key: string, name?: string) => Promise<boolean>} */
+/**
+ * @type {(session: Session, key: string, name?: string) => Promise<boolean>}
+ */
 export async function nameAlliance(session, key, name) {
     if (!(await ensureRecovery(session))) return false;
     /** @type {Send} */

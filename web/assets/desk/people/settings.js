@@ -32,7 +32,7 @@ import { siteSection } from "./site.js";
 /** @param {Session} session */
 function editProfile(session) {
   const { team } = session.overview;
-  /** @type {Send} */
+  /** @type {(...given: Parameters<Send>) => Promise<void>} */
   const send = async (root, { name, url, contact, rule }) => {
     await session.desk.profile(root.signer, { name, url, contact });
     await applyRule(session, root, rule);
