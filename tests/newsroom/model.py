@@ -164,6 +164,9 @@ class Check:
         ratings = {each.rating for each in verdicts}
         if not verdicts:
             return words in self.headlines_without_verdict()
+        own = [each for each in verdicts if each.desk == "harbor"]
+        if len({each.rating for each in own}) == 1:
+            return words in {each.word for each in own}
         if len(desks) == 1:
             if len(ratings) == 1:
                 return words in {each.word for each in verdicts}

@@ -69,7 +69,7 @@ def check_previews(site):
         named = re.findall(r'og:image" content="[^"]*/claim/\w+/(.*?)"', text)
         expect(named == [file.name for file in folder.glob("preview-*")],
                "a preview picture is left over or missing", folder, named)
-        expect(bool(named) == bool(re.search(r"<h1.*?<q.*?</h1>", text)),
+        expect(bool(named) == bool(re.search(r'<h1.*?class="claim".*?</h1>', text)),
                "a preview picture does not go with its claim", folder)
         for name in named:
             finding = re.search(r'og:title" content="(.*?) – ', text)[1]

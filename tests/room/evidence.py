@@ -58,7 +58,7 @@ def the_checked_picture_never_goes_out_bare(folder, start):
     html = room.get(f"/claim/{claim}/")[1].decode()
     paths = re.findall(r'<img [^>]*src="[./]*(claim/[^"?]*)', html)
     check(len(paths) == 4, paths)
-    check("“\u2068A.\u2069”" in html, "the band's quote has no direction of its own")
+    check("Claim: \u2068A.\u2069" in html, "the band's quote has no direction of its own")
     for path in paths:
         status, body = room.get("/" + path)
         check(status == 200 and body == (room.site / path).read_bytes(), path)
@@ -247,7 +247,7 @@ def an_import_keeps_what_a_sheet_lacks(folder, start):
     file.write_text(room.run("export", "--csv").replace("A montage", "A collage"),
                     encoding="utf-8")
     room.by("cyd", "import", str(file), "--own")
-    check(">A collage</h4>" in room.get(f"/claim/{better}/")[1].decode(), "no headline")
+    check(">A collage</p>" in room.get(f"/claim/{better}/")[1].decode(), "no headline")
     file.write_text(room.run("export", "--csv").replace("A collage", "A fake")
                     .replace("old photos", "stills"), encoding="utf-8")
     room.by("cyd", "import", str(file), "--own")

@@ -57,7 +57,7 @@ def a_look_dresses_only_its_own_room(folder, start):
     other, _ = room.other_team("Inland", (
         "team", "profile", "--site-name", "Intruder", "--colour", "00ff00"))
     room.run("trust", "add", other)
-    check(meta(ask(room, "/").text, "site_name") == "Reading Room", "dressed")
+    check(meta(ask(room, "/").text, "site_name") == "Harbor", "dressed")
 
     for data, why in ((b"<svg><script>1</script></svg>", "not a whole PNG"),
                       (png(8, 8)[:-1], "not a whole PNG"),
@@ -143,7 +143,7 @@ def search_engines_get_the_rooms_own_checks(folder, start):
     room.run("trust", "add", other)
     home = f"http://{room.address}/"
     [review] = reviews_in(ask(room, f"/es/claim/{own}/").text)
-    check(review["url"] == f"{home}es/claim/{own}/", review)
+    check(review["url"] == f"{home}claim/{own}/", review)
     for path in f"{article}/", f"{theirs}/", f"{own}/?as_of=2999-01-01":
         check(not reviews_in(ask(room, "/claim/" + path).text), path)
 

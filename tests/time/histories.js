@@ -225,7 +225,7 @@ await check("black-outs keep the date, the feed's id and what others said", asyn
     await get("feed.atom");
     for (const id of originals) sign("retract", { 1: "Blacked out." }, { on: id, erases: id, editedFrom: id });
   }
-  const text = await shows(claim, "False – “█ █");
+  const text = await shows(claim, "False – Claim: █ █");
   await screenshot(page, "time-blacked-out");
   assert.match(text, /blacked out words in this check on 7 January[^]*repeated by one desk[^]*5 January 2024 ·[^]*Too short/);
   assert.doesNotMatch(text, /retracted|withdr[ae]w|corrected|reworded|Changed|Tim /);
@@ -250,7 +250,7 @@ await check("a verdict has the day of its approval, and is retracted without it"
   assert.ok(Date.parse(since) - Date.parse(record.time) >= 10 * DAY * 1000);
   harbor.run("retract", signoff, "--reason", "Too early.", "--as", "root");
   await shows(claim, "Verdict retracted");
-  assert.match(await get("feed.atom"), /Verdict retracted – “The well/);
+  assert.match(await get("feed.atom"), /Verdict retracted – Claim: The well/);
 });
 
 await check("the command's black-out of a corrected check passes", async () => {

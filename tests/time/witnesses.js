@@ -40,9 +40,10 @@ let fresh;
 
 await check("work from before the partnership is dated, and not suspected", async () => {
   assert.equal((await witnessed(harbor, before, BOTH)).dating, "older");
-  assert.match(await textOf(before), /Inland had this by .* UTC\.[^]*This is older work/);
-  assert.doesNotMatch(await textOf(before), /own statement/);
+  assert.match(await textOf(before), /This is older work/);
+  assert.doesNotMatch(await textOf(before), /own statement|had this/);
   assert.equal(await checkAt(page, pageOf(before)), "passed");
+  assert.match(await page.innerText("[data-step=witnesses]"), /Inland. had this by .* UTC\./);
 });
 
 await check("older work may take longer to arrive than a round of receipts", async () => {
@@ -103,7 +104,7 @@ await check("a backdated verdict is exposed", async () => {
     return (await page.waitForSelector(".check-result[data-outcome]")).getAttribute("data-outcome");
   };
   assert.equal(await lie(".verdicts .notice", (notice) => notice.remove()), "open");
-  assert.equal(await lie(".witness", (line) => (line.textContent = "Inland had this by 2017.")), "failed");
+  assert.equal(await lie(".verdicts .notice", (line) => (line.textContent = "Inland had this by 2017.")), "failed");
 });
 
 await check("an imported check has no remark", async () => {
@@ -173,7 +174,7 @@ await check("a witness with a wrong clock is named", async () => {
   assert.deepEqual([status, standing], [0, "single"]);
   assert.match(text, /! Slow dates this .* but its clock or the author's is wrong/);
   assert.equal(await checkAt(page, pageOf(made, lone)), "passed");
-  assert.match(await page.innerText(".verdicts"), /Fast dates this .* is wrong/);
+  assert.match(await page.innerText("[data-step=witnesses]"), /Fast. dates this .* is wrong/);
   await Promise.all([slow, fast, lone].map(({ node }) => node.stop()));
 });
 
@@ -196,10 +197,15 @@ await check("a mirror, a static site, a backup and a repair keep the witnesses",
     harbor.run("site", "site", "--url", "https://harbor.example/");
     return fs.readFileSync(join(scratch, `site/claim/${made.claim}/index.html`), "utf8");
   };
-  assert.doesNotMatch(written(), /Inland<\/bdi> had this/);
+  async function witnessesOnSite() {
+    written();
+    const proof = fs.readFileSync(join(scratch, `site/api/v1/claims/${made.claim}/proof`));
+    return names((await verified(proof)).of(made.verdict).witnesses);
+  }
+  assert.equal(await witnessesOnSite(), "Coast sound");
   await inland.start();
   await witnessed(harbor, made, BOTH);
-  assert.match(written(), /Inland<\/bdi> had this/);
+  assert.equal(await witnessesOnSite(), BOTH);
   assert.ok(written().includes(` ${inland.url.slice(0, -1)}`), "the page may ask its partners");
 
   harbor.run("backup", "--all", "kept");

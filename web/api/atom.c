@@ -5,6 +5,7 @@
 
 #include "../html/finding.h"
 #include "../html/look.h"
+#include "../html/verdict_walk.h"
 #include "../json/chain.h"
 #include "../room/search.h"
 #include "filters.h"
@@ -99,9 +100,12 @@ static void write_verdict(struct web_html *xml,
     assay_buffer_clear_for(&words, xml->out);
 }
 
-static void write_content(struct web_html *xml, const struct store_chain *whole,
+static void write_content(struct web_html *xml, struct web_visit *visit,
+                          const struct store_chain *whole,
                           const struct store_event *notice)
 {
+    struct web_verdict_walk walk = {.whole = whole,
+                                    .first = web_lead_of(visit, whole)};
     size_t count = 0;
 
     WEB_HTML(
@@ -113,30 +117,25 @@ static void write_content(struct web_html *xml, const struct store_chain *whole,
         WEB_HTML(xml, "</strong> {}</p>\n",
                  web_excerpt(notice->text, RATIONALE_LEN_MAX));
     }
-    for (size_t i = 0; i <= whole->joined_count; i++) {
-        const struct store_chain *chain = store_chain_at(whole, i);
-
-        for (size_t at = 0; !chain->is_outdated && at < chain->verdict_count;
-             at++) {
-            if (web_verdict_counts(&chain->verdicts[at]) &&
-                count++ < VERDICTS_MAX) {
-                write_verdict(xml, &chain->verdicts[at]);
-            }
+    while (count < VERDICTS_MAX && web_verdict_next(&walk)) {
+        if (!walk.chain->is_outdated && web_verdict_counts(walk.verdict)) {
+            write_verdict(xml, walk.verdict);
+            count++;
         }
     }
     WEB_HTML(xml, "</div></content>\n");
 }
 
-static void write_entry(struct web_html *xml, struct store_view *view,
+static void write_entry(struct web_html *xml, struct web_visit *visit,
                         const struct entry *entry)
 {
     const struct store_chain *chain = entry->chain;
     const struct store_event notice = store_history_notice(chain, NULL);
-    const uint64_t last_s = updated_s(view, chain);
+    const uint64_t last_s = updated_s(visit->view, chain);
     const uint64_t first_s = store_date_in_list(chain, entry->published_s);
 
     WEB_HTML(xml, "<entry>\n<title>");
-    web_finding_news(xml, chain);
+    web_finding_news(xml, visit, chain);
     WEB_HTML(
         xml,
         "</title>\n<id>assay:{}</id>\n<link type='text/html' "
@@ -149,7 +148,7 @@ static void write_entry(struct web_html *xml, struct store_view *view,
         WEB_HTML(xml, "<category term='{}'/>\n",
                  web_text(chain->claim.topics.items[i]));
     }
-    write_content(xml, chain, &notice);
+    write_content(xml, visit, chain, &notice);
     WEB_HTML(xml, "</entry>\n");
 }
 
@@ -311,7 +310,7 @@ static enum assay_err write_entries(struct web_call *call,
     }
     write_time(&xml, "updated", last_s);
     for (size_t i = 0; i < feed->count; i++) {
-        write_entry(&xml, call->visit->view, &feed->entries[i]);
+        write_entry(&xml, call->visit, &feed->entries[i]);
     }
     return web_call_bytes(call, "application/atom+xml; charset=utf-8",
                           assay_bytes_of("</feed>\n"));

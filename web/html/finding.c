@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "finding.h"
 
+#include "protocol/reading/ascii.h"
 #include "store/fact_check/wordings.h"
 
 /* More than any preview shows. */
@@ -41,12 +42,54 @@ static const char *how_contested(const struct web_finding *finding)
     return finding->summary.contradicts ? "contradictory" : "unsettled";
 }
 
-struct web_finding web_finding_of(const struct store_chain *chain)
+static struct web_finding led_by(const struct store_chain *whole,
+                                 const struct store_chain_verdict *lead)
 {
-    return web_finding_under(chain, chain);
+    const struct web_others others = web_lead_others(whole, lead);
+    struct web_finding finding = {.state = STORE_STATE_RATED,
+                                  .standing = ASSAY_STANDING_SINGLE,
+                                  .rating = lead->verdict.rating,
+                                  .word = lead->item.word,
+                                  .lead = lead};
+
+    if (others.count > 0 &&
+        web_lead_agreement(lead, others.list[0]) == WEB_DISAGREES) {
+        finding.dissent = others.list[0];
+    }
+    return finding;
 }
 
-struct web_finding web_finding_under(const struct store_chain *whole,
+static bool has_quotation_mark(struct assay_bytes text)
+{
+    static const char *const marks[] = {"\"", "“", "”", "„",
+                                        "«",  "»", "‘", "「"};
+
+    for (size_t i = 0; i < sizeof(marks) / sizeof(marks[0]); i++) {
+        if (assay_ascii_find(text, 0, marks[i]) < text.len) {
+            return true;
+        }
+    }
+    return text.data[0] == '\'';
+}
+
+static bool contains(struct assay_bytes text, struct assay_bytes words)
+{
+    for (size_t at = 0; at + words.len <= text.len; at++) {
+        if (memcmp(text.data + at, words.data, words.len) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+struct web_finding web_finding_of(struct web_visit *visit,
+                                  const struct store_chain *chain)
+{
+    return web_finding_under(visit, chain, chain);
+}
+
+struct web_finding web_finding_under(struct web_visit *visit,
+                                     const struct store_chain *whole,
                                      const struct store_chain *claim)
 {
     const struct assay_joint *joint = store_state_joint(whole);
@@ -55,7 +98,11 @@ struct web_finding web_finding_under(const struct store_chain *whole,
         .standing = joint->standing,
         .summary = assay_joint_summary(joint),
     };
+    const struct store_chain_verdict *lead = web_lead_of(visit, whole);
 
+    if (lead != NULL && finding.state == STORE_STATE_RATED) {
+        return led_by(whole, lead);
+    }
     for (size_t i = 0; i <= whole->joined_count; i++) {
         add_chain(&finding, store_chain_at(whole, i));
     }
@@ -94,6 +141,47 @@ void web_finding_words(struct web_html *html, const struct web_finding *finding)
     }
 }
 
+void web_finding_dissent(struct web_html *html,
+                         const struct web_finding *finding)
+{
+    struct assay_bytes name = finding->dissent->item.team_name;
+
+    if (name.len == 0) {
+        name =
+            web_message_find(&html->language, assay_bytes_of("team.unnamed"));
+    }
+    WEB_HTML(html, "{}", WEB_SAY("desk.disagrees", web_name(name)));
+}
+
+bool web_claim_needs_quotes(const struct assay_claim *claim)
+{
+    struct assay_bytes words = claim->text;
+
+    if (words.len > 0 && words.data[words.len - 1] == '.') {
+        words.len--;
+    }
+    for (size_t i = 0; words.len > 0 && i < claim->place_count; i++) {
+        const struct assay_place *place = &claim->places[i];
+
+        if (contains(place->exact, words) ||
+            contains(place->text_quote.exact, words)) {
+            return !has_quotation_mark(words);
+        }
+    }
+    return false;
+}
+
+static void write_claim(struct web_html *html, const struct assay_claim *claim,
+                        size_t len_max)
+{
+    const char *key = web_claim_needs_quotes(claim) ? "quoted" : "paraphrased";
+
+    WEB_HTML(html, "{}",
+             claim->text.len > 0
+                 ? WEB_SAY(key, web_excerpt(claim->text, len_max))
+                 : web_word("text.gone", NULL));
+}
+
 struct web_value web_finding_dispute(const struct store_chain *chain)
 {
     return web_word("claim",
@@ -121,34 +209,38 @@ void web_rating_badge(struct web_html *html, enum assay_rating rating,
     web_finding_badge(html, &one);
 }
 
-static void write_title(struct web_html *html, const struct store_chain *whole,
+static void write_title(struct web_html *html, struct web_visit *visit,
+                        const struct store_chain *whole,
                         const struct store_chain *chain)
 {
     struct web_html bare = *html;
-    struct web_finding finding = web_finding_under(whole, chain);
+    struct web_finding finding = web_finding_under(visit, whole, chain);
     bare.is_text_only = true;
     if (chain->as_of_s != STORE_NOW) {
         WEB_HTML(&bare, "{} ",
                  WEB_SAY("finding.as-of", web_day(chain->as_of_s)));
     }
     web_finding_words(&bare, &finding);
-    WEB_HTML(
-        &bare, " – {}",
-        chain->claim.text.len > 0
-            ? WEB_SAY("quoted", web_excerpt(chain->claim.text, TITLE_LEN_MAX))
-            : web_word("text.gone", NULL));
+    WEB_HTML(&bare, " – ");
+    write_claim(&bare, &chain->claim, TITLE_LEN_MAX);
+    if (finding.dissent != NULL) {
+        WEB_HTML(&bare, " – ");
+        web_finding_dissent(&bare, &finding);
+    }
 }
 
-void web_finding_title(struct web_html *html, const struct store_chain *chain)
+void web_finding_title(struct web_html *html, struct web_visit *visit,
+                       const struct store_chain *chain)
 {
-    write_title(html, chain, chain);
+    write_title(html, visit, chain, chain);
 }
 
-void web_finding_news(struct web_html *html, const struct store_chain *chain)
+void web_finding_news(struct web_html *html, struct web_visit *visit,
+                      const struct store_chain *chain)
 {
     const struct store_event notice = store_history_notice(chain, NULL);
 
-    write_title(html, chain, store_wordings_current(chain, chain));
+    write_title(html, visit, chain, store_wordings_current(chain, chain));
     if (notice.kind != STORE_EVENT_NONE) {
         WEB_HTML(html, " – ");
         web_event_words(html, &notice);

@@ -7,6 +7,7 @@
 #define ASSAY_WEB_HTML_FINDING_H
 
 #include "html.h"
+#include "lead.h"
 #include "store/fact_check/history.h"
 #include "store/fact_check/state.h"
 
@@ -17,13 +18,18 @@ struct web_finding {
     enum assay_rating rating; /* The first of those given; 0 without any. */
     enum assay_rating last_rating;
     struct assay_bytes word; /* A single desk's own word; may be none. */
+    /* If a verdict leads, the finding is its rating. Both may be NULL. */
+    const struct store_chain_verdict *lead;
+    const struct store_chain_verdict *dissent; /* The first that disagrees. */
 };
 
 /* Over the claim and those joined to it. Borrows from the chain's view. */
-struct web_finding web_finding_of(const struct store_chain *chain);
+struct web_finding web_finding_of(struct web_visit *visit,
+                                  const struct store_chain *chain);
 
 /* The same under the words of one of those claims. */
-struct web_finding web_finding_under(const struct store_chain *whole,
+struct web_finding web_finding_under(struct web_visit *visit,
+                                     const struct store_chain *whole,
                                      const struct store_chain *claim);
 
 /* Writes "3 desks: false", "False", "Desks differ", "Not checked yet". */
@@ -37,6 +43,14 @@ const char *web_finding_sign(const struct web_finding *finding);
 void web_finding_badge(struct web_html *html,
                        const struct web_finding *finding);
 
+/* Writes "Valley Facts disagrees". The finding must have a dissent. */
+void web_finding_dissent(struct web_html *html,
+                         const struct web_finding *finding);
+
+/* Whether a claim is shown in quotation marks: one of its places quotes these
+ * very words, and they bring no marks of their own. */
+bool web_claim_needs_quotes(const struct assay_claim *claim);
+
 /* A sentence that stands for the reasons of a contested claim. */
 struct web_value web_finding_dispute(const struct store_chain *chain);
 
@@ -46,11 +60,13 @@ void web_rating_badge(struct web_html *html, enum assay_rating rating,
 
 /* Writes the finding and then the claim, without elements: for titles, link
  * previews and feeds. A long claim is cut. */
-void web_finding_title(struct web_html *html, const struct store_chain *chain);
+void web_finding_title(struct web_html *html, struct web_visit *visit,
+                       const struct store_chain *chain);
 
 /* The same for a check as it is today: with the current wording, and with a
  * review or the last change. */
-void web_finding_news(struct web_html *html, const struct store_chain *chain);
+void web_finding_news(struct web_html *html, struct web_visit *visit,
+                      const struct store_chain *chain);
 
 /* The day of an event, in words. */
 struct web_value web_event_day(const struct store_event *event);

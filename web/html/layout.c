@@ -178,8 +178,8 @@ static void write_footer(struct web_page *page)
     WEB_HTML(&page->html, "</footer>\n");
 }
 
-static bool find_language(const struct web_room *room, struct assay_bytes tag,
-                          struct web_language *language_out)
+bool web_page_find_language(const struct web_room *room, struct assay_bytes tag,
+                            struct web_language *language_out)
 {
     for (size_t i = 0; web_languages_at(room->languages, i, language_out);
          i++) {
@@ -203,8 +203,9 @@ static struct web_language language_of_browser(const struct web_page *page)
         struct assay_bytes item = fmt_url_cut(&list, ",");
         struct assay_bytes tag = assay_ascii_trim(fmt_url_cut(&item, ";"));
 
-        if (find_language(page->room, tag, &language) ||
-            find_language(page->room, fmt_url_cut(&tag, "-"), &language)) {
+        if (web_page_find_language(page->room, tag, &language) ||
+            web_page_find_language(page->room, fmt_url_cut(&tag, "-"),
+                                   &language)) {
             return language;
         }
     }
@@ -293,7 +294,8 @@ void web_page_doctype(struct web_page *page)
     WEB_HTML(&page->html,
              "<!doctype html>\n<html lang='{}' dir='{language.direction}'>\n"
              "<head>\n<meta charset='utf-8'>\n"
-             "<meta name='viewport' content='width=device-width'>\n",
+             "<meta name='viewport' content='width=device-width'>\n"
+             "<meta name='format-detection' content='telephone=no'>\n",
              web_string(page->html.language.tag));
     /* A node sends the policy as a header. */
     if (page->room->is_static) {

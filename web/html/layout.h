@@ -68,4 +68,8 @@ const struct assay_site *web_page_site(const struct web_page *page);
 /* Writes "?name=value&...", or nothing for an empty query. */
 void web_html_query(struct web_html *html, struct web_pairs query);
 
+/* Whether the room has pages in the language with this tag. */
+bool web_page_find_language(const struct web_room *room, struct assay_bytes tag,
+                            struct web_language *language_out);
+
 #endif

@@ -65,7 +65,7 @@ static void plan_init(struct plan *plan, struct web_page *page,
     WEB_HTML(&plain, "{}", web_page_title(page));
     plan->card.site_name = assay_buffer_bytes(&plan->name);
     if (chain != NULL) {
-        const struct web_finding finding = web_finding_of(chain);
+        const struct web_finding finding = web_finding_of(page->visit, chain);
 
         plain.out = &plan->words;
         web_finding_words(&plain, &finding);

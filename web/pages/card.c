@@ -3,8 +3,8 @@
 
 #include "../html/finding.h"
 #include "../html/look.h"
+#include "../html/verdict_walk.h"
 #include "parts.h"
-#include "verdict_walk.h"
 
 /* With these, a card stays below 10 KB with its style and script. */
 #define CLAIM_LEN_MAX 300
@@ -57,10 +57,11 @@ static void write_check(struct web_page *page, const struct store_chain *chain)
 {
     struct web_html *html = &page->html;
     const struct store_event last = store_history_notice(chain, NULL);
-    struct web_verdict_walk walk = {.whole = chain};
+    struct web_verdict_walk walk = {.whole = chain,
+                                    .first = web_lead_of(page->visit, chain)};
     size_t count = 0;
     WEB_HTML(html, "<h1 dir='auto'>");
-    web_part_headline(page, chain, CLAIM_LEN_MAX);
+    web_part_title(page, chain, CLAIM_LEN_MAX);
     WEB_HTML(html, "</h1>\n<ul>");
     while (web_verdict_next_current(&walk)) {
         if (count++ < DESKS_MAX) {

@@ -2,7 +2,9 @@
 #include "claim.h"
 
 #include "../html/finding.h"
+#include "../html/verdict_walk.h"
 #include "../room/domain.h"
+#include "claim_header.h"
 #include "formats/input/reasons.h"
 #include "formats/text/display.h"
 #include "history.h"
@@ -17,12 +19,9 @@
 #include "taken_down.h"
 #include "thread.h"
 #include "tools.h"
-#include "verdict_walk.h"
 #include "verdicts.h"
 #include "witnesses.h"
 
-/* A longer claim is set in smaller type. */
-#define LARGE_LEN_MAX 130
 #define DESCRIPTION_LEN_MAX 280
 #define CONFIRMED_MAX 100
 
@@ -32,8 +31,9 @@ static void begin(struct web_page *page, const struct store_chain *chain)
     struct assay_buffer summary = {0};
     struct web_html plain = {
         .out = &title, .language = page->html.language, .is_unescaped = true};
-    struct web_verdict_walk walk = {.whole = chain};
-    web_finding_title(&plain, chain);
+    struct web_verdict_walk walk = {.whole = chain,
+                                    .first = web_lead_of(page->visit, chain)};
+    web_finding_title(&plain, page->visit, chain);
     struct web_head head = {
         .title = web_text(assay_buffer_bytes(&title)),
         .description = web_word(chain->has_rated_parts ? "claim.in-parts"
@@ -45,7 +45,8 @@ static void begin(struct web_page *page, const struct store_chain *chain)
             chain->as_of_s == STORE_NOW && chain->item.body == STORE_BODY_HELD,
         .is_unlisted = chain->as_of_s != STORE_NOW || chain->item.is_retracted,
     };
-    if (store_state_joint(chain)->standing == ASSAY_STANDING_CONTESTED) {
+    if (walk.first == NULL &&
+        store_state_joint(chain)->standing == ASSAY_STANDING_CONTESTED) {
         head.description = web_finding_dispute(chain);
     } else if (web_verdict_next_current(&walk)) {
         fmt_reasons_summary(&walk.verdict->verdict, &summary);
@@ -143,51 +144,6 @@ static void write_notices(struct web_page *page,
     web_taken_down_notice(page, &item->row->record);
 }
 
-static void write_topics(struct web_page *page,
-                         const struct assay_text_list *topics)
-{
-    WEB_HTML(&page->html, "<p class='kicker'><b>{card.title}</b>");
-    for (size_t i = 0; i < topics->count; i++) {
-        struct assay_bytes topic = topics->items[i];
-        if (page->room->is_static) {
-            WEB_HTML(&page->html, " {}", web_name(topic));
-        } else {
-            WEB_HTML(&page->html, " <a href='{~}search/?topic={}'>{}</a>",
-                     web_query(topic), web_name(topic));
-        }
-    }
-    WEB_HTML(&page->html, "</p>\n");
-}
-
-static void write_headline(struct web_page *page,
-                           const struct store_chain *chain)
-{
-    struct web_html *html = &page->html;
-    const struct assay_claim *claim = &chain->claim;
-    WEB_HTML(html, "<header>");
-    write_topics(page, &claim->topics);
-    WEB_HTML(html, "<h1 dir='auto' class='{}' data-standing='{}'>",
-             web_string(claim->text.len > LARGE_LEN_MAX ? "long" : ""),
-             web_string(assay_standing_name(chain->standing.standing)));
-    web_part_headline(page, chain, SIZE_MAX);
-    WEB_HTML(html, "</h1>\n<p class='said facts'>");
-    if (claim->speaker.len > 0) {
-        WEB_HTML(html, "<span>{claim.said-by} {}</span> ",
-                 web_name(claim->speaker));
-    }
-    if (claim->said.len > 0) {
-        WEB_HTML(html, "<span>{}</span> ", web_date(claim->said));
-    }
-    if (claim->place_count > 0) {
-        WEB_HTML(html, "<span><a href='#said'>{claim.where}</a></span> ");
-    }
-    if (chain->as_of_s == STORE_NOW) {
-        WEB_HTML(html, "<span class='tools'>"
-                       "<a href='#check'>{check.short}</a></span>");
-    }
-    WEB_HTML(html, "</p></header>\n");
-}
-
 /* Three verdicts fit across the page, two beside its rail. */
 static bool needs_full_width(const struct store_chain *chain)
 {
@@ -265,7 +221,7 @@ void web_claim_page(struct web_page *page, const struct store_chain *chain)
 void web_claim_write(struct web_page *page, const struct store_chain *chain)
 {
     write_notices(page, chain);
-    write_headline(page, chain);
+    web_claim_header_write(page, chain);
     if (needs_full_width(chain)) {
         web_verdicts_write(page, chain);
         WEB_HTML(&page->html, "<div class='columns'><div>\n");

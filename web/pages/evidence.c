@@ -2,6 +2,7 @@
 #include "evidence.h"
 
 #include "../html/finding.h"
+#include "../html/verdict_walk.h"
 #include "../problem.h"
 #include "../room/drawing.h"
 #include "formats/input/sniff.h"
@@ -13,7 +14,6 @@
 #include "store/inputs.h"
 #include "store/teams/mirrored.h"
 #include "system/program.h"
-#include "verdict_walk.h"
 
 #include <sodium.h>
 #include <stdio.h>
@@ -34,10 +34,15 @@ struct stamp {
 
 /* The desks, and the claim: a picture may state several things. The isolates
  * give the quote its own direction. */
-static void write_by(struct web_html *html, const struct store_chain *whole)
+static void write_by(struct web_html *html, const struct store_chain *whole,
+                     const struct store_chain_verdict *lead)
 {
-    const struct store_chain_verdict *verdicts[DESKS_MAX];
-    const size_t count = web_verdict_teams(whole, DESKS_MAX, verdicts);
+    const struct store_chain_verdict *verdicts[DESKS_MAX] = {lead};
+    const struct assay_claim *claim =
+        &store_wordings_current(whole, whole)->claim;
+    const struct web_value text = web_excerpt(claim->text, QUOTE_LEN_MAX);
+    const size_t count =
+        lead != NULL ? 1 : web_verdict_teams(whole, DESKS_MAX, verdicts);
 
     for (size_t i = 0; i < count; i++) {
         WEB_HTML(html, "{} · ", web_text(verdicts[i]->item.team_name));
@@ -45,15 +50,18 @@ static void write_by(struct web_html *html, const struct store_chain *whole)
     if (count == 0) {
         WEB_HTML(html, "{} · ", web_text(whole->item.team_name));
     }
-    WEB_HTML(html, "“\u2068{}\u2069”",
-             web_excerpt(store_wordings_current(whole, whole)->claim.text,
-                         QUOTE_LEN_MAX));
+    if (web_claim_needs_quotes(claim)) {
+        WEB_HTML(html, "“\u2068{}\u2069”", text);
+    } else {
+        WEB_HTML(html, "{}\u2068{}\u2069",
+                 WEB_SAY("paraphrased", web_string("")), text);
+    }
 }
 
 static struct stamp stamp_of(const struct web_page *page,
                              const struct store_chain *whole)
 {
-    const struct web_finding finding = web_finding_of(whole);
+    const struct web_finding finding = web_finding_of(page->visit, whole);
     struct stamp stamp = {.sign = web_finding_sign(&finding)};
     struct web_html plain = {.out = &stamp.words,
                              .language = page->html.language,
@@ -62,7 +70,7 @@ static struct stamp stamp_of(const struct web_page *page,
 
     web_finding_words(&plain, &finding);
     plain.out = &stamp.by;
-    write_by(&plain, whole);
+    write_by(&plain, whole, finding.lead);
     return stamp;
 }
 
@@ -89,7 +97,7 @@ static void write_stamped(struct web_page *page,
     assay_hasher_end(&hasher, hash);
     sodium_bin2hex(version, sizeof(version), hash, VERSION_LEN);
     WEB_HTML(&page->html, "?v={}' data-by='", web_string(version));
-    write_by(&page->html, whole);
+    write_by(&page->html, whole, web_lead_of(page->visit, whole));
     stamp_clear(&stamp, page->html.out);
 }
 
@@ -166,7 +174,7 @@ static struct web_value description_of(const struct web_shown *shown)
 static void write_player(struct web_page *page, const struct store_chain *whole,
                          const struct web_shown *shown)
 {
-    const struct web_finding finding = web_finding_of(whole);
+    const struct web_finding finding = web_finding_of(page->visit, whole);
     const struct web_value tag =
         web_string(shown->player->is_video ? "video" : "audio");
     struct web_html *html = &page->html;

@@ -210,6 +210,7 @@ void web_folder_write_guide(const struct web_folder *folder,
     WEB_HTML(
         &html,
         "<!doctype html>\n<html lang='en'><head><meta charset='utf-8'>"
+        "<meta name='format-detection' content='telephone=no'>\n"
         "<meta name='viewport' content='width=device-width'>"
         "<title>Evidence for a claim</title><style>{}</style></head>\n"
         "<body><main><h1>Evidence for a claim</h1>"

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "history.h"
 
+#include "../html/verdict_walk.h"
 #include "objections.h"
 #include "parts.h"
 #include "store/chain/answer.h"
 #include "store/fact_check/wordings.h"
-#include "verdict_walk.h"
 
 /* The newest events that fit beside a page. */
 #define EVENTS_MAX 24

@@ -2,12 +2,12 @@
 #include "hits.h"
 
 #include "../html/finding.h"
+#include "../html/verdict_walk.h"
 #include "../room/search.h"
 #include "formats/input/reasons.h"
 #include "parts.h"
 #include "places.h"
 #include "store/fact_check/date.h"
-#include "verdict_walk.h"
 
 #define BRIEF_COUNT 3
 #define BRIEF_LEN_MAX 160
@@ -45,11 +45,12 @@ static void write_headline(struct web_page *page, const struct search_hit *hit,
              web_item_address(&chain->item));
     if (hit->snippet.field == SEARCH_FIELD_CLAIM &&
         hit->snippet.mark_count > 0) {
-        struct web_finding finding = web_finding_of(chain);
+        struct web_finding finding = web_finding_of(page->visit, chain);
         web_finding_badge(html, &finding);
-        WEB_HTML(html, "&nbsp;<q lang='{}'>", web_text(chain->claim.lang));
+        web_part_claim_begin(html, &chain->claim);
         write_marked(html, &hit->snippet);
-        WEB_HTML(html, "</q>");
+        web_part_claim_end(html, &chain->claim);
+        web_part_dissent(html, &finding);
     } else {
         web_part_headline(page, chain,
                           form == WEB_HIT_BRIEF ? BRIEF_LEN_MAX : FULL_LEN_MAX);
@@ -101,11 +102,15 @@ static void write_original(struct web_page *page,
     }
 }
 
-/* One desk's reasons must not speak for desks that contradict it. */
-static void write_teaser(struct web_html *html, const struct store_chain *chain)
+/* In a room of several desks, one must not speak for those that contradict it.
+ */
+static void write_teaser(struct web_page *page, const struct store_chain *chain)
 {
-    struct web_verdict_walk walk = {.whole = chain};
-    if (store_state_joint(chain)->standing == ASSAY_STANDING_CONTESTED) {
+    struct web_html *html = &page->html;
+    struct web_verdict_walk walk = {.whole = chain,
+                                    .first = web_lead_of(page->visit, chain)};
+    if (walk.first == NULL &&
+        store_state_joint(chain)->standing == ASSAY_STANDING_CONTESTED) {
         WEB_HTML(html, "<p>{}</p>", web_finding_dispute(chain));
     } else if (web_verdict_next_current(&walk)) {
         const struct assay_verdict *verdict = &walk.verdict->verdict;
@@ -180,7 +185,7 @@ static void write_hit(struct web_page *page, const struct search_hit *hit,
     if (form == WEB_HIT_LEAD) {
         WEB_HTML(&page->html, "<li class='lead'>");
         write_headline(page, hit, form);
-        write_teaser(&page->html, hit->chain);
+        write_teaser(page, hit->chain);
     } else {
         WEB_HTML(&page->html, "<li>");
         write_headline(page, hit, form);

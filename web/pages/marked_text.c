@@ -2,12 +2,12 @@
 #include "marked_text.h"
 
 #include "../html/finding.h"
+#include "../html/verdict_walk.h"
 #include "parts.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 #include "search/query/hits.h"
 #include "system/array.h"
-#include "verdict_walk.h"
 
 #define CLAIM_LEN_MAX 240
 #define DESKS_MAX 5
@@ -125,7 +125,7 @@ static void write_mark(const struct row *row,
     if (!search_degree_shows_rating(mark->degree)) {
         WEB_HTML(&row->page->html,
                  "<li class='related'><small>{thread.degree.related}</small>"
-                 "<a href='{~}claim/{}/' dir='auto'><q>{}</q></a></li>\n",
+                 "<a href='{~}claim/{}/' dir='auto'>{}</a></li>\n",
                  web_id(ASSAY_ID_CLAIM, &mark->claim),
                  web_excerpt(mark->claim_text, CLAIM_LEN_MAX));
         return;

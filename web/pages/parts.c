@@ -72,6 +72,58 @@ bool web_id_read(struct assay_bytes text, enum assay_id_type type,
     return true;
 }
 
+void web_part_claim_begin(struct web_html *html,
+                          const struct assay_claim *claim)
+{
+    if (web_claim_needs_quotes(claim)) {
+        WEB_HTML(html, "&nbsp;<q class='claim' lang='{}'>",
+                 web_text(claim->lang));
+    } else {
+        WEB_HTML(html, "&nbsp;<span class='claim' lang='{}'>",
+                 web_text(claim->lang));
+    }
+}
+
+void web_part_claim_end(struct web_html *html, const struct assay_claim *claim)
+{
+    if (web_claim_needs_quotes(claim)) {
+        WEB_HTML(html, "</q>");
+    } else {
+        WEB_HTML(html, "</span>");
+    }
+}
+
+void web_part_dissent(struct web_html *html, const struct web_finding *finding)
+{
+    if (finding->dissent != NULL) {
+        WEB_HTML(html, " <small class='dissent' dir='{language.direction}'>");
+        web_finding_dissent(html, finding);
+        WEB_HTML(html, "</small>");
+    }
+}
+
+static void write_rated(struct web_html *html,
+                        const struct web_finding *finding,
+                        const struct assay_claim *claim, size_t len_max)
+{
+    web_finding_badge(html, finding);
+    if (claim->text.len == 0) {
+        WEB_HTML(html, " <i>{text.gone}</i>");
+        return;
+    }
+    web_part_claim_begin(html, claim);
+    WEB_HTML(html, "{}", web_excerpt(claim->text, len_max));
+    web_part_claim_end(html, claim);
+}
+
+void web_part_title(struct web_page *page, const struct store_chain *chain,
+                    size_t len_max)
+{
+    const struct web_finding finding = web_finding_of(page->visit, chain);
+
+    write_rated(&page->html, &finding, &chain->claim, len_max);
+}
+
 void web_part_headline(struct web_page *page, const struct store_chain *chain,
                        size_t len_max)
 {
@@ -82,15 +134,11 @@ void web_part_joined_headline(struct web_page *page,
                               const struct store_chain *whole,
                               const struct store_chain *chain, size_t len_max)
 {
-    struct web_finding finding = web_finding_under(whole, chain);
-    const struct assay_claim *claim = &chain->claim;
-    web_finding_badge(&page->html, &finding);
-    if (claim->text.len == 0) {
-        WEB_HTML(&page->html, " <i>{text.gone}</i>");
-        return;
-    }
-    WEB_HTML(&page->html, "&nbsp;<q lang='{}'>{}</q>", web_text(claim->lang),
-             web_excerpt(claim->text, len_max));
+    const struct web_finding finding =
+        web_finding_under(page->visit, whole, chain);
+
+    write_rated(&page->html, &finding, &chain->claim, len_max);
+    web_part_dissent(&page->html, &finding);
 }
 
 void web_part_prose(struct web_page *page, struct assay_bytes text)

@@ -5,6 +5,7 @@
 #ifndef ASSAY_WEB_PAGES_PARTS_H
 #define ASSAY_WEB_PAGES_PARTS_H
 
+#include "../html/finding.h"
 #include "../html/layout.h"
 
 /* The most that a chain gives of each list. */
@@ -37,6 +38,17 @@ void web_part_headline(struct web_page *page, const struct store_chain *chain,
 void web_part_joined_headline(struct web_page *page,
                               const struct store_chain *whole,
                               const struct store_chain *chain, size_t len_max);
+
+/* A headline also names a desk that disagrees. A title doesn't, since the desks
+ * are listed below it. */
+void web_part_title(struct web_page *page, const struct store_chain *chain,
+                    size_t len_max);
+
+/* The pieces of a headline behind its badge, for a claim with marked words. */
+void web_part_claim_begin(struct web_html *html,
+                          const struct assay_claim *claim);
+void web_part_claim_end(struct web_html *html, const struct assay_claim *claim);
+void web_part_dissent(struct web_html *html, const struct web_finding *finding);
 
 /* A paragraph with a record's text, if there is one. */
 void web_part_prose(struct web_page *page, struct assay_bytes text);

@@ -65,11 +65,6 @@ void web_reasons_write(struct web_page *page, const struct store_chain *whole,
     const struct assay_verdict *verdict = &of->verdict;
     struct writing writing = {page, whole, web_verdict_counts(of)};
 
-    if (verdict->headline.len > 0) {
-        WEB_HTML(&page->html,
-                 "<h4 class='headline' dir='auto' lang='{}'>{}</h4>\n",
-                 web_text(verdict->lang), web_text(verdict->headline));
-    }
     WEB_HTML(&page->html, "<div class='prose reasons' dir='auto' lang='{}'>",
              web_text(verdict->lang));
     web_page_is_ok(page,

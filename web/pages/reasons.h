@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * reasons.h - the headline and the reasons of a verdict on a claim's page.
+ * reasons.h - the reasons of a verdict on a claim's page.
  */
 #ifndef ASSAY_WEB_PAGES_REASONS_H
 #define ASSAY_WEB_PAGES_REASONS_H

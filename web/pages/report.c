@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "report.h"
 
+#include "../html/verdict_walk.h"
 #include "../room/reports.h"
 #include "parts.h"
-#include "verdict_walk.h"
 
 #define DESKS_MAX 32
 #define CLAIM_LEN_MAX 300

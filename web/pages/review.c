@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "review.h"
 
+#include "../html/verdict_walk.h"
+#include "formats/fields/fact_check.h"
 #include "formats/input/reasons.h"
 #include "formats/url/split.h"
 #include "protocol/reading/ascii.h"
 #include "store/fact_check/wordings.h"
-#include "verdict_walk.h"
 #include "workflow/export/claimreview.h"
 
 static const struct store_chain_verdict *
@@ -53,6 +54,32 @@ static void take_marks_out(struct web_page *page,
     assay_buffer_clear_for(&words, page->html.out);
 }
 
+/* Search engines show this word beside the reasons. The identifier tells an
+ * import which rating it is. */
+static void translate_rating(struct web_page *page,
+                             const struct assay_verdict *verdict,
+                             json_t *review)
+{
+    const char *name = assay_rating_name(verdict->rating);
+    json_t *rating = json_object_get(review, "reviewRating");
+    struct assay_bytes tag = verdict->lang;
+    struct assay_buffer word = {0};
+    struct web_html plain = {.out = &word, .is_unescaped = true};
+
+    if (!web_page_find_language(page->room, fmt_url_cut(&tag, "-"),
+                                &plain.language) ||
+        strcmp(plain.language.tag, "en") == 0) {
+        return;
+    }
+    WEB_HTML(&plain, "{}", web_word("rating", name));
+    word.has_failed |=
+        json_string_setn(json_object_get(rating, "alternateName"),
+                         (const char *)word.data, word.len) != 0 ||
+        json_object_set_new(rating, "identifier",
+                            json_sprintf(FMT_RATING_PREFIX "%s", name)) != 0;
+    assay_buffer_clear_for(&word, page->html.out);
+}
+
 json_t *web_review_of(struct web_page *page, const struct store_chain *chain)
 {
     const struct store_chain_verdict *own = find_own(page, chain);
@@ -65,14 +92,16 @@ json_t *web_review_of(struct web_page *page, const struct store_chain *chain)
         return NULL;
     }
     if (page->room->url != NULL) {
-        (void)snprintf(url, sizeof(url), "%s%s%s", page->room->url,
-                       page->html.language.folder, page->path);
+        (void)snprintf(url, sizeof(url), "%s%s", page->room->url, page->path);
         address.url = url;
     }
     web_page_is_ok(page, export_claimreview(page->visit->view, &own->item.id,
                                             &address, &review));
     if (review != NULL && own->verdict.is_commonmark) {
         take_marks_out(page, &own->verdict, review);
+    }
+    if (review != NULL && own->item.word.len == 0) {
+        translate_rating(page, &own->verdict, review);
     }
     return review;
 }

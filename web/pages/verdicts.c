@@ -2,6 +2,7 @@
 #include "verdicts.h"
 
 #include "../html/finding.h"
+#include "../html/verdict_walk.h"
 #include "../json/chain.h"
 #include "citations.h"
 #include "formats/url/split.h"
@@ -12,7 +13,6 @@
 #include "reasons.h"
 #include "related.h"
 #include "sources.h"
-#include "verdict_walk.h"
 #include "witnesses.h"
 
 #define WORDING_LEN_MAX 240
@@ -110,7 +110,7 @@ static void write_origin(struct web_page *page,
         !assay_bytes_equal(claim->text, walk->whole->claim.text)) {
         WEB_HTML(&page->html,
                  "<p class='small'>{verdict.wording} <a href='{~}claim/{}/'>"
-                 "<q dir='auto' lang='{}'>{}</q></a></p>",
+                 "<bdi lang='{}'>{}</bdi></a></p>",
                  web_item_address(&walk->chain->item), web_text(claim->lang),
                  web_excerpt(claim->text, WORDING_LEN_MAX));
     }
@@ -147,6 +147,12 @@ static void write_reasons(struct web_page *page,
                  web_event_day(&change));
         web_part_prose(page, verdict->change.what);
         WEB_HTML(&page->html, "</div>\n");
+    }
+    /* The leading verdict's headline is at the top of the page. */
+    if (verdict->headline.len > 0 && walk->verdict != walk->first) {
+        WEB_HTML(&page->html,
+                 "<h4 class='headline' dir='auto' lang='{}'>{}</h4>\n",
+                 web_text(verdict->lang), web_text(verdict->headline));
     }
     web_reasons_write(page, walk->whole, walk->verdict);
     if (verdict->review_url.len > 0) {
@@ -223,7 +229,8 @@ void web_verdicts_write(struct web_page *page, const struct store_chain *whole)
 {
     struct web_html *html = &page->html;
     const struct assay_joint *joint = &whole->joint;
-    struct web_verdict_walk walk = {.whole = whole};
+    struct web_verdict_walk walk = {.whole = whole,
+                                    .first = web_lead_of(page->visit, whole)};
     if (joint->standing == ASSAY_STANDING_NONE) {
         WEB_HTML(html, "<h2>{claim.found-none}</h2><p>{}</p>\n",
                  web_word(whole->has_rated_parts ? "claim.in-parts"

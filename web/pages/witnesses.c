@@ -31,7 +31,8 @@ static void write_witness(struct web_page *page,
 
 void web_witnesses_write(struct web_page *page, const struct store_item *item)
 {
-    for (size_t i = 0; i < item->witness_count; i++) {
+    /* On a site, "Check it yourself" lists them. A file may be printed. */
+    for (size_t i = 0; page->is_file && i < item->witness_count; i++) {
         write_witness(page, &item->witnesses[i]);
     }
     if (item->dating == ASSAY_DATING_OLDER) {

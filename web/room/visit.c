@@ -137,8 +137,20 @@ const struct assay_site *web_visit_site(struct web_visit *visit)
         store_team_site(visit->today != NULL ? visit->today : visit->view,
                         &team, &site) == ASSAY_OK) {
         visit->site = site.look;
+        visit->desk = team;
+        visit->has_desk = true;
+        if (visit->site.name.len == 0) {
+            visit->site.name = store_team_name(
+                visit->today != NULL ? visit->today : visit->view, &team);
+        }
     }
     return &visit->site;
+}
+
+const struct assay_id *web_visit_desk(struct web_visit *visit)
+{
+    (void)web_visit_site(visit);
+    return visit->has_desk ? &visit->desk : NULL;
 }
 
 bool web_visit_is_of(struct web_visit *visit, const struct assay_id *team)

@@ -25,6 +25,8 @@ struct web_visit {
     bool is_lent;             /* The ledger's view is the caller's. */
     struct store_view *today; /* With a look at the past: masked like view. */
     struct assay_site site;
+    struct assay_id desk;
+    bool has_desk;
     bool has_site; /* It has been looked up. */
     /* Set it for a visit that makes several answers. */
     bool keeps_chains;
@@ -54,9 +56,12 @@ const struct assay_id *web_visit_teams(const struct web_visit *visit,
 bool web_visit_shows_team(const struct web_visit *visit,
                           const struct assay_id *team);
 
-/* Today's name, colour and logo of the desk whose room this is. Zeros if it has
- * chosen none, or if the room is not one desk's. */
+/* Today's name, colour and logo of the desk whose room this is. The name is the
+ * desk's own unless it has chosen one. Zeros if the room is not one desk's. */
 const struct assay_site *web_visit_site(struct web_visit *visit);
+
+/* That desk, or NULL. */
+const struct assay_id *web_visit_desk(struct web_visit *visit);
 
 /* Whether this is a team's room, alone or with other desks at home. */
 bool web_visit_is_of(struct web_visit *visit, const struct assay_id *team);

@@ -52,7 +52,7 @@ async function useKeyboard(page, { url, ids }) {
   await page.keyboard.press("Enter");
   await page.getByText("Copied").waitFor();
   const copied = await page.evaluate("navigator.clipboard.readText()");
-  assert.match(copied, /^Harbor Desk .* True – “ASML/);
+  assert.match(copied, /^Harbor Desk .* True – Claim: ASML/);
   assert.ok(copied.endsWith(`${url}claim/${ids["asml-magnets"]}/`));
 }
 
@@ -111,7 +111,7 @@ export async function checkHostile(page, room) {
       assert.ok((await page.textContent("main")).includes(MARKUP), path);
       await fits(page);
     }
-    assert.equal(await page.textContent("h1 q"), `${MARKUP} a[U+202E]eslaf`);
+    assert.equal(await page.textContent("h1 .claim"), `${MARKUP} a[U+202E]eslaf`);
     assert.ok((await page.title()).startsWith(MARKUP));
   });
 }

@@ -48,9 +48,9 @@ async function checkClaims(page, { ledger, ids }) {
   await check("Arabic and Hindi keep language and direction", async () => {
     const read = (q) => [q.textContent, q.lang, q.matches(":dir(rtl)")];
     await page.goto(`claim/${ids.arabic}/`);
-    assert.deepEqual(await page.$eval("h1 q", read), [ARABIC, "ar", true]);
+    assert.deepEqual(await page.$eval("h1 .claim", read), [ARABIC, "ar", true]);
     await page.goto(`claim/${ids.hindi}/`);
-    assert.deepEqual(await page.$eval("h1 q", read), [HINDI, "hi", false]);
+    assert.deepEqual(await page.$eval("h1 .claim", read), [HINDI, "hi", false]);
     await has(page, "article", /भ्रामक Counts as misleading/);
   });
   await check("German pages lead to German pages", async () => {

@@ -42,7 +42,7 @@ async function checkVerdicts(browserPage, { url, ledger, as }) {
   let better;
   await check("a reworded claim leads to its new wording", async () => {
     better = as("Harbor")("claim", "correct", claim, "--text=Night fares rose by half.");
-    await says(page, /^ Reworded, not rated again – “Night fares.*Related claims.*Fares rose/);
+    await says(page, /^ Reworded, not rated again – Claim: Night fares.*Related claims.*Fares rose/);
   });
   await check("erased words are gone, and the page says so", async () => {
     as("Harbor")("retract", first, "--erase", "--reason=Legal advice.");
@@ -52,7 +52,7 @@ async function checkVerdicts(browserPage, { url, ledger, as }) {
     const summary = await browserPage.textContent(".check-summary");
     assert.match(summary, /shows what the desks signed/);
     as("Harbor")("retract", claim, "--erase", "--reason=Misquoted.");
-    await says(page, /^ Verdict retracted – “Night fares/);
+    await says(page, /^ Verdict retracted – Claim: Night fares/);
     as("Harbor")("retract", better, "--erase", "--reason=Misquoted.");
     await says(page, /^ Withdrawn – The text is not available.*Misquoted/);
     assert.doesNotMatch(await textOf(page), /By a tenth|Fares rose/);

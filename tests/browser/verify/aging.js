@@ -58,7 +58,7 @@ export async function checkAging({ page, node, ledger, as, ids }) {
   });
   await check("an older page with other words fails", async () => {
     await page.goto(address(ids.dam));
-    await page.$eval("h1 q", (claim) => claim.append(" Twice."));
+    await page.$eval("h1 .claim", (claim) => claim.append(" Twice."));
     as("Coast")("challenge", ids.dam, "--reason=Which dam?");
     await page.press("#check a", "Enter");
     assert.equal(await resultOf(page), "failed page");

@@ -99,7 +99,7 @@ static void a_rating_stays_with_its_text(void **state)
     DESK_RUN(desk, "hide", "--undo", old.text);
     rate(desk, better, "true");
     ASSERT_CONTAINS(page(desk, "claim", old),
-                    "<title>True – “It cost 5 million.”");
+                    "<title>True – Claim: It cost 5 million.");
     const struct desk_id again = desk_newest(desk, ASSAY_KIND_VERDICT);
     DESK_RUN(desk, "hide", again.text);
     ASSERT_CONTAINS(page(desk, "claim", better), "<title>Verdict taken down");
@@ -118,9 +118,10 @@ static void an_address_leads_over_more_wordings_than_are_joined(void **state)
         last = reword(desk, last, text);
     }
     ASSERT_CONTAINS(page(desk, "claim", first),
-                    "<title>Reworded, not rated again – “Wording 66.”");
+                    "<title>Reworded, not rated again – Claim: Wording 66.");
     rate(desk, last, "true");
-    ASSERT_CONTAINS(page(desk, "claim", first), "<title>True – “Wording 66.”");
+    ASSERT_CONTAINS(page(desk, "claim", first),
+                    "<title>True – Claim: Wording 66.");
 }
 
 static void what_was_taken_back_is_not_unchecked(void **state)

@@ -35,7 +35,7 @@ function matcher(text) {
     const all = wordsOf(entry.textContent).join(" ");
     if (words.every((word) => all.includes(word))) return words.length > 0;
     if (words.length < POST_WORDS) return false;
-    const claim = wordsOf(entry.querySelector("q")?.textContent);
+    const claim = wordsOf(entry.querySelector(".claim")?.textContent);
     const shared = claim.filter((word) => words.includes(word));
     return shared.length > POST_SHARE * claim.length;
   };

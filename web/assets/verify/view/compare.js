@@ -64,7 +64,7 @@ function showsErased(rules, main) {
   const wordsAt = (record) => {
     const part = `[data-record="${idOf(record)}"]`;
     const own = record.kind === KIND.verdict ? `${part} > .prose` : part;
-    return record.id === rules.proof.claim ? "h1 q" : own;
+    return record.id === rules.proof.claim ? "h1 .claim" : own;
   };
   return [...rules.proof.records.values()].some((record) => {
     const retraction = !record.body && rules.retractionOf(record);
@@ -96,15 +96,19 @@ function allowForCuts(differences, isLater) {
 export function comparer(proof, quotes, setting) {
   const rules = new Rules(readProof(proof));
   const quotesOf = indexBy(quotes, ({ record }) => [record]);
-  const expectedWithout = remembered((/** @type {number} */ count) => {
+  const expected = remembered((/** @type {string} */ choices) => {
+    const { count, ...whose } = JSON.parse(choices);
     const then = count > 0 ? rulesWithout(rules, count) : rules;
-    return expectedOn(new Page(then, { ...setting, quotesOf }));
+    return expectedOn(new Page(then, { ...setting, ...whose, quotesOf }));
   });
   return (main, isLater = false) => {
     const shown = readPage(main);
+    const { desk, lead } = main.querySelector("header")?.dataset ?? {};
     /** @param {number} count */
-    const compare = (count) =>
-      allowForCuts(match(expectedWithout(count), shown), isLater);
+    function compare(count) {
+      const items = expected(JSON.stringify({ count, desk, lead }));
+      return allowForCuts(match(items, shown), isLater);
+    }
     const differences = compare(0);
     if (!fails(differences)) {
       return differences;

@@ -9,6 +9,7 @@ import {
 
 /** @import { Entry } from "../entries.js" */
 /** @import { Chain } from "../index.js" */
+/** @import { Witness } from "../rules/witnesses.js" */
 /** @import { Difference } from "./match.js" */
 /** @import { Say } from "./words.js" */
 /** @typedef {(say: Say, chain: Chain) => (string | Element)[]} Tell */
@@ -80,11 +81,22 @@ function tellFinding(say, chain) {
   ];
 }
 
-/**
- * The page has each record's witnesses. This adds what a reader must not miss.
- * @type {Tell}
- */
-function tellWitnesses(say, { witnessed, histories }) {
+/** @type {(say: Say, entry: Entry, witnesses: Witness[]) => string} */
+function witnessLine(say, entry, witnesses) {
+  const what = entry.verdict
+    ? `${deskOf(say, entry)}, ${isolated(ratingWord(say, entry))}`
+    : isolated(entry.body?.title ?? entry.body?.url ?? say("did.saved"));
+  const words = witnesses.map((each) => witnessWords(say, each, isolated));
+  return `${what}: ${words.join(" ")}`;
+}
+
+/** @type {Tell} */
+function tellWitnesses(say, { witnessed, histories, records }) {
+  const entries = new Map(records.map((entry) => [entry.id, entry]));
+  const lines = witnessed.flatMap(({ id, witnesses }) => {
+    const [entry, sound] = [entries.get(id), witnesses.filter(vouches)];
+    return entry?.body && sound[0] ? witnessLine(say, entry, sound) : [];
+  });
   const all = witnessed.flatMap(({ witnesses }) => witnesses);
   const vouched = witnessed.filter(({ witnesses }) =>
     witnesses.some((each) => vouches(each) && each.state !== "stamp"));
@@ -96,6 +108,7 @@ function tellWitnesses(say, { witnessed, histories }) {
   ];
   return [
     ...ifAny(say, "did.witnessed", vouched),
+    ...lines,
     ...[...new Set(doubts)].slice(0, LISTED_MAX),
     ...(all.some(({ state }) => state === "stamp") ? [say("did.stamps")] : []),
     ...(histories.length > 0 ? [say("did.histories")] : []),

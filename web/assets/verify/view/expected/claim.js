@@ -12,6 +12,7 @@ import {
 } from "../../rules/publication.js";
 import { jointOf, successorsOf } from "../../rules/standing.js";
 import { marked, tidy } from "../shown.js";
+import { othersBeside, possibleLeads } from "./lead.js";
 import { objections } from "./objections.js";
 import { join, link, optional, required, signed } from "./page.js";
 import { places } from "./places.js";
@@ -20,6 +21,8 @@ import { currentVerdicts, pastVerdicts } from "./verdicts.js";
 
 /** @import { SignedRecord } from "../../record.js" */
 /** @import { Item, Page } from "./page.js" */
+
+const OTHERS_MAX = 3;
 
 /** @type {(page: Page) => Item} */
 function fileNotice(page) {
@@ -140,6 +143,35 @@ const asQuery = (text) =>
     return /[a-zA-Z0-9.-]/.test(letter) ? letter : `%${hex}`;
   }).join("");
 
+/** @type {(page: Page, lead: SignedRecord) => Item[]} */
+function leadLines(page, lead) {
+  const { rules, say } = page;
+  const review = rules.reviewOf(lead);
+  return [
+    review && say("verdict.review", { date: page.day(review.time) }),
+    signed(rules.bodyOf(lead)?.headline),
+    say("desk.leads", { name: page.deskName(lead) }),
+  ];
+}
+
+/** @type {(page: Page) => Item[]} */
+function otherDesks(page) {
+  const { rules, say, joint } = page;
+  const lines = othersBeside(rules, joint, page.lead).map((other) => {
+    const { verdict, agreement } = other;
+    const words = say(`desk.${agreement}`, { name: page.deskName(verdict) });
+    return `${link(`#${idOf(verdict)}`, words)} ${page.badge(verdict)}`;
+  });
+  const more = say("desk.more");
+  const all =
+    joint.claims.flatMap(({ id }) => rules.repliesTo(id, KIND.verdict));
+  // A page with only some of the verdicts names the first among those.
+  if (all.length > page.listMax) {
+    return [...Array(OTHERS_MAX).fill(optional(lines)), optional(more)];
+  }
+  return [...lines.slice(0, OTHERS_MAX), lines.length > OTHERS_MAX && more];
+}
+
 /** @type {(page: Page) => Item[]} */
 function header(page) {
   const { say } = page;
@@ -153,6 +185,7 @@ function header(page) {
   return [
     required([search, signed].map((write) =>
       join([say("card.title"), ...topics.map(write)]))),
+    ...(page.lead ? leadLines(page, page.lead) : []),
     { ...required(headlines), code: "headline" },
     join([
       speaker && `${say("claim.said-by")} ${signed(speaker)}`,
@@ -160,7 +193,22 @@ function header(page) {
       where.length > 0 && link("#said", say("claim.where")),
       link("#check", say("check.short")),
     ]),
+    ...otherDesks(page),
   ];
+}
+
+/** @type {(page: Page, part: SignedRecord) => string[]} */
+function partHeadlines(page, part) {
+  const { rules, say, setting } = page;
+  const joint = jointOf(rules, part);
+  const words = signed(rules.bodyOf(part)?.text);
+  const led = possibleLeads(rules, joint, setting.desk).map((lead) => {
+    const [first] = othersBeside(rules, joint, lead);
+    const dissent = first?.agreement === "disagrees" &&
+      say("desk.disagrees", { name: page.deskName(first.verdict) });
+    return join([page.badge(lead), words, dissent]);
+  });
+  return [...led, ...page.findingsOf(joint).map((it) => `${it} ${words}`)];
 }
 
 /** @type {(page: Page) => Item} */
@@ -168,9 +216,8 @@ function claimParts(page) {
   const { rules, claim } = page;
   const { isCut } = surveyParts(rules, claim);
   const parts = partsOf(rules, claim).map((part) => {
-    const words = signed(rules.bodyOf(part)?.text);
-    const lines = page.findingsOf(jointOf(rules, part))
-      .map((finding) => page.claimLink(part, `${finding} ${words}`));
+    const lines =
+      partHeadlines(page, part).map((line) => page.claimLink(part, line));
     return { id: idOf(part), isOptional: isCut, items: [required(lines)] };
   });
   return { heading: page.say("claim.parts"), parts };

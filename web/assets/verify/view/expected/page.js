@@ -5,12 +5,13 @@
 import { toUtf8 } from "../../bytes.js";
 import { headlineOf } from "../../headline.js";
 import { formatId, idOf } from "../../id.js";
-import { profileOf } from "../../rules/names.js";
+import { profileOf, wordOf } from "../../rules/names.js";
 import { jointOf } from "../../rules/standing.js";
 import { literal, marked, tidy, unmarked } from "../shown.js";
 import {
-  dateWords, dayWords, findingSign, findingWords, harmless,
+  dateWords, dayWords, findingSign, findingWords, harmless, ratingSign,
 } from "../words.js";
+import { possibleLeads } from "./lead.js";
 
 /** @import { Quote } from "../../quotes.js" */
 /** @import { SignedRecord } from "../../record.js" */
@@ -40,6 +41,8 @@ import {
  * @property {boolean} isFile
  * @property {(record: string) => Quote[]} quotesOf
  * @property {Witnessed[]} witnessed
+ * @property {string} [desk] The id of the team whose site the page says it is.
+ * @property {string} [lead] The id of the verdict with which it leads.
  */
 
 // An excerpt ends at a space if one is this near to its limit.
@@ -99,9 +102,20 @@ export class Page {
     this.say = setting.say;
     this.claim = /** @type {SignedRecord} */ (records.get(claim));
     this.joint = jointOf(rules, this.claim);
-    this.findings = this.findingsOf(this.joint);
+    this.lead = possibleLeads(rules, this.joint, setting.desk)
+      .find((verdict) => idOf(verdict) === setting.lead);
+    this.findings =
+      this.lead ? [this.badge(this.lead)] : this.findingsOf(this.joint);
     const share = Math.floor(JOINED_LIST_MAX / this.joint.claims.length);
-    this.mayBeCut = records.size > Math.min(LIST_MAX, share);
+    this.listMax = Math.min(LIST_MAX, share);
+    this.mayBeCut = records.size > this.listMax;
+  }
+
+  /** @param {SignedRecord} verdict It has its body. */
+  badge(verdict) {
+    const { rating = "" } = this.rules.bodyOf(verdict) ?? {};
+    const word = wordOf(this.rules, verdict) ?? this.say(`rating.${rating}`);
+    return marked(`finding ${ratingSign(rating)}`, signed(word));
   }
 
   /** @param {ReturnType<typeof jointOf>} joint */

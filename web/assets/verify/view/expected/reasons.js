@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// The headline and the reasons of a verdict.
+// The reasons of a verdict.
 import { parseId } from "../../id.js";
 import { readReasons } from "../reasons.js";
 import { marked, tidy } from "../shown.js";
@@ -30,7 +30,7 @@ function lineOf(piece, pictures) {
 }
 
 /** @type {(page: Page, verdict: Body) => Item[]} */
-export function reasons(page, { headline, rationale, format }) {
+export function reasons(page, { rationale, format }) {
   /** @type {Body[]} */
   const pictures = [];
   const line = readReasons(rationale, format)
@@ -48,5 +48,5 @@ export function reasons(page, { headline, rationale, format }) {
   };
   const gap = files.some(({ isDrawn }) => isDrawn) ? "drawn" : undefined;
   const options = [{ lines: [line] }, { lines: [hasOwnPictures], gap }];
-  return [signed(headline), tidy(line) && { options }];
+  return [tidy(line) && { options }];
 }

@@ -13,8 +13,6 @@ import {
   isSameButForBlackouts, publicTimeOf,
 } from "../../rules/publication.js";
 import { basisOf } from "../../rules/standing.js";
-import { marked } from "../shown.js";
-import { ratingSign } from "../words.js";
 import { citations } from "./citations.js";
 import { objections } from "./objections.js";
 import { staleNotice } from "./origins.js";
@@ -170,9 +168,10 @@ function endorsements(page, verdict) {
 
 /** @type {Lines} */
 function contents(page, verdict) {
-  const { url, ...body } = page.rules.bodyOf(verdict) ?? {};
+  const { url, headline, ...body } = page.rules.bodyOf(verdict) ?? {};
   return [
     ...change(page, verdict),
+    verdict !== page.lead && signed(headline),
     ...reasons(page, body),
     url && link(url, page.say("verdict.article", { text: siteOf(url) })),
     ...origin(page, verdict),
@@ -186,7 +185,6 @@ function contents(page, verdict) {
 function partOf(page, verdict) {
   const { rules, say } = page;
   const rating = rules.bodyOf(verdict)?.rating;
-  const word = signed(wordOf(rules, verdict) ?? say(`rating.${rating}`));
   const isOver = rules.isRetracted(verdict) || rules.isSuperseded(verdict);
   const isPast = !page.joint.verdicts.includes(verdict);
   const isOutdated = page.joint.outdated.has(subjectOf(verdict) ?? "");
@@ -195,10 +193,7 @@ function partOf(page, verdict) {
     look: join([isPast && "past", isOver && "struck"]),
     isOptional: !mustBeShown(rules, verdict),
     items: [
-      join([
-        page.deskLink(verdict),
-        rating && marked(`finding ${ratingSign(rating)}`, word),
-      ]),
+      join([page.deskLink(verdict), rating && page.badge(verdict)]),
       byline(page, verdict),
       witnesses(page, verdict),
       histories(page, verdict),

@@ -23,17 +23,18 @@ export function witnesses({ say, setting }, record) {
   if (!found) {
     return false;
   }
-  const all = found.witnesses.map((each) => witnessWords(say, each, signed));
+  const listed = setting.isFile ? found.witnesses : [];
+  const all = listed.map((each) => witnessWords(say, each, signed));
   const remarks = /** @type {const} */ (["older", "late"])
     .flatMap((dating) => datingWords(say, { ...found, dating }));
   const older = [];
-  for (let count = Math.min(all.length, WITNESSES_MAX); count > 0; count--) {
+  for (let count = Math.min(all.length, WITNESSES_MAX); count >= 0; count--) {
     const some = Array(count).fill(all);
     older.push(...(found.dating ? [[...some, remarks]] : []), some);
   }
   const options = [
     { lines: [...all, ...datingWords(say, found)] },
-    ...[...older, []].map((lines) => ({ lines, gap: "older" })),
+    ...older.map((lines) => ({ lines, gap: "older" })),
   ];
   return { options };
 }

@@ -3,16 +3,17 @@
  * verdict_walk.h - goes through the published verdicts on a claim and on the
  * claims that are joined to it.
  */
-#ifndef ASSAY_WEB_PAGES_VERDICT_WALK_H
-#define ASSAY_WEB_PAGES_VERDICT_WALK_H
+#ifndef ASSAY_WEB_HTML_VERDICT_WALK_H
+#define ASSAY_WEB_HTML_VERDICT_WALK_H
 
-#include "../html/html.h"
+#include "html.h"
 #include "store/fact_check/history.h"
 
-/* Begin with whole and zeros. */
+/* Begin with whole, perhaps first, and zeros. */
 struct web_verdict_walk {
     const struct store_chain *whole;
-    const struct store_chain *chain; /* That has the verdict. */
+    const struct store_chain_verdict *first; /* Comes before the others. */
+    const struct store_chain *chain;         /* That has the verdict. */
     const struct store_chain_verdict *verdict;
     size_t chain_index;
     size_t index;

@@ -5,7 +5,7 @@
 #include "store/fact_check/date.h"
 #include "store/fact_check/state.h"
 
-bool web_verdict_next(struct web_verdict_walk *walk)
+static bool next_in_order(struct web_verdict_walk *walk)
 {
     while (walk->chain_index <= walk->whole->joined_count) {
         walk->chain = store_chain_at(walk->whole, walk->chain_index);
@@ -18,6 +18,33 @@ bool web_verdict_next(struct web_verdict_walk *walk)
         if (walk->verdict->is_published &&
             !walk->verdict->item.is_blacked_out &&
             walk->verdict->item.validity.state == ASSAY_STANDS) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool move_to_first(struct web_verdict_walk *walk)
+{
+    struct web_verdict_walk search = {.whole = walk->whole};
+
+    while (next_in_order(&search)) {
+        if (search.verdict == walk->first) {
+            walk->chain = search.chain;
+            walk->verdict = search.verdict;
+            return true;
+        }
+    }
+    return false;
+}
+
+bool web_verdict_next(struct web_verdict_walk *walk)
+{
+    if (walk->verdict == NULL && walk->first != NULL && move_to_first(walk)) {
+        return true;
+    }
+    while (next_in_order(walk)) {
+        if (walk->verdict != walk->first) {
             return true;
         }
     }

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// The verdict that leads on a desk's own site, as in web/html/lead.c. A page
+// chooses its desk, but must then name it, and the desks that disagree.
+import { byId } from "../../collections.js";
+import { RATING_SIDES } from "../../kinds.js";
+import { formatId } from "../../id.js";
+import { subjectOf } from "../../rules/counting.js";
+import { basisOf } from "../../rules/standing.js";
+
+/** @import { SignedRecord } from "../../record.js" */
+/** @import { Rules } from "../../rules/counting.js" */
+/** @import { Joint } from "../../rules/standing.js" */
+
+const AGREEMENTS = ["disagrees", "rates", "agrees"];
+
+/** @type {(rules: Rules, joint: Joint) => SignedRecord[]} */
+function onTodaysText(rules, { claims: [claim], verdicts, outdated }) {
+  if (outdated.has(claim.id) || rules.isWithdrawn(claim)) {
+    return [];
+  }
+  return verdicts.filter((each) => !outdated.has(subjectOf(each) ?? ""));
+}
+
+/** @type {(rules: Rules, other: SignedRecord, to?: SignedRecord) => string} */
+function agreementOf(rules, other, lead) {
+  if (!lead) {
+    return "rates";
+  }
+  const both = [lead, other];
+  const [ours, theirs] = both.map((each) => rules.bodyOf(each)?.rating ?? "");
+  if (ours === theirs) {
+    const isRepeat = both.some((each) => basisOf(rules, each)?.isRepeat);
+    return isRepeat ? "rates" : "agrees";
+  }
+  const side = RATING_SIDES[ours];
+  return side !== 0 && side === RATING_SIDES[theirs] ? "rates" : "disagrees";
+}
+
+/**
+ * The desk's verdicts, of which any may lead.
+ * @type {(rules: Rules, joint: Joint, desk?: string) => SignedRecord[]}
+ */
+export function possibleLeads(rules, joint, desk) {
+  const own = onTodaysText(rules, joint).filter((each) => {
+    const team = rules.authorOf(each)?.team;
+    return team && formatId("team", team.id) === desk;
+  });
+  const ratings = new Set(own.map((each) => rules.bodyOf(each)?.rating));
+  return ratings.size === 1 ? own : [];
+}
+
+/**
+ * @type {(rules: Rules, joint: Joint, lead?: SignedRecord) =>
+ *   {verdict: SignedRecord, agreement: string}[]}
+ */
+export const othersBeside = (rules, joint, lead) =>
+  onTodaysText(rules, joint)
+    .filter((verdict) => !lead || !rules.isSameTeam(verdict, lead))
+    .sort(byId)
+    .map((verdict) =>
+      ({ verdict, agreement: agreementOf(rules, verdict, lead) }))
+    .sort((a, b) =>
+      AGREEMENTS.indexOf(a.agreement) - AGREEMENTS.indexOf(b.agreement));

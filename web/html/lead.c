@@ -1,0 +1,104 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "lead.h"
+
+#include "store/fact_check/state.h"
+#include "verdict_walk.h"
+
+static const struct assay_id *team_of(const struct store_chain_verdict *verdict)
+{
+    return &verdict->item.validity.authority->team;
+}
+
+static bool comes_before(const struct store_chain_verdict *lead,
+                         const struct store_chain_verdict *a,
+                         const struct store_chain_verdict *b)
+{
+    const enum web_agreement of_a = web_lead_agreement(lead, a);
+    const enum web_agreement of_b = web_lead_agreement(lead, b);
+
+    if (of_a != of_b) {
+        return of_a < of_b;
+    }
+    return memcmp(a->item.id.hash, b->item.id.hash, ASSAY_ID_SIZE) < 0;
+}
+
+static void insert(struct web_others *others,
+                   const struct store_chain_verdict *lead,
+                   const struct store_chain_verdict *verdict)
+{
+    for (size_t i = 0; i < others->count; i++) {
+        if (comes_before(lead, verdict, others->list[i])) {
+            const struct store_chain_verdict *displaced = others->list[i];
+
+            others->list[i] = verdict;
+            verdict = displaced;
+        }
+    }
+    if (others->count < WEB_OTHERS_MAX) {
+        others->list[others->count++] = verdict;
+    } else {
+        others->left_out++;
+    }
+}
+
+const struct store_chain_verdict *web_lead_of(struct web_visit *visit,
+                                              const struct store_chain *whole)
+{
+    const struct assay_id *desk = web_visit_desk(visit);
+    const struct store_chain_verdict *lead = NULL;
+    struct web_verdict_walk walk = {.whole = whole};
+
+    if (desk == NULL || store_state_of(whole, whole) != STORE_STATE_RATED) {
+        return NULL;
+    }
+    while (web_verdict_next_current(&walk)) {
+        const struct store_chain_verdict *own = walk.verdict;
+
+        if (!assay_id_equal(team_of(own), desk)) {
+            continue;
+        }
+        if (lead != NULL && lead->verdict.rating != own->verdict.rating) {
+            return NULL;
+        }
+        if (lead == NULL) {
+            lead = own;
+        }
+    }
+    return lead;
+}
+
+enum web_agreement web_lead_agreement(const struct store_chain_verdict *lead,
+                                      const struct store_chain_verdict *other)
+{
+    if (lead == NULL) {
+        return WEB_RATES;
+    }
+    const enum assay_rating ours = lead->verdict.rating;
+    const enum assay_rating theirs = other->verdict.rating;
+
+    if (ours == theirs) {
+        const bool is_repeat =
+            lead->item.basis.is_repeat || other->item.basis.is_repeat;
+
+        return is_repeat ? WEB_RATES : WEB_AGREES;
+    }
+    const bool is_close = assay_rating_side(ours) != 0 &&
+                          assay_rating_side(ours) == assay_rating_side(theirs);
+
+    return is_close ? WEB_RATES : WEB_DISAGREES;
+}
+
+struct web_others web_lead_others(const struct store_chain *whole,
+                                  const struct store_chain_verdict *lead)
+{
+    struct web_others others = {.count = 0};
+    struct web_verdict_walk walk = {.whole = whole};
+
+    while (web_verdict_next_current(&walk)) {
+        if (lead == NULL ||
+            !assay_id_equal(team_of(lead), team_of(walk.verdict))) {
+            insert(&others, lead, walk.verdict);
+        }
+    }
+    return others;
+}
