@@ -79,7 +79,7 @@ await step("a colleague's text is a version, and so is a discarded one", async (
   assert.equal(await reasonsOf(ben), "Two words.");
   await takeVersion(ben, FIRST);
   await ben.fill({ "judge.reasons": `${FIRST} And more.` });
-  await ben.press("judge.send", "discard.do");
+  await ben.press("judge.send", "draft.remove");
   await ben.sees("discard", { thing: ben.t("thing.verdict") });
   await ben.confirm("discard");
   await ben.press("check.judge");
@@ -182,19 +182,19 @@ await step("an editor takes the check down, and shows it again", async () => {
 
 await step("a checker asks, and an editor takes all of it down", async () => {
   await ben.open(`claim=${claim}`);
-  assert.equal(await ben.control("withdraw.do").count(), 0);
+  assert.equal(await ben.control("verdict.remove").count(), 0);
   await ben.press("take-down");
   await ben.fill({ "take-down.field": "The parents have called." });
   await ben.confirm("take-down");
   await ann.open("today");
   await ann.sees("inbox.take-down");
   await ann.page.getByText("A child sank the pier.").first().click();
-  await ann.press("withdraw.do");
+  await ann.press("verdict.remove");
   await ann.reads(/^Verdict retracted – “A child sank the pier/);
   await ann.fill({ "withdraw.reason": "It concerns a child." });
   await ann.confirm("withdraw");
   await ann.page.locator("h1 .finding", { hasText: /^Verdict retracted/ }).waitFor();
-  await ann.press("withdraw.do");
+  await ann.press("verdict.remove");
   await ann.fill({ "withdraw.reason": "It concerns a child." });
   await ann.confirm("withdraw");
   await ann.sees("stays.claim");

@@ -25,7 +25,7 @@ const { page } = ann;
 await step("an editor confirms the move in Settings", async () => {
   await page.goto(old.ledger.run("host", "invite"));
   await create(ann, { name: "Dune Desk" }, "Ben Ito", 0);
-  await ann.sees("guide.take-in.text");
+  await ann.sees("today.title");
   const file = join(scratch, "large.bin");
   fs.writeFileSync(file, randomBytes(2 << 20));
   await page.locator("input[type=file]").setInputFiles(file);

@@ -42,13 +42,12 @@ ann.look = ben.look = (name) =>
 await ann.page.goto(harbor.url);
 await ann.fill({ "create.code": harbor.ledger.run("desk", "code") });
 await create(ann, harbor, ben.name, 1);
-await ann.press("guide.hide", "invite");
+await ann.press("invite");
 await acceptInvitation(ben, ann);
 await compareCodes(ben, ann);
 await ann.press("admit.role.editor");
 await ann.fill({ "root.code": harbor.codes[0] });
 await ann.confirm("admit");
-await ben.press("guide.hide");
 
 await takeIn(ann, `${site}ferry`);
 await ann.page.getByText(SENTENCE).click({ position: { x: 60, y: 12 } });
@@ -62,7 +61,7 @@ await ann.press("source.refutes");
 await ann.reads("/timetable");
 await rate(ann, "false");
 await ann.fill({ "judge.reasons": "The timetable gives 35 minutes." });
-await picture(ann, "judge", "judge.verdict");
+await picture(ann, "judge");
 await ann.press("judge.send");
 await ann.sees("check.waiting");
 

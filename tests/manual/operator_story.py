@@ -241,6 +241,17 @@ def watch_metrics():
     assert "assayd_ledger_blocked 0" in metrics
 
 
+def name_a_mail_server():
+    setting = "/etc/assay/conf.d/mail.conf"
+    append(setting, block("server", "[mail]"))
+    sh("install -o assay -m 600 /dev/null /etc/assay/mail-password\n"
+       "echo secret >/etc/assay/mail-password; systemctl reload assayd")
+    # A node with a wrong setting would not start.
+    sh("systemctl reset-failed assayd; systemctl restart assayd")
+    assert service("ActiveState") == "active"
+    sh(f"rm {setting} /etc/assay/mail-password; systemctl reload assayd")
+
+
 def name_a_proxy():
     append("/etc/assay/conf.d/proxy.conf", block("connecting", "[network]"))
     sh("systemctl restart assayd; rm /etc/assay/conf.d/proxy.conf\n"
@@ -460,7 +471,8 @@ def main():
     connect_a_partner()
     choose_what_the_room_shows()
     dress_and_translate_the_room()
-    for step in (erase, watch_metrics, name_a_proxy, host_a_guest, upgrade,
+    for step in (erase, watch_metrics, name_a_proxy, name_a_mail_server,
+                 host_a_guest, upgrade,
                  repair_damage, replace_a_stolen_node_key, repair_the_clock,
                  use_the_socket_unit, bring_the_server_back,
                  back_up_and_restore, restore_a_folder_by_setup):

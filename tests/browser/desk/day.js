@@ -83,7 +83,7 @@ export async function withdrawing({ harbor, ann }, claim) {
     await ann.look("review");
     await ann.confirm("doubt");
     assert.ok(current(harbor, claim)[0].record.state.review);
-    await ann.press("withdraw.do");
+    await ann.press("verdict.remove");
     await ann.fill({ "withdraw.reason": "We mixed up two bridges." });
     await ann.look("withdraw");
     await ann.confirm("withdraw");

@@ -25,7 +25,7 @@ export async function founding({ harbor, inland, ann, ben, ida }) {
     const code = harbor.ledger.run("desk", "code");
     await ann.page.goto(`${harbor.url}#token=${code}`);
     await create(ann, harbor, ben.name, 1);
-    await ann.sees("guide.take-in.text");
+    await ann.sees("today.title");
     await ann.look("first-day");
   });
 
@@ -168,9 +168,9 @@ export async function correcting({ inland, ann, ben, ida, claim }) {
     await ben.sees("changes");
     const added = await ben.page.locator("ins").allTextContents();
     assert.match(added[1], /: most crossings$/);
-    await ben.press("remark");
-    await ben.fill({ "remark.field": REMARK });
-    await ben.confirm("remark");
+    await ben.press("send-back.do");
+    await ben.fill({ "send-back.field": REMARK });
+    await ben.confirm("send-back");
     await ben.look("approve");
     await ann.open("today");
     await ann.sees("inbox.sent-back");

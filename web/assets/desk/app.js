@@ -21,7 +21,6 @@ import { goneScreen } from "./start/moved.js";
 import { startScreen } from "./start/welcome.js";
 import { allScreen } from "./work/all.js";
 import { claimScreen } from "./work/claim.js";
-import { judgeScreen } from "./work/judge.js";
 import { quoteScreen } from "./work/quote.js";
 import { todayScreen } from "./work/today.js";
 
@@ -38,7 +37,7 @@ const SCREENS = {
   today: todayScreen,
   all: allScreen,
   quote: quoteScreen,
-  judge: judgeScreen,
+  judge: (session, id) => claimScreen(session, id, true),
   claim: claimScreen,
   import: importScreen,
   website: websiteScreen,

@@ -41,7 +41,7 @@ const isSeal = (seal) =>
 function crypt(action, seal, passphrase, publicKey) {
   if (!passphrase) throw new KeyError("passphrase");
   const context = concat(toUtf8(`${MAGIC}/1`), publicKey);
-  const url = new URL("worker.js", import.meta.url);
+  const url = "../assets/desk/keys/worker.js";
   const worker = new Worker(url, { type: "module" });
   return new Promise((resolve, reject) => {
     worker.onmessage = ({ data }) =>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Forms that keep what was typed until it is sent, and say what went wrong.
+import { cleanAddress } from "../core/address.js";
 import { fill, h } from "./dom.js";
 import { dropUnsent, keepUnsent, unsent } from "./local.js";
 import { showTrouble } from "./stage.js";
@@ -59,6 +60,9 @@ function submitted(form, button) {
   const values = valuesOf(form);
   for (const control of controlsOf(form)) {
     const { type, name, validity } = control;
+    if (type === "url" && !validity.valid && cleanAddress(control.value)) {
+      values[name] = control.value = cleanAddress(control.value);
+    }
     if (type === "password") values[name] = control.value;
     if (type === "file") values[name] = control.files?.[0];
     if (control.required && !values[name]) {

@@ -21,12 +21,12 @@ const locale =
 
 /** @param {string} folder */
 const load = async (folder) =>
-  (await fetch(new URL(`${folder}/${language}.json`, import.meta.url))).json();
+  (await fetch(`../assets/${folder}/${language}.json`)).json();
 
 /** @type {Record<string, string>} */
 const messages = Object.assign(
   {},
-  ...(await Promise.all(["../../messages", "../messages"].map(load))),
+  ...(await Promise.all(["messages", "desk/messages"].map(load))),
 );
 
 /** @param {string} key */

@@ -135,7 +135,7 @@ export function publicationView(desk, { effect, page }) {
     .filter(({ kind, change }) => kind === "capture" && change === "published")
     .map((entry) => [
       said(wordsOf(entry) || t("saved.file")),
-      byline(entry.body.media_type, sizeOf(entry.body.size)),
+      byline(sizeOf(entry.body.size)),
       entry.about.some(isOriginal) && h("p", "small", t("publish.files.copy")),
       savedButton(desk, { capture: entry.id }),
     ]);

@@ -58,7 +58,7 @@ export function excerpt(text, max = EXCERPT_MAX) {
 
 /** @type {(claim: Json | null, text?: string) => HTMLElement} */
 export const quoted = (claim, text = claim?.text ?? t("text.gone")) =>
-  h("q", { lang: claim?.lang }, said(text));
+  h("span", { class: "claim", lang: claim?.lang }, said(text));
 
 /** @type {(title: string, mark: unknown, claim: Json) => HTMLElement} */
 export function headline(title, mark, claim) {

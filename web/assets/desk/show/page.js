@@ -83,6 +83,17 @@ async function loadFile(desk, element) {
   }
 }
 
+/** @param {HTMLIFrameElement} frame It grows, and the dialog scrolls. */
+function fitToPage(frame) {
+  const page = frame.contentDocument?.documentElement;
+  if (!page) return;
+  page.style.overflowY = "hidden";
+  page.querySelector("main")?.style.setProperty("min-height", "0");
+  const fit = () => (frame.style.height = `${page.offsetHeight + 2}px`);
+  new ResizeObserver(() => requestAnimationFrame(fit)).observe(page);
+  fit();
+}
+
 /** @type {(desk: Desk, html: string) => HTMLElement} */
 export function pageFrame(desk, html) {
   const frame = h("iframe", {
@@ -93,6 +104,7 @@ export function pageFrame(desk, html) {
     load,
   });
   function load() {
+    fitToPage(frame);
     const all = frame.contentDocument?.querySelectorAll("main [data-src]");
     for (const element of all ?? []) {
       loadFile(desk, /** @type {HTMLElement} */ (element)).catch((error) =>

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Sorts a claim's chain into what the screens show.
+import { RELATION } from "../../verify/kinds.js";
+import { named } from "../../verify/payload.js";
+import { recordOf } from "../core/evidence.js";
 import { dropUnsent } from "../page/local.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -81,3 +84,28 @@ export async function loadCheck({ desk, overview }, wording) {
 /** @type {(check: Check, verdict: Json) => Json[]} */
 export const citedBy = ({ allSources }, { cites }) =>
   allSources.filter((each) => isLive(each) && cites.includes(each.record.id));
+
+/** @param {Check} check The wording that readers have, if they have any. */
+export const publicId = ({ id, chain }) => chain.last_published ?? id;
+
+/** @type {(check: Check, verdict: Json) => Json[]} */
+const replacedBy = ({ ours }, { record }) =>
+  ours.filter((older) =>
+    named(recordOf(record), RELATION.supersedes)
+      .includes(recordOf(older.record).id));
+
+/**
+ * The colleagues' drafts from which a verdict was edited. A correction also
+ * names the drafts of the verdict that it corrects; those are left out.
+ * @type {(check: Check, verdict: Json) => Json[]}
+ */
+export function draftsBehind(check, verdict) {
+  const replaced = replacedBy(check, verdict);
+  const earlier = replaced
+    .filter(({ record }) => !record.state.is_waiting)
+    .flatMap((published) => replacedBy(check, published));
+  return replaced
+    .filter((draft) => !earlier.includes(draft))
+    .filter(({ record }) => record.state.is_waiting)
+    .filter(({ record }) => record.key !== verdict.record.key);
+}

@@ -1,122 +1,44 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// The screen of one claim: where the desk's check stands, and what others say.
-import {
-  button, folded, hotkey, link, primary, quietButton,
-} from "../page/controls.js";
+// The one page of a check. It begins with the desk's verdict, as a form while
+// it is being written, and ends in a bar with the state and the next step.
+import { folded, link, quietButton } from "../page/controls.js";
 import { acts, byline, columns, h, list, said } from "../page/dom.js";
-import { refresh, watch } from "../page/stage.js";
-import { day, has, say, section, t, when } from "../page/words.js";
-import {
-  authorOf, deskOf, excerpt, headline, stateBadge,
-} from "../show/finding.js";
-import { endGuide, guide } from "../show/guide.js";
-import { publicAddress, share } from "../show/share.js";
-import { aside, sourceList, verdictView } from "../show/verdict.js";
-import { waitingSection } from "./approve.js";
+import { watch } from "../page/stage.js";
+import { day, has, section, t } from "../page/words.js";
+import { deskOf, excerpt, headline, stateBadge } from "../show/finding.js";
+import { publicAddress } from "../show/share.js";
+import { aside } from "../show/verdict.js";
+import { leadingEntry, undecided, waitsFor } from "./approve.js";
 import { blackoutButton } from "./blackout.js";
-import { citedBy, isLive, loadCheck } from "./check.js";
-import { editSourceButton, rewordButton } from "./edit.js";
+import { isLive, loadCheck, publicId } from "./check.js";
+import { sharedDraft, unsentDrafts } from "./draft.js";
+import { mayReword, rewordButton } from "./edit.js";
 import {
-  askedSection, onItSection, remarkButton, remarkList, requestButton,
+  askedSection, onItSection, remarkButton, remarkList,
 } from "./inside.js";
-import { objectionsTo, orProposal, replyButton } from "./objections.js";
-import {
-  newerCopyButtons, originsSection, saveAgainButton, staleWords, traceButtons,
-} from "./origins.js";
+import { nextStep, stepBar } from "./next-step.js";
+import { objectionsTo } from "./objections.js";
+import { originsSection } from "./origins.js";
 import { partsSection, splitButton } from "./parts.js";
-import { placesSection, removeCopyButton } from "./places.js";
-import { sameVerdictButton } from "./same-verdict.js";
+import { placesSection } from "./places.js";
+import { reportRow } from "./reports.js";
+import { ownSources, sourceForm } from "./sources.js";
 import { takedownButton, takedownSection } from "./takedown.js";
+import { verdictForm } from "./verdict-form.js";
+import { earlierSection, othersSection, publishedSection } from "./verdicts.js";
+import { waitingSection } from "./waiting.js";
 import { mayWithdraw, removeButton, withdraw } from "./withdraw.js";
 
-/** @typedef {import("../page/dom.js").Json} Json */
-/** @typedef {import("../session.js").Session} Session */
-/** @typedef {import("./check.js").Check} Check */
-/** @typedef {(session: Session, check: Check, verdict: Json) => unknown} Of */
-
-/** @param {Check} check */
-const publicId = ({ id, chain }) => chain.last_published ?? id;
+/** @import { Json } from "../page/dom.js" */
+/** @import { Session } from "../session.js" */
+/** @import { Check } from "./check.js" */
+/** @typedef {Awaited<ReturnType<typeof watch<Check>>>} Live */
+/** @typedef {{body: unknown, bar: unknown}} Parts */
 
 /** @param {Json} verdict */
 const counts = ({ is_current, joint_part }) =>
   is_current && joint_part !== "stale";
-
-/** @type {(s: Session, c: Check, v: Json, ...tools: unknown[]) => unknown} */
-function verdictRow(session, check, verdict, ...tools) {
-  const { record, published } = verdict;
-  const { review, retraction } = record.state;
-  const isOurs = check.isOurs(verdict);
-  /** @type {Json[]} */
-  const approvals = isOurs ? verdict.endorsements : [];
-  const facts = [
-    said(isOurs ? authorOf(record) : deskOf(record)),
-    published ? day(published) : when(verdict.public_since ?? record.time),
-    ...approvals
-      .filter((approval) => approval.counts)
-      .map((each) => t("check.approved", { name: authorOf(each.record) })),
-  ];
-  return verdictView(
-    verdict,
-    facts,
-    retraction && aside(t("finding.withdrawn"), retraction.reason),
-    check.outdated.includes(verdict) && h("p", "notice", t("verdict.earlier")),
-    review && aside(t("doubt.mark"), review.reason),
-    verdict.rests_on?.is_stale && h("p", "notice", t("check.stale")),
-    verdict.stale_source && h("p", "notice", staleWords(verdict)),
-    sourceList(citedBy(check, verdict), (source) =>
-      objectionsTo(session, source.record, source.challenges),
-    ),
-    objectionsTo(session, record, verdict.challenges),
-    tools,
-  );
-}
-
-/** @type {(session: Session, record: Json) => unknown} */
-function doubtButton({ desk, overview }, record) {
-  const { review } = record.state;
-  const end = () => desk.retract(review.by, t("doubt.ended")).then(refresh);
-  if (overview.me.role !== "editor") return undefined;
-  return review
-    ? button("doubt.end", end)
-    : replyButton("doubt", record, (id, text) => desk.review(id, text));
-}
-
-/** @type {Of} */
-function ourRow(session, check, verdict) {
-  const { record } = verdict;
-  const id = publicId(check);
-  const tools = acts(
-    !check.chain.is_taken_down &&
-      button("share", () => share(session, id, verdict), primary("u")),
-    check.drafts.length === 0 &&
-      link("check.correct", `#judge=${check.id}`, hotkey("e")),
-    sameVerdictButton(session, check, verdict),
-    doubtButton(session, record),
-    removeButton(session, "withdraw.do", record) ||
-      (!check.chain.is_taken_down &&
-        requestButton(session.desk, check, verdict)),
-  );
-  return verdictRow(session, check, verdict, tools);
-}
-
-/** @type {Of} */
-function earlierRow(session, check, verdict) {
-  const erase =
-    verdict.record.state.retraction &&
-    acts(removeButton(session, "withdraw.do", verdict.record));
-  return verdictRow(session, check, verdict, erase);
-}
-
-/** @type {Of} */
-function theirRow(session, check, verdict) {
-  const key = orProposal(session, "object");
-  const object = replyButton(key, verdict.record, (id, text) =>
-    session.desk.challenge(id, text),
-  );
-  const tools = !check.isOurs(verdict) && acts(object);
-  return verdictRow(session, check, verdict, tools);
-}
 
 /** @param {Check} check What a correction leaves to do elsewhere. */
 function elsewhere({ published, theirs, ours }) {
@@ -129,42 +51,8 @@ function elsewhere({ published, theirs, ours }) {
 }
 
 /** @type {(session: Session, check: Check) => unknown} */
-function verdicts(session, check) {
-  const { id, chain, published, theirs, drafts, waiting } = check;
-  /** @type {(all: Json[], row: Of) => unknown[]} */
-  const rows = (all, row) => all.map((each) => row(session, check, each));
-  const earlier = check.ours.filter(
-    (v) => v.rating && !v.record.state.is_waiting && !published.includes(v),
-  );
-  const isOpen =
-    isLive(chain.claim) &&
-    published.length + drafts.length === 0 &&
-    !waiting.some(({ schedule }) => schedule);
-  const begin = acts(link("check.judge", `#judge=${id}`, primary("e")));
-  return [
-    takedownSection(session, check),
-    waitingSection(session, check),
-    isOpen && section("check.ours", say("check.none"), begin),
-    section("check.published", rows(published, ourRow)),
-    partsSection(check),
-    earlier.length > 0 && folded("check.earlier", rows(earlier, earlierRow)),
-    section("check.theirs", rows(theirs, theirRow)),
-  ];
-}
-
-/** @type {(session: Session, check: Check) => unknown} */
 function material(session, check) {
-  /** @param {Json} source */
-  const tools = (source) =>
-    acts(
-      editSourceButton(session, source),
-      traceButtons(session, check, source),
-      saveAgainButton(session, source.place),
-      newerCopyButtons(session, source),
-      removeButton(session, "source.remove", source.record),
-      removeCopyButton(session, check, source.place),
-    );
-  const rows = sourceList(check.sources, tools);
+  const rows = ownSources(session, check);
   if (check.sources.some(({ newerCopy }) => newerCopy)) {
     return section("check.sources", rows);
   }
@@ -204,16 +92,13 @@ function rail(session, check) {
   const shown = check.wordings.find(
     ({ record }) => record.id === check.chain.last_published,
   );
-  const remark = check.drafts.length === 0 && acts(remarkButton(desk, check));
   return [
     elsewhere(check),
-    section("remarks", remarkList(check), remark),
+    section("remarks", remarkList(check), acts(remarkButton(desk, check))),
     check.published.length === 0 && onItSection(session, check),
-    askedSection(desk, check),
     originsSection(check),
     links(session, check),
     acts(
-      rewordButton(session, check),
       splitButton(session, check),
       blackoutButton(session, check),
       takedownButton(session, check),
@@ -223,17 +108,16 @@ function rail(session, check) {
 }
 
 /** @type {(session: Session, check: Check) => unknown} */
-function draw(session, check) {
+function heading(session, check) {
   const { claim } = check.chain;
   const { state } = claim.record;
-  const found = [...check.published, ...check.theirs.filter(counts)]
-    .filter((verdict) => !check.outdated.includes(verdict));
-  const isAtWork =
-    !state.retraction && found.length === 0 && check.waiting.length > 0 &&
-    check.chain.check_state !== "in-parts";
-  const mark = isAtWork
-    ? h("span", "finding", t("judge"))
-    : stateBadge(check.chain, found);
+  /** @param {Json} verdict */
+  const isOnThisText = (verdict) => !check.outdated.includes(verdict);
+  const own = check.published.filter(isOnThisText);
+  const found =
+    own.length > 0 ? own : check.theirs.filter(counts).filter(isOnThisText);
+  const isAtWork = found.length === 0 && check.chain.check_state === "none";
+  const mark = !isAtWork && stateBadge(check.chain, found);
   const page = publicAddress(session.overview, "claim", publicId(check));
   const isInside = state.is_waiting && !check.chain.last_published;
   const { is_hidden: isHidden, is_taken_down: isDown } = check.chain;
@@ -245,22 +129,96 @@ function draw(session, check) {
     isHidden && h("mark", "", t("check.hidden")),
     isDown && h("mark", "", t("takedown.mark")),
     !isInside && !isHidden && !isDown && link("check.page", page),
+    rewordButton(session, check),
   );
-  const { key } = session.overview.me;
-  if (check.published.some(({ record }) => record.key === key)) endGuide();
+  return [headline(t("check.title"), mark, claim), h("p", "said", facts)];
+}
+
+/**
+ * What a member has to know before reading on.
+ * @type {(session: Session, check: Check, isWriting: boolean) => unknown}
+ */
+function alerts(session, check, isWriting) {
+  const entry = leadingEntry(check);
+  const isBarTaken = isWriting || Boolean(entry) || !isLive(check.chain.claim);
+  /** @type {Json[]} */
+  const reports = check.chain.reports;
+  const rows = reports.map((report) => reportRow(session, report));
   return [
-    check.drafts[0]?.record.key === key && guide("publish"),
-    headline(t("check.title"), mark, claim),
-    h("p", "said", facts),
-    columns(
-      [verdicts, origin, material].map((part) => part(session, check)),
-      rail(session, check),
-    ),
+    takedownSection(session, check, isBarTaken),
+    entry?.sent_back &&
+      aside(waitsFor(entry), String(entry.sent_back.value.text)),
+    section("check.reports", list("rows", rows)),
   ];
 }
 
-/** @type {(session: Session, id: string) => Promise<unknown>} */
-export async function claimScreen(session, id) {
+/** @type {(session: Session, live: Live) => Parts} */
+const readingParts = (session, live) => ({
+  body: live.part((check) => [
+    waitingSection(session, check),
+    publishedSection(session, check),
+    material(session, check),
+    askedSection(session.desk, check),
+  ]),
+  bar: live.part((check) => stepBar(nextStep(session, check))),
+});
+
+/** @type {(session: Session, live: Live) => Parts} */
+function writingParts(session, live) {
+  const source = sourceForm(session.desk, live);
+  const sources = live.part((check) => ownSources(session, check));
+  const { view, borrowed, step, addReason } = verdictForm(session, live, source);
+  return {
+    body: [
+      view,
+      section("judge.sources", borrowed, sources, source),
+      live.part((check) => askedSection(session.desk, check, addReason)),
+    ],
+    bar: live.part((check) => stepBar(step(check))),
+  };
+}
+
+/**
+ * The page opens on the form if writing is the member's next step.
+ * @type {(session: Session, check: Check) => boolean}
+ */
+function isTimeToWrite({ overview }, check) {
+  const entry = leadingEntry(check);
+  if (entry?.sent_back) return entry.key === overview.me.key;
+  const isBegun = mayReword(check) || Boolean(sharedDraft(check)) ||
+    unsentDrafts(check).length > 0;
+  return (
+    isBegun &&
+    undecided(check).length === 0 &&
+    check.ours.every(({ record }) => record.state.is_waiting) &&
+    check.chain.check_state !== "in-parts"
+  );
+}
+
+/**
+ * @param {Session} session
+ * @param {string} id Of any wording of the claim.
+ */
+export async function claimScreen(session, id, wantsForm = false) {
   const live = await watch(() => loadCheck(session, id));
-  return live.part((check) => draw(session, check));
+  const isWriting = isLive(live.data.chain.claim) &&
+    (wantsForm || isTimeToWrite(session, live.data));
+  const { body, bar } =
+    isWriting ? writingParts(session, live) : readingParts(session, live);
+  const rest = live.part((check) => [
+    partsSection(check),
+    earlierSection(session, check),
+    othersSection(session, check),
+    origin(session, check),
+  ]);
+  return h(
+    "div",
+    "check-page",
+    live.part((check) => heading(session, check)),
+    columns(
+      [live.part((check) => alerts(session, check, isWriting)), body, rest],
+      live.part((check) => rail(session, check)),
+    ),
+    bar,
+  );
 }

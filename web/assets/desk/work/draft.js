@@ -8,7 +8,7 @@ import { button } from "../page/controls.js";
 import { acts, fill, h } from "../page/dom.js";
 import { setValues, valuesOf } from "../page/form.js";
 import { dropUnsent, keepUnsent, unsent, unsentNames } from "../page/local.js";
-import { explain, t, when } from "../page/words.js";
+import { explain, problem, t, when } from "../page/words.js";
 import { notesOf } from "../session.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -37,6 +37,20 @@ export const unsentDrafts = ({ wordings }) =>
     .filter((n) => wordings.some((w) => n.startsWith(`${w.record.id}/verdict`)))
     .map((name) => ({ typedAt: Date.now(), ...unsent(name), name }))
     .sort((a, b) => b.typedAt - a.typedAt);
+
+/** @param {Check} check Each tab has its own place in the storage. */
+const newName = ({ id }) => `${id}/verdict/${crypto.randomUUID()}`;
+
+/**
+ * Leaves values for the form that opens next.
+ * @type {(check: Check, values: Json) => void}
+ */
+export function startDraft(check, values) {
+  // A colleague's clock may be ahead.
+  const typedAt = Math.max(Date.now(), sharedDraft(check)?.value.typedAt ?? 0);
+  const draft = { values, base: baseOf(check), typedAt };
+  if (!keepUnsent(newName(check), draft)) throw problem("no-storage");
+}
 
 /** @type {(values: Json, names: Iterable<string>) => Json} */
 const pick = (values, names) =>
@@ -69,7 +83,7 @@ export class Draft {
     this.desk = desk;
     this.live = live;
     this.form = form;
-    this.name = this.newName();
+    this.name = newName(this.live.data);
     const base = baseOf(live.data);
     const shared = sharedDraft(live.data);
     const local = unsentDrafts(live.data).find(
@@ -91,18 +105,13 @@ export class Draft {
     form.addEventListener("input", () => this.keep());
   }
 
-  /** Each tab has its own place in the browser's storage. */
-  newName() {
-    return `${this.live.data.id}/verdict/${crypto.randomUUID()}`;
-  }
-
   /**
    * Puts another version into the form. The form's text stays a version.
    * @param {Json} values
    */
   async take(values) {
     if (this.touched.size > 0) await this.send();
-    this.name = this.newName();
+    this.name = newName(this.live.data);
     setValues(this.form, values);
     this.touched = new Set(Object.keys(this.values));
     this.keep();

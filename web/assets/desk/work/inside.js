@@ -41,29 +41,31 @@ export function onItSection({ desk, overview }, { id, chain }) {
   );
 }
 
+/**
+ * The dialog KEY, which writes a remark with these further members.
+ * @type {(desk: Desk, check: Check, key: string, more?: Json) => unknown}
+ */
+function askForRemark(desk, { id }, key, more) {
+  /** @param {Json} values */
+  const send = ({ text }) => desk.note("remark", id, { text, ...more });
+  const field = textarea("text", `${key}.field`, FIRST);
+  return ask(key, { send, keep: `${id}/${key}` }, field);
+}
+
 /** @type {(desk: Desk, check: Check) => HTMLElement} */
-export function remarkButton(desk, { id, drafts }) {
-  const verdict = drafts[0]?.record.id;
-  const plan = {
-    keep: `${id}/remark`,
-    /** @param {Json} values */
-    send: ({ text }) => desk.note("remark", id, { text, verdict }),
-  };
-  const open = () =>
-    ask("remark", plan, textarea("text", "remark.field", FIRST));
-  return button("remark", open, hotkey("r"));
+export const remarkButton = (desk, check) =>
+  button("remark", () => askForRemark(desk, check, "remark"), hotkey("r"));
+
+/** @type {(desk: Desk, check: Check, verdict: string) => HTMLElement} */
+export function sendBackButton(desk, check, verdict) {
+  const open = () => askForRemark(desk, check, "send-back", { verdict });
+  return button("send-back.do", open, hotkey("b"));
 }
 
 /** @type {(desk: Desk, check: Check, verdict: Json) => HTMLElement} */
-export function requestButton(desk, { id }, { record }) {
-  const plan = {
-    keep: `${id}/take-down`,
-    /** @param {Json} values */
-    send: ({ text }) => desk.note("remark", id, { text, take_down: record.id }),
-  };
-  const field = () => textarea("text", "take-down.field", FIRST);
-  return quietButton("take-down", () => ask("take-down", plan, field()));
-}
+export const requestButton = (desk, check, { record }) =>
+  quietButton("take-down", () =>
+    askForRemark(desk, check, "take-down", { take_down: record.id }));
 
 /** @param {Check} check */
 export const remarkList = ({ chain }) =>

@@ -19,7 +19,8 @@ import { similarTo } from "./similar.js";
  * @param {string} pasted
  */
 function bareAddress(pasted) {
-  const url = pasted.replace(/^www\.\S+$/, "https://$&");
+  const bare = /^(www\.\S+|([\w-]+\.)+[a-z]{2,}\/\S*)$/;
+  const url = pasted.replace(bare, "https://$&");
   return isAddress(url) ? url : undefined;
 }
 

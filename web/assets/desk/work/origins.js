@@ -68,7 +68,7 @@ export function saveAgainButton({ desk }, { archived, text_quote, quote }) {
 export function newerCopyButtons(session, { newerCopy: copy }) {
   const { desk, overview: { me } } = session;
   const publish = () =>
-    askToPublish(desk, (d, at) => d.publish(copy.id, { at }));
+    askToPublish(session, (d, at) => d.publish(copy.id, { at }));
   return copy && [
     copy.state.is_waiting && me.may_publish &&
       quietButton("source.newer.publish", publish),

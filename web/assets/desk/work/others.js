@@ -5,6 +5,7 @@ import { button, hotkey } from "../page/controls.js";
 import { acts, h, list, prose, said } from "../page/dom.js";
 import { announce, refresh, watch } from "../page/stage.js";
 import { section, t, when } from "../page/words.js";
+import { requireRecovery } from "../people/recovery.js";
 import {
   claimRow, deskOf, excerpt, finding, publishedOn, stateBadge,
 } from "../show/finding.js";
@@ -32,6 +33,7 @@ const newsRow = (_, { claim, theirs, ours, contradicts, arrived }) => [
 function matchRow(session, { ours, theirs }) {
   /** @param {string} relation */
   async function decide(relation) {
+    await requireRecovery(session);
     await session.desk.link(ours.id, relation, theirs.id);
     announce(t(`${orProposal(session, `match.${relation}`)}.done`));
     await refresh();

@@ -6,10 +6,12 @@ import { choice, input, worded } from "../page/controls.js";
 import { ask, tell } from "../page/dialog.js";
 import { h } from "../page/dom.js";
 import { language, problem, t } from "../page/words.js";
+import { recoveryStep } from "../people/recovery.js";
 import { publicationView } from "../show/effect.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Desk} Desk */
+/** @typedef {import("../session.js").Session} Session */
 /**
  * @typedef {(acts: import("../core/index.js").Acts, at?: number) =>
  *   Promise<unknown>} Act
@@ -29,32 +31,34 @@ export async function askWithPage(desk, key, act) {
   return ask(key, { send }, publicationView(desk, trial));
 }
 
-/** @type {(desk: Desk, act: Act) => Promise<boolean>} */
-export async function askToPublish(desk, act) {
-  const trial = await tryOut(desk, act);
-  /** @param {Json} values */
-  function send({ time, hour }) {
-    if (time === "now") return act(desk.agreeing(trial));
-    if (!hour) throw problem("date", "hour");
-    return act(desk.agreeing(trial), new Date(hour).getTime() / 1000);
-  }
+function timeFields() {
   const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
   const times = worded("publish.time", ["now", "later"]);
-  const time = choice("time", "publish.time", times);
+  const time = choice("time", "publish.time", times, "in-line");
   time.querySelector("input")?.setAttribute("data-start", "");
-  const isSent = ask(
+  const hour = input("hour", "publish.hour", { type: "datetime-local" });
+  const hint = h("p", "small", t("publish.zone", { zone }));
+  return [time, h("div", "if-later", hour, hint)];
+}
+
+/** @type {(session: Session, act: Act) => Promise<boolean>} */
+export async function askToPublish(session, act) {
+  const { desk } = session;
+  const trial = await tryOut(desk, act);
+  const recovery = await recoveryStep(session);
+  /** @param {Json} values */
+  async function send(values) {
+    const { time, hour } = values;
+    if (time === "later" && !hour) throw problem("date", "hour");
+    await recovery.confirm(values);
+    const at = time === "later" ? new Date(hour).getTime() / 1000 : undefined;
+    return act(desk.agreeing(trial), at);
+  }
+  return ask(
     "publish",
     { send, values: { time: "now" } },
+    timeFields(),
+    recovery.view,
     publicationView(desk, trial),
-    time,
-    h(
-      "div",
-      "if-later",
-      input("hour", "publish.hour", { type: "datetime-local" }),
-      h("p", "small", t("publish.zone", { zone })),
-    ),
   );
-  // The focus has scrolled past the page.
-  time.closest("dialog")?.scrollTo(0, 0);
-  return isSent;
 }

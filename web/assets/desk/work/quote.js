@@ -15,7 +15,6 @@ import {
 import { go, replaceRoute, showTrouble, whisper } from "../page/stage.js";
 import { language, problem, say, section, t } from "../page/words.js";
 import { copyMaker, discardOriginal, firstChoices } from "../show/copy.js";
-import { guide } from "../show/guide.js";
 import { savedView } from "../show/saved.js";
 import { showingFields } from "../show/showing.js";
 import { readSaved } from "../show/thread.js";
@@ -79,7 +78,7 @@ function claimForm(desk, work) {
     dropUnsent(name);
     // Back leads to the same page, for another claim.
     replaceRoute(`quote=${taken.claim}`);
-    go(`judge=${taken.claim}`);
+    go(`claim=${taken.claim}`);
   }
   async function discard() {
     for (const { choices } of taken.claim ? [] : makers) {
@@ -96,12 +95,12 @@ function claimForm(desk, work) {
     textarea("text", "quote.claim", REQUIRED),
     makers.map((maker) => maker.outgoing),
     input("speaker", "quote.speaker"),
-    hoursField(),
     folded(
       "quote.more",
       input("said", "quote.said", { type: "date" }),
       input("topics", "quote.topics"),
       languageField(),
+      hoursField(),
     ),
     acts(submit("quote.do"), quietButton("quote.discard", discard)),
   );
@@ -280,7 +279,6 @@ export async function quoteScreen({ desk }, id) {
   const hasText = views.some((view) => view.querySelector(".saved-page"));
   const [wide, rail] = views.length > 0 ? [views, parts] : parts;
   return [
-    guide("quote"),
     h("h1", "", t(hasText ? "quote.select" : "quote.word")),
     isAnother && say("quote.another"),
     taken.hadBars && h("p", "notice", t("quote.bars")),

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Signs a published verdict again, for the claim's corrected text.
-import { button } from "../page/controls.js";
+import { button, primary } from "../page/controls.js";
 import { refresh } from "../page/stage.js";
 import { problem } from "../page/words.js";
 import { citedBy } from "./check.js";
@@ -33,17 +33,18 @@ const mayKeep = ({ keepable = [] }, { record }) =>
   keepable.some((/** @type {Json} */ { id }) => id === record.id);
 
 /** @type {(session: Session, check: Check, old: Json) => unknown} */
-export function sameVerdictButton({ desk, overview }, check, old) {
+export function sameVerdictButton(session, check, old) {
+  const { desk, overview } = session;
   async function sign() {
     if (!mayKeep(await desk.chain(check.id), old)) throw problem("not-kept");
     const verdict = copyOf(check, old);
     if (overview.me.signoffs > 0) return desk.verdict(verdict).then(refresh);
-    return askToPublish(desk, (acts, at) =>
+    return askToPublish(session, (acts, at) =>
       acts.verdict({ ...verdict, at, publish: !at }));
   }
   return (
     mayKeep(check.chain, old) &&
     check.drafts.length === 0 &&
-    button("check.same", sign)
+    button("check.same", sign, primary())
   );
 }

@@ -35,7 +35,7 @@ function row(claim) {
   ].find(has);
   const parts = checkedRow(claim, key && h("b", "", t(key)));
   const [link] = /** @type {HTMLElement[]} */ (parts);
-  const quote = link.querySelector("q");
+  const quote = link.querySelector(".claim");
   // The marks are the node's, but the words must be the signed ones.
   const words = claim.marked?.parts.map((/** @type {Json} */ one) => one.text);
   if (quote && words?.join("") === claim.body?.text) {

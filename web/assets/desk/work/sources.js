@@ -15,8 +15,9 @@ import { sourceList } from "../show/verdict.js";
 import { editSourceButton } from "./edit.js";
 import { interviewFields, interviewPlace } from "./interview.js";
 import { placeFields, placeFinder } from "./new-place.js";
-import { traceButtons } from "./origins.js";
-import { mayWithdraw, withdraw } from "./withdraw.js";
+import { newerCopyButtons, saveAgainButton, traceButtons } from "./origins.js";
+import { removeCopyButton } from "./places.js";
+import { removeButton } from "./withdraw.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Desk} Desk */
@@ -91,12 +92,14 @@ export function sourceForm(desk, live) {
 
 /** @type {(session: import("../session.js").Session, c: Check) => unknown} */
 export const ownSources = (session, check) =>
-  sourceList(check.sources, ({ record, place, ...source }) =>
+  sourceList(check.sources, (source) =>
     acts(
-      !place.interview && savedButton(session.desk, place),
-      editSourceButton(session, { record, place, ...source }),
-      traceButtons(session, check, { record, ...source }),
-      mayWithdraw(session, record) &&
-        quietButton("source.remove", () => withdraw(session.desk, record)),
+      !source.place.interview && savedButton(session.desk, source.place),
+      editSourceButton(session, source),
+      traceButtons(session, check, source),
+      saveAgainButton(session, source.place),
+      newerCopyButtons(session, source),
+      removeButton(session, "source.remove", source.record),
+      removeCopyButton(session, check, source.place),
     ),
   );

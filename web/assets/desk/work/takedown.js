@@ -37,31 +37,37 @@ async function showAgain(desk, id) {
   return ask("show-again", { send }, effectView(trial.effect));
 }
 
-/** @type {(session: Session, check: Check) => unknown} */
-export function takedownButton({ desk, overview }, { id, chain, published }) {
-  /** @type {Json[]} */
-  const takedowns = chain.takedowns;
-  return (
-    overview.me.role === "editor" &&
-    (chain.last_published || published.length > 0) &&
-    !takedowns.some(({ subject }) => subject.kind === "claim") &&
-    quietButton("takedown.do", () => takeDown(desk, id))
-  );
-}
+/** @param {Json} takedown */
+const isWhole = ({ subject }) => subject.kind === "claim";
+
+/** @type {(check: Check) => Json | undefined} */
+export const wholeTakedown = ({ chain }) => chain.takedowns.find(isWhole);
 
 /** @type {(session: Session, check: Check) => unknown} */
-export function takedownSection({ desk, overview }, { chain }) {
+export const takedownButton = ({ desk, overview }, check) =>
+  overview.me.role === "editor" &&
+  (check.chain.last_published || check.published.length > 0) &&
+  !wholeTakedown(check) &&
+  quietButton("takedown.do", () => takeDown(desk, check.id));
+
+/** @type {(session: Session, takedown: Json) => unknown} */
+export const showAgainButton = ({ desk, overview }, { subject }) =>
+  overview.me.role === "editor" &&
+  button("show-again.do", () => showAgain(desk, subject.id));
+
+/** @type {(session: Session, check: Check, isBarTaken: boolean) => unknown} */
+export function takedownSection(session, check, isBarTaken) {
+  const inBar = !isBarTaken && wholeTakedown(check);
   /** @param {Json} takedown */
   function row(takedown) {
     const { subject, reason, time } = takedown;
-    const isWhole = subject.kind === "claim";
+    const what = isWhole(takedown) ? t("takedown.whole") : recordLine(subject);
     return [
-      h("p", "notice", isWhole ? t("takedown.whole") : recordLine(subject)),
+      h("p", "notice", what),
       reason && h("p", "", said(reason)),
       byline(said(authorOf(takedown)), when(time)),
-      overview.me.role === "editor" &&
-        acts(button("show-again.do", () => showAgain(desk, subject.id))),
+      takedown !== inBar && acts(showAgainButton(session, takedown)),
     ];
   }
-  return section("takedown.mark", list("rows", chain.takedowns.map(row)));
+  return section("takedown.mark", list("rows", check.chain.takedowns.map(row)));
 }

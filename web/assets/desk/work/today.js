@@ -16,7 +16,6 @@ import { membersOf } from "../session.js";
 import {
   authorOf, checkedRow, claimRow, excerpt, finding, publishedOn,
 } from "../show/finding.js";
-import { guide } from "../show/guide.js";
 import { needsDecision, waitsFor } from "./approve.js";
 import { inboxSection } from "./inbox.js";
 import { intake } from "./intake.js";
@@ -137,7 +136,6 @@ export async function todayScreen(session) {
   return [
     h("div", "today-top", top),
     subfolderNotice(),
-    guide("take-in"),
     h("h1", { "data-title": t("today") }, t("today.title")),
     intake(desk),
     columns([proposals(session), main], [side, reminder]),

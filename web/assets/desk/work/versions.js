@@ -2,7 +2,7 @@
 //
 // The versions of a verdict's text, from which any can be taken back: saved
 // drafts, verdicts that were sent, and what this browser has not shared yet.
-import { button } from "../page/controls.js";
+import { button, quietButton } from "../page/controls.js";
 import { tell } from "../page/dialog.js";
 import { acts, byline, h, list, prose, said } from "../page/dom.js";
 import { say, t, when } from "../page/words.js";
@@ -90,4 +90,4 @@ async function showVersions(draft) {
 
 /** @param {import("./draft.js").Draft} draft */
 export const versionsButton = (draft) =>
-  button("versions", () => showVersions(draft));
+  quietButton("versions", () => showVersions(draft));

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// The bar of a check's page: where the check stands, and what this member can
+// do next. Every state has a way on, or names who has to act.
+import { button, hotkey, link, primary } from "../page/controls.js";
+import { acts, h } from "../page/dom.js";
+import { t } from "../page/words.js";
+import { share } from "../show/share.js";
+import { leadingEntry, waitingStep } from "./approve.js";
+import { isLive, publicId } from "./check.js";
+import { sameVerdictButton } from "./same-verdict.js";
+import { showAgainButton, wholeTakedown } from "./takedown.js";
+
+/** @import { Session } from "../session.js" */
+/** @import { Check } from "./check.js" */
+/** @typedef {{state: string, controls: unknown}} Step */
+
+/** @type {(session: Session, check: Check) => Step} */
+function publishedStep(session, check) {
+  const verdict =
+    check.published.find((each) => !check.outdated.includes(each));
+  const correct = link("check.correct", `#judge=${check.id}`, hotkey("e"));
+  if (!verdict) {
+    const keep = check.published.map((old) =>
+      sameVerdictButton(session, check, old));
+    return { state: t("step.reworded"), controls: [keep, correct] };
+  }
+  if (check.chain.is_hidden || check.chain.is_taken_down) {
+    return { state: t("step.unseen"), controls: correct };
+  }
+  const open = () => share(session, publicId(check), verdict);
+  return {
+    state: t(verdict.record.state.review ? "doubt.mark" : "check.published"),
+    controls: [button("share", open, primary("u")), correct],
+  };
+}
+
+/** @type {(session: Session, check: Check) => Step} */
+export function nextStep(session, check) {
+  const { id, chain } = check;
+  const entry = leadingEntry(check);
+  const takedown = wholeTakedown(check);
+  if (entry) return waitingStep(session, check, entry);
+  if (!isLive(chain.claim)) {
+    const controls = link("step.anew", "#today", primary());
+    return { state: t("step.removed"), controls };
+  }
+  if (takedown) {
+    const correct = link("check.correct", `#judge=${id}`, hotkey("e"));
+    const controls = [showAgainButton(session, takedown), correct];
+    return { state: t("step.taken-down"), controls };
+  }
+  if (check.published.length > 0) return publishedStep(session, check);
+  const isInParts = chain.check_state === "in-parts";
+  return {
+    state: t(isInParts ? "finding.in-parts" : "check.none"),
+    controls: link("check.judge", `#judge=${id}`, primary("e")),
+  };
+}
+
+/** @param {Step} step */
+export const stepBar = ({ state, controls }) =>
+  h(
+    "div",
+    { class: "step-bar", role: "group", "aria-label": t("step") },
+    h("p", "", state),
+    acts(controls),
+  );

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// The published verdicts on a check's page: the desk's own, and other desks'.
+import { button, folded } from "../page/controls.js";
+import { acts, h, said } from "../page/dom.js";
+import { go, refresh } from "../page/stage.js";
+import { day, section, t, when } from "../page/words.js";
+import { requireRecovery } from "../people/recovery.js";
+import { authorOf, deskOf } from "../show/finding.js";
+import { aside, sourceList, verdictView } from "../show/verdict.js";
+import { citedBy, draftsBehind, isLive } from "./check.js";
+import { startDraft } from "./draft.js";
+import { requestButton } from "./inside.js";
+import { objectionsTo, orProposal, replyButton } from "./objections.js";
+import { staleWords } from "./origins.js";
+import { formValues } from "./versions.js";
+import { removeButton } from "./withdraw.js";
+
+/** @import { Json } from "../page/dom.js" */
+/** @import { Session } from "../session.js" */
+/** @import { Check } from "./check.js" */
+/** @typedef {(session: Session, check: Check, verdict: Json) => unknown} Of */
+
+/**
+ * Who wrote, edited and approved one of the desk's verdicts.
+ * @type {(check: Check, verdict: Json) => unknown[]}
+ */
+export function credits(check, verdict) {
+  /** @type {(items: Json[]) => string} */
+  const namesOf = (items) =>
+    [...new Set(items.map(({ record }) => authorOf(record)))].join(", ");
+  /** @type {Json[]} */
+  const endorsements = verdict.endorsements;
+  const approvers = namesOf(endorsements.filter(({ counts }) => counts));
+  const writers = namesOf(draftsBehind(check, verdict));
+  const signer = authorOf(verdict.record);
+  const isFinal = !approvers && !verdict.record.state.is_waiting;
+  const edited = isFinal ? "check.edited.last" : "check.edited";
+  const basis =
+    check.theirs.find(({ record }) => record.id === verdict.rests_on?.id);
+  return [
+    t("check.written", { name: writers || signer }),
+    writers && t(edited, { name: signer }),
+    approvers && t("check.approved", { name: approvers }),
+    basis && t("check.based", { desk: deskOf(basis.record) }),
+  ];
+}
+
+/** @type {(s: Session, c: Check, v: Json, ...tools: unknown[]) => unknown} */
+function verdictRow(session, check, verdict, ...tools) {
+  const { record, published } = verdict;
+  const { review, retraction } = record.state;
+  const facts = [
+    check.isOurs(verdict) ? credits(check, verdict) : said(deskOf(record)),
+    published ? day(published) : when(verdict.public_since ?? record.time),
+  ].flat();
+  return verdictView(
+    verdict,
+    facts,
+    retraction && aside(t("finding.withdrawn"), retraction.reason),
+    check.outdated.includes(verdict) && h("p", "notice", t("verdict.earlier")),
+    review && aside(t("doubt.mark"), review.reason),
+    verdict.rests_on?.is_stale && h("p", "notice", t("check.stale")),
+    verdict.stale_source && h("p", "notice", staleWords(verdict)),
+    sourceList(citedBy(check, verdict), (source) =>
+      objectionsTo(session, source.record, source.challenges),
+    ),
+    objectionsTo(session, record, verdict.challenges),
+    tools,
+  );
+}
+
+/** @type {(session: Session, record: Json) => unknown} */
+function doubtButton({ desk, overview }, record) {
+  const { review } = record.state;
+  const end = () => desk.retract(review.by, t("doubt.ended")).then(refresh);
+  if (overview.me.role !== "editor") return undefined;
+  return review
+    ? button("doubt.end", end)
+    : replyButton("doubt", record, (id, text) => desk.review(id, text));
+}
+
+/** @type {Of} */
+function ourRow(session, check, verdict) {
+  const { record } = verdict;
+  const tools = acts(
+    doubtButton(session, record),
+    removeButton(session, "verdict.remove", record) ||
+      (!check.chain.is_taken_down &&
+        requestButton(session.desk, check, verdict)),
+  );
+  return verdictRow(session, check, verdict, tools);
+}
+
+/** @type {Of} */
+function earlierRow(session, check, verdict) {
+  const erase =
+    verdict.record.state.retraction &&
+    acts(removeButton(session, "verdict.remove", verdict.record));
+  return verdictRow(session, check, verdict, erase);
+}
+
+/**
+ * Opens the form with another desk's text. Their article stays theirs.
+ * @type {(check: Check, verdict: Json) => void}
+ */
+function useVerdict(check, verdict) {
+  const { rating, headline, rationale, lang } = formValues(verdict);
+  const text = { headline: headline ?? "", rationale: rationale ?? "" };
+  startDraft(check, { rating, ...text, lang, basis: verdict.record.id });
+  go(`judge=${check.id}`);
+}
+
+/** @type {Of} */
+function theirRow(session, check, verdict) {
+  const key = orProposal(session, "object");
+  const object = replyButton(key, verdict.record, async (id, text) => {
+    await requireRecovery(session);
+    return session.desk.challenge(id, text);
+  });
+  const use = isLive(check.chain.claim) && !check.outdated.includes(verdict) &&
+    button("check.use", () => useVerdict(check, verdict));
+  const tools = !check.isOurs(verdict) && acts(use, object);
+  return verdictRow(session, check, verdict, tools);
+}
+
+/** @type {(session: Session, check: Check) => unknown} */
+export const publishedSection = (session, check) =>
+  section("check.ours", check.published.map((v) => ourRow(session, check, v)));
+
+/** @type {(session: Session, check: Check) => unknown} */
+export function earlierSection(session, check) {
+  const rows = check.ours
+    .filter(({ rating, record }) => rating && !record.state.is_waiting)
+    .filter((verdict) => !check.published.includes(verdict))
+    .map((verdict) => earlierRow(session, check, verdict));
+  return rows.length > 0 && folded("check.earlier", rows);
+}
+
+/** @type {(session: Session, check: Check) => unknown} */
+export const othersSection = (session, check) =>
+  section("check.theirs", check.theirs.map((v) => theirRow(session, check, v)));

@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Shows the parts of a check that are not published yet, and what they change.
+import { quietButton } from "../page/controls.js";
+import { acts, h, prose } from "../page/dom.js";
+import { has, section, t, when } from "../page/words.js";
+import { kindWord } from "../show/effect.js";
+import { authorOf } from "../show/finding.js";
+import { savedButton } from "../show/saved.js";
+import {
+  aside, changesView, sourceList, verdictView, wordingChanges,
+} from "../show/verdict.js";
+import { leadingEntry, undecided, waitingStep } from "./approve.js";
+import { citedBy, isLive } from "./check.js";
+import { sharedDraft } from "./draft.js";
+import { draftLinks } from "./edit.js";
+import { credits } from "./verdicts.js";
+import { mayWithdraw, withdraw } from "./withdraw.js";
+
+/** @import { Json } from "../page/dom.js" */
+/** @import { Session } from "../session.js" */
+/** @import { Check } from "./check.js" */
+
+/** @type {(check: Check, entry: Json) => Json | undefined} */
+function lastVersion({ ours }, entry) {
+  const named = entry.about.map((/** @type {Json} */ { id }) => id);
+  return ours
+    .filter(({ record, rationale }) => rationale && named.includes(record.id))
+    .sort((a, b) => b.record.lsn - a.record.lsn)[0];
+}
+
+/** @type {(check: Check, verdict: Json) => unknown} */
+const alsoGoesOut = ({ chain }, { endorsements }) =>
+  [...endorsements, ...chain.links]
+    .filter((item) => isLive(item) && item.record.state.is_waiting)
+    .filter(({ relation }) => relation !== "replaces")
+    .filter((it) => it.relation !== "part-of" || !it.other.state?.is_waiting)
+    .map(({ record, note, other_text }) => {
+      const title = `${kindWord(record.kind)} · ${authorOf(record)}`;
+      return aside(title, other_text, prose(note));
+    });
+
+/** @param {Check} check How a draft wording differs from the published one. */
+function rewording({ chain, wordings }) {
+  const before = wordings.find((w) => w.record.id === chain.last_published);
+  /** @type {Json[]} */
+  const links = chain.rewordings;
+  const notes = links
+    .filter(({ state, body }) => state.is_waiting && body.note)
+    .map(({ body }) => aside(t("changed.error"), body.note));
+  return (
+    before &&
+    before !== chain.claim && [wordingChanges(before, chain.claim), notes]
+  );
+}
+
+/** @type {(check: Check, entry: Json) => unknown} */
+function linkedClaim({ chain }, { id }) {
+  const it = chain.links.find((/** @type {Json} */ l) => l.record.id === id);
+  const key = `linked.${it?.relation}`;
+  return it && aside(has(key) ? t(key) : it.relation, it.other_text);
+}
+
+/** @type {(session: Session, check: Check, entry: Json) => unknown} */
+function content({ desk }, check, entry) {
+  const verdict = check.drafts.find(({ record }) => record.id === entry.id);
+  /** @param {Json[]} sources */
+  const shown = (sources) =>
+    sourceList(sources, ({ place }) => acts(savedButton(desk, place)));
+  if (verdict) {
+    const before = lastVersion(check, entry);
+    const borrowed = citedBy(check, verdict).filter((s) => !check.isOurs(s));
+    // All of the desk's sources go out with a verdict, cited or not.
+    return verdictView(
+      verdict,
+      [...credits(check, verdict), when(entry.time)],
+      shown([...check.sources, ...borrowed]),
+      alsoGoesOut(check, verdict),
+      entry.claim.id === check.id && rewording(check),
+      before && changesView(before, verdict, check.allSources),
+    );
+  }
+  const plan = sharedDraft(check)?.value;
+  if (plan?.at === Date.parse(entry.publish_at) / 1000) {
+    return verdictView(plan.values, [], shown(check.sources));
+  }
+  if (entry.is_rewording) {
+    const sources = check.sources.filter((s) => s.record.state.is_waiting);
+    return [h("h3", "", t("reword.new")), rewording(check), shown(sources)];
+  }
+  if (entry.kind === "claim" && check.chain.check_state === "in-parts") {
+    const links = alsoGoesOut(check, { endorsements: [] });
+    return [h("p", "", t("claim.in-parts")), shown(check.sources), links];
+  }
+  const traced = check.allSources.filter(({ traces = [] }) =>
+    traces.some((/** @type {Json} */ { record }) => record.id === entry.id));
+  if (traced.length > 0) return [h("h3", "", t("trace")), shown(traced)];
+  return [
+    h("h3", "", kindWord(entry.kind)),
+    linkedClaim(check, entry),
+    shown(check.sources.filter(({ record }) => record.id === entry.id)) ||
+      prose(entry.body?.reason ?? entry.body?.note),
+  ];
+}
+
+/** @type {(session: Session, check: Check) => unknown} */
+export function waitingSection(session, check) {
+  const { desk } = session;
+  /** @param {Json} entry */
+  function discard(entry) {
+    const links = draftLinks(check).filter((it) => mayWithdraw(session, it));
+    const along = links.map(({ id }) => id);
+    return withdraw(desk, entry, entry.is_rewording ? { along } : {});
+  }
+  /** @param {Json} entry The bar has the step of the leading one. */
+  function row(entry) {
+    const step =
+      entry !== leadingEntry(check) && waitingStep(session, check, entry);
+    return [
+      content(session, check, entry),
+      step && h("p", "notice", step.state),
+      acts(
+        step && step.controls,
+        !entry.schedule && mayWithdraw(session, entry) &&
+          quietButton("draft.remove", () => discard(entry)),
+      ),
+    ];
+  }
+  return section("check.waiting", undecided(check).map(row));
+}
