@@ -190,7 +190,7 @@ await step("a checker asks, and an editor takes all of it down", async () => {
   await ann.sees("inbox.take-down");
   await ann.page.getByText("A child sank the pier.").first().click();
   await ann.press("verdict.remove");
-  await ann.reads(/^Verdict retracted – “A child sank the pier/);
+  await ann.reads(/^Verdict retracted – Claim: A child sank the pier/);
   await ann.fill({ "withdraw.reason": "It concerns a child." });
   await ann.confirm("withdraw");
   await ann.page.locator("h1 .finding", { hasText: /^Verdict retracted/ }).waitFor();
@@ -234,7 +234,7 @@ await step("a verdict is kept for a mended text, with its address", async () => 
   await approve(ann, claim);
   const [kept] = harbor.ledger.json("chain", claim).joined[0].verdicts;
   assert.deepEqual([kept.review_url, kept.published], [`${site}ferry`, since.slice(0, 10)]);
-  assert.match(await publicPage(), /<title>False – “The ferry/);
+  assert.match(await publicPage(), /<title>False – Claim: The ferry/);
   assert.doesNotMatch(await publicPage(), /changed its verdict/);
 });
 

@@ -125,6 +125,7 @@ await step("a rule that blocks the only editor is changed from the check's page"
   await write(ann, "The dam leaks.", "It is dry.");
   await ann.sees("step.no-approver");
   await ann.press("judge.send");
+  await ann.sees("check.waiting");
   await ann.sees("waits.nobody");
   await ann.press("rule");
   await ann.field("signoffs").selectOption("editor");

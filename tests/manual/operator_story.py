@@ -249,7 +249,8 @@ def name_a_mail_server():
     # A node with a wrong setting would not start.
     sh("systemctl reset-failed assayd; systemctl restart assayd")
     assert service("ActiveState") == "active"
-    sh(f"rm {setting} /etc/assay/mail-password; systemctl reload assayd")
+    sh(f"rm {setting} /etc/assay/mail-password; systemctl reload assayd\n"
+       "systemctl reset-failed assayd")
 
 
 def name_a_proxy():

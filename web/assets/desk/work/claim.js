@@ -167,7 +167,8 @@ const readingParts = (session, live) => ({
 function writingParts(session, live) {
   const source = sourceForm(session.desk, live);
   const sources = live.part((check) => ownSources(session, check));
-  const { view, borrowed, step, addReason } = verdictForm(session, live, source);
+  const { view, borrowed, step, addReason } =
+    verdictForm(session, live, source);
   return {
     body: [
       view,

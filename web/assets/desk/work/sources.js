@@ -78,7 +78,9 @@ export function sourceForm(desk, live) {
     placeFields(),
     textarea("note", "source.note", { rows: 2 }),
   );
-  const isFirst = sources.length + ours.length === 0;
+  // A phone's keyboard would scroll the rating out of view.
+  const isFirst = sources.length + ours.length === 0 &&
+    !matchMedia("(pointer: coarse)").matches;
   const address = { type: "url", "data-start": isFirst, ...hotkey("s") };
   const box = form(
     { send, keep: `${id}/source` },

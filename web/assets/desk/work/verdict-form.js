@@ -187,7 +187,7 @@ function writingStep(session, check, box) {
 }
 
 /**
- * Whether somebody has sent, scheduled or removed the check since it was opened.
+ * Whether somebody has sent, scheduled or removed the check meanwhile.
  * @type {(now: Check, opened: Check) => boolean}
  */
 const isOvertaken = (now, opened) =>
