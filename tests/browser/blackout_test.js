@@ -122,7 +122,7 @@ await step("removing a copy's text leads on to its quote", async () => {
   await ben.sees("blackout.open");
   await ben.press("saved.remove", "withdraw.erase");
   await ben.sees("saved.quote.next");
-  await ben.press("draft.remove");
+  await ben.press("discard.do");
   await ben.sees("saved.quote.left");
   await screenshot(ben.page, "blackout-quote");
   await ben.fill({ "blackout.words": "Timmy Roe" });

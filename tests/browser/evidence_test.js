@@ -335,7 +335,7 @@ await step("600 words with six sources can be read and checked", async () => {
 });
 
 await step("the editor's list is filtered, and Back keeps the filter", async () => {
-  const rows = () => page.locator(".claims q").allInnerTexts();
+  const rows = () => page.locator(".claims .claim").allInnerTexts();
   await ann.press("all");
   await ann.reads(SPEECH[0]);
   await ann.look("all");
@@ -343,7 +343,7 @@ await step("the editor's list is filtered, and Back keeps the filter", async () 
   await ann.press("all.do");
   await until("the filter", async () => (await rows()).length === 2);
   await page.locator(".claims a").first().click();
-  await ann.sees("check.judge");
+  await ann.sees("judge.preview");
   await page.goBack();
   await ann.field("all.state").waitFor();
   assert.deepEqual(await rows(), [SPEECH[2], SPEECH[1]]);

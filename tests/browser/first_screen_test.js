@@ -42,6 +42,7 @@ const ids = {
   theirs: claim("The school roof was repaired in May."),
   repeated: claim("Tap water in the old town is unsafe to drink."),
   marked: claim("“It is free.”", ...quoting("“It is free.”")),
+  cut: claim("Call 202-555-01.", ...quoting(SAID)),
   whole: claim("The town has never been safer."),
 };
 pass(harbor, valley);
@@ -104,7 +105,7 @@ await check("title, card, list, feed and parts lead alike", async () => {
 });
 
 await check("only quoted words get quotation marks, and only once", async () => {
-  for (const [name, count] of [["disputed", 0], ["agreed", 1], ["marked", 0]]) {
+  for (const [name, count] of [["disputed", 0], ["agreed", 1], ["marked", 0], ["cut", 0]]) {
     await page.goto(urlOf(name));
     assert.equal(await page.locator("h1 q").count(), count, name);
   }

@@ -251,7 +251,7 @@ def an_import_keeps_what_a_sheet_lacks(folder, start):
     file.write_text(room.run("export", "--csv").replace("A collage", "A fake")
                     .replace("old photos", "stills"), encoding="utf-8")
     room.by("cyd", "import", str(file), "--own")
-    check(">A fake</h4>" in room.get(f"/claim/{better}/")[1].decode(), "it is lost")
+    check(">A fake</p>" in room.get(f"/claim/{better}/")[1].decode(), "it is lost")
 
 
 main([an_import_keeps_what_a_sheet_lacks, a_takedown_brings_no_picture_back,

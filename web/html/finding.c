@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "finding.h"
 
+#include "formats/quote/cut.h"
 #include "protocol/reading/ascii.h"
 #include "store/fact_check/wordings.h"
 
@@ -75,7 +76,8 @@ static bool has_quotation_mark(struct assay_bytes text)
 static bool contains(struct assay_bytes text, struct assay_bytes words)
 {
     for (size_t at = 0; at + words.len <= text.len; at++) {
-        if (memcmp(text.data + at, words.data, words.len) == 0) {
+        if (memcmp(text.data + at, words.data, words.len) == 0 &&
+            !fmt_quote_is_cut(text, (struct fmt_range){at, at + words.len})) {
             return true;
         }
     }

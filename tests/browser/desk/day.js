@@ -232,7 +232,8 @@ export async function besideOthers({ harbor, inland, ann, ida, claim }) {
     await ann.control("reader.close.do").waitFor({ state: "detached" });
     await ann.open(`claim=${claim}`);
     await ann.sees("linked.undo");
-    await ann.reads(`${ann.t("rating.misleading")} ${ann.t("finding.to")}`);
+    assert.equal(await ann.page.textContent("h1 .finding"), ann.t("rating.misleading"));
+    await ann.reads("We timed it: 35 minutes.");
     await ann.look("joined");
   });
 }

@@ -22,7 +22,7 @@ export const deletionNotice = async () =>
  */
 export async function deletionReminder(session) {
   const isUnsaved = await unsavedRecovery(session);
-  if (!isUnsaved || (await isKeptForGood())) return false;
+  if (!isUnsaved) return false;
   const save = async () => (await ensureRecovery(session)) && line.remove();
   const button = quietButton("risk.unsaved.do", save);
   const line = h("p", "small", t("risk.unsaved"), " ", button);

@@ -39,7 +39,8 @@ export async function revoke(session, member) {
     "revoke",
     { send, words },
     choice("why", "revoke.why", worded("revoke.why", ["left", "lost"])),
-    h("div", "if-left", h("p", "", t("revoke.all-stays")), warning()),
+    h("div", "if-left", h("p", "", t("revoke.all-stays"))),
+    warning(),
     h("div", "if-lost", ending.box),
   );
   if (!isSent || isMe) return;
@@ -50,6 +51,6 @@ export async function revoke(session, member) {
     h("p", "", t("revoke.done", words), " ", stays),
     effect && schedulesView(effect),
     isLost && (await invitation(session, member.role)),
-    !isLost && hasCode && [warning(), shutOut],
+    hasCode && [warning(), shutOut],
   );
 }

@@ -23,13 +23,17 @@ const lacksEditors = (entry) =>
   entry.waits_for === "signoff" &&
   editorsOf(entry).length < entry.signoffs_lacking;
 
+/** @param {Json} [entry] An editor may have approved it all the same. */
+export const sentBack = (entry) =>
+  entry?.waits_for === "signoff" && entry.sent_back;
+
 /** @param {Json} entry Of the waiting ones. */
 export function waitsFor(entry) {
   if (entry.is_stranded) return t("waits.stranded");
   if (entry.is_restored) {
     return t("waits.restored", { time: when(entry.publish_at) });
   }
-  if (entry.sent_back) {
+  if (sentBack(entry)) {
     return t("waits.sent-back", { name: entry.sent_back.name ?? t("member") });
   }
   return t(lacksEditors(entry) ? "waits.nobody" : `waits.${entry.waits_for}`, {
@@ -115,6 +119,9 @@ function approvalControls(session, check, entry) {
 function controlsFor(session, check, entry) {
   const form = `#judge=${check.id}`;
   if (entry.schedule) return scheduleControls(session, entry);
+  // A scheduled edit is stored only at its hour, so the draft before it waits.
+  const isScheduled = leadingEntry(check)?.schedule;
+  if (isScheduled && entry.kind === "verdict") return undefined;
   if (entry.is_stranded) return link("approve.again", form, primary("e"));
   if (entry.waits_for === "signoff") {
     return approvalControls(session, check, entry);

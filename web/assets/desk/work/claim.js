@@ -9,7 +9,7 @@ import { day, has, section, t } from "../page/words.js";
 import { deskOf, excerpt, headline, stateBadge } from "../show/finding.js";
 import { publicAddress } from "../show/share.js";
 import { aside } from "../show/verdict.js";
-import { leadingEntry, undecided, waitsFor } from "./approve.js";
+import { leadingEntry, sentBack, undecided, waitsFor } from "./approve.js";
 import { blackoutButton } from "./blackout.js";
 import { isLive, loadCheck, publicId } from "./check.js";
 import { sharedDraft, unsentDrafts } from "./draft.js";
@@ -146,7 +146,7 @@ function alerts(session, check, isWriting) {
   const rows = reports.map((report) => reportRow(session, report));
   return [
     takedownSection(session, check, isBarTaken),
-    entry?.sent_back &&
+    entry && sentBack(entry) &&
       aside(waitsFor(entry), String(entry.sent_back.value.text)),
     section("check.reports", list("rows", rows)),
   ];
@@ -174,6 +174,8 @@ function writingParts(session, live) {
       view,
       section("judge.sources", borrowed, sources, source),
       live.part((check) => askedSection(session.desk, check, addReason)),
+      live.part((check) => sentBack(leadingEntry(check)) &&
+        [waitingSection(session, check), publishedSection(session, check)]),
     ],
     bar: live.part((check) => stepBar(step(check))),
   };
@@ -185,7 +187,7 @@ function writingParts(session, live) {
  */
 function isTimeToWrite({ overview }, check) {
   const entry = leadingEntry(check);
-  if (entry?.sent_back) return entry.key === overview.me.key;
+  if (entry && sentBack(entry)) return entry.key === overview.me.key;
   const isBegun = mayReword(check) || Boolean(sharedDraft(check)) ||
     unsentDrafts(check).length > 0;
   return (

@@ -79,13 +79,13 @@ export class Draft {
    * @param {{data: Check}} live
    * @param {HTMLFormElement} form
    */
-  constructor(desk, live, form) {
+  constructor(desk, live, form, skipsShared = false) {
     this.desk = desk;
     this.live = live;
     this.form = form;
     this.name = newName(this.live.data);
     const base = baseOf(live.data);
-    const shared = sharedDraft(live.data);
+    const shared = skipsShared ? undefined : sharedDraft(live.data);
     const local = unsentDrafts(live.data).find(
       (one) => (one.base ?? base) === base,
     );
@@ -96,6 +96,7 @@ export class Draft {
       fill(this.status, t("draft.by", { name, time: when(time) }));
     }
     this.values = valuesOf(form);
+    if (skipsShared) this.touched = new Set(Object.keys(this.values));
     if (local && isAhead(local, shared?.value)) {
       const { values, touched = Object.keys(values) } = local;
       setValues(form, pick(values, touched));

@@ -15,7 +15,7 @@ import { authorOf, badge, deskOf, ownWord } from "../show/finding.js";
 import { sourceList } from "../show/verdict.js";
 import { askToApprove, leadingEntry, ruleButton } from "./approve.js";
 import { citedBy, isLive } from "./check.js";
-import { Draft, baseOf } from "./draft.js";
+import { Draft, baseOf, sharedDraft } from "./draft.js";
 import { askToPublish, showPage } from "./publish.js";
 import { reasonsField, roomFor } from "./reasons.js";
 import { formValues, versionsButton } from "./versions.js";
@@ -241,7 +241,10 @@ export function verdictForm(session, live, source) {
   const box = form(plan, fields(session.overview.team, live));
   box.id = newId();
   const first = valuesOf(box);
-  const draft = new Draft(session.desk, live, box);
+  // An editor starts from what was sent, not from what its author typed since.
+  const skipsShared = Boolean(approvable(opened)) &&
+    sharedDraft(opened)?.key !== session.overview.me.key;
+  const draft = new Draft(session.desk, live, box, skipsShared);
   const saved = acts(draft.status, versionsButton(draft));
   return {
     view: h("div", "writing", live.part(() => draft.notice()), box, saved),

@@ -39,7 +39,7 @@ export function credits(check, verdict) {
   const basis =
     check.theirs.find(({ record }) => record.id === verdict.rests_on?.id);
   return [
-    t("check.written", { name: writers || signer }),
+    t(writers ? "check.written" : "check.signed", { name: writers || signer }),
     writers && t(edited, { name: signer }),
     approvers && t("check.approved", { name: approvers }),
     basis && t("check.based", { desk: deskOf(basis.record) }),

@@ -19,13 +19,13 @@ import { fromPlain } from "./markdown.js";
 /** @param {Json} verdict Of a chain. Gives the values of the form. */
 export const formValues = (verdict) => ({
   rating: verdict.rating,
-  headline: verdict.headline,
+  headline: verdict.headline ?? "",
   rationale: verdict.rationale_format || !verdict.rationale
     ? verdict.rationale
     : fromPlain(verdict.rationale),
-  url: verdict.review_url,
+  url: verdict.review_url ?? "",
   lang: verdict.lang,
-  basis: verdict.rests_on?.id,
+  basis: verdict.rests_on?.id ?? "",
   cause: verdict.change_cause,
   what: verdict.change,
 });
