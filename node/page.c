@@ -89,6 +89,7 @@ static const struct {
                          "lets this node connect again."},
     {"erasure-unfinished", "Erased text is no longer sent, but is still on the "
                            "disk. The node tries again."},
+    {"notice-failed", "A desk's mail or webhook was not delivered."},
     {"visit-failed", "A desk's website could not be visited, because the "
                      "program assay did not run or did not end."},
     {"published, publish-failed", "A check was published at its set hour, or "

@@ -51,6 +51,7 @@ set(ASSAY_EXTRA_TESTS
   browser_desk_full
   browser_desk_moving
   browser_evidence
+  browser_first_screen
   browser_guide
   browser_import
   browser_inbox
@@ -65,6 +66,7 @@ set(ASSAY_EXTRA_TESTS
   browser_verify
   browser_verify_texts
   browser_webkit
+  browser_week
   building
   chain_pages
   check

@@ -27,7 +27,7 @@ def site_of(ledger):
 
 def title_of(ledger, claim):
     page = site_of(ledger) / "claim" / claim / "index.html"
-    return re.search("<title>(.*)</title>", page.read_text("utf-8"))[1]
+    return re.search(r"<title>(.*) \| .*</title>", page.read_text("utf-8"))[1]
 
 
 def links_wait(desk):

@@ -85,7 +85,7 @@ await check("a token dates the verdict, on the page and in the proof", async () 
   reply = stamp;
   await witnessed(harbor, made, BOTH);
   assert.equal(await checkAt(page, `${harbor.url}claim/${made.claim}/`), "passed");
-  assert.match(await page.innerText(".verdicts"), /Time-stamped by Clockwork on/);
+  assert.match(await page.innerText("[data-step=witnesses]"), /Time-stamped by .Clockwork. on/);
   assert.match(await page.innerText("[data-step=witnesses]"), /can’t check a time-stamp/);
   const proof = await proofAt(harbor, made.claim);
   assert.match((await verified(proof, ...CA)).text, /✓ time-stamped by Clockwork at/);
