@@ -161,7 +161,7 @@ static enum assay_err test(struct web_desk_call *call,
     return spend_test(call, channels);
 }
 
-/* A wrong code is no error, since its count has to be saved. */
+/* Succeeds for a wrong code too, so that the failed attempt is saved. */
 static enum assay_err confirm(struct web_desk_call *call,
                               struct notice_channels *channels,
                               const struct assay_key *owner)

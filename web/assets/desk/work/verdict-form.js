@@ -228,7 +228,7 @@ export function verdictForm(session, live, source) {
     if (source.url.value || source.file.value) throw problem("source-left");
     if (isOvertaken(now, opened)) throw problem("newer-verdict");
     warnOfLeftovers(now, values);
-    // An editor who has changed nothing is not the author.
+    // Without a change, the editor approves it and its author stays the same.
     const entry = approvable(now);
     const isWritten = entry && isUnchanged(now, values, first)
       ? await askToApprove(session, entry)
