@@ -132,6 +132,12 @@ enum cli_exit cli_load_places(struct cli_load *load, size_t index)
         checking.posts.thread.is_chat ||
         (checking.copy_count > 0 &&
          checking.copy_count == checking.place_count);
+    if (checking.exit_code == CLI_DONE && checking.copy_count > 0 &&
+        !load->captures[index].stays_in_desk) {
+        cli_note("Warning: captures[%zu] is also named without \"show\", so "
+                 "partners get the original with its metadata, too.",
+                 index);
+    }
     cli_quotable_close(&checking.page);
     cli_posts_clear(&checking.posts);
     return checking.exit_code;

@@ -6,21 +6,46 @@
 #include "formats/image/container.h"
 #include "formats/media/convert.h"
 #include "formats/media/ffmpeg.h"
+#include "formats/media/position.h"
 #include "protocol/check.h"
 #include "protocol/reading/ascii.h"
 #include "store/captures/file.h"
 #include "web/desk/transfers.h"
 #include "web/room/drawing.h"
 
-/* A file that can't be examined is left as it is. */
+/* Released versions accept a recording that can't be examined. So it is left as
+ * it is, unless its bytes show a position. */
+static struct fmt_media_facts
+examine_recording(const struct cli_place_file *file)
+{
+    struct fmt_media_facts facts = {.is_plain = true};
+    uint64_t size = 0;
+    int fd = -1;
+    const bool is_here = store_captures_open(file->ledger, file->capture.sha256,
+                                             &fd, &size) == ASSAY_OK;
+
+    if (!is_here || fmt_media_probe(fd, &facts) != ASSAY_OK) {
+        facts.has_position = is_here && fmt_media_has_position(fd);
+        facts.is_plain = !facts.has_position;
+        if (facts.is_plain) {
+            cli_note("Warning: the recording can't be read here, so it goes "
+                     "out unchanged, with its metadata. A copy without that "
+                     "needs the file and the package " FMT_MEDIA_PACKAGE ".");
+        }
+    }
+    system_files_close(fd);
+    return facts;
+}
+
 static struct fmt_media_facts examine(const struct cli_place_file *file)
 {
     const struct assay_capture *capture = &file->capture;
     struct fmt_media_facts facts = {.is_plain = true};
     struct assay_bytes picture = ASSAY_BYTES_NONE;
-    uint64_t size = 0;
-    int fd = -1;
 
+    if (assay_capture_is_media(capture->media_type)) {
+        return examine_recording(file);
+    }
     if (assay_ascii_has(capture->media_type, 0, "image/") &&
         store_captures_read(file->ledger, capture->sha256, &picture) ==
             ASSAY_OK) {
@@ -28,17 +53,6 @@ static struct fmt_media_facts examine(const struct cli_place_file *file)
         facts.is_plain = !facts.has_position;
         store_captures_release(picture);
     }
-    if (assay_capture_is_media(capture->media_type) &&
-        (store_captures_open(file->ledger, capture->sha256, &fd, &size) !=
-             ASSAY_OK ||
-         fmt_media_probe(fd, &facts) != ASSAY_OK)) {
-        cli_note(
-            "Warning: the recording can't be read here, so it goes out "
-            "unchanged, perhaps with the position where it was made. A copy "
-            "without metadata needs the file and the package " FMT_MEDIA_PACKAGE
-            ".");
-    }
-    system_files_close(fd);
     return facts;
 }
 
@@ -142,10 +156,9 @@ static void warn_of_position(const struct cli_place_file *file)
 {
     if (file->is_public) {
         cli_note("Warning: the captured file has the GPS position where it was "
-                 "made, and partners can already get it. A copy made by %sshow "
-                 "has no position, and stays if you erase the original: assay "
-                 "retract CAPTURE --erase",
-                 file->prefix);
+                 "made, and partners can already get it. A file that you add "
+                 "in the desk app stays in the desk. To take this one back, "
+                 "with its copies: assay retract CAPTURE --erase");
     } else {
         cli_note("Warning: the captured file has the GPS position where it was "
                  "made, and partners get it with the check. With %sshow, they "
@@ -155,18 +168,22 @@ static void warn_of_position(const struct cli_place_file *file)
 }
 
 static enum cli_exit report_failure(const struct cli_place_file *file,
-                                    bool has_position)
+                                    bool has_position, enum assay_err err)
 {
-    if (has_position) {
-        cli_report("%sshow: the file has the GPS position where it was made, "
-                   "and no copy without it could be made. Check the disk's "
-                   "free space, or capture the file without its metadata.",
-                   file->prefix);
-        return CLI_REFUSED;
-    }
-    cli_note("Warning: no copy could be made, so the file goes out with its "
-             "metadata, and may not play in every browser.");
-    return CLI_DONE;
+    const bool lacks_program =
+        err == ASSAY_E_NOT_FOUND || err == ASSAY_E_LIBRARY;
+
+    cli_report("%sshow: the file has %s, and no copy without it could be made. "
+               "%s",
+               file->prefix,
+               has_position ? "the GPS position where it was made"
+                            : "metadata or an unusual format",
+               lacks_program
+                   ? "Install the packages that Assay recommends, such as "
+                     "" FMT_MEDIA_PACKAGE "."
+                   : "Check that it plays to its end and that the disk has "
+                     "room, or capture another copy of it.");
+    return CLI_REFUSED;
 }
 
 enum cli_exit cli_media_copy(const struct cli_place_file *file,
@@ -194,11 +211,10 @@ enum cli_exit cli_media_copy(const struct cli_place_file *file,
         cli_post_clear(copy);
         return err == ASSAY_E_STOPPED
                    ? CLI_INTERRUPTED
-                   : report_failure(file, facts.has_position);
+                   : report_failure(file, facts.has_position, err);
     }
-    cli_note("Readers get %s without metadata, as a capture of its own.%s",
+    cli_note("Readers get %s without metadata, as a capture of its own.",
              copy->capture.derived == ASSAY_DERIVED_STILL ? "a still"
-                                                          : "a converted copy",
-             file->is_public ? "" : " It does not publish the original.");
+                                                          : "a converted copy");
     return CLI_DONE;
 }

@@ -68,6 +68,17 @@ static enum assay_err encode(const struct fmt_conversion *conversion,
     return system_sandbox_run_job(&job);
 }
 
+/* Tracks that were left out, and a last frame that stands for a while, can make
+ * a whole copy a little shorter. */
+static bool is_too_short(const struct fmt_media_facts *made,
+                         const struct fmt_media_facts *original)
+{
+    const uint64_t slack_s = 2 + original->duration_s / 20;
+
+    return !original->is_duration_guessed &&
+           made->duration_s + slack_s < original->duration_s;
+}
+
 static enum assay_err hash_file(int fd, struct assay_capture *copy)
 {
     uint8_t room[CHUNK_SIZE];
@@ -106,8 +117,8 @@ enum assay_err fmt_media_convert(const struct fmt_conversion *conversion,
     if (err != ASSAY_OK) {
         return err;
     }
-    /* ffmpeg reports success even if it could decode no frame. */
-    if (made.is_cut || made.has_position ||
+    /* ffmpeg reports success even if it could decode only a part. */
+    if (made.is_cut || made.has_position || is_too_short(&made, &original) ||
         made.has_video != original.has_video) {
         return ASSAY_E_MALFORMED;
     }

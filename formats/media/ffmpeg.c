@@ -190,6 +190,8 @@ static enum assay_err read_facts(int fd, const struct system_output *result,
     if (has_track) {
         *facts_out = (struct fmt_media_facts){
             .duration_s = duration_of(said),
+            .is_duration_guessed =
+                assay_ascii_find(errors, 0, "estimating duration") < errors.len,
             .has_video = video != NULL,
             /* ffprobe says so of an MP3 file whose header states more. */
             .is_cut = fmt_media_is_cut(fd) ||

@@ -24,8 +24,9 @@ enum fmt_media_colours {
 };
 
 struct fmt_media_facts {
-    uint64_t duration_s; /* Rounded up. 0: the file does not say. */
-    bool has_video;      /* A cover picture is none. */
+    uint64_t duration_s;      /* Rounded up. 0: the file does not say. */
+    bool is_duration_guessed; /* From the bit rate; it may be far off. */
+    bool has_video;           /* A cover picture is none. */
     bool is_cut;
     bool plays;        /* Current browsers know the container and its codecs. */
     bool has_position; /* A tag says where it was made. */

@@ -75,11 +75,15 @@ static bool is_published_part(struct store_view *view, struct store_row row)
            !item.is_waiting;
 }
 
-static bool is_post_of_subject(const struct gathering *gathering,
-                               const struct assay_record *record)
+static bool is_taken_from_subject(const struct gathering *gathering,
+                                  const struct assay_record *record)
 {
+    const uint64_t relation = store_parts_is_unedited_copy(record)
+                                  ? ASSAY_REL_EDITED_FROM
+                                  : ASSAY_REL_POST_OF;
+
     return record->payload.kind == ASSAY_KIND_CAPTURE &&
-           assay_record_names(record, ASSAY_REL_POST_OF, &gathering->subject);
+           assay_record_names(record, relation, &gathering->subject);
 }
 
 /* Puts a record into its set. A page's copies and posts go with it, whoever
@@ -103,7 +107,7 @@ static enum assay_err add(const struct gathering *gathering,
         return ASSAY_OK;
     }
     if (assay_record_about(&row->record, ASSAY_REL_BELONGS_TO) == NULL &&
-        !is_post_of_subject(gathering, &row->record)) {
+        !is_taken_from_subject(gathering, &row->record)) {
         err = is_used(gathering, &row->record.id, &is_shared);
     }
     return err == ASSAY_OK
@@ -134,7 +138,7 @@ static bool goes_with(const struct gathering *gathering,
     if (kind == ASSAY_KIND_CAPTURE) {
         return whole->payload.kind == ASSAY_KIND_CAPTURE &&
                (assay_record_names(part, ASSAY_REL_BELONGS_TO, &whole->id) ||
-                is_post_of_subject(gathering, part));
+                is_taken_from_subject(gathering, part));
     }
     return gathering->reach == STORE_PARTS_ALL &&
            assay_record_is_on(part, &whole->id) && !is_bare_signoff(part) &&
@@ -360,4 +364,15 @@ void store_parts_clear(struct store_parts *parts)
     store_lsn_set_clear(&parts->own);
     store_lsn_set_clear(&parts->shared);
     store_lsn_set_clear(&parts->others);
+}
+
+bool store_parts_is_unedited_copy(const struct assay_record *record)
+{
+    struct assay_capture capture;
+
+    return record->payload.kind == ASSAY_KIND_CAPTURE &&
+           assay_record_about(record, ASSAY_REL_EDITED_FROM) != NULL &&
+           record->body.data != NULL &&
+           assay_capture_read(record->body, &capture, NULL) == ASSAY_OK &&
+           capture.derived != ASSAY_DERIVED_NONE;
 }

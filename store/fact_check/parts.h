@@ -11,7 +11,7 @@
 
 enum store_parts_reach {
     /* Other captures of a captured page: its archive, its picture, its
-       original. */
+       original, and the posts and unedited copies of the record itself. */
     STORE_PARTS_COPIES,
     /* Also a claim's other wordings, a verdict's earlier versions, all replies
      * and answers, and the sources and captures. A draft takes along nothing
@@ -35,5 +35,9 @@ enum assay_err store_parts_gather(struct store_view *view,
                                   struct store_parts *parts);
 
 void store_parts_clear(struct store_parts *parts);
+
+/* Whether a record is a converted copy or a still. It stands for its original,
+ * so it is withdrawn, erased and hidden with that. False without its body. */
+bool store_parts_is_unedited_copy(const struct assay_record *record);
 
 #endif

@@ -12,6 +12,7 @@
 #include "../chain/stale_copy.h"
 #include "../desk/gate.h"
 #include "../erased.h"
+#include "../fact_check/parts.h"
 #include "../lists.h"
 #include "lineage.h"
 #include "protocol/rules/publication.h"
@@ -170,8 +171,19 @@ static bool is_private_file(struct question *question,
            !is_public;
 }
 
+/* The record may come without its body, so it is read again. */
+static bool is_unedited_copy(struct question *question,
+                             const struct assay_id *id)
+{
+    struct store_row row;
+
+    return is_ok(question,
+                 store_view_by_id(question->visibility->view, id, &row)) &&
+           store_parts_is_unedited_copy(&row.record);
+}
+
 /* Finds the record of which this one is a copy, unless that is the private
- * original of a file. */
+ * original of an edited file. */
 static bool find_original(struct question *question,
                           const struct assay_record *copy,
                           struct store_row *original_out)
@@ -183,7 +195,8 @@ static bool find_original(struct question *question,
            is_ok(question, store_view_by_id(question->visibility->view, id,
                                             original_out)) &&
            original_out->record.payload.kind == copy->payload.kind &&
-           !is_private_file(question, &original_out->record) &&
+           (!is_private_file(question, &original_out->record) ||
+            is_unedited_copy(question, &copy->id)) &&
            find_team(question->visibility, copy, &teams[0]) &&
            find_team(question->visibility, &original_out->record, &teams[1]) &&
            assay_id_equal(&teams[0], &teams[1]);

@@ -179,10 +179,16 @@ await step("readers get a video's still and its player, at the moment", async ()
   await ann.sees("error.cancelled");
   await page.unroute("**/media-convert");
   await startCheck(ann);
+  await addSource({ file: at("flood.mp4"), "source.position": "0:05" }, "refutes", async () => {
+    await ann.press("edited.share.still");
+    await ann.confirm("edited.source");
+  });
   const claim = await publish("It was dye.");
   const { problems } = await read(claim, "dye", "video");
-  assert.deepEqual(problems, [ann.t("problem.recording")]);
-  assert.match(await reader.innerText("figcaption"), /The river · at 0:06/);
+  assert.deepEqual(problems.sort(), [ann.t("problem.drawn"), ann.t("problem.recording")].sort());
+  assert.match(await reader.locator("figcaption", { hasText: "river" }).innerText(), /The river · at 0:06/);
+  const still = await inspect(await attribute("img.shown", "src"), [0.02, 0.02], [0.02, 0.97]);
+  assert.deepEqual(still.colours.map(strongest), ["b", "r"], "another still lacks the finding");
   const { colours } = await inspect(await attribute("video", "poster"), [0.02, 0.02], [0.02, 0.97]);
   assert.deepEqual(colours.map(strongest), ["b", "r"]);
   const start = await reader.$eval("video", (video) => new Promise((done, fail) => {

@@ -2,6 +2,7 @@
 """What readers and partners get of a phone's files, at the command line."""
 
 import json
+import pathlib
 import shutil
 import subprocess
 
@@ -86,16 +87,70 @@ def a_public_voice_note_is_converted_with_a_warning(folder, _):
     _, copy, file, said = show(desk, original, "--show", "player")
     same((copy["media_type"], copy["derived"]), ("audio/mp4", "converted"))
     check(b"loci" not in file.read_bytes() and "partners can already get it" in said, said)
-    _, whole, _, said = show(desk, original, "--show", "player", env={"PATH": str(folder)})
-    same((whole["media_type"], whole["sha256"]), ("audio/mp4", hash_of(path)))
-    check("the package ffmpeg" in said, said)
+
+
+def refusal(desk, capture, **more):
+    done = desk.attempt("claim", "add", "--text", "It hums.", "--capture", capture,
+                        "--show", "player", **more)
+    check(done.returncode != 0 and not done.stdout, done.stdout)
+    return " ".join(done.stderr.split())
+
+
+def without_ffmpeg_only_a_file_without_a_position_goes_out(folder, _):
+    desk, bare = new_desk(folder), {"env": {"PATH": str(folder)}}
+    for name, tag in ("a.mp4", "location"), ("a.mov", "location"), ("b.mp4", "title"):
+        path = write(folder, name, b"")
+        value = POSITION if tag == "location" else "A walk"
+        run("ffmpeg", "-f", "lavfi", "-i", "sine=d=9", "-metadata", f"{tag}={value}", "-y", path)
+        original = desk.run("capture", path)
+        if tag == "location":
+            said = refusal(desk, original, **bare)
+            check("GPS position" in said and "such as ffmpeg" in said, said)
+    _, whole, _, said = show(desk, original, "--show", "player", **bare)
+    check(whole["sha256"] == hash_of(path) and "the package ffmpeg" in said, said)
+
+
+def a_failed_conversion_publishes_nothing(folder, _):
+    desk, path = new_desk(folder), write(folder, "talk.mkv", b"")
+    run("ffmpeg", "-f", "lavfi", "-i", "sine=d=30", "-c:a", "flac", "-y", path)
+    original = desk.run("capture", path)
     # A converter that fails has written nothing but its own output.
     (desk.folder / "ffprobe").symlink_to(shutil.which("ffprobe"))
     desk.write("ffmpeg", f"#!/bin/sh\necho >>/dev/stdin\necho >>{path}\nexit 1\n", 0o755)
-    done = desk.attempt("claim", "add", "--text", "It hums.", "--capture", original,
-                        "--show", "player", env={"PATH": str(folder)})
-    check(done.returncode != 0 and "no copy without it" in done.stderr, done.stderr)
-    same({hash_of(path), hash_of(desk.saved_file(whole["sha256"]))}, {whole["sha256"]})
+    before = hash_of(path)
+    said = refusal(desk, original, env={"PATH": str(folder)})
+    check("no copy without it" in said, said)
+    same({hash_of(path), hash_of(desk.saved_file(before))}, {before})
+    # The file has its full size, but ffmpeg stops without an error in the middle.
+    data = pathlib.Path(path).read_bytes()
+    half = data[:len(data) // 2].ljust(len(data), b"\0")
+    said = refusal(desk, desk.run("capture", write(folder, "half.mkv", half)))
+    check("plays to its end" in said, said)
+
+
+def a_manifest_warns_if_it_names_the_original_too(folder, _):
+    desk = new_desk(folder)
+    photo_with_position(desk.folder)
+    places = [{"capture": "a", "show": "picture"}, {"capture": "a"}]
+    for count in 1, 2:
+        desk.load(captures=[{"key": "a", "file": "photo.jpg"}], claims=[
+            {"key": "b", "text": "It is blue.", "places": places[:count]}])
+        same("partners get the original" in " ".join(desk.said.split()), count == 2)
+
+
+def a_private_original_takes_its_copy_along(folder, _):
+    desk = holding_desk(folder)
+    original = desk.run("capture", photo_with_position(folder))
+    claim, copy, file, _ = show(desk, original, "--show", "picture")
+    desk.run("publish", claim)
+    desk.run("hide", original)
+    desk.run("site", desk.folder / "site")
+    check(not list(desk.folder.glob("site/claim/*/evidence/*")), "the copy is shown")
+    desk.run("hide", "--undo", original)
+    desk.run("site", desk.folder / "site")
+    check(list(desk.folder.glob("site/claim/*/evidence/*")), "the copy stays hidden")
+    desk.run("retract", original, "--erase", "--reason", "Asked.")
+    check(desk.state(copy["record"]["id"])["retraction"] and not file.exists(), "the copy stays")
 
 
 def only_a_plain_file_is_named_itself(folder, _):
@@ -108,4 +163,8 @@ def only_a_plain_file_is_named_itself(folder, _):
 main([only_a_clean_copy_of_a_video_is_published,
       a_photo_loses_its_position_or_its_author_is_told,
       a_public_voice_note_is_converted_with_a_warning,
+      without_ffmpeg_only_a_file_without_a_position_goes_out,
+      a_failed_conversion_publishes_nothing,
+      a_manifest_warns_if_it_names_the_original_too,
+      a_private_original_takes_its_copy_along,
       only_a_plain_file_is_named_itself])

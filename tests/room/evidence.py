@@ -24,10 +24,10 @@ def picture(room, colour="blue"):
     return room.by("ben", "capture", str(file))
 
 
-def video(room):
+def video(room, *options):
     file = room.site.with_name("flood.webm")
     subprocess.run(["ffmpeg", "-v", "error", "-f", "lavfi", "-i",
-                    "testsrc=s=64x48:d=3:r=2", file], check=True)
+                    "testsrc=s=64x48:d=3:r=2", *options, "-y", file], check=True)
     return room.by("ben", "capture", str(file))
 
 
@@ -121,6 +121,34 @@ def a_takedown_brings_no_picture_back(folder, start):
     path = files_of(room, better)["-0.jpg"]
     room.run("hide", old)
     check(not files_of(room, better) and room.get(path)[0] == 404, "it goes out bare")
+
+
+def another_copy_of_the_checked_file_gets_the_finding(folder, start):
+    room = ReadingRoom(folder, start)
+    film = video(room, "-metadata", "title=Filmed by Pia")
+    claim = add_claim(room, "--capture", film, "--moment", "0", "--show", "player")
+    add_source(room, claim, "--capture", film, "--moment", "2", "--show", "picture")
+    room.by("ben", "verdict", "add", claim, "--rating", "false", "--rationale", "Old.")
+    html = room.get(f"/claim/{claim}/")[1].decode()
+    path, = re.findall(r'<img [^>]*src="[./]*(claim/[^"?]*)', html)
+    check(film not in html and "The picture that was checked" in html, html)
+    check(room.get("/" + path)[0] == 200, path)
+    check(room.get("/" + path.replace("-0.jpg", ".jpeg"))[0] == 404, "it goes out bare")
+
+
+def a_copy_leaves_the_page_with_its_original(folder, start):
+    room = ReadingRoom(folder, start)
+    for number, (command, *options) in enumerate([
+            ("hide",), ("erase", "--reason", "Asked."), ("retract", "--reason", "Asked.")]):
+        film = video(room, "-metadata", f"title=Take {number}")
+        claim = add_claim(room, "--capture", film, "--show", "player")
+        paths = files_of(room, claim).values()
+        check(paths and all(film not in path for path in paths), paths)
+        if command == "retract":
+            room.by("ben", command, film, *options)
+        else:
+            room.run(command, film, *options)
+        check({room.get(path)[0] for path in paths} == {404}, command)
 
 
 def a_source_outlasts_a_wording_but_is_never_the_bare_picture(folder, start):
@@ -258,5 +286,7 @@ main([an_import_keeps_what_a_sheet_lacks, a_takedown_brings_no_picture_back,
       a_late_source_has_its_picture, hiding_names_a_file_that_stays_elsewhere,
       a_source_outlasts_a_wording_but_is_never_the_bare_picture,
       the_checked_picture_never_goes_out_bare,
+      another_copy_of_the_checked_file_gets_the_finding,
+      a_copy_leaves_the_page_with_its_original,
       only_what_the_author_chose_is_served, a_wrong_option_is_explained,
       reasons_are_plain_unless_they_say_otherwise])

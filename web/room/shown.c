@@ -43,16 +43,39 @@ bool web_shown_suits(enum assay_show show, struct assay_bytes media_type)
            (is_picture(media_type) || is_video(media_type));
 }
 
-/* A source with the same bytes must not give the checked picture out bare. */
+/* The capture of which this one is a copy or a still; else the capture itself.
+ */
+static const struct assay_id *origin_of(const struct assay_record *capture)
+{
+    const struct assay_id *original =
+        assay_record_about(capture, ASSAY_REL_EDITED_FROM);
+
+    return original != NULL ? original : &capture->id;
+}
+
+/* Whether a capture has the bytes or the origin of a place's file. */
+static bool is_same_file(const struct assay_record *capture,
+                         const struct assay_capture *about,
+                         const struct store_place *place)
+{
+    return memcmp(about->sha256, place->about.sha256, ASSAY_HASH_SIZE) == 0 ||
+           assay_id_equal(origin_of(capture),
+                          origin_of(&place->capture->row->record));
+}
+
+/* A source with the same file must not give the checked picture out bare. */
 static bool is_checked(const struct store_chain *whole,
-                       const struct assay_capture *file)
+                       const struct store_place *place)
 {
     for (size_t at = 0; at <= whole->joined_count; at++) {
         const struct store_chain *chain = store_chain_at(whole, at);
 
         for (size_t i = 0; i < chain->place_count; i++) {
-            if (memcmp(chain->places[i].about.sha256, file->sha256,
-                       sizeof(file->sha256)) == 0) {
+            const struct store_place *made_in = &chain->places[i];
+
+            if (made_in->about.media_type.len > 0 &&
+                is_same_file(&made_in->capture->row->record, &made_in->about,
+                             place)) {
                 return true;
             }
         }
@@ -62,7 +85,7 @@ static bool is_checked(const struct store_chain *whole,
 
 /* An erased capture has lost its hash, so it counts as any file. */
 static bool was_made_in(struct store_view *view, const struct assay_id *claim,
-                        const struct assay_capture *file)
+                        const struct store_place *place)
 {
     struct store_row row;
     struct store_row saved;
@@ -77,7 +100,7 @@ static bool was_made_in(struct store_view *view, const struct assay_id *claim,
         if (named->relation == ASSAY_REL_CAPTURE &&
             store_view_by_id(view, &named->id, &saved) == ASSAY_OK &&
             (assay_capture_read(saved.record.body, &about, NULL) != ASSAY_OK ||
-             memcmp(about.sha256, file->sha256, sizeof(about.sha256)) == 0)) {
+             is_same_file(&saved.record, &about, place))) {
             return true;
         }
     }
@@ -87,7 +110,7 @@ static bool was_made_in(struct store_view *view, const struct assay_id *claim,
 /* The same as is_checked, with the wordings that the room doesn't show. */
 static bool was_checked(struct store_visibility *visibility,
                         const struct assay_id *claim,
-                        const struct assay_capture *file)
+                        const struct store_place *place)
 {
     struct store_wordings wordings;
     bool is_found = !store_visibility_is_ok(
@@ -96,7 +119,7 @@ static bool was_checked(struct store_visibility *visibility,
 
     for (size_t i = 0; !is_found && i < wordings.all.count; i++) {
         is_found =
-            was_made_in(visibility->view, &wordings.all.claims[i].id, file);
+            was_made_in(visibility->view, &wordings.all.claims[i].id, place);
     }
     return is_found;
 }
@@ -166,7 +189,7 @@ static bool is_current(struct web_visit *visit, const struct store_chain *whole,
 
     return web_item_speaks(&current->item) &&
            (item != &whole->item || has_place(current, place)) &&
-           !(is_checked(whole, &place->about) &&
+           !(is_checked(whole, place) &&
              was_reworded(visit->visibility, &current->item));
 }
 
@@ -203,10 +226,9 @@ bool web_shown_of(struct web_visit *visit, const struct store_chain *whole,
         !is_current(visit, whole, item, place)) {
         return false;
     }
-    const bool checked = is_checked(whole, &place->about);
+    const bool checked = is_checked(whole, place);
 
-    if (!checked &&
-        was_checked(visit->visibility, &whole->item.id, &place->about)) {
+    if (!checked && was_checked(visit->visibility, &whole->item.id, place)) {
         return false;
     }
     *shown_out = (struct web_shown){

@@ -10,7 +10,7 @@ import { DERIVED, KIND, RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
 import { asMap } from "../../verify/shapes.js";
 import { heldFor, naming } from "./drafts.js";
-import { expect, need } from "./error.js";
+import { expect, ignoring, need } from "./error.js";
 import { recordOf } from "./evidence.js";
 import { holds } from "./holding.js";
 import * as input from "./input.js";
@@ -186,14 +186,25 @@ export async function captureFile(member, file, options = {}) {
   return ids;
 }
 
+/** @type {(member: Member, id: string, body: Fields) => Promise<boolean>} */
+async function hasBytesOf({ call }, id, body) {
+  const entry = await entryOf(call, id).catch(ignoring("not-found"));
+  const hash = toHex(/** @type {Uint8Array} */ (body[4]));
+  return entry?.body?.sha256 === hash && !entry.state.retraction;
+}
+
 /**
  * Saves a file that stays in the desk, also if the team holds no drafts.
  * @param {Member} member
  * @param {Blob & {name?: string}} file
- * @param {Omit<FileOptions, "url">} options
+ * @param {Omit<FileOptions, "url"> & {reuse?: string[]}} options If one of the
+ *   originals in reuse has the same bytes, that one is returned.
  */
 export async function keepOriginal(member, file, options = {}) {
   const body = await storeFile(member, file, options);
+  for (const id of options.reuse ?? []) {
+    if (await hasBytesOf(member, id, body)) return id;
+  }
   return signPage(member, body, [body], { isOriginal: true });
 }
 

@@ -19,19 +19,22 @@ import { readSaved, threadNotes } from "./thread.js";
  * Saves the page at an address, or the pages of a web archive. Any other file
  * becomes an original, which stays in the desk.
  * @param {Desk} desk
- * @param {{url?: string, file?: File, browser?: boolean, title?: string}} what
+ * @param {{url?: string, file?: File, browser?: boolean, title?: string,
+ *   reuse?: string[]}} what
  * @param {(text: string) => void} progress
  * @returns {Promise<{pages: string[], original?: string}>}
  */
-export async function save(desk, { url, file, ...how }, progress) {
+export async function save(desk, { url, file, reuse, ...how }, progress) {
   progress(t("saved.busy"));
   if (!file) return { pages: [await desk.captureUrl(url ?? "", how)] };
   /** @type {(done: number, total: number) => void} */
   const onProgress = (done, total) =>
     progress(t("saved.progress", { percent: Math.floor(100 * done / total) }));
-  return (await isWebArchive(file, file.name))
-    ? { pages: await desk.captureFile(file, { onProgress }) }
-    : { pages: [], original: await desk.keepOriginal(file, { onProgress }) };
+  if (await isWebArchive(file, file.name)) {
+    return { pages: await desk.captureFile(file, { onProgress }) };
+  }
+  const original = await desk.keepOriginal(file, { onProgress, reuse });
+  return { pages: [], original };
 }
 
 /**

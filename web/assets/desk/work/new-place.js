@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Turns an address or a file into a place, for a source or for a claim.
+import { formatId } from "../../verify/id.js";
+import { RELATION } from "../../verify/kinds.js";
+import { named } from "../../verify/payload.js";
+import { recordOf } from "../core/evidence.js";
 import { checkbox, input } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
 import { fill, h, tame } from "../page/dom.js";
@@ -12,6 +16,7 @@ import { readSaved } from "../show/thread.js";
 
 /** @import { Json } from "../page/dom.js" */
 /** @import { Desk } from "../session.js" */
+/** @import { Check } from "./check.js" */
 
 /**
  * This and the next two give nothing if the member cancels.
@@ -47,12 +52,13 @@ async function askAboutPage(desk, saved, { passage, position: moment }) {
 }
 
 /**
- * Erases the original if the member cancels.
+ * Erases the original if the member cancels, unless it is in use.
  * @type {(desk: Desk, original: string, values: Json) => Promise<any>}
  */
-async function askForCopy(desk, original, { url, title, position: moment }) {
+async function askForCopy(desk, original, values) {
+  const { url, title, isInUse, position: moment } = values;
   const choices =
-    { ...firstChoices(original, url), title, showing: { moment } };
+    { ...firstChoices(original, url), title, isInUse, showing: { moment } };
   const maker = await copyMaker(desk, choices, () => {});
   /** @type {Promise<unknown> | undefined} */
   let place;
@@ -84,11 +90,24 @@ function positionOf(typed = "") {
 }
 
 /**
+ * The originals of a check's pictures and recordings. A room knows two copies
+ * as one file only by their original, and then draws the finding on both.
+ * @type {(check: Check) => string[]}
+ */
+const originalsOf = ({ chain, sources }) =>
+  [...chain.claim.places ?? [], ...sources.map(({ place }) => place)]
+    .map(({ archived }) => archived)
+    .filter((file) => /^(image|video|audio)\//.test(file?.media_type))
+    .flatMap(({ record }) => named(recordOf(record), RELATION.editedFrom))
+    .map((id) => formatId("capture", id));
+
+/**
  * Gives a function from a form's values to a place; to nothing if the member
  * cancels. A second try uses the same saved page, or the same copy of a file.
  * @param {Desk} desk
+ * @param {{data: Check}} [live] For a form that takes files.
  */
-export function placeFinder(desk) {
+export function placeFinder(desk, live) {
   /** @type {Map<unknown, string>} */
   const captures = new Map();
   /** @type {Map<unknown, unknown>} */
@@ -102,10 +121,12 @@ export function placeFinder(desk) {
     if (copies.get(file)) return copies.get(file);
     const isNew = !captures.has(key);
     if (isNew) {
-      const what = { url, file, browser, title };
+      const reuse = live ? originalsOf(live.data) : [];
+      const what = { url, file, browser, title, reuse };
       const { pages, original } = await save(desk, what, progress);
       if (original) {
-        copies.set(file, await askForCopy(desk, original, values));
+        const how = { ...values, isInUse: reuse.includes(original) };
+        copies.set(file, await askForCopy(desk, original, how));
         return copies.get(file);
       }
       captures.set(key, pages[0]);

@@ -24,7 +24,7 @@ const allKept = (check) => placesOf(check).map((_, kept) => ({ kept }));
 
 /** @type {(desk: Desk, check: Check) => Promise<boolean>} */
 function addPlace(desk, check) {
-  const find = placeFinder(desk);
+  const find = placeFinder(desk, { data: check });
   /** @type {(values: Json, tell: (text: string) => void) => Promise<any>} */
   async function change(values, progress) {
     const place = await find(values, progress);

@@ -53,7 +53,7 @@ function stanceButtons() {
 /** @type {(desk: Desk, live: {data: Check}) => HTMLFormElement} */
 export function sourceForm(desk, live) {
   const { id, sources, ours } = live.data;
-  const placeOf = placeFinder(desk);
+  const placeOf = placeFinder(desk, live);
 
   /** @type {import("../page/form.js").Plan["send"]} */
   async function send(values, progress) {

@@ -26,11 +26,23 @@ export function captureOf({ rules }, place) {
   return about ? { record, about } : { about: {} };
 }
 
-/** @type {(page: Page, about: Body) => boolean} */
-const isChecked = (page, { sha256 }) =>
-  page.joint.claims
+/** @param {SignedRecord} capture */
+const originOf = (capture) =>
+  named(capture, RELATION.editedFrom)[0] ?? capture.id;
+
+/**
+ * Whether the claim was made in a file with the same bytes or the same origin.
+ * @type {(page: Page, place: Body) => boolean}
+ */
+function isChecked(page, place) {
+  const { record, about } = captureOf(page, place);
+  return page.joint.claims
     .flatMap((claim) => placesOf(page.rules.bodyOf(claim)))
-    .some((place) => captureOf(page, place).about.sha256 === sha256);
+    .map((madeIn) => captureOf(page, madeIn))
+    .some((other) => record && other.record &&
+      (other.about.sha256 === about.sha256 ||
+        originOf(other.record) === originOf(record)));
+}
 
 /** @type {(page: Page, capture: SignedRecord) => string} */
 const pathOf = (page, capture) =>
@@ -50,7 +62,7 @@ export function pictureOf(page, place) {
   const path = pathOf(page, record);
   const [, ending] = /^image\/(png|jpeg)$/i.exec(about.mediaType) ?? [];
   const moment = /^image/i.test(about.mediaType) ? 0 : place.moment ?? 0;
-  if (isChecked(page, about)) {
+  if (isChecked(page, place)) {
     return { src: page.address(`${path}-${moment}.jpg`), isDrawn: true };
   }
   return ending && named(record, RELATION.editedFrom).length > 0
@@ -70,7 +82,7 @@ function player(page, place, capture) {
     return [poster, ""].map((each) => tidy(marked(`${start} ${each}`)))
       .includes(withoutVersions(shown));
   };
-  const hasFrame = isChecked(page, captureOf(page, place).about);
+  const hasFrame = isChecked(page, place);
   const lines = hasFrame ? [page.findings, isPlayer] : [isPlayer];
   return { lines, gap: "recording" };
 }
@@ -80,7 +92,7 @@ function picture(page, place) {
   const { about } = captureOf(page, place);
   const { src, isDrawn } = pictureOf(page, place);
   const title = about.title && excerpt(about.title, DESCRIPTION_MAX);
-  const alt = isChecked(page, about)
+  const alt = isChecked(page, place)
     ? page.say("shown.checked")
     : title ?? page.say("saved.title.image");
   const line = tidy(marked(`picture ${src} ${alt}`));
