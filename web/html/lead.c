@@ -67,6 +67,33 @@ const struct store_chain_verdict *web_lead_of(struct web_visit *visit,
     return lead;
 }
 
+size_t web_lead_count_outside(struct web_visit *visit,
+                              const struct store_chain *whole)
+{
+    const struct assay_id *desk = web_visit_desk(visit);
+    const struct assay_id *first = NULL;
+    struct web_verdict_walk walk = {.whole = whole};
+    size_t count = 0;
+
+    if (desk == NULL || store_state_of(whole, whole) != STORE_STATE_RATED) {
+        return 0;
+    }
+    while (web_verdict_next_current(&walk)) {
+        const struct assay_id *team = team_of(walk.verdict);
+
+        if (assay_id_equal(team, desk)) {
+            return 0;
+        }
+        if (first == NULL) {
+            first = team;
+            count = 1;
+        } else if (!assay_id_equal(team, first)) {
+            count = 2;
+        }
+    }
+    return count;
+}
+
 enum web_agreement web_lead_agreement(const struct store_chain_verdict *lead,
                                       const struct store_chain_verdict *other)
 {
@@ -76,6 +103,10 @@ enum web_agreement web_lead_agreement(const struct store_chain_verdict *lead,
     const enum assay_rating ours = lead->verdict.rating;
     const enum assay_rating theirs = other->verdict.rating;
 
+    if (ours == theirs && lead->item.basis.is_repeat &&
+        assay_id_equal(&lead->item.basis.team, team_of(other))) {
+        return WEB_IS_BASIS;
+    }
     if (ours == theirs) {
         const bool is_repeat =
             lead->item.basis.is_repeat || other->item.basis.is_repeat;

@@ -14,6 +14,7 @@
 
 enum web_agreement {
     WEB_DISAGREES,
+    WEB_IS_BASIS, /* The leading verdict repeats this desk's. */
     WEB_RATES, /* Nearly the same rating, a repeated one, or nothing leads. */
     WEB_AGREES
 };
@@ -29,6 +30,11 @@ struct web_others {
  * several with different ratings. */
 const struct store_chain_verdict *web_lead_of(struct web_visit *visit,
                                               const struct store_chain *whole);
+
+/* How many other desks rate a claim, up to 2, if the room's desk doesn't. 0 in
+ * any other case, and in a room of several desks. */
+size_t web_lead_count_outside(struct web_visit *visit,
+                              const struct store_chain *whole);
 
 /* In both, lead may be NULL. */
 enum web_agreement web_lead_agreement(const struct store_chain_verdict *lead,

@@ -56,6 +56,18 @@ static void write_lead(struct web_page *page,
              WEB_SAY("desk.leads", web_item_desk(page, &lead->item)));
 }
 
+/* Under a desk's name, readers would take the finding for that desk's. */
+static void write_outside(struct web_page *page,
+                          const struct store_chain *chain)
+{
+    const size_t count = web_lead_count_outside(page->visit, chain);
+
+    if (count > 0) {
+        WEB_HTML(&page->html, "<p class='said'>{}</p>\n",
+                 web_word("desk", count == 1 ? "another" : "others"));
+    }
+}
+
 static void write_facts(struct web_html *html, const struct store_chain *chain)
 {
     const struct assay_claim *claim = &chain->claim;
@@ -82,6 +94,7 @@ static void write_others(struct web_page *page, const struct store_chain *chain,
                          const struct store_chain_verdict *lead)
 {
     static const char *const keys[] = {[WEB_DISAGREES] = "desk.disagrees",
+                                       [WEB_IS_BASIS] = "desk.is-basis",
                                        [WEB_RATES] = "desk.rates",
                                        [WEB_AGREES] = "desk.agrees"};
     const struct web_others others = web_lead_others(chain, lead);
@@ -118,6 +131,8 @@ void web_claim_header_write(struct web_page *page,
     write_topics(page, &chain->claim.topics);
     if (lead != NULL) {
         write_lead(page, lead);
+    } else {
+        write_outside(page, chain);
     }
     WEB_HTML(html, "<h1 dir='auto' class='{}' data-standing='{}'>",
              web_string(chain->claim.text.len > LARGE_LEN_MAX ? "long" : ""),

@@ -12,7 +12,7 @@ import {
 } from "../../rules/publication.js";
 import { jointOf, successorsOf } from "../../rules/standing.js";
 import { marked, tidy } from "../shown.js";
-import { othersBeside, possibleLeads } from "./lead.js";
+import { othersBeside, outsideCount, possibleLeads } from "./lead.js";
 import { objections } from "./objections.js";
 import { join, link, optional, required, signed } from "./page.js";
 import { places } from "./places.js";
@@ -154,6 +154,19 @@ function leadLines(page, lead) {
   ];
 }
 
+/** @param {Page} page Such a page has only some of the verdicts. */
+const isPaged = ({ joint, rules, listMax }) =>
+  joint.claims.flatMap(({ id }) => rules.repliesTo(id, KIND.verdict)).length >
+    listMax;
+
+/** @type {(page: Page) => Item} */
+function outsideLine(page) {
+  const count = outsideCount(page.rules, page.joint, page.setting.desk);
+  const lines = [page.say("desk.another"), page.say("desk.others")];
+  if (count === 0) return false;
+  return isPaged(page) ? optional(lines) : lines[Math.min(count, 2) - 1];
+}
+
 /** @type {(page: Page) => Item[]} */
 function otherDesks(page) {
   const { rules, say, joint } = page;
@@ -163,10 +176,8 @@ function otherDesks(page) {
     return `${link(`#${idOf(verdict)}`, words)} ${page.badge(verdict)}`;
   });
   const more = say("desk.more");
-  const all =
-    joint.claims.flatMap(({ id }) => rules.repliesTo(id, KIND.verdict));
   // A page with only some of the verdicts names the first among those.
-  if (all.length > page.listMax) {
+  if (isPaged(page)) {
     return [...Array(OTHERS_MAX).fill(optional(lines)), optional(more)];
   }
   return [...lines.slice(0, OTHERS_MAX), lines.length > OTHERS_MAX && more];
@@ -185,7 +196,7 @@ function header(page) {
   return [
     required([search, signed].map((write) =>
       join([say("card.title"), ...topics.map(write)]))),
-    ...(page.lead ? leadLines(page, page.lead) : []),
+    ...(page.lead ? leadLines(page, page.lead) : [outsideLine(page)]),
     { ...required(headlines), code: "headline" },
     join([
       speaker && `${say("claim.said-by")} ${signed(speaker)}`,

@@ -12,7 +12,7 @@ import { basisOf } from "../../rules/standing.js";
 /** @import { Rules } from "../../rules/counting.js" */
 /** @import { Joint } from "../../rules/standing.js" */
 
-const AGREEMENTS = ["disagrees", "rates", "agrees"];
+const AGREEMENTS = ["disagrees", "is-basis", "rates", "agrees"];
 
 /** @type {(rules: Rules, joint: Joint) => SignedRecord[]} */
 function onTodaysText(rules, { claims: [claim], verdicts, outdated }) {
@@ -30,6 +30,8 @@ function agreementOf(rules, other, lead) {
   const both = [lead, other];
   const [ours, theirs] = both.map((each) => rules.bodyOf(each)?.rating ?? "");
   if (ours === theirs) {
+    const { record, isRepeat: repeats } = basisOf(rules, lead) ?? {};
+    if (repeats && record && rules.isSameTeam(record, other)) return "is-basis";
     const isRepeat = both.some((each) => basisOf(rules, each)?.isRepeat);
     return isRepeat ? "rates" : "agrees";
   }
@@ -37,15 +39,29 @@ function agreementOf(rules, other, lead) {
   return side !== 0 && side === RATING_SIDES[theirs] ? "rates" : "disagrees";
 }
 
+/** @type {(rules: Rules, verdict: SignedRecord) => string | undefined} */
+function teamOf(rules, verdict) {
+  const team = rules.authorOf(verdict)?.team;
+  return team && formatId("team", team.id);
+}
+
+/**
+ * How many other desks rate a claim, if the page's desk doesn't; else 0.
+ * @type {(rules: Rules, joint: Joint, desk?: string) => number}
+ */
+export function outsideCount(rules, joint, desk) {
+  const verdicts = onTodaysText(rules, joint);
+  const teams = new Set(verdicts.map((each) => teamOf(rules, each)));
+  return desk && !teams.has(desk) ? teams.size : 0;
+}
+
 /**
  * The desk's verdicts, of which any may lead.
  * @type {(rules: Rules, joint: Joint, desk?: string) => SignedRecord[]}
  */
 export function possibleLeads(rules, joint, desk) {
-  const own = onTodaysText(rules, joint).filter((each) => {
-    const team = rules.authorOf(each)?.team;
-    return team && formatId("team", team.id) === desk;
-  });
+  const own = onTodaysText(rules, joint)
+    .filter((each) => desk && teamOf(rules, each) === desk);
   const ratings = new Set(own.map((each) => rules.bodyOf(each)?.rating));
   return ratings.size === 1 ? own : [];
 }
