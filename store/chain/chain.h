@@ -200,6 +200,7 @@ struct store_chain_verdict {
     const struct store_chain_verdict *other_history;
     /* Of a current verdict: the source whose doubt makes it stale; or NULL. */
     const struct store_chain_source *stale_source;
+    size_t doubt_count; /* Of all such doubts; that source has the worst. */
 };
 
 struct store_chain_link {

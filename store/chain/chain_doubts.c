@@ -207,18 +207,26 @@ enum assay_err store_chain_doubt(struct store_chain_walk *walk,
     return err == ASSAY_OK ? store_copies_doubt(walk, source) : err;
 }
 
+static void add_doubt(const struct store_chain_source *source,
+                      struct store_chain_verdict *verdict)
+{
+    const struct store_chain_source *worst = verdict->stale_source;
+
+    verdict->doubt_count++;
+    if (worst == NULL || worst->doubt < source->doubt) {
+        verdict->stale_source = source;
+    }
+}
+
 enum assay_err store_chain_weigh_doubt(struct store_chain_walk *walk,
                                        const struct store_chain_source *source,
                                        struct store_chain_verdict *verdict)
 {
-    const struct store_chain_source *worst = verdict->stale_source;
-
-    if (source->doubt == STORE_DOUBT_NONE ||
-        (worst != NULL && worst->doubt >= source->doubt)) {
+    if (source->doubt == STORE_DOUBT_NONE) {
         return ASSAY_OK;
     }
     if (source->doubt == STORE_DOUBT_WITHDRAWN) {
-        verdict->stale_source = source;
+        add_doubt(source, verdict);
         return ASSAY_OK;
     }
     /* A desk answers the lesser doubts by judging again; a black-out won't do.
@@ -230,7 +238,7 @@ enum assay_err store_chain_weigh_doubt(struct store_chain_walk *walk,
                               &walk->named);
     }
     if (err == ASSAY_OK && is_signed_later(&walk->named, &walk->row)) {
-        verdict->stale_source = source;
+        add_doubt(source, verdict);
     }
     return assay_allow_not_found(err);
 }

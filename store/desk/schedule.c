@@ -158,9 +158,9 @@ enum assay_err store_schedule_find(struct store_view *view,
     return err;
 }
 
-bool store_schedule_releases(struct store_view *view,
-                             const struct store_schedule *schedule,
-                             const struct assay_id *id)
+bool store_schedule_names(struct store_view *view,
+                          const struct store_schedule *schedule,
+                          uint64_t relation, const struct assay_id *id)
 {
     struct assay_plan plan;
     struct store_row row;
@@ -172,11 +172,18 @@ bool store_schedule_releases(struct store_view *view,
     for (size_t i = 0; i < plan.count; i++) {
         if (assay_record_parse(plan.items[i].envelope, plan.items[i].body,
                                &row.record, NULL) == ASSAY_OK &&
-            assay_record_names(&row.record, ASSAY_REL_RELEASES, id)) {
+            assay_record_names(&row.record, relation, id)) {
             return true;
         }
     }
     return false;
+}
+
+bool store_schedule_releases(struct store_view *view,
+                             const struct store_schedule *schedule,
+                             const struct assay_id *id)
+{
+    return store_schedule_names(view, schedule, ASSAY_REL_RELEASES, id);
 }
 
 enum assay_err store_schedule_next(struct store_ledger *ledger,

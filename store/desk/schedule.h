@@ -43,6 +43,11 @@ enum assay_err store_schedule_find(struct store_view *view,
                                    const struct assay_authority *member,
                                    struct store_schedule *schedule_out);
 
+/* Whether a planned record names id with this relation; false on any error. */
+bool store_schedule_names(struct store_view *view,
+                          const struct store_schedule *schedule,
+                          uint64_t relation, const struct assay_id *id);
+
 /* Whether a schedule would publish a record; false on any error. */
 bool store_schedule_releases(struct store_view *view,
                              const struct store_schedule *schedule,

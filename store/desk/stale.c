@@ -37,6 +37,7 @@ static enum assay_err find_source(struct store_stale_search *search,
     for (size_t i = 0; i < search->chain->verdict_count; i++) {
         if (assay_id_equal(&search->chain->verdicts[i].item.id, &verdict->id)) {
             search->source = search->chain->verdicts[i].stale_source;
+            search->doubt_count += search->chain->verdicts[i].doubt_count;
         }
     }
     return ASSAY_OK;
@@ -57,6 +58,7 @@ static enum assay_err judge(struct store_stale_search *search,
                              &item.validity.authority->team)) {
         return err;
     }
+    search->doubt_count = assay_basis_has_changed(&item.basis) ? 1 : 0;
     if (item.body == STORE_BODY_HELD &&
         store_lsn_set_has(&search->suspects, row->lsn)) {
         err = find_source(search, &item);

@@ -84,6 +84,15 @@ await step("a browser follows two changes that it has missed", async () => {
 
 await step("a leaver keeps all work, and loses the code", async () => {
   const deputy = await addDeputy(ann, ben.name, harbor.codes[0]);
+  await ben.open("settings");
+  await ben.press("own-words");
+  await ben.field("root.file").setInputFiles(deputy.recovery);
+  await ben.fill({ "root.code": deputy.codes[0] });
+  await ben.confirm("own-words");
+  await ben.open("settings");
+  await ben.sees("file.deputy", ben);
+  assert.match(await ben.save("file.deputy.do"), /harbor-desk-ben-ito\.recovery$/);
+
   await ann.control("people.revoke", rowOf(ben)).click();
   await ann.press("revoke.why.left");
   assert.equal(await ann.page.locator("dialog select:visible").count(), 0);
@@ -112,6 +121,25 @@ await step("a leaver keeps all work, and loses the code", async () => {
     await ben.press("form.next");
     await ben.sees(answer);
   }
+});
+
+await step("a file that was replaced in another browser is no longer offered", async () => {
+  await ben.press("recover.nobody", "form.next");
+  await ben.sees("recover.key");
+  await ben.fill({ "key.name": ben.name });
+  await ben.press("recover.do");
+  await ben.sees("today.title");
+  await ben.open("settings");
+  await ben.sees("file.recovery.do");
+  await ann.open("people");
+  await ann.press("rotate");
+  await ann.fill({ "recovery.emergency": harbor.codes[1] });
+  await ann.confirm("rotate");
+  await saveRecovery(ann, harbor);
+  await ann.confirm("rotate.save");
+  await ben.open("settings");
+  await ben.sees("file.key.do");
+  assert.equal(await ben.control("file.recovery.do").count(), 0);
 });
 
 await browser.close();

@@ -120,24 +120,57 @@ await check("only a published contradiction counts, until an editor closes it", 
   await has(ann);
 });
 
-await check("a withdrawn source asks for another look", async () => {
-  const { cited } = await published("The lighthouse is dark.");
-  await ann.retract(cited, "Forged.");
-  const item = await has(ann, "stale");
-  assert.equal(item.cause, "withdrawn");
-  await ann.markDone(item);
+await check("each withdrawn source asks for another look", async () => {
+  const claim = await ann.claim({ text: "The lighthouse is dark." });
+  const cites = [];
+  for (const url of ["https://a.example/", "https://b.example/"]) {
+    cites.push(await ann.source({ claim, stance: "refutes", place: { url } }));
+  }
+  await ann.verdict({ claim, rating: "false", rationale: "It shines.", cites, publish: true });
+  for (const source of cites) {
+    await ann.retract(source, "Forged.");
+    const item = await has(ann, "stale");
+    assert.equal(item.cause, "withdrawn");
+    await ann.markDone(item);
+    await has(ann);
+  }
+});
+
+await check("a request to take down ends with a decision, not a comment or a correction", async () => {
+  const { claim, verdict } = await published("The mayor has a boat.");
+  const change = { cause: "error", what: "It is a yacht." };
+  await ann.verdict({ claim, rating: "true", rationale: "He has.", supersedes: [verdict], change, publish: true });
+  for (const decide of [(item) => ann.markDone(item), () => ann.takeDown(claim)]) {
+    await ben.note("remark", claim, { text: "Private.", take_down: verdict });
+    await ann.note("remark", claim, { text: "Who has the photo?" });
+    await decide(await has(ann, "take-down"));
+    await has(ann);
+  }
+  await ann.showAgain(claim);
   await has(ann);
 });
 
-await check("a request to take down ends with an answer or a takedown", async () => {
-  const { claim, verdict } = await published("The mayor has a boat.");
-  const answers = [() => ann.note("remark", claim, { text: "No." }), () => ann.takeDown(claim)];
-  for (const answer of answers) {
-    await ben.note("remark", claim, { text: "Private.", take_down: verdict });
-    await has(ann, "take-down");
-    await answer();
-    await has(ann);
-  }
+await check("a draft whose edit is scheduled waits only once that is cancelled", async () => {
+  const { claim, verdict } = await draft(ben, "The zoo is closing.");
+  await has(ann, "approval");
+  await ann.chain(claim);
+  const edit = { claim, rating: "false", rationale: "It stays open.", supersedes: [verdict] };
+  const { schedule } = await ann.verdict({ ...edit, at: Math.floor(Date.now() / 1000) + 86400 });
+  await has(ann);
+  await ann.retract(schedule, "Too late.");
+  await has(ann, "approval");
+  await ann.approve(verdict);
+});
+
+await check("a member who has left is no longer on a check, but their comment stays", async () => {
+  const dan = await hire(harbor, "Dan", "checker");
+  const claim = await dan.claim({ text: "The beach is closed." });
+  await dan.note("on-it", claim, { until: Math.floor(Date.now() / 1000) + 86400 });
+  await dan.note("remark", claim, { text: "I have called." });
+  const types = async () => (await ann.chain(claim)).notes.map(({ type }) => type);
+  assert.deepEqual(await types(), ["on-it", "remark"]);
+  await ann.revoke(harbor.root, dan.key);
+  assert.deepEqual(await types(), ["remark"]);
 });
 
 await check("an import is one item, and so is a website", async () => {

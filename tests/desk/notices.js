@@ -170,6 +170,21 @@ await check("a leaver's address is deleted", async () => {
   await inTime("the deletion", () => !isKept());
 });
 
+await check("a damaged file of addresses is reported until an editor has seen it", async () => {
+  const dan = await hire(harbor, "Dan", "checker");
+  const isReported = async () => (await ann.inbox()).items.some((i) => i.cause === "damaged");
+  await host.node.stop();
+  fs.truncateSync(join(host.ledger.folder, "reports/notices", harbor.team), 40);
+  await restart(PLAIN);
+  assert.ok(await isReported());
+  await tried(dan, "mail", "dan@example.org");
+  await nextMail();
+  assert.ok((await isReported()) && (await ann.notices()).was_damaged);
+  await ann.setNotices("webhook", "");
+  assert.ok(!(await isReported()));
+  await dan.setNotices("mail", "");
+});
+
 await check("a webhook follows no redirect, and is public by default", async () => {
   assert.equal(await tried(ann, "webhook", `${chat}moved`), "redirected");
   await restart(PLAIN, "");

@@ -98,6 +98,9 @@ static void add_all_on(struct web_desk_call *call, const struct assay_id *on,
     struct store_row row = {.lsn = 0};
 
     while (next_on(call, on, kind, &row)) {
+        if (web_note_has_lapsed(call->view, &call->me.team, &row)) {
+            continue;
+        }
         if (json_array_size(list) >= NOTES_MAX) {
             (void)json_array_remove(list, 0);
         }

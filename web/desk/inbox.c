@@ -198,7 +198,10 @@ const struct assay_id *web_inbox_done_on(const struct web_inbox_item *item)
     if (!kinds[item->kind].may_be_done) {
         return NULL;
     }
-    return has_claim(item) ? &item->claim : &item->subject;
+    /* A request stays closed when its claim gets a new wording. */
+    const bool is_request = item->kind == WEB_INBOX_TAKE_DOWN;
+
+    return has_claim(item) && !is_request ? &item->claim : &item->subject;
 }
 
 const char *web_inbox_kind_name(enum web_inbox_kind kind)

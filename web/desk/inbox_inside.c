@@ -8,6 +8,7 @@
 #include "notes.h"
 #include "protocol/rules/holding.h"
 #include "store/lists.h"
+#include "store/public/lineage.h"
 #include "store/refs.h"
 
 /* How far back a request to take down is found, among the ledger's notes. */
@@ -34,6 +35,23 @@ static bool has_decision_on(const struct web_inbox *inbox,
     return false;
 }
 
+/* An edit that is scheduled is stored only at its hour. Until then, the draft
+ * that it replaces still waits. */
+static bool has_scheduled_edit(struct store_view *view,
+                               const struct web_waiting *waiting)
+{
+    const struct assay_record *draft = &waiting->item.row->record;
+    const struct assay_id *claim = assay_record_about(draft, ASSAY_REL_ON);
+    struct store_schedule schedule;
+
+    return draft->payload.kind == ASSAY_KIND_VERDICT && claim != NULL &&
+           store_schedule_find(view, claim, waiting->item.validity.authority,
+                               &schedule) == ASSAY_OK &&
+           schedule.state == STORE_SCHEDULE_SET &&
+           store_schedule_names(view, &schedule, ASSAY_REL_SUPERSEDES,
+                                &draft->id);
+}
+
 /* Sets the kind of a draft's item. False if nobody has anything to decide. */
 static bool choose_kind(struct web_desk_call *call,
                         const struct web_waiting *waiting,
@@ -49,6 +67,8 @@ static bool choose_kind(struct web_desk_call *call,
     } else if (waiting->schedule.state != STORE_SCHEDULE_OVER) {
         return waiting->schedule.is_restored ||
                waiting->schedule.state != STORE_SCHEDULE_SET;
+    } else if (has_scheduled_edit(call->view, waiting)) {
+        return false;
     } else if (web_note_find_sent_back(call->view, row, &remark)) {
         item->kind = WEB_INBOX_SENT_BACK;
         item->subject = remark.record.id;
@@ -112,43 +132,42 @@ static void add_draft(void *context, const struct web_waiting *waiting)
     drafts->err = web_inbox_add(drafts->inbox, &item, ASSAY_BYTES_NONE);
 }
 
-/* Whether an editor has written a remark on the claim since the request. */
-static bool is_answered(const struct web_desk_call *call,
-                        const struct assay_id *claim, uint64_t request_lsn)
+/* Whether the desk has taken a wording down since a request. That settles the
+ * request, also if the check is shown again. */
+static bool was_taken_down(struct web_desk_call *call,
+                           const struct assay_id *claim, uint64_t request_lsn)
 {
+    struct store_lineage wordings = {NULL, 0};
     struct store_row row;
-    uint64_t cursor = request_lsn;
-    bool has_answer = false;
+    bool is_found = false;
 
-    while (!has_answer && store_refs_next(call->view, claim, ASSAY_KIND_NOTE,
-                                          &cursor, &row) == ASSAY_OK) {
-        json_t *value =
-            web_note_value(call->view, &call->me.team, "remark", &row);
+    call->doc.has_failed |=
+        store_lineage_find(call->view, claim, STORE_ALL_WORDINGS, &wordings) !=
+        ASSAY_OK;
+    for (size_t i = 0; !is_found && i < wordings.count; i++) {
+        uint64_t cursor = request_lsn;
 
-        has_answer = value != NULL && web_note_author(call->view, &row)->role ==
-                                          ASSAY_ROLE_EDITOR;
-        json_decref(value);
+        while (!is_found && store_refs_next(call->view, &wordings.entries[i].id,
+                                            ASSAY_KIND_TAKEDOWN, &cursor,
+                                            &row) == ASSAY_OK) {
+            is_found = web_desk_is_ours(call, &row.record);
+        }
     }
-    return has_answer;
+    store_lineage_clear(&wordings);
+    return is_found;
 }
 
-/* Whether a verdict is still current on a check that is not taken down. */
-static bool is_shown(struct web_desk_call *call, const struct assay_id *claim,
-                     const json_t *verdict_id)
+/* Any verdict counts, since readers still see one that was corrected. */
+static bool is_shown(struct web_desk_call *call, const struct assay_id *claim)
 {
     json_t *check = web_entry_of_claim(call, claim);
-    const json_t *verdicts = json_object_get(check, "verdicts");
+    const bool has_verdict =
+        json_array_size(json_object_get(check, "verdicts")) > 0;
     const bool is_taken_down =
         json_is_true(json_object_get(check, "is_taken_down"));
-    bool is_current = false;
 
-    for (size_t i = 0; i < json_array_size(verdicts); i++) {
-        is_current |=
-            json_equal(json_object_get(json_array_get(verdicts, i), "id"),
-                       verdict_id) != 0;
-    }
     json_decref(check);
-    return is_current && !is_taken_down;
+    return has_verdict && !is_taken_down;
 }
 
 static enum assay_err add_take_down(struct web_desk_call *call,
@@ -156,13 +175,13 @@ static enum assay_err add_take_down(struct web_desk_call *call,
                                     struct web_inbox *inbox)
 {
     json_t *value = web_note_value(call->view, &call->me.team, "remark", note);
-    const json_t *verdict = json_object_get(value, "take_down");
     struct web_wording wording;
     enum assay_err err = ASSAY_OK;
 
-    if (verdict != NULL && web_entry_find_wording(call, note, &wording) &&
-        !is_answered(call, &wording.current, note->lsn) &&
-        is_shown(call, &wording.current, verdict)) {
+    if (json_object_get(value, "take_down") != NULL &&
+        web_entry_find_wording(call, note, &wording) &&
+        !was_taken_down(call, &wording.current, note->lsn) &&
+        is_shown(call, &wording.current)) {
         const struct web_inbox_item item = {.kind = WEB_INBOX_TAKE_DOWN,
                                             .order = note->lsn,
                                             .subject = note->record.id,

@@ -41,6 +41,25 @@ static enum assay_err add_contradiction(void *inbox,
                              : ASSAY_OK;
 }
 
+/* A further or worse doubt makes the verdict wait anew. */
+static enum assay_err add_stale(struct web_desk_call *call,
+                                const struct store_stale_search *search,
+                                const struct store_row *verdict,
+                                struct web_inbox *inbox)
+{
+    struct web_inbox_item item = item_of(call, WEB_INBOX_STALE, verdict);
+    char source[ASSAY_ID_TEXT_MAX] = "";
+    char version[ASSAY_ID_TEXT_MAX + 64];
+
+    if (search->source != NULL) {
+        item.cause = store_doubt_name(search->source->doubt);
+        assay_id_format(ASSAY_ID_RECORD, search->source->item.id.hash, source);
+    }
+    (void)snprintf(version, sizeof(version), "%zu %s %s", search->doubt_count,
+                   source, item.cause != NULL ? item.cause : "");
+    return web_inbox_add(inbox, &item, assay_bytes_of(version));
+}
+
 static enum assay_err add_asking_desks(struct web_desk_call *call,
                                        enum store_partner_sort sort,
                                        struct web_inbox *inbox)
@@ -122,15 +141,7 @@ enum assay_err web_inbox_add_stale(struct web_desk_call *call,
 
     while (err == ASSAY_OK &&
            (err = store_stale_next(&search, &row)) == ASSAY_OK) {
-        struct web_inbox_item item = item_of(call, WEB_INBOX_STALE, &row);
-        struct assay_bytes source = ASSAY_BYTES_NONE;
-
-        if (search.source != NULL) {
-            item.cause = store_doubt_name(search.source->doubt);
-            source = (struct assay_bytes){search.source->item.id.hash,
-                                          ASSAY_ID_SIZE};
-        }
-        err = web_inbox_add(inbox, &item, source);
+        err = add_stale(call, &search, &row, inbox);
     }
     store_stale_clear(&search);
     return assay_allow_not_found(err);
@@ -205,6 +216,13 @@ enum assay_err web_inbox_add_undelivered(struct web_desk_call *call,
     enum assay_err err =
         notice_channels_read(call->desk->ledger, &call->me.team, &channels);
 
+    if (err != ASSAY_OK || channels.was_damaged) {
+        const struct web_inbox_item item = {.kind = WEB_INBOX_UNDELIVERED,
+                                            .is_quiet = true,
+                                            .cause = "damaged"};
+
+        err = web_inbox_add(inbox, &item, assay_bytes_of(item.cause));
+    }
     for (size_t i = 0; err == ASSAY_OK && i < channels.count; i++) {
         const struct notice_channel *channel = &channels.list[i];
         struct web_inbox_item item = {

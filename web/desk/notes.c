@@ -71,6 +71,38 @@ const struct assay_authority *web_note_author(struct store_view *view,
                : NULL;
 }
 
+enum assay_err web_note_find_member(struct store_view *view,
+                                    const struct assay_id *team,
+                                    const struct assay_key *key,
+                                    const struct assay_authority **member_out)
+{
+    const struct store_log_query query = {team, key};
+    const struct assay_authority *next = NULL;
+    uint64_t after = 0;
+    enum assay_err err;
+
+    *member_out = NULL;
+    while ((err = store_view_next_signer(view, &query, &after, &next)) ==
+           ASSAY_OK) {
+        *member_out = next;
+    }
+    return assay_allow_not_found(err);
+}
+
+bool web_note_has_lapsed(struct store_view *view, const struct assay_id *team,
+                         struct store_row *row)
+{
+    json_t *value = web_note_value(view, team, "on-it", row);
+    const struct assay_authority *member = NULL;
+    const bool has_lapsed = value != NULL &&
+                            web_note_find_member(view, team, &row->record.key,
+                                                 &member) == ASSAY_OK &&
+                            member == NULL;
+
+    json_decref(value);
+    return has_lapsed;
+}
+
 bool web_note_find_sent_back(struct store_view *view,
                              const struct store_row *verdict,
                              struct store_row *remark_out)

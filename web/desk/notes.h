@@ -18,6 +18,17 @@ json_t *web_note_value(struct store_view *view, const struct assay_id *team,
 const struct assay_authority *web_note_author(struct store_view *view,
                                               const struct store_row *row);
 
+/* The newest grant in force of a team's key; NULL if the member has left. */
+ASSAY_MUST_CHECK
+enum assay_err web_note_find_member(struct store_view *view,
+                                    const struct assay_id *team,
+                                    const struct assay_key *key,
+                                    const struct assay_authority **member_out);
+
+/* Whether a note says that somebody is on a check, who has left since. */
+bool web_note_has_lapsed(struct store_view *view, const struct assay_id *team,
+                         struct store_row *row);
+
 /* Finds the remark that has sent a verdict back: the newest that names the
  * verdict, unless the verdict's author wrote it. */
 bool web_note_find_sent_back(struct store_view *view,

@@ -128,6 +128,10 @@ static enum assay_err set(struct web_desk_call *call,
     if (address == NULL) {
         return ASSAY_E_MALFORMED;
     }
+    /* Settings has told this editor of the damage. */
+    if (call->me.role == ASSAY_ROLE_EDITOR) {
+        channels->was_damaged = false;
+    }
     notice_channels_remove(channels, notice_channels_find(channels, owner));
     if (address[0] == '\0') {
         return ASSAY_OK;
@@ -215,6 +219,7 @@ enum assay_err web_desk_notices(struct web_desk_call *call)
         notice_channels_read(call->desk->ledger, &call->me.team, &channels);
 
     fmt_doc_put_bool(doc, call->out, "has_mail", call->desk->has_mail);
+    fmt_doc_put_bool(doc, call->out, "was_damaged", channels.was_damaged);
     fmt_doc_put(doc, call->out, "mail",
                 json_of(doc, notice_channels_find(&channels, &call->me.key)));
     fmt_doc_put(doc, call->out, "webhook",

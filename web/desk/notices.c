@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "notices.h"
 
+#include "notes.h"
 #include "notice_text.h"
 #include "store/teams/counted.h"
-#include "store/view_rules.h"
 
 #include <stdlib.h>
 
@@ -42,24 +42,6 @@ static uint64_t retry_pause_s(uint64_t attempt_count)
         pause_s *= 2;
     }
     return pause_s < RETRY_MAX_S ? pause_s : RETRY_MAX_S;
-}
-
-/* The key's newest grant in force; NULL if the member has left. */
-static enum assay_err find_member(const struct web_desk_call *call,
-                                  const struct assay_key *key,
-                                  const struct assay_authority **member_out)
-{
-    const struct store_log_query query = {&call->me.team, key};
-    const struct assay_authority *next = NULL;
-    uint64_t after = 0;
-    enum assay_err err;
-
-    *member_out = NULL;
-    while ((err = store_view_next_signer(call->view, &query, &after, &next)) ==
-           ASSAY_OK) {
-        *member_out = next;
-    }
-    return assay_allow_not_found(err);
 }
 
 /* Returns the keys of all items for a channel, and sums up the new ones. The
@@ -157,7 +139,8 @@ static enum assay_err update_mail(struct round *round,
     const struct assay_authority *member = NULL;
     struct store_log log;
     uint64_t after = 0;
-    enum assay_err err = find_member(round->call, &channel->member, &member);
+    enum assay_err err = web_note_find_member(
+        round->call->view, &channels->team, &channel->member, &member);
 
     if (err != ASSAY_OK) {
         return err;

@@ -39,21 +39,6 @@ static bool is_this_page(const struct web_page *page, struct assay_bytes url)
            assay_ascii_find(url, 0, page->path) < url.len;
 }
 
-/* An export keeps the marks of CommonMark, since it may be imported again. */
-static void take_marks_out(struct web_page *page,
-                           const struct assay_verdict *verdict, json_t *review)
-{
-    struct assay_buffer words = {0};
-
-    fmt_reasons_words(verdict, &words);
-    if (words.len > 0) {
-        words.has_failed |=
-            json_string_setn(json_object_get(review, "reviewBody"),
-                             (const char *)words.data, words.len) != 0;
-    }
-    assay_buffer_clear_for(&words, page->html.out);
-}
-
 /* Search engines show this word beside the reasons. The identifier tells an
  * import which rating it is. */
 static void translate_rating(struct web_page *page,
@@ -97,11 +82,30 @@ json_t *web_review_of(struct web_page *page, const struct store_chain *chain)
     }
     web_page_is_ok(page, export_claimreview(page->visit->view, &own->item.id,
                                             &address, &review));
-    if (review != NULL && own->verdict.is_commonmark) {
-        take_marks_out(page, &own->verdict, review);
+    if (review != NULL) {
+        web_page_is_ok(page, web_review_remove_marks(&own->verdict, review));
     }
     if (review != NULL && own->item.word.len == 0) {
         translate_rating(page, &own->verdict, review);
     }
     return review;
+}
+
+enum assay_err web_review_remove_marks(const struct assay_verdict *verdict,
+                                       json_t *review)
+{
+    struct assay_buffer words = {0};
+
+    if (verdict->is_commonmark) {
+        fmt_reasons_words(verdict, &words);
+    }
+    if (words.len > 0) {
+        words.has_failed |=
+            json_string_setn(json_object_get(review, "reviewBody"),
+                             (const char *)words.data, words.len) != 0;
+    }
+    const enum assay_err err = assay_buffer_err(&words);
+
+    assay_buffer_clear(&words);
+    return err;
 }

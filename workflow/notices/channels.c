@@ -107,6 +107,8 @@ static enum assay_err parse(struct notice_channels *channels,
     const json_t *list = json_object_get(all, "channels");
     enum assay_err err = ASSAY_OK;
 
+    channels->was_damaged =
+        !json_is_array(list) || json_is_true(json_object_get(all, "damaged"));
     channels->day = number_of(all, "day");
     channels->test_count = number_of(all, "tests");
     for (size_t i = 0; err == ASSAY_OK && i < json_array_size(list); i++) {
@@ -190,6 +192,7 @@ enum assay_err notice_channels_save(const struct notice_channels *channels)
     fmt_doc_put(&doc, all, "channels", list);
     fmt_doc_put_number(&doc, all, "day", channels->day);
     fmt_doc_put_number(&doc, all, "tests", channels->test_count);
+    fmt_doc_put_bool(&doc, all, "damaged", channels->was_damaged);
     assay_id_format(ASSAY_ID_TEAM, channels->team.hash, name);
     char *text = doc.has_failed ? NULL : json_dumps(all, JSON_COMPACT);
     const enum assay_err err =

@@ -43,10 +43,11 @@ struct notice_channels {
     size_t count;
     uint64_t day;        /* Since 1970. */
     uint64_t test_count; /* Tests and wrong codes on that day. */
+    bool was_damaged;    /* Channels were lost. It is saved until cleared. */
 };
 
-/* Read a desk's channels; a damaged file has none. The second also locks them
- * for a change. Close them in any case, and soon. */
+/* Read a desk's channels; a damaged file has none, and sets was_damaged. The
+ * second also locks them for a change. Close them in any case, and soon. */
 ASSAY_MUST_CHECK
 enum assay_err notice_channels_read(struct store_ledger *ledger,
                                     const struct assay_id *team,

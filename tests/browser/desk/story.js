@@ -147,6 +147,7 @@ export async function correcting({ inland, ann, ben, ida, claim }) {
     await ida.fill({ "object.field": "You missed the morning express." });
     await ida.confirm("object");
     await ann.press("today");
+    await ann.sees("today.title");
     await ann.reads("You missed the morning express.");
     await ann.look("objection");
     await ann.press("reply.open");

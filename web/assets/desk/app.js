@@ -112,7 +112,9 @@ async function route() {
     show(screen);
     recount();
   } catch (/** @type {any} */ error) {
-    if (mine !== turn || (isStranded && error.code === "offline")) return;
+    if (mine !== turn) return;
+    byId("main").inert = false;
+    if (isStranded && error.code === "offline") return;
     isStranded = error.code === "offline";
     drawFrame("", session?.overview);
     showTrouble(null);
@@ -155,6 +157,10 @@ async function poll() {
 
 document.documentElement.lang = language;
 addEventListener("keydown", onKey);
-addEventListener("hashchange", route);
+addEventListener("hashchange", () => {
+  // The next screen would wipe out whatever is begun on this one meanwhile.
+  byId("main").inert = true;
+  route();
+});
 await route();
 setTimeout(poll, POLL_MS);

@@ -3,8 +3,10 @@
 // The node behind this page, and the member who works here.
 import { ignoring } from "./core/error.js";
 import { connect, latestGrant } from "./core/index.js";
+import { keyOf } from "./core/seal.js";
 import { signerOf } from "./keys/key.js";
-import { keep, kept } from "./keys/store.js";
+import { describeRecovery } from "./keys/root-key.js";
+import { forget, keep, kept } from "./keys/store.js";
 
 /** @typedef {import("./page/dom.js").Json} Json */
 /** @typedef {Awaited<ReturnType<typeof node.login>>} Desk */
@@ -42,6 +44,14 @@ async function logInWithNewest(key) {
   return newest && logIn(key, newest.grant);
 }
 
+/** @param {Json} team Its codes may have been replaced in another browser. */
+async function forgetReplacedRecovery({ grants, root_key: rootKey }) {
+  const file = await kept("recovery");
+  const key = file && keyOf(describeRecovery(file).publicKey);
+  const wasRoot = grants.some((/** @type {Json} */ one) => one.key === key);
+  if (wasRoot && key !== rootKey) await forget("recovery");
+}
+
 /**
  * Logs in with this browser's key, and takes up the successor of its grant if
  * the role or the approval rule has changed. Gives nothing for a non-member.
@@ -58,6 +68,7 @@ export async function openSession() {
   const session = (await logIn(key, grant)) ?? (await logInWithNewest(key));
   const latest = session && latestGrant(session.overview, grant);
   if (!latest) return undefined;
+  await forgetReplacedRecovery(session.overview.team);
   if (latest === grant) return session;
   await keep("identity", { ...identity, grant: latest });
   return logIn(key, latest);

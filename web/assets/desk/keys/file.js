@@ -104,6 +104,9 @@ function readFields(file) {
 /** @param {Uint8Array} file */
 export const isSealed = (file) => !readFields(file).has(FIELD.seed);
 
+/** @type {(file: Uint8Array) => Uint8Array} */
+export const publicKeyIn = (file) => readFields(file).get(FIELD.key);
+
 /**
  * Opens a file, lends its seed to `use`, and wipes the seed.
  * @template T

@@ -5,7 +5,9 @@
 // file and the daily code therefore can't replace the root key.
 // docs/engineers/architecture.md has the format.
 import { fromBase64, toBase64, toUtf8 } from "../../verify/bytes.js";
-import { keyName, makeKey, openKey, sealSeed, withSeed } from "./file.js";
+import {
+  keyName, makeKey, openKey, publicKeyIn, sealSeed, withSeed,
+} from "./file.js";
 import { KeyError, keyOf, makeSeed } from "./key.js";
 
 /**
@@ -138,6 +140,24 @@ function keyFilesIn(file) {
   } catch {
     return undefined;
   }
+}
+
+/**
+ * What a recovery file tells without a code. A deputy's has one person's entry
+ * twice, and no spare key.
+ * @param {Uint8Array} file One that has been opened before.
+ * @returns {{desk: string, publicKey: Uint8Array, deputy?: string}}
+ */
+export function describeRecovery(file) {
+  const content = JSON.parse(new TextDecoder().decode(file));
+  const [first, second] = content.keepers;
+  const isDeputy =
+    !content.spare_key_file && first.key_file === second.key_file;
+  return {
+    desk: content.desk ?? "",
+    publicKey: publicKeyIn(fromBase64(first.key_file)),
+    deputy: isDeputy ? first.name : undefined,
+  };
 }
 
 /**

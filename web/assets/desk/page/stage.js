@@ -63,6 +63,7 @@ function draw(screen) {
   dispatchEvent(new Event("screenleave"));
   document.querySelectorAll("dialog").forEach((dialog) => dialog.close());
   fill(main, screen);
+  main.inert = false;
   announce(nextNews);
   nextNews = "";
   // Browsers upload their history, so a title never has a draft's words.

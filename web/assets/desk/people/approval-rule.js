@@ -7,6 +7,7 @@ import { select, worded } from "../page/controls.js";
 import { go } from "../page/stage.js";
 import { problem, t } from "../page/words.js";
 import { membersOf, node } from "../session.js";
+import { syncNotice } from "./key-risks.js";
 import { requireRecovery } from "./recovery.js";
 import { askKeeper } from "./root.js";
 
@@ -133,7 +134,8 @@ export async function changeApprovalRule(session) {
   /** @type {(root: Root, values: Json) => Promise<void>} */
   const send = (root, { rule }) => applyRule(session, root, rule);
   const plan = { send, values: { rule: ruleOf(team) }, news: t("rule.saved") };
-  return askAndReopen(session, "rule", plan, ruleField(team));
+  const fields = [ruleField(team), syncNotice(session)];
+  return askAndReopen(session, "rule", plan, fields);
 }
 
 /**
@@ -152,5 +154,6 @@ export async function changeRole(session, { key, name }, role) {
   const send = (root) => regrantAll(session, root, [{ key, role, signoffs }]);
   const words = { name: name ?? t("member") };
   const news = t("make.saved", words);
-  await askAndReopen(session, `make.${role}`, { send, words, news });
+  const notice = role !== "editor" && syncNotice(session);
+  await askAndReopen(session, `make.${role}`, { send, words, news }, notice);
 }

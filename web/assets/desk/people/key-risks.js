@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// Warnings that this browser's key can be misused or lost.
+// Warnings that a key can be misused or lost, or work lost with it.
 import { isKeptForGood } from "../keys/store.js";
 import { quietButton } from "../page/controls.js";
 import { h } from "../page/dom.js";
@@ -11,6 +11,13 @@ import { ensureRecovery, unsavedRecovery } from "./recovery.js";
 export const subfolderNotice = () =>
   isInSubfolder(location.href) &&
   h("div", "", h("p", "notice", t("risk.subfolder", { site: location.host })));
+
+/**
+ * For a dialog that may end a grant, which voids what this server doesn't have.
+ * @param {import("../session.js").Session} session
+ */
+export const syncNotice = ({ overview }) =>
+  overview.nodes.length > 1 && h("p", "notice", t("risk.unsynced"));
 
 /** For the settings, beside the key file. */
 export const deletionNotice = async () =>

@@ -3,7 +3,7 @@
 // The fields and file lists with which people handle keys.
 import { keyName } from "../keys/file.js";
 import { signerOf } from "../keys/key.js";
-import { openRootKey } from "../keys/root-key.js";
+import { describeRecovery, openRootKey } from "../keys/root-key.js";
 import { keep, kept } from "../keys/store.js";
 import { makeWrappedKey, sealWrapped } from "../keys/wrapped.js";
 import { button, download, folded, input, password } from "../page/controls.js";
@@ -52,16 +52,24 @@ export async function makeIdentity(values) {
 
 /**
  * A file to save, with what it is for.
- * @type {(key: string, save: () => unknown) => HTMLElement}
+ * @type {(key: string, save: () => unknown, words?: Json) => HTMLElement}
  */
-export const fileCard = (key, save) =>
+export const fileCard = (key, save, words) =>
   h(
     "div",
     "file-card",
-    h("h3", "", t(key)),
-    h("p", "", t(`${key}.text`)),
+    h("h3", "", t(key, words)),
+    h("p", "", t(`${key}.text`, words)),
     button(`${key}.do`, save),
   );
+
+/** @param {Uint8Array} file A deputy's must not pass for the desk's own. */
+export function recoveryFileCard(file) {
+  const { desk, deputy } = describeRecovery(file);
+  const name = `${keyName(`${desk} ${deputy ?? ""}`)}.recovery`;
+  const key = deputy ? "file.deputy" : "file.recovery";
+  return fileCard(key, () => download(name, file), { name: deputy });
+}
 
 /** The first time, the sealed file takes the place of the wrapped seed. */
 async function saveKeyFile() {

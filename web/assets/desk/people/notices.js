@@ -63,16 +63,28 @@ function channelRow(desk, name, channel) {
   ];
 }
 
+/** @type {(desk: Desk, isEditor: boolean) => HTMLElement} */
+function damageNotice(desk, isEditor) {
+  // Any setting by an editor ends the warning, and the webhook is lost already.
+  const dismiss = () => desk.setNotices("webhook", "").then(refresh);
+  const tools = isEditor && acts(quietButton("inbox.done", dismiss));
+  return h("div", "notice", t("notices.failure.damaged"), tools);
+}
+
 /** @param {import("../session.js").Session} session */
 export async function noticesSection({ desk, overview }) {
+  const isEditor = overview.me.role === "editor";
   const live = await watch(desk.notices);
-  return live.part(({ has_mail: hasMail, mail, webhook }) => {
+  return live.part(({ has_mail: hasMail, mail, webhook, ...notices }) => {
     const rows = [
       hasMail || mail ? channelRow(desk, "mail", mail) : say("notices.no-mail"),
     ];
-    if (overview.me.role === "editor") {
-      rows.push(channelRow(desk, "webhook", webhook));
-    }
-    return section("notices", say("notices.text"), list("rows notices", rows));
+    if (isEditor) rows.push(channelRow(desk, "webhook", webhook));
+    return section(
+      "notices",
+      notices.was_damaged && damageNotice(desk, isEditor),
+      say("notices.text"),
+      list("rows notices", rows),
+    );
   });
 }

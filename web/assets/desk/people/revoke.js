@@ -7,6 +7,7 @@ import { report } from "../page/stage.js";
 import { t } from "../page/words.js";
 import { schedulesView } from "../show/effect.js";
 import { invitation } from "./admit.js";
+import { syncNotice } from "./key-risks.js";
 import { endingFields, lastGood } from "./last-good.js";
 import { ensureRecovery } from "./recovery.js";
 import { askKeeper, codeHolders } from "./root.js";
@@ -39,7 +40,7 @@ export async function revoke(session, member) {
     "revoke",
     { send, words },
     choice("why", "revoke.why", worded("revoke.why", ["left", "lost"])),
-    h("div", "if-left", h("p", "", t("revoke.all-stays"))),
+    h("div", "if-left", h("p", "", t("revoke.all-stays")), syncNotice(session)),
     warning(),
     h("div", "if-lost", ending.box),
   );

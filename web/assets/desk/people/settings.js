@@ -2,10 +2,9 @@
 //
 // The screen of the desk's profile, its servers, and this browser's key.
 import { RATINGS } from "../../verify/kinds.js";
-import { keyName } from "../keys/file.js";
 import { forgetKeys, kept } from "../keys/store.js";
 import {
-  FIRST, button, copyBox, download, folded, input, quietButton,
+  FIRST, button, copyBox, folded, input, quietButton,
 } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
 import { acts, byline, columns, h, list, said } from "../page/dom.js";
@@ -16,8 +15,8 @@ import { badge, ownWord } from "../show/finding.js";
 import { roomAddress } from "../show/share.js";
 import { applyRule, askAndReopen, ruleField, ruleOf } from "./approval-rule.js";
 import { downloadSection } from "./download.js";
-import { deletionNotice } from "./key-risks.js";
-import { chosenFile, fileCard, keyCard } from "./keyforms.js";
+import { deletionNotice, syncNotice } from "./key-risks.js";
+import { fileCard, keyCard, recoveryFileCard } from "./keyforms.js";
 import { moveSection } from "./moving.js";
 import { noticesSection } from "./notices.js";
 import { ensureRecovery, unsavedRecovery } from "./recovery.js";
@@ -45,6 +44,7 @@ function editProfile(session) {
     input("url", "profile.url", { type: "url" }),
     input("contact", "profile.contact"),
     ruleField(team),
+    syncNotice(session),
   );
 }
 
@@ -149,16 +149,15 @@ function afterRestore(session) {
   return acts(button("restored", mine), quietButton("restored.root", roots));
 }
 
-/** @param {Session} session */
-async function recoveryFileCard(session) {
-  const isUnsaved = await unsavedRecovery(session);
-  async function save() {
-    if (await unsavedRecovery(session)) return ensureRecovery(session);
-    const name = `${keyName(session.overview.team.name ?? "")}.recovery`;
-    return download(name, await chosenFile({}));
-  }
-  const isHere = isUnsaved || (await kept("recovery"));
-  return isHere && fileCard("file.recovery", save);
+/** @type {(session: Session) => Promise<HTMLElement | undefined>} */
+async function recoveryPart(session) {
+  const file = await kept("recovery");
+  if (!(await unsavedRecovery(session))) return file && recoveryFileCard(file);
+  const card = fileCard("file.recovery", async () => {
+    if (!(await ensureRecovery(session))) return;
+    card.replaceWith((await recoveryPart(session)) ?? "");
+  });
+  return card;
 }
 
 /** @param {Session} session */
@@ -197,7 +196,7 @@ export async function settingsScreen(session) {
       section(
         "settings.browser",
         await deletionNotice(),
-        await recoveryFileCard(session),
+        await recoveryPart(session),
         keyCard(identity),
         acts(quietButton("leave", () => leave(session))),
       ),

@@ -126,12 +126,15 @@ export async function waitingScreen({ ticket, ...identity }) {
   async function startOver() {
     if (await ask("waiting.cancel", { send: forgetKeys })) go("today");
   }
+  /** @param {string} key */
+  const answer = (key) =>
+    h("p", key === "waiting.open" ? "said" : "notice", t(key));
   const text = copyBox("waiting.request", ticket.text, 4);
   return sheet(
     "waiting",
     {},
     h("p", "fingerprint", ticket.check),
-    h("div", { role: "status" }, live.part((key) => h("p", "said", t(key)))),
+    h("div", { role: "status" }, live.part(answer)),
     !ticket.is_delivered && text,
     ticket.is_delivered && folded("waiting.elsewhere", text),
     ticket.known.length > 0 && (await selfAdmission(ticket)),

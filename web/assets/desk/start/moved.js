@@ -5,15 +5,13 @@
 import { isSealed, openKey } from "../keys/file.js";
 import { signerOf } from "../keys/key.js";
 import { keep, kept } from "../keys/store.js";
-import {
-  FIRST, download, input, link, password, submit,
-} from "../page/controls.js";
+import { FIRST, input, link, password, submit } from "../page/controls.js";
 import { acts, h, isAddress, list, said } from "../page/dom.js";
 import { form } from "../page/form.js";
 import { sheet } from "../page/frame.js";
 import { go } from "../page/stage.js";
 import { problem, section, t } from "../page/words.js";
-import { fileCard, keyCard, readSmall } from "../people/keyforms.js";
+import { keyCard, readSmall, recoveryFileCard } from "../people/keyforms.js";
 import { node } from "../session.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -31,11 +29,7 @@ export async function goneScreen(room) {
   const identity = await kept("identity");
   const recovery = await kept("recovery");
   const href = isAddress(room) ? deskAt(room, identity?.grant) : "";
-  const files = [
-    keyCard(identity),
-    recovery &&
-      fileCard("gone.recovery", () => download("desk.recovery", recovery)),
-  ];
+  const files = [keyCard(identity), recovery && recoveryFileCard(recovery)];
   return sheet(
     "gone",
     { address: room },

@@ -6,6 +6,7 @@ import { button, hotkey, link, primary } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
 import { eitherOf, t, when } from "../page/words.js";
 import { changeApprovalRule } from "../people/approval-rule.js";
+import { sharedDraft } from "./draft.js";
 import { sendBackButton } from "./inside.js";
 import { askToPublish, askWithPage } from "./publish.js";
 import { mayWithdraw, withdraw } from "./withdraw.js";
@@ -68,6 +69,28 @@ export function leadingEntry(check) {
   );
 }
 
+/**
+ * A scheduled edit is stored only at its hour, so the draft before it waits.
+ * @type {(check: Check, entry: Json) => boolean}
+ */
+export function hasScheduledEdit(check, entry) {
+  const leading = leadingEntry(check);
+  return entry.kind === "verdict" && leading?.kind !== "verdict" &&
+    sharedDraft(check)?.value.at === Date.parse(leading?.publish_at) / 1000;
+}
+
+/**
+ * A colleague's edit of a verdict that waits for approval. It may be
+ * unfinished, or its scheduled publication was cancelled.
+ * @type {(check: Check, entry: Json) => Json | undefined}
+ */
+export function unpublishedEdit(check, entry) {
+  const note = sharedDraft(check);
+  const isOpen =
+    entry.waits_for === "signoff" && !leadingEntry(check)?.schedule;
+  return isOpen && note?.key !== entry.key ? note : undefined;
+}
+
 /** @param {Session} session */
 export const ruleButton = (session) =>
   session.overview.me.role === "editor" &&
@@ -107,9 +130,12 @@ function approvalControls(session, check, entry) {
     return [link(key, form, isMyTurn ? primary("e") : hotkey("e")), rule];
   }
   const key = isLastApproval(entry) ? "approve.last" : "approve.do";
+  const editKey = needsNobody ? "approve.edit" : "approve.revise";
+  const approve = () => askToApprove(session, entry);
   return [
-    button(key, () => askToApprove(session, entry), primary("a")),
-    link(needsNobody ? "approve.edit" : "approve.revise", form, hotkey("e")),
+    unpublishedEdit(check, entry)
+      ? [link(editKey, form, primary("e")), button("approve.unedited", approve)]
+      : [button(key, approve, primary("a")), link(editKey, form, hotkey("e"))],
     !entry.sent_back && sendBackButton(desk, check, entry.id),
     rule,
   ];
@@ -119,7 +145,7 @@ function approvalControls(session, check, entry) {
 function controlsFor(session, check, entry) {
   const form = `#judge=${check.id}`;
   if (entry.schedule) return scheduleControls(session, entry);
-  // A scheduled edit is stored only at its hour, so the draft before it waits.
+  // The schedule has to be cancelled before another verdict can go out.
   const isScheduled = leadingEntry(check)?.schedule;
   if (isScheduled && entry.kind === "verdict") return undefined;
   if (entry.is_stranded) return link("approve.again", form, primary("e"));
@@ -140,5 +166,11 @@ function controlsFor(session, check, entry) {
  * @type {(session: Session, check: Check, entry: Json) =>
  *   {state: string, controls: unknown}}
  */
-export const waitingStep = (session, check, entry) =>
-  ({ state: waitsFor(entry), controls: controlsFor(session, check, entry) });
+export function waitingStep(session, check, entry) {
+  const edit = entry.may_approve && unpublishedEdit(check, entry);
+  const words = edit && { name: edit.name ?? t("member") };
+  return {
+    state: words ? t("waits.edited", words) : waitsFor(entry),
+    controls: controlsFor(session, check, entry),
+  };
+}

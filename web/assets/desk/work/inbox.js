@@ -3,7 +3,7 @@
 // What waits for this member. The node says what that is (web/desk/inbox.h).
 import { importRow } from "../import/whole.js";
 import { button, link, quietButton } from "../page/controls.js";
-import { acts, byline, h, list, said } from "../page/dom.js";
+import { acts, byline, h, list, prose, said } from "../page/dom.js";
 import { refresh } from "../page/stage.js";
 import { section, t, when } from "../page/words.js";
 import { admit } from "../people/admit.js";
@@ -12,6 +12,7 @@ import { authorOf, claimRow, deskOf, finding } from "../show/finding.js";
 import { objectionView } from "./objections.js";
 import { staleWords } from "./origins.js";
 import { reportRow } from "./reports.js";
+import { takeDown } from "./takedown.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Session} Session */
@@ -49,6 +50,17 @@ function colleagueRow({ overview }, item) {
 }
 
 /** @type {Row} */
+function takeDownRow(session, item) {
+  const { value } = JSON.parse(item.subject.body.text);
+  const open = () => takeDown(session.desk, item.claim.id);
+  return [
+    colleagueRow(session, item),
+    prose(String(value.text)),
+    acts(button("takedown.do", open)),
+  ];
+}
+
+/** @type {Row} */
 function joinRow(session, item) {
   const request = session.overview.requests.find(
     (/** @type {Json} */ { key }) => key === item.member,
@@ -71,11 +83,13 @@ function undeliveredRow({ overview }, item) {
   const channel = item.member
     ? t("notices.mail-to", { name: member?.name ?? t("member") })
     : t("notices.webhook");
-  return linkRow(item, channel, t(`notices.failure.${item.cause}`));
+  const cause = t(`notices.failure.${item.cause}`);
+  return linkRow(item, item.cause !== "damaged" && channel, cause);
 }
 
 /** @type {Record<string, Row>} */
 const ROWS = {
+  "take-down": takeDownRow,
   join: joinRow,
   report: (session, item) =>
     [headOf(item, ""), item.report && reportRow(session, item.report)],

@@ -18,7 +18,7 @@ import { authorOf } from "../show/finding.js";
  * write is not held to the effect that was shown.
  * @type {(desk: Desk, id: string) => Promise<unknown>}
  */
-async function takeDown(desk, id) {
+export async function takeDown(desk, id) {
   const trial = await desk.effect((d) => d.takeDown(id), { lang: language });
   /** @param {Json} values */
   const send = ({ reason }) => desk.takeDown(id, reason);

@@ -51,6 +51,8 @@ function work({ team, inbox, ...overview }) {
   const waiting = overview.waiting
     .filter((/** @type {Json} */ one) => one.claim && needsDecision(one))
     .map((/** @type {Json} */ one) => ({ wording: one.claim, ...one }));
+  // A schedule gives its check the state.
+  waiting.sort((a, b) => Number(!a.schedule) - Number(!b.schedule));
   /** @type {Json[]} */
   const claims = overview.claims.filter(
     (/** @type {Json} */ { id, lsn, state }) =>

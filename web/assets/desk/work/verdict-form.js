@@ -13,9 +13,11 @@ import { language, problem, t } from "../page/words.js";
 import { membersOf } from "../session.js";
 import { authorOf, badge, deskOf, ownWord } from "../show/finding.js";
 import { sourceList } from "../show/verdict.js";
-import { askToApprove, leadingEntry, ruleButton } from "./approve.js";
+import {
+  askToApprove, leadingEntry, ruleButton, unpublishedEdit,
+} from "./approve.js";
 import { citedBy, isLive } from "./check.js";
-import { Draft, baseOf, sharedDraft } from "./draft.js";
+import { Draft, baseOf } from "./draft.js";
 import { askToPublish, showPage } from "./publish.js";
 import { reasonsField, roomFor } from "./reasons.js";
 import { formValues, versionsButton } from "./versions.js";
@@ -242,8 +244,8 @@ export function verdictForm(session, live, source) {
   box.id = newId();
   const first = valuesOf(box);
   // An editor starts from what was sent, not from what its author typed since.
-  const skipsShared = Boolean(approvable(opened)) &&
-    sharedDraft(opened)?.key !== session.overview.me.key;
+  const sent = approvable(opened);
+  const skipsShared = Boolean(sent && !unpublishedEdit(opened, sent));
   const draft = new Draft(session.desk, live, box, skipsShared);
   const saved = acts(draft.status, versionsButton(draft));
   return {

@@ -10,7 +10,9 @@ import { savedButton } from "../show/saved.js";
 import {
   aside, changesView, sourceList, verdictView, wordingChanges,
 } from "../show/verdict.js";
-import { leadingEntry, undecided, waitingStep } from "./approve.js";
+import {
+  hasScheduledEdit, leadingEntry, undecided, waitingStep,
+} from "./approve.js";
 import { citedBy, isLive } from "./check.js";
 import { sharedDraft } from "./draft.js";
 import { draftLinks } from "./edit.js";
@@ -126,5 +128,6 @@ export function waitingSection(session, check) {
       ),
     ];
   }
-  return section("check.waiting", undecided(check).map(row));
+  const entries = undecided(check).filter((it) => !hasScheduledEdit(check, it));
+  return section("check.waiting", entries.map(row));
 }
