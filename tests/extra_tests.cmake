@@ -51,6 +51,7 @@ set(ASSAY_EXTRA_TESTS
   browser_desk_full
   browser_desk_moving
   browser_evidence
+  browser_first_check
   browser_first_screen
   browser_guide
   browser_import

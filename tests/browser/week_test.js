@@ -1,82 +1,189 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// One editor and one checker work on phones, and put their mistakes right.
+// One editor and one checker work for a week on phones. They make a mistake at
+// every step, and put it right in the app.
 import assert from "node:assert/strict";
 import { join } from "node:path";
 
+import { report } from "../desk/support.js";
 import { newLedger } from "../driver/index.js";
-import { Person } from "./desk/person.js";
+import { Person, WIDE } from "./desk/person.js";
 import {
   SENTENCE, acceptInvitation, current, found, rate, reasonsOf, saveRecovery, setRule,
   site, startCheck, startDesk, step, takeIn,
 } from "./desk/world.js";
-import { launch } from "./harness.js";
+import { axe, fits, launch } from "./harness.js";
 
-const viewport = { width: 390, height: 760 };
+const PHONE = { width: 390, height: 760 };
 const browser = await launch();
 const harbor = await startDesk("Harbor Desk");
-const ann = await Person.arrive(browser, "Ann Lee", { viewport });
-const ben = await Person.arrive(browser, "Ben Ito", { viewport });
-const clicksOf = (who) => who.page.evaluate("inputCount");
+const ann = await Person.arrive(browser, "Ann Lee", { viewport: PHONE });
+const ben = await Person.arrive(browser, "Ben Ito", { viewport: PHONE });
 let claim;
+let ferry;
 
-/** The next step has to be in view without scrolling. */
-async function look(who, name, key) {
-  const { y, height } = await who.control(key).boundingBox();
-  assert.ok(y > 0 && y + height <= viewport.height, `${key} is out of view`);
-  await who.look(name);
-  const folder = process.env.ASSAY_SHOTS;
-  if (folder) await who.page.screenshot({ path: join(folder, `week-${name}.png`) });
+/** Checks a screen at both widths. Its next step is in view without scrolling. */
+async function look({ page }, name, control) {
+  for (const viewport of [WIDE, PHONE]) {
+    await page.setViewportSize(viewport);
+    const { y, height } = await control.boundingBox();
+    assert.ok(y > 0 && y + height <= viewport.height, `the step of ${name} is out of view`);
+    await axe(page);
+    await fits(page);
+    const folder = process.env.ASSAY_SHOTS;
+    if (folder) await page.screenshot({ path: join(folder, `week-${name}-${viewport.width}.png`) });
+  }
 }
+
+const lookAt = (who, name, key) => look(who, name, who.control(key).first());
+const publicPage = async (id) => (await fetch(`${harbor.node.url}claim/${id}/`)).text();
+const sourceRow = (who, words) => who.page.locator(".sources > li", { hasText: words });
 
 async function write(who, text, reasons) {
   await takeIn(who, text);
   claim = await startCheck(who);
-  await look(who, "form", "judge.preview");
   await rate(who, "false");
   await who.fill({ "judge.reasons": reasons });
 }
 
-await step("a first visit makes fewer than 15 requests", async () => {
-  let count = 0;
-  ann.page.on("request", () => count++);
+await step("the desk's name is mistyped", async () => {
   await ann.page.goto(`${harbor.url}#token=${harbor.ledger.run("desk", "code")}`);
-  await ann.sees("create.do");
-  console.log(`        ${count} requests`);
-  assert.ok(count < 15);
+  await lookAt(ann, "founding", "create.do");
+  await found(ann, { name: "Harbor Dsek" });
+  await ann.sees("today.title");
+  await lookAt(ann, "first-day", "intake.do");
+  await ann.open("settings");
+  await ann.press("profile");
+  await ann.fill({ "create.desk": harbor.name });
+  await ann.confirm("profile");
+  await ann.sees("profile.saved");
+  assert.equal(harbor.ledger.json("team", "show", harbor.name).name, harbor.name);
 });
 
-await step("two people publish within 16 clicks, but not without the recovery file", async () => {
-  await found(ann, harbor);
+await step("the colleague is declined by a slip of the thumb", async () => {
+  await ann.open("today");
   await ann.press("invite");
   await acceptInvitation(ben, ann);
+  await ann.press("people.decline");
+  await ben.sees("waiting.declined");
+  await lookAt(ben, "declined", "waiting.cancel");
+  await ben.press("waiting.cancel");
+  await ben.confirm("waiting.cancel");
+  await ben.sees("welcome.text");
   await ann.open("today");
+  await ann.press("invite");
+  await acceptInvitation(ben, ann);
   await ann.press("people.admit");
+  await lookAt(ann, "admitting", "admit.do");
   await ann.confirm("admit");
   await ben.sees("today.title");
-  await takeIn(ben, `${site}ferry`);
+});
+
+await step("the address is wrong, and then the speaker", async () => {
+  await takeIn(ben, `${site}fery`);
+  await ben.sees("intake.unsaved");
+  await ben.fill({ intake: `${site}ferry` });
+  await ben.press("intake.do");
   await ben.page.getByText(SENTENCE).click({ position: { x: 60, y: 12 } });
-  claim = await startCheck(ben);
-  await ben.fill({ "source.url": `${site}timetable` });
+  await ben.fill({ "quote.speaker": "The captain" });
+  await startCheck(ben);
+  await lookAt(ben, "form", "judge.send");
+  await ben.press("reword");
+  await ben.fill({ "quote.speaker": "The mayor" });
+  await ben.confirm("reword");
+  await ben.sees("check.speaker", { name: "The mayor" });
+  claim = ferry = harbor.ledger.json("list", "waiting").records.find(({ kind }) => kind === "claim").id;
+});
+
+await step("one source has the wrong stance, and one is of another story", async () => {
+  for (const path of ["timetable", "express"]) {
+    await ben.fill({ "source.url": site + path });
+    await ben.press("source.supports");
+    await ben.reads(`/${path}`);
+  }
+  await ben.control("edit-source.open", sourceRow(ben, "/timetable")).click();
   await ben.press("source.refutes");
-  await ben.reads("/timetable");
+  await ben.confirm("edit-source");
+  await ben.control("source.remove", sourceRow(ben, "/express")).click();
+  await ben.confirm("discard");
+  await sourceRow(ben, "/express").waitFor({ state: "detached" });
+});
+
+await step("the rating is forgotten, and so is the recovery file", async () => {
+  await ben.fill({ "judge.reasons": "It takes **35 minutes**, says Tilly Vane." });
+  await ben.press("judge.send");
+  await ben.sees("error.unchosen");
   await rate(ben, "false");
-  await ben.fill({ "judge.reasons": "It takes 35 minutes." });
   await ben.press("judge.send");
   await ben.sees("check.waiting");
+  await ann.sees("inbox.approval");
+  await look(ann, "inbox", ann.page.getByText(SENTENCE).first());
   await ann.page.getByText(SENTENCE).first().click();
-  await look(ann, "approving", "approve.last");
+  await lookAt(ann, "approving", "approve.last");
   await ann.press("approve.last");
-  await look(ann, "preview", "publish.do");
+  await lookAt(ann, "preview", "publish.do");
   await ann.press("publish.do");
   await ann.sees("error.unsaved");
   assert.deepEqual(current(harbor, claim), []);
   await saveRecovery(ann, harbor);
   await ann.confirm("publish");
-  assert.equal(current(harbor, claim).length, 1);
-  const clicks = (await clicksOf(ann)) + (await clicksOf(ben));
-  console.log(`        ${clicks} clicks, one of them a mistake`);
-  assert.ok(clicks <= 16);
+  const { sources, claim: { speaker } } = harbor.ledger.json("chain", claim);
+  const live = sources.filter(({ record }) => !record.state.retraction);
+  assert.deepEqual([speaker, ...live.map(({ stance }) => stance)], ["The mayor", "refutes"]);
+});
+
+await step("a reader finds the rating wrong, and it is corrected", async () => {
+  await report(harbor.node.url, ferry, "The express takes 20 minutes.");
+  await ben.open("today");
+  await ben.sees("inbox.report");
+  await ben.page.getByText(SENTENCE).first().click();
+  await ben.sees("check.reports");
+  await lookAt(ben, "reported", "check.correct");
+  await ben.press("check.correct", "judge.cause.error");
+  await rate(ben, "misleading");
+  await ben.press("judge.send");
+  await ben.sees("error.empty");
+  await ben.fill({ "judge.what": "We overlooked the express." });
+  await lookAt(ben, "correcting", "judge.send");
+  await ben.press("judge.send");
+  await ben.sees("check.waiting");
+  await ann.open(`claim=${ferry}`);
+  await ann.press("approve.last");
+  await ann.confirm("publish");
+  await ann.press("share");
+  assert.match(await ann.field("share.markup").inputValue(), /"reviewBody": "It takes 35 minutes, says/);
+  await ann.press("dialog.close", "reader.close.do");
+  await ann.confirm("reader.close");
+  assert.deepEqual(current(harbor, ferry).map(({ rating }) => rating), ["misleading"]);
+});
+
+await step("a private name went out: the check is taken down, and returns without it", async () => {
+  await ben.press("take-down");
+  await ben.fill({ "take-down.field": "It names a child." });
+  await ben.confirm("take-down");
+  await ann.open("today");
+  await ann.sees("inbox.take-down");
+  await ann.reads("It names a child.");
+  await lookAt(ann, "asked", "takedown.do");
+  await ann.press("takedown.do");
+  await ann.fill({ "takedown.reason": "A name." });
+  await ann.confirm("takedown");
+  await ann.open(`claim=${ferry}`);
+  await lookAt(ann, "taken-down", "show-again.do");
+  assert.doesNotMatch(await publicPage(ferry), /35 minutes/);
+  await ann.press("blackout.open");
+  await ann.fill({ "blackout.words": "Tily Vane" });
+  await ann.press("blackout.do");
+  await ann.sees("error.blackout.not-found");
+  await ann.fill({ "blackout.words": "Tilly Vane" });
+  await ann.press("blackout.do");
+  await ann.sees("blackout.confirm");
+  await ann.confirm("blackout.confirm");
+  await ann.sees("blackout.confirm.done");
+  await ann.press("show-again.do");
+  await ann.confirm("show-again");
+  const page = await publicPage(ferry);
+  assert.ok(page.includes("35 minutes") && !page.includes("Tilly"));
 });
 
 await step("a check is sent back, and the only editor mends the rest", async () => {
@@ -91,14 +198,37 @@ await step("a check is sent back, and the only editor mends the rest", async () 
   await ben.press("approve.revise");
   await ben.fill({ "judge.reasons": "It was mesured." });
   await ben.reads("Say why.");
+  await lookAt(ben, "sent-back", "judge.send");
   await ben.press("judge.send");
   await ann.reads("It was mesured.");
   await ann.press("approve.edit");
   await ann.fill({ "judge.reasons": "It was measured." });
+  await lookAt(ann, "editing", "approve.last");
+  await ann.press("approve.last", "publish.time.later");
+  await ann.fill({ "publish.hour": "2009-01-01T12:00" });
+  await ann.press("publish.do");
+  await ann.sees("error.past");
+  await ann.fill({ "publish.hour": "2099-01-01T12:00" });
+  await ann.confirm("publish");
+  await lookAt(ann, "scheduled", "unschedule");
+  assert.doesNotMatch(await ann.page.innerText("main"), /mesured/);
+  await ann.open("today");
+  await ann.reads("2099");
+  assert.equal(await ann.page.title(), "Today · Assay");
+});
+
+await step("the year was wrong, and cancelling keeps the editor's words", async () => {
+  await ann.open(`claim=${claim}`);
+  await ann.press("unschedule");
+  await ann.confirm("unschedule");
+  await ann.sees("waits.edited", ann);
+  await lookAt(ann, "cancelled", "approve.edit");
+  await ann.press("approve.edit");
+  assert.equal(await reasonsOf(ann), "It was measured.");
   await ann.press("approve.last");
   await ann.confirm("publish");
   await ann.reads("Written by Ben Ito · edited and approved by Ann Lee");
-  await look(ann, "published", "share");
+  await lookAt(ann, "published", "share");
   const [{ rationale, signoffs_count: approvals }] = current(harbor, claim);
   assert.deepEqual([rationale, approvals], ["It was measured.", 0]);
 });
@@ -135,6 +265,7 @@ await step("a rule that blocks the only editor is changed from the check's page"
   await ann.press("judge.send");
   await ann.sees("check.waiting");
   await ann.sees("waits.nobody");
+  await lookAt(ann, "blocked", "rule");
   await ann.press("rule");
   await ann.field("signoffs").selectOption("editor");
   await ann.fill({ "root.code": harbor.codes[0] });
@@ -157,11 +288,37 @@ await step("a partner's check is used, with its sources and credit", async () =>
   await ann.open(`claim=${claim}`);
   await ann.press("check.use");
   assert.equal(await reasonsOf(ann), "They cost two euros");
+  await lookAt(ann, "using", "publish.open");
   await ann.press("publish.open");
   await ann.confirm("publish");
   await ann.sees("check.based", { desk: "Valley Facts" });
   const own = current(harbor, claim).find(({ record }) => record.id !== theirs);
   assert.deepEqual([own.rests_on.id, own.cites], [theirs, [source]]);
+});
+
+await step("a check is entered twice, and the checker leaves with a mistyped code", async () => {
+  await takeIn(ben, "The dam is leaking.");
+  const twin = await startCheck(ben);
+  await ann.open(`claim=${twin}`);
+  await ann.reads("Ben Ito is on it");
+  await ann.open("people");
+  await ann.control("people.revoke", ann.page.locator("li", { hasText: ben.name })).click();
+  await ann.press("revoke.why.left");
+  await ann.fill({ "root.code": harbor.codes[1] });
+  await ann.press("revoke.do");
+  await ann.sees("error.recovery-code");
+  await ann.fill({ "root.code": harbor.codes[0] });
+  await lookAt(ann, "leaving", "revoke.do");
+  await ann.confirm("revoke");
+  await ben.sees("ended");
+  await ann.open(`claim=${twin}`);
+  assert.equal(await ann.page.getByText("Ben Ito is on it").count(), 0);
+  await ann.press("check.drop");
+  await ann.confirm("discard");
+  await ann.open("today");
+  await ann.sees("today.done");
+  assert.equal(await ann.page.getByText("The dam is leaking.").count(), 0);
+  assert.ok(harbor.ledger.json("verify", "--all").is_good);
 });
 
 await browser.close();
