@@ -70,8 +70,8 @@ for (const [name, expected] of Object.entries({
   disputed: /by a tenth, not by half Harbor Desk rates this claim: False Burglaries have.*Valley Facts disagrees Mostly true$/,
   agreed: /a scam Harbor Desk rates this claim: False Call.*Valley Facts agrees False$/,
   close: /Harbor Desk rates this claim: Misleading The.*Valley Facts rates it Mostly false$/,
-  theirs: /^Fact check Another desk rates this claim: True The school.*Valley Facts rates it True$/,
-  repeated: /Harbor Desk rates this claim: False Tap.*Taken over from the check by Valley Facts False$/,
+  theirs: /^Fact check Another desk, Valley Facts, rates this claim: True The school.*Valley Facts rates it True$/,
+  repeated: /Harbor Desk rates this claim: False Tap.*Based on the check by Valley Facts False$/,
 })) {
   await check(`the first screen says who found what: ${name}`, async () => {
     await page.goto(urlOf(name));
@@ -138,7 +138,7 @@ await check("a review stands above the headline; a retraction ends the lead", as
   assert.match(await textOf("main header"), /^Fact check Under review.* Burglaries fell/);
   harbor.run("retract", own, "--reason=We misread them.");
   assert.equal(await checkAt(page, urlOf("disputed")), "passed");
-  assert.match(await textOf("main header"), /^Fact check Another desk rates this claim: Mostly true.*Valley Facts rates it/);
+  assert.match(await textOf("main header"), /^Fact check Another desk, Valley Facts, rates this claim: Mostly true.*Valley Facts rates it/);
 });
 
 await browser.close();

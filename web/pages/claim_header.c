@@ -62,9 +62,14 @@ static void write_outside(struct web_page *page,
 {
     const size_t count = web_lead_count_outside(page->visit, chain);
 
-    if (count > 0) {
-        WEB_HTML(&page->html, "<p class='said'>{}</p>\n",
-                 web_word("desk", count == 1 ? "another" : "others"));
+    if (count == 1) {
+        const struct web_others others = web_lead_others(chain, NULL);
+
+        WEB_HTML(&page->html, "<p class='said'><b>{}</b></p>\n",
+                 WEB_SAY("desk.another",
+                         web_item_desk(page, &others.list[0]->item)));
+    } else if (count > 1) {
+        WEB_HTML(&page->html, "<p class='said'><b>{desk.others}</b></p>\n");
     }
 }
 

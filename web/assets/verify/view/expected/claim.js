@@ -161,10 +161,13 @@ const isPaged = ({ joint, rules, listMax }) =>
 
 /** @type {(page: Page) => Item} */
 function outsideLine(page) {
-  const count = outsideCount(page.rules, page.joint, page.setting.desk);
-  const lines = [page.say("desk.another"), page.say("desk.others")];
+  const { rules, joint, say } = page;
+  const count = outsideCount(rules, joint, page.setting.desk);
+  const lines = othersBeside(rules, joint).map(({ verdict }) =>
+    say("desk.another", { name: page.deskName(verdict) }));
   if (count === 0) return false;
-  return isPaged(page) ? optional(lines) : lines[Math.min(count, 2) - 1];
+  if (isPaged(page)) return optional([...lines, say("desk.others")]);
+  return count === 1 ? lines[0] : say("desk.others");
 }
 
 /** @type {(page: Page) => Item[]} */
