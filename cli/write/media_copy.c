@@ -167,22 +167,40 @@ static void warn_of_position(const struct cli_place_file *file)
     }
 }
 
-static enum cli_exit report_failure(const struct cli_place_file *file,
-                                    bool has_position, enum assay_err err)
+static const char *advice_for(enum assay_err err)
 {
-    const bool lacks_program =
-        err == ASSAY_E_NOT_FOUND || err == ASSAY_E_LIBRARY;
+    if (err == ASSAY_E_NOT_FOUND || err == ASSAY_E_LIBRARY) {
+        return "Install the packages that Assay recommends, such as "
+               "" FMT_MEDIA_PACKAGE ".";
+    }
+    if (err == ASSAY_E_UNSAFE) {
+        return "Converting needs Linux with Landlock, and ffmpeg in /usr/bin.";
+    }
+    return err == ASSAY_E_LIMIT
+               ? "The copy is too large. Capture a shorter recording."
+               : "Check that it plays to its end and that the disk has room, "
+                 "or capture another copy of it.";
+}
 
+/* Released versions name the file itself. That stays so unless it would give
+ * away a position, or metadata that is still private. */
+static enum cli_exit report_failure(const struct cli_place_file *file,
+                                    const struct fmt_media_facts *facts,
+                                    enum assay_err err)
+{
+    if (!facts->has_position && (file->is_public || !facts->has_metadata)) {
+        cli_note(
+            "Warning: no copy could be made, so readers get the file as it "
+            "is, and it may not play in every browser. %s",
+            advice_for(err));
+        return CLI_DONE;
+    }
     cli_report("%sshow: the file has %s, and no copy without it could be made. "
                "%s",
                file->prefix,
-               has_position ? "the GPS position where it was made"
-                            : "metadata or an unusual format",
-               lacks_program
-                   ? "Install the packages that Assay recommends, such as "
-                     "" FMT_MEDIA_PACKAGE "."
-                   : "Check that it plays to its end and that the disk has "
-                     "room, or capture another copy of it.");
+               facts->has_position ? "the GPS position where it was made"
+                                   : "metadata",
+               advice_for(err));
     return CLI_REFUSED;
 }
 
@@ -209,9 +227,8 @@ enum cli_exit cli_media_copy(const struct cli_place_file *file,
 
     if (err != ASSAY_OK) {
         cli_post_clear(copy);
-        return err == ASSAY_E_STOPPED
-                   ? CLI_INTERRUPTED
-                   : report_failure(file, facts.has_position, err);
+        return err == ASSAY_E_STOPPED ? CLI_INTERRUPTED
+                                      : report_failure(file, &facts, err);
     }
     cli_note("Readers get %s without metadata, as a capture of its own.",
              copy->capture.derived == ASSAY_DERIVED_STILL ? "a still"

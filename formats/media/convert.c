@@ -68,15 +68,14 @@ static enum assay_err encode(const struct fmt_conversion *conversion,
     return system_sandbox_run_job(&job);
 }
 
-/* Tracks that were left out, and a last frame that stands for a while, can make
- * a whole copy a little shorter. */
+/* A last frame that stands for a while can make a whole copy a little shorter.
+ */
 static bool is_too_short(const struct fmt_media_facts *made,
                          const struct fmt_media_facts *original)
 {
-    const uint64_t slack_s = 2 + original->duration_s / 20;
+    const uint64_t slack_s = 2 + original->played_s / 20;
 
-    return !original->is_duration_guessed &&
-           made->duration_s + slack_s < original->duration_s;
+    return made->duration_s + slack_s < original->played_s;
 }
 
 static enum assay_err hash_file(int fd, struct assay_capture *copy)

@@ -139,7 +139,7 @@ static void read_tags(const json_t *owner, struct fmt_media_facts *facts)
         const char *key = json_object_iter_key(at);
         const struct assay_bytes name = assay_bytes_of(key);
 
-        facts->is_plain &= is_listed(key, technical_tags);
+        facts->has_metadata |= !is_listed(key, technical_tags);
         facts->has_position |=
             assay_ascii_find(name, 0, "location") < name.len ||
             assay_ascii_find(name, 0, "gps") < name.len;
@@ -153,27 +153,44 @@ static void read_metadata(const json_t *said, struct fmt_media_facts *facts)
     const json_t *video = first_track(said, "video");
     const json_t *sound = first_track(said, "audio");
 
-    facts->is_plain = facts->plays && facts->colours < FMT_COLOURS_WIDE &&
-                      strcmp(text_of(format, "format_name"), "ogg") != 0 &&
-                      json_array_size(json_object_get(said, "chapters")) == 0;
+    facts->has_metadata =
+        json_array_size(json_object_get(said, "chapters")) > 0;
     read_tags(format, facts);
     for (size_t i = 0; i < json_array_size(tracks); i++) {
         const json_t *track = json_array_get(tracks, i);
 
-        facts->is_plain &= track == video || track == sound;
+        facts->has_metadata |= track != video && track != sound;
         read_tags(track, facts);
     }
+    facts->is_plain = facts->plays && !facts->has_metadata &&
+                      facts->colours < FMT_COLOURS_WIDE &&
+                      strcmp(text_of(format, "format_name"), "ogg") != 0;
 }
 
-static uint64_t duration_of(const json_t *said)
+/* Of the format or of a track. */
+static uint64_t duration_of(const json_t *owner)
 {
     char *rest = NULL;
-    const uint64_t whole_s = strtoumax(
-        text_of(json_object_get(said, "format"), "duration"), &rest, 10);
+    const uint64_t whole_s = strtoumax(text_of(owner, "duration"), &rest, 10);
 
     return whole_s > DURATION_MAX_S
                ? 0
                : whole_s + (strpbrk(rest, "123456789") != NULL);
+}
+
+static uint64_t played_duration_of(const json_t *said)
+{
+    const json_t *video = first_track(said, "video");
+    const json_t *sound = first_track(said, "audio");
+    const size_t played_count =
+        (size_t)(video != NULL) + (size_t)(sound != NULL);
+    const uint64_t video_s = duration_of(video);
+    const uint64_t sound_s = duration_of(sound);
+
+    if (json_array_size(json_object_get(said, "streams")) == played_count) {
+        return duration_of(json_object_get(said, "format"));
+    }
+    return video_s > sound_s ? video_s : sound_s;
 }
 
 static enum assay_err read_facts(int fd, const struct system_output *result,
@@ -186,12 +203,13 @@ static enum assay_err read_facts(int fd, const struct system_output *result,
     const json_t *video = first_track(said, "video");
     const json_t *sound = first_track(said, "audio");
     const bool has_track = video != NULL || sound != NULL;
+    const bool is_guessed =
+        assay_ascii_find(errors, 0, "estimating duration") < errors.len;
 
     if (has_track) {
         *facts_out = (struct fmt_media_facts){
-            .duration_s = duration_of(said),
-            .is_duration_guessed =
-                assay_ascii_find(errors, 0, "estimating duration") < errors.len,
+            .duration_s = duration_of(json_object_get(said, "format")),
+            .played_s = is_guessed ? 0 : played_duration_of(said),
             .has_video = video != NULL,
             /* ffprobe says so of an MP3 file whose header states more. */
             .is_cut = fmt_media_is_cut(fd) ||
@@ -241,8 +259,8 @@ enum assay_err fmt_media_probe(int fd, struct fmt_media_facts *facts_out)
 {
     static const char entries[] =
         "format=duration,format_name:format_tags:chapter=id:stream_tags"
-        ":stream=codec_type,codec_name,height,color_space,color_transfer,"
-        "color_primaries:stream_disposition=attached_pic";
+        ":stream=codec_type,codec_name,duration,height,color_space,"
+        "color_transfer,color_primaries:stream_disposition=attached_pic";
     static const char *const argv[] = {
         "ffprobe",       "-v",       "warning",
         "-of",           "json",     "-show_entries",

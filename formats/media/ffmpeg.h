@@ -24,15 +24,17 @@ enum fmt_media_colours {
 };
 
 struct fmt_media_facts {
-    uint64_t duration_s;      /* Rounded up. 0: the file does not say. */
-    bool is_duration_guessed; /* From the bit rate; it may be far off. */
-    bool has_video;           /* A cover picture is none. */
+    uint64_t duration_s; /* Rounded up. 0: the file does not say. */
+    /* The same of the first video and sound tracks, without others or guesses.
+     */
+    uint64_t played_s;
+    bool has_video; /* A cover picture is none. */
     bool is_cut;
     bool plays;        /* Current browsers know the container and its codecs. */
     bool has_position; /* A tag says where it was made. */
-    /* A copy would gain nothing: older iPhones play it too, in the right
-     * colours, and it has no further tracks or chapters, and only technical
-     * tags. */
+    bool has_metadata; /* Further tracks, chapters, or tags beyond technical. */
+    /* A copy would gain nothing: it has no metadata, and older iPhones play it
+     * too, in the right colours. */
     bool is_plain;
     enum fmt_media_colours colours;
 };

@@ -159,11 +159,11 @@ await step("a reader finds the rating wrong, and it is corrected", async () => {
 
 await step("a private name went out: the check is taken down, and returns without it", async () => {
   await ben.press("take-down");
-  await ben.fill({ "take-down.field": "It names a child." });
+  await ben.fill({ "take-down.field": "Tilly Vane is a child." });
   await ben.confirm("take-down");
   await ann.open("today");
   await ann.sees("inbox.take-down");
-  await ann.reads("It names a child.");
+  await ann.reads("Tilly Vane is a child.");
   await lookAt(ann, "asked", "takedown.do");
   await ann.press("takedown.do");
   await ann.fill({ "takedown.reason": "A name." });
@@ -182,6 +182,8 @@ await step("a private name went out: the check is taken down, and returns withou
   await ann.sees("blackout.confirm.done");
   await ann.press("show-again.do");
   await ann.confirm("show-again");
+  await ann.open("today");
+  await ann.sees("today.empty");
   const page = await publicPage(ferry);
   assert.ok(page.includes("35 minutes") && !page.includes("Tilly"));
 });

@@ -150,6 +150,16 @@ await check("a request to take down ends with a decision, not a comment or a cor
   await has(ann);
 });
 
+await check("a request to take down outlasts a new wording", async () => {
+  const { claim, verdict } = await published("The captain has a villa.");
+  await ben.note("remark", claim, { text: "Private.", take_down: verdict });
+  await ann.chain(claim);
+  const wording = await ann.reword(claim, { text: "The captain has a house.", note: "Too grand." });
+  await ann.publish(wording);
+  await ann.markDone(await has(ann, "take-down"));
+  await has(ann);
+});
+
 await check("a draft whose edit is scheduled waits only once that is cancelled", async () => {
   const { claim, verdict } = await draft(ben, "The zoo is closing.");
   await has(ann, "approval");

@@ -68,6 +68,9 @@ await check("where no browser can run safely, none does", async () => {
   const original = await ann.keepOriginal(new Blob(["A secret."]));
   const other = await foundAt(harbor, "Other");
   await refuses("not-found", other.ann.drawnPicture(original));
+  const again = (member) => member.keepOriginal(new Blob(["A secret."]), { reuse: [original] });
+  assert.equal(await again(ann), original);
+  assert.notEqual(await again(other.ann), original);
   await refuses("no-browser", other.ann.captureUrl(scripted.url, browser));
   if (process.geteuid() === 0) {
     delete process.env.ASSAY_BROWSER_AS_ROOT;

@@ -111,8 +111,9 @@ def without_ffmpeg_only_a_file_without_a_position_goes_out(folder, _):
 
 
 def a_failed_conversion_publishes_nothing(folder, _):
-    desk, path = new_desk(folder), write(folder, "talk.mkv", b"")
-    run("ffmpeg", "-f", "lavfi", "-i", "sine=d=30", "-c:a", "flac", "-y", path)
+    desk, path = holding_desk(folder), write(folder, "talk.mkv", b"")
+    run("ffmpeg", "-f", "lavfi", "-i", "sine=d=30", "-c:a", "flac", "-metadata", "artist=Pia",
+        "-y", path)
     original = desk.run("capture", path)
     # A converter that fails has written nothing but its own output.
     (desk.folder / "ffprobe").symlink_to(shutil.which("ffprobe"))
@@ -126,6 +127,22 @@ def a_failed_conversion_publishes_nothing(folder, _):
     half = data[:len(data) // 2].ljust(len(data), b"\0")
     said = refusal(desk, desk.run("capture", write(folder, "half.mkv", half)))
     check("plays to its end" in said, said)
+
+
+def a_failed_conversion_that_reveals_nothing_only_warns(folder, _):
+    desk, path = holding_desk(folder), write(folder, "note.ogg", recorded()["ogg"])
+    (desk.folder / "ffprobe").symlink_to(shutil.which("ffprobe"))
+    desk.write("ffmpeg", "#!/bin/sh\nexit 1\n", 0o755)
+    _, whole, _, said = show(desk, desk.run("capture", path), "--show", "player",
+                             env={"PATH": str(folder)})
+    check(whole["sha256"] == hash_of(path) and "no copy could be made" in said, said)
+
+
+def a_longer_second_track_is_no_damage(folder, _):
+    desk, path = holding_desk(folder), write(folder, "two.mp4", b"")
+    run("ffmpeg", "-f", "lavfi", "-i", "sine=d=2", "-f", "lavfi", "-i", "sine=d=20",
+        "-map", "0", "-map", "1", "-y", path)
+    same(show(desk, desk.run("capture", path), "--show", "player")[1]["derived"], "converted")
 
 
 def a_manifest_warns_if_it_names_the_original_too(folder, _):
@@ -165,6 +182,8 @@ main([only_a_clean_copy_of_a_video_is_published,
       a_public_voice_note_is_converted_with_a_warning,
       without_ffmpeg_only_a_file_without_a_position_goes_out,
       a_failed_conversion_publishes_nothing,
+      a_failed_conversion_that_reveals_nothing_only_warns,
+      a_longer_second_track_is_no_damage,
       a_manifest_warns_if_it_names_the_original_too,
       a_private_original_takes_its_copy_along,
       only_a_plain_file_is_named_itself])

@@ -7,6 +7,7 @@
 #include "entries.h"
 #include "notes.h"
 #include "protocol/rules/holding.h"
+#include "protocol/rules/publication.h"
 #include "store/lists.h"
 #include "store/public/lineage.h"
 #include "store/refs.h"
@@ -132,42 +133,78 @@ static void add_draft(void *context, const struct web_waiting *waiting)
     drafts->err = web_inbox_add(drafts->inbox, &item, ASSAY_BYTES_NONE);
 }
 
-/* Whether the desk has taken a wording down since a request. That settles the
- * request, also if the check is shown again. */
-static bool was_taken_down(struct web_desk_call *call,
-                           const struct assay_id *claim, uint64_t request_lsn)
+static bool has_takedown_after(struct web_desk_call *call,
+                               const struct assay_id *claim, uint64_t lsn)
 {
-    struct store_lineage wordings = {NULL, 0};
     struct store_row row;
-    bool is_found = false;
+
+    while (store_refs_next(call->view, claim, ASSAY_KIND_TAKEDOWN, &lsn,
+                           &row) == ASSAY_OK) {
+        if (web_desk_is_ours(call, &row.record)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* One that was corrected counts, since readers still see it. */
+static bool has_published_verdict(struct web_desk_call *call,
+                                  const struct assay_id *claim)
+{
+    struct store_stage stage;
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    while (store_refs_next(call->view, claim, ASSAY_KIND_VERDICT, &lsn, &row) ==
+           ASSAY_OK) {
+        if (web_desk_is_ours(call, &row.record) &&
+            web_entry_is_live(call, &row) &&
+            store_stage_of(call->view, &row, &stage) == ASSAY_OK &&
+            !stage.waits) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A black-out signs a note anew, and names the one that it replaces. */
+static uint64_t first_lsn_of(struct store_view *view, struct store_row note)
+{
+    for (size_t step = 0; step < ASSAY_ORIGINALS_MAX; step++) {
+        const struct assay_id *named =
+            assay_record_about(&note.record, ASSAY_REL_EDITED_FROM);
+        struct store_row earlier;
+
+        if (named == NULL ||
+            store_view_by_id(view, named, &earlier) != ASSAY_OK) {
+            break;
+        }
+        note = earlier;
+    }
+    return note.lsn;
+}
+
+/* A takedown since the request settles it, also if the check is shown again. */
+static bool is_request_open(struct web_desk_call *call,
+                            const struct store_row *request,
+                            const struct assay_id *claim)
+{
+    const uint64_t asked_lsn = first_lsn_of(call->view, *request);
+    struct store_lineage wordings = {NULL, 0};
+    bool is_published = false;
+    bool is_settled = false;
 
     call->doc.has_failed |=
         store_lineage_find(call->view, claim, STORE_ALL_WORDINGS, &wordings) !=
         ASSAY_OK;
-    for (size_t i = 0; !is_found && i < wordings.count; i++) {
-        uint64_t cursor = request_lsn;
+    for (size_t i = 0; i < wordings.count; i++) {
+        const struct assay_id *wording = &wordings.entries[i].id;
 
-        while (!is_found && store_refs_next(call->view, &wordings.entries[i].id,
-                                            ASSAY_KIND_TAKEDOWN, &cursor,
-                                            &row) == ASSAY_OK) {
-            is_found = web_desk_is_ours(call, &row.record);
-        }
+        is_published |= has_published_verdict(call, wording);
+        is_settled |= has_takedown_after(call, wording, asked_lsn);
     }
     store_lineage_clear(&wordings);
-    return is_found;
-}
-
-/* Any verdict counts, since readers still see one that was corrected. */
-static bool is_shown(struct web_desk_call *call, const struct assay_id *claim)
-{
-    json_t *check = web_entry_of_claim(call, claim);
-    const bool has_verdict =
-        json_array_size(json_object_get(check, "verdicts")) > 0;
-    const bool is_taken_down =
-        json_is_true(json_object_get(check, "is_taken_down"));
-
-    json_decref(check);
-    return has_verdict && !is_taken_down;
+    return is_published && !is_settled;
 }
 
 static enum assay_err add_take_down(struct web_desk_call *call,
@@ -180,8 +217,7 @@ static enum assay_err add_take_down(struct web_desk_call *call,
 
     if (json_object_get(value, "take_down") != NULL &&
         web_entry_find_wording(call, note, &wording) &&
-        !was_taken_down(call, &wording.current, note->lsn) &&
-        is_shown(call, &wording.current)) {
+        is_request_open(call, note, &wording.current)) {
         const struct web_inbox_item item = {.kind = WEB_INBOX_TAKE_DOWN,
                                             .order = note->lsn,
                                             .subject = note->record.id,

@@ -217,9 +217,10 @@ enum assay_err web_inbox_add_undelivered(struct web_desk_call *call,
         notice_channels_read(call->desk->ledger, &call->me.team, &channels);
 
     if (err != ASSAY_OK || channels.was_damaged) {
-        const struct web_inbox_item item = {.kind = WEB_INBOX_UNDELIVERED,
-                                            .is_quiet = true,
-                                            .cause = "damaged"};
+        const struct web_inbox_item item = {
+            .kind = WEB_INBOX_UNDELIVERED,
+            .is_quiet = true,
+            .cause = err != ASSAY_OK ? "unreadable" : "damaged"};
 
         err = web_inbox_add(inbox, &item, assay_bytes_of(item.cause));
     }

@@ -9,6 +9,17 @@ static const struct assay_id *team_of(const struct store_chain_verdict *verdict)
     return &verdict->item.validity.authority->team;
 }
 
+/* The desk's own verdict may be on another page. */
+static bool has_all_verdicts(const struct store_chain *whole)
+{
+    for (size_t i = 0; i <= whole->joined_count; i++) {
+        if (store_chain_at(whole, i)->verdict_more.count > 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
 static bool comes_before(const struct store_chain_verdict *lead,
                          const struct store_chain_verdict *a,
                          const struct store_chain_verdict *b)
@@ -75,7 +86,8 @@ size_t web_lead_count_outside(struct web_visit *visit,
     struct web_verdict_walk walk = {.whole = whole};
     size_t count = 0;
 
-    if (desk == NULL || store_state_of(whole, whole) != STORE_STATE_RATED) {
+    if (desk == NULL || !has_all_verdicts(whole) ||
+        store_state_of(whole, whole) != STORE_STATE_RATED) {
         return 0;
     }
     while (web_verdict_next_current(&walk)) {

@@ -187,10 +187,11 @@ export async function captureFile(member, file, options = {}) {
 }
 
 /** @type {(member: Member, id: string, body: Fields) => Promise<boolean>} */
-async function hasBytesOf({ call }, id, body) {
+async function hasBytesOf({ call, me }, id, body) {
   const entry = await entryOf(call, id).catch(ignoring("not-found"));
   const hash = toHex(/** @type {Uint8Array} */ (body[4]));
-  return entry?.body?.sha256 === hash && !entry.state.retraction;
+  return entry?.body?.sha256 === hash && entry.speaker?.team === me.team &&
+    entry.state.stands && !entry.state.retraction;
 }
 
 /**
@@ -198,7 +199,7 @@ async function hasBytesOf({ call }, id, body) {
  * @param {Member} member
  * @param {Blob & {name?: string}} file
  * @param {Omit<FileOptions, "url"> & {reuse?: string[]}} options If one of the
- *   originals in reuse has the same bytes, that one is returned.
+ *   desk's originals in reuse has the same bytes, that one is returned.
  */
 export async function keepOriginal(member, file, options = {}) {
   const body = await storeFile(member, file, options);

@@ -9,6 +9,7 @@ import { changeApprovalRule } from "../people/approval-rule.js";
 import { sharedDraft } from "./draft.js";
 import { sendBackButton } from "./inside.js";
 import { askToPublish, askWithPage } from "./publish.js";
+import { formValues } from "./versions.js";
 import { mayWithdraw, withdraw } from "./withdraw.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -88,7 +89,12 @@ export function unpublishedEdit(check, entry) {
   const note = sharedDraft(check);
   const isOpen =
     entry.waits_for === "signoff" && !leadingEntry(check)?.schedule;
-  return isOpen && note?.key !== entry.key ? note : undefined;
+  if (!isOpen || !note || note.key === entry.key) return undefined;
+  const verdict = check.drafts.find(({ record }) => record.id === entry.id);
+  const differs = Object.entries(formValues(verdict ?? {})).some(
+    ([name, sent]) => (note.value.values?.[name] || "") !== (sent || ""),
+  );
+  return differs ? note : undefined;
 }
 
 /** @param {Session} session */
@@ -167,7 +173,8 @@ function controlsFor(session, check, entry) {
  *   {state: string, controls: unknown}}
  */
 export function waitingStep(session, check, entry) {
-  const edit = entry.may_approve && unpublishedEdit(check, entry);
+  const edit =
+    entry.may_approve && !sentBack(entry) && unpublishedEdit(check, entry);
   const words = edit && { name: edit.name ?? t("member") };
   return {
     state: words ? t("waits.edited", words) : waitsFor(entry),

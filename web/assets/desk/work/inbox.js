@@ -84,7 +84,8 @@ function undeliveredRow({ overview }, item) {
     ? t("notices.mail-to", { name: member?.name ?? t("member") })
     : t("notices.webhook");
   const cause = t(`notices.failure.${item.cause}`);
-  return linkRow(item, item.cause !== "damaged" && channel, cause);
+  const isOfAll = ["damaged", "unreadable"].includes(item.cause);
+  return linkRow(item, !isOfAll && channel, cause);
 }
 
 /** @type {Record<string, Row>} */

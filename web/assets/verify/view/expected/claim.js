@@ -165,8 +165,8 @@ function outsideLine(page) {
   const count = outsideCount(rules, joint, page.setting.desk);
   const lines = othersBeside(rules, joint).map(({ verdict }) =>
     say("desk.another", { name: page.deskName(verdict) }));
-  if (count === 0) return false;
   if (isPaged(page)) return optional([...lines, say("desk.others")]);
+  if (count === 0) return false;
   return count === 1 ? lines[0] : say("desk.others");
 }
 
