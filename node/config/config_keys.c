@@ -138,7 +138,7 @@ static const struct node_config_key keys[] = {
      "and gets only a hash. If empty, none is contacted.",
      false, AT(authority), 0, 0, NULL},
     {"receipts", "authority-ca", NODE_CONFIG_PATH, "FILE", "",
-     "The certificates, in PEM, that the authority's must lead to. Default: "
+     "The certificates, in PEM, of the authority or of its issuers. Default: "
      "the system's.",
      false, AT(authority_ca), 0, 0, NULL},
 

@@ -66,7 +66,8 @@ void node_stamper_run(struct node_job_run *run)
     struct timestamp_authority authority = {
         .url = stamper->url,
         .ca_file = stamper->ca_file[0] != '\0' ? stamper->ca_file : NULL,
-        .stop_fd = store_watch_stop_fd(run->watch)};
+        .stop_fd = store_watch_stop_fd(run->watch),
+        .now_s = node_clock_wall_s()};
 
     stamper->signer.context = &authority;
     run->pause_ms = step(stamper, &run->log, &authority);

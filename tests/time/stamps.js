@@ -33,6 +33,33 @@ function newAuthority(name) {
   };
 }
 
+const der = (tag, ...parts) => {
+  const body = Buffer.concat(parts.map((part) => Buffer.from(part)));
+  const size = body.length < 128 ? [body.length] : [0x82, body.length >> 8, body.length & 255];
+  return Buffer.concat([Buffer.of(tag, ...size), body]);
+};
+const refusal = (words) => der(0x30, der(0x30, der(2, [2]), der(0x30, der(12, words))));
+
+/** As public authorities are: with a root and an issuer. It signs by RSASSA-PSS. */
+function newPublicAuthority() {
+  const issue = (name, more) =>
+    openssl(`req -x509 -newkey rsa:2048 -nodes -days 2 -subj /CN=${name} -keyout ${name}.key -out ${name}.pem${more}`);
+  issue("Root", "");
+  issue("Issuer", " -CA Root.pem -CAkey Root.key");
+  issue("Notary", " -CA Issuer.pem -CAkey Issuer.key -addext basicConstraints=CA:FALSE " +
+    "-addext extendedKeyUsage=critical,timeStamping");
+  issue("Webshop", " -CA Issuer.pem -CAkey Issuer.key -addext basicConstraints=CA:FALSE");
+  return (request, { aheadS = 0, signer = "Notary" } = {}) => {
+    const imprint = request.subarray(5, 7 + request[6]);
+    const time = new Date(Date.now() + 1000 * aheadS).toISOString().replace(/[-:T]|\.\d+/g, "");
+    const info = der(0x30, der(2, [1]), der(6, [42, 3, 4]), imprint, der(2, [7]), der(24, time));
+    return der(0x30, der(0x30, der(2, [0])), openssl(
+      "cms -sign -cades -binary -nodetach -nosmimecap -md sha256 -outform der -econtent_type " +
+      `id-smime-ct-TSTInfo -certfile Issuer.pem -signer ${signer}.pem -inkey ${signer}.key ` +
+      "-keyopt rsa_padding_mode:pss", info));
+  };
+}
+
 const [stamp, impostor] = [newAuthority("Clockwork"), newAuthority("Impostor")];
 const otherHash = () => stamp(openssl("ts -query -sha256 -cert", "other"));
 const cut = (token) => token.subarray(0, -20);
@@ -70,6 +97,7 @@ await check("the node names each wrong answer, and keeps none", async () => {
     [(request) => forged(stamp(request)), "has a wrong signature"],
     [otherHash, "is for another hash"],
     [impostor, "Name its certificate in [receipts] authority-ca"],
+    [() => refusal("Your account has run out."), "refused, and gave: Your account has run out."],
     [() => Buffer.alloc(1e6), "the answer is too long"],
   ];
   reply = wrong[0][0];
@@ -115,6 +143,32 @@ await check("a token that is forged, cut or for another hash is named", async ()
   }
   const renamed = withStamps((receipt) => receipt.splice(10, 2, "Notary", receipt[11] - 400 * DAY));
   assert.equal((await verified(renamed, ...CA)).text, (await verified(proof, ...CA)).text);
+});
+
+await check("a public authority's token counts with any certificate of its chain", async () => {
+  const notary = newPublicAuthority();
+  let how = { aheadS: 5 * 3600 };
+  const url = await serve(async (request, response) => {
+    if (how.to) return response.writeHead(301, { Location: how.to }).end();
+    return response.end(notary(await buffer(request), how));
+  });
+  const dune = await newDesk("Dune", { receipts: `authority = ${url}\nauthority-ca = ${inScratch("Issuer.pem")}` });
+  const checked = publish(dune.ledger, "The sand is sold.");
+  for (const [next, words] of [
+    [how, "more than an hour away"], [{ signer: "Webshop" }, "not trusted here"],
+    [{ to: `${url}new` }, `redirects to ${url}new`],
+  ]) {
+    how = next;
+    await until(words, () => dune.log().includes(words));
+  }
+  how = {};
+  await witnessed(dune, checked, "Notary stamp");
+  const proof = await proofAt(dune, checked.claim);
+  for (const name of ["Root", "Issuer", "Notary", "Clockwork"]) {
+    const { text } = await verified(proof, "--ca", `${name}.pem`);
+    assert.equal(/✓ time-stamped by Notary/.test(text), name !== "Clockwork", name);
+  }
+  await dune.node.stop();
 });
 
 await check("a stamp's unsigned time does not excuse a late date", async () => {

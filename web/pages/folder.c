@@ -116,8 +116,8 @@ static void write_stamp(struct web_html *html, const struct web_folder *folder,
     }
     WEB_HTML(html,
              "<pre>openssl ts -verify -in " WEB_FOLDER_STAMPS "/{}.tsr "
-             "-data " WEB_FOLDER_STAMPS "/{}.receipt -attime {} -CAfile CA.pem"
-             "</pre></li>\n",
+             "-data " WEB_FOLDER_STAMPS "/{}.receipt -attime {} "
+             "-partial_chain -CAfile CA.pem</pre></li>\n",
              web_digits(number), web_digits(number),
              web_digits(receipt->stamp.time_s));
 }
@@ -139,7 +139,9 @@ static void write_stamps(struct web_html *html, const struct web_folder *folder)
              "at that time. The receipt has the root of a hash tree over "
              "records, and step 2 checks that the records below are in it. Get "
              "<code>CA.pem</code>, the authority’s certificate, from the "
-             "authority itself, not from whoever gave you this folder.</p>"
+             "authority itself, not from whoever gave you this folder. "
+             "<code>openssl ts</code> can’t check a signature by RSASSA-PSS; "
+             "<code>assay verify --ca CA.pem</code> can.</p>"
              "<ol>\n");
     for (size_t cursor = 0; assay_proof_next_receipt(folder->proof, &cursor,
                                                      &testimony, &is_sound);) {

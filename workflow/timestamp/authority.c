@@ -8,6 +8,9 @@
 
 #define TIMEOUT_MS 30000
 
+/* How far the clocks of the authority and of this machine may differ. */
+#define SKEW_MAX_S 3600
+
 static enum assay_err fail(struct timestamp_authority *authority,
                            const char *what, const char *why)
 {
@@ -55,7 +58,16 @@ static enum assay_err post(struct timestamp_authority *authority,
     }
     system_http_add_header(http, "Content-Type: application/timestamp-query");
     system_http_send(http, &request, &response);
+    const bool is_redirected = response.redirect != NULL;
+
+    if (is_redirected) {
+        (void)fail(authority, "[receipts] authority redirects to",
+                   response.redirect);
+    }
     system_http_close(http);
+    if (is_redirected) {
+        return ASSAY_E_REMOTE;
+    }
     if (response.err == ASSAY_E_LIMIT) {
         return fail(authority, "the request failed:", "the answer is too long");
     }
@@ -63,6 +75,19 @@ static enum assay_err post(struct timestamp_authority *authority,
         return response.err;
     }
     return fail(authority, "the request failed:", response.phrase);
+}
+
+static enum assay_err check_time(struct timestamp_authority *authority)
+{
+    const uint64_t time_s = authority->token.time_s;
+
+    if (time_s <= authority->now_s + SKEW_MAX_S &&
+        authority->now_s <= time_s + SKEW_MAX_S) {
+        return ASSAY_OK;
+    }
+    return fail(authority, "the time-stamp",
+                "is more than an hour away from this machine's time. Check "
+                "the clock");
 }
 
 static enum assay_err check(struct timestamp_authority *authority,
@@ -76,8 +101,15 @@ static enum assay_err check(struct timestamp_authority *authority,
         return fail(authority, "no certificate can be read from",
                     "[receipts] authority-ca");
     }
-    if (err != ASSAY_OK || authority->token.state == TIMESTAMP_GOOD) {
+    if (err != ASSAY_OK) {
         return err;
+    }
+    if (authority->token.refusal[0] != '\0') {
+        return fail(authority, "the authority refused, and gave:",
+                    authority->token.refusal);
+    }
+    if (authority->token.state == TIMESTAMP_GOOD) {
+        return check_time(authority);
     }
     return fail(authority, "the time-stamp",
                 authority->token.state == TIMESTAMP_UNTRUSTED

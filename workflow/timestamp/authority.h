@@ -10,11 +10,12 @@
 
 #define TIMESTAMP_WHY_SIZE 384
 
-/* Set the first three, and leave zeros in the others. */
+/* Set the first four, and leave zeros in the others. */
 struct timestamp_authority {
     const char *url;
     const char *ca_file; /* As for timestamp_check. */
     int stop_fd;         /* A request ends once this can be read. */
+    uint64_t now_s;
 
     struct assay_buffer answer;
     struct timestamp_token token;

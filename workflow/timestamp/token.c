@@ -5,26 +5,35 @@
 #include "protocol/text.h"
 #include "system/library.h"
 
+#include <openssl/cms.h>
 #include <openssl/err.h>
 #include <openssl/ts.h>
+#include <openssl/x509v3.h>
 
 #define DAY_S 86400
 
+/* In the result of ASN1_get_object. */
+#define ASN1_FAILED 0x80
+
 #define FUNCTIONS(X)                                                           \
+    X(ASN1_INTEGER_get)                                                        \
     X(ASN1_STRING_get0_data)                                                   \
     X(ASN1_STRING_length)                                                      \
     X(ASN1_STRING_to_UTF8)                                                     \
     X(ASN1_TIME_diff)                                                          \
     X(ASN1_TIME_free)                                                          \
     X(ASN1_TIME_set)                                                           \
+    X(ASN1_get_object)                                                         \
+    X(CMS_ContentInfo_free)                                                    \
+    X(CMS_get0_signers)                                                        \
+    X(CMS_verify)                                                              \
     X(CRYPTO_free)                                                             \
     X(ERR_clear_error)                                                         \
     X(OBJ_nid2obj)                                                             \
     X(OBJ_obj2nid)                                                             \
     X(OPENSSL_sk_free)                                                         \
+    X(OPENSSL_sk_num)                                                          \
     X(OPENSSL_sk_value)                                                        \
-    X(PKCS7_get0_signers)                                                      \
-    X(PKCS7_verify)                                                            \
     X(TS_MSG_IMPRINT_free)                                                     \
     X(TS_MSG_IMPRINT_get_algo)                                                 \
     X(TS_MSG_IMPRINT_get_msg)                                                  \
@@ -36,9 +45,10 @@
     X(TS_REQ_set_msg_imprint)                                                  \
     X(TS_REQ_set_version)                                                      \
     X(TS_RESP_free)                                                            \
-    X(TS_RESP_get_token)                                                       \
+    X(TS_RESP_get_status_info)                                                 \
     X(TS_RESP_get_tst_info)                                                    \
-    X(TS_RESP_verify_signature)                                                \
+    X(TS_STATUS_INFO_get0_status)                                              \
+    X(TS_STATUS_INFO_get0_text)                                                \
     X(TS_TST_INFO_get_msg_imprint)                                             \
     X(TS_TST_INFO_get_time)                                                    \
     X(X509_ALGOR_set0)                                                         \
@@ -50,13 +60,23 @@
     X(X509_STORE_load_file)                                                    \
     X(X509_STORE_new)                                                          \
     X(X509_STORE_set_default_paths)                                            \
+    X(X509_STORE_set_flags)                                                    \
+    X(X509_STORE_set_purpose)                                                  \
     X(X509_VERIFY_PARAM_set_time)                                              \
     X(X509_get_subject_name)                                                   \
+    X(d2i_CMS_ContentInfo)                                                     \
     X(d2i_TS_RESP)                                                             \
     X(i2d_TS_REQ)
 
 struct openssl {
     FUNCTIONS(SYSTEM_LIBRARY_MEMBER)
+};
+
+struct question {
+    TS_RESP *answer;
+    CMS_ContentInfo *signed_part; /* NULL if the answer has none. */
+    struct assay_bytes message;
+    X509_STORE *store;
 };
 
 static const struct {
@@ -107,18 +127,13 @@ static bool read_time(const struct openssl *lib, const TS_TST_INFO *info,
     return days >= 0 && seconds >= 0;
 }
 
-/* Leaves out as it is unless the signer has a name that a record could have. */
-static void read_name(const struct openssl *lib, const X509 *signer, int field,
+/* Leaves out as it is unless the string is a name that a record could have. */
+static void read_text(const struct openssl *lib, const ASN1_STRING *string,
                       char out[ASSAY_NAME_MAX + 1])
 {
-    const X509_NAME *subject = lib->X509_get_subject_name(signer);
-    const int index = lib->X509_NAME_get_index_by_NID(subject, field, -1);
     unsigned char *text = NULL;
     const int len =
-        index < 0 ? -1
-                  : lib->ASN1_STRING_to_UTF8(
-                        &text, lib->X509_NAME_ENTRY_get_data(
-                                   lib->X509_NAME_get_entry(subject, index)));
+        string == NULL ? -1 : lib->ASN1_STRING_to_UTF8(&text, string);
 
     if (len > 0 && len <= ASSAY_NAME_MAX &&
         assay_text_check((struct assay_bytes){text, (size_t)len}, NULL) ==
@@ -129,45 +144,120 @@ static void read_name(const struct openssl *lib, const X509 *signer, int field,
     lib->CRYPTO_free(text, NULL, 0);
 }
 
-static void read_authority(const struct openssl *lib, PKCS7 *signed_data,
+static void read_name(const struct openssl *lib, const X509 *signer, int field,
+                      char out[ASSAY_NAME_MAX + 1])
+{
+    const X509_NAME *subject = lib->X509_get_subject_name(signer);
+    const int index = lib->X509_NAME_get_index_by_NID(subject, field, -1);
+
+    if (index >= 0) {
+        read_text(lib,
+                  lib->X509_NAME_ENTRY_get_data(
+                      lib->X509_NAME_get_entry(subject, index)),
+                  out);
+    }
+}
+
+/* False unless the token has exactly one signer, as RFC 3161 demands. */
+static bool read_authority(const struct openssl *lib, CMS_ContentInfo *token,
                            char out[ASSAY_NAME_MAX + 1])
 {
-    OPENSSL_STACK *signers =
-        (OPENSSL_STACK *)lib->PKCS7_get0_signers(signed_data, NULL, 0);
-    const X509 *signer = lib->OPENSSL_sk_value(signers, 0);
+    OPENSSL_STACK *signers = (OPENSSL_STACK *)lib->CMS_get0_signers(token);
+    const bool has_one = lib->OPENSSL_sk_num(signers) == 1;
 
     memcpy(out, "?", sizeof("?"));
-    if (signer != NULL) {
+    if (has_one) {
+        const X509 *signer = lib->OPENSSL_sk_value(signers, 0);
+
         read_name(lib, signer, NID_organizationName, out);
         read_name(lib, signer, NID_commonName, out);
     }
     lib->OPENSSL_sk_free(signers);
+    return has_one;
 }
 
-static enum timestamp_state judge(const struct openssl *lib, TS_RESP *answer,
-                                  struct assay_bytes message, X509_STORE *store,
+static void read_refusal(const struct openssl *lib, TS_RESP *answer,
+                         struct timestamp_token *token)
+{
+    const TS_STATUS_INFO *status = lib->TS_RESP_get_status_info(answer);
+    const OPENSSL_STACK *texts =
+        (const OPENSSL_STACK *)lib->TS_STATUS_INFO_get0_text(status);
+
+    if (lib->ASN1_INTEGER_get(lib->TS_STATUS_INFO_get0_status(status)) >
+        TS_STATUS_GRANTED_WITH_MODS) {
+        (void)snprintf(token->refusal, sizeof(token->refusal), "no reason");
+        read_text(lib, lib->OPENSSL_sk_value(texts, 0), token->refusal);
+    }
+}
+
+/* The signed part of an answer that has been parsed; it follows the status.
+ * OpenSSL's TS calls use PKCS#7, which doesn't know RSASSA-PSS. */
+static CMS_ContentInfo *signed_part_of(const struct openssl *lib,
+                                       struct assay_bytes answer)
+{
+    const unsigned char *end = answer.data + answer.len;
+    const unsigned char *at = answer.data;
+    long len = 0;
+    int tag = 0;
+    int tag_class = 0;
+
+    for (int depth = 0; depth < 2; depth++) {
+        if ((lib->ASN1_get_object(&at, &len, &tag, &tag_class, end - at) &
+             ASN1_FAILED) != 0) {
+            return NULL;
+        }
+    }
+    at += len;
+    return lib->d2i_CMS_ContentInfo(NULL, &at, end - at);
+}
+
+static enum timestamp_state judge(const struct openssl *lib,
+                                  const struct question *question,
                                   struct timestamp_token *token)
 {
-    PKCS7 *signed_data = lib->TS_RESP_get_token(answer);
-    TS_TST_INFO *info = lib->TS_RESP_get_tst_info(answer);
+    TS_TST_INFO *info = lib->TS_RESP_get_tst_info(question->answer);
+    CMS_ContentInfo *signed_part = question->signed_part;
 
-    if (signed_data == NULL || info == NULL ||
+    read_refusal(lib, question->answer, token);
+    if (signed_part == NULL || info == NULL ||
         !read_time(lib, info, &token->time_s)) {
         return TIMESTAMP_DAMAGED;
     }
-    if (lib->PKCS7_verify(signed_data, NULL, NULL, NULL, NULL,
-                          PKCS7_NOVERIFY) != 1) {
+    if (lib->CMS_verify(signed_part, NULL, NULL, NULL, NULL,
+                        CMS_BINARY | CMS_NO_SIGNER_CERT_VERIFY) != 1) {
         return TIMESTAMP_FORGED;
     }
-    if (!covers(lib, info, message)) {
+    if (!covers(lib, info, question->message)) {
         return TIMESTAMP_OTHER_HASH;
     }
-    read_authority(lib, signed_data, token->authority);
-    lib->X509_VERIFY_PARAM_set_time(lib->X509_STORE_get0_param(store),
+    if (!read_authority(lib, signed_part, token->authority)) {
+        return TIMESTAMP_DAMAGED;
+    }
+    lib->X509_VERIFY_PARAM_set_time(lib->X509_STORE_get0_param(question->store),
                                     (time_t)token->time_s);
-    return lib->TS_RESP_verify_signature(signed_data, NULL, store, NULL) == 1
+    /* CMS_CADES demands that the signed attributes name the certificate. */
+    return lib->CMS_verify(signed_part, NULL, question->store, NULL, NULL,
+                           CMS_BINARY | CMS_CADES) == 1
                ? TIMESTAMP_GOOD
                : TIMESTAMP_UNTRUSTED;
+}
+
+/* A named file may have the authority's own certificate, or its issuer's. */
+static enum assay_err fill_store(const struct openssl *lib, X509_STORE *store,
+                                 const char *ca_file)
+{
+    if (store == NULL ||
+        lib->X509_STORE_set_purpose(store, X509_PURPOSE_TIMESTAMP_SIGN) != 1) {
+        return ASSAY_E_NOMEM;
+    }
+    if (ca_file == NULL) {
+        return lib->X509_STORE_set_default_paths(store) == 1
+                   ? ASSAY_OK
+                   : ASSAY_E_NOT_FOUND;
+    }
+    (void)lib->X509_STORE_set_flags(store, X509_V_FLAG_PARTIAL_CHAIN);
+    return lib->X509_STORE_load_file(store, ca_file) == 1 ? ASSAY_OK
+                                                          : ASSAY_E_NOT_FOUND;
 }
 
 enum assay_err timestamp_request(struct assay_bytes message,
@@ -210,29 +300,27 @@ enum assay_err timestamp_check(struct assay_bytes token,
     struct timestamp_token read = {.state = TIMESTAMP_DAMAGED};
     const unsigned char *end = token.data;
     struct openssl lib;
-    enum assay_err err = ASSAY_E_NOMEM;
 
     if (!load(&lib)) {
         return ASSAY_E_LIBRARY;
     }
-    X509_STORE *store = lib.X509_STORE_new();
-    TS_RESP *answer =
-        token.len == 0 ? NULL : lib.d2i_TS_RESP(NULL, &end, (long)token.len);
+    struct question question = {.message = message,
+                                .store = lib.X509_STORE_new()};
+    const enum assay_err err = fill_store(&lib, question.store, ca_file);
 
-    if (store != NULL) {
-        err = (ca_file != NULL ? lib.X509_STORE_load_file(store, ca_file)
-                               : lib.X509_STORE_set_default_paths(store)) == 1
-                  ? ASSAY_OK
-                  : ASSAY_E_NOT_FOUND;
+    if (err == ASSAY_OK && token.len > 0) {
+        question.answer = lib.d2i_TS_RESP(NULL, &end, (long)token.len);
     }
-    if (err == ASSAY_OK && answer != NULL && end == token.data + token.len) {
-        read.state = judge(&lib, answer, message, store, &read);
+    if (question.answer != NULL && end == token.data + token.len) {
+        question.signed_part = signed_part_of(&lib, token);
+        read.state = judge(&lib, &question, &read);
     }
     if (err == ASSAY_OK) {
         *token_out = read;
     }
-    lib.TS_RESP_free(answer);
-    lib.X509_STORE_free(store);
+    lib.CMS_ContentInfo_free(question.signed_part);
+    lib.TS_RESP_free(question.answer);
+    lib.X509_STORE_free(question.store);
     lib.ERR_clear_error();
     return err;
 }

@@ -23,6 +23,7 @@ struct timestamp_token {
     /* Of the first two states. */
     char authority[ASSAY_NAME_MAX + 1];
     uint64_t time_s;
+    char refusal[ASSAY_NAME_MAX + 1]; /* The authority's reason; or empty. */
 };
 
 /* Adds a TimeStampReq for the SHA-256 of a message. ASSAY_E_LIBRARY,
@@ -32,8 +33,9 @@ enum assay_err timestamp_request(struct assay_bytes message,
                                  struct assay_buffer *request);
 
 /* Checks a token for a message, against the certificates in a PEM file, or with
- * NULL the system's. They must have been valid at the token's time.
- * ASSAY_E_NOT_FOUND if the file gives none; ASSAY_E_LIBRARY, ASSAY_E_NOMEM. */
+ * NULL the system's. The file may have any of the authority's chain. They must
+ * have been valid at the token's time. ASSAY_E_NOT_FOUND if the file gives
+ * none; ASSAY_E_LIBRARY, ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err timestamp_check(struct assay_bytes token,
                                struct assay_bytes message, const char *ca_file,
