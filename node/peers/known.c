@@ -27,7 +27,8 @@ static bool is_same(const struct store_known_node *a,
 {
     return assay_key_equal(&a->key, &b->key) &&
            strcmp(a->address, b->address) == 0 &&
-           a->allows_private == b->allows_private;
+           a->allows_private == b->allows_private &&
+           a->is_only_ally == b->is_only_ally;
 }
 
 bool node_known_replace(struct node_known *known,
@@ -76,6 +77,14 @@ bool node_known_has(const struct node_known *known,
 {
     return find(&known->nodes, node) != NULL ||
            find(&known->leaving, node) != NULL;
+}
+
+bool node_known_is_only_ally(const struct node_known *known,
+                             const struct assay_key *node)
+{
+    const struct store_known_node *found = find(&known->nodes, node);
+
+    return found != NULL && found->is_only_ally;
 }
 
 static const struct store_known_node *

@@ -31,6 +31,10 @@ uint64_t node_known_due_ms(const struct node_known *known);
 bool node_known_has(const struct node_known *known,
                     const struct assay_key *node);
 
+/* Then its records also come through other allies. */
+bool node_known_is_only_ally(const struct node_known *known,
+                             const struct assay_key *node);
+
 /* Where to dial a node of the list; its addresses take turns. False if it has
  * none. */
 bool node_known_address(const struct node_known *known,

@@ -14,8 +14,8 @@
 /* Refused connections are logged once in this time. */
 #define REFUSED_EVERY_MS 1000
 
-/* Learnt peers leave room for those that the operator may add. */
-#define LEARNT_MAX (NODE_KEPT_MAX / 2)
+/* Allies leave room for partners, and for peers that the operator may add. */
+#define ALLIES_UP_TO (NODE_KEPT_MAX / 2)
 
 /* A peer to stay connected with. */
 struct kept {
@@ -283,6 +283,23 @@ static void forget(struct node_neighbours *neighbours, struct kept *kept)
     step_address(neighbours, ASSAY_MEMBERSHIP_REMOVE_STATIC, &address);
 }
 
+/* Whether one more peer can be kept, if need be in place of an ally. */
+static bool find_room(struct node_neighbours *neighbours)
+{
+    const uint64_t active_view = neighbours->given->config->active_view;
+
+    for (size_t i = neighbours->kept_count;
+         i > 0 && neighbours->kept_count + active_view >= NODE_KEPT_MAX; i--) {
+        struct kept *kept = &neighbours->kept[i - 1];
+
+        if (kept->is_learnt &&
+            node_known_is_only_ally(&neighbours->known, &kept->address.node)) {
+            forget(neighbours, kept);
+        }
+    }
+    return neighbours->kept_count + active_view < NODE_KEPT_MAX;
+}
+
 enum assay_err node_neighbours_add(struct node_neighbours *neighbours,
                                    const struct node_address *address)
 {
@@ -300,7 +317,7 @@ enum assay_err node_neighbours_add(struct node_neighbours *neighbours,
     if (old != NULL) {
         forget(neighbours, old); /* The node has moved. */
     }
-    if (neighbours->kept_count + given->config->active_view >= NODE_KEPT_MAX) {
+    if (!find_room(neighbours)) {
         return ASSAY_E_LIMIT;
     }
     neighbours->kept[neighbours->kept_count++] =
@@ -386,9 +403,12 @@ static void keep_learnt(struct node_neighbours *neighbours,
          (!kept->is_learnt || node_address_equal(&kept->address, &address)))) {
         return;
     }
-    /* Beyond the limit, records still come through the others. */
-    if ((kept != NULL || neighbours->kept_count < LEARNT_MAX) &&
-        node_neighbours_add(neighbours, &address) == ASSAY_OK) {
+    /* Beyond the limit, an ally's records still come through the others. */
+    const bool is_wanted = kept != NULL ||
+                           neighbours->kept_count < ALLIES_UP_TO ||
+                           !node_known_is_only_ally(&neighbours->known, node);
+
+    if (is_wanted && node_neighbours_add(neighbours, &address) == ASSAY_OK) {
         kept = find_kept(neighbours, node);
         kept->is_learnt = true;
         kept->turn = turn;
@@ -399,8 +419,12 @@ static void keep_all_learnt(struct node_neighbours *neighbours)
 {
     const struct store_known_nodes *nodes = &neighbours->known.nodes;
 
-    for (size_t i = 0; i < nodes->count; i++) {
-        keep_learnt(neighbours, &nodes->list[i].key);
+    for (int of_allies = 0; of_allies <= 1; of_allies++) {
+        for (size_t i = 0; i < nodes->count; i++) {
+            if (nodes->list[i].is_only_ally == of_allies) {
+                keep_learnt(neighbours, &nodes->list[i].key);
+            }
+        }
     }
 }
 

@@ -12,6 +12,7 @@
 struct search {
     struct store_view *view;
     struct store_known_nodes *nodes;
+    bool is_for_ally;
 };
 
 static bool is_private(struct store_view *view, const struct assay_id *team)
@@ -22,11 +23,13 @@ static bool is_private(struct store_view *view, const struct assay_id *team)
 }
 
 /* Any team can give any node an address, so none replaces another. */
-static enum assay_err add(struct store_known_nodes *nodes,
+static enum assay_err add(const struct search *search,
                           const struct assay_key *key,
                           struct assay_bytes address, bool allows_private)
 {
-    struct store_known_node made = {.key = *key};
+    struct store_known_nodes *nodes = search->nodes;
+    struct store_known_node made = {.key = *key,
+                                    .is_only_ally = search->is_for_ally};
 
     if (address.len > 0 && assay_address_is_right(address)) {
         memcpy(made.address, address.data, address.len);
@@ -38,6 +41,8 @@ static enum assay_err add(struct store_known_nodes *nodes,
         if (!assay_key_equal(&node->key, key)) {
             continue;
         }
+        node->is_only_ally &= made.is_only_ally;
+        made.is_only_ally = node->is_only_ally;
         if (node->address[0] == '\0') {
             *node = made;
         }
@@ -69,7 +74,7 @@ static enum assay_err add_desk_nodes(const struct search *search,
         const struct assay_bytes address = assay_desk_address(&node.record);
 
         if (address.data != NULL || !needs_address) {
-            err = add(search->nodes, &node.key, address, allows_private);
+            err = add(search, &node.key, address, allows_private);
         }
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
@@ -93,14 +98,16 @@ bool store_known_nodes_was_removed(struct store_view *view,
 
 static enum assay_err add_tie(void *context, const struct store_tie *tie)
 {
-    const struct search *search = context;
+    const struct search *all = context;
+    const struct search *search =
+        &(struct search){all->view, all->nodes, tie->sort == STORE_TIE_ALLY};
     const bool allows_private = is_private(search->view, &tie->team) ||
                                 is_private(search->view, &tie->keeper);
     enum assay_err err = ASSAY_OK;
 
     if (!assay_key_equal(&tie->node, &(struct assay_key){{0}}) &&
         !store_known_nodes_was_removed(search->view, &tie->team, &tie->node)) {
-        err = add(search->nodes, &tie->node, tie->address, allows_private);
+        err = add(search, &tie->node, tie->address, allows_private);
     }
     return err == ASSAY_OK
                ? add_desk_nodes(search, &tie->team, false, allows_private)
@@ -127,7 +134,7 @@ static enum assay_err add_earlier_hosts(const struct search *search,
                ASSAY_OK) {
         if (store_restored_asking(search->view, &server.node) ==
             STORE_INTRODUCED) {
-            err = add(search->nodes, &server.node, server.address,
+            err = add(search, &server.node, server.address,
                       is_private(search->view, team));
         }
     }
@@ -143,7 +150,7 @@ static enum assay_err add_moves(const struct search *search)
 
     while ((err = store_hosting_next(search->view, &hosting)) == ASSAY_OK) {
         if (hosting.address.len > 0) {
-            err = add(search->nodes, &hosting.node,
+            err = add(search, &hosting.node,
                       hosting.state == STORE_HOSTING_MOVED ? ASSAY_BYTES_NONE
                                                            : hosting.address,
                       is_private(search->view, &hosting.team));
@@ -167,7 +174,7 @@ static enum assay_err add_introduced(const struct search *search)
     while (err == ASSAY_OK &&
            (err = store_restored_next(search->view, &node)) == ASSAY_OK) {
         if (node.asking == STORE_INTRODUCED) {
-            err = add(search->nodes, &node.key, ASSAY_BYTES_NONE, false);
+            err = add(search, &node.key, ASSAY_BYTES_NONE, false);
         }
     }
     return assay_allow_not_found(err);
@@ -186,7 +193,7 @@ enum assay_err store_known_nodes_add(struct store_view *view,
                                      const struct store_tie *tie,
                                      struct store_known_nodes *nodes)
 {
-    return add_tie(&(struct search){view, nodes}, tie);
+    return add_tie(&(struct search){view, nodes, false}, tie);
 }
 
 enum assay_err store_known_nodes_keep(struct store_batch *batch,
@@ -228,7 +235,8 @@ enum assay_err store_known_nodes_add_kept(struct store_view *view,
 
     while (err == ASSAY_OK) {
         memcpy(key.bytes, access.name.hash, ASSAY_KEY_SIZE);
-        err = add(nodes, &key, access.text, is_private(view, &access.name));
+        err = add(&(struct search){view, nodes, false}, &key, access.text,
+                  is_private(view, &access.name));
         if (err == ASSAY_OK) {
             err = store_access_next(view, 0, &access);
         }
@@ -241,7 +249,7 @@ enum assay_err store_known_nodes_find(struct store_ledger *ledger,
                                       struct store_known_nodes *nodes_out)
 {
     struct store_known_nodes nodes = {NULL, 0};
-    struct search search = {view, &nodes};
+    struct search search = {view, &nodes, false};
     struct store_teams own = {NULL, 0};
     enum assay_err err = store_own_teams(ledger, view, &own);
 

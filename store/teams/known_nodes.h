@@ -17,6 +17,7 @@ struct store_known_node {
     struct assay_key key;
     char address[ASSAY_ADDRESS_MAX + 1]; /* Of its room; empty: it calls us. */
     bool allows_private; /* The address need not be a public one. */
+    bool is_only_ally;   /* No partnership, move or own desk needs it. */
 };
 
 /* Each node once for each of its addresses; a later one is more likely right.
