@@ -178,9 +178,13 @@ static void configure_desk(const struct node *node)
 {
     web_desk_offer_mail(node->room.web.desk,
                         node->config.mail.server[0] != '\0');
-    web_desk_limit_media(
-        node->room.web.desk, node_config_media_max(&node->config),
-        node->config.captures_quota, node_config_team_quota(&node->config));
+    web_desk_limit_files(
+        node->room.web.desk,
+        &(struct web_desk_limits){
+            .media_max = node_config_media_max(&node->config),
+            .quota = node->config.captures_quota,
+            .team_quota = node_config_team_quota(&node->config),
+            .is_team_quota_set = node->config.quota_per_team > 0});
 }
 
 /* The address is for a room that has neither sockets nor a configured one. */

@@ -562,3 +562,16 @@ uint64_t store_uploads_held(struct store_ledger *ledger)
     }
     return held;
 }
+
+enum assay_err store_uploads_check_disk(struct store_ledger *ledger,
+                                        uint64_t size)
+{
+    struct statvfs disk;
+
+    if (statvfs(store_ledger_dir(ledger), &disk) != 0) {
+        return ASSAY_E_IO;
+    }
+    return size + SPARE_MIN > (uint64_t)disk.f_bavail * disk.f_frsize
+               ? ASSAY_E_FULL
+               : ASSAY_OK;
+}

@@ -27,8 +27,7 @@ struct web_desk {
         is_browsing; /* One Chromium at a time: each may need gigabytes. */
     atomic_bool is_stopping;
     atomic_uint_fast64_t media_max; /* For uploads above ASSAY_CAPTURE_MAX. */
-    atomic_uint_fast64_t media_quota;
-    atomic_uint_fast64_t team_quota;
+    struct web_quotas *quotas;
     atomic_bool has_mail;
     struct web_inbox_cache *inboxes;
     struct web_callers callers;

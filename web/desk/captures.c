@@ -4,6 +4,7 @@
 #include "protocol/kinds/capture.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
+#include "quota.h"
 #include "run_assay.h"
 #include "store/captures/file.h"
 #include "store/teams/hosted.h"
@@ -12,6 +13,7 @@
 #include "workflow/capture/hollow_page.h"
 
 #include <inttypes.h>
+#include <sodium.h>
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -35,6 +37,34 @@ static FILE *new_upload(const struct web_desk_call *call)
         system_files_close(fd);
     }
     return upload;
+}
+
+/* Charges the files whose captures `assay capture --unsigned` has proposed. It
+ * prints each body as a word in hexadecimal. */
+static enum assay_err charge_saved(struct web_desk_call *call,
+                                   enum assay_err err)
+{
+    const char *rest = json_string_value(json_object_get(call->out, "output"));
+    uint8_t body[ASSAY_RECORD_MAX];
+
+    while (rest != NULL && *rest != '\0') {
+        const size_t word_len = strcspn(rest, " \n");
+        struct store_upload file = {.team = call->me.team};
+        struct assay_capture capture;
+        size_t len = 0;
+
+        if (sodium_hex2bin(body, sizeof(body), rest, word_len, NULL, &len,
+                           NULL) == 0 &&
+            assay_capture_read((struct assay_bytes){body, len}, &capture,
+                               NULL) == ASSAY_OK) {
+            file.size = capture.size;
+            memcpy(file.sha256, capture.sha256, sizeof(file.sha256));
+            web_quota_charge(call->desk->quotas, &file);
+        }
+        rest += word_len;
+        rest += strspn(rest, " \n");
+    }
+    return err;
 }
 
 enum assay_err web_desk_capture(struct web_desk_call *call,
@@ -92,11 +122,7 @@ static enum assay_err fetch_with_browser(struct web_desk_call *call,
     /* Chromium needs a few seconds more to end. */
     const char *const words[] = {"capture",      "--unsigned", "--browser",
                                  "--timeout=42", url,          NULL};
-    const char *why = why_no_browser(call);
 
-    if (why != NULL) {
-        return web_desk_refuse(call, WEB_NO_BROWSER, why);
-    }
     if (atomic_exchange(&call->desk->is_browsing, true)) {
         return ASSAY_E_BUSY;
     }
@@ -125,13 +151,24 @@ enum assay_err web_desk_fetch(struct web_desk_call *call)
             call, WEB_INVALID,
             "This is not a web address that begins with https:// or http://.");
     }
+    const bool uses_browser =
+        json_is_true(json_object_get(call->in, "browser"));
+    const char *why = uses_browser ? why_no_browser(call) : NULL;
     enum assay_err err = web_desk_spend(call, WEB_COST_CAPTURE, 1);
+
+    if (err == ASSAY_OK && why != NULL) {
+        err = web_desk_refuse(call, WEB_NO_BROWSER, why);
+    }
+    /* A page's size is not known beforehand. */
+    if (err == ASSAY_OK) {
+        err = web_quota_check(call, 1);
+    }
     if (err != ASSAY_OK) {
         return err;
     }
-    return json_is_true(json_object_get(call->in, "browser"))
-               ? fetch_with_browser(call, url)
-               : web_run_assay(call, words, NULL, 0);
+    return charge_saved(call, uses_browser
+                                  ? fetch_with_browser(call, url)
+                                  : web_run_assay(call, words, NULL, 0));
 }
 
 enum assay_err web_desk_upload(struct web_desk_call *call)
@@ -143,6 +180,9 @@ enum assay_err web_desk_upload(struct web_desk_call *call)
                              ? ASSAY_E_LIMIT
                              : web_desk_spend(call, WEB_COST_BYTE, part.len);
 
+    if (err == ASSAY_OK) {
+        err = web_quota_check_disk(call, part.len);
+    }
     if (err != ASSAY_OK) {
         return err;
     }
@@ -171,13 +211,20 @@ enum assay_err web_desk_save(struct web_desk_call *call)
     if (err != ASSAY_OK) {
         return err;
     }
-    FILE *upload = web_desk_take_upload(
-        call, (uint64_t)json_integer_value(json_object_get(call->in, "size")));
+    const uint64_t size =
+        (uint64_t)json_integer_value(json_object_get(call->in, "size"));
+    FILE *upload = web_desk_take_upload(call, size);
+
     if (upload == NULL) {
         return refuse_gap(call);
     }
+    err = web_quota_check(call, size);
+    if (err != ASSAY_OK) {
+        (void)fclose(upload);
+        return err;
+    }
     (void)lseek(fileno(upload), 0, SEEK_SET);
-    return web_run_assay(call, words, upload, 0);
+    return charge_saved(call, web_run_assay(call, words, upload, 0));
 }
 
 enum assay_err web_desk_text(struct web_desk_call *call)

@@ -21,6 +21,7 @@
 #include "overview.h"
 #include "pictures.h"
 #include "prepared.h"
+#include "quota.h"
 #include "restore.h"
 #include "session.h"
 #include "similar.h"
@@ -273,9 +274,11 @@ enum assay_err web_desk_new(struct store_ledger *ledger,
     uint8_t *secret = sodium_malloc(crypto_auth_KEYBYTES);
     struct web_inbox_cache *inboxes = web_inbox_cache_new();
     struct web_conversions *conversions = web_conversions_new();
+    struct web_quotas *quotas = web_quotas_new(ledger);
 
     if (desk == NULL || secret == NULL || inboxes == NULL ||
-        conversions == NULL) {
+        conversions == NULL || quotas == NULL) {
+        web_quotas_free(quotas);
         web_conversions_free(conversions);
         web_inbox_cache_free(inboxes);
         sodium_free(secret);
@@ -288,19 +291,19 @@ enum assay_err web_desk_new(struct store_ledger *ledger,
     desk->secret = secret;
     desk->conversions = conversions;
     desk->inboxes = inboxes;
+    desk->quotas = quotas;
     web_callers_init(&desk->callers);
     web_transfers_init(&desk->transfers);
     *desk_out = desk;
     return ASSAY_OK;
 }
 
-void web_desk_limit_media(struct web_desk *desk, uint64_t size_max,
-                          uint64_t quota, uint64_t team_quota)
+void web_desk_limit_files(struct web_desk *desk,
+                          const struct web_desk_limits *limits)
 {
     if (desk != NULL) {
-        desk->team_quota = team_quota - team_quota / 10;
-        desk->media_max = size_max;
-        desk->media_quota = quota - quota / 10;
+        desk->media_max = limits->media_max;
+        web_quotas_set(desk->quotas, limits);
     }
 }
 
@@ -322,6 +325,7 @@ void web_desk_free(struct web_desk *desk)
 {
     if (desk != NULL) {
         web_conversions_free(desk->conversions);
+        web_quotas_free(desk->quotas);
         web_callers_clear(&desk->callers);
         web_transfers_clear(&desk->transfers);
         web_inbox_cache_free(desk->inboxes);

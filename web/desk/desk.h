@@ -21,11 +21,17 @@ enum assay_err web_desk_new(struct store_ledger *ledger,
                             const struct assay_key *node,
                             struct web_desk **desk_out);
 
-/* Sets the largest video or sound that members may upload, and the quotas of
- * all captures and of one team's. Accepts NULL, and works while the desk
- * answers. */
-void web_desk_limit_media(struct web_desk *desk, uint64_t size_max,
-                          uint64_t quota, uint64_t team_quota);
+struct web_desk_limits {
+    uint64_t media_max; /* The largest video or sound. */
+    uint64_t quota;     /* Of all captures. */
+    uint64_t team_quota;
+    bool is_team_quota_set; /* By the operator; else it is the default. */
+};
+
+/* Sets what members may upload. Accepts NULL, and works while the desk answers.
+ */
+void web_desk_limit_files(struct web_desk *desk,
+                          const struct web_desk_limits *limits);
 
 /* Likewise, whether the node has a mail server for notices. */
 void web_desk_offer_mail(struct web_desk *desk, bool has_mail);

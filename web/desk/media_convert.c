@@ -13,7 +13,7 @@
 #include "captures.h"
 #include "formats/media/convert.h"
 #include "formats/media/ffmpeg.h"
-#include "media_upload.h"
+#include "quota.h"
 #include "store/captures/file.h"
 
 #include <stdlib.h>
@@ -89,13 +89,14 @@ static enum assay_err keep_copy(const struct job *job, int fd)
 
     memcpy(upload.sha256, job->copy.sha256, sizeof(upload.sha256));
     enum assay_err err = store_upload_begin(
-        &upload, web_desk_quota_left(job->desk, &upload), &held);
+        &upload, web_quota_left(job->desk->quotas, &upload), &held);
 
     if (err != ASSAY_OK || store_upload_is_kept(&upload)) {
         return err == ASSAY_E_LIMIT ? ASSAY_E_FULL : err;
     }
     err = upload_rest(fd, &upload, held);
     if (err == ASSAY_OK) {
+        web_quota_charge(job->desk->quotas, &upload);
         err = store_upload_open(&upload, &whole);
     }
     /* The member may have sent other bytes under this hash. */

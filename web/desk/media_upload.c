@@ -5,9 +5,7 @@
 #include "formats/media/ffmpeg.h"
 #include "formats/media/kinds.h"
 #include "protocol/kinds/capture.h"
-#include "store/captures/incoming.h"
-#include "store/captures/upload.h"
-#include "store/desk/usage.h"
+#include "quota.h"
 #include "system/files.h"
 
 #include <sodium.h>
@@ -50,11 +48,7 @@ static enum assay_err explain(struct web_desk_call *call, enum assay_err err)
                                "Your colleagues are uploading four files. Try "
                                "again when one is done.");
     }
-    return err == ASSAY_E_FULL
-               ? web_desk_refuse(call, WEB_NO_ROOM_FOR_FILE,
-                                 "The node has no room for this file. Tell its "
-                                 "operator.")
-               : err;
+    return err == ASSAY_E_FULL ? web_quota_explain(call, err) : err;
 }
 
 /* Reads which upload the query names, and ends the call's view. */
@@ -77,22 +71,6 @@ static enum assay_err find_upload(struct web_desk_call *call,
         return ASSAY_E_MALFORMED;
     }
     return check_size(call, upload->size, true);
-}
-
-static uint64_t team_quota_left(const struct web_desk *desk,
-                                const struct assay_id *team)
-{
-    const uint64_t quota = desk->team_quota;
-    struct assay_buffer list = {0};
-    const struct store_usage *usage =
-        store_usage_count(desk->ledger, team, &list) == ASSAY_OK
-            ? store_usage_of(&list, team)
-            : NULL;
-    const uint64_t left =
-        usage != NULL && usage->size < quota ? quota - usage->size : 0;
-
-    assay_buffer_clear(&list);
-    return left;
 }
 
 /* A key has one upload whose hash is being checked. */
@@ -179,25 +157,8 @@ static enum assay_err finish(struct web_desk_call *call,
         store_upload_drop(upload);
         return err;
     }
+    web_quota_charge(call->desk->quotas, upload);
     return store_upload_keep(upload, check->fd);
-}
-
-/* The quota has never kept a desk from saving a file of the usual size. */
-uint64_t web_desk_quota_left(const struct web_desk *desk,
-                             const struct store_upload *upload)
-{
-    const uint64_t quota = desk->media_quota;
-    uint64_t used = 0;
-
-    if (upload->size <= ASSAY_CAPTURE_MAX) {
-        return UINT64_MAX;
-    }
-    if (store_captures_usage(desk->ledger, &used) != ASSAY_OK ||
-        used >= quota) {
-        return 0;
-    }
-    return upload->size > team_quota_left(desk, &upload->team) ? 0
-                                                               : quota - used;
 }
 
 enum assay_err web_desk_media_type(struct web_desk_call *call)
@@ -231,10 +192,10 @@ enum assay_err web_desk_media_begin(struct web_desk_call *call)
     if (err != ASSAY_OK) {
         return err;
     }
-    err = store_upload_begin(&upload, web_desk_quota_left(call->desk, &upload),
-                             &held);
+    err = store_upload_begin(
+        &upload, web_quota_left(call->desk->quotas, &upload), &held);
     fmt_doc_put_number(&call->doc, call->out, "held", held);
-    return explain(call, err == ASSAY_E_LIMIT ? ASSAY_E_FULL : err);
+    return explain(call, web_quota_explain(call, err));
 }
 
 enum assay_err web_desk_media_part(struct web_desk_call *call)
@@ -253,7 +214,8 @@ enum assay_err web_desk_media_part(struct web_desk_call *call)
                   ? find_upload(call, &upload)
                   : ASSAY_E_MALFORMED;
     }
-    /* Small files are outside the quota, so they cost as much as any other. */
+    /* Small files may be outside the quota, so they cost as much as any other.
+     */
     if (err == ASSAY_OK && upload.size <= ASSAY_CAPTURE_MAX) {
         err = web_desk_spend(call, WEB_COST_BYTE, part.len);
     }

@@ -7,11 +7,6 @@
 #define ASSAY_WEB_DESK_MEDIA_UPLOAD_H
 
 #include "call.h"
-#include "store/captures/upload.h"
-
-/* For store_upload_begin. The calling thread must have no view. */
-uint64_t web_desk_quota_left(const struct web_desk *desk,
-                             const struct store_upload *upload);
 
 /* The calls of these names, in their order. */
 enum assay_err web_desk_media_type(struct web_desk_call *call);
