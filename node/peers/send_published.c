@@ -104,7 +104,11 @@ void node_publishing_note(struct node_publishing *publishing,
 {
     switch (record->payload.kind) {
     case ASSAY_KIND_DESK:
-        /* After a comparison, the new node asks for the bodies it lacks. */
+    case ASSAY_KIND_REVOKE:
+    case ASSAY_KIND_ROTATE:
+        /* After a comparison, a desk's new node asks for the bodies it lacks.
+         * A last good record may be a draft, which gossip doesn't carry, and a
+         * peer that lacks it lets none of the key's work stand. */
         node_links_compare(publishing->links, 0);
         break;
     case ASSAY_KIND_SCHEDULE:

@@ -4,9 +4,9 @@
 import assert from "node:assert/strict";
 
 import { check, newLedger, startNode, until } from "../driver/index.js";
-import { draft, newDesk } from "./support.js";
+import { draft, hire, newDesk } from "./support.js";
 
-const { ledger, node, team, ann } = await newDesk("Dune Desk", { signoffs: 0 });
+const { ledger, node, team, root, ann } = await newDesk("Dune Desk", { signoffs: 0 });
 const main = { ledger, node };
 
 async function follower(name, { isNamed = true, isHost = false } = {}) {
@@ -42,6 +42,22 @@ async function published(text) {
   await shown(claim, true, main, second, mirror, partner);
   return claim;
 }
+
+await check("a partner keeps a leaver's checks, though their last record is a draft", async () => {
+  const ben = await hire({ node, root, ann }, "Ben", "checker");
+  const { claim, verdict } = await draft(ben, "The dunes are moving.");
+  await ann.chain(claim);
+  await ann.approve(verdict);
+  await shown(claim, true, partner);
+  // Nodes that meet with equal ledgers compare again only after five minutes.
+  await partner.node.stop();
+  partner.node = await partner.start();
+  await published("The link is up again.");
+  await draft(ben, "This never goes out.");
+  const revocation = await ann.revoke(root, ben.key);
+  await until("the revocation", () => partner.ledger.attempt("show", revocation).status === 0);
+  await until("the verdict", () => partner.ledger.json("chain", claim).verdicts[0]?.is_current);
+});
 
 await check("hiding and its end reach the desk's nodes", async () => {
   const claim = await published("This names a minor.");
