@@ -166,7 +166,7 @@ await step("a private name went out: the check is taken down, and returns withou
   await ann.reads("Tilly Vane is a child.");
   await lookAt(ann, "asked", "takedown.do");
   await ann.press("takedown.do");
-  await ann.fill({ "takedown.reason": "A name." });
+  assert.equal(await ann.field("takedown.reason").inputValue(), "Tilly Vane is a child.");
   await ann.confirm("takedown");
   await ann.open(`claim=${ferry}`);
   await lookAt(ann, "taken-down", "show-again.do");
@@ -214,6 +214,7 @@ await step("a check is sent back, and the only editor mends the rest", async () 
   await ann.confirm("publish");
   await lookAt(ann, "scheduled", "unschedule");
   assert.doesNotMatch(await ann.page.innerText("main"), /mesured/);
+  await ben.sees("stop.ask");
   await ann.open("today");
   await ann.reads("2099");
   assert.equal(await ann.page.title(), "Today · Assay");
@@ -253,10 +254,53 @@ await step("an author stops a scheduled check; an editor who changes nothing onl
   await ann.press("approve.last", "publish.time.later");
   await ann.fill({ "publish.hour": "2099-01-01T12:00" });
   await ann.confirm("publish");
-  await ben.press("step.reopen", "step.stop");
-  await ben.confirm("discard");
+  await ben.press("step.reopen", "stop.do");
+  await ben.confirm("stop");
   const { records } = harbor.ledger.json("list", "waiting");
   assert.ok(records.every((each) => each.waits_for !== "hour"));
+});
+
+await step("the author writes on, and stops it again; no rejected text returns", async () => {
+  await lookAt(ben, "stopped", "check.judge");
+  await ben.press("check.judge");
+  assert.equal(await reasonsOf(ben), "It stays open.");
+  await ben.press("judge.send");
+  await ben.sees("check.waiting");
+  await ann.open("today");
+  await ann.sees("inbox.stopped");
+  await ann.open(`claim=${claim}`);
+  await ann.reads("I have stopped the scheduled publication.");
+  await ann.press("unschedule");
+  await ann.confirm("unschedule");
+  await ben.press("approve.revise");
+  await ben.fill({ "judge.reasons": "It stays open all year." });
+  await ben.press("judge.send");
+  await ann.reads("all year");
+  await ann.press("approve.last", "publish.time.later");
+  await ann.fill({ "publish.hour": "2099-01-01T12:00" });
+  await ann.confirm("publish");
+  await ben.press("stop.do");
+  await ben.confirm("stop");
+  const { records } = harbor.ledger.json("list", "waiting");
+  assert.ok(records.every(({ kind }) => kind !== "verdict"));
+  await ann.sees("waits.stopped");
+  await ann.press("unschedule");
+  await ann.confirm("unschedule");
+});
+
+await step("a correction is begun on the wrong check", async () => {
+  await ben.open(`claim=${ferry}`);
+  await ben.press("check.correct");
+  await ben.fill({ "judge.reasons": "The zoo has a ferry." });
+  await ben.sees("draft.shared");
+  await ben.press("judge.later");
+  await ben.sees("step.begun");
+  await lookAt(ben, "begun", "begun.continue");
+  await ben.press("begun.do");
+  await ben.confirm("begun");
+  await ben.press("check.correct");
+  assert.match(await reasonsOf(ben), /35 minutes/);
+  await ben.open("today");
 });
 
 await step("a rule that blocks the only editor is changed from the check's page", async () => {
@@ -296,6 +340,12 @@ await step("a partner's check is used, with its sources and credit", async () =>
   await ann.sees("check.based", { desk: "Valley Facts" });
   const own = current(harbor, claim).find(({ record }) => record.id !== theirs);
   assert.deepEqual([own.rests_on.id, own.cites], [theirs, [source]]);
+  run("verdict", "add", claim, "--rating=mostly-false", "--rationale=Children ride free", "--correction=We forgot children");
+  run("export", "--all", "-o", "corrected.assay");
+  harbor.ledger.run("import", "corrected.assay");
+  await ann.open("today");
+  const row = ann.page.locator("li", { hasText: "Valley Facts Mostly false" });
+  assert.equal(await row.locator("a .finding").innerText(), "False");
 });
 
 await step("a check is entered twice, and the checker leaves with a mistyped code", async () => {

@@ -59,6 +59,14 @@ await check("a draft goes to the editor, back to its author, and out", async () 
   await ann.approve(verdict, { at: Math.floor(Date.now() / 1000) + 86400 });
   await has(ann);
   await has(ben);
+
+  const wording = await ben.reword(claim, { text: "The old pier is sinking." });
+  const stopped = await has(ann, "stopped");
+  assert.equal(stopped.claim.id, wording);
+  await ann.retract(stopped.subject.id, "Cancelled.");
+  await has(ben, "reworded");
+  await ann.withdraw(wording, "Dropped.", { all: true });
+  await has(ann);
 });
 
 await check("what would wait for nobody falls to the editors", async () => {

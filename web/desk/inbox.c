@@ -20,6 +20,7 @@ static const struct {
     bool may_be_done;
 } kinds[WEB_INBOX_KIND_COUNT] = {
     [WEB_INBOX_TAKE_DOWN] = {"take-down", "today", EDITORS, true},
+    [WEB_INBOX_STOPPED] = {"stopped", "today", PUBLISHERS, false},
     [WEB_INBOX_JOIN] = {"join", "today", EDITORS, false},
     [WEB_INBOX_SENT_BACK] = {"sent-back", "today", AUTHOR, false},
     [WEB_INBOX_REWORDED] = {"reworded", "today", AUTHOR, false},

@@ -21,15 +21,21 @@ struct drafts {
     enum assay_err err;
 };
 
-static bool has_decision_on(const struct web_inbox *inbox,
-                            const struct assay_id *claim)
+/* Whether another item asks for the same decision. */
+static bool is_listed(const struct web_inbox *inbox,
+                      const struct web_inbox_item *item)
 {
-    for (size_t i = 0; i < inbox->count; i++) {
-        const struct web_inbox_item *item = &inbox->items[i];
+    const bool is_part = item->kind == WEB_INBOX_PUBLISH && !item->is_import;
 
-        if ((item->kind == WEB_INBOX_APPROVAL ||
-             item->kind == WEB_INBOX_PUBLISH) &&
-            assay_id_equal(&item->claim, claim)) {
+    for (size_t i = 0; i < inbox->count; i++) {
+        const struct web_inbox_item *other = &inbox->items[i];
+        const bool is_decision = other->kind == WEB_INBOX_APPROVAL ||
+                                 other->kind == WEB_INBOX_PUBLISH ||
+                                 other->kind == WEB_INBOX_STOPPED;
+
+        if (assay_id_equal(&other->subject, &item->subject) ||
+            (is_part && is_decision &&
+             assay_id_equal(&other->claim, &item->claim))) {
             return true;
         }
     }
@@ -63,12 +69,15 @@ static bool choose_kind(struct web_desk_call *call,
     struct store_row remark;
 
     item->kind = WEB_INBOX_PUBLISH;
+    if (waiting->schedule.state == STORE_SCHEDULE_STOPPED) {
+        item->kind = WEB_INBOX_STOPPED;
+        item->subject = waiting->schedule.id;
+        return true;
+    }
     if (wording->is_stranded) {
         item->kind = WEB_INBOX_REWORDED;
-    } else if (waiting->schedule.state != STORE_SCHEDULE_OVER) {
-        return waiting->schedule.is_restored ||
-               waiting->schedule.state != STORE_SCHEDULE_SET;
-    } else if (has_scheduled_edit(call->view, waiting)) {
+    } else if (waiting->schedule.state == STORE_SCHEDULE_SET ||
+               has_scheduled_edit(call->view, waiting)) {
         return false;
     } else if (web_note_find_sent_back(call->view, row, &remark)) {
         item->kind = WEB_INBOX_SENT_BACK;
@@ -125,8 +134,7 @@ static void add_draft(void *context, const struct web_waiting *waiting)
     if (!choose_kind(drafts->call, waiting, &wording, &item)) {
         return;
     }
-    if (item.kind == WEB_INBOX_PUBLISH && !item.is_import &&
-        has_decision_on(drafts->inbox, &item.claim)) {
+    if (is_listed(drafts->inbox, &item)) {
         return;
     }
     choose_audience(drafts->call, waiting, &item);

@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // What a record waits for, and what a member can do about it: approve, edit,
-// send back, publish, or cancel a scheduled publication.
+// send back or publish.
 import { button, hotkey, link, primary } from "../page/controls.js";
-import { ask } from "../page/dialog.js";
 import { eitherOf, t, when } from "../page/words.js";
 import { changeApprovalRule } from "../people/approval-rule.js";
 import { sharedDraft } from "./draft.js";
 import { sendBackButton } from "./inside.js";
 import { askToPublish, askWithPage } from "./publish.js";
+import { scheduleControls } from "./schedule.js";
 import { formValues } from "./versions.js";
-import { mayWithdraw, withdraw } from "./withdraw.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Session} Session */
@@ -31,7 +30,9 @@ export const sentBack = (entry) =>
 
 /** @param {Json} entry Of the waiting ones. */
 export function waitsFor(entry) {
-  if (entry.is_stranded) return t("waits.stranded");
+  if (entry.is_stranded && entry.waits_for !== "stopped") {
+    return t("waits.stranded");
+  }
   if (entry.is_restored) {
     return t("waits.restored", { time: when(entry.publish_at) });
   }
@@ -112,18 +113,6 @@ export const askToApprove = (session, entry) =>
     ? askToPublish(session, (d, at) => d.approve(entry.id, { at }))
     : askWithPage(session.desk, "approve", (d) => d.approve(entry.id));
 
-/** @type {(session: Session, entry: Json) => unknown} */
-function scheduleControls(session, entry) {
-  const { desk, overview: { me } } = session;
-  const send = () => desk.retract(entry.schedule, t("unschedule.done"));
-  if (me.may_publish) {
-    return button("unschedule", () => ask("unschedule", { send }));
-  }
-  // Without its verdict, a scheduled check doesn't go out.
-  const mayStop = entry.kind === "verdict" && mayWithdraw(session, entry);
-  return mayStop && button("step.stop", () => withdraw(desk, entry));
-}
-
 /** @type {(session: Session, check: Check, entry: Json) => unknown} */
 function approvalControls(session, check, entry) {
   const { desk, overview: { me } } = session;
@@ -150,7 +139,7 @@ function approvalControls(session, check, entry) {
 /** @type {(session: Session, check: Check, entry: Json) => unknown} */
 function controlsFor(session, check, entry) {
   const form = `#judge=${check.id}`;
-  if (entry.schedule) return scheduleControls(session, entry);
+  if (entry.schedule) return scheduleControls(session, check, entry);
   // The schedule has to be cancelled before another verdict can go out.
   const isScheduled = leadingEntry(check)?.schedule;
   if (isScheduled && entry.kind === "verdict") return undefined;

@@ -52,6 +52,21 @@ export function startDraft(check, values) {
   if (!keepUnsent(newName(check), draft)) throw problem("no-storage");
 }
 
+/** @param {Check} check Whether somebody has typed since the last verdict. */
+export const hasBegunDraft = (check) =>
+  Boolean(sharedDraft(check)?.value.values?.rationale) ||
+  unsentDrafts(check).some(({ base }) => base === baseOf(check));
+
+/**
+ * Empties the form that opens next. What was shared stays an earlier version.
+ * @type {(desk: import("../session.js").Desk, check: Check) => Promise<void>}
+ */
+export async function discardDraft(desk, check) {
+  const draft = { base: baseOf(check), version: crypto.randomUUID() };
+  await desk.note("draft", check.id, { ...draft, values: {} });
+  unsentDrafts(check).forEach(({ name }) => dropUnsent(name));
+}
+
 /** @type {(values: Json, names: Iterable<string>) => Json} */
 const pick = (values, names) =>
   Object.fromEntries([...names].map((name) => [name, values[name]]));

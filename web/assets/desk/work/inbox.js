@@ -46,13 +46,16 @@ function colleagueRow({ overview }, item) {
     return entry ? importRow(entry) : linkRow(item);
   }
   const badge = subject.kind === "verdict" && finding([subject]);
-  return headOf(item, badge, said(authorOf(subject)), when(subject.time));
+  const cause = subject.body?.change_cause;
+  const change = cause && t(`changed.${cause}`);
+  const author = item.kind !== "stopped" && said(authorOf(subject));
+  return headOf(item, badge, change, author, when(subject.time));
 }
 
 /** @type {Row} */
 function takeDownRow(session, item) {
   const { value } = JSON.parse(item.subject.body.text);
-  const open = () => takeDown(session.desk, item.claim.id);
+  const open = () => takeDown(session.desk, item.claim.id, String(value.text));
   return [
     colleagueRow(session, item),
     prose(String(value.text)),

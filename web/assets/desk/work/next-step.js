@@ -2,12 +2,16 @@
 //
 // The bar of a check's page: where the check stands, and what this member can
 // do next. Every state has a way on, or names who has to act.
-import { button, hotkey, link, primary } from "../page/controls.js";
+import {
+  button, hotkey, link, primary, quietButton,
+} from "../page/controls.js";
+import { ask } from "../page/dialog.js";
 import { acts, h } from "../page/dom.js";
 import { t } from "../page/words.js";
 import { share } from "../show/share.js";
 import { leadingEntry, waitingStep } from "./approve.js";
 import { isLive, publicId } from "./check.js";
+import { discardDraft, hasBegunDraft } from "./draft.js";
 import { sameVerdictButton } from "./same-verdict.js";
 import { showAgainButton, wholeTakedown } from "./takedown.js";
 
@@ -29,6 +33,15 @@ function publishedStep(session, check) {
     return { state: t("step.unseen"), controls: correct };
   }
   const open = () => share(session, publicId(check), verdict);
+  if (hasBegunDraft(check)) {
+    const send = () => discardDraft(session.desk, check);
+    const controls = [
+      link("begun.continue", `#judge=${check.id}`, primary("e")),
+      button("share", open, hotkey("u")),
+      quietButton("begun.do", () => ask("begun", { send })),
+    ];
+    return { state: t("step.begun"), controls };
+  }
   return {
     state: t(verdict.record.state.review ? "doubt.mark" : "check.published"),
     controls: [button("share", open, primary("u")), correct],

@@ -16,15 +16,15 @@ import { authorOf } from "../show/finding.js";
 /**
  * A colleague's change meanwhile is no reason to leave the check up, so the
  * write is not held to the effect that was shown.
- * @type {(desk: Desk, id: string) => Promise<unknown>}
+ * @type {(desk: Desk, id: string, asked?: string) => Promise<unknown>}
  */
-export async function takeDown(desk, id) {
+export async function takeDown(desk, id, asked = "") {
   const trial = await desk.effect((d) => d.takeDown(id), { lang: language });
   /** @param {Json} values */
   const send = ({ reason }) => desk.takeDown(id, reason);
   return ask(
     "takedown",
-    { send, keep: `${id}/takedown` },
+    { send, values: { reason: asked }, keep: `${id}/takedown` },
     textarea("reason", "takedown.reason", { ...FIRST, rows: 2 }),
     effectView(trial.effect),
   );

@@ -14,7 +14,7 @@ import { moveNotice } from "../people/moving.js";
 import { nodeNotice } from "../people/settings.js";
 import { membersOf } from "../session.js";
 import {
-  authorOf, checkedRow, claimRow, excerpt, finding, publishedOn,
+  authorOf, checkedRow, claimRow, deskOf, excerpt, finding, publishedOn,
 } from "../show/finding.js";
 import { needsDecision, waitsFor } from "./approve.js";
 import { inboxSection } from "./inbox.js";
@@ -31,6 +31,20 @@ const waitingRow = (entry) =>
     when(entry.time),
     entry.sent_back ? t("inbox.sent-back") : waitsFor(entry),
   );
+
+/**
+ * The desk's own rating leads. Those of others follow, each with its desk.
+ * @type {(claim: Json, team: string) => unknown}
+ */
+function ownRow(claim, team) {
+  /** @param {Json} verdict */
+  const isOurs = ({ speaker }) => speaker.team === team;
+  const theirs = publishedOn(claim)
+    .filter((verdict) => !isOurs(verdict))
+    .map((verdict) => [said(deskOf(verdict)), " ", finding([verdict])]);
+  const verdicts = publishedOn(claim).filter(isOurs);
+  return checkedRow({ ...claim, verdicts }, ...theirs);
+}
 
 /** @param {Json[]} entries */
 const oncePerCheck = (entries) =>
@@ -74,7 +88,7 @@ function work({ team, inbox, ...overview }) {
     ...claims.filter((c) => !isDone(c)).map((claim) => checkedRow(claim)),
   ];
   const isIdle = open.length + inbox.count === 0;
-  const done = claims.filter(isDone).map((claim) => checkedRow(claim));
+  const done = claims.filter(isDone).map((claim) => ownRow(claim, team.id));
   return [
     section("today.open", list("claims", open), isIdle && say("today.empty")),
     section("today.done", list("claims", done)),

@@ -190,12 +190,14 @@ function writingStep(session, check, box) {
 
 /**
  * Whether somebody has sent, scheduled or removed the check meanwhile.
- * @type {(now: Check, opened: Check) => boolean}
+ * While a stopped schedule waits to be cancelled, its author can write on.
+ * @type {(session: Session, now: Check, opened: Check) => boolean}
  */
-const isOvertaken = (now, opened) =>
+const isOvertaken = ({ overview: { me } }, now, opened) =>
   baseOf(now) !== baseOf(opened) ||
   now.published.length !== opened.published.length ||
-  now.waiting.some(({ schedule }) => schedule) ||
+  now.waiting.some((it) => it.waits_for === "hour") ||
+  (me.may_publish && now.waiting.some(({ schedule }) => schedule)) ||
   !isLive(now.chain.claim);
 
 /** @type {(check: Check) => Step} */
@@ -228,7 +230,7 @@ export function verdictForm(session, live, source) {
   async function send(values) {
     const now = live.data;
     if (source.url.value || source.file.value) throw problem("source-left");
-    if (isOvertaken(now, opened)) throw problem("newer-verdict");
+    if (isOvertaken(session, now, opened)) throw problem("newer-verdict");
     warnOfLeftovers(now, values);
     // Without a change, the editor approves it and its author stays the same.
     const entry = approvable(now);
@@ -252,7 +254,7 @@ export function verdictForm(session, live, source) {
     view: h("div", "writing", live.part(() => draft.notice()), box, saved),
     borrowed: borrowedView(live, box),
     /** @param {Check} check */
-    step: (check) => (isOvertaken(check, opened)
+    step: (check) => (isOvertaken(session, check, opened)
       ? overtakenStep(check)
       : writingStep(session, check, box)),
     /** @param {string} sentence */

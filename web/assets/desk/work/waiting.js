@@ -94,6 +94,9 @@ function content({ desk }, check, entry) {
     const links = alsoGoesOut(check, { endorsements: [] });
     return [h("p", "", t("claim.in-parts")), shown(check.sources), links];
   }
+  if (entry.schedule && ["claim", "schedule"].includes(entry.kind)) {
+    return shown(check.sources);
+  }
   const traced = check.allSources.filter(({ traces = [] }) =>
     traces.some((/** @type {Json} */ { record }) => record.id === entry.id));
   if (traced.length > 0) return [h("h3", "", t("trace")), shown(traced)];
@@ -128,6 +131,8 @@ export function waitingSection(session, check) {
       ),
     ];
   }
-  const entries = undecided(check).filter((it) => !hasScheduledEdit(check, it));
+  const entries = undecided(check)
+    .filter((it) => !hasScheduledEdit(check, it))
+    .filter((it) => it !== leadingEntry(check) || content(session, check, it));
   return section("check.waiting", entries.map(row));
 }
