@@ -98,7 +98,9 @@ static void end_exchange(struct session_call *call,
         return;
     }
     plan_next(session, state, brought_something);
-    session->is_sync_wanted = false;
+    if (session->is_dialler) {
+        session->is_sync_wanted = false;
+    }
     struct assay_session_event *event =
         assay_session_event_add(call, ASSAY_SESSION_SYNCED);
 
@@ -119,6 +121,10 @@ static void note_state(struct session_call *call)
         if (!session->is_exchanging) {
             assay_reconcile_stats(session->reconcile, &stats);
             session->is_exchanging = true;
+            if (!session->is_dialler) {
+                /* What is stored from now on may miss this exchange. */
+                session->is_sync_wanted = false;
+            }
             session->exchange_new = 0;
             session->exchange_vain = 0;
             session->exchange_sent = stats.sent_count;

@@ -226,6 +226,27 @@ static void the_listener_may_ask_for_a_sync(void **state)
     assert_int_equal(memledger_count(scene->listener->ledger), 3);
 }
 
+/* The exchange that is under way may be past it. */
+static void what_the_listener_stores_meanwhile_comes_too(void **state)
+{
+    struct scene *scene = *state;
+    size_t root = history_found(scene->history);
+
+    scene_put(scene->dialler, scene, root);
+    scene_put(scene->listener, scene, root);
+    scene_begin(scene);
+    scene->dialler->judges_later = true;
+    for (size_t count = 2; count < 6; count++) {
+        scene_put(scene->listener, scene, history_claim(scene->history, root));
+        assay_session_sync(scene->listener->session);
+        pair_advance(scene->pair, 0);
+    }
+    scene->dialler->judges_later = false;
+    side_judge(scene->dialler, scene->pair->now_ms, SIZE_MAX);
+    pair_advance(scene->pair, 0);
+    scene_assert_same(scene);
+}
+
 /* Nobody but the listener asks the dialler, and not endlessly. */
 static void endless_asking_for_a_sync_closes(void **state)
 {
@@ -298,6 +319,7 @@ int main(void)
         TEST(a_sync_that_is_asked_for_comes_soon),
         TEST(who_asks_as_often_as_it_may_is_not_put_off),
         TEST(the_listener_may_ask_for_a_sync),
+        TEST(what_the_listener_stores_meanwhile_comes_too),
         TEST(endless_asking_for_a_sync_closes),
         TEST(idle_ledgers_are_seldom_compared),
         TEST(a_team_that_is_followed_from_now_on_comes),
