@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "authority.h"
 
+#include "formats/url/split.h"
 #include "system/http.h"
 
 #include <poll.h>
@@ -38,6 +39,24 @@ static enum assay_err on_progress(void *context, uint64_t done, uint64_t total)
     return poll(&stop, 1, 0) > 0 ? ASSAY_E_STOPPED : ASSAY_OK;
 }
 
+/* The login and the query of an address may be secret. */
+static void note_redirect(struct timestamp_authority *authority,
+                          const char *address)
+{
+    const struct fmt_url url = fmt_url_split(assay_bytes_of(address));
+    struct assay_buffer shown = {0};
+
+    assay_buffer_add(&shown, url.scheme);
+    assay_buffer_add(&shown, url.host);
+    assay_buffer_add_byte(&shown, '/');
+    assay_buffer_add(&shown, url.path);
+    assay_buffer_add_byte(&shown, '\0');
+    (void)fail(authority, "[receipts] authority redirects to",
+               assay_buffer_err(&shown) == ASSAY_OK ? (const char *)shown.data
+                                                    : "another address");
+    assay_buffer_clear(&shown);
+}
+
 static enum assay_err post(struct timestamp_authority *authority,
                            struct assay_bytes query)
 {
@@ -61,8 +80,7 @@ static enum assay_err post(struct timestamp_authority *authority,
     const bool is_redirected = response.redirect != NULL;
 
     if (is_redirected) {
-        (void)fail(authority, "[receipts] authority redirects to",
-                   response.redirect);
+        note_redirect(authority, response.redirect);
     }
     system_http_close(http);
     if (is_redirected) {
