@@ -14,8 +14,11 @@
 /* Refused connections are logged once in this time. */
 #define REFUSED_EVERY_MS 1000
 
-/* Allies leave room for partners, and for peers that the operator may add. */
+/* Learnt peers leave room for those that the operator may add, and allies for
+ * partners. A few allies are dialled in any case, and pass on the rest. */
+#define PARTNERS_UP_TO (NODE_KEPT_MAX * 5 / 8)
 #define ALLIES_UP_TO (NODE_KEPT_MAX / 2)
+#define ALLIES_MIN 3
 
 /* A peer to stay connected with. */
 struct kept {
@@ -391,6 +394,24 @@ static bool learnt_address(const struct node_neighbours *neighbours,
                               address_out);
 }
 
+/* Beyond the limits, a node's records still come through the others. */
+static bool is_wanted(const struct node_neighbours *neighbours,
+                      const struct assay_key *node)
+{
+    size_t ally_count = 0;
+
+    if (!node_known_is_only_ally(&neighbours->known, node)) {
+        return neighbours->kept_count < PARTNERS_UP_TO;
+    }
+    for (size_t i = 0; i < neighbours->kept_count; i++) {
+        ally_count += node_known_is_only_ally(
+            &neighbours->known, &neighbours->kept[i].address.node);
+    }
+    return neighbours->kept_count < ALLIES_UP_TO ||
+           (ally_count < ALLIES_MIN &&
+            neighbours->kept_count < PARTNERS_UP_TO + ALLIES_MIN);
+}
+
 static void keep_learnt(struct node_neighbours *neighbours,
                         const struct assay_key *node)
 {
@@ -403,12 +424,8 @@ static void keep_learnt(struct node_neighbours *neighbours,
          (!kept->is_learnt || node_address_equal(&kept->address, &address)))) {
         return;
     }
-    /* Beyond the limit, an ally's records still come through the others. */
-    const bool is_wanted = kept != NULL ||
-                           neighbours->kept_count < ALLIES_UP_TO ||
-                           !node_known_is_only_ally(&neighbours->known, node);
-
-    if (is_wanted && node_neighbours_add(neighbours, &address) == ASSAY_OK) {
+    if ((kept != NULL || is_wanted(neighbours, node)) &&
+        node_neighbours_add(neighbours, &address) == ASSAY_OK) {
         kept = find_kept(neighbours, node);
         kept->is_learnt = true;
         kept->turn = turn;
