@@ -65,6 +65,7 @@ static enum node_exit open_ledger(struct node *node)
         return NODE_EXIT_ENVIRONMENT;
     }
     bucket_fetcher_attach(node->ledger, NULL);
+    workflow_conditions_attach(node->ledger);
     err = node_lock(node->dir, &node->lock_fd);
     if (err == ASSAY_E_BUSY) {
         node_say(node->options, node->dir, "another assayd serves this ledger");
@@ -407,6 +408,7 @@ static void answer_metrics(void *context, const char *path,
 {
     static const char only_page[] = "Not found. The metrics are at /metrics.\n";
     struct node *node = context;
+    struct workflow_conditions conditions = {NULL, 0};
     struct node_metrics_values values = {
         .uptime_s = (node_clock_ms() - node->started_ms) / 1000};
     struct store_stats stats;
@@ -428,8 +430,14 @@ static void answer_metrics(void *context, const char *path,
     values.disk_bytes = stats.disk_bytes;
     values.captures_missing_own = node->job_shared.missing_files.own;
     values.captures_missing_others = node->job_shared.missing_files.others;
+    values.free_bytes = node->job_shared.figures.free_bytes;
+    values.backup_s = node->job_shared.figures.backup_s;
     node_peers_measure(node->peers, &values);
-    answer->text = node_metrics_text(&values, &answer->text_len);
+    if (workflow_conditions_read(node->ledger, &conditions) == ASSAY_OK) {
+        node_metrics_add_conditions(&values, &conditions, node_clock_wall_s());
+        answer->text = node_metrics_text(&values, &answer->text_len);
+    }
+    free(conditions.list);
     if (answer->text != NULL) {
         answer->status = 200;
         answer->content_type = "text/plain; version=0.0.4";

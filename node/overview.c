@@ -5,47 +5,53 @@
 #include "node.h"
 #include "process/clock.h"
 
-#include <sys/statvfs.h>
-
-/* A large batch can need this much. */
-#define FREE_BYTES_MIN (UINT64_C(1) << 30)
+#include <stdlib.h>
 
 struct figures {
     bool is_readable;
     struct store_stats ledger;
     struct node_metrics_values node;
+    struct workflow_conditions conditions;
     uint64_t free_bytes;
-    size_t away_count;
 };
 
+/* The caller frees the conditions. */
 static struct figures measure(const struct node *node)
 {
-    struct figures figures = {.is_readable = false};
-    struct assay_control_peer peer;
-    struct statvfs disk = {.f_bavail = 0};
+    struct figures figures = {.free_bytes =
+                                  node->job_shared.figures.free_bytes};
 
     figures.is_readable =
         store_ledger_stats(node->ledger, &figures.ledger) == ASSAY_OK &&
-        statvfs(node->dir, &disk) == 0;
-    figures.free_bytes = (uint64_t)disk.f_bavail * disk.f_frsize;
+        workflow_conditions_read(node->ledger, &figures.conditions) == ASSAY_OK;
     node_peers_measure(node->peers, &figures.node);
-    for (size_t i = 0; node_peers_at(node->peers, i, &peer); i++) {
-        figures.away_count +=
-            peer.is_static && peer.state < ASSAY_CONTROL_PEER_OPEN;
-    }
     return figures;
 }
 
-/* The worst that is the case. */
 static const char *health_of(const struct figures *figures)
 {
-    if (!figures->is_readable || figures->node.is_blocked != 0) {
+    if (!figures->is_readable) {
         return "blocked";
     }
-    if (figures->free_bytes < FREE_BYTES_MIN) {
-        return "full";
-    }
-    return figures->away_count > 0 ? "away" : "good";
+    return figures->conditions.count > 0 ? "bad" : "good";
+}
+
+static void write_condition(struct web_html *html,
+                            const struct workflow_condition *condition)
+{
+    const struct workflow_condition_words *words =
+        workflow_condition_words(condition->kind);
+    char since[FMT_TIME_MAX];
+
+    fmt_time_words(condition->since_s, since);
+    WEB_HTML(html,
+             "<div class='notice' lang='en' dir='ltr'><p><strong>{}</strong> "
+             "{}</p><p>{}</p><p class='small'><code>{}</code> since {} "
+             "<code>{}</code></p></div>\n",
+             web_string(words->problem),
+             web_name(assay_bytes_of(condition->detail)),
+             web_string(words->advice), web_string(words->name),
+             web_string(since), web_string(condition->subject));
 }
 
 static void write_figure(struct web_html *html, const char *name,
@@ -119,12 +125,14 @@ void node_overview_write(const struct node *node, struct web_page *page)
                        (node_clock_ms() - node->started_ms) / 1000,
                    started);
     web_page_begin(page, &head);
-    WEB_HTML(
-        html,
-        "<h1>{}</h1>\n<p class='small'><code>{}</code></p>\n<h2>{}</h2>\n<ul "
-        "class='rows'>\n",
-        web_word("operator.health", health_of(&figures)), web_string(node->id),
-        head.title);
+    WEB_HTML(html, "<h1>{}</h1>\n<p class='small'><code>{}</code></p>\n",
+             web_word("operator.health", health_of(&figures)),
+             web_string(node->id));
+    for (size_t i = 0; i < figures.conditions.count; i++) {
+        write_condition(html, &figures.conditions.list[i]);
+    }
+    free(figures.conditions.list);
+    WEB_HTML(html, "<h2>{}</h2>\n<ul class='rows'>\n", head.title);
     write_figure(html, "version", web_string(ASSAY_VERSION));
     write_figure(html, "started", web_string(started));
     write_figure(html, "folder", web_string(node->dir));

@@ -4,6 +4,8 @@
 #include "node.h"
 #include "process/clock.h"
 
+#include <stdlib.h>
+
 /* Texts that a status borrows. */
 struct listening {
     char texts[ASSAY_CONTROL_LISTEN_MAX][NODE_ENDPOINT_TEXT_MAX];
@@ -81,6 +83,44 @@ static void settle(struct node *node, uint64_t client, enum assay_err err,
                                 "remove a peer: assay peer remove NODE"
                               : assay_err_phrase(err));
     }
+}
+
+static void answer_condition(struct node *node, uint64_t client,
+                             const struct workflow_condition *condition)
+{
+    const struct workflow_condition_words *words =
+        workflow_condition_words(condition->kind);
+    char desk[ASSAY_ID_TEXT_MAX] = "";
+
+    if (workflow_condition_has_desk(condition)) {
+        assay_id_format(ASSAY_ID_TEAM, condition->desk.hash, desk);
+    }
+    const struct assay_control answer = {
+        .type = ASSAY_CONTROL_CONDITION,
+        .as.condition = {.name = assay_bytes_of(words->name),
+                         .desk = assay_bytes_of(desk),
+                         .subject = assay_bytes_of(condition->subject),
+                         .problem = assay_bytes_of(words->problem),
+                         .detail = assay_bytes_of(condition->detail),
+                         .advice = assay_bytes_of(words->advice),
+                         .since_s = condition->since_s,
+                         .is_lasting = workflow_condition_is_lasting(
+                             condition, node_clock_wall_s())}};
+
+    node_control_answer(node->control, client, &answer);
+}
+
+static void answer_conditions(struct node *node, uint64_t client)
+{
+    struct workflow_conditions conditions = {NULL, 0};
+    const enum assay_err err =
+        workflow_conditions_read(node->ledger, &conditions);
+
+    for (size_t i = 0; i < conditions.count; i++) {
+        answer_condition(node, client, &conditions.list[i]);
+    }
+    free(conditions.list);
+    settle(node, client, err, "", "");
 }
 
 /* Reads an address; false: it is wrong, and the client was told. */
@@ -182,6 +222,9 @@ void node_requests_asked(void *context, uint64_t client,
         break;
     case ASSAY_CONTROL_ASK_PEERS:
         answer_peers(node, client);
+        break;
+    case ASSAY_CONTROL_ASK_CONDITIONS:
+        answer_conditions(node, client);
         break;
     case ASSAY_CONTROL_PEER_ADD:
         add_peer(node, client, request->as.address);

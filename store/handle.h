@@ -17,8 +17,9 @@ struct store_kept {
 
 /* What other folders attach to a ledger. It is freed in this order. */
 enum store_attachment {
-    STORE_ATTACHED_REMOTE, /* A struct store_remote (captures/remote.h). */
-    STORE_ATTACHED_SEARCH, /* Idle connections to the search index. */
+    STORE_ATTACHED_REMOTE,     /* A struct store_remote (captures/remote.h). */
+    STORE_ATTACHED_SEARCH,     /* Idle connections to the search index. */
+    STORE_ATTACHED_CONDITIONS, /* What is wrong with the running node. */
     STORE_ATTACHMENT_COUNT
 };
 

@@ -571,3 +571,12 @@ enum assay_err system_sandbox_enter_server(const char *const *paths,
                ? ASSAY_OK
                : ASSAY_E_UNSAFE;
 }
+
+bool system_sandbox_is_available(void)
+{
+    struct task task;
+
+    return syscall(SYS_landlock_create_ruleset, NULL, 0,
+                   LANDLOCK_CREATE_RULESET_VERSION) > 0 &&
+           system_library_load("libseccomp.so.2", seccomp_names, &task.lib);
+}

@@ -11,6 +11,9 @@
 #define SYSTEM_SANDBOX_MEMORY_MAX ((size_t)1 << 30)
 #define SYSTEM_SANDBOX_OUTPUT_MAX ((size_t)64 << 20)
 
+/* Whether this system has what confining a child takes. */
+bool system_sandbox_is_available(void);
+
 /*
  * Runs a program with input on its standard input. It can read only itself and
  * the system's programs, libraries and fonts, and has no environment.

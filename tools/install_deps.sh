@@ -8,8 +8,8 @@
 # build is for ./run, test for ./test, extra for ./test --all, lint for the checks
 # of the source, fuzzers and benchmarks, and package for the Debian packages.
 #
-# extra also unpacks WordPress in build/wordpress. Installing it would start a
-# web server.
+# extra also unpacks WordPress and Prometheus's promtool below build/. Installing
+# them would start servers.
 #
 # Uses sudo for a user who isn't root. Exits 4 when something is missing and the
 # user may not install it.
@@ -43,9 +43,11 @@ if ! command -v npm >/dev/null 2>&1; then
     packaging="$packaging nodejs"
 fi
 
-# From Debian 13 on, libheif's encoders are packages of their own.
+# From Debian 13 on, libheif's encoders and promtool are packages of their own.
+promtool=prometheus
 if ! grep -qs '^12\|^bookworm' /etc/debian_version; then
     test="$test libheif-plugin-aomenc libheif-plugin-x265"
+    promtool=promtool
 fi
 
 wanted=
@@ -89,30 +91,36 @@ for package in $wanted; do
 done
 
 root=$(cd "$(dirname "$0")/.." && pwd)
-wordpress=$root/build/wordpress
 
-has_wordpress()
-{
-    case " $wanted " in
-    *" php-mysql "*) test -d "$wordpress" ;;
-    esac
-}
-
-# tests/wordpress/ gives each site its own configuration.
-unpack_wordpress()
+# unpack NAME PACKAGE... fills build/NAME, unless that is there.
+unpack()
 (
-    rm -rf "$wordpress.new" && mkdir -p "$wordpress.new" &&
-        cd "$wordpress.new" &&
-        apt-get -qq -o "APT::Sandbox::User=$(id -un)" download wordpress \
-            wordpress-theme-twentytwentythree libjs-underscore || exit
+    folder=$root/build/$1
+    shift
+    test ! -d "$folder" || exit 0
+    rm -rf "$folder.new" && mkdir -p "$folder.new" && cd "$folder.new" &&
+        apt-get -qq -o "APT::Sandbox::User=$(id -un)" download "$@" || exit
     for package in *.deb; do
         dpkg-deb -x "$package" . && rm "$package" || exit
     done
-    echo '<?php require getenv("WORDPRESS_CONFIG");' \
-        >usr/share/wordpress/wp-config.php && mv "$wordpress.new" "$wordpress"
+    mv "$folder.new" "$folder"
 )
 
-if [ -z "$missing" ] && { has_wordpress || unpack_wordpress; }; then
+# tests/wordpress/ gives each site its own configuration.
+unpack_servers()
+{
+    case " $wanted " in
+    *" php-mysql "*) ;;
+    *) return 0 ;;
+    esac
+    unpack prometheus "$promtool" &&
+        unpack wordpress wordpress wordpress-theme-twentytwentythree \
+            libjs-underscore &&
+        echo '<?php require getenv("WORDPRESS_CONFIG");' \
+            >"$root/build/wordpress/usr/share/wordpress/wp-config.php"
+}
+
+if [ -z "$missing" ] && unpack_servers; then
     exit 0
 fi
 
@@ -151,7 +159,7 @@ install_missing()
     as_root "$root/tools/progress.sh" "$log" apt-get install -y -q \
         --no-install-recommends -o APT::Status-Fd=1 \
         ${CI:+-o Dpkg::Options::=--force-unsafe-io} $missing </dev/null &&
-        { has_wordpress || unpack_wordpress; }
+        unpack_servers
 }
 
 has_lists()

@@ -1,14 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* assay backup: a consistent copy of the records, or of everything. */
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "../context.h"
 #include "../interrupt.h"
 #include "../report.h"
 #include "store/check/check.h"
 #include "store/desk/files.h"
+#include "store/transfer/last_backup.h"
 #include "store/transfer/whole.h"
 
 static enum cli_exit report_failure(const char *dir, enum assay_err err,
@@ -92,9 +95,25 @@ static char *setting_of(const char *given)
                : strdup(given);
 }
 
-static enum cli_exit back_up_all(struct store_ledger *ledger,
+/* Somebody at a terminal sees a failure, and needs no alarm. */
+static void note_result(const struct cli_context *context, const char *dir,
+                        enum assay_err err)
+{
+    char reason[STORE_BACKUP_REASON_SIZE];
+
+    if (err != ASSAY_OK && isatty(STDERR_FILENO) == 1) {
+        return;
+    }
+    (void)snprintf(reason, sizeof(reason), "%s: %s", dir,
+                   assay_err_phrase(err));
+    store_last_backup_note(context->ledger, err == ASSAY_OK ? NULL : reason,
+                           context->now_s);
+}
+
+static enum cli_exit back_up_all(struct cli_context *context,
                                  const struct cli_args *args)
 {
+    struct store_ledger *ledger = context->ledger;
     char *settings[CLI_ARGS_MAX] = {NULL};
     const struct store_whole_backup backup = {cli_args_positional(args, 0),
                                               (const char *const *)settings,
@@ -117,6 +136,7 @@ static enum cli_exit back_up_all(struct store_ledger *ledger,
     for (size_t i = 0; i < backup.setting_count; i++) {
         free(settings[i]);
     }
+    note_result(context, backup.dir, err);
     if (err != ASSAY_OK) {
         return report_failure(backup.dir, err, &report);
     }
@@ -166,17 +186,28 @@ static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
     const bool is_all = cli_args_has(args, "all");
+    const char *failure = cli_args_value(args, "failed");
 
     if (!is_all && cli_args_has(args, "config")) {
         cli_report("--config works only with --all. See: assay help backup");
+        return CLI_USAGE;
+    }
+    if ((failure != NULL) == (args->positional_count > 0)) {
+        cli_report("%s. Usage: assay backup PATH",
+                   failure != NULL ? "--failed takes no path"
+                                   : "an argument is missing");
         return CLI_USAGE;
     }
     const enum cli_exit code = cli_context_open(context, STORE_READ);
     if (code != CLI_DONE) {
         return code;
     }
-    return is_all ? back_up_all(context->ledger, args)
-                  : back_up_records(context, args);
+    if (failure != NULL) {
+        store_last_backup_note(context->ledger, failure, context->now_s);
+        cli_note("The node reports this until the next whole backup.");
+        return CLI_DONE;
+    }
+    return is_all ? back_up_all(context, args) : back_up_records(context, args);
 }
 
 static const struct cli_option options[] = {
@@ -184,6 +215,9 @@ static const struct cli_option options[] = {
     {"config", "PATH",
      "with --all: add this file or folder of settings (repeatable)", false,
      true},
+    {"failed", "TEXT",
+     "make no backup, but tell the node why a later step of yours has failed",
+     false, false},
     {0},
 };
 
@@ -192,7 +226,6 @@ const struct cli_command cli_cmd_backup = {
     .team = CLI_TEAM_IGNORED,
     .summary = "Back up everything to a folder, or the records to a file.",
     .arguments = "PATH",
-    .positional_min = 1,
     .positional_max = 1,
     .options = options,
     .details =

@@ -134,8 +134,9 @@ static enum cli_exit write_settings(struct setup *setup)
                                                   0640, STORE_SERVICE_USER};
     const enum cli_exit code = cli_machine_print(
         &host,
-        WRITTEN "[http]\nlisten = " CLI_SITE_BEHIND "\nurl = https://%s/\n",
-        setup->domain);
+        WRITTEN "[http]\nlisten = " CLI_SITE_BEHIND "\nurl = https://%s/\n%s",
+        setup->domain,
+        cli_caddy_is_free() ? "[alarms]\ncertificate = 127.0.0.1:443\n" : "");
 
     return code == CLI_DONE && setup->proxy != NULL
                ? cli_machine_print(

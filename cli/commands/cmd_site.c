@@ -5,12 +5,14 @@
 #include "../report.h"
 #include "../restored.h"
 #include "../static_room.h"
+#include "system/sandbox.h"
 #include "web/html/messages.h"
 #include "web/html/preview.h"
 #include "web/site/bucket.h"
 #include "web/site/folder.h"
 #include "web/site/update.h"
 #include "workflow/bucket/settings.h"
+#include "workflow/conditions.h"
 
 #include <poll.h>
 #include <stdio.h>
@@ -253,6 +255,12 @@ static enum cli_exit write_room(struct site *site, struct cli_context *context,
                                 .is_full = cli_args_has(args, "full")};
         code = write_site(site, cli_args_has(args, "follow"));
         site->update.room = NULL;
+    }
+    if (code == CLI_DONE && !system_sandbox_is_available()) {
+        const struct workflow_condition_words *words =
+            workflow_condition_words(WORKFLOW_SANDBOX);
+
+        cli_note("Warning: %s %s", words->problem, words->advice);
     }
     if (web_previews_missing(room.room.previews) != NULL) {
         cli_note("Link previews have a plain picture without the finding. To "

@@ -162,7 +162,67 @@ static void print_catching_up(const struct assay_control_status *status)
     assay_buffer_clear(&found.differences);
 }
 
-static enum cli_exit print_json(const struct assay_control_status *status)
+static void put_unless_empty(struct fmt_doc *doc, json_t *object,
+                             const char *key, struct assay_bytes text)
+{
+    fmt_doc_put_text(doc, object, key, text.len > 0 ? text : ASSAY_BYTES_NONE);
+}
+
+/* Adds them to a list, as --json prints them. */
+static enum cli_exit ask_conditions(struct cli_client *client,
+                                    struct fmt_doc *doc, json_t *list)
+{
+    struct assay_control message = {.type = ASSAY_CONTROL_ASK_CONDITIONS};
+    const struct assay_control_condition *condition = &message.as.condition;
+    enum cli_exit code = cli_client_ask(client, &message);
+
+    while (cli_client_more_if_known(client, &message, &code)) {
+        if (message.type != ASSAY_CONTROL_CONDITION) {
+            continue;
+        }
+        json_t *object = fmt_doc_object(doc);
+
+        fmt_doc_put_text(doc, object, "name", condition->name);
+        put_unless_empty(doc, object, "desk", condition->desk);
+        put_unless_empty(doc, object, "subject", condition->subject);
+        fmt_doc_put_text(doc, object, "problem", condition->problem);
+        put_unless_empty(doc, object, "detail", condition->detail);
+        fmt_doc_put_text(doc, object, "advice", condition->advice);
+        fmt_doc_put_time(doc, object, "since", condition->since_s);
+        fmt_doc_put_bool(doc, object, "is_lasting", condition->is_lasting);
+        fmt_doc_add(doc, list, object);
+    }
+    return code;
+}
+
+static void print_condition(const json_t *condition)
+{
+    static const char *const keys[] = {"problem", "subject", "detail",
+                                       "advice"};
+    struct assay_buffer words = {0};
+    char head[96];
+
+    (void)snprintf(head, sizeof(head), "%s, since %s:",
+                   json_string_value(json_object_get(condition, "name")),
+                   json_string_value(json_object_get(condition, "since")));
+    for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
+        const struct assay_bytes text = fmt_doc_text(condition, keys[i]);
+        const bool is_aside = i == 1 || i == 2;
+
+        if (text.len > 0) {
+            assay_buffer_add(&words, assay_bytes_of(i == 0 ? "" : " "));
+            assay_buffer_add(&words, assay_bytes_of(is_aside ? "(" : ""));
+            assay_buffer_add(&words, text);
+            assay_buffer_add(&words, assay_bytes_of(is_aside ? ")" : ""));
+        }
+    }
+    (void)printf("\n");
+    cli_term_entry(stdout, head, assay_buffer_bytes(&words));
+    assay_buffer_clear(&words);
+}
+
+static enum cli_exit print_json(const struct assay_control_status *status,
+                                json_t *conditions)
 {
     struct fmt_doc doc = {false};
     json_t *document = fmt_doc_begin(&doc, "assay-status/1");
@@ -193,6 +253,7 @@ static enum cli_exit print_json(const struct assay_control_status *status)
     }
     fmt_doc_put(&doc, document, "listen", listen);
     put_catching_up(&doc, document, status);
+    fmt_doc_put(&doc, document, "conditions", json_incref(conditions));
     return cli_doc_print(&doc, document);
 }
 
@@ -210,7 +271,8 @@ static void print_text(const char *what, struct assay_bytes text)
     cli_term_line(stdout, text);
 }
 
-static void print_plain(const struct assay_control_status *status)
+static void print_plain(const struct assay_control_status *status,
+                        const json_t *conditions)
 {
     const struct store_files_missing missing = missing_of(status);
 
@@ -242,6 +304,9 @@ static void print_plain(const struct assay_control_status *status)
         (void)printf("  The node cannot write to the ledger. To see why, read "
                      "its log.\n");
     }
+    for (size_t i = 0; i < json_array_size(conditions); i++) {
+        print_condition(json_array_get(conditions, i));
+    }
 }
 
 static enum cli_exit run(struct cli_context *context,
@@ -250,8 +315,16 @@ static enum cli_exit run(struct cli_context *context,
     struct assay_control request = {.type = ASSAY_CONTROL_ASK_STATUS};
     struct assay_control answer = {.type = ASSAY_CONTROL_FAILED};
     struct cli_client *client = NULL;
+    struct fmt_doc doc = {false};
+    json_t *conditions = fmt_doc_list(&doc);
     enum cli_exit code = cli_client_open(context, args, false, &client);
 
+    if (code == CLI_DONE) {
+        code = ask_conditions(client, &doc, conditions);
+    }
+    if (code == CLI_DONE && doc.has_failed) {
+        code = cli_report_err("the node's answer", ASSAY_E_NOMEM, NULL);
+    }
     if (code == CLI_DONE) {
         code = cli_client_ask(client, &request);
     }
@@ -262,10 +335,11 @@ static enum cli_exit run(struct cli_context *context,
         cli_report("the node sent an unexpected answer.");
         code = CLI_ENVIRONMENT;
     } else if (code == CLI_DONE && context->json) {
-        code = print_json(&answer.as.status);
+        code = print_json(&answer.as.status, conditions);
     } else if (code == CLI_DONE) {
-        print_plain(&answer.as.status);
+        print_plain(&answer.as.status, conditions);
     }
+    json_decref(conditions);
     cli_client_close(client);
     return code;
 }
@@ -278,7 +352,9 @@ const struct cli_command cli_cmd_status = {
     .summary = "Show the node's status.",
     .arguments = "",
     .options = options,
-    .details = "The exit code is 4 if no node is running.",
+    .details = "Below the figures come the node's conditions: what is wrong, "
+               "and what to do. They don't change the exit code, which is 4 if "
+               "no node is running.",
     .example = "assay status",
     .run = run,
 };

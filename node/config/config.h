@@ -115,6 +115,10 @@ struct node_config {
     char authority[NODE_TEXT_MAX];
     char authority_ca[NODE_PATH_MAX];
 
+    char heartbeat[NODE_TEXT_MAX];
+    struct node_list certificates;
+    char ignored_conditions[NODE_TEXT_MAX];
+
     struct node_list metrics;
     struct node_config_http http;
     struct node_config_mail mail;
@@ -129,15 +133,16 @@ enum node_config_kind {
     NODE_CONFIG_PROXY,
     NODE_CONFIG_MAIL_SERVER,
     NODE_CONFIG_MAIL_ADDRESS,
-    NODE_CONFIG_HOSTS,    /* A list of host names. */
-    NODE_CONFIG_NETWORKS, /* A list of IP addresses and ranges. */
-    NODE_CONFIG_LISTEN,   /* A list of endpoints, port 0 allowed. */
-    NODE_CONFIG_PEERS,    /* A list of addresses. */
-    NODE_CONFIG_ALLOW,    /* "open", or a list of node ids. */
-    NODE_CONFIG_NODES,    /* A list of node ids. */
-    NODE_CONFIG_ACCEPT,   /* trusted, vouched:N or open. */
-    NODE_CONFIG_TEAMS,    /* A list of team ids. */
-    NODE_CONFIG_WORD,     /* One of some words. */
+    NODE_CONFIG_CONDITIONS, /* A text with their names. */
+    NODE_CONFIG_HOSTS,      /* A list of host names. */
+    NODE_CONFIG_NETWORKS,   /* A list of IP addresses and ranges. */
+    NODE_CONFIG_LISTEN,     /* A list of endpoints, port 0 allowed. */
+    NODE_CONFIG_PEERS,      /* A list of addresses. */
+    NODE_CONFIG_ALLOW,      /* "open", or a list of node ids. */
+    NODE_CONFIG_NODES,      /* A list of node ids. */
+    NODE_CONFIG_ACCEPT,     /* trusted, vouched:N or open. */
+    NODE_CONFIG_TEAMS,      /* A list of team ids. */
+    NODE_CONFIG_WORD,       /* One of some words. */
     NODE_CONFIG_NUMBER,
     NODE_CONFIG_SIZE /* A number of bytes, with K, M, G or T behind it. */
 };

@@ -20,6 +20,7 @@ static size_t text_size(const struct node_config_key *key)
     case NODE_CONFIG_PROXY:
     case NODE_CONFIG_MAIL_SERVER:
     case NODE_CONFIG_MAIL_ADDRESS:
+    case NODE_CONFIG_CONDITIONS:
         return NODE_TEXT_MAX;
     default:
         return 0;

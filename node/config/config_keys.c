@@ -157,6 +157,20 @@ static const struct node_config_key keys[] = {
      "A file whose first line is that user's password.",
      true, AT(mail.password_file), 0, 0, NULL},
 
+    {"alarms", "heartbeat", NODE_CONFIG_SERVICE, "URL", "",
+     "An address that the node requests every five minutes, unless it has a "
+     "lasting condition (see assay status). A monitoring service there can "
+     "raise the alarm when the requests stop.",
+     false, AT(heartbeat), 0, 0, NULL},
+    {"alarms", "certificate", NODE_CONFIG_LISTEN, "HOST:PORT...", "",
+     "Where the web server has the TLS certificate for the room's url, such as "
+     "127.0.0.1:443. The node then reports a certificate that ends soon.",
+     false, AT(certificates), 0, 0, NULL},
+    {"alarms", "ignore", NODE_CONFIG_CONDITIONS, "NAME...", "",
+     "Conditions that are not reported, such as backup-old if you back up in "
+     "another way.",
+     true, AT(ignored_conditions), 0, 0, NULL},
+
     {"metrics", "listen", NODE_CONFIG_LISTEN, "HOST:PORT...", "",
      "The address where Prometheus can fetch /metrics over HTTP. It is not "
      "encrypted, so use a loopback address. If empty, there are no metrics.",

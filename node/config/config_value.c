@@ -10,6 +10,7 @@
 #include "system/array.h"
 #include "system/proxy.h"
 #include "system/smtp.h"
+#include "workflow/conditions.h"
 
 #include <inttypes.h>
 
@@ -164,6 +165,11 @@ static enum assay_err set_text(const struct node_config_key *key,
         !system_smtp_is_address(field)) {
         return refuse(fault_out, text,
                       "must be a mail address such as desk@example.org");
+    }
+    if (key->kind == NODE_CONFIG_CONDITIONS &&
+        !workflow_conditions_are_names(field)) {
+        return refuse(fault_out, text,
+                      "must be names of conditions, such as backup-old");
     }
     return ASSAY_OK;
 }
@@ -346,6 +352,7 @@ enum assay_err node_config_set(struct node_config *config,
     case NODE_CONFIG_SERVICE:
     case NODE_CONFIG_MAIL_SERVER:
     case NODE_CONFIG_MAIL_ADDRESS:
+    case NODE_CONFIG_CONDITIONS:
     case NODE_CONFIG_PROXY:
         return set_text(key, text, NODE_CONFIG_FIELD(config, key, char),
                         fault_out);

@@ -7,6 +7,9 @@
 #include "store/lists.h"
 #include "store/write/batch.h"
 
+#include <inttypes.h>
+#include <stdio.h>
+
 /* A count looks at every capture. It gets a two-hundredth of one core. The time
  * that writing the result takes is not counted. */
 #define COUNT_PAUSE_FACTOR 200
@@ -22,6 +25,16 @@ static enum assay_err find_capture(void *view,
     return store_list_next(view, &query, &cursor, &row);
 }
 
+static void report_missing(const struct node_job_run *run,
+                           const struct store_files_missing *missing)
+{
+    char detail[48];
+
+    (void)snprintf(detail, sizeof(detail), "Files: %" PRIu64, missing->own);
+    node_job_report(run, WORKFLOW_FILES_MISSING,
+                    missing->own > 0 ? detail : NULL);
+}
+
 void node_missing_files_run(struct node_job_run *run)
 {
     const uint64_t began_ms = node_clock_ms();
@@ -29,6 +42,7 @@ void node_missing_files_run(struct node_job_run *run)
 
     run->pause_ms += COUNT_PAUSE_FACTOR * (node_clock_ms() - began_ms);
     if (err == ASSAY_OK) {
+        report_missing(run, run->state);
         err = store_files_note_missing(run->ledger, run->state);
     }
     (void)err; /* The last count stays. */

@@ -19,23 +19,27 @@
  * long as the wipe was. */
 #define WIPE_PAUSE_FACTOR 20
 
-static void log_failure(struct node_job_run *run)
+static void report_failure(struct node_job_run *run)
 {
     struct node_indexing *indexing = run->state;
+    const bool has_failed =
+        indexing->err != ASSAY_OK && indexing->err != ASSAY_E_STOPPED;
+    const char *why = indexing->err == ASSAY_E_VERSION
+                          ? "SQLite or libstemmer is not installed"
+                          : assay_err_phrase(indexing->err);
 
-    if (indexing->err != ASSAY_OK && indexing->err != ASSAY_E_STOPPED &&
-        indexing->err != indexing->logged) {
-        node_log_event(&run->log, NODE_LOG_WARN, "index-failed", "reason",
-                       indexing->err == ASSAY_E_VERSION
-                           ? "SQLite or libstemmer is not installed"
-                           : assay_err_phrase(indexing->err));
+    if (has_failed && indexing->err != indexing->logged) {
+        node_log_event(&run->log, NODE_LOG_WARN, "index-failed", "reason", why);
     }
+    node_job_report(run, WORKFLOW_INDEX, has_failed ? why : NULL);
     indexing->logged = indexing->err;
     if (indexing->model_trouble[0] != '\0' && !indexing->is_model_logged) {
         node_log_event(&run->log, NODE_LOG_WARN, "model-failed", "reason",
                        indexing->model_trouble);
     }
     indexing->is_model_logged = indexing->model_trouble[0] != '\0';
+    node_job_report(run, WORKFLOW_MODEL,
+                    indexing->is_model_logged ? indexing->model_trouble : NULL);
 }
 
 /* A failure of the model is logged once, and delays nothing else. */
@@ -66,6 +70,8 @@ static void embed(struct node_job_run *run)
                 embedding->err != ASSAY_OK ? model.detail
                                            : "its server has just failed");
         }
+    } else {
+        indexing->model_trouble[0] = '\0'; /* The model was turned off. */
     }
     search_model_close(&model);
 }
@@ -114,7 +120,7 @@ void node_indexing_run(struct node_job_run *run)
     const struct node_indexing *indexing = run->state;
 
     step(run);
-    log_failure(run);
+    report_failure(run);
     if (indexing->err != ASSAY_OK) {
         run->pause_ms = FAILURE_PAUSE_MS;
     } else if (indexing->follow.is_behind ||
@@ -134,5 +140,5 @@ void node_indexing_finish(struct node_job_run *run)
 
     system_sandbox_cancel(false);
     indexing->err = search_index_wipe(run->ledger);
-    log_failure(run);
+    report_failure(run);
 }

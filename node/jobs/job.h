@@ -9,8 +9,14 @@
 #include "../process/log.h"
 #include "store/desk/files.h"
 #include "store/watch.h"
+#include "workflow/conditions.h"
 
 struct store_node_key;
+
+struct node_job_figures {
+    uint64_t free_bytes; /* On the ledger's disk. */
+    uint64_t backup_s;   /* When the last whole backup was made; or 0. */
+};
 
 /* What the node shares with its jobs. Only the loop's thread may use it. */
 struct node_job_shared {
@@ -21,6 +27,7 @@ struct node_job_shared {
     bool is_sync_once; /* The node lives for one sync. */
     bool has_room;
     struct store_files_missing missing_files; /* For the metrics. */
+    struct node_job_figures figures;
 };
 
 /* All that a job may use while it runs. */
@@ -65,5 +72,9 @@ struct node_job {
     /* After the loop has ended, even if the job never ran or is not enabled. */
     void (*finish)(struct node_job_run *run);
 };
+
+/* Sets a condition of the node, or with NULL clears it. */
+void node_job_report(const struct node_job_run *run,
+                     enum workflow_condition_kind kind, const char *detail);
 
 #endif

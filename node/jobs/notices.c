@@ -9,6 +9,9 @@
 /* How often the inboxes are searched for new items. */
 #define LOOK_S 10
 
+/* A mail that failed is tried again sooner, unless its address has gone. */
+#define MAIL_FORGOTTEN_S 7200
+
 static bool goes_on(void *context, uint64_t done, uint64_t total)
 {
     const struct node_sender *sender = context;
@@ -54,6 +57,21 @@ static void log_failure(const struct node_job_run *run,
     node_log_end(&line);
 }
 
+/* A refusal is about one address, and says nothing of the mail server. */
+static void report_mail(const struct node_job_run *run,
+                        const struct node_sender *sender)
+{
+    const enum notice_failure failure = sender->result.failure;
+
+    if (!notice_channel_is_webhook(&sender->notice.channel) &&
+        failure != NOTICE_REFUSED) {
+        struct node_notices *notices = run->state;
+
+        notices->mailed_s = node_clock_wall_s();
+        node_job_report(run, WORKFLOW_MAIL, notice_failure_name(failure));
+    }
+}
+
 /* Saves the result of a sender that has ended or was told to. */
 static void collect(const struct node_job_run *run, struct node_sender *sender)
 {
@@ -69,6 +87,7 @@ static void collect(const struct node_job_run *run, struct node_sender *sender)
         const enum assay_err err = web_notice_end(
             run->ledger, notice, sender->result, node_clock_wall_s());
 
+        report_mail(run, sender);
         reason = err != ASSAY_OK ? assay_err_phrase(err) : reason;
         if (reason != NULL) {
             log_failure(run, &notice->team,
@@ -170,6 +189,9 @@ void node_notices_run(struct node_job_run *run)
     struct assay_buffer desks = {0};
 
     collect_all(run);
+    if (query.now_s > notices->mailed_s + MAIL_FORGOTTEN_S) {
+        node_job_report(run, WORKFLOW_MAIL, NULL);
+    }
     list_open_desks(run->ledger, &desks);
     const struct assay_id *teams = system_array_items(&desks);
     size_t count = desks.len / sizeof(*teams);

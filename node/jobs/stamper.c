@@ -17,19 +17,21 @@ static enum assay_err stamp(void *authority, struct assay_bytes message,
 }
 
 /* Returns the pause until the next step. */
-static uint64_t step(struct node_stamper *stamper, const struct node_log *log,
+static uint64_t step(struct node_job_run *run,
                      const struct timestamp_authority *authority)
 {
+    struct node_stamper *stamper = run->state;
     bool has_more = false;
-
     const enum assay_err err =
         store_receipts_sign(&stamper->signer, node_clock_wall_s(), &has_more);
+    const char *why =
+        err == ASSAY_E_REMOTE ? authority->why : assay_err_phrase(err);
 
     if (err != ASSAY_OK && err != ASSAY_E_STOPPED) {
-        node_log_event(log, NODE_LOG_WARN, "time-stamp-failed", "reason",
-                       err == ASSAY_E_REMOTE ? authority->why
-                                             : assay_err_phrase(err));
+        node_log_event(&run->log, NODE_LOG_WARN, "time-stamp-failed", "reason",
+                       why);
     }
+    node_job_report(run, WORKFLOW_TIME_STAMPS, err == ASSAY_OK ? NULL : why);
     if (err != ASSAY_OK) {
         return stamper->pause_ms;
     }
@@ -70,7 +72,7 @@ void node_stamper_run(struct node_job_run *run)
         .now_s = node_clock_wall_s()};
 
     stamper->signer.context = &authority;
-    run->pause_ms = step(stamper, &run->log, &authority);
+    run->pause_ms = step(run, &authority);
     stamper->signer.context = NULL;
     timestamp_authority_clear(&authority);
 }

@@ -1,9 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "table.h"
 
+#include "certificate.h"
 #include "former_hosts.h"
+#include "heartbeat.h"
 #include "housekeeping.h"
 #include "indexing.h"
+#include "monitor.h"
 #include "notices.h"
 #include "stamper.h"
 #include "tidy.h"
@@ -24,6 +27,16 @@ static bool has_authority(const struct node_job_shared *shared)
 {
     return is_server_but_no_mirror(shared) &&
            shared->config->authority[0] != '\0';
+}
+
+static bool has_heartbeat(const struct node_job_shared *shared)
+{
+    return is_server(shared) && shared->config->heartbeat[0] != '\0';
+}
+
+static bool has_certificates(const struct node_job_shared *shared)
+{
+    return is_server(shared) && shared->config->certificates.count > 0;
 }
 
 /* The jobs finish in this order: a visit must have ended before erased text is
@@ -119,6 +132,36 @@ const struct node_job node_jobs[] = {
      .is_enabled = is_server,
      .prepare = node_quota_prepare,
      .run = node_quota_run},
+
+    /* The factor gives it at most a fiftieth of one core. */
+    {.name = "monitor",
+     .interval_ms = 2000,
+     .pause_factor = 50,
+     .thread = NODE_JOB_POOL,
+     .state_size = sizeof(struct node_monitor),
+     .is_enabled = is_server,
+     .prepare = node_monitor_prepare,
+     .run = node_monitor_run,
+     .publish = node_monitor_publish},
+
+    /* These two go by the wall clock, and mostly find that nothing is due. */
+    {.name = "certificates",
+     .interval_ms = 2000,
+     .thread = NODE_JOB_OWN_THREAD,
+     .start = NODE_JOB_AFTER_INTERVAL,
+     .state_size = sizeof(struct node_certificates),
+     .is_enabled = has_certificates,
+     .prepare = node_certificates_prepare,
+     .run = node_certificates_run},
+
+    {.name = "heartbeat",
+     .interval_ms = 2000,
+     .thread = NODE_JOB_OWN_THREAD,
+     .start = NODE_JOB_AFTER_INTERVAL,
+     .state_size = sizeof(struct node_heartbeat),
+     .is_enabled = has_heartbeat,
+     .prepare = node_heartbeat_prepare,
+     .run = node_heartbeat_run},
 
     {.name = "dead-readers",
      .interval_ms = 60000,

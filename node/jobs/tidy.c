@@ -14,14 +14,16 @@ void node_tidy_run(struct node_job_run *run)
         store_tidy(run->ledger, mode, node_clock_wall_s());
     const enum assay_err websites_err = website_wipe(run->ledger);
     const enum assay_err err = store_err != ASSAY_OK ? store_err : websites_err;
+    const char *why = err == ASSAY_E_BUSY
+                          ? "another program is reading the ledger"
+                          : assay_err_phrase(err);
 
     if (err == ASSAY_OK) {
         tidy->has_tidied_all = true;
     } else if (err != tidy->logged) {
         node_log_event(&run->log, NODE_LOG_WARN, "erasure-unfinished", "reason",
-                       err == ASSAY_E_BUSY
-                           ? "another program is reading the ledger"
-                           : assay_err_phrase(err));
+                       why);
     }
+    node_job_report(run, WORKFLOW_ERASURE, err == ASSAY_OK ? NULL : why);
     tidy->logged = err;
 }

@@ -14,6 +14,9 @@
 /* How often a failure is logged at most, and the cache is trimmed. */
 #define MINUTE_MS 60000
 
+/* How often an idle bucket is asked whether it still works. */
+#define PROBE_S 300
+
 /* A damaged file may have been saved again. */
 #define RETRY_DAMAGED_MS 3600000
 
@@ -28,21 +31,65 @@ static bool is_due(uint64_t *due_ms, uint64_t every_ms)
     return true;
 }
 
+/* An idle node would not notice that its bucket has gone. */
+static enum assay_err probe(struct node_uploader *uploader)
+{
+    const uint64_t now_s = node_clock_wall_s();
+
+    if (uploader->probed_s == 0) {
+        uploader->probed_s = now_s;
+    }
+    /* The difference is also large if the clock was set back. */
+    if (!uploader->has_probe_failed && now_s - uploader->probed_s < PROBE_S) {
+        return ASSAY_OK;
+    }
+    enum assay_err err = bucket_session_lock(&uploader->session);
+
+    if (err == ASSAY_OK) {
+        err = bucket_session_check_owner(&uploader->session);
+    }
+    bucket_session_unlock(&uploader->session);
+    uploader->probed_s = now_s;
+    uploader->has_probe_failed = err == ASSAY_E_REMOTE;
+    uploader->has_fetch_failed &= err != ASSAY_OK;
+    return err;
+}
+
+static void report(struct node_job_run *run, const char *why)
+{
+    struct node_uploader *uploader = run->state;
+
+    if (why != NULL && is_due(&uploader->log_due_ms, MINUTE_MS)) {
+        node_log_event(&run->log, NODE_LOG_WARN, "bucket-failed", "reason",
+                       why);
+    }
+    if (why != NULL || !uploader->has_fetch_failed) {
+        node_job_report(run, WORKFLOW_BUCKET, why);
+    }
+}
+
 /* False after a failure. */
 static bool move_files(struct node_job_run *run)
 {
     struct node_uploader *uploader = run->state;
     struct bucket_session *session = &uploader->session;
-    char why[BUCKET_WHY_SIZE];
-    const enum assay_err err = bucket_move_up(session);
+    char fetch_why[BUCKET_WHY_SIZE];
+    enum assay_err err = bucket_move_up(session);
+
+    if (err == ASSAY_OK) {
+        err = probe(uploader);
+    }
     const bool has_failed =
         err != ASSAY_OK && err != ASSAY_E_NOT_FOUND && err != ASSAY_E_STOPPED;
+    const char *why = has_failed ? bucket_session_why(session, err) : NULL;
 
-    if ((bucket_fetcher_take_failure(run->ledger, why) || has_failed) &&
-        is_due(&uploader->log_due_ms, MINUTE_MS)) {
-        node_log_event(&run->log, NODE_LOG_WARN, "bucket-failed", "reason",
-                       has_failed ? bucket_session_why(session, err) : why);
+    uploader->has_fetch_failed &= err != ASSAY_E_NOT_FOUND;
+    if (bucket_fetcher_take_failure(run->ledger, fetch_why) && !has_failed) {
+        uploader->has_fetch_failed = true;
+        uploader->probed_s = node_clock_wall_s();
+        why = fetch_why;
     }
+    report(run, why);
     if ((err == ASSAY_OK || err == ASSAY_E_REMOTE) &&
         is_due(&uploader->trim_due_ms, MINUTE_MS)) {
         (void)store_remote_trim(run->ledger, session->settings.cache_size);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * uploader.h - the job that moves new saved files to the ledger's bucket,
- * deletes erased ones there, trims their cache and logs the bucket's failures.
- * It does nothing while the ledger has no bucket.
+ * deletes erased ones there, trims their cache and reports the bucket's
+ * failures. It does nothing while the ledger has no bucket.
  */
 #ifndef ASSAY_NODE_JOBS_UPLOADER_H
 #define ASSAY_NODE_JOBS_UPLOADER_H
@@ -16,6 +16,9 @@ struct node_uploader {
     uint64_t log_due_ms;
     uint64_t trim_due_ms;
     uint64_t retry_due_ms;
+    uint64_t probed_s;
+    bool has_probe_failed;
+    bool has_fetch_failed; /* It is reported until a probe succeeds. */
 };
 
 void node_uploader_run(struct node_job_run *run);

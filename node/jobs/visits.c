@@ -7,6 +7,8 @@
 void node_visits_run(struct node_job_run *run)
 {
     struct web_rounds *rounds = run->state;
+    const pid_t before = rounds->child;
+    const bool was_visiting = before != 0;
 
     if (store_restored_is_behind(run->ledger)) {
         return;
@@ -14,11 +16,16 @@ void node_visits_run(struct node_job_run *run)
     rounds->ledger = run->ledger;
     web_rounds_step(rounds, node_clock_wall_s());
     if (rounds->has_failed) {
-        rounds->has_failed = false;
-        node_log_event(&run->log, NODE_LOG_WARN, "visit-failed", "reason",
-                       "the program assay could not be run, or did not end "
-                       "by itself");
+        static const char why[] =
+            "the program assay could not be run, or did not end by itself";
+
+        node_log_event(&run->log, NODE_LOG_WARN, "visit-failed", "reason", why);
+        node_job_report(run, WORKFLOW_VISITS, why);
+    } else if (rounds->count == 0 ||
+               (was_visiting && rounds->child != before)) {
+        node_job_report(run, WORKFLOW_VISITS, NULL);
     }
+    rounds->has_failed = false;
 }
 
 void node_visits_finish(struct node_job_run *run)

@@ -6,6 +6,7 @@
 #include <inttypes.h>
 #include <stddef.h>
 #include <stdlib.h>
+#include <string.h>
 
 #define AT(field) offsetof(struct node_metrics_values, field)
 
@@ -78,7 +79,67 @@ static const struct {
      "Bytes of saved pages received from peers.", AT(blob_bytes_in)},
     {"assayd_captures_sent_bytes_total", "counter",
      "Bytes of saved pages sent to peers.", AT(blob_bytes_out)},
+    {"assayd_disk_free_bytes", "gauge", "Free space on the ledger's disk.",
+     AT(free_bytes)},
+    {"assayd_backup_timestamp_seconds", "gauge",
+     "When the last whole backup was made, in Unix time; 0 if none is known.",
+     AT(backup_s)},
 };
+
+#define NAME_SIZE 64
+#define HELP_SIZE 400
+
+/* Scripts read a name and a number from each line, so there are no labels. */
+static void describe(size_t kind, char name_out[NAME_SIZE],
+                     char help_out[HELP_SIZE])
+{
+    const struct workflow_condition_words *words =
+        workflow_condition_words((enum workflow_condition_kind)kind);
+
+    (void)snprintf(name_out, NAME_SIZE, "assayd_condition_%s_level",
+                   words->name);
+    for (char *at = strchr(name_out, '-'); at != NULL; at = strchr(at, '-')) {
+        *at = '_';
+    }
+    (void)snprintf(help_out, HELP_SIZE, "1, or 2 when it is lasting: %s %s",
+                   words->problem, words->advice);
+}
+
+static void print_conditions(FILE *out,
+                             const struct node_metrics_values *values)
+{
+    char name[NAME_SIZE];
+    char help[HELP_SIZE];
+
+    for (size_t kind = 0; kind < WORKFLOW_CONDITION_COUNT; kind++) {
+        describe(kind, name, help);
+        (void)fprintf(out, "# HELP %s %s\n# TYPE %s gauge\n%s %" PRIu64 "\n",
+                      name, help, name, name, values->condition_levels[kind]);
+    }
+}
+
+static void print_entry(FILE *out, const char *name, const char *help)
+{
+    (void)fputc('*', out);
+    node_scdoc_put(out, name);
+    (void)fputs("*\n\t", out);
+    node_scdoc_put(out, help);
+    (void)fputs("\n\n", out);
+}
+
+void node_metrics_add_conditions(struct node_metrics_values *values,
+                                 const struct workflow_conditions *conditions,
+                                 uint64_t now_s)
+{
+    for (size_t i = 0; i < conditions->count; i++) {
+        const struct workflow_condition *condition = &conditions->list[i];
+        uint64_t *level = &values->condition_levels[condition->kind];
+
+        if (*level < 2) {
+            *level = workflow_condition_is_lasting(condition, now_s) ? 2 : 1;
+        }
+    }
+}
 
 char *node_metrics_text(const struct node_metrics_values *values,
                         size_t *len_out)
@@ -97,6 +158,7 @@ char *node_metrics_text(const struct node_metrics_values *values,
                       metrics[i].name, metrics[i].help, metrics[i].name,
                       metrics[i].type, metrics[i].name, value);
     }
+    print_conditions(out, values);
     if (fclose(out) != 0) {
         free(text);
         return NULL;
@@ -107,10 +169,13 @@ char *node_metrics_text(const struct node_metrics_values *values,
 void node_metrics_print_scdoc(FILE *out)
 {
     for (size_t i = 0; i < sizeof(metrics) / sizeof(metrics[0]); i++) {
-        (void)fputc('*', out);
-        node_scdoc_put(out, metrics[i].name);
-        (void)fputs("*\n\t", out);
-        node_scdoc_put(out, metrics[i].help);
-        (void)fputs("\n\n", out);
+        print_entry(out, metrics[i].name, metrics[i].help);
+    }
+    for (size_t kind = 0; kind < WORKFLOW_CONDITION_COUNT; kind++) {
+        char name[NAME_SIZE];
+        char help[HELP_SIZE];
+
+        describe(kind, name, help);
+        print_entry(out, name, help);
     }
 }

@@ -6,6 +6,7 @@
 #define ASSAY_NODE_OPERATOR_METRICS_H
 
 #include "http.h"
+#include "workflow/conditions.h"
 
 #include <stdio.h>
 
@@ -39,7 +40,15 @@ struct node_metrics_values {
     uint64_t captures_bytes;
     uint64_t blob_bytes_in; /* Of all sessions, those that ended too. */
     uint64_t blob_bytes_out;
+    uint64_t free_bytes;
+    uint64_t backup_s;
+    uint64_t condition_levels[WORKFLOW_CONDITION_COUNT];
 };
+
+/* Sets the levels: 1 for a kind that is listed, 2 if one of it is lasting. */
+void node_metrics_add_conditions(struct node_metrics_values *values,
+                                 const struct workflow_conditions *conditions,
+                                 uint64_t now_s);
 
 /* The page as text, malloc'ed; NULL where there is no memory. */
 char *node_metrics_text(const struct node_metrics_values *values,

@@ -7,6 +7,7 @@
 #include "broadcast.h"
 #include "missing.h"
 #include "send_published.h"
+#include "workflow/conditions.h"
 
 #include <stdlib.h>
 
@@ -306,6 +307,9 @@ static void on_blocked(void *context, enum assay_err err)
     struct node_records *records = context;
     const struct node_log *log = records->given->log;
 
+    workflow_condition_set(records->given->ledger, WORKFLOW_LEDGER_BLOCKED,
+                           err == ASSAY_OK ? NULL : assay_err_phrase(err),
+                           node_clock_wall_s());
     if (err == ASSAY_OK) {
         node_log_event(log, NODE_LOG_INFO, "ledger-writable", NULL, NULL);
     } else if (records->given->is_alone) {

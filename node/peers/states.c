@@ -3,6 +3,7 @@
 
 #include "../process/clock.h"
 #include "system/files.h"
+#include "workflow/conditions.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -17,6 +18,12 @@
 /* How far the file may be behind on when a connected node was heard. */
 #define HEARD_S 60
 
+/* A peer keeps one connection for each key. If it closes our only one as a
+ * duplicate so often, with no longer pause, another node has our key. */
+#define DISPLACED_WHY "peer: duplicate"
+#define DISPLACED_MIN 3
+#define DISPLACED_PAUSE_S 900
+
 struct node_states {
     const struct node_given *given;
     const struct node_links *links;
@@ -26,6 +33,8 @@ struct node_states {
     bool has_changed;
     uint64_t write_ms; /* Not before. */
     uint64_t look_ms;
+    unsigned displaced_count;
+    uint64_t displaced_s;
     struct store_peer_state list[STORE_PEER_STATES_MAX];
 };
 
@@ -75,11 +84,40 @@ static void note_open(struct node_states *states, const struct node_link *link)
     }
 }
 
+static void note_displaced(struct node_states *states,
+                           const struct node_link *link)
+{
+    char id[ASSAY_ID_TEXT_MAX];
+    char detail[ASSAY_ID_TEXT_MAX + 48];
+
+    states->displaced_s = node_clock_wall_s();
+    if (++states->displaced_count >= DISPLACED_MIN) {
+        assay_id_format(ASSAY_ID_NODE, link->node->bytes, id);
+        (void)snprintf(detail, sizeof(detail),
+                       "It is connected to the peer %s.", id);
+        workflow_condition_set(states->given->ledger, WORKFLOW_NODE_CLONED,
+                               detail, states->displaced_s);
+    }
+}
+
+static void forget_displaced(struct node_states *states)
+{
+    if (states->displaced_count > 0 &&
+        node_clock_wall_s() - states->displaced_s > DISPLACED_PAUSE_S) {
+        states->displaced_count = 0;
+        workflow_condition_set(states->given->ledger, WORKFLOW_NODE_CLONED,
+                               NULL, 0);
+    }
+}
+
 static void note_over(struct node_states *states, const struct node_link *link,
                       enum node_link_state before)
 {
     struct store_peer_state *entry = entry_of(states, link->node);
 
+    if (strcmp(link->why, DISPLACED_WHY) == 0) {
+        note_displaced(states, link);
+    }
     if (before < NODE_LINK_OPEN && entry->reason == link->reason &&
         strcmp(entry->text, link->why) == 0) {
         return;
@@ -144,6 +182,7 @@ uint64_t node_states_work(struct node_states *states)
 
     if (now_ms >= states->look_ms) {
         states->look_ms = now_ms + LOOK_MS;
+        forget_displaced(states);
         while ((link = node_links_after(states->links, link)) != NULL) {
             if (is_open(link)) {
                 node_states_note(states, link, link->state);

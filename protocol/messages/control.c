@@ -5,6 +5,7 @@
 #define STATUS_FIELDS 17
 #define PEER_FIELDS 13
 #define RECORD_FIELDS 4
+#define CONDITION_FIELDS 8
 #define PROGRESS_FIELDS 6
 
 /* Those behind them, which an older node leaves out. */
@@ -111,6 +112,19 @@ static void read_progress(struct assay_cbor_reader *reader,
     progress->bytes_out = assay_cbor_read_uint(reader);
 }
 
+static void read_condition(struct assay_cbor_reader *reader,
+                           struct assay_control_condition *condition)
+{
+    condition->name = read_text(reader);
+    condition->desk = read_text(reader);
+    condition->subject = read_text(reader);
+    condition->problem = read_text(reader);
+    condition->detail = read_text(reader);
+    condition->advice = read_text(reader);
+    condition->since_s = assay_cbor_read_uint(reader);
+    condition->is_lasting = assay_cbor_read_bool(reader);
+}
+
 /* Reads the fields of a type; returns how many it read. */
 static size_t read_fields(struct assay_cbor_reader *reader,
                           struct assay_control *control)
@@ -118,6 +132,7 @@ static size_t read_fields(struct assay_cbor_reader *reader,
     switch (control->type) {
     case ASSAY_CONTROL_ASK_STATUS:
     case ASSAY_CONTROL_ASK_PEERS:
+    case ASSAY_CONTROL_ASK_CONDITIONS:
     case ASSAY_CONTROL_PAUSE:
     case ASSAY_CONTROL_DONE:
         return 0;
@@ -153,6 +168,9 @@ static size_t read_fields(struct assay_cbor_reader *reader,
         control->as.room.ticket = read_text(reader);
         control->as.room.is_new = assay_cbor_read_bool(reader);
         return 3;
+    case ASSAY_CONTROL_CONDITION:
+        read_condition(reader, &control->as.condition);
+        return CONDITION_FIELDS;
     default:
         assay_cbor_fail(reader, ASSAY_E_VERSION,
                         "the message's type is unknown");
@@ -276,6 +294,19 @@ static void write_record(struct assay_cbor_writer *writer,
     assay_cbor_write_uint(writer, record->received_s);
 }
 
+static void write_condition(struct assay_cbor_writer *writer,
+                            const struct assay_control_condition *condition)
+{
+    assay_cbor_write_text(writer, condition->name);
+    assay_cbor_write_text(writer, condition->desk);
+    assay_cbor_write_text(writer, condition->subject);
+    assay_cbor_write_text(writer, condition->problem);
+    assay_cbor_write_text(writer, condition->detail);
+    assay_cbor_write_text(writer, condition->advice);
+    assay_cbor_write_uint(writer, condition->since_s);
+    assay_cbor_write_bool(writer, condition->is_lasting);
+}
+
 static void write_progress(struct assay_cbor_writer *writer,
                            const struct assay_control_progress *progress)
 {
@@ -340,6 +371,10 @@ static void write_message(struct assay_cbor_writer *writer,
         assay_cbor_write_text(writer, control->as.room.url);
         assay_cbor_write_text(writer, control->as.room.ticket);
         assay_cbor_write_bool(writer, control->as.room.is_new);
+        break;
+    case ASSAY_CONTROL_CONDITION:
+        begin(writer, control->type, CONDITION_FIELDS);
+        write_condition(writer, &control->as.condition);
         break;
     default:
         begin(writer, control->type, 0);

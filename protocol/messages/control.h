@@ -20,6 +20,7 @@
  *   room        [8, HOST:PORT]      by [21, url, ticket, is new], then done. A
  *                                   node without HTTP starts to listen there;
  *                                   without an address, on the loopback
+ *   conditions  [9]                 by [22, ...] for each, then done
  *   failed      [0, exit code, text]
  *   done        [16]
  *
@@ -68,12 +69,14 @@ enum assay_control_type {
     ASSAY_CONTROL_FOLLOW = 6,
     ASSAY_CONTROL_PAUSE = 7,
     ASSAY_CONTROL_ASK_ROOM = 8,
+    ASSAY_CONTROL_ASK_CONDITIONS = 9,
     ASSAY_CONTROL_DONE = 16,
     ASSAY_CONTROL_STATUS = 17,
     ASSAY_CONTROL_PEER = 18,
     ASSAY_CONTROL_RECORD = 19,
     ASSAY_CONTROL_PROGRESS = 20,
-    ASSAY_CONTROL_ROOM = 21
+    ASSAY_CONTROL_ROOM = 21,
+    ASSAY_CONTROL_CONDITION = 22
 };
 
 /* How a connection or an address stands. */
@@ -157,6 +160,18 @@ struct assay_control_room {
     bool is_new;               /* This request has opened the room. */
 };
 
+/* Something that is wrong with the node. Any text but the name may be empty. */
+struct assay_control_condition {
+    struct assay_bytes name;
+    struct assay_bytes desk;    /* A team's id. */
+    struct assay_bytes subject; /* An id or a host name. */
+    struct assay_bytes problem;
+    struct assay_bytes detail;
+    struct assay_bytes advice;
+    uint64_t since_s;
+    bool is_lasting;
+};
+
 /* A message, whatever its type. Texts borrow. */
 struct assay_control {
     uint64_t type; /* enum assay_control_type */
@@ -170,6 +185,7 @@ struct assay_control {
         struct assay_key node;      /* Of PEER_REMOVE. */
         uint64_t after_lsn;         /* Of FOLLOW; UINT64_MAX: what comes. */
         struct assay_control_room room;
+        struct assay_control_condition condition;
     } as;
 };
 

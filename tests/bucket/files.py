@@ -2,6 +2,7 @@
 """Saved files in a bucket, while the store works and while it doesn't."""
 
 import hashlib
+import itertools
 import json
 import os
 import shutil
@@ -11,7 +12,7 @@ import subprocess
 from backup.ledgers import (check_whole, pages_of, quoted_claim, save_page,
                             with_team)
 from bucket.object_store import KEYS, Store
-from driver import TIMEOUT_S, Ledger, check, files_with, main, new_ledger, until
+from driver import TIMEOUT_S, Clock, Ledger, check, files_with, main, new_ledger, until
 
 PIER = "The pier was rebuilt."
 KEYED = {**os.environ, **KEYS}
@@ -152,6 +153,7 @@ def text_pages_outlast_the_store(folder, start):
         check(status == 200 and PIER.encode() in page and b"<mark>" not in page, status)
         check(desk.node.get(file)[0] == 503, STORE.fault)
     desk.node.wait("bucket-failed")
+    desk.node.wait_for_condition("bucket")
     STORE.hold()
     STORE.fault = None
     until(lambda: desk.node.get(f"/claim/{desk.pier}/")[0] == 200 and STORE.held,
@@ -169,6 +171,26 @@ def text_pages_outlast_the_store(folder, start):
     partner.run("sync", desk.node.address())
     check(files_with(partner.path / "captures", PIER), "a peer gets no file")
     desk.node.end()
+
+
+def an_idle_node_notices_that_the_store_has_gone(folder, start):
+    desk = BucketFiles(folder)
+    desk.move()
+    clock = Clock(desk.folder)
+    node = start(desk, env=clock.env)
+    node.ready()
+    STORE.fault = "down"
+    times = itertools.count(301, 301)
+
+    def later():
+        clock.set(next(times))
+        return "bucket" in [each["name"] for each in desk.json("status")["conditions"]]
+
+    until(later, "the store is missed")
+    clock.set(0)
+    STORE.fault = None
+    node.wait_for_condition("bucket", False)
+    node.end()
 
 
 def erasing_deletes_there_too(folder, start):
@@ -256,6 +278,7 @@ with Store() as STORE:
         unfit_buckets_are_refused,
         no_file_is_lost_to_a_bad_store,
         text_pages_outlast_the_store,
+                   an_idle_node_notices_that_the_store_has_gone,
         erasing_deletes_there_too,
         what_a_thief_erases_comes_back,
         a_restore_finds_the_files_in_a_long_list,

@@ -9,7 +9,7 @@ import { createInterface } from "node:readline";
 import { json } from "node:stream/consumers";
 
 import { freePort } from "../driver/http.js";
-import { Clock, check, newLedger, serve, startHost, until } from "../driver/index.js";
+import { Clock, check, condition, newLedger, serve, startHost, until } from "../driver/index.js";
 import { scratch, source, startProgram } from "../driver/programs.js";
 import { client, draft, foundAt, founding, hire, logIn, refuses } from "./support.js";
 
@@ -208,6 +208,7 @@ await check("mail needs a server, TLS and the right password", async () => {
   for (const [password, expected] of [["barley\n", "bad-login"], ["sesame\n", null]]) {
     fs.writeFileSync(file("word"), password);
     assert.equal(await failure(), expected);
+    await condition(host.ledger, "mail", expected !== null);
   }
 });
 

@@ -11,7 +11,7 @@ export { TIMEOUT_MS, check, until } from "./checks.js";
 export { Clock } from "./clock.js";
 export { getJson, serve } from "./http.js";
 export { Ledger, newLedger } from "./ledger.js";
-export { newHost, startHost, startNode } from "./node.js";
+export { condition, newHost, startHost, startNode } from "./node.js";
 export {
   allowFetching, assay, assayd, attempt, expectDocumented, scratch, source,
 } from "./programs.js";

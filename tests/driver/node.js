@@ -57,6 +57,13 @@ export async function startNode(ledger, options = {}) {
   };
 }
 
+/** Waits until a node's status lists a condition, which it returns, or no longer. */
+export const condition = (ledger, name, isThere = true) =>
+  until(`the condition ${name} to ${isThere ? "come" : "go"}`, () => {
+    const found = ledger.json("status").conditions.find((each) => each.name === name);
+    return isThere ? found : !found;
+  });
+
 /** Starts a node that knows its own address, as `assay host invite` needs. */
 export async function startHost(ledger, options = {}) {
   const port = options.port ?? (await freePort());

@@ -8,7 +8,7 @@ import subprocess
 import threading
 
 from . import http_client
-from .checks import TIMEOUT_S, check, fail
+from .checks import TIMEOUT_S, check, fail, until
 
 
 def parse_line(line):
@@ -140,6 +140,16 @@ class Node:
         check(line.split()[:1] == [str(count)],
               f"no record {count} at {self.ledger}, but {line!r}:\n" +
               "\n".join(self.drained()))
+
+    def wait_for_condition(self, name, is_there=True):
+        """Until its status lists a condition, which it returns, or no longer."""
+        def look():
+            listed = self.ledger.json("status")["conditions"]
+            found = next((each for each in listed if each["name"] == name), None)
+            return found if is_there else found is None
+
+        self.ready()
+        return until(look, f"the condition {name} {'comes' if is_there else 'goes'}")
 
     def drained(self):
         """All lines so far."""

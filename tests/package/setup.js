@@ -139,6 +139,16 @@ await tell(async () => {
       rmdir /root/empty`);
   });
 
+  await step("a nightly backup that fails is in the status until one works", async () => {
+    const isListed = async () => (await server.sh("assay status")).includes("backup-failed");
+    await server.sh(`mv /var/backups/assay-restic /var/backups/aside
+      ! systemctl start assay-backup || exit 1
+      mv /var/backups/aside /var/backups/assay-restic`);
+    await until("the condition", isListed);
+    await server.sh("systemctl start assay-backup");
+    await until("its end", async () => !(await isListed()));
+  });
+
   await step("a new node doesn't bury the backups, which root restores", async () => {
     const { node } = JSON.parse(await server.sh("assay status --json"));
     const destroy = `systemctl stop assayd.socket assayd; rm -r /var/lib/assay/*`;

@@ -117,12 +117,15 @@ def words_answer_while_the_model_does_not(folder, start):
     node = start(corpus, "--http", "127.0.0.1:0")
     found = ask(node, q=OTTERS)
     same((found["meaning"], corpus.keys(found["hits"])), ("unavailable", "otters"))
+    model.trouble = lambda _: (500, "{}")
     release.set()
     corpus.load_claims(claim("late", "Gannets stole ballots"))
+    node.wait_for_condition("model")
     corpus.load_claims(claim("refused", "Unspeakable"))
     model.trouble = lambda texts: (400, "") if "Unspeakable" in texts else model.answer(texts)
     end_rest(corpus)
     until(lambda: len(vectors(corpus)) == 3, "the node goes on")
+    node.wait_for_condition("model", False)
     node.end()
 
 

@@ -10,7 +10,7 @@ import { buffer } from "node:stream/consumers";
 import { axe, fits, launch, newPage, screenshot } from "../browser/harness.js";
 import { checkAt, resultOf } from "../browser/verify/story.js";
 import {
-  attempt, check, expectDocumented, scratch, serve, source, until,
+  attempt, check, condition, expectDocumented, scratch, serve, source, until,
 } from "../driver/index.js";
 import {
   DAY, bePartners, edited, endBacklog, newDesk, proofAt, publish, receiptsOf, verified,
@@ -106,12 +106,14 @@ await check("the node names each wrong answer, and keeps none", async () => {
     reply = answer;
     await until(words, () => harbor.log().includes(words));
   }
+  await condition(harbor.ledger, "time-stamps");
   await witnessed(harbor, made, "Inland sound");
 });
 
 await check("a token dates the verdict, on the page and in the proof", async () => {
   reply = stamp;
   await witnessed(harbor, made, BOTH);
+  await condition(harbor.ledger, "time-stamps", false);
   assert.equal(await checkAt(page, `${harbor.url}claim/${made.claim}/`), "passed");
   assert.match(await page.innerText("[data-step=witnesses]"), /Time-stamped by .Clockwork. on/);
   assert.match(await page.innerText("[data-step=witnesses]"), /can’t check a time-stamp/);
@@ -156,7 +158,7 @@ await check("a public authority's token counts with any certificate of its chain
   const checked = publish(dune.ledger, "The sand is sold.");
   for (const [next, words] of [
     [how, "more than an hour away"], [{ signer: "Webshop" }, "not trusted here"],
-    [{ to: `${url}new` }, `redirects to ${url}new`],
+    [{ to: `${url.replace("//", "//me:secret@")}new?key=secret` }, `redirects to ${url}new"`],
   ]) {
     how = next;
     await until(words, () => dune.log().includes(words));

@@ -34,6 +34,7 @@ static const struct {
     [WEB_INBOX_PARTNER] = {"partner", "partners", EDITORS, false},
     [WEB_INBOX_WEBSITE] = {"website", "website", PUBLISHERS, true},
     [WEB_INBOX_UNDELIVERED] = {"undelivered", "settings", EDITORS, false},
+    [WEB_INBOX_CONDITION] = {"condition", "today", EDITORS, true},
 };
 
 static const struct web_inbox_source sources[] = {
@@ -47,6 +48,7 @@ static const struct web_inbox_source sources[] = {
     {web_inbox_add_reports, WEB_INBOX_UNCACHED},
     {web_inbox_add_websites, WEB_INBOX_UNCACHED},
     {web_inbox_add_undelivered, WEB_INBOX_UNCACHED},
+    {web_inbox_add_conditions, WEB_INBOX_UNCACHED},
 };
 
 static bool has_claim(const struct web_inbox_item *item)

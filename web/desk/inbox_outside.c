@@ -9,11 +9,14 @@
 #include "news.h"
 #include "overview.h"
 #include "store/desk/stale.h"
+#include "store/teams/hosted.h"
 #include "store/teams/partners.h"
+#include "workflow/conditions.h"
 #include "workflow/notices/channels.h"
 #include "workflow/website/website.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 
 static struct web_inbox_item item_of(struct web_desk_call *call,
                                      enum web_inbox_kind kind,
@@ -104,6 +107,34 @@ static enum assay_err add_website(struct web_desk_call *call,
 
     (void)snprintf(text, sizeof(text), "%" PRIu64, version);
     return web_inbox_add(inbox, &item, assay_bytes_of(text));
+}
+
+/* A guest hears only of its own partners and websites. Mail that fails has an
+ * item already. */
+static bool concerns_desk(const struct web_desk_call *call,
+                          const struct workflow_condition *condition)
+{
+    if (workflow_condition_has_desk(condition)) {
+        return assay_id_equal(&condition->desk, &call->me.team);
+    }
+    return condition->kind != WORKFLOW_MAIL &&
+           !store_hosted_is_guest(call->view, &call->me.team);
+}
+
+static enum assay_err add_condition(const struct web_desk_call *call,
+                                    const struct workflow_condition *condition,
+                                    struct web_inbox *inbox)
+{
+    const struct web_inbox_item item = {
+        .kind = WEB_INBOX_CONDITION,
+        .order = WORKFLOW_CONDITION_COUNT - condition->kind,
+        .subject = call->me.team,
+        .cause = workflow_condition_words(condition->kind)->name};
+    char version[ASSAY_ID_TEXT_MAX + 64];
+
+    (void)snprintf(version, sizeof(version), "%s %s %" PRIu64, item.cause,
+                   condition->subject, condition->since_s);
+    return web_inbox_add(inbox, &item, assay_bytes_of(version));
 }
 
 enum assay_err web_inbox_add_objections(struct web_desk_call *call,
@@ -237,5 +268,24 @@ enum assay_err web_inbox_add_undelivered(struct web_desk_call *call,
         }
     }
     notice_channels_close(&channels);
+    return err;
+}
+
+enum assay_err web_inbox_add_conditions(struct web_desk_call *call,
+                                        struct web_inbox *inbox)
+{
+    struct workflow_conditions conditions = {NULL, 0};
+    enum assay_err err =
+        workflow_conditions_read(call->desk->ledger, &conditions);
+
+    for (size_t i = 0; err == ASSAY_OK && i < conditions.count; i++) {
+        const struct workflow_condition *condition = &conditions.list[i];
+
+        if (workflow_condition_is_lasting(condition, call->request->now_s) &&
+            concerns_desk(call, condition)) {
+            err = add_condition(call, condition, inbox);
+        }
+    }
+    free(conditions.list);
     return err;
 }

@@ -31,5 +31,7 @@ enum assay_err web_inbox_add_websites(struct web_desk_call *call,
                                       struct web_inbox *inbox);
 enum assay_err web_inbox_add_undelivered(struct web_desk_call *call,
                                          struct web_inbox *inbox);
+enum assay_err web_inbox_add_conditions(struct web_desk_call *call,
+                                        struct web_inbox *inbox);
 
 #endif

@@ -83,6 +83,12 @@ static size_t make_all(struct assay_control *out)
     out[count++] = (struct assay_control){
         .type = ASSAY_CONTROL_PROGRESS,
         .as.progress = {a_key(4), true, 40, 41, 42, 43, true}};
+    out[count++] = (struct assay_control){.type = ASSAY_CONTROL_ASK_CONDITIONS};
+    out[count++] = (struct assay_control){
+        .type = ASSAY_CONTROL_CONDITION,
+        .as.condition = {assay_bytes_of("name"), assay_bytes_of("desk"),
+                         assay_bytes_of("subject"), assay_bytes_of("problem"),
+                         assay_bytes_of("detail"), a_text(), 50, true}};
     return count;
 }
 

@@ -5,7 +5,7 @@ import { importRow } from "../import/whole.js";
 import { button, link, quietButton } from "../page/controls.js";
 import { acts, byline, h, list, prose, said } from "../page/dom.js";
 import { refresh } from "../page/stage.js";
-import { section, t, when } from "../page/words.js";
+import { has, section, t, when } from "../page/words.js";
 import { admit } from "../people/admit.js";
 import { membersOf } from "../session.js";
 import { authorOf, claimRow, deskOf, finding } from "../show/finding.js";
@@ -91,6 +91,20 @@ function undeliveredRow({ overview }, item) {
   return linkRow(item, !isOfAll && channel, cause);
 }
 
+/** @type {Record<string, string | undefined>} Those that an editor can see. */
+const CONDITION_SCREENS = { "partner-away": "#partners", website: "#import" };
+
+/** @type {Row} */
+function conditionRow(_, item) {
+  const key = `condition.${item.cause}`;
+  const screen = CONDITION_SCREENS[item.cause];
+  if (screen) return [link(key, screen), byline(markOf(item))];
+  return [
+    h("b", "", t(has(key) ? key : "condition.other")),
+    byline(markOf(item), t("condition.advice", { name: item.cause })),
+  ];
+}
+
 /** @type {Record<string, Row>} */
 const ROWS = {
   "take-down": takeDownRow,
@@ -116,6 +130,7 @@ const ROWS = {
   partner: (_, item) => linkRow(item),
   website: (_, item) => linkRow(item),
   undelivered: undeliveredRow,
+  condition: conditionRow,
 };
 
 /** @type {Row} */

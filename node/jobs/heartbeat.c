@@ -1,0 +1,79 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "heartbeat.h"
+
+#include "../process/clock.h"
+#include "system/http.h"
+
+#include <poll.h>
+#include <stdlib.h>
+
+#define EVERY_S 300
+#define TIMEOUT_MS 20000
+#define REDIRECTS_MAX 3
+
+/* One desk's trouble is not the server's. */
+static bool is_well(struct store_ledger *ledger, uint64_t now_s)
+{
+    struct workflow_conditions conditions = {NULL, 0};
+    bool has_none = workflow_conditions_read(ledger, &conditions) == ASSAY_OK;
+
+    for (size_t i = 0; i < conditions.count; i++) {
+        has_none &= conditions.list[i].kind == WORKFLOW_HEARTBEAT ||
+                    workflow_condition_has_desk(&conditions.list[i]) ||
+                    !workflow_condition_is_lasting(&conditions.list[i], now_s);
+    }
+    free(conditions.list);
+    return has_none;
+}
+
+static enum assay_err on_progress(void *context, uint64_t done, uint64_t total)
+{
+    const struct node_job_run *run = context;
+    struct pollfd stop = {.fd = store_watch_stop_fd(run->watch),
+                          .events = POLLIN};
+
+    (void)done;
+    (void)total;
+    return poll(&stop, 1, 0) > 0 ? ASSAY_E_STOPPED : ASSAY_OK;
+}
+
+/* Gives why it failed, without the address, which is a secret; or NULL. */
+static const char *request(struct node_job_run *run, const char *url)
+{
+    const struct system_http_request beat = {
+        .url = url,
+        .fails_on_status = true,
+        .redirects_max = REDIRECTS_MAX,
+        .proxy = SYSTEM_PROXY_OWN,
+        .timeout_ms = TIMEOUT_MS,
+        .hooks = {.context = run, .progress = on_progress}};
+    struct system_http_response response;
+    struct system_http *http = NULL;
+    const enum assay_err err = system_http_open(&http);
+
+    if (err != ASSAY_OK) {
+        return assay_err_phrase(err);
+    }
+    system_http_send(http, &beat, &response);
+    system_http_close(http);
+    return response.result == SYSTEM_HTTP_OK ? NULL : response.phrase;
+}
+
+void node_heartbeat_prepare(void *state, const struct node_job_shared *shared)
+{
+    struct node_heartbeat *heartbeat = state;
+
+    memcpy(heartbeat->url, shared->config->heartbeat, sizeof(heartbeat->url));
+}
+
+void node_heartbeat_run(struct node_job_run *run)
+{
+    struct node_heartbeat *heartbeat = run->state;
+    const uint64_t now_s = node_clock_wall_s();
+
+    /* The difference is also large if the clock was set back. */
+    if (now_s - heartbeat->sent_s >= EVERY_S && is_well(run->ledger, now_s)) {
+        heartbeat->sent_s = now_s;
+        node_job_report(run, WORKFLOW_HEARTBEAT, request(run, heartbeat->url));
+    }
+}

@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * last_backup.h - how a ledger's whole backups went, for its node to report. It
+ * is a memo (../memo.h), so it may be lost. Not installed.
+ */
+#ifndef ASSAY_STORE_TRANSFER_LAST_BACKUP_H
+#define ASSAY_STORE_TRANSFER_LAST_BACKUP_H
+
+#include "../ledger.h"
+
+#define STORE_BACKUP_REASON_SIZE 240
+
+/* A time of 0 stands for none. */
+struct store_last_backup {
+    uint64_t made_s;
+    uint64_t failed_s; /* A backup that succeeds sets it to 0. */
+    char reason[STORE_BACKUP_REASON_SIZE];
+};
+
+/* Zeros if nothing is known. */
+struct store_last_backup store_last_backup_read(struct store_ledger *ledger);
+
+/* Since when a node has waited for a first backup; the first call gives now. */
+uint64_t store_last_backup_expect(struct store_ledger *ledger, uint64_t now_s);
+
+/* Notes a failure, or with NULL a success. */
+void store_last_backup_note(struct store_ledger *ledger, const char *reason,
+                            uint64_t now_s);
+
+#endif

@@ -1,0 +1,302 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "conditions.h"
+
+#include "protocol/text.h"
+#include "store/handle.h"
+#include "system/array.h"
+
+#include <pthread.h>
+#include <sodium.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#define MINUTE_S UINT64_C(60)
+#define HOUR_S UINT64_C(3600)
+
+#define SEPARATORS " \t\n,"
+
+static const struct {
+    struct workflow_condition_words words;
+    uint64_t patience_s;
+} kinds[WORKFLOW_CONDITION_COUNT] = {
+    [WORKFLOW_LEDGER_BLOCKED] =
+        {{"ledger-blocked",
+          "The ledger can't be written, so records from peers wait.",
+          "Free some space on its disk, or repair the disk."},
+         5 * MINUTE_S},
+    [WORKFLOW_DISK_LOW] =
+        {{"disk-low", "The ledger's disk is nearly full.",
+          "Free some space, or move saved files to a bucket: assay files move"},
+         5 * MINUTE_S},
+    [WORKFLOW_BACKUP_FAILED] = {{"backup-failed", "The last backup failed.",
+                                 "Remove the cause, and run the backup again."},
+                                0},
+    [WORKFLOW_BACKUP_OLD] =
+        {{"backup-old", "There is no backup from the last day.",
+          "Check the nightly backup, or make one: assay backup --all FOLDER"},
+         38 * HOUR_S},
+    [WORKFLOW_NODE_CLONED] = {{"node-cloned",
+                               "Another node seems to use this node's key.",
+                               "Stop the copy, such as a restored backup. If "
+                               "it is not yours, replace the node's key."},
+                              5 * MINUTE_S},
+    [WORKFLOW_CERTIFICATE] =
+        {{"certificate", "The web server's certificate needs attention.",
+          "Renew it, and give it to the web server: assay host setup DOMAIN"},
+         5 * MINUTE_S},
+    [WORKFLOW_BUCKET] =
+        {{"bucket", "The bucket doesn't work. New files stay on the disk.",
+          "Check the store and its access key: assay check"},
+         15 * MINUTE_S},
+    [WORKFLOW_ERASURE] = {{"erasure-unfinished",
+                           "Erased text is still on the disk.",
+                           "Remove the cause. The node tries again by itself."},
+                          HOUR_S},
+    [WORKFLOW_FILES_MISSING] =
+        {{"files-missing", "Saved files of this node's desks are missing.",
+          "Copy the folder captures from a backup, or connect a peer that has "
+          "them. See: assay check"},
+         6 * HOUR_S},
+    [WORKFLOW_SANDBOX] = {{"sandbox",
+                           "The sandbox doesn't work, so readers get no "
+                           "pictures, and PDFs are not read.",
+                           "Use Linux 5.13 or later with Landlock, and install "
+                           "the package libseccomp2."},
+                          5 * MINUTE_S},
+    [WORKFLOW_INDEX] =
+        {{"search-index",
+          "The search index can't be updated, so searches miss new checks.",
+          "Remove the cause. The node tries again by itself."},
+         15 * MINUTE_S},
+    [WORKFLOW_MODEL] =
+        {{"model",
+          "The sentence model doesn't answer, so search uses only keywords.",
+          "Find the cause: assay model status"},
+         HOUR_S},
+    [WORKFLOW_TIME_STAMPS] =
+        {{"time-stamps", "The time-stamp authority gives no valid tokens.",
+          "Check authority and authority-ca in [receipts]."},
+         6 * HOUR_S},
+    [WORKFLOW_MAIL] =
+        {{"mail", "Notices can't be sent by mail.",
+          "Check [mail], and send a test from the desk app's Settings."},
+         HOUR_S},
+    [WORKFLOW_VISITS] =
+        {{"visits", "The node can't visit the desks' websites.",
+          "Check that the program assay is installed beside assayd."},
+         HOUR_S},
+    [WORKFLOW_HEARTBEAT] = {{"heartbeat",
+                             "The heartbeat address can't be reached.",
+                             "Check heartbeat in [alarms]."},
+                            HOUR_S},
+    [WORKFLOW_PEER_AWAY] = {{"peer-away", "A configured peer is not connected.",
+                             "Check its address and firewalls, or ask its "
+                             "operator. See: assay peers"},
+                            HOUR_S},
+    [WORKFLOW_PARTNER_AWAY] =
+        {{"partner-away", "A partner's server is not connected.",
+          "Tell that desk, or end the partnership. See: assay partner list"},
+         6 * HOUR_S},
+    [WORKFLOW_WEBSITE] = {{"website", "A desk's website can't be followed.",
+                           "An editor of that desk finds the cause under "
+                           "Import in the desk app."},
+                          6 * HOUR_S},
+};
+
+struct board {
+    struct store_kept kept;
+    pthread_mutex_t lock;
+    struct workflow_conditions of_kind[WORKFLOW_CONDITION_COUNT];
+    bool is_ignored[WORKFLOW_CONDITION_COUNT];
+};
+
+static struct board *board_of(struct store_ledger *ledger)
+{
+    return (struct board *)store_ledger_attached(ledger,
+                                                 STORE_ATTACHED_CONDITIONS);
+}
+
+static void free_board(struct store_kept *kept)
+{
+    struct board *board = (struct board *)kept;
+
+    for (size_t i = 0; i < WORKFLOW_CONDITION_COUNT; i++) {
+        free(board->of_kind[i].list);
+    }
+    (void)pthread_mutex_destroy(&board->lock);
+    free(board);
+}
+
+static const struct workflow_condition *
+find(const struct workflow_conditions *conditions,
+     const struct workflow_condition *wanted)
+{
+    for (size_t i = 0; i < conditions->count; i++) {
+        const struct workflow_condition *other = &conditions->list[i];
+
+        if (assay_id_equal(&other->desk, &wanted->desk) &&
+            strcmp(other->subject, wanted->subject) == 0) {
+            return other;
+        }
+    }
+    return NULL;
+}
+
+/* A peer or a website may have chosen a part of the text. */
+static void clean(char *text)
+{
+    const bool is_valid =
+        assay_text_check(assay_bytes_of(text), NULL) == ASSAY_OK;
+
+    for (char *at = text; *at != '\0'; at++) {
+        const unsigned char byte = (unsigned char)*at;
+
+        if (byte < ' ' || (byte > '~' && !is_valid)) {
+            *at = byte < ' ' ? ' ' : '?';
+        }
+    }
+}
+
+/* Marks the kinds that a text names. False if it has another word, too. */
+static bool read_names(const char *names, bool *is_named)
+{
+    bool are_known = true;
+
+    for (names += strspn(names, SEPARATORS); *names != '\0';
+         names += strspn(names, SEPARATORS)) {
+        const struct assay_bytes word = {(const uint8_t *)names,
+                                         strcspn(names, SEPARATORS)};
+        size_t kind = 0;
+
+        while (
+            kind < WORKFLOW_CONDITION_COUNT &&
+            !assay_bytes_equal(word, assay_bytes_of(kinds[kind].words.name))) {
+            kind++;
+        }
+        if (kind < WORKFLOW_CONDITION_COUNT) {
+            is_named[kind] = true;
+        } else {
+            are_known = false;
+        }
+        names += word.len;
+    }
+    return are_known;
+}
+
+void workflow_conditions_attach(struct store_ledger *ledger)
+{
+    struct board *board = calloc(1, sizeof(*board));
+
+    if (board != NULL) {
+        board->kept.free = free_board;
+        (void)pthread_mutex_init(&board->lock, NULL);
+        store_ledger_attach(ledger, STORE_ATTACHED_CONDITIONS, &board->kept);
+    }
+}
+
+void workflow_condition_set(struct store_ledger *ledger,
+                            enum workflow_condition_kind kind,
+                            const char *detail, uint64_t now_s)
+{
+    struct workflow_condition condition = {.since_s = now_s};
+    struct workflow_conditions next = {&condition, 0};
+
+    if (detail != NULL) {
+        (void)snprintf(condition.detail, sizeof(condition.detail), "%s",
+                       detail);
+        next.count = 1;
+    }
+    workflow_conditions_replace(ledger, kind, &next);
+}
+
+void workflow_conditions_replace(struct store_ledger *ledger,
+                                 enum workflow_condition_kind kind,
+                                 const struct workflow_conditions *next)
+{
+    struct board *board = board_of(ledger);
+    struct workflow_conditions kept = {NULL, 0};
+    enum assay_err err = ASSAY_OK;
+
+    if (board == NULL) {
+        return;
+    }
+    (void)pthread_mutex_lock(&board->lock);
+    for (size_t i = 0; err == ASSAY_OK && i < next->count; i++) {
+        struct workflow_condition condition = next->list[i];
+
+        condition.kind = kind;
+        clean(condition.detail);
+        clean(condition.subject);
+        const struct workflow_condition *old =
+            find(&board->of_kind[kind], &condition);
+
+        if (old != NULL && old->since_s < condition.since_s) {
+            condition.since_s = old->since_s;
+        }
+        if (find(&kept, &condition) == NULL) {
+            err = SYSTEM_ARRAY_PUSH(kept.list, kept.count, &condition);
+        }
+    }
+    free(board->of_kind[kind].list);
+    board->of_kind[kind] = kept;
+    (void)pthread_mutex_unlock(&board->lock);
+}
+
+void workflow_conditions_ignore(struct store_ledger *ledger, const char *names)
+{
+    struct board *board = board_of(ledger);
+
+    if (board != NULL) {
+        (void)pthread_mutex_lock(&board->lock);
+        memset(board->is_ignored, 0, sizeof(board->is_ignored));
+        (void)read_names(names, board->is_ignored);
+        (void)pthread_mutex_unlock(&board->lock);
+    }
+}
+
+enum assay_err workflow_conditions_read(struct store_ledger *ledger,
+                                        struct workflow_conditions *conditions)
+{
+    struct board *board = board_of(ledger);
+    enum assay_err err = ASSAY_OK;
+
+    if (board == NULL) {
+        return ASSAY_OK;
+    }
+    (void)pthread_mutex_lock(&board->lock);
+    for (size_t kind = 0; kind < WORKFLOW_CONDITION_COUNT; kind++) {
+        const struct workflow_conditions *some = &board->of_kind[kind];
+        const size_t count = board->is_ignored[kind] ? 0 : some->count;
+
+        for (size_t i = 0; err == ASSAY_OK && i < count; i++) {
+            err = SYSTEM_ARRAY_PUSH(conditions->list, conditions->count,
+                                    &some->list[i]);
+        }
+    }
+    (void)pthread_mutex_unlock(&board->lock);
+    return err;
+}
+
+bool workflow_conditions_are_names(const char *names)
+{
+    bool is_named[WORKFLOW_CONDITION_COUNT];
+
+    return read_names(names, is_named);
+}
+
+const struct workflow_condition_words *
+workflow_condition_words(enum workflow_condition_kind kind)
+{
+    return &kinds[kind].words;
+}
+
+bool workflow_condition_is_lasting(const struct workflow_condition *condition,
+                                   uint64_t now_s)
+{
+    return now_s >= condition->since_s + kinds[condition->kind].patience_s;
+}
+
+bool workflow_condition_has_desk(const struct workflow_condition *condition)
+{
+    return sodium_is_zero(condition->desk.hash, ASSAY_ID_SIZE) == 0;
+}
