@@ -80,7 +80,8 @@ def show_again(turn, check):
         commands="blackout")
 def black_out(turn, check):
     """An editor's verdict needs a sign-off, so she needs the keeper's code, which
-    only the app asks for. Others can black out a draft that is all their own."""
+    only the app asks for. Others can black out a draft that is all their own,
+    unless that would cancel an editor's schedule."""
     world, id = turn.world, check.current().id
     is_draft = not check.current().is_public
     root = str(world.key_file(world.people["root"])) if turn.is_editor else None
@@ -91,7 +92,8 @@ def black_out(turn, check):
         may = is_draft and all(map(turn.has_written, check.wordings + check.sources))
     if turn.attempt(may, ["blackout", id, "--words", check.name],
                     ["blackOut", {"claim": id, "words": [check.name]}, root],
-                    is_sure=turn.is_editor or all(map(turn.has_written, check.drafts))):
+                    is_sure=turn.is_editor or (
+                        not check.schedule and all(map(turn.has_written, check.drafts)))):
         check.is_blacked_out, check.planned = True, []
         if check.schedule and world.office.records()[check.schedule]["state"]["retraction"]:
             check.schedule = None
