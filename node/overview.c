@@ -45,9 +45,10 @@ static void write_condition(struct web_html *html,
 
     fmt_time_words(condition->since_s, since);
     WEB_HTML(html,
-             "<div class='notice' lang='en' dir='ltr'><p><strong>{}</strong> "
+             "<div lang='en' dir='ltr'><div class='notice'>"
+             "<p><strong>{}</strong> "
              "{}</p><p>{}</p><p class='small'><code>{}</code> since {} "
-             "<code>{}</code></p></div>\n",
+             "<code>{}</code></p></div></div>\n",
              web_string(words->problem),
              web_name(assay_bytes_of(condition->detail)),
              web_string(words->advice), web_string(words->name),

@@ -162,10 +162,20 @@ static void print_catching_up(const struct assay_control_status *status)
     assay_buffer_clear(&found.differences);
 }
 
-static void put_unless_empty(struct fmt_doc *doc, json_t *object,
-                             const char *key, struct assay_bytes text)
+/* An id in both spellings, or else a name. */
+static void put_subject(struct fmt_doc *doc, json_t *object, const char *key,
+                        struct assay_bytes text)
 {
-    fmt_doc_put_text(doc, object, key, text.len > 0 ? text : ASSAY_BYTES_NONE);
+    struct assay_id_prefix id = {.type = ASSAY_ID_TEAM};
+
+    if (text.len == 0) {
+        fmt_doc_put_id(doc, object, key, id.type, NULL);
+    } else if (assay_id_parse(text, &id, NULL) == ASSAY_OK &&
+               id.bit_count == 8 * sizeof(id.bytes)) {
+        fmt_doc_put_id(doc, object, key, id.type, id.bytes);
+    } else {
+        fmt_doc_put_text(doc, object, key, text);
+    }
 }
 
 /* Adds them to a list, as --json prints them. */
@@ -183,10 +193,12 @@ static enum cli_exit ask_conditions(struct cli_client *client,
         json_t *object = fmt_doc_object(doc);
 
         fmt_doc_put_text(doc, object, "name", condition->name);
-        put_unless_empty(doc, object, "desk", condition->desk);
-        put_unless_empty(doc, object, "subject", condition->subject);
+        put_subject(doc, object, "desk", condition->desk);
+        put_subject(doc, object, "subject", condition->subject);
         fmt_doc_put_text(doc, object, "problem", condition->problem);
-        put_unless_empty(doc, object, "detail", condition->detail);
+        fmt_doc_put_text(doc, object, "detail",
+                         condition->detail.len > 0 ? condition->detail
+                                                   : ASSAY_BYTES_NONE);
         fmt_doc_put_text(doc, object, "advice", condition->advice);
         fmt_doc_put_time(doc, object, "since", condition->since_s);
         fmt_doc_put_bool(doc, object, "is_lasting", condition->is_lasting);

@@ -128,6 +128,7 @@ await check("a configured peer and a partner go away, and return", async () => {
   assert.equal((await condition(reader, "peer-away")).subject, far.node.id);
   const away = await condition(near.ledger, "partner-away");
   assert.deepEqual([away.desk, away.subject, away.is_lasting], [harbor.team, inland.team, false]);
+  expectDocumented(near.ledger.run("status", "--json"));
   assert.equal(await causes(harbor.ann), "");
   near.clock.advance(7 * HOUR);
   assert.deepEqual([await causes(harbor.ann), await causes(neighbour)], ["partner-away", ""]);

@@ -343,6 +343,8 @@ NOT_SEEN |= {"checked passage", "refused node"}
 NOT_SEEN |= {"assay-visit/1", "website"}
 # tests/publishing/blackout.py has this one.
 NOT_SEEN |= {"warning"}
+# tests/conditions/network.js has this one.
+NOT_SEEN |= {"condition"}
 # tests/room/owner.py has this one.
 NOT_SEEN |= {"report"}
 # Only a browser writes these: tests/desk/work.js.
