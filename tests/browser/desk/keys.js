@@ -146,6 +146,7 @@ export async function moving({ browser, harbor, inland, ann, ben, ida }) {
     withPassphrase(inland.codes[1], () => run("team", "rotate"));
     run("key", "export", json("team", "show", inland.team).root_key, "-o", root);
     await phone.press("people", "deputy");
+    await phone.field("root.file").setInputFiles(inland.recovery);
     await phone.fill({ "deputy.name": "Kim Roy", "root.code": inland.codes[0] });
     await phone.press("deputy.do");
     await phone.sees("error.other-desk");
