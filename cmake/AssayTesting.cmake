@@ -27,7 +27,7 @@ include("${PROJECT_SOURCE_DIR}/tests/extra_tests.cmake")
 
 # Builds what the tests with the label "tsan" need.
 add_custom_target(tsan_tests)
-add_dependencies(tsan_tests assay assayd assay_set_clock)
+add_dependencies(tsan_tests assay assayd)
 
 add_custom_target(fuzzers)
 

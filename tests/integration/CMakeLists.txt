@@ -66,6 +66,7 @@ assay_script_test(NAME node_captures
 # Preloaded into a node. Without sanitizers: these come before theirs.
 add_library(assay_fail_disk MODULE fail_disk.c)
 add_library(assay_set_clock MODULE set_clock.c)
+add_dependencies(tsan_tests assay_set_clock)
 foreach(library IN ITEMS assay_fail_disk assay_set_clock)
   target_compile_definitions(${library} PRIVATE _GNU_SOURCE)
   target_compile_options(${library} PRIVATE -Wall -Wextra -Wconversion)
