@@ -239,8 +239,8 @@ def watch_metrics():
     append(CONF, block("operations", "[metrics]"))
     metrics = sh("systemctl restart assayd; curl -sS 127.0.0.1:9117/metrics")
     assert "assayd_ledger_blocked 0" in metrics
-    append("/root/alarms.conf", block("operations", "[alarms]"))
-    sh("assayd --check-config --config /root/alarms.conf")
+    append("/tmp/alarms.conf", block("operations", "[alarms]"))
+    sh("assayd --check-config --config /tmp/alarms.conf")
 
 
 def name_a_mail_server():
