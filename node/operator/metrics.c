@@ -89,7 +89,7 @@ static const struct {
 #define NAME_SIZE 64
 #define HELP_SIZE 400
 
-/* Scripts read a name and a number from each line, so there are no labels. */
+/* There are no labels, since scripts expect each line to be "name value". */
 static void describe(size_t kind, char name_out[NAME_SIZE],
                      char help_out[HELP_SIZE])
 {

@@ -57,7 +57,7 @@ export async function startNode(ledger, options = {}) {
   };
 }
 
-/** Waits until a node's status lists a condition, which it returns, or no longer. */
+/** Waits for a condition and returns it. With isThere false, waits until it has gone. */
 export const condition = (ledger, name, isThere = true) =>
   until(`the condition ${name} to ${isThere ? "come" : "go"}`, () => {
     const found = ledger.json("status").conditions.find((each) => each.name === name);
