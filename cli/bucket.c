@@ -3,8 +3,14 @@
 
 #include "report.h"
 #include "store/handle.h"
+#include "workflow/bucket/backup.h"
 #include "workflow/bucket/fetcher.h"
 #include "workflow/bucket/move.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#define TOKEN_VARIABLE "AWS_SESSION_TOKEN"
 
 /* A node that holds the lock for longer deletes the objects itself. */
 #define LOCK_WAIT_MS 5000
@@ -39,9 +45,24 @@ enum cli_exit cli_bucket_report(struct cli_bucket *bucket, enum assay_err err)
     return cli_exit_of(err);
 }
 
+struct cli_bucket_file cli_bucket_describe(const struct cli_bucket *bucket,
+                                           const uint8_t *sha256)
+{
+    const struct bucket_cipher *cipher = &bucket->session.settings.cipher;
+    const struct bucket_name name = bucket_cipher_name(cipher, sha256);
+    struct cli_bucket_file file;
+
+    (void)snprintf(
+        file.text, sizeof(file.text), "%s%s%s", bucket_name_of(sha256).text,
+        cipher->is_on ? " encrypted as " : "", cipher->is_on ? name.text : "");
+    return file;
+}
+
 enum cli_exit cli_bucket_address(struct bucket_address *address,
                                  const char *url)
 {
+    const char *token = getenv(TOKEN_VARIABLE);
+
     if (url != NULL && !bucket_address_set_url(address, url)) {
         cli_report("a bucket's address has the form " BUCKET_ADDRESS_FORM
                    ", with only letters, digits and -._ in the names. For "
@@ -54,6 +75,12 @@ enum cli_exit cli_bucket_address(struct bucket_address *address,
             "the variables " BUCKET_KEY_VARIABLE " and " BUCKET_SECRET_VARIABLE
             ", and " BUCKET_REGION_VARIABLE " if the store has regions.");
         return CLI_USAGE;
+    }
+    /* It may be left over from other work, beside a key that needs none. */
+    if (token != NULL && token[0] != '\0') {
+        cli_note("Assay doesn't send " TOKEN_VARIABLE
+                 ", so the store will refuse a temporary key. Use a key that "
+                 "doesn't expire.");
     }
     return CLI_DONE;
 }
@@ -88,6 +115,29 @@ bool cli_bucket_tell_missed(struct store_ledger *ledger)
     return has_missed;
 }
 
+void cli_bucket_tell_of_backup(struct store_ledger *ledger)
+{
+    const char *gap = bucket_backup_gap(ledger);
+
+    (void)cli_bucket_tell_missed(ledger);
+    cli_note("The backup has the bucket's address and keys%s.",
+             gap == NULL ? ", and its files" : "");
+    if (gap != NULL) {
+        cli_note("%s", gap);
+    }
+}
+
+const char *cli_bucket_plain_warning(const struct bucket_settings *settings)
+{
+    if (!settings->cipher.is_on) {
+        return "The bucket's files are not encrypted. Run: assay files move "
+               "--encrypt";
+    }
+    return settings->cipher.has_plain ? "Some files are not encrypted yet. "
+                                        "Run: assay files move --encrypt"
+                                      : NULL;
+}
+
 void cli_bucket_recover(struct cli_context *context)
 {
     struct bucket_session session;
@@ -103,9 +153,11 @@ void cli_bucket_recover(struct cli_context *context)
                  "it replaces the old one, run: assay files move --take-over",
                  session.settings.address.url);
     } else if (err != ASSAY_E_NOT_FOUND) {
-        cli_note("The saved files in the bucket count as missing for now: %s. "
+        cli_note("Saved files that only the bucket has count as missing for "
+                 "now: %s. "
                  "To try again: assay files move",
                  bucket_session_why(&session, err));
+        cli_note(CLI_BUCKET_IF_GONE);
     }
     bucket_session_clear(&session);
     store_ledger_close(context->ledger);

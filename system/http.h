@@ -23,10 +23,11 @@
 
 #define SYSTEM_HTTP_DETAIL_SIZE 256
 
-/* The body of a PUT: a regular file, or with -1 the bytes. */
+/* The body of a PUT. read gives at most cap bytes from an offset. */
 struct system_http_upload {
-    int fd;
-    const uint8_t *bytes;
+    enum assay_err (*read)(const void *source, uint64_t offset, uint8_t *out,
+                           size_t cap, size_t *len_out);
+    const void *source;
     uint64_t len;
 };
 

@@ -125,12 +125,8 @@ static size_t on_read(char *out, size_t size, size_t count, void *context)
     const uint64_t left = upload->len - transfer->upload_pos;
     size_t len = left < size * count ? (size_t)left : size * count;
 
-    if (upload->fd >= 0) {
-        transfer->response->err = system_files_read_at(
-            upload->fd, transfer->upload_pos, (uint8_t *)out, len, &len);
-    } else if (len > 0) {
-        memcpy(out, upload->bytes + transfer->upload_pos, len);
-    }
+    transfer->response->err = upload->read(upload->source, transfer->upload_pos,
+                                           (uint8_t *)out, len, &len);
     transfer->upload_pos += len;
     return transfer->response->err == ASSAY_OK ? len : CURL_READFUNC_ABORT;
 }

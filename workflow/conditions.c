@@ -48,6 +48,18 @@ static const struct {
         {{"bucket", "The bucket doesn't work. New files stay on the disk.",
           "Check the store and its access key: assay check"},
          15 * MINUTE_S},
+    [WORKFLOW_BUCKET_READ_ONLY] =
+        {{"bucket-read-only",
+          "This restored ledger neither uploads to its bucket nor erases "
+          "there.",
+          "If it replaces the old ledger, run: assay files move --take-over"},
+         HOUR_S},
+    [WORKFLOW_BUCKET_NO_BACKUP] =
+        {{"bucket-no-backup",
+          "The bucket may have the only copy of saved files.",
+          "If you copy the bucket in another way, add bucket-no-backup to "
+          "ignore in [alarms]."},
+         38 * HOUR_S},
     [WORKFLOW_ERASURE] = {{"erasure-unfinished",
                            "Erased text is still on the disk.",
                            "Remove the cause. The node tries again by itself."},

@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "../bucket.h"
 #include "../context.h"
 #include "../interrupt.h"
 #include "../report.h"
@@ -13,6 +14,7 @@
 #include "store/desk/files.h"
 #include "store/transfer/last_backup.h"
 #include "store/transfer/whole.h"
+#include "workflow/bucket/backup.h"
 
 static enum cli_exit report_failure(const char *dir, enum assay_err err,
                                     const struct store_whole_report *report)
@@ -68,8 +70,7 @@ static void tell_of_all(struct store_ledger *ledger, const char *dir,
              dir, report->pages, report->pages == 1 ? "" : "s",
              report->settings, report->settings == 1 ? "" : "s", dir);
     if (report->has_bucket) {
-        cli_note("Saved files that are in the bucket were not copied. The "
-                 "backup has the bucket's address and key.");
+        cli_bucket_tell_of_backup(ledger);
     }
     if (report->damaged_pages > 0) {
         cli_note("Damaged saved pages were left out: %" PRIu64
@@ -115,9 +116,9 @@ static enum cli_exit back_up_all(struct cli_context *context,
 {
     struct store_ledger *ledger = context->ledger;
     char *settings[CLI_ARGS_MAX] = {NULL};
-    const struct store_whole_backup backup = {cli_args_positional(args, 0),
-                                              (const char *const *)settings,
-                                              cli_args_count(args, "config")};
+    const struct store_whole_backup backup = {
+        cli_args_positional(args, 0), (const char *const *)settings,
+        cli_args_count(args, "config"), false};
     struct store_whole_report report = {.pages = 0};
     struct cli_watch watch;
     enum assay_err err = ASSAY_OK;
@@ -129,7 +130,7 @@ static enum cli_exit back_up_all(struct cli_context *context,
     cli_watch_begin(&watch, "bytes copied");
     store_ledger_watch(ledger, &watch.store);
     if (err == ASSAY_OK) {
-        err = store_whole_back_up(ledger, &backup, &report);
+        err = bucket_backup_make(ledger, &backup, &report);
     }
     store_ledger_watch(ledger, NULL);
     cli_watch_end(&watch);

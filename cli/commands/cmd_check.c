@@ -17,7 +17,7 @@
 #include "store/check/unlisted.h"
 #include "store/desk/files.h"
 #include "store/guard.h"
-#include "workflow/bucket/saved_file.h"
+#include "workflow/bucket/owner.h"
 #include "workflow/bucket/survey.h"
 
 struct told {
@@ -97,7 +97,7 @@ static enum assay_err survey(struct bucket_session *session, struct told *told)
 
     told->has_bucket = err != ASSAY_E_NOT_FOUND;
     if (err == ASSAY_OK) {
-        err = bucket_session_check_owner(session);
+        err = bucket_owner_check(session);
     }
     if (err == ASSAY_OK) {
         err =
@@ -123,7 +123,7 @@ static uint64_t check_bucket(struct store_ledger *ledger, struct told *told)
     for (size_t at = 0; at < damaged->len; at += ASSAY_HASH_SIZE) {
         (void)snprintf(sentence, sizeof(sentence),
                        "missing or damaged in the bucket: %s",
-                       bucket_name_of(damaged->data + at).text);
+                       cli_bucket_describe(&bucket, damaged->data + at).text);
         say_problem(told, 0, sentence);
         told->damaged_count++;
     }

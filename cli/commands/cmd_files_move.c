@@ -4,8 +4,9 @@
 #include "formats/input/size.h"
 #include "store/captures/remote.h"
 #include "store/contents.h"
+#include "workflow/bucket/backup.h"
 #include "workflow/bucket/move.h"
-#include "workflow/bucket/saved_file.h"
+#include "workflow/bucket/owner.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -16,7 +17,15 @@ static enum cli_exit choose(const struct cli_args *args, const char *url,
                             struct bucket_settings *wanted)
 {
     const char *cache = cli_args_value(args, "cache");
+    const char *backup = cli_args_value(args, "backup");
 
+    if (backup != NULL) {
+        wanted->is_in_backups = strcmp(backup, "yes") == 0;
+        if (!wanted->is_in_backups && strcmp(backup, "no") != 0) {
+            cli_report("--backup must be yes or no.");
+            return CLI_USAGE;
+        }
+    }
     if (cache != NULL &&
         (!fmt_size_read(assay_bytes_of(cache), &wanted->cache_size) ||
          wanted->cache_size > ASSAY_NUMBER_MAX)) {
@@ -27,12 +36,37 @@ static enum cli_exit choose(const struct cli_args *args, const char *url,
     return url != NULL ? cli_bucket_address(&wanted->address, url) : CLI_DONE;
 }
 
-static enum cli_exit report(struct cli_bucket *bucket, bool is_back,
+static void advise(const struct bucket_session *session,
+                   const struct bucket_settings *before)
+{
+    const char *warning = cli_bucket_plain_warning(&session->settings);
+    const char *gap = bucket_backup_gap(session->ledger);
+
+    cli_note("The cache may take %s. A running node moves new files, too.",
+             fmt_size_of(session->settings.cache_size).text);
+    if (warning != NULL) {
+        cli_note("%s", warning);
+    } else if (!bucket_settings_is_encrypted(before)) {
+        cli_note("The files are encrypted, and are lost without the key in "
+                 "this ledger. Back it up now: assay backup --all FOLDER");
+    }
+    if (gap != NULL) {
+        cli_note("%s", gap);
+    }
+}
+
+static enum cli_exit report(struct cli_bucket *bucket,
+                            const struct bucket_settings *wanted,
                             enum assay_err err)
 {
     const struct bucket_session *session = &bucket->session;
+    const bool is_back = wanted == NULL;
     const enum cli_exit code = cli_bucket_report(bucket, err);
 
+    if (is_back && err == ASSAY_E_REMOTE &&
+        session->clients->status / 100 != 2) {
+        cli_note(CLI_BUCKET_IF_GONE);
+    }
     if (session->lost_count > 0) {
         cli_report("files that the bucket has lost: %" PRIu64
                    ". They now count as missing. See: assay check",
@@ -44,9 +78,13 @@ static enum cli_exit report(struct cli_bucket *bucket, bool is_back,
     printf("%" PRIu64 " file%s moved to %s\n", session->done_count,
            session->done_count == 1 ? "" : "s",
            is_back ? "the disk" : session->settings.address.url);
+    if (session->encrypted_count > 0) {
+        printf("%" PRIu64 " file%s encrypted\n", session->encrypted_count,
+               session->encrypted_count == 1 ? "" : "s");
+    }
     for (size_t at = 0; at < session->damaged.len; at += ASSAY_HASH_SIZE) {
         printf("damaged: %s\n",
-               bucket_name_of(session->damaged.data + at).text);
+               cli_bucket_describe(bucket, session->damaged.data + at).text);
     }
     (void)fflush(stdout);
     if (session->damaged.len > 0) {
@@ -54,39 +92,93 @@ static enum cli_exit report(struct cli_bucket *bucket, bool is_back,
                              "bucket stays in use. Replace or delete them, and "
                              "run the command again."
                            : "those files don't match their hashes, and stay "
-                             "on the disk. See: assay check");
+                             "as they are. See: assay check --download");
         return CLI_NO;
     }
     if (is_back) {
         cli_note("Backups made with the bucket lack these files. Make a new "
                  "one now.");
     } else {
-        cli_note("The cache may take %s. A running node moves new files, too. "
-                 "Backups leave out what is in the bucket, so keep a copy of "
-                 "it, or a second node.",
-                 fmt_size_of(session->settings.cache_size).text);
+        advise(session, wanted);
     }
     return session->lost_count > 0 ? CLI_NO : CLI_DONE;
 }
 
+static enum assay_err take_over(struct store_ledger *ledger,
+                                const struct cli_args *args)
+{
+    return cli_args_has(args, "take-over")
+               ? bucket_flag_set(ledger, STORE_PATH_BUCKET_IN_USE)
+               : ASSAY_OK;
+}
+
+static enum assay_err move_up(struct bucket_session *session,
+                              const struct cli_args *args,
+                              const struct bucket_settings *wanted)
+{
+    struct store_ledger *ledger = session->ledger;
+    enum assay_err err = bucket_move_begin(session, wanted);
+
+    /* A ledger from before the move has only now found its bucket. */
+    if (err == ASSAY_OK) {
+        err = take_over(ledger, args);
+    }
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    if (cli_args_has(args, "encrypt") || (session->settings.cipher.has_plain &&
+                                          bucket_owner_may_change(ledger))) {
+        err = bucket_move_encrypt(session);
+    }
+    if (err == ASSAY_OK) {
+        err = bucket_move_up(session);
+    }
+    (void)store_remote_trim(ledger, wanted->cache_size);
+    return err;
+}
+
+/* Without wanted, to the disk. */
 static enum cli_exit move(struct store_ledger *ledger,
+                          const struct cli_args *args,
                           const struct bucket_settings *wanted)
 {
+    const bool abandons = cli_args_has(args, "abandon");
     struct cli_bucket bucket;
+    enum cli_exit code = CLI_REFUSED;
+    enum assay_err err;
 
     cli_bucket_begin(&bucket, ledger, "files moved");
-    enum assay_err err = wanted == NULL
-                             ? bucket_move_back(&bucket.session)
-                             : bucket_move_begin(&bucket.session, wanted);
-
-    if (err == ASSAY_OK && wanted != NULL) {
-        err = bucket_move_up(&bucket.session);
-        (void)store_remote_trim(ledger, wanted->cache_size);
+    if (wanted != NULL) {
+        err = move_up(&bucket.session, args, wanted);
+    } else {
+        err = abandons ? bucket_move_abandon(&bucket.session)
+                       : bucket_move_back(&bucket.session);
     }
-    const enum cli_exit code = report(&bucket, wanted == NULL, err);
-
+    if (abandons && err == ASSAY_E_EXISTS) {
+        cli_watch_end(&bucket.watch);
+        cli_report("the bucket still works. To bring its files back: assay "
+                   "files move " DISK);
+    } else {
+        code = report(&bucket, wanted, err);
+    }
     bucket_session_clear(&bucket.session);
     return code;
+}
+
+static bool do_options_fit(const struct cli_args *args, bool is_back)
+{
+    if (is_back &&
+        (cli_args_has(args, "encrypt") || cli_args_has(args, "backup"))) {
+        cli_report("--encrypt and --backup don't go with a move to the disk. "
+                   "Leave them out, or give the bucket's address.");
+        return false;
+    }
+    if (!is_back && cli_args_has(args, "abandon")) {
+        cli_report(
+            "--abandon goes only with a move to the disk. " CLI_BUCKET_IF_GONE);
+        return false;
+    }
+    return true;
 }
 
 static enum cli_exit run(struct cli_context *context,
@@ -103,6 +195,9 @@ static enum cli_exit run(struct cli_context *context,
         bucket_settings_load(context->ledger, &wanted) == ASSAY_E_NOT_FOUND;
     const bool is_back = to == NULL ? wanted.is_leaving : strcmp(to, DISK) == 0;
 
+    if (!do_options_fit(args, is_back)) {
+        return CLI_USAGE;
+    }
     if (is_first && is_back) {
         cli_note("The saved files are on the disk already.");
         return CLI_DONE;
@@ -113,18 +208,23 @@ static enum cli_exit run(struct cli_context *context,
         return CLI_USAGE;
     }
     code = is_back ? CLI_DONE : choose(args, to, &wanted);
-    if (code == CLI_DONE && !is_first && cli_args_has(args, "take-over")) {
-        code =
-            cli_context_err(context, bucket_flag_set(context->ledger,
-                                                     STORE_PATH_BUCKET_IN_USE));
+    if (code == CLI_DONE && !is_first) {
+        code = cli_context_err(context, take_over(context->ledger, args));
     }
-    return code == CLI_DONE ? move(context->ledger, is_back ? NULL : &wanted)
-                            : code;
+    return code == CLI_DONE
+               ? move(context->ledger, args, is_back ? NULL : &wanted)
+               : code;
 }
 
 static const struct cli_option options[] = {
     {"cache", "SIZE",
      "how much of the bucket to keep on the disk (at first: 2G)", false, false},
+    {"backup", "yes|no", "whether whole backups fetch the files (at first: no)",
+     false, false},
+    {"encrypt", NULL, "encrypt the files that version 0.2.0 has moved", false,
+     false},
+    {"abandon", NULL, "with " DISK ": forget a bucket that is gone for good",
+     false, false},
     {"take-over", NULL, "after a restore: upload and delete, too", false,
      false},
     {0},
@@ -144,7 +244,9 @@ const struct cli_command cli_cmd_files_move = {
         "variables " BUCKET_KEY_VARIABLE ", " BUCKET_SECRET_VARIABLE
         " and " BUCKET_REGION_VARIABLE
         ", and is stored in the ledger. To change the "
-        "key, give the address again.\n\nA file leaves the disk only after it "
+        "key, give the address again. Files are encrypted with another key, "
+        "which is in the ledger and in every whole backup.\n\nA file leaves "
+        "the disk only after it "
         "was "
         "read back from the bucket. The node can run meanwhile. Without an "
         "argument, the command goes on with the last move, deletes what was "

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+#include "../bucket.h"
 #include "../context.h"
 #include "../render/json.h"
 #include "../report.h"
@@ -11,13 +12,17 @@
 #include "store/contents.h"
 #include "store/desk/usage.h"
 #include "system/array.h"
+#include "workflow/bucket/backup.h"
 #include "workflow/bucket/move.h"
+#include "workflow/bucket/owner.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 
 struct status {
     bool has_bucket;
+    bool is_read_only;
+    const char *backup_gap;
     struct bucket_settings settings;
     struct store_usage disk;
     struct store_usage bucket;
@@ -70,6 +75,8 @@ static enum assay_err look(struct store_ledger *ledger, struct status *status)
     enum assay_err err = bucket_settings_load(ledger, &status->settings);
 
     status->has_bucket = err == ASSAY_OK;
+    status->is_read_only = !bucket_owner_may_change(ledger);
+    status->backup_gap = bucket_backup_gap(ledger);
     status->has_quota = store_usage_noted_quota(ledger, &status->quota);
     status->cached_size = store_remote_trim(ledger, UINT64_MAX);
     if (err == ASSAY_OK || err == ASSAY_E_NOT_FOUND) {
@@ -98,11 +105,21 @@ static void print_usage(const char *label, const struct store_usage *usage)
 
 static void print_bucket(const struct status *status)
 {
+    const char *warning = cli_bucket_plain_warning(&status->settings);
+
     print_usage("in the bucket", &status->bucket);
     printf("%-15s%10s of %s\n", "its cache",
            fmt_size_of(status->cached_size).text,
            fmt_size_of(status->settings.cache_size).text);
     printf("%-15s%s\n", "its address", status->settings.address.url);
+    puts(warning != NULL ? warning : "The bucket's files are encrypted.");
+    puts(status->backup_gap != NULL ? status->backup_gap
+                                    : "Whole backups have them, too.");
+    if (status->is_read_only) {
+        puts(
+            "This ledger was restored, and only reads the bucket.\n"
+            "If it replaces the old ledger, run: assay files move --take-over");
+    }
     if (status->doomed_count > 0) {
         printf("Erased files that are still in the bucket: %" PRIu64
                ". Run: assay files move\n",
@@ -155,6 +172,10 @@ static json_t *bucket_json(struct fmt_doc *doc, const struct status *status)
     fmt_doc_put_number(doc, object, "cache_size", status->settings.cache_size);
     fmt_doc_put_number(doc, object, "erased_count", status->doomed_count);
     fmt_doc_put_bool(doc, object, "is_leaving", status->settings.is_leaving);
+    fmt_doc_put_bool(doc, object, "is_encrypted",
+                     bucket_settings_is_encrypted(&status->settings));
+    fmt_doc_put_bool(doc, object, "is_backed_up", status->backup_gap == NULL);
+    fmt_doc_put_bool(doc, object, "is_read_only", status->is_read_only);
     return object;
 }
 

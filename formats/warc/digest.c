@@ -148,15 +148,13 @@ static enum assay_err add_to_md5(void *state, struct assay_bytes piece)
     return ASSAY_OK;
 }
 
-enum assay_err fmt_digest_md5(int fd, struct assay_bytes bytes,
+enum assay_err fmt_digest_md5(fmt_digest_pour_fn pour, void *source,
                               uint8_t md5_out[FMT_MD5_SIZE])
 {
     struct md5_ctx state;
 
     md5_init(&state);
-    const enum assay_err err = fd >= 0
-                                   ? system_files_stream(fd, add_to_md5, &state)
-                                   : add_to_md5(&state, bytes);
+    const enum assay_err err = pour(source, add_to_md5, &state);
 
     md5_digest(&state, FMT_MD5_SIZE, md5_out);
     return err;

@@ -7,6 +7,7 @@
 #define ASSAY_FORMATS_WARC_DIGEST_H
 
 #include "file_span.h"
+#include "system/files.h"
 
 #define FMT_DIGEST_MAX 64
 
@@ -31,10 +32,13 @@ enum assay_err fmt_digest_check(const struct fmt_digest *digest,
 
 #define FMT_MD5_SIZE 16
 
-/* Of a regular file, or with -1 of the bytes; S3 wants it. The errors of files.
- */
+/* Gives all bytes of a source to take. */
+typedef enum assay_err (*fmt_digest_pour_fn)(void *source, system_piece_fn take,
+                                             void *context);
+
+/* S3 wants it. The errors are those of pour. */
 ASSAY_MUST_CHECK
-enum assay_err fmt_digest_md5(int fd, struct assay_bytes bytes,
+enum assay_err fmt_digest_md5(fmt_digest_pour_fn pour, void *source,
                               uint8_t md5_out[FMT_MD5_SIZE]);
 
 #endif

@@ -5,6 +5,7 @@
 #include "formats/text/display.h"
 #include "formats/url/split.h"
 #include "store/chain/chain.h"
+#include "store/contents.h"
 #include "store/keys/node_key.h"
 #include "store/teams/hosted.h"
 #include "store/teams/known_nodes.h"
@@ -13,6 +14,8 @@
 #include "system/array.h"
 #include "system/sandbox.h"
 #include "web/desk/follow.h"
+#include "workflow/bucket/backup.h"
+#include "workflow/bucket/owner.h"
 #include "workflow/website/website.h"
 
 #include <stdio.h>
@@ -88,6 +91,18 @@ static void look_at_backup(const struct survey *survey)
             survey->ledger, WORKFLOW_BACKUP_OLD, "None is known.",
             store_last_backup_expect(survey->ledger, survey->now_s));
     }
+}
+
+/* The uploader reports whether the bucket works. */
+static void look_at_bucket(struct node_job_run *run)
+{
+    const bool is_read_only =
+        bucket_flag_is_set(run->ledger, STORE_PATH_BUCKET_SETTINGS) &&
+        !bucket_owner_may_change(run->ledger);
+
+    node_job_report(run, WORKFLOW_BUCKET_READ_ONLY, is_read_only ? "" : NULL);
+    node_job_report(run, WORKFLOW_BUCKET_NO_BACKUP,
+                    bucket_backup_gap(run->ledger));
 }
 
 /* The time counts from the last contact, so that a restart doesn't reset it. */
@@ -290,6 +305,7 @@ void node_monitor_run(struct node_job_run *run)
 
     look_at_disk(&survey);
     look_at_backup(&survey);
+    look_at_bucket(run);
     node_job_report(run, WORKFLOW_SANDBOX,
                     system_sandbox_is_available() ? NULL : "");
     look_at_network(&survey);

@@ -4,6 +4,7 @@
 #include "../process/clock.h"
 #include "store/captures/remote.h"
 #include "workflow/bucket/fetcher.h"
+#include "workflow/bucket/owner.h"
 
 /* The pause doubles with each failure. */
 #define PAUSE_MAX_MS 32000
@@ -46,7 +47,7 @@ static enum assay_err probe(struct node_uploader *uploader)
     enum assay_err err = bucket_session_lock(&uploader->session);
 
     if (err == ASSAY_OK) {
-        err = bucket_session_check_owner(&uploader->session);
+        err = bucket_owner_check(&uploader->session);
     }
     bucket_session_unlock(&uploader->session);
     uploader->probed_s = now_s;
@@ -74,7 +75,10 @@ static bool move_files(struct node_job_run *run)
     struct node_uploader *uploader = run->state;
     struct bucket_session *session = &uploader->session;
     char fetch_why[BUCKET_WHY_SIZE];
-    enum assay_err err = bucket_move_up(session);
+    /* A restored ledger has a condition of its own. */
+    enum assay_err err = bucket_owner_may_change(run->ledger)
+                             ? bucket_move_up(session)
+                             : bucket_move_recover(session);
 
     if (err == ASSAY_OK) {
         err = probe(uploader);

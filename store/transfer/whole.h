@@ -12,8 +12,9 @@
 
 struct store_whole_report {
     uint64_t pages;
-    uint64_t damaged_pages; /* They were left out. */
-    uint64_t settings;      /* Files. */
+    uint64_t damaged_pages;   /* They were left out. */
+    uint64_t unfetched_pages; /* The bucket did not give them. */
+    uint64_t settings;        /* Files. */
     bool has_node_key;
     bool has_bucket;
     /* After a failure: the file at fault, or empty. It may be relative to the
@@ -25,6 +26,7 @@ struct store_whole_backup {
     const char *dir;
     const char *const *settings; /* Files and folders; each keeps its name. */
     size_t setting_count;
+    bool fetches; /* The files in a bucket, too. */
 };
 
 /*

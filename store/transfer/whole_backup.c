@@ -4,6 +4,7 @@
 #include "whole.h"
 
 #include "../captures/capture_stage.h"
+#include "../captures/remote_marks.h"
 #include "../check/check.h"
 #include "../check/unlisted.h"
 #include "../lists.h"
@@ -356,6 +357,10 @@ static enum assay_err find_pages(struct backing *backing)
     enum assay_err err = system_tree_walk(
         backing->ledger->dir_fd, STORE_PATH_CAPTURES, note_file, backing);
 
+    if (err == ASSAY_OK && backing->backup->fetches) {
+        err = store_marks_list(backing->ledger, STORE_PATH_BUCKET_STORED,
+                               &backing->pages);
+    }
     if (err == ASSAY_OK) {
         err = store_view_begin(backing->ledger, STORE_NOW, &view);
     }
@@ -435,6 +440,11 @@ static enum assay_err bring_page(struct backing *backing, const char *path,
 
     if (err == ASSAY_OK) {
         err = link_page(backing, path, sha256);
+    } else if (err == ASSAY_E_NOT_FOUND && backing->backup->fetches) {
+        uint64_t size = 0;
+
+        err = store_captures_open(backing->ledger, sha256, &copy.from, &size);
+        err = err == ASSAY_OK ? ASSAY_E_EXISTS : err;
     }
     if (err == ASSAY_E_EXISTS) {
         memcpy(copy.sha256, sha256, sizeof(copy.sha256));
@@ -467,6 +477,9 @@ static enum assay_err add_pages(struct backing *backing)
             len += ASSAY_HASH_SIZE;
         } else if (err == ASSAY_E_CORRUPT || err == ASSAY_E_UNSAFE) {
             backing->report->damaged_pages++;
+            err = ASSAY_OK;
+        } else if (err == ASSAY_E_REMOTE) {
+            backing->report->unfetched_pages++;
             err = ASSAY_OK;
         }
         err = err == ASSAY_E_NOT_FOUND ? ASSAY_OK : blame(backing, path, err);

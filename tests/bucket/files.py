@@ -5,14 +5,16 @@ import hashlib
 import itertools
 import json
 import os
+import pathlib
 import shutil
 import signal
 import subprocess
 
 from backup.ledgers import (check_whole, pages_of, quoted_claim, save_page,
                             with_team)
+from bucket.object_format import CHUNK, NAME_LEN, SEALED_CHUNK, Key
 from bucket.object_store import KEYS, Store
-from driver import TIMEOUT_S, Clock, Ledger, check, files_with, main, new_ledger, until
+from driver import TIMEOUT_S, Clock, Ledger, check, files_with, main, new_ledger, same, until
 
 PIER = "The pier was rebuilt."
 KEYED = {**os.environ, **KEYS}
@@ -43,7 +45,12 @@ class BucketFiles(Ledger):
         return self.run("files", "move", STORE.url(self.prefix), *words, env=KEYED, **more)
 
     def objects(self):
-        return {name for name in STORE.names(self.prefix) if len(name) == 64}
+        """The hashes of their files."""
+        return {Key.of(self).hash_in(name).hex() for name in STORE.names(self.prefix)
+                if len(name) == NAME_LEN}
+
+    def object_of(self, text):
+        return f"{self.prefix}/{Key.of(self).name(page_of(text))}"
 
     def forget_copies(self):
         for folder in ("bucket/cache", "cache"):
@@ -80,6 +87,44 @@ def files_move_there_and_back(folder, _start):
     check(not (desk.path / "bucket").exists(), "the key is kept")
 
 
+def the_fixed_vector_holds(folder, _start):
+    vector = json.loads((pathlib.Path(__file__).parents[1] / "vectors/bucket.json").read_text())
+    desk = BucketFiles(folder)
+    desk.move()
+    path = desk.path / "bucket/settings"
+    settings = json.loads(path.read_text())
+    settings["encryption"]["key"] = vector["key"]
+    path.write_text(json.dumps(settings))
+    for words in (), ("disk",):
+        desk.refuses("a key that this ledger lacks", "files", "move", *words)
+    STORE.delete(f"{desk.prefix}/assay-ledger")
+    desk.move()
+    same(STORE.get(f"{desk.prefix}/{vector['name']}").hex(), vector["object"])
+    same(STORE.get(f"{desk.prefix}/assay-ledger").decode().split()[1], vector["key_id"])
+
+
+def objects_are_encrypted_in_chunks(folder, _start):
+    desk = BucketFiles(folder)
+    texts = [os.urandom(size).hex()[:size - len(page_of(""))]
+             for size in (CHUNK - 1, CHUNK, CHUNK + 1, 3 * CHUNK)]
+    for text in texts:
+        save_page(desk, text)
+    desk.move()
+    key = Key.of(desk)
+    for text in texts:
+        check(STORE.get(desk.object_of(text)) == key.encrypt(page_of(text)), len(text))
+        check(name_of(text) not in "".join(STORE.heads), "a request has the file's hash")
+    desk.run("check")
+    page, path = page_of(texts[-1]), desk.object_of(texts[-1])
+    second = STORE.get(path, {"Range": f"bytes={SEALED_CHUNK}-{2 * SEALED_CHUNK - 1}"})
+    check(key.decrypt_chunk(key.name(page), 1, second) == page[CHUNK:2 * CHUNK], "a range")
+    good = STORE.get(path)
+    for bad in (b"", good[:-16], good + b"x", STORE.get(desk.object_of(PIER)),
+                second + good[:SEALED_CHUNK] + good[2 * SEALED_CHUNK:]):
+        STORE.put(path, bad)
+        check(key.name(page) in desk.run("check", "--download", code=1), len(bad))
+
+
 def unfit_buckets_are_refused(folder, _start):
     desk = BucketFiles(folder)
     STORE.keep_versions()
@@ -93,16 +138,17 @@ def unfit_buckets_are_refused(folder, _start):
                  env={**KEYED, "AWS_SECRET_ACCESS_KEY": "wrong"})
     desk.refuses("AWS_ACCESS_KEY_ID", "files", "move", url, code=2,
                  env={**KEYED, "AWS_ACCESS_KEY_ID": ""})
+    desk.refuses("AWS_SESSION_TOKEN", "files", "move", url,
+                 env={**KEYED, "AWS_ACCESS_KEY_ID": "temporary", "AWS_SESSION_TOKEN": "a"})
     desk.refuses("has the form", "files", "move", "s3://files", code=2)
     check(pages_of(desk) and not (desk.path / "bucket").exists(), "it has moved")
     desk.move()
     new_ledger(folder, "other").refuses("another ledger", "files", "move", url, env=KEYED)
     desk.refuses("must stay private", "site", STORE.url("files/site"), code=3, env=KEYED)
     desk.refuses("in another bucket", "files", "move", url + "2", env=KEYED)
-    owner = json.loads((desk.path / "bucket/settings").read_text())["owner"]
-    STORE.put(f"{desk.prefix}2/assay-ledger", owner.encode())
+    STORE.put(f"{desk.prefix}2/assay-ledger", STORE.get(f"{desk.prefix}/assay-ledger"))
     desk.refuses("not copied", "files", "move", url + "2", env=KEYED)
-    STORE.put(f"{desk.prefix}2/{name_of(PIER)}", page_of(PIER))
+    STORE.put(f"{desk.prefix}2/{Key.of(desk).name(page_of(PIER))}", STORE.get(desk.object_of(PIER)))
     desk.run("files", "move", url + "2", env=KEYED)
 
 
@@ -122,13 +168,13 @@ def no_file_is_lost_to_a_bad_store(folder, _start):
           "a deletion may come after the next upload")
     STORE.mend()
     desk.run("files", "move")
-    STORE.delete(f"{desk.prefix}/{name_of(PIER)}")
+    STORE.delete(desk.object_of(PIER))
     check(name_of(PIER) in desk.run("check", code=1), "the loss is not noticed")
     desk.run("files", "move")
     check(desk.objects() == {name_of(PIER)}, "the cache has not mended it")
 
     desk.forget_copies()
-    STORE.put(f"{desk.prefix}/{name_of(PIER)}", page_of(PIER.upper()))
+    STORE.put(desk.object_of(PIER), page_of(PIER.upper()))
     check(name_of(PIER) in desk.run("check", "--download", code=1), "not noticed")
     desk.refuses("does not match", "export", "--all", "--captures", "-o", desk.folder / "all")
     desk.run("files", "move", "disk", code=1)
@@ -136,7 +182,7 @@ def no_file_is_lost_to_a_bad_store(folder, _start):
     desk.move()
     desk.run("check", "--download")
     desk.forget_copies()
-    STORE.delete(f"{desk.prefix}/{name_of(PIER)}")
+    STORE.delete(desk.object_of(PIER))
     desk.refuses("is missing", "site", desk.folder / "site")
     desk.refuses("has lost: 1", "files", "move", code=1)
 
@@ -235,7 +281,7 @@ def a_restore_finds_the_files_in_a_long_list(folder, _start):
     desk.run("backup", "--all", desk.folder / "backup")
     check(not files_with(desk.folder / "backup/captures", PIER), "it was copied")
     desk.run("erase", secret, "--reason", "Order")
-    STORE.put(f"{desk.prefix}/{name_of('A secret.')}", page_of("A secret."))
+    STORE.put(desk.object_of("A secret."), Key.of(desk).encrypt(page_of("A secret.")))
     new = Ledger(folder, "new")
     new.run("restore", desk.folder / "backup", "--erasures", desk.path)
     check("quote found" in new.run("chain", desk.pier), new.said)
@@ -247,6 +293,66 @@ def a_restore_finds_the_files_in_a_long_list(folder, _start):
     new.run("files", "move", "--take-over")
     check(desk.objects() == {name_of(PIER)}, "an erased file came back")
     check(len(STORE.names(desk.prefix)) == 1003, "others' objects are gone")
+    check_whole(new)
+
+
+def a_backup_from_before_the_move_opens_the_bucket(folder, start):
+    desk = BucketFiles(folder)
+    desk.serve(start)
+    desk.node.end()
+    desk.run("backup", "--all", desk.folder / "backup")
+    save_page(desk, "A later page.")
+    desk.move()
+    seed = b"assay bucket key" + (desk.path / "node.key").read_bytes()
+    same(Key.of(desk).key, hashlib.blake2b(seed, digest_size=32).digest())
+    new = Ledger(folder, "new")
+    new.run("restore", desk.folder / "backup")
+    new.refuses("--take-over", "files", "move", STORE.url(desk.prefix), env=KEYED)
+    check("only reads" in new.run("files", "status"), "not shown")
+    start(new).wait_for_condition("bucket-read-only")
+    new.run("files", "move", "--take-over")
+    new.node.wait_for_condition("bucket-read-only", False)
+    new.node.end()
+    (new.path / "node.key").unlink()
+    same(new.json("check", "--download")["bucket_files"], 2)
+
+
+def a_backup_outlasts_the_bucket(folder, start):
+    desk = BucketFiles(folder)
+    backup = desk.folder / "backup"
+    secret = save_page(desk, "A secret.")
+    desk.move()
+    desk.refuses("yes or no", "files", "move", "--backup", "daily", code=2)
+    desk.refuses("still works", "files", "move", "disk", "--abandon", code=3)
+    desk.run("backup", "--all", backup)
+    check("--backup yes" in desk.said, desk.said)
+    desk.run("files", "move", "--backup", "yes")
+    desk.forget_copies()
+    STORE.fault = "down"
+    desk.run("backup", "--all", backup)
+    check("lacks files" in desk.said, desk.said)
+    STORE.mend()
+    start(desk).wait_for_condition("bucket-no-backup")
+    desk.forget_copies()
+    desk.run("backup", "--all", backup)
+    desk.node.wait_for_condition("bucket-no-backup", False)
+    desk.node.end()
+    check(files_with(backup / "captures", "A secret."), "not fetched")
+
+    desk.run("erase", secret, "--reason", "Order")
+    desk.forget_copies()
+    STORE.methods.clear()
+    desk.run("backup", "--all", backup)
+    check(not STORE.methods and not files_with(backup, "A secret."), STORE.methods)
+    for name in STORE.names(desk.prefix):
+        STORE.delete(f"{desk.prefix}/{name}")
+    desk.refuses("has lost: 1", "files", "move", "disk", "--abandon", code=1)
+    new = Ledger(folder, "new")
+    new.run("restore", backup)
+    check("--abandon" in new.said, new.said)
+    check("quote found" in new.run("chain", desk.pier), "the page is lost")
+    new.run("files", "move", "disk", "--abandon")
+    new.run("files", "move", STORE.url(desk.prefix + "2"), env=KEYED)
     check_whole(new)
 
 
@@ -275,12 +381,16 @@ def each_team_has_its_quota(folder, start):
 with Store() as STORE:
     main([
         files_move_there_and_back,
+        the_fixed_vector_holds,
+        objects_are_encrypted_in_chunks,
         unfit_buckets_are_refused,
         no_file_is_lost_to_a_bad_store,
         text_pages_outlast_the_store,
-                   an_idle_node_notices_that_the_store_has_gone,
+        an_idle_node_notices_that_the_store_has_gone,
         erasing_deletes_there_too,
         what_a_thief_erases_comes_back,
         a_restore_finds_the_files_in_a_long_list,
+        a_backup_from_before_the_move_opens_the_bucket,
+        a_backup_outlasts_the_bucket,
         each_team_has_its_quota,
     ])

@@ -14,6 +14,7 @@ import threading
 import time
 import xml.etree.ElementTree as tree
 
+from bucket.object_format import NAME_LEN
 from driver import check, request, until
 
 KEYS = {"AWS_ACCESS_KEY_ID": "desk", "AWS_SECRET_ACCESS_KEY": "se/cr+et"}
@@ -54,7 +55,7 @@ def ask(port, method, path, body=None, headers=()):
 
 
 def is_file(request):
-    return len(request.path.rsplit("/", 1)[-1]) == 64
+    return len(request.path.rsplit("/", 1)[-1]) in (64, NAME_LEN)
 
 
 class Proxy(http.server.BaseHTTPRequestHandler):
@@ -79,6 +80,7 @@ class Proxy(http.server.BaseHTTPRequestHandler):
         store = self.server.store
         body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
         store.methods.append(self.command)
+        store.heads.append(f"{self.path}\n{self.headers}")
         if not store.is_quick.is_set() and store.is_slow(self):
             store.held.add(self)
             store.is_quick.wait()
@@ -92,14 +94,14 @@ class Proxy(http.server.BaseHTTPRequestHandler):
             self.close_connection = True
         elif store.fault == "busy" or store.busy_count > 0:
             store.busy_count -= 1
-            self.refuse(503, "SlowDown")
+            self.refuse(*((400, "RequestTimeout") if store.busy_count == 0 else (503, "SlowDown")))
         elif store.fault == "full" and self.command == "PUT":
             self.refuse(507, "StorageFull")
         else:
             status, headers, answer = ask(store.port, self.command, self.path,
                                           body, self.headers)
             if store.fault == "lying" and is_file(self) and status == 200:
-                answer = answer.swapcase()
+                answer = answer[::-1]
             self.send(status, headers, answer)
 
     do_GET = do_PUT = do_HEAD = do_DELETE = pass_on
@@ -111,7 +113,7 @@ class Store:
     def __init__(self):
         self.folder = tempfile.mkdtemp(prefix="assay-store.")
         self.fault, self.busy_count, self.held = None, 0, set()
-        self.methods, self.is_slow = [], is_file
+        self.methods, self.heads, self.is_slow = [], [], is_file
         self.is_quick = threading.Event()
         self.is_quick.set()
         names = [part + ending for part in ("s3", "filer", "master", "volume")
@@ -170,6 +172,9 @@ class Store:
 
     def put(self, path, content):
         return ask(self.filer, "PUT", f"/buckets/{path}", content)[0] < 300
+
+    def get(self, path, headers=()):
+        return ask(self.filer, "GET", f"/buckets/{path}", headers=headers)[2]
 
     def delete(self, path):
         ask(self.filer, "DELETE", f"/buckets/{path}")

@@ -4,16 +4,23 @@
 import hashlib
 import os
 import shutil
+import subprocess
 
-from backup.ledgers import check_whole, pages_of, quoted_claim, with_team
+from backup.ledgers import check_whole, pages_of, quoted_claim, save_page, with_team
+from bucket.object_format import Key
 from bucket.object_store import KEYS, Store
-from driver import RELEASED, TODAY, Ledger, check, main, same, until
+from driver import RELEASED, TIMEOUT_S, TODAY, Ledger, check, main, same, until
 
 PIER, BELL, FERRY = "The pier was rebuilt.", "Tim rang the bell.", "It is free."
 
 
 def bucket_holds(desk, *texts):
     names = {hashlib.sha256(f"<p>{text}</p>".encode()).hexdigest() for text in texts}
+    return STORE.names(f"files/{desk.folder.name}") == {"assay-ledger", *names}
+
+
+def holds_encrypted(desk, *texts):
+    names = {Key.of(desk).name(f"<p>{text}</p>".encode()) for text in texts}
     return STORE.names(f"files/{desk.folder.name}") == {"assay-ledger", *names}
 
 
@@ -61,5 +68,84 @@ def its_backup_finds_the_bucket(folder, _start):
     check_whole(restored)
 
 
+def kill_conversion(desk, method, name_len):
+    """At such a request, which the store then carries out."""
+    STORE.hold(lambda request: request.command == method and
+               len(request.path.rsplit("/", 1)[1]) == name_len)
+    with subprocess.Popen(desk.command("files", "move", "--encrypt")) as command:
+        try:
+            STORE.wait_for_request(1)
+        finally:
+            command.kill()
+    STORE.mend()
+
+
+def a_conversion_is_killed_at_each_step(folder, start):
+    desk, pier, bell = moved_by_release(folder)
+    start(desk).ready()
+    desk.node.end()
+    desk.run("backup", "--all", desk.folder / "backup")
+    desk.programs = TODAY
+    check("not encrypted" in desk.run("files", "status"), "no warning")
+    for step in ("PUT", len("assay-ledger")), ("GET", 64), ("PUT", 144), ("GET", 144):
+        kill_conversion(desk, *step)
+        same(desk.json("check", "--download")["bucket_files"], 2)
+        check(not desk.json("files", "status")["bucket"]["is_encrypted"], step)
+    desk.run("erase", bell, "--all", "--reason", "Order")
+    kill_conversion(desk, "DELETE", 64)
+    check(holds_encrypted(desk, PIER), "a form of the erased page is left")
+    desk.run("files", "move")
+    check(desk.json("files", "status")["bucket"]["is_encrypted"], "not finished")
+
+    desk.programs = RELEASED
+    for words in (), ("disk",), (STORE.url(f"files/{desk.folder.name}"),):
+        desk.refuses("bucket/settings", "files", "move", *words, env={**os.environ, **KEYS})
+    older = Ledger(folder, "older", RELEASED)
+    older.run("restore", desk.folder / "backup")
+    older.refuses("another ledger", "files", "move", "--take-over")
+    desk.programs = TODAY
+    check_fetches(desk, pier)
+    restored = Ledger(folder, "restored")
+    restored.run("restore", desk.folder / "backup")
+    check_fetches(restored, pier)
+
+
+def a_conversion_runs_beside_a_node_and_erasures(folder, start):
+    desk, pier, bell = moved_by_release(folder)
+    desk.programs = TODAY
+    aside = save_page(desk, "Kept aside.")
+    desk.run("files", "move")
+    desk.run("retract", aside, "--erase", "--reason", "Private")
+    start(desk).ready()
+    STORE.hold(lambda request: request.command == "PUT" and "assay-ledger" not in request.path)
+    command = subprocess.Popen(desk.command("files", "move", "--encrypt"))
+    STORE.wait_for_request(3)
+    desk.run("erase", bell, "--all", "--reason", "Order")
+    quoted_claim(desk, FERRY)
+    check_fetches(desk, pier)
+    STORE.mend()
+    same(command.wait(TIMEOUT_S), 0)
+    check(holds_encrypted(desk, PIER, FERRY, "Kept aside."), "not converted")
+    desk.run("erase", aside, "--reason", "Order")
+    until(lambda: holds_encrypted(desk, PIER, FERRY), "the page that was aside goes")
+    desk.node.end()
+    check_whole(desk)
+
+
+def another_ledger_takes_over_its_folder(folder, _start):
+    desk, _, _ = moved_by_release(folder)
+    prefix = f"files/{desk.folder.name}"
+    STORE.delete(f"{prefix}/assay-ledger")
+    heir = with_team(Ledger(folder, "heir"))
+    STORE.fault = "lying"
+    heir.refuses("don't match", "files", "move", STORE.url(prefix), code=1,
+                 env={**os.environ, **KEYS})
+    STORE.mend()
+    check("2 files encrypted" in heir.run("files", "move"), heir.said)
+    check(holds_encrypted(heir, PIER, BELL), "not converted")
+
+
 with Store() as STORE:
-    main([its_files_are_read_added_to_and_erased, its_backup_finds_the_bucket])
+    main([its_files_are_read_added_to_and_erased, its_backup_finds_the_bucket,
+          a_conversion_is_killed_at_each_step, a_conversion_runs_beside_a_node_and_erasures,
+          another_ledger_takes_over_its_folder])

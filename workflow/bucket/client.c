@@ -66,6 +66,29 @@ static bool is_stopped(const struct bucket_client *client, int wait_ms)
 
 /* --- What the HTTP client calls */
 
+static enum assay_err read_content(const void *source, uint64_t offset,
+                                   uint8_t *out, size_t cap, size_t *len_out)
+{
+    const struct bucket_content *content = source;
+    struct assay_bytes piece = ASSAY_BYTES_NONE;
+    enum assay_err err = ASSAY_OK;
+
+    if (content->chunks != NULL) {
+        err =
+            bucket_chunks_encrypt(content->chunks, content->fd, offset, &piece);
+    } else if (content->fd >= 0) {
+        return system_files_read_at(content->fd, offset, out, cap, len_out);
+    } else if (offset < content->bytes.len) {
+        piece = (struct assay_bytes){content->bytes.data + offset,
+                                     content->bytes.len - (size_t)offset};
+    }
+    *len_out = piece.len < cap ? piece.len : cap;
+    if (*len_out > 0) {
+        memcpy(out, piece.data, *len_out);
+    }
+    return err;
+}
+
 static enum assay_err on_body(void *context, struct assay_bytes piece)
 {
     struct attempt *attempt = context;
@@ -184,8 +207,8 @@ static void perform(struct attempt *attempt, const char *url)
 
     if (content != NULL) {
         describe_content(attempt, content);
-        upload = (struct system_http_upload){content->fd, content->bytes.data,
-                                             content->size};
+        upload =
+            (struct system_http_upload){read_content, content, content->size};
         request.upload = &upload;
     }
     if (!attempt->request->is_unsigned) {
@@ -248,7 +271,8 @@ static bool may_pass(const struct attempt *attempt)
 
     if (status >= 300) {
         return status == 429 || status == 500 ||
-               (status >= 502 && status <= 504);
+               (status >= 502 && status <= 504) ||
+               strcmp(attempt->code, " RequestTimeout") == 0;
     }
     return !attempt->has_taken &&
            attempt->response.result == SYSTEM_HTTP_BROKEN;
@@ -296,35 +320,34 @@ enum assay_err bucket_request(struct bucket_client *client,
 
 /* --- Common requests */
 
-struct hashing {
-    struct assay_hasher sha256;
-    uint64_t size;
-};
-
-static enum assay_err hash_piece(void *context, struct assay_bytes piece)
+/* Finds the size and the SHA-256 on the way. */
+static enum assay_err pour_content(void *source, system_piece_fn take,
+                                   void *context)
 {
-    struct hashing *hashing = context;
+    struct bucket_content *content = source;
+    uint8_t bytes[BUCKET_SEALED_CHUNK_SIZE];
+    struct assay_bytes piece = {bytes, 0};
+    struct assay_hasher hasher;
+    enum assay_err err;
 
-    assay_hasher_add(&hashing->sha256, piece);
-    hashing->size += piece.len;
-    return ASSAY_OK;
+    assay_hasher_init(&hasher);
+    content->size = 0;
+    do {
+        err = read_content(content, content->size, bytes, sizeof(bytes),
+                           &piece.len);
+        if (err == ASSAY_OK) {
+            assay_hasher_add(&hasher, piece);
+            content->size += piece.len;
+            err = take(context, piece);
+        }
+    } while (err == ASSAY_OK && piece.len > 0);
+    assay_hasher_end(&hasher, content->sha256);
+    return err;
 }
 
 enum assay_err bucket_content_hash(struct bucket_content *content)
 {
-    struct hashing hashing = {.size = 0};
-
-    assay_hasher_init(&hashing.sha256);
-    const enum assay_err err =
-        content->fd >= 0
-            ? system_files_stream(content->fd, hash_piece, &hashing)
-            : hash_piece(&hashing, content->bytes);
-
-    assay_hasher_end(&hashing.sha256, content->sha256);
-    content->size = hashing.size;
-    return err == ASSAY_OK
-               ? fmt_digest_md5(content->fd, content->bytes, content->md5)
-               : err;
+    return fmt_digest_md5(pour_content, content, content->md5);
 }
 
 enum assay_err bucket_put(struct bucket_client *client, const char *name,

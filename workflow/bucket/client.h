@@ -11,6 +11,7 @@
 #define ASSAY_WORKFLOW_BUCKET_CLIENT_H
 
 #include "address.h"
+#include "cipher.h"
 #include "formats/warc/digest.h"
 #include "protocol/limits.h"
 #include "system/files.h"
@@ -18,10 +19,11 @@
 
 #define BUCKET_WHY_SIZE 400
 
-/* Set the first two, and leave zeros in the others. */
+/* Set the first three, and leave zeros in the others. */
 struct bucket_client {
     const struct bucket_address *address;
-    int stop_fd; /* As in store/watch.h. */
+    int stop_fd;                        /* As in store/watch.h. */
+    const struct bucket_cipher *cipher; /* Only for saved_file.h. */
 
     long status; /* Of the last answer; 0 if there was none. */
     char why[BUCKET_WHY_SIZE];
@@ -32,8 +34,9 @@ struct bucket_client {
 struct bucket_content {
     int fd;
     struct assay_bytes bytes;
-    const char *media_type; /* May be NULL. */
-    const char *caching;    /* Cache-Control, or NULL. */
+    struct bucket_chunks *chunks; /* Encrypts the file; may be NULL. */
+    const char *media_type;       /* May be NULL. */
+    const char *caching;          /* Cache-Control, or NULL. */
     bool is_marked; /* Its metadata get the name under which it is put. */
     /* By bucket_content_hash: */
     uint64_t size;

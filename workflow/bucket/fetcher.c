@@ -95,9 +95,11 @@ static enum assay_err download(struct fetcher *fetcher,
     client->why[0] = '\0';
     if (err == ASSAY_OK) {
         client->address = &settings.address;
+        client->cipher = &settings.cipher;
         make_room(fetcher, settings.cache_size, sha256);
         err = bucket_file_download(client, fetcher->ledger, sha256, true);
         client->address = NULL;
+        client->cipher = NULL;
     }
     if (err != ASSAY_OK && client->why[0] == '\0') {
         (void)bucket_fail(client, "the ledger's folder \"bucket\": %s",

@@ -2,6 +2,7 @@
 #include "move.h"
 
 #include "listing.h"
+#include "owner.h"
 #include "saved_file.h"
 #include "store/captures/remote.h"
 #include "store/captures/remote_marks.h"
@@ -23,22 +24,6 @@ static enum assay_err unlock(struct bucket_session *session, enum assay_err err)
     return err;
 }
 
-/* A restored ledger has the same owner as the one that it is a copy of. */
-static bool is_in_use(const struct bucket_session *session)
-{
-    return bucket_flag_is_set(session->ledger, STORE_PATH_BUCKET_IN_USE);
-}
-
-static enum assay_err check_may_change(struct bucket_session *session)
-{
-    return is_in_use(session)
-               ? bucket_session_check_owner(session)
-               : bucket_fail(session->clients,
-                             "this ledger was restored, and only reads the "
-                             "bucket. If it replaces the old ledger, run: "
-                             "assay files move --take-over");
-}
-
 static void leave_out(struct assay_buffer *hashes, struct assay_buffer *others)
 {
     size_t len = 0;
@@ -57,24 +42,28 @@ static void leave_out(struct assay_buffer *hashes, struct assay_buffer *others)
 /* --- The beginning */
 
 /* *is_new_out: the folder had no owner. */
-static enum assay_err claim(struct bucket_session *session, bool may_be_new,
-                            bool *is_new_out)
+static enum assay_err claim(struct bucket_session *session, bool is_first,
+                            bool is_same, bool *is_new_out)
 {
     struct bucket_client *client = session->clients;
-    struct bucket_content owner = {
-        .fd = -1, .bytes = assay_bytes_of(session->settings.owner)};
+    const bool may_be_new =
+        is_first || (is_same && bucket_owner_may_change(session->ledger));
+    struct bucket_owner owner;
     enum assay_err err = bucket_refuse_versions(client);
 
     if (err == ASSAY_OK) {
-        err = bucket_request(
-            client, &(struct bucket_request){.method = "GET",
-                                             .name = BUCKET_OWNER_NAME});
+        err = bucket_owner_read(session, &owner);
+    }
+    /* The ledger comes from a backup that is older than the move. */
+    if (err == ASSAY_OK && is_first &&
+        bucket_owner_has_key(&owner, &session->settings.cipher)) {
+        memcpy(session->settings.owner, owner.name, BUCKET_OWNER_SIZE);
     }
     if (err != ASSAY_E_NOT_FOUND) {
         return err;
     }
-    if (!may_be_new && !is_in_use(session)) {
-        return check_may_change(session);
+    if (!may_be_new && !bucket_owner_may_change(session->ledger)) {
+        return bucket_owner_prepare_change(session);
     }
     if (!may_be_new) {
         return bucket_fail(
@@ -82,9 +71,7 @@ static enum assay_err claim(struct bucket_session *session, bool may_be_new,
                     "all objects here, or first run: assay files move disk");
     }
     *is_new_out = true;
-    err = bucket_content_hash(&owner);
-    return err == ASSAY_OK ? bucket_put(client, BUCKET_OWNER_NAME, &owner)
-                           : err;
+    return bucket_owner_write(session);
 }
 
 /* Also after Ctrl-C, and without a word of its own failure. */
@@ -116,18 +103,17 @@ static enum assay_err take_folder(struct bucket_session *session, bool is_first,
 {
     struct store_ledger *ledger = session->ledger;
     bool is_new = false;
-    enum assay_err err =
-        claim(session, is_first || (is_same && is_in_use(session)), &is_new);
+    enum assay_err err = claim(session, is_first, is_same, &is_new);
 
     if (err == ASSAY_OK) {
-        err = bucket_session_check_owner(session);
+        err = bucket_owner_check(session);
     }
     if (err == ASSAY_OK) {
         err = bucket_session_check_safety(session);
     }
     if (err == ASSAY_OK && is_first) {
         err = store_marks_begin(ledger);
-        err = err == ASSAY_OK
+        err = err == ASSAY_OK && is_new
                   ? bucket_flag_set(ledger, STORE_PATH_BUCKET_IN_USE)
                   : err;
     } else if (err == ASSAY_OK && !is_same) {
@@ -159,11 +145,15 @@ enum assay_err bucket_move_begin(struct bucket_session *session,
         randombytes_buf(random, sizeof(random));
         (void)sodium_bin2hex(settings->owner, BUCKET_OWNER_SIZE, random,
                              sizeof(random));
+        err = bucket_owner_make_key(session->ledger, &settings->cipher);
     }
     settings->address = wanted->address;
     settings->cache_size = wanted->cache_size;
     settings->is_leaving = false;
-    err = take_folder(session, is_first, is_same);
+    settings->is_in_backups = wanted->is_in_backups;
+    if (err == ASSAY_OK) {
+        err = take_folder(session, is_first, is_same);
+    }
     if (err == ASSAY_OK && is_first) {
         err = bucket_session_lock(session);
     }
@@ -178,7 +168,7 @@ enum assay_err bucket_move_recover(struct bucket_session *session)
         bucket_flag_is_set(session->ledger, BUCKET_SURVEYED)) {
         return unlock(session, err);
     }
-    err = bucket_session_check_owner(session);
+    err = bucket_owner_check(session);
     return unlock(session, err == ASSAY_OK ? bucket_survey_mend(session) : err);
 }
 
@@ -211,8 +201,7 @@ static enum assay_err delete_object(struct bucket_client *client,
     if (!store_marks_is_doomed(ledger, sha256)) {
         return ASSAY_OK;
     }
-    const enum assay_err err =
-        bucket_delete(client, bucket_name_of(sha256).text);
+    const enum assay_err err = bucket_file_delete(client, sha256);
 
     if (err == ASSAY_OK) {
         store_marks_deleted(ledger, sha256);
@@ -226,7 +215,8 @@ static enum assay_err delete_all(struct bucket_session *session,
                                  const struct assay_buffer *hashes)
 {
     const uint64_t done_count = session->done_count;
-    enum assay_err err = hashes->len > 0 ? check_may_change(session) : ASSAY_OK;
+    enum assay_err err =
+        hashes->len > 0 ? bucket_owner_prepare_change(session) : ASSAY_OK;
 
     if (err == ASSAY_OK && hashes->len > 0) {
         err = bucket_session_each(session, assay_buffer_bytes(hashes),
@@ -260,7 +250,8 @@ enum assay_err bucket_move_delete(struct bucket_session *session)
 /* --- Up */
 
 static enum assay_err upload_batch(struct bucket_session *session,
-                                   struct assay_bytes hashes)
+                                   struct assay_bytes hashes,
+                                   bucket_file_fn upload)
 {
     enum assay_err err = bucket_session_lock(session);
 
@@ -269,15 +260,38 @@ static enum assay_err upload_batch(struct bucket_session *session,
     }
     err = delete_doomed(session);
     if (err == ASSAY_OK) {
-        err = check_may_change(session);
+        err = bucket_owner_prepare_change(session);
     }
     if (err == ASSAY_OK) {
         err = bucket_session_check_safety(session);
     }
     if (err == ASSAY_OK) {
-        err = bucket_session_each(session, hashes, bucket_file_upload);
+        err = bucket_session_each(session, hashes, upload);
     }
     return unlock(session, err);
+}
+
+/* One file that the store refuses must not hold up the others. */
+static enum assay_err upload_all(struct bucket_session *session,
+                                 struct assay_bytes all, bucket_file_fn upload)
+{
+    enum assay_err err = ASSAY_OK;
+    enum assay_err last = ASSAY_OK;
+
+    for (size_t at = 0; err == ASSAY_OK && at < all.len; at += BATCH_LEN) {
+        const size_t len = all.len - at < BATCH_LEN ? all.len - at : BATCH_LEN;
+        const uint64_t done_count = session->done_count;
+
+        err = upload_batch(session, (struct assay_bytes){all.data + at, len},
+                           upload);
+        last = err == ASSAY_OK ? last : err;
+        if (session->done_count > done_count) {
+            (void)store_remote_trim(session->ledger,
+                                    session->settings.cache_size);
+            err = err == ASSAY_E_REMOTE ? ASSAY_OK : err;
+        }
+    }
+    return last;
 }
 
 enum assay_err bucket_move_up(struct bucket_session *session)
@@ -292,23 +306,65 @@ enum assay_err bucket_move_up(struct bucket_session *session)
         err = store_marks_list(session->ledger, STORE_PATH_CAPTURES, &all);
         leave_out(&all, &session->damaged);
     }
-    enum assay_err last = err;
-
-    /* One file that the store refuses must not hold up the others. */
-    for (size_t at = 0; err == ASSAY_OK && at < all.len; at += BATCH_LEN) {
-        const size_t len = all.len - at < BATCH_LEN ? all.len - at : BATCH_LEN;
-        const uint64_t done_count = session->done_count;
-
-        err = upload_batch(session, (struct assay_bytes){all.data + at, len});
-        last = err == ASSAY_OK ? last : err;
-        if (session->done_count > done_count) {
-            (void)store_remote_trim(session->ledger,
-                                    session->settings.cache_size);
-            err = err == ASSAY_E_REMOTE ? ASSAY_OK : err;
-        }
+    if (err == ASSAY_OK) {
+        err = upload_all(session, assay_buffer_bytes(&all), bucket_file_upload);
     }
     assay_buffer_clear(&all);
-    return last;
+    return err;
+}
+
+/* --- Encrypting */
+
+/* The key is on the disk before anything in the bucket depends on it. */
+static enum assay_err begin_encrypting(struct bucket_session *session)
+{
+    struct bucket_cipher *cipher = &session->settings.cipher;
+    enum assay_err err = bucket_session_lock(session);
+
+    if (err == ASSAY_OK) {
+        err = bucket_owner_prepare_change(session);
+    }
+    if (err != ASSAY_OK || cipher->is_on) {
+        return unlock(session, err);
+    }
+    cipher->has_plain = true;
+    err = bucket_owner_make_key(session->ledger, cipher);
+    if (err == ASSAY_OK) {
+        err = bucket_session_save_cipher(session);
+    }
+    return unlock(session, err == ASSAY_OK ? bucket_owner_write(session) : err);
+}
+
+/* Deletes what was erased during the last batch, and sees what is left. */
+static enum assay_err end_encrypting(struct bucket_session *session)
+{
+    enum assay_err err = bucket_session_lock(session);
+
+    if (err == ASSAY_OK) {
+        err = session->settings.is_leaving ? ASSAY_E_BUSY
+                                           : delete_doomed(session);
+    }
+    return unlock(session, err == ASSAY_OK ? bucket_survey_mend(session) : err);
+}
+
+/* It goes by the listing, which also has what a retraction keeps aside. */
+enum assay_err bucket_move_encrypt(struct bucket_session *session)
+{
+    const uint64_t done_count = session->done_count;
+    struct assay_buffer plain = {0};
+    enum assay_err err = begin_encrypting(session);
+
+    if (err == ASSAY_OK) {
+        err = bucket_survey_list_plain(session, &plain);
+    }
+    if (err == ASSAY_OK) {
+        err = upload_all(session, assay_buffer_bytes(&plain),
+                         bucket_file_encrypt);
+    }
+    session->encrypted_count = session->done_count - done_count;
+    session->done_count = done_count;
+    assay_buffer_clear(&plain);
+    return err == ASSAY_OK ? end_encrypting(session) : err;
 }
 
 /* --- Back */
@@ -376,20 +432,23 @@ static enum assay_err empty_bucket(struct bucket_session *session,
                            : err;
 }
 
+static enum assay_err forget_bucket(struct store_ledger *ledger)
+{
+    const int top = store_ledger_dir_fd(ledger);
+    const enum assay_err err =
+        system_tree_remove(top, STORE_PATH_BUCKET_SETTINGS);
+
+    return err == ASSAY_OK ? system_tree_remove(top, STORE_PATH_BUCKET) : err;
+}
+
 static enum assay_err leave(struct bucket_session *session,
                             struct assay_buffer *hashes)
 {
-    struct store_ledger *ledger = session->ledger;
-    enum assay_err err =
-        is_in_use(session) ? empty_bucket(session, hashes) : ASSAY_OK;
+    const enum assay_err err = bucket_owner_may_change(session->ledger)
+                                   ? empty_bucket(session, hashes)
+                                   : ASSAY_OK;
 
-    if (err == ASSAY_OK) {
-        err = system_tree_remove(store_ledger_dir_fd(ledger),
-                                 STORE_PATH_BUCKET_SETTINGS);
-    }
-    return err == ASSAY_OK ? system_tree_remove(store_ledger_dir_fd(ledger),
-                                                STORE_PATH_BUCKET)
-                           : err;
+    return err == ASSAY_OK ? forget_bucket(session->ledger) : err;
 }
 
 enum assay_err bucket_move_back(struct bucket_session *session)
@@ -398,8 +457,10 @@ enum assay_err bucket_move_back(struct bucket_session *session)
     enum assay_err err = bucket_session_lock(session);
 
     if (err == ASSAY_OK && !session->settings.is_leaving &&
-        is_in_use(session)) {
-        err = bucket_session_check_owner(session);
+        bucket_owner_may_change(session->ledger)) {
+        err = bucket_owner_check(session);
+    } else if (err == ASSAY_OK) {
+        err = bucket_owner_check_key(session);
     }
     if (err == ASSAY_OK) {
         session->settings.is_leaving = true;
@@ -427,4 +488,30 @@ enum assay_err bucket_move_back(struct bucket_session *session)
     }
     assay_buffer_clear(&hashes);
     return unlock(session, err);
+}
+
+enum assay_err bucket_move_abandon(struct bucket_session *session)
+{
+    struct store_ledger *ledger = session->ledger;
+    struct assay_buffer hashes = {0};
+    enum assay_err err = bucket_session_lock(session);
+
+    if (err == ASSAY_OK) {
+        err = bucket_owner_check(session);
+    }
+    if (err != ASSAY_E_REMOTE) {
+        return unlock(session, err == ASSAY_OK ? ASSAY_E_EXISTS : err);
+    }
+    err = store_marks_list(ledger, STORE_PATH_BUCKET_STORED, &hashes);
+    for (size_t at = 0; err == ASSAY_OK && at < hashes.len;
+         at += ASSAY_HASH_SIZE) {
+        err = store_marks_lost(ledger, hashes.data + at);
+        if (store_captures_has(ledger, hashes.data + at)) {
+            session->done_count++;
+        } else {
+            session->lost_count++;
+        }
+    }
+    assay_buffer_clear(&hashes);
+    return unlock(session, err == ASSAY_OK ? forget_bucket(ledger) : err);
 }

@@ -33,6 +33,7 @@ void bucket_session_init(struct bucket_session *session,
         .ledger = ledger, .watch = watch, .lock = -1, .wait_ms = UINT64_MAX};
     for (size_t i = 0; i < BUCKET_THREAD_COUNT; i++) {
         session->clients[i].address = &session->settings.address;
+        session->clients[i].cipher = &session->settings.cipher;
         session->clients[i].stop_fd = store_watch_stop_fd(watch);
     }
 }
@@ -81,28 +82,14 @@ void bucket_session_unlock(struct bucket_session *session)
     session->lock = -1;
 }
 
-enum assay_err bucket_session_check_owner(struct bucket_session *session)
+enum assay_err bucket_session_save_cipher(struct bucket_session *session)
 {
-    struct assay_buffer owner = {0};
-    enum assay_err err =
-        bucket_load(session->clients,
-                    (struct bucket_request){.name = BUCKET_OWNER_NAME}, &owner);
+    struct bucket_settings stored;
+    const enum assay_err err = bucket_settings_load(session->ledger, &stored);
 
-    if (err == ASSAY_E_NOT_FOUND) {
-        err =
-            bucket_fail(session->clients,
-                        "the object " BUCKET_OWNER_NAME " is gone. If the "
-                        "folder is still this ledger's, run: assay files move");
-    } else if (err == ASSAY_OK &&
-               !assay_bytes_equal(assay_buffer_bytes(&owner),
-                                  assay_bytes_of(session->settings.owner))) {
-        err = bucket_fail(session->clients,
-                          "this folder has the files of another ledger. Name "
-                          "another folder. If that ledger is gone for good, "
-                          "delete the object " BUCKET_OWNER_NAME " there");
-    }
-    assay_buffer_clear(&owner);
-    return err;
+    stored.cipher = session->settings.cipher;
+    return err == ASSAY_OK ? bucket_settings_save(session->ledger, &stored)
+                           : err;
 }
 
 /* Stores describe their rules in different ways, so it tries to read. */

@@ -26,7 +26,8 @@ struct bucket_session {
     struct bucket_client clients[BUCKET_THREAD_COUNT];
     int lock;
     uint64_t wait_ms; /* For the lock; then ASSAY_E_BUSY. Endless at first. */
-    uint64_t done_count; /* Files that were moved or read. */
+    uint64_t done_count;      /* Files that were moved or read. */
+    uint64_t encrypted_count; /* Plain objects that were converted. */
     uint64_t lost_count; /* Files that neither the bucket nor the cache had. */
     struct assay_buffer damaged; /* Hashes of files that can't be moved. */
 };
@@ -41,9 +42,10 @@ ASSAY_MUST_CHECK
 enum assay_err bucket_session_lock(struct bucket_session *session);
 void bucket_session_unlock(struct bucket_session *session);
 
-/* Fails unless the folder is this ledger's. */
+/* With the lock: stores the session's cipher, and none of its other settings.
+ */
 ASSAY_MUST_CHECK
-enum assay_err bucket_session_check_owner(struct bucket_session *session);
+enum assay_err bucket_session_save_cipher(struct bucket_session *session);
 
 /* Fails if anybody can read the folder, or the bucket keeps versions. */
 ASSAY_MUST_CHECK

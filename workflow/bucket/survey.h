@@ -12,10 +12,16 @@
 /* A flag: the marks are whole. They are not after a restore. */
 #define BUCKET_SURVEYED STORE_PATH_BUCKET_STORED "/listed"
 
-/* With the lock: marks what the bucket has, and unmarks what it has lost. Then
- * obeys the list of erasures again, if the ledger is open for writing. */
+/* With the lock: marks what the bucket has, and unmarks what it has lost. Notes
+ * whether plain objects are left. Then obeys the list of erasures again, if the
+ * ledger is open for writing. */
 ASSAY_MUST_CHECK
 enum assay_err bucket_survey_mend(struct bucket_session *session);
+
+/* Adds the hashes of the plain objects. */
+ASSAY_MUST_CHECK
+enum assay_err bucket_survey_list_plain(struct bucket_session *session,
+                                        struct assay_buffer *hashes);
 
 /* Changes nothing. Adds the files that are missing or have another size to the
  * session's damaged; with reads_all also those with other bytes. */
