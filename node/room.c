@@ -2,6 +2,7 @@
 #include "room.h"
 
 #include "formats/url/split.h"
+#include "http/hosts.h"
 #include "node.h"
 #include "overview.h"
 #include "process/clock.h"
@@ -14,6 +15,7 @@
 #include "web/html/preview.h"
 #include "web/problem.h"
 #include "web/site/answer.h"
+#include "web/site/moved.h"
 
 #include <stdlib.h>
 
@@ -96,7 +98,10 @@ static void answer(void *context, const struct web_room *room,
         web_problem(response, 503, "This mirror is still copying the room.");
     } else {
         *response = (struct web_response){0};
-        web_answer(room, request, response);
+        if (!node_hosts_is_former(&node->room.config.http, request->headers) ||
+            !web_moved_answer_former(room, request, response)) {
+            web_answer(room, request, response);
+        }
     }
 }
 

@@ -50,6 +50,7 @@ set(ASSAY_EXTRA_TESTS
   browser_desk_file
   browser_desk_full
   browser_desk_moving
+  browser_desk_renamed
   browser_evidence
   browser_first_check
   browser_first_screen

@@ -26,6 +26,7 @@
 struct setup {
     char domain[CLI_DOMAIN_MAX + 1];
     struct cli_site site;
+    struct cli_former_names former;
     const char *proxy;
     const char *repository;
     const char *restore;
@@ -45,8 +46,9 @@ static bool is_proxy(const char *text)
 static enum cli_exit take_options(const struct cli_args *args,
                                   struct setup *setup)
 {
-    setup->site = (struct cli_site){setup->domain, cli_args_value(args, "cert"),
-                                    cli_args_value(args, "key")};
+    setup->site =
+        (struct cli_site){setup->domain, cli_args_value(args, "cert"),
+                          cli_args_value(args, "key"), &setup->former};
     setup->proxy = cli_args_value(args, "proxy");
     setup->repository = cli_args_value(args, "backup");
     setup->restore = cli_args_value(args, "restore");
@@ -66,17 +68,27 @@ static enum cli_exit take_options(const struct cli_args *args,
         cli_nightly_check(setup->repository) != CLI_DONE) {
         return CLI_USAGE;
     }
-    return cli_domain_read(cli_args_positional(args, 0), setup->domain);
+    const enum cli_exit code =
+        cli_domain_read(cli_args_positional(args, 0), setup->domain);
+
+    return code == CLI_DONE
+               ? cli_former_names_choose(&setup->former, args, setup->domain)
+               : code;
 }
 
-static enum cli_exit print_site(const struct setup *setup, const char *server)
+static enum cli_exit print_site(struct setup *setup, const char *server)
 {
     if (strcmp(server, "nginx") != 0) {
         cli_report("--print knows only nginx.");
         return CLI_USAGE;
     }
-    cli_nginx_print(&setup->site);
-    return CLI_DONE;
+    const enum cli_exit code =
+        cli_former_names_find(&setup->former, setup->domain);
+
+    if (code == CLI_DONE) {
+        cli_nginx_print(&setup->site);
+    }
+    return code;
 }
 
 static enum cli_exit check_machine(struct cli_context *context)
@@ -125,17 +137,27 @@ static enum cli_exit make_ledger(struct setup *setup)
         "the ledger can't be created");
 }
 
+static enum cli_exit keep_names(struct setup *setup)
+{
+    const enum cli_exit code =
+        cli_former_names_find(&setup->former, setup->domain);
+
+    return code == CLI_DONE
+               ? cli_former_names_keep_pems(&setup->former, setup->domain)
+               : code;
+}
+
 static enum cli_exit write_settings(struct setup *setup)
 {
-    static const struct cli_machine_file host = {
-        STORE_SERVICE_CONF_D "/50-host.conf", 0644, NULL};
+    static const struct cli_machine_file host = {CLI_HOST_CONF, 0644, NULL};
     /* It may have a password. */
     static const struct cli_machine_file proxy = {STORE_SERVICE_PROXY_CONF,
                                                   0640, STORE_SERVICE_USER};
     const enum cli_exit code = cli_machine_print(
         &host,
-        WRITTEN "[http]\nlisten = " CLI_SITE_BEHIND "\nurl = https://%s/\n%s",
+        WRITTEN "[http]\nlisten = " CLI_SITE_BEHIND "\nurl = https://%s/%s\n%s",
         setup->domain,
+        cli_former_names_join(&setup->former, "\nformer-names = ").text,
         cli_caddy_is_free() ? "[alarms]\ncertificate = 127.0.0.1:443\n" : "");
 
     return code == CLI_DONE && setup->proxy != NULL
@@ -194,7 +216,7 @@ static enum cli_exit start_backups(struct setup *setup)
 static enum cli_exit take_steps(struct setup *setup)
 {
     static enum cli_exit (*const steps[])(struct setup *) = {
-        make_ledger, write_settings,   share_settings,
+        make_ledger, keep_names,       write_settings, share_settings,
         start_node,  start_web_server, start_backups};
     enum cli_exit code = CLI_DONE;
 
@@ -248,6 +270,7 @@ static enum cli_exit set_up(struct cli_context *context, struct setup *setup)
     if (code != CLI_DONE) {
         return code;
     }
+    cli_former_names_finish(&setup->former, setup->domain, setup->has_caddy);
     /* The links outlast most troubles with a name or a certificate. */
     const enum cli_exit tested =
         cli_own_address_test(setup->domain, setup->has_caddy);
@@ -304,6 +327,11 @@ static const struct cli_option options[] = {
      false, false},
     {"proxy", "PROXY", "an HTTP proxy for the way out, as " SYSTEM_PROXY_FORM,
      false, false},
+    {"former", "NAME",
+     "also answer to this earlier host name; that of the last setup is kept "
+     "anyway",
+     false, false},
+    {"drop", "NAME", "stop answering to this former host name", false, false},
     {"print", "SERVER", "with nginx: only print the site for that web server",
      false, false},
     {0},

@@ -3,6 +3,7 @@
 
 #include "../report.h"
 #include "machine.h"
+#include "node_settings.h"
 #include "system/files.h"
 
 #include <errno.h>
@@ -14,6 +15,10 @@
 
 #define CADDYFILE "/etc/caddy/Caddyfile"
 #define SITE_FILE "/etc/caddy/assay.caddy"
+#define PROXY_FILE "/etc/caddy/assay.env"
+#define UNIT_FOLDER "/etc/systemd/system/caddy.service.d"
+
+#define WRITTEN "# Written by assay host setup, which replaces this file.\n"
 
 /* A pattern, since Caddy must still start when a purge has removed the file. */
 #define IMPORT "import /etc/caddy/assay*.caddy"
@@ -140,20 +145,72 @@ static enum cli_exit add_import(const struct before *caddyfile)
     return code;
 }
 
+static void add_words(struct assay_buffer *text, const char *const *words)
+{
+    for (; *words != NULL; words++) {
+        assay_buffer_add(text, assay_bytes_of(*words));
+    }
+}
+
+/* Caddy drops the X-Forwarded-For of a proxy that it doesn't trust. */
+static void add_site(struct assay_buffer *text, const char *name,
+                     const char *pem, const char *proxies)
+{
+    add_words(text, CLI_WORDS(name, " {\n"));
+    if (cli_machine_has(pem)) {
+        add_words(text, CLI_WORDS("\ttls ", pem, " ", pem, "\n"));
+    }
+    add_words(text, CLI_WORDS("\treverse_proxy ", CLI_SITE_BEHIND));
+    if (proxies[0] != '\0') {
+        add_words(text,
+                  CLI_WORDS(" {\n\t\ttrusted_proxies ", proxies, "\n\t}"));
+    }
+    add_words(text, CLI_WORDS("\n}\n"));
+}
+
+static void add_sites(struct assay_buffer *text, const struct cli_site *site,
+                      const char *proxies)
+{
+    add_site(text, site->domain, CLI_SITE_PEM, proxies);
+    for (size_t i = 0; i < site->former->count; i++) {
+        const char *name = site->former->list[i];
+
+        add_site(text, name, cli_former_names_pem(name).text, proxies);
+    }
+}
+
+static enum cli_exit write_sites(const struct cli_site *site,
+                                 const struct cli_machine_file *file)
+{
+    struct assay_buffer proxies = {0};
+    struct assay_buffer text = {0};
+    enum cli_exit code = cli_node_setting_read(
+        (struct cli_node_setting){"http", "proxies", NULL}, &proxies);
+
+    for (size_t i = 0; i < proxies.len; i++) {
+        if (proxies.data[i] == ',') {
+            proxies.data[i] = ' ';
+        }
+    }
+    if (code == CLI_DONE) {
+        assay_buffer_add(&text, assay_bytes_of(WRITTEN));
+        add_sites(&text, site, (const char *)proxies.data);
+        code = text.has_failed
+                   ? cli_report_err(file->path, ASSAY_E_NOMEM, NULL)
+                   : cli_machine_write(file, assay_buffer_bytes(&text));
+    }
+    assay_buffer_clear(&proxies);
+    assay_buffer_clear(&text);
+    return code;
+}
+
 static enum cli_exit change(const struct cli_site *site,
                             const struct before files[FILE_COUNT])
 {
     enum cli_exit code = write_pem(site, &files[PEM]);
 
     if (code == CLI_DONE) {
-        code = cli_machine_print(
-            &files[SITE].file,
-            "# Written by assay host setup, which replaces this file.\n"
-            "%s {\n%s\treverse_proxy " CLI_SITE_BEHIND "\n}\n",
-            site->domain,
-            cli_machine_has(CLI_SITE_PEM) ? "\ttls " CLI_SITE_PEM
-                                            " " CLI_SITE_PEM "\n"
-                                          : "");
+        code = write_sites(site, &files[SITE].file);
     }
     if (code == CLI_DONE) {
         code = add_import(&files[MAIN]);
@@ -168,12 +225,49 @@ static enum cli_exit change(const struct cli_site *site,
                : code;
 }
 
+/* Caddy needs the way out for Let's Encrypt. The address may have a password,
+ * and anybody can ask systemd for a unit's own variables. */
+static enum cli_exit write_proxy(void)
+{
+    static const struct cli_machine_file variables = {PROXY_FILE, 0600, NULL};
+    static const struct cli_machine_file unit = {UNIT_FOLDER "/assay.conf",
+                                                 0644, NULL};
+    struct assay_buffer proxy = {0};
+    enum cli_exit code = cli_node_setting_read(
+        (struct cli_node_setting){"network", "proxy", STORE_SERVICE_PROXY_CONF},
+        &proxy);
+
+    if (code == CLI_DONE) {
+        code = cli_machine_print(&variables, WRITTEN "HTTPS_PROXY=%s\n",
+                                 (const char *)proxy.data);
+    }
+    wipe(&proxy);
+    if (code == CLI_DONE) {
+        code = cli_machine_folder(UNIT_FOLDER, 0755, NULL);
+    }
+    if (code == CLI_DONE) {
+        code = cli_machine_print(
+            &unit, WRITTEN "[Service]\nEnvironmentFile=-" PROXY_FILE "\n");
+    }
+    return code == CLI_DONE
+               ? cli_machine_run(CLI_WORDS("systemctl", "daemon-reload"),
+                                 "Caddy can't be given the proxy")
+               : code;
+}
+
 static enum cli_exit load(void)
 {
+    const bool has_proxy = cli_machine_has(STORE_SERVICE_PROXY_CONF);
+    /* A reload doesn't change Caddy's variables. */
+    const bool restarts = has_proxy || unlink(PROXY_FILE) == 0;
+
+    if (has_proxy && write_proxy() != CLI_DONE) {
+        return CLI_ENVIRONMENT;
+    }
     /* After a reload that fails, systemd waits for Caddy 2.6 without end. */
     return cli_machine_run(
         CLI_WORDS("timeout", "--foreground", "60", "systemctl",
-                  "reload-or-restart", "caddy.service"),
+                  restarts ? "restart" : "reload-or-restart", "caddy.service"),
         "Caddy doesn't load the site, so its files stay as they were. For the "
         "reason, see journalctl -u caddy");
 }
@@ -241,7 +335,8 @@ enum cli_exit cli_caddy_serve(const struct cli_site *site)
 
 void cli_nginx_print(const struct cli_site *site)
 {
-    (void)printf("server {\n    server_name %s;\n", site->domain);
+    (void)printf("server {\n    server_name %s%s;\n", site->domain,
+                 cli_former_names_join(site->former, " ").text);
     if (site->certificate != NULL) {
         (void)printf(
             "    listen 443 ssl;\n    listen [::]:443 ssl;\n"

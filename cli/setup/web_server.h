@@ -6,19 +6,17 @@
 #define ASSAY_CLI_SETUP_WEB_SERVER_H
 
 #include "../command.h"
-#include "store/service.h"
+#include "former_names.h"
 
 /* Where the node serves its room to the web server. */
 #define CLI_SITE_BEHIND "127.0.0.1:8420"
-
-/* A given certificate with its key; the backup has it, too. */
-#define CLI_SITE_PEM STORE_SERVICE_SETTINGS "/tls.pem"
 
 struct cli_site {
     const char *domain; /* From domain.h. */
     const char
         *certificate; /* Paths; NULL: as before, or from Let's Encrypt. */
     const char *key;
+    const struct cli_former_names *former;
 };
 
 /* Whether Caddy is installed, and no other web server has its ports. */

@@ -61,7 +61,8 @@ struct node_config_http {
     struct node_list listen;
     char url[NODE_TEXT_MAX]; /* Empty, or it ends in a slash. */
     char title[NODE_TEXT_MAX];
-    struct node_list hosts; /* Endpoints with port 0. */
+    struct node_list hosts;        /* Endpoints with port 0. */
+    struct node_list former_names; /* Likewise. */
     struct node_list proxies;
     struct node_list write; /* Teams. */
     uint64_t connections_max;

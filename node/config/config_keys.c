@@ -195,6 +195,10 @@ static const struct node_config_key keys[] = {
      "Host names to answer to, besides those in listen and url, localhost and "
      "the machine's own IP addresses.",
      true, AT(http.hosts), 0, 0, NULL},
+    {"http", "former-names", NODE_CONFIG_HOSTS, "NAME...", "",
+     "Host names that this server had before the one in url. There it "
+     "redirects readers, accepts peers, and lets members take their keys along.",
+     true, AT(http.former_names), 0, 0, NULL},
     {"http", "proxies", NODE_CONFIG_NETWORKS, "ADDRESS[/BITS]...",
      "127.0.0.1 ::1",
      "Trusted proxies. The limits for one address do not apply to a proxy, but "

@@ -50,7 +50,23 @@ bool node_hosts_have(const struct node_config_http *config,
            is_same(name, name_of(fmt_url_host(assay_bytes_of(config->url)))) ||
            assay_ascii_is(name, "localhost") ||
            assay_ascii_is(name, "127.0.0.1") || assay_ascii_is(name, "::1") ||
-           is_listed(&config->hosts, name) || is_listed(&config->listen, name);
+           is_listed(&config->hosts, name) ||
+           is_listed(&config->listen, name) ||
+           is_listed(&config->former_names, name);
+}
+
+bool node_hosts_is_former(const struct node_config_http *config,
+                          struct web_pairs headers)
+{
+    const char *host = web_pairs_get(headers, "Host");
+
+    if (host == NULL || config->url[0] == '\0') {
+        return false;
+    }
+    const struct assay_bytes name = name_of(assay_bytes_of(host));
+
+    return is_listed(&config->former_names, name) &&
+           !is_same(name, name_of(fmt_url_host(assay_bytes_of(config->url))));
 }
 
 bool node_hosts_is_cross_site(const struct node_config_http *config,

@@ -14,6 +14,10 @@
 bool node_hosts_have(const struct node_config_http *config,
                      struct assay_bytes host, const char *own_address);
 
+/* Whether a request came to a former name, and there is another to lead to. */
+bool node_hosts_is_former(const struct node_config_http *config,
+                          struct web_pairs headers);
+
 /* Whether a browser sent the request on behalf of another site. */
 bool node_hosts_is_cross_site(const struct node_config_http *config,
                               struct assay_bytes host,

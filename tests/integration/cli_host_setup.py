@@ -17,6 +17,8 @@ for typed, name in {
         "https://PRÜFUNG.example/": "xn--prfung-4ya.example"}.items():
     assert f"server_name {name};" in setup(typed).stdout, (typed, setup(typed))
 
+assert "server_name b.example a.example;" in setup("b.example", "--former", "A.example").stdout
+
 for words, code, sentence in [
         (["news.example/checks"], 3, "host name of its own"),
         (["https://news.example/checks/"], 3, "setup checks.news.example"),
@@ -24,6 +26,8 @@ for words, code, sentence in [
             "", "192.0.2.1", "[::1]", "desk.example:8443", "a b.example",
             "ann@desk.example", "desk..example", "*.desk.example", "a.example{",
             "a.example\n}", "a." * 100 + "example"]),
+        (["desk.example", "--former", "a.example{"], 2, "not a host name"),
+        (["desk.example", "--drop", "desk.example"], 2, "is the server's name"),
         (["desk.example", "--cert", "a.crt"], 2, "go together"),
         (["desk.example", "--proxy", "socks5://a:1"], 2, "must have the form"),
         (["desk.example", "--backup", "here"], 2, "whole path"),

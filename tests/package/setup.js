@@ -119,6 +119,38 @@ await tell(async () => {
     assert.equal(await server.sh(`assay host setup ${domain}`), "");
   });
 
+  await step("a new name keeps the old one, until it is dropped", async () => {
+    const ask = (name) => server.sh(`curl -s --connect-to ::127.0.0.1: -o /dev/null \\
+      -w '%{http_code} %{redirect_url}' https://${name}/feed.atom; :`);
+    await server.sh("echo 127.0.0.1 other.example >>/etc/hosts");
+    await fails(server, "other.example --cert other.crt --key other.key", 0, /former name north/);
+    assert.equal(await ask(domain), "301 https://other.example/feed.atom");
+    await server.sh(`systemctl stop assayd.socket assayd
+      rm -r /var/lib/assay/* /etc/assay/conf.d
+      assay host setup ${domain} --restore /var/backups/assay/latest`);
+    await until("the way back", async () => (await ask("other.example")) === `301 ${url}feed.atom`);
+    const [both, key] = certify(`${domain},DNS:other.example`);
+    server.write("/root/both.crt", both);
+    server.write("/root/both.key", key);
+    await server.sh(`assay host setup ${domain} --cert both.crt --key both.key
+      cp /etc/assay/tls.pem /etc/assay/tls-former-other.example.pem
+      assay host setup ${domain}`);
+    assert.equal(await ask("other.example"), `301 ${url}feed.atom`);
+    await server.sh(`assay host setup ${domain} --drop other.example; ! ls /etc/assay/tls-*`);
+    assert.equal(await ask("other.example"), "000");
+  });
+
+  await step("readers behind a CDN have a limit each", async () => {
+    const conf = "/etc/assay/conf.d/60-cdn.conf";
+    server.write(conf, `[http]\nproxies = 127.0.0.1\n  ${OFFICE}/32\nrequests-per-second = 1\n`);
+    await server.sh(`assay host setup ${domain}`);
+    const status = async (reader) =>
+      (await fetch(url, { method: "HEAD", headers: { "X-Forwarded-For": reader } })).status;
+    await until("the limit", async () => (await status("198.51.100.1")) === 429);
+    assert.equal(await status("198.51.100.2"), 200);
+    await server.sh(`rm ${conf}`);
+  });
+
   await step("root's commands take the node's way out", async () => {
     const asked = [];
     const proxy = createServer().on("connect", (request, socket) => {
@@ -130,6 +162,9 @@ await tell(async () => {
       ! runuser -u nobody cat /etc/assay/conf.d/50-proxy.conf`);
     await server.attempt("assay alliance join https://south.example/");
     assert.deepEqual(asked[0], ["south.example:443", `Basic ${btoa("a:b")}`]);
+    await server.sh(`pid=$(systemctl show --value --property=MainPID caddy)
+      grep -qz ^HTTPS_PROXY=http://a:b@ /proc/$pid/environ
+      ! runuser -u nobody cat /etc/caddy/assay.env`);
   });
 
   await step("root writes a site, and follows no link of the service's", async () => {

@@ -339,9 +339,18 @@ const struct assay_key *web_desk_node(const struct web_desk *desk)
     return &desk->node;
 }
 
-void web_desk_answer(const struct web_room *room,
-                     const struct web_request *request,
-                     struct web_response *response)
+static enum assay_err refuse_former_name(struct web_desk_call *call)
+{
+    web_desk_put_problem(call, WEB_MOVED,
+                         "This server has a new address. Go on there.");
+    fmt_doc_put_word(&call->doc, call->out, "room", call->room->url);
+    return ASSAY_E_ACCESS;
+}
+
+static void answer_with(enum assay_err (*answer)(struct web_desk_call *),
+                        const struct web_room *room,
+                        const struct web_request *request,
+                        struct web_response *response)
 {
     struct web_desk_call call = {
         .desk = room->desk,
@@ -354,7 +363,7 @@ void web_desk_answer(const struct web_room *room,
     response->status = 200;
     response->exposure = WEB_PRIVATE;
     call.out = fmt_doc_object(&call.doc);
-    const enum assay_err err = run(&call);
+    const enum assay_err err = answer(&call);
     if (response->status == 200 && (err != ASSAY_OK || call.doc.has_failed)) {
         explain(&call, err != ASSAY_OK ? err : ASSAY_E_IO);
     }
@@ -370,4 +379,18 @@ void web_desk_answer(const struct web_room *room,
     store_teams_clear(&call.counted);
     json_decref(call.in);
     json_decref(call.out);
+}
+
+void web_desk_answer(const struct web_room *room,
+                     const struct web_request *request,
+                     struct web_response *response)
+{
+    answer_with(run, room, request, response);
+}
+
+void web_desk_answer_renamed(const struct web_room *room,
+                             const struct web_request *request,
+                             struct web_response *response)
+{
+    answer_with(refuse_former_name, room, request, response);
 }

@@ -50,4 +50,9 @@ void web_desk_answer(const struct web_room *room,
                      const struct web_request *request,
                      struct web_response *response);
 
+/* Refuses a call to a former host name, and names the room's url. */
+void web_desk_answer_renamed(const struct web_room *room,
+                             const struct web_request *request,
+                             struct web_response *response);
+
 #endif

@@ -6,10 +6,12 @@
 #include "entries.h"
 #include "invitations.h"
 #include "move.h"
+#include "protocol/kinds/roster.h"
 #include "protocol/rules/holding.h"
 #include "protocol/rules/names.h"
 #include "store/chain/answer.h"
 #include "store/lists.h"
+#include "store/teams/hosted.h"
 #include "store/teams/partners.h"
 #include "store/teams/profile.h"
 
@@ -179,6 +181,8 @@ static enum assay_err put_requests(struct web_desk_call *call)
 static enum assay_err put_nodes(struct web_desk_call *call)
 {
     json_t *list = web_desk_list(call, call->out, "nodes");
+    const struct assay_bytes address = store_hosted_address(call->view);
+    struct assay_bytes announced = ASSAY_BYTES_NONE;
     struct assay_desk_node node = {.cursor = 0};
     struct assay_validity *validity = NULL;
     enum assay_err err = store_view_validity(call->view, &validity);
@@ -191,7 +195,13 @@ static enum assay_err put_nodes(struct web_desk_call *call)
         if (err == ASSAY_OK) {
             fmt_doc_add(&call->doc, list, web_entry_of(call, &node.record.id));
         }
+        if (err == ASSAY_OK && assay_key_equal(&node.key, &call->desk->node)) {
+            announced = assay_desk_address(&node.record);
+        }
     }
+    fmt_doc_put_bool(&call->doc, call->out, "has_new_address",
+                     announced.len > 0 && assay_address_is_right(address) &&
+                         !assay_bytes_equal(announced, address));
     return assay_allow_not_found(err);
 }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "moved.h"
 
+#include "../desk/desk.h"
 #include "../html/layout.h"
 #include "../problem.h"
 #include "../query.h"
@@ -230,4 +231,19 @@ enum assay_err web_moved_answer(const struct web_room *room,
     }
     store_view_end(view);
     return err;
+}
+
+bool web_moved_answer_former(const struct web_room *room,
+                             const struct web_request *request,
+                             struct web_response *response)
+{
+    const struct assay_bytes path = assay_bytes_of(request->path + 1);
+
+    if (strncmp(request->path, WEB_DESK_PATH, strlen(WEB_DESK_PATH)) == 0) {
+        web_desk_answer_renamed(room, request, response);
+        return true;
+    }
+    return strcmp(request->method, "GET") == 0 && !stays(path) &&
+           redirect(assay_bytes_of(room->url), path, request, response) ==
+               ASSAY_OK;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * moved.h - leads the old addresses of a desk that has moved to its new room.
- * docs/operators/backup.md says which.
+ * moved.h - leads the old addresses of a desk that has moved, or of a server
+ * that was renamed, to the new room. docs/operators/backup.md says which.
  */
 #ifndef ASSAY_WEB_SITE_MOVED_H
 #define ASSAY_WEB_SITE_MOVED_H
@@ -15,5 +15,11 @@ ASSAY_MUST_CHECK
 enum assay_err web_moved_answer(const struct web_room *room,
                                 const struct web_request *request,
                                 struct web_response *response);
+
+/* Answers a request that came to a former host name of this server. False if it
+ * gets the same answer as at the room's url. */
+bool web_moved_answer_former(const struct web_room *room,
+                             const struct web_request *request,
+                             struct web_response *response);
 
 #endif

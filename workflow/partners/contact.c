@@ -3,6 +3,7 @@
 
 #include "protocol/rules/holding.h"
 #include "store/chain/chain.h"
+#include "store/teams/hosted.h"
 #include "store/transfer/prove.h"
 
 #include <sodium.h>
@@ -11,23 +12,33 @@
 #define FORMAT "assay-contact/1"
 #define BASE64 sodium_base64_VARIANT_ORIGINAL
 
+/* The first that has the server's present address, or else the first. */
 static enum assay_err find_desk_record(struct store_view *view,
                                        const struct assay_id *team,
                                        const struct assay_key *key,
                                        struct assay_id *record_out)
 {
+    bool is_found = false;
     struct assay_desk_node node = {.cursor = 0};
     struct assay_validity *validity = NULL;
     enum assay_err err = store_view_validity(view, &validity);
 
     while (err == ASSAY_OK) {
         err = assay_desk_next(store_view_logs(view), validity, team, &node);
-        if (err == ASSAY_OK && assay_key_equal(&node.key, key)) {
-            *record_out = node.record.id;
-            break;
+        if (err != ASSAY_OK || !assay_key_equal(&node.key, key)) {
+            continue;
         }
+        if (assay_bytes_equal(assay_desk_address(&node.record),
+                              store_hosted_address(view))) {
+            *record_out = node.record.id;
+            return ASSAY_OK;
+        }
+        if (!is_found) {
+            *record_out = node.record.id;
+        }
+        is_found = true;
     }
-    return err;
+    return is_found ? assay_allow_not_found(err) : err;
 }
 
 static void put_proof(struct fmt_doc *doc, json_t *document,

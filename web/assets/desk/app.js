@@ -75,13 +75,13 @@ async function prepare({ name, id }) {
   let opened;
   try {
     opened = await openSession();
+    if (!opened) return { name, screen: await startScreen(name) };
   } catch (/** @type {any} */ error) {
     if (error.code === "moved") {
       return { name, screen: await goneScreen(error.room) };
     }
     throw error;
   }
-  if (!opened) return { name, screen: await startScreen(name) };
   if (!Object.hasOwn(SCREENS, name)) name = "today";
   dropExpired();
   return { name, opened, screen: await SCREENS[name](opened, id) };

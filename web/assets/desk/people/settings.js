@@ -100,13 +100,18 @@ function servers({ desk, overview }) {
 }
 
 /**
- * Warns if this node is not one of the desk's.
+ * Warns if this node is not one of the desk's, or has a new address.
  * @param {Session} session
  */
 export function nodeNotice({ desk, overview }) {
   /** @type {Json[]} */
   const nodes = overview.nodes;
-  const add = button("nodes.add-this", () => desk.addNode().then(refresh));
+  const addThis = () => desk.addNode().then(refresh);
+  if (overview.has_new_address && overview.me.role === "editor") {
+    const tell = button("nodes.renamed.do", addThis);
+    return h("div", "notice", t("nodes.renamed"), acts(tell));
+  }
+  const add = button("nodes.add-this", addThis);
   return (
     !nodes.some(({ body }) => body.node === overview.node) &&
     h("div", "notice", t("nodes.outside"), acts(add))

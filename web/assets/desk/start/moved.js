@@ -16,19 +16,25 @@ import { node } from "../session.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 
+// An invitation has its secret here, until the app takes it out.
+const FIRST_HASH = location.hash;
+
 /** @type {(room: string, grant?: string) => string} */
 const deskAt = (room, grant) =>
   `${room.replace(/desks\/team1\w+\/$/, "")}desk/#moved` +
   (grant ? `=${grant}` : "");
 
 /**
- * At the old address, for a member.
+ * At the old address, for a member. A browser without keys is sent on.
  * @param {string} room
  */
 export async function goneScreen(room) {
   const identity = await kept("identity");
   const recovery = await kept("recovery");
   const href = isAddress(room) ? deskAt(room, identity?.grant) : "";
+  if (href && !identity && !recovery) {
+    location.replace(new URL(FIRST_HASH, href));
+  }
   const files = [keyCard(identity), recovery && recoveryFileCard(recovery)];
   return sheet(
     "gone",

@@ -33,10 +33,11 @@ const way = (name) => [
 /** @param {string} route */
 export async function startScreen(route) {
   await checkStorage();
+  // At a former host name this fails, before anybody makes a key there.
+  const { teams, may_found, moved } = await node.hello();
   const identity = await kept("identity");
   if (identity?.ticket) return waitingScreen(identity);
   if (Object.hasOwn(SCREENS, route)) return SCREENS[route]();
-  const { teams, may_found, moved } = await node.hello();
   const gone = goneList(moved);
   if (teams.length === 0) {
     return gone && !may_found ? sheet("welcome", {}, gone) : createScreen();
