@@ -96,8 +96,9 @@ static enum cli_exit report(struct cli_bucket *bucket,
         return CLI_NO;
     }
     if (is_back) {
-        cli_note("Backups made with the bucket lack these files. Make a new "
-                 "one now.");
+        cli_note(
+            "Backups made with the bucket may lack these files. Make a new "
+            "one now.");
     } else {
         advise(session, wanted);
     }

@@ -168,14 +168,29 @@ static void add_site(struct assay_buffer *text, const char *name,
     add_words(text, CLI_WORDS("\n}\n"));
 }
 
+/* Caddy 2.6 serves a certificate that it gets in two files for only one of
+ * them. */
+static struct cli_former_text
+find_first_copy(const struct cli_former_names *names, size_t index)
+{
+    const struct cli_former_text own = cli_former_names_pem(names->list[index]);
+    struct cli_former_text first = {CLI_SITE_PEM};
+
+    for (size_t i = 0;
+         i <= index && !cli_machine_ask(CLI_WORDS("cmp", first.text, own.text));
+         i++) {
+        first = cli_former_names_pem(names->list[i]);
+    }
+    return first;
+}
+
 static void add_sites(struct assay_buffer *text, const struct cli_site *site,
                       const char *proxies)
 {
     add_site(text, site->domain, CLI_SITE_PEM, proxies);
     for (size_t i = 0; i < site->former->count; i++) {
-        const char *name = site->former->list[i];
-
-        add_site(text, name, cli_former_names_pem(name).text, proxies);
+        add_site(text, site->former->list[i],
+                 find_first_copy(site->former, i).text, proxies);
     }
 }
 

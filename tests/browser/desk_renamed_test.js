@@ -18,9 +18,9 @@ const ben = await Person.arrive(browser, "Ben Ito");
 
 async function rename(url) {
   await server.node.stop();
-  const config = `url = ${url}\nformer-names = 127.0.0.1 localhost`;
-  const args = ["--allow", "open"];
-  server.node = await startNode(server.ledger, { port, config, args });
+  const config = `url = ${url}\nformer-names = 127.0.0.1 localhost
+[network]\nallow = open\nopen-at-room = yes`;
+  server.node = await startNode(server.ledger, { port, config });
 }
 
 await ann.page.goto(server.ledger.run("host", "invite"));

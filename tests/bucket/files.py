@@ -330,7 +330,7 @@ def a_backup_outlasts_the_bucket(folder, start):
     desk.forget_copies()
     STORE.fault = "down"
     desk.run("backup", "--all", backup)
-    check("lacks files" in desk.said, desk.said)
+    check("may lack files" in desk.said, desk.said)
     STORE.mend()
     start(desk).wait_for_condition("bucket-no-backup")
     desk.forget_copies()

@@ -121,7 +121,7 @@ await tell(async () => {
 
   await step("a new name keeps the old one, until it is dropped", async () => {
     const ask = (name) => server.sh(`curl -s --connect-to ::127.0.0.1: -o /dev/null \\
-      -w '%{http_code} %{redirect_url}' https://${name}/feed.atom; :`);
+      -w '%{http_code} %{redirect_url}' https://${name}/feed.atom || :`);
     await server.sh("echo 127.0.0.1 other.example >>/etc/hosts");
     await fails(server, "other.example --cert other.crt --key other.key", 0, /former name north/);
     assert.equal(await ask(domain), "301 https://other.example/feed.atom");

@@ -44,6 +44,6 @@ const char *bucket_backup_gap(struct store_ledger *ledger)
     }
     return bucket_flag_is_set(ledger, BACKED_UP)
                ? NULL
-               : "The last backup lacks files of the bucket. Run: assay backup "
-                 "--all FOLDER";
+               : "The last backup may lack files of the bucket. Run: assay "
+                 "backup --all FOLDER";
 }
