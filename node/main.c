@@ -2,6 +2,7 @@
 /* assayd - a node of the ledger. */
 #include "node.h"
 
+#include "config/environment.h"
 #include "protocol/key.h"
 #include "store/guard.h"
 #include "workflow/capture/newer_copy.h"
@@ -25,6 +26,10 @@ static enum node_exit say_refused(const struct node_options *options,
                       fault->line, fault->text);
         return NODE_EXIT_REFUSED;
     }
+    if (node_environment_is_known(file)) {
+        node_say(options, file, fault->text);
+        return NODE_EXIT_REFUSED;
+    }
     (void)fprintf(stderr, "%s: %s.\n", options->program, fault->text);
     return NODE_EXIT_USAGE;
 }
@@ -37,6 +42,7 @@ static enum node_exit start(const struct node_options *options)
     enum assay_err err = node_options_config(options, &config, file, &fault);
     enum node_exit code = NODE_EXIT_DONE;
 
+    node_environment_warn(stderr, options->program);
     if (err != ASSAY_OK) {
         return say_refused(options, err, file, &fault);
     }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "options.h"
 
+#include "config/environment.h"
 #include "config/scdoc.h"
 #include "page.h"
 
@@ -186,6 +187,9 @@ enum assay_err node_options_config(const struct node_options *from,
     if (err == ASSAY_OK && from->config_dir != NULL) {
         err = node_config_add_folder(&config, from->config_dir, file_out,
                                      fault_out);
+    }
+    if (err == ASSAY_OK) {
+        err = node_environment_add(&config, file_out, fault_out);
     }
     for (size_t i = 0; err == ASSAY_OK && i < from->setting_count; i++) {
         if (is_first(from, i)) {

@@ -54,8 +54,9 @@ struct node_options {
 bool node_options_parse(int argc, char **argv,
                         struct node_options *options_out);
 
-/* The configuration: the defaults, then the file, the folder and the options.
- * fault_out says what is wrong, in file_out; its line is 0 for an option. */
+/* The configuration: the defaults, then the file, the folder, the environment
+ * and the options. fault_out says what is wrong, in the file or variable
+ * file_out; its line is 0 for a variable or an option. */
 ASSAY_MUST_CHECK
 enum assay_err node_options_config(const struct node_options *options,
                                    struct node_config *config_out,

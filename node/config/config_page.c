@@ -9,6 +9,10 @@ static const char *const sections[][2] = {
     {"network", "Connections to other nodes."},
     {"policy", "Which records the node keeps and passes on."},
     {"captures", "Saved copies of pages."},
+    {"receipts", "Evidence of when a record existed."},
+    {"mail", "Notices by mail."},
+    {"backup", "Daily backups without systemd."},
+    {"alarms", "How the node reports what is wrong."},
     {"metrics", "Monitoring."},
     {"http", "The reading room: pages, feeds and an API for the public."},
 };
@@ -53,7 +57,10 @@ void node_config_print_scdoc(FILE *out)
         "by "
         "name. A key in a later file replaces the earlier value, also a whole "
         "list. Upgrades never change that folder, so put your own settings "
-        "there.\n\n",
+        "there.\n\nEach key can also be set by a variable: ASSAYD, the section "
+        "and the key, in capitals and joined by underscores, such as "
+        "ASSAYD_HTTP_URL or ASSAYD_CAPTURES_SIZE_MAX. A variable replaces the "
+        "value from the files, and an option replaces both.\n\n",
         out);
     for (size_t i = 0; i < count; i++) {
         for (size_t at = 0; at < sizeof(sections) / sizeof(sections[0]); at++) {
