@@ -30,7 +30,7 @@ static bool means_service(const struct cli_context *context,
 }
 
 /* Commands that fetch a link need the same way out as the node. */
-static void take_proxy(void)
+void cli_service_user_take_proxy(void)
 {
     struct assay_buffer text = {0};
 
@@ -64,7 +64,7 @@ enum cli_exit cli_service_user_enter(const struct cli_context *context)
                    ": " STORE_SERVICE_LEDGER);
         return CLI_ENVIRONMENT;
     }
-    take_proxy();
+    cli_service_user_take_proxy();
     /* The programs that this one starts can't use root's home. */
     if (setenv("HOME", user->pw_dir, 1) != 0 ||
         setenv("ASSAY_LEDGER", STORE_SERVICE_LEDGER, 1) != 0 ||
@@ -75,4 +75,17 @@ enum cli_exit cli_service_user_enter(const struct cli_context *context)
         return CLI_ENVIRONMENT;
     }
     return CLI_DONE;
+}
+
+void cli_service_user_leave(struct cli_context *context)
+{
+    const struct passwd *root =
+        system_user_acts_for_root() ? getpwuid(0) : NULL;
+
+    store_ledger_close(context->ledger);
+    context->ledger = NULL;
+    if (root != NULL) {
+        (void)setenv("HOME", root->pw_dir, 1);
+    }
+    system_user_return();
 }

@@ -89,6 +89,8 @@ static const struct {
                          "lets this node connect again."},
     {"erasure-unfinished", "Erased text is no longer sent, but is still on the "
                            "disk. The node tries again."},
+    {"backed-up, backup-failed", "The daily backup of [backup] was made, or "
+                                 "has failed and is tried again in an hour."},
     {"notice-failed", "A desk's mail or webhook was not delivered."},
     {"visit-failed", "A desk's website could not be visited, because the "
                      "program assay did not run or did not end."},
@@ -148,7 +150,9 @@ void node_page_end(FILE *out)
         "reports that it is ready, reloading or stopping as *sd_notify*(3) "
         "does. It also accepts listening sockets as *sd_listen_fds*(3) "
         "describes; these replace *listen* in the configuration.\n\n# "
-        "ENVIRONMENT\n\n*ASSAY_LEDGER*\n\tThe ledger's folder, if neither an "
+        "ENVIRONMENT\n\n*ASSAYD_SECTION_KEY*\n\tSets that key of "
+        "*assayd.conf*(5).\n\n"
+        "*ASSAY_LEDGER*\n\tThe ledger's folder, if neither an "
         "option nor the configuration names "
         "one.\n\n*ASSAY_PASSPHRASE_FILE*\n\tA file of mode 0600. Its first "
         "line is the passphrase that protects the node's "

@@ -16,6 +16,9 @@
 /* How often a limit is looked at. */
 #define STEP_MS 20
 
+/* For a child to clean up. A container has ten seconds to stop. */
+#define GRACE_MS 5000
+
 /* All are copied first, since one may have the number that another gets. */
 static bool set_descriptors(const int *fds, int count)
 {
@@ -87,14 +90,21 @@ static int reap(pid_t pid, int options)
 
 static int wait_within(pid_t pid, struct system_limits limits)
 {
+    struct pollfd stop = {limits.stop_fd, POLLIN, 0};
+    unsigned end_ms = limits.time_s * 1000;
+
     for (unsigned ms = 0;
-         ms < limits.time_s * 1000 &&
-         (limits.is_cancelled == NULL || !*limits.is_cancelled);
+         ms < end_ms && (limits.is_cancelled == NULL || !*limits.is_cancelled);
          ms += STEP_MS) {
         const int code = system_process_poll(pid, STEP_MS);
 
         if (code >= 0) {
             return code;
+        }
+        if (stop.fd > 0 && poll(&stop, 1, 0) > 0) {
+            (void)kill(pid, SIGINT);
+            stop.fd = -1;
+            end_ms = ms + GRACE_MS;
         }
     }
     return system_process_stop(pid, SIGKILL);

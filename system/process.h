@@ -49,6 +49,9 @@ struct system_limits {
     unsigned time_s; /* Then the child is killed. */
     size_t output_len;
     const atomic_bool *is_cancelled; /* Optional. */
+    /* Optional. Once it can be read, the child gets SIGINT, and is killed a few
+     * seconds later. */
+    int stop_fd;
 };
 
 /* Begin with zeros, and clear it whatever happened. */

@@ -53,6 +53,13 @@ const char *system_program_beside(const char *name, char path[PATH_MAX])
                : name;
 }
 
+const char *system_program_assay(char path[PATH_MAX])
+{
+    const char *named = getenv("ASSAY_PROGRAM");
+
+    return named != NULL ? named : system_program_beside("assay", path);
+}
+
 void system_program_exec(const char *path, const char *const *argv)
 {
     char *const *arguments = NULL;

@@ -15,6 +15,9 @@ bool system_program_find(const char *name, char path_out[PATH_MAX]);
 /* The program beside the running one if there is one, else only its name. */
 const char *system_program_beside(const char *name, char path[PATH_MAX]);
 
+/* The assay that a node runs: $ASSAY_PROGRAM, else the one beside it. */
+const char *system_program_assay(char path[PATH_MAX]);
+
 /* Replaces this process by a program. Returns only if that fails. */
 void system_program_exec(const char *path, const char *const *argv);
 

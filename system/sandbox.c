@@ -390,7 +390,7 @@ static enum assay_err run(struct task *task, const char *const *argv, int input,
                           unsigned time_max_s, struct system_output *result)
 {
     const struct system_limits limits = {time_max_s, SYSTEM_SANDBOX_OUTPUT_MAX,
-                                         &is_cancelled};
+                                         &is_cancelled, -1};
     const struct system_process process = {
         .argv = argv,
         .path = task->program,
@@ -510,7 +510,7 @@ enum assay_err system_sandbox_restart(const char *name,
 {
     const char *const argv[] = {name, NULL};
     const struct system_limits limits = {time_max_s, SYSTEM_SANDBOX_OUTPUT_MAX,
-                                         &is_cancelled};
+                                         &is_cancelled, -1};
     /* This path leads to the running program even after an upgrade. */
     const struct system_process process = {
         .argv = argv,

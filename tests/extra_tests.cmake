@@ -43,6 +43,7 @@ set(ASSAY_EXTRA_TESTS
   alliance_partners
   alliance_restores
   archives_real
+  backup_restic
   backup_volumes
   browser_addresses
   browser_blackout

@@ -6,14 +6,17 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "../backup/upload.h"
 #include "../bucket.h"
 #include "../context.h"
 #include "../interrupt.h"
 #include "../report.h"
+#include "../service_user.h"
 #include "store/check/check.h"
 #include "store/desk/files.h"
 #include "store/transfer/last_backup.h"
 #include "store/transfer/whole.h"
+#include "system/user.h"
 #include "workflow/bucket/backup.h"
 
 static enum cli_exit report_failure(const char *dir, enum assay_err err,
@@ -96,19 +99,35 @@ static char *setting_of(const char *given)
                : strdup(given);
 }
 
+static enum store_backup_way way_of(const struct cli_args *args)
+{
+    return cli_args_has(args, "restic") ? STORE_BACKUP_RESTIC
+                                        : STORE_BACKUP_FOLDER;
+}
+
 /* Somebody at a terminal sees a failure, and needs no alarm. */
-static void note_result(const struct cli_context *context, const char *dir,
-                        enum assay_err err)
+static void note_result(const struct cli_context *context,
+                        const struct cli_args *args, const char *failure)
+{
+    if (failure == NULL ||
+        (isatty(STDERR_FILENO) != 1 && !cli_interrupt_has_come())) {
+        store_last_backup_note(context->ledger, way_of(args), failure,
+                               context->now_s);
+    }
+}
+
+static void note_copy(const struct cli_context *context,
+                      const struct cli_args *args, enum assay_err err)
 {
     char reason[STORE_BACKUP_REASON_SIZE];
 
-    if (err != ASSAY_OK && isatty(STDERR_FILENO) == 1) {
-        return;
+    if (err != ASSAY_OK) {
+        (void)snprintf(reason, sizeof(reason), "%s: %s",
+                       cli_args_positional(args, 0), assay_err_phrase(err));
+        note_result(context, args, reason);
+    } else if (way_of(args) == STORE_BACKUP_FOLDER) {
+        note_result(context, args, NULL);
     }
-    (void)snprintf(reason, sizeof(reason), "%s: %s", dir,
-                   assay_err_phrase(err));
-    store_last_backup_note(context->ledger, err == ASSAY_OK ? NULL : reason,
-                           context->now_s);
 }
 
 static enum cli_exit back_up_all(struct cli_context *context,
@@ -137,12 +156,71 @@ static enum cli_exit back_up_all(struct cli_context *context,
     for (size_t i = 0; i < backup.setting_count; i++) {
         free(settings[i]);
     }
-    note_result(context, backup.dir, err);
+    note_copy(context, args, err);
     if (err != ASSAY_OK) {
         return report_failure(backup.dir, err, &report);
     }
     tell_of_all(ledger, backup.dir, &report);
     return CLI_DONE;
+}
+
+/* This comes before the copy, which is to have a new password. */
+static enum cli_exit prepare_restic(const struct cli_context *context,
+                                    const struct cli_args *args)
+{
+    struct cli_restic restic = {.snapshots = NULL};
+    const bool is_ready =
+        cli_restic_repository() != NULL ||
+                getenv("RESTIC_REPOSITORY_FILE") != NULL
+            ? cli_upload_find_password(&restic,
+                                       store_ledger_dir(context->ledger))
+            : cli_restic_fail(
+                  &restic,
+                  "restic has no repository. Name one in RESTIC_REPOSITORY.");
+
+    if (!is_ready) {
+        note_result(context, args, restic.reason);
+    }
+    return cli_restic_end(&restic, is_ready);
+}
+
+/* The service's restic runs as root, with only the proxy of backup.env. */
+static enum cli_exit send_to_restic(struct cli_context *context,
+                                    const struct cli_args *args)
+{
+    char ledger[PATH_MAX];
+    const struct cli_upload upload = {ledger, cli_args_positional(args, 0),
+                                      system_user_acts_for_root()};
+    struct cli_restic restic = {.snapshots = NULL};
+
+    (void)snprintf(ledger, sizeof(ledger), "%s",
+                   store_ledger_dir(context->ledger));
+    if (!upload.is_service) {
+        cli_restic_share_proxy();
+    }
+    cli_service_user_leave(context);
+    const bool is_done = cli_upload_send(&restic, &upload);
+
+    if (cli_service_user_enter(context) == CLI_DONE &&
+        cli_context_open(context, STORE_READ) == CLI_DONE) {
+        note_result(context, args, is_done ? NULL : restic.reason);
+    }
+    if (is_done) {
+        cli_note("The repository has the backup. To test it: assay restore "
+                 "--rehearse");
+    }
+    return cli_restic_end(&restic, is_done);
+}
+
+static enum cli_exit back_up_with_restic(struct cli_context *context,
+                                         const struct cli_args *args)
+{
+    enum cli_exit code = prepare_restic(context, args);
+
+    if (code == CLI_DONE) {
+        code = back_up_all(context, args);
+    }
+    return code == CLI_DONE ? send_to_restic(context, args) : code;
 }
 
 static enum cli_exit back_up_records(struct cli_context *context,
@@ -193,6 +271,10 @@ static enum cli_exit run(struct cli_context *context,
         cli_report("--config works only with --all. See: assay help backup");
         return CLI_USAGE;
     }
+    if (!is_all && failure == NULL && cli_args_has(args, "restic")) {
+        cli_report("--restic works only with --all. See: assay help backup");
+        return CLI_USAGE;
+    }
     if ((failure != NULL) == (args->positional_count > 0)) {
         cli_report("%s. Usage: assay backup PATH",
                    failure != NULL ? "--failed takes no path"
@@ -204,9 +286,13 @@ static enum cli_exit run(struct cli_context *context,
         return code;
     }
     if (failure != NULL) {
-        store_last_backup_note(context->ledger, failure, context->now_s);
+        store_last_backup_note(context->ledger, way_of(args), failure,
+                               context->now_s);
         cli_note("The node reports this until the next whole backup.");
         return CLI_DONE;
+    }
+    if (cli_args_has(args, "restic")) {
+        return back_up_with_restic(context, args);
     }
     return is_all ? back_up_all(context, args) : back_up_records(context, args);
 }
@@ -216,6 +302,9 @@ static const struct cli_option options[] = {
     {"config", "PATH",
      "with --all: add this file or folder of settings (repeatable)", false,
      true},
+    {"restic", NULL,
+     "with --all: then encrypt the folder into $RESTIC_REPOSITORY", false,
+     false},
     {"failed", "TEXT",
      "make no backup, but tell the node why a later step of yours has failed",
      false, false},
@@ -235,7 +324,11 @@ const struct cli_command cli_cmd_backup = {
         "keys, readers' reports and settings. Run it again to bring the folder "
         "up to date; the last backup stays until the new one is "
         "whole.\n\nWithout --all, PATH is a new file that gets only the "
-        "records and the list of erasures. Erased texts are in neither.",
+        "records and the list of erasures. Erased texts are in neither.\n\n"
+        "--restic keeps the last 3 backups, one for each of 7 days and one for "
+        "each of 4 weeks, and checks the repository. Without "
+        "$RESTIC_PASSWORD_FILE, it makes a password and keeps it in the "
+        "ledger's folder.",
     .example = "assay backup --all backup",
     .run = run,
 };

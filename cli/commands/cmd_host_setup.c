@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* assay host setup: every step can be repeated, so none is noted as done. */
+#include "../backup/fetch.h"
 #include "../partners/invite.h"
 #include "../report.h"
 #include "../service_user.h"
@@ -28,8 +29,7 @@ struct setup {
     struct cli_site site;
     struct cli_former_names former;
     const char *proxy;
-    const char *repository;
-    const char *restore;
+    struct cli_nightly nightly;
     uint64_t desk_count;
     const char *assay; /* This program. */
     bool has_caddy;
@@ -50,9 +50,13 @@ static enum cli_exit take_options(const struct cli_args *args,
         (struct cli_site){setup->domain, cli_args_value(args, "cert"),
                           cli_args_value(args, "key"), &setup->former};
     setup->proxy = cli_args_value(args, "proxy");
-    setup->repository = cli_args_value(args, "backup");
-    setup->restore = cli_args_value(args, "restore");
-    if (!cli_args_number(args, "desks", 0, CLI_INVITE_MAX,
+    setup->nightly =
+        (struct cli_nightly){.repository = cli_args_value(args, "backup"),
+                             .restore = cli_args_value(args, "restore"),
+                             .day = cli_args_value(args, "day"),
+                             .proxy = setup->proxy};
+    if (cli_fetch_check_day(setup->nightly.restore, args) != CLI_DONE ||
+        !cli_args_number(args, "desks", 0, CLI_INVITE_MAX,
                          &setup->desk_count)) {
         return CLI_USAGE;
     }
@@ -64,8 +68,8 @@ static enum cli_exit take_options(const struct cli_args *args,
         cli_report("--proxy must have the form " SYSTEM_PROXY_FORM ".");
         return CLI_USAGE;
     }
-    if (setup->repository != NULL &&
-        cli_nightly_check(setup->repository) != CLI_DONE) {
+    if (setup->nightly.repository != NULL &&
+        cli_nightly_check(setup->nightly.repository) != CLI_DONE) {
         return CLI_USAGE;
     }
     const enum cli_exit code =
@@ -125,8 +129,8 @@ static enum cli_exit make_ledger(struct setup *setup)
     if (code == CLI_DONE) {
         code = cli_machine_folder(STORE_SERVICE_CONF_D, 0755, NULL);
     }
-    if (code == CLI_DONE && setup->restore != NULL) {
-        return cli_nightly_restore(setup->assay, setup->restore);
+    if (code == CLI_DONE && setup->nightly.restore != NULL) {
+        return cli_nightly_restore(setup->assay, &setup->nightly);
     }
     if (code != CLI_DONE ||
         cli_machine_has(STORE_SERVICE_LEDGER "/" STORE_PATH_DATA)) {
@@ -210,7 +214,7 @@ static enum cli_exit start_web_server(struct setup *setup)
 
 static enum cli_exit start_backups(struct setup *setup)
 {
-    return cli_nightly_enable(setup->repository);
+    return cli_nightly_enable(&setup->nightly);
 }
 
 static enum cli_exit take_steps(struct setup *setup)
@@ -325,6 +329,7 @@ static const struct cli_option options[] = {
      "bring a server back from its backups, or from a folder of assay backup "
      "--all",
      false, false},
+    CLI_FETCH_DAY_OPTION,
     {"proxy", "PROXY", "an HTTP proxy for the way out, as " SYSTEM_PROXY_FORM,
      false, false},
     {"former", "NAME",

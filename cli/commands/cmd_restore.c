@@ -6,7 +6,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
+#include "../backup/fetch.h"
+#include "../backup/rehearsal.h"
 #include "../bucket.h"
 #include "../context.h"
 #include "../erasing.h"
@@ -19,6 +22,8 @@
 #include "store/transfer/restore.h"
 #include "store/transfer/whole.h"
 #include "store/where.h"
+#include "system/temporary.h"
+#include "system/user.h"
 
 /* Whether the ledger's folder has lists of erasures, and they are whole. */
 static enum assay_err check_lists(const char *folder, char path[PATH_MAX])
@@ -72,9 +77,9 @@ static void tell_of_erasures(const char *folder)
 
 static enum cli_exit restore_records(struct cli_context *context,
                                      const struct cli_args *args,
+                                     const char *path,
                                      const struct store_erasures *erasures)
 {
-    const char *path = cli_args_positional(args, 0);
     char *folder = cli_context_folder(context);
     struct assay_fault fault = {0, NULL};
     struct cli_watch watch;
@@ -106,6 +111,8 @@ static enum cli_exit restore_records(struct cli_context *context,
     } else if (err != ASSAY_OK) {
         (void)cli_report_err(path, err, &fault);
         code = CLI_ENVIRONMENT;
+    } else if (cli_args_has(args, "rehearse")) {
+        code = cli_rehearsal_check(folder);
     } else {
         cli_note("The records were restored to %s. This file has no saved "
                  "pages and no keys, unlike a backup made with --all. If you "
@@ -171,6 +178,18 @@ static enum cli_exit report_failure(const struct store_whole_restore *restore,
     return CLI_ENVIRONMENT;
 }
 
+/* The backups' own password is where the next backup looks for it. */
+static bool has_node_settings(const char *folder,
+                              const struct store_whole_report *report)
+{
+    char path[PATH_MAX];
+
+    (void)snprintf(path, sizeof(path), "%s/" CLI_RESTIC_LEDGER_PASSWORD,
+                   folder);
+    return report->settings > 1 ||
+           (report->settings == 1 && access(path, F_OK) != 0);
+}
+
 static void tell_of_all(const struct store_whole_restore *restore,
                         const struct store_whole_report *report)
 {
@@ -183,16 +202,18 @@ static void tell_of_all(const struct store_whole_restore *restore,
                  report->damaged_pages);
     }
     if (report->settings > 0 && restore->settings != NULL) {
-        cli_note("The settings are in %s.", restore->settings);
-    } else if (report->settings > 0) {
-        cli_note("The settings are in %s/" STORE_PATH_SETTINGS
-                 ". Give them to assayd with --config.",
+        cli_note(CLI_FETCH_SETTINGS_NOTE "%s.", restore->settings);
+    } else if (has_node_settings(restore->dir, report)) {
+        cli_note(CLI_FETCH_SETTINGS_NOTE "%s/" STORE_PATH_SETTINGS
+                                         ". Give them to assayd with --config.",
                  restore->dir);
     }
     if (report->has_node_key) {
         cli_note("The node has the same id as before, so don't run the old one "
                  "beside it.");
     }
+    cli_note(
+        "No backup has the sentence model. If you used one: assay model use");
     if (restore->erasures->len == 0) {
         cli_note("What was erased or hidden after this backup may be back. If "
                  "you have a newer list or backup: assay --ledger %s erasures "
@@ -202,7 +223,7 @@ static void tell_of_all(const struct store_whole_restore *restore,
 }
 
 static enum cli_exit restore_all(struct cli_context *context,
-                                 const struct cli_args *args,
+                                 const struct cli_args *args, const char *path,
                                  const struct store_erasures *erasures)
 {
     char *folder = cli_context_folder(context);
@@ -210,7 +231,7 @@ static enum cli_exit restore_all(struct cli_context *context,
     struct store_whole_report report;
     struct cli_watch watch;
     const struct store_whole_restore restore = {
-        .backup = cli_args_positional(args, 0),
+        .backup = path,
         .dir = folder,
         .settings = cli_args_value(args, "config"),
         .skips_damaged_pages = cli_args_has(args, "skip-damaged-pages"),
@@ -224,7 +245,9 @@ static enum cli_exit restore_all(struct cli_context *context,
     cli_watch_begin(&watch, "bytes read");
     const enum assay_err err = store_whole_restore(&restore, &report, &fault);
     cli_watch_end(&watch);
-    if (err == ASSAY_OK) {
+    if (err == ASSAY_OK && cli_args_has(args, "rehearse")) {
+        code = cli_rehearsal_check(folder);
+    } else if (err == ASSAY_OK) {
         tell_of_all(&restore, &report);
         cli_erasing_enforce(context);
         if (report.has_bucket) {
@@ -250,38 +273,28 @@ static enum cli_exit choose_folder(const struct cli_context *context)
     return cli_service_user_enter(context);
 }
 
-static enum cli_exit run(struct cli_context *context,
-                         const struct cli_args *args)
+static bool is_folder(const char *path)
+{
+    struct stat status;
+
+    return stat(path, &status) == 0 && S_ISDIR(status.st_mode);
+}
+
+static enum cli_exit restore_from(struct cli_context *context,
+                                  const struct cli_args *args, const char *path)
 {
     struct store_erasures erasures = {NULL, 0, 0};
     const size_t count = cli_args_count(args, "erasures");
-    struct stat status;
-    const bool is_all = stat(cli_args_positional(args, 0), &status) == 0 &&
-                        S_ISDIR(status.st_mode);
-    enum cli_exit code = CLI_DONE;
+    const bool is_all = is_folder(path);
+    enum cli_exit code = is_all ? choose_folder(context) : CLI_DONE;
 
-    if (store_desk_file_is_at(cli_args_positional(args, 0))) {
-        cli_report("this is the file of one desk. Use: assay desk restore %s",
-                   cli_args_positional(args, 0));
-        return CLI_USAGE;
-    }
-    if (!is_all && (cli_args_has(args, "config") ||
-                    cli_args_has(args, "skip-damaged-pages"))) {
-        cli_report("--config and --skip-damaged-pages need a folder from assay "
-                   "backup --all, and %s is none.",
-                   cli_args_positional(args, 0));
-        return CLI_USAGE;
-    }
-    if (is_all) {
-        code = choose_folder(context);
-    }
     for (size_t i = 0; i < count && code == CLI_DONE; i++) {
         code =
             cli_erasing_read(cli_args_value_at(args, "erasures", i), &erasures);
     }
     if (code == CLI_DONE) {
-        code =
-            (is_all ? restore_all : restore_records)(context, args, &erasures);
+        code = (is_all ? restore_all : restore_records)(context, args, path,
+                                                        &erasures);
     }
     if (code == CLI_DONE) {
         cli_restored_tell_takedowns(context, &erasures);
@@ -290,7 +303,123 @@ static enum cli_exit run(struct cli_context *context,
     return code;
 }
 
+/* path is the backup, which may have been fetched. */
+static enum cli_exit rehearse(const struct cli_args *args,
+                              const struct cli_fetch *fetch, const char *path)
+{
+    char folder[PATH_MAX];
+    struct cli_context trial = {.ledger_option = folder};
+
+    (void)snprintf(folder, sizeof(folder), "%s/rehearsed-ledger",
+                   fetch->target);
+    enum cli_exit code = restore_from(&trial, args, path);
+
+    if (code == CLI_DONE && fetch->repository != NULL) {
+        code = cli_fetch_check_all();
+    }
+    if (code == CLI_DONE) {
+        cli_note("The backup can be restored. Nothing was changed or sent.");
+    }
+    return code;
+}
+
+/* Root fetches and rehearses as root, and restores as the service's user. */
+static enum cli_exit use_temporary(struct cli_context *context,
+                                   const struct cli_args *args,
+                                   const char *from)
+{
+    char fetched[PATH_MAX];
+    char *ledger = NULL;
+    char *target = NULL;
+    enum cli_exit code = CLI_DONE;
+
+    cli_service_user_leave(context);
+    cli_interrupt_catch();
+    (void)setenv("TMPDIR", "/var/tmp", 0); /* /tmp is often in memory. */
+    if (system_temporary_folder("restore", &target) != ASSAY_OK) {
+        cli_report("a temporary folder can't be made. Set TMPDIR to a folder "
+                   "with room for the backup.");
+        return CLI_ENVIRONMENT;
+    }
+    const bool has_ledger =
+        store_where(context->ledger_option, &ledger) == ASSAY_OK;
+    const struct cli_fetch fetch = {
+        .repository = cli_fetch_is_repository(from) ? from : NULL,
+        .day = cli_args_value(args, "day"),
+        .ledger = has_ledger ? ledger : NULL,
+        .target = target};
+
+    if (fetch.repository != NULL) {
+        code = cli_fetch_backup(&fetch, fetched);
+        from = fetched;
+    }
+    if (code == CLI_DONE) {
+        code = cli_args_has(args, "rehearse")
+                   ? rehearse(args, &fetch, from)
+                   : restore_from(context, args, from);
+    }
+    cli_service_user_leave(context);
+    cli_fetch_remove(target);
+    free(target);
+    free(ledger);
+    return code;
+}
+
+static enum cli_exit check_usage(const struct cli_args *args, const char *from)
+{
+    if (store_desk_file_is_at(from)) {
+        cli_report("this is the file of one desk. Use: assay desk restore %s",
+                   from);
+        return CLI_USAGE;
+    }
+    if (!is_folder(from) && !cli_fetch_is_repository(from) &&
+        (cli_args_has(args, "config") ||
+         cli_args_has(args, "skip-damaged-pages"))) {
+        cli_report("--config and --skip-damaged-pages need a folder from assay "
+                   "backup --all, and %s is none.",
+                   from);
+        return CLI_USAGE;
+    }
+    if (cli_args_has(args, "rehearse") && cli_args_has(args, "config")) {
+        cli_report("a rehearsal writes no settings. Leave out --config.");
+        return CLI_USAGE;
+    }
+    return cli_fetch_check_day(from, args);
+}
+
+static enum cli_exit run(struct cli_context *context,
+                         const struct cli_args *args)
+{
+    const bool is_rehearsal = cli_args_has(args, "rehearse");
+    const bool is_service = system_user_acts_for_root();
+    const char *from = cli_args_positional(args, 0);
+
+    if (!is_service) {
+        cli_restic_share_proxy();
+    }
+    if (from == NULL && is_rehearsal) {
+        cli_service_user_leave(context);
+        if (is_service && cli_restic_repository() == NULL) {
+            cli_restic_load_variables();
+        }
+        from = cli_restic_repository();
+    }
+    if (from == NULL) {
+        cli_report("an argument is missing. Usage: assay restore PATH");
+        return CLI_USAGE;
+    }
+    if (check_usage(args, from) != CLI_DONE) {
+        return CLI_USAGE;
+    }
+    return is_rehearsal || cli_fetch_is_repository(from)
+               ? use_temporary(context, args, from)
+               : restore_from(context, args, from);
+}
+
 static const struct cli_option options[] = {
+    {"rehearse", NULL, "only test the backup, in a temporary folder", false,
+     false},
+    CLI_FETCH_DAY_OPTION,
     {"erasures", "FILE",
      "a newer list of erasures, a newer backup, or the old ledger's folder "
      "(repeatable)",
@@ -308,18 +437,22 @@ const struct cli_command cli_cmd_restore = {
     .team = CLI_TEAM_IGNORED,
     .summary = "Create a ledger from a backup.",
     .arguments = "PATH",
-    .positional_min = 1,
     .positional_max = 1,
     .options = options,
     .details =
-        "PATH is a folder from assay backup --all, or a file from assay "
-        "backup. Every file of a folder is checked first. After a "
+        "PATH is a folder from assay backup --all, a restic repository, "
+        "or a file from assay backup. Every file of a folder is checked first. "
+        "After a "
         "failure there is no ledger, and you can try again.\n\nA backup "
         "still has the texts that were erased or hidden after it was "
         "made. They are erased and hidden again if you give --erasures. "
         "A restore into the old ledger's folder erases them, too.\n\nThe node "
         "then catches up with its peers and mirrors before it serves. Set "
-        "hours from the backup wait for an editor.",
+        "hours from the backup wait for an editor.\n\n"
+        "A rehearsal is safe beside the running node. Without PATH, it tests "
+        "$RESTIC_REPOSITORY or the server's nightly backup. A repository's "
+        "password is asked for, unless $RESTIC_PASSWORD_FILE or the ledger has "
+        "it.",
     .example = "assay --ledger new restore ledger.mdb",
     .run = run,
 };

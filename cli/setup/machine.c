@@ -178,17 +178,6 @@ enum cli_exit cli_machine_run(const char *const *words, const char *trouble)
     return is_done ? CLI_DONE : CLI_ENVIRONMENT;
 }
 
-enum cli_exit cli_machine_hand_over(const char *const *words)
-{
-    const struct system_process process = {.argv = words,
-                                           .orphan_signal = SIGTERM};
-
-    (void)fflush(stdout);
-    return system_process_wait(system_process_start(&process)) == 0
-               ? CLI_DONE
-               : CLI_ENVIRONMENT;
-}
-
 enum cli_exit cli_machine_unit(const char *verb, const char *unit,
                                const char *trouble)
 {

@@ -6,11 +6,9 @@
 #ifndef ASSAY_CLI_SETUP_MACHINE_H
 #define ASSAY_CLI_SETUP_MACHINE_H
 
+#include "../backup/restic.h"
 #include "../command.h"
 #include "system/process.h"
-
-/* A list of words for a program. */
-#define CLI_WORDS(...) ((const char *const[]){__VA_ARGS__, NULL})
 
 /* More than any certificate or file of settings has. */
 #define CLI_MACHINE_FILE_MAX ((size_t)1024 * 1024)
@@ -52,9 +50,6 @@ void cli_machine_quote(const struct system_output *result);
 /* Runs a program, and if that fails says trouble and shows the program's last
  * words. */
 enum cli_exit cli_machine_run(const char *const *words, const char *trouble);
-
-/* Runs a program that speaks for itself, on this one's terminal. */
-enum cli_exit cli_machine_hand_over(const char *const *words);
 
 /* Has systemctl do something to a unit. If that fails, says trouble and shows
  * the unit's last lines in the journal. */

@@ -1,30 +1,24 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "nightly.h"
 
+#include "../backup/fetch.h"
+#include "../backup/upload.h"
+#include "../interrupt.h"
 #include "../report.h"
+#include "../service_user.h"
 #include "machine.h"
-#include "store/contents.h"
-#include "store/service.h"
-#include "system/temporary.h"
+#include "protocol/reading/ascii.h"
 
-#include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <sys/stat.h>
+#include <unistd.h>
 
-#define PASSWORD STORE_SERVICE_SETTINGS "/backup.password"
-#define VARIABLES STORE_SERVICE_SETTINGS "/backup.env"
+#define PASSWORD CLI_RESTIC_PASSWORD
+#define VARIABLES CLI_RESTIC_VARIABLES
 #define COPIES "/var/backups/assay"
-#define LATEST COPIES "/latest"
-
-/* Root runs restic, so these are not in the folder of the service's user. */
-#define LOCAL_REPOSITORY "/var/backups/assay-restic"
 #define FETCHED "/var/backups/assay-fetched"
 
-/* restic, with the variables that the nightly unit gives it. */
-static const char restic[] =
-    "set -a; . " VARIABLES "; exec restic --no-cache \"$@\"";
-#define RESTIC "sh", "-c", restic, "restic"
+#define PROXY_VARIABLE "HTTPS_PROXY"
 
 #define RESTORED_SETTINGS STORE_SERVICE_LEDGER "/" STORE_PATH_SETTINGS
 #define NO_SETTINGS "the settings can't be restored"
@@ -33,7 +27,8 @@ static const char restic[] =
     "To make room for the backup: systemctl stop assayd && "                   \
     "mv " STORE_SERVICE_LEDGER " " STORE_SERVICE_LEDGER ".old"
 
-#define PASSWORD_BYTES 20
+/* For a person to read a warning. A question would stop a script. */
+#define WARNING_S 15
 
 extern char **environ;
 
@@ -56,26 +51,13 @@ enum cli_exit cli_nightly_check(const char *repository)
     return CLI_USAGE;
 }
 
-static enum cli_exit make_password(void)
-{
-    uint8_t secret[PASSWORD_BYTES];
-    char text[2 * PASSWORD_BYTES + 1];
-
-    if (cli_machine_has(PASSWORD)) {
-        return CLI_DONE;
-    }
-    randombytes_buf(secret, sizeof(secret));
-    (void)sodium_bin2hex(text, sizeof(text), secret, sizeof(secret));
-    return cli_machine_print(&(struct cli_machine_file){PASSWORD, 0600, NULL},
-                             "%s\n", text);
-}
-
 /* What restic needs to reach a storage service. */
 static bool is_for_restic(const char *variable)
 {
     static const char *const beginnings[] = {
-        "AWS_",    "AZURE_", "B2_",          "GOOGLE_",      "OS_",
-        "RCLONE_", "ST_",    "RESTIC_REST_", "HTTPS_PROXY=", "https_proxy="};
+        "AWS_",         "AZURE_",       "B2_",       "GOOGLE_",
+        "OS_",          "RCLONE_",      "ST_",       "RESTIC_REST_",
+        "HTTPS_PROXY=", "https_proxy=", "NO_PROXY=", "no_proxy="};
     const size_t name_len = strspn(
         variable,
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_");
@@ -97,6 +79,20 @@ static void add_variable(struct assay_buffer *text, struct assay_bytes name,
     assay_buffer_add(text, assay_bytes_of("'\n"));
 }
 
+/* Clears text. */
+static enum cli_exit save_variables(struct assay_buffer *text)
+{
+    const enum cli_exit code =
+        text->has_failed
+            ? cli_report_err(VARIABLES, ASSAY_E_NOMEM, NULL)
+            : cli_machine_write(
+                  &(struct cli_machine_file){VARIABLES, 0600, NULL},
+                  assay_buffer_bytes(text));
+
+    assay_buffer_clear(text);
+    return code;
+}
+
 static enum cli_exit write_variables(const char *repository)
 {
     struct assay_buffer text = {0};
@@ -111,93 +107,112 @@ static enum cli_exit write_variables(const char *repository)
                          *at + len + 1);
         }
     }
-    const enum cli_exit code =
-        text.has_failed ? cli_report_err(VARIABLES, ASSAY_E_NOMEM, NULL)
-                        : cli_machine_write(
-                              &(struct cli_machine_file){VARIABLES, 0600, NULL},
-                              assay_buffer_bytes(&text));
-    assay_buffer_clear(&text);
-    return code;
+    return save_variables(&text);
 }
 
-#define NO_REPOSITORY                                                          \
-    "restic can neither open nor make the repository for backups. "            \
-    "One that exists needs its own password in " PASSWORD
-
-/* For a shell: whether the manifest on its input has this node's key. */
-#define HAS_NODE_KEY                                                           \
-    "grep -q \"^$(sha256sum <" STORE_SERVICE_LEDGER "/" STORE_PATH_NODE_KEY    \
-    " | cut -c-64) .*/" STORE_PATH_NODE_KEY "\""
-
-/* An empty ledger must not become the newest backup of a lost server. */
-static enum cli_exit refuse_others(const char *repository)
+/* The file's other lines stay. */
+static enum cli_exit write_proxy(const char *proxy)
 {
-    static const char is_others[] =
-        "list=$(restic --no-cache --no-lock dump --host assay latest " LATEST
-        "/manifest) && ! echo \"$list\" | " HAS_NODE_KEY;
+    struct assay_buffer old = {0};
+    struct assay_buffer text = {0};
+    const enum cli_exit code = cli_machine_read(VARIABLES, &old);
 
-    if (!cli_machine_ask(CLI_WORDS("sh", "-c", is_others))) {
-        return CLI_DONE;
+    for (struct assay_bytes rest = assay_buffer_bytes(&old);
+         code == CLI_DONE && rest.len > 0;) {
+        const struct assay_bytes line = assay_ascii_line(&rest);
+
+        if (!assay_ascii_has(line, 0, "https_proxy=")) {
+            assay_buffer_add(&text, line);
+            assay_buffer_add_byte(&text, '\n');
+        }
     }
-    cli_report("%s has the backups of another node, and was not changed. Name "
-               "another repository, or bring that node back with --restore.",
-               repository);
-    return CLI_ENVIRONMENT;
+    assay_buffer_clear(&old);
+    if (code != CLI_DONE) {
+        return code;
+    }
+    add_variable(&text, assay_bytes_of(PROXY_VARIABLE), proxy);
+    return save_variables(&text);
+}
+
+/* The given proxy, else the one that the node has. */
+static void use_proxy(const struct cli_nightly *nightly)
+{
+    if (nightly->proxy != NULL) {
+        (void)setenv(PROXY_VARIABLE, nightly->proxy, 1);
+    } else {
+        cli_service_user_take_proxy();
+        cli_restic_share_proxy();
+    }
 }
 
 /* A repository is tried before it replaces the one that works. */
-static enum cli_exit open_repository(const char *repository)
+static enum cli_exit open_repository(const struct cli_nightly *nightly,
+                                     const char *repository)
 {
+    const struct cli_upload upload = {
+        .ledger = STORE_SERVICE_LEDGER,
+        .folder = repository == NULL ? COPIES "/latest" : NULL};
+    struct cli_restic restic = {.snapshots = NULL};
+    const bool has_password = cli_upload_use_password(&restic, PASSWORD);
+
     if (repository == NULL) {
-        return cli_machine_ask(CLI_WORDS(RESTIC, "--no-lock", "cat", "config"))
-                   ? CLI_DONE
-                   : cli_machine_run(CLI_WORDS(RESTIC, "init"), NO_REPOSITORY);
-    }
-    enum cli_exit code = CLI_DONE;
-    if (setenv("RESTIC_REPOSITORY", repository, 1) != 0 ||
-        setenv("RESTIC_PASSWORD_FILE", PASSWORD, 1) != 0) {
-        code = cli_report_err("--backup", ASSAY_E_NOMEM, NULL);
-    } else if (!cli_machine_ask(CLI_WORDS("restic", "--no-cache", "--no-lock",
-                                          "cat", "config"))) {
-        code = cli_machine_run(CLI_WORDS("restic", "--no-cache", "init"),
-                               NO_REPOSITORY);
+        cli_restic_load_variables();
     } else {
-        code = refuse_others(repository);
+        (void)setenv("RESTIC_REPOSITORY", repository, 1);
     }
-    return code == CLI_DONE ? write_variables(repository) : code;
+    if (repository != NULL || nightly->proxy != NULL) {
+        use_proxy(nightly);
+    }
+    const enum cli_exit code = cli_restic_end(
+        &restic, has_password && cli_upload_open(&restic, &upload));
+
+    cli_interrupt_release();
+    if (code != CLI_DONE) {
+        cli_note("A repository that exists needs its own password in " PASSWORD
+                 ". To bring its node back, use --restore.");
+        return code;
+    }
+    if (repository != NULL) {
+        return write_variables(repository);
+    }
+    return nightly->proxy != NULL && can_quote(nightly->proxy)
+               ? write_proxy(nightly->proxy)
+               : CLI_DONE;
 }
 
 static void tell_where(void)
 {
     if (cli_machine_ask(
-            CLI_WORDS("grep", "-qF", "'" LOCAL_REPOSITORY "'", VARIABLES))) {
-        cli_note("Nightly backups go to " LOCAL_REPOSITORY
+            CLI_WORDS("grep", "-qF", "'" CLI_RESTIC_LOCAL "'", VARIABLES))) {
+        cli_note("Nightly backups go to " CLI_RESTIC_LOCAL
                  ", on this machine. To send them elsewhere, add --backup "
                  "REPOSITORY.");
     } else {
         cli_note("Nightly backups go to the repository that " VARIABLES
                  " names.");
+        if (cli_machine_has(CLI_RESTIC_LOCAL)) {
+            cli_note("This node's earlier backups in " CLI_RESTIC_LOCAL
+                     " are deleted when they are four weeks old.");
+        }
     }
     cli_note(
         "Their password is in " PASSWORD
         ". Keep a copy away from this server: no backup opens without it.");
 }
 
-enum cli_exit cli_nightly_enable(const char *repository)
+enum cli_exit cli_nightly_enable(const struct cli_nightly *nightly)
 {
+    const char *repository = nightly->repository;
     enum cli_exit code = cli_machine_folder("/var/backups", 0755, NULL);
 
     if (repository == NULL && !cli_machine_has(VARIABLES)) {
-        repository = LOCAL_REPOSITORY;
+        repository = CLI_RESTIC_LOCAL;
     }
     if (code == CLI_DONE) {
         code = cli_machine_folder(COPIES, 0700, STORE_SERVICE_USER);
     }
     if (code == CLI_DONE) {
-        code = make_password();
-    }
-    if (code == CLI_DONE) {
-        code = open_repository(repository);
+        code = open_repository(nightly, repository);
     }
     if (code == CLI_DONE) {
         code = cli_machine_run(
@@ -214,29 +229,13 @@ enum cli_exit cli_nightly_enable(const char *repository)
     return code;
 }
 
-static bool has_below(const char *folder, const char *name)
+static enum cli_exit fetch(const struct cli_nightly *nightly,
+                           char copy_out[PATH_MAX])
 {
-    char path[PATH_MAX];
+    const struct cli_fetch wanted = {
+        .repository = nightly->restore, .day = nightly->day, .target = FETCHED};
 
-    return snprintf(path, sizeof(path), "%s/%s", folder, name) <
-               (int)sizeof(path) &&
-           cli_machine_has(path);
-}
-
-static void drop_fetched(void)
-{
-    if (cli_machine_has(FETCHED) &&
-        system_temporary_remove(FETCHED) != ASSAY_OK) {
-        cli_note(
-            FETCHED
-            " could not be removed. It has drafts and keys, so delete it.");
-    }
-}
-
-/* restic asks for the password itself, unless a variable names it. */
-static enum cli_exit fetch(const char *repository)
-{
-    drop_fetched();
+    cli_fetch_remove(FETCHED);
     enum cli_exit code = cli_machine_folder("/var/backups", 0755, NULL);
 
     if (code == CLI_DONE) {
@@ -245,11 +244,12 @@ static enum cli_exit fetch(const char *repository)
     if (code != CLI_DONE) {
         return code;
     }
-    code = cli_machine_hand_over(
-        CLI_WORDS("sh", "-c", "exec \"$@\" >&2", "sh", "restic", "--no-cache",
-                  "--no-lock", "--quiet", "--repo", repository, "restore",
-                  "latest", "--host", "assay", "--target", FETCHED));
-    if (code != CLI_DONE) {
+    use_proxy(nightly);
+    code = cli_fetch_backup(&wanted, copy_out);
+    if (code == CLI_NO) {
+        return CLI_ENVIRONMENT; /* For setup, 1 means that all is set up. */
+    }
+    if (code == CLI_ENVIRONMENT) {
         cli_report("the backup could not be fetched, and nothing was restored. "
                    "Its password is the one from " PASSWORD
                    " on the old server. "
@@ -261,9 +261,10 @@ static enum cli_exit fetch(const char *repository)
 
 static enum cli_exit keep_ledger(const char *copy)
 {
-    static const char has_key[] = HAS_NODE_KEY " \"$1/manifest\"";
+    const struct cli_upload upload = {.ledger = STORE_SERVICE_LEDGER,
+                                      .folder = copy};
 
-    if (cli_machine_ask(CLI_WORDS("sh", "-c", has_key, "sh", copy))) {
+    if (cli_upload_has_node_key(&upload)) {
         cli_note("This node's ledger is here already, and stays as it "
                  "is. " PUT_ASIDE);
         return CLI_DONE;
@@ -294,6 +295,31 @@ static enum cli_exit take_settings(void)
                : CLI_DONE;
 }
 
+/* Passes on what assay restore says, but for where the settings are. */
+static enum cli_exit restore_ledger(const char *assay, const char *copy)
+{
+    struct system_output result = {0};
+    const bool is_done = cli_machine_try(
+        CLI_WORDS(assay, "--ledger", STORE_SERVICE_LEDGER, "restore", copy),
+        &result);
+    const struct assay_bytes outdated = assay_bytes_of(CLI_FETCH_SETTINGS_NOTE);
+
+    if (!is_done) {
+        cli_report("the ledger can't be restored:");
+    }
+    for (struct assay_bytes rest = assay_buffer_bytes(&result.errors);
+         rest.len > 0;) {
+        const struct assay_bytes line = assay_ascii_line(&rest);
+
+        if (line.len < outdated.len ||
+            memcmp(line.data, outdated.data, outdated.len) != 0) {
+            cli_note("%.*s", (int)line.len, (const char *)line.data);
+        }
+    }
+    system_output_clear(&result);
+    return is_done ? CLI_DONE : CLI_ENVIRONMENT;
+}
+
 /* Root's own files come first, since a ledger means that they are there. */
 static enum cli_exit put_back(const char *assay, const char *copy,
                               const char *roots)
@@ -303,44 +329,53 @@ static enum cli_exit put_back(const char *assay, const char *copy,
     if (cli_machine_has(STORE_SERVICE_LEDGER "/" STORE_PATH_DATA)) {
         return keep_ledger(copy);
     }
-    if (roots != NULL) {
+    if (roots != NULL && cli_machine_has(roots)) {
         code = cli_machine_run(CLI_WORDS("cp", "-RT", "--preserve=mode", roots,
                                          STORE_SERVICE_SETTINGS),
                                NO_SETTINGS);
     }
-    if (code == CLI_DONE) {
-        code = cli_machine_run(
-            CLI_WORDS(assay, "--ledger", STORE_SERVICE_LEDGER, "restore", copy),
-            "the ledger can't be restored");
-    }
-    if (code == CLI_DONE) {
-        cli_note("The ledger was restored. The node asks its peers and mirrors "
-                 "what was taken back since; assay status lists those that it "
-                 "could not ask. Hide and erase again what only the old server "
-                 "knew. Set hours wait until an editor sets them anew. See: "
-                 "assay list waiting");
-    }
-    return code;
+    return code == CLI_DONE ? restore_ledger(assay, copy) : code;
 }
 
-enum cli_exit cli_nightly_restore(const char *assay, const char *from)
+static void warn_of_trial(void)
 {
+    cli_note("This machine takes the old server's place: it calls partners "
+             "with that server's key, and writes to its backups. That harms a "
+             "server that still runs. To only test a backup: assay restore "
+             "--rehearse PATH");
+    if (isatty(STDERR_FILENO) == 1) {
+        cli_note("The restore begins in %d seconds. To stop: Ctrl-C",
+                 WARNING_S);
+        (void)sleep(WARNING_S);
+    }
+}
+
+enum cli_exit cli_nightly_restore(const char *assay,
+                                  const struct cli_nightly *nightly)
+{
+    const char *from = nightly->restore;
+    char copy[PATH_MAX];
     enum cli_exit code;
 
-    if (!cli_machine_has(from) && strchr(from, ':') == NULL) {
+    if (!cli_machine_has(from) && !cli_fetch_is_repository(from)) {
         cli_report("%s does not exist. --restore needs a restic repository, or "
                    "a folder from assay backup --all.",
                    from);
         return CLI_ENVIRONMENT;
     }
-    if (cli_machine_has(from) && !has_below(from, "snapshots")) {
+    if (!cli_machine_has(STORE_SERVICE_LEDGER "/" STORE_PATH_DATA)) {
+        warn_of_trial();
+    }
+    if (!cli_fetch_is_repository(from)) {
         code = put_back(assay, from, NULL);
     } else {
-        code = fetch(from);
-        code = code == CLI_DONE ? put_back(assay, FETCHED LATEST,
-                                           FETCHED STORE_SERVICE_SETTINGS)
-                                : code;
-        drop_fetched();
+        code = fetch(nightly, copy);
+        code = code == CLI_DONE
+                   ? put_back(assay, copy, FETCHED STORE_SERVICE_SETTINGS)
+                   : code;
+        cli_fetch_remove(FETCHED);
+        cli_interrupt_release();
+        cli_interrupt_finish();
     }
     return code == CLI_DONE ? take_settings() : code;
 }

@@ -83,4 +83,8 @@ enum cli_passphrase {
 enum cli_exit cli_input_passphrase(const char *prompt, enum cli_passphrase use,
                                    char **passphrase_out, size_t *len_out);
 
+/* Sets a variable to a line of standard input, which a terminal doesn't show.
+ * False if there is none. */
+bool cli_input_secret_variable(const char *name, const char *prompt);
+
 #endif

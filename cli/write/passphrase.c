@@ -235,3 +235,23 @@ enum cli_exit cli_input_passphrase(const char *prompt, enum cli_passphrase use,
     *len_out = len;
     return code;
 }
+
+bool cli_input_secret_variable(const char *name, const char *prompt)
+{
+    const int fd =
+        isatty(STDIN_FILENO) ? open("/dev/tty", O_RDWR | O_CLOEXEC) : -1;
+    char line[PASSPHRASE_MAX];
+    size_t len = 0;
+    const bool is_read = fd >= 0 ? ask(fd, prompt, line, &len)
+                                 : read_line(STDIN_FILENO, line, &len);
+
+    line[len] = '\0';
+    line[strcspn(line, "\r")] = '\0';
+    const bool is_set = is_read && len > 0 && setenv(name, line, 1) == 0;
+
+    sodium_memzero(line, sizeof(line));
+    if (fd >= 0) {
+        (void)close(fd);
+    }
+    return is_set;
+}

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * config.h - the configuration: an INI file, and options of the command line.
+ * config.h - the configuration: an INI file, variables and options.
  *
  * The table in config_keys.c has each key's section, name, kind, default and
  * help. The reader, the sample and assayd.conf(5) come from it.
@@ -78,6 +78,12 @@ struct node_config_mail {
     char password_file[NODE_PATH_MAX];
 };
 
+struct node_config_backup {
+    char folder[NODE_PATH_MAX]; /* Empty: the node makes no backups. */
+    uint64_t hour;
+    uint64_t uses_restic;
+};
+
 struct node_config {
     char ledger[NODE_PATH_MAX];         /* Empty: as assay(1) finds it. */
     char control[NODE_SOCKET_PATH_MAX]; /* Empty: in the ledger's folder. */
@@ -123,6 +129,7 @@ struct node_config {
     struct node_list metrics;
     struct node_config_http http;
     struct node_config_mail mail;
+    struct node_config_backup backup;
 };
 
 enum node_config_kind {

@@ -157,6 +157,20 @@ static const struct node_config_key keys[] = {
      "A file whose first line is that user's password.",
      true, AT(mail.password_file), 0, 0, NULL},
 
+    {"backup", "folder", NODE_CONFIG_PATH, "DIR", "",
+     "A folder outside the ledger's, into which the node makes a whole backup "
+     "every day. If empty, it makes none. A server from assay host setup has a "
+     "timer for this already.",
+     false, AT(backup.folder), 0, 0, NULL},
+    {"backup", "hour", NODE_CONFIG_NUMBER, "N", "3",
+     "The hour of the backup, in UTC (0 to 23). A node that was down then "
+     "makes the backup when it starts.",
+     true, AT(backup.hour), 0, 23, NULL},
+    {"backup", "restic", NODE_CONFIG_WORD, "no | yes", "no",
+     "Whether restic then encrypts that folder into $RESTIC_REPOSITORY. See "
+     "assay help backup.",
+     true, AT(backup.uses_restic), 0, 0, yes_words},
+
     {"alarms", "heartbeat", NODE_CONFIG_SERVICE, "URL", "",
      "An address that the node requests every five minutes, unless it has a "
      "lasting condition (see assay status). A monitoring service there can "

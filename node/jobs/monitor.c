@@ -288,7 +288,9 @@ void node_monitor_prepare(void *state, const struct node_job_shared *shared)
     struct node_monitor *monitor = state;
 
     monitor->own = shared->key->pair.key;
-    monitor->expects_backups = config->http.url[0] != '\0' && !is_mirror;
+    monitor->expects_backups =
+        (config->http.url[0] != '\0' || config->backup.folder[0] != '\0') &&
+        !is_mirror;
     monitor->peer_count =
         peers->count < ASSAY_ACTIVE_MAX ? peers->count : ASSAY_ACTIVE_MAX;
     for (size_t i = 0; i < monitor->peer_count; i++) {

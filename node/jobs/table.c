@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "table.h"
 
+#include "backups.h"
 #include "certificate.h"
 #include "former_hosts.h"
 #include "heartbeat.h"
@@ -37,6 +38,12 @@ static bool has_heartbeat(const struct node_job_shared *shared)
 static bool has_certificates(const struct node_job_shared *shared)
 {
     return is_server(shared) && shared->config->certificates.count > 0;
+}
+
+static bool has_backups(const struct node_job_shared *shared)
+{
+    return is_server_but_no_mirror(shared) &&
+           shared->config->backup.folder[0] != '\0';
 }
 
 /* The jobs finish in this order: a visit must have ended before erased text is
@@ -144,7 +151,16 @@ const struct node_job node_jobs[] = {
      .run = node_monitor_run,
      .publish = node_monitor_publish},
 
-    /* These two go by the wall clock, and mostly find that nothing is due. */
+    /* These three go by the wall clock, and mostly find that nothing is due. */
+    {.name = "backups",
+     .interval_ms = 2000,
+     .thread = NODE_JOB_OWN_THREAD,
+     .start = NODE_JOB_AFTER_INTERVAL,
+     .state_size = sizeof(struct node_backups),
+     .is_enabled = has_backups,
+     .prepare = node_backups_prepare,
+     .run = node_backups_run},
+
     {.name = "certificates",
      .interval_ms = 2000,
      .thread = NODE_JOB_OWN_THREAD,

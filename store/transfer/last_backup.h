@@ -10,6 +10,8 @@
 
 #define STORE_BACKUP_REASON_SIZE 240
 
+enum store_backup_way { STORE_BACKUP_FOLDER, STORE_BACKUP_RESTIC };
+
 /* A time of 0 stands for none. */
 struct store_last_backup {
     uint64_t made_s;
@@ -17,14 +19,20 @@ struct store_last_backup {
     char reason[STORE_BACKUP_REASON_SIZE];
 };
 
-/* Zeros if nothing is known. */
+/* Of one way; zeros if nothing is known. */
+struct store_last_backup store_last_backup_of(struct store_ledger *ledger,
+                                              enum store_backup_way way);
+
+/* Of both ways. A backup to a folder doesn't clear restic's failure, unless
+ * restic has not been tried for a week before it. */
 struct store_last_backup store_last_backup_read(struct store_ledger *ledger);
 
 /* Since when a node has waited for a first backup; the first call gives now. */
 uint64_t store_last_backup_expect(struct store_ledger *ledger, uint64_t now_s);
 
 /* Notes a failure, or with NULL a success. */
-void store_last_backup_note(struct store_ledger *ledger, const char *reason,
+void store_last_backup_note(struct store_ledger *ledger,
+                            enum store_backup_way way, const char *reason,
                             uint64_t now_s);
 
 #endif

@@ -78,8 +78,8 @@ static bool is_kept(const char *path)
 }
 
 /* All but the lines is checked by writing it again. */
-static enum assay_err parse(struct store_manifest *manifest,
-                            struct assay_bytes text)
+enum assay_err store_manifest_parse(struct store_manifest *manifest,
+                                    struct assay_bytes text)
 {
     struct store_manifest_file file;
     struct assay_buffer again = {0};
@@ -163,7 +163,7 @@ enum assay_err store_manifest_read(struct store_manifest *manifest, int backup)
         err = system_files_load(fd, SIZE_LIMIT, -1, &text);
     }
     if (err == ASSAY_OK) {
-        err = parse(manifest, assay_buffer_bytes(&text));
+        err = store_manifest_parse(manifest, assay_buffer_bytes(&text));
     }
     system_files_close(fd);
     assay_buffer_clear(&text);

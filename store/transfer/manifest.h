@@ -50,6 +50,11 @@ enum assay_err store_manifest_write(const struct store_manifest *manifest,
 ASSAY_MUST_CHECK
 enum assay_err store_manifest_read(struct store_manifest *manifest, int backup);
 
+/* The same from memory. */
+ASSAY_MUST_CHECK
+enum assay_err store_manifest_parse(struct store_manifest *manifest,
+                                    struct assay_bytes text);
+
 /* Reads the line at *at (begin with 0) and moves on; false at the end. */
 bool store_manifest_next(const struct store_manifest *manifest, size_t *at,
                          struct store_manifest_file *file_out);

@@ -165,6 +165,9 @@ await tell(async () => {
     await server.sh(`pid=$(systemctl show --value --property=MainPID caddy)
       grep -qz ^HTTPS_PROXY=http://a:b@ /proc/$pid/environ
       ! runuser -u nobody cat /etc/caddy/assay.env`);
+    assert.match(server.read("/etc/assay/backup.env"), /^HTTPS_PROXY='http:..a:b@/m);
+    await fails(server, `${domain} --backup rest:https://walled.example/`, 4, /Forbidden/);
+    assert.ok(asked.some(([host]) => host === "walled.example:443"));
   });
 
   await step("root writes a site, and follows no link of the service's", async () => {
@@ -194,6 +197,40 @@ await tell(async () => {
       systemctl start assayd`);
     await until("the room", async () => (await fetch(url)).ok);
     assert.equal(JSON.parse(await server.sh("assay status --json")).node, node);
+  });
+
+  const restic = "restic --no-cache -p /etc/assay/backup.password -r /var/backups/assay-restic";
+
+  await step("a rehearsal leaves the server and its repository alone", async () => {
+    const look = () => server.sh(`systemctl show -p MainPID assayd; ls /var/tmp
+      find /var/backups /etc/assay -type f -exec sha256sum {} +`);
+    const before = await look();
+    assert.match(await server.sh("assay restore --rehearse"), /Dune Desk/);
+    assert.equal(await look(), before);
+  });
+
+  await step("the server comes back as it was on a chosen day", async () => {
+    const destroy = "systemctl stop assayd.socket assayd; rm -r /var/lib/assay/*";
+    await server.sh(`${restic} backup --host assay --time '2021-03-04 03:00:00' \\
+        /var/backups/assay/latest /etc/assay
+      assay host close 'Dune Desk'; systemctl start assay-backup; ${destroy}
+      assay restore /var/backups/assay-restic </etc/assay/backup.password
+      assay host list | grep closed; ${destroy}`);
+    const restore = `${domain} --restore /var/backups/assay-restic </etc/assay/backup.password`;
+    await fails(server, `${restore} --day 2021-03-05`, 4, /^ +2021-03-04$/m);
+    const said = await server.sh(`assay host setup ${restore} --day 2021-03-04 2>&1`);
+    assert.match(said, /--rehearse.*assay model use/s);
+    assert.doesNotMatch(said, /--config/);
+    assert.match(await server.sh("assay host list"), /open/);
+  });
+
+  await step("the backups on this machine expire when they go elsewhere", async () => {
+    const times = async () =>
+      JSON.parse(await server.sh(`${restic} snapshots --json`)).map(({ time }) => time);
+    const [oldest, ...recent] = await times();
+    assert.match(oldest, /^2021/);
+    await server.sh(`assay host setup ${domain} --backup /srv/far`);
+    assert.deepEqual(await times(), recent);
   });
 
   await step("the node reloads, with no kill program", async () => {

@@ -119,7 +119,6 @@ static bool is_due(const struct web_rounds *rounds, struct web_round *round,
 static void start(struct web_rounds *rounds, size_t index, uint64_t now_s)
 {
     struct web_round *round = &rounds->rounds[index];
-    const char *named = getenv("ASSAY_PROGRAM");
     char team[ASSAY_ID_TEXT_MAX];
     char path[PATH_MAX];
     const char *const argv[] = {"assay",
@@ -134,12 +133,11 @@ static void start(struct web_rounds *rounds, size_t index, uint64_t now_s)
                                 round->follow.takes_archive ? "--archive"
                                                             : NULL,
                                 NULL};
-    const struct system_process process = {
-        .argv = argv,
-        .path = named != NULL ? named : system_program_beside(argv[0], path),
-        .fds = {-1, -1, -1},
-        .fd_count = 3,
-        .orphan_signal = SIGKILL};
+    const struct system_process process = {.argv = argv,
+                                           .path = system_program_assay(path),
+                                           .fds = {-1, -1, -1},
+                                           .fd_count = 3,
+                                           .orphan_signal = SIGKILL};
 
     assay_id_format(ASSAY_ID_TEAM, round->follow.team.hash, team);
     const pid_t child = system_process_start(&process);

@@ -17,13 +17,12 @@ static enum assay_err run(struct web_desk *desk, const char *const *argv,
                           const struct web_child_files *files,
                           struct system_output *result)
 {
-    const char *named = getenv("ASSAY_PROGRAM");
     char path[PATH_MAX];
     const struct system_limits limits = {TIME_MAX_S, OUTPUT_MAX,
-                                         &desk->is_stopping};
+                                         &desk->is_stopping, -1};
     const struct system_process process = {
         .argv = argv,
-        .path = named != NULL ? named : system_program_beside(argv[0], path),
+        .path = system_program_assay(path),
         .fds = {files->input, -1, -1, files->upload, files->records},
         .fd_count = SYSTEM_PROCESS_FDS_MAX};
     enum assay_err err = ++desk->child_count > CHILDREN_MAX

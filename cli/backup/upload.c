@@ -1,0 +1,247 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "upload.h"
+
+#include "../report.h"
+#include "formats/text/display.h"
+#include "store/transfer/manifest.h"
+#include "system/aside.h"
+#include "system/lock.h"
+
+#include <fcntl.h>
+#include <sodium.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <time.h>
+#include <unistd.h>
+
+#define PASSWORD_BYTES 20
+
+/* Erased text is in backups until they are forgotten. */
+#define KEPT "--keep-last=3", "--keep-daily=7", "--keep-weekly=4"
+#define KEPT_S (UINT64_C(4) * 7 * 24 * 3600)
+#define PRUNED "--prune", "--max-unused=0"
+
+static enum assay_err make_password(const char *path)
+{
+    uint8_t secret[PASSWORD_BYTES];
+    char line[2 * PASSWORD_BYTES + 1];
+    struct system_aside aside = {.fd = -1};
+    const char *name = NULL;
+    int folder = -1;
+    enum assay_err err = system_files_parent(path, &folder, &name);
+
+    randombytes_buf(secret, sizeof(secret));
+    (void)sodium_bin2hex(line, sizeof(line), secret, sizeof(secret));
+    line[sizeof(line) - 1] = '\n';
+    if (err == ASSAY_OK) {
+        err = system_aside_begin(folder, &aside);
+    }
+    if (err == ASSAY_OK) {
+        err = system_files_write(
+            aside.fd,
+            (struct assay_bytes){(const uint8_t *)line, sizeof(line)});
+    }
+    if (err == ASSAY_OK) {
+        err = system_aside_place(&aside, folder, name, SYSTEM_ASIDE_NEW);
+    }
+    system_aside_drop(&aside);
+    system_files_close(folder);
+    sodium_memzero(secret, sizeof(secret));
+    sodium_memzero(line, sizeof(line));
+    return err == ASSAY_E_EXISTS ? ASSAY_OK : err;
+}
+
+static bool has_node_key(const struct store_manifest *manifest,
+                         const char *ledger)
+{
+    const int top = open(ledger, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    struct store_progress progress = {NULL, 0};
+    struct store_manifest_file file;
+    bool has_it = false;
+
+    for (size_t at = 0; !has_it && store_manifest_next(manifest, &at, &file);) {
+        has_it = strcmp(file.place, STORE_PATH_NODE_KEY) == 0 &&
+                 store_manifest_verify(top, file.place, file.sha256,
+                                       &progress) == ASSAY_OK;
+    }
+    system_files_close(top);
+    return has_it;
+}
+
+static bool read_manifest(const char *folder, struct store_manifest *manifest)
+{
+    const int top = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    const bool is_read = store_manifest_read(manifest, top) == ASSAY_OK;
+
+    system_files_close(top);
+    return is_read;
+}
+
+/* A node may have replaced its key, or have none yet. */
+static bool continues(const struct store_manifest *older, const char *folder)
+{
+    struct store_manifest newer = {.side = 0};
+    const bool is_same = read_manifest(folder, &newer) &&
+                         assay_id_equal(&newer.first, &older->first);
+
+    store_manifest_clear(&newer);
+    return is_same || sodium_is_zero(older->first.hash, ASSAY_ID_SIZE) == 1;
+}
+
+/* An empty ledger must not become the newest backup of a lost server. */
+static bool is_own(struct cli_restic *restic, const struct cli_upload *upload)
+{
+    struct store_manifest manifest = {.side = 0};
+    struct cli_snapshot newest;
+    char path[PATH_MAX];
+
+    if (!cli_restic_snapshot(restic, 0, &newest)) {
+        return true;
+    }
+    (void)snprintf(path, sizeof(path), "%s/" STORE_MANIFEST, newest.folder);
+    if (!cli_restic_run(restic,
+                        CLI_WORDS("dump", "--no-lock", newest.id, path))) {
+        /* A machine named assay may have backups of other things there. */
+        return strstr(restic->reason, "not found in snapshot") != NULL;
+    }
+    const bool is_same =
+        store_manifest_parse(&manifest, assay_buffer_bytes(&restic->output)) ==
+            ASSAY_OK &&
+        (has_node_key(&manifest, upload->ledger) ||
+         (upload->folder != NULL && continues(&manifest, upload->folder)));
+
+    store_manifest_clear(&manifest);
+    return is_same ||
+           cli_restic_fail(
+               restic,
+               "the repository has the backups of another node, and was not "
+               "changed. Name another repository, or restore that node.");
+}
+
+/* Since the backups go elsewhere, no new one displaces those on this machine.
+ */
+static void expire_local(const struct cli_upload *upload)
+{
+    const char *current = cli_restic_repository();
+    struct cli_restic local = {.snapshots = NULL};
+    struct cli_snapshot snapshot;
+    char oldest[FMT_TIME_MAX] = "";
+
+    if (current == NULL || strcmp(current, CLI_RESTIC_LOCAL) == 0 ||
+        access(CLI_RESTIC_LOCAL "/config", F_OK) != 0 ||
+        setenv("RESTIC_REPOSITORY", CLI_RESTIC_LOCAL, 1) != 0) {
+        return;
+    }
+    (void)fmt_time_rfc3339((uint64_t)time(NULL) - KEPT_S, oldest);
+    bool is_done = cli_restic_list(&local) && is_own(&local, upload);
+
+    for (size_t i = 0; is_done && cli_restic_snapshot(&local, i, &snapshot);
+         i++) {
+        is_done =
+            strcmp(snapshot.time, oldest) >= 0 ||
+            (cli_restic_run(&local, CLI_WORDS("unlock")) &&
+             cli_restic_run(&local, CLI_WORDS("forget", PRUNED, snapshot.id)));
+    }
+    if (cli_restic_end(&local, is_done) == CLI_ENVIRONMENT) {
+        cli_note("That concerns only the old backups in " CLI_RESTIC_LOCAL
+                 ". They may have erased text, so delete them when you can.");
+    }
+}
+
+/* restic would save a link and not its folder, and only the end of a relative
+ * path. Other paths stay, since backups expire in groups of the same path. */
+static const char *path_to_save(const char *folder, char resolved[PATH_MAX])
+{
+    struct stat status;
+
+    if (folder[0] == '/' && folder[strlen(folder) - 1] != '/' &&
+        lstat(folder, &status) == 0 && S_ISDIR(status.st_mode)) {
+        return folder;
+    }
+    return realpath(folder, resolved) != NULL ? resolved : folder;
+}
+
+/* The lock keeps the next backup from changing the folder meanwhile. */
+static bool save(struct cli_restic *restic, const struct cli_upload *upload)
+{
+    const int lock = open(upload->folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    char resolved[PATH_MAX];
+
+    (void)system_lock_wait_interruptibly(lock, SYSTEM_LOCK_SHARED);
+    const bool is_done = cli_restic_run(
+        restic, CLI_WORDS("backup", CLI_RESTIC_HOST,
+                          path_to_save(upload->folder, resolved),
+                          upload->is_service ? STORE_SERVICE_SETTINGS : NULL));
+
+    system_files_close(lock);
+    return is_done;
+}
+
+bool cli_upload_use_password(struct cli_restic *restic, const char *path)
+{
+    enum assay_err err =
+        access(path, F_OK) == 0 ? ASSAY_OK : make_password(path);
+
+    if (err == ASSAY_OK && setenv("RESTIC_PASSWORD_FILE", path, 1) != 0) {
+        err = ASSAY_E_NOMEM;
+    }
+    return err == ASSAY_OK ||
+           cli_restic_fail(restic, "%s: %s.", path, assay_err_phrase(err));
+}
+
+bool cli_upload_find_password(struct cli_restic *restic, const char *ledger)
+{
+    char path[PATH_MAX];
+
+    if (cli_restic_has_password()) {
+        return true;
+    }
+    (void)snprintf(path, sizeof(path), "%s/" STORE_PATH_SETTINGS, ledger);
+    (void)mkdir(path, 0700);
+    (void)snprintf(path, sizeof(path), "%s/" CLI_RESTIC_LEDGER_PASSWORD,
+                   ledger);
+    cli_note("The password is in %s. Keep a copy elsewhere: no backup opens "
+             "without it.",
+             path);
+    return cli_upload_use_password(restic, path);
+}
+
+bool cli_upload_has_node_key(const struct cli_upload *upload)
+{
+    struct store_manifest manifest = {.side = 0};
+    const bool has_it = read_manifest(upload->folder, &manifest) &&
+                        has_node_key(&manifest, upload->ledger);
+
+    store_manifest_clear(&manifest);
+    return has_it;
+}
+
+bool cli_upload_open(struct cli_restic *restic, const struct cli_upload *upload)
+{
+    if (cli_restic_list(restic)) {
+        return is_own(restic, upload);
+    }
+    if (strstr(restic->reason, "wrong password") != NULL) {
+        return cli_restic_fail(
+            restic,
+            "the repository has another password, and was not changed. Give "
+            "its password, restore its node, or name another repository.");
+    }
+    return !upload->is_service && cli_restic_run(restic, CLI_WORDS("init"));
+}
+
+bool cli_upload_send(struct cli_restic *restic, const struct cli_upload *upload)
+{
+    /* A backup that was killed has left its lock. */
+    const bool is_done =
+        cli_upload_open(restic, upload) &&
+        cli_restic_run(restic, CLI_WORDS("unlock")) && save(restic, upload) &&
+        cli_restic_run(restic,
+                       CLI_WORDS("forget", CLI_RESTIC_HOST, KEPT, PRUNED)) &&
+        cli_restic_run(restic, CLI_WORDS("check"));
+
+    if (is_done && upload->is_service) {
+        expire_local(upload);
+    }
+    return is_done;
+}
