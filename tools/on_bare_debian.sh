@@ -7,7 +7,8 @@
 #   tools/on_bare_debian.sh bookworm|trixie COMMAND
 #
 # The system stays in build/debian-SUITE for the next command. Delete that folder
-# to begin with a bare one again.
+# to begin with a bare one again. build/debian-SUITE.tar is the bare system, for
+# the base image of tests/container/.
 set -eu
 
 if [ $# -ne 2 ] || [ "$(id -u)" -ne 0 ]; then
@@ -24,15 +25,16 @@ apart()
     unshare --mount --pid --fork --kill-child "$@"
 }
 
-if [ ! -e "$system" ]; then
+if [ ! -e "$system" ] || [ ! -e "$system.tar" ]; then
     echo "Making a bare Debian $1."
-    rm -rf "$system.new"
+    rm -rf "$system" "$system.new"
     mkdir -p "$system.new"
     apart --mount-proc debootstrap --variant=minbase "$1" "$system.new" \
         >"$system.log" 2>&1 || {
         cat "$system.log"
         exit 4
     }
+    tar -C "$system.new" --exclude='*.deb' -cf "$system.tar" .
     mv "$system.new" "$system"
 fi
 

@@ -14,6 +14,7 @@ from driver import TIMEOUT_S
 
 DOCS = Path(os.environ["ASSAY_SOURCE_DIR"], "docs")
 PAGES = [*DOCS.glob("operators/*.md"), DOCS / "fact-checkers/corrections.md"]
+PAGES.remove(DOCS / "operators/container.md")  # tests/container/ has its steps.
 BLOCK = re.compile(r"(?<=\n\n)(?: {4,}.*\n)+|```[^`]+```")
 
 blocks = [(page.stem, textwrap.dedent(found)) for page in PAGES
