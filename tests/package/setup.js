@@ -136,7 +136,7 @@ await tell(async () => {
       cp /etc/assay/tls.pem /etc/assay/tls-former-other.example.pem
       assay host setup ${domain}`);
     assert.equal(await ask("other.example"), `301 ${url}feed.atom`);
-    await server.sh(`assay host setup ${domain} --drop other.example; ! ls /etc/assay/tls-*`);
+    await server.sh(`assay host setup ${right} --drop other.example; ! ls /etc/assay/tls-*`);
     assert.equal(await ask("other.example"), "000");
   });
 
