@@ -153,11 +153,13 @@ await step("it has no root, capabilities, web server or zombies", async () => {
   await until("no zombies", async () => !(await inside(server, states)).includes("zombie"));
 });
 
-await step("a wrong setting and a closed volume are named", async () => {
+await step("a wrong setting, a closed volume and half a restore are named", async () => {
   const wrong = await attempt(once(["--env=ASSAYD_HTTP_URL=harbor"]));
   assert.match(`${wrong.code} ${wrong.all}`, /^3 assayd: ASSAYD_HTTP_URL: "harbor" must/);
   const closed = await attempt(once([`--volume=${scratch}:/data`]));
   assert.match(`${closed.code} ${closed.all}`, /^4 .* can't write to \/data/);
+  const halfRestored = "mkdir /data/ledger; touch /data/ledger/node.key; assay-container serve";
+  assert.match((await attempt(once([], "sh", "-c", halfRestored))).all, /but no database/);
 });
 
 await step("the desks become partners and share their checks", async () => {
