@@ -31,7 +31,7 @@ test="binutils chromium chromium-headless-shell chromium-sandbox
 extra="clang clang-tidy debootstrap dpkg-dev file firefox-esr g++ python3-googleapi
     git graphviz haproxy make mariadb-server-core php-cli php-mysql php-xml systemd
     systemd-container tesseract-ocr tesseract-ocr-ara tesseract-ocr-deu
-    webkit2gtk-driver wget xvfb zsh
+    nftables webkit2gtk-driver wget xvfb zsh
     containernetworking-plugins iptables podman restic runc"
 lint="git clang clang-format clang-tidy libclang-rt-dev llvm python3
     python3-pyflakes shellcheck wrk"
